@@ -27,8 +27,6 @@ extern crate self as rf_lint;
 #[path = "../tests/it/helpers/properties.rs"]
 mod properties;
 
-mod analysis;
-mod bake;
 mod baseline;
 #[cfg(not(target_family = "wasm"))]
 pub mod cli;
@@ -42,18 +40,14 @@ pub mod fmt;
 mod id;
 pub mod languages;
 pub mod lint;
-mod lint_files;
 #[path = "../lints/mod.rs"]
 pub mod lints;
 mod migration;
-mod nomad;
-mod packer;
 #[cfg(target_family = "wasm")]
 mod playground;
 pub mod project;
 mod providers;
 pub mod report;
-pub mod rootform;
 pub mod schema;
 #[cfg(not(target_family = "wasm"))]
 pub mod server;
@@ -61,11 +55,7 @@ mod sort;
 pub mod source;
 pub mod span;
 pub mod suggest;
-pub mod symbol;
 pub mod syntax;
-mod table_checker;
-pub mod terraform;
-mod terragrunt;
 pub mod text;
 mod types;
 mod version;
@@ -73,6 +63,34 @@ mod version;
 /// Changes to a text: an [`Edit`](edit::Edit) replaces a range of bytes, and a [`Fix`](edit::Fix) has several edits.
 pub mod edit {
     pub use crate::diagnostic::edit::{Edit, Fix, Safety, apply};
+}
+
+/// Rootform language: schema, expressions, types and cross-file checks.
+pub mod rootform {
+    pub use crate::languages::rootform::{
+        bodies, builtins, condition, condition_syntax, expression, grammar, graph, model, root,
+        symbols, typing, value,
+    };
+}
+
+/// Symbols as editors see them, in any language: which names in a file define or refer to a symbol.
+pub mod symbol {
+    pub use crate::languages::interface::symbols::{Occurrence, Role, Symbol};
+}
+
+/// Terraform and OpenTofu, seen from single files: see [`FileIndex`](terraform::FileIndex) and
+/// [`Module`](terraform::Module).
+pub mod terraform {
+    #[allow(deprecated)]
+    pub use crate::compat::file_index::{
+        Call, Definition, Details, EmptyComparison, FileIndex, Requirement,
+    };
+    #[allow(deprecated)]
+    pub use crate::compat::module::{Defined, LocalModules, Module, occurrences};
+    pub use crate::languages::terraform::grammar::check_blocks;
+    pub use crate::languages::terraform::model::{
+        Place, Reference, Role, Symbol, SymbolKind, Usage, Variable,
+    };
 }
 
 use lints::messages;

@@ -4,9 +4,9 @@
 //! <U+FEFF>name = "web"
 //! ```
 
-use crate::analysis::TextPass;
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, Fix};
+use crate::languages::interface::TextPass;
 use crate::lint::declare_lint;
 use crate::span::Span;
 

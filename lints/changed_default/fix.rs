@@ -3,10 +3,10 @@
 use crate::diagnostic::edit::{Edit, Fix};
 use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::refusal::MigrationRefusal;
+use crate::languages::terraform::model::Declaration;
+use crate::languages::terraform::pass::ModuleContext;
 use crate::migration::{MigrationMatch, is_fixable_block};
 use crate::providers::ProviderUpgrade;
-use crate::terraform::model::Declaration;
-use crate::terraform::pass::ModuleContext;
 
 /// Gives a diagnostic the fix that keeps the old default, or the reason why there is no fix.
 pub(super) fn add_fix(

@@ -20,9 +20,9 @@
 
 use super::NAME;
 use crate::diagnostic::Diagnostic;
+use crate::languages::terraform::model::{Declaration, SymbolKind};
+use crate::languages::terraform::pass::{ArgumentKey, EqualPair, ModuleContext, ScenarioInstance};
 use crate::sort;
-use crate::terraform::model::{Declaration, SymbolKind};
-use crate::terraform::pass::{ArgumentKey, EqualPair, ModuleContext, ScenarioInstance};
 use indexmap::IndexMap;
 use std::borrow::Cow;
 

@@ -14,11 +14,11 @@
 use super::NAME;
 use super::table::{EntryCondition, INLINE_LISTS, InlineList};
 use crate::diagnostic::Diagnostic;
+use crate::languages::terraform::identifiers::reference_names;
+use crate::languages::terraform::ignore_changes::may_cover;
+use crate::languages::terraform::model::{Declaration, SymbolKind};
+use crate::languages::terraform::pass::{ArgumentKey, ModuleContext, ScenarioInstance};
 use crate::syntax::document::Node;
-use crate::terraform::identifiers::reference_names;
-use crate::terraform::ignore_changes::may_cover;
-use crate::terraform::model::{Declaration, SymbolKind};
-use crate::terraform::pass::{ArgumentKey, ModuleContext, ScenarioInstance};
 
 /// An instance of a separate resource whose entry the owner removes.
 struct ListConflict<'a> {

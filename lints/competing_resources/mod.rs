@@ -14,8 +14,8 @@ mod google_iam;
 mod inline;
 mod table;
 
+use crate::languages::terraform::pass::ModulePass;
 use crate::lint::declare_lint;
-use crate::terraform::pass::ModulePass;
 
 declare_lint! {
     name: "competing-resources",

@@ -9,11 +9,11 @@
 use crate::condition::{UNQUOTE_REFERENCE, may_spell_reference};
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::Safety;
+use crate::languages::rootform::condition::{Observation, Part, Term};
+use crate::languages::rootform::condition_syntax::{Parent, walk};
+use crate::languages::rootform::expression::{Expr, Kind};
+use crate::languages::rootform::passes::{Condition, ConditionKind, Source, SourcePass};
 use crate::lint::declare_lint;
-use crate::rootform::condition::{Observation, Part, Term};
-use crate::rootform::condition_syntax::{Parent, walk};
-use crate::rootform::expression::{Expr, Kind};
-use crate::rootform::passes::{Condition, ConditionKind, Source, SourcePass};
 
 declare_lint! {
     name: "constant-condition",

@@ -25,14 +25,14 @@ mod template_edits;
 mod template_files;
 mod useless_tests;
 
-use crate::analysis::{DocumentPass, UnitPass};
 use crate::diagnostic::Diagnostic;
+use crate::languages::interface::{DocumentPass, UnitPass};
+use crate::languages::rootform::passes::SourcePass;
+use crate::languages::terraform::pass::ModulePass;
 use crate::lint::declare_lint;
-use crate::rootform::passes::SourcePass;
 use crate::source::file_types::{Language, Semantics};
 use crate::syntax::document::{Document, ValueTree};
 use crate::syntax::parse::unwrapped;
-use crate::terraform::pass::ModulePass;
 use causes::ConstantCause;
 use places::{ConditionPlace, ConstantCondition, constant_value, visit_constant_conditions};
 use useless_tests::UselessTest;

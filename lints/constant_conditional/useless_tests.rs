@@ -8,10 +8,10 @@
 
 use super::places::constant_comparisons;
 use super::{NAME, always};
-use crate::analysis::UnitContext;
 use crate::condition::expr::{Kind, Operator};
 use crate::condition::{Observation, Term, is_boolean, is_independent, review, visit_conditions};
 use crate::diagnostic::Diagnostic;
+use crate::languages::interface::UnitContext;
 use crate::span::Span;
 use crate::syntax::document::ValueTree;
 use crate::syntax::fingerprint::Fingerprint;

@@ -4,11 +4,11 @@
 //! count = var.tier == "gold" && var.tier == "silver" ? 1 : 0
 //! ```
 
-use crate::analysis::DocumentPass;
 use crate::condition::{ConditionText, LOGICAL_OPERATORS, Observation, visit_observations};
 use crate::diagnostic::Diagnostic;
+use crate::languages::interface::DocumentPass;
+use crate::languages::rootform::passes::{Source, SourcePass};
 use crate::lint::declare_lint;
-use crate::rootform::passes::{Source, SourcePass};
 use crate::source::file_types::Language;
 use crate::syntax::document::Document;
 

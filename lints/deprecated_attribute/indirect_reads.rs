@@ -14,15 +14,15 @@
 
 use super::passed_resources::{DeprecatedAttribute, PassedResources};
 use crate::diagnostic::omission::OmissionKind;
+use crate::languages::terraform::nested_blocks::attributes_in;
+use crate::languages::terraform::origins::{ValueOrigin, origins_of_selection};
+use crate::languages::terraform::pass::ModuleContext;
 use crate::span::Span;
 use crate::syntax::document::{Node, ValueRef, ValueTree};
 use crate::syntax::literal::is_trivia;
 use crate::syntax::parse::{is_call_of, step_name};
 use crate::syntax::reach::visit_parts;
 use crate::syntax::token::{Token, TokenKind};
-use crate::terraform::nested_blocks::attributes_in;
-use crate::terraform::origins::{ValueOrigin, origins_of_selection};
-use crate::terraform::pass::ModuleContext;
 use hcl_edit::Decorated;
 use hcl_edit::expr::{Expression, FuncCall, Traversal, TraversalOperator};
 use std::mem;

@@ -18,10 +18,10 @@ mod modules;
 mod passed_resources;
 
 use crate::diagnostic::full::UnitDiagnostic;
+use crate::languages::terraform::pass::{ModuleContext, ModulePass};
+use crate::languages::terraform::tool::deprecations::{check_backends, check_remote_states};
 use crate::lint::declare_lint;
 use crate::migration;
-use crate::terraform::pass::{ModuleContext, ModulePass};
-use crate::terraform::tool::deprecations::{check_backends, check_remote_states};
 use foldhash::HashSet;
 
 declare_lint! {

@@ -11,8 +11,8 @@ use super::messages::deprecated;
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::full::UnitDiagnostic;
 use crate::id::{FileId, Id};
-use crate::terraform::model::{CallSelector, Declaration, Module, Place, SymbolKind};
-use crate::terraform::pass::ModuleContext;
+use crate::languages::terraform::model::{CallSelector, Declaration, Module, Place, SymbolKind};
+use crate::languages::terraform::pass::ModuleContext;
 
 /// Returns the diagnostics for the module calls and the variable files of a module.
 pub(super) fn deprecated_uses(context: &ModuleContext<'_>) -> Vec<UnitDiagnostic> {

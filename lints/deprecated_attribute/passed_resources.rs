@@ -2,10 +2,10 @@
 //!
 //! A resource is *passed* if a reference uses it as a whole, as in `for_each = aws_s3_bucket.all`.
 
+use crate::languages::terraform::model::SymbolKind;
+use crate::languages::terraform::origins::ResourceAttribute;
+use crate::languages::terraform::typing::{ModuleInterface, PassedResource};
 use crate::providers::{SchemaMember, flag};
-use crate::terraform::model::SymbolKind;
-use crate::terraform::origins::ResourceAttribute;
-use crate::terraform::typing::{ModuleInterface, PassedResource};
 use foldhash::{HashMap, HashSet};
 use std::path::Path;
 

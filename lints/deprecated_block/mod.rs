@@ -10,10 +10,10 @@
 pub(crate) mod messages;
 
 use crate::diagnostic::full::UnitDiagnostic;
+use crate::languages::terraform::pass::{ModuleContext, ModulePass};
+use crate::languages::terraform::tool::deprecations::check_backends;
 use crate::lint::declare_lint;
 use crate::migration;
-use crate::terraform::pass::{ModuleContext, ModulePass};
-use crate::terraform::tool::deprecations::check_backends;
 
 declare_lint! {
     name: "deprecated-block",

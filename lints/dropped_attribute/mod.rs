@@ -10,12 +10,12 @@
 
 pub(crate) mod messages;
 
+use crate::languages::terraform::identifiers::plain_reference;
+use crate::languages::terraform::model::{Declaration, Symbol, SymbolKind};
+use crate::languages::terraform::pass::{ModuleContext, ModulePass};
+use crate::languages::terraform::typing::inputs::find_dropped_attributes;
 use crate::lint::declare_lint;
 use crate::syntax::document::Node;
-use crate::terraform::identifiers::plain_reference;
-use crate::terraform::model::{Declaration, Symbol, SymbolKind};
-use crate::terraform::pass::{ModuleContext, ModulePass};
-use crate::terraform::typing::inputs::find_dropped_attributes;
 use crate::types::{Type, TypeShape};
 use foldhash::HashMap;
 use std::cell::LazyCell;

@@ -9,8 +9,8 @@
 pub(crate) mod messages;
 
 use crate::diagnostic::Diagnostic;
+use crate::languages::terraform::pass::{ModuleContext, ModulePass};
 use crate::lint::declare_lint;
-use crate::terraform::pass::{ModuleContext, ModulePass};
 
 declare_lint! {
     name: "duplicate-definition",

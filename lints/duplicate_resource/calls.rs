@@ -15,8 +15,8 @@
 use super::named_resources::{NamedResource, NamedResources};
 use super::{NAME, may_have_several_instances};
 use crate::diagnostic::Diagnostic;
-use crate::terraform::model::{Declaration, SymbolKind};
-use crate::terraform::pass::{EqualPair, ModuleContext};
+use crate::languages::terraform::model::{Declaration, SymbolKind};
+use crate::languages::terraform::pass::{EqualPair, ModuleContext};
 use crate::text::listed;
 use foldhash::HashSet;
 use indexmap::IndexMap;

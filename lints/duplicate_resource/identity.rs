@@ -1,8 +1,8 @@
 //! The arguments that tell the object of a resource from other objects of its type.
 
+use crate::languages::terraform::model::Declaration;
+use crate::languages::terraform::typing::Typing;
 use crate::providers::{SchemaMember, flag};
-use crate::terraform::model::Declaration;
-use crate::terraform::typing::Typing;
 use smol_str::SmolStr;
 
 /// The optional parts of an identity that default to a setting of the provider. A type with any other optional

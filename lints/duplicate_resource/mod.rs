@@ -19,11 +19,13 @@ mod named_resources;
 
 use crate::diagnostic::Diagnostic;
 use crate::id::FileId;
+use crate::languages::terraform::model::{Declaration, SymbolKind};
+use crate::languages::terraform::pass::{
+    ArgumentKey, EqualPair, ModuleContext, ModulePass, ScenarioInstance,
+};
 use crate::lint::declare_lint;
 use crate::span::Span;
 use crate::syntax::document::Node;
-use crate::terraform::model::{Declaration, SymbolKind};
-use crate::terraform::pass::{ArgumentKey, EqualPair, ModuleContext, ModulePass, ScenarioInstance};
 use crate::text::listed;
 use identity::ResourceIdentity;
 use indexmap::IndexMap;

@@ -11,12 +11,14 @@
 
 use super::identity::ResourceIdentity;
 use crate::db::{Derived, Files};
+use crate::languages::terraform::identifiers::plain_reference;
+use crate::languages::terraform::model::{Declaration, Module, ModuleSources, SymbolKind};
+use crate::languages::terraform::pass::{
+    ArgumentKey, ModuleContext, ScenarioInstance, may_be_random,
+};
+use crate::languages::terraform::typing::Typing;
 use crate::span::Span;
 use crate::syntax::document::Node;
-use crate::terraform::identifiers::plain_reference;
-use crate::terraform::model::{Declaration, Module, ModuleSources, SymbolKind};
-use crate::terraform::pass::{ArgumentKey, ModuleContext, ScenarioInstance, may_be_random};
-use crate::terraform::typing::Typing;
 use crate::types::Type;
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};

@@ -4,10 +4,10 @@
 //! has_zones = var.zones != [] # always true if `zones` is a `list(string)`
 //! ```
 
-use crate::analysis::{UnitContext, UnitPass};
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, Fix};
 use crate::id::FileId;
+use crate::languages::interface::{UnitContext, UnitPass};
 use crate::lint::declare_lint;
 use crate::span::Span;
 use crate::syntax::document::ValueTree;

@@ -9,10 +9,10 @@
 use super::unpinned_module::BRANCHES;
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::Edit;
+use crate::languages::terraform::model::SourceKind;
+use crate::languages::terraform::pass::{ModuleContext, ModulePass};
 use crate::lint::declare_lint;
 use crate::span::Span;
-use crate::terraform::model::SourceKind;
-use crate::terraform::pass::{ModuleContext, ModulePass};
 
 declare_lint! {
     name: "full-module-clone",

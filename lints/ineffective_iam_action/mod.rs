@@ -14,12 +14,12 @@
 mod suggestions;
 
 use crate::diagnostic::Diagnostic;
-use crate::lint::declare_lint;
-use crate::suggest::did_you_mean;
-use crate::terraform::pass::{ModuleContext, ModulePass};
-use crate::terraform::policies::{
+use crate::languages::terraform::pass::{ModuleContext, ModulePass};
+use crate::languages::terraform::policies::{
     ANY, ActionScope, IamPolicy, IamService, PolicyPart, PolicyPlace,
 };
+use crate::lint::declare_lint;
+use crate::suggest::did_you_mean;
 use suggestions::suggest_action;
 
 declare_lint! {

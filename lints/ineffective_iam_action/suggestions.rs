@@ -1,7 +1,7 @@
 //! Finds the action that was probably meant by an action that IAM does not have.
 
+use crate::languages::terraform::policies::IamService;
 use crate::providers::is_misspelled;
-use crate::terraform::policies::IamService;
 
 /// Maximum edit distance between an unknown action and the action that is suggested for it.
 const MAX_TYPOS: usize = 1;

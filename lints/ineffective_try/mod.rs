@@ -15,13 +15,13 @@ mod inferred;
 
 use crate::diagnostic::Diagnostic;
 use crate::id::FileId;
+use crate::languages::terraform::model::SymbolKind;
+use crate::languages::terraform::pass::{ModuleContext, ModulePass};
 use crate::lint::declare_lint;
 use crate::suggest::{did_you_mean, similar_name};
 use crate::syntax::document::ValueTree;
 use crate::syntax::parse::{is_call_of, unwrapped};
 use crate::syntax::reach::visit_for_template_expr;
-use crate::terraform::model::SymbolKind;
-use crate::terraform::pass::{ModuleContext, ModulePass};
 use crate::types::TypeShape;
 use hcl_edit::expr::{Expression, ForIntro, FuncCall, Traversal, TraversalOperator};
 use hcl_edit::template::ForTemplateExpr;

@@ -13,11 +13,11 @@ pub(crate) mod messages;
 mod rootform;
 mod safety;
 
-use crate::analysis::DocumentPass;
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, Fix, Safety};
+use crate::languages::interface::DocumentPass;
+use crate::languages::rootform::passes::SourcePass;
 use crate::lint::declare_lint;
-use crate::rootform::passes::SourcePass;
 use crate::source::file_types::{Language, Semantics};
 use crate::syntax::document::Document;
 use crate::syntax::literal::{group, is_trivia, span_of, wrapped};

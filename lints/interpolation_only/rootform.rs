@@ -11,7 +11,7 @@
 use super::{diagnostic, is_string};
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::Safety;
-use crate::rootform::passes::Source;
+use crate::languages::rootform::passes::Source;
 use crate::schema::Value;
 use crate::syntax::document::{Document, ValueRef};
 use crate::syntax::literal::{elements, layers};

@@ -16,10 +16,12 @@ mod conditions;
 mod keys;
 
 use crate::diagnostic::Diagnostic;
+use crate::languages::terraform::pass::{ModuleContext, ModulePass};
+use crate::languages::terraform::policies::{
+    IamPolicy, PolicyKind, PolicyPart, PolicyPlace, PolicyValue,
+};
 use crate::lint::declare_lint;
 use crate::suggest::{did_you_mean, similar_name};
-use crate::terraform::pass::{ModuleContext, ModulePass};
-use crate::terraform::policies::{IamPolicy, PolicyKind, PolicyPart, PolicyPlace, PolicyValue};
 use crate::text::listed;
 use foldhash::HashSet;
 use keys::STATEMENT_KEYS;

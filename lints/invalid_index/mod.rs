@@ -11,8 +11,8 @@
 mod former_lists;
 pub(crate) mod messages;
 
+use crate::languages::terraform::pass::ModulePass;
 use crate::lint::declare_lint;
-use crate::terraform::pass::ModulePass;
 
 declare_lint! {
     name: "invalid-index",

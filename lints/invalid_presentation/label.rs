@@ -1,6 +1,6 @@
 //! Validation of the labels in `presentation.json`.
 
-use crate::rootform::value::MAX_LABEL;
+use crate::languages::rootform::value::MAX_LABEL;
 
 /// Returns why `text` is not a valid label, or `None` if it is valid.
 pub(super) fn fault(text: &str) -> Option<&'static str> {

@@ -16,12 +16,12 @@ mod strings;
 
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, Fix};
+use crate::languages::rootform::passes::{Presentation, PresentationPass};
+use crate::languages::rootform::presentation::{Content, SECTIONS};
+use crate::languages::rootform::root::Root;
+use crate::languages::rootform::typing::SymbolKind;
+use crate::languages::rootform::value::MAX_PRESENTATION;
 use crate::lint::declare_lint;
-use crate::rootform::passes::{Presentation, PresentationPass};
-use crate::rootform::presentation::{Content, SECTIONS};
-use crate::rootform::root::Root;
-use crate::rootform::typing::SymbolKind;
-use crate::rootform::value::MAX_PRESENTATION;
 use crate::span::Span;
 use crate::suggest::similar_name;
 use crate::syntax::duplicates::for_each_twice;

@@ -1,7 +1,7 @@
 //! The forms of the strings in a `presentation.json`: keys of resources, symbols and labels.
 
 use super::label;
-use crate::rootform::value::identifier_fault;
+use crate::languages::rootform::value::identifier_fault;
 use crate::text::{invalid, listed};
 
 /// Kinds of Terraform blocks that can have a presentation.

@@ -15,11 +15,11 @@
 //! ```
 
 use crate::diagnostic::{Diagnostic, FileDiagnostic, Location};
+use crate::languages::rootform::model::Rule;
+use crate::languages::rootform::passes::{RootContext, RootPass, Source, SourcePass};
+use crate::languages::rootform::root::Root;
+use crate::languages::rootform::typing::SymbolKind;
 use crate::lint::declare_lint;
-use crate::rootform::model::Rule;
-use crate::rootform::passes::{RootContext, RootPass, Source, SourcePass};
-use crate::rootform::root::Root;
-use crate::rootform::typing::SymbolKind;
 use crate::syntax::document::Item;
 
 declare_lint! {

@@ -9,8 +9,10 @@
 //! ```
 
 use crate::diagnostic::Diagnostic;
+use crate::languages::terraform::pass::{
+    InstanceValue, ModuleContext, ModulePass, ScenarioInstance,
+};
 use crate::lint::declare_lint;
-use crate::terraform::pass::{InstanceValue, ModuleContext, ModulePass, ScenarioInstance};
 use crate::types::{Type, convert};
 
 declare_lint! {

@@ -2,9 +2,9 @@
 
 use super::NAME;
 use crate::diagnostic::Diagnostic;
+use crate::languages::terraform::pass::ModuleContext;
+use crate::languages::terraform::providers::SchemaFit;
 use crate::migration::{MigrationMatch, new_demands, offer_fixes};
-use crate::terraform::pass::ModuleContext;
-use crate::terraform::providers::SchemaFit;
 use crate::types::{Type, TypeShape, convert};
 
 pub(super) fn check(context: &ModuleContext<'_>) {

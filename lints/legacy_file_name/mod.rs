@@ -11,8 +11,8 @@
 pub(crate) mod messages;
 
 use crate::diagnostic::Diagnostic;
+use crate::languages::rootform::passes::{Source, SourcePass};
 use crate::lint::declare_lint;
-use crate::rootform::passes::{Source, SourcePass};
 use crate::source::file_types::FileType;
 use crate::source::text::strip_bom;
 use crate::span::Span;

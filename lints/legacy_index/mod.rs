@@ -9,10 +9,10 @@ mod indexes;
 mod placeholders;
 mod splats;
 
-use crate::analysis::DocumentPass;
 use crate::diagnostic::Diagnostic;
+use crate::languages::interface::DocumentPass;
+use crate::languages::rootform::passes::{Source, SourcePass};
 use crate::lint::declare_lint;
-use crate::rootform::passes::{Source, SourcePass};
 use crate::schema::Value;
 use crate::source::file_types::{Language, Semantics};
 use crate::span::Span;

@@ -7,16 +7,16 @@
 
 mod edits;
 
-use crate::analysis::{UnitContext, UnitPass};
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Fix, Safety};
 use crate::id::FileId;
+use crate::languages::interface::{UnitContext, UnitPass};
+use crate::languages::terraform::identifiers::plain_reference;
+use crate::languages::terraform::model::ReferenceRoot;
 use crate::lint::declare_lint;
 use crate::syntax::document::ValueTree;
 use crate::syntax::parse::builtin_call;
 use crate::syntax::reach::{ExpressionReach, visit_parts};
-use crate::terraform::identifiers::plain_reference;
-use crate::terraform::model::ReferenceRoot;
 use crate::types::{CollectionKind, Marks};
 use edits::{LookupSource, trimmed_range};
 use hcl_edit::expr::{Expression, FuncCall};

@@ -18,11 +18,11 @@ use super::unpinned_provider::other_source_in_caller;
 use super::unpinned_provider::uses::used_providers;
 use crate::diagnostic::Diagnostic;
 use crate::id::FileId;
+use crate::languages::terraform::model::{ModuleFile, Role};
+use crate::languages::terraform::pass::{ModuleContext, ModulePass};
 use crate::lint::declare_lint;
 use crate::providers::{address, is_built_in};
 use crate::span::Span;
-use crate::terraform::model::{ModuleFile, Role};
-use crate::terraform::pass::{ModuleContext, ModulePass};
 use foldhash::HashSet;
 use std::cell::LazyCell;
 

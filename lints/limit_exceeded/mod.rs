@@ -10,9 +10,9 @@
 pub(crate) mod messages;
 
 use crate::diagnostic::{Diagnostic, Severity};
+use crate::languages::terraform::pass::{ModuleContext, ModulePass};
+use crate::languages::terraform::policies::{LimitedSize, SizeLimit};
 use crate::lint::declare_lint;
-use crate::terraform::pass::{ModuleContext, ModulePass};
-use crate::terraform::policies::{LimitedSize, SizeLimit};
 use crate::text::grouped;
 
 declare_lint! {

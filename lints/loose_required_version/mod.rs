@@ -13,14 +13,16 @@
 use crate::config::terraform::TerraformTool;
 use crate::diagnostic::Diagnostic;
 use crate::id::FileId;
+use crate::languages::terraform::feature_uses::{
+    Feature, FeatureUse, find_feature_uses, is_read_by,
+};
+use crate::languages::terraform::model::{Module, Role};
+use crate::languages::terraform::pass::{ModuleContext, ModulePass};
+use crate::languages::terraform::tool::Toolchain;
+use crate::languages::terraform::tool::features::FirstReleases;
 use crate::lint::declare_lint;
 use crate::providers::CORE;
 use crate::span::Span;
-use crate::terraform::feature_uses::{Feature, FeatureUse, find_feature_uses, is_read_by};
-use crate::terraform::model::{Module, Role};
-use crate::terraform::pass::{ModuleContext, ModulePass};
-use crate::terraform::tool::Toolchain;
-use crate::terraform::tool::features::FirstReleases;
 use crate::version::{MinorRelease, Version};
 
 declare_lint! {

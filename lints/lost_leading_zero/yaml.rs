@@ -7,8 +7,8 @@
 use super::{ACCOUNT_ID_LENGTH, NAME, has_leading_zero};
 use crate::diagnostic::Diagnostic;
 use crate::id::FileId;
+use crate::languages::terraform::pass::ModuleContext;
 use crate::span::Span;
-use crate::terraform::pass::ModuleContext;
 use crate::types::{FileLookup, lines_of_plain_scalars};
 use std::collections::BTreeMap;
 use std::path::PathBuf;

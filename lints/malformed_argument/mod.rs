@@ -12,12 +12,12 @@ mod schedules;
 mod table;
 
 use crate::diagnostic::Diagnostic;
+use crate::languages::terraform::nested_blocks::attributes_at;
+use crate::languages::terraform::pass::{ModuleContext, ModulePass};
+use crate::languages::terraform::purpose::is_placeholder;
 use crate::lint::declare_lint;
 use crate::syntax::document::Node;
 use crate::syntax::pattern;
-use crate::terraform::nested_blocks::attributes_at;
-use crate::terraform::pass::{ModuleContext, ModulePass};
-use crate::terraform::purpose::is_placeholder;
 use crate::types::Type;
 use table::{ArgumentSyntax, SyntaxUse};
 

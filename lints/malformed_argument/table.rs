@@ -1,7 +1,7 @@
 //! The arguments that have a syntax of their own, with the source of each fact.
 
 use super::{check_pattern, google, machine_types, schedules};
-use crate::terraform::model::{Symbol, SymbolKind};
+use crate::languages::terraform::model::{Symbol, SymbolKind};
 use crate::types::Type;
 use foldhash::HashMap;
 use std::sync::LazyLock;

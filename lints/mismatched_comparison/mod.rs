@@ -5,10 +5,10 @@
 //! is_full = var.zones == ["a", "b"]      # a list is never equal to a tuple
 //! ```
 
-use crate::analysis::{UnitContext, UnitPass};
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::Fix;
 use crate::id::FileId;
+use crate::languages::interface::{UnitContext, UnitPass};
 use crate::lint::declare_lint;
 use crate::span::Span;
 use crate::syntax::document::ValueTree;

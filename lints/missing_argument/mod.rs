@@ -8,9 +8,9 @@
 
 pub(crate) mod messages;
 
+use crate::languages::terraform::model::{Declaration, Module, Role, SymbolKind};
+use crate::languages::terraform::pass::{ModuleContext, ModulePass};
 use crate::lint::declare_lint;
-use crate::terraform::model::{Declaration, Module, Role, SymbolKind};
-use crate::terraform::pass::{ModuleContext, ModulePass};
 use foldhash::HashSet;
 
 declare_lint! {

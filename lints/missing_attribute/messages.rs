@@ -78,7 +78,7 @@ pub(crate) fn state_without_backend(span: Span, backend: &str) -> Diagnostic {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::rootform::grammar::STRUCTURE;
+    use crate::languages::rootform::grammar::STRUCTURE;
     use crate::schema::Item;
 
     #[test]

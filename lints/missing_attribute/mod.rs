@@ -12,9 +12,9 @@
 pub(crate) mod messages;
 
 use crate::diagnostic::Diagnostic;
+use crate::languages::terraform::pass::{ModuleContext, ModulePass};
 use crate::lint::declare_lint;
 use crate::migration::{MigrationMatch, new_demands};
-use crate::terraform::pass::{ModuleContext, ModulePass};
 
 declare_lint! {
     name: "missing-attribute",

@@ -7,14 +7,14 @@
 
 use crate::config::OptionEntry;
 use crate::diagnostic::Diagnostic;
+use crate::languages::rootform::grammar::STRUCTURE;
+use crate::languages::rootform::passes::{Source, SourcePass};
+use crate::languages::rootform::typing::SymbolKind;
+use crate::languages::terraform::model::DefinitionDetails;
+use crate::languages::terraform::pass::{ModuleContext, ModulePass};
 use crate::lint::declare_lint;
-use crate::rootform::grammar::STRUCTURE;
-use crate::rootform::passes::{Source, SourcePass};
-use crate::rootform::typing::SymbolKind;
 use crate::schema::BodyId;
 use crate::syntax::document::{Block, Document, Item};
-use crate::terraform::model::DefinitionDetails;
-use crate::terraform::pass::{ModuleContext, ModulePass};
 
 declare_lint! {
     name: "missing-description",

@@ -18,11 +18,11 @@ mod uses;
 
 use crate::diagnostic::Diagnostic;
 use crate::eval::Number;
+use crate::languages::terraform::guards::Guard;
+use crate::languages::terraform::model::{Declaration, Repetition};
+use crate::languages::terraform::pass::{ModuleContext, ModulePass};
 use crate::lint::declare_lint;
 use crate::syntax::document::Node;
-use crate::terraform::guards::Guard;
-use crate::terraform::model::{Declaration, Repetition};
-use crate::terraform::pass::{ModuleContext, ModulePass};
 use crate::types::Marks;
 use uses::{InstanceUse, uses_in};
 

@@ -1,13 +1,13 @@
 //! The uses of instances by a constant index, with the conditions under which they are evaluated.
 
 use crate::id::FileId;
+use crate::languages::terraform::guards::{Guard, GuardSource};
+use crate::languages::terraform::model::{Declaration, Module, ReferencedAddress, Repetition};
+use crate::languages::terraform::pass::ModuleContext;
 use crate::span::Span;
 use crate::syntax::document::Node;
 use crate::syntax::parse::unwrapped;
 use crate::syntax::reach::visit_parts;
-use crate::terraform::guards::{Guard, GuardSource};
-use crate::terraform::model::{Declaration, Module, ReferencedAddress, Repetition};
-use crate::terraform::pass::ModuleContext;
 use hcl_edit::expr::{Traversal, TraversalOperator};
 
 /// A reference to one instance by a constant index, such as `aws_vpc.main[0]`.

@@ -11,12 +11,12 @@ use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::Fix;
 use crate::diagnostic::refusal::{OrRefusal, VersionRefusal, refuse_if};
 use crate::id::{FileId, Id};
+use crate::languages::terraform::model::{Module, ToolPins};
+use crate::languages::terraform::pass::{ModuleContext, ModulePass};
+use crate::languages::terraform::scripts::RepositoryScripts;
 use crate::lint::{TflintLookup, declare_lint};
 use crate::schema::insertion::Position;
 use crate::span::Span;
-use crate::terraform::model::{Module, ToolPins};
-use crate::terraform::pass::{ModuleContext, ModulePass};
-use crate::terraform::scripts::RepositoryScripts;
 use crate::text::PathText;
 use crate::version::MinorRelease;
 

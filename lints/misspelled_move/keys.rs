@@ -14,14 +14,14 @@
 use super::{NAME, address_in, from_addresses};
 use crate::db::Files;
 use crate::diagnostic::Diagnostic;
+use crate::languages::terraform::address::{AddressStep, ObjectAddress};
+use crate::languages::terraform::evaluation::ScenarioValues;
+use crate::languages::terraform::model::{Declaration, ModuleFile, ModuleSources, Repetition};
+use crate::languages::terraform::pass::ModuleContext;
+use crate::languages::terraform::purpose::is_library;
+use crate::languages::terraform::typing::Typing;
 use crate::span::Span;
 use crate::suggest::{did_you_mean, similar_name};
-use crate::terraform::address::{AddressStep, ObjectAddress};
-use crate::terraform::evaluation::ScenarioValues;
-use crate::terraform::model::{Declaration, ModuleFile, ModuleSources, Repetition};
-use crate::terraform::pass::ModuleContext;
-use crate::terraform::purpose::is_library;
-use crate::terraform::typing::Typing;
 use crate::types::{Marks, Type};
 use std::sync::Arc;
 

@@ -13,12 +13,12 @@ mod keys;
 
 use crate::db::Files;
 use crate::diagnostic::Diagnostic;
+use crate::languages::terraform::address::{AddressedObject, ObjectAddress};
+use crate::languages::terraform::model::{Module, ModuleFile, ModuleSources};
+use crate::languages::terraform::pass::{ModuleContext, ModulePass};
 use crate::lint::declare_lint;
 use crate::suggest::{SuggestionBudget, are_siblings, did_you_mean, similar_name};
 use crate::syntax::document::Node;
-use crate::terraform::address::{AddressedObject, ObjectAddress};
-use crate::terraform::model::{Module, ModuleFile, ModuleSources};
-use crate::terraform::pass::{ModuleContext, ModulePass};
 use foldhash::HashSet;
 use keys::{Move, MoveStart, check_keys};
 use std::sync::Arc;

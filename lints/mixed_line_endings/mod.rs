@@ -5,9 +5,9 @@
 //! port = 80\r\n
 //! ```
 
-use crate::analysis::TextPass;
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, Fix};
+use crate::languages::interface::TextPass;
 use crate::lint::declare_lint;
 use crate::source::text::LineEnding;
 use crate::span::Span;

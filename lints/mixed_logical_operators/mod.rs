@@ -7,10 +7,10 @@
 
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, Fix};
+use crate::languages::rootform::condition_syntax::{Parent, walk};
+use crate::languages::rootform::expression::{Binary, Expr, Kind, Operator};
+use crate::languages::rootform::passes::{Source, SourcePass};
 use crate::lint::declare_lint;
-use crate::rootform::condition_syntax::{Parent, walk};
-use crate::rootform::expression::{Binary, Expr, Kind, Operator};
-use crate::rootform::passes::{Source, SourcePass};
 use crate::span::Span;
 
 declare_lint! {

@@ -7,10 +7,10 @@
 use crate::config::OptionEntry;
 use crate::diagnostic::Diagnostic;
 use crate::id::{FileId, Id};
+use crate::languages::terraform::model::{Place, SymbolKind, WrittenDefinition};
+use crate::languages::terraform::pass::{ModuleContext, ModulePass};
 use crate::lint::declare_lint;
 use crate::span::Span;
-use crate::terraform::model::{Place, SymbolKind, WrittenDefinition};
-use crate::terraform::pass::{ModuleContext, ModulePass};
 use regex::Regex;
 
 declare_lint! {

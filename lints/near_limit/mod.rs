@@ -10,14 +10,14 @@
 
 mod rootform;
 
-use crate::analysis::LintOptions;
 use crate::config::{OptionDefault, OptionEntry};
 use crate::diagnostic::Diagnostic;
+use crate::languages::interface::LintOptions;
+use crate::languages::rootform::passes::{PresentationPass, RootPass, SourcePass};
+use crate::languages::terraform::pass::{ModuleContext, ModulePass};
+use crate::languages::terraform::policies::SizeLimit;
 use crate::lint::declare_lint;
-use crate::rootform::passes::{PresentationPass, RootPass, SourcePass};
 use crate::span::Span;
-use crate::terraform::pass::{ModuleContext, ModulePass};
-use crate::terraform::policies::SizeLimit;
 use crate::text::grouped;
 
 declare_lint! {

@@ -2,14 +2,16 @@
 
 use super::{DECLARATION, is_near, near_limit, percent_option};
 use crate::diagnostic::{Diagnostic, FileDiagnostic};
+use crate::languages::rootform::expression::{ParsedExpr, Size};
+use crate::languages::rootform::model::{Member, Policy, Rule};
+use crate::languages::rootform::passes::{Presentation, RootContext, Source};
+use crate::languages::rootform::regroup::regrouping;
+use crate::languages::rootform::root::{Root, RootKind};
+use crate::languages::rootform::typing::{MAX_BYTES, MAX_DEPTH, MAX_NODES};
+use crate::languages::rootform::value::{
+    MAX_ITEMS, MAX_LABEL, MAX_PRESENTATION, MAX_STRING, MAX_TEXT,
+};
 use crate::messages::limit_exceeded::ExpressionMeasure;
-use crate::rootform::expression::{ParsedExpr, Size};
-use crate::rootform::model::{Member, Policy, Rule};
-use crate::rootform::passes::{Presentation, RootContext, Source};
-use crate::rootform::regroup::regrouping;
-use crate::rootform::root::{Root, RootKind};
-use crate::rootform::typing::{MAX_BYTES, MAX_DEPTH, MAX_NODES};
-use crate::rootform::value::{MAX_ITEMS, MAX_LABEL, MAX_PRESENTATION, MAX_STRING, MAX_TEXT};
 use crate::span::Span;
 use crate::syntax::json;
 

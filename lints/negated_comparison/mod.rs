@@ -7,12 +7,12 @@
 
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, Fix};
-use crate::lint::declare_lint;
-use crate::rootform::condition_syntax::{
+use crate::languages::rootform::condition_syntax::{
     Parent, first_sign, parentheses, spans_lines, walk, without_parentheses,
 };
-use crate::rootform::expression::{Expr, Kind, Operator, ParsedExpr};
-use crate::rootform::passes::{Source, SourcePass};
+use crate::languages::rootform::expression::{Expr, Kind, Operator, ParsedExpr};
+use crate::languages::rootform::passes::{Source, SourcePass};
+use crate::lint::declare_lint;
 
 declare_lint! {
     name: "negated-comparison",

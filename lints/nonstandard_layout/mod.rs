@@ -7,10 +7,10 @@
 
 use crate::diagnostic::Diagnostic;
 use crate::id::FileId;
+use crate::languages::terraform::model::SymbolKind;
+use crate::languages::terraform::pass::{ModuleContext, ModulePass};
 use crate::lint::declare_lint;
 use crate::span::Span;
-use crate::terraform::model::SymbolKind;
-use crate::terraform::pass::{ModuleContext, ModulePass};
 
 declare_lint! {
     name: "nonstandard-layout",

@@ -18,11 +18,11 @@ mod places;
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::full::UnitDiagnostic;
 use crate::id::DeclarationId;
+use crate::languages::terraform::evaluation::failures_with_defaults;
+use crate::languages::terraform::model::{Declaration, SymbolKind};
+use crate::languages::terraform::pass::{ModuleContext, ModulePass};
 use crate::lint::declare_lint;
 use crate::messages::failed_validation;
-use crate::terraform::evaluation::failures_with_defaults;
-use crate::terraform::model::{Declaration, SymbolKind};
-use crate::terraform::pass::{ModuleContext, ModulePass};
 use std::collections::BTreeMap;
 
 declare_lint! {

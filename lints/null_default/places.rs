@@ -10,12 +10,12 @@
 //! ```
 
 use crate::diagnostic::Diagnostic;
+use crate::languages::terraform::typing::FUNCTIONS;
 use crate::messages::wrong_type;
 use crate::span::Span;
 use crate::syntax::document::{Document, ValueTree};
 use crate::syntax::parse::{builtin_name, unwrapped};
 use crate::syntax::reach;
-use crate::terraform::typing::FUNCTIONS;
 use hcl_edit::expr::{BinaryOp, Conditional, Expression, ForCond, ForIntro, FuncCall, UnaryOp};
 use hcl_edit::template::{ForTemplateExpr, IfTemplateExpr};
 use hcl_edit::visit::{self, Visit};

@@ -5,8 +5,8 @@ use super::{CODE, NAME};
 use crate::diagnostic::omission::UnknownDialect;
 use crate::diagnostic::verdict::Verdict;
 use crate::diagnostic::{Diagnostic, FileDiagnostic};
-use crate::rootform::built_in_dialects::{BuiltInDialect, TableRule, as_of_release};
-use crate::rootform::root::{Matched, Root, RuleRef};
+use crate::languages::rootform::built_in_dialects::{BuiltInDialect, TableRule, as_of_release};
+use crate::languages::rootform::root::{Matched, Root, RuleRef};
 use crate::text::listed;
 use std::collections::BTreeSet;
 

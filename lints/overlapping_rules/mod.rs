@@ -22,13 +22,13 @@ mod built_in;
 mod peers;
 
 use crate::diagnostic::{Diagnostic, FileDiagnostic, Location, Texts};
+use crate::languages::rootform::built_in_dialects::BuiltInPeerPass;
+use crate::languages::rootform::condition::{Cases, implies};
+use crate::languages::rootform::expression::{Expr, ParsedExpr};
+use crate::languages::rootform::passes::{RootContext, RootPass};
+use crate::languages::rootform::root::{Root, RuleRef};
 use crate::lint::declare_lint;
 use crate::messages::unknown_match_type::is_impossible;
-use crate::rootform::built_in_dialects::BuiltInPeerPass;
-use crate::rootform::condition::{Cases, implies};
-use crate::rootform::expression::{Expr, ParsedExpr};
-use crate::rootform::passes::{RootContext, RootPass};
-use crate::rootform::root::{Root, RuleRef};
 use crate::sort;
 use crate::text::counted;
 use foldhash::{HashSet, HashSetExt};

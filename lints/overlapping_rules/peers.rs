@@ -2,11 +2,11 @@
 
 use super::{CODE, MAX_COMPARED, NAME};
 use crate::diagnostic::{Diagnostic, FileDiagnostic};
+use crate::languages::rootform::condition::{Cases, implies};
+use crate::languages::rootform::evidence::ProviderBinding;
+use crate::languages::rootform::passes::{Peer, RootContext};
+use crate::languages::rootform::root::{Matched, Root, RuleRef};
 use crate::messages::unknown_match_type::is_impossible;
-use crate::rootform::condition::{Cases, implies};
-use crate::rootform::evidence::ProviderBinding;
-use crate::rootform::passes::{Peer, RootContext};
-use crate::rootform::root::{Matched, Root, RuleRef};
 use foldhash::HashMap;
 
 pub(super) fn check(root: &Root, context: &RootContext<'_>, out: &mut Vec<FileDiagnostic>) {

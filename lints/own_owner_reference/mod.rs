@@ -9,9 +9,9 @@
 
 use crate::diagnostic::edit::{Edit, Fix};
 use crate::diagnostic::{Diagnostic, FileDiagnostic};
+use crate::languages::rootform::passes::{RootContext, RootPass};
+use crate::languages::rootform::root::{Key, Root};
 use crate::lint::declare_lint;
-use crate::rootform::passes::{RootContext, RootPass};
-use crate::rootform::root::{Key, Root};
 use crate::span::Span;
 
 declare_lint! {

@@ -6,10 +6,10 @@
 //! size    = var.is_large ? local.large : local.large
 //! ```
 
-use crate::analysis::{DocumentPass, UnitContext, UnitPass};
 use crate::condition::{ConditionText, constant, exact_span, is_boolean, lower};
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::Safety;
+use crate::languages::interface::{DocumentPass, UnitContext, UnitPass};
 use crate::lint::declare_lint;
 use crate::source::file_types::{FileType, Language, Semantics};
 use crate::span::Span;

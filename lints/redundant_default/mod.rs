@@ -9,10 +9,10 @@
 
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::Fix;
+use crate::languages::rootform::bodies::SourceBody;
+use crate::languages::rootform::passes::{Source, SourcePass};
+use crate::languages::rootform::typing::{Report, static_json, static_native};
 use crate::lint::declare_lint;
-use crate::rootform::bodies::SourceBody;
-use crate::rootform::passes::{Source, SourcePass};
-use crate::rootform::typing::{Report, static_json, static_native};
 use crate::schema::removal::removal;
 use crate::syntax::document::ValueRef;
 

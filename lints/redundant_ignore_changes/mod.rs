@@ -9,12 +9,12 @@
 //! ```
 
 use crate::diagnostic::Diagnostic;
+use crate::languages::terraform::ignore_changes::whole_item_name;
+use crate::languages::terraform::model::SymbolKind;
+use crate::languages::terraform::pass::{ModuleContext, ModulePass};
 use crate::lint::declare_lint;
 use crate::providers::{SchemaMember, flag};
 use crate::syntax::document::Node;
-use crate::terraform::ignore_changes::whole_item_name;
-use crate::terraform::model::SymbolKind;
-use crate::terraform::pass::{ModuleContext, ModulePass};
 
 declare_lint! {
     name: "redundant-ignore-changes",

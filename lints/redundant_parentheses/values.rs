@@ -8,9 +8,9 @@
 
 use super::{OuterPair, check_nested_pairs, expressions};
 use crate::diagnostic::Diagnostic;
-use crate::rootform::condition_syntax::spans_lines;
-use crate::rootform::expression::{Kind, parse_json, parse_native};
-use crate::rootform::typing::{Report, static_native};
+use crate::languages::rootform::condition_syntax::spans_lines;
+use crate::languages::rootform::expression::{Kind, parse_json, parse_native};
+use crate::languages::rootform::typing::{Report, static_native};
 use crate::schema::Value;
 use crate::syntax::document::ValueRef;
 use crate::syntax::literal::layers;

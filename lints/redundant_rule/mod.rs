@@ -11,10 +11,10 @@
 //! ```
 
 use crate::diagnostic::{Diagnostic, FileDiagnostic};
+use crate::languages::rootform::passes::{RootContext, RootPass};
+use crate::languages::rootform::root::{Root, RuleIndex};
+use crate::languages::rootform::typing::SymbolKind;
 use crate::lint::declare_lint;
-use crate::rootform::passes::{RootContext, RootPass};
-use crate::rootform::root::{Root, RuleIndex};
-use crate::rootform::typing::SymbolKind;
 use foldhash::{HashMap, HashSet};
 
 declare_lint! {

@@ -12,8 +12,8 @@
 pub(crate) mod messages;
 mod providers;
 
+use crate::languages::terraform::pass::ModulePass;
 use crate::lint::declare_lint;
-use crate::terraform::pass::ModulePass;
 
 declare_lint! {
     name: "reference-cycle",

@@ -11,11 +11,11 @@
 //! ```
 
 use super::messages;
-use crate::analysis::cycles::find_cycles;
 use crate::id::DeclarationId;
-use crate::terraform::identifiers::reference_names;
-use crate::terraform::model::{Declaration, SymbolKind};
-use crate::terraform::pass::ModuleContext;
+use crate::languages::interface::cycles::find_cycles;
+use crate::languages::terraform::identifiers::reference_names;
+use crate::languages::terraform::model::{Declaration, SymbolKind};
+use crate::languages::terraform::pass::ModuleContext;
 
 pub(super) fn check(context: &ModuleContext<'_>) {
     let module = context.module;

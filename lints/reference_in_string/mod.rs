@@ -11,9 +11,9 @@ mod terraform;
 
 pub(super) use spelling::spelled_addresses;
 
+use crate::languages::rootform::passes::SourcePass;
+use crate::languages::terraform::pass::ModulePass;
 use crate::lint::declare_lint;
-use crate::rootform::passes::SourcePass;
-use crate::terraform::pass::ModulePass;
 
 declare_lint! {
     name: "reference-in-string",

@@ -6,7 +6,7 @@
 
 use super::NAME;
 use crate::diagnostic::Diagnostic;
-use crate::rootform::passes::Source;
+use crate::languages::rootform::passes::Source;
 use crate::syntax::document::ValueRef;
 
 /// The static strings that can have any text. In all others, `${` is an error.

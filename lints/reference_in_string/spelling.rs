@@ -1,9 +1,11 @@
 //! Finds the references of Terraform that the text of a string spells.
 
+use crate::languages::terraform::model::{
+    AddressForm, Declaration, Module, ReferenceRoot, ReferencedAddress,
+};
+use crate::languages::terraform::pass::ModuleContext;
 use crate::syntax::document::Document;
 use crate::syntax::token::TokenKind;
-use crate::terraform::model::{AddressForm, Declaration, Module, ReferenceRoot, ReferencedAddress};
-use crate::terraform::pass::ModuleContext;
 use foldhash::HashSet;
 
 /// Returns the declaration that a text such as `aws_vpc.main.id` would refer to if it were not in quotes.

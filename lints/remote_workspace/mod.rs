@@ -15,14 +15,14 @@
 use crate::db::ParsedFile;
 use crate::diagnostic::Diagnostic;
 use crate::id::FileId;
+use crate::languages::terraform::model::{Module, ModuleFile};
+use crate::languages::terraform::pass::{ModuleContext, ModulePass};
 use crate::lint::declare_lint;
 use crate::source::file_types::FileType;
 use crate::span::Span;
 use crate::syntax::lexer::lex;
 use crate::syntax::selections::Selections;
 use crate::syntax::token::TokenKind;
-use crate::terraform::model::{Module, ModuleFile};
-use crate::terraform::pass::{ModuleContext, ModulePass};
 use crate::version::Version;
 
 declare_lint! {

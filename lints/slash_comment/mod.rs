@@ -5,9 +5,9 @@
 //! port = 80
 //! ```
 
-use crate::analysis::DocumentPass;
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, Fix};
+use crate::languages::interface::DocumentPass;
 use crate::lint::declare_lint;
 use crate::source::file_types::{Language, Semantics};
 use crate::span::Span;

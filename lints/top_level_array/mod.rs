@@ -4,8 +4,8 @@
 //! [{ "terraform": { "required_version": ">= 1.9" } }]
 //! ```
 
-use crate::analysis::DocumentPass;
 use crate::diagnostic::Diagnostic;
+use crate::languages::interface::DocumentPass;
 use crate::lint::declare_lint;
 use crate::source::file_types::{Language, Semantics};
 use crate::span::Span;

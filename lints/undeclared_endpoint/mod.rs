@@ -21,9 +21,9 @@
 mod fix;
 
 use crate::diagnostic::{Diagnostic, FileDiagnostic, Location, Texts};
+use crate::languages::rootform::passes::{RootContext, RootPass};
+use crate::languages::rootform::root::{Emitted, LinkTarget, Root, RuleIndex};
 use crate::lint::declare_lint;
-use crate::rootform::passes::{RootContext, RootPass};
-use crate::rootform::root::{Emitted, LinkTarget, Root, RuleIndex};
 use crate::text::listed;
 use std::collections::{BTreeMap, BTreeSet};
 

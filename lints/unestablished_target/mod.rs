@@ -11,10 +11,10 @@
 //! ```
 
 use crate::diagnostic::{Diagnostic, FileDiagnostic};
+use crate::languages::rootform::passes::{RootContext, RootPass};
+use crate::languages::rootform::root::{Emitted, Key, Root};
+use crate::languages::rootform::typing::SymbolKind;
 use crate::lint::declare_lint;
-use crate::rootform::passes::{RootContext, RootPass};
-use crate::rootform::root::{Emitted, Key, Root};
-use crate::rootform::typing::SymbolKind;
 use crate::suggest::similar_name;
 
 declare_lint! {

@@ -8,8 +8,8 @@
 //! ```
 
 use crate::diagnostic::Diagnostic;
+use crate::languages::rootform::passes::{Source, SourcePass, without_comment};
 use crate::lint::declare_lint;
-use crate::rootform::passes::{Source, SourcePass, without_comment};
 
 declare_lint! {
     name: "unexplained-external",

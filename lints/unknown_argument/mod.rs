@@ -13,11 +13,11 @@ use super::unknown_symbol::interface::check_interface_name;
 use crate::diagnostic::full::{FullDiagnostic, UnitDiagnostic};
 use crate::diagnostic::{Assumptions, Diagnostic};
 use crate::id::{FileId, Id};
+use crate::languages::terraform::model::{Module, Place, SymbolKind};
+use crate::languages::terraform::pass::{ModuleContext, ModulePass};
+use crate::languages::terraform::purpose::VariableFilePurpose;
 use crate::lint::declare_lint;
 use crate::suggest::SuggestionBudget;
-use crate::terraform::model::{Module, Place, SymbolKind};
-use crate::terraform::pass::{ModuleContext, ModulePass};
-use crate::terraform::purpose::VariableFilePurpose;
 use crate::types::is_known_to_fit;
 
 declare_lint! {

@@ -2,9 +2,9 @@
 
 pub(crate) mod messages;
 
+use crate::languages::terraform::pass::ModulePass;
 use crate::lint::declare_lint;
 use crate::migration;
-use crate::terraform::pass::ModulePass;
 
 declare_lint! {
     name: "unknown-block",

@@ -1,6 +1,6 @@
 //! `unknown-match-type`: a `type` that never matches.
 //!
-//! This pass reports the names that no type can have. `crate::rootform::evidence` checks all other names against the
+//! This pass reports the names that no type can have. `crate::languages::rootform::evidence` checks all other names against the
 //! schemas of the providers.
 //!
 //! ```hcl
@@ -13,13 +13,13 @@ pub(crate) mod messages;
 
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::Edit;
+use crate::languages::rootform::evidence::{type_kind, with_kind};
+use crate::languages::rootform::model::Match;
+use crate::languages::rootform::passes::{Source, SourcePass};
+use crate::languages::rootform::typing::{Static, Written};
 use crate::lint::declare_lint;
 use crate::messages::unknown_match_type::{impossible, is_impossible};
 use crate::providers::DefinitionKind;
-use crate::rootform::evidence::{type_kind, with_kind};
-use crate::rootform::model::Match;
-use crate::rootform::passes::{Source, SourcePass};
-use crate::rootform::typing::{Static, Written};
 
 declare_lint! {
     name: "unknown-match-type",

@@ -12,9 +12,9 @@
 //! ```
 
 use crate::diagnostic::Diagnostic;
+use crate::languages::terraform::model::{Module, NameAbsence, Place, SymbolKind};
 use crate::messages::unknown_symbol::probable_typo;
 use crate::suggest::SuggestionBudget;
-use crate::terraform::model::{Module, NameAbsence, Place, SymbolKind};
 
 /// Returns a diagnostic if `module` does not define the name at `place`, which names a variable or an output.
 /// `describe` creates the diagnostic without a help.

@@ -15,8 +15,8 @@ pub(crate) mod messages;
 mod suggestions;
 mod terraform;
 
+use crate::languages::terraform::pass::ModulePass;
 use crate::lint::declare_lint;
-use crate::terraform::pass::ModulePass;
 
 declare_lint! {
     name: "unknown-symbol",

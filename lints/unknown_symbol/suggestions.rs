@@ -8,8 +8,8 @@
 
 use super::NAME;
 use crate::diagnostic::Diagnostic;
+use crate::languages::terraform::model::{Module, Reference, Symbol, SymbolKind};
 use crate::suggest::{SuggestionBudget, did_you_mean, similar_name};
-use crate::terraform::model::{Module, Reference, Symbol, SymbolKind};
 
 /// Creates the diagnostic for an undefined reference, without a help.
 pub(super) fn unknown_reference(Reference { symbol, span, .. }: &Reference) -> Diagnostic {

@@ -8,10 +8,12 @@ use super::interface::check_interface_name;
 use super::suggestions::{how_to_define, unknown_reference, unknown_with_suggestion};
 use crate::diagnostic::{Diagnostic, Severity};
 use crate::id::{FileId, Id};
+use crate::languages::terraform::model::{
+    Module, NameAbsence, Reference, Role, Symbol, SymbolKind, Usage,
+};
+use crate::languages::terraform::pass::ModuleContext;
 use crate::messages::unknown_symbol::probable_typo;
 use crate::suggest::SuggestionBudget;
-use crate::terraform::model::{Module, NameAbsence, Reference, Role, Symbol, SymbolKind, Usage};
-use crate::terraform::pass::ModuleContext;
 use foldhash::HashMap;
 
 pub(super) fn check(context: &ModuleContext<'_>) {

@@ -12,9 +12,9 @@
 
 use crate::config::OptionEntry;
 use crate::diagnostic::Diagnostic;
+use crate::languages::terraform::model::{Declaration, ModuleSource, SourceKind, VersionText};
+use crate::languages::terraform::pass::{ModuleContext, ModulePass};
 use crate::lint::{TflintLookup, declare_lint};
-use crate::terraform::model::{Declaration, ModuleSource, SourceKind, VersionText};
-use crate::terraform::pass::{ModuleContext, ModulePass};
 use crate::version::{Version, VersionOperator};
 use regex::Regex;
 

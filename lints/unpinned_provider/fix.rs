@@ -12,13 +12,13 @@
 use crate::diagnostic::edit::{Edit, Fix};
 use crate::diagnostic::refusal::{OrRefusal, Refusal, VersionRefusal, refuse_if};
 use crate::id::FileId;
+use crate::languages::terraform::model::ModuleFile;
+use crate::languages::terraform::pass::ModuleContext;
+use crate::languages::terraform::providers::{LockedProviders, ProviderLock};
+use crate::languages::terraform::purpose::is_run_by_others;
 use crate::providers::{is_built_in, main_address};
 use crate::schema::insertion::{Position, block_around, insert_into};
 use crate::span::Span;
-use crate::terraform::model::ModuleFile;
-use crate::terraform::pass::ModuleContext;
-use crate::terraform::providers::{LockedProviders, ProviderLock};
-use crate::terraform::purpose::is_run_by_others;
 use crate::version::MinorRelease;
 
 /// Returns the fix for the provider that is declared or used at a span, and the file that it edits.

@@ -2,11 +2,11 @@
 
 use crate::db::ParsedFile;
 use crate::id::FileId;
+use crate::languages::terraform::model::{Reference, SymbolKind};
+use crate::languages::terraform::pass::ModuleContext;
+use crate::languages::terraform::provider_functions::provider_calls;
 use crate::source::file_types::FileType;
 use crate::span::Span;
-use crate::terraform::model::{Reference, SymbolKind};
-use crate::terraform::pass::ModuleContext;
-use crate::terraform::provider_functions::provider_calls;
 use crate::text::file_contains;
 use foldhash::HashSet;
 

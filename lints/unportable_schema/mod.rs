@@ -15,8 +15,8 @@
 mod attributes;
 mod patterns;
 
-use crate::analysis::DocumentPass;
 use crate::diagnostic::Diagnostic;
+use crate::languages::interface::DocumentPass;
 use crate::lint::declare_lint;
 use crate::source::file_types::{Language, Semantics};
 use crate::span::Span;

@@ -16,10 +16,10 @@
 //! ```
 
 use crate::diagnostic::{Diagnostic, FileDiagnostic, Location, Texts};
+use crate::languages::rootform::passes::{RootContext, RootPass};
+use crate::languages::rootform::root::{Emitted, LinkTarget, Root};
+use crate::languages::rootform::typing::SymbolKind;
 use crate::lint::declare_lint;
-use crate::rootform::passes::{RootContext, RootPass};
-use crate::rootform::root::{Emitted, LinkTarget, Root};
-use crate::rootform::typing::SymbolKind;
 
 declare_lint! {
     name: "unreachable-emission",

@@ -8,10 +8,10 @@
 //! ```
 
 use crate::diagnostic::Diagnostic;
+use crate::languages::rootform::builtins::REACHABLE_KINDS;
+use crate::languages::rootform::model::Match;
+use crate::languages::rootform::passes::{Source, SourcePass};
 use crate::lint::declare_lint;
-use crate::rootform::builtins::REACHABLE_KINDS;
-use crate::rootform::model::Match;
-use crate::rootform::passes::{Source, SourcePass};
 
 declare_lint! {
     name: "unreachable-match-kind",

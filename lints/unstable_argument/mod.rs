@@ -7,15 +7,15 @@
 //! ```
 
 use crate::diagnostic::Diagnostic;
+use crate::languages::terraform::ignore_changes::may_cover;
+use crate::languages::terraform::model::{Declaration, SymbolKind};
+use crate::languages::terraform::pass::{ModuleContext, ModulePass};
 use crate::lint::declare_lint;
 use crate::migration::setting_name;
 use crate::span::Span;
 use crate::syntax::document::{Document, Node, ValueTree};
 use crate::syntax::parse::{builtin_name, is_call_of, key_name};
 use crate::syntax::reach::visit_for_template_expr;
-use crate::terraform::ignore_changes::may_cover;
-use crate::terraform::model::{Declaration, SymbolKind};
-use crate::terraform::pass::{ModuleContext, ModulePass};
 use hcl_edit::expr::{Expression, FuncCall, ObjectKey, ObjectValue};
 use hcl_edit::template::ForTemplateExpr;
 use hcl_edit::visit::{Visit, visit_expr, visit_object_item};

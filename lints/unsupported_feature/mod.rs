@@ -14,10 +14,10 @@ mod releases;
 
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::full::FullDiagnostic;
+use crate::languages::terraform::feature_uses::{Feature, FeatureUse, find_feature_uses};
+use crate::languages::terraform::pass::{ModuleContext, ModulePass};
+use crate::languages::terraform::tool::features;
 use crate::lint::declare_lint;
-use crate::terraform::feature_uses::{Feature, FeatureUse, find_feature_uses};
-use crate::terraform::pass::{ModuleContext, ModulePass};
-use crate::terraform::tool::features;
 use releases::{is_unavailable, report_with_cause, unsupported_feature};
 
 declare_lint! {

@@ -5,10 +5,10 @@ use crate::config::terraform::TerraformTool;
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::full::FullDiagnostic;
 use crate::id::FileId;
+use crate::languages::terraform::feature_uses::{Feature, is_read_by};
+use crate::languages::terraform::pass::ModuleContext;
+use crate::languages::terraform::tool::features::{self, FirstReleases};
 use crate::span::Span;
-use crate::terraform::feature_uses::{Feature, is_read_by};
-use crate::terraform::pass::ModuleContext;
-use crate::terraform::tool::features::{self, FirstReleases};
 
 /// Checks whether no release that can run the module has a feature.
 pub(super) fn is_unavailable(since: FirstReleases, context: &ModuleContext<'_>) -> bool {

@@ -6,9 +6,9 @@
 //! ```
 
 use super::usage::{AS_BOOL, AS_NUMBER, ValueUsage};
+use crate::languages::terraform::model::{Declaration, SymbolKind};
+use crate::languages::terraform::pass::ModuleContext;
 use crate::syntax::document::Node;
-use crate::terraform::model::{Declaration, SymbolKind};
-use crate::terraform::pass::ModuleContext;
 
 /// Returns the usage of the whole value of an attribute.
 pub(super) fn usage_of_attribute(attribute: Node<'_>, context: &ModuleContext<'_>) -> ValueUsage {

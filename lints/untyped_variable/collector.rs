@@ -10,14 +10,14 @@
 use super::attributes::usage_of_attribute;
 use super::usage::{AS_BOOL, AS_NUMBER, PrimitiveType, ValueUsage};
 use crate::id::{DeclarationId, FileId};
+use crate::languages::terraform::model::{
+    Declaration, FileReferences, Module, Reference, ReferencedAddress, SymbolKind,
+};
+use crate::languages::terraform::pass::ModuleContext;
+use crate::languages::terraform::typing::FUNCTIONS;
 use crate::syntax::document::{Node, ValueTree};
 use crate::syntax::parse::{builtin_name, step_name, unwrapped};
 use crate::syntax::reach::{catches_failures, visit_for_template_expr};
-use crate::terraform::model::{
-    Declaration, FileReferences, Module, Reference, ReferencedAddress, SymbolKind,
-};
-use crate::terraform::pass::ModuleContext;
-use crate::terraform::typing::FUNCTIONS;
 use crate::types::{CollectionKind, FunctionProperty, Type};
 use foldhash::HashMap;
 use hcl_edit::expr::{

@@ -17,10 +17,10 @@ use super::uses::{UsageIndex, UsageVerdict};
 use crate::diagnostic::edit::Fix;
 use crate::diagnostic::full::UnitDiagnostic;
 use crate::diagnostic::refusal::{OrRefusal, Refusal, TypeRefusal, refuse_if};
+use crate::languages::terraform::model::{Declaration, Role};
+use crate::languages::terraform::pass::ModuleContext;
 use crate::schema::insertion::{Position, insert_into};
 use crate::syntax::document::Node;
-use crate::terraform::model::{Declaration, Role};
-use crate::terraform::pass::ModuleContext;
 use crate::types::Type;
 use crate::version::MinorRelease;
 

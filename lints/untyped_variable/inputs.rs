@@ -5,11 +5,11 @@
 
 use super::usage::{PrimitiveType, SimpleType};
 use crate::diagnostic::refusal::{OrRefusal, TypeRefusal};
-use crate::terraform::evaluation::{KnownInputs, known_inputs};
-use crate::terraform::model::Declaration;
-use crate::terraform::pass::ModuleContext;
-use crate::terraform::purpose::ModuleExamples;
-use crate::terraform::variable_setters::VariableSetters;
+use crate::languages::terraform::evaluation::{KnownInputs, known_inputs};
+use crate::languages::terraform::model::Declaration;
+use crate::languages::terraform::pass::ModuleContext;
+use crate::languages::terraform::purpose::ModuleExamples;
+use crate::languages::terraform::variable_setters::VariableSetters;
 use crate::types::{Type, convert};
 use std::cell::OnceCell;
 

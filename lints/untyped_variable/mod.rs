@@ -14,9 +14,9 @@ mod usage;
 mod uses;
 
 use crate::diagnostic::Diagnostic;
+use crate::languages::terraform::model::SymbolKind;
+use crate::languages::terraform::pass::{ModuleContext, ModulePass};
 use crate::lint::declare_lint;
-use crate::terraform::model::SymbolKind;
-use crate::terraform::pass::{ModuleContext, ModulePass};
 
 declare_lint! {
     name: "untyped-variable",

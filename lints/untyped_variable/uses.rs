@@ -5,7 +5,7 @@
 use super::collector::{UsagesByDeclaration, collect_usages};
 use super::usage::{PrimitiveType, SimpleType, ValueUsage};
 use crate::id::DeclarationId;
-use crate::terraform::pass::ModuleContext;
+use crate::languages::terraform::pass::ModuleContext;
 use foldhash::HashSet;
 
 /// The usages of each local value of a module, and of each variable without a type.

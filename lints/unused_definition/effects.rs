@@ -4,10 +4,10 @@
 //! source is assumed to have an effect unless it is known to be harmless.
 
 use super::failures::may_fail;
+use crate::languages::terraform::model::Declaration;
+use crate::languages::terraform::nested_blocks::attributes_in;
+use crate::languages::terraform::pass::ModuleContext;
 use crate::syntax::document::Node;
-use crate::terraform::model::Declaration;
-use crate::terraform::nested_blocks::attributes_in;
-use crate::terraform::pass::ModuleContext;
 
 /// The prefixes of the types of data sources that only look something up or compute it. The data sources of
 /// other providers can run programs, write files, send requests or create credentials.

@@ -2,10 +2,10 @@
 //!
 //! Terraform evaluates every local value, and people use that to check inputs.
 
+use crate::languages::terraform::model::{ReferencedAddress, SymbolKind};
+use crate::languages::terraform::pass::ModuleContext;
+use crate::languages::terraform::typing::FUNCTIONS;
 use crate::syntax::document::Node;
-use crate::terraform::model::{ReferencedAddress, SymbolKind};
-use crate::terraform::pass::ModuleContext;
-use crate::terraform::typing::FUNCTIONS;
 use crate::types::{FailureSearch, UnknownTypes};
 
 /// Checks whether evaluating an attribute may fail for some inputs.

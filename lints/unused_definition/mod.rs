@@ -13,9 +13,9 @@ mod removal;
 mod rootform;
 mod terraform;
 
+use crate::languages::rootform::passes::RootPass;
+use crate::languages::terraform::pass::ModulePass;
 use crate::lint::declare_lint;
-use crate::rootform::passes::RootPass;
-use crate::terraform::pass::ModulePass;
 
 declare_lint! {
     name: "unused-definition",

@@ -8,17 +8,19 @@ use crate::diagnostic::edit::{Edit, Fix};
 use crate::diagnostic::full::UnitDiagnostic;
 use crate::diagnostic::refusal::{OrRefusal, Refusal, RemovalRefusal, refuse_if};
 use crate::id::FileId;
+use crate::languages::terraform::model::{
+    Declaration, Module, ModuleReferences, Symbol, SymbolKind,
+};
+use crate::languages::terraform::pass::ModuleContext;
+use crate::languages::terraform::purpose::ModuleExamples;
+use crate::languages::terraform::scripts::{RepositoryScripts, find_copying_script};
+use crate::languages::terraform::variable_setters::VariableSetters;
 use crate::lints::reference_in_string::spelled_addresses;
 use crate::schema::removal::removal_with_comments;
 use crate::span::Span;
 use crate::syntax::document::{Document, Node};
 use crate::syntax::literal::is_trivia;
 use crate::syntax::token::{Token, TokenKind};
-use crate::terraform::model::{Declaration, Module, ModuleReferences, Symbol, SymbolKind};
-use crate::terraform::pass::ModuleContext;
-use crate::terraform::purpose::ModuleExamples;
-use crate::terraform::scripts::{RepositoryScripts, find_copying_script};
-use crate::terraform::variable_setters::VariableSetters;
 use crate::text::PathText;
 use foldhash::{HashMap, HashSet};
 use std::cell::OnceCell;

@@ -2,9 +2,9 @@
 
 use super::NAME;
 use crate::diagnostic::{Diagnostic, FileDiagnostic};
-use crate::rootform::passes::RootContext;
-use crate::rootform::root::Root;
-use crate::rootform::typing::SymbolKind;
+use crate::languages::rootform::passes::RootContext;
+use crate::languages::rootform::root::Root;
+use crate::languages::rootform::typing::SymbolKind;
 use crate::suggest::similar_name;
 use foldhash::HashSet;
 

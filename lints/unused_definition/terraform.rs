@@ -3,12 +3,12 @@
 use super::{NAME, removal};
 use crate::diagnostic::Diagnostic;
 use crate::id::{FileId, Id};
-use crate::suggest::SuggestionBudget;
-use crate::terraform::model::{
+use crate::languages::terraform::model::{
     DefinitionDetails, Module, ModuleReferences, NameAbsence, Role, Symbol, SymbolKind,
     WrittenDefinition,
 };
-use crate::terraform::pass::ModuleContext;
+use crate::languages::terraform::pass::ModuleContext;
+use crate::suggest::SuggestionBudget;
 use foldhash::{HashSet, HashSetExt};
 
 pub(super) fn check(context: &ModuleContext<'_>) {

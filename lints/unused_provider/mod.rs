@@ -11,8 +11,8 @@
 use super::unpinned_provider::uses::used_providers;
 use crate::diagnostic::Diagnostic;
 use crate::id::{FileId, Id};
+use crate::languages::terraform::pass::{ModuleContext, ModulePass};
 use crate::lint::declare_lint;
-use crate::terraform::pass::{ModuleContext, ModulePass};
 
 declare_lint! {
     name: "unused-provider",

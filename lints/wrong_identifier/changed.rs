@@ -9,16 +9,16 @@
 //! A *migration* describes one such change: the argument, and the attribute that it takes before and after the release.
 
 use super::changed_report::report;
-use crate::lint_files::migrations::{Migration, ReferenceChange, provider_migrations};
+use crate::languages::lint_files::migrations::{Migration, ReferenceChange, provider_migrations};
+use crate::languages::terraform::model::{
+    Declaration, Module, ModuleSources, callers, local_calls, reachable_directories,
+};
+use crate::languages::terraform::origins::{ResourceAttribute, ValueOrigin, origins};
+use crate::languages::terraform::pass::ModuleContext;
+use crate::languages::terraform::providers::SchemaFit;
 use crate::migration::matches_in_sources;
 use crate::span::Span;
 use crate::syntax::document::Node;
-use crate::terraform::model::{
-    Declaration, Module, ModuleSources, callers, local_calls, reachable_directories,
-};
-use crate::terraform::origins::{ResourceAttribute, ValueOrigin, origins};
-use crate::terraform::pass::ModuleContext;
-use crate::terraform::providers::SchemaFit;
 use std::collections::BTreeSet;
 use std::path::PathBuf;
 
@@ -202,7 +202,7 @@ fn uses_in(
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::lint_files::migrations::FILES;
+    use crate::languages::lint_files::migrations::FILES;
 
     #[test]
     fn all_types_of_migrations_are_listed() {

@@ -9,13 +9,13 @@ use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::refusal::{MigrationRefusal, OrRefusal, refuse_if};
 use crate::diagnostic::{Diagnostic, Location};
 use crate::id::FileId;
-use crate::lint_files::migrations::ReferenceChange;
+use crate::languages::lint_files::migrations::ReferenceChange;
+use crate::languages::terraform::model::Declaration;
+use crate::languages::terraform::origins::SelectedName;
+use crate::languages::terraform::pass::ModuleContext;
+use crate::languages::terraform::providers::SchemaFit;
 use crate::migration::is_fixable_block;
 use crate::span::Span;
-use crate::terraform::model::Declaration;
-use crate::terraform::origins::SelectedName;
-use crate::terraform::pass::ModuleContext;
-use crate::terraform::providers::SchemaFit;
 
 /// Reports a use of an old identifier, where `selected_name` is the `id` in `azuread_group.admins.id`.
 pub(super) fn report(

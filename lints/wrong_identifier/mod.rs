@@ -13,13 +13,13 @@ mod references;
 
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::Fix;
+use crate::languages::terraform::model::Declaration;
+use crate::languages::terraform::nested_blocks::attributes_in;
+use crate::languages::terraform::pass::{ModuleContext, ModulePass};
+use crate::languages::terraform::purpose::is_placeholder;
 use crate::lint::declare_lint;
 use crate::providers::{SchemaMember, StringFormat};
 use crate::syntax::document::Node;
-use crate::terraform::model::Declaration;
-use crate::terraform::nested_blocks::attributes_in;
-use crate::terraform::pass::{ModuleContext, ModulePass};
-use crate::terraform::purpose::is_placeholder;
 use crate::types::{Type, known_parts};
 use identifiers::AwsIdentifier;
 use references::{IdentifierReference, visit_references};

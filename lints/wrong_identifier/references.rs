@@ -5,12 +5,12 @@
 //! subnet_ids = [aws_subnet.a.id, data.aws_subnet.b.id]
 //! ```
 
+use crate::languages::terraform::identifiers::reference_names;
+use crate::languages::terraform::model::ReferencedAddress;
+use crate::languages::terraform::pass::ModuleContext;
 use crate::span::Span;
 use crate::syntax::document::{Node, ValueTree};
 use crate::syntax::parse::unwrapped;
-use crate::terraform::identifiers::reference_names;
-use crate::terraform::model::ReferencedAddress;
-use crate::terraform::pass::ModuleContext;
 use hcl_edit::expr::{Expression, TraversalOperator};
 
 /// Visits the reference that is the value of an argument, or each reference in its list.

@@ -1,16 +1,16 @@
 //! Running the lints of one kind, without a project.
 
-use crate::analysis::{TypedUnit, UnitFile, UnitPass};
+use crate::compat::module::{LocalModules, Module};
 use crate::diagnostic::{Diagnostic, FileDiagnostic};
 use crate::id::FileId;
+use crate::languages::interface::{TypedUnit, UnitFile, UnitPass};
+use crate::languages::rootform::passes::{Context, Source};
+use crate::languages::rootform::root::Root;
 use crate::lint::LintSet;
 use crate::lints::empty_collection_comparison;
-use crate::rootform::passes::{Context, Source};
-use crate::rootform::root::Root;
 use crate::source::file_types::{FileType, Language, Semantics};
 use crate::span::Span;
 use crate::syntax::document::Document;
-use crate::terraform::{LocalModules, Module};
 use std::path::Path;
 
 /// How a lint is checked.

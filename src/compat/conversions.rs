@@ -2,13 +2,13 @@
 
 use super::file_index::{Call, Definition, Details, EmptyComparison, FileIndex, Requirement};
 use crate::db::ParsedFile;
-use crate::lints::empty_collection_comparison::{OPERATORS, find_comparisons};
-use crate::span::Span;
-use crate::syntax::document::Document;
-use crate::terraform::model::{
+use crate::languages::terraform::model::{
     self, CallSelector, CallUse, FileDefinitions, FileReferences, ModuleFile, ModuleSource, Place,
     ProviderBlock, RequiredProvider, ResourceDetails, SymbolKind, VariableArgument, VersionText,
 };
+use crate::lints::empty_collection_comparison::{OPERATORS, find_comparisons};
+use crate::span::Span;
+use crate::syntax::document::Document;
 use foldhash::HashMap;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;

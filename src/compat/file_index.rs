@@ -1,7 +1,7 @@
 //! The public view of a Terraform file: what it defines and refers to, with the spans of the names.
 
+use crate::languages::terraform::model::{Place, Reference, Role, SourceKind, Symbol, Variable};
 use crate::span::Span;
-use crate::terraform::model::{Place, Reference, Role, SourceKind, Symbol, Variable};
 
 /// A definition of a symbol.
 #[derive(Clone, Debug)]

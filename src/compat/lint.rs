@@ -1,9 +1,9 @@
 //! The public description of a lint, and the functions that take one.
 
 use super::checks::Check;
-use crate::analysis::Options;
 use crate::config::OptionEntry;
 use crate::diagnostic::Diagnostic;
+use crate::languages::interface::Options;
 use crate::lint::{Directives, FixKind, Group, LintDeclaration, LintSet, ReportedFor, Selection};
 use crate::lints;
 use crate::source::file_types::Family;
@@ -33,20 +33,24 @@ macro_rules! public_check {
     };
     (RootPass($check:path)) => {
         $crate::lint::Check::Root(|root, context, out| {
-            $check(root, &$crate::rootform::passes::RootContext::without_repository(context), out);
+            $check(
+                root,
+                &$crate::languages::rootform::passes::RootContext::without_repository(context),
+                out,
+            );
         })
     };
     (PresentationPass($check:path)) => {
         $crate::lint::Check::Presentation(|text, root, out| {
-            let options = &$crate::analysis::Options::default();
-            $check(&$crate::rootform::passes::Presentation { text, root, options }, out);
+            let options = &$crate::languages::interface::Options::default();
+            $check(&$crate::languages::rootform::passes::Presentation { text, root, options }, out);
         })
     };
     (ModulePass($check:path)) => {
         const {
             if $crate::compat::lint::has_module_check(NAME) {
                 $crate::lint::Check::Module(|module, local, context, out| {
-                    let pass = $crate::terraform::pass::ModulePass($check);
+                    let pass = $crate::languages::terraform::pass::ModulePass($check);
                     let options = DECLARATION.options_in(context.options);
                     out.extend(module.run(&pass, local, context.texts, options));
                 })
@@ -57,7 +61,7 @@ macro_rules! public_check {
     };
     (UnitPass($check:path)) => {
         $crate::lint::Check::Other(|document, language, out| {
-            let pass = $crate::analysis::UnitPass($check);
+            let pass = $crate::languages::interface::UnitPass($check);
             out.extend($crate::compat::checks::run_without_types(&pass, document, language));
         })
     };

@@ -1,19 +1,19 @@
 //! Linting a single text, without a project.
 
 use super::checks::UntypedUnit;
+use super::file_index;
 use super::lint::Lint;
-use crate::analysis::{Analyzer, Options, UnitFile};
 use crate::db::ParsedFile;
 use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::redact::{SecretSource, hide};
 use crate::diagnostic::{Assumptions, Diagnostic};
 use crate::id::FileId;
+use crate::languages::interface::{Analyzer, Options, UnitFile};
+use crate::languages::rootform::root::FileIndex;
 use crate::lint::{self, Directives, LintSet};
-use crate::rootform::root::FileIndex;
 use crate::schema::find::Subject;
 use crate::source::file_types::{Family, FileType, Semantics};
 use crate::span::{Span, merged};
-use crate::terraform;
 use std::path::Path;
 use std::sync::Arc;
 
@@ -34,7 +34,7 @@ pub struct LintedFile {
     /// The index of a Rootform source, for the check of its source root.
     pub index: Option<Arc<FileIndex>>,
     /// The index of a Terraform file, for the check of its module.
-    pub terraform: Option<Arc<terraform::FileIndex>>,
+    pub terraform: Option<Arc<file_index::FileIndex>>,
     /// The spans of sensitive values, in order.
     pub sensitive: Vec<Span>,
     /// Assumptions of diagnostics that are refuted by the source root.
@@ -102,8 +102,8 @@ impl Linter {
     ) -> LintedFile {
         let file = ParsedFile::new(text.into(), subject.file_type);
         let terraform = match file.file_type.semantics() {
-            Semantics::Terraform => Some(terraform::FileIndex::of_file(&file, subject.path)),
-            Semantics::Terragrunt => file.document().and_then(terraform::FileIndex::of_terragrunt),
+            Semantics::Terraform => Some(file_index::FileIndex::of_file(&file, subject.path)),
+            Semantics::Terragrunt => file.document().and_then(file_index::FileIndex::of_terragrunt),
             _ => None,
         };
 
@@ -123,8 +123,8 @@ fn lint_parsed_file(
 ) -> LintedFile {
     let semantics = file.file_type.semantics();
     let analyzer: Option<&dyn Analyzer> = match semantics {
-        Semantics::Rootform => Some(&crate::rootform::analyzer::Rootform),
-        Semantics::Terraform => Some(&crate::terraform::analyzer::Terraform),
+        Semantics::Rootform => Some(&crate::languages::rootform::analyzer::Rootform),
+        Semantics::Terraform => Some(&crate::languages::terraform::analyzer::Terraform),
         _ => None,
     };
     let passes = wanted.passes(options.clone());

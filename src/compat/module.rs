@@ -1,17 +1,17 @@
 //! The public view of a Terraform module.
 
 use super::file_index::{Call, Definition, Details, FileIndex};
-use crate::analysis::LintOptions;
 use crate::diagnostic::{FileDiagnostic, RelatedFile, Severity, Texts};
 use crate::id::{FileId, Id};
-use crate::lints::empty_collection_comparison;
-use crate::span::Span;
-use crate::symbol::Occurrence;
-use crate::terraform::editor;
-use crate::terraform::model::{
+use crate::languages::interface::LintOptions;
+use crate::languages::interface::symbols::Occurrence;
+use crate::languages::terraform::editor;
+use crate::languages::terraform::model::{
     self, Declaration, ModuleReferences, Reference, Symbol, SymbolKind, Variable,
 };
-use crate::terraform::pass::{ModuleAnalysis, ModuleContext, ModulePass, ModuleQueries};
+use crate::languages::terraform::pass::{ModuleAnalysis, ModuleContext, ModulePass, ModuleQueries};
+use crate::lints::empty_collection_comparison;
+use crate::span::Span;
 use crate::text::with_article;
 use foldhash::HashMap;
 use std::fmt;

@@ -1,9 +1,10 @@
 //! Tests of the spans in an index. `tests/it/terraform/` tests what is a definition or reference.
 
+use crate::compat::file_index::{Definition, FileIndex};
+use crate::languages::terraform::model::{Reference, Symbol, SymbolKind};
 use crate::syntax::document::Document;
 use crate::syntax::json;
 use crate::syntax::native::Reader;
-use crate::terraform::{Definition, FileIndex, Reference, Symbol, SymbolKind};
 use std::path::Path;
 
 fn index_native(text: &str) -> FileIndex {

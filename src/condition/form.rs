@@ -1,4 +1,4 @@
-//! HCL expression forms that Rootform does not support. [`crate::rootform::typing`] reports them.
+//! HCL expression forms that Rootform does not support. [`crate::languages::rootform::typing`] reports them.
 
 use crate::syntax::template::WrapperFault;
 

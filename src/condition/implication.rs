@@ -56,7 +56,7 @@ fn is_special_case(a: &Expr, b: &Expr) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::rootform::expression::parse_native;
+    use crate::languages::rootform::expression::parse_native;
     use crate::syntax::lexer::lex;
 
     fn text_implies(a: &str, b: &str) -> bool {

@@ -111,7 +111,7 @@ fn collect_operands<'e, 't>(
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::rootform::expression::parse_native;
+    use crate::languages::rootform::expression::parse_native;
     use crate::syntax::lexer::lex;
 
     #[test]

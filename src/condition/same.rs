@@ -142,7 +142,7 @@ fn write_call(call: &Call, out: &mut String) -> Result<(), UnsupportedForm> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::rootform::expression::parse_native;
+    use crate::languages::rootform::expression::parse_native;
     use crate::syntax::lexer::lex;
 
     #[test]

@@ -1,11 +1,11 @@
 //! The declaration of a lint, and finding lints by name or code.
 
 use super::Group;
-use crate::analysis::{LintOptions, Options, Pass};
 use crate::config::OptionEntry;
 use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::refusal::Refusal;
 use crate::diagnostic::{Diagnostic, Severity};
+use crate::languages::interface::{LintOptions, Options, Pass};
 use crate::lints::{CATALOG, renamed, unpinned_module, unused_definition};
 use crate::source::file_types::Family;
 use foldhash::HashMap;

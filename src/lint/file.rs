@@ -1,9 +1,11 @@
 //! Checking a single file: its syntax, its schema, and the passes that need no other file.
 
 use super::{Directives, custom, is_syntax_error};
-use crate::analysis::{Analyzer, DocumentPass, EnabledPasses, FileReport, SingleFile, TextPass};
 use crate::db::ParsedFile;
 use crate::diagnostic::Diagnostic;
+use crate::languages::interface::{
+    Analyzer, DocumentPass, EnabledPasses, FileReport, SingleFile, TextPass,
+};
 use crate::lints::{
     constant_conditional, contradictory_comparisons, double_negation, legacy_index,
     redundant_comparison, redundant_conditional, same_operands,

@@ -5,7 +5,7 @@
 
 use super::{Group, LintDeclaration};
 use crate::diagnostic::{Diagnostic, Level, Severity};
-use crate::lint_files::custom::CustomLint;
+use crate::languages::lint_files::custom::CustomLint;
 use crate::lints;
 use std::fmt;
 

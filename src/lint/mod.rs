@@ -36,7 +36,6 @@ pub use suppression::{Directives, suppress};
 pub(crate) use suppression::{TflintLookup, UnusedSuppression, comment_allows, suppress_any};
 
 // The public paths of items that are defined elsewhere.
-pub use crate::analysis::Options;
 #[expect(deprecated)]
 pub use crate::compat::checks::{
     Check, check_document, check_model, check_module, check_presentation, check_root, check_text,
@@ -46,6 +45,7 @@ pub use crate::compat::lint::{Lint, Scope, find, find_code};
 pub use crate::compat::linter::{LintedFile, Linter};
 pub use crate::config::{OptionDefault, OptionEntry};
 pub use crate::diagnostic::Level;
-pub use crate::rootform::passes::{
+pub use crate::languages::interface::Options;
+pub use crate::languages::rootform::passes::{
     Condition, ConditionKind, Conditions, Context, Source, quote, removal, without_comment,
 };

@@ -6,8 +6,8 @@
 //! ```
 
 use super::{LintDeclaration, known_names};
-use crate::analysis::Options;
 use crate::config::{Config, ConfigError, LintSetting, OptionDefault, OptionEntry, OptionValue};
+use crate::languages::interface::Options;
 use crate::lints::{self, renamed};
 use crate::syntax::pattern;
 use crate::text::listed;

@@ -2,7 +2,7 @@
 
 use super::{Level, LevelError, Levels, LintDeclaration, LintSet, Selection};
 use crate::config::Config;
-use crate::lint_files::custom::CustomLint;
+use crate::languages::lint_files::custom::CustomLint;
 use crate::lints::unused_allow;
 use std::path::Path;
 use std::sync::Arc;

@@ -5,7 +5,7 @@
 
 use super::level::ALL_LINTS;
 use super::{Group, Level, LevelError, Levels, LintDeclaration, LintSet};
-use crate::lint_files::custom::CustomLint;
+use crate::languages::lint_files::custom::CustomLint;
 use crate::lints;
 
 /// The lints to run. The default is all.

@@ -1,7 +1,7 @@
 //! Bit sets of built-in lints, and the passes that have to run for them.
 
 use super::LintDeclaration;
-use crate::analysis::{EnabledPass, EnabledPasses, Options};
+use crate::languages::interface::{EnabledPass, EnabledPasses, Options};
 use crate::lints::{self, CATALOG};
 use crate::source::file_types::Family;
 use std::any::Any;

@@ -7,10 +7,10 @@
 use super::custom::CustomLints;
 use super::level::{WARNINGS, refers_to};
 use super::{Level, Levels, LintSet, check_options, known_names};
-use crate::analysis::{CountsErrors, EnabledPasses, Options};
 use crate::config::{Config, ConfigError, FILE_NAME, LoadedConfig};
 use crate::db::{Derived, Files};
-use crate::lint_files::custom::CustomLint;
+use crate::languages::interface::{CountsErrors, EnabledPasses, Options};
+use crate::languages::lint_files::custom::CustomLint;
 use crate::lints;
 use crate::source::path::in_current_directory;
 use std::path::Path;

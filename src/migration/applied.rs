@@ -2,10 +2,10 @@
 
 use super::matching::migrations_at_or_below;
 use super::setting::BlockSetting;
-use crate::lint_files::custom::{BlockHeader, BlockSchema, blocks_of_types};
-use crate::lint_files::migrations::{ItemDestination, Migration};
+use crate::languages::lint_files::custom::{BlockHeader, BlockSchema, blocks_of_types};
+use crate::languages::lint_files::migrations::{ItemDestination, Migration};
+use crate::languages::terraform::model::ModuleSources;
 use crate::syntax::document::Node;
-use crate::terraform::model::ModuleSources;
 use crate::version::Version;
 
 /// Returns the first release that accepts every result of the `migrations` that a module contains.

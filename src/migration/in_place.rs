@@ -18,7 +18,7 @@ use super::rewriter::{ItemRewriter, ItemRule};
 use super::setting::{BlockSetting, check_not_set};
 use crate::diagnostic::edit::Edit;
 use crate::diagnostic::refusal::ItemProblem;
-use crate::lint_files::migrations::{ItemChange, ItemDestination};
+use crate::languages::lint_files::migrations::{ItemChange, ItemDestination};
 use crate::source::text::indent_at;
 use crate::syntax::document::Node;
 use crate::text::listed;

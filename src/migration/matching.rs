@@ -13,18 +13,18 @@ use super::setting::BlockSetting;
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::full::FullDiagnostic;
 use crate::id::{FileId, Id};
-use crate::lint_files::custom::{
+use crate::languages::lint_files::custom::{
     BlockCondition, BlockHeader, BlockSchema, BlockWithSchema, RecordedValues, blocks_of_types,
 };
-use crate::lint_files::migrations::Migration;
+use crate::languages::lint_files::migrations::Migration;
+use crate::languages::terraform::grammar;
+use crate::languages::terraform::model::ModuleSources;
+use crate::languages::terraform::pass::ModuleContext;
+use crate::languages::terraform::upgrade::upgrades;
 use crate::providers::SchemaMember;
 use crate::schema::built_in::BuiltIn;
 use crate::span::Span;
 use crate::syntax::document::{Document, Node};
-use crate::terraform::grammar;
-use crate::terraform::model::ModuleSources;
-use crate::terraform::pass::ModuleContext;
-use crate::terraform::upgrade::upgrades;
 use crate::types::Type;
 use foldhash::HashMap;
 use std::borrow::Cow;

@@ -1,4 +1,4 @@
-//! Migrations: the fixes that turn old code into new code, as the [rows](crate::lint_files::migrations) say.
+//! Migrations: the fixes that turn old code into new code, as the [rows](crate::languages::lint_files::migrations) say.
 //! `providers/` has the built-in rows.
 //!
 //! A *setting* is an attribute of a body, or all its blocks of one type. The files in this directory rewrite

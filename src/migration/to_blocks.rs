@@ -14,7 +14,7 @@ use super::item::{comments_in, extent_with_comments, has_comments_in_value};
 use super::rewriter::ItemRewriter;
 use super::setting::{BlockSetting, check_not_set};
 use crate::diagnostic::edit::Edit;
-use crate::lint_files::migrations::ItemChange;
+use crate::languages::lint_files::migrations::ItemChange;
 use crate::span::Span;
 use crate::syntax::document::{Node, ValueTree};
 use crate::syntax::parse::unwrapped;

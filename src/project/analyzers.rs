@@ -1,22 +1,22 @@
 //! The list of analyzers, which selects one for each file.
 
 use super::engine::ProjectEngine;
-use crate::analysis::{Analyzer, Engine};
-use crate::bake::BAKE;
 use crate::db::{Files, Workspace};
-use crate::nomad::NOMAD;
-use crate::packer::PACKER;
-use crate::rootform::analyzer::Rootform;
+use crate::languages::bake::BAKE;
+use crate::languages::interface::{Analyzer, Engine};
+use crate::languages::nomad::NOMAD;
+use crate::languages::packer::PACKER;
+use crate::languages::rootform::analyzer::Rootform;
+use crate::languages::table_checker::{TableAnalyzer, ToolLanguage, ToolRegistry};
+use crate::languages::terraform::analyzer::Terraform;
+use crate::languages::terraform::analyzer::backend_files::BackendFiles;
+use crate::languages::terraform::copies::DataDirectory;
+use crate::languages::terraform::deployment::Orchestrator;
+use crate::languages::terraform::example_calls::ExampleCalls;
+use crate::languages::terraform::grammar;
+use crate::languages::terragrunt::{self, STACK, TERRAGRUNT, Terragrunt};
 use crate::schema::built_in::BuiltIn;
 use crate::source::file_types::FileType;
-use crate::table_checker::{TableAnalyzer, ToolLanguage, ToolRegistry};
-use crate::terraform::analyzer::Terraform;
-use crate::terraform::analyzer::backend_files::BackendFiles;
-use crate::terraform::copies::DataDirectory;
-use crate::terraform::deployment::Orchestrator;
-use crate::terraform::example_calls::ExampleCalls;
-use crate::terraform::grammar;
-use crate::terragrunt::{self, STACK, TERRAGRUNT, Terragrunt};
 use std::path::{Path, PathBuf};
 
 /// The first analyzer that handles a file applies.

@@ -1,6 +1,6 @@
 //! The lints that a project can run: the built-in lints, and the custom lints of its configurations.
 
-pub(crate) use crate::lint_files::custom::CustomLint;
+pub(crate) use crate::languages::lint_files::custom::CustomLint;
 
 use super::{Project, RunOptions};
 use crate::config::{ConfigError, FILE_NAME, LoadedConfig};

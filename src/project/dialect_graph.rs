@@ -1,8 +1,8 @@
 //! The engine of `rf graph`: finds the Rootform dialect of a project, and draws it.
 
 use super::Project;
-use crate::rootform::graph::{Graph, dot, mermaid};
-use crate::rootform::typing::SymbolKind;
+use crate::languages::rootform::graph::{Graph, dot, mermaid};
+use crate::languages::rootform::typing::SymbolKind;
 use crate::suggest::similar_name;
 use std::path::PathBuf;
 

@@ -3,8 +3,8 @@
 use super::analyzers::analyzer_for;
 use super::check::results::SingleCheck;
 use super::discovery::affected::RunChange;
-use crate::analysis::{Analyzer, EnabledPasses, Engine, FileReport, UnitFileSummary};
 use crate::db::Files;
+use crate::languages::interface::{Analyzer, EnabledPasses, Engine, FileReport, UnitFileSummary};
 use crate::lint::settings::FileLintSettings;
 use std::path::Path;
 use std::sync::Arc;

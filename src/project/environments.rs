@@ -1,18 +1,20 @@
 //! The environments of root modules: listing them, and replacing them with the inputs on the command line.
 
 pub(crate) use super::graph::affected_roots::AffectedRoots;
-pub(crate) use crate::terraform::environments::declared::{DeclaredEnvironment, ValueSource};
-pub(crate) use crate::terraform::environments::listing::EnvironmentOverview;
-pub(crate) use crate::terraform::environments::overview::EnvironmentSummary;
-pub(crate) use crate::terraform::evaluation::UnknownInputReason;
+pub(crate) use crate::languages::terraform::environments::declared::{
+    DeclaredEnvironment, ValueSource,
+};
+pub(crate) use crate::languages::terraform::environments::listing::EnvironmentOverview;
+pub(crate) use crate::languages::terraform::environments::overview::EnvironmentSummary;
+pub(crate) use crate::languages::terraform::evaluation::UnknownInputReason;
 
 use super::Project;
 use crate::config::terraform::InlineVariable;
 use crate::db::{ParsedFile, parent};
+use crate::languages::terraform::environments::declared::FlagEnvironment;
 use crate::source::file_types::FileType;
 use crate::source::text::LineIndex;
 use crate::source::{ReadErrorKind, Source};
-use crate::terraform::environments::declared::FlagEnvironment;
 use crate::text::PathText;
 use std::path::{Path, PathBuf};
 

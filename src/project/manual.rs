@@ -1,10 +1,10 @@
 //! The pages that `rf explain` prints for built-in lints, groups and diagnostic codes.
 
 use super::discovery_error::CODE_PAGES;
+use crate::languages::rootform::run_time_codes;
 use crate::lint::{Group, LintDeclaration};
 use crate::lints::{CATALOG, renamed};
 use crate::report::page_of;
-use crate::rootform::run_time_codes;
 
 /// Returns the page of a lint, a group or a code. A code or a former name can stand for several lints.
 pub(crate) fn built_in_page(name: &str) -> Option<String> {

@@ -47,8 +47,8 @@ pub use summary::Counts;
 
 use crate::diagnostic::edit::Safety;
 use crate::diagnostic::full::FullDiagnostic;
+use crate::languages::lint_files::custom::CustomLint;
 use crate::lint::{Group, LintDeclaration};
-use crate::lint_files::custom::CustomLint;
 
 /// Properties of the terminal or other output.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

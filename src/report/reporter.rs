@@ -6,7 +6,7 @@ use super::{
     github, gitlab, json, junit, logs, sarif, text,
 };
 use crate::diagnostic::omission::Omission;
-use crate::lint_files::custom::CustomLint;
+use crate::languages::lint_files::custom::CustomLint;
 use crate::source::raw_bytes::ByteEscapes;
 use std::borrow::Cow;
 use std::collections::HashSet;

@@ -3,7 +3,7 @@
 
 use super::session::DocumentContext;
 use super::syntax::DocumentSyntax;
-use crate::analysis::editor::{EditorCursor, LanguageEditor};
+use crate::languages::interface::editor::{EditorCursor, LanguageEditor};
 use crate::schema::Item;
 use crate::syntax::literal::is_trivia;
 use crate::syntax::token::{Token, TokenKind};

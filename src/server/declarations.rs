@@ -8,9 +8,9 @@ use super::session::DocumentContext;
 use super::syntax::DocumentSyntax;
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::Edit;
+use crate::languages::interface::symbols::{Occurrence, Symbol};
 use crate::messages::unknown_symbol;
 use crate::project::FileEdits;
-use crate::symbol::{Occurrence, Symbol};
 
 /// The kinds of symbols that a block declares, such as `variable "zone" {}`. The type of the block is the kind.
 const BLOCK_KINDS: [&str; 4] = ["concept", "context", "relation", "variable"];

@@ -6,7 +6,7 @@ use super::loops::LoopScopes;
 use super::navigation::{SymbolAtCursor, SymbolSearch};
 use super::session::{DocumentContext, Session};
 use super::syntax::DocumentSyntax;
-use crate::analysis::editor::EditorTarget;
+use crate::languages::interface::editor::EditorTarget;
 use crate::syntax::token::{Token, TokenKind};
 use gen_lsp_types::{Definition, DefinitionParams, DefinitionResponse, Location, Range};
 use std::iter;

@@ -5,7 +5,7 @@ use super::markup::DocsFormat;
 use super::options::ServerFeature;
 use super::positions::PositionIndex;
 use super::session::{OpenDocument, Session};
-use crate::analysis::editor::EditorHint;
+use crate::languages::interface::editor::EditorHint;
 use crate::span::Span;
 use gen_lsp_types::{InlayHint, InlayHintParams, Label, Tooltip};
 use lsp_server::Request;

@@ -5,8 +5,8 @@
 
 use super::positions::{PositionEncoding, PositionIndex};
 use super::text_edits::small_edits;
-use crate::analysis::editor::EditorHint;
 use crate::diagnostic::edit::Edit;
+use crate::languages::interface::editor::EditorHint;
 use crate::span::Span;
 use gen_lsp_types::{Diagnostic, Range, Uri};
 

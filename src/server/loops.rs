@@ -2,9 +2,9 @@
 //! incomplete while it is written.
 
 use super::syntax::DocumentSyntax;
-use crate::analysis::symbols::check_identifier;
+use crate::languages::interface::symbols::check_identifier;
+use crate::languages::interface::symbols::{Occurrence, Role, Symbol};
 use crate::span::Span;
-use crate::symbol::{Occurrence, Role, Symbol};
 use crate::syntax::literal::is_trivia;
 use crate::syntax::token::{Token, TokenKind};
 

@@ -9,8 +9,8 @@ use super::session::{DocumentContext, Session, SessionView};
 use super::sync;
 use super::syntax::DocumentSyntax;
 use crate::diagnostic::edit::{Edit, apply};
+use crate::languages::interface::symbols::{Occurrence, Role, Symbol};
 use crate::project::{FileEdits, FileOccurrences};
-use crate::symbol::{Occurrence, Role, Symbol};
 use crate::text::PathText;
 use gen_lsp_types::{
     DocumentHighlight, DocumentHighlightKind, DocumentHighlightParams, Location,

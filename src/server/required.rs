@@ -4,9 +4,9 @@
 use super::cursor_context::CursorContext;
 use super::session::DocumentContext;
 use super::syntax::DocumentSyntax;
-use crate::analysis::editor::CursorBlock;
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, Fix};
+use crate::languages::interface::editor::CursorBlock;
 use crate::messages::{
     invalid_fact, missing_argument, missing_attribute, missing_null_policy, too_few_blocks,
 };

@@ -3,8 +3,8 @@
 use super::positions::PositionIndex;
 use super::session::Session;
 use super::syntax::DocumentSyntax;
+use crate::languages::interface::symbols::Role;
 use crate::span::Span;
-use crate::symbol::Role;
 use crate::syntax::token::TokenKind;
 use gen_lsp_types::{
     Position, SemanticToken, SemanticTokens, SemanticTokensLegend, SemanticTokensParams,

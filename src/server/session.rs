@@ -8,8 +8,8 @@ use super::inlay_hints::HintRefresh;
 use super::last_valid::LastValid;
 use super::options::{ClientInfo, InitializeParams};
 use super::positions::PositionIndex;
-use crate::analysis::editor::EditorHint;
 use crate::config::ConfigChoice;
+use crate::languages::interface::editor::EditorHint;
 use crate::project::{Overrides, Project};
 use gen_lsp_types::{
     MessageType, Notification as _, ShowMessageNotification, ShowMessageParams,

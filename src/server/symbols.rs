@@ -3,8 +3,8 @@
 use super::positions::PositionIndex;
 use super::session::Session;
 use super::syntax::DocumentSyntax;
+use crate::languages::interface::symbols::Symbol;
 use crate::project::FileOccurrences;
-use crate::symbol::Symbol;
 use gen_lsp_types::{
     BaseSymbolInformation, DocumentSymbol, DocumentSymbolParams, DocumentSymbolResponse, Location,
     SymbolInformation, SymbolKind, Uri, WorkspaceSymbol, WorkspaceSymbolLocation,

@@ -1,7 +1,7 @@
 //! The tree of a document in native syntax, and what is at an offset.
 
 use super::session::DocumentContext;
-use crate::analysis::editor::CursorBlock;
+use crate::languages::interface::editor::CursorBlock;
 use crate::source::file_types::FileType;
 use crate::span::{Name, Span};
 use crate::syntax::document::Document;

@@ -5,8 +5,8 @@
 
 use super::{Overrides, Project};
 use crate::db::ParsedFile;
-use crate::lint_files::custom::BlockHeader;
-use crate::lint_files::migrations::{FILES, ItemChange, Migration, member_migrations};
+use crate::languages::lint_files::custom::BlockHeader;
+use crate::languages::lint_files::migrations::{FILES, ItemChange, Migration, member_migrations};
 use crate::providers::{
     CatalogOptions, DefinitionKind, MemberLeaf, ProviderCatalog, ProviderSchema, ProviderUpgrade,
     SchemaMember, flag,

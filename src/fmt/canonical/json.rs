@@ -8,7 +8,7 @@ use crate::config::FmtStyle;
 use crate::diagnostic::edit::{Edit, apply};
 use crate::fmt::layout::Scratch;
 use crate::fmt::{MAX_ROUNDS, apply_if_any};
-use crate::rootform::bodies::{SourceBody, bodies};
+use crate::languages::rootform::bodies::{SourceBody, bodies};
 use crate::schema::{Body, Value};
 use crate::sort;
 use crate::span::Span;

@@ -4,9 +4,9 @@
 use crate::diagnostic::edit::Edit;
 use crate::fmt::apply_if_any;
 use crate::fmt::document::TokenDocument;
-use crate::rootform::expression::parse_native;
-use crate::rootform::grammar::STRUCTURE;
-use crate::rootform::typing::MAX_BYTES;
+use crate::languages::rootform::expression::parse_native;
+use crate::languages::rootform::grammar::STRUCTURE;
+use crate::languages::rootform::typing::MAX_BYTES;
 use crate::schema::{BodyId, Value};
 use crate::sort;
 use crate::span::Span;

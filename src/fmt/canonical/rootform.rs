@@ -9,7 +9,7 @@ use super::value::{AttributeValue, LineJoining};
 use crate::config::FmtStyle;
 use crate::diagnostic::edit::Edit;
 use crate::fmt::document::TokenDocument;
-use crate::rootform::grammar::STRUCTURE;
+use crate::languages::rootform::grammar::STRUCTURE;
 use crate::schema::{BodyId, Value};
 use crate::syntax::literal::is_trivia;
 use crate::syntax::token::{Token, TokenKind};

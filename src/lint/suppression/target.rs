@@ -1,7 +1,7 @@
 //! The lints that the names in an `allow` comment refer to.
 
+use crate::languages::lint_files::custom::CustomLint;
 use crate::lint::{Group, LintDeclaration};
-use crate::lint_files::custom::CustomLint;
 use crate::lints;
 
 /// The lints that a name in an `allow` refers to.

@@ -11,7 +11,9 @@
 use super::{FixTarget, MigrationFixer};
 use crate::diagnostic::edit::Edit;
 use crate::diagnostic::refusal::{ItemProblem, MigrationRefusal};
-use crate::lint_files::migrations::{ItemChange, Migration};
+use crate::languages::lint_files::migrations::{ItemChange, Migration};
+use crate::languages::terraform::providers::SchemaFit;
+use crate::languages::terraform::typing::find_broken_rules;
 use crate::messages::{invalid_value, wrong_type};
 use crate::migration::error::{MigrationError, MigrationResult};
 use crate::migration::matching::condition_holds;
@@ -20,8 +22,6 @@ use crate::migration::setting::BlockSetting;
 use crate::migration::to_attribute::takes_objects;
 use crate::providers::{SchemaMember, flag};
 use crate::syntax::document::Node;
-use crate::terraform::providers::SchemaFit;
-use crate::terraform::typing::find_broken_rules;
 use crate::types::{Type, convert};
 use foldhash::HashSet;
 

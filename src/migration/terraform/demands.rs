@@ -6,11 +6,11 @@
 //! }
 //! ```
 
-use crate::lint_files::migrations::{Migration, provider_migrations};
+use crate::languages::lint_files::migrations::{Migration, provider_migrations};
+use crate::languages::terraform::pass::ModuleContext;
+use crate::languages::terraform::providers::SchemaFit;
 use crate::migration::matching::{MigrationMatch, migration_matches};
 use crate::sort;
-use crate::terraform::pass::ModuleContext;
-use crate::terraform::providers::SchemaFit;
 
 /// A setting to which a built-in migration of a new version applies.
 pub(crate) struct VersionDemand<'a> {

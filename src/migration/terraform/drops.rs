@@ -8,15 +8,15 @@
 use super::{FixTarget, MigrationFixer};
 use crate::diagnostic::edit::Edit;
 use crate::diagnostic::refusal::ItemProblem;
-use crate::lint_files::migrations::{ItemChange, ItemDestination};
+use crate::languages::lint_files::migrations::{ItemChange, ItemDestination};
+use crate::languages::terraform::model::Declaration;
+use crate::languages::terraform::origins::ValueOrigin;
 use crate::migration::error::{MigrationError, MigrationResult};
 use crate::migration::rewriter::{ItemRewriter, ItemRule};
 use crate::migration::setting::BlockSetting;
 use crate::sort;
 use crate::syntax::document::Node;
 use crate::syntax::fingerprint::Fingerprint;
-use crate::terraform::model::Declaration;
-use crate::terraform::origins::ValueOrigin;
 
 impl<'a> MigrationFixer<'a> {
     /// Returns the edits that remove the arguments with these `names` from the block of a setting.

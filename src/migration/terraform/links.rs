@@ -3,10 +3,10 @@
 //! The link of a companion is the argument that names that resource: `bucket = aws_s3_bucket.logs.id`.
 
 use super::split::ResourceSplit;
+use crate::languages::terraform::model::{Declaration, Module, SymbolKind};
+use crate::languages::terraform::pass::ModuleContext;
 use crate::syntax::document::{Node, ValueTree};
 use crate::syntax::parse::unwrapped;
-use crate::terraform::model::{Declaration, Module, SymbolKind};
-use crate::terraform::pass::ModuleContext;
 use foldhash::{HashMap, HashSet};
 use hcl_edit::expr::{Expression, TraversalOperator};
 use std::cell::RefCell;

@@ -9,13 +9,13 @@ use super::patch::EditsByFile;
 use super::test_files::MockFile;
 use crate::diagnostic::edit::Edit;
 use crate::diagnostic::refusal::TestProblem;
+use crate::languages::terraform::pass::is_written_by_hand;
 use crate::migration::error::MigrationResult;
 use crate::migration::item::start_of_indent;
 use crate::source::text::{indent_at, line_break};
 use crate::span::Span;
 use crate::syntax::document::{Node, ValueTree};
 use crate::syntax::parse::{key_name, unwrapped};
-use crate::terraform::pass::is_written_by_hand;
 use hcl_edit::expr::{Expression, Object};
 
 /// A mock or an override that gives values to a resource.

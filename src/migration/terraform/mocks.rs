@@ -17,11 +17,11 @@ use super::test_files::{MockFile, find_mock_files};
 use super::use_index::{attribute_names, selected_resource};
 use crate::diagnostic::edit::Edit;
 use crate::diagnostic::refusal::TestProblem;
+use crate::languages::terraform::identifiers::reference_names;
+use crate::languages::terraform::model::{Declaration, SymbolKind, module_directory};
 use crate::migration::error::MigrationResult;
 use crate::syntax::document::{BodyItems, Document, Node};
 use crate::syntax::selections::{SelectionChain, Selections};
-use crate::terraform::identifiers::reference_names;
-use crate::terraform::model::{Declaration, SymbolKind, module_directory};
 
 impl MigrationFixer<'_> {
     /// Returns the edits that make mocks set `new_name` to the value that they have at `path`.

@@ -6,10 +6,10 @@
 use super::links;
 use super::split::ResourceSplit;
 use crate::diagnostic::refusal::MigrationRefusal;
+use crate::languages::terraform::model::{Declaration, SymbolKind, callers};
+use crate::languages::terraform::pass::ModuleContext;
 use crate::migration::error::{MigrationError, MigrationResult};
 use crate::migration::setting::BlockSetting;
-use crate::terraform::model::{Declaration, SymbolKind, callers};
-use crate::terraform::pass::ModuleContext;
 use foldhash::HashSet;
 
 /// The dependency graph of a module, from each declaration to the declarations that depend on it.

@@ -15,7 +15,7 @@ use crate::diagnostic::edit::{Edit, are_disjoint};
 use crate::diagnostic::full::OtherFileEdits;
 use crate::diagnostic::refusal::{MigrationRefusal, Refusal};
 use crate::id::FileId;
-use crate::lint_files::migrations::Migration;
+use crate::languages::lint_files::migrations::Migration;
 use crate::migration::error::{MigrationError, MigrationResult};
 use crate::migration::in_place::fix_title;
 use crate::migration::rewriter::ItemRewriter;

@@ -7,7 +7,8 @@ use super::{FixTarget, MigrationFixer};
 use crate::diagnostic::edit::Edit;
 use crate::diagnostic::refusal::MigrationRefusal;
 use crate::id::FileId;
-use crate::lint_files::migrations::BodyChange;
+use crate::languages::lint_files::migrations::BodyChange;
+use crate::languages::terraform::model::{Declaration, SymbolKind};
 use crate::migration::error::{MigrationError, MigrationResult, OrUnusualForm};
 use crate::migration::rewriter::{ItemRewriter, ItemRule};
 use crate::migration::setting::BlockSetting;
@@ -15,7 +16,6 @@ use crate::providers::DefinitionKind;
 use crate::span::Span;
 use crate::syntax::parse::builtin_call;
 use crate::syntax::reach::visit_parts;
-use crate::terraform::model::{Declaration, SymbolKind};
 use crate::types::CollectionKind;
 use std::sync::Arc;
 

@@ -15,9 +15,11 @@ use super::{FixTarget, MigrationFixer};
 use crate::diagnostic::edit::Edit;
 use crate::diagnostic::refusal::{ItemProblem, MigrationRefusal};
 use crate::id::Id;
-use crate::lint_files::migrations::{
+use crate::languages::lint_files::migrations::{
     CompanionResource, ItemDestination, Migration, provider_migrations,
 };
+use crate::languages::terraform::ignore_changes::may_cover;
+use crate::languages::terraform::model::{Declaration, Repetition, SymbolKind};
 use crate::migration::body_edits::remove_items;
 use crate::migration::error::{MigrationError, MigrationResult, OrUnusualForm};
 use crate::migration::fragment::{BodyFragment, format_and_indent};
@@ -25,8 +27,6 @@ use crate::migration::item::{extent_with_comments, setting_name, span_after_name
 use crate::migration::rewriter::{ItemRewriter, ItemRule};
 use crate::migration::setting::{BlockSetting, check_not_set};
 use crate::syntax::document::Node;
-use crate::terraform::ignore_changes::may_cover;
-use crate::terraform::model::{Declaration, Repetition, SymbolKind};
 
 /// The meta-arguments that a companion copies from the old resource.
 const META_ARGUMENTS: [&str; 3] = ["count", "for_each", "provider"];

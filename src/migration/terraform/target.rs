@@ -1,14 +1,14 @@
 //! The code and the schema that the subject of a diagnostic stands for.
 
 use crate::diagnostic::full::DiagnosticSubject;
-use crate::lint_files::migrations::Migration;
+use crate::languages::lint_files::migrations::Migration;
+use crate::languages::terraform::model::Declaration;
+use crate::languages::terraform::pass::ModuleContext;
+use crate::languages::terraform::providers::BoundMember;
 use crate::messages::{deprecated_attribute, deprecated_block};
 use crate::migration::setting::BlockSetting;
 use crate::providers::SchemaMember;
 use crate::syntax::document::Node;
-use crate::terraform::model::Declaration;
-use crate::terraform::pass::ModuleContext;
-use crate::terraform::providers::BoundMember;
 
 /// What a fix migrates: a setting at any depth of a top-level block, or the type of that block.
 pub(super) struct FixTarget<'a> {

@@ -2,11 +2,11 @@
 
 use crate::db::{Derived, Files, ParsedFile, parent};
 use crate::diagnostic::refusal::{MigrationRefusal, TestProblem};
-use crate::migration::error::MigrationError;
-use crate::source::file_types::{FileType, Semantics};
-use crate::terraform::model::{
+use crate::languages::terraform::model::{
     FileReferences, Module, Role, callers, module_directory, reachable_directories,
 };
+use crate::migration::error::MigrationError;
+use crate::source::file_types::{FileType, Semantics};
 use crate::text::PathText;
 use foldhash::HashSet;
 use std::cell::LazyCell;

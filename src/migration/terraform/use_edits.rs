@@ -11,7 +11,7 @@ use super::use_index::check_module_readable;
 use super::{FixTarget, MigrationFixer};
 use crate::diagnostic::edit::Edit;
 use crate::diagnostic::refusal::MigrationRefusal;
-use crate::lint_files::migrations::Migration;
+use crate::languages::lint_files::migrations::Migration;
 use crate::migration::error::{MigrationError, MigrationResult};
 
 impl<'a> MigrationFixer<'a> {

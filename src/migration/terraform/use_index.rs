@@ -4,10 +4,12 @@
 
 use crate::diagnostic::refusal::MigrationRefusal;
 use crate::id::{DeclarationId, FileId};
+use crate::languages::terraform::model::{
+    Declaration, Module, ModuleSources, ReferencedAddress, SymbolKind,
+};
 use crate::migration::error::{MigrationError, MigrationResult};
 use crate::span::{Name, Span};
 use crate::syntax::selections::{SelectionChain, Selections};
-use crate::terraform::model::{Declaration, Module, ModuleSources, ReferencedAddress, SymbolKind};
 use foldhash::HashMap;
 use std::cell::RefCell;
 use std::rc::Rc;

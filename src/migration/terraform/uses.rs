@@ -17,6 +17,9 @@ use super::use_index::{NameUses, attribute_names, selected_resource, steps_after
 use crate::db::{Files, ParsedFile};
 use crate::diagnostic::refusal::MigrationRefusal;
 use crate::id::FileId;
+use crate::languages::terraform::model::{
+    Declaration, Module, SymbolKind, callers, local_calls, reachable_directories,
+};
 use crate::migration::error::{MigrationError, MigrationResult, OrUnusualForm};
 use crate::migration::item::selections_in;
 use crate::source::file_types::FileType;
@@ -24,9 +27,6 @@ use crate::span::{Name, Span};
 use crate::syntax::document::ValueTree;
 use crate::syntax::parse::unwrapped;
 use crate::syntax::selections::{SelectionChain, Selections, selections};
-use crate::terraform::model::{
-    Declaration, Module, SymbolKind, callers, local_calls, reachable_directories,
-};
 use crate::text::find_word;
 use hcl_edit::expr::TraversalOperator;
 use std::rc::Rc;

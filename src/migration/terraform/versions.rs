@@ -3,11 +3,11 @@
 use super::{FixTarget, MigrationFixer};
 use crate::db::Files;
 use crate::diagnostic::refusal::MigrationRefusal;
-use crate::lint_files::migrations::Migration;
+use crate::languages::lint_files::migrations::Migration;
+use crate::languages::terraform::model::{Module, callers, has_callers, reachable_directories};
+use crate::languages::terraform::providers::{LockedProviders, provider_usage};
+use crate::languages::terraform::purpose::may_rely_on_lock_file;
 use crate::migration::error::{MigrationError, MigrationResult};
-use crate::terraform::model::{Module, callers, has_callers, reachable_directories};
-use crate::terraform::providers::{LockedProviders, provider_usage};
-use crate::terraform::purpose::may_rely_on_lock_file;
 use crate::version::{Version, VersionConstraint};
 
 impl MigrationFixer<'_> {

@@ -1,6 +1,6 @@
 //! Groups the files to check by their units, such as Terraform modules, and orders the groups.
 
-use crate::analysis::Analyzer;
+use crate::languages::interface::Analyzer;
 use crate::sort;
 use foldhash::HashMap;
 use std::any::Any;

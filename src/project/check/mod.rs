@@ -10,9 +10,9 @@ mod unit_files;
 
 use super::Project;
 use super::file::CheckState;
-use crate::analysis::UnitReport;
 use crate::db::Storage;
-use crate::rootform::root::Root;
+use crate::languages::interface::UnitReport;
+use crate::languages::rootform::root::Root;
 use results::CheckedFile;
 use schedule::{FileOutcome, Scheduler};
 use std::path::{Path, PathBuf};
@@ -129,7 +129,7 @@ impl Project {
 
     /// Returns the dialects that contain requested files, with their directories.
     pub fn dialect_roots(&self) -> Vec<(PathBuf, Arc<Root>)> {
-        crate::rootform::analyzer::dialects(self.workspace.files())
+        crate::languages::rootform::analyzer::dialects(self.workspace.files())
     }
 
     /// Checks whether the other files of the units are known, unlike for standard input without a path.

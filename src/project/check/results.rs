@@ -6,11 +6,13 @@
 //! 2. A [`SingleCheck`] adds the summary of the file that the check of its unit reads. It can be freed after that check.
 //! 3. A [`CheckedFile`] adds the diagnostics from the unit, such as a `var.zone` that no file of the module declares.
 
-use crate::analysis::{Analyzer, FileReport, UnitFileSummary, UnitReport};
 use crate::db::{Derived, FileText, Files};
 use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::omission::{Omissions, SkipCause};
 use crate::diagnostic::{Assumptions, Diagnostic};
+use crate::languages::interface::{Analyzer, FileReport, UnitFileSummary, UnitReport};
+use crate::languages::terraform::purpose::VariableFileTemplate;
+use crate::languages::terraform::upgrade::UpgradeRun;
 use crate::lint::settings::FileLintSettings;
 use crate::lint::{Directives, is_error};
 use crate::messages::syntax_error;
@@ -18,8 +20,6 @@ use crate::project::not_hcl::{SkipCandidate, may_be_for_0_11};
 use crate::project::pinned::is_pinned;
 use crate::project::secrets::FileSecrets;
 use crate::source::file_types::Semantics;
-use crate::terraform::purpose::VariableFileTemplate;
-use crate::terraform::upgrade::UpgradeRun;
 use std::path::Path;
 use std::sync::Arc;
 

@@ -9,13 +9,13 @@ use super::batches::{
 };
 use super::results::{CheckedFile, SingleCheck};
 use crate::db::{FileText, Workspace};
+use crate::languages::terraform;
 use crate::project::discovery::RunScope;
 use crate::project::file::{CheckState, ProjectFile};
 use crate::project::skipped::FileSkip;
 use crate::project::threads::{MAX_SEQUENTIAL_ITEMS, Threads};
 use crate::project::{Problem, Project, analyzers};
 use crate::sort;
-use crate::terraform;
 use foldhash::HashMap;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::path::Path;

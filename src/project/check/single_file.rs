@@ -1,25 +1,25 @@
 //! The checks that need no other file: built-in lints, custom lints, migrations and the formatter.
 
 use super::results::{FileCheck, SingleCheck};
-use crate::analysis::{Analyzer, FileReport};
 use crate::config::LoadedConfig;
 use crate::db::{Derived, Files, ParsedFile};
 use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::omission::Omissions;
+use crate::languages::interface::{Analyzer, FileReport};
+use crate::languages::lint_files::custom::{BlockSchema, CustomCheck, RecordedValues};
+use crate::languages::rootform::analyzer::check_file_name;
+use crate::languages::terraform::purpose::VariableFileTemplate;
 use crate::lint::settings::FileLintSettings;
 use crate::lint::{Directives, check_file};
-use crate::lint_files::custom::{BlockSchema, CustomCheck, RecordedValues};
 use crate::messages::interpolation_only;
 use crate::migration;
 use crate::project::format::check_formatting;
 use crate::project::{RunOptions, analyzers};
-use crate::rootform::analyzer::check_file_name;
 use crate::schema::find::Subject;
 use crate::schema::{BodyId, Schema};
 use crate::source::file_types::{FileType, Semantics};
 use crate::syntax::document::Document;
 use crate::syntax::generated::is_markdown_marked_as_generated;
-use crate::terraform::purpose::VariableFileTemplate;
 use crate::types::StepBudget;
 use std::mem;
 use std::path::Path;

@@ -2,8 +2,8 @@
 //!
 //! An attachment is a file of a unit that a search for HCL files does not find, such as `.terraform.lock.hcl`.
 
-use crate::analysis::UnitReport;
 use crate::db::FileText;
+use crate::languages::interface::UnitReport;
 use crate::project::discovery::discover::{LeavesOut, discover};
 use crate::project::discovery::walk::without_leading_dot;
 use crate::project::file::{ChangeEffect, FilePurpose};

@@ -6,6 +6,10 @@
 
 use crate::db::ParsedFile;
 use crate::diagnostic::omission::{OmissionKind, OmissionReason};
+use crate::languages::terraform::analyzer::{
+    may_concern_other_units, may_lack_values, spans_depending_on_inputs,
+};
+use crate::languages::terraform::model::Role;
 use crate::lint::{Group, LintDeclaration, ReportedFor};
 use crate::lints::{missing_required_version, unpinned_provider};
 use crate::messages::{invalid_schema, legacy_file_name, unresolved_schema};
@@ -14,10 +18,6 @@ use crate::project::check::results::CheckedFile;
 use crate::project::file::ProjectFile;
 use crate::source::file_types::{Family, Semantics};
 use crate::span::{Span, overlapping};
-use crate::terraform::analyzer::{
-    may_concern_other_units, may_lack_values, spans_depending_on_inputs,
-};
-use crate::terraform::model::Role;
 use std::cell::OnceCell;
 use std::path::Path;
 

@@ -2,6 +2,7 @@
 
 use super::unused_settings::find_unused_settings;
 use crate::diagnostic::omission::{Omission, OmissionKind, OmissionReason, UncheckedInputs};
+use crate::languages::terraform::model::Module;
 use crate::project::discovery::discover::by_path;
 use crate::project::file::{CheckState, ProjectFile};
 use crate::project::graph::{modules_behind, modules_with_values_in};
@@ -9,7 +10,6 @@ use crate::project::{Project, analyzers};
 use crate::sort;
 use crate::source::file_types::{FileType, Semantics};
 use crate::source::path::is_hidden;
-use crate::terraform::model::Module;
 use crate::text::PathText;
 use foldhash::HashSet;
 use std::collections::BTreeSet;

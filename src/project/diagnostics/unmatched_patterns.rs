@@ -4,8 +4,8 @@
 use crate::config::LoadedConfig;
 use crate::db::{Files, ParsedFile};
 use crate::diagnostic::omission::{OmissionReason, PatternOwner, UnusedSetting};
+use crate::languages::lint_files::custom::{BlockPattern, CustomLint};
 use crate::lint::custom::{CustomLints, lint_file_grammar};
-use crate::lint_files::custom::{BlockPattern, CustomLint};
 use crate::project::file::ProjectFile;
 use crate::project::{Project, analyzers};
 use crate::schema::{BodyId, Schema};

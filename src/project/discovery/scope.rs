@@ -4,8 +4,8 @@ use super::discover::{self, FileEntry, LeavesOut, SearchBounds, SearchOutcome, d
 use super::error::{Problem, ProblemKind};
 use super::unrelated::has_other_format;
 use crate::db::{EntryKind, Workspace, parent};
+use crate::languages::rootform::analyzer::is_confined;
 use crate::project::{Overrides, RunOptions};
-use crate::rootform::analyzer::is_confined;
 use crate::source::file_types::FileType;
 use foldhash::HashSet;
 use std::ffi::OsStr;

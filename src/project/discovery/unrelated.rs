@@ -4,8 +4,8 @@
 use super::RunScope;
 use super::discover::FileEntry;
 use crate::db::{ParsedFile, Workspace};
+use crate::languages::rootform::analyzer::may_be_source;
 use crate::project::analyzers;
-use crate::rootform::analyzer::may_be_source;
 use crate::schema::find::Subject;
 use crate::source::file_types::{self, FileType, Semantics};
 use crate::syntax::token::TokenKind;

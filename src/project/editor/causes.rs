@@ -10,10 +10,10 @@
 
 use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::{Level, Related};
+use crate::languages::terraform::model::Role;
 use crate::project::Project;
 use crate::project::file::ProjectFile;
 use crate::span::Span;
-use crate::terraform::model::Role;
 use std::path::Path;
 
 /// A diagnostic in another file, which a value in a variable file causes.

@@ -16,20 +16,20 @@ use super::file::{FileDiagnostics, FilePurpose, FullDiagnostics, ProjectFile, in
 use super::fix::fixer::ProjectFixer;
 use super::fix::{FixFormatting, FixSelection, FixSource, format_fixed};
 use super::{Project, analyzers};
-use crate::analysis::Analyzer;
-use crate::analysis::editor::{BasicEditor, CursorBlock, EditorCursor, LanguageEditor};
 use crate::config::{FILE_NAME, FmtSettings, FmtStyle, SortedBlockTypes};
 use crate::db::ParsedFile;
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, Safety, apply};
 use crate::fmt::{Formatted, Formatter};
+use crate::languages::interface::Analyzer;
+use crate::languages::interface::editor::{BasicEditor, CursorBlock, EditorCursor, LanguageEditor};
+use crate::languages::terraform::copies::is_downloaded_module;
 use crate::lint::fix::apply_fixes;
 use crate::lint::{custom, is_syntax_error, suppress_any};
 use crate::schema::{BodyId, Schema};
 use crate::source::file_types::{FileType, is_template};
 use crate::span::Span;
 use crate::syntax::document::{Document, Node};
-use crate::terraform::copies::is_downloaded_module;
 use std::mem;
 use std::path::{Path, PathBuf};
 

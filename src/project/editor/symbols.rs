@@ -1,11 +1,13 @@
 //! The requests of an editor about symbols: their definitions, their references, and renaming them.
 
-use crate::analysis::symbols::{SymbolRename, SymbolUses, home, occurrences, unit_members};
 use crate::db::ParsedFile;
 use crate::diagnostic::edit::Edit;
+use crate::languages::interface::symbols::{Occurrence, Role, Symbol};
+use crate::languages::interface::symbols::{
+    SymbolRename, SymbolUses, home, occurrences, unit_members,
+};
+use crate::languages::terraform::copies::is_downloaded_module;
 use crate::project::{Project, analyzers};
-use crate::symbol::{Occurrence, Role, Symbol};
-use crate::terraform::copies::is_downloaded_module;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 

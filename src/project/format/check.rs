@@ -6,9 +6,9 @@ use crate::db::{Files, ParsedFile};
 use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::omission::{OmissionKind, OmissionReason, Omissions, SkipCause};
 use crate::fmt::{Formatted, Formatter};
+use crate::languages::terraform::purpose::VariableFileTemplate;
 use crate::report::unformatted;
 use crate::source::file_types::FileType;
-use crate::terraform::purpose::VariableFileTemplate;
 use std::cell::RefCell;
 use std::path::Path;
 

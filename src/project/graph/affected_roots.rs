@@ -11,11 +11,13 @@ use super::changed_file::{ChangedFile, ChangedFiles, FileCategory};
 use super::removed_roots::{find_removed_roots, has_code};
 use super::roots::{ReachedRoots, RootIndex};
 use crate::db::{Files, parent};
+use crate::languages::terraform::editor::nearest_module;
+use crate::languages::terraform::environments::listing::{
+    AffectingFile, EnvironmentOverview, FileUse,
+};
+use crate::languages::terraform::environments::overview::is_uncalled_library;
+use crate::languages::terraform::model::{Module, Role, SymbolKind};
 use crate::project::discover::belongs_to_tool;
-use crate::terraform::editor::nearest_module;
-use crate::terraform::environments::listing::{AffectingFile, EnvironmentOverview, FileUse};
-use crate::terraform::environments::overview::is_uncalled_library;
-use crate::terraform::model::{Module, Role, SymbolKind};
 use crate::text::PathText;
 use serde::Serialize;
 use std::collections::{BTreeMap, BTreeSet};

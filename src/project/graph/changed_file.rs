@@ -1,11 +1,11 @@
 //! The files of a change, and the edges that lead to them.
 
-use crate::analysis::{EdgeReason, UnitEdge};
 use crate::config::FILE_NAME;
 use crate::db::{Files, parent};
-use crate::terraform::environments::value_files::is_loaded_automatically;
-use crate::terraform::model::{FileDefinitions, Role};
-use crate::terraform::providers::LOCK_FILE;
+use crate::languages::interface::{EdgeReason, UnitEdge};
+use crate::languages::terraform::environments::value_files::is_loaded_automatically;
+use crate::languages::terraform::model::{FileDefinitions, Role};
+use crate::languages::terraform::providers::LOCK_FILE;
 use crate::text::PathText;
 use crate::types::{is_gap, known_parts};
 use std::collections::{BTreeMap, BTreeSet};

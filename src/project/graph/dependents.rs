@@ -1,13 +1,13 @@
 //! The graph backwards: the units whose checks a changed file can break.
 
 use super::{modules_behind, modules_with_values_in};
-use crate::analysis::{Analyzer, EdgeReason, UnitEdge};
 use crate::config::FILE_NAME;
 use crate::db::{Files, parent};
+use crate::languages::interface::{Analyzer, EdgeReason, UnitEdge};
+use crate::languages::terraform::edges::receivers_of_outputs;
 use crate::project::analyzers;
 use crate::project::check::results::CheckedFile;
 use crate::source::file_types::{FileType, Semantics};
-use crate::terraform::edges::receivers_of_outputs;
 use foldhash::{HashMap, HashSet};
 use std::any::Any;
 use std::collections::BTreeSet;

@@ -14,10 +14,10 @@ mod roots;
 
 pub(super) use dependents::{UnitGraph, may_be_read_as_data, with_removed_directories};
 
-use crate::analysis::{EdgeReason, UnitEdge};
 use crate::db::Files;
-use crate::terraform::edges::call_edges;
-use crate::terraform::environments::declared::find_all_file_users;
+use crate::languages::interface::{EdgeReason, UnitEdge};
+use crate::languages::terraform::edges::call_edges;
+use crate::languages::terraform::environments::declared::find_all_file_users;
 use indexmap::IndexSet;
 use std::path::{Path, PathBuf};
 

@@ -4,15 +4,16 @@
 
 use super::changed_file::FileCategory;
 use super::modules_behind;
-use crate::analysis::{EdgeReason, PathCollector, UnitEdge};
 use crate::db::{Derived, Files, SMALL_FILE, parent};
+use crate::languages::interface::{EdgeReason, PathCollector, UnitEdge};
+use crate::languages::terraform;
+use crate::languages::terraform::edges::ModulePaths;
+use crate::languages::terraform::model::Role;
+use crate::languages::terragrunt;
 use crate::source::path::{absolute, is_within};
-use crate::terraform::edges::ModulePaths;
-use crate::terraform::model::Role;
 use crate::text::PathText;
 use crate::types::partial::UNKNOWN_TEXT;
 use crate::types::{NoScope, TemplateFile, is_gap, known_parts};
-use crate::{terraform, terragrunt};
 use indexmap::IndexSet;
 use std::collections::BTreeSet;
 use std::ffi::OsStr;

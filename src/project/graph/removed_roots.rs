@@ -6,9 +6,9 @@
 use super::changed_file::{ChangedFiles, FileCategory};
 use super::roots::RootIndex;
 use crate::db::{EntryKind, Files, Listing, parent};
-use crate::terraform::model::Role;
-use crate::terraform::providers::LOCK_FILE;
-use crate::terraform::purpose::is_deployed_in_place;
+use crate::languages::terraform::model::Role;
+use crate::languages::terraform::providers::LOCK_FILE;
+use crate::languages::terraform::purpose::is_deployed_in_place;
 use foldhash::HashMap;
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;

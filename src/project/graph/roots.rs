@@ -2,13 +2,13 @@
 
 use super::changed_file::{ChangedFile, ChangedFiles, FileCategory};
 use super::plan_edges::edges_of_plan;
-use crate::analysis::{EdgeReason, UnitEdge};
 use crate::db::{Files, parent};
+use crate::languages::interface::{EdgeReason, UnitEdge};
+use crate::languages::terraform::environments::listing::{AffectingFile, FileUse};
+use crate::languages::terraform::environments::overview::{can_be_planned, missing_variables};
+use crate::languages::terraform::model::Module;
 use crate::project::discover::belongs_to_tool;
 use crate::source::path::is_hidden;
-use crate::terraform::environments::listing::{AffectingFile, FileUse};
-use crate::terraform::environments::overview::{can_be_planned, missing_variables};
-use crate::terraform::model::Module;
 use foldhash::HashMap;
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Bound;

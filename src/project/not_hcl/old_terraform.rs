@@ -1,11 +1,13 @@
 //! Recognizes modules for Terraform 0.11, which reads HCL 1. That version rejects code that fixes and the
 //! formatter write, such as `var.a` in place of `"${var.a}"`.
 
-use crate::analysis::FileReport;
 use crate::db::{Derived, Files, parent};
+use crate::languages::interface::FileReport;
+use crate::languages::terraform::model::{
+    FileDefinitions, VersionText, module_paths, pinned_version,
+};
 use crate::source::file_types::Semantics;
 use crate::syntax::hcl1;
-use crate::terraform::model::{FileDefinitions, VersionText, module_paths, pinned_version};
 use crate::version::VersionConstraint;
 use std::path::Path;
 

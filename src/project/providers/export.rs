@@ -1,10 +1,10 @@
 //! Reads the output of `terraform providers schema -json`, for `rf providers --save`.
 
+use crate::languages::terraform::providers::save::SchemaFile;
 use crate::project::Project;
 use crate::providers::InvalidExport;
 use crate::providers::saved::split_export;
 use crate::source::{Source, describe_io_error};
-use crate::terraform::providers::save::SchemaFile;
 use crate::text::PathText;
 use std::collections::BTreeMap;
 use std::path::Path;

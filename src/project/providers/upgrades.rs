@@ -17,7 +17,7 @@ pub(crate) struct MissedProviders {
 impl Project {
     /// Returns the upgrades that [`Self::load_providers`] has got, with their complete names and versions.
     pub(crate) fn upgrades(&self) -> &[ProviderUpgrade] {
-        crate::terraform::upgrade::upgrades(self.workspace.files())
+        crate::languages::terraform::upgrade::upgrades(self.workspace.files())
     }
 
     /// Returns the first upgrade of a provider that an earlier upgrade names too.

@@ -3,7 +3,7 @@
 //!
 //! | In | Hidden |
 //! | --- | --- |
-//! | any file | the values that its schema or [its language](crate::analysis::Analyzer::secrets) calls secret |
+//! | any file | the values that its schema or [its language](crate::languages::interface::Analyzer::secrets) calls secret |
 //! | a text after fixes | also the literals that were secret before them, wherever they are now |
 //! | `rf-lint.toml` | the values of `variables` |
 //! | a [confidential](Files::is_confidential) file | all values, unless it is code that users have asked to check |
@@ -21,18 +21,18 @@ pub(super) use redactor::Redactor;
 
 use super::file::ProjectFile;
 use super::{Project, analyzers};
-use crate::analysis::FileReport;
 use crate::db::{Derived, Files, ParsedFile, is_version_file, parent};
 use crate::diagnostic::redact::hide_related_labels;
 use crate::diagnostic::{Diagnostic, RelatedFile};
+use crate::languages::interface::FileReport;
+use crate::languages::terraform::analyzer::secrets_in_other_file;
+use crate::languages::terraform::purpose::has_variable_file_name;
 use crate::lint::is_syntax_error;
 use crate::source::file_types::FileType;
 use crate::source::is_outside;
 use crate::source::path::in_current_directory;
 use crate::span::{Span, merged};
 use crate::syntax::named_values::literal_arguments;
-use crate::terraform::analyzer::secrets_in_other_file;
-use crate::terraform::purpose::has_variable_file_name;
 use literals::revealing_parts;
 use std::path::Path;
 use std::sync::Arc;

@@ -8,16 +8,16 @@
 use super::steps::UpgradeStep;
 use crate::db::{Files, parent};
 use crate::diagnostic::omission::{OmissionReason, SchemaLimit};
+use crate::languages::lint_files::migrations::provider_migrations;
+use crate::languages::terraform::model::{
+    Module, ModuleDirectories, ModuleSources, callers, reachable_directories,
+};
+use crate::languages::terraform::upgrade::{UpgradeRun, release_needed_by_fix};
 use crate::lint::is_error;
-use crate::lint_files::migrations::provider_migrations;
 use crate::migration::release_needed_by;
 use crate::project::Project;
 use crate::providers::{ProviderUpgrade, schema_address};
 use crate::span::Span;
-use crate::terraform::model::{
-    Module, ModuleDirectories, ModuleSources, callers, reachable_directories,
-};
-use crate::terraform::upgrade::{UpgradeRun, release_needed_by_fix};
 use crate::version::Version;
 use foldhash::HashSet;
 use std::path::{Path, PathBuf};

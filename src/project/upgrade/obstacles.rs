@@ -1,26 +1,26 @@
 //! The code that stops an upgrade, but that `rf` cannot change: installed modules, files that Terragrunt generates, and
 //! the providers of tests.
 
-use crate::analysis::Analyzer;
 use crate::db::{Files, parent};
 use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::refusal::UpgradeRefusal;
 use crate::diagnostic::{Diagnostic, Location};
+use crate::languages::interface::Analyzer;
+use crate::languages::terraform::analyzer::Terraform;
+use crate::languages::terraform::deployment::{GeneratedSource, orchestrator};
+use crate::languages::terraform::model::{
+    Declaration, Module, ModuleSources, Role, SymbolKind, VersionDemand, child_directories,
+    reachable_directories,
+};
+use crate::languages::terraform::upgrade::{
+    UpgradeRun, check_generated, excludes_new_version, is_about_upgrade, upgrades,
+};
 use crate::lint::is_of_error_lint;
 use crate::messages::{invalid_version, syntax_error};
 use crate::project::Project;
 use crate::providers::ProviderUpgrade;
 use crate::span::Span;
 use crate::syntax::document::Node;
-use crate::terraform::analyzer::Terraform;
-use crate::terraform::deployment::{GeneratedSource, orchestrator};
-use crate::terraform::model::{
-    Declaration, Module, ModuleSources, Role, SymbolKind, VersionDemand, child_directories,
-    reachable_directories,
-};
-use crate::terraform::upgrade::{
-    UpgradeRun, check_generated, excludes_new_version, is_about_upgrade, upgrades,
-};
 use crate::text::PathText;
 use crate::text::{counted, find_word};
 use foldhash::HashSet;

@@ -2,12 +2,12 @@
 
 use super::UpgradeOutcome;
 use crate::diagnostic::omission::{Omission, OmissionKind, UncheckedUpgradeStep};
-use crate::lint_files::migrations::provider_migrations;
+use crate::languages::lint_files::migrations::provider_migrations;
+use crate::languages::terraform::providers::RootVersion;
+use crate::languages::terraform::upgrade::crosses_major;
 use crate::project::Project;
 use crate::providers::ProviderUpgrade;
 use crate::sort;
-use crate::terraform::providers::RootVersion;
-use crate::terraform::upgrade::crosses_major;
 use std::path::PathBuf;
 
 impl UpgradeOutcome {

@@ -1,9 +1,9 @@
 //! The result of an upgrade: its fixes, and the facts that its summary needs.
 
 use super::leftovers::EarlierDiagnostics;
+use crate::languages::terraform::upgrade::UpgradeRun;
 use crate::project::{Fixes, Project};
 use crate::providers::ProviderUpgrade;
-use crate::terraform::upgrade::UpgradeRun;
 use std::collections::BTreeSet;
 use std::path::PathBuf;
 

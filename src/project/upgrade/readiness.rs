@@ -9,13 +9,13 @@
 use crate::db::{Files, Listing, parent};
 use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::refusal::WaitReason;
+use crate::languages::terraform::edges::call_edges;
+use crate::languages::terraform::model::{Declaration, Module, SymbolKind};
+use crate::languages::terraform::providers::RootVersion;
+use crate::languages::terraform::upgrade::{UpgradeRun, is_about_upgrade, roots_before};
 use crate::project::Project;
 use crate::project::file::{FilePurpose, ProjectFile};
 use crate::providers::ProviderUpgrade;
-use crate::terraform::edges::call_edges;
-use crate::terraform::model::{Declaration, Module, SymbolKind};
-use crate::terraform::providers::RootVersion;
-use crate::terraform::upgrade::{UpgradeRun, is_about_upgrade, roots_before};
 use crate::text::PathText;
 use foldhash::HashMap;
 use std::collections::BTreeSet;

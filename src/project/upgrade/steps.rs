@@ -2,10 +2,10 @@
 //!
 //! For `aws=4..6`, the code is first migrated to version 5, and then to version 6.
 
-use crate::lint_files::migrations::provider_migrations;
+use crate::languages::lint_files::migrations::provider_migrations;
+use crate::languages::terraform::upgrade::UpgradeRun;
 use crate::project::Project;
 use crate::providers::ProviderUpgrade;
-use crate::terraform::upgrade::UpgradeRun;
 
 /// The versions of providers that the code is migrated to at the same time.
 pub(super) struct UpgradeStep {

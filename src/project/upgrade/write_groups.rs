@@ -1,11 +1,11 @@
 //! Decides which of the files that an upgrade has changed are written together.
 
 use crate::db::parent;
-use crate::project::fix::write::UpgradedFile;
-use crate::project::{Change, Project};
-use crate::terraform::model::{
+use crate::languages::terraform::model::{
     Module, ModuleDirectories, callers, local_calls, reachable_directories,
 };
+use crate::project::fix::write::UpgradedFile;
+use crate::project::{Change, Project};
 use foldhash::HashMap;
 use std::path::{Path, PathBuf};
 

@@ -10,7 +10,7 @@ pub(super) use results::render;
 use super::Root;
 use super::list::{DiagnosticList, to_json};
 use super::omissions::{self, OmissionNotice};
-use crate::lint_files::custom::CustomLint;
+use crate::languages::lint_files::custom::CustomLint;
 use objects::{
     ArtifactLocation, NotificationProperties, PhysicalLocation, SarifInvocation, SarifLocation,
     SarifMessage, SarifNotification,

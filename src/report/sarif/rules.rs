@@ -3,8 +3,8 @@
 use super::objects::{
     MultiformatMessage, ReportingConfiguration, ReportingDescriptor, RuleProperties, SarifText,
 };
+use crate::languages::lint_files::custom::CustomLint;
 use crate::lint::{Level, LintDeclaration};
-use crate::lint_files::custom::CustomLint;
 use crate::lints;
 use crate::report::list::to_json;
 use crate::report::{unchecked, unformatted};

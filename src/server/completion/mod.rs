@@ -8,7 +8,7 @@ use super::cursor_context::CursorContext;
 use super::markup::DocsFormat;
 use super::session::Session;
 use super::syntax::DocumentSyntax;
-use crate::analysis::editor::ForeignNames;
+use crate::languages::interface::editor::ForeignNames;
 use crate::lint::known_names;
 use crate::sort;
 use crate::span::Span;

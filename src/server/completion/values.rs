@@ -1,7 +1,7 @@
 //! Completion in the value of an attribute: constants, references, keywords and functions.
 
 use super::{Completion, Completions, TextFormat, fields, is_word_char};
-use crate::analysis::editor::CursorArgument;
+use crate::languages::interface::editor::CursorArgument;
 use crate::schema::bundle::literal;
 use crate::schema::types::Type;
 use crate::schema::{Attribute, Item, Value};

@@ -13,13 +13,13 @@
 use super::{HoverText, abridged, code_block, type_name};
 use crate::diagnostic::HIDDEN;
 use crate::eval;
+use crate::languages::interface::symbols::Symbol;
 use crate::project::FileOccurrences;
 use crate::schema::evaluate::value_of;
 use crate::server::cursor_context::CursorContext;
 use crate::server::session::DocumentContext;
 use crate::server::syntax::DocumentSyntax;
 use crate::span::Span;
-use crate::symbol::Symbol;
 use crate::syntax::document::ValueRef;
 use crate::syntax::literal::span_of;
 use crate::syntax::token::Token;

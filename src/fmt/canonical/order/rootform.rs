@@ -2,7 +2,7 @@
 
 use super::{BodyOrder, SortKey};
 use crate::fmt::document::TokenDocument;
-use crate::rootform::grammar::STRUCTURE;
+use crate::languages::rootform::grammar::STRUCTURE;
 use crate::schema::Body;
 
 /// The attributes of an emission that may also follow its `match` block.

@@ -3,7 +3,7 @@
 use super::{BodyShape, ItemShape, UNKNOWN_RANK};
 use crate::fmt::canonical::json::{expression_in, is_comment, values_in};
 use crate::fmt::canonical::meaning::ValueMeaning;
-use crate::rootform::grammar::STRUCTURE;
+use crate::languages::rootform::grammar::STRUCTURE;
 use crate::schema::{Body, BodyId, Value};
 use crate::syntax::document::{BodyRef, Document, Item};
 use crate::syntax::json;

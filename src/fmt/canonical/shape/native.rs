@@ -5,7 +5,7 @@ use crate::fmt::canonical::meaning::ValueMeaning;
 use crate::fmt::canonical::value::span_if_any;
 use crate::fmt::document::TokenDocument;
 use crate::fmt::gap::{BodyItem, BodyItems, line_end};
-use crate::rootform::grammar::STRUCTURE;
+use crate::languages::rootform::grammar::STRUCTURE;
 use crate::schema::Body;
 use crate::syntax::literal::is_trivia;
 use crate::syntax::token::{Token, TokenKind};

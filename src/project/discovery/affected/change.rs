@@ -3,15 +3,15 @@
 use crate::db::{Files, parent};
 use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::{Diagnostic, Severity};
+use crate::languages::terraform::editor::nearest_module;
+use crate::languages::terraform::model::{Role, callers, module_directory, reachable_directories};
+use crate::languages::terraform::reporter::ENOUGH_RELATED;
 use crate::lints::{dropped_attribute, missing_argument, unknown_argument, unknown_symbol};
 use crate::project::check::results::CheckedFile;
 use crate::project::file::ProjectFile;
 use crate::project::graph::{may_be_read_as_data, with_removed_directories};
 use crate::project::{Project, analyzers};
 use crate::source::file_types::{FileType, Semantics};
-use crate::terraform::editor::nearest_module;
-use crate::terraform::model::{Role, callers, module_directory, reachable_directories};
-use crate::terraform::reporter::ENOUGH_RELATED;
 use foldhash::HashSet;
 use std::path::{Path, PathBuf};
 

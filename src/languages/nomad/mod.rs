@@ -1,0 +1,199 @@
+//! Job specifications of Nomad. A mistake that only a server rejects is a warning.
+
+mod groups;
+
+use crate::db::ParsedFile;
+use crate::diagnostic::omission::{OmissionKind, OmissionReason};
+use crate::diagnostic::{Diagnostic, Severity};
+use crate::languages::table_checker::{
+    AttributeCall, COMMON_FUNCTIONS, DiagnosticFilter, DuplicateScope, LOCAL, TableChecker,
+    TableItem, ToolLanguage, ToolRules, VARIABLE, failure, functions, is_default,
+};
+use crate::messages::{
+    duplicate_block, duplicate_labels, invalid_type, missing_attribute, non_constant_value,
+    out_of_bounds, value_not_permitted,
+};
+use crate::schema::built_in::BuiltIn;
+use crate::source::file_types::{Family, FileType};
+use crate::suggest::similar_name;
+use crate::syntax::document::Node;
+use crate::types::{CollectionKind, ResolvedSymbol, Type, TypeProblem, ValueReference};
+use std::path::Path;
+use std::sync::LazyLock;
+
+pub(crate) static NOMAD: ToolLanguage = ToolLanguage {
+    language: "nomad",
+    family: Family::Nomad,
+    schema: BuiltIn::new(include_str!("nomad.schema.hcl")),
+    functions: LazyLock::new(|| functions(&[COMMON_FUNCTIONS, include_str!("functions.txt")])),
+    kinds: &[&VARIABLE, &LOCAL],
+    durations: &[
+        "connect_timeout",
+        "delay",
+        "grace",
+        "health_timeout",
+        "healthy_deadline",
+        "interval",
+        "kill_timeout",
+        "lost_after",
+        "max",
+        "max_client_disconnect",
+        "max_delay",
+        "max_run_duration",
+        "min",
+        "min_healthy_time",
+        "progress_deadline",
+        "shutdown_delay",
+        "splay",
+        "stagger",
+        "stop_after_client_disconnect",
+        "stop_on_client_after",
+        "timeout",
+        "ttl",
+    ],
+    reads_directory: false,
+    rules: &NomadRules,
+};
+
+/// The usual types of blocks in a file with a job, or with a part of a job.
+const JOB_BLOCKS: [&str; 5] = ["job", "group", "task", "variable", "locals"];
+
+/// The lints for the mistakes that `nomad job validate` leaves to a server.
+const CHECKED_BY_SERVER: [&str; 3] =
+    [value_not_permitted::NAME, out_of_bounds::NAME, duplicate_labels::NAME];
+
+struct NomadRules;
+
+impl ToolRules for NomadRules {
+    /// Agents, volumes and variable files use the same extensions as jobs, and other programs have `job` blocks too.
+    fn describes(&self, path: &Path, file: &ParsedFile) -> bool {
+        let Some(document) = file.document() else { return false };
+        let mut blocks = document.top_level().iter().filter(|item| item.is_block());
+
+        // If only the content has suggested Nomad, the file needs an item that is typical of a job.
+        if FileType::of(path) != file.file_type {
+            let is_part_of_job =
+                |item: Node<'_>| matches!(&*item.name(), "group" | "task" | "datacenters");
+            return blocks.any(|block| block.items().iter().any(is_part_of_job));
+        }
+
+        // In a new file, the user may only have typed the first word.
+        let is_new = file.text.trim().chars().all(char::is_alphabetic);
+        is_new || blocks.any(|block| similar_name(&block.name(), &JOB_BLOCKS).is_some())
+    }
+
+    fn resolve<'a>(
+        &self,
+        checker: &mut TableChecker<'a>,
+        attribute: TableItem<'a>,
+        reference: &ValueReference<'_>,
+        problems: &mut Vec<TypeProblem>,
+    ) -> Option<ResolvedSymbol> {
+        if is_default(attribute) {
+            return Some(checker.resolve_in_default(attribute, reference, problems));
+        }
+
+        match reference.root {
+            "var" | "local" => None,
+            // Other names, such as `${NOMAD_PORT_http}`, stay in the job as text.
+            _ => Some(ResolvedSymbol::UNKNOWN),
+        }
+    }
+
+    /// A default cannot call any function.
+    fn check_function_call<'a>(
+        &self,
+        _: &mut TableChecker<'a>,
+        call: AttributeCall<'_, 'a>,
+        problems: &mut Vec<TypeProblem>,
+    ) -> bool {
+        if !is_default(call.attribute) {
+            return false;
+        }
+
+        let name = call.attribute.name();
+        problems.push(failure(non_constant_value::call(call.span, name)));
+        true
+    }
+
+    fn check(&self, checker: &mut TableChecker<'_>) {
+        checker.check_duplicates(DuplicateScope::File);
+        // Nomad 1.11 rejects other messages, but 2.0.5 accepts them.
+        checker.require_sentences(Severity::Warning);
+        checker.reject_optional(invalid_type::no_optional);
+
+        for group in checker.unit.select("job.group") {
+            groups::check(checker, group);
+        }
+        list_driver_settings(checker);
+
+        for block in checker.unit.all().filter(|item| item.body.is_some()) {
+            match block.name() {
+                "env" | "meta" | "canary_meta" | "tagged_addresses" | "options" | "headers" => {
+                    check_map(checker, block, &Type::STRING);
+                }
+                "header" => {
+                    check_map(
+                        checker,
+                        block,
+                        &Type::collection(CollectionKind::List, Type::STRING),
+                    );
+                }
+                _ => {}
+            }
+        }
+    }
+
+    fn diagnostic_filter<'a>(&self, _: &TableChecker<'a>) -> DiagnosticFilter<'a> {
+        Box::new(filter_diagnostic)
+    }
+}
+
+/// Drops a diagnostic if Nomad accepts the code, and makes it a warning if only a server rejects the code.
+fn filter_diagnostic(item: Option<TableItem<'_>>, diagnostic: Diagnostic) -> Option<Diagnostic> {
+    // An empty string selects the default.
+    if diagnostic.lint == value_not_permitted::NAME
+        && item.is_some_and(|item| item.node.text(diagnostic.span) == "\"\"")
+    {
+        return None;
+    }
+
+    let is_incomplete_task = diagnostic.lint == missing_attribute::NAME
+        && item.is_some_and(|block| {
+            matches!(block.name(), "task" | "template") && block.span() == diagnostic.span
+        });
+    let is_left_to_server = is_incomplete_task || CHECKED_BY_SERVER.contains(&diagnostic.lint);
+    Some(diagnostic.at_most(Severity::warning_if(is_left_to_server)))
+}
+
+/// Checks a block that stands for a map, such as `env { PORT = 80 }`.
+fn check_map<'a>(checker: &mut TableChecker<'a>, block: TableItem<'a>, element_type: &Type) {
+    for entry in block.children() {
+        checker.expect(entry, element_type);
+    }
+
+    // Some maps can also be written as an attribute, such as `env = { … }`, but not in both forms at once.
+    if let Some(parent) = block.parent()
+        && let Some(attribute) = parent.attribute(block.name())
+        && attribute.rules.is_some()
+    {
+        let diagnostic = duplicate_block::duplicate(
+            block.name(),
+            Some(parent.name()),
+            attribute.key().span,
+            block.span(),
+        );
+        checker.report_structure(block, diagnostic);
+    }
+}
+
+/// Records that the `config` block of each task is not checked, since its driver defines the settings.
+fn list_driver_settings(checker: &mut TableChecker<'_>) {
+    let unit = checker.unit;
+    for task in unit.select("job.group.task").into_iter().chain(unit.select("job.task")) {
+        if !task.select("config").is_empty() {
+            let name = format!("task.{}.config", task.label().unwrap_or_default());
+            checker.omissions.add(OmissionKind::Plugin, OmissionReason::Plugin, [name]);
+        }
+    }
+}

@@ -1,0 +1,238 @@
+//! Checks the files of a source root together.
+//!
+//! A source root is a directory with a *manifest*: a `dialect` or `policy_pack` block. It is the *unit* of this
+//! analyzer.
+//!
+//! Each file has been checked alone before, which needs *assumptions* about its root: the diagnostics for a `rule`
+//! block assume that the file is in a dialect, for example. This check records which assumptions are *refuted*, so that
+//! the diagnostics that depend on them are dropped.
+
+use super::built_in_peers::check_built_in_peers;
+use super::dialects::DialectSet;
+use super::link::link_pack;
+use super::policies::PolicyReferences;
+use super::roots::{EnclosingRoot, SourceRoot};
+use super::{Rootform, presentation_path};
+use crate::db::Files;
+use crate::diagnostic::omission::{OmissionKind, OmissionReason, Omissions};
+use crate::diagnostic::{Assumptions, FileDiagnostic};
+use crate::languages::interface::{Analyzer, UnitReport};
+use crate::languages::rootform::evidence::{self, DialectProviders};
+use crate::languages::rootform::passes::{Peer, RootContext, check_presentation, check_root};
+use crate::languages::rootform::root::{Root, RootKind};
+use crate::messages::{missing_manifest, nested_root};
+use crate::source::file_types::FileType;
+use crate::source::path::is_hidden;
+use std::collections::BTreeSet;
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+
+/// Checks the source root in the directory `unit`, and its `presentation.json`.
+pub(super) fn check_unit(unit: &Path, files: Files<'_>) -> UnitReport {
+    let source = files.get::<SourceRoot>(unit);
+    let mut report = UnitReport::default();
+
+    let diagnostics = if source.has_manifest && !source.paths.is_empty() {
+        check_with_manifest(unit, &source, files, &mut report)
+    } else {
+        check_without_manifest(&source, files)
+    };
+    for FileDiagnostic { file, diagnostic } in diagnostics {
+        report.add(&source.paths[file], diagnostic);
+    }
+
+    if let Some(path) = presentation_path(unit, &source, files) {
+        report_presentation(path, &source.root, files, &mut report);
+    }
+    report
+}
+
+/// Adds the `presentation.json` at `path` to `report`, with its diagnostics.
+fn report_presentation(path: PathBuf, dialect: &Root, files: Files<'_>, report: &mut UnitReport) {
+    let text = files.text(&path).unwrap_or_default();
+    let passes = files.engine().passes(&mut std::iter::once(path.as_path()), files);
+    for diagnostic in check_presentation(&text, dialect, &passes) {
+        report.add(&path, diagnostic);
+    }
+    report.attachments.push(path);
+}
+
+/// Returns only the diagnostic for the missing manifest.
+fn check_without_manifest(source: &SourceRoot, files: Files<'_>) -> Vec<FileDiagnostic> {
+    let is_manifest_expected = true;
+    let mut diagnostics =
+        source.root.check(is_manifest_expected, &|file| files.get(&source.paths[file]));
+    diagnostics
+        .retain(|FileDiagnostic { diagnostic, .. }| diagnostic.lint == missing_manifest::NAME);
+    diagnostics
+}
+
+/// Returns the diagnostics of a source root, and records in `report` what could not be checked.
+fn check_with_manifest(
+    unit: &Path,
+    source: &SourceRoot,
+    files: Files<'_>,
+    report: &mut UnitReport,
+) -> Vec<FileDiagnostic> {
+    report.unread.clone_from(&source.unread);
+    if source.root.incomplete {
+        report.omissions.add(OmissionKind::Names, OmissionReason::BrokenUnit, None);
+    }
+
+    let mut diagnostics = run_passes(unit, source, files, &mut report.omissions);
+    diagnostics.extend(check_manifest_extension(source));
+    diagnostics.extend(check_nesting(unit, &source.root, files));
+
+    let refuted_by_dialects = match source.root.kind {
+        RootKind::Dialect => {
+            check_dialect(unit, source, files, &mut diagnostics, report);
+            Assumptions::UNKNOWN_SCHEMA
+        }
+        RootKind::Pack => link_pack(unit, source, files, &mut diagnostics, report),
+    };
+    record_refuted_assumptions(source, refuted_by_dialects, &diagnostics, files, report);
+    diagnostics
+}
+
+/// Runs the lints that see a whole root, with the configuration of its manifest first.
+fn run_passes(
+    unit: &Path,
+    source: &SourceRoot,
+    files: Files<'_>,
+    omissions: &mut Omissions,
+) -> Vec<FileDiagnostic> {
+    let SourceRoot { root, paths, .. } = source;
+    let manifest_path = match root.manifest() {
+        Some((file, _)) => &paths[file],
+        // The manifest could not be read.
+        None => &paths[0],
+    };
+
+    let readable_paths = paths.iter().filter(|path| !source.unread.contains(path));
+    let mut configured_paths =
+        std::iter::once(manifest_path).chain(readable_paths).map(PathBuf::as_path);
+    let passes = files.engine().passes(&mut configured_paths, files);
+
+    let context = RootContext {
+        texts: &|file| files.get(&paths[file]),
+        options: &passes.options,
+        visit_peers: &|visit| visit_peers(unit, files, visit),
+        is_in_policy: &|kind, name| {
+            let owner = root.names.owner.as_deref().unwrap_or_default();
+            let references = files.get::<PolicyReferences>(&files.repository(unit));
+            references.may_include(owner, kind, name, files)
+        },
+    };
+
+    let mut diagnostics = check_root(root, &context, &passes);
+    diagnostics.extend(check_built_in_peers(unit, source, &passes, files, omissions));
+    diagnostics
+}
+
+/// Reports a manifest in a file with the legacy extension `.rf`, which Rootform does not read.
+fn check_manifest_extension(source: &SourceRoot) -> Option<FileDiagnostic> {
+    let (file, header) = source.root.manifest()?;
+    if FileType::of(&source.paths[file]) != FileType::LEGACY_ROOTFORM {
+        return None;
+    }
+
+    let diagnostic = missing_manifest::unread(header, source.root.kind.block_type());
+    Some(FileDiagnostic { file, diagnostic })
+}
+
+/// Visits the other dialects that share a provider with the source root in `unit`.
+fn visit_peers(unit: &Path, files: Files<'_>, visit: &mut dyn FnMut(&Peer<'_>)) {
+    let source = files.get::<SourceRoot>(unit);
+    if source.root.kind != RootKind::Dialect {
+        return;
+    }
+
+    for directory in DialectSet::peers(unit, &source.paths[0], files) {
+        let peer = files.get::<SourceRoot>(&directory);
+
+        // A copy of the dialect is never used together with it.
+        if peer.root.names.owner != source.root.names.owner {
+            visit(&Peer { root: &peer.root, texts: &|file| files.get(&peer.paths[file]) });
+        }
+    }
+}
+
+/// Reports a root that Rootform also reads as a part of an outer root.
+fn check_nesting(unit: &Path, root: &Root, files: Files<'_>) -> Option<FileDiagnostic> {
+    let parent = unit.parent()?;
+    if files.is_git_root(unit) {
+        return None;
+    }
+    let outer_directory = files.get::<EnclosingRoot>(parent).directory.clone()?;
+
+    // Rootform does not read the hidden directories of a root.
+    let relative_path = unit.strip_prefix(&outer_directory).ok()?;
+    if relative_path.iter().any(is_hidden) {
+        return None;
+    }
+
+    let (file, header) = root.manifest()?;
+    let outer_manifest = files.get::<SourceRoot>(&outer_directory).manifest_location(files)?;
+    Some(FileDiagnostic { file, diagnostic: nested_root::nested(header, outer_manifest) })
+}
+
+/// Checks a dialect against the identities in other dialects, and against the schemas of its providers.
+fn check_dialect(
+    unit: &Path,
+    source: &SourceRoot,
+    files: Files<'_>,
+    diagnostics: &mut Vec<FileDiagnostic>,
+    report: &mut UnitReport,
+) {
+    let SourceRoot { root, paths, .. } = source;
+    root.check_built_in_identities(|| available_dialects(&paths[0], files), diagnostics);
+
+    let providers = DialectProviders::new(Rootform.providers(unit, files));
+    let texts = |file: usize| files.get(&paths[file]);
+    evidence::check(root, &providers, &texts, diagnostics, &mut report.omissions);
+
+    // The check of a single file cannot know the schemas, so these diagnostics are reported again.
+    for (file, (path, index)) in paths.iter().zip(&root.files).enumerate() {
+        if source.unread.contains(path) {
+            continue;
+        }
+        for original in &files.engine().file_report(path, files).diagnostics {
+            if original.assumptions.meet(Assumptions::UNKNOWN_SCHEMA) {
+                let diagnostic = evidence::review_fix(original, &index.evidence, &providers);
+                diagnostics.push(FileDiagnostic { file, diagnostic });
+            }
+        }
+    }
+}
+
+/// Reads all dialects that are available to the file at `path`.
+fn available_dialects(path: &Path, files: Files<'_>) -> Vec<Arc<Root>> {
+    let dialects = DialectSet::available(path, files);
+    dialects
+        .roots
+        .keys()
+        .map(|directory| Arc::clone(&files.get::<SourceRoot>(directory).root))
+        .collect()
+}
+
+/// Records which assumptions do not hold, for each file that has any diagnostic.
+fn record_refuted_assumptions(
+    source: &SourceRoot,
+    refuted_by_dialects: Assumptions,
+    root_diagnostics: &[FileDiagnostic],
+    files: Files<'_>,
+    report: &mut UnitReport,
+) {
+    let reported_files: BTreeSet<usize> =
+        root_diagnostics.iter().map(|diagnostic| diagnostic.file).collect();
+    let has_own_diagnostics = |path: &PathBuf| {
+        !source.unread.contains(path)
+            && !files.engine().file_report(path, files).diagnostics.is_empty()
+    };
+
+    for (file, (path, refuted)) in source.paths.iter().zip(source.root.refuted()).enumerate() {
+        if reported_files.contains(&file) || has_own_diagnostics(path) {
+            report.member_mut(path).refuted = refuted.and(refuted_by_dialects);
+        }
+    }
+}

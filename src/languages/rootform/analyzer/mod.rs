@@ -1,0 +1,175 @@
+//! Rootform: checks each source root, and the policies of a pack against the dialects.
+
+mod built_in_peers;
+mod check;
+mod dialects;
+mod editor;
+mod json_files;
+mod link;
+mod lock_file;
+mod policies;
+mod qualify;
+mod roots;
+mod symbols;
+mod unread_files;
+
+pub(crate) use json_files::may_be_source;
+pub(crate) use unread_files::check_file_name;
+
+use crate::db::{Files, parent};
+use crate::languages::interface::editor::LanguageEditor;
+use crate::languages::interface::{
+    Analyzer, EdgeReason, FileReport, SingleFile, UnitEdge, UnitReport,
+};
+use crate::languages::rootform::grammar::STRUCTURE;
+use crate::languages::rootform::passes::check_source;
+use crate::languages::rootform::root::{Root, RootKind};
+use crate::providers::UsedProvider;
+use crate::schema::{BodyId, Schema};
+use crate::source::file_types::{FileType, Semantics};
+use crate::source::path::{file_name, is_hidden};
+use dialects::DialectSet;
+use lock_file::RootformLock;
+use roots::{EnclosingRoot, RootManifest, SourceRoot, is_rootform_path};
+use std::collections::BTreeSet;
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+
+/// The file next to the manifest of a dialect that describes how it is drawn.
+const PRESENTATION: &str = "presentation.json";
+
+/// The analyzer for Rootform, whose units are the directories of source roots.
+#[derive(Default)]
+pub(crate) struct Rootform;
+
+impl Analyzer for Rootform {
+    fn handles(&self, path: &Path, file_type: FileType, files: Files<'_>) -> bool {
+        if file_type.semantics() == Semantics::Rootform {
+            return true;
+        }
+        if !file_type.is_json || !self.is_attachment(path) {
+            return false;
+        }
+
+        // A `presentation.json` only counts directly in the directory of a manifest.
+        let directory = parent(path);
+        files.get::<EnclosingRoot>(directory).directory.as_deref() == Some(directory)
+    }
+
+    fn check_file(&self, file: &SingleFile<'_>, report: &mut FileReport) {
+        report.summary = Some(Arc::new(check_source(file, report)));
+    }
+
+    fn prerequisites(&self, unit: &Path, files: Files<'_>) -> Vec<PathBuf> {
+        if files.get::<RootManifest>(unit).kind != RootKind::Pack {
+            return Vec::new();
+        }
+        let pack = files.get::<SourceRoot>(unit);
+        let Some(path) = pack.paths.first() else { return Vec::new() };
+
+        let dialects = DialectSet::for_pack(path, &pack.root, files);
+        dialects.needed_by(&pack.root, path, files).cloned().collect()
+    }
+
+    fn unit_of(&self, path: &Path, files: Files<'_>) -> Option<PathBuf> {
+        if is_hidden(path) {
+            return None;
+        }
+        EnclosingRoot::of_file(path, files)
+            .or_else(|| files.named_directory(path).map(Path::to_owned))
+    }
+
+    fn members(&self, unit: &Path, files: Files<'_>) -> Vec<PathBuf> {
+        let source = files.get::<SourceRoot>(unit);
+        source.paths.iter().cloned().chain(presentation_path(unit, &source, files)).collect()
+    }
+
+    fn is_attachment(&self, path: &Path) -> bool {
+        file_name(path).is_some_and(|name| name == PRESENTATION)
+    }
+
+    fn edges(&self, unit: &Path, files: Files<'_>) -> Vec<UnitEdge> {
+        let source = files.get::<SourceRoot>(unit);
+        let Some(path) = source.paths.first() else { return Vec::new() };
+
+        let mut edges = match source.root.kind {
+            RootKind::Pack => UnitEdge::all(
+                EdgeReason::Uses,
+                DialectSet::for_pack(path, &source.root, files).roots.keys(),
+            ),
+            RootKind::Dialect => {
+                UnitEdge::all(EdgeReason::Overlaps, DialectSet::peers(unit, path, files))
+            }
+        };
+        edges.extend(UnitEdge::all(EdgeReason::Reads, RootformLock::possible_paths(unit, files)));
+        edges
+    }
+
+    fn former_edges(&self, unit: &Path, changed: &[&Path], files: Files<'_>) -> Vec<UnitEdge> {
+        UnitEdge::all(EdgeReason::Uses, link::possible_former_manifests(unit, changed, files))
+    }
+
+    fn grammar(&self, _: &Path, _: Files<'_>) -> Option<(&'static Schema, BodyId)> {
+        Some((&STRUCTURE.schema, STRUCTURE.file))
+    }
+
+    fn providers(&self, unit: &Path, files: Files<'_>) -> Vec<UsedProvider> {
+        let SourceRoot { root, paths, .. } = &*files.get(unit);
+        let Some((manifest, _)) = root.manifest() else { return Vec::new() };
+        root.bindings().iter().map(|binding| binding.resolve(&paths[manifest], files)).collect()
+    }
+
+    fn editor(&self) -> &'static dyn LanguageEditor {
+        &Self
+    }
+
+    fn report(&self, unit: &Path, files: Files<'_>) -> Arc<UnitReport> {
+        UnitReport::of::<Self>(unit, files)
+    }
+
+    fn check(&self, unit: &Path, files: Files<'_>) -> UnitReport {
+        check::check_unit(unit, files)
+    }
+}
+
+/// Checks whether symlinks to files of this type must stay in the directory that is searched.
+pub(crate) fn is_confined(file_type: FileType) -> bool {
+    file_type.semantics() == Semantics::Rootform
+}
+
+/// Returns the dialects that contain requested files, with the directories of their manifests as
+/// they are shown.
+pub(crate) fn dialects(files: Files<'_>) -> Vec<(PathBuf, Arc<Root>)> {
+    let requested = files.requested();
+    let directories: BTreeSet<PathBuf> = requested
+        .0
+        .iter()
+        .filter(|path| is_rootform_path(path))
+        .filter_map(|path| EnclosingRoot::of_file(path, files))
+        .collect();
+
+    let mut dialects = Vec::new();
+    for directory in &directories {
+        let SourceRoot { root, paths, .. } = &*files.get(directory);
+        if root.kind == RootKind::Dialect
+            && let Some(manifest) = root.files.iter().position(|file| file.has_manifest())
+        {
+            let shown_directory = parent(files.shown(&paths[manifest])).to_owned();
+            dialects.push((shown_directory, Arc::clone(root)));
+        }
+    }
+    dialects
+}
+
+/// Returns the path of the `presentation.json` of a dialect, unless it is a symlink that leaves the dialect.
+fn presentation_path(unit: &Path, source: &SourceRoot, files: Files<'_>) -> Option<PathBuf> {
+    if !source.has_manifest || source.root.kind != RootKind::Dialect {
+        return None;
+    }
+
+    let target = files.file(unit, PRESENTATION)?;
+    if !target.starts_with(unit) {
+        return None;
+    }
+    Some(unit.join(PRESENTATION))
+}

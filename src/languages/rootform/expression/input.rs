@@ -1,0 +1,257 @@
+//! Parsing of expressions from the tokens of a native file or a value of a JSON file. All spans are
+//! positions in the file.
+
+use super::lower::{ExprSource, parse_number};
+use super::{Binary, Expr, Form, Kind, Name, Operator, Step, StepKind, Traversal};
+use crate::diagnostic::Diagnostic;
+use crate::languages::rootform::typing::MAX_BYTES;
+use crate::span::Span;
+use crate::syntax::json::{self, JsonString};
+use crate::syntax::literal::{Layer, layers, span_of, trimmed};
+use crate::syntax::parse::{Refusal, parse};
+use crate::syntax::template::{JsonTemplate, WrapperFault};
+use crate::syntax::token::{Token, TokenKind};
+use crate::syntax::validator::check_value;
+use std::convert::identity;
+
+/// Parsed expression.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct ParsedExpr<'t> {
+    /// Syntax tree.
+    pub expr: Expr<'t>,
+    /// Number of bytes of the source, without wrapper and surrounding whitespace. For a JSON
+    /// string, the length of its unescaped value.
+    pub bytes: usize,
+    /// Whether the expression is in a JSON file.
+    pub json: bool,
+    /// Syntax error in a JSON string that makes it [`Form::Malformed`]. The syntax of native files
+    /// is checked before.
+    pub error: Option<Box<Diagnostic>>,
+}
+
+/// Maximum number of nested wrappers.
+const MAX_WRAPPERS: usize = 64;
+
+/// Maximum number of nested parentheses in which long chains are split.
+const MAX_CHAIN_NESTING: usize = 4;
+
+/// Parses the expression in `tokens`, which were created from `text`: the value of an attribute
+/// ([`crate::syntax::outline::Item::inside`]) or an element of a list.
+pub fn parse_native<'t>(text: &'t str, tokens: &[Token]) -> ParsedExpr<'t> {
+    let name_at = |span: Span| Name { text: text[span.range()].into(), span };
+    if let Some(expr) = parse_plain_path(text, tokens, name_at, identity)
+        && expr.span.len() <= MAX_BYTES
+    {
+        return ParsedExpr { bytes: expr.span.len(), expr, json: false, error: None };
+    }
+
+    let source = ExprSource { file: text, text, to_file_span: &identity };
+    let (expr, bytes) = source.parse_value(tokens);
+    ParsedExpr { expr, bytes, json: false, error: None }
+}
+
+/// Parses the expression in a value of the JSON file `text`: a string of the form `"${…}"`, a
+/// Boolean or a number.
+pub fn parse_json<'t>(text: &'t str, value: &json::Value) -> ParsedExpr<'t> {
+    let kind = match &value.kind {
+        json::Kind::Bool(value) => Kind::Bool(*value),
+        json::Kind::Number => parse_number(value.spelling(text)),
+        json::Kind::Null => Kind::Rejected(Form::Null),
+        json::Kind::Array(_) => Kind::Rejected(Form::Tuple),
+        json::Kind::Object(_) => Kind::Rejected(Form::Object),
+        json::Kind::String(string) => match parse_string(text, string) {
+            Ok(parsed) => return parsed,
+            Err(fault) => Kind::Rejected(Form::NotWrapped(fault)),
+        },
+    };
+
+    let expr = Expr { span: value.span, kind };
+    ParsedExpr { expr, bytes: value.span.len(), json: true, error: None }
+}
+
+/// Parses the expression in a JSON string that consists of one `${…}`, or returns why it does not.
+fn parse_string<'t>(text: &'t str, string: &JsonString) -> Result<ParsedExpr<'t>, WrapperFault> {
+    let decoded = string.decode(text);
+    let template = JsonTemplate::of(&decoded.value);
+    let tokens = template.interpolation()?;
+    let to_file_span = |span: Span| decoded.span(template.range(span));
+
+    let syntax_errors = check_value(&template.text, &template.tokens, &mut ());
+    if let Some(error) = syntax_errors.into_iter().next() {
+        let bytes = span_of(tokens).len();
+        // In `"${}"`, there is no token to point to.
+        let span = if bytes == 0 { string.span } else { to_file_span(error.span) };
+        let expr = Expr { span, kind: Kind::Rejected(Form::Malformed) };
+        return Ok(ParsedExpr { expr, bytes, json: true, error: Some(Box::new(error)) });
+    }
+
+    let source = ExprSource { file: text, text: &template.text, to_file_span: &to_file_span };
+    let (expr, bytes) = source.parse_value(tokens);
+    Ok(ParsedExpr { expr, bytes, json: true, error: None })
+}
+
+impl<'t> ExprSource<'t, '_> {
+    /// Parses a whole value, and returns it with its number of bytes without surrounding wrappers.
+    ///
+    /// Surrounding parentheses and wrappers are detected in the tokens, because hcl-edit limits the
+    /// number of nested parentheses and Rootform does not.
+    fn parse_value(&self, tokens: &[Token]) -> (Expr<'t>, usize) {
+        let layers = layers(tokens);
+        let tokens_inside = |layer: Option<&Layer>| match layer {
+            Some(layer) => &tokens[layer.inside.clone()],
+            None => tokens,
+        };
+
+        let innermost_wrapper = layers.iter().rfind(|layer| layer.is_wrapper);
+        let unwrapped_span = span_of(tokens_inside(innermost_wrapper));
+        let bytes = unwrapped_span.len();
+        if bytes > MAX_BYTES {
+            return (self.rejected(unwrapped_span, Form::TooLong), bytes);
+        }
+        if layers.iter().filter(|layer| layer.is_wrapper).count() > MAX_WRAPPERS {
+            return (self.rejected(unwrapped_span, Form::TooDeep), bytes);
+        }
+
+        let mut expr = self.parse_expr(tokens_inside(layers.last()), 0);
+        for layer in layers.iter().rev() {
+            let inner = Box::new(expr);
+            let kind = if layer.is_wrapper { Kind::Wrapper(inner) } else { Kind::Paren(inner) };
+            expr = self.expr_at(span_of(&tokens[layer.tokens.clone()]), kind);
+        }
+        (expr, bytes)
+    }
+
+    /// Parses an expression without surrounding parentheses.
+    ///
+    /// If it has more operators than hcl-edit supports, it is split at `||` and `&&`, and the operands are
+    /// parsed separately. `nesting` is the number of parentheses that such splits have entered so far.
+    fn parse_expr(&self, tokens: &[Token], nesting: usize) -> Expr<'t> {
+        let name_at = |span| self.name(span);
+        if let Some(path) = parse_plain_path(self.text, trimmed(tokens), name_at, self.to_file_span)
+        {
+            return path;
+        }
+
+        let span = span_of(tokens);
+        let text = &self.text[span.range()];
+        match parse(text) {
+            Ok(tree) => {
+                let to_file_span = |part: Span| (self.to_file_span)(part.shifted(span.start));
+                ExprSource { file: self.file, text, to_file_span: &to_file_span }.lower(&tree)
+            }
+            Err(Refusal::TooDeep) => self
+                .parse_chain(tokens, TokenKind::OrOr, Operator::Or, nesting)
+                .or_else(|| self.parse_chain(tokens, TokenKind::AndAnd, Operator::And, nesting))
+                .or_else(|| self.parse_parenthesized_chain(trimmed(tokens), nesting))
+                .unwrap_or_else(|| self.rejected(span, Form::TooDeep)),
+            Err(Refusal::Keys) => self.rejected(span, Form::Object),
+            Err(Refusal::Other) => self.rejected(span, Form::Malformed),
+        }
+    }
+
+    /// Parses `a || b || c` one operand at a time. Returns `None` if there is no `separator` outside of brackets.
+    fn parse_chain(
+        &self,
+        tokens: &[Token],
+        separator: TokenKind,
+        operator: Operator,
+        nesting: usize,
+    ) -> Option<Expr<'t>> {
+        let positions = positions_outside_brackets(tokens, separator);
+        let first_operand = &tokens[..*positions.first()?];
+        let mut chain = self.parse_expr(first_operand, nesting);
+
+        for (index, &position) in positions.iter().enumerate() {
+            let operand_end = positions.get(index + 1).copied().unwrap_or(tokens.len());
+            let binary = Binary {
+                operator,
+                operator_span: (self.to_file_span)(tokens[position].span),
+                left: chain,
+                right: self.parse_expr(&tokens[position + 1..operand_end], nesting),
+            };
+            chain = self.expr_at(span_of(&tokens[..operand_end]), Kind::Binary(Box::new(binary)));
+        }
+        Some(chain)
+    }
+
+    /// Parses a chain in one pair of parentheses, which may be negated: `(a || b)` or `!(a || b)`.
+    fn parse_parenthesized_chain(&self, tokens: &[Token], nesting: usize) -> Option<Expr<'t>> {
+        if nesting == MAX_CHAIN_NESTING {
+            return None;
+        }
+
+        let is_negated = tokens.first()?.kind == TokenKind::Bang;
+        let operand = trimmed(if is_negated { &tokens[1..] } else { tokens });
+        let [Layer { is_wrapper: false, inside, .. }] = &layers(operand)[..] else { return None };
+
+        let chain = self.parse_expr(&operand[inside.clone()], nesting + 1);
+        if !matches!(chain.kind, Kind::Binary(_)) {
+            return None;
+        }
+
+        let mut expr = self.expr_at(span_of(operand), Kind::Paren(Box::new(chain)));
+        if is_negated {
+            expr = self.expr_at(span_of(tokens), Kind::Not(Box::new(expr)));
+        }
+        Some(expr)
+    }
+}
+
+/// Returns the positions of the tokens of one `kind` that are not inside of brackets.
+fn positions_outside_brackets(tokens: &[Token], kind: TokenKind) -> Vec<usize> {
+    let mut positions = Vec::new();
+    let mut depth = 0;
+    for (position, token) in tokens.iter().enumerate() {
+        depth += token.kind.nesting();
+        if depth == 0 && token.kind == kind {
+            positions.push(position);
+        }
+    }
+    positions
+}
+
+/// Parses a traversal that consists only of names and integer indexes, such as `source.a[0].b`. Most
+/// expressions are of this form, and hcl-edit takes thirty times as long to parse them.
+fn parse_plain_path<'t>(
+    text: &str,
+    tokens: &[Token],
+    name_at: impl Fn(Span) -> Name<'t>,
+    to_file_span: impl Fn(Span) -> Span,
+) -> Option<Expr<'t>> {
+    use TokenKind::{CloseBracket, Dot, Identifier, Number, OpenBracket};
+
+    let (root, mut rest) = tokens.split_first()?;
+    if root.kind != Identifier || matches!(root.text(text), "true" | "false" | "null") {
+        return None;
+    }
+    let last = tokens.last()?;
+    if !matches!(last.kind, Identifier | CloseBracket) {
+        return None;
+    }
+
+    let mut steps = Vec::with_capacity(rest.len() / 2);
+    while !rest.is_empty() {
+        match rest {
+            // .name
+            [dot, name, tail @ ..] if dot.kind == Dot && name.kind == Identifier => {
+                let kind = StepKind::Attribute(name_at(name.span));
+                steps.push(Step { span: to_file_span(dot.span.to(name.span)), kind });
+                rest = tail;
+            }
+            // [0]
+            [open, index, close, tail @ ..]
+                if open.kind == OpenBracket
+                    && index.kind == Number
+                    && close.kind == CloseBracket =>
+            {
+                let kind = StepKind::Index(index.text(text).parse().ok()?);
+                steps.push(Step { span: to_file_span(open.span.to(close.span)), kind });
+                rest = tail;
+            }
+            _ => return None,
+        }
+    }
+
+    let kind = Kind::Traversal(Traversal { root: name_at(root.span), steps });
+    Some(Expr { span: to_file_span(root.span.to(last.span)), kind })
+}

@@ -1,0 +1,179 @@
+//! Identity of emissions, used to detect duplicates.
+//!
+//! An emission is a `context`, `relation` or `contribution` block. A rule must not have two emissions that agree in
+//! all their attributes, with `external = "deny"` as the default. The *keywords* of an emission are the values of
+//! `on_null`, `on_empty` and `strategy`, which are stored beside the model.
+
+use super::{Emission, EmissionKind, FactMatch, Field};
+use crate::diagnostic::Diagnostic;
+use crate::languages::rootform::typing::{Static, Symbol, SymbolKind};
+use crate::messages::duplicate_definition;
+use crate::span::Span;
+use foldhash::HashMap;
+use std::borrow::Cow;
+
+/// Parts of an emission that must be unique in a rule: its kind, its name, its target, its path
+/// and its settings.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub struct EmissionIdentity<'e> {
+    kind: EmissionKind,
+    /// The label, or the symbol in `as`. A contribution has no name.
+    name: Option<SymbolName<'e>>,
+    to_kind: SymbolKind,
+    to: SymbolName<'e>,
+    via_root: Cow<'e, str>,
+    via_steps: Cow<'e, str>,
+    external: Cow<'e, str>,
+    disclose: Option<Cow<'e, str>>,
+    prefix: Option<Cow<'e, str>>,
+    /// The steps of the paths in `by`.
+    by: Vec<Cow<'e, str>>,
+    /// Only [`Self::with_keywords`] knows the keywords.
+    keywords: Option<KeywordValues<'e>>,
+}
+
+impl<'e> EmissionIdentity<'e> {
+    /// Returns the identity of an emission, or `None` if a part of it is missing or invalid.
+    pub fn of(emission: &'e Emission<'_>) -> Option<Self> {
+        let name = match (&emission.label, &emission.symbol) {
+            (Some(label), None) => Some(SymbolName::unqualified(&label.text)),
+            (None, Some(field)) => Some(SymbolName::of(field.value.symbol.as_ref()?)),
+            (None, None) if emission.kind == EmissionKind::Contribution => None,
+            _ => return None,
+        };
+        let to = emission.to.as_ref()?.value.symbol.as_ref()?;
+        let via = emission.via.as_ref()?.value.path.as_ref()?;
+        let text_of = |field: &'e Field<Static<'_>>| Cow::Borrowed(&*field.value.value);
+
+        Some(Self {
+            kind: emission.kind,
+            name,
+            to_kind: to.kind,
+            to: SymbolName::of(to),
+            via_root: Cow::Borrowed(&via.root.text),
+            via_steps: Cow::Borrowed(&via.steps),
+            external: emission.external.as_ref().map_or(Cow::Borrowed("deny"), text_of),
+            disclose: emission.disclose.as_ref().map(text_of),
+            prefix: emission.prefix.as_ref().map(text_of),
+            by: by_paths(emission)?,
+            keywords: None,
+        })
+    }
+
+    /// Like [`Self::of`], and also distinguishes emissions by their keywords.
+    pub(crate) fn with_keywords(
+        emission: &'e Emission<'_>,
+        keywords: &'e EmissionKeywords<'_>,
+    ) -> Option<Self> {
+        let identity = Self::of(emission)?;
+        let keywords = keywords.by_block.get(&emission.span).map(KeywordValues::borrowed);
+        Some(Self { keywords, ..identity })
+    }
+
+    /// Removes `owner` from the names, because the owner is optional inside its own dialect.
+    #[must_use]
+    pub fn in_dialect(self, owner: &str) -> Self {
+        Self {
+            name: self.name.map(|name| name.in_dialect(owner)),
+            to: self.to.in_dialect(owner),
+            ..self
+        }
+    }
+
+    /// Converts the identity so that it no longer borrows from the emission.
+    pub fn into_owned(self) -> EmissionIdentity<'static> {
+        EmissionIdentity {
+            kind: self.kind,
+            name: self.name.map(SymbolName::into_owned),
+            to_kind: self.to_kind,
+            to: self.to.into_owned(),
+            via_root: owned(self.via_root),
+            via_steps: owned(self.via_steps),
+            external: owned(self.external),
+            disclose: self.disclose.map(owned),
+            prefix: self.prefix.map(owned),
+            by: self.by.into_iter().map(owned).collect(),
+            keywords: self.keywords.map(KeywordValues::into_owned),
+        }
+    }
+
+    /// Returns the diagnostic for a duplicate emission.
+    pub fn twice(&self, first: Span, again: Span) -> Diagnostic {
+        duplicate_definition::emission(again, self.kind.word(), first)
+    }
+}
+
+/// Returns the steps of the paths in `by`, or `None` if a path is invalid.
+fn by_paths<'e>(emission: &'e Emission<'_>) -> Option<Vec<Cow<'e, str>>> {
+    let Some(FactMatch { by: Some(by) }) = &emission.matching else { return Some(Vec::new()) };
+    by.value.iter().map(|traversal| Some(Cow::Borrowed(&*traversal.path.as_ref()?.steps))).collect()
+}
+
+/// The keywords of all emissions in a file.
+#[derive(Default)]
+pub(crate) struct EmissionKeywords<'t> {
+    by_block: HashMap<Span, KeywordValues<'t>>,
+}
+
+impl<'t> EmissionKeywords<'t> {
+    /// Records the keywords of the emission with the span `block`.
+    pub(super) fn insert(&mut self, block: Span, values: KeywordValues<'t>) {
+        self.by_block.insert(block, values);
+    }
+}
+
+/// The attributes of an emission that [`Emission`] does not contain.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub(super) struct KeywordValues<'t> {
+    pub(super) on_null: Option<Cow<'t, str>>,
+    pub(super) on_empty: Option<Cow<'t, str>>,
+    pub(super) strategy: Option<Cow<'t, str>>,
+}
+
+impl KeywordValues<'_> {
+    fn borrowed(&self) -> KeywordValues<'_> {
+        KeywordValues {
+            on_null: self.on_null.as_deref().map(Cow::Borrowed),
+            on_empty: self.on_empty.as_deref().map(Cow::Borrowed),
+            strategy: self.strategy.as_deref().map(Cow::Borrowed),
+        }
+    }
+
+    fn into_owned(self) -> KeywordValues<'static> {
+        KeywordValues {
+            on_null: self.on_null.map(owned),
+            on_empty: self.on_empty.map(owned),
+            strategy: self.strategy.map(owned),
+        }
+    }
+}
+
+/// The name of a symbol, with its owner if the owner is specified.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+struct SymbolName<'e> {
+    owner: Option<Cow<'e, str>>,
+    name: Cow<'e, str>,
+}
+
+impl<'e> SymbolName<'e> {
+    fn of(symbol: &'e Symbol<'_>) -> Self {
+        let owner = symbol.owner.as_ref().map(|owner| Cow::Borrowed(&*owner.text));
+        Self { owner, name: Cow::Borrowed(&symbol.name.text) }
+    }
+
+    fn unqualified(name: &'e str) -> Self {
+        Self { owner: None, name: Cow::Borrowed(name) }
+    }
+
+    fn in_dialect(self, dialect: &str) -> Self {
+        Self { owner: self.owner.filter(|owner| owner != dialect), name: self.name }
+    }
+
+    fn into_owned(self) -> SymbolName<'static> {
+        SymbolName { owner: self.owner.map(owned), name: owned(self.name) }
+    }
+}
+
+fn owned(text: Cow<'_, str>) -> Cow<'static, str> {
+    Cow::Owned(text.into_owned())
+}

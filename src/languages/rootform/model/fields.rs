@@ -1,0 +1,285 @@
+//! Decoding of attributes by the type of their value.
+
+use super::decoder::{CheckedBody, FileDecoder, LintCode};
+use super::{Field, Predicate, Reference, Traversal};
+use crate::diagnostic::Diagnostic;
+use crate::diagnostic::edit::Edit;
+use crate::languages::rootform::builtins;
+use crate::languages::rootform::expression::{ParsedExpr, parse_json, parse_native};
+use crate::languages::rootform::typing::{
+    PathPosition, Position, Static, Written, path, predicate, reference, static_json, static_native,
+};
+use crate::messages::invalid_value::{self, AcceptedWords};
+use crate::schema::removal::element_removal;
+use crate::schema::{self, Value};
+use crate::suggest::similar_name;
+use crate::syntax::document::{Attribute, ValueRef};
+use crate::syntax::duplicates::for_each_twice;
+use crate::syntax::escape::in_quotes;
+use crate::text::{listed, shorten};
+use smallvec::SmallVec;
+use std::fmt::Arguments;
+
+pub(super) const INVALID_VALUE: LintCode = LintCode::new(invalid_value::NAME, invalid_value::CODE);
+
+impl<V> Field<V> {
+    pub(super) fn new(attribute: &Attribute, value: V) -> Self {
+        Self { name: attribute.name.span, span: attribute.span, value }
+    }
+}
+
+impl<'t> FileDecoder<'_, 't> {
+    /// Decodes an attribute with a constant string.
+    #[inline]
+    pub(super) fn string_field(
+        &mut self,
+        body: &CheckedBody<'t>,
+        name: &'static str,
+    ) -> Option<Field<Static<'t>>> {
+        self.keyword_field(body, name, INVALID_VALUE)
+    }
+
+    /// Reports the mistakes in a string attribute that the model does not contain.
+    pub(super) fn check_string_field(&mut self, body: &CheckedBody<'t>, name: &'static str) {
+        self.string_field(body, name);
+    }
+
+    /// Like [`Self::string_field`]. If the grammar lists the valid strings, any other string is
+    /// reported as `lint`.
+    #[inline]
+    pub(super) fn keyword_field(
+        &mut self,
+        body: &CheckedBody<'t>,
+        name: &'static str,
+        lint: LintCode,
+    ) -> Option<Field<Static<'t>>> {
+        let (declared, attribute) =
+            body.attributes.iter().find(|(declared, _)| declared.name == name)?;
+        self.decode_string_attribute(declared, attribute, lint)
+    }
+
+    fn decode_string_attribute(
+        &mut self,
+        declared: &schema::Attribute,
+        attribute: &Attribute<'t>,
+        lint: LintCode,
+    ) -> Option<Field<Static<'t>>> {
+        let name = &*declared.name;
+        let first_diagnostic = self.diagnostics.len();
+        let Some(string) = self.decode_string(attribute.value, format_args!("`{name}`")) else {
+            let source = &self.text()[attribute.value.span().range()];
+            if let Some(help) = help_beyond_quotes(declared, source)
+                && let Some(diagnostic) = self.diagnostics.get_mut(first_diagnostic)
+            {
+                diagnostic.fix = None;
+                diagnostic.help = Some(help);
+            }
+            return None;
+        };
+
+        if let Value::Enum(keywords) = declared.value
+            && !keywords.contains(&&*string.value)
+        {
+            self.push(lint.assign(unknown_keyword(name, &string, keywords)));
+            return None;
+        }
+        Some(Field::new(attribute, string))
+    }
+
+    /// Decodes a constant string. `description` names the value in messages.
+    fn decode_string(
+        &mut self,
+        value: ValueRef<'t>,
+        description: Arguments<'_>,
+    ) -> Option<Static<'t>> {
+        let text = self.text();
+        let mut report = self.report();
+        match value {
+            ValueRef::Native(tokens) => static_native(text, tokens, description, &mut report),
+            ValueRef::Json(value) => static_json(text, value, description, &mut report),
+        }
+    }
+
+    /// Decodes an attribute with a condition, such as `where = source.public == true`.
+    pub(super) fn predicate_field(
+        &mut self,
+        body: &CheckedBody<'t>,
+        name: &str,
+    ) -> Option<Field<Predicate<'t>>> {
+        let attribute = body.attribute(name)?;
+        let parsed = self.parse(attribute.value);
+        let (size, fits) = predicate(&parsed, &mut self.report());
+        Some(Field::new(attribute, Predicate { parsed, size, fits }))
+    }
+
+    /// Decodes an attribute with a reference, such as `to = concept.queue`.
+    pub(super) fn reference_field(
+        &mut self,
+        body: &CheckedBody<'t>,
+        name: &str,
+        position: Position,
+    ) -> Option<Field<Reference<'t>>> {
+        let attribute = body.attribute(name)?;
+        let reference = self.decode_reference(attribute.value, position);
+        Some(Field::new(attribute, reference))
+    }
+
+    pub(super) fn decode_reference(
+        &mut self,
+        value: ValueRef<'t>,
+        position: Position,
+    ) -> Reference<'t> {
+        let parsed = self.parse(value);
+        let symbol = reference(&parsed, position, &mut self.report());
+        Reference { parsed, symbol }
+    }
+
+    /// Decodes an attribute with a path, such as `via = source.queue_id`.
+    pub(super) fn path_field(
+        &mut self,
+        body: &CheckedBody<'t>,
+        name: &str,
+        position: PathPosition,
+    ) -> Option<Field<Traversal<'t>>> {
+        let attribute = body.attribute(name)?;
+        let traversal = self.decode_path(attribute.value, position);
+        Some(Field::new(attribute, traversal))
+    }
+
+    pub(super) fn decode_path(
+        &mut self,
+        value: ValueRef<'t>,
+        position: PathPosition,
+    ) -> Traversal<'t> {
+        let parsed = self.parse(value);
+        let path = path(&parsed, position, &mut self.report());
+        Traversal { parsed, path }
+    }
+
+    /// Decodes an attribute with a list of constant strings, such as `attributes = ["id", "arn"]`.
+    ///
+    /// Invalid and duplicate items are left out. An empty list and duplicates are reported as `lint`.
+    pub(super) fn string_list_field(
+        &mut self,
+        body: &CheckedBody<'t>,
+        name: &'static str,
+        lint: LintCode,
+    ) -> Option<Field<Vec<Static<'t>>>> {
+        let attribute = body.attribute(name)?;
+        let elements = self.list_elements(attribute, lint)?;
+
+        let mut strings = Vec::with_capacity(elements.len());
+        for &element in &elements {
+            if let Some(string) = self.decode_string(element, format_args!("an item of `{name}`")) {
+                strings.push(string);
+            }
+        }
+
+        self.remove_duplicates(&mut strings, &elements, lint);
+        Some(Field::new(attribute, strings))
+    }
+
+    /// Reports and removes the repeated `strings` of a list with these `elements`.
+    fn remove_duplicates(
+        &mut self,
+        strings: &mut Vec<Static<'t>>,
+        elements: &[ValueRef<'t>],
+        lint: LintCode,
+    ) {
+        let texts: SmallVec<[_; 4]> =
+            strings.iter().map(|string| (&*string.value, string.span)).collect();
+
+        let mut duplicates = Vec::new();
+        for_each_twice(&texts, |text, first, again| {
+            let removal = element_removal(elements, again);
+            let diagnostic = invalid_value::duplicate_item(again, text, first, removal);
+            self.report().push(lint.assign(diagnostic));
+            duplicates.push(again);
+        });
+
+        drop(texts);
+        strings.retain(|string| duplicates.binary_search(&string.span).is_err());
+    }
+
+    /// Returns the elements of a list. An empty list, or any other value, is reported as `lint`.
+    pub(super) fn list_elements(
+        &mut self,
+        attribute: &Attribute<'t>,
+        lint: LintCode,
+    ) -> Option<Vec<ValueRef<'t>>> {
+        let Some(elements) = attribute.value.elements(self.text()) else {
+            self.push(lint.assign(self.not_a_list(attribute)));
+            return None;
+        };
+        if elements.is_empty() {
+            let diagnostic =
+                invalid_value::empty_list(attribute.value.span(), &attribute.name.text);
+            self.push(lint.assign(diagnostic));
+            return None;
+        }
+        Some(elements)
+    }
+
+    /// Returns the diagnostic for a value that must be a list. If the value can be an item of the
+    /// list, the fix puts it in brackets.
+    fn not_a_list(&self, attribute: &Attribute<'t>) -> Diagnostic {
+        let name = &*attribute.name.text;
+        let span = attribute.value.span();
+
+        let (item_type, example) = match name {
+            "rules" if self.document.is_json() => (Value::Reference, "\"${aws.rule.name}\""),
+            "rules" => (Value::Reference, "aws.rule.name"),
+            "dialects" => (Value::Static, "\"aws\""),
+            _ => (Value::Static, "\"id\""),
+        };
+        if !self.looks_like(&item_type, attribute.value) {
+            return invalid_value::not_a_list(span, name, &format!("[{example}]"));
+        }
+
+        let source = &self.text()[span.range()];
+        let diagnostic = invalid_value::not_a_list(span, name, &format!("[{}]", shorten(source)));
+        if source.contains('\n') {
+            return diagnostic;
+        }
+        diagnostic.fix_from_help(Some(Edit::around(span, "[", "]")))
+    }
+
+    pub(super) fn parse(&self, value: ValueRef<'t>) -> ParsedExpr<'t> {
+        match value {
+            ValueRef::Native(tokens) => parse_native(self.text(), tokens),
+            ValueRef::Json(value) => parse_json(self.text(), value),
+        }
+    }
+}
+
+/// Returns the help for a value that is not a string, if quotes around its `source` would not make it valid.
+fn help_beyond_quotes(declared: &schema::Attribute, source: &str) -> Option<String> {
+    let Value::Enum(keywords) = declared.value else { return None };
+    if keywords.contains(&source) {
+        return None;
+    }
+
+    // external = true
+    let strings: Vec<String> =
+        useful_keywords(&declared.name, keywords).iter().map(|word| in_quotes(word)).collect();
+    Some(format!("write {}", listed(&strings, "or")))
+}
+
+/// Returns the `keywords` of an attribute that are worth suggesting. Most kinds of `match` blocks never match.
+fn useful_keywords<'k>(attribute: &str, keywords: &'k [&'k str]) -> &'k [&'k str] {
+    if attribute == "kind" { &builtins::REACHABLE_KINDS } else { keywords }
+}
+
+/// Returns the diagnostic for a `string` that is not among the `keywords` of its attribute.
+fn unknown_keyword(attribute: &str, string: &Static, keywords: &[&str]) -> Diagnostic {
+    let is_quoted = string.written == Written::Quoted;
+
+    let accepted = if is_quoted && let Some(similar) = similar_name(&string.value, keywords) {
+        AcceptedWords::Similar(similar, string.inner())
+    } else if is_quoted && string.value.starts_with("${") {
+        AcceptedWords::NotInterpolated
+    } else {
+        AcceptedWords::Words(useful_keywords(attribute, keywords))
+    };
+    invalid_value::unknown_word(string.span, attribute, &string.value, accepted)
+}

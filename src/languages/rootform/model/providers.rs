@@ -1,0 +1,128 @@
+//! Checks of the `provider` blocks of a dialect.
+//!
+//! ```hcl
+//! provider "hashicorp/aws" {
+//!   version = ">= 6.0.0, < 7.0.0"
+//! }
+//! ```
+
+use super::bodies::unchanged;
+use super::decoder::{CheckedBody, FileDecoder};
+use crate::diagnostic::Diagnostic;
+use crate::diagnostic::edit::{Edit, Fix};
+use crate::languages::rootform::typing::{Static, Written};
+use crate::languages::rootform::value::{constraint_fault, provider_fault, version_fault};
+use crate::messages::{duplicate_definition, invalid_provider};
+use crate::span::{Name, Span};
+use crate::syntax::document::Block;
+use crate::version::{VersionClause, VersionConstraint, VersionOperator};
+use std::collections::HashMap;
+
+impl<'t> FileDecoder<'_, 't> {
+    /// Checks the addresses and the version constraints of the providers in the body of a dialect.
+    pub(super) fn check_providers(&mut self, dialect: &CheckedBody<'t>) {
+        let mut providers = Vec::new();
+        for (declared, block) in &dialect.blocks {
+            if let Some(address) = self.decode_address(block) {
+                providers.push((address, block.header));
+            }
+
+            let body = self.check_block(declared, block, unchanged);
+            if let Some(version) = self.string_field(&body, "version")
+                && let Some(diagnostic) = check_constraint(&version.value)
+            {
+                self.push(diagnostic);
+            }
+        }
+        self.check_unique_providers(&providers);
+    }
+
+    /// Returns the label of a provider, or reports it if it is not an address.
+    fn decode_address<'b>(&mut self, provider: &'b Block<'t>) -> Option<&'b Name<'t>> {
+        let [label] = provider.labels.as_slice() else { return None };
+
+        if let Some(reason) = provider_fault(&label.text) {
+            self.push(invalid_provider::address(label.span, &label.text, &reason));
+            return None;
+        }
+        Some(label)
+    }
+
+    /// Reports repeated providers, given the address and the header of each block.
+    fn check_unique_providers(&mut self, providers: &[(&Name<'t>, Span)]) {
+        let mut first_headers = HashMap::new();
+        for &(address, header) in providers {
+            let normalized = normalize_address(&address.text);
+            if let Some(&first) = first_headers.get(&normalized) {
+                self.push(duplicate_definition::duplicate(
+                    header,
+                    "provider",
+                    &address.text,
+                    first,
+                ));
+            } else {
+                first_headers.insert(normalized, header);
+            }
+        }
+    }
+}
+
+/// Returns the diagnostic for a version constraint that is invalid or allows no version.
+fn check_constraint(constraint: &Static<'_>) -> Option<Diagnostic> {
+    if let Some(reason) = constraint_fault(&constraint.value) {
+        return Some(invalid_constraint(constraint, reason));
+    }
+
+    let text = constraint.value.trim();
+    if VersionConstraint::parse(text).is_ok_and(|parsed| parsed.is_contradictory()) {
+        return Some(invalid_provider::contradictory(constraint.span, text));
+    }
+    None
+}
+
+/// Returns the diagnostic for an invalid constraint, with a fix for forms that Terraform accepts.
+fn invalid_constraint(constraint: &Static<'_>, reason: String) -> Diagnostic {
+    if constraint.written != Written::Quoted {
+        return invalid_provider::constraint(constraint.span, reason);
+    }
+
+    // `version = "1.4.0"`
+    let text = constraint.value.trim();
+    if version_fault(text).is_none() {
+        return invalid_provider::version_only(constraint.span, text, constraint.inner());
+    }
+
+    // `version = "~> 6.0"`
+    let fix = translate_constraint(text).map(|translation| {
+        let title = format!("write `{translation}`");
+        Fix::risky(title, [Edit::replace(constraint.inner(), translation)])
+    });
+    invalid_provider::constraint(constraint.span, reason).fix_if_any(fix)
+}
+
+/// Translates a constraint of Terraform to Rootform, where each version has three numbers.
+fn translate_constraint(text: &str) -> Option<String> {
+    let mut clauses = Vec::new();
+    for clause in VersionConstraint::parse(text).ok()?.clauses {
+        // `~> 6.0.0` would exclude 6.1, which `~> 6.0` allows.
+        if clause.operator == VersionOperator::Pessimistic && clause.precision < 3 {
+            let next_major = clause.version.major.checked_add(1)?;
+            clauses.push(format!(">= {}, < {next_major}.0.0", clause.version));
+        } else {
+            clauses.push(VersionClause { precision: 3, ..clause }.to_string());
+        }
+    }
+
+    let translation = clauses.join(", ");
+    if constraint_fault(&translation).is_some() {
+        return None;
+    }
+    Some(translation)
+}
+
+/// Returns an address in lower case and with a host. The default host is the public registry.
+fn normalize_address(address: &str) -> String {
+    let address = address.to_lowercase();
+    let has_host = address.matches('/').count() > 1;
+    if has_host { address } else { format!("registry.terraform.io/{address}") }
+}

@@ -1,0 +1,76 @@
+//! Withholds the fixes that would leave a policy with `assert = true`.
+//!
+//! An assertion that is always true has a wrong operator or bound. Such a fix would erase what it was meant to test.
+
+use crate::diagnostic::Diagnostic;
+use crate::diagnostic::edit::{Edit, apply};
+use crate::diagnostic::refusal::Refusal;
+use crate::languages::interface::RefusedFix;
+use crate::languages::rootform::condition::constant;
+use crate::languages::rootform::expression::{Expr, Kind, parse_native};
+use crate::languages::rootform::model::{Field, File};
+use crate::span::Span;
+use crate::syntax::lexer::lex;
+use crate::syntax::literal::is_trivia;
+use crate::syntax::token::TokenKind;
+
+/// Removes such fixes from the diagnostics of a file, and returns their refusals.
+pub(super) fn withhold_erasing_fixes(
+    text: &str,
+    file: &File<'_>,
+    diagnostics: &mut [Diagnostic],
+) -> Vec<RefusedFix> {
+    let mut refusals = Vec::new();
+    for diagnostic in diagnostics {
+        let Some(fix) = &diagnostic.fix else { continue };
+
+        let erases_assertion = file.policies.iter().any(|policy| {
+            let Some(Field { value: (parsed, _), .. }) = &policy.assertion else { return false };
+            is_erased(&parsed.expr, &fix.edits, text)
+        });
+        if erases_assertion {
+            diagnostic.fix = None;
+            diagnostic.help = Some("correct the assertion".to_owned());
+            refusals.push(RefusedFix::new(diagnostic, Refusal::PolicyNeverFails));
+        }
+    }
+    refusals
+}
+
+/// Checks whether `edits` are in an assertion that is more than a literal, and leave it always true.
+fn is_erased(assertion: &Expr<'_>, edits: &[Edit], text: &str) -> bool {
+    if !edits.iter().all(|edit| assertion.span.covers(edit.span)) {
+        return false;
+    }
+    if matches!(assertion.bare().kind, Kind::Bool(_)) {
+        return false;
+    }
+
+    let original = &text[assertion.span.range()];
+    let edits: Vec<Edit> =
+        edits.iter().map(|edit| relative_to(edit, assertion.span.start)).collect();
+    let Some(fixed) = apply(original, &edits) else { return false };
+
+    // A fix for the limit on nesting only adds parentheses.
+    if significant_tokens(&fixed).eq(significant_tokens(original)) {
+        return false;
+    }
+
+    // The parentheses allow line breaks.
+    let fixed = format!("({fixed})");
+    constant(&parse_native(&fixed, &lex(&fixed)).expr) == Some(true)
+}
+
+/// Returns `edit` for the part of the file that begins at `start`.
+fn relative_to(edit: &Edit, start: u32) -> Edit {
+    Edit::replace(Span { start: edit.span.start - start, end: edit.span.end - start }, &edit.text)
+}
+
+/// Returns the tokens of an expression without its parentheses and its layout.
+fn significant_tokens(source: &str) -> impl Iterator<Item = &str> {
+    lex(source)
+        .into_iter()
+        .filter(|token| !is_trivia(token.kind))
+        .filter(|token| !matches!(token.kind, TokenKind::OpenParen | TokenKind::CloseParen))
+        .map(|token| token.text(source))
+}

@@ -1,0 +1,199 @@
+//! The conditions of a Rootform source with their suspicious parts, and the edits that fix them.
+//! Shared by the lints about conditions.
+
+use super::{Source, removal};
+use crate::condition::ConditionText;
+use crate::diagnostic::Diagnostic;
+use crate::diagnostic::edit::{Fix, Safety};
+use crate::languages::rootform::condition::{Observation, Part, Term, is_independent, review};
+use crate::languages::rootform::expression::{Binary, Expr, Kind, ParsedExpr};
+use crate::languages::rootform::model::{Field, File};
+use crate::languages::rootform::typing::MAX_BYTES;
+use crate::schema::removal::removal as without_item;
+use crate::span::Span;
+use smallvec::{SmallVec, smallvec};
+use std::cell::OnceCell;
+
+/// The conditions of a source, computed on demand.
+#[derive(Default)]
+pub struct Conditions<'a, 't>(OnceCell<Vec<Condition<'a, 't>>>);
+
+/// Attribute whose value is a condition.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum ConditionKind {
+    /// `where` of a rule or a member.
+    Where,
+    /// `assert` of a policy.
+    Assert,
+}
+
+/// A condition that is valid at its position. Invalid conditions are not checked further.
+pub struct Condition<'a, 't> {
+    /// The attribute.
+    pub kind: ConditionKind,
+    /// The span of the attribute, from its name to the end of its value.
+    pub attribute: Span,
+    /// The expression.
+    pub parsed: &'a ParsedExpr<'t>,
+    /// The suspicious parts.
+    pub observations: Vec<Observation<'a, 't>>,
+}
+
+impl<'a, 't> Condition<'a, 't> {
+    fn new(kind: ConditionKind, attribute: Span, parsed: &'a ParsedExpr<'t>) -> Self {
+        let observations =
+            if is_independent(&parsed.expr) { Vec::new() } else { review(&parsed.expr) };
+        Self { kind, attribute, parsed, observations }
+    }
+
+    /// Checks whether the condition can grow by this number of bytes.
+    pub const fn has_room_for(&self, bytes: usize) -> bool {
+        self.parsed.bytes + bytes <= MAX_BYTES
+    }
+
+    /// Checks whether `expr` is the whole condition.
+    pub fn is_whole(&self, expr: &Expr) -> bool {
+        std::ptr::eq(self.parsed.expr.bare(), expr.bare())
+    }
+
+    /// Calls `visit` with every comparison in the condition.
+    pub fn comparisons(&self, mut visit: impl FnMut(&'a Expr<'t>, &'a Binary<'t>)) {
+        let mut stack: SmallVec<[_; 8]> = smallvec![&self.parsed.expr];
+        while let Some(expr) = stack.pop() {
+            let expr = expr.bare();
+            match &expr.kind {
+                Kind::Not(inner) => stack.push(inner),
+                Kind::Binary(binary) => {
+                    if !binary.operator.is_logical() {
+                        visit(expr, binary);
+                    }
+                    stack.extend([&binary.right, &binary.left]);
+                }
+                _ => {}
+            }
+        }
+    }
+}
+
+impl<'a, 't> Source<'a, 't> {
+    /// Returns the conditions, in the order of rules and policies.
+    pub fn conditions(&self) -> &[Condition<'a, 't>] {
+        self.conditions.0.get_or_init(|| valid_conditions(self.file))
+    }
+
+    /// Returns the suspicious parts of all conditions.
+    pub(crate) fn observations(&self) -> impl Iterator<Item = &Observation<'a, 't>> {
+        self.conditions().iter().flat_map(|condition| &condition.observations)
+    }
+
+    /// Returns the text of the source, to quote and edit its conditions.
+    pub(crate) const fn text(&self) -> ConditionText<'t> {
+        ConditionText::new(self.document)
+    }
+
+    /// Returns the source of `expr` for a message.
+    pub fn quote(&self, expr: &Expr) -> String {
+        self.text().quote(expr)
+    }
+
+    /// Returns a part of a condition for a message, with the negation that applies to it.
+    pub fn said(&self, term: &Term) -> String {
+        self.text().quote_term(term)
+    }
+
+    /// Adds a fix to `diagnostic` that removes a part of its condition, with this `title`. It
+    /// is unsafe if the part contains comments, which are preserved. If they cannot be, the title
+    /// becomes the help.
+    pub fn without(
+        &self,
+        diagnostic: Diagnostic,
+        part: &Part,
+        title: String,
+        safety: Safety,
+    ) -> Diagnostic {
+        self.replaced(diagnostic, part.removal, "", title, safety)
+    }
+
+    /// Like [`Source::without`], but replaces the source at `span` with `text`.
+    #[expect(clippy::needless_pass_by_value, reason = "the signature is released")]
+    pub fn replaced(
+        &self,
+        diagnostic: Diagnostic,
+        span: Span,
+        text: &str,
+        title: String,
+        safety: Safety,
+    ) -> Diagnostic {
+        self.text().with_replacements(diagnostic, &[(span, text)], &title, safety)
+    }
+
+    /// Adds a fix to `diagnostic` that removes a whole attribute. It is unsafe if comments
+    /// around the attribute could end up next to another attribute.
+    pub fn without_attribute(
+        &self,
+        diagnostic: Diagnostic,
+        attribute: Span,
+        title: String,
+        safety: Safety,
+    ) -> Diagnostic {
+        if let Some(edit) = without_item(self.document, attribute) {
+            return diagnostic.fix(Fix { message: title, safety, edits: vec![edit] });
+        }
+
+        match removal::attribute(self.document, attribute) {
+            Some(edit) => {
+                diagnostic.fix(Fix { message: title, safety: Safety::Unsafe, edits: vec![edit] })
+            }
+            None => diagnostic.help(title),
+        }
+    }
+}
+
+fn valid_conditions<'a, 't>(file: &'a File<'t>) -> Vec<Condition<'a, 't>> {
+    let mut conditions = Vec::new();
+
+    for rule in &file.rules {
+        let members = rule.composition.iter().flat_map(|composition| &composition.members);
+        let member_matches = members.filter_map(|member| member.matching.as_ref());
+
+        for matching in rule.matching.iter().chain(member_matches) {
+            if let Some(Field { span, value: predicate, .. }) = &matching.predicate
+                && predicate.fits
+            {
+                conditions.push(Condition::new(ConditionKind::Where, *span, &predicate.parsed));
+            }
+        }
+    }
+
+    for policy in &file.policies {
+        if let Some(Field { span, value: (parsed, assertion), .. }) = &policy.assertion
+            && assertion.fits
+        {
+            conditions.push(Condition::new(ConditionKind::Assert, *span, parsed));
+        }
+    }
+    conditions
+}
+
+#[cfg(test)]
+mod tests {
+    #![expect(deprecated)]
+
+    use crate::lint::Linter;
+    use crate::source::file_types::FileType;
+
+    #[test]
+    fn invalid_conditions_have_no_further_diagnostics() {
+        for (test, expected) in [
+            ("source.a == 1 && (true && !!(source.b == 2))", 2),
+            ("source.a == (true && !!(source.b == 2))", 1),
+            ("source.a == 1 && (true && !!(source.b == 2)) && source.c", 1),
+        ] {
+            let text = format!(
+                "rule \"r\" {{\n  match {{\n    type  = \"t\"\n    where = {test}\n  }}\n\n  as = rf.concept.subnet\n}}\n"
+            );
+            let diagnostics = Linter::default().lint(&text, FileType::ROOTFORM).diagnostics;
+            assert_eq!(diagnostics.len(), expected, "{test}: {diagnostics:?}");
+        }
+    }
+}

@@ -1,0 +1,179 @@
+//! The passes of lints for Rootform, their inputs, and helpers that several lints share.
+
+mod assertions;
+mod assumptions;
+mod condition;
+mod explanation;
+mod one_line;
+pub mod removal;
+
+pub use crate::condition::quote;
+pub use condition::{Condition, ConditionKind, Conditions};
+pub use explanation::without_comment;
+
+use super::bodies::{SourceBody, bodies};
+use super::evidence::ProviderBinding;
+use super::model::{File, decode_with_keywords};
+use super::root::{FileIndex, Root};
+use super::typing::SymbolKind;
+use crate::diagnostic::{Diagnostic, FileDiagnostic, Texts};
+use crate::languages::interface::{EnabledPasses, FileReport, Options, Pass, SingleFile};
+use crate::source::file_types::FileType;
+use crate::syntax::document::Document;
+use std::cell::OnceCell;
+
+/// Checks the model of a source. Blocks with syntax errors are not part of it.
+pub(crate) struct SourcePass(pub(crate) fn(&Source<'_, '_>, &mut Vec<Diagnostic>));
+
+/// Checks all files of a source root together.
+pub(crate) struct RootPass(pub(crate) fn(&Root, &RootContext<'_>, &mut Vec<FileDiagnostic>));
+
+/// Checks the `presentation.json` of a dialect.
+pub(crate) struct PresentationPass(pub(crate) fn(&Presentation<'_>, &mut Vec<Diagnostic>));
+
+impl Pass for SourcePass {}
+
+impl Pass for RootPass {
+    fn reads_unit(&self) -> bool {
+        true
+    }
+}
+
+impl Pass for PresentationPass {
+    fn reads_unit(&self) -> bool {
+        true
+    }
+}
+
+/// What a lint gets in addition to files that are checked together.
+#[derive(Clone, Copy)]
+pub struct Context<'a> {
+    /// Returns the texts of the files.
+    pub texts: Texts<'a>,
+    /// The options of the file that contains the manifest, or of the first file.
+    pub options: &'a Options,
+}
+
+/// A function that calls its argument with each [`Peer`] of a source root.
+pub(crate) type VisitPeers<'a> = &'a dyn Fn(&mut dyn FnMut(&Peer<'_>));
+
+/// What a [`RootPass`] gets in addition to the source root.
+pub(crate) struct RootContext<'a> {
+    pub(crate) texts: Texts<'a>,
+    /// The options of the file that contains the manifest.
+    pub(crate) options: &'a Options,
+    /// Visits the dialects that share a provider with this dialect. Searches the repository.
+    pub(crate) visit_peers: VisitPeers<'a>,
+    /// Checks whether a policy may refer to the symbol of this dialect with a kind and a name. Searches the
+    /// repository.
+    pub(crate) is_in_policy: &'a dyn Fn(SymbolKind, &str) -> bool,
+}
+
+impl<'a> RootContext<'a> {
+    /// Creates a context in which there are no other dialects and no policies.
+    pub(crate) fn without_repository(context: &Context<'a>) -> Self {
+        Self {
+            texts: context.texts,
+            options: context.options,
+            visit_peers: &|_| {},
+            is_in_policy: &|_, _| false,
+        }
+    }
+}
+
+/// Another dialect that binds a provider of the checked dialect.
+pub(crate) struct Peer<'a> {
+    pub(crate) root: &'a Root,
+    pub(crate) texts: Texts<'a>,
+}
+
+/// The `presentation.json` of a dialect, as it is passed to lints.
+pub(crate) struct Presentation<'a> {
+    pub(crate) text: &'a str,
+    pub(crate) root: &'a Root,
+    pub(crate) options: &'a Options,
+}
+
+/// A Rootform source, as it is passed to lints.
+pub struct Source<'a, 't> {
+    /// The document.
+    pub document: Document<'t>,
+    /// The type of the file.
+    pub file_type: FileType,
+    /// The model.
+    pub file: &'a File<'t>,
+    /// The options of lints for this file.
+    pub options: &'a Options,
+    /// Cache for [`Source::conditions`].
+    pub conditions: Conditions<'a, 't>,
+    /// Cache for [`Source::bodies`].
+    pub bodies: OnceCell<Vec<SourceBody<'t>>>,
+}
+
+impl<'t> Source<'_, 't> {
+    /// Returns all bodies that the language declares; see [`bodies`]. Computed once for all lints.
+    pub fn bodies(&self) -> &[SourceBody<'t>] {
+        self.bodies.get_or_init(|| bodies(self.document, &self.file.broken))
+    }
+}
+
+/// Decodes a source, and runs the passes for its model. Returns its index.
+pub(crate) fn check_source(input: &SingleFile<'_>, report: &mut FileReport) -> FileIndex {
+    let out = &mut report.diagnostics;
+    let SingleFile { document, file_type, syntax_errors, passes, .. } = *input;
+
+    let decoding_start = out.len();
+    let (file, keywords) = decode_with_keywords(document, syntax_errors, out);
+
+    let passes_start = out.len();
+    let source = Source {
+        document,
+        file_type,
+        file: &file,
+        options: &passes.options,
+        conditions: Conditions::default(),
+        bodies: OnceCell::new(),
+    };
+    for (_, SourcePass(check)) in passes.of_type() {
+        check(&source, out);
+    }
+
+    assumptions::remove_in_refused_blocks(&file.refused, passes_start, passes, out);
+    assumptions::apply_assumptions(&file, decoding_start, passes, out);
+    report.refusals.extend(assertions::withhold_erasing_fixes(document.text(), &file, out));
+    if let Document::Native { text, tokens, outline } = document {
+        one_line::mark_unsafe_fixes(text, tokens, outline, out);
+    }
+
+    let mut index = FileIndex::with_keywords(&file, &keywords);
+    if !file.dialects.is_empty() {
+        index.bindings = ProviderBinding::read_all(document).unwrap_or_default();
+    }
+    index
+}
+
+/// Checks the files of a source root together, and runs the passes that do so.
+pub(crate) fn check_root(
+    root: &Root,
+    context: &RootContext<'_>,
+    passes: &EnabledPasses,
+) -> Vec<FileDiagnostic> {
+    let mut out = root.check(false, context.texts);
+    for (_, RootPass(check)) in passes.of_type() {
+        check(root, context, &mut out);
+    }
+    out
+}
+
+/// Runs the passes for the presentation of a dialect, whose text is `text`.
+pub(crate) fn check_presentation(
+    text: &str,
+    root: &Root,
+    passes: &EnabledPasses,
+) -> Vec<Diagnostic> {
+    let mut out = Vec::new();
+    for (_, PresentationPass(check)) in passes.of_type() {
+        check(&Presentation { text, root, options: &passes.options }, &mut out);
+    }
+    out
+}

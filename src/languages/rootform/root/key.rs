@@ -1,0 +1,74 @@
+//! Names and references that no longer borrow from the text of their file.
+
+use crate::languages::rootform::model::Reference;
+use crate::languages::rootform::typing::{Symbol, SymbolKind};
+use crate::messages::legacy_syntax;
+use crate::span::{Name, Span};
+use std::borrow::Cow;
+
+/// Name with its span.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct SpannedName {
+    /// The name.
+    pub name: Box<str>,
+    /// Span of the name in the file.
+    pub span: Span,
+}
+
+/// Reference to a symbol, such as `aws.rule.subnet`.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Key {
+    /// Owner, if it is specified.
+    pub owner: Option<SpannedName>,
+    /// Kind of the symbol.
+    pub kind: SymbolKind,
+    /// Span of the keyword for the kind.
+    pub kind_span: Span,
+    /// The name.
+    pub name: SpannedName,
+    /// Span of the whole reference.
+    pub span: Span,
+}
+
+impl SpannedName {
+    pub(super) fn of(name: &Name) -> Self {
+        Self { name: name.text.as_ref().into(), span: name.span }
+    }
+
+    pub(super) fn as_name(&self) -> Name<'_> {
+        Name { text: Cow::Borrowed(&self.name), span: self.span }
+    }
+}
+
+impl Key {
+    /// Returns the key of a reference, if the reference is valid.
+    pub(super) fn of_reference(reference: &Reference) -> Option<Self> {
+        reference.symbol.as_ref().map(Self::of)
+    }
+
+    pub(super) fn of(symbol: &Symbol) -> Self {
+        Self {
+            owner: symbol.owner.as_ref().map(SpannedName::of),
+            kind: symbol.kind,
+            kind_span: symbol.kind_span,
+            name: SpannedName::of(&symbol.name),
+            span: symbol.span,
+        }
+    }
+
+    /// Returns the name of the owner, if it is specified.
+    pub fn owner(&self) -> Option<&str> {
+        self.owner.as_ref().map(|owner| &*owner.name)
+    }
+
+    /// Checks whether the reference has the legacy form `kind.owner.name`.
+    pub(super) fn is_kind_first(&self) -> bool {
+        self.owner.as_ref().is_some_and(|owner| owner.span.start > self.kind_span.start)
+    }
+
+    /// Checks whether the reference is to a built-in symbol under its former owner.
+    pub(super) fn is_formerly_built_in(&self) -> bool {
+        self.owner() == Some(legacy_syntax::FORMER_OWNER)
+            && self.kind.built_in().contains(&&*self.name.name)
+    }
+}

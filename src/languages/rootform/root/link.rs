@@ -1,0 +1,304 @@
+//! Checks of the references from policy packs to dialects.
+//!
+//! ```hcl
+//! target { rules = [cloud.rule.bucket] }
+//! ```
+//!
+//! This reference is stored as a [`Key`], whose *owner* is the dialect `cloud`. A pack is *linked* with the available
+//! dialects: those that `rf` has found for it, and the *built-in* dialects of Rootform, such as `aws`. A dialect that
+//! was found replaces the built-in dialect with its name.
+
+use super::policy_index::PolicyIndex;
+use super::{Key, Root, RootKind, SpannedName};
+use crate::diagnostic::{Assumptions, Diagnostic, FileDiagnostic, Location};
+use crate::languages::rootform::built_in_dialects::{BuiltInDialect, as_of_release};
+use crate::languages::rootform::builtins;
+use crate::languages::rootform::typing::SymbolKind;
+use crate::messages::{legacy_syntax, unlinked_reference};
+use crate::suggest::{are_siblings, similar_name};
+use crate::text::listed;
+use foldhash::{HashMap, HashMapExt};
+use std::cell::OnceCell;
+use std::collections::BTreeSet;
+
+/// Maximum number of dialects that a diagnostic refers to.
+const MAX_SHOWN: usize = 3;
+
+/// Function that returns the location of the manifest of a dialect. Called at most once per dialect.
+pub type Locate<'a> = &'a dyn Fn(&Root) -> Option<Location>;
+
+/// Available dialects by owner.
+pub struct Linked<'a> {
+    /// Several dialects can have the same owner, such as a copy. Only what is wrong for all of them
+    /// is reported.
+    pub(super) dialects: HashMap<&'a str, Vec<LinkedDialect<'a>>>,
+    /// Whether all dialects are available, so that an unknown owner is an error.
+    pub(super) complete: bool,
+    /// The names of the built-in dialects that the project excludes or replaces.
+    deselected: BTreeSet<String>,
+    /// Whether the project selects a dialect that is not available.
+    pub(super) lacks_selected_dialect: bool,
+    /// Assumptions made when checking packs that do not hold.
+    pub refuted: Assumptions,
+    locate: Locate<'a>,
+}
+
+pub(super) struct LinkedDialect<'a> {
+    pub(super) root: &'a Root,
+    /// Cached location of its manifest.
+    manifest: OnceCell<Option<Location>>,
+}
+
+impl<'a> Linked<'a> {
+    /// Creates an index of the dialects.
+    ///
+    /// If the owner of a dialect is unknown, it may be any, so the index is not `complete`.
+    pub fn new(
+        roots: impl IntoIterator<Item = &'a Root>,
+        complete: bool,
+        locate: Locate<'a>,
+    ) -> Self {
+        let mut linked = Self {
+            dialects: HashMap::new(),
+            complete,
+            deselected: BTreeSet::new(),
+            lacks_selected_dialect: false,
+            refuted: Assumptions::UNLINKED,
+            locate,
+        };
+
+        for root in roots {
+            if root.names.has_reserved_owner {
+                linked.refuted = linked.refuted.and(Assumptions::BUILT_IN);
+            }
+
+            if let Some(owner) = root.names.owner.as_deref() {
+                let dialect = LinkedDialect { root, manifest: OnceCell::new() };
+                linked.dialects.entry(owner).or_default().push(dialect);
+            } else {
+                linked.complete = false;
+            }
+        }
+
+        linked
+    }
+
+    /// Applies the choices of a project: the built-in dialects that it has `deselected`, and whether it selects a
+    /// dialect that is not available.
+    pub(crate) fn in_project(
+        self,
+        deselected: BTreeSet<String>,
+        lacks_selected_dialect: bool,
+    ) -> Self {
+        Self { deselected, lacks_selected_dialect, ..self }
+    }
+
+    /// Reports references in `pack` to symbols that the dialects do not define, targets that
+    /// cannot match any rule, and queries that are always unknown.
+    pub fn check(&self, pack: &Root) -> Vec<FileDiagnostic> {
+        if pack.kind != RootKind::Pack {
+            return Vec::new();
+        }
+
+        let mut diagnostics = Vec::new();
+        for (file, index) in pack.files.iter().enumerate() {
+            for diagnostic in index.policies.iter().flat_map(|policy| self.check_policy(policy)) {
+                diagnostics.push(FileDiagnostic { file, diagnostic });
+            }
+        }
+        diagnostics
+    }
+
+    /// Returns the references in `pack` that [`Self::check`] neither accepts nor reports, because a later release of a
+    /// built-in dialect may define them.
+    pub(crate) fn unchecked_references(&self, pack: &Root) -> BTreeSet<String> {
+        let mut references = BTreeSet::new();
+        for key in pack.policies().flat_map(PolicyIndex::references) {
+            if let Some(owner) = key.owner()
+                && self.is_missing_from_table(key)
+                && self.check_reference(key).is_none()
+            {
+                references.insert(format!("{owner}.{}.{}", key.kind.word(), key.name.name));
+            }
+        }
+        references
+    }
+
+    /// Checks whether a dialect with the name `owner` was found or is built in.
+    pub(crate) fn is_available(&self, owner: &str) -> bool {
+        self.dialects.contains_key(owner) || self.is_built_in(owner)
+    }
+
+    /// Returns all dialects with the name `owner`.
+    pub(super) fn copies(&self, owner: &str) -> impl Iterator<Item = &Root> {
+        let found = self.dialects.get(owner).into_iter().flatten().map(|dialect| dialect.root);
+        found.chain(self.built_in(owner).map(BuiltInDialect::root))
+    }
+
+    /// Returns the built-in dialect that the name `owner` stands for, unless it is replaced or excluded.
+    fn built_in(&self, owner: &str) -> Option<&'static BuiltInDialect> {
+        if self.dialects.contains_key(owner) || self.deselected.contains(owner) {
+            return None;
+        }
+        BuiltInDialect::named(owner)
+    }
+
+    pub(super) fn is_built_in(&self, owner: &str) -> bool {
+        self.built_in(owner).is_some()
+    }
+
+    /// Checks whether `key` refers to a built-in dialect whose table does not have that symbol.
+    pub(super) fn is_missing_from_table(&self, key: &Key) -> bool {
+        let dialect = key.owner().and_then(|owner| self.built_in(owner));
+        dialect.is_some_and(|dialect| !dialect.root().names.may_define(key.kind, &key.name.name))
+    }
+
+    /// Returns the sorted names of the found dialects of which any copy satisfies `predicate`.
+    pub(super) fn owners_where(&self, predicate: impl Fn(&Root) -> bool) -> Vec<&str> {
+        let mut owners: Vec<&str> = self.dialects.keys().copied().collect();
+        owners.retain(|owner| self.copies(owner).any(&predicate));
+        owners.sort_unstable();
+        owners
+    }
+
+    fn check_policy(&self, policy: &PolicyIndex) -> Vec<Diagnostic> {
+        let mut diagnostics: Vec<Diagnostic> =
+            policy.references().filter_map(|key| self.check_reference(key)).collect();
+        diagnostics.extend(self.check_listed_dialects(policy));
+
+        // What a policy selects is only known if all of its names are.
+        if diagnostics.is_empty() {
+            diagnostics.extend(self.check_target(policy));
+            diagnostics.extend(self.check_queries(policy));
+        }
+        diagnostics
+    }
+
+    /// Reports a reference to an unknown dialect or symbol.
+    fn check_reference(&self, key: &Key) -> Option<Diagnostic> {
+        let owner = key.owner.as_ref()?;
+        if &*owner.name == builtins::OWNER {
+            return None;
+        }
+
+        let may_define = |root: &Root| root.names.may_define(key.kind, &key.name.name);
+
+        // A symbol that is no longer built in, in the former syntax.
+        if key.is_kind_first() && &*owner.name == legacy_syntax::FORMER_OWNER {
+            let new_owners = self.owners_where(may_define);
+            return Some(legacy_syntax::moved(
+                key.span,
+                key.kind.word(),
+                &key.name.name,
+                &new_owners,
+            ));
+        }
+
+        if let Some(dialect) = self.built_in(&owner.name) {
+            return check_built_in_symbol(key, dialect).map(as_of_release);
+        }
+
+        let Some(dialects) = self.dialects.get(&*owner.name) else {
+            return self.check_unknown_owner(key, owner);
+        };
+        if dialects.iter().any(|dialect| dialect.root.incomplete || may_define(dialect.root)) {
+            return None;
+        }
+
+        Some(self.undefined_in_all_copies(key, &owner.name, dialects))
+    }
+
+    /// Returns the diagnostic for a symbol that none of the `dialects` with the name `owner` defines.
+    fn undefined_in_all_copies(
+        &self,
+        key: &Key,
+        owner: &str,
+        dialects: &[LinkedDialect<'_>],
+    ) -> Diagnostic {
+        let defined_names: BTreeSet<&str> =
+            dialects.iter().flat_map(|dialect| dialect.root.names.of_kind(key.kind)).collect();
+        let diagnostic = unknown_symbol(key, owner, &Vec::from_iter(defined_names))
+            .fix_if_any(key.to_built_in());
+
+        let manifests = dialects.iter().filter_map(|dialect| self.manifest_location(dialect));
+        manifests.take(MAX_SHOWN).fold(diagnostic, unlinked_reference::with_dialect)
+    }
+
+    /// Checks a reference whose `owner` is not among the available dialects.
+    fn check_unknown_owner(&self, key: &Key, owner: &SpannedName) -> Option<Diagnostic> {
+        if key.is_formerly_built_in() {
+            Some(legacy_syntax::former_owner(owner.span, "POLICY_OWNER_UNKNOWN"))
+        } else if BuiltInDialect::named(&owner.name).is_some() {
+            // The project has deselected it, so the run lists it as a missing dialect.
+            None
+        } else if self.complete {
+            Some(self.unknown_dialect(owner, ""))
+        } else {
+            self.misspelled_owner(key)
+        }
+    }
+
+    fn manifest_location(&self, dialect: &LinkedDialect<'_>) -> Option<Location> {
+        dialect.manifest.get_or_init(|| (self.locate)(dialect.root)).clone()
+    }
+}
+
+/// Checks a reference to a dialect that is built into Rootform. An unknown name is only reported if
+/// it is close to a known name or type, since any other may be from a later release.
+fn check_built_in_symbol(key: &Key, dialect: &BuiltInDialect) -> Option<Diagnostic> {
+    let name = &*key.name.name;
+    let names = &dialect.root().names;
+    if names.may_define(key.kind, name) {
+        return None;
+    }
+    if let Some(fix) = key.to_built_in() {
+        return Some(unknown_symbol(key, dialect.name, &[]).fix(fix));
+    }
+
+    if key.kind == SymbolKind::Rule {
+        let diagnostic = || unknown_symbol(key, dialect.name, &[]);
+        match &dialect.rules_guessed_as(name)[..] {
+            [] => {}
+            [rule] => {
+                return Some(unlinked_reference::with_rule(
+                    diagnostic(),
+                    key.name.span,
+                    rule.name,
+                    rule.type_name,
+                ));
+            }
+            rules => {
+                let names: Vec<&str> = rules.iter().map(|rule| rule.name).collect();
+                return Some(diagnostic().help(format!("use {}", listed(&names, "or"))));
+            }
+        }
+    }
+
+    let similar = similar_name(name, &names.of_kind(key.kind))?;
+    if are_siblings(name, similar) {
+        return None;
+    }
+    Some(unknown_symbol(key, dialect.name, &[similar]))
+}
+
+/// Reports that the dialect `owner` does not define a symbol, which may be one of the `candidates`.
+fn unknown_symbol(key: &Key, owner: &str, candidates: &[&str]) -> Diagnostic {
+    let symbol = (key.kind.word(), &key.name.as_name());
+    unlinked_reference::unknown(key.span, symbol, owner, candidates, key.kind.unlinked_code())
+}
+
+impl Root {
+    /// Returns the names of the dialects that the policies refer to.
+    pub(crate) fn used_dialects(&self) -> BTreeSet<&str> {
+        self.policies().flat_map(PolicyIndex::named_dialects).collect()
+    }
+
+    /// Checks whether a policy applies to dialects that the pack does not name.
+    pub(crate) fn targets_any_dialect(&self) -> bool {
+        self.policies().any(PolicyIndex::targets_any_dialect)
+    }
+
+    pub(super) fn policies(&self) -> impl Iterator<Item = &PolicyIndex> {
+        self.files.iter().flat_map(|index| &index.policies)
+    }
+}

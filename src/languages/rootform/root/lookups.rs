@@ -1,0 +1,209 @@
+//! Queries that lints make about a source root.
+
+use super::symbol_table::RuleId;
+use super::{Key, Link, Matched, Root, RootKind, RuleIndex, SpannedName};
+use crate::languages::rootform::builtins;
+use crate::languages::rootform::evidence::ProviderBinding;
+use crate::languages::rootform::typing::SymbolKind;
+use crate::span::Span;
+use std::collections::BTreeMap;
+
+/// Definition in a source root.
+#[derive(Clone, Copy, Debug)]
+pub struct Defined<'a> {
+    /// The file, as an index into [`Root::files`].
+    pub file: usize,
+    /// Kind of the defined symbol.
+    pub kind: SymbolKind,
+    /// Name, with its span.
+    pub name: &'a SpannedName,
+    /// Span of the block type and the label.
+    pub header: Span,
+}
+
+/// Named rule with a valid `match`.
+#[derive(Clone, Copy, Debug)]
+pub struct RuleRef<'a> {
+    /// The file, as an index into [`Root::files`].
+    pub file: usize,
+    /// Name, with its span.
+    pub name: &'a SpannedName,
+    /// Span of the block type and the label.
+    pub header: Span,
+    /// Instances that the rule matches.
+    pub matching: &'a Matched,
+}
+
+/// Emission with a valid target.
+#[derive(Clone, Copy, Debug)]
+pub struct Emitted<'a> {
+    /// The file, as an index into [`Root::files`].
+    pub file: usize,
+    /// Rule that contains the emission.
+    pub rule: &'a RuleIndex,
+    /// The emission.
+    pub link: &'a Link,
+    /// Its target.
+    pub to: &'a Key,
+}
+
+/// Target of emissions.
+#[derive(Debug)]
+pub struct LinkTarget<'a> {
+    /// Reference to the target in the first emission.
+    pub to: &'a Key,
+    /// Rules of this dialect that it resolves to, each with the index of its file.
+    pub rules: Vec<(usize, &'a RuleIndex)>,
+    /// Emissions to the target.
+    pub links: Vec<Emitted<'a>>,
+    /// Whether the target belongs to this dialect. Other dialects can also have rules for built-in
+    /// concepts.
+    pub is_own: bool,
+    /// Whether the target belongs to this dialect, and none of its rules has an `endpoint`.
+    lacks_endpoint: bool,
+}
+
+impl LinkTarget<'_> {
+    /// Checks whether an emission never finds this target, because there is nothing to compare:
+    /// neither a `match` block nor an `endpoint`.
+    pub fn is_unreachable(&self, link: &Link) -> bool {
+        self.lacks_endpoint && link.by.is_none()
+    }
+}
+
+impl Root {
+    /// Checks whether all blocks of the root could be read and none is misplaced. Only then is a
+    /// symbol that was not found known to be undefined.
+    pub fn is_whole(&self) -> bool {
+        let has_broken_blocks = self.files.iter().any(|file| !file.broken.is_empty());
+        let has_misplaced_policies = self.kind == RootKind::Dialect
+            && self.files.iter().any(|file| !file.policies.is_empty());
+
+        !self.incomplete && !has_broken_blocks && !has_misplaced_policies
+    }
+
+    /// Checks whether this is a dialect in which all references are valid. Only then is a symbol
+    /// without references known to be unused.
+    pub fn names_are_known(&self) -> bool {
+        self.kind == RootKind::Dialect
+            && self.is_whole()
+            && !self.files.iter().any(|file| file.unread_reference)
+    }
+
+    /// Returns the providers of a dialect with exactly one valid manifest.
+    pub(crate) fn bindings(&self) -> &[ProviderBinding] {
+        match self.manifest() {
+            Some((file, _)) if self.names.owner.is_some() => &self.files[file].bindings,
+            _ => &[],
+        }
+    }
+
+    /// Returns the file index and the header of the first manifest.
+    pub fn manifest(&self) -> Option<(usize, Span)> {
+        self.files.iter().enumerate().find_map(|(file, index)| {
+            let manifest = index.packs.first().or(index.dialects.first())?;
+            Some((file, manifest.header))
+        })
+    }
+
+    /// Returns the concepts, contexts and relations that have a valid name.
+    pub fn definitions(&self) -> impl Iterator<Item = Defined<'_>> {
+        self.files.iter().enumerate().flat_map(|(file, index)| {
+            index.definitions.iter().filter_map(move |definition| {
+                let name = definition.name.as_ref()?;
+                Some(Defined { file, kind: definition.kind, name, header: definition.header })
+            })
+        })
+    }
+
+    /// Returns all references to symbols in the dialect.
+    pub fn references(&self) -> impl Iterator<Item = &Key> {
+        self.files.iter().flat_map(|file| file.references())
+    }
+
+    /// Returns the names that are defined by labels of emissions.
+    pub fn introduced(&self) -> impl Iterator<Item = (SymbolKind, &str)> {
+        self.files.iter().flat_map(|file| &file.introduced).map(|(kind, name)| (*kind, &**name))
+    }
+
+    /// Returns the rules, each with the index of its file.
+    pub fn all_rules(&self) -> impl Iterator<Item = (usize, &RuleIndex)> {
+        self.files
+            .iter()
+            .enumerate()
+            .flat_map(|(file, index)| index.rules.iter().map(move |rule| (file, rule)))
+    }
+
+    pub(super) fn rule_at(&self, id: RuleId) -> &RuleIndex {
+        &self.files[id.file].rules[id.rule]
+    }
+
+    /// Returns the types that the members of compositions match.
+    pub(crate) fn member_types(&self) -> impl Iterator<Item = &str> {
+        self.files.iter().flat_map(|file| &file.evidence.members).map(|member| &*member.type_name)
+    }
+
+    /// Returns the emissions that have a valid target.
+    pub fn emitted(&self) -> impl Iterator<Item = Emitted<'_>> {
+        self.all_rules().flat_map(|(file, rule)| {
+            rule.links
+                .iter()
+                .filter_map(move |link| Some(Emitted { file, rule, link, to: link.to.as_ref()? }))
+        })
+    }
+
+    /// Returns the targets of all emissions. Each target is listed once, so that its rules are not
+    /// searched for every emission.
+    pub fn link_targets(&self) -> Vec<LinkTarget<'_>> {
+        let mut links_by_target: BTreeMap<_, Vec<Emitted<'_>>> = BTreeMap::new();
+
+        for emitted in self.emitted() {
+            // `concept.queue` and `cloud.concept.queue` are the same target in the dialect `cloud`.
+            let to = emitted.to;
+            let other_owner = if self.names.is_own(to.owner()) { None } else { to.owner() };
+            links_by_target.entry((to.kind, other_owner, &to.name.name)).or_default().push(emitted);
+        }
+
+        links_by_target.into_values().map(|links| self.link_target(links)).collect()
+    }
+
+    /// Returns the common target of these emissions.
+    fn link_target<'a>(&'a self, links: Vec<Emitted<'a>>) -> LinkTarget<'a> {
+        let to = links[0].to;
+        let rules = self.rules_of(to);
+        let is_own = self.names.is_own(to.owner());
+        let lacks_endpoint =
+            is_own && !rules.is_empty() && !rules.iter().any(|(_, rule)| rule.has_endpoint);
+        LinkTarget { to, rules, links, is_own, lacks_endpoint }
+    }
+
+    /// Returns the rules of this dialect that `to` resolves to, each with the index of its file.
+    pub fn rules_of(&self, to: &Key) -> Vec<(usize, &RuleIndex)> {
+        let name = &to.name.name;
+        let is_own = self.names.is_own(to.owner());
+
+        let ids = match to.kind {
+            SymbolKind::Rule if is_own => Vec::from_iter(self.names.rule(name)),
+            SymbolKind::Concept if is_own => self.names.establishing(name).to_vec(),
+            SymbolKind::Concept if to.owner() == Some(builtins::OWNER) => {
+                self.names.establishing_built_in(name).to_vec()
+            }
+            _ => Vec::new(),
+        };
+        ids.into_iter().map(|id| (id.file, self.rule_at(id))).collect()
+    }
+
+    /// Checks whether some rule has this concept in its `as`, or may have it.
+    pub fn may_establish(&self, concept: &str) -> bool {
+        self.names.unread_concept || !self.names.establishing(concept).is_empty()
+    }
+
+    /// Returns the rules that have a valid name and a valid `match`.
+    pub fn rules(&self) -> impl Iterator<Item = RuleRef<'_>> {
+        self.all_rules().filter_map(|(file, rule)| {
+            let name = rule.name.as_ref()?;
+            let matching = rule.matching.as_ref()?;
+            Some(RuleRef { file, name, header: rule.header, matching })
+        })
+    }
+}

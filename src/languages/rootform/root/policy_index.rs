@@ -1,0 +1,116 @@
+//! Index of a policy: what the checks against the dialects need.
+
+use super::{Key, SpannedName};
+use crate::languages::rootform::builtins;
+use crate::languages::rootform::model::{Field, Policy, Target};
+use crate::languages::rootform::typing::Static;
+use crate::span::Span;
+use std::ops::Range;
+
+/// The name of a policy, and the references in its target and its assertion.
+#[derive(Clone, Default, Debug)]
+pub(super) struct PolicyIndex {
+    /// The name, if it is valid.
+    pub(super) name: Option<SpannedName>,
+    pub(super) header: Span,
+    /// `concept` in the target, if it is valid.
+    pub(super) concept: Option<Key>,
+    /// The valid items of `rules` in the target.
+    pub(super) rules: Vec<Key>,
+    /// Span of the name `rules`, if all items of `rules` and `dialects` are valid.
+    pub(super) rules_span: Option<Span>,
+    /// `dialects` in the target.
+    pub(super) dialects: Option<Vec<SpannedName>>,
+    /// Whether all filters of the target were understood.
+    pub(super) has_valid_target: bool,
+    /// The arguments of all queries in the assertion.
+    pub(super) query_arguments: Vec<Key>,
+    /// Empty if the policy has errors.
+    pub(super) queries: Vec<QueryIndex>,
+}
+
+/// A query such as `contexts(rf.context.network, aws.concept.vpc)`.
+#[derive(Clone, Debug)]
+pub(super) struct QueryIndex {
+    pub(super) span: Span,
+    /// A range of [`PolicyIndex::query_arguments`].
+    pub(super) arguments: Range<usize>,
+}
+
+impl PolicyIndex {
+    pub(super) fn of(policy: &Policy) -> Self {
+        let name = policy.name.as_ref().map(SpannedName::of);
+        let mut index = Self { name, header: policy.header, ..Self::default() };
+
+        if let Some(target) = &policy.target {
+            index.add_target(target);
+        }
+
+        let Some(Field { value: (_, assertion), .. }) = &policy.assertion else { return index };
+        for query in &assertion.queries {
+            let start = index.query_arguments.len();
+            index.query_arguments.extend(query.symbols.iter().map(Key::of));
+
+            if index.has_valid_target && assertion.fits {
+                let arguments = start..index.query_arguments.len();
+                index.queries.push(QueryIndex { span: query.span, arguments });
+            }
+        }
+
+        index
+    }
+
+    /// Returns the references in the target and in the assertion.
+    pub(super) fn references(&self) -> impl Iterator<Item = &Key> {
+        self.concept.iter().chain(&self.rules).chain(&self.query_arguments)
+    }
+
+    /// Returns the names of the dialects in the references and in `dialects`. A name can be repeated.
+    pub(super) fn named_dialects(&self) -> impl Iterator<Item = &str> {
+        let owners = self.references().filter_map(Key::owner);
+        let listed = self.dialects.iter().flatten().map(|dialect| &*dialect.name);
+        owners.chain(listed).filter(|name| *name != builtins::OWNER)
+    }
+
+    /// Checks whether `dialects` lets rules of the dialect `owner` through.
+    pub(super) fn allows(&self, owner: &str) -> bool {
+        let Some(dialects) = &self.dialects else { return true };
+        dialects.iter().any(|dialect| *dialect.name == *owner)
+    }
+
+    /// Checks whether the target only has a built-in concept, which rules of any dialect can have.
+    pub(super) fn targets_built_in_concept(&self) -> bool {
+        self.rules.is_empty() && self.concept.as_ref().and_then(Key::owner) == Some(builtins::OWNER)
+    }
+
+    /// Checks whether it applies to dialects that it does not name.
+    pub(super) fn targets_any_dialect(&self) -> bool {
+        self.targets_built_in_concept() && self.dialects.is_none()
+    }
+
+    /// Returns the rules that the target lists, or else its concept.
+    pub(super) fn selectors(&self) -> &[Key] {
+        if self.rules.is_empty() { self.concept.as_slice() } else { &self.rules }
+    }
+
+    fn add_target(&mut self, target: &Target) {
+        self.concept = target.concept.as_ref().and_then(|field| Key::of_reference(&field.value));
+
+        if let Some(rules) = &target.rules {
+            self.rules = rules.value.iter().filter_map(Key::of_reference).collect();
+            if self.rules.len() == rules.value.len() && !target.unread {
+                self.rules_span = Some(rules.name);
+            }
+        }
+
+        if let Some(dialects) = &target.dialects {
+            let name_of =
+                |item: &Static| SpannedName { name: (*item.value).into(), span: item.span };
+            self.dialects = Some(dialects.value.iter().map(name_of).collect());
+        }
+
+        let has_invalid_concept = target.concept.is_some() && self.concept.is_none();
+        let has_invalid_rules = target.rules.is_some() && self.rules_span.is_none();
+        self.has_valid_target = !target.unread && !has_invalid_concept && !has_invalid_rules;
+    }
+}

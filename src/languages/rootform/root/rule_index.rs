@@ -1,0 +1,195 @@
+//! Index of a rule: what the checks of other files and the graph need.
+
+use super::{Key, SpannedName};
+use crate::languages::rootform::builtins;
+use crate::languages::rootform::condition::{self, verdict};
+use crate::languages::rootform::expression::{Expr, ParsedExpr, parse_native};
+use crate::languages::rootform::model::{
+    Emission, EmissionIdentity, EmissionKeywords, EmissionKind, Rule,
+};
+use crate::span::Span;
+use crate::syntax::lexer::lex;
+
+/// Parts of a rule.
+#[derive(Clone, Debug)]
+pub struct RuleIndex {
+    /// The name, if it is valid.
+    pub name: Option<SpannedName>,
+    /// Span of the block type and the label.
+    pub header: Span,
+    /// Concept in `as`, if it is valid.
+    pub concept: Option<Key>,
+    /// Span of the attribute `as`.
+    pub concept_span: Option<Span>,
+    /// Whether the rule has an `as`, valid or not.
+    pub has_concept: bool,
+    /// Header and attributes of the `identity` block. The attributes are `None` if they are
+    /// invalid.
+    pub identity: Option<(Span, Option<Vec<Box<str>>>)>,
+    /// Whether there is an `endpoint` block.
+    pub has_endpoint: bool,
+    /// Whether there is a `composition` block.
+    pub has_composition: bool,
+    /// Emissions with their headers. Empty unless one of them refers to an owner that may be the
+    /// dialect's own.
+    pub(super) emissions: Vec<(EmissionIdentity<'static>, Span)>,
+    /// Emissions and their targets.
+    pub links: Vec<Link>,
+    /// Instances that the rule matches, if its `match` is valid.
+    pub matching: Option<Matched>,
+}
+
+/// Emission with its target.
+#[derive(Clone, Debug)]
+pub struct Link {
+    /// Span of the block type and the label.
+    pub header: Span,
+    /// Kind of the emission.
+    pub kind: EmissionKind,
+    /// The label, which defines a new name.
+    pub label: Option<Box<str>>,
+    /// Reference in `as`, if it is valid.
+    pub symbol: Option<Key>,
+    /// Reference in `to`, if it is valid.
+    pub to: Option<Key>,
+    /// Valid paths in `by`. `None` if the emission has no `match` block.
+    pub by: Option<Vec<SpannedName>>,
+}
+
+/// Instances that a rule matches.
+#[derive(Clone, Debug)]
+pub struct Matched {
+    /// Kind of the blocks, such as `resource`.
+    pub kind: Box<str>,
+    /// Type of the blocks.
+    pub of_type: Box<str>,
+    /// Normalized text of the `where` condition, so that conditions that differ only in layout are
+    /// equal. `None` if there is no condition.
+    pub test: Option<Box<str>>,
+}
+
+impl RuleIndex {
+    pub(super) fn new(
+        rule: &Rule,
+        concept: Option<Key>,
+        links: Vec<Link>,
+        keywords: &EmissionKeywords<'_>,
+    ) -> Self {
+        let mut emissions = Vec::new();
+        if rule.emissions.len() > 1 && rule.emissions.iter().any(may_name_own_dialect) {
+            for emission in &rule.emissions {
+                if let Some(identity) = EmissionIdentity::with_keywords(emission, keywords) {
+                    emissions.push((identity.into_owned(), emission.header));
+                }
+            }
+        }
+
+        Self {
+            name: rule.name.as_ref().map(SpannedName::of),
+            header: rule.header,
+            concept,
+            concept_span: rule.concept.as_ref().map(|field| field.span),
+            has_concept: rule.concept.is_some() || rule.unread.concept,
+            identity: index_identity(rule),
+            has_endpoint: rule.endpoint.is_some(),
+            has_composition: rule.composition.is_some(),
+            emissions,
+            links,
+            matching: Matched::of(rule),
+        }
+    }
+}
+
+impl Link {
+    pub(super) fn new(emission: &Emission, symbol: Option<Key>, to: Option<Key>) -> Self {
+        let by = emission.matching.as_ref().map(|matching| {
+            matching
+                .by
+                .iter()
+                .flat_map(|by| &by.value)
+                .filter_map(|traversal| traversal.path.as_ref())
+                .map(|path| SpannedName { name: path.steps.as_str().into(), span: path.span })
+                .collect()
+        });
+
+        Self {
+            header: emission.header,
+            kind: emission.kind,
+            label: emission.label.as_ref().map(|label| label.text.as_ref().into()),
+            symbol,
+            to,
+            by,
+        }
+    }
+}
+
+impl Matched {
+    /// Returns the instances that a rule matches, if its `match` is valid and its `where` is not always
+    /// false.
+    fn of(rule: &Rule) -> Option<Self> {
+        if rule.unread.matching {
+            return None;
+        }
+        let matching = rule.matching.as_ref()?;
+
+        let kind = match &matching.kind {
+            Some(field) => field.value.value.as_ref(),
+            None => "resource",
+        };
+        if !builtins::REACHABLE_KINDS.contains(&kind) {
+            return None;
+        }
+
+        let type_name = matching.of_type.as_ref()?.value.value.as_ref();
+        let mut matched = Self { kind: kind.into(), of_type: type_name.into(), test: None };
+        let Some(predicate) = &matching.predicate else { return Some(matched) };
+
+        // Only a valid condition has a size.
+        predicate.value.size?;
+
+        let expr = &predicate.value.parsed.expr;
+        match condition::constant(expr) {
+            Some(true) => {}
+            Some(false) => return None,
+            None if is_contradictory(expr) => return None,
+            None => matched.test = Some(condition::spelling(expr)?.into()),
+        }
+        Some(matched)
+    }
+
+    /// Returns the `where` condition.
+    pub fn condition(&self) -> Option<ParsedExpr<'_>> {
+        let test = self.test.as_deref()?;
+        Some(parse_native(test, &lex(test)))
+    }
+}
+
+/// Returns the value of [`RuleIndex::identity`].
+fn index_identity(rule: &Rule) -> Option<(Span, Option<Vec<Box<str>>>)> {
+    if rule.unread.identity {
+        let header = rule.identity.as_ref().map_or(rule.header, |identity| identity.header);
+        return Some((header, None));
+    }
+
+    let identity = rule.identity.as_ref()?;
+    let attributes = identity
+        .attributes
+        .as_ref()
+        .map(|field| field.value.iter().map(|path| path.value.as_ref().into()).collect());
+    Some((identity.header, attributes))
+}
+
+/// Checks whether an emission refers to an owner other than `rf`, which may be the dialect itself.
+fn may_name_own_dialect(emission: &Emission) -> bool {
+    [&emission.symbol, &emission.to]
+        .into_iter()
+        .filter_map(|field| field.as_ref()?.value.symbol.as_ref()?.owner.as_ref())
+        .any(|owner| owner.text != builtins::OWNER)
+}
+
+/// Checks for a condition such as `source.a == 1 && source.a == 2`.
+fn is_contradictory(expr: &Expr) -> bool {
+    // The first test is only a shortcut.
+    !condition::is_independent(expr)
+        && verdict(expr).is_some_and(|(_, verdict)| verdict.never_holds())
+}

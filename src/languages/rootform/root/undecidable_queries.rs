@@ -1,0 +1,487 @@
+//! Queries of policies that are always unknown, because no rule declares the link that they ask for.
+//!
+//! ```hcl
+//! target { rules = [cloud.rule.bucket] }
+//! assert = exists(contexts(rf.context.network)) # the rule `bucket` has no such `context` block
+//! ```
+//!
+//! A *link* is a `context`, `relation` or `contribution` block of a rule, and its *destination* is its `to`. A query is
+//! *undecided* for a rule without a link that the query could find. The *owner* of a rule is the name of its dialect.
+//! Several dialects with the same name are *copies*, and only what holds for all copies is reported.
+
+use super::policy_index::PolicyIndex;
+use super::{Key, Link, Linked, Root, RuleIndex};
+use crate::diagnostic::Diagnostic;
+use crate::languages::rootform::built_in_dialects::{BUILT_IN_DIALECTS, as_of_release};
+use crate::languages::rootform::builtins;
+use crate::languages::rootform::model::EmissionKind;
+use crate::languages::rootform::typing::SymbolKind;
+use crate::messages::undecidable_query::{self, QueryRemedy};
+use crate::sort;
+use crate::span::Span;
+use std::collections::BTreeSet;
+use std::fmt::{self, Display, Formatter};
+
+impl Linked<'_> {
+    /// Reports the queries of a policy that are unknown for some of its rules.
+    pub(super) fn check_queries(&self, policy: &PolicyIndex) -> Vec<Diagnostic> {
+        let owners = self.targeted_dialects(policy);
+        let mut diagnostics = Vec::new();
+
+        for (span, query) in self.queries(policy) {
+            let rules = self.undecided_rules(policy, &owners, query);
+            if rules.is_empty() {
+                diagnostics.extend(self.check_in_all_dialects(policy, span, query));
+                continue;
+            }
+
+            let names: Vec<String> = rules.iter().map(|rule| rule.name().to_string()).collect();
+            let help = self.help(policy, &owners, query, &rules);
+            let diagnostic =
+                undecidable_query::unknown(span, &names, policy.queries.len()).help(help);
+
+            let mut link_owners =
+                rules.iter().map(|rule| rule.owner).chain(query.contributor_owner());
+            let rests_on_table = link_owners.any(|owner| self.is_built_in(owner));
+            diagnostics.push(if rests_on_table { as_of_release(diagnostic) } else { diagnostic });
+        }
+
+        diagnostics
+    }
+
+    /// Reports the query at `span` if the policy applies to any dialect, and none of them can answer the query.
+    fn check_in_all_dialects(
+        &self,
+        policy: &PolicyIndex,
+        span: Span,
+        query: LinkQuery<'_>,
+    ) -> Option<Diagnostic> {
+        if self.lacks_selected_dialect {
+            return None;
+        }
+
+        let rules = self.rules_without_any_answer(policy, query)?;
+        let concept = QualifiedName::in_policy(policy.concept.as_ref()?).to_string();
+        let help = self.help(policy, &self.all_dialects(), query, &rules);
+        let diagnostic =
+            undecidable_query::unknown_for_concept(span, &concept, policy.queries.len());
+        Some(as_of_release(diagnostic.help(help)))
+    }
+
+    /// Returns the names of the policies in `pack` with a query that only a missing dialect could answer.
+    pub(crate) fn policies_for_missing_dialects(&self, pack: &Root) -> Vec<String> {
+        if !self.lacks_selected_dialect {
+            return Vec::new();
+        }
+
+        let has_no_answer = |policy: &&PolicyIndex| {
+            self.queries(policy)
+                .any(|(_, query)| self.rules_without_any_answer(policy, query).is_some())
+        };
+        pack.policies()
+            .filter(has_no_answer)
+            .filter_map(|policy| Some(policy.name.as_ref()?.name.to_string()))
+            .collect()
+    }
+
+    /// Returns the rules of all dialects that a policy for a shared concept selects, unless one of them may answer
+    /// the `query`.
+    fn rules_without_any_answer(
+        &self,
+        policy: &PolicyIndex,
+        query: LinkQuery<'_>,
+    ) -> Option<Vec<TargetedRule<'_>>> {
+        if !policy.targets_any_dialect() {
+            return None;
+        }
+
+        let owners = self.all_dialects();
+        let roots =
+            || owners.iter().flat_map(|&owner| self.copies(owner).map(move |root| (owner, root)));
+        let may_answer = |rule: TargetedRule<'_>| match query.contributor_owner() {
+            Some(builtins::OWNER) => roots().any(|(_, root)| rule.may_receive(query.subject, root)),
+            _ => self.may_decide(rule, query),
+        };
+
+        let mut rules = Vec::new();
+        for (owner, root) in roots() {
+            let targeted = targeted_rules(policy, root, owner);
+            if !root.is_resolved() || targeted.iter().copied().any(may_answer) {
+                return None;
+            }
+            rules.extend(targeted);
+        }
+        Some(rules)
+    }
+
+    /// Returns the sorted names of the dialects that were found or are built in.
+    fn all_dialects(&self) -> Vec<&str> {
+        let built_in = BUILT_IN_DIALECTS.iter().map(|dialect| dialect.name);
+        let names: BTreeSet<&str> = built_in.chain(self.dialects.keys().copied()).collect();
+        Vec::from_iter(names)
+    }
+
+    /// Returns the names of the built-in dialects whose tables lack the links that the queries in `pack` ask for.
+    pub(crate) fn dialects_with_unchecked_links<'a>(&'a self, pack: &'a Root) -> BTreeSet<&'a str> {
+        let mut owners = BTreeSet::new();
+        for policy in pack.policies() {
+            let mut targeted = self.targeted_dialects(policy);
+            targeted.retain(|owner| {
+                self.copies(owner).any(|root| {
+                    targeted_rules(policy, root, owner)
+                        .iter()
+                        .any(|rule| root.lacks_links_of(rule.index))
+                })
+            });
+
+            for (_, query) in self.queries(policy) {
+                owners.extend(&targeted);
+                let lacks_links = |owner: &&str| {
+                    self.copies(owner).any(|root| root.lacks_links_for(query.subject))
+                };
+                owners.extend(query.contributor_owner().filter(lacks_links));
+            }
+        }
+        owners
+    }
+
+    /// Returns the sorted names of the dialects whose rules a policy can select.
+    fn targeted_dialects<'a>(&'a self, policy: &'a PolicyIndex) -> Vec<&'a str> {
+        let mut owners: Vec<&str> = if policy.targets_built_in_concept() {
+            // A built-in dialect only counts if the policy names it, since no plan has the resources of all providers.
+            self.dialects.keys().copied().chain(policy.named_dialects()).collect()
+        } else {
+            policy.selectors().iter().filter_map(Key::owner).collect()
+        };
+
+        owners.retain(|owner| policy.allows(owner));
+        owners.sort_unstable();
+        owners.dedup();
+        owners
+    }
+
+    /// Returns the queries of a policy whose arguments are all known, each with its span.
+    fn queries<'k>(&self, policy: &'k PolicyIndex) -> impl Iterator<Item = (Span, LinkQuery<'k>)> {
+        policy.queries.iter().filter_map(move |call| {
+            let arguments = &policy.query_arguments[call.arguments.clone()];
+            Some((call.span, self.read_query(arguments)?))
+        })
+    }
+
+    /// Returns the query with these `arguments`, unless they refer to a dialect or a symbol that is not known.
+    fn read_query<'k>(&self, arguments: &'k [Key]) -> Option<LinkQuery<'k>> {
+        let subject = arguments.first()?;
+
+        let is_available = |owner: &str| owner == builtins::OWNER || self.is_available(owner);
+        if !arguments.iter().filter_map(Key::owner).all(is_available) {
+            return None;
+        }
+        if arguments.iter().any(|key| self.is_missing_from_table(key)) {
+            return None;
+        }
+        Some(LinkQuery { subject, to: arguments.get(1).map(QualifiedName::in_policy) })
+    }
+
+    /// Returns the rules of the dialects `owners` that a policy selects, and for which `query` is always unknown.
+    fn undecided_rules<'a>(
+        &'a self,
+        policy: &PolicyIndex,
+        owners: &[&'a str],
+        query: LinkQuery<'_>,
+    ) -> Vec<TargetedRule<'a>> {
+        owners.iter().flat_map(|owner| self.undecided_in_all_copies(policy, owner, query)).collect()
+    }
+
+    /// Returns the rules for which `query` is always unknown in each dialect with the name `owner`.
+    fn undecided_in_all_copies<'a>(
+        &'a self,
+        policy: &PolicyIndex,
+        owner: &'a str,
+        query: LinkQuery<'_>,
+    ) -> Vec<TargetedRule<'a>> {
+        let mut common_rules: Option<Vec<TargetedRule<'_>>> = None;
+
+        for root in self.copies(owner) {
+            let mut rules = targeted_rules(policy, root, owner);
+            if let Some(earlier) = &common_rules {
+                rules.retain(|rule| {
+                    earlier.binary_search_by_key(&rule.label, |earlier| earlier.label).is_ok()
+                });
+            }
+            rules.retain(|rule| !root.lacks_links_of(rule.index) && !self.may_decide(*rule, query));
+
+            // A mistake in the dialect may hide a link.
+            if rules.is_empty() || !root.is_resolved() {
+                return Vec::new();
+            }
+
+            sort::by_key(&mut rules, |rule| rule.label);
+            common_rules = Some(rules);
+        }
+
+        common_rules.unwrap_or_default()
+    }
+
+    /// Checks whether a query may have a result for `rule`.
+    fn may_decide(&self, rule: TargetedRule<'_>, query: LinkQuery<'_>) -> bool {
+        let subject = QualifiedName::in_policy(query.subject);
+        if subject.is_context_or_relation() {
+            rule.destinations(subject).any(|to| query.to.is_none_or(|wanted| wanted == to))
+        } else {
+            self.may_have_contribution(rule, query.subject)
+        }
+    }
+
+    /// Checks whether `contributions(contributor)` may find a contribution to `rule`.
+    fn may_have_contribution(&self, rule: TargetedRule<'_>, contributor: &Key) -> bool {
+        let contributor_owner = QualifiedName::in_policy(contributor).owner;
+        let receives_from = |root: &Root| rule.may_receive(contributor, root);
+        let has_built_in_concept =
+            rule.concept().is_some_and(|concept| concept.owner == builtins::OWNER);
+
+        // Other dialects can only contribute to a built-in concept.
+        if contributor_owner == rule.owner || !has_built_in_concept {
+            return receives_from(rule.root);
+        }
+        if contributor_owner != builtins::OWNER {
+            return self.copies(contributor_owner).any(receives_from);
+        }
+
+        // Any dialect can have rules for a built-in contributor, even a dialect that is not available.
+        !self.complete
+            || receives_from(rule.root)
+            || self.dialects.values().flatten().any(|dialect| receives_from(dialect.root))
+    }
+
+    /// Returns the help for a `query` that is always unknown for the `rules`.
+    fn help(
+        &self,
+        policy: &PolicyIndex,
+        owners: &[&str],
+        query: LinkQuery<'_>,
+        rules: &[TargetedRule<'_>],
+    ) -> String {
+        let subject = QualifiedName::in_policy(query.subject);
+        if !subject.is_context_or_relation() {
+            return undecidable_query::no_contribution(&subject.to_string());
+        }
+
+        // If a rule has the link, the query asks for the wrong destination.
+        let linked_rule =
+            rules.iter().find_map(|rule| Some((rule, rule.destinations(subject).next()?)));
+        let Some((linked_rule, destination)) = linked_rule else {
+            if let Some((rule, local)) =
+                rules.iter().find_map(|rule| Some((rule, rule.local_namesake(subject)?)))
+            {
+                let [rule, local, shared] =
+                    [rule.name(), local, subject].map(|name| name.to_string());
+                return undecidable_query::local_link(&rule, &local, &shared);
+            }
+
+            // If some other targeted rule has the link, the query is right, and the target is too wide.
+            let is_linked = |rule: &TargetedRule<'_>| rule.destinations(subject).next().is_some();
+            let has_linked_rule = owners.iter().any(|owner| {
+                self.copies(owner)
+                    .any(|root| targeted_rules(policy, root, owner).iter().any(is_linked))
+            });
+            let other_links = if has_linked_rule { Vec::new() } else { link_names(rules) };
+
+            if rules.iter().all(|rule| self.is_built_in(rule.owner)) {
+                return undecidable_query::no_built_in_link(&subject.to_string(), &other_links);
+            }
+            return undecidable_query::no_link(&subject.to_string(), &other_links);
+        };
+
+        let remedy =
+            self.choose_remedy(policy, owners, LinkQuery { to: Some(destination), ..query });
+        let rule_without_link =
+            rules.iter().find(|rule| rule.destinations(subject).next().is_none());
+        undecidable_query::other_target(
+            &linked_rule.name().to_string(),
+            &destination.to_string(),
+            remedy,
+            rule_without_link.map(|rule| rule.name().to_string()).as_deref(),
+        )
+    }
+
+    /// Returns what to do about a wrong destination. `corrected` is the query with a destination that a rule has.
+    fn choose_remedy(
+        &self,
+        policy: &PolicyIndex,
+        owners: &[&str],
+        corrected: LinkQuery<'_>,
+    ) -> QueryRemedy {
+        let subject = QualifiedName::in_policy(corrected.subject);
+        let queries_for_link = policy
+            .query_arguments
+            .iter()
+            .filter(|key| QualifiedName::in_policy(key) == subject)
+            .count();
+
+        if queries_for_link > 1 {
+            QueryRemedy::Merge
+        } else if self.undecided_rules(policy, owners, corrected).is_empty() {
+            QueryRemedy::Replace
+        } else {
+            QueryRemedy::Omit
+        }
+    }
+}
+
+impl Root {
+    /// Checks whether the table of a built-in dialect does not have the links of a rule.
+    fn lacks_links_of(&self, rule: &RuleIndex) -> bool {
+        self.lacks_links && rule.concept.as_ref().and_then(Key::owner) != Some(builtins::OWNER)
+    }
+
+    /// Like [`Self::lacks_links_of`], for the rules that a reference to a concept or a rule stands for.
+    fn lacks_links_for(&self, key: &Key) -> bool {
+        self.rules_of(key).iter().any(|(_, rule)| self.lacks_links_of(rule))
+    }
+}
+
+/// The arguments of a query such as `relations(cloud.relation.reads, cloud.concept.topic)`.
+#[derive(Clone, Copy)]
+struct LinkQuery<'a> {
+    /// A context, a relation, or the concept or rule of a contributor.
+    subject: &'a Key,
+    /// The destination that the link must have.
+    to: Option<QualifiedName<'a>>,
+}
+
+impl<'a> LinkQuery<'a> {
+    /// Returns `cloud` for `contributions(cloud.rule.policy)`, and `None` for a context or a relation.
+    fn contributor_owner(self) -> Option<&'a str> {
+        let subject = QualifiedName::in_policy(self.subject);
+        if subject.is_context_or_relation() { None } else { Some(subject.owner) }
+    }
+}
+
+/// A symbol with its owner, such as `aws.rule.subnet`.
+#[derive(Clone, Copy, PartialEq, Eq)]
+struct QualifiedName<'a> {
+    owner: &'a str,
+    kind: SymbolKind,
+    name: &'a str,
+}
+
+impl<'a> QualifiedName<'a> {
+    /// Returns the symbol that `key` refers to in the dialect `owner`.
+    fn in_dialect(key: &'a Key, owner: &'a str) -> Self {
+        Self { owner: key.owner().unwrap_or(owner), kind: key.kind, name: &key.name.name }
+    }
+
+    /// Returns the symbol that `key` refers to in a policy, where each valid reference has an owner.
+    fn in_policy(key: &'a Key) -> Self {
+        Self::in_dialect(key, "")
+    }
+
+    fn is_context_or_relation(self) -> bool {
+        matches!(self.kind, SymbolKind::Context | SymbolKind::Relation)
+    }
+}
+
+impl Display for QualifiedName<'_> {
+    fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
+        write!(f, "{}.{}.{}", self.owner, self.kind.word(), self.name)
+    }
+}
+
+/// Returns the rules of the dialect `root` that the target of a policy selects.
+fn targeted_rules<'a>(
+    policy: &PolicyIndex,
+    root: &'a Root,
+    owner: &'a str,
+) -> Vec<TargetedRule<'a>> {
+    let wanted_concept = policy.concept.as_ref().map(QualifiedName::in_policy);
+    let mut rules = Vec::new();
+
+    for (_, index) in policy.selectors().iter().flat_map(|key| root.rules_of(key)) {
+        let Some(name) = &index.name else { continue };
+        if index.matching.is_none() {
+            continue;
+        }
+
+        let rule = TargetedRule { root, owner, label: &name.name, index };
+        if wanted_concept.is_none() || rule.concept() == wanted_concept {
+            rules.push(rule);
+        }
+    }
+
+    rules
+}
+
+/// Returns the sorted names of the contexts and relations that any of the `rules` has.
+fn link_names(rules: &[TargetedRule<'_>]) -> Vec<String> {
+    let mut names = BTreeSet::new();
+    for rule in rules {
+        let links = rule.index.links.iter().filter_map(|link| rule.name_of_link(link));
+        names.extend(links.map(|name| name.to_string()));
+    }
+    Vec::from_iter(names)
+}
+
+/// A rule that a policy applies to.
+#[derive(Clone, Copy)]
+struct TargetedRule<'a> {
+    /// The dialect of the rule, whose name is `owner`.
+    root: &'a Root,
+    owner: &'a str,
+    label: &'a str,
+    index: &'a RuleIndex,
+}
+
+impl<'a> TargetedRule<'a> {
+    fn name(self) -> QualifiedName<'a> {
+        QualifiedName { owner: self.owner, kind: SymbolKind::Rule, name: self.label }
+    }
+
+    fn concept(self) -> Option<QualifiedName<'a>> {
+        Some(QualifiedName::in_dialect(self.index.concept.as_ref()?, self.owner))
+    }
+
+    /// Returns the `to` of each link of the rule that has this context or relation.
+    fn destinations(self, wanted: QualifiedName<'_>) -> impl Iterator<Item = QualifiedName<'a>> {
+        self.index
+            .links
+            .iter()
+            .filter(move |link| self.name_of_link(link) == Some(wanted))
+            .filter_map(move |link| Some(QualifiedName::in_dialect(link.to.as_ref()?, self.owner)))
+    }
+
+    /// Returns the link of the rule that has the name of a `shared` context, but belongs to the dialect of the rule.
+    fn local_namesake(self, shared: QualifiedName<'_>) -> Option<QualifiedName<'a>> {
+        let mut names = self.index.links.iter().filter_map(|link| self.name_of_link(link));
+        names.find(|local| {
+            shared.owner == builtins::OWNER
+                && (local.owner, local.kind, local.name) == (self.owner, shared.kind, shared.name)
+        })
+    }
+
+    /// Returns the context or relation in the `as` or in the label of a link.
+    fn name_of_link(self, link: &'a Link) -> Option<QualifiedName<'a>> {
+        if let Some(key) = &link.symbol {
+            return Some(QualifiedName::in_dialect(key, self.owner));
+        }
+        Some(QualifiedName {
+            owner: self.owner,
+            kind: link.kind.symbol_kind()?,
+            name: link.label.as_deref()?,
+        })
+    }
+
+    /// Checks whether a `contributor` in the dialect `root` may contribute to this rule.
+    fn may_receive(self, contributor: &Key, root: &Root) -> bool {
+        let owner = root.names.owner.as_deref().unwrap_or_default();
+
+        let has_contribution = root
+            .rules_of(contributor)
+            .into_iter()
+            .flat_map(|(_, rule)| &rule.links)
+            .filter(|link| link.kind == EmissionKind::Contribution)
+            .filter_map(|link| Some(QualifiedName::in_dialect(link.to.as_ref()?, owner)))
+            .any(|to| to == self.name() || Some(to) == self.concept());
+
+        has_contribution || root.lacks_links_for(contributor) || !root.is_resolved()
+    }
+}

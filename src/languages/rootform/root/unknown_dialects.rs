@@ -1,0 +1,111 @@
+//! Names in policies that belong to no known dialect, and the dialects that they may mean.
+
+use super::policy_index::PolicyIndex;
+use super::{Key, Linked, Root, SpannedName};
+use crate::diagnostic::Diagnostic;
+use crate::languages::rootform::built_in_dialects::{BUILT_IN_DIALECTS, BuiltInDialect};
+use crate::languages::rootform::builtins;
+use crate::messages::unlinked_reference;
+use crate::suggest::similar_name;
+use std::collections::BTreeSet;
+
+/// Names up to this length can differ in one letter and still be different dialects, as `aks` and `aws` are.
+const MAX_SHORT_NAME: usize = 4;
+
+impl Linked<'_> {
+    /// Reports the unknown names in `dialects = ["aws", "gogle"]`.
+    pub(super) fn check_listed_dialects(
+        &self,
+        policy: &PolicyIndex,
+    ) -> impl Iterator<Item = Diagnostic> {
+        policy.dialects.iter().flatten().filter_map(|name| self.check_listed_dialect(name, policy))
+    }
+
+    /// Reports a dialect that does not exist, although all are known. `quote` surrounds the name in the source.
+    pub(super) fn unknown_dialect(&self, name: &SpannedName, quote: &str) -> Diagnostic {
+        let mut owners: Vec<&str> = self.dialects.keys().copied().collect();
+        owners.sort_unstable();
+
+        let intended =
+            similar_name(&name.name, &owners).or_else(|| intended_built_in_dialect(&name.name));
+        unlinked_reference::unknown_dialect(&name.as_name(), &owners, intended, quote)
+    }
+
+    /// Reports the unknown owner of a reference, if a dialect with a similar name defines the symbol.
+    pub(super) fn misspelled_owner(&self, key: &Key) -> Option<Diagnostic> {
+        let owner = key.owner.as_ref()?;
+        let intended = self.intended_owner(&owner.name, key)?;
+        Some(unlinked_reference::misspelled_dialect(&owner.as_name(), intended, intended))
+    }
+
+    fn intended_owner(&self, owner: &str, key: &Key) -> Option<&str> {
+        let name = &*key.name.name;
+
+        let defining_owners = self.owners_where(|root| root.names.may_define(key.kind, name));
+        if let Some(similar) = similar_dialect(owner, &defining_owners) {
+            return Some(similar);
+        }
+        if key.kind.built_in().contains(&name) && is_typo(owner, builtins::OWNER) {
+            return Some(builtins::OWNER);
+        }
+        intended_built_in_dialect(owner)
+    }
+
+    fn check_listed_dialect(&self, name: &SpannedName, policy: &PolicyIndex) -> Option<Diagnostic> {
+        if self.dialects.contains_key(&*name.name) || BuiltInDialect::named(&name.name).is_some() {
+            return None;
+        }
+        if self.complete {
+            // Rootform's reference does not say that this fails, but the name selects nothing.
+            return Some(self.unknown_dialect(name, "\"").warning());
+        }
+
+        // Other dialects may exist, so the name is only reported if it is close to a likely one.
+        let excluded_owners = self.owners_where(|root| is_only_excluded_by_list(root, policy));
+        let intended = similar_dialect(&name.name, &excluded_owners)
+            .or_else(|| intended_built_in_dialect(&name.name))?;
+
+        let replacement = format!("\"{intended}\"");
+        Some(unlinked_reference::misspelled_dialect(&name.as_name(), intended, &replacement))
+    }
+}
+
+/// Checks whether a policy would select rules of a dialect, if its `dialects` listed that dialect.
+fn is_only_excluded_by_list(dialect: &Root, policy: &PolicyIndex) -> bool {
+    let is_excluded = dialect.names.owner.as_ref().is_some_and(|owner| !policy.allows(owner));
+    is_excluded
+        && policy.concept.iter().chain(&policy.rules).any(|key| !dialect.rules_of(key).is_empty())
+}
+
+/// Returns the built-in dialect that `name` is probably meant to be: a dialect with a similar name, or with a
+/// provider of that name, as `azure` has `azurerm`.
+fn intended_built_in_dialect(name: &str) -> Option<&'static str> {
+    if let Some(dialect) = BUILT_IN_DIALECTS.iter().find(|dialect| dialect.has_provider_named(name))
+    {
+        return Some(dialect.name);
+    }
+
+    let names: Vec<&str> = BUILT_IN_DIALECTS.iter().map(|dialect| dialect.name).collect();
+    similar_dialect(name, &names)
+}
+
+/// Returns the name among `candidates` that `name` is a typo of.
+fn similar_dialect<'c>(name: &str, candidates: &[&'c str]) -> Option<&'c str> {
+    similar_name(name, candidates).filter(|similar| is_typo(name, similar))
+}
+
+/// Checks whether two similar names are too close to be two dialects.
+fn is_typo(name: &str, similar: &str) -> bool {
+    // `azure` and `azuread`
+    if extends(name, similar) || extends(similar, name) {
+        return false;
+    }
+
+    let letters = |name: &str| name.bytes().collect::<BTreeSet<u8>>();
+    name.len().max(similar.len()) > MAX_SHORT_NAME || letters(name) == letters(similar)
+}
+
+/// Checks whether `name` is `prefix`, followed by several letters.
+fn extends(name: &str, prefix: &str) -> bool {
+    name.strip_prefix(prefix).is_some_and(|rest| rest.len() > 1)
+}

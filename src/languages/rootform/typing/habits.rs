@@ -1,0 +1,289 @@
+//! Fixes for the habits of Terraform that Rootform rejects in a condition.
+//!
+//! ```hcl
+//! where = "${source.tier}" == "private"   # source.tier == "private"
+//! where = "source.size >= 2"              # source.size >= 2
+//! where = source.size >= 2 ? true : false # source.size >= 2
+//! where = source.name == "a-${"b"}"       # source.name == "a-b"
+//! ```
+//!
+//! Such code has no value that a fix could keep. So a fix is safe if the code can only be read in one way.
+
+use super::statics::constant_template;
+use super::{Report, assertion, predicate};
+use crate::diagnostic::edit::{Edit, Fix, Safety, apply};
+use crate::languages::rootform::condition_syntax::{Parent, walk};
+use crate::languages::rootform::expression::{Expr, Form, Kind, ParsedExpr, parse_native};
+use crate::span::Span;
+use crate::syntax::lexer::lex;
+use crate::syntax::literal::{breaks_line, group, span_of, trimmed, wrapped};
+use crate::syntax::parse;
+use crate::syntax::precedence::{Surroundings, needs_parentheses};
+use crate::syntax::token::{Token, TokenKind};
+use crate::syntax::unwrap::{ValuePosition, innermost, remove_wrappers};
+use crate::syntax::validator::check_value;
+use hcl_edit::Span as _;
+
+/// The attribute that contains a condition.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum ConditionKind {
+    Where,
+    Assert,
+}
+
+/// Adds fixes to the diagnostics of a condition, which start at the index `first_diagnostic`.
+#[cold]
+pub(super) fn add_fixes(
+    parsed: &ParsedExpr,
+    kind: ConditionKind,
+    first_diagnostic: usize,
+    report: &mut Report,
+) {
+    let text = report.text;
+
+    walk(&parsed.expr, Parent::None, &mut |expr, parent| {
+        let mut diagnostics = report.diagnostics[first_diagnostic..].iter_mut();
+        if let Some(diagnostic) = diagnostics.find(|diagnostic| diagnostic.span == expr.span)
+            && let Some(part) = ConditionPart::new(text, parsed, expr.span)
+            && let Some(fix) = part.fix(expr, parent, kind)
+        {
+            diagnostic.set_fix(fix);
+        }
+    });
+}
+
+/// A part of a condition, with the code around it.
+struct ConditionPart {
+    /// The whole condition, without the escapes of JSON.
+    source: String,
+    tokens: Vec<Token>,
+    /// The span of the part in `source`.
+    span: Span,
+    /// The spans of the part and of the whole condition in the file.
+    span_in_file: Span,
+    condition_in_file: Span,
+    is_json: bool,
+}
+
+impl ConditionPart {
+    fn new(text: &str, condition: &ParsedExpr, span_in_file: Span) -> Option<Self> {
+        let whole = condition.expr.span;
+        let read = |start: u32, end: u32| {
+            let written = text.get(start as usize..end as usize)?;
+            if condition.json {
+                serde_json::from_str(&format!("\"{written}\"")).ok()
+            } else {
+                Some(written.to_owned())
+            }
+        };
+
+        let before: String = read(whole.start, span_in_file.start)?;
+        let part = read(span_in_file.start, span_in_file.end)?;
+        let span = Span::new(before.len(), before.len() + part.len());
+        let source = before + &part + &read(span_in_file.end, whole.end)?;
+
+        let tokens = lex(&source);
+        Some(Self {
+            source,
+            tokens,
+            span,
+            span_in_file,
+            condition_in_file: whole,
+            is_json: condition.json,
+        })
+    }
+
+    /// Returns the tokens of the part, and the code around them.
+    fn split(&self) -> (&[Token], Surroundings<'_>) {
+        self.split_at(self.span)
+    }
+
+    fn split_at(&self, span: Span) -> (&[Token], Surroundings<'_>) {
+        let start = self.tokens.partition_point(|token| token.span.start < span.start);
+        let end = self.tokens.partition_point(|token| token.span.start < span.end);
+        let (before, after) = (&self.tokens[..start], &self.tokens[end..]);
+        (&self.tokens[start..end], Surroundings { text: &self.source, span, before, after })
+    }
+
+    fn fix(&self, expr: &Expr, parent: Parent<'_, '_>, kind: ConditionKind) -> Option<Fix> {
+        match &expr.kind {
+            Kind::Rejected(Form::Template) | Kind::Wrapper(_) => {
+                self.unwrap(expr, parent).or_else(|| self.join_template())
+            }
+            Kind::Rejected(Form::Conditional) => self.drop_branches(),
+            Kind::String(content) if is_place_of_condition(parent) => self.unquote(content, kind),
+            _ => None,
+        }
+    }
+
+    /// Removes the wrapper in `"${source.tier}" == "private"`.
+    fn unwrap(&self, expr: &Expr, parent: Parent<'_, '_>) -> Option<Fix> {
+        let mut part = self.without_wrapper(self.span)?;
+        let expression = innermost(self.split().0);
+        let mut is_ambiguous = may_convert_to_string(expr, expression, parent, &self.source);
+
+        // The outer wrapper hides the errors of those in it. If they stayed, the fix would seem to cause them.
+        while let Some(inner) = part.first_wrapper() {
+            part = part.without_wrapper(inner)?;
+            is_ambiguous = true;
+        }
+
+        let safety = if is_ambiguous { Safety::Unsafe } else { Safety::Safe };
+        let edits = vec![self.replace_with(&part.source[part.span.range()])];
+        Some(Fix { message: "remove the quotes and `${…}`".to_owned(), safety, edits })
+    }
+
+    /// Returns the span of the first wrapper in the part.
+    fn first_wrapper(&self) -> Option<Span> {
+        let (tokens, _) = self.split();
+        (0..tokens.len()).find_map(|start| {
+            let string = &tokens[start..start + group(&tokens[start..])?];
+            wrapped(string).map(|_| span_of(string))
+        })
+    }
+
+    /// Returns the part without the wrapper at `span`, which is in it.
+    fn without_wrapper(&self, span: Span) -> Option<Self> {
+        let (wrapper, around) = self.split_at(span);
+        wrapped(wrapper)?;
+
+        let position = if needs_parentheses(innermost(wrapper), around) {
+            ValuePosition::Grouped
+        } else {
+            ValuePosition::InBrackets
+        };
+        let source = apply(&self.source, &remove_wrappers(&self.source, wrapper, position)?)?;
+        let end = source.len() - (self.source.len() - self.span.end as usize);
+        let span = Span::new(self.span.start as usize, end);
+        Some(Self { tokens: lex(&source), source, span, ..*self })
+    }
+
+    /// Writes the value of `"a-${"b"}"`.
+    fn join_template(&self) -> Option<Fix> {
+        let literal = constant_template(&self.source[self.span.range()])?;
+        Some(Fix::safe("write the value as a plain string", [self.replace_with(&literal)]))
+    }
+
+    /// Removes the quotes in `"source.size >= 2"`, if the `content` is a valid condition.
+    fn unquote(&self, content: &str, kind: ConditionKind) -> Option<Fix> {
+        let content = content.trim();
+        let tokens = lex(content);
+        if !is_valid_condition(content, kind) {
+            return None;
+        }
+
+        // A line comment at the end would hide the code after the string.
+        let ends_with_comment = tokens.last()?.kind == TokenKind::LineComment;
+        let line_break = if ends_with_comment { "\n" } else { "" };
+        let replacement = if needs_parentheses(&tokens, self.split().1) {
+            format!("({content}{line_break})")
+        } else {
+            format!("{content}{line_break}")
+        };
+        Some(Fix::safe("remove the quotes", [self.replace_with(&replacement)]))
+    }
+
+    /// Replaces `c ? true : false` with `c`, and `c ? false : true` with its negation.
+    fn drop_branches(&self) -> Option<Fix> {
+        let tree = parse::expression(&self.source[self.span.range()])?;
+        let conditional = tree.as_conditional()?;
+        let if_true = parse::unwrapped(&conditional.true_expr).as_bool()?;
+        if parse::unwrapped(&conditional.false_expr).as_bool()? == if_true {
+            return None;
+        }
+
+        let (tokens, _) = self.split();
+        let branches_start = self.span.start + conditional.true_expr.span()?.start as u32;
+        let question_mark = tokens.iter().rposition(|token| {
+            token.kind == TokenKind::Question && token.span.end <= branches_start
+        })?;
+        let condition = trimmed(&tokens[..question_mark]);
+        let condition_span = span_of(condition);
+
+        let mut replacement = self.source[condition_span.range()].to_owned();
+        if !if_true {
+            let is_term =
+                conditional.cond_expr.is_func_call() || group(condition) == Some(condition.len());
+            replacement =
+                if is_term { format!("!{replacement}") } else { format!("!({replacement})") };
+        }
+        for token in tokens {
+            if token.kind.is_comment() && token.span.start >= condition_span.end {
+                replacement = format!("{replacement} {}", token.text(&self.source));
+            }
+        }
+
+        let title = if if_true { "use the condition itself" } else { "negate the condition" };
+        Some(Fix::safe(title, [self.replace_with(&replacement)]))
+    }
+
+    /// Returns the edit that writes `code` in place of the part.
+    fn replace_with(&self, code: &str) -> Edit {
+        if self.is_json {
+            let string = serde_json::Value::from(code).to_string();
+            return Edit::replace(self.span_in_file, &string[1..string.len() - 1]);
+        }
+
+        // Outside of brackets, a line break would end the attribute.
+        let depth: i32 = self.split().1.before.iter().map(|token| token.kind.nesting()).sum();
+        if depth > 0 || !breaks_line(&lex(code)) {
+            return Edit::replace(self.span_in_file, code);
+        }
+        let before = &self.source[..self.span.start as usize];
+        let after = &self.source[self.span.end as usize..];
+        Edit::replace(self.condition_in_file, format!("({before}{code}{after})"))
+    }
+}
+
+/// Checks whether an expression with this parent has to be a condition, and not a value.
+fn is_place_of_condition(parent: Parent<'_, '_>) -> bool {
+    match parent {
+        Parent::None | Parent::Parentheses(_) | Parent::Not => true,
+        Parent::Operator(binary) => binary.operator.is_logical(),
+        Parent::Call => false,
+    }
+}
+
+fn is_valid_condition(source: &str, kind: ConditionKind) -> bool {
+    // In parentheses, the condition can have line breaks.
+    let text = format!("({source}\n)");
+    let tokens = lex(&text);
+    let is_one_expression = group(&tokens) == Some(tokens.len());
+    if !is_one_expression || !check_value(&text, &tokens, &mut ()).is_empty() {
+        return false;
+    }
+
+    let parsed = parse_native(&text, &tokens);
+    let mut report = Report { text: &text, diagnostics: &mut Vec::new() };
+    match kind {
+        ConditionKind::Where => predicate(&parsed, &mut report).1,
+        ConditionKind::Assert => assertion(&parsed, &mut report).fits,
+    }
+}
+
+/// Checks whether the author may expect a `wrapper` to turn its `expression` into a string, as Terraform 0.11 does.
+///
+/// ```hcl
+/// where = "${source.size}" == "2"
+/// where = source.label == "${2}"
+/// ```
+fn may_convert_to_string(
+    wrapper: &Expr,
+    expression: &[Token],
+    parent: Parent<'_, '_>,
+    source: &str,
+) -> bool {
+    let Parent::Operator(comparison) = parent else { return false };
+    if comparison.operator.is_logical() || comparison.operator.is_ordering() {
+        return false;
+    }
+
+    let is_number_or_bool =
+        |text: &str| text.parse::<f64>().is_ok() || text.parse::<bool>().is_ok();
+    let other =
+        if comparison.left.span == wrapper.span { &comparison.right } else { &comparison.left };
+    match &other.kind {
+        Kind::String(text) => is_number_or_bool(text),
+        _ => is_number_or_bool(&source[span_of(expression).range()]),
+    }
+}

@@ -1,0 +1,107 @@
+//! The limits that Rootform sets for the size of expressions and names.
+
+use super::Report;
+use crate::diagnostic::Diagnostic;
+use crate::languages::rootform::expression::{Form, Kind, Name, ParsedExpr, Size, size};
+use crate::languages::rootform::regroup::regrouping;
+use crate::languages::rootform::value::MAX_NAME;
+use crate::messages::invalid_reference;
+use crate::messages::limit_exceeded::{self, ExpressionMeasure, RootformLimit, exceeded};
+
+/// Maximum number of bytes of the source of an expression.
+pub const MAX_BYTES: usize = 4096;
+
+/// Maximum depth of an expression.
+pub const MAX_DEPTH: usize = 64;
+
+/// Maximum number of nodes of an expression.
+pub const MAX_NODES: usize = 1024;
+
+/// Returns the size of an expression if it is within the limits, and reports it with `code` if not.
+///
+/// The expression is taken for a condition, unless `code` is the code for invalid references.
+pub fn within(parsed: &ParsedExpr, code: &'static str, report: &mut Report) -> Option<Size> {
+    match code {
+        invalid_reference::CODE => check_traversal_size(parsed, report),
+        _ => check_condition_size(parsed, code, report),
+    }
+}
+
+/// Returns the size of a reference or a path, or reports the limit that it exceeds.
+pub(super) fn check_traversal_size(parsed: &ParsedExpr, report: &mut Report) -> Option<Size> {
+    match measure(parsed) {
+        Ok(size) => Some(size),
+        Err(excess) => {
+            report.push(excess.diagnostic(parsed, invalid_reference::CODE));
+            None
+        }
+    }
+}
+
+/// Returns the size of a condition, or reports the limit that it exceeds with `code`.
+pub(super) fn check_condition_size(
+    parsed: &ParsedExpr,
+    code: &'static str,
+    report: &mut Report,
+) -> Option<Size> {
+    let excess = match measure(parsed) {
+        Ok(size) => return Some(size),
+        Err(excess) => excess,
+    };
+
+    // Parentheses can make a long chain flat enough: `(a || b) || (c || d)`.
+    let mut diagnostic = excess.diagnostic(parsed, code);
+    if let SizeExcess::Depth(_) = excess {
+        let fix = regrouping(report.text, parsed, |depth| depth <= MAX_DEPTH);
+        diagnostic = diagnostic.fix_if_any(fix);
+    }
+
+    report.push(diagnostic);
+    None
+}
+
+/// The measure in which an expression exceeds its limit, with the actual number.
+#[derive(Clone, Copy)]
+enum SizeExcess {
+    Bytes(usize),
+    Nodes(usize),
+    Depth(usize),
+    /// The expression is too deep to be parsed, so it has no tree to measure or to regroup.
+    UnknownDepth,
+}
+
+impl SizeExcess {
+    fn diagnostic(self, parsed: &ParsedExpr, code: &'static str) -> Diagnostic {
+        let (measure, max, actual) = match self {
+            Self::Bytes(bytes) => (ExpressionMeasure::Bytes, MAX_BYTES, Some(bytes)),
+            Self::Nodes(nodes) => (ExpressionMeasure::Nodes, MAX_NODES, Some(nodes)),
+            Self::Depth(depth) => (ExpressionMeasure::Depth, MAX_DEPTH, Some(depth)),
+            Self::UnknownDepth => (ExpressionMeasure::Depth, MAX_DEPTH, None),
+        };
+        limit_exceeded::expression(parsed.expr.unwrapped().span, measure, max, actual, code)
+    }
+}
+
+/// Returns the size of an expression, or the first limit that it exceeds.
+fn measure(parsed: &ParsedExpr) -> Result<Size, SizeExcess> {
+    let expr = parsed.expr.unwrapped();
+    let size = size(expr);
+    match expr.kind {
+        Kind::Rejected(Form::TooLong) => Err(SizeExcess::Bytes(parsed.bytes)),
+        Kind::Rejected(Form::TooDeep) => Err(SizeExcess::UnknownDepth),
+        _ if size.nodes > MAX_NODES => Err(SizeExcess::Nodes(size.nodes)),
+        _ if size.depth > MAX_DEPTH => Err(SizeExcess::Depth(size.depth)),
+        _ => Ok(size),
+    }
+}
+
+/// Returns the diagnostic for a name in a reference or a path, if the name is too long.
+pub(super) fn name_length_error(name: &Name) -> Option<Diagnostic> {
+    let length = name.text.len();
+    if length <= MAX_NAME {
+        return None;
+    }
+
+    let limit = RootformLimit { subject: "a name", unit: "bytes", max: MAX_NAME };
+    Some(exceeded(name.span, &limit, Some(length), invalid_reference::CODE))
+}

@@ -1,0 +1,76 @@
+//! Finds the code of a module that depends on its inputs: the variables and the workspace.
+//!
+//! With other inputs, such code can have diagnostics that this run does not report.
+
+use crate::db::Files;
+use crate::id::{DeclarationId, Id};
+use crate::languages::interface::cycles::dependencies_first;
+use crate::languages::terraform::model::{
+    Declaration, Role, SymbolKind, has_finite_calls, module_directory,
+};
+use crate::languages::terraform::typing::ModuleInterface;
+use crate::languages::terraform::typing::cycles::DependencyEdge;
+use crate::span::{Span, merged};
+use std::path::Path;
+
+/// The span of a whole file, whatever its length is.
+const WHOLE_FILE: Span = Span { start: 0, end: u32::MAX };
+
+/// Returns the sorted spans of the code in a file that depends on a variable or on the workspace.
+pub(crate) fn spans_depending_on_inputs(path: &Path, files: Files<'_>) -> Vec<Span> {
+    // A variable file or a test is checked together with other inputs.
+    if !Role::of_file(path).is_configuration() {
+        return vec![WHOLE_FILE];
+    }
+
+    // The interface of a module cannot be computed if modules may call each other in a cycle.
+    let directory = module_directory(path, files);
+    if !has_finite_calls(directory, files) {
+        return vec![WHOLE_FILE];
+    }
+
+    let interface = ModuleInterface::of(directory, files);
+    let module = &interface.module;
+
+    let mut spans = Vec::new();
+    for declaration in declarations_depending_on_inputs(&interface) {
+        let overrides = declaration.overrides.iter().map(|block| (block.file, block.span));
+        for (file, span) in overrides.chain([(declaration.file, declaration.span)]) {
+            if module.files[file].path == path {
+                spans.push(span);
+            }
+        }
+    }
+    merged(spans)
+}
+
+/// Returns the declarations that use a variable or the workspace, directly or through other declarations.
+fn declarations_depending_on_inputs(interface: &ModuleInterface) -> Vec<&Declaration> {
+    let ModuleInterface { module, graph, .. } = interface;
+    let count = module.declarations.len();
+    let dependencies_of = |id| graph.references(id).iter().map(DependencyEdge::target);
+    let order = dependencies_first(count, DeclarationId::all(count), dependencies_of);
+
+    // In a cycle, a declaration can be visited before its dependency, so all declarations count as dependent.
+    let mut depends_on_inputs = vec![order.has_cycle; count];
+    for id in order.vertices {
+        let child_module = graph.called_interfaces[id].as_ref();
+        let reads_input = module.declarations[id].symbol.kind == SymbolKind::Variable
+            || !graph.workspace_uses(id).is_empty()
+            || child_module.is_some_and(|child| child.graph.needs_workspace);
+        depends_on_inputs[id] |=
+            reads_input || dependencies_of(id).any(|dependency| depends_on_inputs[dependency]);
+    }
+
+    // Some lints compare resources, so the inputs of one resource can cause a diagnostic in another.
+    let is_resource = |declaration: &Declaration| declaration.resource().is_some();
+    let has_dependent_resource = module
+        .declarations
+        .iter()
+        .any(|declaration| is_resource(declaration) && depends_on_inputs[declaration.id]);
+
+    let is_dependent = |declaration: &&Declaration| {
+        depends_on_inputs[declaration.id] || (has_dependent_resource && is_resource(declaration))
+    };
+    module.declarations.iter().filter(is_dependent).collect()
+}

@@ -1,0 +1,202 @@
+//! The analyzer of Terraform, whose units are modules.
+
+pub(crate) mod backend_files;
+mod checked;
+mod input_dependence;
+mod module_check;
+mod omissions;
+mod queries;
+mod roots;
+mod secret_names;
+mod secrets;
+mod shared_files;
+mod unknown_code;
+
+pub(crate) use input_dependence::spans_depending_on_inputs;
+pub(super) use roots::RootModules;
+pub(crate) use secret_names::SecretNames;
+pub(crate) use secrets::{secrets_in_other_file, secrets_in_shared_file};
+pub(crate) use unknown_code::{may_concern_other_units, may_lack_values};
+
+use super::deployed::with_added_files;
+use super::editor::owning_module;
+use super::grammar;
+use super::model::{
+    FileDefinitions, FileReferences, Module, ModuleFile, Role, is_hidden_code,
+    is_lone_backend_file, local_calls, module_directory, module_paths,
+};
+use super::providers::{self, LOCK_FILE, LockedProviders};
+use crate::db::Files;
+use crate::diagnostic::full::FullDiagnostic;
+use crate::diagnostic::omission::{OmissionKind, SchemaLimit};
+use crate::diagnostic::{Assumptions, Diagnostic};
+use crate::languages::interface::editor::LanguageEditor;
+use crate::languages::interface::{
+    Analyzer, FileReport, MemberReport, SingleFile, UnitEdge, UnitReport,
+};
+use crate::languages::terraform::tool::Toolchain;
+use crate::providers::UsedProvider;
+use crate::schema::{BodyId, Schema};
+use crate::source::file_types::{FileType, Semantics};
+use crate::source::path::file_name;
+use crate::span::Span;
+use crate::version::MinorRelease;
+use checked::CheckedModule;
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+
+/// The analyzer of the configuration files, variable files, tests and lock files of Terraform and OpenTofu.
+#[derive(Default)]
+pub(crate) struct Terraform;
+
+impl Analyzer for Terraform {
+    fn handles(&self, path: &Path, file_type: FileType, files: Files<'_>) -> bool {
+        (file_type.semantics() == Semantics::Terraform && !is_lone_backend_file(path, files))
+            || self.is_attachment(path)
+    }
+
+    fn is_attachment(&self, path: &Path) -> bool {
+        file_name(path).is_some_and(|name| name == LOCK_FILE)
+    }
+
+    fn check_file(&self, file: &SingleFile<'_>, report: &mut FileReport) {
+        if let Some(path) = file.grammar_path {
+            let check = || grammar::check_blocks(file.document, path);
+            report.diagnostics.extend_from_slice(file.grammar_errors.get_or_init(check));
+        }
+    }
+
+    fn prerequisites(&self, unit: &Path, files: Files<'_>) -> Vec<PathBuf> {
+        local_calls(unit, files).to_vec()
+    }
+
+    fn unit_of(&self, path: &Path, files: Files<'_>) -> Option<PathBuf> {
+        if !self.is_attachment(path) && is_hidden_code(path) {
+            return None;
+        }
+        Some(module_directory(path, files).to_owned())
+    }
+
+    fn members(&self, unit: &Path, files: Files<'_>) -> Vec<PathBuf> {
+        module_paths(unit, files)
+    }
+
+    fn edges(&self, unit: &Path, files: Files<'_>) -> Vec<UnitEdge> {
+        super::edges::module_edges(unit, files)
+    }
+
+    fn secrets(&self, path: &Path, files: Files<'_>) -> Vec<Span> {
+        secrets::secrets_in_file(path, files)
+    }
+
+    fn providers(&self, unit: &Path, files: Files<'_>) -> Vec<UsedProvider> {
+        let module = files.get::<Module>(unit);
+        let extended = with_added_files(&module, files);
+        providers::provider_usage(extended.as_ref().unwrap_or(&module), files)
+    }
+
+    fn needs_newer_tool(&self, path: &Path, files: Files<'_>) -> bool {
+        let module = files.get::<Module>(module_directory(path, files));
+        Toolchain::of(&module, files).is_newer_than_tables()
+    }
+
+    fn grammar(&self, path: &Path, _: Files<'_>) -> Option<(&'static Schema, BodyId)> {
+        Some(grammar::grammar_of_file(path)?.root())
+    }
+
+    fn editor(&self) -> &'static dyn LanguageEditor {
+        &Self
+    }
+
+    fn report(&self, unit: &Path, files: Files<'_>) -> Arc<UnitReport> {
+        UnitReport::of::<Self>(unit, files)
+    }
+
+    fn check(&self, unit: &Path, files: Files<'_>) -> UnitReport {
+        let checked = files.get::<CheckedModule>(unit);
+        let CheckedModule { module, members, omissions, .. } = &*checked;
+        let mut report = UnitReport::default();
+        report.omissions.extend(omissions);
+
+        attach_broken_lock_file(unit, files, &mut report);
+        for error in &files.get::<LockedProviders>(unit).errors {
+            report.add(&unit.join(LOCK_FILE), error.clone());
+        }
+
+        for (file, member) in module.files.iter().zip(members) {
+            if file.is_own() {
+                add_file_report(&checked, file, member.clone(), &mut report, files);
+            }
+        }
+        report
+    }
+}
+
+/// Adds the result of checking one `file` of a module to the `report` of the module.
+fn add_file_report(
+    checked: &CheckedModule,
+    file: &ModuleFile,
+    mut member: MemberReport,
+    report: &mut UnitReport,
+    files: Files<'_>,
+) {
+    let is_unreadable =
+        file.role.is_configuration() && file.is_broken() && files.text(&file.path).is_none();
+    if is_unreadable {
+        report.unread.push(file.path.clone());
+    }
+
+    // Finding the other modules with this file searches the repository, so it is only done if needed.
+    let diagnostics = &mut member.diagnostics;
+    if diagnostics.iter().any(|diagnostic| checked.may_depend_on_others(diagnostic)) {
+        shared_files::reconcile(checked, file, diagnostics, &mut report.omissions, files);
+    }
+
+    // Finding the release can search the repository too, so it comes last.
+    if assumes_terraform_1_7(file, diagnostics, files) && runs_before_terraform_1_7(file, files) {
+        member.refuted = member.refuted.and(Assumptions::TERRAFORM_1_7);
+    }
+    report.set_member(&file.path, member);
+}
+
+/// Caches the definitions and references of a file, so that the files of a large module can be read in parallel.
+pub(crate) fn index_terraform_file(path: &Path, files: Files<'_>) {
+    if FileType::of(path).semantics() == Semantics::Terraform {
+        files.get::<FileDefinitions>(path);
+        files.get::<FileReferences>(path);
+    }
+}
+
+/// Checks whether a file has a diagnostic that only holds from Terraform 1.7 on.
+fn assumes_terraform_1_7(
+    file: &ModuleFile,
+    module_diagnostics: &[FullDiagnostic],
+    files: Files<'_>,
+) -> bool {
+    let assumes_release =
+        |diagnostic: &Diagnostic| diagnostic.assumptions.meet(Assumptions::TERRAFORM_1_7);
+    if module_diagnostics.iter().any(|diagnostic| assumes_release(diagnostic)) {
+        return true;
+    }
+
+    // A test can also get such a diagnostic from the check of the single file.
+    file.role == Role::Test
+        && files.engine().file_report(&file.path, files).diagnostics.iter().any(assumes_release)
+}
+
+/// Checks whether a release before Terraform 1.7 runs the module of a file.
+fn runs_before_terraform_1_7(file: &ModuleFile, files: Files<'_>) -> bool {
+    let Some(directory) = owning_module(&file.path, files) else { return false };
+    let module = files.get::<Module>(&directory);
+    Toolchain::of(&module, files).is_before(MinorRelease::new(1, 7))
+}
+
+/// Adds the lock file in `directory` to the checked files if it is broken. It would not be found otherwise,
+/// as the search for files skips hidden ones.
+pub(crate) fn attach_broken_lock_file(directory: &Path, files: Files<'_>, report: &mut UnitReport) {
+    if files.get::<LockedProviders>(directory).is_broken {
+        report.attachments.push(directory.join(LOCK_FILE));
+        let reason = SchemaLimit::BrokenLockFile { name: LOCK_FILE };
+        report.omissions.add(OmissionKind::Resources, reason, None);
+    }
+}

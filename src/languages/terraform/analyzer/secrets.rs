@@ -1,0 +1,273 @@
+//! Finds the secret values in the files of a module, which diagnostics must not show.
+//!
+//! In a valid configuration file, type inference knows which values are secret. In a variable file, a test or a
+//! file with syntax errors, the name of a value decides: see [`SecretNames`].
+
+use super::CheckedModule;
+use super::secret_names::{SecretNames, TargetModule, secret_variables};
+use crate::db::{Derived, Files, ParsedFile, parent};
+use crate::languages::terraform::editor::{nearest_module, owning_module};
+use crate::languages::terraform::environments::declared::{FlagEnvironment, find_file_users};
+use crate::languages::terraform::evaluation::request::EvalRequest;
+use crate::languages::terraform::grammar::is_backend_setting;
+use crate::languages::terraform::model::{FileDefinitions, Module, Role, module_directory};
+use crate::languages::terraform::providers::{
+    ModuleProviders, PROVIDER_BLOCK, find_secret_arguments,
+};
+use crate::languages::terraform::purpose::has_backend_settings;
+use crate::languages::terraform::typing::Typing;
+use crate::providers::DefinitionKind;
+use crate::schema::recover;
+use crate::source::file_types::{FileType, is_backend_file};
+use crate::source::path::is_same_path;
+use crate::span::Span;
+use crate::syntax::document::{Document, Node};
+use crate::syntax::named_values::named_values;
+use crate::syntax::secret_names::is_named_like_secret;
+use crate::text::find_word;
+use std::collections::BTreeSet;
+use std::path::Path;
+
+/// Returns the spans of the secret values in the file at `path`.
+pub(super) fn secrets_in_file(path: &Path, files: Files<'_>) -> Vec<Span> {
+    let is_broken = files.get::<FileDefinitions>(path).is_broken();
+
+    match Role::of_file(path) {
+        Role::Values => {
+            let mut spans = if is_broken {
+                guess_secret_inputs(path, files)
+            } else {
+                find_secret_inputs(path, files)
+            };
+            if has_backend_settings(path, files) {
+                spans.extend(find_backend_credentials(path, files));
+            }
+            spans
+        }
+        Role::Test => [find_secret_inputs(path, files), find_secrets_in_test(path, files)].concat(),
+        _ if is_broken => guess_secrets_from_names(&files.text(path).unwrap_or_default()),
+        _ => find_inferred_secrets(path, files),
+    }
+}
+
+/// Returns the secret values in a file whose name does not show that it is for Terraform. An environment can load
+/// such a file as a variable file, and `init -backend-config` can read it.
+pub(crate) fn secrets_in_other_file(path: &Path, files: Files<'_>) -> Vec<Span> {
+    if find_file_users(path, files).is_empty() {
+        return find_backend_credentials(path, files);
+    }
+
+    let is_broken = files.get::<ParsedFile>(path).valid_document().is_none();
+    if is_broken { guess_secret_inputs(path, files) } else { find_secret_inputs(path, files) }
+}
+
+/// Returns the secret values in a variable file that modules other than its own can load.
+pub(crate) fn secrets_in_shared_file(path: &Path, files: Files<'_>) -> Vec<Span> {
+    // A symlink has the secrets of its target.
+    if let Some(target) = files.file(parent(path), path)
+        && !is_same_path(&target, path)
+    {
+        return find_secret_inputs(&target, files);
+    }
+
+    // `--var-file` can give a module the file of any other module, whose secrets have to stay secret.
+    if has_input_flags(files) && Role::of_file(path) == Role::Values {
+        let mut spans = find_secrets_of_nearest_module(path, files);
+        spans.extend(find_secret_inputs(path, files));
+        return spans;
+    }
+
+    if !is_loaded_by_other_module(path, files) {
+        return Vec::new();
+    }
+    files.get::<SharedSecrets>(path).spans.clone()
+}
+
+/// The secret values in a shared variable file. They are cached, since each module that loads the file asks for
+/// them, and finding them reads all of these modules.
+struct SharedSecrets {
+    spans: Vec<Span>,
+}
+
+impl Derived for SharedSecrets {
+    fn derive(path: &Path, files: Files<'_>) -> Self {
+        Self { spans: find_secret_inputs(path, files) }
+    }
+}
+
+/// Checks whether the command line adds variables or variable files.
+fn has_input_flags(files: Files<'_>) -> bool {
+    files.option::<FlagEnvironment>().is_some()
+        || files.option::<EvalRequest>().is_some_and(|request| request.flag_inputs.is_some())
+}
+
+/// Checks whether an environment loads a variable file for a module that does not own the file.
+fn is_loaded_by_other_module(path: &Path, files: Files<'_>) -> bool {
+    let users = find_file_users(path, files);
+    match users.len() {
+        0 => false,
+        1 => owning_module(path, files).is_some_and(|owner| !users.contains(&owner)),
+        _ => true,
+    }
+}
+
+/// Returns the values in a variable file that are secret for the nearest module at or above the file.
+fn find_secrets_of_nearest_module(path: &Path, files: Files<'_>) -> Vec<Span> {
+    let names = SecretNames::new(Vec::from_iter(nearest_module(path, files)), path, files);
+    let text = files.text(path).unwrap_or_default();
+    named_values(&text, |name| names.contains(name)).iter().map(|value| value.span).collect()
+}
+
+/// Returns the credentials in a file if its path or most of its names show that it configures a backend.
+fn find_backend_credentials(path: &Path, files: Files<'_>) -> Vec<Span> {
+    let file = files.get::<ParsedFile>(path);
+    let items = file.document().into_iter().flat_map(|document| document.top_level().iter());
+    let (settings, other_items): (Vec<_>, Vec<_>) =
+        items.partition(|item| item.value().is_some() && is_backend_setting(&item.name()));
+
+    let relative_path = path.strip_prefix(files.repository(parent(path))).unwrap_or(path);
+    let configures_backend =
+        settings.len() > other_items.len() || relative_path.to_string_lossy().contains("backend");
+    if !configures_backend {
+        return Vec::new();
+    }
+
+    // An unknown name in a `*.tfbackend` file may be a misspelled credential.
+    let is_credential = |name: &str| {
+        if is_backend_setting(name) { is_named_like_secret(name) } else { is_backend_file(path) }
+    };
+    named_values(&file.text, is_credential).into_iter().map(|value| value.span).collect()
+}
+
+/// Returns the values for secret variables in a variable file or a test.
+fn find_secret_inputs(path: &Path, files: Files<'_>) -> Vec<Span> {
+    find_values_for_names(path, &SecretNames::for_users_of(path, files), files)
+}
+
+/// Like [`find_secret_inputs`], for a file with syntax errors.
+fn guess_secret_inputs(path: &Path, files: Files<'_>) -> Vec<Span> {
+    let names = SecretNames::for_users_of(path, files);
+    let text = files.text(path).unwrap_or_default();
+
+    // After a syntax error, it is not certain where a value ends, or which name it has. So one secret name hides all
+    // values of a variable file.
+    let mut words = text.split(|c: char| !c.is_alphanumeric() && c != '_' && c != '-');
+    if Role::of_file(path) != Role::Test && words.any(|word| names.contains(word)) {
+        return recover::values(&text, FileType::of(path).is_json);
+    }
+    find_values_for_names(path, &names, files)
+}
+
+/// Returns the values in a variable file or a test that may be meant for one of the secret `names`.
+fn find_values_for_names(path: &Path, names: &SecretNames<'_>, files: Files<'_>) -> Vec<Span> {
+    let text = files.text(path).unwrap_or_default();
+    let values = named_values(&text, |name| names.contains(name));
+
+    // A value in a test can consist of references, such as `run.setup.token`, which reveal no secret.
+    if Role::of_file(path) == Role::Test {
+        return values.iter().filter(|value| value.has_literal).map(|value| value.span).collect();
+    }
+
+    let mut spans: Vec<Span> = values.iter().map(|value| value.span).collect();
+    for module in &names.modules {
+        spans.extend(find_undeclared_values(path, module, files));
+    }
+    spans
+}
+
+/// Returns the values in a variable file whose names the module lacks, if it may have a secret variable. Any of
+/// these values can be meant for the secret variable, under an old or a misspelled name.
+fn find_undeclared_values(path: &Path, module: &TargetModule, files: Files<'_>) -> Vec<Span> {
+    let is_unknown = |name: &str| !module.declares_variable(name);
+    let definitions = files.get::<FileDefinitions>(path);
+    let has_unknown_name = definitions.values.iter().any(|value| is_unknown(&value.name.name));
+    if !has_unknown_name || !module.may_have_secret_variable() {
+        return Vec::new();
+    }
+
+    let file = files.get::<ParsedFile>(path);
+    let Some(document) = file.document() else { return Vec::new() };
+    let attributes = document.top_level().iter();
+    attributes.filter(|attribute| is_unknown(&attribute.name())).map(Node::value_span).collect()
+}
+
+/// Returns the values of the secret variables that a test declares itself, and the secret values for its providers
+/// and mocks.
+fn find_secrets_in_test(path: &Path, files: Files<'_>) -> Vec<Span> {
+    let file = files.get::<ParsedFile>(path);
+    let Some(document) = file.valid_document() else { return guess_secrets_from_names(&file.text) };
+
+    let mut spans = Vec::new();
+    let mut secret_names = BTreeSet::new();
+    for variable in secret_variables(document) {
+        secret_names.extend(variable.label().map(|label| label.text));
+        spans.extend(variable.attribute("default").map(Node::value_span));
+    }
+
+    let values =
+        named_values(&file.text, |name| secret_names.contains(name) || is_named_like_secret(name));
+    spans.extend(values.iter().filter(|value| value.has_literal).map(|value| value.span));
+
+    spans.extend(find_provider_secrets(document, path, files));
+    spans
+}
+
+/// Returns the values that the schemas of providers call sensitive, in the `provider` blocks of a test.
+fn find_provider_secrets(test: Document<'_>, path: &Path, files: Files<'_>) -> Vec<Span> {
+    let Some(directory) = owning_module(path, files) else { return Vec::new() };
+    let module = files.get::<Module>(&directory);
+    let mut providers = ModuleProviders::new(&module, files);
+
+    let mut spans = Vec::new();
+    for block in test.top_level().blocks("provider", 1) {
+        if let Some(name) = block.label()
+            && let Ok(schema_fit) = providers.schema_fit(&name.text, DefinitionKind::Configuration)
+            && let Some(definition) =
+                schema_fit.provider.get(DefinitionKind::Configuration, PROVIDER_BLOCK)
+        {
+            let secrets = find_secret_arguments(block, Some(&definition));
+            spans.extend(secrets.iter().map(|secret| secret.attribute.value_span()));
+        }
+    }
+    spans
+}
+
+/// Guesses the secret values in a configuration file with syntax errors from their names.
+fn guess_secrets_from_names(text: &str) -> Vec<Span> {
+    // Without a tree, it is not known which variable has `sensitive = true`, so each `default` is hidden.
+    let has_sensitive_variable = find_word(text, "sensitive").is_some();
+    let is_secret =
+        |name: &str| is_named_like_secret(name) || (name == "default" && has_sensitive_variable);
+
+    let values = named_values(text, is_secret).into_iter();
+    values.filter(|value| value.has_literal).map(|value| value.span).collect()
+}
+
+/// Returns the values that inference has found to be secret in a valid configuration file.
+fn find_inferred_secrets(path: &Path, files: Files<'_>) -> Vec<Span> {
+    let directory = module_directory(path, files);
+    let checked = files.get::<CheckedModule>(directory);
+    let Some(index) = checked.module.files.iter().position(|file| is_same_path(&file.path, path))
+    else {
+        return Vec::new();
+    };
+
+    match &checked.secrets {
+        Some(secrets) => secrets[index].clone(),
+        None => files.get::<InferredSecrets>(directory).spans_by_file[index].clone(),
+    }
+}
+
+/// The secrets in each file of a module that was checked without inference. They are inferred on demand.
+struct InferredSecrets {
+    spans_by_file: Vec<Vec<Span>>,
+}
+
+impl Derived for InferredSecrets {
+    fn derive(directory: &Path, files: Files<'_>) -> Self {
+        let module = &files.get::<CheckedModule>(directory).module;
+        let spans_by_file = Typing::of(module, files).secrets.clone();
+        module.release(files);
+        Self { spans_by_file }
+    }
+}

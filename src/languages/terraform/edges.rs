@@ -1,0 +1,245 @@
+//! The [`UnitEdge`]s of a module: to the modules that it calls, to its inputs, and to the files that it reads.
+//!
+//! An edge says that a change of its target can affect the module. A path can be known in part: it then has a
+//! *gap*, a control character, in place of each unknown part.
+
+use super::copies::has_source_map;
+use super::deployment::{Deployment, UNKNOWN_NAME, orchestrator};
+use super::editor::owning_module;
+use super::environments::declared::{DeclaredEnvironments, ValueSource, find_file_users};
+use super::environments::guess::{EnvironmentGuess, files_of_module_above};
+use super::model::{
+    ConstantScope, LocalCalls, Module, ModuleFile, ModuleSources, Role, has_finite_calls,
+    module_paths,
+};
+use super::purpose::is_deployed_in_place;
+use super::typing::ModuleInterface;
+use crate::db::{Derived, EntryKind, Files, ParsedFile};
+use crate::languages::interface::{EdgeReason, PathCollector, UnitEdge};
+use crate::source::path::absolute;
+use crate::types::partial::UNKNOWN_TEXT;
+use crate::types::{NoScope, is_gap};
+use foldhash::HashSet;
+use std::path::{Path, PathBuf};
+
+/// Returns the edges that the check of the Terraform files in a directory needs.
+pub(super) fn module_edges(directory: &Path, files: Files<'_>) -> Vec<UnitEdge> {
+    let mut edges = call_edges(directory, files);
+
+    if has_source_map(directory, files) {
+        let mapped_directories = files.get::<Module>(directory).mapped_directories(files);
+        edges.extend(UnitEdge::all(EdgeReason::Uses, mapped_directories));
+    }
+
+    // A directory with only tests or variable files belongs to a module elsewhere.
+    let paths = module_paths(directory, files);
+    let has_configuration = paths.iter().any(|path| Role::of_file(path).is_configuration());
+    if !has_configuration {
+        let owner = paths.first().and_then(|path| owning_module(path, files));
+        edges.extend(UnitEdge::all(EdgeReason::Runs, owner));
+    }
+
+    for variable_file in paths.iter().filter(|path| Role::of_file(path) == Role::Values) {
+        edges.extend(UnitEdge::all(EdgeReason::Uses, find_file_users(variable_file, files).iter()));
+    }
+
+    for unit in orchestrator(files).deployments_of(directory, files) {
+        let unit_paths = unit.configs.iter().chain(&unit.templates).chain(unit.stack_files());
+        edges.extend(UnitEdge::all(EdgeReason::Uses, unit_paths));
+        edges.push(UnitEdge::new(EdgeReason::Uses, unit.home()));
+    }
+    edges
+}
+
+/// Returns the edges to the modules of the repository that a module calls, including modules that no longer exist.
+pub(crate) fn call_edges(directory: &Path, files: Files<'_>) -> Vec<UnitEdge> {
+    let calls = files.get::<LocalCalls>(directory);
+
+    let mut edges = UnitEdge::all(EdgeReason::Calls, calls.directories.iter());
+    for source in &calls.unresolved_sources {
+        edges.extend(source_edges(EdgeReason::Calls, directory, source, files));
+    }
+    edges
+}
+
+/// Returns the edges to the directories that the source `path` may name, relative to `start`. The path can have
+/// gaps for its unknown parts.
+pub(crate) fn source_edges(
+    reason: EdgeReason,
+    start: &Path,
+    path: &str,
+    files: Files<'_>,
+) -> Vec<UnitEdge> {
+    if path.contains(is_gap) {
+        return edges_to_matching_directories(reason, start, path, files);
+    }
+
+    let target = absolute(start, path.as_ref());
+    match files.locate(start, &target) {
+        // A change can replace a symlink, or edit its target.
+        Some((real_path, EntryKind::Directory)) => UnitEdge::all(reason, [real_path, target]),
+        Some(_) => Vec::new(),
+        // The change may have removed the directory. One in another letter case works on some systems.
+        None => {
+            UnitEdge::all(reason, files.in_other_case(start, &target).into_iter().chain([target]))
+        }
+    }
+}
+
+/// Returns the edges to the directories that fit a source with gaps, such as `../modules/${local.name}`.
+fn edges_to_matching_directories(
+    reason: EdgeReason,
+    start: &Path,
+    path: &str,
+    files: Files<'_>,
+) -> Vec<UnitEdge> {
+    // A path that starts with a gap, such as `${local.root}/../modules`, can start in any directory.
+    let pattern = if path.starts_with(is_gap) {
+        path.replace("/..", "").replace("//", "/").into()
+    } else {
+        absolute(start, path.as_ref())
+    };
+    let pattern_edge = UnitEdge::new(reason, pattern);
+
+    // A source that is completely unknown fits every directory, but it probably does not name a root module.
+    let has_known_part = path.contains(char::is_alphanumeric);
+
+    let mut edges = Vec::new();
+    for (directory, _) in &files.tree(start).directories {
+        if pattern_edge.fits(directory)
+            && (has_known_part || !is_deployed_in_place(directory, files))
+        {
+            edges.push(UnitEdge::new(reason, directory).possible());
+        }
+    }
+    edges
+}
+
+/// Returns the edges to the child modules that get an output of one of the `sources` as an argument. `edges` are the
+/// edges of the module in `directory`.
+///
+/// In this example, `./app` receives an output of the module that `module.db` calls:
+///
+/// ```hcl
+/// module "app" {
+///   source = "./app"
+///   host   = module.db.host
+/// }
+/// ```
+pub(crate) fn receivers_of_outputs(
+    directory: &Path,
+    edges: &[UnitEdge],
+    sources: &HashSet<&Path>,
+    files: Files<'_>,
+) -> Vec<UnitEdge> {
+    let calls_source =
+        |edge: &UnitEdge| edge.reason == EdgeReason::Calls && sources.contains(&*edge.to);
+    if !edges.iter().any(calls_source) {
+        return Vec::new();
+    }
+
+    // The interface of a module cannot be computed if modules may call each other in a cycle.
+    if !has_finite_calls(directory, files) {
+        return Vec::new();
+    }
+    UnitEdge::all(
+        EdgeReason::Calls,
+        ModuleInterface::of(directory, files).receivers_of_outputs(sources),
+    )
+}
+
+/// Returns the edges from a root to its own files and its inputs, and the paths that the inputs name.
+pub(crate) fn root_input_edges(directory: &Path, files: Files<'_>) -> Vec<UnitEdge> {
+    let module = files.get::<Module>(directory);
+    let mut edges = vec![UnitEdge::new(EdgeReason::Runs, directory)];
+    let mut collector = PathCollector { scope: &mut NoScope, directory, edges: &mut edges };
+
+    let mut loaded_files = collect_inputs(&module, &mut collector, files);
+
+    // The values in variable files can name further paths.
+    for path in loaded_files.iter().filter_map(|path| files.file(directory, path)) {
+        let file = files.get::<ParsedFile>(&path);
+        let Some(document) = file.document() else { continue };
+        for value in document.top_level().iter() {
+            collector.add_item(value, "variable");
+        }
+    }
+
+    // A configuration that `rf-lint.toml` extends can declare the environments.
+    loaded_files.extend(files.config_in(directory).inputs.iter().cloned());
+    edges.extend(UnitEdge::all(EdgeReason::Loads, loaded_files));
+    edges
+}
+
+/// Returns the variable files that the environments of a root load, whether they exist or not. Adds the edges of its
+/// other inputs to the `collector`.
+fn collect_inputs(
+    module: &Module,
+    collector: &mut PathCollector<'_>,
+    files: Files<'_>,
+) -> Vec<PathBuf> {
+    let EnvironmentGuess { automatic: mut loaded_files, shared, selected, .. } =
+        EnvironmentGuess::of(module, files);
+
+    if let Some(environments) = DeclaredEnvironments::of(module, files) {
+        loaded_files.extend(environments.absent.iter().map(|(_, missing)| missing.clone()));
+        for source in environments.sources() {
+            match source {
+                ValueSource::Variable(inline) => collector.add_words(&inline.text),
+                _ => loaded_files.extend(source.path().map(Path::to_owned)),
+            }
+        }
+    } else {
+        loaded_files.extend(selected.into_iter().map(|environment| environment.path));
+        loaded_files.extend(shared);
+
+        let edges_to_parent_module =
+            UnitEdge::all(EdgeReason::Reads, files_of_module_above(module, files));
+        collector.edges.extend(edges_to_parent_module.into_iter().map(UnitEdge::possible));
+    }
+    loaded_files
+}
+
+/// Returns the calls and the paths in the files that a Terragrunt unit generates, or copies into its module.
+pub(crate) fn generated_file_edges(unit: &Deployment, files: Files<'_>) -> Vec<UnitEdge> {
+    let directory = unit.modules.first().unwrap_or(&unit.directory);
+    let generated_files = unit.generated.iter().map(|file| ModuleFile::generated(file, files));
+    let copied_files = files.get::<Module>(unit.home()).files.clone();
+    let module =
+        Module::new(directory.clone(), generated_files.chain(copied_files).collect(), Vec::new());
+
+    let mut edges = path_edges(&module, files);
+    for source in module.call_blocks().filter_map(|block| block.call.source.as_ref()) {
+        let path = source.text.replace(UNKNOWN_NAME, UNKNOWN_TEXT);
+        edges.extend(source_edges(EdgeReason::Calls, directory, &path, files));
+    }
+    edges
+}
+
+/// The paths in the expressions of a module.
+pub(crate) struct ModulePaths(pub(crate) Vec<UnitEdge>);
+
+impl Derived for ModulePaths {
+    fn is_temporary(&self) -> bool {
+        true
+    }
+
+    fn derive(directory: &Path, files: Files<'_>) -> Self {
+        Self(path_edges(&files.get(directory), files))
+    }
+}
+
+/// Returns the edges to the paths that the expressions of a module name, as in `file("init.sh")`.
+fn path_edges(module: &Module, files: Files<'_>) -> Vec<UnitEdge> {
+    let sources = ModuleSources::new(module, files);
+    let mut edges = Vec::new();
+    let mut collector = PathCollector {
+        scope: &mut ConstantScope::new(&sources),
+        directory: &module.directory,
+        edges: &mut edges,
+    };
+    for block in module.configuration_files().flat_map(|(file, _)| sources.top_level(file)) {
+        collector.add_item(block, &block.name());
+    }
+    edges
+}

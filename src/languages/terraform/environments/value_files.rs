@@ -1,0 +1,68 @@
+//! Finds the `*.tfvars` files in and below the directory of a module.
+
+use crate::db::{EntryKind, Files, Listing};
+use crate::languages::terraform::model::Role;
+use crate::source::file_types::FileType;
+use std::path::{Path, PathBuf};
+
+/// The directories that are not searched, since their files can be invalid on purpose.
+const TEST_DIRECTORIES: [&str; 3] = ["tests", "testdata", "fixtures"];
+
+/// Checks whether Terraform loads a variable file without `-var-file`, if the file is next to the module.
+/// Such a file is called `terraform.tfvars` or `*.auto.tfvars`.
+pub(crate) fn is_loaded_automatically(path: &Path) -> bool {
+    let (role, stem) = Role::of(path);
+    role == Role::Values
+        && (stem == "terraform" || stem.rsplit_once('.').is_some_and(|(_, last)| last == "auto"))
+}
+
+/// Returns the files such as `.local.auto.tfvars` in `directory`. Terraform loads them, but they are not
+/// checked, and so are not files of the [module](crate::languages::terraform::model::Module).
+pub(crate) fn hidden_value_files(directory: &Path, files: Files<'_>) -> Vec<PathBuf> {
+    files
+        .get::<Listing>(directory)
+        .hidden
+        .iter()
+        .filter(|entry| entry.kind != EntryKind::Directory && is_loaded_automatically(&entry.path))
+        .map(|entry| entry.path.clone())
+        .collect()
+}
+
+/// Collects the variable files up to `depth` levels below `directory`.
+pub(super) fn collect_files_below(
+    directory: &Path,
+    depth: usize,
+    paths: &mut Vec<PathBuf>,
+    files: Files<'_>,
+) {
+    for entry in &files.get::<Listing>(directory).entries {
+        let is_real_directory = entry.kind == EntryKind::Directory && entry.target.is_none();
+        if !is_real_directory {
+            continue;
+        }
+        if TEST_DIRECTORIES.iter().any(|name| entry.path.ends_with(name)) {
+            continue;
+        }
+
+        let listing = files.get::<Listing>(&entry.path);
+        if listing.is_foreign {
+            continue;
+        }
+
+        // Variable files next to code such as `main.tf` are meant for that code, and not for the module above.
+        let tool_files: Vec<&PathBuf> = listing
+            .entries
+            .iter()
+            .filter(|file| file.file_type.is_some_and(|file_type| file_type != FileType::HCL))
+            .map(|file| &file.path)
+            .collect();
+        if tool_files.iter().any(|path| Role::of_file(path) != Role::Values) {
+            continue;
+        }
+
+        paths.extend(tool_files.into_iter().cloned());
+        if depth > 1 {
+            collect_files_below(&entry.path, depth - 1, paths, files);
+        }
+    }
+}

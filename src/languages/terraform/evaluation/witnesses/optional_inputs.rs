@@ -1,0 +1,186 @@
+//! Finds the code that fails if an `optional` attribute without a default is left out.
+//!
+//! The users of the variable are evaluated with a witness in which only that attribute is known.
+//!
+//! ```hcl
+//! variable "teams" {
+//!   type = map(object({ title = optional(string) }))
+//! }
+//!
+//! resource "aws_iam_group" "team" {
+//!   for_each = var.teams
+//!   name     = each.value.title # missing with `title` left out
+//! }
+//! ```
+
+use super::{VariableAssignment, WitnessSearch};
+use crate::id::DeclarationId;
+use crate::languages::terraform::guards::{Guard, GuardContext};
+use crate::languages::terraform::model::Declaration;
+use crate::languages::terraform::reporter::ValueFinding;
+use crate::syntax::comments::without_comments;
+use crate::syntax::document::Node;
+use crate::text::find_word;
+use crate::types::partial::UNKNOWN_TEXT;
+use crate::types::{ObjectField, Type, TypeShape, convert};
+use std::collections::BTreeSet;
+
+impl WitnessSearch<'_> {
+    /// Leaves out each `optional` attribute of a variable that has no default.
+    pub(super) fn check_optional_attributes(&mut self, variable: &Declaration) {
+        let Some(input) = self.guards.typing.interface.input(variable.id) else { return };
+        let names = optional_names(&input.constraint);
+        if names.is_empty() {
+            return;
+        }
+
+        let users = self.users_of(variable);
+        let subject = ObjectVariable { variable, constraint: &input.constraint, users };
+
+        // First leave out all attributes at once. If nothing fails then, an attribute is only used when another
+        // attribute is set, as in `var.tls.on != null ? var.tls.key : ""`. Leaving it out alone is not a mistake.
+        if self.evaluate_users(&subject, &names, AttributeState::LeftOut).is_empty() {
+            return;
+        }
+        if self.are_restricted(&[variable.id]) {
+            return;
+        }
+
+        let items = self.guards.sources.items(variable);
+        for name in names {
+            if !items.iter().any(|item| is_validation_about(*item, name)) {
+                self.check_optional_attribute(&subject, name);
+            }
+        }
+    }
+
+    /// Reports the code that fails if an attribute is left out, and does not fail if the attribute is set.
+    fn check_optional_attribute(&mut self, subject: &ObjectVariable<'_>, name: &str) {
+        let mut findings = self.evaluate_users(subject, &[name], AttributeState::LeftOut);
+        if findings.is_empty() {
+            return;
+        }
+
+        let unrelated_findings = self.evaluate_users(subject, &[name], AttributeState::Unknown);
+        findings.retain(|finding| {
+            !unrelated_findings
+                .iter()
+                .any(|other| other.overlaps(finding.file, finding.diagnostic.span))
+        });
+        self.report(findings);
+    }
+
+    /// Returns the findings in the users of a variable, if each attribute in `names` is in the given `state`.
+    fn evaluate_users(
+        &self,
+        subject: &ObjectVariable<'_>,
+        names: &[&str],
+        state: AttributeState,
+    ) -> Vec<ValueFinding> {
+        let ObjectVariable { variable, constraint, users } = subject;
+
+        // Findings are only reported for a single attribute that is left out, so only that case needs the right words.
+        let message_suffix =
+            format!("with `{}` left out in `{}`", names[0], variable.symbol.address);
+        let inputs = [VariableAssignment {
+            variable: variable.id,
+            value: witness_value(constraint, names, state),
+        }];
+        self.evaluate(users, &inputs, &Guard::default(), &message_suffix).findings
+    }
+
+    /// Returns the other declarations that are computed from a variable.
+    fn users_of(&self, variable: &Declaration) -> BTreeSet<DeclarationId> {
+        let GuardContext { typing, sources } = self.guards;
+        let uses_variable = |user: &Declaration| {
+            let inputs = typing.interface.variables_at(user, user.file, user.span);
+            inputs.iter().any(|input| input.id == variable.id)
+        };
+
+        sources
+            .module
+            .declarations
+            .iter()
+            .filter(|user| user.id != variable.id && uses_variable(user))
+            .map(|user| user.id)
+            .collect()
+    }
+}
+
+/// A variable whose type has optional attributes.
+struct ObjectVariable<'a> {
+    variable: &'a Declaration,
+    constraint: &'a Type,
+    /// The declarations that are computed from the variable.
+    users: BTreeSet<DeclarationId>,
+}
+
+/// The value that a [`witness_value`] gives to an optional attribute.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum AttributeState {
+    /// `null`, as if the attribute was not written.
+    LeftOut,
+    /// Any value of its type.
+    Unknown,
+}
+
+/// Checks for a `validation` block that may require an attribute. Its error message counts too, since a condition
+/// such as `!contains(values(var.team), null)` does not name the attribute.
+fn is_validation_about(item: Node<'_>, attribute: &str) -> bool {
+    item.is("validation")
+        && find_word(&without_comments(item.text(item.extent())), attribute).is_some()
+}
+
+/// Returns the names of the optional attributes without a default, at any level of a type.
+fn optional_names(constraint: &Type) -> Vec<&str> {
+    if let TypeShape::Collection(_, elements) = constraint.shape() {
+        return optional_names(&elements.element_type);
+    }
+
+    let mut names = Vec::new();
+    for field in constraint.fields().unwrap_or_default() {
+        names.extend(optional_names(&field.value));
+        if is_null_by_default(field) {
+            names.push(&field.name);
+        }
+    }
+    names
+}
+
+fn is_null_by_default(field: &ObjectField) -> bool {
+    field.default.as_ref().is_some_and(|default| default.is_null())
+}
+
+/// Returns a value of a type in which the attributes with these `names` are in a `state`. Each collection on the way to
+/// these attributes has one element. Nothing else is known.
+fn witness_value(constraint: &Type, names: &[&str], state: AttributeState) -> Type {
+    let value = unconverted_witness(constraint, names, state);
+    convert(&value, &constraint.without_defaults()).unwrap_or(value)
+}
+
+/// Returns a [`witness_value`] before its conversion, with tuples and objects in place of collections.
+fn unconverted_witness(constraint: &Type, names: &[&str], state: AttributeState) -> Type {
+    if !optional_names(constraint).iter().any(|name| names.contains(name)) {
+        return constraint.without_defaults();
+    }
+
+    if let TypeShape::Collection(kind, elements) = constraint.shape() {
+        let element = unconverted_witness(&elements.element_type, names, state);
+        return if kind.is_keyed() {
+            Type::object([ObjectField::new(UNKNOWN_TEXT, element)])
+        } else {
+            Type::tuple([element])
+        };
+    }
+
+    Type::object(constraint.fields().unwrap_or_default().iter().map(|field| {
+        let is_left_out = state == AttributeState::LeftOut
+            && is_null_by_default(field)
+            && names.contains(&&*field.name);
+        field.with_value(if is_left_out {
+            field.value.null()
+        } else {
+            unconverted_witness(&field.value, names, state)
+        })
+    }))
+}

@@ -1,0 +1,226 @@
+//! The grammar of Terraform files: which blocks and attributes a file can contain.
+//!
+//! The `*.schema.hcl` files describe the structure. [`GrammarRules`] adds the checks that a schema cannot
+//! express, such as that a value is an address or a constant.
+
+mod address_forms;
+mod addresses;
+mod blocks;
+mod constants;
+mod keywords;
+mod names;
+mod requirements;
+
+use super::model::Role;
+use crate::diagnostic::Diagnostic;
+use crate::messages::{duplicate_labels, missing_attribute, syntax_error, unknown_block};
+use crate::schema::Item;
+use crate::schema::built_in::{BuiltIn, VisitedBody, mark_release_dependent};
+use crate::source::path::file_name;
+use crate::span::Span;
+use crate::syntax::document::{Attribute, Block, Document};
+use address_forms::AddressForm;
+use blocks::{RESERVED_IN_PROVIDER, RESERVED_IN_RESOURCE};
+use foldhash::HashSet;
+use requirements::VersionSyntax;
+use std::path::Path;
+use std::sync::LazyLock;
+
+pub(crate) use constants::{find_non_constant, find_unavailable_reference};
+pub(crate) use keywords::keywords;
+pub(crate) use names::RESERVED_VARIABLE_NAMES;
+pub(super) use names::is_provider_name;
+
+static MODULE: BuiltIn = BuiltIn::new(include_str!("module.schema.hcl"));
+static TEST: BuiltIn = BuiltIn::new(include_str!("test.schema.hcl"));
+static QUERY: BuiltIn = BuiltIn::new(include_str!("query.schema.hcl"));
+static BACKENDS: BuiltIn = BuiltIn::new(include_str!("backends.schema.hcl"));
+static PROVISIONERS: BuiltIn = BuiltIn::new(include_str!("provisioners.schema.hcl"));
+
+const BYTE_ORDER_MARK: char = '\u{feff}';
+
+/// Checks the structure of the file at `path`, as far as it does not depend on other files.
+pub fn check_blocks(document: Document<'_>, path: &Path) -> Vec<Diagnostic> {
+    let role = Role::of_file(path);
+
+    let mut diagnostics = Vec::new();
+    if let Some(grammar) = grammar_of_file(path) {
+        let schema_diagnostics = grammar.check(document, &|body, diagnostics| {
+            GrammarRules { document, role, diagnostics }.check_body(body);
+        });
+        diagnostics = schema_diagnostics.into_iter().map(mark_release_dependent).collect();
+    } else if role == Role::Values {
+        let mut rules = GrammarRules { document, role, diagnostics: &mut diagnostics };
+        rules.check_only_attributes(document.root());
+    }
+
+    if document.is_json() && document.text().starts_with(BYTE_ORDER_MARK) {
+        let span = Span::new(0, BYTE_ORDER_MARK.len_utf8());
+        diagnostics.push(syntax_error::byte_order_mark(span, "Terraform"));
+    }
+
+    match role {
+        Role::Test => diagnostics = diagnostics.into_iter().map(downgrade_duplicate_run).collect(),
+        // An override can omit a required attribute, since the block that it overrides can set it.
+        Role::Override => {
+            diagnostics.retain(|diagnostic| diagnostic.lint != missing_attribute::NAME);
+        }
+        _ => {}
+    }
+    diagnostics
+}
+
+/// Makes two `run` blocks with one name only a warning, because OpenTofu accepts them.
+fn downgrade_duplicate_run(diagnostic: Diagnostic) -> Diagnostic {
+    if diagnostic.lint == duplicate_labels::NAME { diagnostic.warning() } else { diagnostic }
+}
+
+/// Returns the grammar of the file at `path`.
+pub(crate) fn grammar_of_file(path: &Path) -> Option<&'static BuiltIn> {
+    match base_extension(path) {
+        "tf" | "tofu" => Some(&MODULE),
+        "tftest" | "tofutest" => Some(&TEST),
+        "tfquery" => Some(&QUERY),
+        _ => None,
+    }
+}
+
+/// Returns the extension of a file without `.json` or `.hcl`, such as `tftest` for `a.tftest.hcl`.
+fn base_extension(path: &Path) -> &str {
+    let name = file_name(path).unwrap_or_default().to_str().unwrap_or_default();
+    name.rsplit('.').find(|part| !matches!(*part, "json" | "hcl")).unwrap_or_default()
+}
+
+/// Returns the schemas of all backends or of all provisioners. The label of a block selects its schema.
+pub(crate) fn schemas_by_label(block_type: &str) -> Option<&'static BuiltIn> {
+    match block_type {
+        "backend" => Some(&BACKENDS),
+        "provisioner" => Some(&PROVISIONERS),
+        _ => None,
+    }
+}
+
+/// Checks whether any backend has a setting with this name.
+pub(crate) fn is_backend_setting(name: &str) -> bool {
+    static NAMES: LazyLock<HashSet<&str>> = LazyLock::new(|| {
+        let backends =
+            BACKENDS.block_types().into_iter().filter_map(|backend| BACKENDS.block_body(backend));
+        let settings = backends.flat_map(|(schema, body)| &schema.body(body).items);
+        settings.map(Item::key).map(|(_is_block, name)| &**name).collect()
+    });
+    NAMES.contains(name)
+}
+
+/// The checks of one body that its schema cannot express.
+struct GrammarRules<'a, 't> {
+    document: Document<'t>,
+    role: Role,
+    diagnostics: &'a mut Vec<Diagnostic>,
+}
+
+impl<'t> GrammarRules<'_, 't> {
+    fn report(&mut self, diagnostic: Diagnostic) {
+        self.diagnostics.push(diagnostic);
+    }
+
+    /// Applies the rules for a body that the schema has been matched with.
+    fn check_body(&mut self, body: &VisitedBody<'_, 't>) {
+        let Some(block) = body.block else { return };
+        let Some(&block_type) = body.path.last() else { return };
+
+        self.check_labels(block);
+        self.allow_attribute_named_dynamic(body);
+        if let ["resource" | "data" | "ephemeral" | "module" | "provider"] = body.path {
+            self.check_repeated_arguments(block, body);
+        }
+        for (_, attribute) in &body.contents.attributes {
+            self.check_attribute(block_type, attribute);
+        }
+
+        self.check_block(block, body);
+    }
+
+    /// Applies the rule for a whole block, which depends on the blocks around it.
+    fn check_block(&mut self, block: &Block<'t>, body: &VisitedBody<'_, 't>) {
+        match body.path {
+            ["locals"] | [.., "variables"] => self.check_only_attributes(block.body),
+            [.., "required_providers"] => self.check_required_providers(block),
+            [.., "provider_meta"] => self.check_constant_body(block.body),
+            ["provider"] => self.check_reserved_names(block, &RESERVED_IN_PROVIDER),
+            ["resource" | "data" | "ephemeral"] => {
+                self.check_reserved_names(block, &RESERVED_IN_RESOURCE);
+                self.check_enabled_conflict(body);
+            }
+            [.., "module"] => {
+                // The block `_` sets variables that have the name of a meta-argument.
+                self.check_only_attributes_except(block.body, &["_", "lifecycle", "providers"]);
+                self.check_module_source(body.contents);
+                self.check_enabled_conflict(body);
+            }
+            [_, "dynamic"] => self.check_dynamic_label(block),
+            ["terraform", "backend" | "cloud", ..] => {
+                self.check_against_label_schema(block);
+                self.check_init_body(block.body);
+            }
+            [parent_type, "provisioner"] => {
+                self.check_against_label_schema(block);
+                self.check_provisioner_source(block);
+                if *parent_type == "removed" {
+                    self.require_when(block, body.contents);
+                }
+            }
+            ["moved" | "removed" | "import" | "check"] if self.role == Role::Override => {
+                self.report(unknown_block::not_allowed(&block.block_type, "an override file"));
+            }
+            ["moved"] => self.check_moved(body.contents),
+            _ => {}
+        }
+    }
+
+    /// Applies the rule for the value of an attribute, if it has one.
+    fn check_attribute(&mut self, block_type: &str, attribute: &Attribute<'t>) {
+        match (block_type, &*attribute.name.text) {
+            // All other attributes of variables and outputs must be constant, except for `depends_on`.
+            ("variable" | "output", "type" | "value") => {}
+            (_, "depends_on") => self.check_depends_on(attribute),
+            ("variable" | "output", _) | (_, "create_before_destroy" | "destroy") => {
+                self.check_constant(attribute);
+            }
+            (_, "alias") => self.check_alias(attribute),
+            ("module", "source" | "version") => {
+                self.check_init_value(&attribute.name.text, attribute.value);
+            }
+            ("provider", "version") => {
+                self.check_constant(attribute);
+                self.check_version(attribute.value, VersionSyntax::Strict);
+            }
+            (_, "required_version") => {
+                self.check_constant(attribute);
+                self.check_version(attribute.value, VersionSyntax::Lenient);
+                self.check_no_prerelease(attribute.value);
+            }
+            (_, "opentofu") => {
+                self.check_constant(attribute);
+                self.check_version(attribute.value, VersionSyntax::Lenient);
+            }
+            (_, "provider") => self.check_provider_reference(attribute.value),
+            (_, "providers") => self.check_providers_argument(attribute),
+            ("action_trigger", "events") => self.check_events(attribute),
+            ("action_trigger", "actions") => self.check_actions(attribute),
+            (_, "ignore_changes") => self.check_ignore_changes(attribute),
+            (_, "replace_triggered_by") => self.check_replace_triggered_by(attribute),
+            (_, "expect_failures") | ("plan_options", "target" | "replace") => {
+                self.check_references(attribute);
+            }
+            (_, "from" | "to" | "target") => self.check_target(block_type, attribute.value),
+            (_, "edition") => {
+                self.check_address(attribute.value, AddressForm::Keyword);
+            }
+            (_, name) => {
+                if let Some(accepted_keywords) = keywords(block_type, name) {
+                    self.check_keyword(attribute, accepted_keywords);
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,88 @@
+//! Diagnostics for the resource types and attributes that a provider deprecates.
+
+use super::SchemaFit;
+use crate::diagnostic::full::FullDiagnostic;
+use crate::diagnostic::omission::SchemaLimit;
+use crate::languages::lint_files::migrations::{Migration, member_migrations};
+use crate::messages::{deprecated_attribute, deprecated_block};
+use crate::providers::{DefinitionKind, SchemaMember, flag};
+use crate::span::Span;
+use std::sync::Arc;
+
+impl SchemaFit {
+    /// Returns the built-in migrations of a name. `path` is the name of its definition, followed by the names
+    /// of members.
+    pub(crate) fn migrations(&self, path: &[&str]) -> Vec<&'static Migration> {
+        member_migrations(self.provider.address(), self.kind, path)
+    }
+
+    /// Returns what to use in place of the member at `path`. A migration takes precedence over the
+    /// advice of the provider.
+    pub(crate) fn replacement(
+        &self,
+        path: &[&str],
+        old_member: Option<&SchemaMember>,
+    ) -> Option<Arc<str>> {
+        let name = path.last()?;
+        match self.migrations(path).iter().find_map(|migration| migration.replacement(name)) {
+            Some(replacement) => Some(replacement.into()),
+            None => old_member?.replacement.clone(),
+        }
+    }
+
+    /// Checks whether the deprecation of the `member` at `path` should be reported. It is not reported if a pin
+    /// or a lock file selects a version that may lack the replacement.
+    pub(crate) fn should_report_deprecation(&self, path: &[&str], member: &SchemaMember) -> bool {
+        if !member.is(flag::DEPRECATED) {
+            return false;
+        }
+        let Some(replacement) = self.replacement(path, Some(member)) else { return true };
+
+        // The replacement is in the same body or in one around it, or is a resource type.
+        let names: Vec<&str> = replacement.split('.').collect();
+        let may_be_newer =
+            |depth| self.provider.may_precede(self.kind, &[&path[..depth], &names].concat());
+        let may_lack_replacement = (0..path.len()).any(may_be_newer)
+            || self.provider.may_precede(DefinitionKind::Resource, &names);
+        !may_lack_replacement
+    }
+
+    /// Returns the reason why a deprecation is not reported.
+    pub(crate) fn uncertain_deprecation_limit(&self) -> SchemaLimit {
+        SchemaLimit::UncertainDeprecation { schema: self.provider.newest_label() }
+    }
+
+    /// Returns the diagnostic for a resource type, if it is deprecated.
+    pub(super) fn diagnose_deprecated_type(
+        &self,
+        span: impl FnOnce() -> Span,
+        definition: &SchemaMember,
+    ) -> Option<FullDiagnostic> {
+        let name = &*definition.name;
+        if self.kind == DefinitionKind::Configuration
+            || !self.should_report_deprecation(&[name], definition)
+        {
+            return None;
+        }
+
+        let replacement = self.replacement(&[name], Some(definition));
+        let diagnostic = deprecated_block::deprecated_provider_type(
+            span(),
+            self.kind.noun(),
+            name,
+            replacement.as_deref(),
+        );
+        Some(self.with_newest_schema(diagnostic))
+    }
+
+    /// Returns the diagnostic for a deprecated attribute.
+    pub(crate) fn diagnose_deprecated(
+        &self,
+        span: Span,
+        name: &str,
+        replacement: Option<&str>,
+    ) -> FullDiagnostic {
+        let advice = deprecated_attribute::advice(replacement);
+        self.with_newest_schema(deprecated_attribute::attribute(span, name, &advice))
+    }
+}

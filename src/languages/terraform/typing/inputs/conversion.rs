@@ -1,0 +1,107 @@
+//! Converts the value of an attribute to a type, and finds the place of each part that does not fit.
+
+use super::CheckedValue;
+use crate::diagnostic::{Diagnostic, QuotedCode};
+use crate::languages::terraform::typing::evaluator::BlockEvaluator;
+use crate::messages::{unknown_attribute, wrong_type};
+use crate::schema::evaluate::place;
+use crate::schema::misspellings::dropped_key;
+use crate::schema::types::fit::Step;
+use crate::span::Span;
+use crate::syntax::document::{Node, ValueRef};
+use crate::types::{
+    Certainty, Marks, PathKey, Type, TypeMismatch, TypeProblem, convert, misspelled_attributes,
+};
+use std::borrow::Cow;
+
+/// The place where a value is written.
+pub(crate) struct ValueSite<'a> {
+    /// The name of the variable or the argument that gets the value.
+    pub(crate) name: Cow<'a, str>,
+    pub(crate) span: Span,
+    /// The text of the file and the syntax of the value, which give the spans of its parts. Without them, each
+    /// diagnostic points at the whole value.
+    pub(crate) syntax: Option<(&'a str, ValueRef<'a>)>,
+}
+
+impl<'a> ValueSite<'a> {
+    pub(crate) fn of(attribute: Node<'a>) -> Self {
+        let syntax = attribute.value().map(|value| (attribute.document().text(), value));
+        Self { name: attribute.name(), span: attribute.value_span(), syntax }
+    }
+
+    /// Converts the value to `target`. The problems are the parts that do not fit, and the misspelled
+    /// attributes that the conversion drops.
+    pub(crate) fn convert(&self, value: &Type, target: &Type) -> CheckedValue {
+        // Messages must not show the keys of a secret.
+        let is_secret = value.all_marks().has(Marks::SECRET);
+
+        let mut problems = Vec::new();
+        if !is_secret {
+            for (path, suggestion) in misspelled_attributes(value, target) {
+                problems
+                    .push(TypeProblem::mistake(self.diagnose_misspelled_key(&path, &suggestion)));
+            }
+        }
+
+        let mismatches = match convert(value, target) {
+            Ok(converted) => {
+                return CheckedValue { value: Some(converted), problems, rejection: None };
+            }
+            Err(mismatches) => mismatches,
+        };
+
+        for TypeMismatch { path, reason, is_certain, .. } in &mismatches {
+            let shown_path: &[PathKey] = if is_secret { &[] } else { path };
+            let name = self.name_of_part(shown_path);
+            let diagnostic = wrong_type::mismatch(self.span_of_part(path), &name, reason, None);
+            let certainty = if *is_certain { Certainty::Always } else { Certainty::Possible };
+
+            let mut problem = TypeProblem::failure(certainty, diagnostic);
+            if is_secret {
+                problem.diagnostic.text_mut().set_quoted_code(QuotedCode::NoSecret);
+            }
+            problems.push(problem);
+        }
+        CheckedValue { value: None, problems, rejection: None }
+    }
+
+    /// Returns the diagnostic for an attribute that the conversion drops, and that was probably meant as `suggestion`.
+    fn diagnose_misspelled_key(&self, path: &[PathKey], suggestion: &str) -> Diagnostic {
+        match self.syntax {
+            Some((text, syntax)) => dropped_key(&self.name, text, syntax, path, suggestion),
+            None => {
+                unknown_attribute::dropped_in_value(self.span, &self.name_of_part(path), suggestion)
+            }
+        }
+    }
+
+    /// Returns the name of a part of the value, such as `tags.owner`.
+    fn name_of_part(&self, path: &[PathKey]) -> String {
+        format!("{}{}", self.name, PathKey::format_path(path))
+    }
+
+    /// Returns the span of a part of the value.
+    fn span_of_part(&self, path: &[PathKey]) -> Span {
+        match self.syntax {
+            Some((text, syntax)) => place(text, syntax, &Step::path(path)),
+            None => self.span,
+        }
+    }
+}
+
+impl BlockEvaluator<'_> {
+    /// Converts the value of an attribute to `target`, and reports the parts that do not fit.
+    pub(in crate::languages::terraform::typing) fn convert_or_report(
+        &mut self,
+        attribute: Node<'_>,
+        value: &Type,
+        target: &Type,
+    ) -> Option<Type> {
+        let CheckedValue { value, problems, .. } = ValueSite::of(attribute).convert(value, target);
+        for problem in problems {
+            self.report_problem(problem);
+        }
+        value
+    }
+}

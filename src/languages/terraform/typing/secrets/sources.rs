@@ -1,0 +1,99 @@
+//! Follows a secret value back to its sources: the variables, local values and collections that it is taken from.
+
+use crate::languages::terraform::model::{
+    Declaration, Module, ModuleSources, ReferenceRoot, SymbolKind,
+};
+use crate::languages::terraform::providers::{SecretArgument, SecretParts};
+use crate::syntax::document::{Node, ValueRef, ValueTree};
+use crate::syntax::parse::{is_call_of, unwrapped};
+use crate::types::{PassedReference, passed_references};
+use hcl_edit::expr::Expression;
+
+/// The functions that only change the notation of their argument, so their result reveals the argument.
+const ENCODERS: [&str; 3] = ["base64encode", "jsonencode", "yamlencode"];
+
+/// Returns the references that an expression passes to its secret `parts`.
+pub(super) fn secret_references<'e>(
+    expr: &'e Expression,
+    parts: &SecretParts,
+) -> Vec<PassedReference<'e>> {
+    match unwrapped(expr) {
+        // In `jsonencode({ host = var.host, password = var.key })`, no schema says which key is secret, so the
+        // names of the keys decide.
+        Expression::FuncCall(call) if is_call_of(call, &ENCODERS) => call
+            .args
+            .iter()
+            .flat_map(|encoded| secret_references(encoded, &SecretParts::ByName))
+            .collect(),
+        _ => passed_references(expr, &|key| parts.includes(key)),
+    }
+}
+
+/// Returns the tree of a value. In JSON, each string in the value has its own tree.
+pub(super) fn parse_value(attribute: Node<'_>) -> Vec<ValueTree<'_>> {
+    let mut trees = Vec::new();
+    let mut pending = Vec::from_iter(attribute.value());
+    while let Some(value) = pending.pop() {
+        trees.extend(attribute.document().template_tree(value));
+        if let ValueRef::Json(json) = value {
+            let properties = json.as_object().unwrap_or_default();
+            let elements = json.as_array().unwrap_or_default();
+            pending.extend(properties.iter().map(|property| ValueRef::Json(&property.value)));
+            pending.extend(elements.iter().map(ValueRef::Json));
+        }
+    }
+    trees
+}
+
+/// Returns the variable or the local value that a reference names.
+pub(super) fn referenced_declaration<'m>(
+    reference: &PassedReference<'_>,
+    module: &'m Module,
+) -> Option<&'m Declaration> {
+    let kind = ReferenceRoot::of(reference.root).kind;
+    if kind.is_named_value() { module.find_by_names(kind, &[reference.name?]) } else { None }
+}
+
+/// Returns the `for_each` that `iterator` iterates over, as seen from an `attribute` in a top-level `block`.
+///
+/// The iterator is `each`, or the name of a `dynamic` block, as in `password = user.value`.
+pub(super) fn find_iterated_collection<'m>(
+    iterator: &str,
+    attribute: Node<'_>,
+    mut block: Node<'m>,
+) -> Option<Node<'m>> {
+    let mut innermost = if iterator == "each" { block.attribute("for_each") } else { None };
+    let encloses = |item: &Node<'_>| item.is_block() && item.extent().covers(attribute.extent());
+
+    while let Some(nested_block) = block.items().iter().find(encloses) {
+        if let Some(dynamic) =
+            nested_block.dynamic_blocks().find(|dynamic| dynamic.iterator == iterator)
+            && let Some(for_each) = dynamic.for_each()
+        {
+            innermost = Some(for_each);
+        }
+        block = nested_block;
+    }
+    innermost
+}
+
+/// Returns the attributes that set a local value, or the defaults of a variable, including those in override files.
+///
+/// A reference such as `local.db.password` has the `selected_attribute` `password`. Only the sources of this
+/// attribute are then secret.
+pub(super) fn assigned_values<'m>(
+    declaration: &Declaration,
+    selected_attribute: Option<&str>,
+    sources: &'m ModuleSources<'_>,
+) -> Vec<SecretArgument<'m>> {
+    let is_local = declaration.symbol.kind == SymbolKind::Local;
+    let value_of = |block: Node<'m>| {
+        let attribute = if is_local { block } else { block.attribute("default")? };
+        let parts = match selected_attribute {
+            Some(name) => SecretParts::Only(name.to_owned()),
+            None => SecretParts::All,
+        };
+        Some(SecretArgument { attribute, block, parts })
+    };
+    sources.nodes(declaration).filter_map(value_of).collect()
+}

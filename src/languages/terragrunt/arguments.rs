@@ -1,0 +1,295 @@
+//! The variables and variable files that a unit gives to Terraform besides its `inputs`.
+//!
+//! ```hcl
+//! terraform {
+//!   extra_arguments "values" {
+//!     commands           = ["plan", "apply"]
+//!     arguments          = ["-var", "stage=dev"]
+//!     required_var_files = ["common.tfvars"]
+//!   }
+//! }
+//! ```
+
+use super::UnitIndex;
+use super::evaluation::{UNKNOWN, UnitConfig, UnitEvaluator};
+use super::merge_strategy::may_skip_merge;
+use crate::config::terraform::InlineVariable;
+use crate::db::{Derived, Files, ParsedFile};
+use crate::diagnostic::omission::FileUnavailability;
+use crate::languages::terraform::deployment::{Deployment, UNKNOWN_NAME};
+use crate::languages::terraform::environments::declared::ValueSource;
+use crate::languages::terraform::evaluation::copied_variable_files;
+use crate::languages::terraform::stack_instance::StackInstance;
+use crate::languages::terraform::unit_files::{CopiedEntry, UnitFiles};
+use crate::languages::terragrunt::unit::UnitPlace;
+use crate::source::absolute;
+use crate::syntax::document::{Document, Node};
+use crate::types::{Marks, Type};
+use foldhash::HashSet;
+use indexmap::IndexMap;
+use std::path::{Path, PathBuf};
+
+/// The attribute with the variable files that are only passed if they exist.
+const OPTIONAL_FILES: &str = "optional_var_files";
+
+/// The values in the `extra_arguments` blocks of a unit. In each list, a later source takes precedence.
+#[derive(Default)]
+pub(super) struct ExtraValues {
+    /// The `TF_VAR_name` in `env_vars`.
+    pub(super) environment: Vec<ValueSource>,
+    /// The variables and the variable files on the command line.
+    pub(super) arguments: Vec<ValueSource>,
+}
+
+impl ExtraValues {
+    const fn is_empty(&self) -> bool {
+        self.environment.is_empty() && self.arguments.is_empty()
+    }
+
+    /// Returns `None` if the blocks may set any variable.
+    pub(super) fn of(unit: &Deployment, evaluator: &UnitEvaluator<'_>) -> Option<Self> {
+        let files = evaluator.files;
+        let (unit_file, included_files) = unit.configs.split_first()?;
+
+        // A block replaces an included block with the same label.
+        let mut sources_by_label = IndexMap::new();
+        for path in included_files.iter().chain([unit_file]) {
+            let file = files.get::<ParsedFile>(path);
+            let Some(document) = file.document() else { continue };
+
+            for block in extra_arguments(document) {
+                let config = evaluator.config(path, UnitPlace::of(unit));
+                let sources = ExtraArguments { block, config, copy: UnitFiles::of(unit, files) }
+                    .value_sources()?;
+
+                // With `merge_strategy = "no_merge"`, the block of an included file may not apply.
+                if !sources.is_empty() && path != unit_file && may_skip_merge(unit_file, files) {
+                    return None;
+                }
+                sources_by_label.insert(block.label()?.text.into_owned(), sources);
+            }
+        }
+
+        let mut values = Self::default();
+        for block in sources_by_label.into_values() {
+            values.environment.extend(block.environment);
+            values.arguments.extend(block.arguments);
+        }
+        Some(values)
+    }
+}
+
+/// Returns all variables and variable files that a unit adds to its `inputs`, or `None` if they are not known.
+pub(super) fn value_sources(
+    unit: &Deployment,
+    evaluator: &UnitEvaluator<'_>,
+) -> Option<Vec<ValueSource>> {
+    let ExtraValues { environment: mut sources, arguments } = ExtraValues::of(unit, evaluator)?;
+    sources.extend(copied_variable_files(unit, evaluator.files).into_iter().map(ValueSource::File));
+    sources.extend(arguments);
+    Some(sources)
+}
+
+/// The variable files that the units of a repository give to their modules.
+#[derive(PartialEq, Eq)]
+pub(super) struct UsedVariableFiles(pub(super) HashSet<PathBuf>);
+
+impl Derived for UsedVariableFiles {
+    const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
+
+    fn derive(root: &Path, files: Files<'_>) -> Self {
+        let index = files.get::<UnitIndex>(root);
+        let sources =
+            index.units.iter().filter_map(|unit| value_sources(unit, &UnitEvaluator::new(files)));
+        Self(sources.flatten().filter_map(|source| source.path().map(Path::to_owned)).collect())
+    }
+}
+
+/// Checks whether a unit may set a variable without its `inputs`.
+pub(super) fn may_pass_variable(unit: &Deployment, name: &str, files: Files<'_>) -> bool {
+    // An optional file may only exist where the unit is run.
+    if unit.configs.iter().any(|path| may_have_optional_files(path, files)) {
+        return true;
+    }
+
+    match value_sources(unit, &UnitEvaluator::new(files)) {
+        Some(sources) => sources.iter().any(|source| source.may_set(name, files)),
+        None => true,
+    }
+}
+
+/// Checks whether an `extra_arguments` block in the file at `path` may have [`OPTIONAL_FILES`].
+fn may_have_optional_files(path: &Path, files: Files<'_>) -> bool {
+    // This search only skips the files that cannot have the attribute.
+    if !files.may_contain(path, OPTIONAL_FILES) {
+        return false;
+    }
+
+    let file = files.get::<ParsedFile>(path);
+    let Some(document) = file.valid_document() else { return true };
+    extra_arguments(document).any(|block| block.attribute(OPTIONAL_FILES).is_some())
+}
+
+fn extra_arguments(document: Document<'_>) -> impl Iterator<Item = Node<'_>> {
+    document
+        .top_level()
+        .blocks("terraform", 0)
+        .flat_map(|block| block.items().blocks("extra_arguments", 1))
+}
+
+/// An `extra_arguments` block. Its methods return `None` if a value is not known well enough.
+struct ExtraArguments<'a> {
+    block: Node<'a>,
+    config: UnitConfig<'a>,
+    copy: UnitFiles<'a>,
+}
+
+impl ExtraArguments<'_> {
+    fn value_sources(&self) -> Option<ExtraValues> {
+        let arguments = [self.flags()?, self.required_files()?, self.optional_files()?]
+            .into_iter()
+            .flatten()
+            .collect();
+        let sources = ExtraValues { environment: self.environment_variables()?, arguments };
+
+        // With `commands = ["apply"]`, the module gets different values than in a plan.
+        if !sources.is_empty() && !self.applies_to_plan() {
+            return None;
+        }
+        Some(sources)
+    }
+
+    /// Reads `env_vars = { TF_VAR_name = … }`.
+    fn environment_variables(&self) -> Option<Vec<ValueSource>> {
+        let environment = self.evaluate_setting("env_vars")?;
+
+        let mut sources = Vec::new();
+        for key in environment.names() {
+            let Some(name) = key.strip_prefix("TF_VAR_") else { continue };
+
+            // A secret would lose its mark, and could appear in a message.
+            let is_secret = environment.all_marks().has(Marks::SECRET);
+            let text = environment.field(key).and_then(Type::as_str).filter(|_| !is_secret);
+            sources.push(ValueSource::Variable(InlineVariable {
+                name: name.to_owned(),
+                text: text.unwrap_or(UNKNOWN_NAME).to_owned(),
+                is_expression: text.is_none(),
+            }));
+        }
+        Some(sources)
+    }
+
+    /// Reads `-var` and `-var-file` in `arguments`.
+    fn flags(&self) -> Option<Vec<ValueSource>> {
+        let arguments = self.evaluate_setting("arguments")?;
+        let mut words = arguments.parts().map(|word| word.text().unwrap_or(UNKNOWN));
+
+        let mut sources = Vec::new();
+        while let Some(word) = words.next() {
+            // The value is attached, as in `"-var-file=a.tfvars"`, or is the next word.
+            let (flag, attached_value) = match word.split_once('=') {
+                Some((flag, value)) => (flag, Some(value)),
+                None => (word, None),
+            };
+
+            match flag.trim_start_matches('-') {
+                "var-file" => {
+                    let path = attached_value.or_else(|| words.next())?;
+                    sources.push(self.variable_file(path)?);
+                }
+                // The value would lose its mark, and could appear in a message.
+                "var" if arguments.all_marks().has(Marks::SECRET) => return None,
+                "var" => {
+                    let assignment = attached_value.or_else(|| words.next())?;
+                    sources.push(parse_assignment(assignment)?);
+                }
+                // An unknown flag may be `-var` or `-var-file`.
+                _ if flag.contains(UNKNOWN) => return None,
+                _ => {}
+            }
+        }
+        Some(sources)
+    }
+
+    /// Reads `required_var_files`.
+    fn required_files(&self) -> Option<Vec<ValueSource>> {
+        let paths = self.evaluate_setting("required_var_files")?;
+        paths.parts().map(|path| self.variable_file(path.as_str()?)).collect()
+    }
+
+    /// Reads `optional_var_files`, and skips the files that do not exist.
+    fn optional_files(&self) -> Option<Vec<ValueSource>> {
+        let paths = self.evaluate_setting(OPTIONAL_FILES)?;
+
+        let mut sources = Vec::new();
+        for path in paths.parts() {
+            let path = path.as_str()?;
+            if !is_certainly_absent(self.config.place, path, self.config.files) {
+                sources.push(self.variable_file(path)?);
+            }
+        }
+        Some(sources)
+    }
+
+    fn applies_to_plan(&self) -> bool {
+        let Some(commands) = self.evaluate_setting("commands") else { return false };
+        commands.parts().any(|command| command.as_str() == Some("plan"))
+    }
+
+    /// Returns the value of an attribute. A missing attribute counts as an empty list.
+    fn evaluate_setting(&self, name: &str) -> Option<Type> {
+        let value = match self.block.attribute(name) {
+            Some(attribute) => self.config.evaluate_attribute(attribute),
+            None => Type::tuple([]),
+        };
+        if value.is_present() { Some(value) } else { None }
+    }
+
+    fn variable_file(&self, path: &str) -> Option<ValueSource> {
+        let in_unit = self.config.place.file(path, self.config.files);
+        if Path::new(path).is_absolute() {
+            return in_unit.map(ValueSource::File);
+        }
+
+        // Terraform reads a relative path in the copy, which also has the files of the module.
+        let settings = &self.copy.unit.copy;
+        match self.copy.entry(path.as_ref()) {
+            CopiedEntry::FromSource(file) | CopiedEntry::FromUnit(file) => {
+                Some(ValueSource::File(file))
+            }
+            CopiedEntry::Generated => None,
+            _ if settings.root.is_none() => in_unit.map(ValueSource::File),
+            CopiedEntry::Unknown => None,
+            // The copy is three levels below the unit, so such a path can find another file.
+            _ if path.starts_with("../../..") => None,
+            CopiedEntry::LeftOut(_) | CopiedEntry::Absent => Some(ValueSource::Unavailable {
+                path: in_unit?,
+                cause: FileUnavailability::NotCopied,
+            }),
+        }
+    }
+}
+
+/// Parses the `name=value` after `-var`, if all of it is known.
+fn parse_assignment(assignment: &str) -> Option<ValueSource> {
+    if assignment.contains(UNKNOWN) {
+        return None;
+    }
+
+    let (name, text) = assignment.split_once('=')?;
+    Some(ValueSource::Variable(InlineVariable {
+        name: name.to_owned(),
+        text: text.to_owned(),
+        is_expression: false,
+    }))
+}
+
+/// Checks whether nothing is at `path`, which starts at `from`, and no build creates it.
+fn is_certainly_absent(from: UnitPlace<'_>, path: &str, files: Files<'_>) -> bool {
+    let path = absolute(from.directory, path.as_ref());
+    let home = from.instance.map_or(from.directory, StackInstance::source);
+    let original = from.copies().find_map(|copy| copy.original_of(&path));
+
+    from.locate(&path, files).is_none()
+        && !files.is_build_product(home, original.as_ref().unwrap_or(&path))
+}

@@ -1,0 +1,70 @@
+//! The deprecations of Terragrunt that are in a value, so that the schema cannot describe them.
+//!
+//! ```hcl
+//! include "root" {
+//!   path = find_in_parent_folders() # searches for a root configuration named `terragrunt.hcl`
+//! }
+//!
+//! remote_state {
+//!   backend = "s3"
+//!   config  = { lock_table = "locks" }
+//! }
+//! ```
+
+use crate::db::Files;
+use crate::diagnostic::Diagnostic;
+use crate::diagnostic::edit::{Edit, Fix};
+use crate::languages::table_checker::{AttributeCall, TableChecker, TableItem};
+use crate::languages::terragrunt::UNIT_FILE;
+use crate::languages::terragrunt::settings::required_version;
+use crate::messages::deprecated_attribute;
+use crate::version::MinorRelease;
+
+/// The first release that warns about a root configuration with the name of a unit file.
+const ROOT_NAME_DEPRECATION: MinorRelease = MinorRelease::new(0, 70);
+
+/// Reports a call of `find_in_parent_folders` that searches for `terragrunt.hcl`, which is its default.
+pub(super) fn check_root_search(
+    call: AttributeCall<'_, '_>,
+    files: Files<'_>,
+) -> Option<Diagnostic> {
+    if call.function() != "find_in_parent_folders" {
+        return None;
+    }
+    if call.expression.args.get(0).is_some_and(|name| name.as_str() != Some(UNIT_FILE)) {
+        return None;
+    }
+    if required_version(call.attribute.path(), files).is_before(ROOT_NAME_DEPRECATION) {
+        return None;
+    }
+    Some(deprecated_attribute::root_configuration_name(call.span))
+}
+
+/// Reports the deprecated keys in the `config` of a `remote_state` block for S3.
+pub(super) fn check_remote_state<'a>(checker: &mut TableChecker<'a>, block: TableItem<'a>) {
+    let Some(backend) = block.attribute("backend") else { return };
+    if checker.type_of(backend).as_str() != Some("s3") {
+        return;
+    }
+    let Some(config) = block.attribute("config") else { return };
+    let Some(entries) = config.node.entries() else { return };
+
+    let has_new_name = entries.iter().any(|(key, _)| key.text == "dynamodb_table");
+    for (key, _) in &entries {
+        let advice = match &*key.text {
+            "lock_table" => "use `dynamodb_table` instead",
+            "skip_bucket_accesslogging" => {
+                "leave out `accesslogging_bucket_name` to turn off logging"
+            }
+            _ => continue,
+        };
+        let mut diagnostic = deprecated_attribute::attribute(key.span, &key.text, advice);
+
+        if key.text == "lock_table" && !has_new_name && !config.node.is_json() {
+            let title = "replace it with `dynamodb_table`, and run `terragrunt init -reconfigure`";
+            diagnostic =
+                diagnostic.fix(Fix::risky(title, [Edit::replace(key.span, "dynamodb_table")]));
+        }
+        checker.report(config, diagnostic.quoting_no_secret());
+    }
+}

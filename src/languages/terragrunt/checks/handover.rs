@@ -1,0 +1,107 @@
+//! The mistakes that show when Terragrunt hands a unit over to Terraform, in its files or in its inputs.
+
+use super::unit_code::UnitCode;
+use super::unit_failures::place_in;
+use super::unit_module::UnitModule;
+use super::{
+    copied_paths, generated_code, generated_files, lost_names, rejected_inputs, remote_state,
+    repeated_blocks,
+};
+use crate::db::{Derived, Files};
+use crate::diagnostic::omission::UncheckedValues;
+use crate::languages::terraform::copies::is_downloaded_module;
+use crate::languages::terraform::model::module_paths;
+use crate::languages::terraform::unit_files::UnitFiles;
+use crate::languages::terragrunt::TerragruntUnit;
+use crate::languages::terragrunt::evaluation::ConfigFailure;
+use crate::languages::terragrunt::placement::is_run;
+use crate::span::Span;
+use std::collections::BTreeSet;
+use std::path::{Path, PathBuf};
+
+/// The mistakes in the handover of the unit in a directory.
+#[derive(Default)]
+pub(super) struct HandoverMistakes {
+    pub(super) failures: Vec<ConfigFailure>,
+    /// The files of the module. A change in them can cause the failures too.
+    pub(super) module_files: BTreeSet<PathBuf>,
+    /// The reasons why there may be further failures.
+    pub(super) omissions: Vec<UncheckedValues>,
+}
+
+impl Derived for HandoverMistakes {
+    fn derive(directory: &Path, files: Files<'_>) -> Self {
+        let unit = files.get::<TerragruntUnit>(directory);
+        let Ok(location) = unit.locate_module(files) else { return Self::default() };
+
+        // The run lists such a unit as not checked.
+        if unit.may_generate_more {
+            return Self::default();
+        }
+
+        let copy = UnitFiles { unit: &unit, module: &location.directory, files };
+        let mut mistakes = Self::in_files(&unit, copy);
+        rejected_inputs::check(&unit, copy, &mut mistakes);
+
+        if (mistakes.failures.is_empty() && mistakes.omissions.is_empty()) || !is_run(&unit, files)
+        {
+            return Self::default();
+        }
+        for failure in &mut mistakes.failures {
+            failure.diagnostic =
+                files.get::<UnitModule>(directory).qualify(failure.diagnostic.clone());
+        }
+        Self { module_files: module_paths(copy.module, files).into_iter().collect(), ..mistakes }
+    }
+}
+
+impl HandoverMistakes {
+    /// Adds a failure in the code of the copy. One that depends on something unknown is only listed as not checked.
+    pub(super) fn add(&mut self, failure: ConfigFailure, is_certain: bool) {
+        if is_certain {
+            self.failures.push(failure);
+        } else {
+            self.omissions.push(UncheckedValues::UncertainCodeOfUnit);
+        }
+    }
+
+    /// Checks the files in the `copy` of a unit.
+    fn in_files(unit: &TerragruntUnit, copy: UnitFiles<'_>) -> Self {
+        let code = UnitCode::of(copy);
+        let mut mistakes = Self::default();
+
+        copied_paths::check(unit, &code, &mut mistakes);
+        mistakes.failures.extend(copied_paths::check_variable_files(unit, copy.files));
+        generated_files::check(copy, &mut mistakes);
+        repeated_blocks::check(unit, &code, &mut mistakes);
+        generated_code::check(&code, &mut mistakes);
+        if code.loses_definitions {
+            lost_names::check(unit, &code, &mut mistakes);
+        }
+        mistakes.failures.extend(remote_state::check_backend_block(unit, copy));
+
+        if !mistakes.failures.is_empty()
+            && let Some(reason) = reason_for_other_files(copy)
+        {
+            mistakes.failures.clear();
+            mistakes.omissions.push(reason);
+        }
+        mistakes
+    }
+}
+
+/// Returns the reason why Terraform may get other files than those in `copy`.
+fn reason_for_other_files(copy: UnitFiles<'_>) -> Option<UncheckedValues> {
+    if is_downloaded_module(copy.module) {
+        return Some(UncheckedValues::FilesOfEarlierRun);
+    }
+    copy.unit.copy.runs_script.then_some(UncheckedValues::FilesAfterHook)
+}
+
+/// Returns the file and the span for a mistake in the copy as a whole: the `source`, if the unit has one.
+pub(super) fn place_of_source(unit: &TerragruntUnit, files: Files<'_>) -> (PathBuf, Span) {
+    unit.source_location.clone().unwrap_or_else(|| {
+        let unit_file = &unit.configs[0];
+        (unit_file.clone(), place_in(unit_file, "terraform", files).span)
+    })
+}

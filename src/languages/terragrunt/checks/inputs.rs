@@ -1,0 +1,149 @@
+//! Compares the inputs of a unit with the variables of its module, and reports unknown inputs,
+//! missing inputs and wrong types.
+
+use super::read_inputs::misspelled_inputs;
+use super::unit_module::UnitModule;
+use super::unset_variables::find_unset_variables;
+use super::{CHECKED_FILE, input_types, passed_outputs};
+use crate::db::{Files, parent};
+use crate::diagnostic::full::FullDiagnostic;
+use crate::diagnostic::omission::{OmissionReason, UncheckedCall};
+use crate::languages::table_checker::{TableChecker, TableItem};
+use crate::languages::terraform::copies::ModuleLocation;
+use crate::languages::terragrunt::input_keys::InputKeys;
+use crate::languages::terragrunt::merge_strategy::may_merge_deeply;
+use crate::languages::terragrunt::placement::{is_run, may_run_in_copy};
+use crate::languages::terragrunt::possible_names::names_read_from;
+use crate::languages::terragrunt::stacks::StackIndex;
+use crate::languages::terragrunt::{ConfigReaders, TerragruntUnit};
+use crate::messages::{missing_argument, unknown_argument};
+use crate::syntax::document::Document;
+use std::path::Path;
+
+/// Checks the inputs in a unit file.
+pub(super) fn check(checker: &mut TableChecker<'_>, unit: &TerragruntUnit) {
+    let files = checker.files;
+    let path = &checker.unit.paths[CHECKED_FILE];
+
+    let Ok(ModuleLocation { directory: module_directory, .. }) = &unit.locate_module(files) else {
+        return;
+    };
+    let module = files.get::<UnitModule>(&unit.directory);
+    if !module.is_known() {
+        return;
+    }
+    let Some(document) = checker.unit.parsed[CHECKED_FILE].document() else { return };
+
+    let inputs = checker.unit.select("inputs").pop();
+    let mut diagnostics = check_names(checker, unit, &module, document, inputs);
+
+    // With a deep merge, an included file can add the attributes that an object lacks here.
+    if let Some(inputs) = inputs
+        && !may_merge_deeply(path, files)
+    {
+        let wrong_types = input_types::check(checker, inputs, unit, module_directory);
+        let wrong_outputs = passed_outputs::check(checker, inputs, &module, module_directory);
+        diagnostics.extend(wrong_types.into_iter().chain(wrong_outputs).map(FullDiagnostic::from));
+    }
+
+    // An included or copied file runs with other files around it, so the diagnostics may not hold there.
+    // This is checked last, since it searches the repository.
+    if !diagnostics.is_empty() && is_run(unit, files) {
+        checker.report_in(
+            CHECKED_FILE,
+            diagnostics.into_iter().map(|diagnostic| diagnostic.map(|text| module.qualify(text))),
+        );
+    }
+}
+
+/// Returns the diagnostics for inputs without a variable, and for required variables without an input.
+fn check_names<'a>(
+    checker: &mut TableChecker<'a>,
+    unit: &TerragruntUnit,
+    module: &UnitModule,
+    document: Document<'_>,
+    inputs: Option<TableItem<'a>>,
+) -> Vec<FullDiagnostic> {
+    let files = checker.files;
+    let path = &checker.unit.paths[CHECKED_FILE];
+    let mut diagnostics = Vec::new();
+    let mut unset_variables = find_unset_variables(unit, module, files);
+
+    for key in InputKeys::collect(document).literal_keys {
+        let name = &key.name;
+        if module.variables.contains(name) {
+            continue;
+        }
+
+        // The input may only exist for another configuration, which reads `.inputs.NAME`.
+        if may_be_read(path, name, files) {
+            continue;
+        }
+
+        let candidates = module.variables.iter().map(String::as_str);
+        let suggestion = checker.similar_name_budget.similar_name(name, candidates);
+        let diagnostic = unknown_argument::ignored_input(key.span, name, suggestion);
+        diagnostics.push(diagnostic.map(|text| text.label(unknown_argument::UNDECLARED)));
+
+        // A misspelled input is reported in place of the variable that it leaves without a value.
+        unset_variables.retain(|variable| Some(*variable) != suggestion);
+    }
+
+    // If the misspelled input comes from a file that the unit reads, it is reported in that file instead.
+    if !unset_variables.is_empty() {
+        for input in misspelled_inputs(unit, &unset_variables, files) {
+            unset_variables.retain(|variable| *variable != input.variable);
+        }
+    }
+
+    // A missing input is only a warning, since the environment or `-var-file` can set a variable.
+    if !unset_variables.is_empty()
+        && let Some(item) = inputs.or(checker.unit.top_level().next())
+    {
+        let diagnostic = missing_argument::missing(item.key().span, "input", &unset_variables);
+        diagnostics.push(diagnostic.warning().into());
+    }
+    diagnostics
+}
+
+/// Checks whether another configuration may read the input `name` of the configuration at `path`.
+fn may_be_read(path: &Path, name: &str, files: Files<'_>) -> bool {
+    let readers = ConfigReaders::around(path, files);
+    readers
+        .readers_of(path)
+        .into_iter()
+        .any(|reader| names_read_from("inputs", reader, files).may_contain(name))
+}
+
+/// Returns the reason why the inputs in the unit file at `path` are not checked, so that the run can say so.
+/// Returns `None` if they are checked, if the file is not run as a unit, or if stacks answer for its instances.
+pub(crate) fn reason_for_unchecked_inputs(path: &Path, files: Files<'_>) -> Option<OmissionReason> {
+    let unit = files.get::<TerragruntUnit>(parent(path));
+    if !StackIndex::around(path, files).instances_of(path).is_empty() {
+        return None;
+    }
+
+    let reason = if files.file_type(path).is_json {
+        UncheckedCall::UnitInJson.into()
+    } else if may_run_in_copy(path, files) {
+        // This comes first, since no copy of its module would get such a unit checked.
+        UncheckedCall::CopiedUnit.into()
+    } else {
+        reason_for_unknown_module(&unit, files)?
+    };
+
+    // A file that other files include is not a unit.
+    if ConfigReaders::around(path, files).is_included(path) { None } else { Some(reason) }
+}
+
+/// Returns the reason why the variables of the module of a unit are not known.
+pub(super) fn reason_for_unknown_module(
+    unit: &TerragruntUnit,
+    files: Files<'_>,
+) -> Option<OmissionReason> {
+    if let Err(reason) = unit.locate_module(files) {
+        return Some(reason);
+    }
+    let is_known = files.get::<UnitModule>(&unit.directory).is_known();
+    if is_known { None } else { Some(UncheckedCall::IncompleteModuleOfUnit.into()) }
+}

@@ -1,0 +1,268 @@
+//! The checks of Terragrunt configurations and stacks.
+//!
+//! [`crate::languages::table_checker`] checks them against the schemas and the table of functions in this directory.
+//! [`TerragruntRules`] resolves their references, and runs the checks that tables cannot express.
+
+mod copied_links;
+mod copied_paths;
+mod cycles;
+mod decoding;
+mod dependencies;
+mod dependency_references;
+mod deprecations;
+mod exported_locals;
+mod file_calls;
+mod generate_labels;
+mod generated_code;
+mod generated_files;
+mod generated_secrets;
+mod handover;
+mod imported_files;
+mod imports;
+mod include_label;
+mod input_override;
+mod input_types;
+mod inputs;
+mod instances;
+mod lacking_paths;
+mod leniency;
+mod lost_names;
+mod merge_switch;
+mod merged_blocks;
+mod mocks;
+mod passed_outputs;
+mod paths;
+mod read_inputs;
+mod references;
+mod rejected_inputs;
+mod remote_state;
+mod repeated_blocks;
+mod stack;
+mod stack_values;
+mod template_functions;
+mod top_level;
+mod unevaluated_code;
+mod unit_code;
+mod unit_failures;
+mod unit_module;
+mod unset_variables;
+
+pub(super) use dependencies::{UnitDependencies, dependency_module};
+pub(super) use imported_files::{ImportKind, resolve_import};
+pub(super) use inputs::reason_for_unchecked_inputs;
+pub(super) use instances::report_expansion;
+pub(super) use paths::{has_certain_root, is_missing, missing_part};
+pub(super) use template_functions::{depends_on_release, template_functions};
+pub(super) use unit_failures::report_unit_failures;
+
+use super::evaluation::native_tree;
+use super::settings::required_version;
+use super::{STACK_FILE, TerragruntUnit, VALUES_FILE};
+use crate::db::{Files, ParsedFile};
+use crate::id::FileId;
+use crate::languages::table_checker::{
+    AttributeCall, DiagnosticFilter, LOCAL, NameDefiner, TableChecker, TableItem, ToolLanguage,
+    ToolNameKind, ToolRules, failure, functions,
+};
+use crate::languages::terragrunt::unit::unit_evaluating;
+use crate::messages::invalid_label;
+use crate::schema::built_in::BuiltIn;
+use crate::source::file_types::Family;
+use crate::syntax::parse::{calls_any, unwrapped};
+use crate::types::{ResolvedSymbol, TypeProblem, ValueReference, is_assertion};
+use crate::version::{MinorRelease, VersionConstraint};
+use exported_locals::ExportedLocals;
+use std::path::{Path, PathBuf};
+use std::sync::{Arc, LazyLock};
+use template_functions::{OF_OPENTOFU, OF_TERRAFORM};
+
+/// The tables and rules for all configurations except stacks.
+pub(crate) static TERRAGRUNT: ToolLanguage = tool(
+    "terragrunt",
+    include_str!("terragrunt.schema.hcl"),
+    &[&LOCAL, &DEPENDENCY, &INCLUDE, &FEATURE],
+);
+
+/// The tables and rules for `terragrunt.stack.hcl`.
+pub(crate) static STACK: ToolLanguage =
+    tool("terragrunt-stack", include_str!("stack.schema.hcl"), &[&LOCAL]);
+
+/// The release that the tables describe.
+const NEWEST_RELEASE: MinorRelease = MinorRelease::new(1, 2);
+
+const DEPENDENCY: ToolNameKind = ToolNameKind {
+    is_public: false,
+    ..ToolNameKind::block("dependency", &[NameDefiner::label("dependency")])
+};
+
+pub(super) const INCLUDE: ToolNameKind = ToolNameKind {
+    is_public: false,
+    ..ToolNameKind::block("include", &[NameDefiner::label("include")])
+};
+
+const FEATURE: ToolNameKind = ToolNameKind {
+    rename_refusal: Some("the command line sets it by its name"),
+    ..ToolNameKind::block("feature", &[NameDefiner::label("feature")])
+};
+
+/// The index of the configuration among the files of a [`TableChecker`]. It is the only file, since each
+/// configuration is checked on its own.
+const CHECKED_FILE: FileId = FileId::FIRST;
+
+/// The functions that are called for their effect, so that a local value with such a call needs no use.
+const FUNCTIONS_WITH_EFFECTS: [&str; 3] = ["run_cmd", "mark_as_read", "mark_glob_as_read"];
+
+/// Returns a language with the functions and the rules of Terragrunt.
+const fn tool(
+    language: &'static str,
+    schema: &'static str,
+    kinds: &'static [&'static ToolNameKind],
+) -> ToolLanguage {
+    ToolLanguage {
+        language,
+        family: Family::Terragrunt,
+        schema: BuiltIn::new(schema),
+        functions: LazyLock::new(|| {
+            functions(&[OF_TERRAFORM, OF_OPENTOFU, include_str!("functions.txt")])
+        }),
+        kinds,
+        durations: &[],
+        reads_directory: false,
+        rules: &TerragruntRules,
+    }
+}
+
+/// Returns the tables and rules for the file at `path`.
+pub(crate) fn tool_of(path: &Path) -> &'static ToolLanguage {
+    if path.ends_with(STACK_FILE) { &STACK } else { &TERRAGRUNT }
+}
+
+/// Returns the unit or the instance for which a unit file is checked. Any other file has none.
+fn checked_unit(checker: &TableChecker<'_>) -> Option<Arc<TerragruntUnit>> {
+    unit_evaluating(&checker.unit.paths[CHECKED_FILE], checker.directory, checker.files)
+}
+
+/// The rules of both [`TERRAGRUNT`] and [`STACK`].
+struct TerragruntRules;
+
+impl ToolRules for TerragruntRules {
+    fn describes(&self, path: &Path, file: &ParsedFile) -> bool {
+        let is_other_json = file.file_type.is_json && !path.ends_with("terragrunt.hcl.json");
+        !is_other_json && !path.ends_with(VALUES_FILE)
+    }
+
+    fn resolve<'a>(
+        &self,
+        checker: &mut TableChecker<'a>,
+        attribute: TableItem<'a>,
+        reference: &ValueReference<'_>,
+        problems: &mut Vec<TypeProblem>,
+    ) -> Option<ResolvedSymbol> {
+        references::resolve(checker, attribute, reference, problems)
+    }
+
+    fn check_function_call<'a>(
+        &self,
+        checker: &mut TableChecker<'a>,
+        call: AttributeCall<'_, 'a>,
+        problems: &mut Vec<TypeProblem>,
+    ) -> bool {
+        if let Some(diagnostic) = file_calls::check(checker, call) {
+            problems.push(failure(diagnostic));
+        }
+        if let Some(diagnostic) = deprecations::check_root_search(call, checker.files) {
+            checker.report(call.attribute, diagnostic);
+        }
+
+        // The table of functions still applies to the call.
+        false
+    }
+
+    /// An included file and the unit that includes it can use each other's blocks, but not each other's local
+    /// values.
+    fn is_defined_elsewhere(
+        &self,
+        item: TableItem<'_>,
+        kind: &ToolNameKind,
+        name: &str,
+        files: Files<'_>,
+    ) -> bool {
+        if kind.is_value {
+            return false;
+        }
+
+        merged_blocks::may_exist(item.path(), kind.noun, name, files)
+    }
+
+    fn is_used_elsewhere(&self, item: TableItem<'_>, name: &str, files: Files<'_>) -> bool {
+        let Some(tree) = native_tree(item.node) else { return true };
+
+        // A local value may only exist to run a program.
+        if calls_any(tree.expression(), &|function| FUNCTIONS_WITH_EFFECTS.contains(&function)) {
+            return true;
+        }
+
+        // Or to stop the run, as with `local.is_valid ? true : tobool("unknown stage")`.
+        if let Some(check) = unwrapped(tree.expression()).as_conditional()
+            && (is_assertion(&check.true_expr) || is_assertion(&check.false_expr))
+        {
+            return true;
+        }
+
+        may_be_read_by_atlantis(name) || files.get::<ExportedLocals>(item.path()).contains(name)
+    }
+
+    fn allowed_versions(&self, paths: &[PathBuf], files: Files<'_>) -> VersionConstraint {
+        required_version(&paths[CHECKED_FILE], files)
+    }
+
+    fn needs_newer_tool(&self, paths: &[PathBuf], files: Files<'_>) -> bool {
+        self.allowed_versions(paths, files).is_at_least(NEWEST_RELEASE.next())
+    }
+
+    fn check(&self, checker: &mut TableChecker<'_>) {
+        let path = &checker.unit.paths[CHECKED_FILE];
+        let unit = checked_unit(checker);
+
+        top_level::check(checker, unit.as_deref());
+        if path.ends_with(STACK_FILE) {
+            stack::check(checker);
+        }
+        paths::check(checker);
+
+        if let Some(unit) = unit
+            && checker.unit.is_complete
+        {
+            cycles::check(checker, &unit);
+            inputs::check(checker, &unit);
+            generate_labels::check(checker, &unit);
+        } else {
+            read_inputs::check(checker);
+        }
+    }
+
+    fn diagnostic_filter<'a>(&self, checker: &TableChecker<'a>) -> DiagnosticFilter<'a> {
+        let files = checker.files;
+        let is_json = checker.unit.parsed[CHECKED_FILE].file_type.is_json;
+
+        Box::new(move |item, diagnostic| {
+            // In JSON, the attributes of an `include` without a label look like labels.
+            if is_json {
+                let is_in_include = item.is_some_and(|item| item.top().name() == "include");
+                if is_in_include || diagnostic.lint == invalid_label::NAME {
+                    return None;
+                }
+            }
+
+            match item {
+                Some(item) => leniency::adjust_diagnostic(item, diagnostic, files),
+                None => Some(diagnostic),
+            }
+        })
+    }
+}
+
+/// Checks whether Atlantis may read a name, as it does with the local value `atlantis_skip`.
+pub(super) fn may_be_read_by_atlantis(name: &str) -> bool {
+    name.contains("atlantis")
+}

@@ -1,0 +1,40 @@
+//! Checks the items at the top level of a configuration, as far as the schema cannot describe them.
+
+use super::{CHECKED_FILE, deprecations, remote_state};
+use crate::diagnostic::omission::{OmissionKind, UncheckedValues};
+use crate::languages::table_checker::TableChecker;
+use crate::languages::terragrunt::{ConfigReaders, TerragruntUnit};
+use crate::messages::unknown_block;
+use crate::types::Type;
+
+/// Checks the values of the items, and reports nested includes. `unit` is `None` unless the file is a unit
+/// file.
+pub(super) fn check(checker: &mut TableChecker<'_>, unit: Option<&TerragruntUnit>) {
+    let files = checker.files;
+    let path = &checker.unit.paths[CHECKED_FILE];
+
+    for item in checker.unit.top_level() {
+        match item.name() {
+            "remote_state" if item.node.is_block() => {
+                deprecations::check_remote_state(checker, item);
+                remote_state::check_settings(checker, item);
+            }
+            "remote_state" => {
+                checker.expect_kind(item, Type::is_keyed, "an object");
+                checker.omissions.add(OmissionKind::Values, UncheckedValues::RemoteState, None);
+            }
+            "inputs" | "generate" => {
+                checker.expect_kind(item, Type::is_keyed, "an object");
+            }
+            "terraform_version_constraint" | "terragrunt_version_constraint" => {
+                checker.expect_versions(item);
+            }
+            "include" if unit.is_none() && ConfigReaders::around(path, files).is_included(path) => {
+                // Terragrunt allows only one level of includes.
+                let diagnostic = unknown_block::not_allowed(item.key(), "an included file");
+                checker.report(item, diagnostic);
+            }
+            _ => {}
+        }
+    }
+}

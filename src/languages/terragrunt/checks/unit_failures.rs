@@ -1,0 +1,279 @@
+//! Reports the expressions of a configuration that fail for some units, each once and with these units.
+
+use super::handover::HandoverMistakes;
+use super::instances::{InstanceMistakes, has_reported_values};
+use super::unit_module::UnitModule;
+use crate::db::{Files, ParsedFile, parent};
+use crate::diagnostic::full::{DiagnosticPrecedence, FullDiagnostic};
+use crate::diagnostic::omission::OmissionKind;
+use crate::diagnostic::run_names::RunNames;
+use crate::diagnostic::{Diagnostic, Location};
+use crate::languages::interface::UnitReport;
+use crate::languages::table_checker::TableAnalyzer;
+use crate::languages::terraform::reporter::ENOUGH_RELATED;
+use crate::languages::terraform::stack_instance::StackInstance;
+use crate::languages::terragrunt::evaluation::{ConfigFailure, UnitFailures};
+use crate::languages::terragrunt::stacks::StackIndex;
+use crate::languages::terragrunt::unit::unit_configured_by;
+use crate::languages::terragrunt::{ConfigReaders, STACK_FILE, TerragruntUnit, UNIT_FILE};
+use crate::messages::{invalid_call, unknown_argument};
+use crate::source::path::relative_path;
+use crate::span::Span;
+use crate::syntax::document::Node;
+use crate::text::PathText;
+use std::collections::BTreeMap;
+use std::collections::btree_map::Entry;
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+
+/// Adds the failures in the configuration at `path` to its `report`.
+pub(crate) fn report_unit_failures(path: &Path, report: &mut UnitReport, files: Files<'_>) {
+    let mut diagnostics: BTreeMap<MistakeKey, (FullDiagnostic, usize)> = BTreeMap::new();
+    let mut in_other_files = BTreeMap::new();
+
+    for unit in units_evaluating(path, files).values() {
+        let result = files.get::<UnitFailures>(&unit.directory);
+        let handover = files.get::<HandoverMistakes>(&unit.directory);
+        let entry_file = unit.stack_files().last().or(unit.evaluated_files().next());
+        let is_entry_file = entry_file.is_some_and(|file| file == path);
+        if is_entry_file {
+            for reason in result.omissions.iter().chain(&handover.omissions) {
+                report.omissions.add(OmissionKind::Values, *reason, None);
+            }
+        }
+
+        for failure in failures_of(unit, &result, files) {
+            let span = failure.diagnostic.span;
+            if failure.file == path {
+                let mut in_unit = diagnostic_in_unit(&failure, unit, &result, files);
+                if handover
+                    .failures
+                    .iter()
+                    .any(|known| known.file == path && known.diagnostic.span == span)
+                {
+                    in_unit.add_inputs(&[], &handover.module_files);
+                }
+
+                match diagnostics.entry(MistakeKey::of(&failure)) {
+                    Entry::Vacant(entry) => {
+                        entry.insert((in_unit, 1));
+                    }
+                    Entry::Occupied(entry) => {
+                        let (diagnostic, unit_count) = entry.into_mut();
+                        add_unit(diagnostic, in_unit);
+                        *unit_count += 1;
+                    }
+                }
+            } else if is_entry_file {
+                in_other_files
+                    .entry((failure.file.clone(), MistakeKey::of(&failure)))
+                    .or_insert_with(|| diagnostic_at_unit(&failure, unit, &result, files));
+            }
+        }
+    }
+
+    for (mut diagnostic, unit_count) in diagnostics.into_values() {
+        // The other instances may need the code as it is.
+        if unit_count < StackIndex::around(path, files).instances_of(path).len() {
+            if diagnostic.lint == unknown_argument::NAME && path.ends_with(UNIT_FILE) {
+                continue;
+            }
+            diagnostic.text_mut().doubt();
+        }
+        report.add(path, diagnostic);
+    }
+    for diagnostic in in_other_files.into_values() {
+        report.add(path, diagnostic);
+    }
+}
+
+/// Returns one failure for each place that fails in a unit, unless the check of its file reports that place.
+fn failures_of(
+    unit: &TerragruntUnit,
+    result: &UnitFailures,
+    files: Files<'_>,
+) -> Vec<ConfigFailure> {
+    let instance = unit.instance.as_deref();
+    let mistakes =
+        instance.map(|_| files.get::<InstanceMistakes>(&unit.directory)).unwrap_or_default();
+    let mut failures = mistakes.in_config.clone();
+
+    let handover = files.get::<HandoverMistakes>(&unit.directory);
+    for failure in result.failures.iter().chain(&handover.failures) {
+        let span = failure.diagnostic.span;
+
+        // An expression can fail several times in one unit, as in a loop.
+        let is_known = failures.iter().any(|known| is_repeat(failure, known))
+            || TableAnalyzer::has_mistake_at(&failure.file, span, files)
+            || (failure.lacks_value
+                && instance.is_some_and(|instance| has_reported_values(instance, files)));
+        if !is_known {
+            // It is a warning and has no fix, like a mistake that only shows with some inputs of a module.
+            let mut failure = failure.clone();
+            failure.diagnostic.doubt();
+            failures.push(failure);
+        }
+    }
+
+    if instance.is_some_and(|instance| instance.is_mapped)
+        && !files.get::<UnitModule>(&unit.directory).is_mapped
+    {
+        for failure in &mut failures {
+            failure.diagnostic = failure.diagnostic.clone().in_mapped_checkout();
+        }
+    }
+    failures
+}
+
+/// Checks whether a `failure` adds nothing to a `known` failure of the same unit.
+fn is_repeat(failure: &ConfigFailure, known: &ConfigFailure) -> bool {
+    let is_same_mistake =
+        if failure.generated_subject.is_some() && known.generated_subject.is_some() {
+            MistakeKey::of(failure) == MistakeKey::of(known)
+        } else {
+            failure.diagnostic.span.overlaps(known.diagnostic.span)
+        };
+    failure.file == known.file && is_same_mistake
+}
+
+/// Failures with the same key are one mistake.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct MistakeKey {
+    span: Span,
+    /// The lint and the subject of a mistake in generated code.
+    generated: Option<(&'static str, String)>,
+    /// The reason that a function gives for rejecting a data file. Each unit can read another file.
+    reason: Option<String>,
+}
+
+impl MistakeKey {
+    fn of(ConfigFailure { diagnostic, generated_subject, .. }: &ConfigFailure) -> Self {
+        let is_rejected_call = diagnostic.lint == invalid_call::NAME && generated_subject.is_none();
+        Self {
+            span: diagnostic.span,
+            generated: generated_subject.clone().map(|subject| (diagnostic.lint, subject)),
+            reason: is_rejected_call.then(|| diagnostic.message.clone()),
+        }
+    }
+}
+
+/// Returns the units that evaluate the configuration at `path`, by their directories.
+fn units_evaluating(path: &Path, files: Files<'_>) -> BTreeMap<PathBuf, Arc<TerragruntUnit>> {
+    let stacks = StackIndex::around(path, files);
+
+    // Fast path: a file with an `include` cannot be included, so its readers need not be searched.
+    if let Some(unit) = unit_configured_by(path, files)
+        && unit.configs.len() > 1
+        && stacks.instances_of(path).is_empty()
+    {
+        return BTreeMap::from([(unit.directory.clone(), unit)]);
+    }
+
+    let readers = ConfigReaders::around(path, files);
+    let configs = readers.readers_of(path).into_iter().chain([path]);
+
+    let mut units = Vec::new();
+    for config in configs {
+        units.extend(readers.units_using(config, files));
+        if config.ends_with(STACK_FILE) {
+            let instances = stacks.instances_of(config).iter().chain(stacks.generated_by(config));
+            units.extend(instances.map(|instance| files.get(&instance.directory)));
+            units.push(files.get(parent(config)));
+        }
+    }
+
+    // Users exclude code that is broken on purpose, so it must not cause diagnostics elsewhere.
+    units
+        .into_iter()
+        .filter(|unit| {
+            let mut own_files = unit.evaluated_files().take(1).chain(unit.stack_files());
+            own_files.all(|file| file == path || !files.is_excluded(file))
+        })
+        .map(|unit| (unit.directory.clone(), unit))
+        .collect()
+}
+
+/// Returns the diagnostic for a failure in one unit.
+fn diagnostic_in_unit(
+    failure: &ConfigFailure,
+    unit: &TerragruntUnit,
+    result: &UnitFailures,
+    files: Files<'_>,
+) -> FullDiagnostic {
+    let unit_file = unit.evaluated_files().next().unwrap_or(&failure.file);
+    let mut text = failure.diagnostic.clone();
+
+    if let Some(lacking_file) = &failure.lacking_file {
+        let place = place_in(lacking_file, "locals", files);
+        text.add_related(place, "it is not among these local values");
+    }
+
+    // A diagnostic in a unit file needs no note on its unit.
+    if failure.file == *unit_file && unit.instance.is_none() {
+        let mut diagnostic = FullDiagnostic::from(text);
+        diagnostic.add_inputs(&[], &result.input_files);
+        return diagnostic;
+    }
+    let name = if let Some(instance) = &unit.instance {
+        let StackInstance { stack_file, header, .. } = instance.outermost();
+        let file = (*stack_file != failure.file).then(|| files.get(stack_file));
+        text.add_related(
+            Location { file, span: *header },
+            &format!("it fails for `{}`", instance.labels),
+        );
+        instance.name(files)
+    } else {
+        text.add_related(place_in(unit_file, "include", files), "it fails for this unit");
+        relative_path(&files.repository(parent(unit_file)), unit_file).with_slashes()
+    };
+
+    let mut diagnostic = FullDiagnostic::from(text);
+    diagnostic.set_failing_runs(RunNames::of_root(&name));
+    diagnostic.add_inputs(&[name], &result.input_files);
+    diagnostic
+}
+
+/// Adds a further unit to a diagnostic. `repeat` is the diagnostic for that unit alone.
+fn add_unit(diagnostic: &mut FullDiagnostic, repeat: FullDiagnostic) {
+    diagnostic.add_inputs(repeat.environments(), repeat.input_files());
+    diagnostic.add_failing_runs(&repeat);
+
+    let notes = &mut diagnostic.text_mut().related;
+    for note in repeat.into_public().related {
+        if notes.len() < ENOUGH_RELATED && !notes.contains(&note) {
+            notes.push(note);
+        }
+    }
+}
+
+/// Returns the diagnostic with which the file of a unit, or its outermost stack, reports a failure in another file. It
+/// is only shown if that other file is not a part of the run.
+fn diagnostic_at_unit(
+    ConfigFailure { file, diagnostic: failure, .. }: &ConfigFailure,
+    unit: &TerragruntUnit,
+    result: &UnitFailures,
+    files: Files<'_>,
+) -> FullDiagnostic {
+    let unit_span = match &unit.instance {
+        Some(instance) => instance.outermost().header,
+        None => place_in(unit.evaluated_files().next().unwrap_or(file), "include", files).span,
+    };
+    let span = failure.span;
+    let text = Diagnostic::new(failure.lint, unit_span, failure.message.clone())
+        .related_at(Location { file: Some(files.get(file)), span }, "this fails for the unit");
+
+    let mut diagnostic = FullDiagnostic::from(text.warning());
+    diagnostic.add_inputs(&[], &result.input_files);
+    diagnostic.set_precedence(DiagnosticPrecedence::Superseded { by: vec![(file.clone(), span)] });
+    diagnostic
+}
+
+/// Returns the place of the first block of a type in the file at `path`, or else of its first item.
+pub(super) fn place_in(path: &Path, block_type: &str, files: Files<'_>) -> Location {
+    let parsed = files.get::<ParsedFile>(path);
+    let item = parsed.document().and_then(|document| {
+        let items = document.top_level();
+        items.find(block_type).or_else(|| items.iter().next())
+    });
+    Location { file: Some(files.get(path)), span: item.map(Node::name_span).unwrap_or_default() }
+}

@@ -1,0 +1,41 @@
+//! Finds the required variables of a module that a unit leaves without a value.
+
+use super::unit_module::UnitModule;
+use crate::db::Files;
+use crate::languages::terraform::scripts::RepositoryScripts;
+use crate::languages::terragrunt::TerragruntUnit;
+use crate::languages::terragrunt::arguments::may_pass_variable;
+use crate::languages::terragrunt::known_inputs::UnitInputs;
+use foldhash::HashSet;
+
+/// Returns the required variables that no input, variable file, argument or script may set.
+pub(super) fn find_unset_variables<'m>(
+    unit: &TerragruntUnit,
+    module: &'m UnitModule,
+    files: Files<'_>,
+) -> Vec<&'m str> {
+    if !module.is_known() {
+        return Vec::new();
+    }
+
+    // Fast path: the inputs need not be evaluated.
+    if module.required_variables.is_empty() {
+        return Vec::new();
+    }
+
+    // An object with unknown keys, as in `merge(local.unknown, { … })`, may set any variable.
+    let inputs = files.get::<UnitInputs>(&unit.directory);
+    if !inputs.objects.iter().all(|object| object.is_complete) {
+        return Vec::new();
+    }
+
+    let input_names: HashSet<&str> =
+        inputs.objects.iter().flat_map(|object| &object.values).map(|input| &*input.name).collect();
+    let mut names: Vec<&str> = module.required_variables.iter().map(String::as_str).collect();
+    names.retain(|name| !input_names.contains(name) && !module.variables_in_tfvars.contains(*name));
+
+    // These searches come last, since they take longer and are rarely needed.
+    names.retain(|name| !may_pass_variable(unit, name, files));
+    names.retain(|name| !RepositoryScripts::around(&unit.directory, files).may_pass(name));
+    names
+}

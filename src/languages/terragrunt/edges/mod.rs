@@ -1,0 +1,86 @@
+//! The [`UnitEdge`]s of a configuration: the files and directories that its check depends on.
+
+mod plan;
+
+pub(crate) use plan::unit_plan_edges;
+
+use super::arguments::value_sources;
+use super::checks::UnitDependencies;
+use super::evaluation::UnitEvaluator;
+use super::reads::UnitReads;
+use super::{TerragruntUnit, VALUES_FILE};
+use crate::db::{Files, parent};
+use crate::languages::interface::{EdgeReason, UnitEdge};
+use crate::languages::terragrunt::stacks::StackIndex;
+use indexmap::IndexSet;
+use std::iter::once;
+use std::path::{Path, PathBuf};
+
+/// Returns the edges that the check of the configuration at `path` needs.
+pub(super) fn config_edges(path: &Path, files: Files<'_>) -> Vec<UnitEdge> {
+    let stacks = StackIndex::around(path, files);
+    let instances = stacks.instances_of(path).iter().chain(stacks.generated_by(path));
+    let directories = once(parent(path)).chain(instances.map(|instance| &*instance.directory));
+
+    let edges: IndexSet<UnitEdge> =
+        directories.flat_map(|directory| edges_in(directory, files)).collect();
+    edges.into_iter().collect()
+}
+
+/// Returns the edges of the unit or the stack that runs in a directory.
+fn edges_in(directory: &Path, files: Files<'_>) -> Vec<UnitEdge> {
+    let reads = files.get::<UnitReads>(directory);
+    let unit = files.get::<TerragruntUnit>(directory);
+
+    let included_files = reads
+        .resolved
+        .iter()
+        .map(|read| &read.file)
+        .chain(&reads.read_by_generated_units)
+        .chain(&unit.configs)
+        .chain(&reads.generated_configs);
+
+    let mut edges = UnitEdge::all(EdgeReason::Includes, included_files);
+    edges.extend(UnitEdge::all(EdgeReason::Uses, used_paths(&unit, files)));
+    edges.extend(UnitEdge::all(EdgeReason::Runs, &unit.modules));
+    edges.extend(UnitEdge::all(EdgeReason::Runs, &unit.modules_in_other_case));
+    edges
+}
+
+/// Returns the files and directories against which a unit or a stack is checked.
+fn used_paths(unit: &TerragruntUnit, files: Files<'_>) -> Vec<PathBuf> {
+    let mut paths = vec![unit.home().join(VALUES_FILE)];
+
+    if let Some(sources) = value_sources(unit, &UnitEvaluator::new(files)) {
+        paths.extend(sources.iter().filter_map(|source| source.path()).map(Path::to_owned));
+    }
+
+    // A stack and the configurations that it copies depend on each other, and on the files that their values come from.
+    paths.extend(unit.stack_file.clone());
+    for instance in unit.instance.iter().flat_map(|instance| instance.chain()) {
+        let stack_directory =
+            instance.parent.as_ref().map_or(parent(&instance.stack_file), |stack| &stack.directory);
+        paths.extend(
+            files.get::<UnitReads>(stack_directory).resolved.iter().map(|read| read.file.clone()),
+        );
+    }
+
+    // The outputs of a dependency come from its module, so the check also depends on its files.
+    for dependency in &files.get::<UnitDependencies>(&unit.directory).targets {
+        paths.extend(paths_of_unit(&files.get(&dependency.directory), files));
+    }
+    paths.extend(paths_of_unit(unit, files));
+    paths
+}
+
+fn paths_of_unit(unit: &TerragruntUnit, files: Files<'_>) -> Vec<PathBuf> {
+    let own_paths = unit
+        .configs
+        .iter()
+        .chain(&unit.modules)
+        .chain(&unit.templates)
+        .chain(unit.stack_files())
+        .cloned();
+    let mapped_module = unit.locate_module(files).ok().filter(|module| module.is_mapped);
+    own_paths.chain(mapped_module.map(|module| module.directory)).collect()
+}

@@ -1,0 +1,108 @@
+//! Answers the questions of the Terraform code about the units that run a module.
+
+use super::arguments::{UsedVariableFiles, may_pass_variable};
+use super::input_keys::PossibleInputs;
+use super::planning::is_planned_in;
+use super::unit::{find_unit_file, mentions_directory};
+use super::unit_values::unit_values;
+use super::{STACK_FILE, Terragrunt, TerragruntUnit, UNIT_FILE, UnitIndex, module_rename};
+use crate::db::{Files, parent};
+use crate::diagnostic::omission::UnknownUnitInputs;
+use crate::languages::terraform::deployment::{Deployment, Orchestrator, UnitValues};
+use crate::languages::terraform::editor::{RenameVerdict, UseSearch};
+use crate::languages::terraform::evaluation::EvaluationPurpose;
+use crate::languages::terragrunt::stacks::{StackExpansion, StackIndex, doubt_about_stack};
+use std::path::Path;
+use std::sync::Arc;
+
+impl Orchestrator for Terragrunt {
+    fn deployment_in(&self, directory: &Path, files: Files<'_>) -> Arc<Deployment> {
+        Arc::clone(&files.get::<TerragruntUnit>(directory).deployment)
+    }
+
+    fn units_of_stack(&self, directory: &Path, files: Files<'_>) -> (Vec<Arc<Deployment>>, bool) {
+        let Some(file) = files.file(directory, STACK_FILE) else { return (Vec::new(), true) };
+
+        let stack = files.get::<StackExpansion>(directory);
+        let units = stack.units().map(|instance| self.deployment_in(&instance.directory, files));
+        (
+            units.collect(),
+            stack.unexpanded.is_empty() && doubt_about_stack(&files.get(&file)).is_none(),
+        )
+    }
+
+    fn instances_of_unit(&self, directory: &Path, files: Files<'_>) -> Vec<Arc<Deployment>> {
+        let unit_file = directory.join(UNIT_FILE);
+        let stacks = StackIndex::around(&unit_file, files);
+        stacks
+            .instances_of(&unit_file)
+            .iter()
+            .map(|instance| self.deployment_in(&instance.directory, files))
+            .collect()
+    }
+
+    fn is_planned_in_place(&self, directory: &Path, files: Files<'_>) -> bool {
+        let unit_file = find_unit_file(directory, files);
+        let stack_file = files.file(directory, STACK_FILE);
+        unit_file.iter().chain(&stack_file).any(|config| is_planned_in(directory, config, files))
+    }
+
+    fn has_deployments(&self, directory: &Path, files: Files<'_>) -> bool {
+        !UnitIndex::around(directory, files).units.is_empty()
+    }
+
+    fn deployments_of(&self, module: &Path, files: Files<'_>) -> Vec<Arc<Deployment>> {
+        UnitIndex::around(module, files)
+            .units_running(module)
+            .map(|unit| Arc::clone(&unit.deployment))
+            .collect()
+    }
+
+    fn unexpanded_deployments_of(&self, module: &Path, files: Files<'_>) -> Vec<Arc<Deployment>> {
+        let index = UnitIndex::around(module, files);
+        let in_place = index.units_running(module).filter(|unit| unit.instance.is_none());
+        let copied = index.only_copied.iter().filter(|unit| unit.may_run(module));
+        in_place.chain(copied).map(|unit| Arc::clone(&unit.deployment)).collect()
+    }
+
+    fn is_template(&self, path: &Path, files: Files<'_>) -> bool {
+        UnitIndex::around(parent(path), files).templates.contains(path)
+    }
+
+    fn uses_variable_file(&self, path: &Path, files: Files<'_>) -> bool {
+        files.get::<UsedVariableFiles>(&files.repository(parent(path))).0.contains(path)
+    }
+
+    fn may_set_variable(&self, module: &Path, name: &str, files: Files<'_>) -> bool {
+        UnitIndex::around(module, files).units_running(module).any(|unit| {
+            unit.has_unknown_include
+                || unit
+                    .configs
+                    .iter()
+                    .any(|path| files.get::<PossibleInputs>(path).names.may_contain(name))
+                || may_pass_variable(unit, name, files)
+        })
+    }
+
+    fn generated_texts(&self, module: &Path, files: Files<'_>) -> Vec<Arc<str>> {
+        let index = UnitIndex::around(module, files);
+        let calling_texts =
+            index.generated_calls.iter().filter(|text| mentions_directory(text, module));
+        let added_texts =
+            index.units_running(module).flat_map(|unit| &unit.generated).map(|file| &file.text);
+        calling_texts.chain(added_texts).cloned().collect()
+    }
+
+    fn values_of(
+        &self,
+        deployment: &Deployment,
+        purpose: EvaluationPurpose,
+        files: Files<'_>,
+    ) -> Result<UnitValues, UnknownUnitInputs> {
+        unit_values(deployment, purpose, files)
+    }
+
+    fn check_rename(&self, search: &UseSearch<'_>) -> RenameVerdict {
+        module_rename::check(search)
+    }
+}

@@ -31,11 +31,9 @@ mod baseline;
 #[cfg(not(target_family = "wasm"))]
 pub mod cli;
 mod compat;
-mod condition;
 pub mod config;
 mod db;
 pub mod diagnostic;
-pub mod eval;
 pub mod fmt;
 mod id;
 pub mod languages;
@@ -49,6 +47,7 @@ pub mod project;
 mod providers;
 pub mod report;
 pub mod schema;
+mod semantic;
 #[cfg(not(target_family = "wasm"))]
 pub mod server;
 mod sort;
@@ -57,8 +56,11 @@ pub mod span;
 pub mod suggest;
 pub mod syntax;
 pub mod text;
-mod types;
 mod version;
+
+// The released paths of items that are defined elsewhere.
+
+pub use semantic::eval;
 
 /// Changes to a text: an [`Edit`](edit::Edit) replaces a range of bytes, and a [`Fix`](edit::Fix) has several edits.
 pub mod edit {

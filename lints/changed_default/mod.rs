@@ -25,10 +25,10 @@ use crate::languages::terraform::upgrade::{crosses_major, roots_before, upgrades
 use crate::lint::declare_lint;
 use crate::migration::{MigrationMatch, migration_matches, setting_name};
 use crate::providers::ProviderUpgrade;
+use crate::semantic::types::Type;
 use crate::span::Span;
 use crate::syntax::document::Node;
 use crate::text::PathText;
-use crate::types::Type;
 
 declare_lint! {
     name: "changed-default",

@@ -6,7 +6,6 @@
 //! where = source.port != 80 || source.port != 443
 //! ```
 
-use crate::condition::{UNQUOTE_REFERENCE, may_spell_reference};
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::Safety;
 use crate::languages::rootform::condition::{Observation, Part, Term};
@@ -14,6 +13,7 @@ use crate::languages::rootform::condition_syntax::{Parent, walk};
 use crate::languages::rootform::expression::{Expr, Kind};
 use crate::languages::rootform::passes::{Condition, ConditionKind, Source, SourcePass};
 use crate::lint::declare_lint;
+use crate::semantic::condition::{UNQUOTE_REFERENCE, may_spell_reference};
 
 declare_lint! {
     name: "constant-condition",

@@ -1,6 +1,6 @@
 //! Why a condition is constant. If another mistake is the cause, a fix would remove the code that has to be corrected.
 
-use crate::condition::{UNQUOTE_REFERENCE, may_spell_reference};
+use crate::semantic::condition::{UNQUOTE_REFERENCE, may_spell_reference};
 use crate::syntax::parse::unwrapped;
 use crate::syntax::reach::visit_parts;
 use hcl_edit::expr::{BinaryOperator, Expression};

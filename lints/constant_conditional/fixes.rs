@@ -3,10 +3,10 @@
 use super::causes::ConstantCause;
 use super::places::{ConstantCondition, DecidedConditional, ExpressionPosition};
 use super::template_edits;
-use crate::condition::{ConditionText, exact_span, quote};
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::Safety;
-use crate::eval::{Constant, Type, Value, evaluate};
+use crate::semantic::condition::{ConditionText, exact_span, quote};
+use crate::semantic::eval::{Constant, Type, Value, evaluate};
 use crate::span::Span;
 use crate::syntax::document::{Document, ValueTree};
 use crate::syntax::parse::without_parentheses;

@@ -1,8 +1,8 @@
 //! Finds the conditionals, directives and filters that a constant decides.
 
-use crate::condition::expr::{Expr, Kind};
-use crate::condition::signs::{Parent, walk};
-use crate::condition::{constant, exact_span, lower};
+use crate::semantic::condition::expr::{Expr, Kind};
+use crate::semantic::condition::signs::{Parent, walk};
+use crate::semantic::condition::{constant, exact_span, lower};
 use crate::span::Span;
 use crate::syntax::document::ValueTree;
 use crate::syntax::parse::without_parentheses;

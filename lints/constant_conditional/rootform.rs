@@ -6,12 +6,12 @@
 use super::diagnostic;
 use super::fixes::replacement_title;
 use super::places::{ConditionPlace, DecidedConditional, visit_constant_conditions};
-use crate::condition::exact_span;
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, Fix};
-use crate::eval::{StaticFault, source_string};
 use crate::languages::rootform::bodies::SourceBody;
 use crate::languages::rootform::passes::Source;
+use crate::semantic::condition::exact_span;
+use crate::semantic::eval::{StaticFault, source_string};
 use crate::syntax::document::{Document, ValueRef, ValueTree};
 use crate::syntax::escape::in_quotes;
 use crate::syntax::lexer::lex;

@@ -6,8 +6,8 @@
 
 use super::fixes::around;
 use super::places::ConstantCondition;
-use crate::condition::exact_span;
 use crate::diagnostic::edit::{Edit, apply};
+use crate::semantic::condition::exact_span;
 use crate::span::Span;
 use crate::syntax::document::ValueTree;
 use crate::syntax::fingerprint::Fingerprint;

@@ -5,14 +5,14 @@
 
 use super::places::visit_constant_conditions;
 use super::{NAME, useless_tests};
-use crate::condition::{Observation, review_except_null_guards, visit_conditions};
 use crate::diagnostic::Diagnostic;
 use crate::id::FileId;
 use crate::languages::terraform::pass::ModuleContext;
+use crate::semantic::condition::{Observation, review_except_null_guards, visit_conditions};
+use crate::semantic::types::TemplateFile;
 use crate::span::Span;
 use crate::syntax::document::ValueTree;
 use crate::text::PathText;
-use crate::types::TemplateFile;
 use foldhash::HashSet;
 use std::path::Path;
 

@@ -8,17 +8,19 @@
 
 use super::places::constant_comparisons;
 use super::{NAME, always};
-use crate::condition::expr::{Kind, Operator};
-use crate::condition::{Observation, Term, is_boolean, is_independent, review, visit_conditions};
 use crate::diagnostic::Diagnostic;
 use crate::languages::interface::UnitContext;
+use crate::semantic::condition::expr::{Kind, Operator};
+use crate::semantic::condition::{
+    Observation, Term, is_boolean, is_independent, review, visit_conditions,
+};
+use crate::semantic::types::{FailureSearch, STANDARD_FUNCTIONS, UnknownTypes};
 use crate::span::Span;
 use crate::syntax::document::ValueTree;
 use crate::syntax::fingerprint::Fingerprint;
 use crate::syntax::parse::{builtin_call, builtin_name, first_argument, unwrapped};
 use crate::syntax::pattern;
 use crate::syntax::reach::visit_parts;
-use crate::types::{FailureSearch, STANDARD_FUNCTIONS, UnknownTypes};
 use hcl_edit::expr::Expression;
 
 /// A comparison or a chain of `||` that has the same result for every value.

@@ -4,11 +4,13 @@
 //! count = var.tier == "gold" && var.tier == "silver" ? 1 : 0
 //! ```
 
-use crate::condition::{ConditionText, LOGICAL_OPERATORS, Observation, visit_observations};
 use crate::diagnostic::Diagnostic;
 use crate::languages::interface::DocumentPass;
 use crate::languages::rootform::passes::{Source, SourcePass};
 use crate::lint::declare_lint;
+use crate::semantic::condition::{
+    ConditionText, LOGICAL_OPERATORS, Observation, visit_observations,
+};
 use crate::source::file_types::Language;
 use crate::syntax::document::Document;
 

@@ -8,16 +8,16 @@
 //! Outside of Rootform, `!!x` converts the string `"true"` to a bool. So it is only reported if `x` is a bool, or if
 //! another operator converts `x` anyway.
 
-use crate::condition::expr::{Expr, Kind};
-use crate::condition::signs::{
-    Parent, first_sign, parentheses, spans_lines, walk, without_parentheses,
-};
-use crate::condition::visit_conditions;
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, Fix, Safety};
 use crate::languages::interface::{DocumentPass, UnitContext, UnitPass};
 use crate::languages::rootform::passes::{Source, SourcePass};
 use crate::lint::declare_lint;
+use crate::semantic::condition::expr::{Expr, Kind};
+use crate::semantic::condition::signs::{
+    Parent, first_sign, parentheses, spans_lines, walk, without_parentheses,
+};
+use crate::semantic::condition::visit_conditions;
 use crate::source::file_types::{Language, Semantics};
 use crate::span::Span;
 use crate::syntax::document::Document;

@@ -15,8 +15,8 @@ use crate::languages::terraform::model::{Declaration, Symbol, SymbolKind};
 use crate::languages::terraform::pass::{ModuleContext, ModulePass};
 use crate::languages::terraform::typing::inputs::find_dropped_attributes;
 use crate::lint::declare_lint;
+use crate::semantic::types::{Type, TypeShape};
 use crate::syntax::document::Node;
-use crate::types::{Type, TypeShape};
 use foldhash::HashMap;
 use std::cell::LazyCell;
 

@@ -17,9 +17,9 @@ use crate::languages::terraform::pass::{
     ArgumentKey, ModuleContext, ScenarioInstance, may_be_random,
 };
 use crate::languages::terraform::typing::Typing;
+use crate::semantic::types::Type;
 use crate::span::Span;
 use crate::syntax::document::Node;
-use crate::types::Type;
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 

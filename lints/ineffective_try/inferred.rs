@@ -10,10 +10,10 @@
 
 use super::{NAME, TryArgument, TryChecker};
 use crate::diagnostic::Diagnostic;
+use crate::semantic::types::{Marks, Type, TypeShape};
 use crate::span::Span;
 use crate::suggest::similar_name;
 use crate::syntax::selections::Selections;
-use crate::types::{Marks, Type, TypeShape};
 use hcl_edit::expr::TraversalOperator;
 use hcl_edit::{Decorated, Ident};
 

@@ -13,7 +13,7 @@ use crate::languages::terraform::pass::{
     InstanceValue, ModuleContext, ModulePass, ScenarioInstance,
 };
 use crate::lint::declare_lint;
-use crate::types::{Type, convert};
+use crate::semantic::types::{Type, convert};
 
 declare_lint! {
     name: "invalid-task-size",

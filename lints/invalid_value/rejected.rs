@@ -5,7 +5,7 @@ use crate::diagnostic::Diagnostic;
 use crate::languages::terraform::pass::ModuleContext;
 use crate::languages::terraform::providers::SchemaFit;
 use crate::migration::{MigrationMatch, new_demands, offer_fixes};
-use crate::types::{Type, TypeShape, convert};
+use crate::semantic::types::{Type, TypeShape, convert};
 
 pub(super) fn check(context: &ModuleContext<'_>) {
     let demands = new_demands(context, |migration| !migration.rejects.is_empty());

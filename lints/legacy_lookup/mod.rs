@@ -14,10 +14,10 @@ use crate::languages::interface::{UnitContext, UnitPass};
 use crate::languages::terraform::identifiers::plain_reference;
 use crate::languages::terraform::model::ReferenceRoot;
 use crate::lint::declare_lint;
+use crate::semantic::types::{CollectionKind, Marks};
 use crate::syntax::document::ValueTree;
 use crate::syntax::parse::builtin_call;
 use crate::syntax::reach::{ExpressionReach, visit_parts};
-use crate::types::{CollectionKind, Marks};
 use edits::{LookupSource, trimmed_range};
 use hcl_edit::expr::{Expression, FuncCall};
 

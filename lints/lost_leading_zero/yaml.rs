@@ -8,8 +8,8 @@ use super::{ACCOUNT_ID_LENGTH, NAME, has_leading_zero};
 use crate::diagnostic::Diagnostic;
 use crate::id::FileId;
 use crate::languages::terraform::pass::ModuleContext;
+use crate::semantic::types::{FileLookup, lines_of_plain_scalars};
 use crate::span::Span;
-use crate::types::{FileLookup, lines_of_plain_scalars};
 use std::collections::BTreeMap;
 use std::path::PathBuf;
 

@@ -3,8 +3,8 @@
 //! An unknown part of a string can hold any number of fields. So only the fields before the first unknown part,
 //! and after the last unknown part, are checked. In the text, a *gap* character stands for each unknown part.
 
+use crate::semantic::types::is_gap;
 use crate::text::spelled;
-use crate::types::is_gap;
 use std::ops::RangeInclusive;
 
 /// A field of a cron expression.

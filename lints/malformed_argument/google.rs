@@ -1,7 +1,7 @@
 //! The durations and the IAM members of Google Cloud.
 
+use crate::semantic::types::{Type, TypeShape, known_parts};
 use crate::suggest::similar_name;
-use crate::types::{Type, TypeShape, known_parts};
 
 /// The members that have no prefix.
 const SPECIAL_MEMBERS: [&str; 5] =

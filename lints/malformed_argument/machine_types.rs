@@ -3,8 +3,8 @@
 //! Clouds add families and sizes all the time. So a name is never compared with a list of types: it is only
 //! reported if a word in it is one typo away from a known word.
 
+use crate::semantic::types::Type;
 use crate::text::spelled;
-use crate::types::Type;
 
 /// The sizes of AWS, without the number in front of `xlarge`.
 const AWS_SIZES: [&str; 7] = ["large", "medium", "metal", "micro", "nano", "small", "xlarge"];

@@ -16,9 +16,9 @@ use crate::languages::terraform::nested_blocks::attributes_at;
 use crate::languages::terraform::pass::{ModuleContext, ModulePass};
 use crate::languages::terraform::purpose::is_placeholder;
 use crate::lint::declare_lint;
+use crate::semantic::types::Type;
 use crate::syntax::document::Node;
 use crate::syntax::pattern;
-use crate::types::Type;
 use table::{ArgumentSyntax, SyntaxUse};
 
 declare_lint! {

@@ -8,8 +8,8 @@
 //! ```
 
 use super::cron;
+use crate::semantic::types::{Type, is_gap, known_parts};
 use crate::text::{listed, spelled};
-use crate::types::{Type, is_gap, known_parts};
 
 /// The units of a rate, in the singular.
 const UNITS: [&str; 3] = ["minute", "hour", "day"];

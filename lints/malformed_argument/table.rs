@@ -2,7 +2,7 @@
 
 use super::{check_pattern, google, machine_types, schedules};
 use crate::languages::terraform::model::{Symbol, SymbolKind};
-use crate::types::Type;
+use crate::semantic::types::Type;
 use foldhash::HashMap;
 use std::sync::LazyLock;
 

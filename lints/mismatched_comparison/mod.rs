@@ -10,11 +10,11 @@ use crate::diagnostic::edit::Fix;
 use crate::id::FileId;
 use crate::languages::interface::{UnitContext, UnitPass};
 use crate::lint::declare_lint;
+use crate::semantic::types::{CollectionKind, Marks, Type, TypeShape};
 use crate::span::Span;
 use crate::syntax::document::ValueTree;
 use crate::syntax::parse::unwrapped;
 use crate::syntax::reach::visit_parts;
-use crate::types::{CollectionKind, Marks, Type, TypeShape};
 use hcl_edit::expr::{BinaryOp, BinaryOperator, Expression};
 
 declare_lint! {

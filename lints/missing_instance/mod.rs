@@ -17,13 +17,13 @@ pub(crate) mod messages;
 mod uses;
 
 use crate::diagnostic::Diagnostic;
-use crate::eval::Number;
 use crate::languages::terraform::guards::Guard;
 use crate::languages::terraform::model::{Declaration, Repetition};
 use crate::languages::terraform::pass::{ModuleContext, ModulePass};
 use crate::lint::declare_lint;
+use crate::semantic::eval::Number;
+use crate::semantic::types::Marks;
 use crate::syntax::document::Node;
-use crate::types::Marks;
 use uses::{InstanceUse, uses_in};
 
 declare_lint! {

@@ -20,9 +20,9 @@ use crate::languages::terraform::model::{Declaration, ModuleFile, ModuleSources,
 use crate::languages::terraform::pass::ModuleContext;
 use crate::languages::terraform::purpose::is_library;
 use crate::languages::terraform::typing::Typing;
+use crate::semantic::types::{Marks, Type};
 use crate::span::Span;
 use crate::suggest::{did_you_mean, similar_name};
-use crate::types::{Marks, Type};
 use std::sync::Arc;
 
 /// The `from` of a `moved` or `removed` block.

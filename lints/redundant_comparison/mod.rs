@@ -5,15 +5,15 @@
 //! b = var.size > 0 || var.size >= 2 # `var.size >= 2` is redundant
 //! ```
 
-use crate::condition::expr::Operator;
-use crate::condition::{
-    ConditionText, LOGICAL_OPERATORS, Observation, Part, Term, is_null_test, visit_observations,
-};
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::Safety;
 use crate::languages::interface::DocumentPass;
 use crate::languages::rootform::passes::{Source, SourcePass};
 use crate::lint::declare_lint;
+use crate::semantic::condition::expr::Operator;
+use crate::semantic::condition::{
+    ConditionText, LOGICAL_OPERATORS, Observation, Part, Term, is_null_test, visit_observations,
+};
 use crate::source::file_types::Language;
 use crate::syntax::document::Document;
 

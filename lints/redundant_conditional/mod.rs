@@ -6,18 +6,18 @@
 //! size    = var.is_large ? local.large : local.large
 //! ```
 
-use crate::condition::{ConditionText, constant, exact_span, is_boolean, lower};
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::Safety;
 use crate::languages::interface::{DocumentPass, UnitContext, UnitPass};
 use crate::lint::declare_lint;
+use crate::semantic::condition::{ConditionText, constant, exact_span, is_boolean, lower};
+use crate::semantic::types::TypeShape;
 use crate::source::file_types::{FileType, Language, Semantics};
 use crate::span::Span;
 use crate::syntax::document::{Document, ValueTree};
 use crate::syntax::fingerprint::Fingerprint;
 use crate::syntax::parse::{builtin_call, without_parentheses};
 use crate::syntax::reach::visit_parts;
-use crate::types::TypeShape;
 use hcl_edit::expr::{BinaryOp, BinaryOperator, Conditional, Expression, UnaryOp, UnaryOperator};
 
 declare_lint! {

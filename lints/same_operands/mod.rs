@@ -5,12 +5,12 @@
 //! is_small = var.size == 1 && var.size == 1
 //! ```
 
-use crate::condition::{ConditionText, OPERATORS, Observation, visit_observations};
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::Safety;
 use crate::languages::interface::DocumentPass;
 use crate::languages::rootform::passes::{Source, SourcePass};
 use crate::lint::declare_lint;
+use crate::semantic::condition::{ConditionText, OPERATORS, Observation, visit_observations};
 use crate::source::file_types::Language;
 use crate::syntax::document::Document;
 

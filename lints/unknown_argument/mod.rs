@@ -17,8 +17,8 @@ use crate::languages::terraform::model::{Module, Place, SymbolKind};
 use crate::languages::terraform::pass::{ModuleContext, ModulePass};
 use crate::languages::terraform::purpose::VariableFilePurpose;
 use crate::lint::declare_lint;
+use crate::semantic::types::is_known_to_fit;
 use crate::suggest::SuggestionBudget;
-use crate::types::is_known_to_fit;
 
 declare_lint! {
     name: "unknown-argument",

@@ -1,11 +1,11 @@
 //! The attributes in a schema that hcl-schema rejects, or reads in another way.
 
 use super::patterns::is_rejected_by_go;
+use crate::semantic::types::{Type, infer_constant};
 use crate::syntax::document::{BodyItems, Node, ValueRef};
 use crate::syntax::lexer::lex;
 use crate::syntax::parse::calls_any;
 use crate::syntax::token::{Token, TokenKind};
-use crate::types::{Type, infer_constant};
 
 /// The attributes that list the names of other items in the same body.
 const SIBLING_LISTS: [&str; 4] =

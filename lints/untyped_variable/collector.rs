@@ -15,10 +15,10 @@ use crate::languages::terraform::model::{
 };
 use crate::languages::terraform::pass::ModuleContext;
 use crate::languages::terraform::typing::FUNCTIONS;
+use crate::semantic::types::{CollectionKind, FunctionProperty, Type};
 use crate::syntax::document::{Node, ValueTree};
 use crate::syntax::parse::{builtin_name, step_name, unwrapped};
 use crate::syntax::reach::{catches_failures, visit_for_template_expr};
-use crate::types::{CollectionKind, FunctionProperty, Type};
 use foldhash::HashMap;
 use hcl_edit::expr::{
     BinaryOp, BinaryOperator, Conditional, Expression, ForExpr, FuncCall, ObjectKey, Traversal,

@@ -20,8 +20,8 @@ use crate::diagnostic::refusal::{OrRefusal, Refusal, TypeRefusal, refuse_if};
 use crate::languages::terraform::model::{Declaration, Role};
 use crate::languages::terraform::pass::ModuleContext;
 use crate::schema::insertion::{Position, insert_into};
+use crate::semantic::types::Type;
 use crate::syntax::document::Node;
-use crate::types::Type;
 use crate::version::MinorRelease;
 
 /// The first release with types that are not quoted.

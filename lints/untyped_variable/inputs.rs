@@ -10,7 +10,7 @@ use crate::languages::terraform::model::Declaration;
 use crate::languages::terraform::pass::ModuleContext;
 use crate::languages::terraform::purpose::ModuleExamples;
 use crate::languages::terraform::variable_setters::VariableSetters;
-use crate::types::{Type, convert};
+use crate::semantic::types::{Type, convert};
 use std::cell::OnceCell;
 
 /// The inputs of the variables of one module. They are computed on demand, since that searches the repository.

@@ -1,7 +1,7 @@
 //! The ways in which code can use a value, and the types that the fix can add.
 
 use crate::id::DeclarationId;
-use crate::types::{CollectionKind, Type, TypeShape};
+use crate::semantic::types::{CollectionKind, Type, TypeShape};
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum PrimitiveType {

@@ -5,8 +5,8 @@
 use crate::languages::terraform::model::{ReferencedAddress, SymbolKind};
 use crate::languages::terraform::pass::ModuleContext;
 use crate::languages::terraform::typing::FUNCTIONS;
+use crate::semantic::types::{FailureSearch, UnknownTypes};
 use crate::syntax::document::Node;
-use crate::types::{FailureSearch, UnknownTypes};
 
 /// Checks whether evaluating an attribute may fail for some inputs.
 pub(super) fn may_fail(attribute: Node<'_>, context: &ModuleContext<'_>) -> bool {

@@ -19,8 +19,8 @@ use crate::languages::terraform::pass::{ModuleContext, ModulePass};
 use crate::languages::terraform::purpose::is_placeholder;
 use crate::lint::declare_lint;
 use crate::providers::{SchemaMember, StringFormat};
+use crate::semantic::types::{Type, known_parts};
 use crate::syntax::document::Node;
-use crate::types::{Type, known_parts};
 use identifiers::AwsIdentifier;
 use references::{IdentifierReference, visit_references};
 

@@ -2,9 +2,9 @@
 
 use super::cache::lock;
 use super::{Derived, EntryKind, Files, Listing, Storage, parent};
+use crate::semantic::types::{FileLookup, OtherEncoding};
 use crate::source::{ReadError, ReadErrorKind, Source, raw_bytes};
 use crate::text::file_contains;
-use crate::types::{FileLookup, OtherEncoding};
 use std::borrow::Cow;
 use std::cell::Cell;
 use std::fs;

@@ -14,14 +14,14 @@ use super::item::has_comments_in_value;
 use super::rewriter::{ItemRewriter, ItemRule};
 use crate::diagnostic::edit::Edit;
 use crate::diagnostic::refusal::ItemProblem;
-use crate::eval::Number;
 use crate::languages::lint_files::migrations::{MigrationValue, ReferenceChange, ValueRequirement};
 use crate::languages::terraform::origins::ValueOrigin;
 use crate::schema::bundle::literal;
+use crate::semantic::eval::Number;
+use crate::semantic::types::{NoScope, Type, convert, infer, infer_constant};
 use crate::span::Span;
 use crate::syntax::document::{Node, ValueTree};
 use crate::syntax::parse::unwrapped;
-use crate::types::{NoScope, Type, convert, infer, infer_constant};
 use hcl_edit::expr::{Expression, UnaryOperator};
 
 impl ItemRewriter<'_> {

@@ -23,10 +23,10 @@ use super::setting::BlockSetting;
 use crate::diagnostic::edit::Edit;
 use crate::diagnostic::refusal::ItemProblem;
 use crate::providers::{SchemaMember, flag};
+use crate::semantic::types::CollectionKind;
 use crate::span::Span;
 use crate::syntax::document::{DynamicNode, Node};
 use crate::syntax::parse::unwrapped;
-use crate::types::CollectionKind;
 use std::collections::BTreeMap;
 
 /// The form of the value that the blocks of a setting become.

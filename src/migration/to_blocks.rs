@@ -15,10 +15,10 @@ use super::rewriter::ItemRewriter;
 use super::setting::{BlockSetting, check_not_set};
 use crate::diagnostic::edit::Edit;
 use crate::languages::lint_files::migrations::ItemChange;
+use crate::semantic::types::Type;
 use crate::span::Span;
 use crate::syntax::document::{Node, ValueTree};
 use crate::syntax::parse::unwrapped;
-use crate::types::Type;
 
 /// The body of each new block, with placeholders. Only built-in migrations have one, so its text is not user code.
 struct BlockTemplate {

@@ -1,10 +1,10 @@
 //! Members as they are shown to users.
 
 use super::{DefinitionKind, MemberRules, ProviderSchema, SchemaMember, flag};
-use crate::eval::{Number, Value};
 use crate::schema::Item;
 use crate::schema::rules::{AttributeRules, BlockRules, Located};
 use crate::schema::types::Type;
+use crate::semantic::eval::{Number, Value};
 use crate::syntax::parse::expression;
 use crate::text::listed;
 

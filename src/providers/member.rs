@@ -10,8 +10,8 @@
 use super::flag;
 use super::rules::{LazyRules, MemberRules};
 use crate::schema::{self, BodyId, Item, Labels, Schema};
+use crate::semantic::types::{CollectionKind, ObjectField, Type, TypeShape};
 use crate::text::compare_names;
-use crate::types::{CollectionKind, ObjectField, Type, TypeShape};
 use smol_str::SmolStr;
 use std::sync::{Arc, OnceLock};
 

@@ -5,8 +5,8 @@
 
 use super::flag;
 use super::member::{MemberBody, MemberLeaf, SchemaMember};
+use crate::semantic::types::Type;
 use crate::sort;
-use crate::types::Type;
 use foldhash::HashMap;
 use std::sync::Arc;
 

@@ -5,7 +5,7 @@ use super::export::{InvalidExport, SchemaWriter};
 use super::format::{MemberRecord, WORD, provider_field};
 use super::member::{MemberBody, MemberLeaf, SchemaMember};
 use super::rules::LazyRules;
-use crate::types::{CollectionKind, Type};
+use crate::semantic::types::{CollectionKind, Type};
 use crate::version::Version;
 use foldhash::HashMap;
 use std::borrow::Cow;

@@ -1,7 +1,7 @@
 //! The formats of strings that providers demand. Each is checked loosely, so that no version of a
 //! provider accepts what is rejected here.
 
-use crate::types::IpNetwork;
+use crate::semantic::types::IpNetwork;
 use serde::Deserialize;
 
 /// A format that a string must have.

@@ -11,7 +11,7 @@ mod writer;
 use super::rules::{AttributeRules, BlockRules, Group, LabelRule, Located, Validation, Variant};
 use super::types::Type;
 use super::{Attribute, Block, Body, BodyId, Item, Schema};
-use crate::eval::{Number, Value};
+use crate::semantic::eval::{Number, Value};
 use crate::syntax::escape::in_quotes;
 use crate::syntax::lexer::lex;
 use crate::syntax::literal::breaks_line;

@@ -4,14 +4,14 @@ mod parts;
 
 pub(crate) use parts::place;
 
-use crate::eval::{self, Constant, Number, Value, evaluate};
+use crate::semantic::eval::{self, Constant, Number, Value, evaluate};
+use crate::semantic::types::{self, NoScope, infer_value};
 use crate::syntax::document::{ValueRef, ValueTree};
 use crate::syntax::json::{self, Kind};
 use crate::syntax::literal::{quoted, span_of, trimmed};
 use crate::syntax::parse::expression;
 use crate::syntax::template::{JsonTemplate, is_template};
 use crate::syntax::token::TokenKind;
-use crate::types::{self, NoScope, infer_value};
 use std::collections::BTreeMap;
 use unicode_normalization::UnicodeNormalization as _;
 

@@ -10,7 +10,7 @@ use super::evaluate::value_of;
 use super::types::Type;
 use super::validate::OWN_ATTRIBUTES;
 use super::{Body, BodyId, Schema};
-use crate::eval::Value;
+use crate::semantic::eval::Value;
 use crate::syntax::document::{Attribute, Block, BodyRef, Document, Item};
 use indexmap::{IndexMap, IndexSet};
 use writer::SampleWriter;

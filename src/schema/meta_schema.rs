@@ -6,7 +6,7 @@
 use super::rules::{AttributeRules, BlockRules, LabelRule, Located};
 use super::types::Type;
 use super::{Attribute, Block, Body, BodyId, Item, Labels, Schema, Value};
-use crate::eval::Number;
+use crate::semantic::eval::Number;
 use std::sync::LazyLock;
 
 /// Schema of the language, with the indexes of its bodies.

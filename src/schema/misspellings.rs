@@ -10,13 +10,13 @@ use super::evaluate::place;
 use super::types::fit::Step;
 use crate::diagnostic::Diagnostic;
 use crate::messages::{unknown_attribute, wrong_type};
+use crate::semantic::types::{PathKey, Type};
 use crate::span::Span;
 use crate::syntax::document::{ValueRef, ValueTree};
 use crate::syntax::lexer::lex;
 use crate::syntax::literal::is_trivia;
 use crate::syntax::parse::key_name;
 use crate::syntax::token::{Token, TokenKind};
-use crate::types::{PathKey, Type};
 use hcl_edit::expr::{Expression, ObjectKey};
 
 /// Reports the key at a `path` in the value of the attribute `name`, which its type drops.

@@ -3,7 +3,7 @@
 
 use super::types::Type;
 use super::{BodyId, Name};
-use crate::eval::{Number, Value};
+use crate::semantic::eval::{Number, Value};
 use crate::span::Span;
 use hcl_edit::expr::Expression;
 use regex::Regex;

@@ -7,8 +7,8 @@ mod tests;
 
 use crate::diagnostic::Diagnostic;
 use crate::messages::{invalid_schema, invalid_type};
+use crate::semantic::types::{CollectionKind, TypeConstructor, TypeShape};
 use crate::span::Span;
-use crate::types::{CollectionKind, TypeConstructor, TypeShape};
 use hcl_edit::expr::{Expression, Object, ObjectKey};
 use std::fmt;
 

@@ -5,9 +5,9 @@ use super::session::DocumentContext;
 use super::syntax::DocumentSyntax;
 use crate::languages::interface::editor::{EditorCursor, LanguageEditor};
 use crate::schema::Item;
+use crate::semantic::types::FunctionSignature;
 use crate::syntax::literal::is_trivia;
 use crate::syntax::token::{Token, TokenKind};
-use crate::types::FunctionSignature;
 use foldhash::HashSet;
 use std::mem;
 

@@ -11,9 +11,9 @@ use crate::providers::{
     CatalogOptions, DefinitionKind, MemberLeaf, ProviderCatalog, ProviderSchema, ProviderUpgrade,
     SchemaMember, flag,
 };
+use crate::semantic::types::{CollectionKind, Type, infer_constant};
 use crate::source::file_types::FileType;
 use crate::syntax::document::Node;
-use crate::types::{CollectionKind, Type, infer_constant};
 use rayon::prelude::*;
 use serde_json::{Value, json};
 use std::collections::BTreeSet;

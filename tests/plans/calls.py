@@ -5,7 +5,7 @@ import random
 import re
 from pathlib import Path
 
-TABLE = Path(__file__).resolve().parents[2] / "src" / "types" / "functions" / "standard.txt"
+TABLE = Path(__file__).resolve().parents[2] / "src/semantic/types/functions/standard.txt"
 SIGNATURE = re.compile(r"^(\w+)\((.*)\) -> (\S+).*\|.* evaluated", re.MULTILINE)
 
 # The judge is a release of Terraform that lacks these, or they take more than a value.

@@ -3,8 +3,8 @@
 //! Comments, spaces, and the parentheses and wrappers around the whole value do not count. Constant strings are
 //! evaluated, and numbers are compared by their exact value.
 
-use crate::eval::static_string;
 use crate::schema::Value;
+use crate::semantic::eval::static_string;
 use crate::syntax::fingerprint::Fingerprint;
 use crate::syntax::parse::{expression, unwrapped};
 use hcl_edit::expr::Expression;

@@ -5,7 +5,7 @@
 
 use super::meaning::ParsedValue;
 use crate::diagnostic::edit::Edit;
-use crate::eval::static_string;
+use crate::semantic::eval::static_string;
 use crate::span::Span;
 use crate::syntax::escape::in_quotes;
 use crate::syntax::lexer::lex;

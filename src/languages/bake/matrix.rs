@@ -14,12 +14,12 @@ use crate::languages::table_checker::{
     NameMention, NamePattern, TableChecker, TableItem, has_placeholder,
 };
 use crate::messages::{invalid_value, missing_companion, wrong_type};
-use crate::syntax::document::ValueTree;
-use crate::syntax::template_parts::{TemplatePart, heredoc_parts, quoted_parts};
-use crate::types::{
+use crate::semantic::types::{
     FunctionTable, InferenceScope, ObjectField, ResolvedSymbol, Type, TypeProblem, ValueReference,
     infer_attribute, known_parts,
 };
+use crate::syntax::document::ValueTree;
+use crate::syntax::template_parts::{TemplatePart, heredoc_parts, quoted_parts};
 use foldhash::HashSet;
 use hcl_edit::expr::Expression;
 

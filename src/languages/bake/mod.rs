@@ -15,8 +15,8 @@ use crate::languages::table_checker::{
 use crate::messages::{unknown_attribute, unknown_block, unknown_symbol};
 use crate::schema::built_in::BuiltIn;
 use crate::schema::match_body::names;
+use crate::semantic::types::{ResolvedSymbol, Type, TypeProblem, ValueReference};
 use crate::source::file_types::Family;
-use crate::types::{ResolvedSymbol, Type, TypeProblem, ValueReference};
 use foldhash::HashSet;
 use matrix::MatrixLookup;
 use other_files::{RepositoryNames, are_separate, is_compose_service, is_default_file};

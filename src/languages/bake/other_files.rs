@@ -2,10 +2,10 @@
 
 use super::BAKE;
 use crate::db::{Derived, Files, ParsedFile, SMALL_FILE, parent};
+use crate::semantic::types::decode_yaml;
 use crate::source::file_types::FileType;
 use crate::syntax::document::Document;
 use crate::syntax::token::TokenKind;
-use crate::types::decode_yaml;
 use foldhash::HashMap;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;

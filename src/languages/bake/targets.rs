@@ -8,8 +8,8 @@ use crate::languages::table_checker::{
 };
 use crate::messages::{invalid_label, reference_cycle, unknown_attribute};
 use crate::schema::match_body::names;
+use crate::semantic::types::{Type, TypeProblem, ValueReference};
 use crate::span::Span;
-use crate::types::{Type, TypeProblem, ValueReference};
 
 /// Attributes whose elements are strings or objects.
 const LISTS: [&str; 7] = ["attest", "cache-from", "cache-to", "output", "policy", "secret", "ssh"];

@@ -10,8 +10,8 @@
 use super::{BAKE, FUNCTION};
 use crate::languages::table_checker::{AttributeCall, TableChecker, TableItem, failure};
 use crate::messages::{invalid_call, unknown_function};
+use crate::semantic::types::TypeProblem;
 use crate::span::Span;
-use crate::types::TypeProblem;
 
 /// The attributes of a function that declare parameters.
 const PARAMETER_ATTRIBUTES: [&str; 3] = ["params", "variadic_params", "variadic_param"];

@@ -1,13 +1,13 @@
 //! The edges of the [graph](crate::project::graph) of a repository, as each language states them.
 
+use crate::semantic::types::{is_gap, may_equal};
 use crate::text::PathText;
-use crate::types::{is_gap, may_equal};
 use std::path::{Path, PathBuf};
 
 /// A dependency of a unit on another unit, a file or a directory.
 #[derive(Clone, PartialEq, Eq, Hash)]
 pub(crate) struct UnitEdge {
-    /// The target. It need not exist, and has a [gap](crate::types::partial) for each part that is not known.
+    /// The target. It need not exist, and has a [gap](crate::semantic::types::partial) for each part that is not known.
     pub(crate) to: PathBuf,
     pub(crate) reason: EdgeReason,
     /// Whether the unit certainly depends on the target.

@@ -3,11 +3,11 @@
 use crate::db::{EntryKind, Files, Listing, ParsedFile, parent};
 use crate::schema::Item;
 use crate::schema::types::Field;
+use crate::semantic::types::{FunctionTable, Type};
 use crate::span::Span;
 use crate::syntax::document::ValueTree;
 use crate::syntax::parse::is_call_of;
 use crate::syntax::reach::visit_parts;
-use crate::types::{FunctionTable, Type};
 use foldhash::{HashMap, HashSet};
 use hcl_edit::expr::Expression;
 use std::path::{Path, PathBuf};

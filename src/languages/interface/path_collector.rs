@@ -11,17 +11,17 @@
 //! script = "python3 ../scripts/build.py"      # `Names`: the string may or may not be a path
 //! ```
 //!
-//! An unknown part of a path, such as `${var.name}`, is a [gap](crate::types::partial): a placeholder for any text.
+//! An unknown part of a path, such as `${var.name}`, is a [gap](crate::semantic::types::partial): a placeholder for any text.
 
 use super::{EdgeReason, UnitEdge};
-use crate::span::Span;
-use crate::syntax::document::Node;
-use crate::text::PathText;
-use crate::types::partial::{MODULE_GAP, ROOT_GAP, UNKNOWN_TEXT};
-use crate::types::{
+use crate::semantic::types::partial::{MODULE_GAP, ROOT_GAP, UNKNOWN_TEXT};
+use crate::semantic::types::{
     FunctionTable, InferenceScope, Marks, ResolvedSymbol, STANDARD_FUNCTIONS, Type, TypeProblem,
     ValueReference, infer_attribute, is_gap,
 };
+use crate::span::Span;
+use crate::syntax::document::Node;
+use crate::text::PathText;
 use hcl_edit::expr::FuncCall;
 use std::path::Path;
 

@@ -14,10 +14,10 @@ use crate::messages::{
     out_of_bounds, value_not_permitted,
 };
 use crate::schema::built_in::BuiltIn;
+use crate::semantic::types::{CollectionKind, ResolvedSymbol, Type, TypeProblem, ValueReference};
 use crate::source::file_types::{Family, FileType};
 use crate::suggest::similar_name;
 use crate::syntax::document::Node;
-use crate::types::{CollectionKind, ResolvedSymbol, Type, TypeProblem, ValueReference};
 use std::path::Path;
 use std::sync::LazyLock;
 

@@ -11,8 +11,8 @@ use crate::schema::built_in::BuiltIn;
 use crate::schema::match_body::names;
 use crate::schema::tool_deprecation::AffectedReleases;
 use crate::schema::{Body, BodyId};
+use crate::semantic::types::Type;
 use crate::span::Name;
-use crate::types::Type;
 
 /// The settings of each component, as a block whose type is the name of the component.
 static COMPONENTS: BuiltIn = BuiltIn::new(include_str!("components.schema.hcl"));

@@ -18,9 +18,9 @@ use crate::messages::{
 };
 use crate::schema::Body;
 use crate::schema::built_in::BuiltIn;
+use crate::semantic::types::{ResolvedSymbol, Type, TypeProblem, ValueReference};
 use crate::source::file_types::Family;
 use crate::span::Span;
-use crate::types::{ResolvedSymbol, Type, TypeProblem, ValueReference};
 use crate::version::{MinorRelease, VersionConstraint};
 use foldhash::HashSet;
 use std::path::{Path, PathBuf};

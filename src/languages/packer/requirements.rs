@@ -16,7 +16,7 @@ use crate::languages::table_checker::{TableChecker, TableItem, final_text};
 use crate::messages::{
     invalid_type, invalid_value, invalid_version, missing_attribute, unknown_attribute,
 };
-use crate::types::Type;
+use crate::semantic::types::Type;
 use crate::version::{MinorRelease, VersionConstraint};
 use std::path::PathBuf;
 

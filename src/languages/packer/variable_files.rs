@@ -5,8 +5,8 @@ use crate::diagnostic::{Diagnostic, Severity};
 use crate::id::FileId;
 use crate::languages::table_checker::{NameMention, TableChecker, TableItem, VARIABLE, mismatches};
 use crate::messages::unknown_argument;
+use crate::semantic::types::{NoScope, Type, convert, infer_attribute};
 use crate::syntax::document::{Node, ValueRef};
-use crate::types::{NoScope, Type, convert, infer_attribute};
 use std::path::Path;
 
 /// Checks a file of the unit if it is a variable file.

@@ -14,10 +14,10 @@ use crate::languages::interface::{
 };
 use crate::languages::lint_files::custom::{BlockSchema, CustomCheck, RecordedValues};
 use crate::schema::{BodyId, Schema};
+use crate::semantic::types::{StepBudget, Type};
 use crate::source::file_types::FileType;
 use crate::span::Span;
 use crate::syntax::document::Node;
-use crate::types::{StepBudget, Type};
 use foldhash::HashSet;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;

@@ -17,9 +17,9 @@ use crate::diagnostic::omission::{OmissionKind, OmissionReason, Omissions, Unche
 use crate::id::{FileId, Id};
 use crate::messages::wrong_type;
 use crate::schema::built_in::mark_release_dependent;
+use crate::semantic::types::TypeTable;
 use crate::span::Span;
 use crate::suggest::SuggestionBudget;
-use crate::types::TypeTable;
 use foldhash::HashSet;
 use std::iter::zip;
 use std::mem;

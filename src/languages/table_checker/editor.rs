@@ -6,12 +6,12 @@ use super::{NameMention, NameTable, ReferenceForm, TableAnalyzer, named_step};
 use crate::db::parent;
 use crate::languages::interface::editor::{EditorCursor, LanguageEditor};
 use crate::schema::Item;
-use crate::span::Span;
-use crate::syntax::document::ValueTree;
-use crate::types::{
+use crate::semantic::types::{
     FunctionTable, InferenceScope, READING_FUNCTIONS, ResolvedSymbol, Type, TypeProblem,
     ValueReference, infer_tree,
 };
+use crate::span::Span;
+use crate::syntax::document::ValueTree;
 use std::path::PathBuf;
 
 impl LanguageEditor for TableAnalyzer {

@@ -1,7 +1,7 @@
 //! Tables of functions. They have the format of [`FunctionTable`], with one more entry: `use a b` takes
 //! the signatures of `a` and `b` from Terraform.
 
-use crate::types::{FunctionTable, STANDARD_TABLE};
+use crate::semantic::types::{FunctionTable, STANDARD_TABLE};
 use foldhash::HashMap;
 
 /// The functions that Nomad, Packer and Bake share.

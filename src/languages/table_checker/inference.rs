@@ -6,7 +6,7 @@
 use super::scope::CheckerScope;
 use super::{TableChecker, TableItem, UnitItems};
 use crate::diagnostic::Severity;
-use crate::types::{
+use crate::semantic::types::{
     InferredValue, StepBudget, Type, TypeProblem, TypeTable, declared_type, infer_attribute,
 };
 use std::rc::Rc;

@@ -44,8 +44,8 @@ use crate::db::{Files, ParsedFile};
 use crate::diagnostic::Diagnostic;
 use crate::schema::built_in::BuiltIn;
 use crate::schema::{Body, BodyId};
+use crate::semantic::types::{FunctionTable, ResolvedSymbol, TypeProblem, ValueReference};
 use crate::source::file_types::Family;
-use crate::types::{FunctionTable, ResolvedSymbol, TypeProblem, ValueReference};
 use crate::version::VersionConstraint;
 use std::path::{Path, PathBuf};
 use std::sync::LazyLock;
@@ -109,7 +109,7 @@ pub(crate) trait ToolRules: Sync {
         None
     }
 
-    /// Resolves a reference in an attribute like [`crate::types::InferenceScope::resolve`]. Returns `None` to leave the
+    /// Resolves a reference in an attribute like [`crate::semantic::types::InferenceScope::resolve`]. Returns `None` to leave the
     /// reference to the kinds of names.
     fn resolve<'a>(
         &self,

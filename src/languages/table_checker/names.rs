@@ -2,8 +2,8 @@
 
 use super::{NameDefiner, TableItem, ToolLanguage, ToolNameKind, UnitItems};
 use crate::id::FileId;
+use crate::semantic::types::Type;
 use crate::span::{Name, Span};
-use crate::types::Type;
 use foldhash::{HashMap, HashSet};
 use std::path::PathBuf;
 use std::slice;

@@ -5,11 +5,11 @@ use super::{
 };
 use crate::diagnostic::Diagnostic;
 use crate::messages::{non_constant_value, unknown_symbol};
+use crate::semantic::types::{ResolvedSymbol, StepAccess, Type, TypeProblem, ValueReference};
 use crate::span::Span;
-use crate::types::{ResolvedSymbol, StepAccess, Type, TypeProblem, ValueReference};
 
 impl<'a> TableChecker<'a> {
-    /// Resolves a reference to a name of this kind, like [`crate::types::InferenceScope::resolve`].
+    /// Resolves a reference to a name of this kind, like [`crate::semantic::types::InferenceScope::resolve`].
     pub(crate) fn resolve(
         &mut self,
         kind: &'static ToolNameKind,

@@ -5,11 +5,11 @@ use crate::db::EntryKind;
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::omission::{OmissionKind, UncheckedValues};
 use crate::messages::unknown_symbol;
-use crate::span::Span;
-use crate::types::{
+use crate::semantic::types::{
     Certainty, FileLookup, FileRequest, FunctionTable, InferenceScope, Marks, ObjectField,
     ResolvedSymbol, StepBudget, Type, TypeProblem, ValueReference,
 };
+use crate::span::Span;
 use hcl_edit::expr::FuncCall;
 use std::rc::Rc;
 

@@ -2,11 +2,11 @@
 
 use super::units::members;
 use crate::db::{Files, ParsedFile};
+use crate::semantic::types::constant_bool;
 use crate::span::Span;
 use crate::syntax::document::Node;
 use crate::syntax::named_values::named_values;
 use crate::syntax::secret_names::is_named_like_secret;
-use crate::types::constant_bool;
 use foldhash::HashSet;
 use std::path::Path;
 

@@ -7,9 +7,9 @@ use crate::schema::evaluate::place;
 use crate::schema::rules::AttributeRules;
 use crate::schema::types::Type as SchemaType;
 use crate::schema::types::fit::Step;
+use crate::semantic::types::{Marks, PathKey, Type, convert};
 use crate::span::Span;
 use crate::syntax::document::{Document, ValueRef};
-use crate::types::{Marks, PathKey, Type, convert};
 use crate::version::VersionConstraint;
 
 /// The units of a duration in Go. Microseconds can be written with two different characters.

@@ -3,10 +3,10 @@
 use super::{TableChecker, TableItem, ToolNameKind, VARIABLE};
 use crate::diagnostic::{Diagnostic, Severity};
 use crate::messages::{failed_validation, invalid_value};
+use crate::semantic::types::{Type, ValidationScope, convert, infer_attribute};
 use crate::span::Span;
 use crate::syntax::document::ValueRef;
 use crate::syntax::token::TokenKind;
-use crate::types::{Type, ValidationScope, convert, infer_attribute};
 
 /// Checks whether an attribute is the default of a variable.
 pub(crate) fn is_default(attribute: TableItem<'_>) -> bool {

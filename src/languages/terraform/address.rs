@@ -3,11 +3,11 @@
 use super::model::SymbolKind;
 use super::model::{AddressForm, ReferenceRoot};
 use crate::languages::terraform::model::Repetition;
+use crate::semantic::types::{CollectionKind, Type};
 use crate::syntax::document::ValueRef;
 use crate::syntax::lexer::lex;
 use crate::syntax::literal::{group, is_trivia, number_as_text, quoted};
 use crate::syntax::token::{Token, TokenKind};
-use crate::types::{CollectionKind, Type};
 use std::iter::successors;
 
 /// A name or an index in an address.

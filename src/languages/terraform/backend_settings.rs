@@ -5,9 +5,9 @@ use crate::diagnostic::Diagnostic;
 use crate::messages::{deprecated_attribute, unknown_attribute, wrong_type};
 use crate::schema::Body;
 use crate::schema::tool_deprecation::ToolDeprecation;
+use crate::semantic::types::{Type, convert};
 use crate::span::Name;
 use crate::suggest::similar_name;
-use crate::types::{Type, convert};
 
 /// The schema of one type of backend.
 #[derive(Clone, Copy)]

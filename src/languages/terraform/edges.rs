@@ -16,9 +16,9 @@ use super::purpose::is_deployed_in_place;
 use super::typing::ModuleInterface;
 use crate::db::{Derived, EntryKind, Files, ParsedFile};
 use crate::languages::interface::{EdgeReason, PathCollector, UnitEdge};
+use crate::semantic::types::partial::UNKNOWN_TEXT;
+use crate::semantic::types::{NoScope, is_gap};
 use crate::source::path::absolute;
-use crate::types::partial::UNKNOWN_TEXT;
-use crate::types::{NoScope, is_gap};
 use foldhash::HashSet;
 use std::path::{Path, PathBuf};
 

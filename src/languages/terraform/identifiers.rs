@@ -3,9 +3,9 @@
 //! Such a value can be known in part. Its text then has a *gap*, a control character, in place of each
 //! unknown part. For example, `aws_s3_bucket.a.arn` is `arn:…:s3:::…`, with a gap for each `…`.
 
+use crate::semantic::types::partial::{BUCKET_ARN, ONE_FIELD, SOME_ARN};
+use crate::semantic::types::{StepAccess, TraversalStep};
 use crate::syntax::parse::unwrapped;
-use crate::types::partial::{BUCKET_ARN, ONE_FIELD, SOME_ARN};
-use crate::types::{StepAccess, TraversalStep};
 use hcl_edit::expr::{Expression, TraversalOperator};
 use smallvec::SmallVec;
 

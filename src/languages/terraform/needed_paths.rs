@@ -9,12 +9,12 @@
 use super::model::{ConstantScope, Module, ModuleFile, ModuleSources, SourceKind, SymbolKind};
 use crate::db::{Derived, Files};
 use crate::id::FileId;
+use crate::semantic::types::partial::{MODULE_GAP, ROOT_GAP};
+use crate::semantic::types::{READING_FUNCTIONS, infer, is_gap};
 use crate::span::Span;
 use crate::syntax::document::Node;
 use crate::syntax::parse::is_call_of;
 use crate::syntax::reach::visit_parts;
-use crate::types::partial::{MODULE_GAP, ROOT_GAP};
-use crate::types::{READING_FUNCTIONS, infer, is_gap};
 use hcl_edit::expr::Expression;
 use std::cell::LazyCell;
 use std::path::{Path, PathBuf};

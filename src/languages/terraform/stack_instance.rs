@@ -11,11 +11,11 @@
 //! `rf` writes no copy. Paths start in the generated directory, and are mapped back to the source to read a file.
 
 use crate::db::{Files, parent};
+use crate::semantic::types::Type;
 use crate::source::absolute;
 use crate::source::path::relative_path;
 use crate::span::Span;
 use crate::text::PathText;
-use crate::types::Type;
 use std::iter::successors;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;

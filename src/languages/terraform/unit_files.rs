@@ -13,8 +13,8 @@ use super::model::{Module, ModuleFile, ModuleGap, Role, is_hidden_code, module_p
 use super::providers::LOCK_FILE;
 use crate::db::{EntryKind, Files, Listing, parent};
 use crate::diagnostic::omission::GapReason;
+use crate::semantic::types::is_gap;
 use crate::source::absolute;
-use crate::types::is_gap;
 use globset::{Glob, GlobBuilder};
 use std::ffi::OsStr;
 use std::path::{Component, Path, PathBuf};

@@ -15,7 +15,7 @@ use super::typing::{ModuleInterface, ValueSite};
 use crate::db::Files;
 use crate::id::DeclarationId;
 use crate::languages::terraform::model::SymbolKind;
-use crate::types::{StepBudget, Type, TypeShape, convert, encode_json, may_equal};
+use crate::semantic::types::{StepBudget, Type, TypeShape, convert, encode_json, may_equal};
 use std::borrow::Cow;
 use std::rc::Rc;
 

@@ -8,8 +8,8 @@
 //! ```
 
 use crate::db::{Files, ParsedFile};
+use crate::semantic::types::{Type, infer_constant};
 use crate::syntax::document::Node;
-use crate::types::{Type, infer_constant};
 use std::path::Path;
 
 /// The `merge_strategy` of an `include` block.

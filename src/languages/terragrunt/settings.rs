@@ -4,8 +4,8 @@ use super::unit::unit_configured_by;
 use crate::db::{Derived, Files, ParsedFile};
 use crate::languages::terraform::deployment::Deployment;
 use crate::languages::terraform::model::VersionFiles;
+use crate::semantic::types::constant_bool;
 use crate::syntax::document::Node;
-use crate::types::constant_bool;
 use crate::version::{MinorRelease, VersionConstraint};
 use std::path::{Path, PathBuf};
 

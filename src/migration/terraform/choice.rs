@@ -21,8 +21,8 @@ use crate::migration::rewriter::{ItemRewriter, ItemRule};
 use crate::migration::setting::BlockSetting;
 use crate::migration::to_attribute::takes_objects;
 use crate::providers::{SchemaMember, flag};
+use crate::semantic::types::{Type, convert};
 use crate::syntax::document::Node;
-use crate::types::{Type, convert};
 use foldhash::HashSet;
 
 /// The edits that a migration makes in the items of a setting.

@@ -13,10 +13,10 @@ use crate::migration::error::{MigrationError, MigrationResult, OrUnusualForm};
 use crate::migration::rewriter::{ItemRewriter, ItemRule};
 use crate::migration::setting::BlockSetting;
 use crate::providers::DefinitionKind;
+use crate::semantic::types::CollectionKind;
 use crate::span::Span;
 use crate::syntax::parse::builtin_call;
 use crate::syntax::reach::visit_parts;
-use crate::types::CollectionKind;
 use std::sync::Arc;
 
 impl<'a> MigrationFixer<'a> {

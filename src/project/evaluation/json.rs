@@ -1,7 +1,7 @@
 //! The output of `rf eval --format json`.
 
 use super::RunResult;
-use crate::types::{ObjectField, Type};
+use crate::semantic::types::{ObjectField, Type};
 use serde::Serialize;
 use serde_json::value::RawValue;
 use serde_json::{Value, json};

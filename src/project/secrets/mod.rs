@@ -9,7 +9,7 @@
 //! | a [confidential](Files::is_confidential) file | all values, unless it is code that users have asked to check |
 //! | a file [outside](is_outside) of the repository | everything, unless it is valid HCL that users have named |
 //!
-//! A value that inference carries to another place has [`Marks::HIDDEN`](crate::types::Marks::HIDDEN).
+//! A value that inference carries to another place has [`Marks::HIDDEN`](crate::semantic::types::Marks::HIDDEN).
 
 mod configuration;
 mod literals;

@@ -1,8 +1,8 @@
 //! The spans of the parts of a value, so that a diagnostic can point to the part that is wrong.
 
 use super::into_string;
-use crate::eval::{Constant, evaluate};
 use crate::schema::types::fit::Step;
+use crate::semantic::eval::{Constant, evaluate};
 use crate::span::Span;
 use crate::syntax::document::ValueRef;
 use crate::syntax::json;

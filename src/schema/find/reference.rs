@@ -9,9 +9,9 @@
 //! # rf-lint: schema(service.schema.hcl)
 //! ```
 
-use crate::eval::Value;
 use crate::schema::evaluate::value_of;
 use crate::schema::recover;
+use crate::semantic::eval::Value;
 use crate::span::{Name, Span};
 use crate::syntax::directives::{self, CommentPosition, MARK};
 use crate::syntax::document::json::properties;

@@ -2,10 +2,10 @@
 
 use super::SchemaLoader;
 use super::settings::SchemaSettings;
-use crate::eval::Number;
 use crate::messages::invalid_schema;
 use crate::schema::rules::Located;
 use crate::schema::types::Type;
+use crate::semantic::eval::Number;
 use crate::text::counted;
 
 /// The values of `min` and `max`.

@@ -11,16 +11,16 @@ use super::SchemaLoader;
 use super::expression_text::ExpressionText;
 use super::settings::ParsedSchemaFile;
 use crate::diagnostic::Diagnostic;
-use crate::eval::{Constant, Value, evaluate_with};
 use crate::messages::invalid_schema;
 use crate::schema::meta_schema::LANGUAGE;
 use crate::schema::rules::Validation;
 use crate::schema::types::Type;
+use crate::semantic::eval::{Constant, Value, evaluate_with};
+use crate::semantic::types::{FunctionSignature, STANDARD_FUNCTIONS};
 use crate::span::Span;
 use crate::syntax::document::Block;
 use crate::syntax::parse::qualified_function_name;
 use crate::syntax::reach::visit_parts;
-use crate::types::{FunctionSignature, STANDARD_FUNCTIONS};
 use hcl_edit::Span as _;
 use hcl_edit::expr::{BinaryOperator, Expression, UnaryOperator};
 

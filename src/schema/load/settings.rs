@@ -5,12 +5,12 @@
 
 use super::Draft;
 use super::expression_text::ExpressionText;
-use crate::eval::{Number, Value};
 use crate::schema::BodyId;
 use crate::schema::evaluate::{into_string, value_of, value_of_setting};
 use crate::schema::match_body::{self, BodyContents};
 use crate::schema::meta_schema::LANGUAGE;
 use crate::schema::rules::{Located, Origin};
+use crate::semantic::eval::{Number, Value};
 use crate::span::Span;
 use crate::syntax::document::{Attribute, BodyRef, Document};
 use crate::syntax::lexer::lex;

@@ -16,9 +16,9 @@ use super::{DeprecatedItem, EquivalentAttribute, ValueConversion};
 use crate::diagnostic::edit::{Edit, Fix, are_disjoint};
 use crate::diagnostic::refusal::{OrRefusal, Refusal, refuse_if};
 use crate::schema::removal::{is_set_again, removal};
+use crate::semantic::types::constant_bool;
 use crate::source::text::{indent_at, line_break};
 use crate::syntax::document::Node;
-use crate::types::constant_bool;
 
 impl DeprecatedItem<'_> {
     /// Returns the fix that writes the `replacement` of the item, or the reason why there is none.

@@ -1,8 +1,8 @@
-//! Conversion of constants to the types of a schema, by the rules of `crate::types`.
+//! Conversion of constants to the types of a schema, by the rules of `crate::semantic::types`.
 
 use super::{Field, Type};
-use crate::eval::Value;
-use crate::types::{self, CollectionKind, PathKey, convert};
+use crate::semantic::eval::Value;
+use crate::semantic::types::{self, CollectionKind, PathKey, convert};
 use std::sync::Arc;
 
 /// Mismatch between a part of a value and its type.

@@ -1,5 +1,5 @@
 use super::*;
-use crate::eval::{Constant, Value, evaluate};
+use crate::semantic::eval::{Constant, Value, evaluate};
 use crate::syntax::parse::expression;
 
 fn read(text: &str) -> Result<Type, Box<Diagnostic>> {
@@ -111,7 +111,10 @@ fn elements_of_sets_are_sorted() {
         assert_eq!(set, set_type.fit(constant(ordered)).unwrap(), "{items}");
 
         let Value::List(_, elements) = set else { panic!("{items} is not a list") };
-        assert_eq!(crate::types::Type::from(&Value::Tuple(elements)), (&constant(ordered)).into());
+        assert_eq!(
+            crate::semantic::types::Type::from(&Value::Tuple(elements)),
+            (&constant(ordered)).into()
+        );
     }
 }
 

@@ -3,7 +3,6 @@
 use super::notes::UndecidedRules;
 use super::{SchemaRole, SchemaValidator};
 use crate::diagnostic::Diagnostic;
-use crate::eval::Value;
 use crate::messages::{invalid_schema, wrong_type};
 use crate::schema::evaluate::{place, type_of, value_of, value_of_setting};
 use crate::schema::misspellings::{bare_words, dropped_key};
@@ -11,9 +10,10 @@ use crate::schema::rules::AttributeRules;
 use crate::schema::types::Type;
 use crate::schema::types::fit::Misfit;
 use crate::schema::{Attribute as AttributeSchema, ExampleSyntax};
+use crate::semantic::eval::Value;
+use crate::semantic::types::{self, convert, misspelled_attributes};
 use crate::span::Span;
 use crate::syntax::document::{Attribute, ValueRef};
-use crate::types::{self, convert, misspelled_attributes};
 
 /// Attribute whose value is checked.
 pub(super) struct CheckedAttribute<'a> {

@@ -3,12 +3,15 @@
 use super::SchemaValidator;
 use super::attribute::CheckedAttribute;
 use crate::diagnostic::Diagnostic;
-use crate::eval::{Constant, EvalError, Number, Value, evaluate_with};
 use crate::messages::out_of_bounds::{self, BrokenLimit};
 use crate::messages::value_not_permitted::{self, AcceptedValues};
 use crate::messages::{failed_validation, pattern_mismatch};
 use crate::schema::evaluate::into_string;
 use crate::schema::rules::{AttributeRules, Validation};
+use crate::semantic::eval::{Constant, EvalError, Number, Value, evaluate_with};
+use crate::semantic::types::{
+    Certainty, InferredValue, STANDARD_FUNCTIONS, StepBudget, ValidationScope, infer,
+};
 use crate::span::Span;
 use crate::suggest::similar_name;
 use crate::syntax::document::ValueRef;
@@ -16,9 +19,6 @@ use crate::syntax::json::JsonString;
 use crate::syntax::literal::trimmed;
 use crate::syntax::token::TokenKind;
 use crate::text::spelled;
-use crate::types::{
-    Certainty, InferredValue, STANDARD_FUNCTIONS, StepBudget, ValidationScope, infer,
-};
 use std::rc::Rc;
 
 impl SchemaValidator<'_, '_> {

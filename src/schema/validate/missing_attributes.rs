@@ -2,9 +2,9 @@
 
 use super::SchemaValidator;
 use crate::diagnostic::edit::{Edit, Fix};
-use crate::eval::Value;
 use crate::messages::missing_attribute;
 use crate::schema::Attribute as AttributeSchema;
+use crate::semantic::eval::Value;
 use crate::source::text::line_break;
 use crate::span::Span;
 use crate::syntax::document::{BodyRef, Document};

@@ -2,6 +2,7 @@
 
 use super::{Completion, Completions, is_word_char};
 use crate::schema::types::Type as SchemaType;
+use crate::semantic::types::Type;
 use crate::server::cursor_context::{CursorContext, GroupKind, OpenGroup};
 use crate::server::expected_type::type_of_current_element;
 use crate::server::hover::abridged;
@@ -10,7 +11,6 @@ use crate::server::syntax::DocumentSyntax;
 use crate::sort;
 use crate::syntax::escape::in_quotes;
 use crate::syntax::token::TokenKind;
-use crate::types::Type;
 use gen_lsp_types::CompletionItemKind;
 use hcl_edit::Ident;
 use std::collections::BTreeSet;

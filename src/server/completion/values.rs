@@ -5,11 +5,11 @@ use crate::languages::interface::editor::CursorArgument;
 use crate::schema::bundle::literal;
 use crate::schema::types::Type;
 use crate::schema::{Attribute, Item, Value};
+use crate::semantic::types::FunctionSignature;
 use crate::server::cursor_context::{CursorContext, GroupKind};
 use crate::server::loops::LoopScopes;
 use crate::server::signatures::innermost_call;
 use crate::sort;
-use crate::types::FunctionSignature;
 use gen_lsp_types::CompletionItemKind;
 
 /// Returns the completions in the value of `attribute`. `word_start` is the offset of the word before the cursor.

@@ -12,10 +12,11 @@
 
 use super::{HoverText, abridged, code_block, type_name};
 use crate::diagnostic::HIDDEN;
-use crate::eval;
 use crate::languages::interface::symbols::Symbol;
 use crate::project::FileOccurrences;
 use crate::schema::evaluate::value_of;
+use crate::semantic::eval;
+use crate::semantic::types::Type;
 use crate::server::cursor_context::CursorContext;
 use crate::server::session::DocumentContext;
 use crate::server::syntax::DocumentSyntax;
@@ -23,7 +24,6 @@ use crate::span::Span;
 use crate::syntax::document::ValueRef;
 use crate::syntax::literal::span_of;
 use crate::syntax::token::Token;
-use crate::types::Type;
 
 /// Returns the definition of the symbol at the cursor, with its type, default and description.
 pub(super) fn describe_symbol(

@@ -10,8 +10,8 @@
 use super::AttributeValues;
 use crate::providers::{SchemaMember, flag};
 use crate::schema::{BodyId, Labels, Schema};
+use crate::semantic::types::{CollectionKind, ObjectField, Type, convert};
 use crate::syntax::document::Node;
-use crate::types::{CollectionKind, ObjectField, Type, convert};
 use std::borrow::Cow;
 
 /// Maximum depth of nested blocks whose values are known.

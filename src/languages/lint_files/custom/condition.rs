@@ -14,14 +14,14 @@ use crate::diagnostic::Diagnostic;
 use crate::diagnostic::omission::UndecidedCondition;
 use crate::diagnostic::verdict::Verdict;
 use crate::messages::{unknown_function, unknown_symbol, wrong_type};
+use crate::semantic::types::{
+    Certainty, CollectionKind, FunctionTable, InferenceScope, InferredValue, Marks, ResolvedSymbol,
+    StepAccess, StepBudget, Type, TypeProblem, ValueReference, convert, infer, infer_tree,
+};
 use crate::span::{Name, Span};
 use crate::syntax::document::{Node, ValueTree};
 use crate::syntax::parse::builtin_name;
 use crate::syntax::reach::visit_parts;
-use crate::types::{
-    Certainty, CollectionKind, FunctionTable, InferenceScope, InferredValue, Marks, ResolvedSymbol,
-    StepAccess, StepBudget, Type, TypeProblem, ValueReference, convert, infer, infer_tree,
-};
 use hcl_edit::expr::{Expression, FuncCall, TraversalOperator};
 use std::rc::Rc;
 

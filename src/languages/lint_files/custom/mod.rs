@@ -25,9 +25,9 @@ use crate::diagnostic::omission::{OmissionKind, Omissions, UncheckedValues, Unde
 use crate::diagnostic::verdict::Verdict;
 use crate::diagnostic::{Diagnostic, Level};
 use crate::id::FileId;
+use crate::semantic::types::{NoScope, StepBudget, Type, infer_attribute};
 use crate::span::Span;
 use crate::syntax::document::{BodyItems, Node};
-use crate::types::{NoScope, StepBudget, Type, infer_attribute};
 use condition::Violation;
 use pattern::part_matches;
 use std::rc::Rc;

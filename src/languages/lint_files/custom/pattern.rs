@@ -8,10 +8,10 @@
 
 use crate::providers::{DefinitionKind, corrected_name};
 use crate::schema::{BodyId, Item, Labels, Schema};
+use crate::semantic::types::may_equal;
 use crate::span::{Name, Span};
 use crate::suggest::similar_name;
 use crate::syntax::document::Node;
-use crate::types::may_equal;
 use std::borrow::Cow;
 use std::{fmt, iter};
 

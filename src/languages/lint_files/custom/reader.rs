@@ -2,12 +2,12 @@
 
 use super::{BlockCondition, BlockPattern};
 use crate::diagnostic::Diagnostic;
-use crate::eval::{Constant, Value, evaluate};
 use crate::messages::invalid_value;
+use crate::semantic::eval::{Constant, Value, evaluate};
+use crate::semantic::types::{STANDARD_FUNCTIONS, infer_constant};
 use crate::source::file_types;
 use crate::syntax::document::Node;
 use crate::text::listed;
-use crate::types::{STANDARD_FUNCTIONS, infer_constant};
 
 /// The reader of the blocks of a `*.lint.hcl` file, with the errors found so far.
 pub(crate) struct LintFileReader {

@@ -7,8 +7,8 @@ use super::{
 };
 use crate::languages::lint_files::custom::{BlockCondition, LintFileReader};
 use crate::messages::invalid_label;
+use crate::semantic::types::{Type, constant_bool, convert, infer_constant};
 use crate::syntax::document::Node;
-use crate::types::{Type, constant_bool, convert, infer_constant};
 use crate::version::Version;
 use foldhash::{HashMap, HashSet};
 use hcl_edit::Ident;

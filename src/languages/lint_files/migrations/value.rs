@@ -3,14 +3,14 @@
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, apply};
 use crate::messages::unknown_symbol;
+use crate::semantic::types::{
+    Certainty, FunctionTable, InferenceScope, ResolvedSymbol, STANDARD_FUNCTIONS, Type,
+    TypeProblem, ValueReference, infer, infer_tree,
+};
 use crate::span::Span;
 use crate::syntax::document::{Node, ValueTree};
 use crate::syntax::reach::visit_parts;
 use crate::syntax::selections::selections;
-use crate::types::{
-    Certainty, FunctionTable, InferenceScope, ResolvedSymbol, STANDARD_FUNCTIONS, Type,
-    TypeProblem, ValueReference, infer, infer_tree,
-};
 use hcl_edit::Span as _;
 use hcl_edit::expr::{Conditional, Expression, UnaryOperator};
 

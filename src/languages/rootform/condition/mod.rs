@@ -4,8 +4,8 @@
 #[cfg(test)]
 mod tests;
 
-pub use crate::condition::{
+pub use crate::semantic::condition::{
     Booleans, Integers, Observation, Part, Strings, Subject, Term, Values, Verdict, constant,
     implies, review, same, spelling, verdict,
 };
-pub(crate) use crate::condition::{Cases, is_independent};
+pub(crate) use crate::semantic::condition::{Cases, is_independent};

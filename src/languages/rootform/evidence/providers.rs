@@ -2,7 +2,6 @@
 
 use crate::db::{Files, parent};
 use crate::diagnostic::omission::SchemaLimit;
-use crate::eval::Value;
 use crate::languages::rootform::grammar::{STRUCTURE, Structure};
 use crate::languages::rootform::value::{constraint_fault, provider_fault};
 use crate::providers::{
@@ -11,6 +10,7 @@ use crate::providers::{
 };
 use crate::schema::evaluate::value_of;
 use crate::schema::{BodyId, match_body};
+use crate::semantic::eval::Value;
 use crate::syntax::document::{Block, Document, Item};
 use crate::version::VersionConstraint;
 use std::path::Path;

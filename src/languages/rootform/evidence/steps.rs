@@ -2,7 +2,7 @@
 
 use super::ScalarType;
 use crate::providers::{MemberLeaf, SchemaMember, flag, is_misspelled};
-use crate::types::{CollectionKind, ObjectField, Type, TypeShape};
+use crate::semantic::types::{CollectionKind, ObjectField, Type, TypeShape};
 use std::ops::Range;
 
 /// Returns the value at a path such as `a[0].b`. A dynamic value accepts any further steps.

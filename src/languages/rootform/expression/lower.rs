@@ -1,7 +1,7 @@
 //! Conversion of hcl-edit expressions to [`Expr`]. The content of unsupported forms is not kept.
 
 use super::{Binary, Call, Expr, Form, Kind, Name, Operator, Step, StepKind, Traversal};
-use crate::eval::static_string;
+use crate::semantic::eval::static_string;
 use crate::span::Span;
 use crate::syntax::lexer::lex;
 use crate::syntax::literal::{decimal, unescape};

@@ -11,8 +11,10 @@ mod size;
 #[cfg(test)]
 mod tests;
 
-pub use crate::condition::expr::{Binary, Call, Expr, Kind, Operator, Step, StepKind, Traversal};
-pub use crate::condition::form::Form;
+pub use crate::semantic::condition::expr::{
+    Binary, Call, Expr, Kind, Operator, Step, StepKind, Traversal,
+};
+pub use crate::semantic::condition::form::Form;
 pub use crate::span::Name;
 pub use crate::syntax::literal::{quoted, unescape};
 pub use input::{ParsedExpr, parse_json, parse_native};

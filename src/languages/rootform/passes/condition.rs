@@ -2,7 +2,6 @@
 //! Shared by the lints about conditions.
 
 use super::{Source, removal};
-use crate::condition::ConditionText;
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Fix, Safety};
 use crate::languages::rootform::condition::{Observation, Part, Term, is_independent, review};
@@ -10,6 +9,7 @@ use crate::languages::rootform::expression::{Binary, Expr, Kind, ParsedExpr};
 use crate::languages::rootform::model::{Field, File};
 use crate::languages::rootform::typing::MAX_BYTES;
 use crate::schema::removal::removal as without_item;
+use crate::semantic::condition::ConditionText;
 use crate::span::Span;
 use smallvec::{SmallVec, smallvec};
 use std::cell::OnceCell;

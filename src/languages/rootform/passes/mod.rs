@@ -7,7 +7,7 @@ mod explanation;
 mod one_line;
 pub mod removal;
 
-pub use crate::condition::quote;
+pub use crate::semantic::condition::quote;
 pub use condition::{Condition, ConditionKind, Conditions};
 pub use explanation::without_comment;
 

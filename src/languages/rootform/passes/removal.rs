@@ -1,8 +1,8 @@
 //! Edits that remove parts of a source and keep the comments.
 
-use crate::condition::comments::{self, comments_in};
 use crate::diagnostic::edit::{Edit, Safety};
 use crate::schema::removal::is_set_again;
+use crate::semantic::condition::comments::{self, comments_in};
 use crate::source::text::strip_bom;
 use crate::span::Span;
 use crate::syntax::document::Document;

@@ -3,8 +3,8 @@
 use super::Report;
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, Fix};
-use crate::eval::{self, Constant, NotConstant, StaticFault, Value};
 use crate::messages::invalid_value::{self, not_constant};
+use crate::semantic::eval::{self, Constant, NotConstant, StaticFault, Value};
 use crate::span::Span;
 use crate::syntax::escape::in_quotes;
 use crate::syntax::lexer::lex;

@@ -13,10 +13,10 @@ use crate::languages::terraform::grammar::{find_non_constant, is_backend_setting
 use crate::languages::terraform::model::Module;
 use crate::languages::terraform::tool::Toolchain;
 use crate::languages::terraform::tool::deprecations::deprecating_release;
+use crate::semantic::types::{Type, infer_constant};
 use crate::source::file_types::{FileType, is_backend_file};
 use crate::span::Span;
 use crate::syntax::document::{Document, Node};
-use crate::types::{Type, infer_constant};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 

@@ -10,10 +10,10 @@ use crate::languages::terraform::model::{
     Declaration, Module, ModuleFile, ModuleReferences, ModuleSources, callers,
 };
 use crate::languages::terraform::pass::{ModuleAnalysis, ModuleQueries};
+use crate::semantic::types::{Marks, Type};
 use crate::span::Span;
 use crate::syntax::fingerprint::Fingerprint;
 use crate::syntax::reach::{null_test, visit_parts};
-use crate::types::{Marks, Type};
 use foldhash::{HashMap, HashSet};
 use hcl_edit::expr::Expression;
 use std::cell::{OnceCell, RefCell};

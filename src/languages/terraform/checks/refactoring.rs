@@ -7,8 +7,8 @@ use crate::languages::terraform::address::{
 };
 use crate::languages::terraform::model::{Declaration, Module};
 use crate::messages::invalid_address;
+use crate::semantic::types::Marks;
 use crate::syntax::document::Node;
-use crate::types::Marks;
 use foldhash::HashMap;
 use std::iter::successors;
 use std::sync::Arc;

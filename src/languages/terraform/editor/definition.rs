@@ -13,8 +13,8 @@ use crate::languages::terraform::model::{
     SymbolKind, module_paths,
 };
 use crate::languages::terraform::needed_paths::{PathUsage, read_path};
+use crate::semantic::types::READING_FUNCTIONS;
 use crate::span::Span;
-use crate::types::READING_FUNCTIONS;
 use std::path::{Path, PathBuf};
 
 pub(super) fn find_definition(cursor: &EditorCursor<'_>) -> Option<EditorTarget> {

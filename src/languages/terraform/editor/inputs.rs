@@ -1,15 +1,15 @@
 //! Describes the variables of a module as attributes of a schema, so that editors can offer them.
 
 use crate::db::Files;
-use crate::eval;
 use crate::languages::terraform::identifiers::plain_reference;
 use crate::languages::terraform::model::{Declaration, Module, ModuleSources, SymbolKind};
 use crate::schema::rules::{AttributeRules, Located};
 use crate::schema::{self, Attribute, Value};
+use crate::semantic::eval;
+use crate::semantic::types::{constant_bool, declared_type, infer_constant};
 use crate::syntax::document::Node;
 use crate::syntax::parse::{builtin_call, expression, unwrapped};
 use crate::text::shorten;
-use crate::types::{constant_bool, declared_type, infer_constant};
 use std::path::Path;
 
 /// Returns the variables of the module in `directory`, as the attributes that set them.

@@ -36,8 +36,8 @@ use crate::languages::interface::editor::{
 };
 use crate::schema::Item;
 use crate::schema::types::Field;
+use crate::semantic::types::{FunctionTable, ObjectField, Type};
 use crate::span::Span;
-use crate::types::{FunctionTable, ObjectField, Type};
 use foldhash::HashMap;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;

@@ -7,8 +7,8 @@ use crate::languages::interface::editor::EditorCursor;
 use crate::languages::terraform::model::{Module, SymbolKind};
 use crate::languages::terraform::test_run::directory_of_run;
 use crate::languages::terraform::typing::{self, ModulePosition};
+use crate::semantic::types::{ObjectField, Type};
 use crate::syntax::document::Node;
-use crate::types::{ObjectField, Type};
 use std::sync::Arc;
 
 /// Returns the type of `source`. For the start of an address, such as `output`, it has the names that can follow.

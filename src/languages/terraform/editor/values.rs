@@ -11,12 +11,12 @@ use crate::languages::terraform::model::{
 };
 use crate::languages::terraform::nested_blocks::attributes_in;
 use crate::languages::terraform::typing::Typing;
+use crate::semantic::types::Type;
 use crate::sort;
 use crate::span::Span;
 use crate::syntax::document::{Node, ValueRef};
 use crate::syntax::token::TokenKind;
 use crate::text::counted;
-use crate::types::Type;
 
 /// Returns a Markdown list of the values of the symbol or the argument whose name is at the cursor.
 pub(super) fn hover(cursor: &EditorCursor<'_>) -> Option<(String, Span)> {

@@ -6,7 +6,7 @@ use super::{EvaluationPurpose, ScenarioValues};
 use crate::db::{Derived, Files};
 use crate::languages::terraform::model::{Module, ModuleSources};
 use crate::languages::terraform::typing::Typing;
-use crate::types::Type;
+use crate::semantic::types::Type;
 use std::path::Path;
 
 /// The values of all expressions of a module, evaluated with [`EvaluationPurpose::Answer`].

@@ -8,8 +8,8 @@ use crate::languages::terraform::typing::Typing;
 use crate::languages::terraform::typing::bodies::MAX_DEPTH;
 use crate::languages::terraform::typing::evaluator::BlockEvaluator;
 use crate::providers::SchemaMember;
+use crate::semantic::types::{ObjectField, Type, convert};
 use crate::syntax::document::{DynamicNode, Node};
-use crate::types::{ObjectField, Type, convert};
 use std::collections::BTreeMap;
 
 /// The items of a resource that are for Terraform, and not for the provider.

@@ -29,11 +29,11 @@ use crate::languages::terraform::test_run::TestRun;
 use crate::languages::terraform::typing::Typing;
 use crate::languages::terraform::typing::evaluator::BlockEvaluator;
 use crate::messages::{failed_validation, invalid_call, invalid_index, missing_instance};
-use crate::syntax::document::{Node, ValueTree};
-use crate::syntax::parse::{calls_any, unwrapped};
-use crate::types::{
+use crate::semantic::types::{
     Certainty, InferredValue, Marks, StepBudget, Type, TypeProblem, UnknownCause, convert, infer,
 };
+use crate::syntax::document::{Node, ValueTree};
+use crate::syntax::parse::{calls_any, unwrapped};
 use hcl_edit::expr::{BinaryOp, Expression};
 use std::rc::Rc;
 use std::sync::Arc;

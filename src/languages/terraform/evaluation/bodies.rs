@@ -10,8 +10,8 @@ use crate::languages::terraform::typing::remote_state::check_remote_state;
 use crate::languages::terraform::typing::repetition::check_collection;
 use crate::languages::terraform::typing::template_source::check_template_source;
 use crate::messages::failed_validation;
+use crate::semantic::types::{Certainty, Type, infer_constant};
 use crate::syntax::document::{DynamicNode, Node};
-use crate::types::{Certainty, Type, infer_constant};
 use std::rc::Rc;
 
 /// Evaluates the arguments and the preconditions of one instance of a resource. Provisioners and

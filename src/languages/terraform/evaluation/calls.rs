@@ -24,9 +24,9 @@ use crate::languages::terraform::model::Declaration;
 use crate::languages::terraform::typing::calls::check_arguments;
 use crate::languages::terraform::typing::directories::value_for_callee;
 use crate::languages::terraform::typing::inputs::GivenValue;
+use crate::semantic::types::{Marks, Type, TypeShape};
 use crate::syntax::document::Node;
 use crate::syntax::fingerprint::Fingerprint;
-use crate::types::{Marks, Type, TypeShape};
 use std::path::PathBuf;
 use std::sync::Arc;
 

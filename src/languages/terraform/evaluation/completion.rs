@@ -6,7 +6,7 @@
 //! }
 //! ```
 
-use crate::types::{CollectionKind, Marks, Type, convert};
+use crate::semantic::types::{CollectionKind, Marks, Type, convert};
 
 /// The order that is assumed for a set of nested blocks. The real order depends on what the provider fills in.
 #[derive(Clone, Copy, PartialEq, Eq)]

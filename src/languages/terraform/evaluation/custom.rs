@@ -30,9 +30,9 @@ use crate::languages::terraform::reporter::{FindingOrigin, ModuleReporter, Value
 use crate::languages::terraform::typing::Typing;
 use crate::languages::terraform::typing::custom::CustomLintSubject;
 use crate::languages::terraform::typing::evaluator::BlockEvaluator;
+use crate::semantic::types::{ObjectField, Type, common_type};
 use crate::span::Span;
 use crate::syntax::document::Node;
-use crate::types::{ObjectField, Type, common_type};
 use foldhash::HashMap;
 use std::cell::Cell;
 

@@ -1,9 +1,9 @@
 //! The recorded values of the expressions in one declaration, for each of its instances in a scenario.
 
 use crate::id::{FileId, ScenarioId};
+use crate::semantic::types::{Type, common_type};
 use crate::sort;
 use crate::span::Span;
-use crate::types::{Type, common_type};
 use std::sync::OnceLock;
 
 /// The values in a declaration in one scenario. They also hold in the following scenarios, until the

@@ -28,8 +28,8 @@ use crate::languages::terraform::model::{Declaration, SymbolKind};
 use crate::languages::terraform::typing::bodies::{OutputValue, infer_output_value};
 use crate::languages::terraform::typing::body_rules::check_body_rules;
 use crate::languages::terraform::typing::evaluator::BlockEvaluator;
+use crate::semantic::types::{Marks, Type};
 use crate::syntax::document::Node;
-use crate::types::{Marks, Type};
 
 /// The steps of the budget for an instance, besides the steps for its expressions.
 const STEPS_PER_INSTANCE: usize = 8;

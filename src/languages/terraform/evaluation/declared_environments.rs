@@ -22,8 +22,8 @@ use crate::languages::terraform::typing::ValueSite;
 use crate::languages::terraform::typing::evaluator::item_named;
 use crate::languages::terraform::typing::inputs::GivenValue;
 use crate::messages::invalid_value;
+use crate::semantic::types::{Type, infer_constant};
 use crate::source::file_types::FileType;
-use crate::types::{Type, infer_constant};
 use std::sync::Arc;
 
 impl ValueReader<'_> {

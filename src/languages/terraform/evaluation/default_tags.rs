@@ -18,8 +18,8 @@ use crate::languages::terraform::model::{
 };
 use crate::languages::terraform::typing::Typing;
 use crate::languages::terraform::typing::evaluator::{BlockEvaluator, item_named};
+use crate::semantic::types::Type;
 use crate::syntax::document::Node;
-use crate::types::Type;
 use std::collections::BTreeMap;
 use std::path::Path;
 

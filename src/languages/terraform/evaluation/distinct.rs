@@ -3,8 +3,8 @@
 use super::scenario::Scenario;
 use crate::db::Files;
 use crate::diagnostic::run_names::RunNames;
-use crate::eval::Number;
-use crate::types::Type;
+use crate::semantic::eval::Number;
+use crate::semantic::types::Type;
 use foldhash::HashMap;
 use foldhash::fast::FixedState;
 use smallvec::SmallVec;

@@ -19,7 +19,7 @@ use crate::languages::terraform::environments::origin::EnvironmentOrigin;
 use crate::languages::terraform::model::{Declaration, ModuleSources};
 use crate::languages::terraform::typing::Typing;
 use crate::languages::terraform::typing::facts::ModuleFacts;
-use crate::types::{CauseTable, Type, UnknownCause};
+use crate::semantic::types::{CauseTable, Type, UnknownCause};
 use std::cell::LazyCell;
 use std::path::PathBuf;
 

@@ -4,8 +4,8 @@ use crate::id::FileId;
 use crate::languages::terraform::typing::context::Occasions;
 use crate::languages::terraform::typing::walk::{ModuleWalk, WalkEvent};
 use crate::messages::{deprecated_attribute, deprecated_block};
+use crate::semantic::types::{Certainty, Type, TypeProblem};
 use crate::span::Span;
-use crate::types::{Certainty, Type, TypeProblem};
 use std::path::PathBuf;
 
 /// A walk that records no values, and only keeps the problems that make the expression fail.

@@ -18,7 +18,7 @@ use super::visit::DeclarationVisit;
 use crate::languages::terraform::model::ModuleFile;
 use crate::languages::terraform::reporter::ValueFinding;
 use crate::languages::terraform::typing::bodies::ImportedInstance;
-use crate::types::Type;
+use crate::semantic::types::Type;
 
 impl Planner<'_> {
     /// Checks the imports into the declaration of a `visit`, which has these `instances` in the scenario.

@@ -5,8 +5,8 @@ use crate::languages::terraform::model::Repetition;
 use crate::languages::terraform::typing::context::ValueContext;
 use crate::languages::terraform::typing::evaluator::{BlockEvaluator, item_named};
 use crate::languages::terraform::typing::repetition::{check_count, check_for_each};
+use crate::semantic::types::{CollectionKind, Marks, ObjectField, Type, convert};
 use crate::syntax::document::Node;
-use crate::types::{CollectionKind, Marks, ObjectField, Type, convert};
 use std::iter::repeat;
 
 /// Whether a declaration has any instance in a scenario.

@@ -7,7 +7,7 @@ use crate::db::Files;
 use crate::id::DeclarationId;
 use crate::languages::terraform::model::Declaration;
 use crate::languages::terraform::typing::Typing;
-use crate::types::Type;
+use crate::semantic::types::Type;
 use foldhash::HashMap;
 use std::collections::BTreeSet;
 use std::path::PathBuf;

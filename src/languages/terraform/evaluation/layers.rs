@@ -6,8 +6,8 @@ use crate::languages::terraform::analyzer::secrets_in_shared_file;
 use crate::languages::terraform::model::Declaration;
 use crate::languages::terraform::typing::ModuleInterface;
 use crate::languages::terraform::typing::inputs::GivenValue;
+use crate::semantic::types::Type;
 use crate::sort;
-use crate::types::Type;
 use std::path::PathBuf;
 use std::sync::Arc;
 

@@ -16,8 +16,8 @@ use crate::languages::terraform::address::ObjectAddress;
 use crate::languages::terraform::model::{Declaration, ModuleSources, SymbolKind};
 use crate::languages::terraform::test_run::TestRun;
 use crate::languages::terraform::typing::Typing;
+use crate::semantic::types::Type;
 use crate::syntax::document::Node;
-use crate::types::Type;
 
 /// The mocks and overrides that apply to one `run` block.
 pub(super) struct RunMocks<'a> {

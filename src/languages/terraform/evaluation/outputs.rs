@@ -26,7 +26,7 @@ use crate::languages::terraform::overlay::FileOverlay;
 use crate::languages::terraform::typing::block_references::{call_instance, unknown_instances};
 use crate::languages::terraform::typing::directories::value_for_caller;
 use crate::languages::terraform::typing::{ModuleInterface, Typing};
-use crate::types::{Marks, ObjectField, Type};
+use crate::semantic::types::{Marks, ObjectField, Type};
 use std::collections::BTreeSet;
 use std::iter::repeat;
 use std::rc::Rc;

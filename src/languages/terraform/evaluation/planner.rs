@@ -37,7 +37,7 @@ use crate::languages::terraform::typing::bodies::ImportedInstance;
 use crate::languages::terraform::typing::cycles::DependencyEdge;
 use crate::languages::terraform::typing::evaluator::BlockEvaluator;
 use crate::languages::terraform::typing::facts::{ModuleFacts, ModuleValues};
-use crate::types::{StepBudget, Type};
+use crate::semantic::types::{StepBudget, Type};
 use foldhash::HashMap;
 use std::cell::OnceCell;
 use std::mem;

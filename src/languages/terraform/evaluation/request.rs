@@ -5,8 +5,8 @@ use crate::languages::terraform::environments::declared::{
     DeclaredEnvironment, find_all_file_users,
 };
 use crate::languages::terraform::typing::ModuleInterface;
+use crate::semantic::types::Marks;
 use crate::source::file_types::FileType;
-use crate::types::Marks;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 

@@ -8,7 +8,7 @@ use crate::languages::terraform::environments::declared::DeclaredEnvironment;
 use crate::languages::terraform::overlay::FileOverlay;
 use crate::languages::terraform::stack_instance::StackInstance;
 use crate::languages::terraform::typing::inputs::GivenValue;
-use crate::types::Marks;
+use crate::semantic::types::Marks;
 use std::path::PathBuf;
 use std::sync::Arc;
 

@@ -8,7 +8,7 @@ use crate::languages::terraform::model::{ModuleSources, Role, SymbolKind};
 use crate::languages::terraform::test_run::{TestRun, variable_file_may_set};
 use crate::languages::terraform::typing::inputs::GivenValue;
 use crate::languages::terraform::typing::{Typing, ValueSite};
-use crate::types::StepBudget;
+use crate::semantic::types::StepBudget;
 use foldhash::HashSet;
 use std::rc::Rc;
 

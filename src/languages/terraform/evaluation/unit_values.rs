@@ -7,7 +7,7 @@ use crate::languages::terraform::analyzer::SecretNames;
 use crate::languages::terraform::deployment::{InputsObject, UnitValues};
 use crate::languages::terraform::environments::declared::ValueSource;
 use crate::languages::terraform::model::{Module, Reference, Symbol, SymbolKind};
-use crate::types::{CauseTable, Type, TypeShape, infer_constant};
+use crate::semantic::types::{CauseTable, Type, TypeShape, infer_constant};
 use foldhash::HashMap;
 use std::path::Path;
 

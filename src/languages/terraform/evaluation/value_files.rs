@@ -20,10 +20,10 @@ use crate::languages::terraform::model::{Role, SymbolKind, missing_generated_fil
 use crate::languages::terraform::typing::Typing;
 use crate::languages::terraform::typing::inputs::{GivenValue, MistakePlacement, VariableFile};
 use crate::messages::invalid_value;
+use crate::semantic::types::StepBudget;
 use crate::source::is_outside;
 use crate::source::path::is_same_path;
 use crate::syntax::document::{Document, Node};
-use crate::types::StepBudget;
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::rc::Rc;

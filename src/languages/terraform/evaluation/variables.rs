@@ -23,7 +23,7 @@ use crate::languages::terraform::typing::ModuleInterface;
 use crate::languages::terraform::typing::input::VariableInput;
 use crate::languages::terraform::typing::inputs::GivenValue;
 use crate::languages::terraform::typing::variables::DefaultValue;
-use crate::types::{Marks, Type};
+use crate::semantic::types::{Marks, Type};
 
 /// The value of a variable in a scenario.
 struct ResolvedValue {

@@ -11,12 +11,12 @@ use crate::id::FileId;
 use crate::languages::terraform::identifiers::plain_reference;
 use crate::languages::terraform::pass::ModuleContext;
 use crate::languages::terraform::typing::OLDER_FUNCTIONS;
-use crate::span::Span;
-use crate::syntax::document::ValueTree;
-use crate::types::{
+use crate::semantic::types::{
     Certainty, FunctionTable, InferenceScope, ResolvedSymbol, StepBudget, Type, TypeProblem,
     TypeShape, ValueReference, infer,
 };
+use crate::span::Span;
+use crate::syntax::document::ValueTree;
 use hcl_edit::expr::Expression;
 use std::rc::Rc;
 

@@ -9,10 +9,10 @@ use crate::messages::{
 };
 use crate::schema::built_in::VisitedBody;
 use crate::schema::match_body::{BodyContents, Fault};
+use crate::semantic::types::infer_constant;
 use crate::suggest::similar_name;
 use crate::syntax::document::{Block, BodyItems, BodyRef, Item, Node};
 use crate::syntax::duplicates::for_each_twice;
-use crate::types::infer_constant;
 
 /// The provisioners that Terraform 0.15 has removed.
 const REMOVED_PROVISIONERS: [&str; 4] = ["chef", "habitat", "puppet", "salt-masterless"];

@@ -5,8 +5,8 @@
 
 use super::GrammarRules;
 use crate::diagnostic::Diagnostic;
-use crate::eval::{Constant, evaluate};
 use crate::messages::non_constant_value;
+use crate::semantic::eval::{Constant, evaluate};
 use crate::span::Span;
 use crate::syntax::document::{Attribute, BodyRef, Document, Item, ValueRef};
 use crate::syntax::parse::expression;

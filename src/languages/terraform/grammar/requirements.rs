@@ -3,12 +3,12 @@
 use super::{AddressForm, GrammarRules, find_non_constant, is_provider_name};
 use crate::diagnostic::edit::Edit;
 use crate::diagnostic::{Diagnostic, Severity};
-use crate::eval::Value;
 use crate::languages::terraform::model::SourceKind;
 use crate::messages::unknown_attribute::{self, NameAlternatives, UnknownNameHint};
 use crate::messages::{invalid_source, invalid_version, wrong_type};
 use crate::schema::evaluate::value_of;
 use crate::schema::match_body::BodyContents;
+use crate::semantic::eval::Value;
 use crate::span::Name;
 use crate::suggest::similar_name;
 use crate::syntax::document::{Block, ValueRef};

@@ -8,10 +8,10 @@ use super::{Guard, GuardContext, GuardSource};
 use crate::id::FileId;
 use crate::languages::terraform::identifiers::reference_names;
 use crate::languages::terraform::model::SymbolKind;
+use crate::semantic::types::Type;
 use crate::syntax::document::ValueTree;
 use crate::syntax::fingerprint::Fingerprint;
 use crate::syntax::parse::{first_argument, unwrapped};
-use crate::types::Type;
 use hcl_edit::expr::{BinaryOp, BinaryOperator, Conditional, Expression, UnaryOperator};
 use std::mem;
 

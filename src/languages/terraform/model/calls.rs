@@ -8,7 +8,7 @@ use crate::db::Files;
 use crate::diagnostic::omission::UnknownTarget;
 use crate::id::FileId;
 use crate::languages::terraform::copies::{ModuleLocation, RemoteUser, find_copy, has_source_map};
-use crate::types::partial::{MODULE_GAP, ROOT_GAP, UNKNOWN_GAP, UNKNOWN_TEXT};
+use crate::semantic::types::partial::{MODULE_GAP, ROOT_GAP, UNKNOWN_GAP, UNKNOWN_TEXT};
 use crate::version::VersionConstraint;
 use std::cell::LazyCell;
 use std::collections::BTreeMap;

@@ -12,13 +12,13 @@
 
 use super::{ModuleSources, SymbolKind, ToolFlavor};
 use crate::id::DeclarationId;
-use crate::syntax::document::Node;
-use crate::syntax::parse::builtin_name;
-use crate::types::partial::{MODULE_GAP, ROOT_GAP};
-use crate::types::{
+use crate::semantic::types::partial::{MODULE_GAP, ROOT_GAP};
+use crate::semantic::types::{
     FunctionTable, InferenceScope, ResolvedSymbol, STANDARD_FUNCTIONS, Type, TypeProblem,
     ValueReference, infer_attribute,
 };
+use crate::syntax::document::Node;
+use crate::syntax::parse::builtin_name;
 use foldhash::HashMap;
 use hcl_edit::expr::FuncCall;
 

@@ -11,14 +11,14 @@
 //! ```
 
 use super::{ModuleContext, ScenarioInstance};
-use crate::eval::Number;
 use crate::id::ScenarioId;
 use crate::languages::terraform::model::Declaration;
+use crate::semantic::eval::Number;
+use crate::semantic::types::{FunctionProperty, STANDARD_FUNCTIONS, Type, convert};
 use crate::syntax::document::{Node, ValueTree};
 use crate::syntax::fingerprint::Fingerprint;
 use crate::syntax::parse::calls_any;
 use crate::syntax::selections::selections;
-use crate::types::{FunctionProperty, STANDARD_FUNCTIONS, Type, convert};
 use foldhash::HashMap;
 use std::collections::BTreeSet;
 use std::hash::Hash;

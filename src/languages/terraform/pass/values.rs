@@ -5,9 +5,9 @@ use crate::id::{FileId, ScenarioId};
 use crate::languages::terraform::evaluation::{DeclarationValues, ScenarioValues};
 use crate::languages::terraform::model::Declaration;
 use crate::languages::terraform::typing::Typing;
+use crate::semantic::types::{Marks, Type, infer_constant};
 use crate::span::Span;
 use crate::syntax::document::Node;
-use crate::types::{Marks, Type, infer_constant};
 use std::ops::Deref;
 
 /// One instance of a declaration in one scenario, or the declaration as it is for all inputs.

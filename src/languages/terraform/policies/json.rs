@@ -4,8 +4,8 @@
 
 use super::FIELD;
 use super::part::{ANY, PolicyEntry, PolicyPart, PolicyPlace, PolicyValue};
+use crate::semantic::types::known_parts;
 use crate::span::Span;
-use crate::types::known_parts;
 use serde_json::Value as Json;
 
 impl PolicyPart {

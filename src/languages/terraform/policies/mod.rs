@@ -12,16 +12,16 @@ mod reader;
 mod size;
 mod statement_blocks;
 
-pub(crate) use crate::types::partial::FIELD_GAP as FIELD;
+pub(crate) use crate::semantic::types::partial::FIELD_GAP as FIELD;
 pub(crate) use actions::{ActionScope, IamService};
 pub(crate) use part::{ANY, PolicyPart, PolicyPlace, PolicyValue};
 
 use super::model::{Declaration, SymbolKind};
 use super::pass::{InstanceId, ModuleContext, ScenarioInstance};
 use crate::id::FileId;
+use crate::semantic::types::known_parts;
 use crate::span::Span;
 use crate::syntax::document::Node;
-use crate::types::known_parts;
 use arguments::PolicyArgument;
 use reader::{POLICY_DOCUMENT, PolicyReader, defining_declaration};
 

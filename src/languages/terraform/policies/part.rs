@@ -7,13 +7,13 @@
 use super::FIELD;
 use crate::id::FileId;
 use crate::languages::terraform::nested_blocks::NestedBlock;
+use crate::semantic::types::{Marks, ObjectField, Type, convert, is_gap, known_parts};
 use crate::span::Span;
 use crate::text::spelled;
-use crate::types::{Marks, ObjectField, Type, convert, is_gap, known_parts};
 use foldhash::HashSet;
 
 /// The gap that stands for any text.
-pub(crate) const ANY: char = crate::types::UNKNOWN_GAP;
+pub(crate) const ANY: char = crate::semantic::types::UNKNOWN_GAP;
 
 /// A value in a policy, with the place at which its mistakes are reported.
 #[derive(Clone)]

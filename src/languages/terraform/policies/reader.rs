@@ -10,9 +10,9 @@ use crate::languages::terraform::identifiers::{
 };
 use crate::languages::terraform::model::{Declaration, Module, ReferencedAddress, SymbolKind};
 use crate::languages::terraform::pass::{ModuleContext, ScenarioInstance};
+use crate::semantic::types::{NoScope, Type, infer};
 use crate::syntax::document::{Node, ValueTree};
 use crate::syntax::parse::{first_argument, keys, unwrapped};
-use crate::types::{NoScope, Type, infer};
 use hcl_edit::expr::Expression;
 
 /// The type of the data source that builds a policy from blocks.

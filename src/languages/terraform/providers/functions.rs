@@ -7,9 +7,9 @@ use crate::diagnostic::omission::{OmissionKind, Omissions};
 use crate::diagnostic::verdict::Verdict;
 use crate::messages::{invalid_call, unknown_function, wrong_type};
 use crate::providers::{DefinitionKind, SchemaMember, flag};
+use crate::semantic::types::{Certainty, Marks, Type, TypeProblem, convert};
 use crate::span::Span;
 use crate::suggest::similar_name;
-use crate::types::{Certainty, Marks, Type, TypeProblem, convert};
 use hcl_edit::expr::FuncCall;
 use std::sync::Arc;
 

@@ -13,8 +13,8 @@ use crate::diagnostic::verdict::Verdict;
 use crate::languages::terraform::model::Declaration;
 use crate::messages::{invalid_index, unknown_attribute};
 use crate::providers::{MemberBody, MemberLeaf, SchemaMember, flag};
+use crate::semantic::types::{CollectionKind, Marks, StepAccess, TraversalStep, Type};
 use crate::span::Span;
-use crate::types::{CollectionKind, Marks, StepAccess, TraversalStep, Type};
 use hcl_edit::expr::Expression;
 use smallvec::{SmallVec, smallvec};
 

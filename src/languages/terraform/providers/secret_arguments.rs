@@ -5,10 +5,10 @@
 //! known from CDK bindings, which do not say what is sensitive.
 
 use crate::providers::{SchemaMember, flag, is_misspelled};
+use crate::semantic::types::CollectionKind;
 use crate::syntax::document::{Node, ValueRef};
 use crate::syntax::named_values::names_in;
 use crate::syntax::secret_names::{is_named_like_secret, resembles_secret_name};
-use crate::types::CollectionKind;
 use std::sync::Arc;
 
 /// An attribute whose value is secret, or has secret parts.

@@ -9,9 +9,9 @@ use crate::diagnostic::Diagnostic;
 use crate::diagnostic::full::UnitDiagnostic;
 use crate::languages::terraform::model::ModuleSources;
 use crate::providers::{SchemaMember, flag};
+use crate::semantic::types::{TypeTable, convert, infer_constant, is_known_to_fit};
 use crate::span::Span;
 use crate::syntax::document::Attribute;
-use crate::types::{TypeTable, convert, infer_constant, is_known_to_fit};
 use std::sync::Arc;
 
 /// The member that the fix of an unknown argument suggests, such as `ami` for `amii`.

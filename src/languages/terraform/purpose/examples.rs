@@ -8,10 +8,10 @@ use super::input_lists::lists_inputs;
 use super::shown_calls::{ShownAssignment, ShownCall};
 use crate::db::{Derived, EntryKind, Files, Listing, SMALL_FILE};
 use crate::languages::terraform::model::has_callers;
+use crate::semantic::types::Type;
 use crate::source::absolute;
 use crate::source::text::strip_bom;
 use crate::text::PathText;
-use crate::types::Type;
 use std::path::Path;
 
 /// Maximum number of directories between a module and an example below it.

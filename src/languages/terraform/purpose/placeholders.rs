@@ -3,8 +3,8 @@
 use super::is_example;
 use crate::db::{Files, parent};
 use crate::languages::terraform::environments::declared::find_file_users;
+use crate::semantic::types::Type;
 use crate::syntax::document::Node;
-use crate::types::Type;
 use std::path::Path;
 
 /// The marks around a value that a person or a program replaces.

@@ -2,11 +2,11 @@
 //!
 //! Such examples have `...` and placeholders, and are often not valid HCL. So they are read line by line.
 
+use crate::semantic::types::Type;
 use crate::span::Span;
 use crate::syntax::lexer::lex;
 use crate::syntax::token::TokenKind;
 use crate::text::file_contains;
-use crate::types::Type;
 
 /// A `module` block in a README or in a similar text.
 pub(crate) struct ShownCall {

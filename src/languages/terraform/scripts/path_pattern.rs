@@ -1,13 +1,13 @@
 //! Matches a path in a script, such as `$ROOT/sizes/*.tf`, against the files of the repository.
 
 use crate::db::{Files, parent};
+use crate::semantic::types::may_equal;
 use crate::source::path::{file_name, is_same_path};
-use crate::types::may_equal;
 use std::ffi::OsStr;
 use std::path::Path;
 
 /// The placeholder for a wildcard or a variable in a name, which matches any text; see [`may_equal`].
-const ANY: &str = crate::types::partial::UNKNOWN_TEXT;
+const ANY: &str = crate::semantic::types::partial::UNKNOWN_TEXT;
 
 /// The files that a path in a script can stand for. The working directory of the script is not known.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]

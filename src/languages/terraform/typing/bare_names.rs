@@ -8,9 +8,9 @@ use super::evaluator::BlockEvaluator;
 use crate::diagnostic::Diagnostic;
 use crate::languages::terraform::model::SymbolKind;
 use crate::messages::invalid_reference::terraform::{self as invalid_reference, IntendedCode};
+use crate::semantic::types::ValueReference;
 use crate::span::Span;
 use crate::suggest::similar_name;
-use crate::types::ValueReference;
 
 /// Returns the diagnostic for a single name that is not defined. For `region`, it suggests a
 /// declaration such as `var.region`, or else a similar name that is in scope.

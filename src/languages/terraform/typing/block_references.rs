@@ -16,7 +16,7 @@ use super::walk::WalkEvent;
 use crate::diagnostic::omission::OmissionKind;
 use crate::languages::terraform::model::{Declaration, Repetition, SymbolKind};
 use crate::languages::terraform::providers::{BoundMember, PathEnd};
-use crate::types::{Certainty, CollectionKind, Marks, Type, TypeProblem, ValueReference};
+use crate::semantic::types::{Certainty, CollectionKind, Marks, Type, TypeProblem, ValueReference};
 
 /// Returns the value of a resource or a module call whose address ends after `address_steps` steps of
 /// a reference.

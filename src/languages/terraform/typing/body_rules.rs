@@ -21,10 +21,10 @@ use crate::messages::{
     attribute_group, conflicting_attributes, missing_attribute, missing_companion, too_many_blocks,
 };
 use crate::providers::{MemberRules, SchemaMember, flag};
+use crate::semantic::types::Certainty;
 use crate::sort;
 use crate::span::Span;
 use crate::syntax::document::{DynamicNode, Node};
-use crate::types::Certainty;
 
 /// Checks the body of a resource, and the blocks in it.
 pub(crate) fn check_body_rules(

@@ -9,8 +9,8 @@ use super::walk::WalkEvent;
 use crate::diagnostic::{Assumptions, Diagnostic, Severity};
 use crate::messages::invalid_reference::terraform as invalid_reference;
 use crate::messages::unknown_attribute;
+use crate::semantic::types::{Marks, Type, TypeProblem, ValueReference};
 use crate::span::Span;
-use crate::types::{Marks, Type, TypeProblem, ValueReference};
 
 /// Returns the value of an attribute of `each`, `count`, `path`, `terraform` or `tofu`.
 pub(super) fn resolve_built_in(

@@ -17,8 +17,8 @@ use crate::id::DeclarationId;
 use crate::languages::terraform::model::{Declaration, Module, SymbolKind, has_finite_calls};
 use crate::languages::terraform::purpose::is_example;
 use crate::messages::exposed_value;
+use crate::semantic::types::{Certainty, Marks, Type};
 use crate::syntax::document::Node;
-use crate::types::{Certainty, Marks, Type};
 use std::sync::Arc;
 
 /// The items of a call that are not values for variables.

@@ -2,7 +2,7 @@
 
 use super::cycles::ReferringPart;
 use crate::languages::terraform::model::Module;
-use crate::types::Type;
+use crate::semantic::types::Type;
 use std::rc::Rc;
 use std::sync::Arc;
 

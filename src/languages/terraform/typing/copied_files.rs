@@ -22,7 +22,7 @@ use std::path::Path;
 /// Whether the current run finds a file that the repository has.
 pub(super) enum FilePresence {
     Present,
-    /// See [`FileLookup::NotCopied`](crate::types::FileLookup::NotCopied).
+    /// See [`FileLookup::NotCopied`](crate::semantic::types::FileLookup::NotCopied).
     NotCopied {
         wider_root: Option<String>,
     },

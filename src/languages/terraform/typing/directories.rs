@@ -10,10 +10,10 @@
 use super::evaluator::BlockEvaluator;
 use crate::languages::terraform::model::has_callers;
 use crate::languages::terraform::purpose::may_be_run_by_unit;
+use crate::semantic::types::partial::{CALLER_GAPS, MODULE_GAP, ROOT_GAP};
+use crate::semantic::types::{Type, UNKNOWN_GAP};
 use crate::source::path::{absolute, relative_path};
 use crate::text::PathText;
-use crate::types::partial::{CALLER_GAPS, MODULE_GAP, ROOT_GAP};
-use crate::types::{Type, UNKNOWN_GAP};
 use std::path::{Path, PathBuf};
 
 /// Returns an argument as the called module sees it. `depth` is the number of calls above the caller.

@@ -22,8 +22,10 @@ use crate::id::FileId;
 use crate::languages::terraform::model::{Declaration, ReferencedAddress, SymbolKind};
 use crate::languages::terraform::reporter::ValueFinding;
 use crate::messages::wrong_type;
+use crate::semantic::types::{
+    Certainty, InferredValue, Type, TypeProblem, convert, infer_attribute,
+};
 use crate::syntax::document::Node;
-use crate::types::{Certainty, InferredValue, Type, TypeProblem, convert, infer_attribute};
 use std::path::PathBuf;
 
 /// The evaluation of one declaration, or of one other top-level block.

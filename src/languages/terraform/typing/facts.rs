@@ -9,8 +9,8 @@ use crate::languages::terraform::model::{
 };
 use crate::languages::terraform::overlay::FileOverlay;
 use crate::languages::terraform::providers::SchemaBindings;
+use crate::semantic::types::{CauseTable, Certainty, CollectionKind, StepBudget, Type};
 use crate::syntax::fingerprint::Fingerprint;
-use crate::types::{CauseTable, Certainty, CollectionKind, StepBudget, Type};
 use foldhash::{HashMap, HashSet};
 use std::cell::Cell;
 use std::rc::Rc;
@@ -69,7 +69,7 @@ pub(crate) struct ModuleValues {
     pub(crate) causes: Option<Arc<CauseTable>>,
     /// Values by their addresses, such as `var.region`, that replace the values of the module in references.
     pub(crate) replaced_values: HashMap<String, Type>,
-    /// The results to assume for unknown conditions. See [`crate::types::InferenceScope::witness`].
+    /// The results to assume for unknown conditions. See [`crate::semantic::types::InferenceScope::witness`].
     pub(crate) witness: Option<Vec<(Fingerprint, bool)>>,
     /// The value of `terraform.workspace`, if it is declared.
     pub(crate) workspace: Option<Arc<str>>,

@@ -9,7 +9,7 @@ use crate::db::{AllEntries, EntryKind, Files};
 use crate::diagnostic::omission::UncheckedValues;
 use crate::languages::terraform::overlay::Replacement;
 use crate::languages::terraform::unit_files::is_hidden;
-use crate::types::{CollectionKind, Marks, Type, convert};
+use crate::semantic::types::{CollectionKind, Marks, Type, convert};
 use globset::GlobBuilder;
 use std::path::{Path, PathBuf};
 

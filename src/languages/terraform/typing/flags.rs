@@ -1,8 +1,8 @@
 //! Boolean arguments such as `sensitive = true`, which are read without evaluating the module.
 
 use super::evaluator::item_named;
+use crate::semantic::types::constant_bool;
 use crate::syntax::document::Node;
-use crate::types::constant_bool;
 
 /// The state of a boolean argument in a block.
 #[derive(Clone, Copy, PartialEq, Eq)]

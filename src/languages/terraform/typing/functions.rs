@@ -1,9 +1,9 @@
 //! The built-in functions, in the variants that releases of Terraform have.
 
-use crate::types::{FunctionTable, STANDARD_TABLE};
+use crate::semantic::types::{FunctionTable, STANDARD_TABLE};
 use std::sync::LazyLock;
 
-pub(crate) use crate::types::STANDARD_FUNCTIONS as FUNCTIONS;
+pub(crate) use crate::semantic::types::STANDARD_FUNCTIONS as FUNCTIONS;
 
 /// The [`FUNCTIONS`] with a `contains` that rejects `null`, as before Terraform 1.16 and OpenTofu 1.13.
 pub(crate) static OLDER_FUNCTIONS: LazyLock<FunctionTable> = LazyLock::new(|| {

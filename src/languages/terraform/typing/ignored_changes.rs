@@ -12,11 +12,11 @@ use crate::diagnostic::full::FullDiagnostic;
 use crate::languages::terraform::model::Declaration;
 use crate::languages::terraform::providers::BoundMember;
 use crate::messages::invalid_address;
-use crate::syntax::document::Node;
-use crate::types::{
+use crate::semantic::types::{
     InferenceScope, ResolvedSymbol, StepAccess, TraversalStep, Type, TypeProblem, ValueReference,
     infer_tree,
 };
+use crate::syntax::document::Node;
 
 /// Checks the paths in `ignore_changes`. Each path can be in quotes.
 pub(super) fn check_ignored_changes(evaluator: &mut BlockEvaluator<'_>, list: Node<'_>) {

@@ -7,8 +7,8 @@ use crate::diagnostic::QuotedCode;
 use crate::diagnostic::full::{FullDiagnostic, UnitDiagnostic};
 use crate::id::{DeclarationId, FileId};
 use crate::messages::{failed_validation, wrong_type};
+use crate::semantic::types::{Certainty, Marks, StepBudget, Type, TypeProblem};
 use crate::span::Span;
-use crate::types::{Certainty, Marks, StepBudget, Type, TypeProblem};
 use std::rc::Rc;
 use std::sync::Arc;
 

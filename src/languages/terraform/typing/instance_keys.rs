@@ -8,7 +8,7 @@ use crate::diagnostic::Diagnostic;
 use crate::languages::terraform::model::{Declaration, Repetition};
 use crate::messages::invalid_reference::terraform as invalid_reference;
 use crate::messages::missing_instance;
-use crate::types::{Certainty, StepAccess, Type, TypeProblem, ValueReference};
+use crate::semantic::types::{Certainty, StepAccess, Type, TypeProblem, ValueReference};
 use hcl_edit::expr::Expression;
 
 /// Returns the diagnostic for an index that no instance has, such as `aws_instance.web[2]` with

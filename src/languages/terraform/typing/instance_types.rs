@@ -1,7 +1,7 @@
 //! The parts of the type of an instance that do not come from a provider schema.
 
 use crate::languages::terraform::model::{Declaration, SymbolKind};
-use crate::types::{CollectionKind, Marks, ObjectField, Type, ValueReference};
+use crate::semantic::types::{CollectionKind, Marks, ObjectField, Type, ValueReference};
 
 thread_local! {
     /// Object with unknown attributes. Each thread has its own copy, since every use changes its reference count.

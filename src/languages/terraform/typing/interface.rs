@@ -10,7 +10,7 @@ use crate::id::DeclarationId;
 use crate::languages::terraform::model::{Declaration, Module, SymbolKind, ToolFlavor};
 use crate::languages::terraform::providers::{BoundMember, SchemaBindings, SchemaFit};
 use crate::providers::{SchemaMember, is_misspelled};
-use crate::types::{Marks, ObjectField, Type};
+use crate::semantic::types::{Marks, ObjectField, Type};
 use foldhash::HashSet;
 use std::path::Path;
 use std::sync::{Arc, OnceLock};

@@ -7,10 +7,10 @@ use super::evaluator::BlockEvaluator;
 use crate::languages::terraform::model::ReferencedAddress;
 use crate::languages::terraform::providers::BoundMember;
 use crate::messages::unknown_attribute;
-use crate::syntax::document::Node;
-use crate::types::{
+use crate::semantic::types::{
     Certainty, InferenceScope, ResolvedSymbol, TypeProblem, ValueReference, infer_tree,
 };
+use crate::syntax::document::Node;
 
 /// Returns the problem of a reference that selects an attribute that its resource does not have, such as
 /// `aws_instance.web.nmae`.

@@ -8,9 +8,9 @@ use crate::diagnostic::Diagnostic;
 use crate::languages::terraform::policies::USER_DATA;
 use crate::messages::{invalid_value, out_of_bounds, pattern_mismatch};
 use crate::providers::MemberRules;
+use crate::semantic::types::{known_parts, may_equal};
 use crate::span::Span;
 use crate::text::{ByteSet, spelled};
-use crate::types::{known_parts, may_equal};
 
 /// A string or a number in the value of an argument, with the rules that apply to it.
 pub(super) struct PrimitivePart<'a> {

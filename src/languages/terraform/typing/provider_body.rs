@@ -6,9 +6,9 @@ use super::evaluator::BlockEvaluator;
 use crate::id::FileId;
 use crate::languages::terraform::providers::{SchemaFit, meta_arguments};
 use crate::providers::{DefinitionKind, SchemaMember, flag};
+use crate::semantic::types::{Certainty, Type, infer_constant};
 use crate::span::Span;
 use crate::syntax::document::{DynamicNode, Node};
-use crate::types::{Certainty, Type, infer_constant};
 
 /// The body of a resource or of a nested block, with its schema.
 pub(super) struct ProviderBody<'a, 'm> {

@@ -16,8 +16,8 @@ use crate::languages::terraform::model::SymbolKind;
 use crate::languages::terraform::providers::{BoundMember, PROVIDER_BLOCK};
 use crate::messages::{exposed_value, invalid_value, missing_attribute, unknown_attribute};
 use crate::providers::{DefinitionKind, MemberLeaf, SchemaMember, flag};
+use crate::semantic::types::{Certainty, CollectionKind, Marks, Type, TypeProblem};
 use crate::syntax::document::Node;
-use crate::types::{Certainty, CollectionKind, Marks, Type, TypeProblem};
 use std::mem;
 
 /// Checks an argument against the schema of its provider. Returns `false`, and checks nothing, if no

@@ -13,9 +13,9 @@ use crate::id::{DeclarationId, FileId};
 use crate::languages::terraform::model::{Declaration, Module, ModuleSources};
 use crate::languages::terraform::providers::{ModuleProviders, SchemaBinder};
 use crate::providers::SchemaMember;
+use crate::semantic::types::{Type, TypeTable, infer_tree};
 use crate::span::Span;
 use crate::syntax::document::{Node, ValueTree};
-use crate::types::{Type, TypeTable, infer_tree};
 
 /// A position in a module.
 #[derive(Clone, Copy, Default)]

@@ -18,9 +18,9 @@ use crate::languages::terraform::overlay::{
 };
 use crate::languages::terraform::purpose::is_root;
 use crate::languages::terraform::test_run::TestRun;
+use crate::semantic::types::partial::ROOT_GAP;
+use crate::semantic::types::{FileLookup, FileRequest, Marks, Type, is_data_file, may_be_key_file};
 use crate::source::path::absolute;
-use crate::types::partial::ROOT_GAP;
-use crate::types::{FileLookup, FileRequest, Marks, Type, is_data_file, may_be_key_file};
 use serde::de::IgnoredAny;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;

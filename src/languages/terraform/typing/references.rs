@@ -18,11 +18,11 @@ use crate::languages::terraform::model::{
 };
 use crate::messages::invalid_reference::terraform as invalid_reference;
 use crate::messages::reference_cycle;
+use crate::semantic::types::{Certainty, ResolvedSymbol, Type, TypeProblem, ValueReference};
 use crate::span::Span;
-use crate::types::{Certainty, ResolvedSymbol, Type, TypeProblem, ValueReference};
 
 /// Returns the value that a reference starts with, and the number of steps that lead to this value. See
-/// [`InferenceScope::resolve`](crate::types::InferenceScope::resolve).
+/// [`InferenceScope::resolve`](crate::semantic::types::InferenceScope::resolve).
 pub(super) fn resolve_reference(
     evaluator: &mut BlockEvaluator<'_>,
     reference: &ValueReference<'_>,

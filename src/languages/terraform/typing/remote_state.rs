@@ -12,9 +12,9 @@ use crate::languages::terraform::grammar;
 use crate::messages::invalid_value::{self, AcceptedWords};
 use crate::messages::{unknown_attribute, wrong_type};
 use crate::schema::Item;
+use crate::semantic::types::{Certainty, Marks};
 use crate::suggest::similar_name;
 use crate::syntax::document::Node;
-use crate::types::{Certainty, Marks};
 
 /// Checks the name of the backend and the names of its settings. Does nothing for the items of any other block.
 pub(crate) fn check_remote_state(evaluator: &mut BlockEvaluator<'_>, items: &[Node<'_>]) {

@@ -7,15 +7,15 @@ use super::evaluator::{BlockEvaluator, item_named};
 use super::walk::WalkEvent;
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::Fix;
-use crate::eval::Number;
 use crate::messages::{exposed_value, invalid_repetition, late_repetition};
+use crate::semantic::eval::Number;
+use crate::semantic::types::{
+    Certainty, CollectionKind, Marks, ObjectField, Type, TypeProblem, TypeShape, convert,
+};
 use crate::span::Span;
 use crate::syntax::document::{Node, ValueRef};
 use crate::syntax::parse::{builtin_call, unwrapped};
 use crate::syntax::token::TokenKind;
-use crate::types::{
-    Certainty, CollectionKind, Marks, ObjectField, Type, TypeProblem, TypeShape, convert,
-};
 
 /// Checks `count` and `for_each` among the items of a block. Updates the context for the remaining items:
 /// it defines `count.index` and `each`, and limits when they are evaluated.

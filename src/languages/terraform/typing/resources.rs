@@ -11,8 +11,8 @@ use super::remote_state::check_remote_state;
 use super::repetition::check_repetition;
 use super::template_source::check_template_source;
 use crate::languages::terraform::model::Declaration;
+use crate::semantic::types::Type;
 use crate::syntax::document::Node;
-use crate::types::Type;
 
 /// Checks the arguments and nested blocks of a resource.
 pub(super) fn check_resource(evaluator: &mut BlockEvaluator<'_>, resource: &Declaration) {

@@ -20,13 +20,13 @@ use crate::languages::terraform::tool::features::{
     MARKED_CONDITIONALS, MARKED_KNOWN_CONDITIONALS, STRICT_JSON_KEYS,
 };
 use crate::languages::terraform::{identifiers, providers};
-use crate::span::Span;
-use crate::syntax::fingerprint::Fingerprint;
-use crate::syntax::parse::builtin_name;
-use crate::types::{
+use crate::semantic::types::{
     AnswerSettings, FileLookup, FileRequest, FunctionTable, InferenceScope, ResolvedSymbol,
     StepBudget, TraversalStep, Type, TypeProblem, ValueReference,
 };
+use crate::span::Span;
+use crate::syntax::fingerprint::Fingerprint;
+use crate::syntax::parse::builtin_name;
 use hcl_edit::expr::{Expression, FuncCall};
 use std::rc::Rc;
 

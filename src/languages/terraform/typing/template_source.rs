@@ -9,9 +9,9 @@
 
 use super::evaluator::{BlockEvaluator, item_named};
 use crate::languages::terraform::model::SymbolKind;
+use crate::semantic::types::{Marks, TemplateSpans, Type, TypeProblem, check_template_file, infer};
 use crate::syntax::document::Node;
 use crate::syntax::parse::{builtin_call, unwrapped};
-use crate::types::{Marks, TemplateSpans, Type, TypeProblem, check_template_file, infer};
 
 /// Checks the template of a `template_file` with `template = file(…)` against its `vars`. Does nothing for
 /// the items of any other block.

@@ -12,10 +12,10 @@ use crate::languages::terraform::model::{Module, ReferencedAddress, Symbol, Symb
 use crate::languages::terraform::test_run::{directory_of_run, runs_own_module};
 use crate::messages::invalid_reference::terraform as invalid_reference;
 use crate::messages::{reference_cycle, unknown_symbol};
+use crate::semantic::types::{Certainty, TypeProblem, ValueReference};
 use crate::span::Span;
 use crate::suggest::{did_you_mean, similar_name};
 use crate::syntax::document::{BodyItems, Node};
-use crate::types::{Certainty, TypeProblem, ValueReference};
 
 /// Checks the calls and operators in a test, and the attributes of the resources of this module.
 pub(super) fn check_test_file(evaluator: &mut BlockEvaluator<'_>, file: FileId) {

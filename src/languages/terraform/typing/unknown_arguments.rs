@@ -4,8 +4,8 @@ use super::context::BlockSection;
 use super::evaluator::BlockEvaluator;
 use crate::languages::terraform::model::SymbolKind;
 use crate::messages::exposed_value;
+use crate::semantic::types::{Certainty, Marks};
 use crate::syntax::document::Node;
-use crate::types::{Certainty, Marks};
 
 /// Infers an argument that no schema defines, and reports an ephemeral value that Terraform would store.
 pub(super) fn check_unknown_argument(evaluator: &mut BlockEvaluator<'_>, argument: Node<'_>) {

@@ -13,7 +13,7 @@ use super::variables::{DefaultValue, check_validations, declare_variable};
 use super::walk::ModuleWalk;
 use crate::id::{DeclarationId, FileId, Id};
 use crate::languages::terraform::model::{Declaration, Role, SymbolKind};
-use crate::types::StepBudget;
+use crate::semantic::types::StepBudget;
 use foldhash::HashMap;
 use std::rc::Rc;
 

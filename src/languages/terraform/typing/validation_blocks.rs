@@ -13,12 +13,12 @@ use crate::db::ParsedFile;
 use crate::diagnostic::full::UnitDiagnostic;
 use crate::id::FileId;
 use crate::messages::failed_validation;
-use crate::syntax::document::{Node, NodeId};
-use crate::text::shorten;
-use crate::types::{
+use crate::semantic::types::{
     Certainty, FunctionTable, InferredValue, StepBudget, Type, ValidationScope, infer_attribute,
     infer_constant,
 };
+use crate::syntax::document::{Node, NodeId};
+use crate::text::shorten;
 use std::rc::Rc;
 use std::sync::Arc;
 

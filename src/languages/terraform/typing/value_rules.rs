@@ -12,13 +12,13 @@ use crate::messages::value_not_permitted::{self, AcceptedValues};
 use crate::providers::{ChangeableRule, MemberRules, SchemaMember, VersionFit, flag};
 use crate::schema::evaluate::place;
 use crate::schema::types::fit::Step;
+use crate::semantic::types::{Certainty, Marks, PathKey, Type, TypeProblem, TypeShape, convert};
 use crate::span::Span;
 use crate::suggest::similar_name;
 use crate::syntax::document::Node;
 use crate::syntax::lexer::lex;
 use crate::syntax::literal::bare;
 use crate::syntax::token::TokenKind;
-use crate::types::{Certainty, Marks, PathKey, Type, TypeProblem, TypeShape, convert};
 use smol_str::SmolStr;
 
 /// Maximum number of allowed values that a message lists.

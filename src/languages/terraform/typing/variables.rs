@@ -9,8 +9,10 @@ use super::input::VariableInput;
 use super::validation_blocks::{ConditionOutcome, ValidationBlock};
 use crate::languages::terraform::model::{Declaration, Module};
 use crate::messages::{failed_validation, invalid_type, wrong_type};
+use crate::semantic::types::{
+    CollectionKind, FunctionTable, Marks, Type, declared_type, infer_constant,
+};
 use crate::syntax::document::Node;
-use crate::types::{CollectionKind, FunctionTable, Marks, Type, declared_type, infer_constant};
 use crate::version::MinorRelease;
 use std::sync::Arc;
 

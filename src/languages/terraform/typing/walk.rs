@@ -10,10 +10,10 @@ use super::input::ForwardTarget;
 use crate::id::{DeclarationId, FileId};
 use crate::languages::terraform::model::{Declaration, Module};
 use crate::providers::SchemaMember;
+use crate::semantic::types::{Type, TypeProblem, ValueReference};
 use crate::span::Span;
 use crate::syntax::document::{Node, ValueRef};
 use crate::syntax::token::TokenKind;
-use crate::types::{Type, TypeProblem, ValueReference};
 use std::path::{Path, PathBuf};
 
 /// The hooks through which a walk steers an evaluation and receives its results.

@@ -14,7 +14,7 @@ use crate::languages::terragrunt::merge_strategy::may_merge_deeply;
 use crate::languages::terragrunt::placement::is_run;
 use crate::languages::terragrunt::settings::required_version;
 use crate::messages::{unknown_attribute, unknown_symbol};
-use crate::types::{Marks, ResolvedSymbol, Type, TypeProblem, ValueReference};
+use crate::semantic::types::{Marks, ResolvedSymbol, Type, TypeProblem, ValueReference};
 use crate::version::MinorRelease;
 use std::path::Path;
 

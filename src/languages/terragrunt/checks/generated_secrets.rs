@@ -8,9 +8,9 @@ use crate::db::ParsedFile;
 use crate::languages::terraform::unit_files::UnitFiles;
 use crate::languages::terragrunt::evaluation::{UnitEvaluator, native_tree};
 use crate::languages::terragrunt::unit::UnitPlace;
+use crate::semantic::types::Marks;
 use crate::span::Span;
 use crate::text::PathText;
-use crate::types::Marks;
 use std::path::Path;
 
 /// Checks whether a secret goes into the generator that has this `header` in a configuration. Searches the repository.

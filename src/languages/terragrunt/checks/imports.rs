@@ -15,8 +15,8 @@ use crate::languages::table_checker::{
 };
 use crate::languages::terragrunt::placement::is_run;
 use crate::messages::unknown_symbol;
+use crate::semantic::types::{ResolvedSymbol, Type, TypeProblem, ValueReference};
 use crate::text::PathText;
-use crate::types::{ResolvedSymbol, Type, TypeProblem, ValueReference};
 
 /// The number of steps after `include` in `include.root.locals.region`.
 const LOCAL_STEPS: usize = 3;

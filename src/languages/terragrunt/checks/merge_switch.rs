@@ -13,7 +13,7 @@ use crate::languages::terragrunt::ConfigReaders;
 use crate::languages::terragrunt::merge_strategy::may_merge_deeply;
 use crate::languages::terragrunt::settings::required_version;
 use crate::schema::tool_deprecation::AffectedReleases;
-use crate::types::constant_bool;
+use crate::semantic::types::constant_bool;
 use std::path::Path;
 
 /// The deprecated boolean attribute of a `dependency` block.

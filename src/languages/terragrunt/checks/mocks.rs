@@ -11,7 +11,7 @@
 
 use crate::languages::table_checker::{TableChecker, TableItem};
 use crate::languages::terragrunt::merge_strategy::MergeStrategy;
-use crate::types::Type;
+use crate::semantic::types::Type;
 
 /// The `mock_outputs` of a `dependency` block.
 pub(super) struct MockOutputs {

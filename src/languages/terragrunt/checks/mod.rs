@@ -67,9 +67,9 @@ use crate::languages::table_checker::{
 use crate::languages::terragrunt::unit::unit_evaluating;
 use crate::messages::invalid_label;
 use crate::schema::built_in::BuiltIn;
+use crate::semantic::types::{ResolvedSymbol, TypeProblem, ValueReference, is_assertion};
 use crate::source::file_types::Family;
 use crate::syntax::parse::{calls_any, unwrapped};
-use crate::types::{ResolvedSymbol, TypeProblem, ValueReference, is_assertion};
 use crate::version::{MinorRelease, VersionConstraint};
 use exported_locals::ExportedLocals;
 use std::path::{Path, PathBuf};

@@ -17,9 +17,9 @@ use crate::languages::terraform::typing::{ModuleInterface, ValueSite};
 use crate::languages::terraform::unit_inputs::received_value;
 use crate::languages::terragrunt::evaluation::native_tree;
 use crate::messages::wrong_type;
+use crate::semantic::types::{StepBudget, Type, TypeShape};
 use crate::span::Span;
 use crate::syntax::parse::keys;
-use crate::types::{StepBudget, Type, TypeShape};
 use std::path::Path;
 use std::rc::Rc;
 

@@ -10,12 +10,12 @@ use crate::languages::terragrunt::stacks::{is_generated, may_create};
 use crate::languages::terragrunt::unit::{UnitPlace, unit_configured_by};
 use crate::languages::terragrunt::{ConfigReaders, TerragruntUnit};
 use crate::messages::invalid_source;
+use crate::semantic::types::constant_bool;
 use crate::source::absolute;
 use crate::suggest::did_you_mean;
 use crate::syntax::document::ValueTree;
 use crate::syntax::parse::unwrapped;
 use crate::text::PathText;
-use crate::types::constant_bool;
 use hcl_edit::expr::Expression;
 use std::path::Path;
 

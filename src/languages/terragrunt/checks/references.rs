@@ -9,7 +9,7 @@ use crate::languages::table_checker::{
 };
 use crate::languages::terragrunt::{ConfigReaders, STACK_FILE};
 use crate::messages::unknown_symbol;
-use crate::types::{ResolvedSymbol, Type, TypeProblem, ValueReference};
+use crate::semantic::types::{ResolvedSymbol, Type, TypeProblem, ValueReference};
 
 /// The names that a reference in a stack can start with in some version, besides `local`.
 const STACK_ROOTS: [&str; 5] = ["count", "each", "stack", "unit", "values"];

@@ -11,9 +11,9 @@ use crate::languages::terragrunt::settings::may_be_true;
 use crate::languages::terragrunt::stacks::StackComponent;
 use crate::languages::terragrunt::unit::UnitPlace;
 use crate::messages::{duplicate_definition, invalid_source, invalid_value};
+use crate::semantic::types::Type;
 use crate::source::absolute;
 use crate::span::Span;
-use crate::types::Type;
 use foldhash::HashMap;
 
 /// The `path` of a block. Two blocks only clash if they also have the same type.

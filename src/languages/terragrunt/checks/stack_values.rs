@@ -14,7 +14,7 @@ use crate::languages::table_checker::{TableChecker, TableItem};
 use crate::languages::terragrunt::VALUES_FILE;
 use crate::languages::terragrunt::stacks::{ReadValues, StackIndex};
 use crate::messages::{missing_argument, unknown_argument};
-use crate::types::Type;
+use crate::semantic::types::Type;
 use std::path::Path;
 
 /// Reports the misspelled and the missing values of a block that copies the file `copied_config`.

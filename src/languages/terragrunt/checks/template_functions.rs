@@ -4,8 +4,8 @@ use crate::db::Files;
 use crate::languages::table_checker::functions;
 use crate::languages::terraform::deployment::Deployment;
 use crate::languages::terragrunt::settings::{is_at_least, is_before};
+use crate::semantic::types::{FunctionTable, TemplateFile};
 use crate::syntax::parse::calls_any;
-use crate::types::{FunctionTable, TemplateFile};
 use crate::version::MinorRelease;
 use std::sync::LazyLock;
 

@@ -5,7 +5,7 @@ use crate::diagnostic::omission::{OmissionKind, UncheckedValues};
 use crate::languages::table_checker::TableChecker;
 use crate::languages::terragrunt::{ConfigReaders, TerragruntUnit};
 use crate::messages::unknown_block;
-use crate::types::Type;
+use crate::semantic::types::Type;
 
 /// Checks the values of the items, and reports nested includes. `unit` is `None` unless the file is a unit
 /// file.

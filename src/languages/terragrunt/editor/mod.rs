@@ -19,9 +19,9 @@ use crate::languages::terragrunt::stacks::StackIndex;
 use crate::languages::terragrunt::unit::unit_evaluating;
 use crate::schema::types::Field;
 use crate::schema::{self, Item};
+use crate::semantic::types::{FunctionTable, Type};
 use crate::sort;
 use crate::span::Span;
-use crate::types::{FunctionTable, Type};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 

@@ -6,9 +6,9 @@ use crate::languages::terragrunt::evaluation::{UnitConfig, UnitEvaluator, native
 use crate::languages::terragrunt::reads::READ_CONFIG;
 use crate::languages::terragrunt::unit::UnitPlace;
 use crate::languages::terragrunt::{ConfigReaders, TerragruntUnit};
+use crate::semantic::types::READING_FUNCTIONS;
 use crate::source::absolute;
 use crate::syntax::parse::is_call_of;
-use crate::types::READING_FUNCTIONS;
 use hcl_edit::expr::Expression;
 use std::collections::BTreeSet;
 use std::path::PathBuf;

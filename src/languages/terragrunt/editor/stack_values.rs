@@ -9,9 +9,9 @@ use crate::languages::terragrunt::evaluation::UnitEvaluator;
 use crate::languages::terragrunt::stacks::{ReadValues, StackIndex};
 use crate::languages::terragrunt::unit::UnitPlace;
 use crate::languages::terragrunt::{STACK_FILE, UNIT_FILE};
+use crate::semantic::types::Type;
 use crate::span::{Name, Span};
 use crate::syntax::selections::Selections;
-use crate::types::Type;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 

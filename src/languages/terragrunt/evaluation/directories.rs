@@ -3,10 +3,10 @@
 use super::UnitConfig;
 use super::scope::ConfigScope;
 use crate::db::ParsedFile;
+use crate::semantic::types::Type;
 use crate::source::path::relative_path;
 use crate::syntax::parse::builtin_name;
 use crate::text::PathText;
-use crate::types::Type;
 use hcl_edit::expr::FuncCall;
 use std::path::{Path, PathBuf};
 

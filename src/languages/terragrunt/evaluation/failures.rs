@@ -18,10 +18,10 @@ use crate::languages::terragrunt::TerragruntUnit;
 use crate::languages::terragrunt::placement::is_run;
 use crate::languages::terragrunt::unit::UnitPlace;
 use crate::messages::missing_file;
+use crate::semantic::types::{Certainty, InferenceScope, Type, TypeProblem};
 use crate::span::Span;
 use crate::syntax::document::Node;
 use crate::text::PathText;
-use crate::types::{Certainty, InferenceScope, Type, TypeProblem};
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 

@@ -7,12 +7,12 @@ use crate::db::{Derived, Files, ParsedFile};
 use crate::languages::terraform::evaluation::request::EvalRequest;
 use crate::languages::terragrunt::UNIT_FILE;
 use crate::languages::terragrunt::reads::READ_CONFIG;
+use crate::semantic::types::{
+    FileLookup, Marks, ObjectField, Type, decode_yaml, encode_json, infer_constant,
+};
 use crate::source::absolute;
 use crate::syntax::parse::{builtin_name, expression};
 use crate::syntax::template::JsonTemplate;
-use crate::types::{
-    FileLookup, Marks, ObjectField, Type, decode_yaml, encode_json, infer_constant,
-};
 use hcl_edit::expr::FuncCall;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;

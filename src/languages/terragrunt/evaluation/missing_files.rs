@@ -13,9 +13,11 @@ use crate::languages::terragrunt::checks::{
 use crate::languages::terragrunt::placement::may_run_in_copy;
 use crate::languages::terragrunt::reads::READ_CONFIG;
 use crate::messages::{invalid_source, missing_file};
+use crate::semantic::types::{
+    FileLookup, FileRequest, InferenceScope, Marks, READING_FUNCTIONS, Type,
+};
 use crate::span::Span;
 use crate::syntax::parse::builtin_name;
-use crate::types::{FileLookup, FileRequest, InferenceScope, Marks, READING_FUNCTIONS, Type};
 use hcl_edit::expr::FuncCall;
 use std::path::Path;
 

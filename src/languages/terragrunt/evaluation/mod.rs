@@ -1,6 +1,6 @@
 //! The values of expressions for one unit, as far as they are known without running Terragrunt.
 //!
-//! [`crate::types`] computes them. This module gives it the names and the functions of Terragrunt. It is
+//! [`crate::semantic::types`] computes them. This module gives it the names and the functions of Terragrunt. It is
 //! separate from the check of a file, since an included file has different values in each unit.
 
 mod choices;
@@ -25,8 +25,8 @@ use crate::db::Files;
 use crate::diagnostic::omission::UncheckedValues;
 use crate::languages::interface::{PathCollector, UnitEdge};
 use crate::languages::terragrunt::unit::UnitPlace;
+use crate::semantic::types::{CauseTable, ObjectField, StepBudget, Type};
 use crate::syntax::document::{Document, Node, ValueTree};
-use crate::types::{CauseTable, ObjectField, StepBudget, Type};
 use choices::BranchChoices;
 use foldhash::HashMap;
 use hcl_edit::expr::Expression;

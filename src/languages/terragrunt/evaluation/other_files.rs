@@ -8,9 +8,9 @@ use crate::db::ParsedFile;
 use crate::languages::terraform::unit_inputs::through_json;
 use crate::languages::terragrunt::unit::UnitPlace;
 use crate::languages::terragrunt::{STACK_FILE, VALUES_FILE};
+use crate::semantic::types::{ObjectField, ResolvedSymbol, Type, ValueReference};
 use crate::syntax::document::Document;
 use crate::syntax::document::Node;
-use crate::types::{ObjectField, ResolvedSymbol, Type, ValueReference};
 use std::borrow::Cow;
 use std::path::{Path, PathBuf};
 

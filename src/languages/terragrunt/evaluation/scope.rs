@@ -13,12 +13,12 @@ use crate::languages::table_checker::named_step;
 use crate::languages::terragrunt::checks::template_functions;
 use crate::languages::terragrunt::secrets::secret_spans;
 use crate::languages::terragrunt::{TERRAGRUNT, TerragruntUnit};
-use crate::span::Span;
-use crate::syntax::document::{Node, ValueTree};
-use crate::types::{
+use crate::semantic::types::{
     AnswerSettings, FileLookup, FileRequest, FunctionTable, InferenceScope, InferredValue,
     ObjectField, ResolvedSymbol, StepBudget, Type, TypeProblem, ValueReference, infer,
 };
+use crate::span::Span;
+use crate::syntax::document::{Node, ValueTree};
 use foldhash::HashMap;
 use hcl_edit::expr::{Expression, FuncCall};
 use std::path::{Path, PathBuf};

@@ -4,13 +4,13 @@ use super::UnitEvaluator;
 use crate::db::Files;
 use crate::languages::table_checker::has_placeholder;
 use crate::languages::terragrunt::unit::UnitPlace;
+use crate::semantic::types::{Marks, Type, convert};
 use crate::syntax::document::ValueTree;
-use crate::types::{Marks, Type, convert};
 use hcl_edit::expr::Expression;
 use std::path::Path;
 
 /// The marker for an unknown part of a text, such as the middle of `"../${get_env("STAGE")}/vpc"`.
-pub(crate) const UNKNOWN: &str = crate::types::partial::UNKNOWN_TEXT;
+pub(crate) const UNKNOWN: &str = crate::semantic::types::partial::UNKNOWN_TEXT;
 
 /// The texts that an expression can have, such as `a` and `b` for `x ? "a" : "b"`. The list is never empty,
 /// and each text can contain [`UNKNOWN`].

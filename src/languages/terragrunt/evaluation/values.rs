@@ -10,10 +10,10 @@ use crate::languages::terragrunt::secrets::secret_spans;
 use crate::languages::terragrunt::unit::UnitPlace;
 use crate::languages::terragrunt::{STACK_FILE, VALUES_FILE};
 use crate::messages::unknown_symbol;
+use crate::semantic::types::{Marks, ObjectField, Type, TypeProblem, infer_constant};
 use crate::span::Span;
 use crate::syntax::document::{Node, ValueTree};
 use crate::syntax::parse::keys;
-use crate::types::{Marks, ObjectField, Type, TypeProblem, infer_constant};
 use hcl_edit::expr::Expression;
 use std::path::Path;
 

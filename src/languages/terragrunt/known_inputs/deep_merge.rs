@@ -4,7 +4,7 @@
 //! `tags = { a = 1, b = 2 }`. The included value is called the parent, and the value of the unit the child.
 
 use crate::languages::terraform::deployment::InputsObject;
-use crate::types::Type;
+use crate::semantic::types::Type;
 
 /// Merges each input in `objects` with the input of the same name in `included_objects`.
 pub(super) fn merge_included_values(

@@ -2,10 +2,10 @@
 
 use crate::db::{Files, ParsedFile};
 use crate::languages::terragrunt::evaluation::{UnitConfig, local_attributes};
+use crate::semantic::types::Type;
 use crate::span::Span;
 use crate::syntax::document::ValueTree;
 use crate::syntax::parse::keys;
-use crate::types::Type;
 use foldhash::HashMap;
 use hcl_edit::expr::Expression;
 use std::path::{Path, PathBuf};

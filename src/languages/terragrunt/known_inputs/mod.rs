@@ -13,8 +13,8 @@ use crate::languages::terraform::deployment::{Deployment, InputEntry, InputsObje
 use crate::languages::terraform::stack_instance::WrittenValue;
 use crate::languages::terragrunt::stacks::forwarded_values;
 use crate::languages::terragrunt::unit::UnitPlace;
+use crate::semantic::types::Type;
 use crate::syntax::document::ValueTree;
-use crate::types::Type;
 use deep_merge::merge_included_values;
 use hcl_edit::expr::Expression;
 use locations::{InputSpans, KeyLocations};

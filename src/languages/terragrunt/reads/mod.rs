@@ -24,7 +24,7 @@ use crate::db::{Derived, Files, ParsedFile, parent};
 use crate::languages::terraform::stack_instance::StackInstance;
 use crate::languages::terragrunt::stacks::{StackExpansion, StackIndex};
 use crate::languages::terragrunt::unit::UnitPlace;
-use crate::types::UNKNOWN_GAP;
+use crate::semantic::types::UNKNOWN_GAP;
 use foldhash::HashSet;
 use paths::{exposed_paths, paths_in_read_calls};
 use std::path::{Path, PathBuf};

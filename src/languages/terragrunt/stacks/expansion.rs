@@ -14,9 +14,9 @@ use crate::languages::terragrunt::evaluation::{
 use crate::languages::terragrunt::settings::may_be_true;
 use crate::languages::terragrunt::unit::{UnitPlace, is_local_source, is_remote_source};
 use crate::languages::terragrunt::{STACK_FILE, VALUES_FILE};
+use crate::semantic::types::Type;
 use crate::source::absolute;
 use crate::span::Span;
-use crate::types::Type;
 use foldhash::HashSet;
 use indexmap::IndexMap;
 use std::path::{Path, PathBuf};

@@ -15,10 +15,10 @@ use crate::languages::terragrunt::evaluation::{
     PossibleTexts, UNKNOWN, UnitConfig, native_tree, texts_of_values, unknown_texts,
 };
 use crate::languages::terragrunt::objects::has_only_literal_keys;
+use crate::semantic::types::{Marks, Type};
 use crate::span::Span;
 use crate::syntax::document::{BodyItems, Node};
 use crate::syntax::parse::{keys, unwrapped};
-use crate::types::{Marks, Type};
 use foldhash::HashSet;
 use std::path::{Path, PathBuf};
 

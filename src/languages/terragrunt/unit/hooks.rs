@@ -1,8 +1,8 @@
 //! Detects the hooks that may add unknown files to the module of a unit.
 
 use crate::languages::terragrunt::evaluation::UnitConfig;
+use crate::semantic::types::Type;
 use crate::syntax::document::Node;
-use crate::types::Type;
 
 /// The programs with which a hook can add files to the module.
 const COPYING_PROGRAMS: [&str; 3] = ["cp", "ln", "rsync"];

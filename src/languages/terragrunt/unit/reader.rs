@@ -19,8 +19,8 @@ use crate::languages::terragrunt::merge_strategy::{MergeStrategy, merge_strategi
 use crate::languages::terragrunt::settings::is_at_least;
 use crate::languages::terragrunt::stacks::{find_stack_file, instance_at};
 use crate::languages::terragrunt::unit::UnitPlace;
+use crate::semantic::types::Type;
 use crate::syntax::document::{Document, Node};
-use crate::types::Type;
 use crate::version::MinorRelease;
 use foldhash::HashSet;
 use std::iter::once;

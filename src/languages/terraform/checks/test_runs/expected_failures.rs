@@ -14,7 +14,7 @@ use super::RunChecker;
 use crate::diagnostic::Diagnostic;
 use crate::languages::terraform::typing::ValueSite;
 use crate::messages::failed_validation;
-use crate::types::Type;
+use crate::semantic::types::Type;
 
 impl RunChecker<'_, '_> {
     pub(super) fn check_expected_failures(&self) -> Vec<Diagnostic> {

@@ -12,10 +12,10 @@
 
 use crate::schema::evaluate::place;
 use crate::schema::types::fit::Step;
+use crate::semantic::types::{CollectionKind, PathKey, Type, convert, infer_constant};
 use crate::span::Span;
 use crate::syntax::document::Node;
 use crate::syntax::selections::selections;
-use crate::types::{CollectionKind, PathKey, Type, convert, infer_constant};
 
 /// The keys and the attribute names that lead to a part of an input, in any order. In the example above, they are
 /// `mail` and `days`.

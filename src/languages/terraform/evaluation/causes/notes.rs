@@ -18,9 +18,9 @@ use crate::languages::terraform::evaluation::layers::{InputLayer, ScenarioInput}
 use crate::languages::terraform::model::{Declaration, Role, SymbolKind};
 use crate::languages::terraform::overlay::FileOverlay;
 use crate::languages::terraform::typing::inputs::GivenValue;
+use crate::semantic::types::Type;
 use crate::span::Span;
 use crate::syntax::document::Node;
-use crate::types::Type;
 use std::path::Path;
 use std::sync::Arc;
 

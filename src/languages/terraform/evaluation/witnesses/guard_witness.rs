@@ -5,8 +5,8 @@ use crate::id::FileId;
 use crate::languages::terraform::guards::Guard;
 use crate::languages::terraform::model::SymbolKind;
 use crate::languages::terraform::typing::Typing;
+use crate::semantic::types::{StepBudget, Type, convert};
 use crate::span::Span;
-use crate::types::{StepBudget, Type, convert};
 use std::rc::Rc;
 
 /// A way to fulfill a guard.

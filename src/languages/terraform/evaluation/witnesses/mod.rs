@@ -32,8 +32,8 @@ use crate::languages::terraform::model::SymbolKind;
 use crate::languages::terraform::reporter::ValueFinding;
 use crate::languages::terraform::typing::inputs::GivenValue;
 use crate::messages::failed_validation;
+use crate::semantic::types::{StepBudget, Type};
 use crate::syntax::document::Node;
-use crate::types::{StepBudget, Type};
 use std::collections::BTreeSet;
 use std::rc::Rc;
 

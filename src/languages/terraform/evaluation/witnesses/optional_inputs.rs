@@ -18,11 +18,11 @@ use crate::id::DeclarationId;
 use crate::languages::terraform::guards::{Guard, GuardContext};
 use crate::languages::terraform::model::Declaration;
 use crate::languages::terraform::reporter::ValueFinding;
+use crate::semantic::types::partial::UNKNOWN_TEXT;
+use crate::semantic::types::{ObjectField, Type, TypeShape, convert};
 use crate::syntax::comments::without_comments;
 use crate::syntax::document::Node;
 use crate::text::find_word;
-use crate::types::partial::UNKNOWN_TEXT;
-use crate::types::{ObjectField, Type, TypeShape, convert};
 use std::collections::BTreeSet;
 
 impl WitnessSearch<'_> {

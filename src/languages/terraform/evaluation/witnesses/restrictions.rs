@@ -10,10 +10,10 @@
 use super::{WitnessSearch, may_have_conditional};
 use crate::id::{DeclarationId, FileId};
 use crate::languages::terraform::nested_blocks::attributes_in;
+use crate::semantic::types::is_assertion;
 use crate::span::Span;
 use crate::syntax::document::Node;
 use crate::syntax::reach::visit_parts;
-use crate::types::is_assertion;
 
 impl WitnessSearch<'_> {
     /// Checks whether one of the variables is secret, or is used by code that may reject the witness.

@@ -3,10 +3,10 @@
 use super::indexes::IndexScanner;
 use crate::languages::terraform::model::Declaration;
 use crate::languages::terraform::typing::{FUNCTIONS, Typing, find_broken_rules};
+use crate::semantic::types::FunctionProperty;
 use crate::span::Span;
 use crate::syntax::document::{Node, ValueTree};
 use crate::syntax::parse::unwrapped;
-use crate::types::FunctionProperty;
 use hcl_edit::expr::{Conditional, Expression, FuncCall};
 
 /// Code that may fail if its `condition` has a certain value.

@@ -7,12 +7,12 @@ use crate::languages::terraform::model::{
     Repetition, ResourceDetails, Symbol, SymbolKind, Variable, VariableArgument, VersionText,
     WrittenDefinition,
 };
+use crate::semantic::types::{Type, convert, infer_constant};
 use crate::span::{Name, Span};
 use crate::syntax::comments::without_comments;
 use crate::syntax::document::{Node, ValueRef};
 use crate::syntax::literal::trimmed;
 use crate::syntax::token::TokenKind;
-use crate::types::{Type, convert, infer_constant};
 
 /// Names in a `module` block that do not set a variable, other than `source`, `version` and `providers`.
 const META_ARGUMENTS: [&str; 6] =

@@ -13,9 +13,9 @@ use super::{
     WrittenDefinition,
 };
 use crate::db::{Derived, Files, ParsedFile};
+use crate::semantic::types::infer_constant;
 use crate::span::Span;
 use crate::syntax::document::{Document, Node};
-use crate::types::infer_constant;
 use blocks::{
     is_non_empty_text, read_argument, read_local, read_module_call, read_name, read_provider_block,
     read_repetition, read_resource, read_variable, read_version,

@@ -15,10 +15,10 @@ use super::blocks::{constant_text, read_name, read_version};
 use crate::languages::terraform::model::{
     DefinitionDetails, Place, ProviderBlock, Symbol, SymbolKind, VersionText, WrittenDefinition,
 };
+use crate::semantic::types::{Type, infer_constant};
 use crate::syntax::document::{Document, Node, ValueRef};
 use crate::syntax::lexer::lex;
 use crate::syntax::literal::is_trivia;
-use crate::types::{Type, infer_constant};
 use std::sync::Arc;
 
 /// An entry of `required_providers`.

@@ -10,7 +10,7 @@ use crate::languages::terraform::model::{
     DefinitionDetails, ModuleFile, ModuleGap, ModuleRequirements, ModuleSource, Place, Role,
     WrittenDefinition, module_paths,
 };
-use crate::types::is_gap;
+use crate::semantic::types::is_gap;
 use foldhash::{HashMap, HashMapExt};
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};

@@ -19,9 +19,9 @@ use crate::languages::terraform::typing::facts::ModuleFacts;
 use crate::languages::terraform::typing::inputs::ValueSite;
 use crate::languages::terraform::typing::repetition::check_iteration;
 use crate::messages::{invalid_address, invalid_value, late_repetition};
+use crate::semantic::types::{Certainty, Marks, Type, TypeProblem};
 use crate::span::Span;
 use crate::syntax::document::Node;
-use crate::types::{Certainty, Marks, Type, TypeProblem};
 
 /// Checks one `import` block.
 pub(super) fn check_import(evaluator: &mut BlockEvaluator<'_>, block: Node<'_>) {

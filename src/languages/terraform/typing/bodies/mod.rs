@@ -12,8 +12,8 @@ use super::unknown_arguments::check_unknown_argument;
 use super::walk::WalkEvent;
 use crate::languages::terraform::model::Declaration;
 use crate::messages::invalid_reference::terraform as invalid_reference;
+use crate::semantic::types::{Type, infer};
 use crate::syntax::document::{DynamicNode, Node};
-use crate::types::{Type, infer};
 use std::rc::Rc;
 
 pub(crate) use imports::ImportedInstance;

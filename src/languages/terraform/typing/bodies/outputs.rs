@@ -8,8 +8,8 @@ use crate::languages::terraform::typing::evaluator::{BlockEvaluator, item_named}
 use crate::languages::terraform::typing::flags::FlagValue;
 use crate::languages::terraform::typing::variables::read_constraint;
 use crate::messages::exposed_value;
+use crate::semantic::types::{Certainty, Marks, Type};
 use crate::syntax::document::Node;
-use crate::types::{Certainty, Marks, Type};
 
 /// The value of an output.
 pub(crate) struct OutputValue {

@@ -7,11 +7,11 @@ use crate::messages::{unknown_attribute, wrong_type};
 use crate::schema::evaluate::place;
 use crate::schema::misspellings::dropped_key;
 use crate::schema::types::fit::Step;
-use crate::span::Span;
-use crate::syntax::document::{Node, ValueRef};
-use crate::types::{
+use crate::semantic::types::{
     Certainty, Marks, PathKey, Type, TypeMismatch, TypeProblem, convert, misspelled_attributes,
 };
+use crate::span::Span;
+use crate::syntax::document::{Node, ValueRef};
 use std::borrow::Cow;
 
 /// The place where a value is written.

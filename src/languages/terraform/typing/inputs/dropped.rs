@@ -7,10 +7,10 @@
 
 use crate::diagnostic::Diagnostic;
 use crate::messages::dropped_attribute;
+use crate::semantic::types::{ObjectField, Type, TypeShape};
 use crate::suggest::similar_name;
 use crate::syntax::document::{Node, ValueTree};
 use crate::syntax::parse::{key_name, unwrapped};
-use crate::types::{ObjectField, Type, TypeShape};
 use hcl_edit::expr::{Expression, Object};
 use std::cell::LazyCell;
 

@@ -12,7 +12,7 @@
 //! ```
 //!
 //! Secrets are found before anything is evaluated. Their spans are masked in excerpts and diffs, and their values get
-//! [`Marks::HIDDEN`](crate::types::Marks::HIDDEN), so all commands hide the same values.
+//! [`Marks::HIDDEN`](crate::semantic::types::Marks::HIDDEN), so all commands hide the same values.
 
 mod sources;
 
@@ -21,11 +21,11 @@ use crate::id::{DeclarationId, FileId};
 use crate::languages::terraform::model::{ModuleSources, SymbolKind};
 use crate::languages::terraform::providers::{SecretArgument, SecretParts, find_secret_arguments};
 use crate::languages::terraform::test_run::TestRun;
+use crate::semantic::types::{constant_bool, passed_references};
 use crate::span::Span;
 use crate::syntax::document::{Node, ValueRef, ValueTree};
 use crate::syntax::named_values::has_literal;
 use crate::syntax::parse::{is_call_of, unwrapped};
-use crate::types::{constant_bool, passed_references};
 use foldhash::HashSet;
 use hcl_edit::expr::Expression;
 use sources::{

@@ -4,9 +4,9 @@ use crate::languages::terraform::model::{
     Declaration, Module, ModuleSources, ReferenceRoot, SymbolKind,
 };
 use crate::languages::terraform::providers::{SecretArgument, SecretParts};
+use crate::semantic::types::{PassedReference, passed_references};
 use crate::syntax::document::{Node, ValueRef, ValueTree};
 use crate::syntax::parse::{is_call_of, unwrapped};
-use crate::types::{PassedReference, passed_references};
 use hcl_edit::expr::Expression;
 
 /// The functions that only change the notation of their argument, so their result reveals the argument.

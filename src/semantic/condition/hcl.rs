@@ -1,0 +1,110 @@
+//! Finds the conditions in the expressions of all languages except Rootform.
+//!
+//! Any comparison, negation or chain of `&&` and `||` counts as a condition, wherever it is written.
+
+use super::expr::{Expr, Operator};
+use super::lower::{lower, operator_of};
+use super::{Observation, is_independent, review_except_null_guards};
+use crate::semantic::types::{FunctionSignature, STANDARD_FUNCTIONS};
+use crate::source::file_types::{Language, Semantics};
+use crate::span::Span;
+use crate::syntax::document::{Document, ValueTree};
+use crate::syntax::parse::{unwrapped, without_parentheses};
+use crate::syntax::reach::{ExpressionReach, visit_parts};
+use hcl_edit::expr::{Expression, UnaryOperator};
+use std::ptr;
+
+/// The operators that join conditions.
+pub(crate) const LOGICAL_OPERATORS: &[&str] = &["&&", "||"];
+
+/// The operators that join conditions or compare values.
+pub(crate) const OPERATORS: &[&str] = &["&&", "||", "==", "!=", "<", "<=", ">", ">="];
+
+/// Calls `visit` with each problem in the conditions of a document. Only reads the values that have one of the
+/// `operators`.
+pub(crate) fn visit_observations(
+    document: Document<'_>,
+    language: &Language,
+    operators: &[&str],
+    mut visit: impl FnMut(&Observation<'_, '_>),
+) {
+    // Rootform gives its operators another meaning, and has passes of its own.
+    if language.semantics == Semantics::Rootform {
+        return;
+    }
+
+    document.visit_trees_with(operators, |tree| {
+        visit_conditions(tree, &mut |condition, _| {
+            if !is_independent(condition) {
+                review_except_null_guards(condition).iter().for_each(&mut visit);
+            }
+        });
+    });
+}
+
+/// Calls `visit` with each whole condition in a tree. `a && f(b || c)` has two: the whole chain, and `b || c`.
+pub(crate) fn visit_conditions(
+    tree: &ValueTree<'_>,
+    visit: &mut dyn FnMut(&Expr<'_>, ExpressionReach<'_>),
+) {
+    // The operands of the conditions so far, which are not whole conditions. Parents are visited first.
+    let mut operands: Vec<*const Expression> = Vec::new();
+
+    visit_parts(tree.expression(), &mut |part, reach| {
+        if !is_condition(part) {
+            return;
+        }
+
+        match operands.iter().rposition(|operand| ptr::eq(*operand, part)) {
+            Some(position) => _ = operands.swap_remove(position),
+            None => visit(&lower(tree, part), reach),
+        }
+        operands.extend(logical_operands(part).into_iter().flatten().map(ptr::from_ref));
+    });
+}
+
+/// Returns the operands of `!`, `&&` or `||`, without their parentheses.
+pub(super) fn logical_operands(expression: &Expression) -> [Option<&Expression>; 2] {
+    match expression {
+        Expression::UnaryOp(operation) if *operation.operator == UnaryOperator::Not => {
+            [Some(without_parentheses(&operation.expr)), None]
+        }
+        Expression::BinaryOp(operation)
+            if operator_of(operation).is_some_and(Operator::is_logical) =>
+        {
+            [&operation.lhs_expr, &operation.rhs_expr]
+                .map(|operand| Some(without_parentheses(operand)))
+        }
+        _ => [None, None],
+    }
+}
+
+/// Checks for a negation, a comparison, `&&` or `||`.
+fn is_condition(expression: &Expression) -> bool {
+    match expression {
+        Expression::UnaryOp(operation) => *operation.operator == UnaryOperator::Not,
+        Expression::BinaryOp(operation) => operator_of(operation).is_some(),
+        _ => false,
+    }
+}
+
+/// Checks whether the form of an expression shows that it is `true` or `false`, and neither `null` nor a string.
+pub(crate) fn is_boolean(expression: &Expression) -> bool {
+    match unwrapped(expression) {
+        Expression::Bool(_) => true,
+        Expression::FuncCall(call) => {
+            STANDARD_FUNCTIONS.called_by(call).is_some_and(FunctionSignature::is_test)
+        }
+        other => is_condition(other),
+    }
+}
+
+/// Returns the span of a node in [`ValueTree::source`], without the whitespace that hcl-edit includes in the spans of
+/// some operations.
+pub(crate) fn exact_span(tree: &ValueTree<'_>, node: &impl hcl_edit::Span) -> Span {
+    let range = node.span().unwrap_or_default();
+    let source = tree.source().get(range.clone()).unwrap_or_default();
+
+    let start = range.start + source.len() - source.trim_start().len();
+    Span::new(start, start + source.trim().len())
+}

@@ -1,0 +1,200 @@
+//! Inference of unary and binary operators.
+//!
+//! An operation on constants is computed: `1 + 2` is `3`. Otherwise its type is still known, and sometimes its value:
+//! `var.on || true` is `true`.
+//!
+//! The result gets the [`Marks`] of the operands. It is *late* if it is only known after the apply, *deferred* if the
+//! tool needs all inputs to know it, and a *guard* if it depends on a test such as `can(…)`.
+
+use super::constant::equals;
+use super::convert::convert;
+use super::infer::Inference;
+use super::marks::Marks;
+use super::problems::Reachability;
+use super::scope::Certainty;
+use super::value::Type;
+use crate::messages::invalid_call;
+use crate::semantic::eval::Number;
+use hcl_edit::expr::{BinaryOp, BinaryOperator as Op, Expression, UnaryOp, UnaryOperator};
+
+impl<'a> Inference<'a> {
+    pub(super) fn infer_unary(&mut self, operation: &'a UnaryOp) -> Type {
+        if *operation.operator.value() == UnaryOperator::Not {
+            let operand = self.infer_operand(&operation.expr, &Type::BOOL, "!");
+            let result = match operand.as_bool() {
+                Some(value) => Type::bool(!value),
+                None => Type::BOOL.not_null(),
+            };
+            return with_operand_marks(result, operand.marks());
+        }
+
+        let operand = self.infer_operand(&operation.expr, &Type::NUMBER, "-");
+        let result = match operand.as_number() {
+            Some(number) => Type::number(number.clone().negated()),
+            None => Type::NUMBER.not_null(),
+        };
+        with_operand_marks(result, operand.marks())
+    }
+
+    pub(super) fn infer_binary(&mut self, operation: &'a BinaryOp) -> Type {
+        match *operation.operator.value() {
+            operator @ (Op::Eq | Op::NotEq) => self.infer_equality(operation, operator),
+            operator @ (Op::And | Op::Or) => self.infer_logical(operation, operator),
+            operator => self.infer_arithmetic(operation, operator),
+        }
+    }
+
+    /// Infers `==` or `!=`.
+    fn infer_equality(&mut self, operation: &'a BinaryOp, operator: Op) -> Type {
+        let left = self.infer_expression(&operation.lhs_expr);
+        let right = self.infer_expression(&operation.rhs_expr);
+        let result = match equals(&left, &right) {
+            Some(is_equal) => Type::bool(is_equal == (operator == Op::Eq)),
+            None => Type::BOOL.not_null(),
+        };
+
+        // The result has the marks of all parts, but is only late if an operand is late as a whole.
+        let marks = (left.all_marks() | right.all_marks()).without(Marks::LATE | Marks::CREATED);
+        let late = (left.marks() | right.marks()) & Marks::LATE;
+
+        // `rf` can decide a comparison before the tool does: from the known part of a string, or from the
+        // fact that a value is not `null`. Such a result is deferred.
+        let is_partly_known = |operand: &Type| {
+            operand.as_partial().is_some() || (operand.is_never_null() && !operand.is_present())
+        };
+        let deferred = Marks::DEFERRED.when(is_partly_known(&left) || is_partly_known(&right));
+        with_operand_marks(result, marks | late | deferred)
+    }
+
+    /// Infers `&&` or `||`. An operand that decides the result hides failures inside of the other.
+    fn infer_logical(&mut self, operation: &'a BinaryOp, operator: Op) -> Type {
+        // The value with which one operand decides the result: `true` for `||`, `false` for `&&`.
+        let decisive = operator == Op::Or;
+        // An operand that does not convert is reported below.
+        let to_bool = |value: &Type| convert(value, &Type::BOOL).unwrap_or(Type::BOOL);
+
+        let start = self.problems.len();
+        let left = self.infer_expression(&operation.lhs_expr);
+        let left_bool = to_bool(&left);
+
+        let right_reach = match operator {
+            Op::Or => Reachability::if_false(&left_bool),
+            _ => Reachability::if_true(&left_bool),
+        };
+        let right = self.with_reach(right_reach, |this| this.infer_expression(&operation.rhs_expr));
+        let right_bool = to_bool(&right);
+
+        // The right operand can also hide a failure in the left operand, as in `local.a.b || true`. A guard or
+        // `null` on the right is treated in the same way.
+        let is_right_decisive = right_bool.as_bool() == Some(decisive);
+        if is_right_decisive || right_bool.marks().has(Marks::GUARD) || right_bool.is_null() {
+            self.downgrade_problems(start, Reachability::Sometimes);
+        }
+
+        // The types of the operands are checked last, so that these problems are not downgraded.
+        self.check_logical_operand(&left, &operation.lhs_expr, operator);
+        self.check_logical_operand(&right, &operation.rhs_expr, operator);
+
+        let result = logical_result(left_bool.as_bool(), right_bool.as_bool(), decisive);
+        with_operand_marks(result, left_bool.marks() | right_bool.marks())
+    }
+
+    /// Reports an operand of `&&` or `||` that is neither a boolean nor `null`.
+    fn check_logical_operand(&mut self, value: &Type, expr: &Expression, operator: Op) {
+        if value.is_null() {
+            return;
+        }
+
+        let operator = operator.as_str();
+        let subject = format_args!("the operand of `{operator}`");
+        self.require(value, self.span(expr), &Type::BOOL, &subject, Certainty::Always);
+    }
+
+    /// Infers an arithmetic operator or a comparison of numbers.
+    fn infer_arithmetic(&mut self, operation: &'a BinaryOp, operator: Op) -> Type {
+        let left = self.infer_operand(&operation.lhs_expr, &Type::NUMBER, operator.as_str());
+        let right = self.infer_operand(&operation.rhs_expr, &Type::NUMBER, operator.as_str());
+
+        let result = match (left.as_number(), right.as_number()) {
+            (Some(left), Some(right)) => calculate(left, operator, right),
+            _ => Ok(estimate(&left, operator, &right)),
+        };
+
+        match result {
+            Ok(result) => with_operand_marks(result.not_null(), left.marks() | right.marks()),
+            Err(reason) => {
+                let span = self.span(&operation.lhs_expr).to(self.span(&operation.rhs_expr));
+                let certainty = Certainty::of(&left).min(Certainty::of(&right));
+                self.fail(certainty, invalid_call::undefined_operation(span, reason))
+            }
+        }
+    }
+
+    /// Infers an operand of `operator`, and converts it to `target`.
+    fn infer_operand(&mut self, expr: &'a Expression, target: &Type, operator: &str) -> Type {
+        let subject = format_args!("the operand of `{operator}`");
+        self.infer_and_convert(expr, target, &subject, Certainty::Always)
+    }
+}
+
+/// Returns `result` with the `marks` of its operands, for an operation whose result has a fixed
+/// type. Since that type does not depend on the operands, an unknown result is not deferred.
+pub(super) fn with_operand_marks(result: Type, marks: Marks) -> Type {
+    let dropped = Marks::DEFERRED.when(!result.is_present());
+    result.marked(marks.without(dropped))
+}
+
+/// Returns the result of `&&` or `||`, which one operand with the value `decisive` decides alone.
+fn logical_result(left: Option<bool>, right: Option<bool>, decisive: bool) -> Type {
+    if left == Some(decisive) || right == Some(decisive) {
+        Type::bool(decisive)
+    } else if left.is_some() && right.is_some() {
+        Type::bool(!decisive)
+    } else {
+        Type::BOOL.not_null()
+    }
+}
+
+/// Applies an arithmetic operator or a comparison to known numbers. The error says why the result is undefined.
+fn calculate(left: &Number, operator: Op, right: &Number) -> Result<Type, &'static str> {
+    match operator {
+        Op::Less => Ok(Type::bool(left < right)),
+        Op::LessEq => Ok(Type::bool(left <= right)),
+        Op::Greater => Ok(Type::bool(left > right)),
+        Op::GreaterEq => Ok(Type::bool(left >= right)),
+        Op::Plus => left.add(right).map(Type::number),
+        Op::Minus => left.subtract(right).map(Type::number),
+        Op::Mul => left.multiply(right).map(Type::number),
+        Op::Div => left.divide(right).map(Type::number),
+        // Only `%` is left, since `infer_binary` handles equality and the logical operators.
+        _ => left.remainder(right).map(Type::number),
+    }
+}
+
+/// Returns what is known about the result if at least one operand is not a known number.
+fn estimate(left: &Type, operator: Op, right: &Type) -> Type {
+    match operator {
+        Op::Greater => compare_bounds(left, right, Number::gt),
+        Op::GreaterEq => compare_bounds(left, right, Number::ge),
+        Op::Less => compare_bounds(right, left, Number::gt),
+        Op::LessEq => compare_bounds(right, left, Number::ge),
+        _ if left.is_unknown() || right.is_unknown() => Type::UNKNOWN,
+        _ => Type::NUMBER,
+    }
+}
+
+/// Returns the result of `a > b` or `a >= b` for numbers that are not both known. A lower bound can
+/// decide it, as in `length("logs-${var.name}") > 3`.
+fn compare_bounds(a: &Type, b: &Type, holds: fn(&Number, &Number) -> bool) -> Type {
+    if let (Some(a_bound), Some(b)) = (a.lower_bound(), b.as_number())
+        && holds(a_bound, b)
+    {
+        return Type::bool(true).marked(Marks::DEFERRED);
+    }
+    if let (Some(a), Some(b_bound)) = (a.as_number(), b.lower_bound())
+        && !holds(a, b_bound)
+    {
+        return Type::bool(false).marked(Marks::DEFERRED);
+    }
+    Type::BOOL
+}

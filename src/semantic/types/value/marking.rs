@@ -1,0 +1,55 @@
+//! The marks of a value and of its parts.
+
+use super::{CollectionKind, Type};
+use crate::semantic::types::Marks;
+
+impl Type {
+    /// Adds marks to the value, but not to its parts.
+    pub(crate) fn marked(mut self, marks: Marks) -> Self {
+        self.marks = self.marks | marks;
+        self
+    }
+
+    /// Returns the value with [`Marks::HIDDEN`] on all its known parts.
+    pub(crate) fn hidden(&self) -> Self {
+        if !self.is_present() {
+            return self.clone();
+        }
+
+        let inner_marks = self.inner_marks | Marks::HIDDEN.when(self.has_parts());
+        Self { inner_marks, ..self.map_parts(Self::hidden) }.marked(Marks::HIDDEN)
+    }
+
+    /// Like [`Self::hidden`], but the names of attributes stay visible, so that typos can be corrected.
+    pub(crate) fn hidden_except_names(&self) -> Self {
+        // The elements of a set are its keys.
+        if !self.is_present() || !self.has_parts() || self.kind() == Some(CollectionKind::Set) {
+            return self.hidden();
+        }
+
+        Self {
+            inner_marks: self.inner_marks | Marks::HIDDEN,
+            ..self.map_parts(Self::hidden_except_names)
+        }
+    }
+
+    /// Removes marks from the value, but not from its parts.
+    pub(crate) fn unmarked(mut self, marks: Marks) -> Self {
+        self.marks = self.marks.without(marks);
+        self
+    }
+
+    /// Returns the marks of the value as a whole.
+    pub(crate) const fn marks(&self) -> Marks {
+        self.marks
+    }
+
+    /// Returns the marks of the value and of all its parts.
+    pub(crate) fn all_marks(&self) -> Marks {
+        self.marks | self.inner_marks
+    }
+
+    fn has_parts(&self) -> bool {
+        self.parts().next().is_some()
+    }
+}

@@ -27,7 +27,6 @@ extern crate self as rf_lint;
 #[path = "../tests/it/helpers/properties.rs"]
 mod properties;
 
-mod baseline;
 #[cfg(not(target_family = "wasm"))]
 pub mod cli;
 mod compat;
@@ -40,7 +39,6 @@ pub mod languages;
 pub mod lint;
 #[path = "../lints/mod.rs"]
 pub mod lints;
-mod migration;
 #[cfg(target_family = "wasm")]
 mod playground;
 pub mod project;

@@ -21,7 +21,7 @@ use crate::diagnostic::full::UnitDiagnostic;
 use crate::languages::terraform::pass::{ModuleContext, ModulePass};
 use crate::languages::terraform::tool::deprecations::{check_backends, check_remote_states};
 use crate::lint::declare_lint;
-use crate::migration;
+use crate::lint::migration;
 use foldhash::HashSet;
 
 declare_lint! {

@@ -13,7 +13,7 @@ use crate::diagnostic::full::UnitDiagnostic;
 use crate::languages::terraform::pass::{ModuleContext, ModulePass};
 use crate::languages::terraform::tool::deprecations::check_backends;
 use crate::lint::declare_lint;
-use crate::migration;
+use crate::lint::migration;
 
 declare_lint! {
     name: "deprecated-block",

@@ -4,7 +4,7 @@ pub(crate) mod messages;
 
 use crate::languages::terraform::pass::ModulePass;
 use crate::lint::declare_lint;
-use crate::migration;
+use crate::lint::migration;
 
 declare_lint! {
     name: "wrong-type",

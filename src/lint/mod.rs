@@ -12,6 +12,7 @@ mod filter;
 pub mod fix;
 mod group;
 mod level;
+pub(crate) mod migration;
 mod options;
 mod overrides;
 mod selection;

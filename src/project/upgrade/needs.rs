@@ -14,7 +14,7 @@ use crate::languages::terraform::model::{
 };
 use crate::languages::terraform::upgrade::{UpgradeRun, release_needed_by_fix};
 use crate::lint::is_error;
-use crate::migration::release_needed_by;
+use crate::lint::migration::release_needed_by;
 use crate::project::Project;
 use crate::providers::{ProviderUpgrade, schema_address};
 use crate::span::Span;

@@ -1,11 +1,13 @@
 //! Computes the keys of the diagnostics of a checked file, and matches them with the entries of a baseline.
 
-use crate::baseline::{BaselineKey, BaselineStatus, EntryPairing, pair_entries};
 use crate::db::ParsedFile;
 use crate::diagnostic::full::FullDiagnostic;
 use crate::languages::interface::FileReport;
 use crate::lint::Level;
 use crate::project::check::results::CheckedFile;
+use crate::project::diagnostics::baseline::stored::{
+    BaselineKey, BaselineStatus, EntryPairing, pair_entries,
+};
 use crate::project::file::{FileDiagnostics, FullDiagnostics, ProjectFile};
 use crate::span::Span;
 use crate::syntax::document::Document;

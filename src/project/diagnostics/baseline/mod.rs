@@ -4,13 +4,16 @@
 //! diagnostic by its lint, its enclosing blocks, and hashes of its source and message.
 
 mod keys;
+pub(crate) mod stored;
 mod update;
 
 use super::superseded::OtherPlace;
-use crate::baseline::{Baseline, BaselineKey, BaselineStatus, FILE_NAME, pair_entries};
 use crate::db::{Files, parent};
 use crate::diagnostic::full::FullDiagnostic;
 use crate::project::Project;
+use crate::project::diagnostics::baseline::stored::{
+    Baseline, BaselineKey, BaselineStatus, FILE_NAME, pair_entries,
+};
 use crate::project::file::{FullDiagnostics, ProjectFile};
 use crate::project::secrets::Redactor;
 use crate::source::Source;

@@ -2,12 +2,12 @@
 
 use super::Baselines;
 use super::keys::{compute_keys, match_entries, superseded_keys};
-use crate::baseline::{
-    Baseline, BaselineKey, BaselineStatus, EntryPairing, FILE_NAME, pair_entries,
-};
 use crate::db::Files;
 use crate::project::Project;
 use crate::project::diagnostics::FixTexts;
+use crate::project::diagnostics::baseline::stored::{
+    Baseline, BaselineKey, BaselineStatus, EntryPairing, FILE_NAME, pair_entries,
+};
 use crate::project::diagnostics::coverage::LintCoverage;
 use crate::project::file::{CheckState, FilePurpose, ProjectFile};
 use crate::source::describe_io_error;

@@ -1,8 +1,8 @@
 //! Finds the files whose results depend on a changed configuration, baseline or ignore file.
 
-use crate::baseline;
 use crate::config::{self, LoadedConfig};
 use crate::db::{Files, IGNORE_FILES, parent};
+use crate::project::diagnostics::baseline::stored;
 use crate::project::file::ChangeEffect;
 use crate::source::file_types::{FileType, Semantics};
 use std::collections::BTreeSet;
@@ -22,7 +22,7 @@ impl<'a> ChangedSettings<'a> {
     pub(super) fn among(changed: &'a [PathBuf], files: Files<'_>) -> Self {
         let mut settings = Self::default();
         for path in changed {
-            let is_filter = path.ends_with(baseline::FILE_NAME)
+            let is_filter = path.ends_with(stored::FILE_NAME)
                 || IGNORE_FILES.iter().any(|name| path.ends_with(name));
             if is_filter {
                 settings.filters.push(path);

@@ -5,7 +5,7 @@ use crate::diagnostic::refusal::{MigrationRefusal, TestProblem};
 use crate::languages::terraform::model::{
     FileReferences, Module, Role, callers, module_directory, reachable_directories,
 };
-use crate::migration::error::MigrationError;
+use crate::lint::migration::error::MigrationError;
 use crate::source::file_types::{FileType, Semantics};
 use crate::text::PathText;
 use foldhash::HashSet;

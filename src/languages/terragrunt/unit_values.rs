@@ -7,13 +7,13 @@ use super::merge_strategy::{MergeStrategy, merge_strategies};
 use super::placement::may_run_in_copy;
 use crate::db::Files;
 use crate::diagnostic::omission::UnknownUnitInputs;
+use crate::languages::terraform::deployment::unit_files::UnitFiles;
 use crate::languages::terraform::deployment::{
     Deployment, GeneratedSource, InputsObject, UnitValues,
 };
 use crate::languages::terraform::environments::declared::DeclaredEnvironment;
 use crate::languages::terraform::evaluation::EvaluationPurpose;
 use crate::languages::terraform::model::{ModuleFile, Role};
-use crate::languages::terraform::unit_files::UnitFiles;
 use crate::languages::terragrunt::unit::UnitPlace;
 use std::sync::Arc;
 

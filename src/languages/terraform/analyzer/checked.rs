@@ -11,7 +11,7 @@ use crate::diagnostic::Diagnostic;
 use crate::diagnostic::full::{FullDiagnostic, UnitDiagnostic};
 use crate::diagnostic::omission::{OmissionKind, Omissions, UncheckedValues};
 use crate::languages::interface::{EnabledPasses, MemberReport};
-use crate::languages::terraform::deployed;
+use crate::languages::terraform::deployment::deployed;
 use crate::languages::terraform::evaluation::{ScenarioResults, evaluated_callers};
 use crate::languages::terraform::model::{Module, ModuleSources};
 use crate::languages::terraform::pass::ModuleAnalysis;

@@ -18,7 +18,7 @@ pub(crate) use secret_names::SecretNames;
 pub(crate) use secrets::{secrets_in_other_file, secrets_in_shared_file};
 pub(crate) use unknown_code::{may_concern_other_units, may_lack_values};
 
-use super::deployed::with_added_files;
+use super::deployment::deployed::with_added_files;
 use super::editor::owning_module;
 use super::grammar;
 use super::model::{

@@ -3,7 +3,7 @@
 //! A module is a root if Terragrunt runs it, if it has a backend, or if no module calls it.
 
 use crate::db::Files;
-use crate::languages::terraform::deployed::with_added_files;
+use crate::languages::terraform::deployment::deployed::with_added_files;
 use crate::languages::terraform::model::{
     Module, ModuleDirectories, callers, reachable_directories,
 };

@@ -3,8 +3,8 @@
 use super::BuiltInChecks;
 use crate::db::{EntryKind, Listing};
 use crate::diagnostic::{Diagnostic, Severity};
+use crate::languages::terraform::deployment::overlay::{Replacements, may_exist_in_copy};
 use crate::languages::terraform::model::{ModuleSource, Place, Role, SourceKind, SymbolKind};
-use crate::languages::terraform::overlay::{Replacements, may_exist_in_copy};
 use crate::messages::invalid_source;
 use crate::source::absolute;
 use crate::span::Span;

@@ -24,7 +24,7 @@ pub(crate) use rename::{RenameVerdict, UseSearch};
 pub(crate) use value_list::ValueList;
 
 use super::analyzer::Terraform;
-use super::deployed::with_added_files;
+use super::deployment::deployed::with_added_files;
 use super::grammar;
 use super::model::{Module, Role, SymbolKind, module_directory};
 use super::typing::{self, ModulePosition};

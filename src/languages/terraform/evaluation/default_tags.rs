@@ -12,7 +12,7 @@ use super::expression_walk::ExpressionWalk;
 use super::planner::Planner;
 use super::sources::scenarios_of;
 use crate::db::{Derived, Files};
-use crate::languages::terraform::deployed::with_added_files;
+use crate::languages::terraform::deployment::deployed::with_added_files;
 use crate::languages::terraform::model::{
     Declaration, Module, ModuleSources, PassedProviders, callers, has_callers, has_finite_calls,
 };

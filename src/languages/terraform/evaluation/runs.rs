@@ -12,7 +12,7 @@ use super::units::scenario_of_unit;
 use super::value_files::{FileAssociation, ValueReader};
 use crate::db::{Derived, Files, parent};
 use crate::diagnostic::omission::UnknownRunInputs;
-use crate::languages::terraform::deployed::with_added_files;
+use crate::languages::terraform::deployment::deployed::with_added_files;
 use crate::languages::terraform::deployment::{Deployment, UnitValues, orchestrator};
 use crate::languages::terraform::environments::declared::DeclaredEnvironments;
 use crate::languages::terraform::environments::guess::EnvironmentGuess;

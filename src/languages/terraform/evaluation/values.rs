@@ -24,9 +24,9 @@ use crate::diagnostic::omission::{OmissionKind, UncheckedInputs, UncheckedValues
 use crate::diagnostic::run_names::RunNames;
 use crate::id::{DeclarationId, FileId, Id, ScenarioId};
 use crate::languages::lint_files::custom::CustomCheck;
+use crate::languages::terraform::deployment::overlay::FileOverlay;
 use crate::languages::terraform::guards::GuardContext;
 use crate::languages::terraform::model::{Declaration, Module, ModuleSources};
-use crate::languages::terraform::overlay::FileOverlay;
 use crate::languages::terraform::typing::Typing;
 use crate::languages::terraform::typing::legacy::is_untyped;
 use crate::semantic::types::{StepBudget, Type};

@@ -2,12 +2,12 @@
 
 use super::{LockedProviders, ProviderLock};
 use crate::db::{Derived, Files};
+use crate::languages::terraform::deployment::unit_files::UnitFiles;
 use crate::languages::terraform::deployment::{Deployment, orchestrator};
 use crate::languages::terraform::model::{
     Module, ModuleFile, ModuleRequirements, VersionDemand, has_callers, local_calls,
     reachable_directories,
 };
-use crate::languages::terraform::unit_files::UnitFiles;
 use crate::version::VersionConstraint;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;

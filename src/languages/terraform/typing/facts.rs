@@ -3,11 +3,11 @@
 use super::ModuleInterface;
 use crate::db::Files;
 use crate::id::{DeclarationId, FileId};
+use crate::languages::terraform::deployment::overlay::FileOverlay;
 use crate::languages::terraform::evaluation::request::EvalRequest;
 use crate::languages::terraform::model::{
     Declaration, Module, ModuleSources, SymbolKind, ToolFlavor, has_callers,
 };
-use crate::languages::terraform::overlay::FileOverlay;
 use crate::languages::terraform::providers::SchemaBindings;
 use crate::semantic::types::{CauseTable, Certainty, CollectionKind, StepBudget, Type};
 use crate::syntax::fingerprint::Fingerprint;

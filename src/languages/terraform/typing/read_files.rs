@@ -9,12 +9,12 @@ use super::facts::ModuleFacts;
 use super::walk::WalkEvent;
 use crate::db::{Derived, EntryKind, Files, parent};
 use crate::diagnostic::omission::UncheckedValues;
+use crate::languages::terraform::deployment::overlay::{
+    FileOverlay, Replacement, Replacements, may_exist_in_copy,
+};
 use crate::languages::terraform::evaluation::request::EvalRequest;
 use crate::languages::terraform::model::{
     Module, ModuleSources, SymbolKind, callers, reachable_directories,
-};
-use crate::languages::terraform::overlay::{
-    FileOverlay, Replacement, Replacements, may_exist_in_copy,
 };
 use crate::languages::terraform::purpose::is_root;
 use crate::languages::terraform::test_run::TestRun;

@@ -1,7 +1,7 @@
 //! Finds the symlinks that Terragrunt has to copy, and that `rf` cannot follow. A broken one stops the run.
 
 use crate::db::{AllEntries, Derived, EntryKind, Files, TOOL_DIRECTORIES};
-use crate::languages::terraform::unit_files::UnitFiles;
+use crate::languages::terraform::deployment::unit_files::UnitFiles;
 use crate::source::path::relative_path;
 use std::path::{Path, PathBuf};
 

@@ -17,8 +17,8 @@ use crate::db::Files;
 use crate::diagnostic::omission::UncheckedValues;
 use crate::diagnostic::redact::SecretSource;
 use crate::diagnostic::{Assumptions, Diagnostic};
+use crate::languages::terraform::deployment::generated_code::CodeContext;
 use crate::languages::terraform::deployment::{FileGenerator, UNKNOWN_NAME};
-use crate::languages::terraform::generated_code::CodeContext;
 use crate::languages::terraform::model::{
     ModuleFile, ModuleRequirements, Reference, Role, SymbolKind,
 };

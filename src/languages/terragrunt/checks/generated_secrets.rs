@@ -5,7 +5,7 @@
 //! ```
 
 use crate::db::ParsedFile;
-use crate::languages::terraform::unit_files::UnitFiles;
+use crate::languages::terraform::deployment::unit_files::UnitFiles;
 use crate::languages::terragrunt::evaluation::{UnitEvaluator, native_tree};
 use crate::languages::terragrunt::unit::UnitPlace;
 use crate::semantic::types::Marks;

@@ -10,8 +10,8 @@ use super::{
 use crate::db::{Derived, Files};
 use crate::diagnostic::omission::UncheckedValues;
 use crate::languages::terraform::copies::is_downloaded_module;
+use crate::languages::terraform::deployment::unit_files::UnitFiles;
 use crate::languages::terraform::model::module_paths;
-use crate::languages::terraform::unit_files::UnitFiles;
 use crate::languages::terragrunt::TerragruntUnit;
 use crate::languages::terragrunt::evaluation::ConfigFailure;
 use crate::languages::terragrunt::placement::is_run;

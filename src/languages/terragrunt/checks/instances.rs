@@ -6,7 +6,7 @@ use crate::diagnostic::Diagnostic;
 use crate::diagnostic::omission::{OmissionKind, UncheckedCall};
 use crate::languages::interface::UnitReport;
 use crate::languages::table_checker::TableAnalyzer;
-use crate::languages::terraform::stack_instance::StackInstance;
+use crate::languages::terraform::deployment::stack_instance::StackInstance;
 use crate::languages::terragrunt::TerragruntUnit;
 use crate::languages::terragrunt::evaluation::ConfigFailure;
 use crate::languages::terragrunt::stacks::{

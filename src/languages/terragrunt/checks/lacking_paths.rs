@@ -2,9 +2,9 @@
 
 use crate::db::{EntryKind, parent};
 use crate::languages::terraform::copies::is_downloaded_module;
+use crate::languages::terraform::deployment::overlay::Replacements;
+use crate::languages::terraform::deployment::unit_files::{CopiedEntry, UnitFiles};
 use crate::languages::terraform::needed_paths::{NeededPath, NeededPaths, PathUsage};
-use crate::languages::terraform::overlay::Replacements;
-use crate::languages::terraform::unit_files::{CopiedEntry, UnitFiles};
 use crate::source::absolute;
 use crate::source::path::relative_path;
 use foldhash::HashSet;

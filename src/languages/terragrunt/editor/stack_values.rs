@@ -3,8 +3,8 @@
 use crate::db::ParsedFile;
 use crate::languages::interface::editor::{EditorCursor, EditorTarget};
 use crate::languages::table_checker::uniform_object;
+use crate::languages::terraform::deployment::stack_instance::StackInstance;
 use crate::languages::terraform::editor::ValueList;
-use crate::languages::terraform::stack_instance::StackInstance;
 use crate::languages::terragrunt::evaluation::UnitEvaluator;
 use crate::languages::terragrunt::stacks::{ReadValues, StackIndex};
 use crate::languages::terragrunt::unit::UnitPlace;

@@ -5,7 +5,7 @@ use super::ConfigFailure;
 use super::scope::{ConfigScope, EvaluationState, step_name};
 use super::{EnvVariables, UnitConfig, native_tree};
 use crate::db::ParsedFile;
-use crate::languages::terraform::unit_inputs::through_json;
+use crate::languages::terraform::deployment::unit_inputs::through_json;
 use crate::languages::terragrunt::unit::UnitPlace;
 use crate::languages::terragrunt::{STACK_FILE, VALUES_FILE};
 use crate::semantic::types::{ObjectField, ResolvedSymbol, Type, ValueReference};

@@ -21,7 +21,7 @@ use super::TerragruntUnit;
 use super::evaluation::{UnitConfig, UnitEvaluator};
 use super::stacks::nearest_root_config;
 use crate::db::{Derived, Files, ParsedFile, parent};
-use crate::languages::terraform::stack_instance::StackInstance;
+use crate::languages::terraform::deployment::stack_instance::StackInstance;
 use crate::languages::terragrunt::stacks::{StackExpansion, StackIndex};
 use crate::languages::terragrunt::unit::UnitPlace;
 use crate::semantic::types::UNKNOWN_GAP;

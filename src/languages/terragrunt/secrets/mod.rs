@@ -17,7 +17,7 @@ use super::stacks::StackComponent;
 use super::{ConfigReaders, STACK_FILE, TerragruntUnit};
 use crate::db::{Derived, Files, ParsedFile, parent};
 use crate::languages::terraform::analyzer::SecretNames;
-use crate::languages::terraform::stack_instance::StackInstance;
+use crate::languages::terraform::deployment::stack_instance::StackInstance;
 use crate::languages::terragrunt::stacks::{StackExpansion, StackIndex};
 use crate::semantic::types::passed_references;
 use crate::span::Span;

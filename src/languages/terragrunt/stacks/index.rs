@@ -2,7 +2,7 @@
 
 use super::{ReadValues, StackExpansion};
 use crate::db::{Derived, Files, parent};
-use crate::languages::terraform::stack_instance::StackInstance;
+use crate::languages::terraform::deployment::stack_instance::StackInstance;
 use crate::languages::terragrunt::evaluation::UNKNOWN;
 use crate::languages::terragrunt::placement::is_below_catalog;
 use crate::languages::terragrunt::unit::SourcePath;

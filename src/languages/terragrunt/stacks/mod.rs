@@ -17,7 +17,7 @@ pub(super) use written_values::forwarded_values;
 
 use super::STACK_FILE;
 use crate::db::{Derived, Files, Listing, parent};
-use crate::languages::terraform::stack_instance::StackInstance;
+use crate::languages::terraform::deployment::stack_instance::StackInstance;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 

@@ -3,7 +3,7 @@
 use super::find_unit_file;
 use crate::db::{EntryKind, Files, parent};
 use crate::languages::terraform::deployment::Deployment;
-use crate::languages::terraform::stack_instance::StackInstance;
+use crate::languages::terraform::deployment::stack_instance::StackInstance;
 use crate::languages::terragrunt::evaluation::UNKNOWN;
 use crate::languages::terragrunt::stacks::is_generated;
 use crate::source::absolute;

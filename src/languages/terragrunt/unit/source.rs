@@ -1,7 +1,7 @@
 //! The `source` of a unit or of a block in a stack, which may be remote or only partly known.
 
+use crate::languages::terraform::deployment::stack_instance::StackInstance;
 use crate::languages::terraform::model::Module;
-use crate::languages::terraform::stack_instance::StackInstance;
 use crate::languages::terragrunt::evaluation::{
     PossibleTexts, UNKNOWN, UnitConfig, native_tree, unknown_texts,
 };

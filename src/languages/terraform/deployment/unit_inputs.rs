@@ -8,13 +8,13 @@
 //! | `number`, `bool`            | converts it                                         |
 //! | `any`, collections, objects | parses it, so `"[1, 2]"` is a list and `"a"` fails  |
 
-use super::deployment::{InputEntry, InputsObject};
-use super::evaluation::parse_value;
-use super::typing::inputs::CheckedValue;
-use super::typing::{ModuleInterface, ValueSite};
+use super::{InputEntry, InputsObject};
 use crate::db::Files;
 use crate::id::DeclarationId;
+use crate::languages::terraform::evaluation::parse_value;
 use crate::languages::terraform::model::SymbolKind;
+use crate::languages::terraform::typing::inputs::CheckedValue;
+use crate::languages::terraform::typing::{ModuleInterface, ValueSite};
 use crate::semantic::types::{StepBudget, Type, TypeShape, convert, encode_json, may_equal};
 use std::borrow::Cow;
 use std::rc::Rc;

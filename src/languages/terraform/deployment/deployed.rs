@@ -3,11 +3,11 @@
 //! A unit copies its own `*.tf` files into the module that it runs, and writes the files of its `generate` blocks
 //! there. If some of these files cannot be known, the module gets a [`ModuleGap`].
 
-use super::model::local_calls;
 use super::unit_files::UnitFiles;
 use crate::db::Files;
 use crate::diagnostic::omission::GapReason;
 use crate::languages::terraform::deployment::{Deployment, UNKNOWN_NAME, orchestrator};
+use crate::languages::terraform::model::local_calls;
 use crate::languages::terraform::model::{Module, ModuleFile, ModuleGap};
 use crate::languages::terraform::model::{Symbol, SymbolKind};
 use foldhash::HashSet;

@@ -6,13 +6,13 @@
 //! 2. It copies the directory of the unit over the module.
 //! 3. It writes the files of the `generate` blocks, and then that of `remote_state`.
 
-use super::deployment::{
-    CopyGlob, CopySettings, Deployment, FileGenerator, GeneratedSource, GeneratorAction,
-};
-use super::model::{Module, ModuleFile, ModuleGap, Role, is_hidden_code, module_paths};
-use super::providers::LOCK_FILE;
+use super::{CopyGlob, CopySettings, Deployment, FileGenerator, GeneratedSource, GeneratorAction};
 use crate::db::{EntryKind, Files, Listing, parent};
 use crate::diagnostic::omission::GapReason;
+use crate::languages::terraform::model::{
+    Module, ModuleFile, ModuleGap, Role, is_hidden_code, module_paths,
+};
+use crate::languages::terraform::providers::LOCK_FILE;
 use crate::semantic::types::is_gap;
 use crate::source::absolute;
 use globset::{Glob, GlobBuilder};
@@ -260,7 +260,10 @@ impl<'a> UnitFiles<'a> {
 
 impl CopySettings {
     /// Returns what becomes of a `path` of the repository in the first step, unless it is copied.
-    pub(super) fn filter_source(&self, path: &Path) -> Option<CopiedEntry> {
+    pub(in crate::languages::terraform) fn filter_source(
+        &self,
+        path: &Path,
+    ) -> Option<CopiedEntry> {
         match path.strip_prefix(self.root.as_ref()?) {
             // The globs start at the root too.
             Ok(in_root) if self.may_copy_repository && self.has_globs() => {

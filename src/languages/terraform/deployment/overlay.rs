@@ -8,10 +8,10 @@
 //! live/prod/settings.yaml     read in `live/prod`
 //! ```
 
-use super::deployment::{CopySettings, Deployment, orchestrator};
-use super::model::Role;
 use super::unit_files::{CopiedEntry, UnitFiles};
+use super::{CopySettings, Deployment, orchestrator};
 use crate::db::{AllEntries, Derived, Files, parent};
+use crate::languages::terraform::model::Role;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
@@ -38,7 +38,10 @@ impl FileOverlay {
     }
 
     /// Returns the settings for the copy in which the run takes place, if it is the run of a unit.
-    pub(super) fn copy_settings(&self, files: Files<'_>) -> Option<Arc<CopySettings>> {
+    pub(in crate::languages::terraform) fn copy_settings(
+        &self,
+        files: Files<'_>,
+    ) -> Option<Arc<CopySettings>> {
         match self {
             Self::Unknown => None,
             Self::Empty(settings) => Some(Arc::clone(settings)),
@@ -149,7 +152,11 @@ impl Replacements {
 ///
 /// The directory can be the module of that unit, or the unit itself. In the copy, the paths of both start at the
 /// module.
-pub(super) fn may_exist_in_copy(directory: &Path, relative: &Path, files: Files<'_>) -> bool {
+pub(in crate::languages::terraform) fn may_exist_in_copy(
+    directory: &Path,
+    relative: &Path,
+    files: Files<'_>,
+) -> bool {
     let may_exist = |copy: UnitFiles<'_>| copy.entry(relative) != CopiedEntry::Absent;
 
     let own_unit = orchestrator(files).deployment_in(directory, files);

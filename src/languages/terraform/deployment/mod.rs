@@ -3,16 +3,23 @@
 //! The code for Terraform must not import the code for Terragrunt, so the engine passes Terragrunt in as an
 //! [`Orchestrator`].
 
+pub(super) mod deployed;
+pub(crate) mod generated_code;
+pub(crate) mod overlay;
+pub(crate) mod stack_instance;
+pub(crate) mod unit_files;
+pub(crate) mod unit_inputs;
+
 use super::editor::UseSearch;
 use super::environments::declared::DeclaredEnvironment;
 use super::evaluation::EvaluationPurpose;
-use super::stack_instance::StackInstance;
 use crate::db::Files;
 use crate::diagnostic::omission::UnknownUnitInputs;
 use crate::semantic::types::{ObjectField, Type};
 use crate::span::Span;
 use foldhash::HashMap;
 use smol_str::SmolStr;
+use stack_instance::StackInstance;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 

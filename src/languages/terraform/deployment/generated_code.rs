@@ -10,17 +10,17 @@
 //! ```
 
 use super::deployed::changed_children;
-use super::deployment::{UNKNOWN_NAME, unknown_parts};
-use super::grammar::check_blocks;
-use super::model::{Module, ModuleFile, Symbol};
-use super::providers::RootRun;
-use super::typing::{Typing, infer_for_run};
 use super::unit_files::UnitFiles;
+use super::{UNKNOWN_NAME, unknown_parts};
 use crate::db::{Files, ParsedFile};
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::omission::{OmissionKind, OmissionReason, UncheckedValues};
 use crate::id::FileId;
+use crate::languages::terraform::grammar::check_blocks;
+use crate::languages::terraform::model::{Module, ModuleFile, Symbol};
+use crate::languages::terraform::providers::RootRun;
+use crate::languages::terraform::typing::{Typing, infer_for_run};
 use crate::messages::{
     deprecated_attribute, deprecated_block, duplicate_attribute, missing_attribute, missing_file,
     wrong_type,

@@ -1,6 +1,6 @@
 //! Checks the inputs that are written in a unit file against the types of the variables of its module.
 //!
-//! [`super::rejected_inputs`] checks the values that come from other files. Inputs that are written in an included
+//! [`super::handover::rejected_inputs`] checks the values that come from other files. Inputs that are written in an included
 //! file, or are merged deeply, are checked when the module is evaluated.
 
 use super::input_override::InputOverride;

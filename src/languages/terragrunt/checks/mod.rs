@@ -3,8 +3,6 @@
 //! [`crate::languages::table_checker`] checks them against the schemas and the table of functions in this directory.
 //! [`TerragruntRules`] resolves their references, and runs the checks that tables cannot express.
 
-mod copied_links;
-mod copied_paths;
 mod cycles;
 mod decoding;
 mod dependencies;
@@ -13,9 +11,6 @@ mod deprecations;
 mod exported_locals;
 mod file_calls;
 mod generate_labels;
-mod generated_code;
-mod generated_files;
-mod generated_secrets;
 mod handover;
 mod imported_files;
 mod imports;
@@ -24,9 +19,7 @@ mod input_override;
 mod input_types;
 mod inputs;
 mod instances;
-mod lacking_paths;
 mod leniency;
-mod lost_names;
 mod merge_switch;
 mod merged_blocks;
 mod mocks;
@@ -34,15 +27,11 @@ mod passed_outputs;
 mod paths;
 mod read_inputs;
 mod references;
-mod rejected_inputs;
 mod remote_state;
-mod repeated_blocks;
 mod stack;
 mod stack_values;
 mod template_functions;
 mod top_level;
-mod unevaluated_code;
-mod unit_code;
 mod unit_failures;
 mod unit_module;
 mod unset_variables;

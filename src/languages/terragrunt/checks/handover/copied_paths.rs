@@ -8,9 +8,9 @@
 
 use super::copied_links::has_unreadable_link;
 use super::generated_secrets::shown_path;
-use super::handover::{HandoverMistakes, place_of_source};
 use super::lacking_paths::{LackingPath, find_lacking_paths};
 use super::unit_code::{CodeFile, UnitCode};
+use super::{HandoverMistakes, place_of_source};
 use crate::db::Files;
 use crate::diagnostic::Location;
 use crate::diagnostic::omission::UncheckedValues;

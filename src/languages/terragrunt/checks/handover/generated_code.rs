@@ -8,8 +8,8 @@
 //! }
 //! ```
 
+use super::HandoverMistakes;
 use super::generated_secrets::uses_secret;
-use super::handover::HandoverMistakes;
 use super::repeated_blocks::find_repeats_within;
 use super::unevaluated_code::reasons_to_list;
 use super::unit_code::{CodeFile, UnitCode};

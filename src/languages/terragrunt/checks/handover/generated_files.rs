@@ -1,7 +1,7 @@
 //! Reports a `generate` block that stops the run, since it cannot write, sign or remove its file.
 
+use super::HandoverMistakes;
 use super::generated_secrets::shown_path;
-use super::handover::HandoverMistakes;
 use crate::db::EntryKind;
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::omission::UncheckedValues;

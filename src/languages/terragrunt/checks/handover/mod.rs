@@ -1,12 +1,20 @@
 //! The mistakes that show when Terragrunt hands a unit over to Terraform, in its files or in its inputs.
 
-use super::unit_code::UnitCode;
+mod copied_links;
+mod copied_paths;
+mod generated_code;
+mod generated_files;
+mod generated_secrets;
+mod lacking_paths;
+mod lost_names;
+pub(super) mod rejected_inputs;
+mod repeated_blocks;
+mod unevaluated_code;
+mod unit_code;
+
+use super::remote_state;
 use super::unit_failures::place_in;
 use super::unit_module::UnitModule;
-use super::{
-    copied_paths, generated_code, generated_files, lost_names, rejected_inputs, remote_state,
-    repeated_blocks,
-};
 use crate::db::{Derived, Files};
 use crate::diagnostic::omission::UncheckedValues;
 use crate::languages::terraform::copies::is_downloaded_module;
@@ -18,6 +26,7 @@ use crate::languages::terragrunt::placement::is_run;
 use crate::span::Span;
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
+use unit_code::UnitCode;
 
 /// The mistakes in the handover of the unit in a directory.
 #[derive(Default)]

@@ -1,8 +1,6 @@
 //! Reports the inputs of a unit that Terraform rejects, as far as the check of the unit file cannot see them.
 
-use super::handover::HandoverMistakes;
-use super::input_override::InputOverride;
-use super::unit_module::UnitModule;
+use super::HandoverMistakes;
 use crate::db::{Files, ParsedFile};
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::omission::UncheckedValues;
@@ -12,6 +10,8 @@ use crate::languages::terraform::deployment::{InputEntry, InputsObject};
 use crate::languages::terraform::typing::inputs::CheckedValue;
 use crate::languages::terraform::typing::{ModuleInterface, ValueSite};
 use crate::languages::terragrunt::TerragruntUnit;
+use crate::languages::terragrunt::checks::input_override::InputOverride;
+use crate::languages::terragrunt::checks::unit_module::UnitModule;
 use crate::languages::terragrunt::evaluation::{ConfigFailure, UnitEvaluator};
 use crate::languages::terragrunt::known_inputs::{UnitInputs, read_inputs};
 use crate::languages::terragrunt::merge_strategy::may_merge_deeply;
@@ -25,7 +25,11 @@ use std::path::Path;
 use std::rc::Rc;
 
 /// Checks the merged inputs of a unit.
-pub(super) fn check(unit: &TerragruntUnit, copy: UnitFiles<'_>, mistakes: &mut HandoverMistakes) {
+pub(in crate::languages::terragrunt::checks) fn check(
+    unit: &TerragruntUnit,
+    copy: UnitFiles<'_>,
+    mistakes: &mut HandoverMistakes,
+) {
     let files = copy.files;
     let objects = &files.get::<UnitInputs>(&unit.directory).objects;
 

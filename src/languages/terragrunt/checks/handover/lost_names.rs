@@ -6,8 +6,8 @@
 //! live/app/locals.tf      replaces the first file, and defines other names
 //! ```
 
-use super::handover::{HandoverMistakes, place_of_source};
 use super::unit_code::UnitCode;
+use super::{HandoverMistakes, place_of_source};
 use crate::diagnostic::Location;
 use crate::diagnostic::omission::UncheckedValues;
 use crate::languages::terraform::model::{Module, Reference};

@@ -8,8 +8,8 @@
 //! }
 //! ```
 
-use super::handover::{HandoverMistakes, place_of_source};
 use super::unit_code::{CodeFile, UnitCode};
+use super::{HandoverMistakes, place_of_source};
 use crate::db::Files;
 use crate::diagnostic::{Diagnostic, Location};
 use crate::languages::terraform::deployment::UNKNOWN_NAME;

@@ -4,7 +4,6 @@
 //! [`TerragruntRules`] resolves their references, and runs the checks that tables cannot express.
 
 mod cycles;
-mod decoding;
 mod dependencies;
 mod dependency_references;
 mod deprecations;
@@ -15,17 +14,13 @@ mod handover;
 mod imported_files;
 mod imports;
 mod include_label;
-mod input_override;
-mod input_types;
 mod inputs;
 mod instances;
 mod leniency;
 mod merge_switch;
 mod merged_blocks;
 mod mocks;
-mod passed_outputs;
 mod paths;
-mod read_inputs;
 mod references;
 mod remote_state;
 mod stack;
@@ -34,7 +29,6 @@ mod template_functions;
 mod top_level;
 mod unit_failures;
 mod unit_module;
-mod unset_variables;
 
 pub(super) use dependencies::{UnitDependencies, dependency_module};
 pub(super) use imported_files::{ImportKind, resolve_import};
@@ -226,7 +220,7 @@ impl ToolRules for TerragruntRules {
             inputs::check(checker, &unit);
             generate_labels::check(checker, &unit);
         } else {
-            read_inputs::check(checker);
+            inputs::read_inputs::check(checker);
         }
     }
 

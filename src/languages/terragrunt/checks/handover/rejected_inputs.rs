@@ -10,7 +10,7 @@ use crate::languages::terraform::deployment::{InputEntry, InputsObject};
 use crate::languages::terraform::typing::inputs::CheckedValue;
 use crate::languages::terraform::typing::{ModuleInterface, ValueSite};
 use crate::languages::terragrunt::TerragruntUnit;
-use crate::languages::terragrunt::checks::input_override::InputOverride;
+use crate::languages::terragrunt::checks::inputs::input_override::InputOverride;
 use crate::languages::terragrunt::checks::unit_module::UnitModule;
 use crate::languages::terragrunt::evaluation::{ConfigFailure, UnitEvaluator};
 use crate::languages::terragrunt::known_inputs::{UnitInputs, read_inputs};

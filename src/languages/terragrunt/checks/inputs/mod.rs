@@ -1,10 +1,15 @@
 //! Compares the inputs of a unit with the variables of its module, and reports unknown inputs,
 //! missing inputs and wrong types.
 
-use super::read_inputs::misspelled_inputs;
+mod decoding;
+pub(super) mod input_override;
+mod input_types;
+mod passed_outputs;
+pub(super) mod read_inputs;
+mod unset_variables;
+
+use super::CHECKED_FILE;
 use super::unit_module::UnitModule;
-use super::unset_variables::find_unset_variables;
-use super::{CHECKED_FILE, input_types, passed_outputs};
 use crate::db::{Files, parent};
 use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::omission::{OmissionReason, UncheckedCall};
@@ -18,7 +23,9 @@ use crate::languages::terragrunt::stacks::StackIndex;
 use crate::languages::terragrunt::{ConfigReaders, TerragruntUnit};
 use crate::messages::{missing_argument, unknown_argument};
 use crate::syntax::document::Document;
+use read_inputs::misspelled_inputs;
 use std::path::Path;
+use unset_variables::find_unset_variables;
 
 /// Checks the inputs in a unit file.
 pub(super) fn check(checker: &mut TableChecker<'_>, unit: &TerragruntUnit) {

@@ -7,14 +7,14 @@
 //! Both the output and its mock have to fit the variable.
 
 use super::decoding::may_decode;
-use super::mocks::{MockPermission, mock_permission};
-use super::unit_module::UnitModule;
-use super::{CHECKED_FILE, DEPENDENCY};
 use crate::diagnostic::Diagnostic;
 use crate::languages::table_checker::{TableChecker, TableItem};
 use crate::languages::terraform::deployment::unit_inputs::received_value;
 use crate::languages::terraform::identifiers::plain_reference;
 use crate::languages::terraform::typing::{ModuleInterface, ValueSite};
+use crate::languages::terragrunt::checks::mocks::{MockPermission, mock_permission};
+use crate::languages::terragrunt::checks::unit_module::UnitModule;
+use crate::languages::terragrunt::checks::{CHECKED_FILE, DEPENDENCY};
 use crate::languages::terragrunt::evaluation::native_tree;
 use crate::messages::wrong_type;
 use crate::semantic::types::{StepBudget, Type, TypeShape};

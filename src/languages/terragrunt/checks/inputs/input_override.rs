@@ -12,7 +12,7 @@ use crate::languages::terragrunt::evaluation::UnitEvaluator;
 
 /// The runs in which an input of a unit is overridden.
 #[derive(Clone, Copy)]
-pub(super) enum InputOverride {
+pub(in crate::languages::terragrunt::checks) enum InputOverride {
     Never,
     /// An environment variable sets the variable, or a file that Terraform loads by itself.
     Always,
@@ -23,7 +23,7 @@ pub(super) enum InputOverride {
 }
 
 impl InputOverride {
-    pub(super) fn of(name: &str, copy: UnitFiles<'_>) -> Self {
+    pub(in crate::languages::terragrunt::checks) fn of(name: &str, copy: UnitFiles<'_>) -> Self {
         if may_be_in_automatic_file(name, copy) {
             return Self::Always;
         }

@@ -4,12 +4,12 @@
 //! Such a file often has values for several modules. So a name is only reported if it resembles a variable
 //! that a unit needs and does not get.
 
-use super::CHECKED_FILE;
-use super::unit_module::UnitModule;
 use super::unset_variables::find_unset_variables;
 use crate::db::Files;
 use crate::diagnostic::Diagnostic;
 use crate::languages::table_checker::TableChecker;
+use crate::languages::terragrunt::checks::CHECKED_FILE;
+use crate::languages::terragrunt::checks::unit_module::UnitModule;
 use crate::languages::terragrunt::known_inputs::UnitInputs;
 use crate::languages::terragrunt::placement::is_run;
 use crate::languages::terragrunt::{ConfigReaders, STACK_FILE, TerragruntUnit};
@@ -20,7 +20,7 @@ use std::collections::BTreeMap;
 use std::path::PathBuf;
 
 /// Reports the local values of a shared file that are misspelled inputs of the units that read the file.
-pub(super) fn check(checker: &mut TableChecker<'_>) {
+pub(in crate::languages::terragrunt::checks) fn check(checker: &mut TableChecker<'_>) {
     let files = checker.files;
     let path = &checker.unit.paths[CHECKED_FILE];
 

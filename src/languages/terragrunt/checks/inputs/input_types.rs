@@ -1,10 +1,9 @@
 //! Checks the inputs that are written in a unit file against the types of the variables of its module.
 //!
-//! [`super::handover::rejected_inputs`] checks the values that come from other files. Inputs that are written in an included
+//! [`crate::languages::terragrunt::checks::handover::rejected_inputs`] checks the values that come from other files. Inputs that are written in an included
 //! file, or are merged deeply, are checked when the module is evaluated.
 
 use super::input_override::InputOverride;
-use super::unit_module::UnitModule;
 use crate::db::Files;
 use crate::diagnostic::{Diagnostic, Severity};
 use crate::languages::table_checker::{TableChecker, TableItem};
@@ -14,6 +13,7 @@ use crate::languages::terraform::model::module_paths;
 use crate::languages::terraform::typing::{ModuleInterface, ValueSite};
 use crate::languages::terragrunt::TerragruntUnit;
 use crate::languages::terragrunt::arguments::may_pass_variable;
+use crate::languages::terragrunt::checks::unit_module::UnitModule;
 use foldhash::HashMap;
 use std::borrow::Cow;
 use std::path::Path;

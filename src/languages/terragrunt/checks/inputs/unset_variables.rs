@@ -1,10 +1,10 @@
 //! Finds the required variables of a module that a unit leaves without a value.
 
-use super::unit_module::UnitModule;
 use crate::db::Files;
 use crate::languages::terraform::scripts::RepositoryScripts;
 use crate::languages::terragrunt::TerragruntUnit;
 use crate::languages::terragrunt::arguments::may_pass_variable;
+use crate::languages::terragrunt::checks::unit_module::UnitModule;
 use crate::languages::terragrunt::known_inputs::UnitInputs;
 use foldhash::HashSet;
 

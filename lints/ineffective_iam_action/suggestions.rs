@@ -57,14 +57,13 @@ pub(super) fn suggest_action(
         return Some((*action).to_owned());
     }
 
-    match IamService::get(prefix) {
-        Some(service) => Some(format!("{prefix}:{}", suggest_name(service, name)?)),
-        None => {
-            let prefix = suggest_prefix(prefix, name)?;
-            let action = IamService::get(prefix).and_then(|service| service.action(name));
-            Some(format!("{prefix}:{}", action.map_or(shown_name, |action| action.name)))
-        }
+    if let Some(service) = IamService::get(prefix) {
+        return Some(format!("{prefix}:{}", suggest_name(service, name)?));
     }
+
+    let prefix = suggest_prefix(prefix, name)?;
+    let action = IamService::get(prefix).and_then(|service| service.action(name));
+    Some(format!("{prefix}:{}", action.map_or(shown_name, |action| action.name)))
 }
 
 /// Returns the service that was probably meant by the unknown `prefix` of the action `name`.

@@ -61,10 +61,10 @@ impl AdviceTable {
             return String::new();
         }
 
-        let mut lints = Vec::from_iter(&self.rows);
-        sort::by_key(&mut lints, |(_, row)| Reverse(row.count));
+        let mut rows = Vec::from_iter(&self.rows);
+        sort::by_key(&mut rows, |(_, row)| Reverse(row.count));
         let mut cells = Vec::new();
-        for (lint, AdviceRow { level, count, first_place }) in lints {
+        for (lint, AdviceRow { level, count, first_place }) in rows {
             cells.push([
                 format!("{count:6}"),
                 format!("{}[{lint}]", level.word()),

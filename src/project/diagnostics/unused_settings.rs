@@ -108,7 +108,7 @@ fn globs_without_match(
     let mut relative_paths: Vec<String> = paths
         .iter()
         .filter_map(|path| path.strip_prefix(directory).ok())
-        .map(|path| path.with_slashes())
+        .map(PathText::with_slashes)
         .collect();
     relative_paths.sort_unstable();
 

@@ -87,7 +87,7 @@ impl ImportedInstance {
             return None;
         }
 
-        Some(Self { file: to.file, span: to.value_span(), target: target.id, key: key.to_string() })
+        Some(Self { file: to.file, span: to.value_span(), target: target.id, key: key.clone() })
     }
 
     /// Returns the `count` or `for_each` of the target.

@@ -1,6 +1,7 @@
 //! Paths for tools that expect them relative to the root of a repository, with `/` as the separator
 //! or as a URI.
 
+use crate::source::path::normalize;
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 use std::path::{Component, Path, PathBuf};
 
@@ -97,26 +98,6 @@ impl Root {
         }
         path.strip_prefix(root).ok().map(Path::to_owned)
     }
-}
-
-/// Returns `path` without `.` components, and without `..` where it can be resolved by name.
-fn normalize(path: &Path) -> PathBuf {
-    let mut out = PathBuf::new();
-    for component in path.components() {
-        match component {
-            Component::CurDir => {}
-            Component::ParentDir => match out.components().next_back() {
-                Some(Component::Normal(_)) => {
-                    out.pop();
-                }
-                // The parent of `/` is `/`.
-                Some(Component::RootDir | Component::Prefix(_)) => {}
-                _ => out.push(".."),
-            },
-            _ => out.push(component),
-        }
-    }
-    out
 }
 
 /// Joins the components of `path` with `/`, on every system.

@@ -3,6 +3,7 @@
 use std::borrow::Borrow;
 use std::cmp::Ordering;
 use std::ffi::OsStr;
+use std::iter::repeat_n;
 use std::ops::Deref;
 use std::path::{Component, Path, PathBuf, is_separator};
 use std::sync::Arc;
@@ -77,16 +78,31 @@ pub fn absolute(current: &Path, path: &Path) -> PathBuf {
         &joined
     };
 
-    for component in rest.components() {
+    push_without_dots(&mut absolute, rest);
+    absolute
+}
+
+/// Turns `a/./b/../c` into `a/c`, without asking the file system. A relative path keeps each `..` that leaves its start.
+pub(crate) fn normalize(path: &Path) -> PathBuf {
+    let mut normalized = PathBuf::new();
+    let steps_above_start = push_without_dots(&mut normalized, path);
+    if normalized.has_root() {
+        return normalized;
+    }
+    repeat_n(Component::ParentDir, steps_above_start).chain(normalized.components()).collect()
+}
+
+/// Appends `path` to `start`, and resolves `.` and `..` on the way. Returns how many `..` found no name to remove.
+fn push_without_dots(start: &mut PathBuf, path: &Path) -> usize {
+    let mut steps_above_start = 0;
+    for component in path.components() {
         match component {
             Component::CurDir => {}
-            Component::ParentDir => {
-                absolute.pop();
-            }
-            other => absolute.push(other),
+            Component::ParentDir => steps_above_start += usize::from(!start.pop()),
+            other => start.push(other),
         }
     }
-    absolute
+    steps_above_start
 }
 
 /// Checks quickly whether a path has no empty, `.` and `..` components. It also rejects a name that only ends with
@@ -227,6 +243,19 @@ mod tests {
                 let expected = path.strip_prefix(directory).ok().map(Path::as_os_str);
                 assert_eq!(strip_directory(path, directory).map(Path::as_os_str), expected);
             }
+        }
+    }
+
+    #[test]
+    fn dots_are_resolved_as_far_as_the_names_allow() {
+        for (path, expected) in [
+            ("a/./b/../c", "a/c"),
+            ("a/../../b", "../b"),
+            ("../..", "../.."),
+            ("/../a", "/a"),
+            ("a/..", ""),
+        ] {
+            assert_eq!(normalize(Path::new(path)), Path::new(expected), "{path}");
         }
     }
 

@@ -1,9 +1,10 @@
 //! The paths and the digests of schema documents.
 
+use crate::source::path::normalize;
 use sha2::{Digest, Sha256};
 use std::fmt::Write as _;
 use std::fs;
-use std::path::{Component, Path, PathBuf};
+use std::path::{Path, PathBuf};
 
 /// Returns the SHA-256 digest of `bytes` in lower-case hexadecimal digits.
 pub fn digest(bytes: &[u8]) -> String {
@@ -24,24 +25,8 @@ pub fn beside(directory: &Path, name: &str) -> PathBuf {
     }
 
     // After a symbolic link, `..` does not lead back to the same directory.
-    let shortened = collapse_parent_components(&path);
+    let shortened = normalize(&path);
     if is_same_file(&shortened, &path) { shortened } else { path }
-}
-
-/// Turns `a/./b/../c` into `a/c`, without asking the file system.
-fn collapse_parent_components(path: &Path) -> PathBuf {
-    let mut collapsed = PathBuf::new();
-    for component in path.components() {
-        let follows_name = matches!(collapsed.components().next_back(), Some(Component::Normal(_)));
-        match component {
-            Component::CurDir => {}
-            Component::ParentDir if follows_name => {
-                collapsed.pop();
-            }
-            _ => collapsed.push(component),
-        }
-    }
-    collapsed
 }
 
 fn is_same_file(first: &Path, second: &Path) -> bool {

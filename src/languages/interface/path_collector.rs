@@ -16,23 +16,14 @@
 use super::{EdgeReason, UnitEdge};
 use crate::semantic::types::partial::{MODULE_GAP, ROOT_GAP, UNKNOWN_TEXT};
 use crate::semantic::types::{
-    FunctionTable, InferenceScope, Marks, ResolvedSymbol, STANDARD_FUNCTIONS, Type, TypeProblem,
-    ValueReference, infer_attribute, is_gap,
+    FunctionProperty, FunctionTable, InferenceScope, Marks, ResolvedSymbol, STANDARD_FUNCTIONS,
+    Type, TypeProblem, ValueReference, infer_attribute, is_gap,
 };
 use crate::span::Span;
 use crate::syntax::document::Node;
 use crate::text::PathText;
 use hcl_edit::expr::FuncCall;
 use std::path::Path;
-
-/// The functions that read their first argument, besides the functions whose names start with `file`.
-const READING_FUNCTIONS: [&str; 5] = [
-    "mark_as_read",
-    "read_terragrunt_config",
-    "read_tfvars_file",
-    "sops_decrypt_file",
-    "templatefile",
-];
 
 /// The arguments whose directory is packed into an archive.
 const ARCHIVE_ARGUMENTS: [&str; 2] = ["source_dir", "source_path"];
@@ -190,6 +181,9 @@ impl InferenceScope for PathCollector<'_> {
         let texts: Vec<_> =
             arguments.iter().map(|value| value.text().unwrap_or(UNKNOWN_TEXT)).collect();
 
+        let functions = self.functions().unwrap_or(&STANDARD_FUNCTIONS);
+        let is_reading = |name| functions.is(name, FunctionProperty::Reading);
+
         match (call.name.name.as_str(), &texts[..]) {
             ("fileset", ["", glob]) | ("mark_glob_as_read", [.., glob]) => {
                 self.add_glob(EdgeReason::Lists, glob);
@@ -203,7 +197,7 @@ impl InferenceScope for PathCollector<'_> {
             }
             // A command can read any file.
             ("run_cmd", _) => self.add(EdgeReason::Reads, UNKNOWN_TEXT),
-            (name, [path, ..]) if name.starts_with("file") || READING_FUNCTIONS.contains(&name) => {
+            (name, [path, ..]) if name == "fileexists" || is_reading(name) => {
                 self.add(EdgeReason::Reads, path);
             }
             _ => {}

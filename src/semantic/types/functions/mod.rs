@@ -64,18 +64,14 @@ pub(crate) const STANDARD_TABLE: &str = include_str!("standard.txt");
 pub(crate) static STANDARD_FUNCTIONS: LazyLock<FunctionTable> =
     LazyLock::new(|| FunctionTable::new(&[STANDARD_TABLE]));
 
-/// The functions that fail without the file in their first argument.
-pub(crate) const READING_FUNCTIONS: [&str; 9] = [
-    "file",
-    "filebase64",
-    "filebase64sha256",
-    "filebase64sha512",
-    "filemd5",
-    "filesha1",
-    "filesha256",
-    "filesha512",
-    "templatefile",
-];
+/// The names of the standard functions that are [`FunctionProperty::Reading`], for a search of the tokens.
+pub(crate) static READING_FUNCTIONS: LazyLock<Vec<&str>> = LazyLock::new(|| {
+    let signatures = STANDARD_FUNCTIONS.signatures();
+    signatures
+        .filter(|function| function.is(FunctionProperty::Reading))
+        .map(|function| function.name)
+        .collect()
+});
 
 /// Functions of a language.
 #[derive(Default)]

@@ -29,6 +29,8 @@ pub(crate) enum FunctionProperty {
     Deep,
     /// It tests each argument on its own.
     Independent,
+    /// It reads the file in its first argument. A standard function fails without that file.
+    Reading,
 }
 
 impl FunctionProperty {
@@ -48,6 +50,7 @@ impl FunctionProperty {
             "lazy" => Self::Lazy,
             "deep" => Self::Deep,
             "independent" => Self::Independent,
+            "reading" => Self::Reading,
             _ => return None,
         })
     }

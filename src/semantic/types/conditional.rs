@@ -17,7 +17,7 @@ use super::convert::convert;
 use super::infer::Inference;
 use super::marks::Marks;
 use super::problems::Reachability;
-use super::scope::Certainty;
+use super::scope::{Certainty, Witness};
 use super::unify::{is_same, unify};
 use super::value::{CollectionKind, Type, TypeShape};
 use crate::messages::wrong_type;
@@ -114,7 +114,7 @@ impl<'a> Inference<'a> {
 
     /// Returns the value that the scope assumes for a condition.
     fn assumed_value(&self, condition: &Expression) -> Option<bool> {
-        let assumptions = self.scope.witness()?;
+        let Witness::Assumptions(assumptions) = self.scope.witness() else { return None };
         let (_, holds) =
             assumptions.iter().find(|(assumed, _)| *assumed == Fingerprint::of(condition))?;
         Some(*holds)

@@ -13,7 +13,7 @@ use super::iteration::{IterationVariables, Iterations};
 use super::marks::Marks;
 use super::partial::UNKNOWN_TEXT;
 use super::problems::Reachability;
-use super::scope::Certainty;
+use super::scope::{Certainty, Witness};
 use super::unify::common;
 use super::value::{CollectionKind, ObjectField, Type};
 use crate::messages::invalid_index;
@@ -69,7 +69,7 @@ impl<'a> Inference<'a> {
 
     /// Checks whether the only entry of a loop keeps its value although its key is unknown.
     ///
-    /// A [witness](super::InferenceScope::witness) is a set of inputs that is made up to reach some code. It gives a
+    /// A [`Witness`] is a set of inputs that is made up to reach some code. It gives a
     /// collection one element, whose key does not matter in `{ for disk in var.disks : disk.name => disk }`.
     fn is_only_entry_of_witness(&self, expr: &ForExpr, entry: &LoopEntry) -> bool {
         let has_only_unknown_key = entry.filter.is_constant() && !entry.key.is_constant();
@@ -78,7 +78,7 @@ impl<'a> Inference<'a> {
         }
 
         // A witness that also assumes the values of conditions gets no such exception.
-        self.scope.witness().is_some_and(<[_]>::is_empty)
+        matches!(self.scope.witness(), Witness::Inputs)
     }
 
     /// Infers the filter, the key and the value of a `for` expression for one iteration.

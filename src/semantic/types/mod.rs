@@ -60,7 +60,7 @@ pub(crate) use partial::{UNKNOWN_GAP, is_gap, known_parts, may_equal};
 pub(crate) use passed::{PassedReference, passed_references};
 pub(crate) use scope::{
     Certainty, FileLookup, FileRequest, InferenceScope, NoScope, OtherEncoding, ResolvedSymbol,
-    StepAccess, TraversalStep, TypeProblem, ValueReference,
+    StepAccess, TraversalStep, TypeProblem, ValueReference, Witness,
 };
 pub(crate) use source::{
     InferredValue, constant_bool, infer, infer_attribute, infer_constant, infer_tree, infer_value,

@@ -41,6 +41,27 @@ impl ResolvedSymbol {
     }
 }
 
+/// A witness is made up so that some code runs. It leaves all inputs unknown that it does not need for that.
+#[derive(Clone)]
+pub(crate) enum Witness {
+    /// The inputs are not made up.
+    None,
+    /// It only sets inputs. To reach `a` in `var.on ? a : b`, it sets `var.on`.
+    Inputs,
+    /// It also assumes these results for conditions that no input decides.
+    Assumptions(Vec<(Fingerprint, bool)>),
+}
+
+impl Witness {
+    pub(crate) fn assuming(conditions: &[(Fingerprint, bool)]) -> Self {
+        if conditions.is_empty() { Self::Inputs } else { Self::Assumptions(conditions.to_vec()) }
+    }
+
+    pub(crate) const fn exists(&self) -> bool {
+        !matches!(self, Self::None)
+    }
+}
+
 /// Names, functions and files that an expression can use.
 ///
 /// Each call goes to [`Self::intercept_call`] first. Then a function that is not in the table goes to
@@ -117,11 +138,9 @@ pub(crate) trait InferenceScope {
         None
     }
 
-    /// Returns the values that are assumed for unknown conditions, if the scope evaluates a witness. A witness
-    /// sets just enough inputs for some code to run, and leaves all other inputs unknown. To reach `a` in
-    /// `var.on ? a : b`, it sets `var.on`, or assumes that the condition is true.
-    fn witness(&self) -> Option<&[(Fingerprint, bool)]> {
-        None
+    /// Returns which kind of witness the scope evaluates, if any.
+    fn witness(&self) -> &Witness {
+        &Witness::None
     }
 
     /// Checks whether the value of a whole reference is certainly a string that is not empty.

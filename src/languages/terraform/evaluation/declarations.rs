@@ -28,7 +28,7 @@ use crate::languages::terraform::model::{Declaration, SymbolKind};
 use crate::languages::terraform::typing::bodies::{OutputValue, infer_output_value};
 use crate::languages::terraform::typing::body_rules::check_body_rules;
 use crate::languages::terraform::typing::evaluator::BlockEvaluator;
-use crate::semantic::types::{Marks, Type};
+use crate::semantic::types::{Marks, Type, Witness};
 use crate::syntax::document::Node;
 
 /// The steps of the budget for an instance, besides the steps for its expressions.
@@ -168,8 +168,7 @@ impl Planner<'_> {
 
         // Made-up inputs (a witness) that assume a condition such as `var.size > 2` also assume that the block is
         // reached, even if its instances are unknown.
-        let has_assumed_conditions =
-            self.values.witness.as_ref().is_some_and(|conditions| !conditions.is_empty());
+        let has_assumed_conditions = matches!(self.values.witness, Witness::Assumptions(_));
         instances.is_none() && has_assumed_conditions
     }
 

@@ -201,7 +201,7 @@ impl Planner<'_> {
         }
 
         // A witness leaves the outputs of child modules unknown on purpose.
-        if self.output_budget.is_exhausted() && self.values.witness.is_none() {
+        if self.output_budget.is_exhausted() && !self.values.witness.exists() {
             results.omissions.add(OmissionKind::Values, UncheckedValues::TooManySteps, None);
         }
 

@@ -9,8 +9,7 @@ use crate::languages::terraform::model::{
     Declaration, Module, ModuleSources, SymbolKind, ToolFlavor, has_callers,
 };
 use crate::languages::terraform::providers::SchemaBindings;
-use crate::semantic::types::{CauseTable, Certainty, CollectionKind, StepBudget, Type};
-use crate::syntax::fingerprint::Fingerprint;
+use crate::semantic::types::{CauseTable, Certainty, CollectionKind, StepBudget, Type, Witness};
 use foldhash::{HashMap, HashSet};
 use std::cell::Cell;
 use std::rc::Rc;
@@ -69,8 +68,7 @@ pub(crate) struct ModuleValues {
     pub(crate) causes: Option<Arc<CauseTable>>,
     /// Values by their addresses, such as `var.region`, that replace the values of the module in references.
     pub(crate) replaced_values: HashMap<String, Type>,
-    /// The results to assume for unknown conditions. See [`crate::semantic::types::InferenceScope::witness`].
-    pub(crate) witness: Option<Vec<(Fingerprint, bool)>>,
+    pub(crate) witness: Witness,
     /// The value of `terraform.workspace`, if it is declared.
     pub(crate) workspace: Option<Arc<str>>,
     /// The files that a Terragrunt unit lays over the root module.
@@ -86,7 +84,7 @@ impl ModuleValues {
         Self {
             by_declaration,
             causes: None,
-            witness: None,
+            witness: Witness::None,
             replaced_values: HashMap::default(),
             workspace: None,
             overlay: FileOverlay::Unknown,

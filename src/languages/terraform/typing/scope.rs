@@ -22,10 +22,9 @@ use crate::languages::terraform::tool::features::{
 use crate::languages::terraform::{identifiers, providers};
 use crate::semantic::types::{
     AnswerSettings, FileLookup, FileRequest, FunctionTable, InferenceScope, ResolvedSymbol,
-    StepBudget, TraversalStep, Type, TypeProblem, ValueReference,
+    StepBudget, TraversalStep, Type, TypeProblem, ValueReference, Witness,
 };
 use crate::span::Span;
-use crate::syntax::fingerprint::Fingerprint;
 use crate::syntax::parse::builtin_name;
 use hcl_edit::expr::{Expression, FuncCall};
 use std::rc::Rc;
@@ -122,12 +121,12 @@ impl InferenceScope for BlockEvaluator<'_> {
         self.walk.has_inputs()
     }
 
-    fn witness(&self) -> Option<&[(Fingerprint, bool)]> {
-        self.values.witness.as_deref()
+    fn witness(&self) -> &Witness {
+        &self.values.witness
     }
 
     fn is_after_apply(&self) -> bool {
-        self.values.is_for_question() || self.values.witness.is_some()
+        self.values.is_for_question() || self.values.witness.exists()
     }
 
     fn answering(&self) -> Option<AnswerSettings> {

@@ -32,7 +32,7 @@ use crate::languages::terraform::model::SymbolKind;
 use crate::languages::terraform::reporter::ValueFinding;
 use crate::languages::terraform::typing::inputs::GivenValue;
 use crate::messages::failed_validation;
-use crate::semantic::types::{StepBudget, Type};
+use crate::semantic::types::{StepBudget, Type, Witness};
 use crate::syntax::document::Node;
 use std::collections::BTreeSet;
 use std::rc::Rc;
@@ -108,7 +108,7 @@ impl WitnessSearch<'_> {
         planner.values.budget = Rc::clone(&self.budget);
         // The outputs of child modules stay unknown.
         planner.output_budget = Rc::new(StepBudget::with_steps(0));
-        planner.values.witness = Some(guard.decided_conditions.clone());
+        planner.values.witness = Witness::assuming(&guard.decided_conditions);
 
         // An assumed condition gives no variable a value, so no reference leads to the code that it affects.
         planner.evaluates_all_code =

@@ -1,4 +1,4 @@
-//! The files that Git ignores, and the files whose values are secret.
+//! The files that Git ignores.
 
 use super::git_config::GitConfig;
 use super::{Derived, Files, Listing, SMALL_FILE, Storage, parent};
@@ -8,8 +8,7 @@ use crate::source::path::is_same_path;
 use crate::source::text::BOM;
 use ignore::Match;
 use ignore::gitignore::{Gitignore, GitignoreBuilder};
-use memchr::memchr_iter;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::sync::Arc;
 
 /// The ignore files of each directory. A later file takes precedence.
@@ -26,98 +25,27 @@ impl Files<'_> {
     }
 
     /// Like [`Self::is_ignored`], but the rules of an outer repository do not apply to the root of an inner one.
-    fn is_ignored_directory(self, directory: &Path) -> bool {
+    fn is_ignored_in_own_repository(self, directory: &Path) -> bool {
         !self.is_git_root(directory) && self.is_ignored(directory, EntryKind::Directory)
     }
 
     /// Checks whether the configuration or an ignore file of the repository skips `directory`.
-    pub(crate) fn is_skipped(self, directory: &Path) -> bool {
-        self.is_ignored_directory(directory) || self.is_excluded(directory)
+    pub(crate) fn is_ignored_or_excluded(self, directory: &Path) -> bool {
+        self.is_ignored_in_own_repository(directory) || self.is_excluded(directory)
     }
 
     /// Checks whether Git ignores the missing `path`, which is relative to the directory `from`. A build
     /// probably creates it.
     pub(crate) fn is_build_product(self, from: &Path, path: &Path) -> bool {
         // If `from` is ignored as a whole, its sources are ignored too, not only what a build creates.
-        self.is_ignored_directory(&absolute(from, path)) && !self.is_ignored_directory(from)
-    }
-
-    /// Checks whether `link` is a symlink to a path that each user sets up: Git ignores it, or it is in a submodule.
-    pub(crate) fn links_to_ignored_path(self, link: &Path) -> bool {
-        const MAX_LINKS: usize = 8;
-
-        let directory = self.real_path(parent(link));
-        let mut next_target = self.direct_target(link);
-        for _ in 0..MAX_LINKS {
-            let Some(target) = next_target else { return false };
-            if !target.starts_with(self.repository(&directory)) {
-                return false;
-            }
-            if self.is_build_product(&directory, &target)
-                || self.is_in_missing_submodule(&directory, &target)
-            {
-                return true;
-            }
-
-            next_target = self.direct_target(&target);
-        }
-        false
-    }
-
-    /// Returns the path that a symlink names. It need not exist, and can be another symlink.
-    fn direct_target(self, link: &Path) -> Option<PathBuf> {
-        let directory = self.real_path(parent(link));
-        let target = link.read_link().ok()?;
-        Some(absolute(&directory, &target))
+        self.is_ignored_in_own_repository(&absolute(from, path))
+            && !self.is_ignored_in_own_repository(from)
     }
 
     /// Checks whether the repository of `directory` sets `core.excludesFile`, which a search does not read.
     pub(crate) fn has_configured_excludes(self, directory: &Path) -> bool {
         self.get::<GitConfig>(&self.repository(directory)).configured_excludes.is_some()
     }
-
-    /// Checks whether the values in a file are secret, because Git ignores it, or the configuration excludes
-    /// it and the user has not named it. For a symlink, its target counts too.
-    pub(crate) fn is_confidential(self, path: &Path) -> bool {
-        let listing = self.get::<Listing>(parent(path));
-        let target = listing.any_entry(path).and_then(|entry| entry.target.as_deref());
-
-        self.is_confidential_path(path)
-            || target.is_some_and(|target| self.is_confidential_path(target))
-    }
-
-    /// Like [`Self::is_confidential`], but caches the answer. A shared Terragrunt configuration would otherwise be
-    /// matched against the ignore rules for each value in each unit.
-    pub(crate) fn is_confidential_config(self, path: &Path) -> bool {
-        self.get::<Confidentiality>(path).is_confidential
-    }
-
-    /// Like [`Self::is_confidential`], but does not follow a symlink.
-    fn is_confidential_path(self, path: &Path) -> bool {
-        self.is_ignored(path, EntryKind::File)
-            || self
-                .workspace
-                .finder
-                .excludes_below(path, &self.workspace.given_paths.named_exclusions)
-            || is_in_git_directory(path)
-    }
-}
-
-struct Confidentiality {
-    is_confidential: bool,
-}
-
-impl Derived for Confidentiality {
-    fn derive(path: &Path, files: Files<'_>) -> Self {
-        Self { is_confidential: files.is_confidential(path) }
-    }
-}
-
-fn is_in_git_directory(path: &Path) -> bool {
-    // The search of the text is only a fast path.
-    let text = path.as_os_str().as_encoded_bytes();
-    memchr_iter(b'.', text).any(|dot| text[dot..].starts_with(b".git"))
-        && path.iter().any(|name| name == ".git")
 }
 
 /// The rules that apply to the entries of a directory.

@@ -11,6 +11,7 @@
 mod all_entries;
 mod cache;
 mod changes;
+mod confidential;
 mod disk;
 mod equal_files;
 mod git_config;
@@ -22,6 +23,7 @@ mod parsed;
 mod repository;
 mod requests;
 mod submodules;
+mod symlinks;
 #[cfg(test)]
 mod tests;
 mod tree;

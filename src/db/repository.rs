@@ -1,6 +1,6 @@
 //! The repository around a file. Paths in files and symlinks are only followed inside of it.
 
-use super::{AllEntries, Derived, EntryKind, Files, Storage, parent};
+use super::{AllEntries, Derived, EntryKind, Files, Storage};
 use crate::source::absolute;
 use crate::source::path::{is_within, split_plain};
 use crate::source::spelling::{find_other_case, may_ignore_case};
@@ -81,21 +81,6 @@ impl Files<'_> {
             (found, _) = self.locate(from, &found.join(real_name))?;
         }
         Some(found)
-    }
-
-    /// Returns the target of a symlink, if it is in the repository and not in its `.git`.
-    pub(super) fn follow_symlink(self, link: &Path) -> Option<(PathBuf, EntryKind)> {
-        let root = self.repository(parent(link));
-        let target = fs::canonicalize(link).ok()?;
-        let real_root = fs::canonicalize(&root).ok()?;
-
-        let relative_target = target.strip_prefix(real_root).ok()?;
-        if relative_target.starts_with(".git") {
-            return None;
-        }
-
-        let kind = EntryKind::of(fs::metadata(&target).ok()?.file_type());
-        Some((absolute(&root, relative_target), kind))
     }
 }
 

@@ -173,7 +173,8 @@ impl RunScope {
         let files = workspace.files();
 
         for SearchedDirectory { real: directory, .. } in &self.searched_directories {
-            if !files.has_configured_excludes(directory) || files.is_skipped(directory) {
+            if !files.has_configured_excludes(directory) || files.is_ignored_or_excluded(directory)
+            {
                 continue;
             }
 
@@ -206,6 +207,6 @@ impl Problem {
     /// Checks for a broken symlink whose target is not meant to be committed.
     pub(crate) fn is_expected_in_checkout(&self, workspace: &Workspace) -> bool {
         matches!(self.kind, ProblemKind::Dangling)
-            && workspace.files().links_to_ignored_path(&workspace.key(&self.path))
+            && workspace.files().links_to_path_of_each_user(&workspace.key(&self.path))
     }
 }

@@ -109,7 +109,7 @@ fn is_root(directory: &Path, repository: &Path, files: Files<'_>) -> bool {
     let Ok(relative) = directory.strip_prefix(repository) else { return false };
 
     let is_cache = belongs_to_tool(relative)
-        || (relative.iter().any(is_hidden) && files.is_skipped(directory));
+        || (relative.iter().any(is_hidden) && files.is_ignored_or_excluded(directory));
     !is_cache && can_be_planned(directory, files)
 }
 

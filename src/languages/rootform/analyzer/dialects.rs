@@ -307,7 +307,7 @@ impl Derived for RepositoryDialects {
         let mut dialects = DialectSet::default();
         dialects.insert_tree(&files.tree(repository), files);
 
-        dialects.roots.retain(|directory, _| !files.is_skipped(directory));
+        dialects.roots.retain(|directory, _| !files.is_ignored_or_excluded(directory));
         dialects.names = dialects.roots.values().flatten().cloned().collect();
         for directories in dialects.by_provider.values_mut() {
             directories.retain(|directory| dialects.roots.contains_key(directory));

@@ -104,7 +104,7 @@ impl BuiltInChecks<'_> {
         let is_managed_by_init = source.contains("/.terraform");
         let may_be_created = may_get_more_files
             || is_managed_by_init
-            || files.is_skipped(&absolute(&directory, path));
+            || files.is_ignored_or_excluded(&absolute(&directory, path));
 
         let suggestion = similar_directory(missing_path, &listing);
         let diagnostic = invalid_source::missing(span, source, suggestion);

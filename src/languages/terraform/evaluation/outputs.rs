@@ -77,7 +77,7 @@ impl Planner<'_> {
     /// such a module. They only show if a user asks for a check of the child module itself.
     fn calls_skipped_module(&self, call: &Declaration) -> bool {
         let child = self.typing.interface.called_interface(call);
-        child.is_some_and(|child| self.facts.files.is_skipped(child.directory()))
+        child.is_some_and(|child| self.facts.files.is_ignored_or_excluded(child.directory()))
     }
 
     /// Returns the object with the outputs for each of the `scenarios` of a call. The list is empty if no

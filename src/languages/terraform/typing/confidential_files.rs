@@ -5,7 +5,7 @@ use crate::languages::terraform::model::{Module, ModuleFile, Role};
 
 /// Returns for each file of a module whether it is confidential.
 pub(super) fn find_confidential_files(module: &Module, files: Files<'_>) -> Vec<bool> {
-    let is_module_skipped = files.is_skipped(&module.directory);
+    let is_module_skipped = files.is_ignored_or_excluded(&module.directory);
 
     let is_confidential = |file: &ModuleFile| {
         // Terragrunt can put the text of any file, also a secret file, into a generated file.

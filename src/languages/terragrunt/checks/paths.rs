@@ -151,7 +151,7 @@ pub(crate) fn is_missing(directory: &Path, path: &str, files: Files<'_>) -> bool
         return false;
     }
 
-    let may_exist_later = files.is_skipped(&absolute_path)
+    let may_exist_later = files.is_ignored_or_excluded(&absolute_path)
         || may_create(&absolute_path, files)
         || files.is_in_missing_submodule(directory, &absolute_path);
     !may_exist_later

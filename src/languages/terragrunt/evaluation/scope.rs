@@ -174,7 +174,7 @@ fn must_hide(attribute: Node<'_>, config: UnitConfig<'_>) -> bool {
             return true;
         }
     }
-    config.files.is_confidential_config(config.file)
+    config.files.is_confidential_cached(config.file)
 }
 
 /// Returns the name in a step such as `.name` or `["name"]`.
@@ -215,7 +215,7 @@ impl InferenceScope for ConfigScope<'_, '_> {
             causes: Arc::clone(evaluator.causes()?),
             place: format!("`{}`", files.shown_name(file)),
             is_secret: self.template_variables.is_some()
-                || files.is_confidential_config(file)
+                || files.is_confidential_cached(file)
                 || !secret_spans(file, files).is_empty(),
         })
     }

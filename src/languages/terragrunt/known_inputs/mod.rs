@@ -169,7 +169,7 @@ fn evaluate_object(
         };
 
         let value = field.value.clone().marked(object.marks());
-        let is_secret = config.files.is_confidential_config(&path)
+        let is_secret = config.files.is_confidential_cached(&path)
             || secrets.iter().any(|secret| secret.covers(value_span));
         let value = if is_secret { value.hidden() } else { value };
         inputs.push(InputEntry { name: field.name.clone(), value, name_span, value_span });

@@ -109,7 +109,7 @@ impl StackExpansion {
             let Some(original) = instance.original_of(path) else { return false };
             path.ends_with(VALUES_FILE)
                 || files.locate(instance.source(), &original).is_some()
-                || (!is_generated(&original) && files.is_skipped(&original))
+                || (!is_generated(&original) && files.is_ignored_or_excluded(&original))
         };
 
         self.directories.contains(path)

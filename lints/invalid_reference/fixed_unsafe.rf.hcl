@@ -168,7 +168,7 @@ rule "emissions" {
 
   contribution {
     to       = concept.queue
-    via      = source.queue_url
+    via      = source.queue-url
     on_null  = "absent"
     on_empty = "absent"
   }

@@ -104,20 +104,13 @@ fn only_fixed_entries_are_removed() {
 
 #[test]
 fn an_entry_still_applies_once_its_value_is_not_secret() {
-    let module = |sensitive| {
-        formatdoc! {r#"
-            variable "size" {{
-              type      = number
-              default   = "large"
-              sensitive = {sensitive}
-            }}
-        "#}
-    };
-    let dir = TestDir::new(&[("main.tf", &module(true))]);
+    let caller = "module \"m\" {\n  source = \"./m\"\n  size   = true ? 1 : 2\n}\n";
+    let variable = |sensitive| format!("variable \"size\" {{ sensitive = {sensitive} }}\n");
+    let dir = TestDir::new(&[("main.tf", caller), ("m/main.tf", &variable(true))]);
     assert!(lint(&dir).out.contains("in a sensitive value"));
     dir.rf(WRITE).status(0);
 
-    dir.write("main.tf", module(false));
+    dir.write("m/main.tf", variable(false));
     lint(&dir).status(0).out("");
 }
 

@@ -1,10 +1,4 @@
-//! Catalog of lints: each lint has a folder with its name next to this file.
-//!
-//! A folder contains the lint's declaration and passes (`mod.rs`), its page (`page.md`) and its fixtures
-//! (`bad*`, `good*` and `fixed*`). A new lint needs only its folder, and a line in each list below.
-//!
-//! Parsers, validators and inference report some lints themselves, with the functions in the
-//! `messages.rs` of the lint. They import it from `crate::messages`, and know nothing else of the lint.
+//! Catalog of lints. Each lint has a folder with its name next to this file, which `lints/README.md` describes.
 
 pub(crate) mod renamed;
 pub mod tflint;

@@ -1,5 +1,5 @@
-//! Checks the structure of the sources: top-level modules only import from the layers below them, and
-//! the messages of a lint stay in its directory.
+//! Checks the structure of the sources: a layer only imports the layers below it, and the
+//! messages of a lint stay in its directory.
 
 use crate::helpers::program::TestDir;
 use regex::Regex;
@@ -8,8 +8,11 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 /// The directories that the command line may import. `docs/architecture.md` says what it needs them for.
-const CLI_IMPORTS: [&str; 8] =
-    ["config", "diagnostic", "languages", "lint", "project", "report", "server", "source"];
+const CLI_IMPORTS: [&str; 7] =
+    ["config", "diagnostic", "lint", "project", "report", "server", "source"];
+
+/// The directories whose children are layers of their own.
+const GROUPS: [&str; 2] = ["languages", "semantic"];
 
 /// Returns the source files below `directory`, without those of unit tests.
 fn sources(directory: &Path) -> Vec<PathBuf> {
@@ -38,86 +41,120 @@ fn code(path: &Path) -> String {
     text.split("#[cfg(test)]\nmod tests {").next().unwrap_or_default().to_owned()
 }
 
-/// Returns the top-level module under which the module at a path counts.
-fn layer_name(path: &str) -> String {
-    let name = match path.split([':', '.']).next().unwrap_or_default() {
-        "migration" => "lint",
-        name => name,
-    };
-    name.to_owned()
+/// Returns the layer of a module or an item, from the names in its path.
+fn layer_of(names: &[&str]) -> String {
+    match names {
+        [group, child, ..] if GROUPS.contains(group) => format!("{group}/{child}"),
+        [name, ..] => (*name).to_owned(),
+        [] => String::new(),
+    }
 }
 
-/// Returns the top-level modules that each top-level module imports.
+/// Returns the layers that each layer imports.
 fn imports() -> BTreeMap<String, BTreeSet<String>> {
     let package = Path::new(env!("CARGO_MANIFEST_DIR"));
     // `pub use` and the macros of `compat` only give items their released paths.
-    let comment = Regex::new(r"//.*|pub use [^;]*;|\$crate::compat").expect("a valid pattern");
-    let import = Regex::new(r"crate::([\w:]+)").expect("a valid pattern");
+    let no_import = Regex::new(r"//.*|pub use [^;]*;|\$crate::compat|pub\(in [^)]*\)").unwrap();
+    let import = Regex::new(r"\b(crate::|(?:super::)+)([\w:]*)").unwrap();
+
     let mut imports: BTreeMap<String, BTreeSet<String>> = BTreeMap::new();
     for path in sources(&package.join("src")).into_iter().chain(sources(&package.join("lints"))) {
-        let below = path.strip_prefix(package).expect("a file of the package");
-        let below = below.strip_prefix("src").unwrap_or(below);
-        let module = layer_name(&below.to_string_lossy().replace(['/', '\\'], "::"));
-        let code = code(&path);
-        let code = comment.replace_all(&code, "");
-        let used = imports.entry(module.clone()).or_default();
-        used.extend(import.captures_iter(&code).map(|found| layer_name(&found[1])));
-        used.remove(&module);
+        let below = path.strip_prefix(package).expect("a file of the package").with_extension("");
+        let names = below.iter().map(|name| name.to_str().unwrap());
+        let module: Vec<&str> = names.filter(|name| !matches!(*name, "src" | "mod")).collect();
+
+        // The generator is a program of its own.
+        if module.contains(&"generator") {
+            continue;
+        }
+
+        let used = imports.entry(layer_of(&module)).or_default();
+        for found in import.captures_iter(&no_import.replace_all(&code(&path), "")) {
+            let start = match found[1].matches("super").count() {
+                0 => 0,
+                steps => module.len().saturating_sub(steps),
+            };
+            let names: Vec<&str> =
+                module[..start].iter().copied().chain(found[2].split("::")).collect();
+            used.insert(layer_of(&names));
+        }
+
+        // A path without a name is completed by a macro.
+        used.retain(|layer| !layer.is_empty() && *layer != layer_of(&module));
     }
     imports
 }
 
-/// Returns the position of each directory in the table of `docs/architecture.md`, from the top.
+/// Returns the position of each layer in the tree of `docs/architecture.md`, from the top.
 fn layers() -> BTreeMap<String, usize> {
     let guide = Path::new(env!("CARGO_MANIFEST_DIR")).join("docs/architecture.md");
     let guide = fs::read_to_string(guide).unwrap();
-    let directory = Regex::new(r"`(?:src/)?(\w+)/`").unwrap();
-    let rows = guide.lines().filter(|line| line.starts_with("| `src/"));
+    let tree = guide.split("```").nth(1).expect("the guide starts with the tree");
+
     let mut layers = BTreeMap::new();
-    for (position, row) in rows.enumerate() {
-        let first_cell = row.split('|').nth(1).unwrap();
-        layers.extend(
-            directory.captures_iter(first_cell).map(|found| (found[1].to_owned(), position)),
-        );
+    let mut parent = "";
+    for (position, line) in tree.lines().enumerate() {
+        let entries = line
+            .split_whitespace()
+            .map_while(|word| word.strip_suffix('/').or(word.strip_suffix(".rs")));
+        for name in entries {
+            if line.starts_with(' ') {
+                layers.insert(format!("{parent}/{name}"), position);
+            } else {
+                layers.insert(name.to_owned(), position);
+                parent = name;
+            }
+        }
     }
+
+    layers.insert("lints".to_owned(), layers["lint"]);
+    // Any layer may use the messages of a lint.
+    layers.insert("messages".to_owned(), usize::MAX);
     layers
 }
 
 #[test]
 fn imports_follow_the_order_of_the_layers() {
     let layers = layers();
-    let source = Path::new(env!("CARGO_MANIFEST_DIR")).join("src");
     let mut wrong = Vec::new();
     for (module, used) in imports() {
-        let Some(layer) = layers.get(&module) else {
-            assert!(!source.join(&module).is_dir(), "`src/{module}/` is not in the table");
-            // The single files in `src` are below all directories.
-            let is_entry_point = module == "lib" || module == "main";
-            let above = used.iter().filter(|used| layers.contains_key(*used) && !is_entry_point);
-            wrong.extend(above.map(|used| format!("{module} imports {used}")));
-            continue;
-        };
-        let is_allowed = |used: &String| {
-            layers.get(used).is_none_or(|other| other > layer)
-                || matches!((&*module, &**used), ("lint", "lints") | ("lints", "lint"))
-        };
-        let above = used.iter().filter(|used| !is_allowed(used));
-        wrong.extend(above.map(|used| format!("{module} imports {used}")));
+        let layer = layers
+            .get(&module)
+            .unwrap_or_else(|| panic!("add `{module}` to the tree of the guide"));
+
+        for used in used {
+            let is_allowed = match layers.get(&used) {
+                None => {
+                    wrong.push(format!(
+                        "{module} imports {used}, which is no layer; use the path of its definition"
+                    ));
+                    continue;
+                }
+                // The single files are in the last line of the tree, and may use each other.
+                Some(other) if other == layer => {
+                    matches!(&*module, "lint" | "lints") || is_single_file(&module)
+                }
+                Some(other) => other > layer,
+            };
+            if !is_allowed {
+                wrong.push(format!("{module} imports {used}, which is not below it"));
+            }
+        }
     }
     assert!(wrong.is_empty(), "{wrong:#?}");
 }
 
+fn is_single_file(layer: &str) -> bool {
+    Path::new(env!("CARGO_MANIFEST_DIR")).join(format!("src/{layer}.rs")).exists()
+}
+
 #[test]
 fn command_line_leaves_the_work_to_the_engine() {
-    let layers = layers();
     let imports = imports();
-
-    // The single files in `src` are helpers for all layers. `messages` is a part of `lints`.
-    let is_directory = |module: &str| layers.contains_key(module) || module == "messages";
     let forbidden: Vec<&str> = imports["cli"]
         .iter()
         .map(String::as_str)
-        .filter(|module| is_directory(module) && !CLI_IMPORTS.contains(module))
+        .filter(|layer| !is_single_file(layer) && !CLI_IMPORTS.contains(layer))
         .collect();
     assert!(forbidden.is_empty(), "move the code that needs {forbidden:?} to `src/project`");
 }

@@ -1,13 +1,18 @@
-//! Runs each case of the Markdown files in this directory as a test. `README.md` describes them.
+//! Runs each case of the Markdown files in this directory as a test, and the fixtures of each lint as another.
+//! `README.md` describes the cases.
 
 #[path = "../it/helpers"]
 #[expect(dead_code, reason = "the tests in `tests/it` use the rest")]
 mod helpers {
     pub(crate) mod mdtest;
     pub(crate) mod program;
+    pub(crate) mod snapshot;
     pub(crate) mod worker;
 }
 
+#[path = "../it/fuzz/comments.rs"]
+mod comments;
+mod fixtures;
 mod variations;
 
 use libtest_mimic::{Arguments, Trial};
@@ -27,8 +32,15 @@ fn main() -> ExitCode {
                 .with_ignored_flag(!variations::is_in_sample(case))
         });
 
+    let fixtures = rf_lint::lints::ALL.iter().map(|lint| {
+        Trial::test(format!("fixtures::{}", lint.name.replace('-', "_")), || {
+            fixtures::check(lint);
+            Ok(())
+        })
+    });
+
     let args = Arguments::from_args();
-    let conclusion = libtest_mimic::run(&args, trials.chain(varied).collect());
+    let conclusion = libtest_mimic::run(&args, fixtures.chain(trials).chain(varied).collect());
     if args.filter.is_none() && args.skip.is_empty() && !args.list {
         variations::assert_counts(!args.ignored && !args.include_ignored);
     }

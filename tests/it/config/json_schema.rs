@@ -2,6 +2,7 @@
 //! accepts the same configurations as `rf`.
 
 use crate::helpers::program::TestDir;
+use crate::helpers::snapshot::UPDATE;
 use indoc::indoc;
 use rf_lint::config::{Config, EXAMPLE};
 use serde_json::Value;
@@ -26,8 +27,7 @@ fn schema_file_matches_the_printed_schema() {
     let printed = dir.rf(&["init", "--schema"]).status(0).err("").out;
     assert!(!dir.path("rf-lint.toml").exists());
     let file = std::fs::read_to_string(FILE).expect("the schema is there");
-    let update = "cargo run -- init --schema > schemas/rf-lint.schema.json";
-    assert!(printed == file, "the schema is stale; write it anew: {update}");
+    assert!(printed == file, "`schemas/rf-lint.schema.json` is stale; {UPDATE}");
 }
 
 #[test]

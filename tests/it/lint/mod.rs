@@ -4,7 +4,6 @@ mod baseline;
 mod command;
 mod custom;
 mod fix;
-mod fixtures;
 mod follow_on_errors;
 mod hidden_parts;
 mod large_repositories;

@@ -1,5 +1,5 @@
 //! Tests that the list of lints and the folders in `lints/` match, and that each folder contains a page
-//! in the common format and fixtures. `fixtures.rs` tests the fixtures themselves.
+//! in the common format and fixtures. `tests/cases/fixtures.rs` tests the fixtures themselves.
 
 use crate::helpers::program::TestDir;
 use indoc::indoc;
@@ -53,8 +53,17 @@ fn lint_metadata_is_valid() {
 
 #[test]
 fn lints_are_sorted_by_group() {
-    let groups: Vec<_> = lints::ALL.iter().map(|lint| lint.group).collect();
-    assert!(groups.is_sorted(), "{groups:?}");
+    for (earlier, later) in lints::ALL.iter().zip(&lints::ALL[1..]) {
+        assert!(
+            earlier.group <= later.group,
+            "`{}` ({}) stands before `{}` ({}): move one of them below the comment with its group, in the catalog \
+             in `lints/mod.rs`",
+            earlier.name,
+            earlier.group.name(),
+            later.name,
+            later.group.name(),
+        );
+    }
 }
 
 #[test]

@@ -242,6 +242,8 @@ impl Command {
             format!("`{}` has neither a fix nor a reason", found.lint)
         } else if let Some(text) = self.present.iter().find(|text| !output.contains(*text)) {
             format!("the output lacks {text:?}")
+        } else if self.present.is_empty() && has_warning_without_diagnostic(run, diagnostics) {
+            "the run has a warning; expect its line of the output".to_owned()
         } else if self.is_complete
             && output.lines().filter(|line| !line.trim().is_empty()).ne(&self.present)
         {
@@ -252,6 +254,13 @@ impl Command {
         };
         Some(Failure::new(self.line, format!("{problem}:\n{output}")))
     }
+}
+
+/// Checks whether standard error has a warning that no marker can describe.
+fn has_warning_without_diagnostic(run: &Run, diagnostics: &[Diagnostic]) -> bool {
+    let lists_skipped_files = diagnostics.iter().any(|found| found.lint == "skipped-file");
+    let mut warnings = run.err.lines().filter_map(|line| line.strip_prefix("warning: "));
+    warnings.any(|warning| !(lists_skipped_files && warning.starts_with("skipped ")))
 }
 
 impl Diagnostic {
@@ -271,7 +280,9 @@ impl Diagnostic {
     /// Short examples would be full of advice, so that needs no marker unless the command asks for it.
     fn needs_marker(&self, command: &Command) -> bool {
         let group = self.group.as_deref().unwrap_or_default();
-        let is_advice = matches!(group, "style" | "pedantic") || self.lint == "unused-definition";
+        // A case only has a suppression if it is about that.
+        let is_advice = (matches!(group, "style" | "pedantic") && self.lint != "unused-allow")
+            || self.lint == "unused-definition";
         let mut names = command.args.iter().flat_map(|arg| arg.split([',', '=']));
 
         self.level == "error" || !is_advice || names.any(|name| name == self.lint || name == group)

@@ -291,6 +291,11 @@ fn parse_commands(lines: &[Line]) -> Result<Vec<Command>, Failure> {
             command.is_complete = true;
         } else if let Some(absent) = text.strip_prefix("! ") {
             command.absent.push(absent.to_owned());
+        } else if text.trim_end_matches(':') == "not checked" {
+            return Err(Failure::new(
+                *number,
+                "any gap has these words; also expect what is not checked",
+            ));
         } else {
             command.present.push(text.clone());
         }

@@ -1,5 +1,6 @@
 //! Unified diffs of changes, which `patch` and `git apply` accept.
 
+use super::output::CommandOutput;
 use crate::project::Change;
 use crate::report::{logs, masked};
 use crate::source::diff::operations;
@@ -44,13 +45,29 @@ impl<'a> DiffSide<'a> {
     }
 }
 
-/// Returns a change as a unified diff, without its sensitive values.
-pub(super) fn unified(change: &Change, style: DiffStyle) -> Vec<u8> {
+/// Prints a change as a unified diff, without its sensitive values.
+pub(super) fn print_diff(change: &Change, output: &mut CommandOutput) {
     let Change { path, before, after, .. } = change;
+    let style = output.diff_style();
+
     let old =
         DiffSide { path, text: &before.text, shown: &masked(&before.text, &before.sensitive) };
     let new = DiffSide { path, text: &after.text, shown: &masked(&after.text, &after.sensitive) };
-    encoded(diff(old, new, style), change, style)
+    let shown = diff(old, new, style);
+
+    // Only the secrets in the printed lines matter.
+    let has_secrets = !before.sensitive.is_empty() || !after.sensitive.is_empty();
+    let hides_secret = has_secrets
+        && shown
+            != diff(DiffSide::unmasked(path, old.text), DiffSide::unmasked(path, new.text), style);
+
+    output.print(encoded(shown, change, style));
+    if hides_secret {
+        output.note(&format!(
+            "the diff of `{}` hides a secret, so it cannot be applied as a patch",
+            path.with_slashes()
+        ));
+    }
 }
 
 /// Returns the renaming of a file `from` another path as a diff that `git apply` accepts.

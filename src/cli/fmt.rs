@@ -1,7 +1,7 @@
 //! `rf fmt`: formats files, or shows what would change.
 
 use super::args::{Color, FmtArgs};
-use super::diff::unified;
+use super::diff::print_diff;
 use super::files::{self, CommandInput, PathMeaning};
 use super::output::CommandOutput;
 use super::problems::{report_problems, report_skipped, suggest_exclusion};
@@ -181,7 +181,7 @@ fn report_results(
                 if on_change.shows_name {
                     output.print_path(&change.path);
                 }
-                output.print(unified(&change, output.diff_style()));
+                print_diff(&change, output);
                 on_change.status
             }
             FormatResult::Failed(failure) => report_failure(failure, &mut reporter, output),

@@ -1,7 +1,7 @@
 //! `rf migrate`: updates Rootform sources from before language 0.1.0.
 
 use super::args::TextOrJson;
-use super::diff::{listed_name, renamed, unified};
+use super::diff::{listed_name, print_diff, renamed};
 use super::output::CommandOutput;
 use super::problems::{report_config_errors, report_problems};
 use super::progress::with_progress;
@@ -125,11 +125,10 @@ fn note_if_only_terraform(project: &Project, output: &mut CommandOutput) {
 
 fn print_diffs(files: &[Migrated], output: &mut CommandOutput) {
     for Migrated { renamed_from, change } in files {
-        let diff = match renamed_from {
-            Some(from) => renamed(from, change, output.diff_style()),
-            None => unified(change, output.diff_style()),
-        };
-        output.print(diff);
+        match renamed_from {
+            Some(from) => output.print(renamed(from, change, output.diff_style())),
+            None => print_diff(change, output),
+        }
     }
 }
 

@@ -2,7 +2,7 @@
 
 use super::report::LintReport;
 use super::{FixMode, LintArgs};
-use crate::cli::diff::unified;
+use crate::cli::diff::print_diff;
 use crate::cli::output::CommandOutput;
 use crate::cli::problems::{
     report_config_errors, report_leftovers, report_problems, unreadable_entry,
@@ -103,7 +103,7 @@ impl ProjectRun<'_, '_> {
 
         if self.mode == FixMode::Diff {
             for change in changes {
-                self.output.print(unified(change, self.output.diff_style()));
+                print_diff(change, self.output);
                 if shifts_lines(change) {
                     self.report.shifted_files.insert(change.path.clone());
                 }

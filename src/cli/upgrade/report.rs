@@ -2,7 +2,7 @@
 
 use super::UpgradeRequest;
 use crate::cli::args::TextOrJson;
-use crate::cli::diff::unified;
+use crate::cli::diff::print_diff;
 use crate::cli::output::CommandOutput;
 use crate::cli::problems::report_skipped;
 use crate::diagnostic::omission::{Omission, OmissionKind, OmissionReason, UncheckedUpgradeStep};
@@ -64,7 +64,7 @@ impl UpgradeReport<'_> {
     fn print_changes(&self, output: &mut CommandOutput) {
         for change in &self.upgraded.fixes.changes {
             if self.request.flags.diff {
-                output.print(unified(change, output.diff_style()));
+                print_diff(change, output);
             } else {
                 output.print_path(&change.path);
             }

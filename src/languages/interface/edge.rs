@@ -1,7 +1,6 @@
 //! The edges of the [graph](crate::project::graph) of a repository, as each language states them.
 
 use crate::semantic::types::{is_gap, may_equal};
-use crate::text::PathText;
 use std::path::{Path, PathBuf};
 
 /// A dependency of a unit on another unit, a file or a directory.
@@ -67,8 +66,8 @@ impl UnitEdge {
 
     /// Checks whether the target is `path`, or can be if its gaps are filled.
     pub(crate) fn fits(&self, path: &Path) -> bool {
-        let target = self.to.to_slash_lossy();
-        let path = path.to_slash_lossy();
+        let target = self.to.to_string_lossy();
+        let path = path.to_string_lossy();
         target == path || (target.contains(is_gap) && may_equal(&target, &path))
     }
 }

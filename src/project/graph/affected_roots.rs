@@ -18,7 +18,6 @@ use crate::languages::terraform::environments::listing::{
 use crate::languages::terraform::environments::overview::is_uncalled_library;
 use crate::languages::terraform::model::{Module, Role, SymbolKind};
 use crate::project::discover::belongs_to_tool;
-use crate::text::PathText;
 use serde::Serialize;
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
@@ -50,7 +49,7 @@ impl AffectedRoots {
         let entries: BTreeSet<String> = files
             .entries_below(repository)
             .into_iter()
-            .map(|(path, _)| path.with_slashes())
+            .map(|(path, _)| path.to_string_lossy().into_owned())
             .collect();
         let index = RootIndex::new(&entries, &changes, repository, files);
         let removed_roots = find_removed_roots(&changes, &index, files);

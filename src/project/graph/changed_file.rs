@@ -7,7 +7,6 @@ use crate::languages::terraform::environments::value_files::is_loaded_automatica
 use crate::languages::terraform::model::{FileDefinitions, Role};
 use crate::languages::terraform::providers::LOCK_FILE;
 use crate::semantic::types::{is_gap, known_parts};
-use crate::text::PathText;
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -94,7 +93,7 @@ impl ChangedFiles {
         let mut by_alias: BTreeMap<String, Vec<usize>> = BTreeMap::new();
         for (position, file) in changed.iter().enumerate() {
             for alias in &file.aliases {
-                by_alias.entry(alias.with_slashes()).or_default().push(position);
+                by_alias.entry(alias.to_string_lossy().into_owned()).or_default().push(position);
             }
         }
         Self { files: changed, by_alias }
@@ -106,13 +105,13 @@ impl ChangedFiles {
 
         // A changed submodule or symlink can contain the target.
         for ancestor in edge.to.ancestors() {
-            if let Some(positions) = self.by_alias.get(&*ancestor.to_slash_lossy()) {
+            if let Some(positions) = self.by_alias.get(&*ancestor.to_string_lossy()) {
                 reached.extend(positions);
             }
         }
 
         // The other candidates start with the text before the first gap in the target.
-        let target = edge.to.to_slash_lossy();
+        let target = edge.to.to_string_lossy();
         let prefix = known_parts(&target).next().unwrap_or_default();
         let candidates = self
             .by_alias
@@ -185,6 +184,6 @@ fn leads_to(edge: &UnitEdge, path: &Path) -> bool {
             path.ancestors().any(|ancestor| edge.fits(ancestor))
         }
         // A path such as `"../${var.name}"` is no sign that a plan reads a README, or the code of another root.
-        _ => edge.fits(path) && !edge.to.to_slash_lossy().ends_with(is_gap),
+        _ => edge.fits(path) && !edge.to.to_string_lossy().ends_with(is_gap),
     }
 }

@@ -13,7 +13,6 @@ use crate::languages::terragrunt;
 use crate::semantic::types::partial::UNKNOWN_TEXT;
 use crate::semantic::types::{NoScope, TemplateFile, is_gap, known_parts};
 use crate::source::path::{absolute, is_within};
-use crate::text::PathText;
 use indexmap::IndexSet;
 use std::collections::BTreeSet;
 use std::ffi::OsStr;
@@ -103,7 +102,7 @@ fn with_filled_gaps(paths: &IndexSet<UnitEdge>, repository: &Path) -> Vec<UnitEd
     let fillers: Vec<_> = paths
         .iter()
         .filter(|edge| is_filler(edge, repository))
-        .map(|edge| edge.to.to_slash_lossy())
+        .map(|edge| edge.to.to_string_lossy())
         .collect();
 
     let mut filled = Vec::new();
@@ -112,7 +111,7 @@ fn with_filled_gaps(paths: &IndexSet<UnitEdge>, repository: &Path) -> Vec<UnitEd
             continue;
         }
 
-        let path = edge.to.to_slash_lossy();
+        let path = edge.to.to_string_lossy();
         for (gap, _) in path.match_indices(is_gap) {
             for filler in &fillers {
                 // An absolute path only fits at the start.
@@ -146,7 +145,7 @@ fn is_filler(edge: &UnitEdge, repository: &Path) -> bool {
 
 /// Returns an edge whose target starts in the directory `start`, unless it can be anywhere in the `repository`.
 fn anchor_edge(edge: &UnitEdge, start: &Path, repository: &Path) -> UnitEdge {
-    let path = edge.to.to_slash_lossy();
+    let path = edge.to.to_string_lossy();
     if !path.starts_with(is_gap) {
         return UnitEdge { to: absolute(start, &edge.to), ..*edge };
     }
@@ -162,7 +161,7 @@ fn anchor_edge(edge: &UnitEdge, start: &Path, repository: &Path) -> UnitEdge {
 
 /// Returns the templates and data files whose text a function may read through an edge.
 fn files_read_through<'e>(edge: &UnitEdge, entries: &'e BTreeSet<String>) -> Vec<&'e Path> {
-    let target = edge.to.to_slash_lossy();
+    let target = edge.to.to_string_lossy();
     if !matches!(edge.reason, EdgeReason::Reads | EdgeReason::Lists) || target.ends_with(is_gap) {
         return Vec::new();
     }

@@ -103,7 +103,8 @@ impl TestDir {
 
     /// Returns what `rf` prints to a terminal of 100 columns. Needs `script` of util-linux.
     pub(crate) fn on_terminal(&self, args: &str) -> String {
-        let line = format!("stty cols 100; NO_COLOR=1 '{}' {args}", env!("CARGO_BIN_EXE_rf"));
+        let line =
+            format!("stty rows 50 cols 100; NO_COLOR=1 '{}' {args}", env!("CARGO_BIN_EXE_rf"));
         let mut script = clean_command("script");
         script.args(["-qc", &line, "/dev/null"]).current_dir(self.dir.path());
 

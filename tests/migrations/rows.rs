@@ -386,6 +386,13 @@ impl Row {
     fn has_replacement(&self, places: &[Place]) -> bool {
         places.iter().any(|place| {
             let Some(new) = self.migration.replacement(&place.members[0].name) else { return true };
+
+            // A person can also move a setting to a block further out.
+            let is_further_out = place.members.iter().any(|outer| outer.get(&new).is_some());
+            if self.migration.is_by_hand && is_further_out {
+                return true;
+            }
+
             let schema = &place.schema;
             [DefinitionKind::Resource, DefinitionKind::Data]
                 .iter()

@@ -8,6 +8,7 @@ use super::arguments::value_sources;
 use super::checks::UnitDependencies;
 use super::evaluation::UnitEvaluator;
 use super::reads::UnitReads;
+use super::unit::UnitPlace;
 use super::{TerragruntUnit, VALUES_FILE};
 use crate::db::{Files, parent};
 use crate::languages::interface::{EdgeReason, UnitEdge};
@@ -49,7 +50,7 @@ fn edges_in(directory: &Path, files: Files<'_>) -> Vec<UnitEdge> {
 
 /// Returns the files and directories against which a unit or a stack is checked.
 fn used_paths(unit: &TerragruntUnit, files: Files<'_>) -> Vec<PathBuf> {
-    let mut paths = vec![unit.home().join(VALUES_FILE)];
+    let mut paths = values_files(unit);
 
     if let Some(sources) = value_sources(unit, &UnitEvaluator::new(files)) {
         paths.extend(sources.iter().filter_map(|source| source.path()).map(Path::to_owned));
@@ -70,6 +71,21 @@ fn used_paths(unit: &TerragruntUnit, files: Files<'_>) -> Vec<PathBuf> {
         paths.extend(paths_of_unit(&files.get(&dependency.directory), files));
     }
     paths.extend(paths_of_unit(unit, files));
+    paths
+}
+
+/// Returns the places at which a file can give `values` to a unit or a stack, whether or not a file is there.
+fn values_files(unit: &TerragruntUnit) -> Vec<PathBuf> {
+    let mut paths = vec![unit.directory.join(VALUES_FILE)];
+
+    // An instance finds the file at its destination or in its source. It may also come with the copy of a stack around
+    // the instance, whose own values can be handed on.
+    let instances = || UnitPlace::of(unit).copies();
+    for instance in instances() {
+        let at_destination = instance.directory.join(VALUES_FILE);
+        paths.extend(instances().filter_map(|copy| copy.original_of(&at_destination)));
+        paths.push(at_destination);
+    }
     paths
 }
 

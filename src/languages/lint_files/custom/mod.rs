@@ -29,7 +29,7 @@ use crate::semantic::types::{NoScope, StepBudget, Type, infer_attribute};
 use crate::span::Span;
 use crate::syntax::document::{BodyItems, Node};
 use condition::Violation;
-use pattern::part_matches;
+use pattern::PatternPart;
 use std::rc::Rc;
 use std::sync::Arc;
 
@@ -116,13 +116,13 @@ pub(crate) type CustomVerdict = Verdict<UnitDiagnostic, UndecidedCondition>;
 #[derive(Clone, Copy)]
 struct PartialMatch<'l> {
     lint: &'l CustomLint,
-    parts: &'l [String],
+    parts: &'l [PatternPart],
 }
 
 impl PartialMatch<'_> {
     /// Checks whether the next part of the pattern matches `block_type`.
     fn matches_type(self, block_type: &str) -> bool {
-        part_matches(&self.parts[0], block_type)
+        self.parts[0].matches(block_type)
     }
 
     /// Matches the type and the labels of a block, and returns the match without these parts. If no part

@@ -21,17 +21,13 @@ const WILDCARD: &str = "\0";
 /// A path of block types and labels, such as `job.*.group`.
 #[derive(PartialEq, Eq)]
 pub(crate) struct BlockPattern {
-    /// The texts between the dots, with a [`WILDCARD`] for each `*`.
-    pub(super) parts: Vec<String>,
+    pub(super) parts: Vec<PatternPart>,
 }
 
 impl BlockPattern {
     /// Parses a pattern. Returns `None` if a part is empty.
     pub(crate) fn parse(text: &str) -> Option<Self> {
-        let parts: Vec<String> = text.split('.').map(|part| part.replace('*', WILDCARD)).collect();
-        if parts.iter().any(String::is_empty) {
-            return None;
-        }
+        let parts = text.split('.').map(PatternPart::parse).collect::<Option<_>>()?;
         Some(Self { parts })
     }
 
@@ -42,7 +38,7 @@ impl BlockPattern {
 
     /// Checks whether its first part matches `block_type`.
     pub(crate) fn starts_with(&self, block_type: &str) -> bool {
-        part_matches(&self.parts[0], block_type)
+        self.parts[0].matches(block_type)
     }
 
     /// Returns the block type of a grammar that its first part is a misspelling of.
@@ -60,7 +56,7 @@ impl BlockPattern {
             })
             .collect();
 
-        let first_part = &self.parts[0];
+        let first_part = &self.parts[0].text;
         similar_name(first_part, &block_types).filter(|similar| similar != first_part)
     }
 
@@ -72,16 +68,16 @@ impl BlockPattern {
         let nested_blocks = rest.iter().skip(1);
         let path: Vec<&str> = iter::once(resource_type)
             .chain(nested_blocks)
-            .map(String::as_str)
-            .take_while(|part| !part.contains(WILDCARD))
+            .take_while(|part| !part.has_wildcard)
+            .map(|part| part.text.as_str())
             .collect();
 
-        corrected_name(DefinitionKind::of_block(block_type)?, &path)
+        corrected_name(DefinitionKind::of_block(&block_type.text)?, &path)
     }
 
     /// Checks whether it selects a block. `headers` lead from the top level to that block.
     pub(crate) fn matches(&self, headers: &[BlockHeader<'_>]) -> bool {
-        self.parts_after(headers).is_some_and(<[String]>::is_empty)
+        self.parts_after(headers).is_some_and(<[_]>::is_empty)
     }
 
     /// Like [`Self::matches`], but it may also select blocks inside of that block.
@@ -90,14 +86,40 @@ impl BlockPattern {
     }
 
     /// Returns the parts that are left for nested blocks, if all `headers` match.
-    fn parts_after(&self, headers: &[BlockHeader<'_>]) -> Option<&[String]> {
+    fn parts_after(&self, headers: &[BlockHeader<'_>]) -> Option<&[PatternPart]> {
         headers.iter().try_fold(&self.parts[..], |parts, header| header.strip_from(parts))
     }
 }
 
 impl fmt::Display for BlockPattern {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&self.parts.join(".").replace(WILDCARD, "*"))
+        let texts: Vec<&str> = self.parts.iter().map(|part| part.text.as_str()).collect();
+        f.write_str(&texts.join(".").replace(WILDCARD, "*"))
+    }
+}
+
+/// The text between two dots of a pattern, such as `aws_*`.
+#[derive(PartialEq, Eq)]
+pub(super) struct PatternPart {
+    /// The text, with a [`WILDCARD`] for each `*`.
+    text: String,
+    /// Most parts have none, and each resource is compared with many of them.
+    has_wildcard: bool,
+}
+
+impl PatternPart {
+    fn parse(text: &str) -> Option<Self> {
+        if text.is_empty() {
+            return None;
+        }
+
+        let text = text.replace('*', WILDCARD);
+        Some(Self { has_wildcard: text.contains(WILDCARD), text })
+    }
+
+    /// Checks whether it matches a block type or a label.
+    pub(super) fn matches(&self, name: &str) -> bool {
+        if self.has_wildcard { may_equal(&self.text, name) } else { self.text == name }
     }
 }
 
@@ -123,15 +145,15 @@ impl<'a> BlockHeader<'a> {
     }
 
     /// Returns the `parts` of a pattern that are left for nested blocks, if the first parts match this header.
-    pub(super) fn strip_from<'p>(&self, parts: &'p [String]) -> Option<&'p [String]> {
+    pub(super) fn strip_from<'p>(&self, parts: &'p [PatternPart]) -> Option<&'p [PatternPart]> {
         let (block_type, after_type) = parts.split_first()?;
-        if !part_matches(block_type, &self.block_type) {
+        if !block_type.matches(&self.block_type) {
             return None;
         }
 
         // A pattern can end before the labels do: `resource.aws_instance` matches any name.
         for (part, label) in after_type.iter().zip(&self.labels) {
-            if !part_matches(part, &label.text) {
+            if !part.matches(&label.text) {
                 return None;
             }
         }
@@ -140,12 +162,12 @@ impl<'a> BlockHeader<'a> {
 }
 
 /// Checks whether a body declares a block that the `parts` of a pattern match.
-fn declares_match(parts: &[String], schema: &Schema, body: BodyId) -> bool {
+fn declares_match(parts: &[PatternPart], schema: &Schema, body: BodyId) -> bool {
     let Some((block_type, rest)) = parts.split_first() else { return true };
 
     for item in &schema.body(body).items {
         let Item::Block(block) = item else { continue };
-        if !part_matches(block_type, &block.block_type) {
+        if !block_type.matches(&block.block_type) {
             continue;
         }
 
@@ -168,13 +190,4 @@ fn declares_match(parts: &[String], schema: &Schema, body: BodyId) -> bool {
         }
     }
     false
-}
-
-/// Checks whether one part of a pattern, such as `aws_*`, matches a block type or a label.
-pub(super) fn part_matches(part: &str, name: &str) -> bool {
-    // Most parts differ from the name before they have a wildcard.
-    let common_length = iter::zip(part.bytes(), name.bytes()).take_while(|(a, b)| a == b).count();
-    let rest = &part.as_bytes()[common_length..];
-
-    if rest.starts_with(WILDCARD.as_bytes()) { may_equal(part, name) } else { part == name }
 }

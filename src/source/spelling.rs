@@ -133,5 +133,9 @@ pub(crate) fn find_other_case<'n>(
 }
 
 pub(crate) fn is_same_ignoring_case(a: &OsStr, b: &OsStr) -> bool {
+    // Nearly all names are ASCII, and can be compared without a copy.
+    if a.is_ascii() && b.is_ascii() {
+        return a.eq_ignore_ascii_case(b);
+    }
     a.to_string_lossy().to_lowercase() == b.to_string_lossy().to_lowercase()
 }

@@ -56,10 +56,24 @@ pub(crate) fn call_edges(directory: &Path, files: Files<'_>) -> Vec<UnitEdge> {
     let calls = files.get::<LocalCalls>(directory);
 
     let mut edges = UnitEdge::all(EdgeReason::Calls, calls.directories.iter());
-    for source in &calls.unresolved_sources {
-        edges.extend(source_edges(EdgeReason::Calls, directory, source, files));
+    if !calls.unresolved_sources.is_empty() {
+        edges.extend_from_slice(&files.get::<UnresolvedCallEdges>(directory).0);
     }
     edges
+}
+
+/// The edges of the calls in a module whose sources are not plain directories. Their targets have to be searched, and
+/// each caller of a shared module asks for them.
+struct UnresolvedCallEdges(Vec<UnitEdge>);
+
+impl Derived for UnresolvedCallEdges {
+    fn derive(directory: &Path, files: Files<'_>) -> Self {
+        let mut edges = Vec::new();
+        for source in &files.get::<LocalCalls>(directory).unresolved_sources {
+            edges.extend(source_edges(EdgeReason::Calls, directory, source, files));
+        }
+        Self(edges)
+    }
 }
 
 /// Returns the edges to the directories that the source `path` may name, relative to `start`. The path can have

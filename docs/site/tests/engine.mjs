@@ -46,9 +46,18 @@ function problemsOfProgram(files) {
   });
 }
 
+/** Removes the reason for a missing fix, which has a field of its own in the JSON of the program. */
+function withoutReason(help) {
+  return help?.replace(/(^|; )no automatic fix: .*$/, "") || null;
+}
+
 function assertSameAsProgram(name, files) {
   const sorted = (items) => items.map((item) => JSON.stringify(item)).sort();
-  const problems = check(files).problems.map((problem) => ({ ...problem, hasPage: undefined }));
+  const problems = check(files).problems.map((problem) => ({
+    ...problem,
+    help: withoutReason(problem.help),
+    hasPage: undefined,
+  }));
   assert.deepEqual(sorted(problems), sorted(problemsOfProgram(files)), name);
   for (const [action, ...args] of [
     [{ kind: "format" }, "fmt"],
@@ -88,6 +97,12 @@ test("the example of each lint shows that lint in its first file, and can be sha
     assert.ok(check(files).problems.some(({ lint, file }) => lint === name && file === files[0].name), name);
     assert.deepEqual(await fromFragment(await toFragment(files)), files);
   }
+});
+
+test("the help says why there is no fix", () => {
+  const files = [{ name: "main.tf", text: 'data "example_image" "linux" {}\n' }];
+  const { help } = check(files).problems.find(({ lint }) => lint === "unused-definition");
+  assert.match(help, /^use it or remove it; no automatic fix: the data source/);
 });
 
 test("positions are right after a byte order mark, wide characters and CRLF", () => {

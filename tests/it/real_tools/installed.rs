@@ -166,13 +166,14 @@ fn a_unit_is_checked_against_the_cache_until_its_ref_changes() {
         );
     };
     let lint = || unit.rf(&["lint", "--format", "json", "terragrunt.hcl"]).out;
+    let missing = "`.terragrunt-cache` does not have this version";
 
     write_unit("v2");
-    assert!(lint().contains("is not in `.terragrunt-cache`"), "{}", lint());
+    assert!(lint().contains(missing), "{}", lint());
 
     Tool("terragrunt").run(&unit, &["init", "--tf-path", "terraform"], "").status(0);
     assert!(lint().contains("`sise`") && !lint().contains("module-call"), "{}", lint());
 
     write_unit("v1");
-    assert!(lint().contains("has another version") && !lint().contains("`sise`"), "{}", lint());
+    assert!(lint().contains(missing) && !lint().contains("`sise`"), "{}", lint());
 }

@@ -37,7 +37,7 @@ pub(crate) use kind::DefinitionKind;
 pub(crate) use member::{MemberBody, MemberLeaf, SchemaMember};
 pub(crate) use provider::{ProviderSchema, VersionFit};
 pub(crate) use rules::MemberRules;
-pub(crate) use spelling::{corrected_name, is_misspelled};
+pub(crate) use spelling::{corrected_name, is_in_any_release, is_misspelled, is_obvious_typo};
 pub(crate) use stability::ChangeableRule;
 pub(crate) use string_formats::StringFormat;
 pub(crate) use upgrade::ProviderUpgrade;

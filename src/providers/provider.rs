@@ -30,8 +30,8 @@ pub(crate) enum VersionFit {
     Between,
     /// The version is of the same major version, but can be older than its first known release.
     Earlier,
-    /// The version can be newer, or of several major versions. Mistakes are warnings, and an unknown
-    /// name is only reported if it [is misspelled](is_misspelled).
+    /// The version can be newer, or of several major versions. Mistakes other than obvious typos are warnings, and
+    /// an unknown name is only reported if it [is misspelled](is_misspelled).
     Uncertain,
 }
 

@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 /// A misspelled name, a name that no version has, and one that version 6 has removed.
 const PROBE: &str = indoc! {r#"
     resource "aws_eip" "a" {
-      domian = 1
+      domaln = 1
       novelty = 1
       vpc = null
     }
@@ -89,7 +89,7 @@ fn each_release_of_the_three_clouds_has_rules() {
 }
 
 #[test]
-fn a_schema_that_may_be_outdated_only_causes_errors_of_shape() {
+fn a_schema_that_may_be_outdated_only_causes_errors_for_shapes_and_obvious_typos() {
     let more = indoc! {r#"
         terraform {
           backend "local" {}
@@ -104,9 +104,10 @@ fn a_schema_that_may_be_outdated_only_causes_errors_of_shape() {
     let text = sample.files["main.tf"].text.replace("version = \"", "version = \">= ") + more;
     let out = lint(&TestDir::new(&[("main.tf", &text)]), &[]);
     let errors: Vec<&str> = out.lines().filter(|line| line.contains("error[")).collect();
-    let shapes = ["found a list", "found an object", "found the attribute", "found the block"];
-    assert!(out.lines().count() > 30 && errors.len() == shapes.len(), "{out}");
-    assert!(errors.iter().zip(shapes).all(|(error, shape)| error.contains(shape)), "{out}");
+    let causes =
+        ["`nmae`", "found a list", "found an object", "found the attribute", "found the block"];
+    assert!(out.lines().count() > 30 && errors.len() == causes.len(), "{out}");
+    assert!(errors.iter().zip(causes).all(|(error, cause)| error.contains(cause)), "{out}");
 }
 
 #[test]

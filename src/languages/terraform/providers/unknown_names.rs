@@ -14,7 +14,9 @@ use crate::diagnostic::omission::SchemaLimit;
 use crate::diagnostic::verdict::Verdict;
 use crate::diagnostic::{Assumptions, Diagnostic};
 use crate::messages::{unknown_attribute, unknown_block};
-use crate::providers::{CORE, SchemaMember, VersionFit, flag, is_misspelled};
+use crate::providers::{
+    CORE, SchemaMember, VersionFit, flag, is_in_any_release, is_misspelled, is_obvious_typo,
+};
 use crate::span::{Name, Span};
 use std::sync::Arc;
 
@@ -38,6 +40,8 @@ enum UnknownNameCause {
     ProbableTypo,
     /// The version in use can be newer than the schema, and the name is not close to a valid name.
     MaybeNew,
+    /// The name has a kind of typo that no release would choose as a new name.
+    ObviousTypo,
     /// The name is a typo, or the version in use is known to lack it.
     Mistake,
 }
@@ -66,6 +70,7 @@ impl SchemaFit {
 
         let adjusted = match self.classify_unknown_name(name, path, valid_names) {
             UnknownNameCause::Mistake => self.adjust_error(diagnostic),
+            UnknownNameCause::ObviousTypo => self.with_schema(diagnostic, &self.provider.label),
             UnknownNameCause::ProbableTypo => self.adjust_error(diagnostic).warning(),
             UnknownNameCause::Removed(MemberRemoval { major, member }) => {
                 let replacement = self.replacement(path, Some(&member));
@@ -169,9 +174,19 @@ impl SchemaFit {
         let may_have_new_names = self.provider.fit == VersionFit::Uncertain;
         if may_have_new_names && !is_typo {
             UnknownNameCause::MaybeNew
+        } else if self.is_wrong_in_every_release(name, path, valid_names) {
+            UnknownNameCause::ObviousTypo
         } else {
             UnknownNameCause::Mistake
         }
+    }
+
+    /// Checks whether `name`, the end of `path`, is so clearly a typo that the version in use does not matter.
+    fn is_wrong_in_every_release(&self, name: &str, path: &[&str], valid_names: &[&str]) -> bool {
+        // We have no schema of a variant such as `google-beta`.
+        !self.provider.is_of_variant
+            && valid_names.iter().any(|valid_name| is_obvious_typo(name, valid_name))
+            && !is_in_any_release(self.provider.address(), self.kind, path)
     }
 
     /// Checks whether a later version that may be in use is known to have the name at `path`.

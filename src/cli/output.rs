@@ -11,9 +11,13 @@ use crate::report::{self, Style, logs};
 use crate::source::describe_io_error;
 use std::io::{self, ErrorKind, IsTerminal, Write};
 use std::path::Path;
+use unicode_width::UnicodeWidthStr;
 
 /// The width of the output if there is no terminal to ask. The viewers of logs are wide.
 const DEFAULT_WIDTH: usize = 140;
+
+/// What the later lines of a wrapped sentence start with.
+const HANGING_INDENT: &str = "  ";
 
 /// Maximum number of paths in a list on a terminal.
 const MAX_LISTED_PATHS: usize = 10;
@@ -26,6 +30,8 @@ pub(super) struct CommandOutput {
     /// The style of standard error.
     error_style: Style,
     is_terminal: bool,
+    /// The width of standard error, if that is a terminal.
+    error_width: Option<usize>,
     /// The first error of writing to standard output.
     failure: Option<io::Error>,
 }
@@ -44,6 +50,7 @@ impl CommandOutput {
             style: style(&io::stdout()),
             error_style: style(&io::stderr()),
             is_terminal: io::stdout().is_terminal(),
+            error_width: io::stderr().is_terminal().then_some(width),
             failure: None,
         }
     }
@@ -95,6 +102,20 @@ impl CommandOutput {
         let _ = io::stderr().write_all(text.as_bytes());
     }
 
+    /// Writes a line of prose to standard error. On a terminal it wraps between words, with a hanging indent. A log
+    /// gets it on one line, where it can be searched for.
+    pub(super) fn print_sentence(&mut self, line: &str) {
+        let text = match self.error_width {
+            Some(width) if line.width() > width => {
+                let lines = report::wrapped(line, width.saturating_sub(HANGING_INDENT.len()));
+                // A word that now starts a line could look like a command.
+                logs::without_commands(lines.replace('\n', &format!("\n{HANGING_INDENT}")))
+            }
+            _ => line.to_owned(),
+        };
+        self.print_error(&(text + "\n"));
+    }
+
     /// Writes `error: SENTENCE` to standard error.
     pub(super) fn error(&mut self, sentence: &str) {
         self.print_error(&report::message(Level::Deny, sentence, self.error_style));
@@ -126,12 +147,12 @@ impl CommandOutput {
 
     /// Writes `note: SENTENCE` to standard error.
     pub(super) fn note(&mut self, sentence: &str) {
-        self.print_error(&format!("note: {}\n", logs::line(sentence)));
+        self.print_sentence(&format!("note: {}", logs::line(sentence)));
     }
 
     /// Writes `help: SENTENCE` to standard error.
     pub(super) fn help(&mut self, sentence: &str) {
-        self.print_error(&format!("help: {}\n", logs::line(sentence)));
+        self.print_sentence(&format!("help: {}", logs::line(sentence)));
     }
 
     /// Returns the style of standard error.

@@ -20,7 +20,7 @@ pub(super) fn without_inline_commands(text: String) -> String {
 }
 
 /// Replaces a character of each command in a text for people.
-pub(super) fn without_commands(text: String) -> String {
+pub(crate) fn without_commands(text: String) -> String {
     let text = without_inline_commands(text);
     if !text.contains("::") || !text.lines().any(is_command) {
         return text;

@@ -12,7 +12,7 @@ inputs:
     description: Whether to check the format too, "true" or "false"
     default: "true"
   args:
-    description: Additional arguments of `rf check`, such as `-D warnings --var 'name=two words'`
+    description: Additional arguments of `rf check`, such as `-D mistakes --var 'name=two words'`
     default: ""
   check:
     description: Whether to run `rf`, "true" or "false". Later steps find it on the path in both cases

@@ -19,6 +19,7 @@ Exit statuses:
 const CHECK_EXAMPLES: &str = "\
 Examples:
   rf check                  report diagnostics and files that are not formatted
+  rf check -D mistakes      also fail on likely mistakes, for hooks and CI
   rf check --fix            apply safe fixes, and then format
   rf check --diff           show what --fix would change
   rf check --format github  annotate a pull request";
@@ -37,7 +38,8 @@ The flags of `terraform fmt` work too: -check, -diff, -recursive, -list=false, -
 const LINT_EXAMPLES: &str = "\
 Examples:
   rf lint                              check all HCL files in this directory
-  rf lint -D warnings                  report warnings as errors, for CI
+  rf lint -D mistakes                  fail on likely mistakes, for hooks and CI
+  rf lint -D warnings                  fail on every warning
   rf lint -A style -W pedantic         set the levels of two groups
   rf lint --fix                        apply safe fixes
   rf lint --diff --unsafe-fixes        show what all fixes would change
@@ -303,7 +305,7 @@ pub(super) struct SchemaInferArgs {
 
 #[derive(Args, Debug)]
 pub(super) struct ExplainArgs {
-    /// A lint such as `duplicate-attribute`, a group such as `style`, or a code such as `HCL_PARSE`
+    /// A lint such as `duplicate-attribute`, a group such as `style`, `mistakes`, or a code such as `HCL_PARSE`
     pub(super) name: String,
 }
 

@@ -4,6 +4,7 @@ use super::args::{Color, ExplainArgs};
 use super::files;
 use super::output::CommandOutput;
 use super::status::Status;
+use crate::lint::MISTAKES;
 use crate::project::catalog::CustomLint;
 use crate::project::{RunOptions, manual};
 use crate::suggest::{did_you_mean, similar_name};
@@ -31,12 +32,15 @@ fn find_page(name: &str, output: &mut CommandOutput) -> Result<String, Status> {
     let custom_lints = files::custom_lints(RunOptions::default(), output)?;
     match custom_lints.iter().find(|lint| lint.name == name) {
         Some(lint) => Ok(lint.page()),
+        // A custom lint can have this name, so it comes last.
+        None if name == MISTAKES => Ok(manual::mistakes_page()),
         None => Err(output.usage_error(&unknown_name_message(name, &custom_lints))),
     }
 }
 
 fn unknown_name_message(name: &str, custom_lints: &[Arc<CustomLint>]) -> String {
     let mut candidates = manual::names_and_codes();
+    candidates.push(MISTAKES);
     candidates.extend(custom_lints.iter().map(|lint| lint.name));
     candidates.sort_unstable();
     candidates.dedup();

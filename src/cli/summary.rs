@@ -20,6 +20,8 @@ pub(super) struct RunSummary {
     /// The number of errors in `counts` that only mean that a file is not formatted.
     pub(super) unformatted_files: usize,
     pub(super) files_with_syntax_errors: usize,
+    /// The number of warnings that `-D mistakes` would raise, in files that have no level for `mistakes`.
+    pub(super) likely_mistakes: usize,
     /// The entries for files that were not checked, which `--max-warnings` does not count.
     pub(super) unchecked: Counts,
     pub(super) omissions: Vec<(PathBuf, Omission)>,
@@ -67,7 +69,13 @@ impl RunSummary {
         self.counts.errors + self.counts.warnings > FEW_DIAGNOSTICS
     }
 
-    pub(super) fn print(&self, not_checked: UncheckedParts<'_>, output: &mut CommandOutput) {
+    /// Prints the notes, what was not checked, and the counts. `passes` tells whether the run will succeed.
+    pub(super) fn print(
+        &self,
+        not_checked: UncheckedParts<'_>,
+        passes: bool,
+        output: &mut CommandOutput,
+    ) {
         // These errors were printed before all diagnostics.
         if self.is_long() && self.unchecked.errors > 0 {
             let files = counted(self.unchecked.errors, "file");
@@ -75,17 +83,22 @@ impl RunSummary {
         }
         suggest_exclusion(self.unchecked.errors + self.files_with_syntax_errors, output);
         self.note_hidden_diagnostics(output);
+        if passes && !self.style.is_quiet {
+            self.note_likely_mistakes(output);
+        }
 
         for setting in self.unused_settings() {
             output.warning(&on_one_line(setting.reason.to_string()));
         }
 
-        output.print_error(&omissions::footer(not_checked, self.style.lists_omissions));
+        for line in omissions::footer(not_checked, self.style.lists_omissions).lines() {
+            output.print_sentence(line);
+        }
 
         if !self.style.is_quiet
             && let Some(line) = self.last_line()
         {
-            output.print_error(&format!("{line}\n"));
+            output.print_sentence(&line);
         }
     }
 
@@ -103,6 +116,17 @@ impl RunSummary {
             output.note(&format!(
                 "warnings in {files} are not shown, since nothing ties them to this change; `rf lint` shows all"
             ));
+        }
+    }
+
+    fn note_likely_mistakes(&self, output: &mut CommandOutput) {
+        match self.likely_mistakes {
+            0 => {}
+            1 => output.note("1 warning is a likely mistake; pass `-D mistakes` to fail on it"),
+            count => output.note(&format!(
+                "{} are likely mistakes; pass `-D mistakes` to fail on them",
+                counted(count, "warning")
+            )),
         }
     }
 

@@ -69,7 +69,7 @@ fn example_is_valid_with_all_settings() {
     }
 
     let settings = parse_valid(&lines.join("\n")).settings;
-    assert_eq!(settings.lints.len(), 3);
+    assert_eq!(settings.lints.len(), 4);
     assert_eq!(settings.schemas.len(), 1);
     assert_eq!(settings.schema_map.len(), 1);
     assert_eq!(settings.overrides.len(), 1);

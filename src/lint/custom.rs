@@ -1,6 +1,7 @@
 //! Reading custom lints, which users define in `*.lint.hcl` files, and reporting errors in them.
 
-use super::{Level, LintDeclaration, is_error, known_names};
+use super::level::is_reserved;
+use super::{Level, LintDeclaration, is_error};
 use crate::config::{ConfigError, FILE_NAME, LintFile, LoadedConfig};
 use crate::db::{Derived, Files, ParsedFile};
 use crate::diagnostic::Diagnostic;
@@ -174,8 +175,7 @@ impl LintFileReader {
 }
 
 fn is_built_in_name(name: &str) -> bool {
-    LintDeclaration::named(name).is_some()
-        || known_names().chain(RESERVED).any(|built_in| built_in == name)
+    LintDeclaration::named(name).is_some() || is_reserved(name) || RESERVED.contains(&name)
 }
 
 /// Returns `name` as a `&'static str`, which diagnostics need. Each name is leaked only once.

@@ -6,7 +6,7 @@ use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::refusal::Refusal;
 use crate::diagnostic::{Diagnostic, Severity};
 use crate::languages::interface::{LintOptions, Options, Pass};
-use crate::lints::{CATALOG, renamed, unpinned_module, unused_definition};
+use crate::lints::{CATALOG, renamed};
 use crate::source::file_types::Family;
 use foldhash::HashMap;
 use std::sync::LazyLock;
@@ -187,12 +187,6 @@ impl LintDeclaration {
     /// Checks whether its diagnostics mean that a file is invalid.
     pub(crate) fn finds_errors(&self) -> bool {
         matches!(self.group, Group::Correctness | Group::Schema)
-    }
-
-    /// Checks whether its diagnostics are *advice*: they are about code that does what its author meant.
-    pub(crate) fn is_advice(&self) -> bool {
-        matches!(self.group, Group::Style | Group::Deprecated | Group::Pedantic)
-            || [unused_definition::NAME, unpinned_module::NAME].contains(&self.name)
     }
 
     /// Records why a diagnostic has no fix, unless it has a reason already. An `obstacle` prevents all fixes in

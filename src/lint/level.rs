@@ -3,7 +3,8 @@
 //! With `warnings = "deny"` and then `style = "warn"`, all lints that were warnings become errors, except for the
 //! lints of the group `style`. The lints with a *fixed level*, such as `syntax-error`, always stay errors.
 
-use super::{Group, LintDeclaration};
+use super::{Group, LintDeclaration, MISTAKES, WarningKind};
+use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::{Diagnostic, Level, Severity};
 use crate::languages::lint_files::custom::CustomLint;
 use crate::lints;
@@ -16,16 +17,22 @@ pub(super) const ALL_LINTS: &str = "all";
 pub(super) const WARNINGS: &str = "warnings";
 
 /// Names that refer to many lints, but are not a [`Group`].
-const SPECIAL_GROUPS: [&str; 2] = [WARNINGS, ALL_LINTS];
+const SPECIAL_GROUPS: [&str; 3] = [MISTAKES, WARNINGS, ALL_LINTS];
 
-/// Returns every name that can be given a level: lints, groups, `warnings` and `all`.
+/// Returns every name that can be given a level: lints, groups, `mistakes`, `warnings` and `all`.
 pub fn known_names() -> impl Iterator<Item = &'static str> {
     let lints = lints::CATALOG.iter().map(|lint| lint.name);
     lints.chain(Group::ALL.map(Group::name)).chain(SPECIAL_GROUPS)
 }
 
-/// Checks whether an entry called `setting` in the configuration applies to the lint or group `name`. An entry for
-/// `warnings` does not count, since it depends on the levels.
+/// Checks whether `name` is taken by a built-in lint or group. `mistakes` is not, because custom lints could have
+/// that name before it got its meaning.
+pub(super) fn is_reserved(name: &str) -> bool {
+    name != MISTAKES && known_names().any(|built_in| built_in == name)
+}
+
+/// Checks whether an entry called `setting` in the configuration applies to the lint or group `name`. Entries for
+/// `warnings` and `mistakes` do not count, since they only apply to some diagnostics.
 pub(super) fn refers_to(setting: &str, name: &str) -> bool {
     if setting == ALL_LINTS || setting == name {
         return true;
@@ -34,7 +41,7 @@ pub(super) fn refers_to(setting: &str, name: &str) -> bool {
     match LintDeclaration::named(name) {
         Some(lint) => lints::renamed::refers_to(setting, lint) || setting == lint.group.name(),
         // A name that is not built in belongs to a custom lint.
-        None => setting == CustomLint::GROUP && !known_names().any(|built_in| built_in == name),
+        None => setting == CustomLint::GROUP && !is_reserved(name),
     }
 }
 
@@ -64,23 +71,53 @@ pub struct Levels {
     /// The levels of the built-in lints, in the order of [`lints::ALL`].
     built_in: Vec<BuiltInLevels>,
     custom: Vec<CustomLevel>,
+    /// Whether `mistakes` was given a level.
+    has_level_for_mistakes: bool,
 }
 
-/// The levels of the diagnostics of a built-in lint, by their [`Severity`].
+/// The levels of the diagnostics of a built-in lint.
 ///
 /// By default, a lint at deny reports its uncertain diagnostics as warnings. A level that is set for the lint or
-/// its group applies to both kinds.
+/// its group applies to all of its diagnostics.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 struct BuiltInLevels {
-    /// The level of the lint itself.
+    /// The level of the diagnostics with [`Severity::Error`].
     errors: Level,
+    /// The level of the diagnostics with [`Severity::Warning`].
     warnings: Level,
+    /// The level of its likely mistakes, which takes precedence over the other two. It is `None` if it has none.
+    mistakes: Option<Level>,
 }
 
 impl BuiltInLevels {
     fn default_for(lint: &LintDeclaration) -> Self {
         let level = lint.group.default_level();
-        Self { errors: level, warnings: level.min(Level::Warn) }
+        let has_mistakes =
+            WarningKind::of_lint(lint) == WarningKind::LikelyMistake && !lint.fixed_level;
+        Self {
+            errors: level,
+            warnings: level.min(Level::Warn),
+            mistakes: has_mistakes.then_some(Level::Warn),
+        }
+    }
+
+    /// Returns the level of `lint` itself, which is that of its most serious diagnostics.
+    fn of_lint(self, lint: &LintDeclaration) -> Level {
+        match self.mistakes {
+            // With `wrong-type = "warn"` and `-D mistakes`, a definite error must not pass while a likely one fails.
+            Some(mistakes) if lint.finds_errors() => self.errors.max(mistakes),
+            Some(mistakes) => mistakes,
+            None => self.errors,
+        }
+    }
+
+    /// Sets the level of its likely mistakes, unless they are off because the lint was allowed.
+    fn set_mistakes(&mut self, level: Level) {
+        if let Some(current) = &mut self.mistakes
+            && (*current != Level::Allow || self.warnings != Level::Allow)
+        {
+            *current = level;
+        }
     }
 }
 
@@ -94,7 +131,7 @@ struct CustomLevel {
 impl Default for Levels {
     fn default() -> Self {
         let built_in = lints::CATALOG.iter().map(|lint| BuiltInLevels::default_for(lint));
-        Self { built_in: built_in.collect(), custom: Vec::new() }
+        Self { built_in: built_in.collect(), custom: Vec::new(), has_level_for_mistakes: false }
     }
 }
 
@@ -116,8 +153,8 @@ impl Levels {
         Ok(levels)
     }
 
-    /// Sets the level of a lint, of the lints of a group, of all lints at warn level (`warnings`),
-    /// or of `all`.
+    /// Sets the level of a lint, of the lints of a group, of the likely `mistakes`, of all lints at warn level
+    /// (`warnings`), or of `all`.
     ///
     /// Lints with a fixed level are skipped, but it is an error to lower such a lint by its own name.
     pub fn set(&mut self, name: &str, level: Level) -> Result<(), LevelError> {
@@ -131,9 +168,30 @@ impl Levels {
             return Err(LevelError::Unknown(name.to_owned()));
         }
 
-        self.set_built_in(name, level);
-        self.set_custom(name, level);
+        if name == MISTAKES && self.name_refers_to_mistakes() {
+            self.set_mistakes(level);
+        } else {
+            self.set_built_in(name, level);
+            self.set_custom(name, level);
+        }
         Ok(())
+    }
+
+    /// Checks whether the name `mistakes` has its usual meaning. A custom lint with that name keeps it.
+    pub(super) fn name_refers_to_mistakes(&self) -> bool {
+        self.custom_level(MISTAKES).is_none()
+    }
+
+    /// Checks whether the user has yet to choose a level for likely mistakes, and can do so.
+    pub(crate) fn lacks_level_for_mistakes(&self) -> bool {
+        !self.has_level_for_mistakes && self.name_refers_to_mistakes()
+    }
+
+    fn set_mistakes(&mut self, level: Level) {
+        self.has_level_for_mistakes = true;
+        for levels in &mut self.built_in {
+            levels.set_mistakes(level);
+        }
     }
 
     /// Checks whether `name` is a lint, or refers to several lints.
@@ -153,7 +211,8 @@ impl Levels {
         };
 
         for (lint, levels) in lints::CATALOG.iter().zip(&mut self.built_in) {
-            for current in [&mut levels.errors, &mut levels.warnings] {
+            let BuiltInLevels { errors, warnings, mistakes } = levels;
+            for current in [errors, warnings].into_iter().chain(mistakes) {
                 let is_named = match name {
                     ALL_LINTS => true,
                     WARNINGS => *current == Level::Warn,
@@ -186,7 +245,7 @@ impl Levels {
     /// diagnostic is lost.
     pub fn level(&self, name: &str) -> Level {
         match LintDeclaration::position(name) {
-            Some(position) => self.built_in[position].errors,
+            Some(position) => self.built_in[position].of_lint(lints::CATALOG[position]),
             None => self.custom_level(name).unwrap_or(Level::Deny),
         }
     }
@@ -197,16 +256,28 @@ impl Levels {
     }
 
     /// Returns the level of a diagnostic, which is usually the level of its lint. For a
-    /// [warning](Diagnostic::warning) it is at most warn, unless the level of the lint was set.
+    /// [warning](Diagnostic::warning) it is at most warn, unless the level of the lint or of `mistakes` was set.
     pub fn of(&self, diagnostic: &Diagnostic) -> Level {
+        let is_harmless = false;
+        self.level_of(diagnostic, is_harmless)
+    }
+
+    /// Like [`Self::of`], but knows that a harmless warning is not a likely mistake.
+    pub(crate) fn of_full(&self, diagnostic: &FullDiagnostic) -> Level {
+        self.level_of(diagnostic, diagnostic.is_harmless())
+    }
+
+    fn level_of(&self, diagnostic: &Diagnostic, is_harmless: bool) -> Level {
         let Some(position) = lints::CATALOG.iter().position(|lint| lint.name == diagnostic.lint)
         else {
             return self.level(diagnostic.lint);
         };
+        let (lint, levels) = (lints::CATALOG[position], self.built_in[position]);
 
-        match diagnostic.severity() {
-            Severity::Warning => self.built_in[position].warnings,
-            Severity::Error => self.built_in[position].errors,
+        match (diagnostic.severity(), levels.mistakes) {
+            (Severity::Error, _) => levels.of_lint(lint),
+            (Severity::Warning, Some(mistakes)) if !is_harmless => mistakes,
+            (Severity::Warning, _) => levels.warnings,
         }
     }
 }

@@ -6,9 +6,10 @@
 
 use super::custom::CustomLints;
 use super::level::{WARNINGS, refers_to};
-use super::{Level, Levels, LintSet, check_options, known_names};
+use super::{Level, Levels, LintSet, MISTAKES, check_options, is_likely_mistake, known_names};
 use crate::config::{Config, ConfigError, FILE_NAME, LoadedConfig};
 use crate::db::{Derived, Files};
+use crate::diagnostic::full::FullDiagnostic;
 use crate::languages::interface::{CountsErrors, EnabledPasses, Options};
 use crate::languages::lint_files::custom::CustomLint;
 use crate::lints;
@@ -67,10 +68,12 @@ impl FileLintSettings {
             && self.levels.is_enabled(name)
     }
 
-    /// Checks whether the configuration allows the fix of a diagnostic of the lint `name` at `level`.
-    pub(crate) fn allows_fix(&self, name: &str, level: Level) -> bool {
-        let last_entry = self.fix_entries.iter().rfind(|entry| {
-            refers_to(&entry.name, name) || (entry.name == WARNINGS && level == Level::Warn)
+    /// Checks whether the configuration allows the fix of a diagnostic at `level`.
+    pub(crate) fn allows_fix(&self, diagnostic: &FullDiagnostic, level: Level) -> bool {
+        let last_entry = self.fix_entries.iter().rfind(|entry| match entry.name.as_str() {
+            WARNINGS => level == Level::Warn,
+            MISTAKES if self.levels.name_refers_to_mistakes() => is_likely_mistake(diagnostic),
+            name => refers_to(name, diagnostic.lint),
         });
         last_entry.is_none_or(|entry| entry.allows_fix)
     }
@@ -158,6 +161,9 @@ pub(crate) fn check_config(config: &LoadedConfig) -> Vec<ConfigError> {
     let mut errors = config.check_names(&valid_names);
     errors.extend(config.check_levels(&with_fixed_level));
     errors.extend(check_options(config));
-    errors.extend(custom_names().flat_map(|name| config.check_options(name, &[])));
+    // The options of `mistakes` were just checked, even if it is a custom lint.
+    for name in custom_names().filter(|name| *name != MISTAKES) {
+        errors.extend(config.check_options(name, &[]));
+    }
     errors
 }

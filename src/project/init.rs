@@ -2,7 +2,7 @@
 
 use super::tflint::{self, ConvertedSettings, TflintError};
 use crate::config::{EXAMPLE, FILE_NAME, Leveled, json_schema};
-use crate::lint::{Group, LintDeclaration, known_names};
+use crate::lint::{Group, LintDeclaration, MISTAKES, known_names};
 use crate::lints::renamed;
 use crate::source::temp_file::write_whole;
 use crate::text::PathText;
@@ -85,7 +85,7 @@ pub(crate) fn config_schema() -> serde_json::Value {
     json_schema(&keys)
 }
 
-/// Describes a key of `[lints]`: a lint, a group, `all` or `warnings`.
+/// Describes a key of `[lints]`: a lint, a group, `all`, `mistakes` or `warnings`.
 fn describe_lint_key(name: &'static str) -> Leveled<'static> {
     if let Some(lint) = LintDeclaration::named(name) {
         return Leveled {
@@ -99,6 +99,7 @@ fn describe_lint_key(name: &'static str) -> Leveled<'static> {
     let about = match Group::from_name(name) {
         Some(group) => group.about(),
         None if name == "all" => "all lints",
+        None if name == MISTAKES => "the warnings that are likely mistakes; `deny` is recommended",
         None => "all lints at level `warn`",
     };
     Leveled { name, about, fixed: false, options: &[] }

@@ -2,7 +2,7 @@
 
 use super::discovery_error::CODE_PAGES;
 use crate::languages::rootform::run_time_codes;
-use crate::lint::{Group, LintDeclaration};
+use crate::lint::{Group, LintDeclaration, WarningKind};
 use crate::lints::{CATALOG, renamed};
 use crate::report::page_of;
 
@@ -61,6 +61,23 @@ fn group_page(group: Group) -> String {
     let members = CATALOG.iter().filter(|lint| lint.group == group);
     page.extend(members.map(|lint| format!("- `{}`: {}\n", lint.name, lint.summary)));
     page
+}
+
+/// Returns the definition of a likely mistake, with the lints that it leaves out.
+pub(crate) fn mistakes_page() -> String {
+    let list = |kind| -> String {
+        CATALOG
+            .iter()
+            .filter(|lint| lint.group == Group::Suspicious && WarningKind::of_lint(lint) == kind)
+            .flat_map(|lint| ["- `", lint.name, "`\n"])
+            .collect()
+    };
+
+    format!(
+        include_str!("mistakes.md"),
+        low_priority = list(WarningKind::LowPriority),
+        cautions = list(WarningKind::Caution),
+    )
 }
 
 /// Returns the codes that belong to no lint, with their pages.

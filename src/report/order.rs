@@ -3,7 +3,7 @@
 use super::{FileReport, unformatted};
 use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::{Diagnostic, Severity};
-use crate::lint::{Group, Level, LintDeclaration};
+use crate::lint::{Level, LintDeclaration, WarningKind};
 use crate::sort;
 use std::mem;
 
@@ -56,7 +56,7 @@ fn sort_diagnostics<Rank: Ord + Copy>(
 enum Importance {
     Advice,
     Unformatted,
-    NearLimit,
+    Caution,
     /// Valid code that is probably wrong.
     Suspicious,
     /// Code that fails with some inputs.
@@ -70,15 +70,15 @@ impl Importance {
             return Self::Unformatted;
         }
 
-        match LintDeclaration::named(diagnostic.lint) {
-            Some(lint) if lint.is_advice() => Self::Advice,
-            Some(lint) if lint.group == Group::Limits => Self::NearLimit,
-            Some(lint) if lint.finds_errors() => match diagnostic.severity() {
-                Severity::Warning => Self::SometimesInvalid,
-                Severity::Error => Self::Invalid,
-            },
-            // Custom lints and files that cannot be checked have no declaration.
-            Some(_) | None => Self::Suspicious,
+        // Custom lints and files that cannot be checked have no declaration.
+        let Some(lint) = LintDeclaration::named(diagnostic.lint) else { return Self::Suspicious };
+
+        match (WarningKind::of_lint(lint), diagnostic.severity()) {
+            (WarningKind::LowPriority, _) => Self::Advice,
+            (WarningKind::Caution, _) => Self::Caution,
+            (WarningKind::LikelyMistake, _) if !lint.finds_errors() => Self::Suspicious,
+            (WarningKind::LikelyMistake, Severity::Warning) => Self::SometimesInvalid,
+            (WarningKind::LikelyMistake, Severity::Error) => Self::Invalid,
         }
     }
 

@@ -6,7 +6,7 @@ use crate::cli::providers::ProviderFlags;
 use crate::cli::report_files::ReportRequest;
 use crate::config::terraform::SourceMapping;
 use crate::diagnostic::omission::OmissionKind;
-use crate::lint::Level;
+use crate::lint::{Level, MISTAKES};
 use crate::report::OutputFormat;
 use clap::{ArgGroup, ArgMatches, Args, ValueEnum};
 use std::collections::BTreeMap;
@@ -47,7 +47,7 @@ pub(in crate::cli) struct LintArgs {
     #[arg(help_heading = "Lints", long, value_name = "NAME", value_delimiter = ',')]
     pub(super) ignore: Vec<String>,
 
-    /// Do not report a lint, a group, `warnings` or `all`; the last of -A, -W and -D wins
+    /// Do not report a lint, a group, `mistakes`, `warnings` or `all`; the last of -A, -W and -D wins
     #[arg(help_heading = "Lints", short = 'A', long = "allow", value_name = "NAME")]
     pub(super) allow: Vec<String>,
 
@@ -55,7 +55,9 @@ pub(in crate::cli) struct LintArgs {
     #[arg(help_heading = "Lints", short = 'W', long = "warn", value_name = "NAME")]
     pub(super) warn: Vec<String>,
 
-    /// Report a lint or group as an error
+    /// Report a lint or group as an error; `-D mistakes` fails the run on likely mistakes
+    ///
+    /// Run `rf explain mistakes` to see which warnings those are. `-D warnings` fails on every warning.
     #[arg(help_heading = "Lints", short = 'D', long = "deny", value_name = "NAME")]
     pub(super) deny: Vec<String>,
 
@@ -101,7 +103,7 @@ pub(in crate::cli) struct LintArgs {
     #[arg(help_heading = "Output", long, conflicts_with = "format")]
     pub(super) statistics: bool,
 
-    /// List everything that was not checked, and show the advice that a terminal only counts
+    /// List everything that was not checked, and show the low-priority warnings that a terminal only counts
     #[arg(help_heading = "Output", long)]
     pub(super) show_all: bool,
 
@@ -147,11 +149,13 @@ pub(in crate::cli) struct LintArgs {
 }
 
 impl LintArgs {
-    /// Returns the names in the flags that have to be lints or groups. `-A`, `-W` and `-D` also take `warnings`.
+    /// Returns the names in the flags that have to be lints or groups. `-A`, `-W` and `-D` also take
+    /// `mistakes` and `warnings`.
     pub(super) fn lint_names(&self) -> impl Iterator<Item = &str> {
         let selected = self.select.iter().chain(&self.ignore);
         let with_level = self.allow.iter().chain(&self.warn).chain(&self.deny);
-        selected.chain(with_level.filter(|name| *name != "warnings")).map(String::as_str)
+        let with_level = with_level.filter(|name| *name != MISTAKES && *name != "warnings");
+        selected.chain(with_level).map(String::as_str)
     }
 
     /// Returns the kinds of omissions that make the run fail.

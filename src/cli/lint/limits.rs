@@ -14,6 +14,16 @@ const SARIF_RESULTS_KEPT: usize = 5_000;
 /// Maximum number of results in a SARIF report that GitHub accepts.
 const SARIF_RESULTS_ACCEPTED: usize = 25_000;
 
+/// Checks whether `--max-warnings` or `--deny-unchecked` will fail the run.
+pub(super) fn exceeds_limits(
+    warnings: usize,
+    max_warnings: Option<usize>,
+    not_checked: UncheckedParts<'_>,
+) -> bool {
+    max_warnings.is_some_and(|max| warnings > max)
+        || not_checked.notices().iter().any(|notice| notice.level == Level::Deny)
+}
+
 /// Fails the run if it has more warnings than `--max-warnings` allows.
 pub(super) fn check_max_warnings(
     warnings: usize,

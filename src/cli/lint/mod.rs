@@ -13,7 +13,7 @@ use super::output::CommandOutput;
 use super::problems::{unreadable_entry, unused_tflint_config};
 use super::settings;
 use super::status::Status;
-use crate::lint::{Level, Selection, known_names};
+use crate::lint::{Level, MISTAKES, Selection, known_names};
 use crate::project::{LintOverrides, Project, RunOptions};
 use crate::suggest::{did_you_mean, similar_name};
 use crate::text::PathText;
@@ -166,6 +166,12 @@ fn check_lint_names(
     unknown_names.retain(|name| !custom_names.contains(name));
     let Some(&name) = unknown_names.first() else { return Ok(()) };
 
+    if name == MISTAKES {
+        return Err(output.usage_error(
+            "`mistakes` cannot be selected or ignored; pass `-D mistakes` or `-A mistakes` to set its level",
+        ));
+    }
+
     // `--select warnings` is unknown, although `-D warnings` is valid.
     let mut candidates: Vec<&str> = known_names().filter(|candidate| *candidate != name).collect();
     candidates.extend(custom_names);
@@ -219,7 +225,7 @@ fn lint(
         }
         CommandInput::Excluded(_) => Status::Success,
     };
-    let status = status.max(report.end(output));
+    let status = report.end(status, output);
 
     if let CommandInput::Files(project) | CommandInput::Stdin(project) = input {
         project.close();

@@ -1,7 +1,9 @@
 //! Prints and counts the diagnostics of `rf lint`, and writes them to the files of `--report`.
 
 use super::advice::AdviceTable;
-use super::limits::{check_max_warnings, report_denied_omissions, warn_of_sarif_limits};
+use super::limits::{
+    check_max_warnings, exceeds_limits, report_denied_omissions, warn_of_sarif_limits,
+};
 use super::{FixMode, LintArgs};
 use crate::cli::checkout::report_root;
 use crate::cli::output::CommandOutput;
@@ -129,6 +131,8 @@ impl<'args> LintReport<'args> {
         if has_shifted_lines {
             output.note("the line numbers below are those after the patch is applied");
         }
+        self.summary.likely_mistakes =
+            files.iter().map(|file| project.count_unaddressed_mistakes(file)).sum();
 
         let paths: Vec<_> = files.iter().map(|file| file.path.to_slash_lossy()).collect();
         let reports = file_reports(files, &paths);
@@ -178,8 +182,9 @@ impl<'args> LintReport<'args> {
         }
     }
 
-    /// Ends all reports, prints the summary, and applies the limits of the command line.
-    pub(super) fn end(mut self, output: &mut CommandOutput) -> Status {
+    /// Ends all reports, prints the summary, and applies the limits of the command line. Returns the final status of
+    /// a run that has had `status` so far.
+    pub(super) fn end(mut self, status: Status, output: &mut CommandOutput) -> Status {
         let mut total = self.summary.counts;
         total += self.summary.unchecked;
         let mut total_in_report_files = self.counts_in_report_files;
@@ -202,14 +207,16 @@ impl<'args> LintReport<'args> {
         } else if self.args.format == OutputFormat::Sarif {
             warn_of_sarif_limits(total, output);
         }
-        let status = report_files.end(&total_in_report_files, not_checked, output);
+        let status = status.max(report_files.end(&total_in_report_files, not_checked, output));
 
         if let Some(statistics) = &self.statistics {
             statistics.name_files_with(Level::Deny, output);
         }
-        self.summary.print(not_checked, output);
-
         let warnings = self.summary.counts.warnings;
+        let passes = status == Status::Success
+            && !exceeds_limits(warnings, self.args.max_warnings, not_checked);
+        self.summary.print(not_checked, passes, output);
+
         status
             .max(check_max_warnings(
                 warnings,

@@ -18,7 +18,7 @@ use super::secrets::Redactor;
 use super::skipped::SkippedFile;
 use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::omission::{Omission, OmissionReason};
-use crate::lint::Level;
+use crate::lint::{Level, is_likely_mistake};
 use crate::sort;
 use crate::span::Span;
 use foldhash::HashSet;
@@ -96,6 +96,20 @@ impl Project {
         });
     }
 
+    /// Counts the warnings in a file that are likely mistakes, unless the user has chosen a level for those.
+    pub(crate) fn count_unaddressed_mistakes(&self, results: &FullDiagnostics<'_>) -> usize {
+        let checked =
+            self.position(results.path).and_then(|position| self.files[position].checked());
+        if !checked
+            .is_some_and(|checked| checked.file_check.settings.levels.lacks_level_for_mistakes())
+        {
+            return 0;
+        }
+
+        let warnings = results.diagnostics.iter().filter(|(level, _)| *level == Level::Warn);
+        warnings.filter(|(_, diagnostic)| is_likely_mistake(diagnostic)).count()
+    }
+
     /// Returns the files that the last check has skipped.
     pub(crate) fn skipped_files(&self) -> impl Iterator<Item = SkippedFile> {
         self.files.iter().filter(|file| file.is_checked_as_a_whole()).filter_map(|file| {
@@ -130,6 +144,9 @@ impl Project {
     ) -> Option<FullDiagnostics<'f>> {
         let mut results = self.redacted_diagnostics(file, fixes)?;
         self.baselines.hide(file, &mut results, self.workspace.files());
+
+        // `-A mistakes` and `-A warnings` turn off only some diagnostics of a lint. The baseline keeps their entries.
+        results.diagnostics.retain(|(level, _)| *level != Level::Allow);
 
         // An entry for the other place of a mistake hides it too.
         results.diagnostics.retain(|(_, diagnostic)| {

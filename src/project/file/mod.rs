@@ -219,7 +219,7 @@ impl ProjectFile {
         let mut diagnostics: Vec<_> = self
             .remove_unreported(candidates, checked, project)
             .into_iter()
-            .map(|diagnostic| (settings.levels.of(&diagnostic), diagnostic))
+            .map(|diagnostic| (settings.levels.of_full(&diagnostic), diagnostic))
             .collect();
         self.settle_fixes(&mut diagnostics, checked, project);
 
@@ -287,7 +287,7 @@ impl ProjectFile {
         let file_refusal = if self.state.is_broken() { Some(Refusal::SyntaxErrors) } else { None };
 
         for (level, diagnostic) in diagnostics {
-            if !checked.file_check.settings.allows_fix(diagnostic.lint, *level) {
+            if !checked.file_check.settings.allows_fix(diagnostic, *level) {
                 diagnostic.withhold_fix(Refusal::TurnedOff);
             }
             self.limit_fix(diagnostic, checked, project);

@@ -6,7 +6,7 @@ use crate::diagnostic::edit::{Edit, Safety, apply};
 use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::redact::SecretSource;
 use crate::lint::fix::{FixCandidate, choose_compatible};
-use crate::lint::is_of_error_lint;
+use crate::lint::{Level, is_of_error_lint};
 use crate::project::secrets::carried_secrets;
 use crate::project::{Problem, Project, Text};
 use crate::span::Span;
@@ -100,8 +100,14 @@ impl RoundBuilder<'_> {
         };
 
         let mut selected = Vec::new();
-        for (_, diagnostic) in results.diagnostics {
-            if !self.selection.includes(&diagnostic, results.text, self.project.workspace.files()) {
+        for (level, diagnostic) in results.diagnostics {
+            if level == Level::Allow
+                || !self.selection.includes(
+                    &diagnostic,
+                    results.text,
+                    self.project.workspace.files(),
+                )
+            {
                 continue;
             }
             if let Some(trial) = self.trial {

@@ -9,7 +9,7 @@ use super::markup::DocsFormat;
 use super::session::Session;
 use super::syntax::DocumentSyntax;
 use crate::languages::interface::editor::ForeignNames;
-use crate::lint::known_names;
+use crate::lint::{MISTAKES, known_names};
 use crate::sort;
 use crate::span::Span;
 use gen_lsp_types::{
@@ -105,6 +105,7 @@ fn lint_names(context: &CursorContext<'_>, line_prefix: &str) -> Vec<Completion>
 
     let custom_lints = context.document.project.custom_lints_of(&context.document.path);
     known_names()
+        .filter(|name| *name != MISTAKES)
         .chain(custom_lints.iter().map(|lint| lint.name))
         .map(|name| Completion::plain(name, CompletionItemKind::Constant))
         .collect()

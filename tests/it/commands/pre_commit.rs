@@ -24,9 +24,8 @@ const DISK_MODULE: &str = r#"output "size" {
 "#;
 
 /// Changes that CI rejects, as commands for a shell.
-const REJECTED: [&str; 7] = [
+const REJECTED: [&str; 6] = [
     "rm modules/disk/variables.tf",
-    "rm live/banner.motd",
     "mv modules/disk modules/volume",
     "echo '${sice}' > live/banner.motd",
     "sed -i s/silver/gold/ live/main.tf",
@@ -34,8 +33,10 @@ const REJECTED: [&str; 7] = [
     "echo 'port = true ? 80 : 443' > agent.hcl",
 ];
 
-/// Changes that CI accepts: advice, even with a safe fix, and files that it does not format.
-const ACCEPTED: [&str; 7] = [
+/// Changes that CI accepts: a file that a build could create, low-priority warnings, and files that it does not format.
+const ACCEPTED: [&str; 9] = [
+    "rm live/banner.motd",
+    r"printf 'locals {\n  unused = 1\n}\n' > live/locals.tf",
     r#"echo 'variable "unused" {}' > live/variables.tf"#,
     "echo 'port = ports.0' > agent.hcl",
     "echo 'port=80' > .agent.hcl",
@@ -51,7 +52,7 @@ fn file_in<'p>(page: &'p str, name: &'p str) -> (&'p str, &'p str) {
     (name, rest.split_once("```").expect("the block ends").0)
 }
 
-/// Creates a repository that is set up as the README and the guide say.
+/// Creates a repository that is set up as the README says.
 fn repository() -> TestDir {
     let dir = repository_without_commit();
     let (name, settings) = file_in(README, ".pre-commit-config.yaml");
@@ -60,10 +61,9 @@ fn repository() -> TestDir {
     dir
 }
 
-/// Creates a repository without a commit. It has two modules, and the settings of the guide.
+/// Creates a repository without a commit. It has two modules and no configuration.
 fn repository_without_commit() -> TestDir {
     let dir = TestDir::new(&[
-        file_in(GUIDE, "rf-lint.toml"),
         ("live/main.tf", ROOT_MODULE),
         ("live/banner.motd", "${size}"),
         ("modules/disk/main.tf", DISK_MODULE),
@@ -96,7 +96,7 @@ fn the_hooks_stop_exactly_the_commits_that_ci_rejects() {
     let (_, workflow) = file_in(GUIDE, ".github/workflows/rf.yml");
     let (_, last_step) = workflow.rsplit_once("- run: ").unwrap();
 
-    for (changes, passes) in [(REJECTED, false), (ACCEPTED, true)] {
+    for (changes, passes) in [(&REJECTED[..], false), (&ACCEPTED[..], true)] {
         for change in changes {
             let dir = repository();
             run(&dir, &format!("{change} && git add --all"));
@@ -106,6 +106,22 @@ fn the_hooks_stop_exactly_the_commits_that_ci_rejects() {
                 assert_eq!(output.status.success(), passes, "{change}; {gate}: {output:?}");
             }
         }
+    }
+}
+
+#[test]
+#[ignore = "needs git and pre-commit"]
+fn the_hooks_reject_the_mistakes_in_the_picture_of_the_readme() {
+    let dir = repository();
+    let sample = concat!(env!("CARGO_MANIFEST_DIR"), "/samples/untidy/stages");
+    run(&dir, &format!("cp -r '{sample}' stages"));
+    dir.write("stages/logs.tf", "resource \"aws_s3_buckett\" \"logs\" {}\n");
+
+    let output = try_run(&dir, "git add --all && git commit --message stages 2>&1");
+    let shown = String::from_utf8_lossy(&output.stdout);
+    assert!(!output.status.success(), "{shown}");
+    for lint in ["out-of-bounds", "misspelled-move", "ineffective-iam-action", "unknown-block"] {
+        assert!(shown.contains(&format!("error[{lint}]")), "{lint}: {shown}");
     }
 }
 
@@ -136,6 +152,7 @@ fn the_plain_hook_checks_what_is_staged_and_changes_nothing() {
         // A file is removed, in the index or only in the working tree.
         ("git rm --cached modules/disk/variables.tf", false),
         ("rm modules/disk/variables.tf && echo 'port = 80' > a.hcl && git add a.hcl", true),
+        ("echo 'port = true ? 80 : 443' > a.hcl && git add a.hcl", false),
         ("echo 'port=80' > 'my agent.hcl' && git add .", false),
         ("echo 'port = 80' > 'my agent.hcl' && git add .", true),
     ] {

@@ -127,6 +127,22 @@ fn the_first_command_of_the_readme_is_shown_in_full() {
 
 #[test]
 #[ignore = "needs script of util-linux"]
+fn the_summary_wraps_between_words() {
+    let dir = with_advice(100);
+    dir.write("a.hcl", "port = 1\nport = 2\n");
+    dir.write("b.hcl", "ports = { web = 1, web = 2 }\nopen  = a && a\n");
+
+    let shown = dir.on_terminal("check");
+    let (_, summary) = shown.split_once("checked 102 files").unwrap();
+    assert!(summary.ends_with(" --unsafe-fixes\r\n") && summary.contains("\r\n  "), "{shown}");
+    assert!(shown.lines().all(|line| line.chars().count() <= 100), "{shown}");
+
+    let logged = dir.rf(&["check"]).err;
+    assert!(logged.ends_with(" --unsafe-fixes\n") && !logged.contains("\n  "), "{logged}");
+}
+
+#[test]
+#[ignore = "needs script of util-linux"]
 fn tables_fit_a_terminal() {
     let dir = TestDir::new(&[("main.tf", "resource \"aws_vpc\" \"a\" {}\n")]);
     for args in ["lints", "providers", "lint --statistics"] {

@@ -58,8 +58,12 @@ fn summary_shows_the_number_of_checked_files() {
 #[test]
 fn warnings_do_not_make_the_run_fail() {
     let dir = TestDir::with_plain(&[("a.hcl", TWICE_IN_OBJECT), ("b.hcl", MARK)]);
-    dir.rf(&["lint"]).status(0).err("2 warnings, 1 fixable with --fix\n");
-    dir.rf(&["lint", "--max-warnings", "2"]).status(0).err("2 warnings, 1 fixable with --fix\n");
+    let passed = indoc! {"
+        note: 1 warning is a likely mistake; pass `-D mistakes` to fail on it
+        2 warnings, 1 fixable with --fix
+    "};
+    dir.rf(&["lint"]).status(0).err(passed);
+    dir.rf(&["lint", "--max-warnings", "2"]).status(0).err(passed);
     dir.rf(&["lint", "--max-warnings=1"]).status(1).err(indoc! {"
         2 warnings, 1 fixable with --fix
         error: found 2 warnings, but `--max-warnings` allows only 1

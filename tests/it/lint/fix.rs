@@ -281,10 +281,10 @@ fn statistics_are_sorted_by_count() {
         byte-order-mark           1        1       0  warning
     "};
     assert_eq!((status, out.as_str()), (0, table));
-    assert_eq!(err, "3 warnings, 1 fixable with --fix\n");
+    assert_eq!(err.lines().last(), Some("3 warnings, 1 fixable with --fix"));
     let (_, out, err) = rf(dir.path(), &["lint", "--statistics", "--fix", "a.hcl", "b.hcl"], "");
     assert_eq!(out.lines().count(), 2, "{out}");
-    assert_eq!(err, "1 fixed, 2 warnings\n");
+    assert_eq!(err.lines().last(), Some("1 fixed, 2 warnings"));
 }
 
 #[test]
@@ -345,7 +345,7 @@ fn fix_may_leave_a_skip_comment_without_effect() {
     let dir = files(&[("a.rf.hcl", rule)]);
     let arguments = ["lint", "--fix", "--unsafe-fixes", "--format", "concise", "a.rf.hcl"];
     let (status, out, err) = rf(dir.path(), &arguments, "");
-    assert_eq!((status, err.as_str()), (0, "1 fixed, 1 warning\n"));
+    assert_eq!((status, err.lines().last()), (0, Some("1 fixed, 1 warning")));
     assert!(out.starts_with("a.rf.hcl:4:7: warning[unknown-directive]"), "{out}");
     assert_eq!(text(&dir, "a.rf.hcl"), rule.replace("    where = true\n", ""));
 }

@@ -125,7 +125,7 @@ fn fix_may_cause_new_warnings_at_any_level() {
     {
         let dir = dir();
         dir.write("acme/net/rules.rf.hcl", rules);
-        dir.rf(&[&["lint", "--fix", "acme"], args].concat()).err(summary);
+        dir.rf(&[&["lint", "--fix", "acme"], args].concat()).err_contains(&[summary]);
         assert_eq!(dir.read("acme/net/rules.rf.hcl"), rules.replace(" && true", ""));
     }
 }

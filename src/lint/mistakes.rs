@@ -1,0 +1,56 @@
+//! Sorts warnings by how much attention they need. This is the one definition of a *likely mistake*, which the
+//! level `mistakes`, the terminal, and `rf explain mistakes` share.
+
+use super::{Group, LintDeclaration, is_error};
+use crate::diagnostic::full::FullDiagnostic;
+use crate::lints::{
+    late_repetition, missing_file, redundant_ignore_changes, redundant_rule, skipped_file,
+    unpinned_module, unstable_argument, unused_definition,
+};
+
+/// The name that sets the level of all likely mistakes.
+pub(crate) const MISTAKES: &str = "mistakes";
+
+/// The `suspicious` lints about code that works as its author intended.
+const LOW_PRIORITY: [&str; 5] = [
+    redundant_ignore_changes::NAME,
+    redundant_rule::NAME,
+    unpinned_module::NAME,
+    unstable_argument::NAME,
+    unused_definition::NAME,
+];
+
+/// The `suspicious` lints whose findings depend on the build or the state, which `rf` cannot see.
+const CIRCUMSTANTIAL: [&str; 3] = [late_repetition::NAME, missing_file::NAME, skipped_file::NAME];
+
+/// What a warning means for the author of the code.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum WarningKind {
+    /// The code works and could be better. A terminal only counts these in a long run.
+    LowPriority,
+    /// The code might fail for reasons outside of it, or is near a limit. These are always shown in full.
+    Caution,
+    /// The code probably does not do what its author intended.
+    LikelyMistake,
+}
+
+impl WarningKind {
+    /// Returns the kind of a lint's warnings, apart from the [harmless](FullDiagnostic::harmless) ones.
+    pub(crate) fn of_lint(lint: &LintDeclaration) -> Self {
+        match lint.group {
+            Group::Style | Group::Deprecated | Group::Pedantic => Self::LowPriority,
+            Group::Limits => Self::Caution,
+            Group::Suspicious if LOW_PRIORITY.contains(&lint.name) => Self::LowPriority,
+            Group::Suspicious if CIRCUMSTANTIAL.contains(&lint.name) => Self::Caution,
+            Group::Suspicious | Group::Correctness | Group::Schema => Self::LikelyMistake,
+        }
+    }
+}
+
+/// Checks whether a diagnostic is a likely mistake, whatever its level. Custom lints never report one.
+pub(crate) fn is_likely_mistake(diagnostic: &FullDiagnostic) -> bool {
+    let lint = LintDeclaration::named(diagnostic.lint);
+    lint.is_some_and(|lint| WarningKind::of_lint(lint) == WarningKind::LikelyMistake)
+        && !diagnostic.is_harmless()
+        && !is_error(diagnostic)
+}

@@ -6,7 +6,7 @@
 
 use super::FixSource;
 use super::bisection::{BisectionScope, FixBatch};
-use super::guard::{FixGuard, RoundRegressions};
+use super::guard::FixGuard;
 use super::round::PendingFile;
 use crate::project::Project;
 use std::collections::BTreeMap;
@@ -49,51 +49,68 @@ pub(super) fn attempt_round(
 }
 
 /// Restores the files of an applied round whose fixes may have caused regressions.
+///
+/// One error can hide others, as a syntax error does for its whole module. So the errors are counted again after each
+/// restored file, until no file is blamed.
 fn undo_harmful_fixes(
     mut applied: Vec<PendingFile>,
     guard: &FixGuard,
     project: &mut Project,
 ) -> RoundOutcome {
-    // A regression is most likely due to the fixes in its own unit.
-    let regressions = guard.regressions(project);
-    let in_broken_units =
-        take_with_linked_files(&mut applied, |pending| regressions.may_be_due_to(pending, project));
-    restore_texts(&in_broken_units, project);
-
-    let remaining_regressions =
-        if in_broken_units.is_empty() { regressions.clone() } else { guard.regressions(project) };
-
-    // The regressions that remain come from other units, whose fixes are then searched as one batch.
-    let dependencies = guard.fixed_dependencies(&remaining_regressions);
-    let in_dependencies =
-        take_with_linked_files(&mut applied, |pending| dependencies.contains(&*pending.unit));
-    restore_texts(&in_dependencies, project);
-
-    let blames_dependencies = !in_dependencies.is_empty();
     let mut failures = FailedBatches::new();
-    for pending in in_dependencies {
-        add_failure(&mut failures, BisectionScope::AcrossUnits, pending, &remaining_regressions);
-    }
-    for pending in in_broken_units {
-        // The unit was still broken without its own fixes, so they get another chance.
-        if blames_dependencies && remaining_regressions.has_unit(&pending.unit) {
+    let mut regressions = guard.regressions(project);
+    // The files that were blamed for a regression in their own unit, each with the error.
+    let mut in_broken_units: Vec<(PendingFile, String)> = Vec::new();
+
+    loop {
+        // A regression is most likely due to the fixes in its own unit.
+        let blamed = take_with_linked_files(&mut applied, |pending| {
+            regressions.may_be_due_to(pending, project)
+        });
+        if !blamed.is_empty() {
+            restore_texts(&blamed, project);
+            for pending in blamed {
+                let error = regressions.describe_new_error(&pending.unit);
+                in_broken_units.push((pending, error));
+            }
+            regressions = guard.regressions(project);
             continue;
         }
-        let scope = BisectionScope::Unit(pending.unit.clone());
-        add_failure(&mut failures, scope, pending, &regressions);
+
+        // The regressions that remain come from other units, whose fixes are then searched as one batch.
+        let dependencies = guard.fixed_dependencies(&regressions);
+        let blamed =
+            take_with_linked_files(&mut applied, |pending| dependencies.contains(&*pending.unit));
+        if blamed.is_empty() {
+            break;
+        }
+
+        // These units were still broken without their own fixes, which get another chance.
+        in_broken_units.retain(|(pending, _)| !regressions.has_unit(&pending.unit));
+
+        restore_texts(&blamed, project);
+        for pending in blamed {
+            let error = regressions.describe_new_error(&pending.unit);
+            add_failure(&mut failures, BisectionScope::AcrossUnits, pending, error);
+        }
+        regressions = guard.regressions(project);
+    }
+
+    for (pending, error) in in_broken_units {
+        add_failure(&mut failures, BisectionScope::Unit(pending.unit.clone()), pending, error);
     }
     RoundOutcome { kept: applied, failures }
 }
 
-/// Adds the fixes of an `undone` file to the batch of a `scope`, with an error from the `regressions`.
+/// Adds the fixes of an `undone` file to the batch of a `scope`, with the `error` that they may have caused.
 fn add_failure(
     failures: &mut FailedBatches,
     scope: BisectionScope,
     undone: PendingFile,
-    regressions: &RoundRegressions,
+    error: String,
 ) {
     let failure = failures.entry(scope).or_default();
-    failure.error = regressions.describe_new_error(&undone.unit);
+    failure.error = error;
     failure.batch.extend(undone.batch);
 }
 

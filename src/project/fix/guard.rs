@@ -69,12 +69,11 @@ struct CountedError {
 }
 
 /// The counters that a round of fixes has increased.
-#[derive(Clone, Default)]
+#[derive(Default)]
 pub(super) struct RoundRegressions {
     by_unit: BTreeMap<PathBuf, Vec<IncreasedCounter>>,
 }
 
-#[derive(Clone)]
 struct IncreasedCounter {
     counter: ErrorCounter,
     /// The description of one of its new errors.

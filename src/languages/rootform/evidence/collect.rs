@@ -12,10 +12,10 @@
 use super::comparison::LiteralComparison;
 use super::{
     CompositionMember, Evidence, InvalidPath, MatchedType, PathRead, PathUsage, ScalarType,
-    StoredText, type_kind,
+    StoredText, TemplateOperand, type_kind,
 };
 use crate::languages::rootform::condition_syntax::{Parent, walk};
-use crate::languages::rootform::expression::{Binary, Expr, Kind, Operator, Step};
+use crate::languages::rootform::expression::{Binary, Expr, Form, Kind, Operator, Step};
 use crate::languages::rootform::model::{
     Composition, Field, File, Identity, Match, Rule, Traversal,
 };
@@ -36,6 +36,7 @@ impl Evidence {
             matched_types: Vec::with_capacity(rule_count),
             reads: Vec::with_capacity(rule_count * READS_PER_RULE),
             invalid_paths: Vec::new(),
+            templates: Vec::new(),
             members: Vec::new(),
         };
 
@@ -179,6 +180,7 @@ impl Evidence {
             {
                 walk(&predicate.parsed.expr, Parent::None, &mut |expr, _| {
                     self.add_invalid_path(matching, expr, false);
+                    self.add_template(matching, expr);
                 });
             }
         }
@@ -207,6 +209,15 @@ impl Evidence {
             steps: steps.into(),
             may_read_provider,
         });
+    }
+
+    /// Adds a part of an invalid `where`, if it is a template.
+    fn add_template(&mut self, matching: &Match, expr: &Expr) {
+        if matches!(expr.kind, Kind::Rejected(Form::Template))
+            && let Some(matched_type) = self.read_type(matching)
+        {
+            self.templates.push(TemplateOperand { matched_type, span: expr.span });
+        }
     }
 
     fn add_read(&mut self, matched_type: usize, steps: &str, span: Span, usage: PathUsage) {

@@ -42,6 +42,7 @@ pub(crate) struct Evidence {
     reads: Vec<PathRead>,
     /// In the order of the file.
     invalid_paths: Vec<InvalidPath>,
+    templates: Vec<TemplateOperand>,
     pub(super) members: Vec<CompositionMember>,
 }
 
@@ -97,6 +98,13 @@ struct InvalidPath {
     steps: Box<str>,
     /// Whether a path in its place can also start with `provider`.
     may_read_provider: bool,
+}
+
+/// A template such as `"${source.size}"` in a `where`, which Rootform rejects.
+#[derive(Clone, Debug)]
+struct TemplateOperand {
+    matched_type: MatchedType,
+    span: Span,
 }
 
 impl PathRead {

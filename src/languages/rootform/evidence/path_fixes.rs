@@ -5,11 +5,12 @@
 //! where = source.tags.cost-center == "a" # `cost_center` would be another key, so there is no fix
 //! where = source.kms_key_id              # a string, so there is no fix that compares it with `true`
 //! via   = vcn_id                         # the type has this attribute, so adding `source.` is safe
+//! where = source.name == "${source.port}" # a number, so removing the quotes is unsafe
 //! ```
 
 use super::providers::TypeDefinition;
 use super::steps::follow;
-use super::{DialectProviders, Evidence, InvalidPath, ScalarType};
+use super::{DialectProviders, Evidence, InvalidPath, MatchedType, ScalarType};
 use crate::diagnostic::edit::{Fix, Safety};
 use crate::diagnostic::{Assumptions, Diagnostic};
 use crate::languages::rootform::typing::PATH_ROOTS;
@@ -25,6 +26,21 @@ pub(crate) fn review_fix(
     let mut diagnostic = original.clone();
     diagnostic.assumptions.remove(Assumptions::UNKNOWN_SCHEMA);
 
+    let definition_of = |matched_type: &MatchedType| {
+        let definitions =
+            providers.definitions(matched_type.kind, evidence.text(matched_type.name));
+        <[_; 1]>::try_from(definitions).ok().map(|[only]| only)
+    };
+
+    if let Some(template) =
+        evidence.templates.iter().find(|template| template.span == original.span)
+    {
+        if let Some(definition) = definition_of(&template.matched_type) {
+            review_unwrapping(&mut diagnostic, &definition);
+        }
+        return diagnostic;
+    }
+
     // The paths are in the order of the file.
     let position =
         evidence.invalid_paths.partition_point(|path| path.span.end <= original.span.start);
@@ -34,9 +50,7 @@ pub(crate) fn review_fix(
         return diagnostic;
     };
 
-    let matched_type = &path.matched_type;
-    let definitions = providers.definitions(matched_type.kind, evidence.text(matched_type.name));
-    let [definition] = &definitions[..] else { return diagnostic };
+    let Some(definition) = &definition_of(&path.matched_type) else { return diagnostic };
 
     if original.lint == unresolved_predicate::NAME {
         review_comparison(&mut diagnostic, path, definition);
@@ -46,6 +60,18 @@ pub(crate) fn review_fix(
         review_missing_root(&mut diagnostic, path, definition);
     }
     diagnostic
+}
+
+/// Makes it unsafe to unwrap a number or a boolean. Its author probably expected the quotes to convert it to a string.
+fn review_unwrapping(diagnostic: &mut Diagnostic, definition: &TypeDefinition<'_>) {
+    if let Some(fix) = &mut diagnostic.fix
+        && let [replacement] = &fix.edits[..]
+        && let Some(steps) = replacement.text.trim_matches(['(', ')']).strip_prefix("source.")
+        && let Ok(value) = follow(&definition.schema, steps)
+        && matches!(value.scalar_type(), Some(ScalarType::Number | ScalarType::Bool))
+    {
+        fix.safety = Safety::Unsafe;
+    }
 }
 
 /// Withholds the comparison with `true` or `false` if the value has another type. Its author wanted to know whether

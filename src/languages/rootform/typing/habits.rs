@@ -11,6 +11,7 @@
 
 use super::statics::constant_template;
 use super::{Report, assertion, predicate};
+use crate::diagnostic::Assumptions;
 use crate::diagnostic::edit::{Edit, Fix, Safety, apply};
 use crate::languages::rootform::condition_syntax::{Parent, walk};
 use crate::languages::rootform::expression::{Expr, Form, Kind, ParsedExpr, parse_native};
@@ -48,6 +49,11 @@ pub(super) fn add_fixes(
             && let Some(fix) = part.fix(expr, parent, kind)
         {
             diagnostic.set_fix(fix);
+
+            // Only the schema can tell whether `"${source.size}"` is meant to convert a number.
+            if kind == ConditionKind::Where && is_template(expr) && may_need_string(expr, parent) {
+                diagnostic.assumptions = diagnostic.assumptions.and(Assumptions::UNKNOWN_SCHEMA);
+            }
         }
     });
 }
@@ -180,7 +186,14 @@ impl ConditionPart {
         } else {
             format!("{content}{line_break}")
         };
-        Some(Fix::safe("remove the quotes", [self.replace_with(&replacement)]))
+
+        // In `x == "no" || "false"`, the string is probably a second value of `x`.
+        let is_logical = |token: &Token| matches!(token.kind, TokenKind::AndAnd | TokenKind::OrOr);
+        let may_be_value = content.parse::<bool>().is_ok() && self.tokens.iter().any(is_logical);
+
+        let edits = [self.replace_with(&replacement)];
+        let title = "remove the quotes";
+        Some(if may_be_value { Fix::risky(title, edits) } else { Fix::safe(title, edits) })
     }
 
     /// Replaces `c ? true : false` with `c`, and `c ? false : true` with its negation.
@@ -207,14 +220,22 @@ impl ConditionPart {
             replacement =
                 if is_term { format!("!{replacement}") } else { format!("!({replacement})") };
         }
+
+        // The comments of the branches stay, but lose the code that they describe.
+        let mut safety = Safety::Safe;
         for token in tokens {
             if token.kind.is_comment() && token.span.start >= condition_span.end {
                 replacement = format!("{replacement} {}", token.text(&self.source));
+                safety = Safety::Unsafe;
             }
         }
 
         let title = if if_true { "use the condition itself" } else { "negate the condition" };
-        Some(Fix::safe(title, [self.replace_with(&replacement)]))
+        Some(Fix {
+            message: title.to_owned(),
+            safety,
+            edits: vec![self.replace_with(&replacement)],
+        })
     }
 
     /// Returns the edit that writes `code` in place of the part.
@@ -261,6 +282,29 @@ fn is_valid_condition(source: &str, kind: ConditionKind) -> bool {
     }
 }
 
+const fn is_template(expr: &Expr) -> bool {
+    matches!(expr.kind, Kind::Rejected(Form::Template))
+}
+
+/// Checks whether an `operand` may be compared with a string.
+fn may_need_string(operand: &Expr, parent: Parent<'_, '_>) -> bool {
+    match parent {
+        Parent::Operator(_) => other_side_of_equality(operand, parent)
+            .is_some_and(|other| !matches!(other.kind, Kind::Integer(_) | Kind::Bool(_))),
+        Parent::Parentheses(_) => true,
+        Parent::None | Parent::Not | Parent::Call => false,
+    }
+}
+
+/// Returns what an `operand` is compared with, if its parent is `==` or `!=`.
+fn other_side_of_equality<'e, 't>(operand: &Expr, parent: Parent<'e, 't>) -> Option<&'e Expr<'t>> {
+    let Parent::Operator(comparison) = parent else { return None };
+    if comparison.operator.is_logical() || comparison.operator.is_ordering() {
+        return None;
+    }
+    Some(if comparison.left.span == operand.span { &comparison.right } else { &comparison.left })
+}
+
 /// Checks whether the author may expect a `wrapper` to turn its `expression` into a string, as Terraform 0.11 does.
 ///
 /// ```hcl
@@ -273,15 +317,10 @@ fn may_convert_to_string(
     parent: Parent<'_, '_>,
     source: &str,
 ) -> bool {
-    let Parent::Operator(comparison) = parent else { return false };
-    if comparison.operator.is_logical() || comparison.operator.is_ordering() {
-        return false;
-    }
+    let Some(other) = other_side_of_equality(wrapper, parent) else { return false };
 
     let is_number_or_bool =
         |text: &str| text.parse::<f64>().is_ok() || text.parse::<bool>().is_ok();
-    let other =
-        if comparison.left.span == wrapper.span { &comparison.right } else { &comparison.left };
     match &other.kind {
         Kind::String(text) => is_number_or_bool(text),
         _ => is_number_or_bool(&source[span_of(expression).range()]),

@@ -4,7 +4,7 @@ body {
   open = true
 
   attribute "port" {
-    type     = integer
+    type     = number
     required = true
     default  = 80
   }

@@ -21,10 +21,10 @@ pub(crate) fn not_checked(span: Span, path: &str) -> Diagnostic {
 
 // Types.
 
-/// Turns the diagnostic of another lint about a type expression into a diagnostic of this lint, without a fix.
-pub(crate) fn type_expression(mut diagnostic: Diagnostic) -> Diagnostic {
-    diagnostic.fix_in_words();
-    Diagnostic { help: diagnostic.help, ..error(diagnostic.span, diagnostic.message) }
+/// Turns the diagnostic of another lint about a type expression into a diagnostic of this lint.
+pub(crate) fn type_expression(diagnostic: Diagnostic) -> Diagnostic {
+    let Diagnostic { span, message, help, fix, .. } = diagnostic;
+    Diagnostic { help, fix, ..error(span, message) }
 }
 
 /// Reports an `optional(…)` without a type, or with a default.

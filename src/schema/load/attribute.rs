@@ -277,7 +277,7 @@ fn parse_type<'t>(
     };
 
     Type::read(&expression).map_err(|mut diagnostic| {
-        diagnostic.span = source.span_in_document(Some(diagnostic.span));
+        source.move_to_document(&mut diagnostic);
         diagnostic
     })
 }

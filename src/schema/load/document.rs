@@ -12,8 +12,9 @@
 use super::files::canonical_path;
 use super::settings::{ParsedSchemaFile, SchemaSettings};
 use super::{Draft, SchemaAuthor, SchemaLoader};
+use crate::diagnostic::edit::{Edit, Fix};
 use crate::diagnostic::{Diagnostic, RelatedFile};
-use crate::messages::{duplicate_attribute, invalid_schema};
+use crate::messages::{duplicate_attribute, invalid_schema, wrong_type};
 use crate::schema::meta_schema::LANGUAGE;
 use crate::schema::validate::check_document;
 use crate::schema::{BodyId, recover};
@@ -22,6 +23,7 @@ use crate::span::Span;
 use crate::syntax::document::Document;
 use crate::syntax::json;
 use crate::syntax::native::Reader;
+use hcl_edit::Ident;
 use std::collections::HashMap;
 use std::path::Path;
 use std::sync::Arc;
@@ -145,6 +147,11 @@ impl SchemaLoader<'_> {
                     continue;
                 }
             } else {
+                if diagnostic.lint == wrong_type::NAME {
+                    let fix = wrap_label_name(document, diagnostic.span);
+                    diagnostic = diagnostic.fix_if_any(fix);
+                }
+
                 // In a schema document, an unknown name or a wrong type makes the schema invalid.
                 diagnostic.lint = invalid_schema::NAME;
                 diagnostic.code = None;
@@ -158,6 +165,16 @@ impl SchemaLoader<'_> {
             *fault_file == file && fault.lint == duplicate_attribute::NAME && fault.span == span
         })
     }
+}
+
+/// Returns the fix for the value at `span`, if it is the string in `label_names = "name"`.
+fn wrap_label_name(document: Document<'_>, span: Span) -> Option<Fix> {
+    let name =
+        document.attribute_at(span).filter(|setting| setting.is("label_names"))?.literal()?;
+
+    // `"protocol, name"` is meant to be two labels.
+    Ident::try_new(&*name.text).ok()?;
+    Some(Fix::risky(format!("write `[\"{}\"]`", name.text), Edit::around(span, "[", "]")))
 }
 
 /// Returns the draft in the URL or path of `__schema`.

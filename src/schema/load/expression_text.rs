@@ -1,5 +1,6 @@
 //! The source code of expressions that are parsed but not evaluated: types, conditions and references.
 
+use crate::diagnostic::Diagnostic;
 use crate::span::Span;
 use crate::syntax::document::ValueRef;
 use crate::syntax::duplicates::ObjectKeys;
@@ -52,6 +53,17 @@ impl<'t> ExpressionText<'t> {
         match (part, self.start) {
             (Some(part), Some(start)) => part.shifted(start),
             _ => self.value_span,
+        }
+    }
+
+    /// Converts the spans in a diagnostic about the expression to spans in the document. In JSON, where a part has no
+    /// known position, its fix becomes a help.
+    pub(super) fn move_to_document(&self, diagnostic: &mut Diagnostic) {
+        diagnostic.span = self.span_in_document(Some(diagnostic.span));
+
+        let Some(start) = self.start else { return diagnostic.fix_in_words() };
+        for edit in diagnostic.fix.iter_mut().flat_map(|fix| &mut fix.edits) {
+            edit.span = edit.span.shifted(start);
         }
     }
 

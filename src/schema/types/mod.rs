@@ -108,7 +108,9 @@ fn read_constructor(expr: &Expression) -> Result<TypeConstructor<'_>, Box<Diagno
     if let Some(call) = expr.as_func_call()
         && call.args.expand_final()
     {
-        let diagnostic = invalid_type::invalid_constructor(span, &call.name.name);
+        let mut diagnostic = invalid_type::invalid_constructor(span, &call.name.name);
+        // A fix for the name would replace the whole call.
+        diagnostic.fix_in_words();
         return Err(invalid_schema::type_expression(diagnostic).into());
     }
 

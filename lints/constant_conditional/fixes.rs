@@ -1,6 +1,6 @@
 //! The fixes that replace a conditional, a directive or a filter with the code that is used.
 
-use super::causes::ConstantCause;
+use crate::semantic::condition::ConstantCause;
 use super::places::{ConstantCondition, DecidedConditional, ExpressionPosition};
 use super::template_edits;
 use crate::diagnostic::Diagnostic;

@@ -10,14 +10,12 @@
 //! | File | Job |
 //! | --- | --- |
 //! | [`places`] | finds the conditionals, directives and filters that a constant decides |
-//! | [`causes`] | tells a constant that is meant from the result of another mistake |
 //! | [`fixes`], [`template_edits`] | replace them with the code that is used |
 //! | [`useless_tests`] | finds the tests of a value that every value passes |
 //! | [`rootform`], [`template_files`] | apply these checks to Rootform sources and to the files of `templatefile` |
 
 pub(crate) mod messages;
 
-mod causes;
 mod fixes;
 mod places;
 mod rootform;
@@ -33,7 +31,7 @@ use crate::lint::declare_lint;
 use crate::source::file_types::{Language, Semantics};
 use crate::syntax::document::{Document, ValueTree};
 use crate::syntax::parse::unwrapped;
-use causes::ConstantCause;
+use crate::semantic::condition::ConstantCause;
 use places::{ConditionPlace, ConstantCondition, constant_value, visit_constant_conditions};
 use useless_tests::UselessTest;
 

@@ -10,7 +10,7 @@ use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, Fix};
 use crate::languages::rootform::bodies::SourceBody;
 use crate::languages::rootform::passes::Source;
-use crate::semantic::condition::exact_span;
+use crate::semantic::condition::{exact_span, has_mistaken_condition};
 use crate::semantic::eval::{StaticFault, source_string};
 use crate::syntax::document::{Document, ValueRef, ValueTree};
 use crate::syntax::escape::in_quotes;
@@ -85,11 +85,16 @@ fn check_string(document: Document<'_>, tree: &ValueTree<'_>, out: &mut Vec<Diag
     });
 }
 
-/// Returns the fix that replaces a whole value with its string, if the value is the conditional and has no comments.
+/// Returns the fix that replaces a whole value with its string, if the value is the conditional and has neither
+/// comments nor a mistake.
 fn replace_with_literal(tree: &ValueTree<'_>, decided: &DecidedConditional<'_>) -> Option<Fix> {
     let is_whole_value =
         ptr::eq(unwrapped(tree.expression()), without_parentheses(decided.enclosed));
     if !is_whole_value || lex(tree.source()).iter().any(|token| token.kind.is_comment()) {
+        return None;
+    }
+
+    if has_mistaken_condition(tree.expression()) {
         return None;
     }
 

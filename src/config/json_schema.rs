@@ -100,7 +100,7 @@ fn fmt() -> Value {
             "description": "The full style splits lines that are longer than this.",
         },
         "order": boolean("In Rootform, put blocks and attributes in the language's order.", defaults.order),
-        "literals": boolean("In Rootform, write constant strings as direct literals.", defaults.literals),
+        "literals": boolean("In Rootform, write constant strings as direct literals, and numbers like `2.0` as integers.", defaults.literals),
         "blank-lines": {
             "type": "boolean",
             "description": "In Rootform, put blank lines around blocks. If this is not set, `rf` only does so in the blocks that it reorders.",

@@ -97,7 +97,7 @@ pub struct Settings {
 pub struct FmtSettings {
     /// Whether items are sorted into the order of the language.
     pub order: bool,
-    /// Whether constant strings are converted to plain literals.
+    /// Whether constant strings and integers are converted to plain literals.
     pub literals: bool,
     /// Whether blocks are surrounded by blank lines.
     pub blank_lines: bool,

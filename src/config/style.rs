@@ -25,7 +25,7 @@ pub(super) const SORTABLE_BODIES: [&str; 2] = ["locals", "required_providers"];
 pub(crate) struct FmtStyle {
     /// Whether the items in Rootform files are sorted.
     pub(crate) order: bool,
-    /// Whether constant strings in Rootform files are converted to plain literals.
+    /// Whether constant strings and integers in Rootform files are converted to plain literals.
     pub(crate) literals: bool,
     pub(crate) blank_lines: BlankLines,
     /// Whether Rootform files in JSON get the canonical form, and not only a layout.

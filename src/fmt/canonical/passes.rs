@@ -5,6 +5,7 @@
 
 use super::meaning::ParsedValue;
 use crate::diagnostic::edit::Edit;
+use crate::semantic::condition::has_mistaken_condition;
 use crate::semantic::eval::static_string;
 use crate::span::Span;
 use crate::syntax::escape::in_quotes;
@@ -51,7 +52,8 @@ pub(super) fn remove_wrapper<'e>(
 
 /// Turns a constant string such as `true ? "a" : "b"` into the literal `"a"`.
 ///
-/// Returns `false` if `expr` is not a constant string on one line, or if a comment would be lost.
+/// Returns `false` if `expr` is not a constant string on one line, or if a comment or the sign of a mistake would
+/// be lost.
 pub(super) fn write_as_literal(
     value: &ParsedValue,
     expr: &Expression,
@@ -59,7 +61,7 @@ pub(super) fn write_as_literal(
 ) -> bool {
     let Some(span) = expr.span().map(Span::from) else { return false };
     let Ok(string) = static_string(expr, value.text) else { return false };
-    if string.contains('\n') {
+    if string.contains('\n') || has_mistaken_condition(expr) {
         return false;
     }
     if lex(&value.text[span.range()]).iter().any(|token| token.kind.is_comment()) {
@@ -106,11 +108,12 @@ impl Visit for IntegerPass<'_> {
     }
 }
 
-/// Returns the number literal `spelling` as a plain integer. Returns `None` if it already is one,
-/// or if its exact value is not an integer that fits into signed 64 bits.
+/// Returns the number literal `spelling` as a plain integer. Returns `None` if it already is one, if it has a
+/// leading zero, or if its exact value is not an integer that fits into signed 64 bits.
 pub(super) fn as_integer(spelling: &str) -> Option<String> {
-    let has_only_digits = spelling.bytes().all(|byte| byte.is_ascii_digit());
-    if has_only_digits && (spelling == "0" || !spelling.starts_with('0')) {
+    // `0644` was probably meant to be octal, which `644` would no longer show.
+    let has_leading_zero = matches!(spelling.as_bytes(), [b'0', b'0'..=b'9', ..]);
+    if has_leading_zero || spelling.bytes().all(|byte| byte.is_ascii_digit()) {
         return None;
     }
 
@@ -143,7 +146,6 @@ mod tests {
             ("1000e-3", "1"),
             ("0.0", "0"),
             ("0e999999999", "0"),
-            ("007", "7"),
             ("9223372036854775807.0", "9223372036854775807"),
             ("0.00001e5", "1"),
         ] {
@@ -156,6 +158,8 @@ mod tests {
         for spelling in [
             "0",
             "10",
+            "007",
+            "0644.0",
             "1.5",
             "15e-1",
             "9223372036854775808",

@@ -25,7 +25,7 @@ pub(super) fn edit_values(doc: &TokenDocument, style: FmtStyle, edits: &mut Vec<
 /// The passes over the values of one file.
 struct ValuePasses<'a> {
     doc: &'a TokenDocument<'a>,
-    /// Whether constant strings become direct literals.
+    /// Whether constant strings and integers become direct literals.
     writes_literals: bool,
     suppressed: SuppressedValues,
 }
@@ -68,7 +68,7 @@ impl ValuePasses<'_> {
         match kind {
             Value::Any => false,
             Value::Static | Value::Enum(_) if self.writes_literals => !is_literal(value),
-            Value::Predicate | Value::Assertion => {
+            Value::Predicate | Value::Assertion if self.writes_literals => {
                 may_have_wrapper(value) || self.has_integer_to_rewrite(value)
             }
             Value::List(element_kind) | Value::OneOrList(element_kind) => {
@@ -107,7 +107,9 @@ impl ValuePasses<'_> {
                 }
             }
             (Value::OneOrList(element_kind), _) => self.run(value, expr, element_kind, edits),
-            (Value::Predicate | Value::Assertion, _) => write_integers(value, expr, edits),
+            (Value::Predicate | Value::Assertion, _) if self.writes_literals => {
+                write_integers(value, expr, edits)
+            }
             _ => {}
         }
     }

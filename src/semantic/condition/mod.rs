@@ -12,6 +12,7 @@
 //! The analysis reads an [`Expr`](expr::Expr). Rootform parses its conditions into that tree. The conditions of all
 //! other languages are translated by [`lower`], in a way that keeps the meaning which they have in HCL.
 
+mod causes;
 pub(crate) mod comments;
 mod conjunction;
 mod constant;
@@ -34,6 +35,7 @@ mod text;
 mod values;
 mod verdict;
 
+pub(crate) use causes::{ConstantCause, has_mistaken_condition};
 pub use constant::constant;
 pub(crate) use hcl::{
     LOGICAL_OPERATORS, OPERATORS, exact_span, is_boolean, visit_conditions, visit_observations,

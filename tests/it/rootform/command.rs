@@ -60,7 +60,9 @@ const UNORDERED: &str = r#"rule "subnet" {
 
 /// Returns the source with an unevaluated constant as its type.
 fn with_constant(canonical: &str) -> String {
-    canonical.replace("\"acme_subnet\"", "true ? \"acme_subnet\" : \"unused\"")
+    canonical
+        .replace("\"acme_subnet\"", "true ? \"acme_subnet\" : \"unused\"")
+        .replace("source.count == 1", "source.count == 1.0")
 }
 
 #[test]

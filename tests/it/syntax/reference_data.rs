@@ -128,8 +128,8 @@ fn description(text: &str) -> &str {
 
 #[test]
 fn accepted_constants_are_replaced_with_their_literals() {
-    let records = records("static_strings.jsonl");
-    for case in records {
+    let mut kept_mistakes = 0;
+    for case in records("static_strings.jsonl") {
         let expr = string(&case, "expr");
         let text = definition(expr);
         let mut reader = Reader::default();
@@ -144,11 +144,22 @@ fn accepted_constants_are_replaced_with_their_literals() {
             _ if literal && !expr.contains("${") => assert_eq!(out, plain),
             Some(value) if case["accept"] == true && !expr.contains('\n') => {
                 let spelled = hcl_edit::parser::parse_expr(description(&out)).expect("a value");
-                assert_eq!(spelled.as_str(), Some(value), "{expr}: {out}");
+                if spelled.is_str() {
+                    assert_eq!(spelled.as_str(), Some(value), "{expr}: {out}");
+                } else {
+                    // A comparison that looks like a mistake stays, so that a lint can show it.
+                    let found = Linter::default().lint(&out, FileType::ROOTFORM).diagnostics;
+                    assert!(
+                        found.iter().any(|found| found.lint == "constant-conditional"),
+                        "{out}"
+                    );
+                    kept_mistakes += 1;
+                }
             }
             _ => assert_eq!(out, plain, "{expr}"),
         }
     }
+    assert_eq!(kept_mistakes, 14);
 }
 
 #[test]

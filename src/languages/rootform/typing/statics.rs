@@ -4,6 +4,7 @@ use super::Report;
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, Fix};
 use crate::messages::invalid_value::{self, not_constant};
+use crate::semantic::condition::has_mistaken_condition;
 use crate::semantic::eval::{self, Constant, NotConstant, StaticFault, Value};
 use crate::span::Span;
 use crate::syntax::escape::in_quotes;
@@ -128,14 +129,16 @@ fn not_static(fault: &StaticFault, source: &str, whole: Span, what: Arguments<'_
     }
 }
 
-/// Returns the literal for a template such as `"A ${"big"} net"`, if all of its parts are constant and it has no
-/// comments.
+/// Returns the literal for a template such as `"A ${"big"} net"`, if all of its parts are constant and it has
+/// neither comments nor a condition that looks like a mistake.
 pub(super) fn constant_template(source: &str) -> Option<String> {
     if lex(source).iter().any(|token| token.kind.is_comment()) {
         return None;
     }
 
-    match eval::evaluate(&parse::expression(source)?, source) {
+    let template =
+        parse::expression(source).filter(|template| !has_mistaken_condition(template))?;
+    match eval::evaluate(&template, source) {
         Constant::Known(Value::String(value)) => Some(in_quotes(&value)),
         _ => None,
     }

@@ -1,14 +1,16 @@
 //! Why a condition is constant. If another mistake is the cause, a fix would remove the code that has to be corrected.
 
-use crate::semantic::condition::{UNQUOTE_REFERENCE, may_spell_reference};
+use super::{UNQUOTE_REFERENCE, may_spell_reference};
 use crate::syntax::parse::unwrapped;
-use crate::syntax::reach::visit_parts;
-use hcl_edit::expr::{BinaryOperator, Expression};
+use crate::syntax::reach::{visit_for_template_expr, visit_parts};
+use hcl_edit::expr::{BinaryOperator, Conditional, Expression, ForCond};
+use hcl_edit::template::{ForTemplateExpr, IfTemplateExpr};
+use hcl_edit::visit::{self, Visit};
 use std::mem::discriminant;
 
 /// The reason why a condition is constant, from the least to the most likely mistake.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum ConstantCause {
+pub(crate) enum ConstantCause {
     /// `true` or `1 == 1`
     Deliberate,
     /// `"stage" == "live"`, where one string may stand for a variable.
@@ -20,7 +22,7 @@ pub(super) enum ConstantCause {
 }
 
 impl ConstantCause {
-    pub(super) fn of(condition: &Expression) -> Self {
+    pub(crate) fn of(condition: &Expression) -> Self {
         let mut cause = Self::Deliberate;
         visit_parts(condition, &mut |part, _| cause = cause.max(Self::of_part(part)));
         cause
@@ -49,11 +51,49 @@ impl ConstantCause {
     }
 
     /// Returns the help that takes the place of a fix, if the cause is a mistake of its own.
-    pub(super) const fn correction(self) -> Option<&'static str> {
+    pub(crate) const fn correction(self) -> Option<&'static str> {
         match self {
             Self::Deliberate | Self::DifferentStrings => None,
             Self::DifferentTypes => Some("give both sides of the comparison the same type"),
             Self::QuotedReference => Some(UNQUOTE_REFERENCE),
         }
+    }
+}
+
+/// Checks whether a constant has a condition that looks like a mistake. Replacing it with its value would hide that.
+pub(crate) fn has_mistaken_condition(constant: &Expression) -> bool {
+    let mut finder = MistakenConditionFinder { has_found: false };
+    finder.visit_expr(constant);
+    finder.has_found
+}
+
+struct MistakenConditionFinder {
+    has_found: bool,
+}
+
+impl MistakenConditionFinder {
+    fn check(&mut self, condition: &Expression) {
+        self.has_found |= ConstantCause::of(condition) != ConstantCause::Deliberate;
+    }
+}
+
+impl Visit for MistakenConditionFinder {
+    fn visit_for_template_expr(&mut self, node: &ForTemplateExpr) {
+        visit_for_template_expr(self, node);
+    }
+
+    fn visit_conditional(&mut self, node: &Conditional) {
+        self.check(&node.cond_expr);
+        self.visit_expr(&node.true_expr);
+        self.visit_expr(&node.false_expr);
+    }
+
+    fn visit_if_template_expr(&mut self, node: &IfTemplateExpr) {
+        self.check(&node.cond_expr);
+        visit::visit_if_template_expr(self, node);
+    }
+
+    fn visit_for_cond(&mut self, node: &ForCond) {
+        self.check(&node.expr);
     }
 }

@@ -176,7 +176,8 @@ fn check_schema<'a>(
     document: Document<'_>,
     report: &mut FileReport,
 ) -> Option<&'a Path> {
-    let checked = subject.check_with_omissions(document, &mut report.omissions);
+    let checked =
+        subject.check_with_omissions(document, &mut report.omissions, &mut report.refusals);
     report.sensitive = checked.sensitive;
     add_schema_diagnostics(&mut report.diagnostics, checked.diagnostics);
     if checked.has_schema {

@@ -5,6 +5,7 @@
 
 mod housekeeping;
 mod migration;
+mod refused_fix;
 
 pub(crate) use housekeeping::{
     PublicationSign, RemovalRefusal, TypeRefusal, VariableSetter, VersionRefusal,
@@ -12,6 +13,7 @@ pub(crate) use housekeeping::{
 pub(crate) use migration::{
     ItemProblem, MigrationRefusal, TestProblem, UpgradeRefusal, WaitReason,
 };
+pub(crate) use refused_fix::RefusedFix;
 
 use thiserror::Error;
 
@@ -70,6 +72,10 @@ pub(crate) enum Refusal {
     UnusualLayout,
     #[error("other repositories may call the module, since {0}")]
     Published(PublicationSign),
+    #[error("the result would merge with the code around it; rewrite it by hand")]
+    MergesWithSurroundings,
+    #[error("the block would not be a valid `{name}`; fix its errors first, or rename it by hand")]
+    InvalidAsReplacement { name: String },
     #[error("the policy would never fail")]
     PolicyNeverFails,
     #[error("the replacement needs {release}, and `required_version` allows older releases")]

@@ -18,9 +18,7 @@ pub(crate) use options::LintOptions;
 pub use options::Options;
 pub(crate) use pass::{CountsErrors, DocumentPass, EnabledPass, EnabledPasses, Pass, TextPass};
 pub(crate) use path_collector::PathCollector;
-pub(crate) use report::{
-    FileReport, MemberReport, RefusedFix, UnitFileSummary, UnitReport, WithoutValues,
-};
+pub(crate) use report::{FileReport, MemberReport, UnitFileSummary, UnitReport, WithoutValues};
 pub(crate) use unit_pass::{TypedUnit, UnitContext, UnitFile, UnitPass};
 
 use crate::db::{Files, ParsedFile};

@@ -4,7 +4,7 @@ use super::Analyzer;
 use crate::db::{Derived, Files, ParsedFile};
 use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::omission::Omissions;
-use crate::diagnostic::refusal::Refusal;
+use crate::diagnostic::refusal::RefusedFix;
 use crate::diagnostic::{Assumptions, Diagnostic, RelatedFile};
 use crate::source::file_types::FileType;
 use crate::span::Span;
@@ -32,19 +32,6 @@ pub(crate) struct FileReport {
     /// The data for the check of its unit. It is taken out before the report is stored; see
     /// [`Engine::summary`](super::Engine::summary).
     pub(crate) summary: Option<UnitFileSummary>,
-}
-
-/// The reason why the diagnostic of a lint at a span has no fix.
-pub(crate) struct RefusedFix {
-    lint: &'static str,
-    span: Span,
-    refusal: Refusal,
-}
-
-impl RefusedFix {
-    pub(crate) const fn new(diagnostic: &Diagnostic, refusal: Refusal) -> Self {
-        Self { lint: diagnostic.lint, span: diagnostic.span, refusal }
-    }
 }
 
 /// The data that an analyzer keeps of a file for the check of its unit. Each analyzer has its own type.

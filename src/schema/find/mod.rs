@@ -17,6 +17,7 @@ use super::{BodyId, Schema, recover};
 use crate::config::Config;
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::omission::Omissions;
+use crate::diagnostic::refusal::RefusedFix;
 use crate::messages::{invalid_schema, unresolved_schema};
 use crate::source::file_types::{FileType, Semantics};
 use crate::source::path::in_current_directory;
@@ -47,14 +48,16 @@ impl Subject<'_> {
     /// Checks a document without syntax errors against the schema that applies to it, if there is
     /// one. Schema documents are checked against the schema language.
     pub fn check(&self, document: Document<'_>) -> Checked {
-        self.check_with_omissions(document, &mut Omissions::default())
+        self.check_with_omissions(document, &mut Omissions::default(), &mut Vec::new())
     }
 
-    /// Like [`Self::check`], and records the attributes whose rules could not be applied.
+    /// Like [`Self::check`], and records the attributes whose rules could not be applied, and the fixes that
+    /// are withheld.
     pub(crate) fn check_with_omissions(
         &self,
         document: Document<'_>,
         omissions: &mut Omissions,
+        refusals: &mut Vec<RefusedFix>,
     ) -> Checked {
         if self.is_schema_document() {
             return self.check_schema_document(document.text());
@@ -69,7 +72,7 @@ impl Subject<'_> {
             has_schema: !schemas.is_empty(),
         };
         for schema in &schemas {
-            let checked = self.check_against(schema, &reference, omissions);
+            let checked = self.check_against(schema, &reference, omissions, refusals);
             result.diagnostics.extend(checked.diagnostics);
             result.sensitive.extend(checked.sensitive);
         }
@@ -162,6 +165,7 @@ impl Subject<'_> {
         selected: &SelectedSchema,
         reference: &SchemaReference<'_>,
         omissions: &mut Omissions,
+        refusals: &mut Vec<RefusedFix>,
     ) -> Checked {
         let cached = match self.schemas.get(&selected.path, self.config) {
             Ok(cached) => cached,
@@ -174,7 +178,9 @@ impl Subject<'_> {
 
         // The check also runs for a schema that cannot be used, so that sensitive values are hidden.
         let mut checked = match loaded.root {
-            Some(root) => check_with_omissions(reference.document, &loaded.schema, root, omissions),
+            Some(root) => {
+                check_with_omissions(reference.document, &loaded.schema, root, omissions, refusals)
+            }
             None => Checked::default(),
         };
 

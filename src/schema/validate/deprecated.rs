@@ -12,6 +12,7 @@ use super::successors::{mentioned_attribute, mentioned_block, states_replacement
 use super::{BodyPosition, SchemaValidator};
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, Fix};
+use crate::diagnostic::refusal::{Refusal, RefusedFix};
 use crate::messages::{deprecated_attribute, deprecated_block};
 use crate::schema::body::with_replacement;
 use crate::schema::match_body::{BodyContents, Fault};
@@ -79,9 +80,15 @@ impl<'t, 's> SchemaValidator<'t, 's> {
             // The trial runs even if there will be no fix, so that sensitive values are hidden.
             let is_valid = self.try_block_rename(block, successor, contents, position);
 
-            if is_valid && states_replacement(&message.value, &successor.block_type) {
-                let fix = self.rename_fix(block.block_type.span, &successor.block_type);
-                diagnostic = diagnostic.fix(fix);
+            if states_replacement(&message.value, &successor.block_type) {
+                if is_valid {
+                    diagnostic
+                        .set_fix(self.rename_fix(block.block_type.span, &successor.block_type));
+                } else {
+                    let name = successor.block_type.to_string();
+                    let refusal = Refusal::InvalidAsReplacement { name };
+                    self.refusals.push(RefusedFix::new(&diagnostic, refusal));
+                }
             }
         }
 

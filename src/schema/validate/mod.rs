@@ -30,6 +30,7 @@ use super::match_body::{self, BodyContents};
 use super::{Block as BlockSchema, BodyId, Schema};
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::omission::{OmissionKind, Omissions, UncheckedValues};
+use crate::diagnostic::refusal::RefusedFix;
 use crate::messages::nesting_too_deep;
 use crate::span::Span;
 use crate::syntax::document::{Block, BodyRef, Document};
@@ -58,15 +59,17 @@ pub struct Checked {
 
 /// Checks `document` against the body `root` of `schema`.
 pub fn check_document(document: Document<'_>, schema: &Schema, root: BodyId) -> Checked {
-    check_with_omissions(document, schema, root, &mut Omissions::default())
+    check_with_omissions(document, schema, root, &mut Omissions::default(), &mut Vec::new())
 }
 
-/// Like [`check_document`], and records the attributes whose rules could not be applied.
+/// Like [`check_document`], and records the attributes whose rules could not be applied, and the fixes that
+/// are withheld.
 pub(super) fn check_with_omissions(
     document: Document<'_>,
     schema: &Schema,
     root: BodyId,
     omissions: &mut Omissions,
+    refusals: &mut Vec<RefusedFix>,
 ) -> Checked {
     let mut validator = SchemaValidator::new(document, schema, SchemaRole::User);
     let diagnostics =
@@ -75,6 +78,8 @@ pub(super) fn check_with_omissions(
     for name in BTreeSet::from_iter(validator.notes.unchecked) {
         omissions.add(OmissionKind::Values, UncheckedValues::UnknownToSchema, [name]);
     }
+
+    refusals.append(&mut validator.refusals);
 
     let mut sensitive = validator.notes.sensitive;
     sensitive.sort_unstable();
@@ -129,6 +134,8 @@ struct SchemaValidator<'t, 's> {
     checked_bodies: HashMap<BodyCheckKey, BodyCheckResult>,
     /// Whether each rename that has been tried gives valid blocks.
     checked_renames: HashMap<PropertyRename, bool>,
+    /// The reasons why deprecated blocks are not renamed.
+    refusals: Vec<RefusedFix>,
 }
 
 /// What the schema of a check describes.
@@ -232,6 +239,7 @@ impl<'t, 's> SchemaValidator<'t, 's> {
             variant_depth: 0,
             checked_bodies: HashMap::default(),
             checked_renames: HashMap::default(),
+            refusals: Vec::new(),
         }
     }
 

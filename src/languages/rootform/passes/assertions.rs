@@ -4,8 +4,7 @@
 
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, apply};
-use crate::diagnostic::refusal::Refusal;
-use crate::languages::interface::RefusedFix;
+use crate::diagnostic::refusal::{Refusal, RefusedFix};
 use crate::languages::rootform::condition::constant;
 use crate::languages::rootform::expression::{Expr, Kind, parse_native};
 use crate::languages::rootform::model::{Field, File};

@@ -1,11 +1,10 @@
 //! The fixes that replace a conditional, a directive or a filter with the code that is used.
 
-use crate::semantic::condition::ConstantCause;
 use super::places::{ConstantCondition, DecidedConditional, ExpressionPosition};
 use super::template_edits;
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::Safety;
-use crate::semantic::condition::{ConditionText, exact_span, quote};
+use crate::semantic::condition::{ConditionText, ConstantCause, exact_span, quote};
 use crate::semantic::eval::{Constant, Type, Value, evaluate};
 use crate::span::Span;
 use crate::syntax::document::{Document, ValueTree};
@@ -57,11 +56,6 @@ impl ConditionFixer<'_> {
             (self.span(decided.conditional), self.span(decided.taken))
         };
 
-        // A heredoc must be followed by a line break.
-        let after = &self.tree.source()[whole.end as usize..];
-        if has_heredoc(decided.taken) && !after.is_empty() && !after.starts_with(['\n', '\r']) {
-            return diagnostic.help(title);
-        }
         self.with_deletions(diagnostic, &around(whole, kept), &title, safety)
     }
 
@@ -154,12 +148,6 @@ impl ConditionFixer<'_> {
 
     /// Checks whether the branch that is taken has the same value, type, sensitivity and errors as the conditional.
     fn is_equivalent_to_branch(&self, decided: &DecidedConditional<'_>) -> bool {
-        // Without parentheses, a name in a key is a string, and a longer reference is an error.
-        if matches!(decided.position, ExpressionPosition::Key) && !decided.enclosed.is_parenthesis()
-        {
-            return false;
-        }
-
         if matches!(decided.position, ExpressionPosition::IndexInKey) {
             return false;
         }
@@ -240,17 +228,9 @@ fn with_deletions_in_file(
 
 /// Checks whether an expression contains a reference or a call.
 fn has_names(expression: &Expression) -> bool {
-    has_part(expression, |part| part.is_variable() || part.is_func_call())
-}
-
-fn has_heredoc(expression: &Expression) -> bool {
-    has_part(expression, Expression::is_heredoc_template)
-}
-
-fn has_part(expression: &Expression, is_wanted: fn(&Expression) -> bool) -> bool {
-    let mut has_part = false;
-    visit_parts(expression, &mut |part, _| has_part |= is_wanted(part));
-    has_part
+    let mut has_names = false;
+    visit_parts(expression, &mut |part, _| has_names |= part.is_variable() || part.is_func_call());
+    has_names
 }
 
 /// Checks whether an expression is a string, whatever it interpolates.

@@ -28,10 +28,10 @@ use crate::languages::interface::{DocumentPass, UnitPass};
 use crate::languages::rootform::passes::SourcePass;
 use crate::languages::terraform::pass::ModulePass;
 use crate::lint::declare_lint;
+use crate::semantic::condition::ConstantCause;
 use crate::source::file_types::{Language, Semantics};
 use crate::syntax::document::{Document, ValueTree};
 use crate::syntax::parse::unwrapped;
-use crate::semantic::condition::ConstantCause;
 use places::{ConditionPlace, ConstantCondition, constant_value, visit_constant_conditions};
 use useless_tests::UselessTest;
 
@@ -42,6 +42,7 @@ declare_lint! {
     languages: [All],
     fix: Either,
     no_fix: "the condition was probably meant to test something",
+    rewrites_expressions: true,
     reads_only_names: true,
     passes: [
         SourcePass(rootform::check),

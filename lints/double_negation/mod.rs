@@ -29,6 +29,7 @@ declare_lint! {
     summary: "double negation: `!!x`",
     languages: [All],
     fix: Either,
+    rewrites_expressions: true,
     passes: [SourcePass(check_rootform), DocumentPass(check_document), UnitPass(check_with_types)],
 }
 

@@ -33,6 +33,7 @@ declare_lint! {
     languages: [All],
     fix: Either,
     no_fix: "the quotes contain a heredoc or a comment that could not stay in its place",
+    rewrites_expressions: true,
     reads_only_names: true,
     passes: [SourcePass(rootform::check), DocumentPass(check)],
 }
@@ -63,7 +64,7 @@ fn check(document: Document<'_>, language: &Language, out: &mut Vec<Diagnostic>)
 
         if !is_whole_value(text, before, wrapper, after) {
             let around = Surroundings { text, span: span_of(wrapper), before, after };
-            out.extend(check_key_or_operand(wrapper, around, language));
+            out.extend(check_key_or_operand(wrapper, around, document, language));
             continue;
         }
 
@@ -136,6 +137,7 @@ fn ends_value(previous: T, after: &[Token]) -> bool {
 fn check_key_or_operand(
     wrapper: &[Token],
     around: Surroundings<'_>,
+    document: Document<'_>,
     language: &Language,
 ) -> Option<Diagnostic> {
     let is_before_equal = around.next().is_some_and(|token| token.kind == T::Equal);
@@ -147,11 +149,9 @@ fn check_key_or_operand(
         Semantics::Terraform => {
             let expression = innermost(wrapper);
 
-            // Without parentheses, `for` could start a `for` expression.
-            let is_keyword =
-                expression.first().is_some_and(|first| first.text(around.text) == "for");
-            let is_grouped =
-                is_keyword || may_be_key(around) || needs_parentheses(expression, around);
+            // The engine adds the parentheses that keys and keywords need, but only in a value that it can parse.
+            let is_grouped = needs_parentheses(expression, around)
+                || document.tree_around(around.span).is_none();
             let position = if is_grouped { ValuePosition::Grouped } else { ValuePosition::Other };
 
             let safety = fix_safety(expression, around.after, language);
@@ -159,35 +159,6 @@ fn check_key_or_operand(
         }
         _ => None,
     }
-}
-
-/// Checks whether a wrapper may start the key in `{ "${k}" : 1 }` or `{ "${k}".id = 1 }`. Without parentheses, the first
-/// key would be the name `k`, and the second an error.
-fn may_be_key(around: Surroundings<'_>) -> bool {
-    let Some(previous) = around.previous() else { return false };
-    if !matches!(kind_after_steps(around.after), Some(T::Colon | T::Equal))
-        || previous.kind == T::Question
-    {
-        return false;
-    }
-
-    // The other colons end a branch of a conditional, or the collection of a `for` expression.
-    let mut trivia = around.before.iter().rev().take_while(|token| is_trivia(token.kind));
-    matches!(previous.kind, T::OpenBrace | T::Comma) || trivia.any(|token| token.kind.ends_line())
-}
-
-/// Returns the kind of the first token that is not a part of a step such as `.id` or `[0]`.
-fn kind_after_steps(tokens: &[Token]) -> Option<T> {
-    let mut depth = 0;
-    let mut follows_dot = false;
-    for kind in tokens.iter().map(|token| token.kind).filter(|kind| !is_trivia(*kind)) {
-        if depth == 0 && !follows_dot && !matches!(kind, T::Dot | T::OpenBracket) {
-            return Some(kind);
-        }
-        depth += i32::from(kind.opens_group()) - i32::from(kind.closes_group());
-        follows_dot = kind == T::Dot;
-    }
-    None
 }
 
 /// Reports the key in `{ "${var.key}" = 1 }`, which the fix turns into `{ (var.key) = 1 }`.

@@ -33,6 +33,7 @@ declare_lint! {
     languages: [All],
     fix: Safe,
     no_fix: "brackets could change the result after a splat, or would move a comment",
+    rewrites_expressions: true,
     passes: [SourcePass(check_rootform), DocumentPass(check)],
 }
 

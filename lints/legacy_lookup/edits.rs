@@ -5,7 +5,6 @@ use crate::diagnostic::edit::Edit;
 use crate::span::Span;
 use crate::syntax::document::ValueTree;
 use crate::syntax::lexer::lex;
-use crate::syntax::token::TokenKind;
 use hcl_edit::Ident;
 use hcl_edit::expr::{Expression, TraversalOperator};
 use std::ops::Range;
@@ -17,22 +16,15 @@ pub(super) struct LookupSource<'a> {
     call: Range<usize>,
     map: Range<usize>,
     key: Range<usize>,
-    /// Whether the call starts the key of an object. A reference there is an error without parentheses.
-    starts_object_key: bool,
 }
 
 impl<'a> LookupSource<'a> {
-    /// Locates a call in its `tree`. `key_starts` are the offsets of the computed object keys in the tree.
-    pub(super) fn new(
-        lookup: &'a LookupCall<'a>,
-        tree: &'a ValueTree<'a>,
-        key_starts: &[usize],
-    ) -> Option<Self> {
+    /// Locates a call in its `tree`.
+    pub(super) fn new(lookup: &'a LookupCall<'a>, tree: &'a ValueTree<'a>) -> Option<Self> {
         let call = trimmed_range(lookup.call, tree)?;
         let map = trimmed_range(lookup.map, tree)?;
         let key = trimmed_range(lookup.key, tree)?;
-        let starts_object_key = key_starts.contains(&call.start);
-        Some(Self { lookup, tree, call, map, key, starts_object_key })
+        Some(Self { lookup, tree, call, map, key })
     }
 
     /// Returns the span of the call in its file.
@@ -40,8 +32,7 @@ impl<'a> LookupSource<'a> {
         self.tree.span_in_file(self.call.clone().into())
     }
 
-    /// Returns the edits that turn `lookup(map, key)` into `map[key]`, or `None` if they would remove a
-    /// comment or break a heredoc.
+    /// Returns the edits that turn `lookup(map, key)` into `map[key]`, or `None` if they would remove a comment.
     pub(super) fn rewrite_as_index(&self) -> Option<Vec<Edit>> {
         let Self { call, map, key, .. } = self;
 
@@ -50,15 +41,9 @@ impl<'a> LookupSource<'a> {
         if delimiters.iter().any(|delimiter| has_comment(self.text(delimiter))) {
             return None;
         }
-        // A heredoc must be followed by a line break.
-        if has_heredoc(self.text(map)) || has_heredoc(self.text(key)) {
-            return None;
-        }
 
         let replacements = if !can_be_indexed(self.lookup.map) || self.text(map).contains('\n') {
             ["(", ")[", "]"] // (map)[key]
-        } else if self.starts_object_key {
-            ["(", "[", "])"] // (map[key])
         } else {
             ["", "[", "]"] // map[key]
         };
@@ -73,7 +58,7 @@ impl<'a> LookupSource<'a> {
     /// Returns the edits that turn `lookup(resource, "name")` into `resource.name`.
     pub(super) fn rewrite_as_attribute(&self) -> Option<[Edit; 2]> {
         let Self { call, map, .. } = self;
-        if self.starts_object_key || has_comment(self.text(call)) {
+        if has_comment(self.text(call)) {
             return None;
         }
         let name = self.lookup.key.as_str().filter(|name| Ident::try_new(*name).is_ok())?;
@@ -89,10 +74,7 @@ impl<'a> LookupSource<'a> {
 }
 
 /// Returns the range of a node in the source of its `tree`, without surrounding whitespace.
-pub(super) fn trimmed_range(
-    node: &impl hcl_edit::Span,
-    tree: &ValueTree<'_>,
-) -> Option<Range<usize>> {
+fn trimmed_range(node: &impl hcl_edit::Span, tree: &ValueTree<'_>) -> Option<Range<usize>> {
     let range = node.span()?;
     let text = tree.source().get(range.clone())?;
 
@@ -102,10 +84,6 @@ pub(super) fn trimmed_range(
 
 fn has_comment(source: &str) -> bool {
     lex(source).iter().any(|token| token.kind.is_comment())
-}
-
-fn has_heredoc(source: &str) -> bool {
-    lex(source).iter().any(|token| token.kind == TokenKind::OpenHeredoc)
 }
 
 /// Returns whether an index after the expression applies to its value. After a splat, it would apply

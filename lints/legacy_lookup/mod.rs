@@ -18,7 +18,7 @@ use crate::semantic::types::{CollectionKind, Marks};
 use crate::syntax::document::ValueTree;
 use crate::syntax::parse::builtin_call;
 use crate::syntax::reach::{ExpressionReach, visit_parts};
-use edits::{LookupSource, trimmed_range};
+use edits::LookupSource;
 use hcl_edit::expr::{Expression, FuncCall};
 
 declare_lint! {
@@ -28,13 +28,14 @@ declare_lint! {
     languages: [Terraform],
     fix: Either,
     no_fix: "an index could mean something else here, or would remove a comment",
+    rewrites_expressions: true,
     is_self_contained: true,
     passes: [UnitPass(check)],
 }
 
 fn check(context: &UnitContext<'_>) {
     context.visit_values(&["lookup"], |file, tree| {
-        let mut checker = LookupChecker { context, file, tree, key_starts: Vec::new() };
+        let checker = LookupChecker { context, file, tree };
         visit_parts(tree.expression(), &mut |part, reach| checker.visit(part, reach));
     });
 }
@@ -73,19 +74,10 @@ struct LookupChecker<'a, 'u> {
     context: &'a UnitContext<'u>,
     file: FileId,
     tree: &'a ValueTree<'a>,
-    /// The offsets of the computed keys of objects. A call at such an offset starts the key.
-    key_starts: Vec<usize>,
 }
 
 impl LookupChecker<'_, '_> {
-    fn visit(&mut self, part: &Expression, reach: ExpressionReach<'_>) {
-        // An object is visited before its keys, so their offsets are known when a call in a key is checked.
-        if let Some(object) = part.as_object() {
-            let computed_keys = object.iter().map(|(key, _)| key).filter(|key| key.is_expr());
-            let ranges = computed_keys.filter_map(|key| trimmed_range(key, self.tree));
-            self.key_starts.extend(ranges.map(|range| range.start));
-        }
-
+    fn visit(&self, part: &Expression, reach: ExpressionReach<'_>) {
         if let Some(lookup) = LookupCall::of(part)
             && let Some(diagnostic) = self.check_lookup(&lookup, reach)
         {
@@ -99,7 +91,7 @@ impl LookupChecker<'_, '_> {
         reach: ExpressionReach<'_>,
     ) -> Option<Diagnostic> {
         let safety = self.index_safety(lookup, reach);
-        let source = LookupSource::new(lookup, self.tree, &self.key_starts)?;
+        let source = LookupSource::new(lookup, self.tree)?;
         let diagnostic = Diagnostic::new(NAME, source.span(), "`lookup` without a default value")
             .quoting_no_secret();
 

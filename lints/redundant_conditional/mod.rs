@@ -27,6 +27,7 @@ declare_lint! {
     languages: [All],
     fix: Either,
     no_fix: "`rf` cannot tell what the conditional is meant to do",
+    rewrites_expressions: true,
     passes: [DocumentPass(check_document), UnitPass(check_with_types)],
 }
 

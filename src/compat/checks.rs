@@ -1,12 +1,14 @@
 //! Running the lints of one kind, without a project.
 
 use crate::compat::module::{LocalModules, Module};
+use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::{Diagnostic, FileDiagnostic};
 use crate::id::FileId;
 use crate::languages::interface::{TypedUnit, UnitFile, UnitPass};
 use crate::languages::rootform::passes::{Context, Source};
 use crate::languages::rootform::root::Root;
 use crate::lint::LintSet;
+use crate::lint::check_parentheses;
 use crate::lints::empty_collection_comparison;
 use crate::source::file_types::{FileType, Language, Semantics};
 use crate::span::Span;
@@ -64,12 +66,18 @@ pub fn check_document(
     out: &mut Vec<Diagnostic>,
 ) {
     let is_rootform = file_type.semantics() == Semantics::Rootform;
+    let mut found = Vec::new();
     for check in checks(wanted) {
         match check {
-            Check::Document(check) => check(document, file_type.language, out),
-            Check::Other(check) if !is_rootform => check(document, file_type.language, out),
+            Check::Document(check) => check(document, file_type.language, &mut found),
+            Check::Other(check) if !is_rootform => check(document, file_type.language, &mut found),
             _ => {}
         }
+    }
+
+    for mut diagnostic in found.into_iter().map(FullDiagnostic::from) {
+        check_parentheses(&mut diagnostic, document.text(), || Some(document));
+        out.push(diagnostic.into_public());
     }
 }
 

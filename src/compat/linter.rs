@@ -129,8 +129,7 @@ fn lint_parsed_file(
     };
     let passes = wanted.passes(options.clone());
     let (report, directives) = lint::check_file(file, subject, analyzer, &passes);
-    let mut diagnostics: Vec<_> =
-        report.full_diagnostics().into_iter().map(FullDiagnostic::into_public).collect();
+    let mut found = report.full_diagnostics();
 
     // The passes for units see a Terraform file as a unit of its own.
     if semantics == Semantics::Terraform
@@ -139,7 +138,13 @@ fn lint_parsed_file(
         let path = subject.map_or(Path::new(""), |subject| subject.path);
         let unit = [UnitFile { index: FileId::FIRST, path, document }];
         let findings = passes.run_on_unit(Family::Terraform, &unit, &UntypedUnit);
-        diagnostics.extend(findings.into_iter().map(|finding| finding.diagnostic.into_public()));
+        found.extend(findings.into_iter().map(|finding| finding.diagnostic));
+    }
+
+    let mut diagnostics = Vec::new();
+    for mut diagnostic in found {
+        lint::check_parentheses(&mut diagnostic, &file.text, || file.valid_document());
+        diagnostics.push(diagnostic.into_public());
     }
 
     let source = SecretSource { text: &file.text, secrets: &merged(report.sensitive.clone()) };

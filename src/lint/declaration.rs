@@ -24,6 +24,7 @@ macro_rules! declare_lint {
         $(codes: $codes:expr,)?
         $(fix: $fix:ident,)?
         $(no_fix: $no_fix:expr,)?
+        $(rewrites_expressions: $rewrites_expressions:literal,)?
         $(fixed_level: $fixed_level:literal,)?
         $(options: $options:expr,)?
         $(reported_for: $reported_for:ident,)?
@@ -43,6 +44,7 @@ macro_rules! declare_lint {
             $(codes: &$codes,)?
             $(fix: $crate::lint::FixKind::$fix,)?
             $(no_fix: Some($no_fix),)?
+            $(rewrites_expressions: $rewrites_expressions,)?
             $(fixed_level: $fixed_level,)?
             $(options: &$options,)?
             $(reported_for: Some($crate::lint::ReportedFor::$reported_for),)?
@@ -78,6 +80,8 @@ pub(crate) struct LintDeclaration {
     pub(crate) fix: FixKind,
     /// The reason for a diagnostic that has neither a fix nor a reason of its own. It follows "no automatic fix:".
     pub(crate) no_fix: Option<&'static str>,
+    /// Whether its fixes replace an expression, and so have to pass the [parenthesis check](super::parentheses).
+    pub(crate) rewrites_expressions: bool,
     /// Whether its level is always deny, because a file with such an error cannot be read further.
     pub(crate) fixed_level: bool,
     /// The options that can be set in addition to the level.
@@ -138,6 +142,7 @@ impl LintDeclaration {
         codes: &[],
         fix: FixKind::None,
         no_fix: None,
+        rewrites_expressions: false,
         fixed_level: false,
         options: &[],
         reported_for: None,

@@ -91,9 +91,18 @@ impl<'d, T> FixCandidate<'d, T> {
     /// Adds the edits in the file with this index and text.
     pub(crate) fn with_part(mut self, file: usize, text: &str, edits: &'d [Edit]) -> Self {
         if !edits.is_empty() {
-            self.parts.push(FixPart { file, edits, lint: self.lint, extent: extent(edits, text) });
+            let extent = extent(edits, text);
+            self.parts.push(FixPart { file, edits, lint: self.lint, extent, is_exclusive: false });
         }
         self
+    }
+
+    /// Keeps all other fixes out of `span`, which contains the edits that were added last.
+    pub(crate) fn reserve(&mut self, span: Span) {
+        if let Some(part) = self.parts.last_mut() {
+            part.extent = span;
+            part.is_exclusive = true;
+        }
     }
 }
 
@@ -106,6 +115,8 @@ pub(crate) struct FixPart<'d> {
     lint: &'static str,
     /// The span that the edits take up together; see [`extent`].
     extent: Span,
+    /// Whether even the fixes of its own lint have to stay out of `extent`.
+    is_exclusive: bool,
 }
 
 impl FixPart<'_> {
@@ -114,7 +125,7 @@ impl FixPart<'_> {
         if !touch(self.extent, other.extent) {
             return false;
         }
-        if self.lint != other.lint {
+        if self.lint != other.lint || self.is_exclusive || other.is_exclusive {
             return true;
         }
 

@@ -1,11 +1,12 @@
-//! The comparison of expressions by their trees, in which layout, comments and parentheses do not count.
+//! The comparison of expressions by their trees, in which layout, comments and redundant parentheses do not count.
 
 use super::lexer::lex;
 use super::literal::{decimal, is_trivia};
 use super::parse::{unwrapped, without_parentheses};
 use super::reach::visit_for_template_expr;
 use hcl_edit::expr::{
-    BinaryOperator, Expression, ForExpr, FuncArgs, TraversalOperator, UnaryOperator,
+    BinaryOperator, Expression, ForExpr, FuncArgs, ObjectKey, Traversal, TraversalOperator,
+    UnaryOperator,
 };
 use hcl_edit::template::{Directive, Element, ForTemplateExpr, Strip, Template};
 use hcl_edit::visit::{self, Visit};
@@ -46,6 +47,12 @@ impl<'a> FingerprintWriter<'a> {
         part.hash(self);
     }
 
+    /// Returns the expression inside the parentheses and wrappers that do not count.
+    fn bare<'e>(&self, node: &'e Expression) -> &'e Expression {
+        let is_exact = self.source.is_some();
+        if is_exact { without_parentheses(node) } else { unwrapped(node) }
+    }
+
     /// Marks the end of a node, so that `[[a], b]` and `[[a, b]]` differ.
     fn end_node(&mut self) {
         self.add("end");
@@ -74,12 +81,28 @@ impl Visit for FingerprintWriter<'_> {
     }
 
     fn visit_expr(&mut self, node: &Expression) {
-        let is_exact = self.source.is_some();
-        let node = if is_exact { without_parentheses(node) } else { unwrapped(node) };
+        let node = self.bare(node);
 
         self.add(discriminant(node));
         visit::visit_expr(self, node);
         self.end_node();
+    }
+
+    fn visit_traversal(&mut self, node: &Traversal) {
+        // `(a.b).c` is `a.b.c`, but `(a[*].b)[0]` is not `a[*].b[0]`.
+        match self.bare(&node.expr) {
+            Expression::Traversal(inner) if !has_splat(inner) => self.visit_traversal(inner),
+            start => self.visit_expr(start),
+        }
+        for step in &node.operators {
+            self.visit_traversal_operator(step);
+        }
+    }
+
+    fn visit_object_key(&mut self, node: &ObjectKey) {
+        // `{ (a[0]) = 1 }` is valid, but `{ a[0] = 1 }` is not.
+        self.add(node.as_expr().is_none_or(starts_with_name));
+        visit::visit_object_key(self, node);
     }
 
     fn visit_traversal_operator(&mut self, node: &TraversalOperator) {
@@ -150,6 +173,21 @@ impl Visit for FingerprintWriter<'_> {
     }
 }
 
+fn has_splat(traversal: &Traversal) -> bool {
+    traversal.operators.iter().any(|step| {
+        matches!(step.value(), TraversalOperator::AttrSplat(_) | TraversalOperator::FullSplat(_))
+    })
+}
+
+/// Checks whether an object key is a name or a keyword, with or without steps. HCL does not evaluate such a key.
+fn starts_with_name(key: &Expression) -> bool {
+    match key {
+        Expression::Variable(_) | Expression::Bool(_) | Expression::Null(_) => true,
+        Expression::Traversal(traversal) => starts_with_name(&traversal.expr),
+        _ => false,
+    }
+}
+
 /// Returns the strip markers (`~`) of the tags of an element, of which there are at most three.
 fn strip_markers(element: &Element) -> [Option<Strip>; 3] {
     match element {
@@ -180,8 +218,12 @@ mod tests {
         };
         assert!(are_same("var.a+1", "((var.a) /* one */ + 1)"));
         assert!(are_same("f(a, [1,])", "\"${f(a,[ 1 ])}\""));
+        assert!(are_same("(a.b).c", "a.b.c"));
+        assert!(are_same("{ (f(a)) = 1 }", "{ f(a) = 1 }"));
 
         for (a, b) in [
+            ("(a[*].b)[0]", "a[*].b[0]"),
+            ("{ (a[0]) = 1 }", "{ a[0] = 1 }"),
             ("(a + b) * c", "a + b * c"),
             ("a.b", "a[b]"),
             ("f(a)", "g(a)"),

@@ -4,6 +4,7 @@ use super::FullDiagnostic;
 use crate::diagnostic::edit::{Edit, Fix};
 use crate::diagnostic::refusal::Refusal;
 use crate::diagnostic::{Assumptions, Location, RelatedFile};
+use crate::span::Span;
 use crate::text::on_one_line;
 use crate::version::Version;
 use std::sync::Arc;
@@ -14,6 +15,8 @@ use std::{mem, slice};
 pub(super) enum Remedy {
     /// The fix, if there is any, only has edits in the file of the diagnostic.
     InText,
+    /// The fix edits the text of the template at this span, and is only known to be right by itself.
+    InTemplate(Span),
     /// The fix comes from a migration, and has these further edits in other files.
     Migration(Vec<Arc<OtherFileEdits>>),
     /// All edits of the fix are in another file.
@@ -86,6 +89,19 @@ impl FullDiagnostic {
             Remedy::Migration(other_files) => other_files,
             Remedy::Elsewhere(other_file) => slice::from_ref(other_file),
             _ => &[],
+        }
+    }
+
+    /// Records that its fix edits the text of the template at `span`.
+    pub(crate) fn set_edited_template(&mut self, span: Span) {
+        self.remedy = Remedy::InTemplate(span);
+    }
+
+    /// Returns the span of the template whose text its fix edits.
+    pub(crate) const fn edited_template(&self) -> Option<Span> {
+        match self.remedy {
+            Remedy::InTemplate(span) => Some(span),
+            _ => None,
         }
     }
 

@@ -11,16 +11,21 @@ use super::discovery::discover::FileEntry;
 use super::fix::bisection::FixId;
 use super::skipped::FileSkip;
 use crate::config::FmtStyle;
+use crate::db::ParsedFile;
 use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::omission::SkipCause;
 use crate::diagnostic::refusal::Refusal;
 use crate::diagnostic::{Assumptions, Diagnostic};
-use crate::lint::{Level, LintDeclaration, ReportFilter, add_from_unit, is_error, is_syntax_error};
+use crate::lint::{
+    Level, LintDeclaration, ReportFilter, add_from_unit, check_parentheses, is_error,
+    is_syntax_error,
+};
 use crate::messages::skipped_file;
 use crate::schema::find::{Schemas, Subject};
 use crate::source::file_types::is_backend_file;
 use crate::source::path::SharedPath;
 use crate::span::Span;
+use std::cell::LazyCell;
 use std::collections::BTreeMap;
 use std::panic::AssertUnwindSafe;
 use std::path::Path;
@@ -286,7 +291,12 @@ impl ProjectFile {
     ) {
         let file_refusal = if self.state.is_broken() { Some(Refusal::SyntaxErrors) } else { None };
 
+        // The syntax was freed after the check, and few fixes need it again.
+        let report = &checked.file_check.report;
+        let parsed = LazyCell::new(|| ParsedFile::new(Arc::clone(&report.text), report.file_type));
+
         for (level, diagnostic) in diagnostics {
+            check_parentheses(diagnostic, &report.text, || parsed.valid_document());
             if !checked.file_check.settings.allows_fix(diagnostic, *level) {
                 diagnostic.withhold_fix(Refusal::TurnedOff);
             }

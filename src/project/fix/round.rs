@@ -146,6 +146,13 @@ impl RoundBuilder<'_> {
 
         let mut candidate = FixCandidate::new(selected, diagnostic.lint, fix.safety);
         candidate = candidate.with_part(*file, text, &fix.edits);
+
+        // Two edits that each preserve the text of a template might not do so together, for example by changing how much
+        // indentation `<<-` strips. The next round checks the second edit against the result of the first.
+        if let Some(template) = diagnostic.edited_template() {
+            candidate.reserve(template);
+        }
+
         for other in diagnostic.other_edits() {
             let other_file = self.project.position(&other.file.path)?;
             candidate = candidate.with_part(other_file, &other.file.text, &other.edits);

@@ -154,6 +154,14 @@ impl<'t> Document<'t> {
         }
     }
 
+    /// Returns the tree of the value that contains `span`. In JSON, that value is a string with a template.
+    pub(crate) fn tree_around(self, span: Span) -> Option<ValueTree<'t>> {
+        let Self::Json { text, value } = self else {
+            return self.tree(self.attribute_at(span)?.value()?);
+        };
+        ValueTree::of_template(text, value.string_around(span)?)
+    }
+
     /// Like [`Self::tree`], for an address or a name that can be quoted in native syntax too.
     pub(crate) fn unquoted_tree(self, value: ValueRef<'_>) -> Option<ValueTree<'t>> {
         if !self.is_json()

@@ -83,6 +83,25 @@ impl Value {
         }
     }
 
+    /// Returns the string value at any depth that contains `span`.
+    pub(crate) fn string_around(&self, span: Span) -> Option<&JsonString> {
+        let ends_before = |value: &Self| value.span.end < span.end;
+
+        let mut value = self;
+        while value.span.covers(span) {
+            value = match &value.kind {
+                Kind::Object(properties) => {
+                    &properties
+                        .get(properties.partition_point(|property| ends_before(&property.value)))?
+                        .value
+                }
+                Kind::Array(elements) => elements.get(elements.partition_point(ends_before))?,
+                _ => return value.as_string(),
+            };
+        }
+        None
+    }
+
     /// Checks whether this is neither an object nor an array.
     pub fn is_scalar(&self) -> bool {
         !matches!(self.kind, Kind::Object(_) | Kind::Array(_))

@@ -1,5 +1,6 @@
 //! Code that the tests of several subjects share.
 
+pub(crate) mod fixable;
 pub(crate) mod lint_sources;
 pub(crate) mod mdtest;
 pub(crate) mod program;

@@ -1,5 +1,6 @@
 //! Safe fixes keep the value, type, sensitivity and errors. `real_tools` compares them with Terraform.
 
+use crate::helpers::fixable::{self, combinations, evaluating, single_fixes};
 use crate::helpers::program::TestDir;
 use indoc::{formatdoc, indoc};
 
@@ -27,7 +28,6 @@ fn fixes_that_may_change_the_result_are_unsafe() {
         "true ? 1 : (true ? 2 : var.port)",
         "(true ? true : var.secret) ? 1 : 2",
         r#"true ? "x${var.a}" : []"#,
-        "[for k in var.a : { true ? k : null = 1 }]",
         r#"{ var.a[true ? "a" : "b"] = 1 }"#,
         r#"{ var.a["${0}"].b = 1 }"#,
         "lookup(var.a, 0)",
@@ -45,6 +45,31 @@ fn fixes_that_may_change_the_result_are_unsafe() {
         assert_eq!(fixed("main.tf", &text, &[]), text);
         let report = TestDir::new(&[("main.tf", &text)]).rf(&["lint", "--format", "json"]).out;
         assert!(report.contains(r#""safety":"unsafe""#), "{value}: {report}");
+    }
+}
+
+/// A sample of the comparison with Terraform, in which `rf eval` is the judge.
+#[test]
+fn safe_fixes_keep_the_values_of_generated_expressions() {
+    // The stride is coprime to the number of forms, so the sample has every form and every context.
+    let original: Vec<String> = combinations().into_iter().step_by(7).collect();
+    let values = |expressions: &[String]| -> Vec<String> {
+        let run = evaluating(expressions).rf(&["eval", "local.all", "--format", "json"]).status(0);
+        let report: serde_json::Value = serde_json::from_str(&run.out).unwrap();
+        let values = report["results"][0]["value"].as_array().expect(&run.out);
+        values.iter().map(ToString::to_string).collect()
+    };
+    let expected = values(&original);
+
+    let after_all_fixes = fixable::fixed(&original).into_iter().enumerate();
+    let (indexes, changed): (Vec<usize>, Vec<String>) = after_all_fixes
+        .chain(single_fixes(&original))
+        .filter(|(at, new)| *new != original[*at])
+        .unzip();
+    assert!(changed.len() > original.len(), "only {} changes", changed.len());
+
+    for ((at, new), found) in indexes.into_iter().zip(&changed).zip(values(&changed)) {
+        assert_eq!(found, expected[at], "{} became {new}", original[at]);
     }
 }
 

@@ -1,0 +1,257 @@
+//! The parenthesis check, which keeps a rewritten expression from merging with the code around it.
+//!
+//! ```hcl
+//! (true ? var.n : null)-1    # would become the name `var.n-1`
+//! 60/"${/* half */ 2}"       # would start a `//` comment
+//! { on ? true : false = 1 }  # would become the literal key `on`
+//! ```
+//!
+//! The edits of a fix are applied twice: as they are, and with parentheses around the smallest expression that
+//! contains them. If the two results have different trees, the fix gets the parentheses. A lint therefore only has to
+//! show that its replacement has the right value.
+
+use super::LintDeclaration;
+use crate::diagnostic::edit::{Edit, apply};
+use crate::diagnostic::full::FullDiagnostic;
+use crate::diagnostic::refusal::Refusal;
+use crate::semantic::condition::exact_span;
+use crate::span::Span;
+use crate::syntax::document::{Document, ValueTree};
+use crate::syntax::fingerprint::Fingerprint;
+use crate::syntax::native::Reader;
+use crate::syntax::reach::visit_for_template_expr;
+use hcl_edit::expr::Expression;
+use hcl_edit::template::ForTemplateExpr;
+use hcl_edit::visit::{self, Visit};
+
+/// Checks the fix of a diagnostic in the file `text`, if its lint rewrites expressions. Adds parentheses where the fix
+/// needs them, and withholds it if they do not help. Most fixes are settled without calling `parse`.
+pub(crate) fn check_parentheses<'t>(
+    diagnostic: &mut FullDiagnostic,
+    text: &str,
+    parse: impl FnOnce() -> Option<Document<'t>>,
+) {
+    let Some(fix) = &diagnostic.fix else { return };
+    let Some(extent) = fix.edits.iter().map(|edit| edit.span).reduce(Span::to) else { return };
+    if !LintDeclaration::named(diagnostic.lint).is_some_and(|lint| lint.rewrites_expressions)
+        || is_plainly_separate(text, extent, &fix.edits)
+    {
+        return;
+    }
+
+    // Without a tree, there is nothing to compare with.
+    let Some(document) = parse() else { return };
+    let Some(tree) = document.tree_around(extent) else { return };
+    let enclosing = EnclosingExpressions::find(&tree, extent);
+    let Some(target) = enclosing.last() else { return };
+
+    // In JSON, a string with several parts is a template without quotes of its own.
+    let code = &enclosing[usize::from(tree.has_added_line_break())..];
+
+    // Quotes keep the text of a template apart from other code, but not from other edits of that text.
+    if code.is_empty() || (target.is_template && target.span.start < extent.start) {
+        diagnostic.set_edited_template(target.span);
+        return;
+    }
+
+    match FixContext::around(code, document).separate(&fix.edits, target.span) {
+        Separation::Unneeded => {}
+        Separation::Parenthesized(edits) => {
+            if let Some(fix) = &mut diagnostic.text_mut().fix {
+                fix.edits = edits;
+            }
+        }
+        Separation::Impossible => diagnostic.withhold_fix(Refusal::MergesWithSurroundings),
+    }
+}
+
+/// Checks whether the `edits` replace a whole value, argument or item with code that cannot reach beyond it. This only
+/// saves time: it holds for most fixes, and `rf lint` computes thousands of them just to count them.
+fn is_plainly_separate(text: &str, extent: Span, edits: &[Edit]) -> bool {
+    // A delimiter in the text of a template means nothing. An edit there starts with a tag or with whitespace.
+    let starts_expression = |c: char| c.is_alphanumeric() || matches!(c, '"' | '(' | '!');
+    if !text[extent.range()].starts_with(starts_expression)
+        || Delimiters::around(text, extent).is_none()
+    {
+        return false;
+    }
+
+    edited(text, extent, edits).is_some_and(|code| {
+        !code.starts_with("for") && !code.contains(['\n', '#']) && !code.contains("//")
+    })
+}
+
+/// Returns the source at `span` after the `edits`, which are all inside of it.
+fn edited(text: &str, span: Span, edits: &[Edit]) -> Option<String> {
+    let relative = |edit: &Edit| {
+        let Span { start, end } = edit.span;
+        Edit::replace(Span { start: start - span.start, end: end - span.start }, &edit.text)
+    };
+    apply(&text[span.range()], &Vec::from_iter(edits.iter().map(relative)))
+}
+
+/// The punctuation on both sides of an expression, if nothing beyond it can become a part of the expression.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Delimiters {
+    /// `name = …`, which a newline ends.
+    Assignment,
+    /// `f(…)`, `[a, …]`, `{ a : … }` or `${…}`
+    Brackets,
+}
+
+impl Delimiters {
+    fn around(text: &str, span: Span) -> Option<Self> {
+        let before = text[..span.start as usize].trim_end_matches([' ', '\t']);
+        let after = &text[span.end as usize..];
+
+        if let Some(name) = before.strip_suffix('=') {
+            let is_operator = name.ends_with(['=', '!', '<', '>']);
+            let is_ended =
+                after.trim_start_matches([' ', '\t']).starts_with(['\r', '\n', ',', '}']);
+            return (is_ended && !is_operator).then_some(Self::Assignment);
+        }
+
+        // At the end of an earlier line, a comma might belong to a comment.
+        let previous_code = before.trim_end();
+        if previous_code.len() < before.len() {
+            let line = previous_code.rsplit('\n').next().unwrap_or_default();
+            if line.contains('#') || line.contains("//") {
+                return None;
+            }
+        }
+
+        let is_opened =
+            previous_code.ends_with(['(', '[', ',', ':']) || previous_code.ends_with("${");
+        let is_closed = after.trim_start().starts_with([')', ']', ',', '}']);
+        (is_opened && is_closed).then_some(Self::Brackets)
+    }
+}
+
+/// An expression that contains all edits of a fix.
+struct EnclosingExpression {
+    /// Its span in the file.
+    span: Span,
+    is_template: bool,
+}
+
+struct EnclosingExpressions<'a> {
+    tree: &'a ValueTree<'a>,
+    extent: Span,
+    found: Vec<EnclosingExpression>,
+}
+
+impl<'a> EnclosingExpressions<'a> {
+    /// Returns the expressions in `tree` that contain `extent`, starting with the outermost.
+    fn find(tree: &'a ValueTree<'a>, extent: Span) -> Vec<EnclosingExpression> {
+        let mut finder = Self { tree, extent, found: Vec::new() };
+        finder.visit_expr(tree.expression());
+        finder.found
+    }
+}
+
+impl Visit for EnclosingExpressions<'_> {
+    fn visit_for_template_expr(&mut self, node: &ForTemplateExpr) {
+        visit_for_template_expr(self, node);
+    }
+
+    fn visit_expr(&mut self, node: &Expression) {
+        let span = self.tree.span_in_file(exact_span(self.tree, node));
+        if span.covers(self.extent) {
+            let is_template = node.is_string_template() || node.is_heredoc_template();
+            self.found.push(EnclosingExpression { span, is_template });
+            visit::visit_expr(self, node);
+        }
+    }
+}
+
+/// What it takes to keep the result of a fix apart from the code around it.
+enum Separation {
+    Unneeded,
+    /// The edits of the fix, with parentheses added.
+    Parenthesized(Vec<Edit>),
+    Impossible,
+}
+
+/// The code that a fix could merge with. A value can have thousands of fixes, so only this part of it is parsed again.
+struct FixContext<'t> {
+    document: Document<'t>,
+    span: Span,
+    delimiters: Delimiters,
+}
+
+impl<'t> FixContext<'t> {
+    /// Returns the innermost of the `enclosing` expressions that has delimiters, or else the whole value.
+    fn around(enclosing: &[EnclosingExpression], document: Document<'t>) -> Self {
+        let delimited = enclosing.iter().rev().find_map(|&EnclosingExpression { span, .. }| {
+            Some(Self { document, span, delimiters: Delimiters::around(document.text(), span)? })
+        });
+
+        let delimiters =
+            if document.is_json() { Delimiters::Brackets } else { Delimiters::Assignment };
+        delimited.unwrap_or(Self { document, span: enclosing[0].span, delimiters })
+    }
+
+    /// Compares the result of the `edits` with the result in which the expression at `target` has parentheses.
+    fn separate(&self, edits: &[Edit], target: Span) -> Separation {
+        // The newline ends a heredoc or a line comment.
+        let closing = if self.document.is_json() { "\\n)" } else { "\n)" };
+        let Some(reference) = self.valid_code(&parenthesized(edits, target, closing)) else {
+            return Separation::Impossible;
+        };
+        // The value is at one of the limits of hcl-edit.
+        let Some(intended) = fingerprint(&reference) else { return Separation::Unneeded };
+
+        let is_as_intended = |edits: &[Edit]| {
+            self.valid_code(edits)
+                .is_some_and(|code| fingerprint(&code).as_ref() == Some(&intended))
+        };
+        if is_as_intended(edits) {
+            return Separation::Unneeded;
+        }
+
+        let edits = parenthesized(edits, target, ")");
+        if is_as_intended(&edits) {
+            Separation::Parenthesized(edits)
+        } else {
+            Separation::Impossible
+        }
+    }
+
+    /// Returns the code after the `edits` in native syntax and between its delimiters, unless it has a syntax error.
+    fn valid_code(&self, edits: &[Edit]) -> Option<String> {
+        let text = self.document.text();
+        let mut code = edited(text, self.span, edits)?;
+        if self.document.is_json() {
+            code = serde_json::from_str(&format!("\"{code}\"")).ok()?;
+        }
+
+        // A heredoc or a line comment at the end would swallow whatever follows it in the same line.
+        let rest = text[self.span.end as usize..].trim_start_matches([' ', '\t', '\r']);
+        let line_end = if rest.is_empty() || rest.starts_with('\n') { "\n" } else { "" };
+        let value = match self.delimiters {
+            Delimiters::Assignment => format!("{{ a = {code}{line_end} }}"),
+            Delimiters::Brackets => format!("[{code}{line_end}]"),
+        };
+        Reader::default().read(&format!("a = {value}\n")).is_empty().then_some(value)
+    }
+}
+
+fn fingerprint(code: &str) -> Option<Fingerprint> {
+    Some(Fingerprint::exact(ValueTree::of_text(code)?.expression(), code))
+}
+
+/// Returns the `edits` with `(` and `closing` around `target`. An edit at either end takes the parenthesis in, since
+/// clients disagree about the order of edits at one offset.
+fn parenthesized(edits: &[Edit], target: Span, closing: &str) -> Vec<Edit> {
+    let mut edits = edits.to_vec();
+
+    match edits.iter_mut().find(|edit| edit.span.start == target.start) {
+        Some(first) => first.text.insert(0, '('),
+        None => edits.insert(0, Edit::insert(target.start as usize, "(")),
+    }
+    match edits.iter_mut().rfind(|edit| edit.span.end == target.end) {
+        Some(last) => last.text.push_str(closing),
+        None => edits.push(Edit::insert(target.end as usize, closing)),
+    }
+    edits
+}

@@ -10,11 +10,10 @@ use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, Fix};
 use crate::languages::rootform::bodies::SourceBody;
 use crate::languages::rootform::passes::Source;
-use crate::semantic::condition::{exact_span, has_mistaken_condition};
+use crate::semantic::condition::{exact_span, has_more_than_its_value};
 use crate::semantic::eval::{StaticFault, source_string};
 use crate::syntax::document::{Document, ValueRef, ValueTree};
 use crate::syntax::escape::in_quotes;
-use crate::syntax::lexer::lex;
 use crate::syntax::parse::{unwrapped, without_parentheses};
 use crate::text::shorten;
 use std::ptr;
@@ -90,11 +89,7 @@ fn check_string(document: Document<'_>, tree: &ValueTree<'_>, out: &mut Vec<Diag
 fn replace_with_literal(tree: &ValueTree<'_>, decided: &DecidedConditional<'_>) -> Option<Fix> {
     let is_whole_value =
         ptr::eq(unwrapped(tree.expression()), without_parentheses(decided.enclosed));
-    if !is_whole_value || lex(tree.source()).iter().any(|token| token.kind.is_comment()) {
-        return None;
-    }
-
-    if has_mistaken_condition(tree.expression()) {
+    if !is_whole_value || has_more_than_its_value(tree.expression(), tree.source()) {
         return None;
     }
 

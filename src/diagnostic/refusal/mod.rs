@@ -74,7 +74,9 @@ pub(crate) enum Refusal {
     Published(PublicationSign),
     #[error("the result would merge with the code around it; rewrite it by hand")]
     MergesWithSurroundings,
-    #[error("the block would not be a valid `{name}`; fix its errors first, or rename it by hand")]
+    #[error(
+        "the block would not be a valid `{name}`; fix its errors first, or rename it by hand to see them"
+    )]
     InvalidAsReplacement { name: String },
     #[error("the policy would never fail")]
     PolicyNeverFails,

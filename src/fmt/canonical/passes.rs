@@ -5,7 +5,7 @@
 
 use super::meaning::ParsedValue;
 use crate::diagnostic::edit::Edit;
-use crate::semantic::condition::has_mistaken_condition;
+use crate::semantic::condition::{has_leading_zero, has_more_than_its_value};
 use crate::semantic::eval::static_string;
 use crate::span::Span;
 use crate::syntax::escape::in_quotes;
@@ -61,10 +61,7 @@ pub(super) fn write_as_literal(
 ) -> bool {
     let Some(span) = expr.span().map(Span::from) else { return false };
     let Ok(string) = static_string(expr, value.text) else { return false };
-    if string.contains('\n') || has_mistaken_condition(expr) {
-        return false;
-    }
-    if lex(&value.text[span.range()]).iter().any(|token| token.kind.is_comment()) {
+    if string.contains('\n') || has_more_than_its_value(expr, &value.text[span.range()]) {
         return false;
     }
 
@@ -111,9 +108,7 @@ impl Visit for IntegerPass<'_> {
 /// Returns the number literal `spelling` as a plain integer. Returns `None` if it already is one, if it has a
 /// leading zero, or if its exact value is not an integer that fits into signed 64 bits.
 pub(super) fn as_integer(spelling: &str) -> Option<String> {
-    // `0644` was probably meant to be octal, which `644` would no longer show.
-    let has_leading_zero = matches!(spelling.as_bytes(), [b'0', b'0'..=b'9', ..]);
-    if has_leading_zero || spelling.bytes().all(|byte| byte.is_ascii_digit()) {
+    if has_leading_zero(spelling) || spelling.bytes().all(|byte| byte.is_ascii_digit()) {
         return None;
     }
 

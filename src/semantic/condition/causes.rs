@@ -1,9 +1,11 @@
 //! Why a condition is constant. If another mistake is the cause, a fix would remove the code that has to be corrected.
 
 use super::{UNQUOTE_REFERENCE, may_spell_reference};
+use crate::syntax::lexer::lex;
 use crate::syntax::parse::unwrapped;
 use crate::syntax::reach::{visit_for_template_expr, visit_parts};
-use hcl_edit::expr::{BinaryOperator, Conditional, Expression, ForCond};
+use crate::syntax::token::TokenKind;
+use hcl_edit::expr::{BinaryOp, BinaryOperator, Conditional, Expression, ForCond};
 use hcl_edit::template::{ForTemplateExpr, IfTemplateExpr};
 use hcl_edit::visit::{self, Visit};
 use std::mem::discriminant;
@@ -60,11 +62,22 @@ impl ConstantCause {
     }
 }
 
-/// Checks whether a constant has a condition that looks like a mistake. Replacing it with its value would hide that.
-pub(crate) fn has_mistaken_condition(constant: &Expression) -> bool {
+/// Checks whether replacing a `constant` with its value would erase a comment or the sign of a mistake: a suspicious
+/// condition, or a number such as `0644`. `code` is its source.
+pub(crate) fn has_more_than_its_value(constant: &Expression, code: &str) -> bool {
     let mut finder = MistakenConditionFinder { has_found: false };
     finder.visit_expr(constant);
+
     finder.has_found
+        || lex(code).iter().any(|token| {
+            token.kind.is_comment()
+                || (token.kind == TokenKind::Number && has_leading_zero(token.text(code)))
+        })
+}
+
+/// Checks whether a `number` such as `0644` was probably meant to be octal, or to be text.
+pub(crate) fn has_leading_zero(number: &str) -> bool {
+    matches!(number.as_bytes(), [b'0', b'0'..=b'9', ..])
 }
 
 struct MistakenConditionFinder {
@@ -80,6 +93,13 @@ impl MistakenConditionFinder {
 impl Visit for MistakenConditionFinder {
     fn visit_for_template_expr(&mut self, node: &ForTemplateExpr) {
         visit_for_template_expr(self, node);
+    }
+
+    /// Outside of a condition, only a quoted reference makes a comparison suspicious.
+    fn visit_binary_op(&mut self, node: &BinaryOp) {
+        let mut operands = [&node.lhs_expr, &node.rhs_expr].into_iter();
+        self.has_found |= operands.any(|operand| operand.as_str().is_some_and(may_spell_reference));
+        visit::visit_binary_op(self, node);
     }
 
     fn visit_conditional(&mut self, node: &Conditional) {

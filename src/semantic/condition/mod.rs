@@ -35,7 +35,7 @@ mod text;
 mod values;
 mod verdict;
 
-pub(crate) use causes::{ConstantCause, has_mistaken_condition};
+pub(crate) use causes::{ConstantCause, has_leading_zero, has_more_than_its_value};
 pub use constant::constant;
 pub(crate) use hcl::{
     LOGICAL_OPERATORS, OPERATORS, exact_span, is_boolean, visit_conditions, visit_observations,

@@ -126,7 +126,8 @@ impl ConditionPart {
     fn unwrap(&self, expr: &Expr, parent: Parent<'_, '_>) -> Option<Fix> {
         let mut part = self.without_wrapper(self.span)?;
         let expression = innermost(self.split().0);
-        let mut is_ambiguous = may_convert_to_string(expr, expression, parent, &self.source);
+        let mut is_ambiguous = may_convert_to_string(expr, expression, parent, &self.source)
+            || self.may_be_second_value(&self.source[span_of(expression).range()]);
 
         // The outer wrapper hides the errors of those in it. If they stayed, the fix would seem to cause them.
         while let Some(inner) = part.first_wrapper() {
@@ -187,13 +188,15 @@ impl ConditionPart {
             format!("{content}{line_break}")
         };
 
-        // In `x == "no" || "false"`, the string is probably a second value of `x`.
-        let is_logical = |token: &Token| matches!(token.kind, TokenKind::AndAnd | TokenKind::OrOr);
-        let may_be_value = content.parse::<bool>().is_ok() && self.tokens.iter().any(is_logical);
+        let safety = if self.may_be_second_value(content) { Safety::Unsafe } else { Safety::Safe };
+        let edits = vec![self.replace_with(&replacement)];
+        Some(Fix { message: "remove the quotes".to_owned(), safety, edits })
+    }
 
-        let edits = [self.replace_with(&replacement)];
-        let title = "remove the quotes";
-        Some(if may_be_value { Fix::risky(title, edits) } else { Fix::safe(title, edits) })
+    /// Checks whether the `content` of a string may be another value of `x`, as in `x == "no" || "false"`.
+    fn may_be_second_value(&self, content: &str) -> bool {
+        let is_logical = |token: &Token| matches!(token.kind, TokenKind::AndAnd | TokenKind::OrOr);
+        content.parse::<bool>().is_ok() && self.tokens.iter().any(is_logical)
     }
 
     /// Replaces `c ? true : false` with `c`, and `c ? false : true` with its negation.

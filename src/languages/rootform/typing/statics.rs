@@ -4,7 +4,7 @@ use super::Report;
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, Fix};
 use crate::messages::invalid_value::{self, not_constant};
-use crate::semantic::condition::has_mistaken_condition;
+use crate::semantic::condition::has_more_than_its_value;
 use crate::semantic::eval::{self, Constant, NotConstant, StaticFault, Value};
 use crate::span::Span;
 use crate::syntax::escape::in_quotes;
@@ -130,14 +130,19 @@ fn not_static(fault: &StaticFault, source: &str, whole: Span, what: Arguments<'_
 }
 
 /// Returns the literal for a template such as `"A ${"big"} net"`, if all of its parts are constant and it has
-/// neither comments nor a condition that looks like a mistake.
+/// neither comments nor the sign of a mistake.
 pub(super) fn constant_template(source: &str) -> Option<String> {
-    if lex(source).iter().any(|token| token.kind.is_comment()) {
+    let template = parse::expression(source)?;
+
+    // `"v${1.10}"` was probably not meant to be `"v1.1"`.
+    let loses_zero = |number: &str| number.contains('.') && number.ends_with('0');
+    let mut numbers = lex(source).into_iter().filter(|token| token.kind == TokenKind::Number);
+    if numbers.any(|number| loses_zero(number.text(source)))
+        || has_more_than_its_value(&template, source)
+    {
         return None;
     }
 
-    let template =
-        parse::expression(source).filter(|template| !has_mistaken_condition(template))?;
     match eval::evaluate(&template, source) {
         Constant::Known(Value::String(value)) => Some(in_quotes(&value)),
         _ => None,

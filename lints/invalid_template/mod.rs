@@ -1,7 +1,11 @@
-//! The declaration of `invalid-template`. The engine reports it with the functions in `messages.rs`.
+//! `invalid-template`: a template that cannot be rendered, or that contains a merge conflict.
+//!
+//! The engine reports template files with the functions in `messages.rs`. The pass adds the conflicts in heredocs.
 
+mod conflicts;
 pub(crate) mod messages;
 
+use crate::languages::interface::DocumentPass;
 use crate::lint::declare_lint;
 
 declare_lint! {
@@ -10,4 +14,5 @@ declare_lint! {
     summary: "template file with a syntax error or a variable that is not set",
     languages: [Terraform, Packer, Terragrunt],
     reported_for: Unit,
+    passes: [DocumentPass(conflicts::check)],
 }

@@ -9,6 +9,7 @@
 //! }
 //! ```
 
+mod generic_names;
 mod keys;
 
 use crate::db::Files;
@@ -20,6 +21,7 @@ use crate::lint::declare_lint;
 use crate::suggest::{SuggestionBudget, are_siblings, did_you_mean, similar_name};
 use crate::syntax::document::Node;
 use foldhash::HashSet;
+use generic_names::suggest_only_resource;
 use keys::{Move, MoveStart, check_keys};
 use std::sync::Arc;
 
@@ -37,7 +39,7 @@ fn check(context: &ModuleContext<'_>) {
         return;
     }
 
-    let mut finder = TypoFinder {
+    let mut finder = TargetFinder {
         module: context.module,
         from_addresses: from_addresses(context.sources()),
         budget: SuggestionBudget::default(),
@@ -58,26 +60,34 @@ fn check(context: &ModuleContext<'_>) {
             continue;
         }
 
-        let Some(AddressTypo { undefined, intended }) = finder.find_typo(&address) else {
+        let Some(undefined) = finder.find_undefined(&address) else { continue };
+        let module = undefined.child_module.as_deref().unwrap_or(context.module);
+        let Some(help) = similar_address(&undefined.symbol, undefined.object, module)
+            .map(|intended| did_you_mean(&intended))
+            .or_else(|| suggest_only_resource(&address, &undefined, context))
+        else {
             continue;
         };
 
-        let message = format!("`{undefined}` is not defined");
+        let message = format!("`{}` is not defined", undefined.symbol);
         let diagnostic = Diagnostic::new(NAME, to.value_span(), message)
             .label("the object is destroyed, and not moved")
-            .help(did_you_mean(&intended));
+            .help(help);
         context.report(block.file, diagnostic);
     }
 }
 
-/// A part of an address that is not defined, and the defined address that was probably meant.
-struct AddressTypo {
-    undefined: String,
-    intended: String,
+/// A part of an address that is not defined.
+struct UndefinedObject {
+    object: AddressedObject,
+    /// Its address in its own module.
+    symbol: String,
+    /// The module that lacks it, unless that is the module with the `moved` block.
+    child_module: Option<Arc<Module>>,
 }
 
-/// The search for typos in the `to` addresses of one module.
-struct TypoFinder<'a> {
+/// The search for undefined objects in the `to` addresses of one module.
+struct TargetFinder<'a> {
     module: &'a Module,
     /// The result of [`from_addresses`] for `module`.
     from_addresses: HashSet<String>,
@@ -85,10 +95,10 @@ struct TypoFinder<'a> {
     files: Files<'a>,
 }
 
-impl TypoFinder<'_> {
+impl TargetFinder<'_> {
     /// Follows an address such as `module.db.aws_db_instance.main` into the called modules. Returns the first object in
-    /// it that is not defined, if that is a typo.
-    fn find_typo(&mut self, to: &ObjectAddress) -> Option<AddressTypo> {
+    /// it that is not defined, unless another block accounts for it.
+    fn find_undefined(&mut self, to: &ObjectAddress) -> Option<UndefinedObject> {
         let mut child_module: Option<Arc<Module>> = None;
 
         for object in to.objects() {
@@ -119,8 +129,7 @@ impl TypoFinder<'_> {
                 return None;
             }
 
-            let intended = similar_address(&symbol, object, module)?;
-            return Some(AddressTypo { undefined: symbol, intended });
+            return Some(UndefinedObject { object, symbol, child_module });
         }
         None
     }

@@ -1,0 +1,35 @@
+//! A merge conflict inside a heredoc. Anywhere else in the code, its markers are a syntax error.
+
+use super::NAME;
+use crate::diagnostic::Diagnostic;
+use crate::source::file_types::Language;
+use crate::syntax::conflict;
+use crate::syntax::document::Document;
+use crate::syntax::token::TokenKind;
+
+/// The start of the line with which Git opens a conflict. A longer row of `<` is decoration.
+const FIRST_MARKER: &str = "<<<<<<< ";
+
+pub(super) fn check(document: Document<'_>, _: &Language, out: &mut Vec<Diagnostic>) {
+    let Document::Native { text, tokens, .. } = document else { return };
+
+    // Fast path: most files have no marker.
+    if memchr::memmem::find(text.as_bytes(), FIRST_MARKER.as_bytes()).is_none() {
+        return;
+    }
+
+    for marker in conflict::find(text) {
+        let position = tokens.partition_point(|token| token.span.end <= marker.start);
+        let is_in_heredoc =
+            tokens.get(position).is_some_and(|token| token.kind == TokenKind::HeredocText);
+        if !is_in_heredoc || !text[marker.range()].starts_with(FIRST_MARKER) {
+            continue;
+        }
+
+        let diagnostic = Diagnostic::new(NAME, marker, "unresolved merge conflict in a heredoc")
+            .label("the markers and both versions become part of the string")
+            .help("keep one of the two versions, and remove the lines with the markers")
+            .quoting_no_secret();
+        out.push(diagnostic.warning());
+    }
+}

@@ -41,6 +41,14 @@ pub(crate) fn does_not_fail(span: Span, address: &str, reason: &str) -> Diagnost
         .warning()
 }
 
+/// Reports the condition of an `assert` block that needs a `reference` which a plan does not know.
+pub(crate) fn assertion_before_apply(span: Span, reference: Span) -> Diagnostic {
+    assertion(span, "its condition is unknown in a plan")
+        .related(reference, "only known after apply")
+        .help("use `command = apply` in this run, or assert on a value that the configuration sets")
+        .quoting_no_secret()
+}
+
 /// Reports the condition of an `assert` block in a test.
 pub(crate) fn assertion(span: Span, reason: &str) -> Diagnostic {
     Diagnostic::new(NAME, span, format!("this assertion cannot pass: {reason}"))

@@ -13,12 +13,14 @@
 
 use super::ScenarioResults;
 use super::expression_walk::ExpressionWalk;
+use super::first_plan::{creates_all_resources, find_late_reference, mark_late_attributes};
 use super::layers::InputLayer;
 use super::mocks::RunMocks;
 use super::planner::{ANSWER_STEPS, Planner};
 use super::test_runs::{TestModules, scenario_of_run};
 use super::value_files::ValueReader;
 use crate::db::Files;
+use crate::diagnostic::Diagnostic;
 use crate::diagnostic::omission::{OmissionKind, UncheckedValues, UndecidedCondition};
 use crate::diagnostic::verdict::Verdict;
 use crate::id::DeclarationId;
@@ -32,8 +34,9 @@ use crate::messages::{failed_validation, invalid_call, invalid_index, missing_in
 use crate::semantic::types::{
     Certainty, InferredValue, Marks, StepBudget, Type, TypeProblem, UnknownCause, convert, infer,
 };
+use crate::span::Span;
 use crate::syntax::document::{Node, ValueTree};
-use crate::syntax::parse::{calls_any, unwrapped};
+use crate::syntax::parse::{calls_any, first_argument, unwrapped};
 use hcl_edit::expr::{BinaryOp, Expression};
 use std::rc::Rc;
 use std::sync::Arc;
@@ -42,8 +45,28 @@ use std::sync::Arc;
 const FAILED_SELECTIONS: [&str; 3] =
     [invalid_index::NAME, missing_instance::NAME, invalid_call::NAME];
 
-/// The verdict on an assertion. A failure says why the assertion cannot pass.
-type AssertionVerdict = Verdict<String, UndecidedCondition>;
+/// The verdict on an assertion.
+type AssertionVerdict = Verdict<AssertionFailure, UndecidedCondition>;
+
+/// The reason why an assertion cannot pass.
+enum AssertionFailure {
+    /// The condition is false or fails, as this sentence says.
+    Unmet(String),
+    /// The condition needs the reference at this span, which the plan does not know.
+    BeforeApply(Span),
+}
+
+impl AssertionFailure {
+    fn diagnose(&self, condition: Node<'_>) -> Diagnostic {
+        let span = condition.value_span();
+        match self {
+            Self::Unmet(reason) => failed_validation::assertion(span, reason),
+            Self::BeforeApply(reference) => {
+                failed_validation::assertion_before_apply(span, *reference)
+            }
+        }
+    }
+}
 
 /// Adds a warning to `results` for each assertion that cannot pass, and an omission for each run with an assertion
 /// that cannot be decided.
@@ -71,8 +94,8 @@ pub(super) fn report_failures(
         for (condition, verdict) in tests.judge_run(run, &runs[..position]) {
             match verdict {
                 Verdict::Passed => {}
-                Verdict::Failed(reason) => {
-                    let diagnostic = failed_validation::assertion(condition.value_span(), &reason);
+                Verdict::Failed(failure) => {
+                    let diagnostic = failure.diagnose(condition);
                     results.findings.push(ValueFinding::new(condition.file, diagnostic.warning()));
                 }
                 Verdict::Undecided(reason) => {
@@ -123,10 +146,10 @@ impl<'a> ModuleTests<'a> {
             }
         };
         let sources = ModuleSources::new(&tested.interface.module, self.files);
-        let planner = self.plan(run, earlier_runs, &tested, &sources);
+        let (planner, is_first_plan) = self.plan(run, earlier_runs, &tested, &sources);
 
         let judge = |condition: Node<'a>| match condition.tree() {
-            Some(tree) => Assertion { tree: &tree, run, planner: &planner }.judge(),
+            Some(tree) => Assertion { tree: &tree, run, planner: &planner, is_first_plan }.judge(),
             None => Verdict::Undecided(UndecidedCondition::UnknownValues),
         };
         conditions.into_iter().map(|condition| (condition, judge(condition))).collect()
@@ -147,14 +170,15 @@ impl<'a> ModuleTests<'a> {
         Ok(self.files.get(&directory))
     }
 
-    /// Evaluates the `tested` module with the inputs and the mocks of a run.
+    /// Evaluates the `tested` module with the inputs and the mocks of a run. Also returns whether the run only plans
+    /// to create its resources.
     fn plan<'t>(
         &self,
         run: TestRun<'a>,
         earlier_runs: &[TestRun<'a>],
         tested: &'t Typing,
         sources: &'t ModuleSources<'t>,
-    ) -> Planner<'t>
+    ) -> (Planner<'t>, bool)
     where
         'a: 't,
     {
@@ -164,12 +188,19 @@ impl<'a> ModuleTests<'a> {
         let mut planner = Planner::for_answer(&targets, tested, sources, files);
         planner.values.budget = Rc::clone(&self.budget);
         planner.output_budget = Rc::clone(&self.budget);
-        RunMocks::for_run(run, earlier_runs).apply_to(&mut planner, typing);
+
+        let mocks = RunMocks::for_run(run, earlier_runs);
+        mocks.apply_to(&mut planner, typing);
+        let is_first_plan =
+            run.is_plan() && mocks.leaves_all_to_providers() && creates_all_resources(&planner);
+        if is_first_plan {
+            mark_late_attributes(&mut planner);
+        }
 
         let modules = TestModules { owner: typing, tested };
         planner.run(&scenario_of_run(run, modules, &self.automatic_files, &self.budget, files));
         define_test_symbols(&mut planner, run, typing);
-        planner
+        (planner, is_first_plan)
     }
 }
 
@@ -210,6 +241,8 @@ struct Assertion<'a> {
     tree: &'a ValueTree<'a>,
     run: TestRun<'a>,
     planner: &'a Planner<'a>,
+    /// Whether the run only plans resources that do not exist yet.
+    is_first_plan: bool,
 }
 
 impl Assertion<'_> {
@@ -222,22 +255,43 @@ impl Assertion<'_> {
 
         let InferredValue { value: result, problems, .. } = self.evaluate(condition);
         if let Some(failure) = problems.iter().find(|problem| is_failed_selection(problem)) {
-            return Verdict::Failed(failure.diagnostic.message.clone());
+            return unmet(&failure.diagnostic.message);
         }
 
         let is_true = match convert(&result, &Type::BOOL) {
             Ok(converted) => converted.as_bool(),
             Err(_) if result.is_present() => {
-                return Verdict::Failed("its condition is not a boolean".to_owned());
+                return unmet("its condition is not a boolean");
             }
             Err(_) => None,
         };
         match (is_true, unwrapped(condition).as_binary_op()) {
             (Some(true), _) => Verdict::Passed,
             (Some(false), Some(comparison)) => self.judge_false_comparison(comparison),
-            (Some(false), None) => Verdict::Failed("its condition is false".to_owned()),
-            (None, _) => Verdict::Undecided(self.why_unknown(&result)),
+            (Some(false), None) => unmet("its condition is false"),
+            (None, _) => self.judge_unknown(&result),
         }
+    }
+
+    /// An unknown `result` fails if Terraform does not know it either.
+    fn judge_unknown(&self, result: &Type) -> AssertionVerdict {
+        let reason = self.why_unknown(result);
+
+        // `can(…)` is unknown as long as its argument is.
+        let is_late = || match first_argument(unwrapped(self.tree.expression()), "can") {
+            Some(argument) => self.evaluate(argument).value.marks().has(Marks::LATE),
+            None => result.marks().has(Marks::LATE),
+        };
+
+        if self.is_first_plan
+            && reason == UndecidedCondition::AfterApply
+            && is_late()
+            && let Some(reference) =
+                find_late_reference(self.tree, |part| self.evaluate(part).value)
+        {
+            return Verdict::Failed(AssertionFailure::BeforeApply(reference));
+        }
+        Verdict::Undecided(reason)
     }
 
     fn why_unknown(&self, result: &Type) -> UndecidedCondition {
@@ -272,7 +326,7 @@ impl Assertion<'_> {
             |value: &Type| if differ_only_in_type { value.to_string() } else { value.written() };
 
         let operator = comparison.operator.as_str();
-        Verdict::Failed(format!("`{:.80} {operator} {:.80}` is false", show(&left), show(&right)))
+        unmet(&format!("`{:.80} {operator} {:.80}` is false", show(&left), show(&right)))
     }
 
     fn evaluate(&self, expression: &Expression) -> InferredValue {
@@ -296,6 +350,10 @@ impl Assertion<'_> {
         let mut variables = self.run.top_level.blocks("variable", 1);
         variables.any(|variable| variable.attribute("sensitive").is_some())
     }
+}
+
+fn unmet(reason: &str) -> AssertionVerdict {
+    Verdict::Failed(AssertionFailure::Unmet(reason.to_owned()))
 }
 
 /// Checks whether an expression calls `file`, `fileexists` or a similar function.

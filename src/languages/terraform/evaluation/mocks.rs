@@ -56,6 +56,15 @@ impl<'a> RunMocks<'a> {
         Self { items, has_unclear_defaults, has_state }
     }
 
+    /// Checks whether only the real providers give the resources their values, and no state does.
+    pub(super) fn leaves_all_to_providers(&self) -> bool {
+        const VALUE_SOURCES: [&str; 4] =
+            ["mock_provider", "override_resource", "override_module", "backend"];
+
+        let is_value_source = |item: &Node<'_>| VALUE_SOURCES.iter().any(|name| item.is(name));
+        !self.has_state && !self.items.iter().any(is_value_source)
+    }
+
     /// Gives the mocked values to a planner, and makes a declaration unknown if its code no longer decides its value.
     /// The test file belongs to the module `owner`.
     pub(super) fn apply_to(&self, planner: &mut Planner<'_>, owner: &Typing) {

@@ -36,6 +36,7 @@ mod distinct;
 mod explanations;
 mod expression_file;
 mod expression_walk;
+mod first_plan;
 mod focus;
 mod imports;
 mod instances;

@@ -13,6 +13,7 @@
 
 mod arns;
 mod conditions;
+mod encoding;
 mod keys;
 
 use crate::diagnostic::Diagnostic;
@@ -31,7 +32,7 @@ declare_lint! {
     group: Suspicious,
     summary: "IAM policy that AWS rejects",
     languages: [Terraform],
-    passes: [ModulePass(check)],
+    passes: [ModulePass(check), ModulePass(encoding::check)],
 }
 
 const POLICY_KEYS: [&str; 3] = ["Version", "Id", "Statement"];

@@ -1,7 +1,7 @@
 //! `missing-attribute`: a block without a required attribute.
 //!
-//! The engine reports the attributes that a schema requires, with the functions in `messages.rs`. The pass adds the
-//! attributes that only the migrations of a provider know about:
+//! The engine reports the attributes that a schema requires, with the functions in `messages.rs`. The passes add the
+//! `host` of a connection, and the attributes that only the migrations of a provider know about:
 //!
 //! ```hcl
 //! data "aws_ami" "ubuntu" {
@@ -9,6 +9,7 @@
 //! }
 //! ```
 
+mod connections;
 pub(crate) mod messages;
 
 use crate::diagnostic::Diagnostic;
@@ -24,7 +25,7 @@ declare_lint! {
     codes: ["MISSING_ATTRIBUTE"],
     fix: Unsafe,
     reported_for: File,
-    passes: [ModulePass(check_new_demands)],
+    passes: [ModulePass(check_new_demands), ModulePass(connections::check)],
 }
 
 /// Reports the arguments that a new version of a provider needs in some cases, although its schema does not say so.

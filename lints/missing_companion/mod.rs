@@ -1,7 +1,12 @@
-//! The declaration of `missing-companion`. The engine reports it with the functions in `messages.rs`.
+//! `missing-companion`: an attribute that is set without another one that it requires.
+//!
+//! The engine reports the pairs in schemas, with the functions in `messages.rs`. The pass adds the keys and the
+//! `attribute` blocks of an `aws_dynamodb_table`.
 
 pub(crate) mod messages;
+mod table_keys;
 
+use crate::languages::terraform::pass::ModulePass;
 use crate::lint::declare_lint;
 
 declare_lint! {
@@ -10,4 +15,5 @@ declare_lint! {
     summary: "attribute that is set without another one that it requires",
     languages: [Terraform, Bake, WithSchema],
     reported_for: File,
+    passes: [ModulePass(table_keys::check)],
 }

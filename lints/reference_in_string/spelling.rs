@@ -33,6 +33,12 @@ pub(super) fn spelled_symbol<'m>(module: &'m Module, text: &str) -> Option<&'m D
     module.referenced(address)
 }
 
+/// Returns the attribute that a text such as `self.public_ip` would select if it were not in quotes.
+pub(super) fn spelled_attribute_of_self(text: &str) -> Option<&str> {
+    let steps = text.strip_prefix("self.")?.split('.');
+    steps.map(name_of_step).collect::<Option<Vec<&str>>>()?.first().copied()
+}
+
 /// Returns the addresses of the declarations that any quoted string in a module spells.
 pub(crate) fn spelled_addresses<'a>(context: &ModuleContext<'a>) -> HashSet<&'a str> {
     let module = context.module;

@@ -1,7 +1,7 @@
 //! Strings in a Terraform module that spell a reference to one of its declarations.
 
 use super::NAME;
-use super::spelling::{BracedName, names_in_braces, spelled_symbol};
+use super::spelling::{BracedName, names_in_braces, spelled_attribute_of_self, spelled_symbol};
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, Fix};
 use crate::languages::terraform::model::{Declaration, Module};
@@ -61,7 +61,11 @@ fn may_spell_reference(module: &Module, text: &str, tokens: &[Token]) -> bool {
     {
         return true;
     }
-    tokens.iter().any(|token| token.kind == TokenKind::QuotedText && is_symbol(token.text(text)))
+
+    let strings = tokens.iter().filter(|token| token.kind == TokenKind::QuotedText);
+    strings
+        .map(|token| token.text(text))
+        .any(|string| string.starts_with("self.") || is_symbol(string))
 }
 
 /// Checks a block or an attribute of the declaration `owner`, and all items inside of it.
@@ -106,18 +110,38 @@ impl StringChecker<'_> {
     /// Reports the string at `span` if its whole text is a reference, as in `"var.zone"`.
     fn check_quotes(&self, span: Span) {
         let text = self.attribute.text(span).trim_matches('"');
-        let Some(target) = spelled_symbol(self.context.module, text) else { return };
+        let noun = match spelled_symbol(self.context.module, text) {
+            // Without the quotes, the declaration would refer to itself.
+            Some(target) if target.id == self.owner.id => return,
+            Some(target) => target.symbol.kind.noun(),
+            None if self.spells_own_attribute(text) => "attribute",
+            None => return,
+        };
 
-        // Without the quotes, the declaration would refer to itself.
-        if target.id == self.owner.id {
-            return;
-        }
-
-        let noun = target.symbol.kind.noun();
         let diagnostic = Diagnostic::new(NAME, span, format!("`{text}` is in quotes"))
             .label(format!("this is text, and not the value of the {noun}"))
             .fix(Fix::unquote(span, text));
         self.context.report(self.attribute.file, diagnostic);
+    }
+
+    /// Checks for a text such as `self.public_ip` in a provisioner or a connection, where `self` is the resource.
+    fn spells_own_attribute(&self, text: &str) -> bool {
+        let Some(name) = spelled_attribute_of_self(text) else { return false };
+
+        let contains_text = |item: &Node<'_>| {
+            item.file == self.attribute.file && item.extent().covers(self.attribute.extent())
+        };
+        let items = self.context.sources().items(self.owner);
+        let has_self = items.into_iter().find(contains_text).is_some_and(|item| {
+            item.is_block() && (item.is("provisioner") || item.is("connection"))
+        });
+
+        // `self.sh` is a file and `self.example.com` is a host. Without a schema, only a `_` rules these out.
+        let is_attribute = match self.context.schema(self.owner) {
+            Some(schema) => schema.get(name).is_some(),
+            None => name == "id" || name.contains('_'),
+        };
+        self.owner.resource().is_some() && has_self && is_attribute
     }
 
     /// Reports the references in braces in the literal text at `span`, as in `"{var.zone}-a"`.

@@ -1,7 +1,13 @@
-//! The declaration of `too-few-blocks`. The engine reports it with the functions in `messages.rs`.
+//! `too-few-blocks`: a body without the blocks that it requires.
+//!
+//! The engine reports the blocks that a schema requires, with the functions in `messages.rs`. The passes add the blocks
+//! that Terraform only requires in some circumstances.
 
+mod connections;
+mod features;
 pub(crate) mod messages;
 
+use crate::languages::terraform::pass::ModulePass;
 use crate::lint::declare_lint;
 
 declare_lint! {
@@ -10,4 +16,5 @@ declare_lint! {
     summary: "body with fewer blocks of a type than the schema requires",
     languages: [Terraform, Nomad, Packer, WithSchema],
     reported_for: File,
+    passes: [ModulePass(connections::check), ModulePass(features::check)],
 }

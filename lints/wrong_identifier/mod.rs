@@ -8,6 +8,7 @@
 
 mod changed;
 mod changed_report;
+mod group_names;
 mod identifiers;
 mod references;
 
@@ -35,6 +36,7 @@ declare_lint! {
 
 fn check(context: &ModuleContext<'_>) {
     changed::check(context);
+    group_names::check(context);
 
     for declaration in &context.module.declarations {
         if declaration.resource().is_none() {

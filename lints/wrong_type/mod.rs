@@ -1,5 +1,9 @@
-//! The declaration of `wrong-type`. The engine reports it with the functions in `messages.rs`.
+//! `wrong-type`: a value that does not have the expected type.
+//!
+//! The engine reports it with the functions in `messages.rs`. A pass adds the types inside `container_definitions`.
 
+mod container_fields;
+mod containers;
 pub(crate) mod messages;
 
 use crate::languages::terraform::pass::ModulePass;
@@ -13,5 +17,5 @@ declare_lint! {
     languages: [Terraform, Nomad, Packer, Bake, Terragrunt, WithSchema],
     fix: Unsafe,
     reported_for: File,
-    passes: [ModulePass(migration::offer_fixes)],
+    passes: [ModulePass(migration::offer_fixes), ModulePass(containers::check)],
 }

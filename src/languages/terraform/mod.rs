@@ -3,6 +3,7 @@
 //! The files of a directory are read into one model of their module. The grammar, the types, the
 //! providers, all other checks, the lints and the editor read that model.
 
+pub(crate) mod abbreviation;
 pub(crate) mod address;
 pub(crate) mod analyzer;
 mod assignments;
@@ -12,6 +13,7 @@ pub(crate) mod copies;
 pub(crate) mod deployment;
 pub(crate) mod edges;
 pub(crate) mod editor;
+pub(crate) mod encoded_json;
 pub(crate) mod environments;
 pub(crate) mod evaluation;
 pub(crate) mod example_calls;
@@ -28,6 +30,7 @@ pub(crate) mod pass;
 pub(crate) mod policies;
 pub(crate) mod provider_functions;
 pub(crate) mod providers;
+pub(crate) mod provisioners;
 pub(crate) mod purpose;
 pub(crate) mod reporter;
 pub(crate) mod scripts;

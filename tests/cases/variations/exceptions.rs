@@ -3,11 +3,17 @@
 use super::rewrite::{FROM_LOCAL, FROM_VALUES, IGNORED_VALUES};
 
 /// The kind of a variation, a lint, and the start of the names of the cases.
-const EXCEPTIONS: [(&str, &str, &str); 9] = [
+const EXCEPTIONS: [(&str, &str, &str); 13] = [
     // These lints are about how a literal is written for one argument. Elsewhere it is an ordinary value.
     (FROM_LOCAL, "lost-leading-zero", ""),
     (FROM_VALUES, "lost-leading-zero", ""),
     (FROM_VALUES, "reference-in-string", ""),
+    // An `iterator` is not a value, and a local value has no `self`.
+    (FROM_LOCAL, "invalid-address", "providers/everyday - AWS - An iterator"),
+    (FROM_VALUES, "invalid-address", "providers/everyday - AWS - An iterator"),
+    (FROM_LOCAL, "reference-in-string", "terraform/provisioners"),
+    // Provisioners only run in an apply, so scenarios do not evaluate them.
+    (FROM_VALUES, "wrong-type", "terraform/provisioners"),
     // A value from a file only counts for the instances that a plan certainly has, and these blocks have a `count`.
     (FROM_VALUES, "duplicate-resource", "cloud/conflicts"),
     (FROM_VALUES, "failed-validation", "terraform/module_calls"),

@@ -111,6 +111,13 @@ pub(crate) fn is_backend_setting(name: &str) -> bool {
     NAMES.contains(name)
 }
 
+/// Checks whether a `connection` block has an argument with this name.
+pub(crate) fn is_connection_setting(name: &str) -> bool {
+    let Some((schema, resource)) = MODULE.block_body("resource") else { return false };
+    let connection = schema.body(resource).block("connection");
+    connection.is_some_and(|block| schema.body(block.body).attribute(name).is_some())
+}
+
 /// The checks of one body that its schema cannot express.
 struct GrammarRules<'a, 't> {
     document: Document<'t>,

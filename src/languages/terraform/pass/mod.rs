@@ -20,7 +20,7 @@ use super::model::{Declaration, Module, ModuleReferences, ModuleSources, SymbolK
 use super::origins::{ValueOrigin, origins};
 use super::policies::ModulePolicies;
 use super::reporter::ModuleReporter;
-use super::typing::{ModuleInterface, Typing};
+use super::typing::{ModuleInterface, Typing, legacy};
 use crate::db::Files;
 use crate::diagnostic::full::{FullDiagnostic, UnitDiagnostic};
 use crate::diagnostic::omission::Omissions;
@@ -265,6 +265,16 @@ impl<'a> ModuleContext<'a> {
     /// Returns what the repository shows about the tool that runs the module, and about its version.
     pub(crate) fn toolchain(&self) -> &Toolchain<'_> {
         &self.queries.analysis().toolchain
+    }
+
+    /// Checks whether the module is written for Terraform before 1.0. Searches the repository.
+    pub(crate) fn is_legacy(&self) -> bool {
+        legacy::is_legacy(self.module, &self.typing().findings, self.files())
+    }
+
+    /// Checks whether the module asks for Terraform before 0.12.
+    pub(crate) fn is_before_0_12(&self) -> bool {
+        legacy::is_untyped(self.module, self.files())
     }
 
     /// Registers `fixer`, which is called once all diagnostics of the lint are known, including any that the

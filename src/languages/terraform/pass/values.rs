@@ -5,6 +5,7 @@ use crate::id::{FileId, ScenarioId};
 use crate::languages::terraform::evaluation::{DeclarationValues, ScenarioValues};
 use crate::languages::terraform::model::Declaration;
 use crate::languages::terraform::typing::Typing;
+use crate::semantic::eval::Number;
 use crate::semantic::types::{Marks, Type, infer_constant};
 use crate::span::Span;
 use crate::syntax::document::Node;
@@ -53,6 +54,12 @@ impl ScenarioInstance<'_> {
             .value_at(attribute.file, attribute.value_span())
             .unwrap_or_else(|| infer_constant(attribute).value);
         self.wrap_value(attribute, value)
+    }
+
+    /// Like [`Self::value_of`], with the value for each element of the `dynamic` blocks around the attribute.
+    pub(crate) fn all_values_of(&self, attribute: Node<'_>) -> Vec<InstanceValue> {
+        let values = self.values_in_scenario(attribute);
+        if values.is_empty() { vec![self.value_of(attribute)] } else { values }
     }
 
     /// Returns the value of any expression in the declaration, if it was inferred.
@@ -111,6 +118,16 @@ impl<'a> ModuleContext<'a> {
     /// Checks whether a declaration certainly has an instance in a scenario.
     pub(crate) fn exists_in(&self, declaration: &'a Declaration, scenario: ScenarioId) -> bool {
         self.instances_in(declaration, scenario).next().is_some()
+    }
+
+    /// Checks whether a declaration has no instance for any inputs, as with `count = 0`.
+    pub(crate) fn is_disabled(&self, declaration: &Declaration) -> bool {
+        let value_of = |name| Some(self.value_of(self.argument(declaration, name)?));
+        let enabled = self.lifecycle(declaration, "enabled").map(|enabled| self.value_of(enabled));
+
+        value_of("count").is_some_and(|count| count.as_number().is_some_and(Number::is_zero))
+            || value_of("for_each").is_some_and(|elements| elements.length() == Some(0))
+            || enabled.is_some_and(|enabled| enabled.as_bool() == Some(false))
     }
 
     /// Returns the only instance of a declaration in a scenario. If it has none or several there, the result has

@@ -47,9 +47,9 @@ static POLICY_ARGUMENTS: [PolicyArgument; 17] = [
 ];
 
 /// An argument whose value is a policy, such as `assume_role_policy` of an `aws_iam_role`.
-pub(super) struct PolicyArgument {
+pub(crate) struct PolicyArgument {
     resource_type: &'static str,
-    pub(super) name: &'static str,
+    pub(crate) name: &'static str,
     pub(super) kind: PolicyKind,
     pub(super) limit: Option<SizeLimit>,
 }
@@ -65,7 +65,7 @@ const fn argument(
 
 impl PolicyArgument {
     /// Returns the argument that takes a policy in a type of resource, if there is one.
-    pub(super) fn of(resource_type: &str) -> Option<&'static Self> {
+    pub(crate) fn of(resource_type: &str) -> Option<&'static Self> {
         let index =
             POLICY_ARGUMENTS.binary_search_by_key(&resource_type, |row| row.resource_type).ok()?;
         Some(&POLICY_ARGUMENTS[index])

@@ -4,6 +4,7 @@
 
 use super::FIELD;
 use super::part::{ANY, PolicyEntry, PolicyPart, PolicyPlace, PolicyValue};
+use crate::languages::terraform::encoded_json::fill_gaps;
 use crate::semantic::types::known_parts;
 use crate::span::Span;
 use serde_json::Value as Json;
@@ -58,29 +59,11 @@ impl PolicyPart {
     }
 }
 
-/// Rewrites the gaps in `text` so that it can be parsed as JSON, which does not allow control characters.
-///
-/// A gap in a string becomes an escape sequence. Any other gap, as in `"Resource": ${local.arns}`, becomes a
-/// string that consists only of [`ANY`].
+/// Rewrites the gaps in `text` so that it can be parsed as JSON. A gap outside a string becomes a string that consists
+/// only of [`ANY`].
 fn escape_gaps(text: &str) -> String {
-    let mut json = String::with_capacity(text.len());
-    let mut is_in_string = false;
-    let mut is_escaped = false;
-
-    for character in text.chars() {
-        match character {
-            ANY if is_in_string => json.push_str("\\u0000"),
-            FIELD if is_in_string => json.push_str("\\u0003"),
-            ANY | FIELD => json.push_str("\"\\u0000\""),
-            _ => json.push(character),
-        }
-
-        if character == '"' && !is_escaped {
-            is_in_string = !is_in_string;
-        }
-        is_escaped = character == '\\' && !is_escaped;
-    }
-    json
+    let escape = |gap| if gap == FIELD { "\\u0003" } else { "\\u0000" };
+    fill_gaps(text, escape, "\"\\u0000\"")
 }
 
 /// Returns the span of the JSON string with the value `text` in `hcl_source`, if it occurs exactly once.

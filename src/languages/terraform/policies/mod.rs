@@ -14,6 +14,7 @@ mod statement_blocks;
 
 pub(crate) use crate::semantic::types::partial::FIELD_GAP as FIELD;
 pub(crate) use actions::{ActionScope, IamService};
+pub(crate) use arguments::PolicyArgument;
 pub(crate) use part::{ANY, PolicyPart, PolicyPlace, PolicyValue};
 
 use super::model::{Declaration, SymbolKind};
@@ -22,7 +23,6 @@ use crate::id::FileId;
 use crate::semantic::types::known_parts;
 use crate::span::Span;
 use crate::syntax::document::Node;
-use arguments::PolicyArgument;
 use reader::{POLICY_DOCUMENT, PolicyReader, defining_declaration};
 
 /// What a policy is attached to, which decides what its statements need.

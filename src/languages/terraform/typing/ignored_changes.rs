@@ -8,9 +8,9 @@
 
 use super::evaluator::BlockEvaluator;
 use crate::diagnostic::Severity;
-use crate::diagnostic::full::FullDiagnostic;
+use crate::diagnostic::omission::OmissionKind;
 use crate::languages::terraform::model::Declaration;
-use crate::languages::terraform::providers::BoundMember;
+use crate::languages::terraform::providers::{BoundMember, PathOutcome};
 use crate::messages::invalid_address;
 use crate::semantic::types::{
     InferenceScope, ResolvedSymbol, StepAccess, TraversalStep, Type, TypeProblem, ValueReference,
@@ -39,7 +39,7 @@ pub(super) fn check_ignored_changes(evaluator: &mut BlockEvaluator<'_>, list: No
     let Some(declaration) = evaluator.owner else { return };
     let Some(resource) = resource else { return };
 
-    let mut scope = ResourceScope { declaration, resource, diagnostics: Vec::new() };
+    let mut scope = ResourceScope { declaration, resource, outcomes: Vec::new() };
     for path in paths {
         // A plain attribute name is valid, and needs no parsing.
         if resource.member.get(unquoted(path.span())).is_some() {
@@ -48,13 +48,18 @@ pub(super) fn check_ignored_changes(evaluator: &mut BlockEvaluator<'_>, list: No
 
         let Some(tree) = list.document().unquoted_tree(path) else { continue };
         if tree.expression().is_variable() || tree.expression().is_traversal() {
-            // The type does not matter. Resolving the path collects its mistakes in the scope.
+            // The type does not matter. Resolving the path collects its outcome in the scope.
             infer_tree(&mut scope, &tree);
         }
     }
 
-    for diagnostic in scope.diagnostics {
-        evaluator.report_mistake(diagnostic);
+    for mut outcome in scope.outcomes {
+        for (path, reason) in outcome.unchecked.drain(..) {
+            evaluator.omissions().add(OmissionKind::Arguments, reason, [path]);
+        }
+        if let Some(diagnostic) = outcome.into_mistake() {
+            evaluator.report_mistake(diagnostic);
+        }
     }
 }
 
@@ -62,7 +67,7 @@ pub(super) fn check_ignored_changes(evaluator: &mut BlockEvaluator<'_>, list: No
 struct ResourceScope<'a> {
     declaration: &'a Declaration,
     resource: BoundMember<'a>,
-    diagnostics: Vec<FullDiagnostic>,
+    outcomes: Vec<PathOutcome>,
 }
 
 impl InferenceScope for ResourceScope<'_> {
@@ -77,8 +82,7 @@ impl InferenceScope for ResourceScope<'_> {
         let steps = [&[first_step], reference.steps].concat();
 
         let BoundMember { schema_fit, member } = self.resource;
-        let outcome = schema_fit.follow_path(self.declaration, member, None, None, &steps);
-        self.diagnostics.extend(outcome.into_mistake());
+        self.outcomes.push(schema_fit.follow_path(self.declaration, member, None, None, &steps));
         ResolvedSymbol::new(Type::UNKNOWN, reference.steps.len())
     }
 }

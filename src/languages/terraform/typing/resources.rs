@@ -1,6 +1,6 @@
 //! Checks `resource`, `data` and `ephemeral` blocks, with their `lifecycle` blocks and provisioners.
 
-use super::bodies::{add_dependencies, check_conditions, check_item, check_items_except};
+use super::bodies::{add_dependencies, check_conditions, check_item, check_provisioners};
 use super::body_rules::check_body_rules;
 use super::context::{BlockSection, Occasions};
 use super::cycles::ReferringPart;
@@ -11,6 +11,7 @@ use super::remote_state::check_remote_state;
 use super::repetition::check_repetition;
 use super::template_source::check_template_source;
 use crate::languages::terraform::model::Declaration;
+use crate::languages::terraform::provisioners::ProvisionedResource;
 use crate::semantic::types::Type;
 use crate::syntax::document::Node;
 
@@ -22,32 +23,16 @@ pub(super) fn check_resource(evaluator: &mut BlockEvaluator<'_>, resource: &Decl
     check_template_source(evaluator, items);
     check_remote_state(evaluator, items);
 
-    let mut connection = None;
-    let mut connection_section = BlockSection::AfterApply;
     for &item in items {
         match &*item.name() {
-            "count" | "for_each" | "provider" | "lifecycle" => {}
+            "count" | "for_each" | "provider" | "lifecycle" | "provisioner" => {}
+            "connection" if item.is_block() => {}
             "depends_on" => add_dependencies(evaluator, item),
-            "provisioner" => {
-                for provisioner in item.blocks(1) {
-                    let section = section_of_provisioner(provisioner);
-                    check_provisioner_or_connection(evaluator, provisioner, section);
-
-                    // All provisioners use the connection of the resource, so the rules for `when = destroy`
-                    // also apply to the connection.
-                    if section == BlockSection::BeforeDestroy {
-                        connection_section = section;
-                    }
-                }
-            }
-            "connection" if item.is_block() => connection = Some(item),
             _ => check_item(evaluator, item),
         }
     }
 
-    if let Some(connection) = connection {
-        check_provisioner_or_connection(evaluator, connection, connection_section);
-    }
+    check_provisioners(evaluator, &ProvisionedResource::new(resource, items));
     check_body_rules(evaluator, resource, items);
 }
 
@@ -72,24 +57,4 @@ pub(super) fn check_lifecycle(evaluator: &mut BlockEvaluator<'_>, items: &[Node<
             _ => {}
         }
     }
-}
-
-/// Returns the section of a provisioner, which depends on whether it has `when = destroy`.
-fn section_of_provisioner(provisioner: Node<'_>) -> BlockSection {
-    match provisioner.attribute("when") {
-        Some(when) if when.word() == "destroy" => BlockSection::BeforeDestroy,
-        _ => BlockSection::AfterApply,
-    }
-}
-
-/// Checks a `provisioner` or a `connection` block.
-fn check_provisioner_or_connection(
-    evaluator: &mut BlockEvaluator<'_>,
-    block: Node<'_>,
-    section: BlockSection,
-) {
-    evaluator.in_section(section, |evaluator| {
-        evaluator.context.limit(Occasions::InSomePlans);
-        check_items_except(evaluator, block.items().iter(), &["when", "on_failure"]);
-    });
 }

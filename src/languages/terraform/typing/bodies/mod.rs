@@ -3,6 +3,7 @@
 mod imports;
 mod other_blocks;
 mod outputs;
+mod provisioners;
 
 use super::context::{BlockIterator, BlockSection, Occasions};
 use super::evaluator::BlockEvaluator;
@@ -11,6 +12,7 @@ use super::repetition::check_iteration;
 use super::unknown_arguments::check_unknown_argument;
 use super::walk::WalkEvent;
 use crate::languages::terraform::model::Declaration;
+use crate::messages::invalid_address;
 use crate::messages::invalid_reference::terraform as invalid_reference;
 use crate::semantic::types::{Type, infer};
 use crate::syntax::document::{DynamicNode, Node};
@@ -19,6 +21,7 @@ use std::rc::Rc;
 pub(crate) use imports::ImportedInstance;
 pub(super) use other_blocks::check_other_blocks;
 pub(crate) use outputs::{OutputValue, check_output, infer_output_value};
+pub(super) use provisioners::check_provisioners;
 
 /// Maximum depth of nested blocks that are checked.
 pub(crate) const MAX_DEPTH: usize = 32;
@@ -86,6 +89,8 @@ pub(super) fn check_items_except<'m>(
 
 /// Checks a `dynamic` block, with its iterator in scope.
 fn check_dynamic(evaluator: &mut BlockEvaluator<'_>, dynamic: &DynamicNode<'_>) {
+    check_iterator_name(evaluator, dynamic);
+
     evaluator.with_saved_context(|evaluator| {
         let element = match dynamic.for_each() {
             Some(for_each) => {
@@ -104,6 +109,21 @@ fn check_dynamic(evaluator: &mut BlockEvaluator<'_>, dynamic: &DynamicNode<'_>) 
         evaluator.context.iterators.push(iterator);
         check_items_except(evaluator, dynamic.block.items().iter(), &["for_each", "iterator"]);
     });
+}
+
+/// Reports `iterator = "port"`. In JSON, the name has to be a string.
+fn check_iterator_name(evaluator: &mut BlockEvaluator<'_>, dynamic: &DynamicNode<'_>) {
+    let Some(iterator) = dynamic.block.attribute("iterator") else { return };
+    let Some(string) = iterator.literal().filter(|_| !iterator.is_json()) else { return };
+
+    let diagnostic = if hcl_edit::Ident::try_new(&*string.text).is_ok() {
+        invalid_address::quoted(&string)
+    } else {
+        invalid_address::expected(string.span, "a name for `iterator`")
+            .help("write one word without quotes, as in `iterator = item`")
+    };
+    evaluator.enter_file(iterator.file);
+    evaluator.report_mistake(diagnostic);
 }
 
 /// Records the dependencies in a list of addresses, as in `depends_on = [aws_vpc.main, "module.db"]`.

@@ -1,0 +1,49 @@
+//! A policy that is encoded twice, so that it is a JSON string instead of an object.
+//!
+//! ```hcl
+//! policy = jsonencode(file("policy.json"))
+//! ```
+
+use super::NAME;
+use crate::diagnostic::Diagnostic;
+use crate::languages::terraform::encoded_json::EncodedJson;
+use crate::languages::terraform::model::SymbolKind;
+use crate::languages::terraform::pass::ModuleContext;
+use crate::languages::terraform::policies::PolicyArgument;
+use crate::semantic::types::{Type, TypeShape, is_gap};
+
+pub(super) fn check(context: &ModuleContext<'_>) {
+    let module = context.module;
+
+    for resource in module.symbols(SymbolKind::Resource) {
+        let Some(policy) = resource.symbol.type_name().and_then(PolicyArgument::of) else {
+            continue;
+        };
+        let Some(argument) = context.argument(resource, policy.name) else { continue };
+        if !module.is_reliable(resource) {
+            continue;
+        }
+
+        for instance in context.instances(resource) {
+            let Some(json) = EncodedJson::of(argument, instance, context) else { continue };
+            if !may_be_json_object(&json.decoded) {
+                continue;
+            }
+
+            let span = json.attribute.value_span();
+            let diagnostic = Diagnostic::new(NAME, span, "the policy is encoded twice")
+                .label("this gives a JSON string instead of an object")
+                .help(json.help_for_double_encoding())
+                .quoting_no_secret();
+            context.report_in_instance(instance.id, json.attribute.file, diagnostic);
+        }
+    }
+}
+
+/// Checks for a string that might be the JSON of an object.
+fn may_be_json_object(value: &Type) -> bool {
+    let may_start_object = |text: &str| text.trim_start().starts_with(|c| c == '{' || is_gap(c));
+    matches!(value.shape(), TypeShape::String(_))
+        && !value.is_null()
+        && value.text().is_none_or(may_start_object)
+}

@@ -19,12 +19,12 @@ pub(crate) enum DiagnosticPrecedence {
     /// There is no other diagnostic about the mistake.
     #[default]
     Only,
-    /// It is shown in place of the diagnostic at this location, unless that diagnostic is suppressed or is in
+    /// It is shown in place of the diagnostics at these locations, unless each of them is suppressed or is in
     /// the baseline.
-    Supersedes(Location),
+    Supersedes(Vec<Location>),
     /// It is not shown, but the suppressions and the baseline entries for its place count as used.
     Superseded {
-        /// The places of the better diagnostics that are in variable files. If one of these files is not in the
+        /// The places of the better diagnostics that are in other files. If one of these files is not in the
         /// run, this diagnostic is shown after all.
         by: Vec<(PathBuf, Span)>,
     },
@@ -52,8 +52,17 @@ impl FullDiagnostic {
     /// Makes it supersede the diagnostic at `place`, and adds that place as a related place.
     #[must_use]
     pub(crate) fn superseding(mut self, place: Location, label: &str) -> Self {
-        self.precedence = DiagnosticPrecedence::Supersedes(place.clone());
+        self.precedence = DiagnosticPrecedence::Supersedes(vec![place.clone()]);
         self.map(|text| text.related_at(place, label))
+    }
+
+    /// Adds the places that `repeat` supersedes, which is another diagnostic about the same mistake.
+    pub(crate) fn add_superseded_places(&mut self, repeat: &Self) {
+        let DiagnosticPrecedence::Supersedes(further_places) = &repeat.precedence else { return };
+        match &mut self.precedence {
+            DiagnosticPrecedence::Supersedes(places) => places.extend_from_slice(further_places),
+            precedence => precedence.clone_from(&repeat.precedence),
+        }
     }
 
     /// Adds the diagnostics that supersede `repeat`, which is another diagnostic about the same mistake.

@@ -59,6 +59,18 @@ pub(crate) enum UncheckedValues {
     #[error("a path depends on the environment, or on the directory in which Terragrunt starts")]
     GuessedPath,
 
+    // The dependencies of a Terragrunt unit.
+    #[error("the `config_path` of a dependency is not a known unit, so its outputs are unknown")]
+    UnknownDependency,
+    #[error("`enabled` may turn a dependency off, so its outputs are unknown")]
+    DisabledDependency,
+    #[error("an `include` with an unknown file or `merge_strategy` may change a dependency")]
+    UnknownMergeOfDependency,
+    #[error("a file with `expose = true` must also work without the dependencies of other files")]
+    DependencyOfExposedFile,
+    #[error("outputs are not checked in files loaded with `no_merge` or `read_terragrunt_config`")]
+    OutputsInUnmergedFile,
+
     // What Terragrunt hands over to Terraform.
     #[error("a hook of the unit may change the files that Terraform gets")]
     FilesAfterHook,

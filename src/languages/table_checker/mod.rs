@@ -33,7 +33,7 @@ pub(crate) use items::{TableItem, UnitItems};
 pub(crate) use kinds::{LOCAL, NameDefiner, ReferenceForm, RepeatPolicy, ToolNameKind, VARIABLE};
 pub(crate) use names::{NameMention, NamePattern, NameTable, last_part};
 pub(crate) use placeholders::has_placeholder;
-pub(crate) use references::{NamedStep, fits_step, named_step, unknown_name};
+pub(crate) use references::{NamedStep, fits_step, named_step, unknown_name, unknown_name_in};
 pub(crate) use rename::{check_unit, find_word};
 pub(crate) use scope::{AttributeCall, failure, uniform_object};
 pub(crate) use units::ToolRegistry;

@@ -120,9 +120,19 @@ pub(crate) fn unknown_name(
     name: &str,
     suggestion: Option<&str>,
 ) -> Diagnostic {
+    unknown_name_in(item.node.text(span), span, noun, name, suggestion)
+}
+
+/// Like [`unknown_name`], given the `code` at `span`.
+pub(crate) fn unknown_name_in(
+    code: &str,
+    span: Span,
+    noun: &str,
+    name: &str,
+    suggestion: Option<&str>,
+) -> Diagnostic {
     // A fix cannot replace a name with several parts, since only the span of the last part is known.
-    let name_span =
-        if name.contains('.') { None } else { last_part(item.node.text(span), span, name) };
+    let name_span = if name.contains('.') { None } else { last_part(code, span, name) };
 
     let is_identifier = |name| hcl_edit::Ident::try_new(name).is_ok();
     match name_span {

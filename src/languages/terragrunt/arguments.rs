@@ -10,15 +10,15 @@
 //! }
 //! ```
 
-use super::UnitIndex;
 use super::evaluation::{UNKNOWN, UnitConfig, UnitEvaluator};
-use super::merge_strategy::may_skip_merge;
+use super::merge_strategy::{MergeStrategy, MergedFile};
+use super::{TerragruntUnit, UnitIndex};
 use crate::config::terraform::InlineVariable;
 use crate::db::{Derived, Files, ParsedFile};
 use crate::diagnostic::omission::FileUnavailability;
+use crate::languages::terraform::deployment::UNKNOWN_NAME;
 use crate::languages::terraform::deployment::stack_instance::StackInstance;
 use crate::languages::terraform::deployment::unit_files::{CopiedEntry, UnitFiles};
-use crate::languages::terraform::deployment::{Deployment, UNKNOWN_NAME};
 use crate::languages::terraform::environments::declared::ValueSource;
 use crate::languages::terraform::evaluation::copied_variable_files;
 use crate::languages::terragrunt::unit::UnitPlace;
@@ -47,13 +47,15 @@ impl ExtraValues {
     }
 
     /// Returns `None` if the blocks may set any variable.
-    pub(super) fn of(unit: &Deployment, evaluator: &UnitEvaluator<'_>) -> Option<Self> {
+    pub(super) fn of(unit: &TerragruntUnit, evaluator: &UnitEvaluator<'_>) -> Option<Self> {
         let files = evaluator.files;
-        let (unit_file, included_files) = unit.configs.split_first()?;
+        if !unit.is_unit() {
+            return None;
+        }
 
         // A block replaces an included block with the same label.
         let mut sources_by_label = IndexMap::new();
-        for path in included_files.iter().chain([unit_file]) {
+        for MergedFile { path, strategy, .. } in unit.merged.iter().rev() {
             let file = files.get::<ParsedFile>(path);
             let Some(document) = file.document() else { continue };
 
@@ -62,8 +64,8 @@ impl ExtraValues {
                 let sources = ExtraArguments { block, config, copy: UnitFiles::of(unit, files) }
                     .value_sources()?;
 
-                // With `merge_strategy = "no_merge"`, the block of an included file may not apply.
-                if !sources.is_empty() && path != unit_file && may_skip_merge(unit_file, files) {
+                // The strategy may be `no_merge`, in which case the block does not apply.
+                if !sources.is_empty() && *strategy == MergeStrategy::Unknown {
                     return None;
                 }
                 sources_by_label.insert(block.label()?.text.into_owned(), sources);
@@ -81,7 +83,7 @@ impl ExtraValues {
 
 /// Returns all variables and variable files that a unit adds to its `inputs`, or `None` if they are not known.
 pub(super) fn value_sources(
-    unit: &Deployment,
+    unit: &TerragruntUnit,
     evaluator: &UnitEvaluator<'_>,
 ) -> Option<Vec<ValueSource>> {
     let ExtraValues { environment: mut sources, arguments } = ExtraValues::of(unit, evaluator)?;
@@ -106,9 +108,9 @@ impl Derived for UsedVariableFiles {
 }
 
 /// Checks whether a unit may set a variable without its `inputs`.
-pub(super) fn may_pass_variable(unit: &Deployment, name: &str, files: Files<'_>) -> bool {
+pub(super) fn may_pass_variable(unit: &TerragruntUnit, name: &str, files: Files<'_>) -> bool {
     // An optional file may only exist where the unit is run.
-    if unit.configs.iter().any(|path| may_have_optional_files(path, files)) {
+    if unit.merged.iter().any(|file| may_have_optional_files(&file.path, files)) {
         return true;
     }
 

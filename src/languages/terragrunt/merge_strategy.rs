@@ -6,11 +6,41 @@
 //!   merge_strategy = "deep"
 //! }
 //! ```
+//!
+//! The unit overrides its includes, and a later include overrides an earlier one. Each include has its own strategy.
+//! See `include` in <https://terragrunt.gruntwork.io/docs/reference/config-blocks-and-attributes/>.
+//!
+//! | Item | `shallow` | `deep` |
+//! | --- | --- | --- |
+//! | settings, `remote_state` | replaced | replaced |
+//! | hooks, `extra_arguments` | replaced by label | replaced by label |
+//! | `inputs` | replaced by key | maps merged, lists joined |
+//! | `generate`, same label | error | replaced |
+//! | `dependencies` | paths joined | paths joined |
+//! | `dependency`, same label | replaced | settings inherited, mocks merged |
 
-use crate::db::{Files, ParsedFile};
 use crate::semantic::types::{Type, infer_constant};
+use crate::span::Span;
 use crate::syntax::document::Node;
-use std::path::Path;
+use std::path::PathBuf;
+
+/// A configuration whose blocks and attributes apply to a unit.
+#[derive(PartialEq, Eq)]
+pub(super) struct MergedFile {
+    pub(super) path: PathBuf,
+    /// How it is merged into the files that take precedence. The unit file counts as [`MergeStrategy::Shallow`].
+    pub(super) strategy: MergeStrategy,
+    /// The header of its `include` block. The unit file has none.
+    pub(super) include: Option<Span>,
+    /// Whether the block may have `expose = true`.
+    pub(super) may_be_exposed: bool,
+}
+
+impl MergedFile {
+    pub(super) const fn unit_file(path: PathBuf) -> Self {
+        Self { path, strategy: MergeStrategy::Shallow, include: None, may_be_exposed: false }
+    }
+}
 
 /// The `merge_strategy` of an `include` block.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -46,42 +76,16 @@ impl MergeStrategy {
         matches!(self, Self::Shallow | Self::Deep | Self::NoMerge)
     }
 
-    fn of_include(block: Node<'_>) -> Self {
+    pub(super) const fn may_be_deep(self) -> bool {
+        matches!(self, Self::Deep | Self::DeepMapOnly | Self::Unknown)
+    }
+
+    pub(super) fn of_include(block: Node<'_>) -> Self {
         match block.attribute("merge_strategy") {
             Some(attribute) => Self::from_value(&infer_constant(attribute).value),
+            // JSON does not show whether the block has a label, so the attribute may be one level further down.
+            None if block.is_json() => Self::Unknown,
             None => Self::Shallow,
         }
     }
-}
-
-/// Returns the strategy of each `include` in a configuration.
-pub(super) fn merge_strategies(path: &Path, files: Files<'_>) -> Vec<MergeStrategy> {
-    let file = files.get::<ParsedFile>(path);
-    let Some(document) = file.document() else { return Vec::new() };
-    let items = document.top_level();
-
-    // In JSON, it is not visible whether the block has a label, so it is read in both ways.
-    let json_blocks_with_label = items.blocks("include", 1).filter(|block| block.is_json());
-    items
-        .blocks("include", 0)
-        .chain(json_blocks_with_label)
-        .map(MergeStrategy::of_include)
-        .collect()
-}
-
-/// Checks whether the configuration at `path` may have an `include` that is merged deeply.
-pub(super) fn may_merge_deeply(path: &Path, files: Files<'_>) -> bool {
-    merge_strategies(path, files).iter().any(|strategy| {
-        matches!(
-            strategy,
-            MergeStrategy::Deep | MergeStrategy::DeepMapOnly | MergeStrategy::Unknown
-        )
-    })
-}
-
-/// Checks whether the configuration at `path` may have an `include` that is not merged at all.
-pub(super) fn may_skip_merge(path: &Path, files: Files<'_>) -> bool {
-    merge_strategies(path, files)
-        .iter()
-        .any(|strategy| matches!(strategy, MergeStrategy::NoMerge | MergeStrategy::Unknown))
 }

@@ -32,7 +32,7 @@ mod unit;
 mod unit_values;
 
 pub(crate) use analyzer::Terragrunt;
-pub(crate) use checks::{STACK, TERRAGRUNT, tool_of};
+pub(crate) use checks::{STACK, TERRAGRUNT, files_with_failures_of, tool_of};
 pub(crate) use readers::ConfigReaders;
 use stacks::StackIndex;
 use unit::{TerragruntUnit, UnitIndex};

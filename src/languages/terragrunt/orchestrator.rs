@@ -99,7 +99,7 @@ impl Orchestrator for Terragrunt {
         purpose: EvaluationPurpose,
         files: Files<'_>,
     ) -> Result<UnitValues, UnknownUnitInputs> {
-        unit_values(deployment, purpose, files)
+        unit_values(&files.get(&deployment.directory), purpose, files)
     }
 
     fn check_rename(&self, search: &UseSearch<'_>) -> RenameVerdict {

@@ -1,13 +1,14 @@
 //! Reads the settings of a configuration that several checks depend on.
 
+use super::TerragruntUnit;
+use super::merge_strategy::MergedFile;
 use super::unit::unit_configured_by;
 use crate::db::{Derived, Files, ParsedFile};
-use crate::languages::terraform::deployment::Deployment;
 use crate::languages::terraform::model::VersionFiles;
 use crate::semantic::types::constant_bool;
 use crate::syntax::document::Node;
 use crate::version::{MinorRelease, VersionConstraint};
-use std::path::{Path, PathBuf};
+use std::path::Path;
 
 /// Checks whether a block has a `bool` setting that may be true.
 pub(super) fn may_be_true(block: Node<'_>, setting: &str) -> bool {
@@ -16,37 +17,43 @@ pub(super) fn may_be_true(block: Node<'_>, setting: &str) -> bool {
 
 /// Returns the `terragrunt_version_constraint` that applies to the configuration at `path`.
 pub(super) fn required_version(path: &Path, files: Files<'_>) -> VersionConstraint {
-    let configs = match unit_configured_by(path, files) {
-        Some(unit) => unit.configs.clone(),
-        None => vec![path.to_owned()],
-    };
-
-    version_constraint(&configs, files)
+    match unit_configured_by(path, files) {
+        Some(unit) => version_constraint(&unit.merged, files),
+        None => version_constraint(&[MergedFile::unit_file(path.to_owned())], files),
+    }
 }
 
-fn version_constraint(configs: &[PathBuf], files: Files<'_>) -> VersionConstraint {
-    let text = literal_setting(configs, "terragrunt_version_constraint", files);
+fn version_constraint(merged: &[MergedFile], files: Files<'_>) -> VersionConstraint {
+    let text = literal_setting(merged, "terragrunt_version_constraint", files);
     text.and_then(|text| VersionConstraint::parse(&text).ok()).unwrap_or_default()
 }
 
-/// Returns the text of a top-level attribute in the `configs` of a unit. The unit file comes first, and overrides the
-/// included files.
-pub(super) fn literal_setting(configs: &[PathBuf], name: &str, files: Files<'_>) -> Option<String> {
-    configs.iter().find_map(|config| {
-        let file = files.get::<ParsedFile>(config);
+/// Returns the text of a top-level attribute in the first of the `merged` files of a unit that has it.
+pub(super) fn literal_setting(
+    merged: &[MergedFile],
+    name: &str,
+    files: Files<'_>,
+) -> Option<String> {
+    merged.iter().find_map(|config| {
+        let file = files.get::<ParsedFile>(&config.path);
         Some(file.document()?.top_level().attribute(name)?.literal()?.text.into_owned())
     })
 }
 
-/// Checks whether a unit certainly runs with a `release` of Terragrunt, or a later one.
-pub(super) fn is_at_least(release: MinorRelease, unit: &Deployment, files: Files<'_>) -> bool {
-    version_constraint(&unit.configs, files).is_at_least(release)
-        || files.get::<PinnedRelease>(&unit.directory).0.is_some_and(|pinned| pinned >= release)
+/// Checks whether the unit with these `merged` files certainly runs with a `release` of Terragrunt, or a later one.
+pub(super) fn is_at_least(
+    release: MinorRelease,
+    directory: &Path,
+    merged: &[MergedFile],
+    files: Files<'_>,
+) -> bool {
+    version_constraint(merged, files).is_at_least(release)
+        || files.get::<PinnedRelease>(directory).0.is_some_and(|pinned| pinned >= release)
 }
 
 /// Checks whether a unit certainly runs with an earlier release of Terragrunt than `release`.
-pub(super) fn is_before(release: MinorRelease, unit: &Deployment, files: Files<'_>) -> bool {
-    version_constraint(&unit.configs, files).is_before(release)
+pub(super) fn is_before(release: MinorRelease, unit: &TerragruntUnit, files: Files<'_>) -> bool {
+    version_constraint(&unit.merged, files).is_before(release)
         || files.get::<PinnedRelease>(&unit.directory).0.is_some_and(|pinned| pinned < release)
 }
 

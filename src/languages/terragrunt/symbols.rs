@@ -52,7 +52,7 @@ fn collect_uses(
 
     let dependency_modules = |label: &str| {
         let units =
-            unit.configs.iter().find_map(|file| dependency_units(file, unit, label, files))?;
+            unit.merged.iter().find_map(|file| dependency_units(&file.path, unit, label, files))?;
         Some(units.iter().flat_map(|directory| modules_of(&files.get(directory), files)).collect())
     };
 

@@ -1,16 +1,14 @@
 //! The values with which the module of a unit is evaluated, and the reasons why they may not be known.
 
+use super::TerragruntUnit;
 use super::arguments::ExtraValues;
 use super::evaluation::{EnvVariables, UnitEvaluator};
 use super::known_inputs::{UnitInputs, read_inputs};
-use super::merge_strategy::{MergeStrategy, merge_strategies};
 use super::placement::may_run_in_copy;
 use crate::db::Files;
 use crate::diagnostic::omission::UnknownUnitInputs;
 use crate::languages::terraform::deployment::unit_files::UnitFiles;
-use crate::languages::terraform::deployment::{
-    Deployment, GeneratedSource, InputsObject, UnitValues,
-};
+use crate::languages::terraform::deployment::{GeneratedSource, InputsObject, UnitValues};
 use crate::languages::terraform::environments::declared::DeclaredEnvironment;
 use crate::languages::terraform::evaluation::EvaluationPurpose;
 use crate::languages::terraform::model::{ModuleFile, Role};
@@ -22,7 +20,7 @@ use std::sync::Arc;
 /// For [`EvaluationPurpose::Answer`], a user has asked for the values, as with `rf eval`. The defaults of
 /// `get_env` then apply, and the local values are collected too.
 pub(super) fn unit_values(
-    unit: &Deployment,
+    unit: &TerragruntUnit,
     purpose: EvaluationPurpose,
     files: Files<'_>,
 ) -> Result<UnitValues, UnknownUnitInputs> {
@@ -52,7 +50,7 @@ pub(super) fn unit_values(
 
 /// Fails unless it is known how the inputs of a unit are merged, and which code gets them.
 fn check_inputs_apply(
-    unit: &Deployment,
+    unit: &TerragruntUnit,
     purpose: EvaluationPurpose,
     files: Files<'_>,
 ) -> Result<(), UnknownUnitInputs> {
@@ -79,10 +77,7 @@ fn check_inputs_apply(
         return Err(UnknownUnitInputs::AddedFiles);
     }
 
-    let has_supported_strategies = merge_strategies(unit_file, files).iter().all(|strategy| {
-        matches!(strategy, MergeStrategy::Shallow | MergeStrategy::Deep | MergeStrategy::NoMerge)
-    });
-    if !has_supported_strategies {
+    if !unit.has_known_merge() {
         return Err(UnknownUnitInputs::MergeStrategy);
     }
     Ok(())
@@ -102,7 +97,7 @@ fn affects_variables(generated: &GeneratedSource, files: Files<'_>) -> bool {
 }
 
 /// Evaluates a unit with the defaults of `get_env`, and notes which values depend on these defaults.
-fn values_for_answer(unit: &Deployment, evaluator: &UnitEvaluator<'_>) -> UnitValues {
+fn values_for_answer(unit: &TerragruntUnit, evaluator: &UnitEvaluator<'_>) -> UnitValues {
     // This evaluator assumes nothing about the environment variables.
     let strict_evaluator = UnitEvaluator::for_answer(EnvVariables::Unknown, evaluator.files);
     let mut assumed_values = evaluate_unit(unit, evaluator);
@@ -117,7 +112,7 @@ fn values_for_answer(unit: &Deployment, evaluator: &UnitEvaluator<'_>) -> UnitVa
     assumed_values
 }
 
-fn evaluate_unit(unit: &Deployment, evaluator: &UnitEvaluator<'_>) -> UnitValues {
+fn evaluate_unit(unit: &TerragruntUnit, evaluator: &UnitEvaluator<'_>) -> UnitValues {
     let config = evaluator.config(&unit.configs[0], UnitPlace::of(unit));
     UnitValues {
         inputs: read_inputs(unit, evaluator).into(),

@@ -9,6 +9,7 @@
 //! variable "port" { type = number } # superseded
 //! ```
 
+use crate::diagnostic::Location;
 use crate::diagnostic::full::{DiagnosticPrecedence, FullDiagnostic};
 use crate::project::Project;
 use crate::project::check::results::CheckedFile;
@@ -42,45 +43,63 @@ impl OtherPlace {
         let (unsuppressed, _) = directives.suppress(self.diagnostics.clone(), |_| false);
         unsuppressed.len() < self.diagnostics.len()
     }
+
+    /// Checks whether a suppression or an entry of the baseline hides any of the diagnostics.
+    fn is_hidden(self, project: &Project) -> bool {
+        self.is_suppressed() || project.baselines.has_entry_for(self)
+    }
 }
 
-/// Returns the diagnostics that a `diagnostic` of `file` supersedes.
+/// Returns the diagnostics that a `diagnostic` of `file` supersedes. Of several places, it prefers one that is not
+/// hidden, since the mistake has to be reported for that place.
 pub(crate) fn superseded_place(
     diagnostic: &FullDiagnostic,
     file: &ProjectFile,
     project: &Project,
 ) -> Option<OtherPlace> {
-    let DiagnosticPrecedence::Supersedes(location) = diagnostic.precedence() else { return None };
+    let DiagnosticPrecedence::Supersedes(locations) = diagnostic.precedence() else { return None };
 
-    let path = match &location.file {
-        Some(other_file) => project.workspace.key(&other_file.path),
-        None => file.key.to_path_buf(),
+    let place_at = |location: &Location| {
+        let path = match &location.file {
+            Some(other_file) => project.workspace.key(&other_file.path),
+            None => file.key.to_path_buf(),
+        };
+        OtherPlace::new(path, project, |other| other.is_superseded() && other.span == location.span)
     };
-    Some(OtherPlace::new(path, project, |other| {
-        other.is_superseded() && other.span == location.span
-    }))
+
+    let (last, others) = locations.split_last()?;
+    let shown = others.iter().find(|location| !place_at(location).is_hidden(project));
+    Some(place_at(shown.unwrap_or(last)))
 }
 
-/// Shows the superseded diagnostics whose better place is in a variable file outside of the run. The run would
-/// be silent about these mistakes otherwise.
+/// Shows the superseded diagnostics whose better place is in a file outside of the run, or belongs to a lint that is
+/// off. The run would be silent about these mistakes otherwise.
 pub(crate) fn restore_outside_of_run(diagnostics: &mut [FullDiagnostic], project: &Project) {
     for diagnostic in diagnostics {
         if let DiagnosticPrecedence::Superseded { by: better_places } = diagnostic.precedence()
-            && better_places.iter().any(|(path, span)| is_missed_by_run(path, *span, project))
+            && better_places
+                .iter()
+                .any(|(path, span)| is_missed_by_run(diagnostic.lint, path, *span, project))
         {
             diagnostic.set_precedence(DiagnosticPrecedence::Only);
         }
     }
 }
 
-/// Checks whether a mistake at `span` is only left out because the file at `path` is not in the run.
-fn is_missed_by_run(path: &Path, span: Span, project: &Project) -> bool {
-    if project.position(path).is_some() {
+/// Checks whether a mistake at `span`, which supersedes a diagnostic of `lint`, is only left out because the run lacks
+/// the file at `path` or the lint that reports it there.
+fn is_missed_by_run(lint: &str, path: &Path, span: Span, project: &Project) -> bool {
+    let place =
+        OtherPlace::new(path.to_owned(), project, |diagnostic| span.covers(diagnostic.span));
+
+    let settings = &place.checked.file_check.settings;
+    let needs_other_lint = |better: &FullDiagnostic| {
+        better.lint != lint && better.span == span && !settings.reports(better.lint)
+    };
+    if project.position(path).is_some() && !place.diagnostics.iter().any(needs_other_lint) {
         return false;
     }
 
     // A suppression or an entry of the baseline for that file still counts.
-    let place =
-        OtherPlace::new(path.to_owned(), project, |diagnostic| span.covers(diagnostic.span));
-    !place.is_suppressed() && !project.baselines.has_entry_for(place)
+    !place.is_hidden(project)
 }

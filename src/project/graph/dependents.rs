@@ -5,6 +5,7 @@ use crate::config::FILE_NAME;
 use crate::db::{Files, parent};
 use crate::languages::interface::{Analyzer, EdgeReason, UnitEdge};
 use crate::languages::terraform::edges::receivers_of_outputs;
+use crate::languages::terragrunt::files_with_failures_of;
 use crate::project::analyzers;
 use crate::project::check::results::CheckedFile;
 use crate::source::file_types::{FileType, Semantics};
@@ -103,6 +104,17 @@ impl UnitGraph {
             .map(|edge| edge.to.clone())
             .collect();
         self.units_at(&included)
+    }
+
+    /// Returns the shared configurations that report the mistakes of the `affected` Terragrunt units. Other shared
+    /// files stay out of the run, since checking one means evaluating all units that include it.
+    pub(crate) fn configurations_failing_for(
+        &self,
+        affected: &[&UnitNode],
+        files: Files<'_>,
+    ) -> Vec<&UnitNode> {
+        let paths = files.in_parallel(affected, |unit| files_with_failures_of(&unit.path, files));
+        self.units_at(&paths.into_iter().flatten().collect())
     }
 
     /// Returns the paths of the units that read one of the `changed` files as data or as configuration.

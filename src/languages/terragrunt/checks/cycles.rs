@@ -5,14 +5,15 @@
 //! dependency "app" { config_path = "../app" } # in `db/terragrunt.hcl`
 //! ```
 
-use super::{CHECKED_FILE, UnitDependencies};
+use super::CHECKED_FILE;
 use crate::db::{Derived, Files};
-use crate::diagnostic::Diagnostic;
 use crate::languages::interface::cycles::{
     GraphCycle, TooManyVertices, components, shortest_cycle,
 };
 use crate::languages::table_checker::TableChecker;
+use crate::languages::terragrunt::evaluation::ConfigFailure;
 use crate::languages::terragrunt::placement::is_run;
+use crate::languages::terragrunt::unit::{UnitDependencies, UnitDependency};
 use crate::languages::terragrunt::{TerragruntUnit, UnitIndex};
 use crate::messages::reference_cycle;
 use crate::source::path::relative_path;
@@ -26,54 +27,68 @@ const MAX_VISITED: usize = 32;
 /// Reports a cycle that starts at a block of the unit file.
 pub(super) fn check(checker: &mut TableChecker<'_>, unit: &TerragruntUnit) {
     let files = checker.files;
-    let Some(diagnostic) = find_cycle(unit, files) else { return };
+    let Some(cycle) = find_cycle(unit, &|file| unit.is_configured_by(file), files) else { return };
 
     // In another directory, the paths lead to different units.
     if is_run(unit, files) {
-        checker.report_in(CHECKED_FILE, [diagnostic]);
+        checker.report_in(CHECKED_FILE, [cycle.diagnostic]);
     }
 }
 
-/// Returns the diagnostic for the shortest cycle that starts at `unit`. Falls back to [`find_long_cycle`] if
-/// the search visits too many units.
-fn find_cycle(unit: &TerragruntUnit, files: Files<'_>) -> Option<Diagnostic> {
-    let root = files.repository(&unit.directory);
+/// Returns the shortest cycle that leaves `unit` through a block in a file for which `is_start` holds. Falls back to
+/// [`find_long_cycle`] if the search visits too many units.
+pub(super) fn find_cycle(
+    unit: &TerragruntUnit,
+    is_start: &dyn Fn(&Path) -> bool,
+    files: Files<'_>,
+) -> Option<ConfigFailure> {
+    let dependencies = files.get::<UnitDependencies>(&unit.directory);
+    let starts: Vec<_> =
+        dependencies.entries.iter().filter(|entry| is_start(&entry.file)).collect();
+
+    // A cycle is reported at its first block, so only the edges that leave the unit need their blocks.
     let edges_from = |directory: &PathBuf| {
-        let mut edges = Vec::new();
-        for dependency in &files.get::<UnitDependencies>(directory).targets {
-            // A cycle is reported at its first block, so that block must be in the unit file.
-            if *directory != unit.directory || dependency.header_in_unit_file.is_some() {
-                edges.push((dependency.directory.clone(), dependency.header_in_unit_file));
-            }
+        if *directory == unit.directory {
+            return starts
+                .iter()
+                .filter_map(|start| Some((start.target.clone()?, Some(*start))))
+                .collect();
         }
-        edges
+        let dependencies = files.get::<UnitDependencies>(directory);
+        dependencies.targets().map(|target| (target.clone(), None)).collect()
     };
 
     match shortest_cycle(&unit.directory, edges_from, MAX_VISITED) {
-        Ok(Some(GraphCycle { vertices, edge: header })) => {
+        Ok(cycle) => {
+            let GraphCycle { vertices: units, edge } = cycle?;
+            let UnitDependency { file, header, .. } = edge?;
+            let root = files.repository(&unit.directory);
             let names: Vec<String> =
-                vertices.iter().map(|directory| unit_name(&root, directory)).collect();
-            Some(reference_cycle::cycle(header?, &names))
+                units.iter().map(|directory| unit_name(&root, directory)).collect();
+            Some(ConfigFailure::new(file, reference_cycle::cycle(*header, &names)).involving(units))
         }
-        Ok(None) => None,
-        Err(TooManyVertices) => find_long_cycle(unit, &root, files),
+        Err(TooManyVertices) => find_long_cycle(unit, &starts, files),
     }
 }
 
-/// Returns the diagnostic for the first dependency of `unit` that leads back to `unit`.
+/// Returns the cycle for the first of the `starts` that leads back to `unit`.
 ///
-/// This uses the components, which are computed once for the repository at `root`. They do not show the
-/// other units of the cycle.
-fn find_long_cycle(unit: &TerragruntUnit, root: &Path, files: Files<'_>) -> Option<Diagnostic> {
-    let components = files.get::<DependencyComponents>(root);
+/// This uses the components, which are computed once for the repository. They do not show the other units of the cycle.
+fn find_long_cycle(
+    unit: &TerragruntUnit,
+    starts: &[&UnitDependency],
+    files: Files<'_>,
+) -> Option<ConfigFailure> {
+    let root = files.repository(&unit.directory);
+    let components = files.get::<DependencyComponents>(&root);
 
-    for dependency in &files.get::<UnitDependencies>(&unit.directory).targets {
-        if let Some(header) = dependency.header_in_unit_file
-            && components.are_connected(&unit.directory, &dependency.directory)
+    for UnitDependency { target, file, header, .. } in starts {
+        if let Some(target) = target
+            && components.are_connected(&unit.directory, target)
         {
-            let from = unit_name(root, &unit.directory);
-            let to = unit_name(root, &dependency.directory);
-            return Some(reference_cycle::long_cycle(header, &from, &to));
+            let from = unit_name(&root, &unit.directory);
+            let diagnostic = reference_cycle::long_cycle(*header, &from, &unit_name(&root, target));
+            return Some(ConfigFailure::new(file, diagnostic).involving(vec![target.clone()]));
         }
     }
     None
@@ -106,8 +121,7 @@ impl Derived for DependencyComponents {
         let index = files.get::<UnitIndex>(root);
         let directories = index.units.iter().map(|unit| unit.directory.clone());
         let targets_of = |directory: &PathBuf| {
-            let dependencies = files.get::<UnitDependencies>(directory);
-            dependencies.targets.iter().map(|target| target.directory.clone()).collect()
+            files.get::<UnitDependencies>(directory).targets().cloned().collect()
         };
         Self { ids_by_directory: components(directories, targets_of) }
     }

@@ -1,28 +1,40 @@
 //! Checks references such as `dependency.vpc.outputs.id` against the outputs and the mocks of the dependency.
 
-use super::dependencies::dependency_module;
-use super::mocks::MockOutputs;
+use super::inputs::reason_for_unknown_module;
 use super::references::fitting_names;
-use super::unit_module::type_in_state;
+use super::unit_module::{UnitModule, type_in_state};
 use super::{DEPENDENCY, checked_unit};
-use crate::db::Files;
+use crate::db::{Files, ParsedFile};
+use crate::diagnostic::omission::{OmissionReason, UncheckedValues};
 use crate::diagnostic::{Diagnostic, Severity};
 use crate::languages::table_checker::{
-    NamedStep, TableChecker, TableItem, failure, named_step, unknown_name,
+    NamedStep, TableChecker, TableItem, failure, named_step, unknown_name_in,
 };
-use crate::languages::terragrunt::merge_strategy::may_merge_deeply;
+use crate::languages::terragrunt::TerragruntUnit;
+use crate::languages::terragrunt::evaluation::step_name;
 use crate::languages::terragrunt::placement::is_run;
 use crate::languages::terragrunt::settings::required_version;
+use crate::languages::terragrunt::unit::{UnitDependencies, UnitDependency};
 use crate::messages::{unknown_attribute, unknown_symbol};
 use crate::semantic::types::{Marks, ResolvedSymbol, Type, TypeProblem, ValueReference};
+use crate::suggest::SuggestionBudget;
 use crate::version::MinorRelease;
 use std::path::Path;
+use std::sync::Arc;
 
 /// The number of steps after `dependency` in `dependency.vpc.outputs.id`.
-const OUTPUT_STEPS: usize = 3;
+pub(crate) const OUTPUT_STEPS: usize = 3;
 
 /// The release that removed `dependency.NAME.inputs`.
 const INPUTS_REMOVAL: MinorRelease = MinorRelease::new(0, 91);
+
+/// The result of comparing a reference with its dependency.
+pub(crate) enum ReferenceVerdict {
+    /// It has the type of the output, if that is known.
+    Valid(Option<Type>),
+    Mistake(Diagnostic),
+    Unchecked(OmissionReason),
+}
 
 /// Checks a reference such as `dependency.vpc.outputs.id`. Resolves the reference if the type of the
 /// output is known.
@@ -35,24 +47,99 @@ pub(super) fn check<'a>(
     // This call is only needed to record the use of the block, and to report an unknown label.
     checker.resolve(&DEPENDENCY, attribute, reference, problems);
 
-    let label = named_step(reference, 0)?;
-    let section = named_step(reference, 1)?;
-    let block =
-        checker.defining_item(checker.definition(&DEPENDENCY, label.name, attribute.file)?);
+    let (path, files) = (attribute.path(), checker.files);
+    let label = named_step(reference, 0)?.name;
 
-    let diagnostic = match section.name {
-        "outputs" => {
-            let output = named_step(reference, 2)?;
-            let output_type = check_output(checker, attribute, block, reference, output, problems)?;
-            return Some(ResolvedSymbol::new(output_type, OUTPUT_STEPS));
+    // With a block in the same file, the step after the label can be checked without a unit.
+    if let Some(id) = checker.definition(&DEPENDENCY, label, attribute.file) {
+        let is_repeated = checker.defining_item(id).node.items().find("expansion").is_some();
+        if let Some(diagnostic) = check_section(reference, is_repeated, path, files) {
+            problems.push(failure(diagnostic));
+            return None;
         }
-        "inputs" => unavailable_inputs(section, attribute.path(), checker.files),
-        // An `expansion` repeats the block, so this step can be the key of an instance.
-        _ if !block.select("expansion").is_empty() => return None,
-        name => unknown_attribute::missing_in_object(section.span, name, &["outputs"]),
+    }
+
+    // The evaluation of each unit checks the outputs in shared files, and lists those that it cannot check.
+    let unit = checked_unit(checker)?;
+    let dependencies = files.get::<UnitDependencies>(&unit.directory);
+    let budget = &mut checker.similar_name_budget;
+
+    // In another directory, `config_path` can lead to a different unit. That is checked last, since it is a search.
+    match check_reference(reference, dependencies.find(label)?, path, budget, files) {
+        // The state can come from a different version of the module, so mistakes with the type are warnings.
+        ReferenceVerdict::Valid(Some(output)) if is_run(&unit, files) => {
+            Some(ResolvedSymbol::new(output.marked(Marks::DEFERRED), OUTPUT_STEPS))
+        }
+        ReferenceVerdict::Mistake(mistake) if is_run(&unit, files) => {
+            problems.push(failure(mistake));
+            None
+        }
+        _ => None,
+    }
+}
+
+/// Compares a reference in the file at `path` with the merged `dependency` that it names.
+pub(crate) fn check_reference(
+    reference: &ValueReference<'_>,
+    dependency: &UnitDependency,
+    path: &Path,
+    budget: &mut SuggestionBudget,
+    files: Files<'_>,
+) -> ReferenceVerdict {
+    if let Some(diagnostic) = check_section(reference, dependency.is_repeated, path, files) {
+        return ReferenceVerdict::Mistake(diagnostic);
+    }
+    let (Some("outputs"), Some(output)) = (step_name(reference, 1), named_step(reference, 2))
+    else {
+        return ReferenceVerdict::Valid(None);
     };
-    problems.push(failure(diagnostic));
-    None
+
+    let outputs = match outputs_for(output.name, dependency, files) {
+        Ok(outputs) => outputs,
+        Err(reason) => return ReferenceVerdict::Unchecked(reason),
+    };
+    if outputs.fields().is_none() || outputs.field(output.name).is_some() {
+        let known_type = outputs.field(output.name).filter(|field| !field.is_unknown());
+        return ReferenceVerdict::Valid(known_type.map(type_in_state));
+    }
+
+    let candidates = fitting_names(&outputs, reference, OUTPUT_STEPS);
+    let suggestion = budget.similar_name(output.name, candidates);
+
+    // The state can still have an output that the module no longer has. So an unknown name is only an error
+    // if the state is never read, or if the name looks like a typo and no mock provides it.
+    let has_only_mocks = dependency.mocks.skips_real_outputs;
+    let is_typo = suggestion.is_some() && !dependency.mocks.may_have(output.name);
+    let severity = Severity::error_if(has_only_mocks || is_typo);
+
+    let noun = if has_only_mocks { "mock output" } else { "output" };
+    let file = files.get::<ParsedFile>(path);
+    let code = file.text.get(output.span.range()).unwrap_or_default();
+    let diagnostic =
+        unknown_name_in(code, output.span, noun, output.name, suggestion).at_most(severity);
+
+    let module = dependency.target.as_ref().filter(|_| !has_only_mocks);
+    ReferenceVerdict::Mistake(match module {
+        Some(directory) => files.get::<UnitModule>(directory).qualify(diagnostic),
+        None => diagnostic,
+    })
+}
+
+/// Returns the diagnostic for a step after the label that is not `outputs`.
+fn check_section(
+    reference: &ValueReference<'_>,
+    is_block_repeated: bool,
+    path: &Path,
+    files: Files<'_>,
+) -> Option<Diagnostic> {
+    let section = named_step(reference, 1)?;
+    match section.name {
+        "outputs" => None,
+        "inputs" => Some(unavailable_inputs(section, path, files)),
+        // An `expansion` repeats the block, so this step can be the key of an instance.
+        _ if is_block_repeated => None,
+        name => Some(unknown_attribute::missing_in_object(section.span, name, &["outputs"])),
+    }
 }
 
 /// Returns the diagnostic for the step `inputs` in `dependency.vpc.inputs`, in the file at `path`.
@@ -62,72 +149,39 @@ fn unavailable_inputs(step: NamedStep<'_>, path: &Path, files: Files<'_>) -> Dia
     unknown_symbol::unavailable(step.span, "inputs", help).at_most(Severity::error_if(is_removed))
 }
 
-/// Checks the name of an output of the dependency that `block` defines, and returns its type. Returns
-/// `None` if the type is not known, or after reporting that there is no such output.
-fn check_output<'a>(
-    checker: &mut TableChecker<'a>,
-    attribute: TableItem<'a>,
-    block: TableItem<'a>,
-    reference: &ValueReference<'_>,
-    output: NamedStep<'_>,
-    problems: &mut Vec<TypeProblem>,
-) -> Option<Type> {
-    let path = attribute.path();
-    let mocks = MockOutputs::of(checker, block);
-    let may_be_mocked = mocks.may_have(output.name);
+/// Returns the object in which Terragrunt looks up the output `name`, or the reason why that is not known.
+pub(super) fn outputs_for(
+    name: &str,
+    dependency: &UnitDependency,
+    files: Files<'_>,
+) -> Result<Type, OmissionReason> {
+    let UnitDependency { mocks, target, .. } = dependency;
 
     // The mocks may provide the output even if the module does not.
-    if may_be_mocked && mocks.may_apply_with_state {
-        return None;
+    if mocks.may_have(name) && mocks.may_apply_with_state {
+        return Ok(Type::UNKNOWN);
     }
 
-    // A deep merge can change the block.
-    if may_merge_deeply(path, checker.files) {
-        return None;
+    match (&mocks.outputs, target) {
+        _ if dependency.has_unknown_merge => Err(UncheckedValues::UnknownMergeOfDependency.into()),
+        (Some(mock_outputs), _) if mocks.skips_real_outputs => Ok(mock_outputs.clone()),
+        _ if !dependency.is_enabled => Err(UncheckedValues::DisabledDependency.into()),
+        (_, None) => Err(UncheckedValues::UnknownDependency.into()),
+        (_, Some(target)) => match &files.get::<UnitModule>(target).outputs {
+            Some(outputs) => Ok(outputs.clone()),
+            None => {
+                reason_for_unknown_module(&files.get(target), files).map_or(Ok(Type::UNKNOWN), Err)
+            }
+        },
     }
+}
 
-    // Only a unit file is checked. The block of a shared file can be changed by each unit that includes it.
-    let unit = checked_unit(checker)?;
-
-    let has_only_mocks = mocks.skips_real_outputs;
-    let (outputs, module) = match mocks.outputs {
-        Some(mock_outputs) if has_only_mocks => (mock_outputs, None),
-        _ => {
-            let module = dependency_module(&unit, block.label()?, checker.files)?;
-            (module.outputs.clone()?, Some(module))
-        }
-    };
-
-    // The output exists, and there is no type to return. This saves the search in `is_run`.
-    let output_type = outputs.field(output.name);
-    if output_type.is_some_and(Type::is_unknown) {
-        return None;
-    }
-
-    // In another directory, `config_path` can lead to a different unit.
-    if !is_run(&unit, checker.files) {
-        return None;
-    }
-
-    // The state can come from a different version of the module, so mistakes with the type are warnings.
-    if let Some(output_type) = output_type {
-        return Some(type_in_state(output_type).marked(Marks::DEFERRED));
-    }
-
-    let candidates = fitting_names(&outputs, reference, OUTPUT_STEPS);
-    let suggestion = checker.similar_name_budget.similar_name(output.name, candidates);
-
-    // The state can still have an output that the module no longer has. So an unknown name is only an error
-    // if the state is never read, or if the name looks like a typo and no mock provides it.
-    let is_typo = suggestion.is_some() && !may_be_mocked;
-    let severity = Severity::error_if(has_only_mocks || is_typo);
-
-    let noun = if has_only_mocks { "mock output" } else { "output" };
-    let diagnostic = unknown_name(attribute, output.span, noun, output.name, suggestion);
-    let diagnostic = match module {
-        Some(module) => module.qualify(diagnostic),
-        None => diagnostic,
-    };
-    problems.push(failure(diagnostic.at_most(severity)));
-    None
+/// Returns the module of the dependency with this label.
+pub(crate) fn dependency_module(
+    unit: &TerragruntUnit,
+    label: &str,
+    files: Files<'_>,
+) -> Option<Arc<UnitModule>> {
+    let dependencies = files.get::<UnitDependencies>(&unit.directory);
+    Some(files.get(dependencies.find(label)?.target.as_ref()?))
 }

@@ -6,23 +6,21 @@
 //! generate "provider" { … }
 //! ```
 
+use super::CHECKED_FILE;
 use crate::db::ParsedFile;
 use crate::diagnostic::{Location, RelatedFile};
-use crate::languages::table_checker::{TableChecker, TableItem};
+use crate::languages::table_checker::TableChecker;
 use crate::languages::terragrunt::TerragruntUnit;
-use crate::languages::terragrunt::evaluation::UnitEvaluator;
-use crate::languages::terragrunt::merge_strategy::MergeStrategy;
-use crate::languages::terragrunt::unit::UnitPlace;
+use crate::languages::terragrunt::merge_strategy::{MergeStrategy, MergedFile};
 use crate::messages::duplicate_definition;
 use crate::span::Span;
 use crate::syntax::document::Node;
 use foldhash::HashMap;
-use std::path::PathBuf;
 
 /// Reports each label of a `generate` block that an `include` with the default merge strategy repeats.
 pub(super) fn check(checker: &mut TableChecker<'_>, unit: &TerragruntUnit) {
     let files = checker.files;
-    let includes = checker.unit.select("include");
+    let includes = unit.merged_includes();
     let own_blocks = checker.unit.select("generate");
 
     // A clash needs two files with `generate` blocks.
@@ -35,19 +33,22 @@ pub(super) fn check(checker: &mut TableChecker<'_>, unit: &TerragruntUnit) {
     let mut spans_by_label: HashMap<String, Span> =
         labels.map(|label| (label.text.to_string(), label.span)).collect();
 
-    for include in includes {
-        let Some(path) = shallowly_merged_file(checker, include, unit) else { continue };
-        let file = files.get::<ParsedFile>(&path);
+    for included in includes.iter().rev() {
+        let MergedFile { path, strategy: MergeStrategy::Shallow, include: Some(include), .. } =
+            included
+        else {
+            continue;
+        };
+        let file = files.get::<ParsedFile>(path);
         let Some(document) = file.valid_document() else { continue };
 
         for label in document.top_level().blocks("generate", 1).filter_map(Node::label) {
-            let Some(earlier_span) = spans_by_label.insert(label.text.to_string(), include.span())
-            else {
+            let Some(earlier_span) = spans_by_label.insert(label.text.to_string(), *include) else {
                 continue;
             };
 
             let location =
-                Location { file: Some(files.get::<RelatedFile>(&path)), span: label.span };
+                Location { file: Some(files.get::<RelatedFile>(path)), span: label.span };
             let help = "rename one, or add `merge_strategy = \"deep\"` to the `include`";
             let diagnostic = duplicate_definition::duplicate(
                 earlier_span,
@@ -55,25 +56,7 @@ pub(super) fn check(checker: &mut TableChecker<'_>, unit: &TerragruntUnit) {
                 &label.text,
                 location,
             );
-            checker.report(include, diagnostic.help(help));
+            checker.report_in(CHECKED_FILE, [diagnostic.help(help)]);
         }
     }
-}
-
-/// Returns the file of an `include` block, if it is merged in the default way.
-fn shallowly_merged_file<'a>(
-    checker: &mut TableChecker<'a>,
-    include: TableItem<'a>,
-    unit: &TerragruntUnit,
-) -> Option<PathBuf> {
-    if let Some(strategy) = include.attribute("merge_strategy")
-        && MergeStrategy::from_value(&checker.type_of(strategy)) != MergeStrategy::Shallow
-    {
-        return None;
-    }
-
-    let path = include.attribute("path")?;
-    UnitEvaluator::new(checker.files)
-        .config(include.path(), UnitPlace::of(unit))
-        .resolve_file(path.node)
 }

@@ -8,7 +8,6 @@ use crate::db::Files;
 use crate::diagnostic::Diagnostic;
 use crate::languages::table_checker::TableItem;
 use crate::languages::terragrunt::ConfigReaders;
-use crate::languages::terragrunt::merge_strategy::may_merge_deeply;
 use crate::languages::terragrunt::settings::required_version;
 use crate::messages::{
     deprecated_attribute, invalid_label, missing_attribute, unknown_attribute, unknown_block,
@@ -123,8 +122,5 @@ fn may_get_path_from_merge(
     }
 
     let units = ConfigReaders::around(path, files).units_using(path, files);
-    units
-        .iter()
-        .filter_map(|unit| unit.configs.first())
-        .any(|unit_file| may_merge_deeply(unit_file, files))
+    units.iter().any(|unit| unit.may_merge_deeply)
 }

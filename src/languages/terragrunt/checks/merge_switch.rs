@@ -10,7 +10,6 @@ use crate::db::{Files, ParsedFile};
 use crate::diagnostic::edit::{Edit, Fix};
 use crate::languages::table_checker::TableItem;
 use crate::languages::terragrunt::ConfigReaders;
-use crate::languages::terragrunt::merge_strategy::may_merge_deeply;
 use crate::languages::terragrunt::settings::required_version;
 use crate::schema::tool_deprecation::AffectedReleases;
 use crate::semantic::types::constant_bool;
@@ -55,10 +54,9 @@ fn all_releases_have_strategy(switch: TableItem<'_>, files: Files<'_>) -> bool {
 /// Checks whether a unit may deeply merge the file at `path` with another file that sets [`MERGE_STRATEGY`].
 fn may_merge_with_strategy(path: &Path, files: Files<'_>) -> bool {
     for unit in ConfigReaders::around(path, files).units_using(path, files) {
-        let Some(unit_file) = unit.configs.first() else { continue };
-        let mut other_configs = unit.configs.iter().filter(|config| *config != path);
-        if may_merge_deeply(unit_file, files)
-            && other_configs.any(|config| may_set_merge_strategy(config, files))
+        let mut other_files = unit.merged.iter().filter(|file| file.path != path);
+        if unit.may_merge_deeply
+            && other_files.any(|file| may_set_merge_strategy(&file.path, files))
         {
             return true;
         }

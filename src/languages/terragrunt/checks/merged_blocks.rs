@@ -16,9 +16,14 @@ pub(super) fn may_exist(path: &Path, block_type: &str, label: &str, files: Files
 }
 
 /// Checks whether a unit may have a block with this type and label.
-fn may_define(unit: &TerragruntUnit, block_type: &str, label: &str, files: Files<'_>) -> bool {
+pub(crate) fn may_define(
+    unit: &TerragruntUnit,
+    block_type: &str,
+    label: &str,
+    files: Files<'_>,
+) -> bool {
     unit.has_unknown_include
-        || unit.configs.iter().any(|path| may_have_block(&files.get(path), block_type, label))
+        || unit.merged.iter().any(|file| may_have_block(&files.get(&file.path), block_type, label))
         || (unit.instance.is_none()
             && unit.configs.first().is_some_and(|config| may_run_in_copy(config, files)))
 }

@@ -4,7 +4,6 @@
 //! [`TerragruntRules`] resolves their references, and runs the checks that tables cannot express.
 
 mod cycles;
-mod dependencies;
 mod dependency_references;
 mod deprecations;
 mod exported_locals;
@@ -19,7 +18,7 @@ mod instances;
 mod leniency;
 mod merge_switch;
 mod merged_blocks;
-mod mocks;
+mod merged_files;
 mod paths;
 mod references;
 mod remote_state;
@@ -30,12 +29,16 @@ mod top_level;
 mod unit_failures;
 mod unit_module;
 
-pub(super) use dependencies::{UnitDependencies, dependency_module};
+pub(super) use dependency_references::{
+    OUTPUT_STEPS, ReferenceVerdict, check_reference, dependency_module,
+};
 pub(super) use imported_files::{ImportKind, resolve_import};
 pub(super) use inputs::reason_for_unchecked_inputs;
 pub(super) use instances::report_expansion;
+pub(super) use merged_blocks::may_define;
 pub(super) use paths::{has_certain_root, is_missing, missing_part};
 pub(super) use template_functions::{depends_on_release, template_functions};
+pub(crate) use unit_failures::files_with_failures_of;
 pub(super) use unit_failures::report_unit_failures;
 
 use super::evaluation::native_tree;
@@ -216,6 +219,7 @@ impl ToolRules for TerragruntRules {
         if let Some(unit) = unit
             && checker.unit.is_complete
         {
+            paths::check_dependencies(checker, &unit);
             cycles::check(checker, &unit);
             inputs::check(checker, &unit);
             generate_labels::check(checker, &unit);

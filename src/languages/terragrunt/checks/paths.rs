@@ -1,50 +1,63 @@
 //! Reports paths to configurations and modules that do not exist.
 
-use super::checked_unit;
+use super::{CHECKED_FILE, checked_unit};
 use crate::db::{Files, parent};
-use crate::diagnostic::Severity;
+use crate::diagnostic::{Diagnostic, Severity};
 use crate::languages::table_checker::{TableChecker, TableItem};
 use crate::languages::terragrunt::evaluation::{CertainText, native_tree};
-use crate::languages::terragrunt::placement::may_run_in_copy;
+use crate::languages::terragrunt::placement::{is_run, may_run_in_copy};
 use crate::languages::terragrunt::stacks::{is_generated, may_create};
-use crate::languages::terragrunt::unit::{UnitPlace, unit_configured_by};
+use crate::languages::terragrunt::unit::{
+    UnitDependencies, UnitDependency, UnitPlace, unit_configured_by,
+};
 use crate::languages::terragrunt::{ConfigReaders, TerragruntUnit};
 use crate::messages::invalid_source;
-use crate::semantic::types::constant_bool;
 use crate::source::absolute;
+use crate::span::Span;
 use crate::suggest::did_you_mean;
-use crate::syntax::document::ValueTree;
-use crate::syntax::parse::unwrapped;
 use crate::text::PathText;
-use hcl_edit::expr::Expression;
 use std::path::Path;
 
-/// The attributes whose values are paths.
-const PATH_ATTRIBUTES: [&str; 4] =
-    ["include.path", "dependencies.paths", "dependency.config_path", "terraform.source"];
+/// The attributes whose values are paths. The paths of dependencies are checked after the merge.
+const PATH_ATTRIBUTES: [&str; 2] = ["include.path", "terraform.source"];
 
-/// Checks the attributes that are paths.
+/// Checks the [`PATH_ATTRIBUTES`].
 pub(super) fn check(checker: &mut TableChecker<'_>) {
     for attribute in PATH_ATTRIBUTES.iter().flat_map(|path| checker.unit.select(path)) {
-        // The path of a block that may be disabled need not exist.
-        let enabled = attribute.top().attribute("enabled");
-        if enabled.is_some_and(|enabled| constant_bool(enabled.node) != Some(true)) {
-            continue;
-        }
-
-        let Some(tree) = native_tree(attribute.node) else { continue };
-        for expression in path_expressions(tree.expression()) {
-            let Some(path) = find_missing_path(checker, attribute, &tree, expression) else {
-                continue;
-            };
-
+        if let Some(diagnostic) = find_missing_path(checker, attribute) {
             let severity = severity_of_missing_path(attribute, checker.files);
-            let mut diagnostic =
-                invalid_source::not_found(tree.span_of(expression), &path.missing_part);
-            diagnostic.help = path.other_case.as_deref().map(did_you_mean);
             checker.report(attribute, diagnostic.at_most(severity));
         }
     }
+}
+
+/// Checks the paths of the dependencies that are written in the unit file.
+pub(super) fn check_dependencies(checker: &mut TableChecker<'_>, unit: &TerragruntUnit) {
+    let files = checker.files;
+
+    for dependency in &files.get::<UnitDependencies>(&unit.directory).entries {
+        if unit.is_configured_by(&dependency.file)
+            && let Some(diagnostic) = find_missing_dependency(dependency, unit, files)
+        {
+            // `terragrunt hcl validate` accepts a missing `config_path`, which is only needed for a run.
+            let is_error = dependency.label.is_none() && has_certain_root(&dependency.file, files);
+            checker.report_in(CHECKED_FILE, [diagnostic.at_most(Severity::error_if(is_error))]);
+        }
+    }
+}
+
+/// Returns the diagnostic for a dependency of `unit` whose path does not exist.
+pub(super) fn find_missing_dependency(
+    dependency: &UnitDependency,
+    unit: &TerragruntUnit,
+    files: Files<'_>,
+) -> Option<Diagnostic> {
+    if dependency.target.is_some() {
+        return None;
+    }
+    let (path, span) = dependency.path.as_ref()?;
+    let diagnostic = diagnose_missing_path(path, *span, &unit.directory, files)?;
+    (is_run(unit, files) && is_placed(unit, files)).then_some(diagnostic)
 }
 
 /// Returns the severity for a missing path in one of the [`PATH_ATTRIBUTES`].
@@ -56,32 +69,26 @@ fn severity_of_missing_path(attribute: TableItem<'_>, files: Files<'_>) -> Sever
         return Severity::Warning;
     }
 
-    // These paths are only needed for a run: `terragrunt hcl validate` accepts a missing `config_path`.
-    if matches!(attribute.name(), "config_path" | "source") {
+    // The module is only needed for a run, so `terragrunt hcl validate` accepts a missing `source`.
+    if attribute.name() == "source" {
         return Severity::Warning;
     }
     Severity::error_if(has_certain_root(file, files))
 }
 
-/// A path that leads nowhere.
-struct MissingPath {
-    /// See [`missing_part`].
-    missing_part: String,
-    /// That part in the letter case in which it exists.
-    other_case: Option<String>,
-}
-
-/// Returns a path that is missing. In an included file, it has to be missing for all units.
-fn find_missing_path(
-    checker: &TableChecker<'_>,
-    attribute: TableItem<'_>,
-    tree: &ValueTree<'_>,
-    expression: &Expression,
-) -> Option<MissingPath> {
+/// Returns the diagnostic for a path that is missing. In an included file, it has to be missing for all units.
+fn find_missing_path(checker: &TableChecker<'_>, attribute: TableItem<'_>) -> Option<Diagnostic> {
     let files = checker.files;
     let file = attribute.path();
+    let tree = native_tree(attribute.node)?;
+    let value = tree.expression();
+
     let path_if_missing = |unit: &TerragruntUnit| {
-        evaluate_missing_path(attribute, tree, expression, UnitPlace::of(unit), files)
+        let path = CertainText::evaluate(&tree, value, file, UnitPlace::of(unit), files)?;
+        if attribute.name() == "source" && !is_plain_path(&path.text) {
+            return None;
+        }
+        diagnose_missing_path(&path, tree.span_of(value), &unit.directory, files)
     };
 
     // The path comes first, since the other questions search the repository.
@@ -110,29 +117,27 @@ fn is_placed(unit: &TerragruntUnit, files: Files<'_>) -> bool {
     unit.instance.is_some() || !unit.configs.iter().any(|config| may_run_in_copy(config, files))
 }
 
-/// Evaluates a path for one unit. Returns it if it is certain, local and missing.
-fn evaluate_missing_path(
-    attribute: TableItem<'_>,
-    tree: &ValueTree<'_>,
-    expression: &Expression,
-    place: UnitPlace<'_>,
+/// Returns the diagnostic for the `path` at `span`, if nothing is there from `directory`.
+fn diagnose_missing_path(
+    path: &CertainText,
+    span: Span,
+    directory: &Path,
     files: Files<'_>,
-) -> Option<MissingPath> {
-    let path = CertainText::evaluate(tree, expression, attribute.path(), place, files)?;
-    if attribute.name() == "source" && !is_plain_path(&path.text) {
-        return None;
-    }
-    if !is_missing(place.directory, &path.text, files) {
+) -> Option<Diagnostic> {
+    if !is_missing(directory, &path.text, files) {
         return None;
     }
 
-    let missing_part = missing_part(place.directory, path.display_text(), files);
+    let missing_part = missing_part(directory, path.display_text(), files);
     let other_case =
-        files.in_other_case(place.directory, path.display_text().as_ref()).and_then(|found| {
+        files.in_other_case(directory, path.display_text().as_ref()).and_then(|found| {
             let existing_part = found.ancestors().nth(Path::new(&missing_part).iter().count())?;
             Some(found.strip_prefix(existing_part).ok()?.with_slashes())
         });
-    Some(MissingPath { missing_part, other_case })
+
+    let mut diagnostic = invalid_source::not_found(span, &missing_part);
+    diagnostic.help = other_case.as_deref().map(did_you_mean);
+    Some(diagnostic)
 }
 
 /// Checks whether a `source` is neither a remote address nor a path with a query, such as `../m?ref=v1`.
@@ -171,12 +176,4 @@ pub(crate) fn missing_part(directory: &Path, path: &str, files: Files<'_>) -> St
 /// missing path is at most a warning.
 pub(crate) fn has_certain_root(path: &Path, files: Files<'_>) -> bool {
     files.is_git_root(&files.repository(parent(path)))
-}
-
-/// Returns the elements of a list that is written out, or else the value itself.
-pub(super) fn path_expressions(value: &Expression) -> Vec<&Expression> {
-    match unwrapped(value) {
-        Expression::Array(list) => list.iter().collect(),
-        _ => vec![value],
-    }
 }

@@ -184,7 +184,7 @@ fn warns_of(deprecation: &ToolDeprecation, unit: &TerragruntUnit, files: Files<'
     let pins = files.get::<ToolPins>(&unit.directory);
 
     // Without `terraform_binary`, Terragrunt prefers OpenTofu, so Terraform needs evidence.
-    let runs_terraform = match literal_setting(&unit.configs, "terraform_binary", files) {
+    let runs_terraform = match literal_setting(&unit.merged, "terraform_binary", files) {
         Some(program) => last_name(&program).starts_with("terraform"),
         None => {
             !toolchains.iter().any(Toolchain::is_opentofu)
@@ -198,7 +198,7 @@ fn warns_of(deprecation: &ToolDeprecation, unit: &TerragruntUnit, files: Files<'
     };
 
     let release = MinorRelease::of(&since.version);
-    let constraint = literal_setting(&unit.configs, "terraform_version_constraint", files);
+    let constraint = literal_setting(&unit.merged, "terraform_version_constraint", files);
     let allowed = constraint.and_then(|text| VersionConstraint::parse(&text).ok());
     let pinned =
         pins.for_tool(tool).and_then(|pin| pin.version.as_ref()).map(VersionConstraint::exactly);

@@ -2,7 +2,7 @@
 
 use crate::db::Files;
 use crate::languages::table_checker::functions;
-use crate::languages::terraform::deployment::Deployment;
+use crate::languages::terragrunt::TerragruntUnit;
 use crate::languages::terragrunt::settings::{is_at_least, is_before};
 use crate::semantic::types::{FunctionTable, TemplateFile};
 use crate::syntax::parse::calls_any;
@@ -20,7 +20,7 @@ static OLDER: LazyLock<FunctionTable> = LazyLock::new(|| functions(&[OF_TERRAFOR
 
 /// Returns the functions in the templates of a unit. Without a pinned release, they are those of the newest release.
 pub(crate) fn template_functions(
-    unit: Option<&Deployment>,
+    unit: Option<&TerragruntUnit>,
     files: Files<'_>,
 ) -> &'static FunctionTable {
     if unit.is_some_and(|unit| is_before(SWITCH_TO_OPENTOFU, unit, files)) {
@@ -33,12 +33,12 @@ pub(crate) fn template_functions(
 /// Checks whether a `template` calls a function that only newer releases have, while the release is not known.
 pub(crate) fn depends_on_release(
     template: &TemplateFile,
-    unit: &Deployment,
+    unit: &TerragruntUnit,
     files: Files<'_>,
 ) -> bool {
     let is_newer = |name: &str| OLDER.get(name).is_none() && NEWER.get(name).is_some();
 
     template.tree().is_some_and(|tree| calls_any(tree.expression(), &is_newer))
         && !is_before(SWITCH_TO_OPENTOFU, unit, files)
-        && !is_at_least(SWITCH_TO_OPENTOFU, unit, files)
+        && !is_at_least(SWITCH_TO_OPENTOFU, &unit.directory, &unit.merged, files)
 }

@@ -2,6 +2,7 @@
 
 use super::handover::HandoverMistakes;
 use super::instances::{InstanceMistakes, has_reported_values};
+use super::merged_files::MergeMistakes;
 use super::unit_module::UnitModule;
 use crate::db::{Files, ParsedFile, parent};
 use crate::diagnostic::full::{DiagnosticPrecedence, FullDiagnostic};
@@ -11,6 +12,7 @@ use crate::diagnostic::{Diagnostic, Location};
 use crate::languages::interface::UnitReport;
 use crate::languages::table_checker::TableAnalyzer;
 use crate::languages::terraform::deployment::stack_instance::StackInstance;
+use crate::languages::terraform::model::module_paths;
 use crate::languages::terraform::reporter::ENOUGH_RELATED;
 use crate::languages::terragrunt::evaluation::{ConfigFailure, UnitFailures};
 use crate::languages::terragrunt::stacks::StackIndex;
@@ -21,8 +23,8 @@ use crate::source::path::relative_path;
 use crate::span::Span;
 use crate::syntax::document::Node;
 use crate::text::PathText;
-use std::collections::BTreeMap;
 use std::collections::btree_map::Entry;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
@@ -40,19 +42,19 @@ pub(crate) fn report_unit_failures(path: &Path, report: &mut UnitReport, files: 
             for reason in result.omissions.iter().chain(&handover.omissions) {
                 report.omissions.add(OmissionKind::Values, *reason, None);
             }
+            for (name, reason) in &result.unchecked_outputs {
+                report.omissions.add(OmissionKind::Values, reason.clone(), [name.clone()]);
+            }
         }
 
         for failure in failures_of(unit, &result, files) {
-            let span = failure.diagnostic.span;
+            // If the failure supersedes a diagnostic of the unit, that one is shown when the run lacks the other file.
+            let has_fallback = matches!(failure.precedence, DiagnosticPrecedence::Supersedes(_));
+
             if failure.file == path {
                 let mut in_unit = diagnostic_in_unit(&failure, unit, &result, files);
-                if handover
-                    .failures
-                    .iter()
-                    .any(|known| known.file == path && known.diagnostic.span == span)
-                {
-                    in_unit.add_inputs(&[], &handover.module_files);
-                }
+                in_unit.add_inputs(&[], &files_of_units(&failure.involved_units, files));
+                in_unit.set_precedence(failure.precedence.clone());
 
                 match diagnostics.entry(MistakeKey::of(&failure)) {
                     Entry::Vacant(entry) => {
@@ -64,7 +66,7 @@ pub(crate) fn report_unit_failures(path: &Path, report: &mut UnitReport, files: 
                         *unit_count += 1;
                     }
                 }
-            } else if is_entry_file {
+            } else if is_entry_file && !has_fallback {
                 in_other_files
                     .entry((failure.file.clone(), MistakeKey::of(&failure)))
                     .or_insert_with(|| diagnostic_at_unit(&failure, unit, &result, files));
@@ -87,6 +89,33 @@ pub(crate) fn report_unit_failures(path: &Path, report: &mut UnitReport, files: 
     }
 }
 
+/// Returns the configurations and the module files of the units in these `directories`.
+fn files_of_units(directories: &[PathBuf], files: Files<'_>) -> BTreeSet<PathBuf> {
+    let mut paths = BTreeSet::new();
+    for unit in directories.iter().map(|directory| files.get::<TerragruntUnit>(directory)) {
+        paths.extend(unit.configs.iter().cloned());
+        paths.extend(
+            unit.locate_module(files)
+                .iter()
+                .flat_map(|module| module_paths(&module.directory, files)),
+        );
+    }
+    paths
+}
+
+/// Returns the files that report the failures of the unit file at `path`, and of its instances.
+pub(crate) fn files_with_failures_of(path: &Path, files: Files<'_>) -> Vec<PathBuf> {
+    if !path.ends_with(UNIT_FILE) {
+        return Vec::new();
+    }
+
+    let mut failures = Vec::new();
+    for unit in ConfigReaders::around(path, files).units_using(path, files) {
+        failures.extend(failures_of(&unit, &files.get(&unit.directory), files));
+    }
+    failures.into_iter().map(|failure| failure.file).collect()
+}
+
 /// Returns one failure for each place that fails in a unit, unless the check of its file reports that place.
 fn failures_of(
     unit: &TerragruntUnit,
@@ -99,7 +128,8 @@ fn failures_of(
     let mut failures = mistakes.in_config.clone();
 
     let handover = files.get::<HandoverMistakes>(&unit.directory);
-    for failure in result.failures.iter().chain(&handover.failures) {
+    let merge = files.get::<MergeMistakes>(&unit.directory);
+    for failure in result.failures.iter().chain(&handover.failures).chain(&merge.0) {
         let span = failure.diagnostic.span;
 
         // An expression can fail several times in one unit, as in a loop.
@@ -107,7 +137,7 @@ fn failures_of(
             || TableAnalyzer::has_mistake_at(&failure.file, span, files)
             || (failure.lacks_value
                 && instance.is_some_and(|instance| has_reported_values(instance, files)));
-        if !is_known {
+        if !is_known || failure.is_superseded() {
             // It is a warning and has no fix, like a mistake that only shows with some inputs of a module.
             let mut failure = failure.clone();
             failure.diagnostic.doubt();
@@ -144,15 +174,18 @@ struct MistakeKey {
     generated: Option<(&'static str, String)>,
     /// The reason that a function gives for rejecting a data file. Each unit can read another file.
     reason: Option<String>,
+    is_superseded: bool,
 }
 
 impl MistakeKey {
-    fn of(ConfigFailure { diagnostic, generated_subject, .. }: &ConfigFailure) -> Self {
+    fn of(failure: &ConfigFailure) -> Self {
+        let ConfigFailure { diagnostic, generated_subject, .. } = failure;
         let is_rejected_call = diagnostic.lint == invalid_call::NAME && generated_subject.is_none();
         Self {
             span: diagnostic.span,
             generated: generated_subject.clone().map(|subject| (diagnostic.lint, subject)),
             reason: is_rejected_call.then(|| diagnostic.message.clone()),
+            is_superseded: failure.is_superseded(),
         }
     }
 }
@@ -223,7 +256,11 @@ fn diagnostic_in_unit(
         );
         instance.name(files)
     } else {
-        text.add_related(place_in(unit_file, "include", files), "it fails for this unit");
+        let mut include = place_in(unit_file, "include", files);
+        if let Some(file) = unit.merged.iter().find(|file| file.path == failure.file) {
+            include.span = file.include.unwrap_or(include.span);
+        }
+        text.add_related(include, "it fails for this unit");
         relative_path(&files.repository(parent(unit_file)), unit_file).with_slashes()
     };
 
@@ -237,6 +274,7 @@ fn diagnostic_in_unit(
 fn add_unit(diagnostic: &mut FullDiagnostic, repeat: FullDiagnostic) {
     diagnostic.add_inputs(repeat.environments(), repeat.input_files());
     diagnostic.add_failing_runs(&repeat);
+    diagnostic.add_superseded_places(&repeat);
 
     let notes = &mut diagnostic.text_mut().related;
     for note in repeat.into_public().related {

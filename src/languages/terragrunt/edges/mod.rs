@@ -5,10 +5,9 @@ mod plan;
 pub(crate) use plan::unit_plan_edges;
 
 use super::arguments::value_sources;
-use super::checks::UnitDependencies;
 use super::evaluation::UnitEvaluator;
 use super::reads::UnitReads;
-use super::unit::UnitPlace;
+use super::unit::{UnitDependencies, UnitPlace};
 use super::{TerragruntUnit, VALUES_FILE};
 use crate::db::{Files, parent};
 use crate::languages::interface::{EdgeReason, UnitEdge};
@@ -67,8 +66,8 @@ fn used_paths(unit: &TerragruntUnit, files: Files<'_>) -> Vec<PathBuf> {
     }
 
     // The outputs of a dependency come from its module, so the check also depends on its files.
-    for dependency in &files.get::<UnitDependencies>(&unit.directory).targets {
-        paths.extend(paths_of_unit(&files.get(&dependency.directory), files));
+    for target in files.get::<UnitDependencies>(&unit.directory).targets() {
+        paths.extend(paths_of_unit(&files.get(target), files));
     }
     paths.extend(paths_of_unit(unit, files));
     paths

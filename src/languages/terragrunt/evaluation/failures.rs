@@ -12,7 +12,8 @@ use super::scope::{ConfigScope, EvaluationState};
 use super::{EvaluationGoal, SecretValues, UnitEvaluator, local_attributes};
 use crate::db::{Derived, Files, ParsedFile};
 use crate::diagnostic::Diagnostic;
-use crate::diagnostic::omission::UncheckedValues;
+use crate::diagnostic::full::DiagnosticPrecedence;
+use crate::diagnostic::omission::{OmissionReason, UncheckedValues};
 use crate::languages::table_checker::TableAnalyzer;
 use crate::languages::terragrunt::TerragruntUnit;
 use crate::languages::terragrunt::placement::is_run;
@@ -22,7 +23,7 @@ use crate::semantic::types::{Certainty, InferenceScope, Type, TypeProblem};
 use crate::span::Span;
 use crate::syntax::document::Node;
 use crate::text::PathText;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
 /// An expression that fails.
@@ -37,6 +38,10 @@ pub(crate) struct ConfigFailure {
     pub(crate) lacks_value: bool,
     /// What it is about, if it is in the code of a `generate` block. All mistakes in that code have the span of the header.
     pub(crate) generated_subject: Option<String>,
+    /// The directories of the units whose files or modules are a part of the cause.
+    pub(crate) involved_units: Vec<PathBuf>,
+    /// How it relates to another diagnostic about the same mistake.
+    pub(crate) precedence: DiagnosticPrecedence,
 }
 
 impl ConfigFailure {
@@ -47,7 +52,17 @@ impl ConfigFailure {
             lacking_file: None,
             lacks_value: false,
             generated_subject: None,
+            involved_units: Vec::new(),
+            precedence: DiagnosticPrecedence::Only,
         }
+    }
+
+    pub(crate) fn involving(self, units: Vec<PathBuf>) -> Self {
+        Self { involved_units: units, ..self }
+    }
+
+    pub(crate) const fn is_superseded(&self) -> bool {
+        matches!(self.precedence, DiagnosticPrecedence::Superseded { .. })
     }
 }
 
@@ -59,6 +74,8 @@ pub(crate) struct UnitFailures {
     pub(crate) input_files: BTreeSet<PathBuf>,
     /// The reasons why values are unknown although Terragrunt knows them.
     pub(crate) omissions: Vec<UncheckedValues>,
+    /// The reasons why references to outputs are not checked, by the names of their dependencies.
+    pub(crate) unchecked_outputs: BTreeMap<String, OmissionReason>,
 }
 
 impl Derived for UnitFailures {
@@ -67,7 +84,8 @@ impl Derived for UnitFailures {
 
         // Most units have nothing to report, and need none of the searches below.
         let result = Self::evaluate(&unit, SecretValues::Unmarked, files);
-        if result.failures.is_empty() && result.omissions.is_empty() {
+        let has_values_to_hide = !result.failures.is_empty() || !result.omissions.is_empty();
+        if !has_values_to_hide && result.unchecked_outputs.is_empty() {
             return result;
         }
 
@@ -75,7 +93,7 @@ impl Derived for UnitFailures {
         if !is_run(&unit, files) {
             return Self::default();
         }
-        Self::evaluate(&unit, SecretValues::Hidden, files)
+        if has_values_to_hide { Self::evaluate(&unit, SecretValues::Hidden, files) } else { result }
     }
 }
 
@@ -100,7 +118,8 @@ impl UnitFailures {
         if evaluator.budget.is_exhausted() {
             omissions.push(UncheckedValues::TooManySteps);
         }
-        Self { failures: state.failures, input_files, omissions }
+        let unchecked_outputs = evaluator.unchecked_outputs.take();
+        Self { failures: state.failures, input_files, omissions, unchecked_outputs }
     }
 }
 
@@ -111,6 +130,10 @@ pub(super) struct FailureTrace {
     objects: Vec<(Span, Type)>,
     /// The calls of `read_terragrunt_config` that fail, with the failures in their files.
     failed_reads: Vec<(Span, Vec<ConfigFailure>)>,
+    /// The directories of the dependencies that the expression refers to.
+    pub(super) dependencies: Vec<PathBuf>,
+    /// The spans of misspelled outputs. An unknown condition may guard a name that only some units have, but not a typo.
+    pub(super) typos: Vec<Span>,
 }
 
 impl FailureTrace {
@@ -148,9 +171,11 @@ impl ConfigScope<'_, '_> {
         let parsed = self.config.files.get::<ParsedFile>(file);
         let Some(document) = parsed.valid_document() else { return };
 
+        self.state.has_outputs = false;
         for local in local_attributes(document) {
             self.evaluate_local(file, &local.name());
         }
+        self.state.has_outputs = true;
 
         // The check of a file reports the path of an `include`. An `expansion` can leave its block without instances.
         for item in document.top_level().iter() {
@@ -196,7 +221,9 @@ impl ConfigScope<'_, '_> {
             }
 
             // The check of the file reports a mistake that needs no evaluation, such as an unknown function.
-            if problem.certainty < Certainty::Evaluated || problem.is_reported_in_try {
+            let is_certain =
+                problem.certainty >= Certainty::Evaluated || self.trace.typos.contains(&span);
+            if !is_certain || problem.is_reported_in_try {
                 continue;
             }
 
@@ -209,11 +236,10 @@ impl ConfigScope<'_, '_> {
 
             let object = self.trace.object_before(span);
             self.state.failures.push(ConfigFailure {
-                generated_subject: None,
-                file: self.config.file.to_owned(),
-                diagnostic: problem.diagnostic.into_public(),
                 lacking_file: object.and_then(|object| evaluator.file_with_locals(object)),
                 lacks_value: object.is_some() && object == self.values().as_ref(),
+                involved_units: self.trace.dependencies.clone(),
+                ..ConfigFailure::new(self.config.file, problem.diagnostic.into_public())
             });
         }
     }

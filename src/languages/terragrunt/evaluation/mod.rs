@@ -4,6 +4,7 @@
 //! separate from the check of a file, since an included file has different values in each unit.
 
 mod choices;
+mod dependencies;
 mod directories;
 mod failures;
 mod functions;
@@ -15,6 +16,7 @@ mod values;
 
 pub(super) use directories::takes_include_label;
 pub(super) use failures::{ConfigFailure, UnitFailures};
+pub(super) use scope::step_name;
 
 pub(super) use texts::{
     CertainText, PossibleTexts, UNKNOWN, last_name, texts_of_values, unknown_texts,
@@ -22,7 +24,7 @@ pub(super) use texts::{
 pub(super) use values::values_in_file;
 
 use crate::db::Files;
-use crate::diagnostic::omission::UncheckedValues;
+use crate::diagnostic::omission::{OmissionReason, UncheckedValues};
 use crate::languages::interface::{PathCollector, UnitEdge};
 use crate::languages::terragrunt::unit::UnitPlace;
 use crate::semantic::types::{CauseTable, ObjectField, StepBudget, Type};
@@ -34,6 +36,7 @@ use indexmap::IndexSet;
 use other_files::ReadConfig;
 use scope::{ConfigScope, EvaluationState};
 use std::cell::{Cell, RefCell};
+use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::rc::Rc;
 use std::sync::Arc;
@@ -93,6 +96,8 @@ pub(super) struct UnitEvaluator<'a> {
     values_cache: RefCell<HashMap<PathBuf, Type>>,
     /// The reasons why values are unknown although Terragrunt knows them.
     omissions: RefCell<Vec<UncheckedValues>>,
+    /// The reasons why references to outputs are not checked, by the names of their dependencies.
+    unchecked_outputs: RefCell<BTreeMap<String, OmissionReason>>,
     /// Whether `get_path_to_repo_root` was called, whose result ends with a `/` in older releases.
     pub(super) has_read_path_to_root: Cell<bool>,
 }
@@ -113,6 +118,7 @@ impl<'a> UnitEvaluator<'a> {
             config_cache: RefCell::default(),
             values_cache: RefCell::default(),
             omissions: RefCell::default(),
+            unchecked_outputs: RefCell::default(),
             has_read_path_to_root: Cell::default(),
         }
     }

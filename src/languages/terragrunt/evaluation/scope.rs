@@ -41,6 +41,8 @@ pub(super) struct EvaluationState {
     pub(super) locals: HashMap<LocalKey, Type>,
     /// The number of expressions that are waiting for the current expression. See [`MAX_DEPTH`].
     pub(super) depth: usize,
+    /// Whether the outputs of dependencies are checked. Terragrunt reads them after the local values.
+    pub(super) has_outputs: bool,
     /// The expressions that have failed so far, if the evaluator collects them.
     pub(super) failures: Vec<ConfigFailure>,
 }
@@ -178,7 +180,7 @@ fn must_hide(attribute: Node<'_>, config: UnitConfig<'_>) -> bool {
 }
 
 /// Returns the name in a step such as `.name` or `["name"]`.
-pub(super) fn step_name<'a>(reference: &ValueReference<'a>, step: usize) -> Option<&'a str> {
+pub(crate) fn step_name<'a>(reference: &ValueReference<'a>, step: usize) -> Option<&'a str> {
     Some(named_step(reference, step)?.name)
 }
 
@@ -204,6 +206,9 @@ impl InferenceScope for ConfigScope<'_, '_> {
                 self.values().map(ResolvedSymbol::root)
             }
             ("include", _) => self.resolve_include(reference),
+            ("dependency", _) if self.state.has_outputs => {
+                self.resolve_dependency(reference, problems)
+            }
             _ => None,
         };
         resolved.unwrap_or_else(|| ResolvedSymbol::root(self.unknown_value(reference)))
@@ -256,7 +261,7 @@ impl InferenceScope for ConfigScope<'_, '_> {
         let UnitConfig { evaluator, files, place, .. } = self.config;
         let unit =
             evaluator.collects_failures().then(|| files.get::<TerragruntUnit>(place.directory));
-        Some(template_functions(unit.as_ref().map(|unit| &*unit.deployment), files))
+        Some(template_functions(unit.as_deref(), files))
     }
 
     fn check_call(

@@ -35,6 +35,7 @@ pub(crate) fn texts_of_values(values: impl IntoIterator<Item = Type>) -> Possibl
 }
 
 /// The only text that an expression can have.
+#[derive(PartialEq, Eq)]
 pub(crate) struct CertainText {
     pub(crate) text: String,
     /// Whether it may contain the text of a file, or a value from a confidential file.

@@ -19,7 +19,7 @@ pub(super) fn merge_included_values(
 }
 
 /// Merges maps key by key, and joins lists. A primitive value of the child replaces the parent.
-fn merge_deeply(parent: &Type, child: &Type) -> Type {
+pub(crate) fn merge_deeply(parent: &Type, child: &Type) -> Type {
     if child.is_primitive() && child.is_present() {
         return child.clone();
     }

@@ -3,14 +3,16 @@
 mod deep_merge;
 mod locations;
 
+pub(super) use deep_merge::merge_deeply;
+
 use super::TerragruntUnit;
 use super::evaluation::{UnitConfig, UnitEvaluator, native_tree};
-use super::merge_strategy::{MergeStrategy, merge_strategies};
+use super::merge_strategy::{MergeStrategy, MergedFile};
 use super::objects::merged_parts;
 use super::secrets::secret_spans;
 use crate::db::{Derived, Files, ParsedFile};
 use crate::languages::terraform::deployment::stack_instance::WrittenValue;
-use crate::languages::terraform::deployment::{Deployment, InputEntry, InputsObject};
+use crate::languages::terraform::deployment::{InputEntry, InputsObject};
 use crate::languages::terragrunt::stacks::forwarded_values;
 use crate::languages::terragrunt::unit::UnitPlace;
 use crate::semantic::types::Type;
@@ -36,25 +38,18 @@ impl Derived for UnitInputs {
 }
 
 /// Evaluates the inputs of a unit.
-pub(super) fn read_inputs(unit: &Deployment, evaluator: &UnitEvaluator<'_>) -> Vec<InputsObject> {
-    let Some((unit_file, included_files)) = unit.configs.split_first() else { return Vec::new() };
+pub(super) fn read_inputs(
+    unit: &TerragruntUnit,
+    evaluator: &UnitEvaluator<'_>,
+) -> Vec<InputsObject> {
+    let Some(unit_file) = unit.configs.first() else { return Vec::new() };
     let mut objects = input_objects(evaluator.config(unit_file, UnitPlace::of(unit)));
     let own_count = objects.len();
 
-    // The numbers of strategies and files can differ if an included file was not found, and in JSON.
-    let strategies = merge_strategies(unit_file, evaluator.files);
-    let has_strategy_for_each = strategies.len() == included_files.len();
-
     // Terragrunt merges the unit with its last include first.
-    for (position, path) in included_files.iter().enumerate().rev() {
-        let strategy =
-            if has_strategy_for_each { strategies[position] } else { MergeStrategy::Unknown };
-        if strategy == MergeStrategy::NoMerge {
-            continue;
-        }
-
+    for MergedFile { path, strategy, .. } in unit.merged_includes() {
         let included_objects = input_objects(evaluator.config(path, UnitPlace::of(unit)));
-        if strategy == MergeStrategy::Deep {
+        if *strategy == MergeStrategy::Deep {
             merge_included_values(&mut objects, &included_objects);
         }
 
@@ -63,12 +58,11 @@ pub(super) fn read_inputs(unit: &Deployment, evaluator: &UnitEvaluator<'_>) -> V
     }
 
     // Without the strategies, it is not known which values the module gets.
-    if has_strategy_for_each && strategies.iter().all(|strategy| strategy.is_evaluated()) {
-        let is_merged_deeply = strategies.contains(&MergeStrategy::Deep);
+    if unit.has_known_merge() {
         let included_count = objects.len() - own_count;
         for (position, object) in objects.iter_mut().enumerate() {
             object.needs_type_check =
-                is_merged_deeply || unit.instance.is_some() || position < included_count;
+                unit.may_merge_deeply || unit.instance.is_some() || position < included_count;
         }
     }
     objects

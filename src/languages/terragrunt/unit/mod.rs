@@ -1,20 +1,24 @@
 //! Units, which are directories with a `terragrunt.hcl`: the files that each unit includes and generates,
 //! and the Terraform module that it runs.
 
+mod dependencies;
 mod generators;
 mod hooks;
 mod index;
+mod mocks;
 mod module_pattern;
 mod place;
 mod reader;
 mod source;
 
+pub(super) use dependencies::{UnitDependencies, UnitDependency};
 pub(super) use index::UnitIndex;
 pub(super) use place::UnitPlace;
 pub(super) use reader::COPY_OF_EVERY_UNIT;
 pub(super) use source::{SourcePath, evaluate_source, is_local_source, is_remote_source};
 
 use super::UNIT_FILE;
+use super::merge_strategy::MergedFile;
 use super::stacks::instance_at;
 use crate::db::{Derived, Files, Listing, parent};
 use crate::diagnostic::omission::{OmissionReason, UncheckedCall, UnknownTarget};
@@ -36,6 +40,11 @@ use std::sync::Arc;
 pub(crate) struct TerragruntUnit {
     /// The files and modules of the unit, in the form that the code for Terraform can read.
     pub(super) deployment: Arc<Deployment>,
+    /// The configurations that apply to the unit in the order of precedence, starting with the unit file. Unlike
+    /// `configs`, it omits the files with `merge_strategy = "no_merge"`.
+    pub(super) merged: Vec<MergedFile>,
+    /// Whether any `include` may be merged deeply, even one whose file was not found.
+    pub(super) may_merge_deeply: bool,
     /// The stack that runs in the directory.
     pub(super) stack_file: Option<PathBuf>,
     /// The modules that the unit may run, if its source is partly unknown or may be a remote copy of this
@@ -75,6 +84,16 @@ impl TerragruntUnit {
     /// Returns the configurations that Terragrunt evaluates in the directory, starting with the unit file.
     pub(super) fn evaluated_files(&self) -> impl Iterator<Item = &PathBuf> {
         self.configs.iter().chain(&self.stack_file)
+    }
+
+    /// Returns the included files that apply to the unit, in the order of precedence.
+    pub(super) fn merged_includes(&self) -> &[MergedFile] {
+        self.merged.get(1..).unwrap_or_default()
+    }
+
+    /// Checks whether the file and the strategy of each `include` are known.
+    pub(super) fn has_known_merge(&self) -> bool {
+        !self.has_unknown_include && self.merged.iter().all(|file| file.strategy.is_evaluated())
     }
 
     /// Returns the directory of the local module that the unit certainly runs.

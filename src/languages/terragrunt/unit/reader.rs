@@ -15,15 +15,14 @@ use crate::db::{Files, ParsedFile};
 use crate::languages::terraform::deployment::{CopyGlob, Deployment};
 use crate::languages::terragrunt::STACK_FILE;
 use crate::languages::terragrunt::evaluation::{UnitConfig, UnitEvaluator};
-use crate::languages::terragrunt::merge_strategy::{MergeStrategy, merge_strategies};
-use crate::languages::terragrunt::settings::is_at_least;
+use crate::languages::terragrunt::merge_strategy::{MergeStrategy, MergedFile};
+use crate::languages::terragrunt::settings::{is_at_least, may_be_true};
 use crate::languages::terragrunt::stacks::{find_stack_file, instance_at};
 use crate::languages::terragrunt::unit::UnitPlace;
 use crate::semantic::types::Type;
 use crate::syntax::document::{Document, Node};
 use crate::version::MinorRelease;
 use foldhash::HashSet;
-use std::iter::once;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
@@ -72,9 +71,11 @@ impl UnitReader<'_> {
     /// Reads the unit file and the files that it includes.
     fn read_configs(&mut self, unit_config: UnitConfig<'_>) {
         self.deployment.configs.push(unit_config.file.to_owned());
+        self.unit.merged.push(MergedFile::unit_file(unit_config.file.to_owned()));
         self.add_includes(unit_config);
 
-        let merged_files = merged_files(&self.deployment, self.files);
+        let merged_files: Vec<PathBuf> =
+            self.unit.merged.iter().map(|file| file.path.clone()).collect();
         let parsed_files: Vec<Arc<ParsedFile>> =
             merged_files.iter().map(|file| self.files.get(file)).collect();
         let mut configs = Vec::new();
@@ -118,7 +119,7 @@ impl UnitReader<'_> {
         let Some((source, config)) = source else {
             // Without a `source`, the unit runs the Terraform files in its own directory. Since 1.0, it copies them too.
             let home = self.deployment.home().to_owned();
-            if is_at_least(COPY_OF_EVERY_UNIT, &self.deployment, self.files) {
+            if self.copies_every_unit() {
                 self.deployment.copy.root = Some(home.clone());
             }
             self.deployment.modules.push(home);
@@ -137,8 +138,8 @@ impl UnitReader<'_> {
             self.deployment.copy.root = self.copied_root(source, config);
 
             // In older releases, the result of `get_path_to_repo_root` ends with a `/`, which can make a `//`.
-            self.deployment.copy.may_copy_repository = config.evaluator.has_read_path_to_root.get()
-                && !is_at_least(COPY_OF_EVERY_UNIT, &self.deployment, self.files);
+            self.deployment.copy.may_copy_repository =
+                config.evaluator.has_read_path_to_root.get() && !self.copies_every_unit();
         }
 
         // The version may be unknown, as in `?ref=${get_env("VERSION")}`. The source map ignores it anyway.
@@ -148,19 +149,33 @@ impl UnitReader<'_> {
         }
     }
 
+    /// Checks whether the unit certainly runs with [`COPY_OF_EVERY_UNIT`] or a later release.
+    fn copies_every_unit(&self) -> bool {
+        is_at_least(COPY_OF_EVERY_UNIT, &self.deployment.directory, &self.unit.merged, self.files)
+    }
+
     /// Adds the files that the unit file includes. Terragrunt allows only one level.
     fn add_includes(&mut self, config: UnitConfig<'_>) {
         let parsed = self.files.get::<ParsedFile>(config.file);
         let Some(document) = parsed.document() else { return };
 
         for block in document.top_level().blocks("include", 0) {
-            if let Some(included) =
-                block.attribute("path").and_then(|path| config.resolve_file(path))
-            {
-                self.deployment.configs.push(included);
-            } else {
+            let strategy = MergeStrategy::of_include(block);
+            self.unit.may_merge_deeply |= strategy.may_be_deep();
+
+            let Some(path) = block.attribute("path").and_then(|path| config.resolve_file(path))
+            else {
                 self.unit.has_unknown_include = true;
                 self.deployment.may_generate_more = true;
+                continue;
+            };
+            self.deployment.configs.push(path.clone());
+
+            // A later include overrides an earlier one, so each goes right after the unit file.
+            if strategy != MergeStrategy::NoMerge {
+                let include = Some(block.header());
+                let may_be_exposed = may_be_true(block, "expose");
+                self.unit.merged.insert(1, MergedFile { path, strategy, include, may_be_exposed });
             }
         }
     }
@@ -229,18 +244,4 @@ impl UnitReader<'_> {
             self.deployment.modules.push(module);
         }
     }
-}
-
-/// Returns the configurations that apply to a unit, starting with the one that takes precedence. The unit overrides what
-/// it includes, and a later include overrides an earlier include.
-fn merged_files(unit: &Deployment, files: Files<'_>) -> Vec<PathBuf> {
-    let (unit_file, included_files) = (&unit.configs[0], &unit.configs[1..]);
-    let strategies = merge_strategies(unit_file, files);
-    let is_merged = |position: usize| {
-        strategies.len() != included_files.len() || strategies[position] != MergeStrategy::NoMerge
-    };
-
-    let merged =
-        included_files.iter().enumerate().rev().filter(|(position, _)| is_merged(*position));
-    once(unit_file).chain(merged.map(|(_, file)| file)).cloned().collect()
 }

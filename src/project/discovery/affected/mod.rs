@@ -160,7 +160,8 @@ fn is_included_attachment(path: &Path, files: Files<'_>) -> bool {
 /// - the units that depend on such a unit, directly or indirectly, such as the callers of a changed module,
 /// - the units that get their inputs from a changed unit, such as the modules that it calls,
 /// - the units that get the outputs of a changed unit as inputs, such as other modules of its callers,
-/// - the configurations that a changed Terragrunt unit includes or reads.
+/// - the configurations that a changed Terragrunt unit includes or reads,
+/// - the configurations that fail for any of these units.
 fn files_affected_by(changed: &[&Path], files: Files<'_>) -> BTreeSet<PathBuf> {
     let graph = UnitGraph::new(changed, files);
 
@@ -168,6 +169,7 @@ fn files_affected_by(changed: &[&Path], files: Files<'_>) -> BTreeSet<PathBuf> {
     units.extend(graph.receivers_of_outputs(changed, files));
     units.extend(graph.configurations_included_by(changed));
     units.extend(graph.transitive_dependents(graph.readers_of_any(changed, files)));
+    units.extend(graph.configurations_failing_for(&units, files));
 
     let members = units.into_iter().flat_map(|unit| unit.members.iter().cloned());
     let schema_users = changed.iter().flat_map(|path| users_of_schema(path, files));

@@ -19,12 +19,10 @@ use crate::db::{Derived, Files};
 use crate::diagnostic::omission::UncheckedValues;
 use crate::languages::terraform::copies::is_downloaded_module;
 use crate::languages::terraform::deployment::unit_files::UnitFiles;
-use crate::languages::terraform::model::module_paths;
 use crate::languages::terragrunt::TerragruntUnit;
 use crate::languages::terragrunt::evaluation::ConfigFailure;
 use crate::languages::terragrunt::placement::is_run;
 use crate::span::Span;
-use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 use unit_code::UnitCode;
 
@@ -32,8 +30,6 @@ use unit_code::UnitCode;
 #[derive(Default)]
 pub(super) struct HandoverMistakes {
     pub(super) failures: Vec<ConfigFailure>,
-    /// The files of the module. A change in them can cause the failures too.
-    pub(super) module_files: BTreeSet<PathBuf>,
     /// The reasons why there may be further failures.
     pub(super) omissions: Vec<UncheckedValues>,
 }
@@ -59,8 +55,9 @@ impl Derived for HandoverMistakes {
         for failure in &mut mistakes.failures {
             failure.diagnostic =
                 files.get::<UnitModule>(directory).qualify(failure.diagnostic.clone());
+            failure.involved_units = vec![directory.to_owned()];
         }
-        Self { module_files: module_paths(copy.module, files).into_iter().collect(), ..mistakes }
+        mistakes
     }
 }
 

@@ -14,7 +14,6 @@ use crate::languages::terragrunt::checks::inputs::input_override::InputOverride;
 use crate::languages::terragrunt::checks::unit_module::UnitModule;
 use crate::languages::terragrunt::evaluation::{ConfigFailure, UnitEvaluator};
 use crate::languages::terragrunt::known_inputs::{UnitInputs, read_inputs};
-use crate::languages::terragrunt::merge_strategy::may_merge_deeply;
 use crate::messages::{unknown_argument, wrong_type};
 use crate::semantic::types::{Certainty, StepBudget, Type};
 use crate::suggest::similar_name;
@@ -82,8 +81,7 @@ fn find_rejected_inputs<'a>(
         let wrong_type = || {
             let is_secret = interface.is_secret_variable(&input.name);
             let value = if is_secret { input.value.clone().hidden() } else { input.value.clone() };
-            find_wrong_type(input, &value, &declared)
-                .filter(|_| is_type_checked_here(object, unit, files))
+            find_wrong_type(input, &value, &declared).filter(|_| is_type_checked_here(object, unit))
         };
         let failed_validation = || {
             unit.instance.as_ref()?;
@@ -126,16 +124,16 @@ fn find_wrong_type(
 }
 
 /// Checks whether a wrong type in an `object` is certain to reach Terraform, and is not left to the check of the module.
-fn is_type_checked_here(object: &InputsObject, unit: &TerragruntUnit, files: Files<'_>) -> bool {
+fn is_type_checked_here(object: &InputsObject, unit: &TerragruntUnit) -> bool {
     if unit.instance.is_some() {
         return object.needs_type_check;
     }
 
     // With a deep merge, an included file can add the attributes that an object lacks.
-    !object.needs_type_check && !may_merge_deeply(&unit.configs[0], files)
+    !object.needs_type_check && !unit.may_merge_deeply
 }
 
-fn first_failure(checked: CheckedValue) -> Option<Diagnostic> {
+pub(crate) fn first_failure(checked: CheckedValue) -> Option<Diagnostic> {
     let failure = checked.problems.into_iter().find(|problem| !problem.is_reported_in_try)?;
     Some(failure.diagnostic.into_public())
 }

@@ -7,6 +7,7 @@ use crate::languages::terraform::environments::value_files::{
 };
 use crate::languages::terraform::evaluation::copied_variable_files;
 use crate::languages::terraform::model::{Module, ModuleFile};
+use crate::languages::terragrunt::TerragruntUnit;
 use crate::languages::terragrunt::arguments::ExtraValues;
 use crate::languages::terragrunt::evaluation::UnitEvaluator;
 
@@ -30,7 +31,8 @@ impl InputOverride {
 
         let may_set =
             |sources: &[ValueSource]| sources.iter().any(|source| source.may_set(name, copy.files));
-        match ExtraValues::of(copy.unit, &UnitEvaluator::new(copy.files)) {
+        let unit = copy.files.get::<TerragruntUnit>(&copy.unit.directory);
+        match ExtraValues::of(&unit, &UnitEvaluator::new(copy.files)) {
             Some(values) if may_set(&values.environment) => Self::Always,
             Some(values) if may_set(&values.arguments) => Self::ByArgument,
             Some(_) => Self::Never,

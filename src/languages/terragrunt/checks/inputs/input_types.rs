@@ -1,7 +1,7 @@
 //! Checks the inputs that are written in a unit file against the types of the variables of its module.
 //!
 //! [`crate::languages::terragrunt::checks::handover::rejected_inputs`] checks the values that come from other files. Inputs that are written in an included
-//! file, or are merged deeply, are checked when the module is evaluated.
+//! file, or are merged deeply, are checked when the module is evaluated, and by [`super::passed_outputs`].
 
 use super::input_override::InputOverride;
 use crate::db::Files;

@@ -4,8 +4,9 @@
 mod decoding;
 pub(super) mod input_override;
 mod input_types;
-mod passed_outputs;
+pub(super) mod passed_outputs;
 pub(super) mod read_inputs;
+pub(super) mod shared_inputs;
 mod unset_variables;
 
 use super::CHECKED_FILE;
@@ -16,7 +17,6 @@ use crate::diagnostic::omission::{OmissionReason, UncheckedCall};
 use crate::languages::table_checker::{TableChecker, TableItem};
 use crate::languages::terraform::copies::ModuleLocation;
 use crate::languages::terragrunt::input_keys::InputKeys;
-use crate::languages::terragrunt::merge_strategy::may_merge_deeply;
 use crate::languages::terragrunt::placement::{is_run, may_run_in_copy};
 use crate::languages::terragrunt::possible_names::names_read_from;
 use crate::languages::terragrunt::stacks::StackIndex;
@@ -24,13 +24,13 @@ use crate::languages::terragrunt::{ConfigReaders, TerragruntUnit};
 use crate::messages::{missing_argument, unknown_argument};
 use crate::syntax::document::Document;
 use read_inputs::misspelled_inputs;
+use shared_inputs::find_shared_typos;
 use std::path::Path;
 use unset_variables::find_unset_variables;
 
 /// Checks the inputs in a unit file.
 pub(super) fn check(checker: &mut TableChecker<'_>, unit: &TerragruntUnit) {
     let files = checker.files;
-    let path = &checker.unit.paths[CHECKED_FILE];
 
     let Ok(ModuleLocation { directory: module_directory, .. }) = &unit.locate_module(files) else {
         return;
@@ -46,11 +46,10 @@ pub(super) fn check(checker: &mut TableChecker<'_>, unit: &TerragruntUnit) {
 
     // With a deep merge, an included file can add the attributes that an object lacks here.
     if let Some(inputs) = inputs
-        && !may_merge_deeply(path, files)
+        && !unit.may_merge_deeply
     {
         let wrong_types = input_types::check(checker, inputs, unit, module_directory);
-        let wrong_outputs = passed_outputs::check(checker, inputs, &module, module_directory);
-        diagnostics.extend(wrong_types.into_iter().chain(wrong_outputs).map(FullDiagnostic::from));
+        diagnostics.extend(wrong_types.into_iter().map(FullDiagnostic::from));
     }
 
     // An included or copied file runs with other files around it, so the diagnostics may not hold there.
@@ -96,10 +95,13 @@ fn check_names<'a>(
         unset_variables.retain(|variable| Some(*variable) != suggestion);
     }
 
-    // If the misspelled input comes from a file that the unit reads, it is reported in that file instead.
+    // If the misspelled input comes from a file that the unit reads or includes, it is reported in that file instead.
     if !unset_variables.is_empty() {
         for input in misspelled_inputs(unit, &unset_variables, files) {
             unset_variables.retain(|variable| *variable != input.variable);
+        }
+        for typo in find_shared_typos(unit, files) {
+            unset_variables.retain(|variable| *variable != typo.variable);
         }
     }
 

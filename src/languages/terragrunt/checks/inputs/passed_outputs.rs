@@ -1,4 +1,4 @@
-//! Checks the inputs that pass on the output of a dependency unchanged.
+//! Checks the inputs that pass on the output of a dependency unchanged, in any file of a unit.
 //!
 //! ```hcl
 //! inputs = { vpc_id = dependency.vpc.outputs.id }
@@ -7,110 +7,154 @@
 //! Both the output and its mock have to fit the variable.
 
 use super::decoding::may_decode;
-use crate::diagnostic::Diagnostic;
-use crate::languages::table_checker::{TableChecker, TableItem};
+use super::input_override::InputOverride;
+use crate::db::{Files, ParsedFile};
+use crate::diagnostic::{Diagnostic, Location};
+use crate::languages::terraform::deployment::InputsObject;
+use crate::languages::terraform::deployment::unit_files::UnitFiles;
 use crate::languages::terraform::deployment::unit_inputs::received_value;
 use crate::languages::terraform::identifiers::plain_reference;
 use crate::languages::terraform::typing::{ModuleInterface, ValueSite};
-use crate::languages::terragrunt::checks::mocks::{MockPermission, mock_permission};
-use crate::languages::terragrunt::checks::unit_module::UnitModule;
-use crate::languages::terragrunt::checks::{CHECKED_FILE, DEPENDENCY};
-use crate::languages::terragrunt::evaluation::native_tree;
+use crate::languages::terragrunt::TerragruntUnit;
+use crate::languages::terragrunt::checks::dependency_references::outputs_for;
+use crate::languages::terragrunt::checks::handover::rejected_inputs::first_failure;
+use crate::languages::terragrunt::checks::unit_module::{UnitModule, type_in_state};
+use crate::languages::terragrunt::evaluation::{ConfigFailure, native_tree};
+use crate::languages::terragrunt::known_inputs::UnitInputs;
+use crate::languages::terragrunt::objects::merged_parts;
+use crate::languages::terragrunt::unit::{UnitDependencies, UnitDependency};
 use crate::messages::wrong_type;
 use crate::semantic::types::{StepBudget, Type, TypeShape};
-use crate::span::Span;
 use crate::syntax::parse::keys;
 use std::path::Path;
 use std::rc::Rc;
 
-/// Returns the diagnostics for outputs and mocks that do not fit the variables of the unit's module.
-pub(super) fn check<'a>(
-    checker: &mut TableChecker<'a>,
-    inputs: TableItem<'a>,
-    module: &UnitModule,
-    module_directory: &Path,
-) -> Vec<Diagnostic> {
-    let Some(tree) = native_tree(inputs.node) else { return Vec::new() };
-    let files = checker.files;
-    let interface = ModuleInterface::of(module_directory, files);
-    let inputs_type = checker.type_of(inputs);
-    let budget = Rc::new(StepBudget::for_size(0));
+/// Returns the failures for outputs and mocks that do not fit the variables of the unit's module.
+pub(crate) fn check(
+    unit: &TerragruntUnit,
+    dependencies: &UnitDependencies,
+    files: Files<'_>,
+) -> Vec<ConfigFailure> {
+    let module = files.get::<UnitModule>(&unit.directory);
+    if dependencies.entries.is_empty() || !module.is_known() {
+        return Vec::new();
+    }
+    let Ok(location) = unit.locate_module(files) else { return Vec::new() };
+    let copy = UnitFiles { unit, module: &location.directory, files };
+    let interface = &ModuleInterface::of(copy.module, files);
 
-    let mut diagnostics = Vec::new();
-    for input in keys(tree.expression()).filter(|input| module.keeps_variable(input.name)) {
-        let names = plain_reference(input.value).unwrap_or_default();
-        let ["dependency", label, "outputs", output] = names[..] else { continue };
-        let Some(variable_type) = interface.variable_type(input.name) else { continue };
+    let mut failures = Vec::new();
+    for file in unit.merged.iter().map(|file| &file.path) {
+        let parsed = files.get::<ParsedFile>(file);
+        let inputs = parsed.valid_document().and_then(|file| file.top_level().find("inputs"));
+        let Some(tree) = inputs.and_then(native_tree) else { continue };
+
+        for key in merged_parts(tree.expression()).into_iter().flat_map(keys) {
+            let names = plain_reference(key.value).unwrap_or_default();
+            let ["dependency", label, "outputs", output] = names[..] else { continue };
+            let Some(dependency) = dependencies.find(label) else { continue };
+
+            let span = tree.span_of(key.value);
+            let site = ValueSite { name: key.name.into(), span, syntax: None };
+            let input = PassedOutput { file, site, dependency, output, interface, copy };
+            if module.keeps_variable(key.name) && input.reaches_module(unit) {
+                for mut failure in input.check_output().into_iter().chain(input.check_mock()) {
+                    failure.diagnostic = module.qualify(failure.diagnostic);
+                    let units = dependency.target.iter().chain([&unit.directory]);
+                    failures.push(failure.involving(units.cloned().collect()));
+                }
+            }
+        }
+    }
+    failures
+}
+
+/// An input in `file` whose value is an `output` of a `dependency`.
+struct PassedOutput<'a> {
+    file: &'a Path,
+    site: ValueSite<'a>,
+    dependency: &'a UnitDependency,
+    output: &'a str,
+    interface: &'a ModuleInterface,
+    copy: UnitFiles<'a>,
+}
+
+impl PassedOutput<'_> {
+    /// Checks that no other value may replace the input, or is merged into it.
+    fn reaches_module(&self, unit: &TerragruntUnit) -> bool {
+        let inputs = self.copy.files.get::<UnitInputs>(&unit.directory);
+        let may_set = |object: &&InputsObject| {
+            !object.is_complete || object.values.iter().any(|input| input.name == *self.site.name)
+        };
+        let mut objects = inputs.objects.iter().rev().filter(may_set);
+
+        let Some(last) = objects.next().filter(|last| last.path == self.file) else { return false };
+        last.values.iter().any(|input| input.value_span == self.site.span)
+            && (!unit.may_merge_deeply || objects.all(|object| object.path == self.file))
+    }
+
+    /// Returns the first reason why the variable rejects the type of the output.
+    fn check_output(&self) -> Option<ConfigFailure> {
+        let Self { site, interface, copy, .. } = self;
+        let variable_type = interface.variable_type(&site.name)?;
+        let outputs = outputs_for(self.output, self.dependency, copy.files).ok()?;
+        let output = type_in_state(outputs.field(self.output)?);
 
         // A string variable gets a list as JSON text, which is only useful if the module decodes it.
         let is_string_variable = matches!(variable_type.shape(), TypeShape::String(_));
         if is_string_variable
-            && inputs_type.field(input.name).is_some_and(is_plain_list)
-            && !may_decode(input.name, module_directory, files)
+            && is_plain_list(&output)
+            && !may_decode(&site.name, copy.module, copy.files)
         {
-            diagnostics.push(wrong_type::list_as_text(tree.span_of(input.value), input.name));
+            return Some(ConfigFailure::new(
+                self.file,
+                wrong_type::list_as_text(site.span, &site.name),
+            ));
+        }
+
+        let value = received_value(&site.name, &output, interface)?;
+        let diagnostic = first_failure(site.convert(&value, variable_type))?;
+        let is_overridden = matches!(
+            InputOverride::of(&site.name, *copy),
+            InputOverride::Always | InputOverride::ByArgument
+        );
+        (!is_overridden).then(|| ConfigFailure::new(self.file, diagnostic))
+    }
+
+    /// Returns the first reason why the variable rejects the mock, if `plan` is certainly allowed to use it.
+    fn check_mock(&self) -> Option<ConfigFailure> {
+        let Self { site, interface, dependency, .. } = self;
+        let (mocks, files) = (&dependency.mocks, self.copy.files);
+        if !mocks.is_allowed_in_plan || dependency.has_unknown_merge {
+            return None;
         }
 
         // A variable without a type gets every value as text. Its validations may not be meant for that text.
-        if variable_type.is_unknown() {
-            continue;
+        // For a secret variable, the message could show the value.
+        if interface.variable_type(&site.name)?.is_unknown()
+            || interface.is_secret_variable(&site.name)
+        {
+            return None;
         }
 
-        if let Some(mock) = mock_in_plan(checker, label, output)
-            && let Some(diagnostic) = check_mock(&mock, input.name, &interface, &budget)
-        {
-            let diagnostic = diagnostic
-                .label("a plan fails with this mock until the dependency is applied")
-                .related(tree.span_of(input.value), "passed to the module here");
-            diagnostics.push(diagnostic.warning());
-        }
+        let mock = mocks.outputs.as_ref()?.field(self.output)?;
+        let value = received_value(&site.name, mock, interface).filter(Type::is_present)?;
+        let budget = Rc::new(StepBudget::for_size(0));
+        let diagnostic =
+            first_failure(interface.variable(&site.name)?.check(site, &value, &budget))?;
+
+        // The mock can be in another file than the input.
+        let (file, span) = mocks.locate(self.output, files)?;
+        let input =
+            Location { file: (file != self.file).then(|| files.get(self.file)), span: site.span };
+        let diagnostic = Diagnostic { span, ..diagnostic }
+            .label("a plan fails with this mock until the dependency is applied")
+            .related_at(input, "passed to the module here");
+        Some(ConfigFailure::new(file, diagnostic))
     }
-    diagnostics
 }
 
 /// Checks whether a value is a list without objects. A list of objects may be meant as a JSON document.
 fn is_plain_list(value: &Type) -> bool {
     value.is_sequence() && !value.element().is_keyed() && !value.parts().any(Type::is_keyed)
-}
-
-/// The value of one key in `mock_outputs`.
-struct MockValue {
-    value: Type,
-    span: Span,
-}
-
-/// Returns the mock for an output of a dependency, if `plan` is certainly allowed to use it.
-fn mock_in_plan(checker: &mut TableChecker<'_>, label: &str, output: &str) -> Option<MockValue> {
-    let block = checker.defining_item(checker.definition(&DEPENDENCY, label, CHECKED_FILE)?);
-    let mocks = block.attribute("mock_outputs")?;
-    if mock_permission(checker, block, "plan") != MockPermission::Allowed {
-        return None;
-    }
-
-    let (_, syntax) = mocks.node.entries()?.into_iter().find(|(key, _)| key.text == output)?;
-    let value = checker.type_of(mocks).field(output)?.clone();
-    Some(MockValue { value, span: syntax.span() })
-}
-
-/// Returns the first reason why the variable `name` rejects a mock, unless the variable is secret.
-fn check_mock(
-    mock: &MockValue,
-    name: &str,
-    interface: &ModuleInterface,
-    budget: &Rc<StepBudget>,
-) -> Option<Diagnostic> {
-    let value = received_value(name, &mock.value, interface)?;
-    if !value.is_present() {
-        return None;
-    }
-
-    let argument = ValueSite { name: name.into(), span: mock.span, syntax: None };
-    let problems = interface.variable(name)?.check(&argument, &value, budget).problems;
-    let problem = problems.into_iter().find(|problem| !problem.is_reported_in_try)?;
-
-    // The message could show the value.
-    if interface.is_secret_variable(name) {
-        return None;
-    }
-    Some(problem.diagnostic.into_public())
 }

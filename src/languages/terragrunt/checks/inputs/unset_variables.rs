@@ -1,4 +1,4 @@
-//! Finds the required variables of a module that a unit leaves without a value.
+//! Finds the variables of a module that a unit leaves without a value.
 
 use crate::db::Files;
 use crate::languages::terraform::scripts::RepositoryScripts;
@@ -14,12 +14,22 @@ pub(super) fn find_unset_variables<'m>(
     module: &'m UnitModule,
     files: Files<'_>,
 ) -> Vec<&'m str> {
-    if !module.is_known() {
-        return Vec::new();
-    }
+    retain_unset(
+        module.required_variables.iter().map(String::as_str).collect(),
+        unit,
+        module,
+        files,
+    )
+}
 
-    // Fast path: the inputs need not be evaluated.
-    if module.required_variables.is_empty() {
+/// Returns those of the variable `names` that no input, variable file, argument or script may set.
+pub(super) fn retain_unset<'m>(
+    mut names: Vec<&'m str>,
+    unit: &TerragruntUnit,
+    module: &UnitModule,
+    files: Files<'_>,
+) -> Vec<&'m str> {
+    if names.is_empty() || !module.is_known() {
         return Vec::new();
     }
 
@@ -31,7 +41,6 @@ pub(super) fn find_unset_variables<'m>(
 
     let input_names: HashSet<&str> =
         inputs.objects.iter().flat_map(|object| &object.values).map(|input| &*input.name).collect();
-    let mut names: Vec<&str> = module.required_variables.iter().map(String::as_str).collect();
     names.retain(|name| !input_names.contains(name) && !module.variables_in_tfvars.contains(*name));
 
     // These searches come last, since they take longer and are rarely needed.

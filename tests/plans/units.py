@@ -15,7 +15,7 @@ from pathlib import Path
 from typing import Any
 
 from compare import WORKERS, run
-from unit_families import Repository, handover, imported_inputs, reads, stacks
+from unit_families import Repository, handover, imported_inputs, includes, reads, stacks
 
 # The share of the rejected repositories that `rf` has to report.
 LEAST_SHARE = 0.9
@@ -23,6 +23,7 @@ LEAST_SHARE = 0.9
 FAMILIES = {
     "reads": reads.generate,
     "imported-inputs": imported_inputs.generate,
+    "includes": includes.generate,
     "handover": handover.generate,
     "stacks": stacks.generate,
 }
@@ -59,7 +60,7 @@ def judge(program: Path, repository: Repository) -> Verdict:
                 add_output(target, repository.variables)
 
             stack_command = ["stack", "run", "--"] if (target / "terragrunt.stack.hcl").exists() else []
-            plan = run(["terragrunt", *stack_command, "plan", "-input=false", "-out=plan"], target)
+            plan = run(["terragrunt", *stack_command, *repository.command, "-input=false"], target)
             if plan.returncode != 0:
                 verdict.rejection = plan.stderr
                 break

@@ -8,6 +8,7 @@ mod definition;
 mod diagnostics;
 mod fixes;
 mod half_written;
+mod includes;
 mod navigation;
 mod neovim;
 mod properties;

@@ -15,6 +15,8 @@ class Repository:
     mistakes: list[Mistake]
     # The variables whose values `rf eval` has to know in each target.
     variables: tuple[str, ...] = ()
+    # The arguments with which Terragrunt runs each target.
+    command: tuple[str, ...] = ("plan", "-out=plan")
 
     def with_mistake(self, generator: random.Random) -> tuple["Repository", str]:
         """Returns a copy with one change, and the description of that change."""

@@ -41,7 +41,7 @@ pub fn counted(count: usize, noun: &str) -> String {
 pub fn invalid(noun: &str, text: &str, reason: &str) -> String {
     match text {
         "" => format!("the {noun} must not be empty"),
-        _ => format!("invalid {noun} `{}`: {reason}", shorten(text)),
+        _ => format!("invalid {noun} `{}`: {reason}", shorten_value(text)),
     }
 }
 
@@ -122,6 +122,13 @@ pub fn grouped(number: usize) -> String {
 /// Returns `text` on one line for a message, truncated after about 60 characters.
 pub fn shorten(text: &str) -> String {
     excerpt(&with_single_spaces(text))
+}
+
+/// Like [`shorten`], but shows a trailing newline. A heredoc ends with one, which can be all that is wrong with its
+/// value.
+pub(crate) fn shorten_value(value: &str) -> String {
+    let newline = if value.ends_with('\n') { "\\n" } else { "" };
+    shorten(value) + newline
 }
 
 /// Like [`shorten`], for two texts in one message. If their first difference would be cut off, their common start is

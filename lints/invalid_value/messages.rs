@@ -4,7 +4,7 @@ pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::Edit;
 use crate::span::Span;
-use crate::text::{self, listed, shorten};
+use crate::text::{self, listed, shorten, shorten_value};
 use std::fmt::Arguments;
 
 /// The error code that Rootform itself gives these mistakes.
@@ -34,7 +34,7 @@ pub(crate) fn unknown_word(
 ) -> Diagnostic {
     let message = match value {
         "" => format!("`{name}` must not be empty"),
-        _ => format!("invalid value `{}` for `{name}`", shorten(value)),
+        _ => format!("invalid value `{}` for `{name}`", shorten_value(value)),
     };
 
     let diagnostic = error(span, message);

@@ -29,7 +29,7 @@ pub(super) fn diagnostic(text: &str, json_start: usize, error: &serde_json::Erro
     let unexpected = &text[span.range()];
     let message = format!("expected {}, found {}", kind.expected(), describe(unexpected));
     let diagnostic = syntax_error::error(span, message);
-    match help(&text[..span.start as usize], unexpected) {
+    match help(kind, &text[..span.start as usize], unexpected) {
         Some(help) => diagnostic.help(help),
         None => diagnostic,
     }
@@ -118,14 +118,29 @@ fn unexpected_span(text: &str, read_end: usize, kind: JsonErrorKind) -> Span {
     }
 }
 
-/// Returns the help for a trailing comma, single quotes or a comment.
-fn help(before: &str, unexpected: &str) -> Option<&'static str> {
-    match unexpected.chars().next()? {
-        '}' | ']' if before.trim_end().ends_with(',') => Some("remove the comma before it"),
-        '\'' => Some("use double quotes"),
-        '/' | '#' => Some("JSON has no comments; remove it or add a `\"//\"` property"),
-        _ => None,
-    }
+/// Returns the help for the `unexpected` text, if it shows what was meant. It quotes no source.
+fn help(kind: JsonErrorKind, before: &str, unexpected: &str) -> Option<&'static str> {
+    use JsonErrorKind::{
+        InvalidEscape, MissingColon, MissingCommaInArray, MissingCommaInObject, UnquotedKey,
+    };
+
+    // Without a space, the quote before it was meant to be inside the string.
+    let follows_space = before.ends_with(char::is_whitespace);
+
+    Some(match (kind, unexpected.chars().next()?) {
+        (_, '}' | ']') if before.trim_end().ends_with(',') => "remove the comma before it",
+        (_, '\'') => "use double quotes",
+        (_, '/' | '#') => "JSON has no comments; remove it or add a `\"//\"` property",
+        (MissingColon, '=') => "write `:` instead of `=`",
+        (MissingCommaInObject, '"') | (MissingCommaInArray, '"' | '{' | '[') if follows_space => {
+            "add the missing comma after the previous value"
+        }
+        (UnquotedKey, first) if first.is_alphabetic() => "put the name in double quotes",
+        (InvalidEscape, _) => "write `\\\\` for a backslash",
+        _ if matches!(unexpected, "True" | "False") => "write `true` or `false` in lowercase",
+        _ if matches!(unexpected, "None" | "nil" | "undefined") => "write `null`",
+        _ => return None,
+    })
 }
 
 /// Describes unexpected text for a message.

@@ -10,6 +10,7 @@
 
 mod build;
 mod duplicates;
+mod embedded;
 mod error;
 mod removal;
 mod string;
@@ -20,6 +21,7 @@ mod tree;
 mod tests;
 
 pub use duplicates::{Dialect, duplicates};
+pub(crate) use embedded::point_to_error;
 pub(crate) use removal::removal;
 pub use string::{Decoded, JsonString};
 pub(crate) use tokens::visit_tokens;

@@ -9,13 +9,14 @@ use crate::diagnostic::Diagnostic;
 use crate::languages::terraform::providers::SchemaFit;
 use crate::messages::out_of_bounds;
 use crate::messages::value_not_permitted::{self, AcceptedValues};
-use crate::providers::{ChangeableRule, MemberRules, SchemaMember, VersionFit, flag};
+use crate::providers::{ChangeableRule, MemberRules, SchemaMember, StringFormat, VersionFit, flag};
 use crate::schema::evaluate::place;
 use crate::schema::types::fit::Step;
 use crate::semantic::types::{Certainty, Marks, PathKey, Type, TypeProblem, TypeShape, convert};
 use crate::span::Span;
 use crate::suggest::similar_name;
 use crate::syntax::document::Node;
+use crate::syntax::json;
 use crate::syntax::lexer::lex;
 use crate::syntax::literal::bare;
 use crate::syntax::token::TokenKind;
@@ -204,7 +205,7 @@ impl RuleChecker<'_> {
         let diagnostic = string
             .check_length()
             .or_else(|| string.check_characters())
-            .or_else(|| string.check_format());
+            .or_else(|| self.check_format(string));
         if let Some(diagnostic) = diagnostic {
             return RuleVerdict::Rejected(diagnostic.into());
         }
@@ -217,6 +218,17 @@ impl RuleChecker<'_> {
         } else {
             RuleVerdict::Uncertain
         }
+    }
+
+    /// Checks the format of a string, and shows where invalid JSON has its first error.
+    fn check_format(&self, string: &PrimitivePart<'_>) -> Option<Diagnostic> {
+        let diagnostic = string.check_format()?;
+        if string.rules.format != Some(StringFormat::Json) {
+            return Some(diagnostic);
+        }
+
+        let span = self.span();
+        Some(json::point_to_error(diagnostic, string.text, self.argument.text(span), span))
     }
 
     /// Checks that a value is among the values that the rules list.

@@ -45,10 +45,13 @@ pub use reporter::{NotedLints, Reporter};
 pub use root::Root;
 pub use summary::Counts;
 
+use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::Safety;
 use crate::diagnostic::full::FullDiagnostic;
 use crate::languages::lint_files::custom::CustomLint;
 use crate::lint::{Group, LintDeclaration};
+use crate::source::file_types::{FileType, Semantics};
+use std::path::Path;
 
 /// Properties of the terminal or other output.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -90,11 +93,20 @@ fn group_of(name: &str) -> &'static str {
 
 /// Returns the message with the environments and the code, for a format that does not show related places.
 fn headline(diagnostic: &FullDiagnostic) -> String {
-    let message = diagnostic.message_with_environments();
-    match diagnostic.code {
+    with_code(diagnostic.message_with_environments(), diagnostic.code)
+}
+
+fn with_code(message: String, code: Option<&str>) -> String {
+    match code {
         Some(code) => format!("{message} ({code})"),
         None => message,
     }
+}
+
+/// Returns the code of a diagnostic in the file at `path`, for a format that people read. The codes are Rootform's,
+/// and mean nothing to the users of other languages.
+fn code_for_people(diagnostic: &Diagnostic, path: &str) -> Option<&'static str> {
+    diagnostic.code.filter(|_| FileType::of(Path::new(path)).semantics() == Semantics::Rootform)
 }
 
 /// Returns the lines below the message, for a format that shows no source: the help or the title of the fix, and the

@@ -5,7 +5,9 @@ use super::related::RelatedLines;
 use super::snippet::{
     HELP_PREFIX, LabeledSnippet, ShownFile, SnippetLabel, SnippetRenderer, last_line_of, severity,
 };
-use super::{FileReport, NotedLints, Style, escape, suggestion, unformatted};
+use super::{
+    FileReport, NotedLints, Style, code_for_people, escape, suggestion, unformatted, with_code,
+};
 use crate::diagnostic::edit::Fix;
 use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::{Diagnostic, Related, RelatedFile};
@@ -47,7 +49,8 @@ impl FileRenderer<'_> {
     fn render(&mut self, level: Level, diagnostic: &FullDiagnostic, out: &mut String) {
         let (renderer, snippets) = self.snippets(diagnostic);
 
-        let title = severity(level).primary_title(title(diagnostic)).id(diagnostic.lint);
+        let title =
+            severity(level).primary_title(title(diagnostic, self.file.path)).id(diagnostic.lint);
         let mut group = Group::with_title(title).elements(snippets);
         for line in diagnostic.message.lines().skip(1) {
             group = group.element(Severity::NOTE.no_name().message(escape::line(line)));
@@ -143,13 +146,10 @@ fn help_line(text: &str, renderer: &SnippetRenderer) -> Message<'static> {
     Severity::HELP.message(escape::wrapped(text, renderer.prose_width()))
 }
 
-/// Returns the first line of the message, with its code.
-fn title(diagnostic: &Diagnostic) -> String {
+/// Returns the first line of the message, with its code if that means something in the file at `path`.
+fn title(diagnostic: &Diagnostic, path: &str) -> String {
     let message = escape::line(diagnostic.message.lines().next().unwrap_or_default());
-    match diagnostic.code {
-        Some(code) => format!("{message} ({code})"),
-        None => message,
-    }
+    with_code(message, code_for_people(diagnostic, path))
 }
 
 /// The related places of a diagnostic in one other file.

@@ -33,7 +33,7 @@ fn levels(dir: &TestDir, args: &[&str], status: i32) -> Vec<String> {
 fn diagnostics_are_shown_in_order_and_counted() {
     let run = dir().rf(&["lint", "--format", "concise"]).status(1);
     let run = run.out(indoc! {"
-        a.hcl:2:1: error[duplicate-attribute] attribute `a` is already set (HCL_PARSE)
+        a.hcl:2:1: error[duplicate-attribute] attribute `a` is already set
         b/object.hcl:1:14: warning[duplicate-object-key] object key `b` is already set
         b/text.hcl:1:1: warning[byte-order-mark] the file starts with a byte-order mark (U+FEFF)
         b/text.hcl:2:6: warning[mixed-line-endings] mixed line endings: 1 CRLF and 2 LF
@@ -233,7 +233,7 @@ fn first_diagnostic_of_a_lint_has_a_note() {
     let dir = TestDir::with_plain(&[("a.hcl", TWICE), ("b.hcl", TWICE)]);
     let run = dir.rf(&["lint", "--format", "text"]).status(1);
     let shown = indoc! {"
-        error[duplicate-attribute]: attribute `a` is already set (HCL_PARSE)
+        error[duplicate-attribute]: attribute `a` is already set
          --> a.hcl:2:1
           |
         1 | a = 1

@@ -43,7 +43,7 @@ fn fix_writes_files_and_reports_what_remains() {
     let concise = ["lint", "--fix", "--format", "concise", "b.hcl"];
     let (status, out, err) = rf(dir.path(), &concise, "");
     let expected = "b.hcl:2:1: error[duplicate-attribute] \
-                    attribute `a` is already set (HCL_PARSE)\n";
+                    attribute `a` is already set\n";
     assert_eq!((status, out.as_str(), err.as_str()), (1, expected, "1 fixed, 1 error\n"));
     assert_eq!(text(&dir, "b.hcl"), "a = 1\na = 2\n");
 }

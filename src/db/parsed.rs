@@ -102,7 +102,7 @@ impl ParsedFile {
             }
         } else if file_type != FileType::MARKDOWN {
             let mut reader = BUFFERS.take();
-            file.diagnostics = reader.lint(&file.text);
+            file.diagnostics = reader.lint_with(&file.text, file_type.vocabulary());
             file.file_type = file_type.with_content(&file.text, &reader);
             file.native = Some(reader);
         }

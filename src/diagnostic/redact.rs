@@ -8,6 +8,7 @@
 use super::QuotedCode;
 use crate::diagnostic::edit::Edit;
 use crate::diagnostic::{Diagnostic, RelatedFile};
+use crate::messages::syntax_error;
 use crate::span::{Span, merged, overlapping};
 
 /// The label that replaces a label at a secret.
@@ -54,6 +55,12 @@ impl<'a> SecretSource<'a> {
             return;
         }
 
+        // Of a syntax error, only the help quotes more than the marked places.
+        if diagnostic.lint == syntax_error::NAME && !self.is_secret_at_marks(diagnostic) {
+            diagnostic.help = None;
+            return;
+        }
+
         diagnostic.message = message_about_secret(diagnostic.lint);
         diagnostic.label.clear();
         diagnostic.help = None;
@@ -68,13 +75,14 @@ impl<'a> SecretSource<'a> {
         match diagnostic.quoted_code() {
             QuotedCode::NoSecret => false,
             QuotedCode::Within(span) => self.is_secret(span.to(diagnostic.span)),
-            QuotedCode::MarkedPlaces => {
-                let mut related_here =
-                    diagnostic.related.iter().filter(|related| related.file.is_none());
-                self.is_secret(diagnostic.span)
-                    || related_here.any(|related| self.is_secret(related.span))
-            }
+            QuotedCode::MarkedPlaces => self.is_secret_at_marks(diagnostic),
         }
+    }
+
+    /// Checks whether the underlined place or a related place in this file has a secret.
+    fn is_secret_at_marks(self, diagnostic: &Diagnostic) -> bool {
+        let mut related_here = diagnostic.related.iter().filter(|related| related.file.is_none());
+        self.is_secret(diagnostic.span) || related_here.any(|related| self.is_secret(related.span))
     }
 
     /// Withholds the title of a fix that edits a secret, as in "replace it with `…`".

@@ -32,9 +32,10 @@ fn native_values(tokens: &[Token]) -> Vec<Span> {
     let mut remaining = tokens;
 
     while let Some(token) = remaining.split_off_first() {
-        if matches!(token.kind, TokenKind::Equal | TokenKind::Colon) {
+        if matches!(token.kind, TokenKind::Equal | TokenKind::Colon | TokenKind::Minus) {
             // password = correct horse
             // password: correct horse
+            // - correct horse
             let (value, after_value) = split_after_value(remaining);
             remaining = after_value;
 

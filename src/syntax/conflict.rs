@@ -39,16 +39,11 @@ pub(crate) fn find(text: &str) -> Vec<Span> {
     conflicts
 }
 
-/// Replaces the syntax `errors` of a text that has conflicts with one error for each conflict.
-pub(super) fn explain(text: &str, errors: Vec<Diagnostic>) -> Vec<Diagnostic> {
-    // In a valid text, the markers are part of a heredoc or a comment.
-    if errors.is_empty() {
-        return errors;
-    }
-
+/// Returns one error for each conflict, if the text has any. They replace its other syntax errors.
+pub(super) fn errors(text: &str) -> Option<Vec<Diagnostic>> {
     let conflicts = find(text);
     if conflicts.is_empty() {
-        return errors;
+        return None;
     }
-    conflicts.into_iter().map(syntax_error::merge_conflict).collect()
+    Some(conflicts.into_iter().map(syntax_error::merge_conflict).collect())
 }

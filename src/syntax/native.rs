@@ -4,7 +4,7 @@ use super::duplicates::{ObjectKeys, duplicate_attributes};
 use super::lexer::lex_into;
 use super::outline::{Outline, Outliner};
 use super::token::{Token, TokenKind};
-use super::validator::check;
+use super::validator::{Vocabulary, check, check_with};
 use crate::diagnostic::Diagnostic;
 use crate::span::Span;
 
@@ -32,10 +32,15 @@ impl Reader {
 
     /// Reads `text` and returns all diagnostics that depend only on its syntax, unsorted.
     pub fn lint(&mut self, text: &str) -> Vec<Diagnostic> {
+        self.lint_with(text, Vocabulary::Full)
+    }
+
+    /// Like [`Self::lint`], with helps that stay within a `vocabulary`.
+    pub(crate) fn lint_with(&mut self, text: &str, vocabulary: Vocabulary) -> Vec<Diagnostic> {
         lex_into(text, &mut self.tokens);
         let outliner = Outliner::new(&mut self.outline, &self.tokens);
         let mut events = (outliner, ObjectKeys::new(text, &self.tokens));
-        let mut diagnostics = check(text, &self.tokens, &mut events);
+        let mut diagnostics = check_with(text, &self.tokens, &mut events, vocabulary);
 
         let (_, object_keys) = events;
         diagnostics.extend(object_keys.diagnostics());

@@ -20,6 +20,7 @@ pub(crate) use scripts::may_run_terraform;
 pub(crate) use unrelated::{has_hcl_name, has_unrelated_name, is_environment, is_ini, is_script};
 
 use crate::syntax::json;
+use crate::syntax::validator::Vocabulary;
 use std::path::Path;
 use std::ptr;
 
@@ -130,6 +131,15 @@ impl FileType {
             json::Dialect::Rootform
         } else {
             json::Dialect::Hcl
+        }
+    }
+
+    /// Returns what the help for a syntax error can suggest.
+    pub(crate) fn vocabulary(self) -> Vocabulary {
+        if self.semantics() == Semantics::Rootform {
+            Vocabulary::Rootform
+        } else {
+            Vocabulary::Full
         }
     }
 

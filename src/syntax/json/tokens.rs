@@ -16,7 +16,7 @@ pub(crate) fn visit_tokens(text: &str, mut visit: impl FnMut(Span)) -> Result<()
     let json_start = text.len() - json.len();
     if let Err(error) = serde_json::from_str::<IgnoredAny>(json) {
         let diagnostic = error::diagnostic(text, json_start, &error);
-        return Err(conflict::explain(text, vec![diagnostic]));
+        return Err(conflict::errors(text).unwrap_or_else(|| vec![diagnostic]));
     }
 
     // The text is valid, so the first byte of each token determines its kind.

@@ -74,8 +74,6 @@ impl<E: Events> SyntaxChecker<'_, E> {
 
     /// Checks what follows a value of an object: a comma, a line break, or the end.
     pub(super) fn check_after_object_value(&mut self) -> StepResult {
-        const HELP: &str = "separate object items with a comma or a newline";
-
         match self.peek() {
             Some(TokenKind::Comma | TokenKind::Newline | TokenKind::LineComment) => {
                 self.bump();
@@ -93,10 +91,10 @@ impl<E: Events> SyntaxChecker<'_, E> {
                 | TokenKind::OpenParen
                 | TokenKind::Number,
             ) => {
-                self.report_missing_comma(HELP);
+                self.report_missing_comma("separate object items with a comma or a newline");
                 Ok(CheckerState::ObjectKey)
             }
-            _ => Err(self.expected_closing_bracket(HELP)),
+            _ => Err(self.expected_closing_bracket(None)),
         }
     }
 
@@ -113,7 +111,9 @@ impl<E: Events> SyntaxChecker<'_, E> {
         }
 
         if !self.eat(TokenKind::CloseParen) {
-            return Err(self.expected_closing_bracket("use `...` only after the last argument"));
+            return Err(
+                self.expected_closing_bracket(Some("use `...` only after the last argument"))
+            );
         }
         self.pop();
         Ok(CheckerState::AfterOperand)
@@ -144,7 +144,7 @@ impl<E: Events> SyntaxChecker<'_, E> {
                 self.report_missing_comma(help);
                 Ok(CheckerState::Operand)
             }
-            _ => Err(self.expected_closing_bracket(help)),
+            _ => Err(self.expected_closing_bracket(None)),
         }
     }
 

@@ -191,7 +191,7 @@ impl<E: Events> SyntaxChecker<'_, E> {
                 return Ok(CheckerState::AfterOperand);
             }
             self.push(FrameKind::Index, bracket, self.line_breaks);
-            return Err(self.expected_closing_bracket("write `[*]` for a splat"));
+            return Err(self.expected_closing_bracket(Some("write `[*]` for a splat")));
         }
 
         self.push(FrameKind::Index, bracket, LineBreaks::Ignored);
@@ -204,14 +204,8 @@ impl<E: Events> SyntaxChecker<'_, E> {
         match frame.kind {
             FrameKind::Attribute => self.check_attribute_end(),
             FrameKind::OneLineAttribute => self.check_one_line_block_end(),
-            FrameKind::Parentheses => self.check_closing_bracket(
-                TokenKind::CloseParen,
-                "write one expression in parentheses",
-            ),
-            FrameKind::Index => self.check_closing_bracket(
-                TokenKind::CloseBracket,
-                "write one expression as the index",
-            ),
+            FrameKind::Parentheses => self.check_closing_bracket(TokenKind::CloseParen),
+            FrameKind::Index => self.check_closing_bracket(TokenKind::CloseBracket),
             FrameKind::Call => self.check_after_argument(),
             FrameKind::Tuple => self.check_after_element(),
             FrameKind::ObjectKey => self.check_after_key(),
@@ -241,14 +235,14 @@ impl<E: Events> SyntaxChecker<'_, E> {
     }
 
     /// Checks for the bracket `close` after a single expression.
-    fn check_closing_bracket(&mut self, close: TokenKind, help: &str) -> StepResult {
+    fn check_closing_bracket(&mut self, close: TokenKind) -> StepResult {
         if self.eat(close) {
             self.pop();
             return Ok(CheckerState::AfterOperand);
         }
 
         self.check_closed_before_item(self.position)?;
-        Err(self.expected_closing_bracket(help))
+        Err(self.expected_closing_bracket(None))
     }
 }
 

@@ -1,5 +1,7 @@
-//! Help for syntax that is known from other languages.
+//! Help for a single token that is known from other languages. Longer forms are in `slips`.
 
+use super::frame::FrameKind;
+use super::messages::CONTINUATION_HELP;
 use super::{Events, SyntaxChecker};
 use crate::syntax::token::TokenKind;
 
@@ -17,7 +19,7 @@ impl<E: Events> SyntaxChecker<'_, E> {
             {
                 Some("put quotes around a version constraint")
             }
-            TokenKind::Unknown => help_for_character(self.text_at(self.position).chars().next()?),
+            TokenKind::Unknown => self.help_for_character(),
             TokenKind::Identifier | TokenKind::Number | TokenKind::OpenQuote => {
                 self.help_for_adjacent_values()
             }
@@ -43,10 +45,6 @@ impl<E: Events> SyntaxChecker<'_, E> {
 
         if next.kind == TokenKind::Identifier {
             let is_attached = previous.span.end == next.span.start;
-            // 0xff, 30s
-            if is_attached && previous.kind == TokenKind::Number {
-                return Some("put quotes around it if it is not a decimal number");
-            }
             // "say "hello""
             if is_attached && previous.kind == TokenKind::CloseQuote {
                 return Some("write `\\\"` for a quote inside a string");
@@ -66,23 +64,40 @@ impl<E: Events> SyntaxChecker<'_, E> {
             _ => None,
         }
     }
-}
 
-fn help_for_character(character: char) -> Option<&'static str> {
-    Some(match character {
-        '\'' | '`' | '“' | '”' | '„' | '‘' | '’' => {
-            "use double quotes for strings: `\"…\"`"
-        }
-        ';' => "remove the `;`",
-        '&' => "use `&&` for a logical AND",
-        '|' => "use `||` for a logical OR",
-        '^' | '~' => "remove the character; HCL has no bitwise operators",
-        '$' => "write the expression without `${` and `}`",
-        '@' | '\\' => "remove the character, or put the value in quotes",
-        '\u{feff}' => "remove the byte-order mark",
-        '\u{a0}' | '\u{2000}'..='\u{200b}' | '\u{202f}' | '\u{3000}' => {
-            "replace it with a normal space"
-        }
-        _ => return None,
-    })
+    /// Returns the help for a character that HCL does not have.
+    fn help_for_character(&self) -> Option<&'static str> {
+        let after = self.position + 1;
+        let is_before = |kind| self.kind_at(after) == Some(kind);
+
+        // In `name | upper`, a bare name or a call is a filter.
+        let follows_operand = self.previous_kind() != Some(TokenKind::Equal);
+        let precedes_filter =
+            is_before(TokenKind::Identifier) && self.kind_at(after + 1) != Some(TokenKind::Dot);
+
+        Some(match self.text_at(self.position).chars().next()? {
+            '\'' | '`' | '“' | '”' | '„' | '‘' | '’' => {
+                "use double quotes for strings: `\"…\"`"
+            }
+            ';' if self.is_at_last_token_of_line() || is_before(TokenKind::CloseBrace) => {
+                "remove the `;`"
+            }
+            ';' if self.innermost_kind() == Some(FrameKind::OneLineAttribute) => {
+                "remove the `;`, and write each item of the block on its own line"
+            }
+            ';' if self.is_assignment(after) => "start a new line instead of the `;`",
+            ';' if is_before(TokenKind::Identifier) => "start a comment with `#`",
+            '&' if follows_operand => "use `&&` for a logical AND",
+            '|' if follows_operand && !precedes_filter => "use `||` for a logical OR",
+            '\\' if self.is_at_last_token_of_line() => CONTINUATION_HELP,
+            '\\' if is_before(TokenKind::OpenQuote) => {
+                "remove the backslash; only the text of a string needs escapes, and `${…}` does not"
+            }
+            '\u{feff}' => "remove the byte-order mark",
+            '\u{a0}' | '\u{2000}'..='\u{200b}' | '\u{202f}' | '\u{3000}' => {
+                "replace it with a normal space"
+            }
+            _ => return None,
+        })
+    }
 }

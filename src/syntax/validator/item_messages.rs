@@ -1,10 +1,12 @@
 //! Messages of syntax errors in attributes and blocks.
 
+use super::messages::CONTINUATION_HELP;
 use super::{Events, SyntaxChecker};
 use crate::diagnostic::Diagnostic;
 use crate::messages::syntax_error::{error, plain_error};
 use crate::span::Span;
 use crate::syntax::token::{Token, TokenKind};
+use hcl_edit::Ident;
 
 impl<E: Events> SyntaxChecker<'_, E> {
     /// Returns the error for a token that cannot start an attribute or a block.
@@ -20,16 +22,41 @@ impl<E: Events> SyntaxChecker<'_, E> {
 
         let diagnostic = self.expected("an attribute or a block");
         let help = match self.peek() {
-            Some(TokenKind::OpenQuote) => "remove the quotes around the name",
+            Some(TokenKind::OpenQuote) => self.help_for_quoted_name(),
             Some(TokenKind::OpenBrace) if self.position == 0 => {
-                "remove the braces, or use the extension `.json` for a JSON file"
+                Some("remove the braces, or use the extension `.json` for a JSON file")
             }
-            _ => {
-                return self
-                    .with_help(diagnostic, "write `name = value` or `type \"label\" { … }`");
-            }
+            Some(
+                TokenKind::Question
+                | TokenKind::AndAnd
+                | TokenKind::OrOr
+                | TokenKind::Plus
+                | TokenKind::Dot,
+            ) => Some(CONTINUATION_HELP),
+            Some(TokenKind::Comma) => Some("remove the comma"),
+            _ => None,
         };
-        Box::new(diagnostic.help(help))
+        self.with_help(diagnostic, help)
+    }
+
+    /// Returns the help for `"name" = 1` or `"name" {` in a body.
+    fn help_for_quoted_name(&self) -> Option<&'static str> {
+        let [_, name, _, next, ..] = self.tokens[self.position..] else { return None };
+        if next.kind.ends_line() || next.kind == TokenKind::Comma {
+            return None;
+        }
+        if Ident::try_new(name.text(self.text)).is_ok() {
+            return Some("remove the quotes around the name");
+        }
+
+        // tags {
+        //   "kubernetes.io/role" = "elb"
+        let brace = self.stack.last()?.start;
+        let block_type = self.tokens[..brace].last()?;
+        let may_be_object =
+            block_type.kind == TokenKind::Identifier && block_type.text(self.text) != "locals";
+        may_be_object
+            .then_some("add `=` before the `{` of this block; only an object can have quoted keys")
     }
 
     /// Returns the error for a name at `start` that is followed by neither `=` nor labels and `{`.
@@ -49,7 +76,7 @@ impl<E: Events> SyntaxChecker<'_, E> {
         if labels.iter().all(|token| token.kind.is_comment()) {
             self.expected_equal_or_brace(name)
         } else {
-            self.expected_brace_after_labels(name)
+            self.expected_brace_after_labels(start)
         }
     }
 
@@ -57,29 +84,32 @@ impl<E: Events> SyntaxChecker<'_, E> {
     fn expected_equal_or_brace(&mut self, name: &str) -> Box<Diagnostic> {
         let diagnostic = self.expected_quoting_source(&format!("`=` or `{{` after `{name}`"));
         let help = match self.peek() {
-            Some(TokenKind::Colon | TokenKind::EqualEqual) => format!("write `{name} = …`"),
-            Some(TokenKind::Dot | TokenKind::OpenBracket) => {
-                "use a single name; attributes of objects cannot be set".to_owned()
+            Some(TokenKind::Colon | TokenKind::EqualEqual | TokenKind::Number) => {
+                Some(format!("write `{name} = …`"))
             }
-            _ => format!("write `{name} = …` for an attribute or `{name} {{ … }}` for a block"),
+            None | Some(TokenKind::Newline | TokenKind::LineComment) => {
+                Some(format!("write `{name} = …` for an attribute or `{name} {{ … }}` for a block"))
+            }
+            _ => None,
         };
-        self.with_help(diagnostic, &help)
+        self.with_help(diagnostic, help.as_deref())
     }
 
-    /// Returns the error for `name "label" = 1` or `name var.value`.
-    fn expected_brace_after_labels(&mut self, name: &str) -> Box<Diagnostic> {
+    /// Returns the error for `name "label" = 1` or `name var.value`, where the name is at `start`.
+    fn expected_brace_after_labels(&mut self, start: usize) -> Box<Diagnostic> {
+        let name = self.text_at(start);
         let diagnostic = self.expected_quoting_source(&format!("`{{` to open block `{name}`"));
-        let help = match self.peek() {
-            Some(TokenKind::Newline | TokenKind::LineComment) => {
-                "put `{` on the same line as the block type".to_owned()
-            }
-            Some(TokenKind::Equal) => format!("write `{name} = …`; an attribute has no labels"),
-            Some(kind) if continues_expression(kind) => {
-                format!("write `{name} = …` for an attribute")
-            }
-            _ => format!("write `{name} \"label\" {{ … }}`"),
+
+        let is_at_line_end = self.peek().is_none_or(TokenKind::ends_line);
+        let has_one_word = self.position == start + 2;
+        let help = if is_at_line_end && self.has_indented_body(start) {
+            Some("add `{` at the end of this line".to_owned())
+        } else if is_at_line_end && has_one_word {
+            Some(format!("write `{name} = …`, with quotes around a string"))
+        } else {
+            None
         };
-        self.with_help(diagnostic, &help)
+        self.with_help(diagnostic, help.as_deref())
     }
 
     /// Returns the error for `outer { inner {} }`.
@@ -96,7 +126,15 @@ impl<E: Events> SyntaxChecker<'_, E> {
 
     pub(super) fn expected_line_break_after_block(&mut self) -> Box<Diagnostic> {
         let diagnostic = self.expected("a line break after the block");
-        self.with_help(diagnostic, "start each block and attribute on a new line")
+        let help = match self.peek() {
+            Some(TokenKind::Comma) => Some("remove the comma"),
+            Some(kind) if kind.closes() => Some("remove it, or move it to a line of its own"),
+            Some(TokenKind::Identifier) if self.text_at(self.position) != "else" => {
+                Some("start each block and attribute on a new line")
+            }
+            _ => None,
+        };
+        self.with_help(diagnostic, help)
     }
 
     pub(super) fn expected_line_break_after_attribute(&mut self) -> Box<Diagnostic> {
@@ -105,15 +143,20 @@ impl<E: Events> SyntaxChecker<'_, E> {
             self.expected_quoting_source(&format!("a line break after the value of `{name}`"));
 
         let help = match self.peek() {
-            Some(TokenKind::Comma) => "remove the comma; attributes are separated by line breaks",
-            Some(TokenKind::CloseBrace | TokenKind::CloseBracket | TokenKind::CloseParen) => {
-                "remove it or add the opening bracket"
+            Some(TokenKind::Comma) if self.is_at_last_token_of_line() => {
+                Some("remove the comma; attributes are separated by line breaks")
             }
-            Some(TokenKind::Colon) => "write `condition ? value : value` for a conditional",
-            Some(TokenKind::OpenQuote | TokenKind::Identifier | TokenKind::Number) => {
-                "add an operator between the values, or start a new line"
+            Some(TokenKind::Comma) if self.is_assignment(self.position + 1) => {
+                Some("start a new line instead of the comma")
             }
-            _ => "start each block and attribute on a new line",
+            Some(TokenKind::CloseBrace) if self.stack.len() > 1 => {
+                Some("move the `}` to a line of its own, or remove it if there is one already")
+            }
+            Some(kind) if kind.closes() => Some("remove it or add the opening bracket"),
+            Some(_) if self.is_item_start(self.position) => {
+                Some("start each block and attribute on a new line")
+            }
+            _ => None,
         };
         self.with_help(diagnostic, help)
     }
@@ -145,7 +188,7 @@ impl<E: Events> SyntaxChecker<'_, E> {
     pub(super) fn template_in_label(&self, quote: usize) -> Box<Diagnostic> {
         let span = self.tokens[quote].span.to(self.next_span());
         let diagnostic = plain_error(span, "a block label cannot contain a template")
-            .help("write plain text, with `$${` for a literal `${` and `%%{` for `%{`");
+            .help("use a fixed label; to create several blocks, use `for_each`");
         Box::new(diagnostic)
     }
 
@@ -166,12 +209,6 @@ fn has_one_string(labels: &[Token]) -> bool {
     let [first, rest @ ..] = labels else { return false };
     first.kind == TokenKind::OpenQuote
         && rest.iter().all(|token| token.kind != TokenKind::OpenQuote)
-}
-
-/// Checks whether a token can follow an operand, so that a label before it is probably a value.
-fn continues_expression(kind: TokenKind) -> bool {
-    kind.is_binary_operator()
-        || matches!(kind, TokenKind::Dot | TokenKind::OpenBracket | TokenKind::OpenParen)
 }
 
 /// Checks whether the header of a block can start after a token.

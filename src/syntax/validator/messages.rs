@@ -10,6 +10,9 @@ use crate::syntax::token::TokenKind;
 /// Maximum number of characters of a token in a message.
 const MAX_TOKEN_LENGTH: usize = 40;
 
+pub(super) const CONTINUATION_HELP: &str =
+    "put the whole expression in parentheses to continue it on the next line";
+
 impl<E: Events> SyntaxChecker<'_, E> {
     /// Returns an error at the next token: `expected X, found Y`. `expected` must only describe
     /// syntax, so that the message can be shown at a secret if the token is a delimiter.
@@ -50,11 +53,33 @@ impl<E: Events> SyntaxChecker<'_, E> {
         if is_at_line_end { Span { end: span.start, ..span } } else { span }
     }
 
-    /// Adds `help` to an error at the next token. If that token is known from another language, the
-    /// help for that syntax is added instead.
-    pub(super) fn with_help(&mut self, diagnostic: Diagnostic, help: &str) -> Box<Diagnostic> {
-        let help = self.foreign_help().unwrap_or(help);
-        Box::new(diagnostic.help(help))
+    /// Adds `help`, if there is one, to an error at the next token. If that token is known from
+    /// another language, the help for that syntax is added instead.
+    pub(super) fn with_help<'h>(
+        &mut self,
+        diagnostic: Diagnostic,
+        help: impl Into<Option<&'h str>>,
+    ) -> Box<Diagnostic> {
+        Box::new(match self.foreign_help().or(help.into()) {
+            Some(help) => diagnostic.help(help),
+            None => diagnostic,
+        })
+    }
+
+    /// Returns the kind of the token before the next one.
+    pub(super) fn previous_kind(&self) -> Option<TokenKind> {
+        self.kind_at(self.position.checked_sub(1)?)
+    }
+
+    /// Checks whether the next token is the last one of its line.
+    pub(super) fn is_at_last_token_of_line(&self) -> bool {
+        self.kind_at(self.position + 1).is_none_or(TokenKind::ends_line)
+    }
+
+    /// Checks whether `name =` starts at `position`.
+    pub(super) fn is_assignment(&self, position: usize) -> bool {
+        self.kind_at(position) == Some(TokenKind::Identifier)
+            && self.kind_at(position + 1) == Some(TokenKind::Equal)
     }
 }
 

@@ -43,7 +43,7 @@ impl<E: Events> SyntaxChecker<'_, E> {
     }
 
     /// Checks whether an attribute or the header of a block starts at `name`.
-    fn is_item_start(&self, name: usize) -> bool {
+    pub(super) fn is_item_start(&self, name: usize) -> bool {
         if self.kind_at(name) != Some(TokenKind::Identifier) {
             return false;
         }

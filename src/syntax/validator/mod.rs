@@ -7,7 +7,7 @@
 //!
 //! The grammar is in the modules `items`, `expression`, `collection`, `for_expression` and
 //! `template`. `recovery` continues after an error, and `mistakes` handles errors with an obvious
-//! correction.
+//! correction. Afterwards, `slips` looks at the code around each error for a better help.
 
 mod collection;
 mod events;
@@ -21,6 +21,7 @@ mod messages;
 mod mistakes;
 mod object_keys;
 mod recovery;
+mod slips;
 mod template;
 mod template_messages;
 mod template_text;
@@ -43,14 +44,42 @@ pub const MAX_NESTING: usize = 10_000;
 /// Maximum number of errors in a file. The check stops there, since the file is probably not HCL.
 pub const MAX_ERRORS: usize = 500;
 
+/// What a language has besides the syntax, and a help can therefore suggest.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Vocabulary {
+    /// The functions, loops and variables that Terraform and similar tools share.
+    Full,
+    /// None of these.
+    Rootform,
+}
+
 /// Returns every syntax error in `tokens`, in source order, or nothing if they are a valid
 /// document.
 ///
 /// `tokens` must be the result of [`super::lexer::lex`] for `text`. The diagnostics are of the
 /// lints `syntax-error` and `nesting-too-deep`.
 pub fn check(text: &str, tokens: &[Token], events: &mut impl Events) -> Vec<Diagnostic> {
-    let errors = SyntaxChecker::new(text, tokens, events).run(CheckerState::Item);
-    conflict::explain(text, errors)
+    check_with(text, tokens, events, Vocabulary::Full)
+}
+
+/// Like [`check`], with helps that stay within a `vocabulary`.
+pub(crate) fn check_with(
+    text: &str,
+    tokens: &[Token],
+    events: &mut impl Events,
+    vocabulary: Vocabulary,
+) -> Vec<Diagnostic> {
+    let errors = find_errors(text, tokens, events);
+
+    // In a valid text, the markers of a conflict are part of a heredoc or a comment.
+    if errors.is_empty() {
+        return errors;
+    }
+    conflict::errors(text).unwrap_or_else(|| slips::explain(text, tokens, errors, vocabulary))
+}
+
+fn find_errors(text: &str, tokens: &[Token], events: &mut impl Events) -> Vec<Diagnostic> {
+    SyntaxChecker::new(text, tokens, events).run(CheckerState::Item)
 }
 
 /// Like [`check`], but for the tokens of the value of an attribute instead of a document.

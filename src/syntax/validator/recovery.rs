@@ -65,9 +65,7 @@ impl<E: Events> SyntaxChecker<'_, E> {
     /// name  = "web"
     /// ```
     fn resume_at_attribute(&mut self, position: usize) -> Option<CheckerState> {
-        let starts_attribute = self.follows_line_break(position)
-            && self.kind_at(position) == Some(TokenKind::Identifier)
-            && self.kind_at(position + 1) == Some(TokenKind::Equal);
+        let starts_attribute = self.follows_line_break(position) && self.is_assignment(position);
         if !starts_attribute {
             return None;
         }

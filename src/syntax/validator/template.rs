@@ -66,7 +66,11 @@ impl<E: Events> SyntaxChecker<'_, E> {
             }
             _ => {
                 self.close_unclosed_template();
-                Ok(CheckerState::AfterOperand)
+                Ok(if self.stack.is_empty() {
+                    CheckerState::Item
+                } else {
+                    CheckerState::AfterOperand
+                })
             }
         }
     }
@@ -105,13 +109,14 @@ impl<E: Events> SyntaxChecker<'_, E> {
         };
 
         let template = self.stack[depth];
-        let error = if template.kind == FrameKind::Heredoc {
-            self.unclosed_heredoc(template.start)
+        if template.kind == FrameKind::Heredoc {
+            // It includes the rest of the text, and so the ends of all open brackets and blocks.
+            self.errors.push(self.unclosed_heredoc(template.start));
+            self.pop_all();
         } else {
-            self.unclosed_string(template.start)
-        };
-        self.errors.push(error);
-        self.pop_to_depth(depth);
+            self.errors.push(self.unclosed_string(template.start));
+            self.pop_to_depth(depth);
+        }
     }
 
     /// Checks a directive from its `%{` to its expression, or to its end if it has none.

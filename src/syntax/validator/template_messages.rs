@@ -7,6 +7,10 @@ use crate::diagnostic::Diagnostic;
 use crate::messages::syntax_error::{error, plain_error};
 use crate::span::Span;
 use crate::syntax::token::TokenKind;
+use crate::text::find_word;
+
+/// Markers that are so common that one of them is often written for another.
+const USUAL_MARKERS: [&str; 4] = ["END", "EOF", "EOL", "EOT"];
 
 impl<E: Events> SyntaxChecker<'_, E> {
     pub(super) fn unclosed_string(&self, quote: usize) -> Diagnostic {
@@ -29,8 +33,31 @@ impl<E: Events> SyntaxChecker<'_, E> {
             .help("add a line break at the end of the file");
         }
 
-        error(span, format!("heredoc `{marker}` is never closed"))
-            .help(format!("add a line that contains only `{marker}`"))
+        let diagnostic = error(span, format!("heredoc `{marker}` is never closed")).about(span);
+        match self.find_meant_end(start, marker) {
+            Some((line, help)) => diagnostic.related(line, "probably meant to close it").help(help),
+            None => diagnostic.help(format!("add a line that contains only `{marker}`")),
+        }
+    }
+
+    /// Returns the first line that nearly closes the heredoc at `start`, with the help for it.
+    fn find_meant_end(&self, start: usize, marker: &str) -> Option<(Span, String)> {
+        let outer_frame = self.stack.iter().rfind(|frame| frame.start < start);
+        let is_element = outer_frame
+            .is_some_and(|frame| matches!(frame.kind, FrameKind::Tuple | FrameKind::Call));
+
+        let mut line_start = self.tokens[start].span.end as usize;
+        for line in self.text[line_start..].split_inclusive('\n') {
+            if let Some(help) = help_for_closing_line(line.trim(), marker, is_element) {
+                let indentation = line.len() - line.trim_start().len();
+                return Some((
+                    Span::new(line_start + indentation, line_start + line.trim_end().len()),
+                    help,
+                ));
+            }
+            line_start += line.len();
+        }
+        None
     }
 
     /// Returns the error for the `body` of a directive that is still open at the end of its template.
@@ -58,8 +85,9 @@ impl<E: Events> SyntaxChecker<'_, E> {
         let start = self.innermost_start();
         let help = match self.peek() {
             None => return self.unclosed_bracket(start),
-            Some(TokenKind::OpenQuote) => "add `}` before the end of the string",
-            Some(_) => "write one expression between `{` and `}`",
+            Some(TokenKind::OpenQuote) => Some("add `}` after the expression"),
+            Some(TokenKind::Colon) => Some("write `$${` if this text is for another program"),
+            Some(_) => None,
         };
 
         let diagnostic = self
@@ -67,6 +95,34 @@ impl<E: Events> SyntaxChecker<'_, E> {
             .related(self.tokens[start].span, "opened here");
         self.with_help(diagnostic, help)
     }
+}
+
+/// Returns the help for a `line` that is meant to close a heredoc with this `marker`. If the heredoc `is_element` of
+/// a list or a call, the comma after it is needed.
+fn help_for_closing_line(line: &str, marker: &str, is_element: bool) -> Option<String> {
+    if line.eq_ignore_ascii_case(marker) || USUAL_MARKERS.contains(&line) {
+        return Some(format!("write `{marker}` on the closing line"));
+    }
+
+    let word = find_word(line, marker)?;
+    let (before, after) = (&line[..word.start], &line[word.end..]);
+    let is_code = after.contains([')', ']', '}', ':']) || (is_element && after.contains(','));
+
+    if before.is_empty() && is_code {
+        Some(format!("move the code after the closing `{marker}` to the next line"))
+    } else if before.is_empty() {
+        Some(format!("remove the text after the closing `{marker}`"))
+    } else if after.is_empty() && !before.contains("<<") {
+        Some(format!("put the closing `{marker}` on a line of its own"))
+    } else {
+        None
+    }
+}
+
+/// Returns the error for the `opening` of `${#list}`.
+pub(super) fn comment_in_interpolation(opening: Span) -> Diagnostic {
+    plain_error(opening, "`${` is never closed, because the rest of the line is a comment")
+        .help("write `$${` if this text is for another program")
 }
 
 /// Returns the error for a directive that does not end the `innermost` frame.
@@ -106,12 +162,18 @@ pub(super) fn carriage_return_in_heredoc(span: Span) -> Diagnostic {
     plain_error(span, "unexpected carriage return").help("end lines with LF or CRLF")
 }
 
-pub(super) fn invalid_escape(span: Span, escape: &str) -> Diagnostic {
+/// Returns the error for an `escape`, which `rest` follows in its string.
+pub(super) fn invalid_escape(span: Span, escape: &str, rest: &str) -> Diagnostic {
+    let has_digits = escape.contains(|c: char| c.is_ascii_digit());
     let help = match escape.chars().nth(1) {
-        Some('u') => "write four hexadecimal digits, as in `\\u00e9`",
-        Some('U') => "write eight hexadecimal digits, as in `\\U0001f600`",
-        Some('$') => "write `$${` for a literal `${`",
-        Some('%') => "write `%%{` for a literal `%{`",
+        None => "remove the backslash and join the lines, or use a heredoc",
+        Some('u') if has_digits => "write four hexadecimal digits, as in `\\u00e9`",
+        Some('U') if has_digits => "write eight hexadecimal digits, as in `\\U0001f600`",
+        Some('$') if rest.starts_with('{') => "write `$${` for a literal `${`",
+        Some('%') if rest.starts_with('{') => "write `%%{` for a literal `%{`",
+        Some('$' | '%' | '\'' | '/') => {
+            "remove the backslash, or write `\\\\` to keep it in the string"
+        }
         _ => "write `\\\\` for a backslash",
     };
     error(span, format!("invalid escape sequence `{escape}`")).help(help)

@@ -60,7 +60,8 @@ impl<E: Events> SyntaxChecker<'_, E> {
 
             if !escape.is_valid {
                 let span = Span::new(start, offset).shifted(span.start);
-                self.errors.push(template_messages::invalid_escape(span, &text[start..offset]));
+                let (escape, rest) = (&text[start..offset], &text[offset..]);
+                self.errors.push(template_messages::invalid_escape(span, escape, rest));
             }
         }
     }

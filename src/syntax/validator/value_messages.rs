@@ -1,10 +1,12 @@
 //! Messages of syntax errors in values: operands, operators, brackets, `for` expressions.
 
 use super::frame::FrameKind;
+use super::messages::CONTINUATION_HELP;
 use super::{Events, SyntaxChecker};
 use crate::diagnostic::Diagnostic;
 use crate::messages::syntax_error::{error, plain_error};
 use crate::span::Span;
+use crate::syntax::literal::is_trivia;
 use crate::syntax::token::TokenKind;
 
 impl<E: Events> SyntaxChecker<'_, E> {
@@ -18,24 +20,29 @@ impl<E: Events> SyntaxChecker<'_, E> {
         }
 
         let diagnostic = self.expected("a value");
+        let follows_equal = self.previous_kind() == Some(TokenKind::Equal);
         let help = match self.peek() {
+            Some(TokenKind::Newline | TokenKind::LineComment) if follows_equal => {
+                Some("start the value on this line; `null` or `\"\"` stands for an empty one")
+            }
             Some(TokenKind::Newline | TokenKind::LineComment) => {
-                "start the value on this line, or put the expression in parentheses"
+                let next_code = self.position_after(self.position, is_trivia);
+                let is_next_item = self.is_item_start(next_code)
+                    || self.kind_at(next_code).is_none_or(TokenKind::closes);
+                Some(if is_next_item {
+                    "add the missing value, or remove the operator"
+                } else {
+                    CONTINUATION_HELP
+                })
             }
-            Some(TokenKind::Plus) => "remove the `+`",
-            Some(TokenKind::Comma) => "remove the comma or add the missing value",
-            Some(TokenKind::Dot) => "start the number with a digit, as in `0.5`",
-            Some(TokenKind::EqualEqual | TokenKind::Equal) => {
-                "use `=` to set a value and `==` to compare values"
+            Some(TokenKind::Plus) if follows_equal => Some("remove the `+`"),
+            Some(TokenKind::Comma) => Some("remove the comma or add the missing value"),
+            Some(TokenKind::Equal) if follows_equal => Some("remove the second `=`"),
+            Some(TokenKind::Less) if self.kind_at(self.position + 1) == Some(TokenKind::Less) => {
+                Some("end the line after `<<EOT`, and put the closing `EOT` on a line of its own")
             }
-            Some(TokenKind::Less) => "write `<<EOT` and a line break to start a heredoc",
-            Some(
-                TokenKind::CloseBrace
-                | TokenKind::CloseBracket
-                | TokenKind::CloseParen
-                | TokenKind::CloseSequence,
-            ) => "add the missing value before it",
-            _ => "write a number, string, name, list, object or function call",
+            Some(kind) if kind.closes() => Some("add the missing value before it"),
+            _ => None,
         };
         self.with_help(diagnostic, help)
     }
@@ -43,7 +50,7 @@ impl<E: Events> SyntaxChecker<'_, E> {
     /// Returns the error for an unknown character after a value.
     pub(super) fn expected_operator(&mut self) -> Box<Diagnostic> {
         let diagnostic = self.expected("an operator or the end of the value");
-        self.with_help(diagnostic, "remove the character")
+        self.with_help(diagnostic, None)
     }
 
     /// Returns the error for the bracket or the template sequence at `start`, which is never closed.
@@ -57,14 +64,16 @@ impl<E: Events> SyntaxChecker<'_, E> {
     }
 
     /// Returns the error for a token in the place where the innermost bracket has to be closed.
-    pub(super) fn expected_closing_bracket(&mut self, help: &str) -> Box<Diagnostic> {
-        if self.peek().is_none() {
-            return self.unclosed_bracket(self.innermost_start());
-        }
+    pub(super) fn expected_closing_bracket(&mut self, help: Option<&str>) -> Box<Diagnostic> {
+        let Some(next) = self.peek() else { return self.unclosed_bracket(self.innermost_start()) };
 
         let bracket = self.tokens[self.innermost_start()];
-        let diagnostic = self.expected(&format!("`{}`", closing_bracket(bracket.kind)));
-        self.with_help(diagnostic.related(bracket.span, "opened here"), help)
+        let (open, close) = (bracket.text(self.text), closing_bracket(bracket.kind));
+        let diagnostic = self.expected(&format!("`{close}`")).related(bracket.span, "opened here");
+        if next.closes() {
+            return Box::new(diagnostic.help(format!("close the `{open}` with `{close}`")));
+        }
+        self.with_help(diagnostic, help)
     }
 
     pub(super) fn expected_comma(&mut self, help: &str) -> Box<Diagnostic> {
@@ -81,11 +90,21 @@ impl<E: Events> SyntaxChecker<'_, E> {
             Some(TokenKind::Comma | TokenKind::CloseBrace) => {
                 "write `key = value`, or use `[…]` for a list"
             }
-            Some(_) => "write `key = value` on one line",
+            Some(TokenKind::OpenBrace) => "add `=` before the `{`; an object cannot contain blocks",
+            // dynamic "rule" {
+            Some(_) if self.is_item_start(self.position - 1) => {
+                "an object cannot contain blocks; write `key = { … }`, or `key = [for …]` to repeat it"
+            }
+            Some(_) => {
+                "write `key = value` on one line, with quotes around a key that is not a name"
+            }
         };
 
         let diagnostic = self.expected("`=` or `:` after the key");
         let diagnostic = self.label_open_brace(diagnostic);
+        if !diagnostic.related.is_empty() && self.is_item_start(self.position - 1) {
+            return Box::new(diagnostic.help("add the missing `}` before this line"));
+        }
         self.with_help(diagnostic, help)
     }
 
@@ -108,9 +127,10 @@ impl<E: Events> SyntaxChecker<'_, E> {
     pub(super) fn expected_attribute_name(&mut self) -> Box<Diagnostic> {
         let diagnostic = self.expected("a name after `.`");
         let help = match self.peek() {
-            Some(TokenKind::OpenBracket) => "remove the `.` before the index",
-            Some(TokenKind::OpenQuote) => "write `[\"…\"]` for a key in quotes",
-            _ => "write the name of an attribute, as in `a.b`",
+            Some(TokenKind::OpenBracket) => Some("remove the `.` before the index"),
+            Some(TokenKind::OpenQuote) => Some("write `[\"…\"]` for a key in quotes"),
+            Some(TokenKind::Unknown) => None,
+            _ => Some("add the name of an attribute, or remove the `.`"),
         };
         self.with_help(diagnostic, help)
     }
@@ -140,7 +160,9 @@ pub(super) fn exponent_out_of_range(span: Span) -> Diagnostic {
 pub(super) fn single_equal(span: Span, innermost: Option<FrameKind>) -> Diagnostic {
     let help = match innermost {
         Some(FrameKind::Tuple) => "use `==` to compare values, or `{ key = value }` for an object",
-        Some(FrameKind::Call) => "use `==` to compare values; arguments have no names",
+        Some(FrameKind::Call) => {
+            "arguments have no names, so pass only the value; use `==` to compare values"
+        }
         _ => "use `==` to compare values",
     };
     plain_error(span, "expected `==`, found `=`").help(help)

@@ -1,0 +1,130 @@
+//! Reads `slips.txt`, whose first lines describe its format.
+
+use super::holes::{HOLE_NAMES, Hole};
+use crate::syntax::validator::Vocabulary;
+use regex::Regex;
+use std::sync::LazyLock;
+
+/// All rows, in the order in which they are tried.
+pub(super) static ROWS: LazyLock<Vec<SlipRow>> = LazyLock::new(|| parse(include_str!("slips.txt")));
+
+/// The parts of a pattern: a hole, a choice of words, or any other character.
+static PART: LazyLock<Regex> = LazyLock::new(|| {
+    let pattern = format!("{}|[a-zA-Z0-9_]+(?:[|][a-zA-Z0-9_]+)+|.", HOLE_NAMES.as_str());
+    Regex::new(&pattern).expect("the pattern is valid")
+});
+
+/// A slip with its remedy.
+pub(super) struct SlipRow {
+    pub(super) place: SlipPlace,
+    /// Whether the remedy uses a function, a loop or a block that Rootform lacks.
+    needs_full_vocabulary: bool,
+    pub(super) pattern: Vec<PatternPart>,
+    /// The code that replaces a match.
+    pub(super) correction: Option<&'static str>,
+    pub(super) help: &'static str,
+}
+
+/// Where a match can start and end.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum SlipPlace {
+    /// It starts a line without indentation.
+    TopLevel,
+    /// It starts a line.
+    Line,
+    /// It is a whole value, argument or element.
+    Value,
+    /// It is any part of an expression.
+    Operand,
+    /// It starts at the `${` or `%{` in a template.
+    Sequence,
+}
+
+#[derive(Clone, Copy)]
+pub(super) enum PatternPart {
+    Character(char),
+    /// Any number of spaces and tabs.
+    Blanks,
+    /// Any number of spaces, tabs and newlines.
+    Whitespace,
+    /// At least one newline, with the blanks around it.
+    Newline,
+    /// Nothing, if only a comment follows on the line.
+    LineEnd,
+    /// One of the words in `a|b|c`.
+    Choice(&'static str),
+    /// A hole with its name, such as `EXPR2`.
+    Hole(Hole, &'static str),
+}
+
+impl SlipRow {
+    pub(super) fn applies_to(&self, vocabulary: Vocabulary) -> bool {
+        vocabulary == Vocabulary::Full || !self.needs_full_vocabulary
+    }
+}
+
+fn parse(table: &'static str) -> Vec<SlipRow> {
+    let mut rows = Vec::new();
+    let mut place = SlipPlace::Line;
+    let mut needs_full_vocabulary = false;
+
+    for paragraph in table.split("\n\n") {
+        let help = paragraph.lines().find_map(|line| line.strip_prefix("    "));
+
+        for line in paragraph.lines().filter(|line| !line.starts_with(['#', ' '])) {
+            if let Some(heading) = line.strip_prefix("== ") {
+                let name = heading.trim_end_matches(", not in Rootform");
+                place = parse_place(name);
+                needs_full_vocabulary = name != heading;
+                continue;
+            }
+
+            let (pattern, correction) = match line.split_once(" → ") {
+                Some((pattern, correction)) => (pattern.trim_end(), Some(correction)),
+                None => (line, None),
+            };
+            rows.push(SlipRow {
+                place,
+                needs_full_vocabulary,
+                pattern: parse_pattern(pattern, place),
+                correction,
+                help: help.unwrap_or("write `FIXED`"),
+            });
+        }
+    }
+    rows
+}
+
+fn parse_place(name: &str) -> SlipPlace {
+    match name {
+        "top level" => SlipPlace::TopLevel,
+        "line" => SlipPlace::Line,
+        "value" => SlipPlace::Value,
+        "operand" => SlipPlace::Operand,
+        "sequence" => SlipPlace::Sequence,
+        _ => unreachable!("unknown place `{name}` in the table of slips"),
+    }
+}
+
+fn parse_pattern(pattern: &'static str, place: SlipPlace) -> Vec<PatternPart> {
+    let is_line = matches!(place, SlipPlace::TopLevel | SlipPlace::Line);
+
+    let mut parts = Vec::new();
+    for part in PART.find_iter(pattern) {
+        let before = &pattern[..part.start()];
+        let is_in_braces = before.matches('{').count() > before.matches('}').count();
+
+        parts.push(match part.as_str() {
+            " " if is_line && !is_in_braces => PatternPart::Blanks,
+            " " => PatternPart::Whitespace,
+            "⏎" if part.end() == pattern.len() => PatternPart::LineEnd,
+            "⏎" => PatternPart::Newline,
+            text => match (Hole::named(text), text.parse()) {
+                (Some(hole), _) => PatternPart::Hole(hole, text),
+                (None, Ok(character)) => PatternPart::Character(character),
+                (None, Err(_)) => PatternPart::Choice(text),
+            },
+        });
+    }
+    parts
+}

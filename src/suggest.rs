@@ -1,5 +1,7 @@
 //! Suggestions for misspelled names.
 
+use crate::text::listed;
+
 /// Maximum number of candidates that a name is compared with. A file can contain very many names.
 pub const MOST: usize = 1000;
 /// Maximum length of a name in characters. The time of a comparison is quadratic in it.
@@ -45,6 +47,39 @@ pub fn similar_name<'c>(word: &str, candidates: &[&'c str]) -> Option<&'c str> {
 /// Returns the help for a misspelled name.
 pub fn did_you_mean(name: &str) -> String {
     format!("did you mean `{name}`?")
+}
+
+/// Returns the few candidates that abbreviate or extend `word`, such as `description` for `desc`, or else `id` for
+/// `vpc_id`. That is too weak for a fix.
+pub(crate) fn related_names<'c>(word: &str, candidates: &[&'c str]) -> Vec<&'c str> {
+    const MIN_PREFIX_LENGTH: usize = 3;
+    const MAX_RELATED: usize = 3;
+
+    let is_prefix =
+        |short: &str, long: &str| short.len() >= MIN_PREFIX_LENGTH && long.starts_with(short);
+    let is_part = |short: &str, long: &str| {
+        short.split('_').all(|part| long.split('_').any(|other| other == part))
+    };
+    let relations: [&dyn Fn(&str, &str) -> bool; 2] = [&is_prefix, &is_part];
+
+    let mut related = Vec::new();
+    for holds in relations {
+        if related.is_empty() && candidates.len() <= MOST {
+            // `kms_key_id` is more than another word for `id`.
+            let is_related = |name: &str| {
+                let drops_one_word = word.split('_').count() <= name.split('_').count() + 1;
+                holds(word, name) || (drops_one_word && holds(name, word))
+            };
+            related.extend(candidates.iter().filter(|name| is_related(name)));
+        }
+    }
+    if related.len() > MAX_RELATED { Vec::new() } else { related }
+}
+
+/// Returns the help for the [`related_names`] of `word`, if there are any.
+pub(crate) fn suggest_related(word: &str, candidates: &[&str]) -> Option<String> {
+    let related = related_names(word, candidates);
+    (!related.is_empty()).then(|| format!("did you mean {}?", listed(&related, "or")))
 }
 
 /// A name, both as it is written and in lower case.

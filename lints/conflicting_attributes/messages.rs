@@ -7,9 +7,15 @@ use crate::span::{Name, Span};
 /// Reports two attributes that cannot be used together.
 pub(crate) fn conflict(first: &Name<'_>, second: &Name<'_>) -> Diagnostic {
     let message = format!("`{}` and `{}` must not be set together", first.text, second.text);
+    let help = match (&*first.text, &*second.text) {
+        ("count", "for_each") | ("for_each", "count") => {
+            "remove one of them; for a condition, write `for_each = CONDITION ? … : {}`, with `[]` for a set"
+        }
+        _ => "remove one of them",
+    };
     Diagnostic::new(NAME, second.span, message)
         .related(first.span, format!("`{}` is set here", first.text))
-        .help("remove one of them")
+        .help(help)
 }
 
 /// Reports an argument such as `count` in the call of a module that has its own `provider` block.

@@ -9,6 +9,7 @@
 pub(crate) mod messages;
 
 use crate::diagnostic::Diagnostic;
+use crate::languages::terraform::model::SymbolKind;
 use crate::languages::terraform::pass::{ModuleContext, ModulePass};
 use crate::lint::declare_lint;
 
@@ -30,9 +31,16 @@ fn check(context: &ModuleContext<'_>) {
 
         let symbol = &duplicate.symbol;
         let message = format!("{} `{}` is already defined", symbol.kind.noun(), symbol.full_name());
+        let help = match symbol.kind {
+            SymbolKind::Provider => "give one of them an `alias` of its own, or merge them",
+            SymbolKind::Local => {
+                "a local value cannot be reassigned; combine both expressions, or rename one of them"
+            }
+            _ => "rename or remove one of them",
+        };
         let diagnostic = Diagnostic::new(NAME, duplicate.header, message)
             .related_at(first_location, "first defined here")
-            .help("rename or remove one of them");
+            .help(help);
         context.report(duplicate.file, diagnostic);
     }
 }

@@ -2,6 +2,7 @@
 
 pub(crate) use super::NAME;
 use crate::diagnostic::edit::{Edit, Fix};
+use crate::diagnostic::name_remedies::name_remedy;
 use crate::diagnostic::{Diagnostic, Location};
 use crate::span::{Name, Span};
 
@@ -13,7 +14,9 @@ pub(crate) fn expected(span: Span, expected: &str) -> Diagnostic {
 
 /// Reports a list that is computed, as in `depends_on = concat(a, b)`.
 pub(crate) fn computed_list(span: Span, name: &str) -> Diagnostic {
-    expected_list(span, name).label("this list cannot be computed")
+    expected_list(span, name)
+        .label("this list cannot be computed")
+        .help_if_any(name_remedy("static-list", name))
 }
 
 /// Reports a single element in place of a list, as in `depends_on = aws_vpc.main`.

@@ -2,6 +2,7 @@
 
 pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
+use crate::diagnostic::name_remedies::name_remedy;
 use crate::span::Span;
 
 /// Reports a syntax error at `position` in a template.
@@ -15,6 +16,7 @@ pub(crate) fn missing_variable(span: Span, name: &str, position: &str) -> Diagno
     let message = format!("missing the template variable `{name}`, used at `{position}`");
     Diagnostic::new(NAME, span, message)
         .help("set the variable, or write `$${` in the template for a literal `${`")
+        .help_if_any(name_remedy("template-root", name))
 }
 
 /// Reports an expression at `position` in a template that fails. The name of the `lint` that found the

@@ -2,9 +2,11 @@
 
 pub(crate) use super::NAME;
 use crate::diagnostic::edit::{Edit, Fix};
+use crate::diagnostic::name_remedies::name_remedy;
 use crate::diagnostic::{Assumptions, Diagnostic};
 use crate::span::Span;
 use crate::suggest::similar_name;
+use hcl_edit::expr::Expression;
 
 const KEYWORDS: [&str; 4] = ["string", "number", "bool", "any"];
 const CONSTRUCTORS: [&str; 6] = ["list", "set", "map", "tuple", "object", "optional"];
@@ -12,7 +14,9 @@ const HELP: &str = "write a type such as `string`, `list(number)` or `object({ n
 
 /// Reports a single name that is not a type, as in `type = integer` or `type = list`.
 pub(crate) fn invalid_keyword(span: Span, word: &str) -> Diagnostic {
-    wrong_arguments(span, word).unwrap_or_else(|| unknown_type(span, word, suggest_keyword(word)))
+    wrong_arguments(span, word).unwrap_or_else(|| {
+        unknown_type(span, word, suggest_keyword(word)).help_if_any(name_remedy("type", word))
+    })
 }
 
 /// Reports the name of a call that is not a type, as in `type = array(string)` or `type = list()`.
@@ -35,6 +39,7 @@ fn wrong_arguments(span: Span, word: &str) -> Option<Diagnostic> {
         "optional" => {
             let message = "`optional(…)` is only allowed for attributes of an `object` type";
             Diagnostic::new(NAME, span, message)
+                .help("write the type alone, and make the variable optional with `default = null`")
         }
         _ if KEYWORDS.contains(&word) => {
             Diagnostic::new(NAME, span, format!("`{word}` takes no arguments"))
@@ -85,6 +90,25 @@ pub(crate) fn quoted(span: Span, text: &str) -> Diagnostic {
 /// Reports an expression that is not a type.
 pub(crate) fn not_a_type(span: Span) -> Diagnostic {
     Diagnostic::new(NAME, span, "expected a type").help(HELP).given(Assumptions::KNOWN_RELEASE)
+}
+
+/// Like [`not_a_type`], with a help for the way in which other languages write the type.
+pub(crate) fn value_as_type(span: Span, value: &Expression) -> Diagnostic {
+    let help = match value {
+        Expression::Array(_) => "write `list(string)`, with the type of the elements",
+        Expression::Object(_) => "put `object(…)` around the braces",
+        Expression::Traversal(_) => {
+            "write the type of the elements in parentheses, as in `list(string)`"
+        }
+        Expression::Number(_) => {
+            "write `number`; an attribute with a default is `optional(number, DEFAULT)`"
+        }
+        Expression::Bool(_) => {
+            "write `bool`; an attribute with a default is `optional(bool, DEFAULT)`"
+        }
+        _ => HELP,
+    };
+    not_a_type(span).help(help)
 }
 
 /// Reports a key in an object type that is not a name.

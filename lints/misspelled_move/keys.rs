@@ -129,10 +129,14 @@ fn explain_missing_key(
             return Some("remove the key, since the block has no `count` or `for_each`".to_owned());
         }
         Some(Repetition::Count) if is_string => {
-            return Some("the keys of `count` are numbers".to_owned());
+            return Some(
+                "this block uses `count`; replace the key with an index, such as `[0]`".to_owned(),
+            );
         }
         Some(Repetition::ForEach) if !is_string => {
-            return Some("the keys of `for_each` are strings".to_owned());
+            return Some(format!(
+                "this block uses `for_each`; replace `[{key}]` with one of its keys"
+            ));
         }
         Some(_) => {}
     }

@@ -2,6 +2,7 @@
 
 pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
+use crate::diagnostic::name_remedies::name_remedy;
 use crate::span::Span;
 
 /// Reports a reference in the value of `name`.
@@ -16,18 +17,21 @@ pub(crate) fn call(span: Span, name: &str) -> Diagnostic {
 
 fn not_constant(span: Span, name: &str, found: &str) -> Diagnostic {
     let message = format!("expected a constant for `{name}`, found {found}");
-    Diagnostic::new(NAME, span, message)
+    Diagnostic::new(NAME, span, message).help_if_any(name_remedy("constant", name))
 }
 
 /// Reports a `variable` without `const` that the value of `name` depends on.
 pub(crate) fn lacks_const(span: Span, name: &str, variable: &str) -> Diagnostic {
     Diagnostic::new(NAME, span, format!("`{name}` uses `{variable}`, which needs `const = true`"))
+        .help(format!("write the value itself, or add `const = true` to `{variable}`"))
 }
 
 /// Reports a reference to a resource or a module in a value that `init` needs.
 pub(crate) fn not_known_yet(span: Span, name: &str) -> Diagnostic {
     let message = format!("`{name}` must be known during `init`");
-    Diagnostic::new(NAME, span, message).label("only known in a plan")
+    Diagnostic::new(NAME, span, message)
+        .label("only known in a plan")
+        .help("write the value itself")
 }
 
 /// Reports a computed setting of a backend.

@@ -7,6 +7,9 @@ use crate::span::Span;
 /// Maximum number of addresses in a message.
 const MAX_SHOWN: usize = 12;
 
+/// The help for a block or a local value that reads a part of itself.
+pub(crate) const SHARE_THROUGH_LOCAL: &str = "it cannot read itself; put the shared value in a variable or a separate local value, and use that";
+
 /// Reports a cycle: each of `addresses` refers to the next one, and the last to the first.
 pub(crate) fn cycle(span: Span, addresses: &[String]) -> Diagnostic {
     let mut path: Vec<String> =

@@ -17,7 +17,7 @@ use crate::languages::terraform::model::{Module, Place, SymbolKind};
 use crate::languages::terraform::pass::{ModuleContext, ModulePass};
 use crate::languages::terraform::purpose::VariableFilePurpose;
 use crate::lint::declare_lint;
-use crate::semantic::types::is_known_to_fit;
+use crate::semantic::types::{convert, infer_constant, is_known_to_fit};
 use crate::suggest::SuggestionBudget;
 
 declare_lint! {
@@ -31,7 +31,7 @@ declare_lint! {
 }
 
 fn check(context: &ModuleContext<'_>) {
-    context.fix_with(confirm_suggestions);
+    context.fix_with(review_suggestions);
 
     let mut budget = SuggestionBudget::default();
     check_calls(context, &mut budget);
@@ -120,22 +120,42 @@ fn check_argument(
     check_interface_name(module, SymbolKind::Variable, argument, budget, &describe)
 }
 
-/// Confirms each suggestion for an argument of a call whose value fits the suggested variable.
+/// Compares the value of each unknown argument with the variable that its fix suggests.
 ///
-/// That settles whether `subnet_id = ["a", "b"]` is a typo of `subnet_ids`.
-fn confirm_suggestions(context: &ModuleContext<'_>, diagnostics: &mut [&mut UnitDiagnostic]) {
+/// If it fits, that settles whether `subnet_id = ["a", "b"]` is a typo of `subnet_ids`. If it does not, the fix would
+/// only cause another error, so it becomes a help.
+fn review_suggestions(context: &ModuleContext<'_>, diagnostics: &mut [&mut UnitDiagnostic]) {
     for unit_diagnostic in diagnostics {
         let UnitDiagnostic { file, diagnostic } = &mut **unit_diagnostic;
         let Some(fix) = &diagnostic.fix else { continue };
         let suggestion = fix.edits[0].text.clone();
 
-        let Some(call) = context.declaration_at(*file, diagnostic.span) else { continue };
-        let Some(child_module) = context.interface().called_interface(call) else { continue };
-        let Some(suggested_type) = child_module.variable_type(&suggestion) else { continue };
+        // Outside of a call, the value is in a variable file.
+        let call = context.declaration_at(*file, diagnostic.span);
+        let (receiver, arguments) = match call {
+            Some(call) => {
+                (context.interface().called_interface(call), context.sources().items(call))
+            }
+            None => (Some(context.interface()), context.sources().top_level(*file).collect()),
+        };
+        let Some(suggested_type) = receiver.and_then(|module| module.variable_type(&suggestion))
+        else {
+            continue;
+        };
+        let Some(&argument) = arguments.iter().find(|item| item.name_span() == diagnostic.span)
+        else {
+            continue;
+        };
 
-        let mut arguments = context.sources().items(call).into_iter();
-        if let Some(argument) = arguments.find(|item| item.name_span() == diagnostic.span)
-            && is_known_to_fit(&context.value_of(argument), suggested_type)
+        let value = if call.is_some() {
+            context.value_of(argument)
+        } else {
+            infer_constant(argument).value
+        };
+        if convert(&value, suggested_type).is_err() {
+            diagnostic.text_mut().fix_in_words();
+        } else if call.is_some()
+            && is_known_to_fit(&value, suggested_type)
             && context.why_not_rewritable(*file).is_none()
         {
             diagnostic.text_mut().confirm_suggestion(&argument.name(), &suggestion);

@@ -3,8 +3,9 @@
 pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::Edit;
+use crate::diagnostic::name_remedies::name_remedy;
 use crate::span::{Name, Span};
-use crate::suggest::{did_you_mean, similar_name};
+use crate::suggest::{did_you_mean, similar_name, suggest_related};
 use crate::text::{in_body, listed, on_one_line, quoted};
 
 const CODE: &str = "UNKNOWN_ATTRIBUTE";
@@ -57,7 +58,7 @@ impl UnknownNameHint<'_> {
                     Some(destination) => {
                         format!("move `{}` to {destination}; {allowed}", name.text)
                     }
-                    None => allowed,
+                    None => suggest_related(&name.text, &alternatives.names).unwrap_or(allowed),
                 })
             }
         }
@@ -113,7 +114,18 @@ pub(crate) fn missing_in_object(span: Span, name: &str, attributes: &[&str]) -> 
     match similar_name(name, attributes).filter(is_identifier) {
         Some(suggestion) => diagnostic.suggest(span, suggestion),
         None if attributes.is_empty() => diagnostic,
-        None => diagnostic.help(format!("use {}", listed(attributes, "or"))),
+        None => diagnostic.help(help_for_attribute(name, attributes)),
+    }
+}
+
+/// Returns the help for a `name` that is not similar to any of the `attributes` of an object.
+fn help_for_attribute(name: &str, attributes: &[&str]) -> String {
+    // The values of another state or configuration are one level down, as in `dependency.vpc.outputs.id`.
+    let container = ["outputs", "locals"].into_iter().find(|name| attributes.contains(name));
+    match (container, suggest_related(name, attributes)) {
+        (Some(container), _) => did_you_mean(&format!("{container}.{name}")),
+        (None, Some(help)) => help,
+        (None, None) => format!("use {}", listed(attributes, "or")),
     }
 }
 
@@ -132,7 +144,17 @@ pub(crate) fn missing_in_type(
     attributes: &[&str],
 ) -> Diagnostic {
     let message = on_one_line(format!("`{owner}` has no attribute `{name}`"));
-    Diagnostic { message, ..missing_in_object(span, name, attributes) }
+    let diagnostic = Diagnostic { message, ..missing_in_object(span, name, attributes) };
+
+    // ignore_changes = [aws_instance.web.tags]
+    if name == owner {
+        return diagnostic
+            .help("omit the type and the name of the resource, and name only the attribute");
+    }
+    if diagnostic.fix.is_some() {
+        return diagnostic;
+    }
+    diagnostic.help_if_any(name_remedy("resource-attribute", name))
 }
 
 /// Reports a value for an attribute that only the provider sets.
@@ -212,7 +234,12 @@ pub(crate) fn help_for_missing(missing: &str) -> String {
 /// Reports an attribute that is not allowed in a `place`, such as "an override file".
 pub(crate) fn not_allowed(name: &Name<'_>, place: &str) -> Diagnostic {
     let message = format!("`{}` is not allowed in {place}", name.text);
-    Diagnostic::new(NAME, name.span, message)
+    Diagnostic::new(NAME, name.span, message).help_if_any(help_for_reserved(&name.text, place))
+}
+
+/// Returns the help for an item that is not allowed in a `place`, if that is a block type in backticks.
+pub(crate) fn help_for_reserved(name: &str, place: &str) -> Option<String> {
+    name_remedy(&format!("reserved-in-{}", place.trim_matches('`')), name)
 }
 
 /// Reports a setting that a `backend` does not have. Unless it looks like a typo, it may be newer than the schema.

@@ -1,10 +1,12 @@
 //! Messages of `unknown-block`.
 
 pub(crate) use super::NAME;
+use crate::diagnostic::name_remedies::name_remedy;
 use crate::diagnostic::{Diagnostic, Location};
-use crate::messages::unknown_attribute::{UnknownItem, UnknownNameHint};
+use crate::messages::unknown_attribute::{UnknownItem, UnknownNameHint, help_for_reserved};
 use crate::span::{Name, Span};
 use crate::suggest::did_you_mean;
+use crate::syntax::document::Block;
 use crate::text::{in_body, spelled};
 
 const CODE: &str = "UNKNOWN_BLOCK";
@@ -24,6 +26,15 @@ pub(crate) fn unknown(
 pub(crate) fn not_an_attribute(name: &Name<'_>) -> Diagnostic {
     let message = format!("expected an attribute, found the block `{}`", name.text);
     Diagnostic::new(NAME, name.span, message).code(CODE).help(format!("write `{} = …`", name.text))
+}
+
+/// Like [`not_an_attribute`]. A block with labels, such as `variable "zone"`, was not meant as an attribute.
+pub(crate) fn block_as_attribute(block: &Block<'_>) -> Diagnostic {
+    let diagnostic = not_an_attribute(&block.block_type);
+    let Some(label) = block.labels.first() else { return diagnostic };
+
+    let help = name_remedy("labeled-block", &block.block_type.text);
+    diagnostic.help_if_any(help.map(|help| help.replace("<block>", &spelled(&label.text))))
 }
 
 /// Reports a `noun`, such as "resource type", that its provider does not define. `other_block` is a kind of
@@ -64,7 +75,7 @@ pub(crate) fn dialect_block_in_pack(span: Span, block_type: &str, pack: Location
 /// Reports a block that is not allowed in a `place`, such as "an override file".
 pub(crate) fn not_allowed(name: &Name<'_>, place: &str) -> Diagnostic {
     let message = format!("`{}` blocks are not allowed in {place}", name.text);
-    Diagnostic::new(NAME, name.span, message)
+    Diagnostic::new(NAME, name.span, message).help_if_any(help_for_reserved(&name.text, place))
 }
 
 /// Reports an `import` block in a module with a caller.

@@ -12,9 +12,10 @@
 //! ```
 
 use crate::diagnostic::Diagnostic;
-use crate::languages::terraform::model::{Module, NameAbsence, Place, SymbolKind};
+use crate::diagnostic::name_remedies::name_remedy;
+use crate::languages::terraform::model::{Declaration, Module, NameAbsence, Place, SymbolKind};
 use crate::messages::unknown_symbol::probable_typo;
-use crate::suggest::SuggestionBudget;
+use crate::suggest::{SuggestionBudget, suggest_related};
 
 /// Returns a diagnostic if `module` does not define the name at `place`, which names a variable or an output.
 /// `describe` creates the diagnostic without a help.
@@ -47,10 +48,46 @@ pub(crate) fn check_interface_name(
     let defined_names = module.symbols(kind).map(|declaration| declaration.symbol.name());
     let mut diagnostic = match budget.similar_name(name, defined_names) {
         Some(suggestion) => describe().suggest(place.span, suggestion),
-        None => describe().help(format!("declare `{} \"{name}\"` in the module", kind.noun())),
+        None => describe().help(help_without_typo(module, kind, name, budget)),
     };
     if absence == NameAbsence::Probable {
         diagnostic.doubt();
     }
     Some(diagnostic)
+}
+
+/// Returns the help for the `name` of a variable or an output that is not similar to a defined name.
+fn help_without_typo(
+    module: &Module,
+    kind: SymbolKind,
+    name: &str,
+    budget: &mut SuggestionBudget,
+) -> String {
+    let noun = kind.noun();
+    if let Some(help) = name_remedy(&format!("module-{noun}"), name) {
+        return help;
+    }
+
+    // The prefix is only for the environment.
+    if let Some(unprefixed) = name.strip_prefix("TF_VAR_") {
+        return format!("write `{unprefixed}`");
+    }
+
+    let declaration = format!("declare `{noun} \"{name}\"` in the module");
+    if !budget.spend() {
+        return declaration;
+    }
+
+    // module.network.aws_vpc.main.id
+    let is_resource_type = |resource: &Declaration| resource.symbol.type_name() == Some(name);
+    if kind == SymbolKind::Output && module.symbols(SymbolKind::Resource).any(is_resource_type) {
+        return "a module only exposes its outputs; declare an `output` for this value in it"
+            .to_owned();
+    }
+
+    let names: Vec<_> = module.symbols(kind).map(|declaration| declaration.symbol.name()).collect();
+    match suggest_related(name, &names) {
+        Some(question) => format!("{question} if not, {declaration}"),
+        None => declaration,
+    }
 }

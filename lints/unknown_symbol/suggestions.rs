@@ -7,7 +7,9 @@
 //! ```
 
 use super::NAME;
+use super::guesses::UndefinedReference;
 use crate::diagnostic::Diagnostic;
+use crate::languages::terraform::grammar::RESERVED_VARIABLE_NAMES;
 use crate::languages::terraform::model::{Module, Reference, Symbol, SymbolKind};
 use crate::suggest::{SuggestionBudget, did_you_mean, similar_name};
 
@@ -18,16 +20,20 @@ pub(super) fn unknown_reference(Reference { symbol, span, .. }: &Reference) -> D
 
 /// Like [`unknown_reference`], with a fix or a help that names the symbol that was probably meant.
 pub(super) fn unknown_with_suggestion(
-    module: &Module,
-    reference: &Reference,
+    undefined: &UndefinedReference<'_, '_>,
     budget: &mut SuggestionBudget,
 ) -> Diagnostic {
+    let module = undefined.context.module;
+    let reference = undefined.reference;
     let symbol = &reference.symbol;
     let diagnostic = unknown_reference(reference);
     if !budget.spend() {
-        return diagnostic.help(how_to_define(symbol));
+        return diagnostic.help_if_any(how_to_define(symbol));
     }
 
+    if let Some(help) = undefined.as_subtraction() {
+        return diagnostic.help(help);
+    }
     if let Some(intended) = module.suggest_symbol(symbol) {
         // The fix only replaces the last name of the address.
         if intended.kind == symbol.kind && intended.type_name() == symbol.type_name() {
@@ -36,9 +42,16 @@ pub(super) fn unknown_with_suggestion(
         return diagnostic.help(did_you_mean(&intended.address));
     }
 
-    match similar_address(module, symbol) {
-        Some(suggestion) => diagnostic.help(did_you_mean(&suggestion)),
-        None => diagnostic.help(how_to_define(symbol)),
+    let help = undefined
+        .as_incomplete_address()
+        .or_else(|| undefined.as_other_root())
+        .or_else(|| Some(did_you_mean(&similar_address(module, symbol)?)))
+        .or_else(|| undefined.in_child_module())
+        .or_else(|| undefined.as_related_name())
+        .or_else(|| how_to_define(symbol));
+    match help {
+        Some(help) => diagnostic.help(help),
+        None => undefined.explain_as_text(diagnostic),
     }
 }
 
@@ -47,7 +60,7 @@ fn similar_address(module: &Module, symbol: &Symbol) -> Option<String> {
     let defined_names: Vec<_> =
         module.symbols(symbol.kind).map(|declaration| declaration.symbol.full_name()).collect();
     if let Some(suggestion) = similar_name(symbol.full_name(), &defined_names) {
-        return Some(suggestion.to_owned());
+        return Some(format!("{}{suggestion}", symbol.kind.prefix()));
     }
 
     // A misspelled prefix such as `vars` is read as the type of a resource.
@@ -59,10 +72,13 @@ fn similar_address(module: &Module, symbol: &Symbol) -> Option<String> {
     Some(format!("{prefix}.{}", symbol.name()))
 }
 
-/// Returns the help for a symbol that is not defined.
-pub(super) fn how_to_define(symbol: &Symbol) -> String {
+/// Returns the help for a symbol that is not defined, unless no definition can have its address.
+pub(super) fn how_to_define(symbol: &Symbol) -> Option<String> {
     let name = symbol.name();
-    match (symbol.kind, symbol.type_name()) {
+    Some(match (symbol.kind, symbol.type_name()) {
+        (SymbolKind::Variable, _) if RESERVED_VARIABLE_NAMES.contains(&name) => {
+            format!("a variable cannot be named `{name}`; declare it with another name")
+        }
         (SymbolKind::Local, _) => format!("define `{name}` in a `locals` block"),
         (SymbolKind::Variable, _) => format!("define it with `variable \"{name}\" {{ … }}`"),
         (SymbolKind::Module, _) => format!("define it with `module \"{name}\" {{ … }}`"),
@@ -70,10 +86,12 @@ pub(super) fn how_to_define(symbol: &Symbol) -> String {
         (SymbolKind::Resource, _) if matches!(name, "key" | "value") => {
             "use `each`, or the label or `iterator` of a `dynamic` block around it".to_owned()
         }
+        // A resource type starts with the name of a provider and `_`.
+        (SymbolKind::Resource, Some(type_name)) if !type_name.contains('_') => return None,
         (kind, type_name) => {
             let block_type = kind.block_type();
             let type_name = type_name.unwrap_or_default();
             format!("define it with `{block_type} \"{type_name}\" \"{name}\" {{ … }}`")
         }
-    }
+    })
 }

@@ -4,6 +4,7 @@
 //! is that such a part defines a symbol, the less is reported. See [`NameAbsence`].
 
 use super::NAME;
+use super::guesses::UndefinedReference;
 use super::interface::check_interface_name;
 use super::suggestions::{how_to_define, unknown_reference, unknown_with_suggestion};
 use crate::diagnostic::{Diagnostic, Severity};
@@ -47,13 +48,15 @@ fn check_undefined_references(context: &ModuleContext<'_>, budget: &mut Suggesti
             verdicts.entry(symbol).or_insert_with(|| SymbolVerdict::decide(module, symbol, budget));
 
         let diagnostic = match verdict {
-            SymbolVerdict::Undefined => unknown_with_suggestion(module, reference, budget),
+            SymbolVerdict::Undefined => {
+                unknown_with_suggestion(&UndefinedReference { context, file, reference }, budget)
+            }
             SymbolVerdict::TypoOf(intended) => {
                 probable_typo(unknown_reference(reference), &intended.address)
             }
             SymbolVerdict::ProbablyUndefined => unknown_reference(reference)
                 .label("not defined, unless an ignored file is generated here")
-                .help(how_to_define(symbol))
+                .help_if_any(how_to_define(symbol))
                 .warning(),
             SymbolVerdict::MayBeDefined => continue,
         };
@@ -164,7 +167,8 @@ fn check_test_targets(context: &ModuleContext<'_>, budget: &mut SuggestionBudget
                 && module.symbol(&symbol.address).is_none()
                 && module.severity_if_missing(symbol.name()).is_some()
             {
-                context.report(file, unknown_with_suggestion(module, reference, budget).warning());
+                let undefined = UndefinedReference { context, file, reference };
+                context.report(file, unknown_with_suggestion(&undefined, budget).warning());
             }
         }
     }

@@ -7,6 +7,7 @@ mod assumptions;
 pub(crate) mod edit;
 pub(crate) mod full;
 mod level;
+pub(crate) mod name_remedies;
 pub(crate) mod omission;
 pub(crate) mod redact;
 pub(crate) mod refusal;
@@ -229,8 +230,22 @@ impl Diagnostic {
     /// Sets the help.
     #[must_use]
     pub fn help(mut self, help: impl Into<String>) -> Self {
-        self.help = Some(on_one_line(help.into()));
+        self.set_help(help);
         self
+    }
+
+    /// Like [`Self::help`], for a diagnostic that was reported before.
+    pub(crate) fn set_help(&mut self, help: impl Into<String>) {
+        self.help = Some(on_one_line(help.into()));
+    }
+
+    /// Replaces the help and the fix, if there is a better `help`.
+    #[must_use]
+    pub(crate) fn help_if_any(self, help: Option<String>) -> Self {
+        match help {
+            Some(help) => Self { fix: None, ..self }.help(help),
+            None => self,
+        }
     }
 
     /// Sets the fix, whose title replaces the help.

@@ -8,6 +8,7 @@
 mod body;
 pub(crate) mod built_in;
 pub mod bundle;
+pub(crate) mod conversion_helps;
 pub mod docs;
 pub mod evaluate;
 pub mod find;
@@ -163,6 +164,28 @@ impl Schema {
         });
         parent_types.retain(|block_type| !excluded_types.contains(block_type));
         parent_types
+    }
+
+    /// Returns the types of the blocks that are directly in `body` or around it, and that declare an item. Moving
+    /// the item to any other block would change what it applies to.
+    fn destinations(&self, kind: SchemaItemKind, name: &str, body: &Body) -> Vec<&str> {
+        let is_neighbor = |block: &Block| {
+            body.blocks().any(|nested| std::ptr::eq(nested, block))
+                || self.reachable_from(block.body).any(|id| std::ptr::eq(self.body(id), body))
+        };
+
+        // Unlike `id` or `name`, the type of a block rarely has several meanings.
+        let mut block_types = self.parents_of_item(kind, name, body);
+        if kind == SchemaItemKind::Block && block_types.len() == 1 {
+            return block_types;
+        }
+
+        block_types.retain(|block_type| {
+            let mut blocks = self.blocks().filter(|block| block.block_type == *block_type);
+            blocks
+                .any(|block| self.body(block.body).find(kind, name).is_some() && is_neighbor(block))
+        });
+        block_types
     }
 
     /// Checks whether blocks of this type are declared at the top level of a file, which is a body

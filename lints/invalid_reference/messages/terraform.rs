@@ -1,50 +1,33 @@
 //! Messages about references in the expressions of Terraform modules.
 
 use super::NAME;
-use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::Fix;
+use crate::diagnostic::name_remedies::name_remedy;
+use crate::diagnostic::{Assumptions, Diagnostic};
 use crate::span::Span;
 
-/// What a single name that is not defined was probably meant to be.
-#[derive(Clone, Copy)]
-pub(crate) enum IntendedCode<'a> {
-    /// This reference, such as `var.region` for `region`.
-    Reference(&'a str),
-    /// A variable of a shell, as in `"${HOME}"`.
-    LiteralInterpolation,
-    /// A string without its quotes.
-    String,
+/// Reports a single name that is not defined.
+pub(crate) fn bare_name(span: Span, name: &str) -> Diagnostic {
+    Diagnostic::new(NAME, span, format!("unknown name `{name}`"))
 }
 
-/// Reports a single name that is not defined.
-pub(crate) fn bare_name(span: Span, name: &str, intended: IntendedCode<'_>) -> Diagnostic {
-    let diagnostic = Diagnostic::new(NAME, span, format!("unknown name `{name}`"));
-    match intended {
-        IntendedCode::Reference(reference) => diagnostic.suggest(span, reference),
-        IntendedCode::LiteralInterpolation => diagnostic.help("write `$${` for a literal `${`"),
-        IntendedCode::String => diagnostic.help(format!("write `\"{name}\"` for a string")),
-    }
+/// Reports a first name that Terraform reserves, such as the `output` in `output.id`.
+pub(crate) fn reserved_root(span: Span, root: &str) -> Diagnostic {
+    Diagnostic::new(NAME, span, format!("`{root}` is not available in the expressions of a module"))
+        .help_if_any(name_remedy("terraform-root", root))
+        .given(Assumptions::KNOWN_RELEASE)
 }
 
 /// Reports a word such as `var` without the names that must follow it. `missing` shows them, such as `TYPE.NAME`.
 pub(crate) fn incomplete(span: Span, root: &str, missing: &str) -> Diagnostic {
     Diagnostic::new(NAME, span, format!("incomplete reference: expected `{root}.{missing}`"))
+        .help_if_any(name_remedy("incomplete", root))
 }
 
 /// Reports `each` or `count.index` in a block that lacks the `argument` for it, `for_each` or `count`.
-/// `other` is a name that is available there instead.
-pub(crate) fn not_repeated(
-    span: Span,
-    name: &str,
-    argument: &str,
-    other: Option<&str>,
-) -> Diagnostic {
+pub(crate) fn not_repeated(span: Span, name: &str, argument: &str) -> Diagnostic {
     let message = format!("`{name}` is only available in a resource or module with `{argument}`");
-    let diagnostic = Diagnostic::new(NAME, span, message);
-    match other {
-        Some(other) => diagnostic.help(format!("use `{other}`")),
-        None => diagnostic,
-    }
+    Diagnostic::new(NAME, span, message)
 }
 
 /// Reports `self` where there is no instance yet.
@@ -59,11 +42,28 @@ pub(crate) fn in_destroy_provisioner(span: Span) -> Diagnostic {
     Diagnostic::new(NAME, span, message).help("store the value in the resource, and use `self`")
 }
 
-/// Reports an attribute of a resource or module that has `argument`, and thus several instances.
-pub(crate) fn missing_key(span: Span, address: &str, argument: &str) -> Diagnostic {
-    let key = if argument == "count" { "0" } else { "\"key\"" };
+/// Reports the `attribute` of a resource or module that has `argument`, and thus several instances. `own_key` is the
+/// key of the current instance, if the block around the reference has the same `argument`.
+pub(crate) fn missing_key(
+    span: Span,
+    (address, attribute): (&str, &str),
+    argument: &str,
+    own_key: Option<&str>,
+) -> Diagnostic {
+    let (key, all) = match argument {
+        "count" => ("0", format!("{address}[*]")),
+        _ => ("\"key\"", format!("values({address})[*]")),
+    };
+    let help = match own_key {
+        Some(own_key) => {
+            format!("write `{address}[{own_key}].{attribute}` for the matching instance")
+        }
+        None => format!(
+            "write `{address}[{key}].{attribute}` for one instance, or `{all}.{attribute}` for all"
+        ),
+    };
     Diagnostic::new(NAME, span, format!("missing instance key: `{address}` has `{argument}`"))
-        .help(format!("select an instance, as in `{address}[{key}]`"))
+        .help(help)
 }
 
 /// Reports an index on a resource or module with a single instance.

@@ -4,6 +4,7 @@ use super::{
     NameMention, ReferenceForm, TableChecker, TableItem, ToolNameKind, failure, last_part,
 };
 use crate::diagnostic::Diagnostic;
+use crate::diagnostic::name_remedies::name_remedy;
 use crate::messages::{non_constant_value, unknown_symbol};
 use crate::semantic::types::{ResolvedSymbol, StepAccess, Type, TypeProblem, ValueReference};
 use crate::span::Span;
@@ -83,7 +84,14 @@ impl<'a> TableChecker<'a> {
         if let Some(suggestion) = suggestion {
             self.intended_names.push(NameMention::new(kind, suggestion, item, span));
         }
-        Some(unknown_name(item, span, kind.noun, name, suggestion))
+        let diagnostic = unknown_name(item, span, kind.noun, name, suggestion);
+        match kind.root() {
+            Some(root) if suggestion.is_none() => {
+                let context = format!("{}-{root}", self.tool.language);
+                Some(diagnostic.help_if_any(name_remedy(&context, name)))
+            }
+            _ => Some(diagnostic),
+        }
     }
 }
 

@@ -3,6 +3,9 @@
 use super::{NameMention, TableChecker, TableItem};
 use crate::db::EntryKind;
 use crate::diagnostic::Diagnostic;
+use crate::diagnostic::name_remedies::{
+    ESCAPE_HELP, name_remedy, starts_interpolation, word_remedy,
+};
 use crate::diagnostic::omission::{OmissionKind, UncheckedValues};
 use crate::messages::unknown_symbol;
 use crate::semantic::types::{
@@ -10,6 +13,7 @@ use crate::semantic::types::{
     ResolvedSymbol, StepBudget, Type, TypeProblem, ValueReference,
 };
 use crate::span::Span;
+use crate::suggest::did_you_mean;
 use hcl_edit::expr::FuncCall;
 use std::rc::Rc;
 
@@ -129,7 +133,37 @@ impl CheckerScope<'_, '_> {
 
         let roots = kinds.iter().filter_map(|kind| kind.root());
         let suggestion = self.checker.similar_name_budget.similar_name(reference.root, roots);
-        unknown_symbol::unknown(reference.span, "name", reference.root, suggestion)
+        let diagnostic =
+            unknown_symbol::unknown(reference.span, "name", reference.root, suggestion);
+        if suggestion.is_some() {
+            return diagnostic;
+        }
+        diagnostic.help_if_any(self.help_for_root(reference))
+    }
+
+    /// Returns the help for an unknown first name that is not a typo.
+    fn help_for_root(&self, reference: &ValueReference<'_>) -> Option<String> {
+        let ValueReference { root, span, .. } = *reference;
+        let tool = self.checker.tool;
+
+        // `region` for `local.region`
+        let mut kinds =
+            tool.kinds.iter().filter(|kind| !self.checker.names.find(kind, root).is_empty());
+        if let Some(prefix) = kinds.find_map(|kind| kind.root()) {
+            return Some(did_you_mean(&format!("{prefix}.{root}")));
+        }
+
+        let text = self.attribute.node.document().text();
+        if reference.steps.is_empty() {
+            return Some(word_remedy(root, text, span));
+        }
+
+        // The `contents` of a `generate` block are code for Terraform.
+        let escape = starts_interpolation(text, span).then(|| ESCAPE_HELP.to_owned());
+        if self.attribute.name() == "contents" && escape.is_some() {
+            return escape;
+        }
+        name_remedy(&format!("{}-root", tool.language), root).or(escape)
     }
 }
 

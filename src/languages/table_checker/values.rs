@@ -3,6 +3,7 @@
 use super::{TableChecker, TableItem, has_placeholder};
 use crate::diagnostic::{Diagnostic, Severity};
 use crate::messages::{invalid_value, invalid_version, unknown_block, wrong_type};
+use crate::schema::conversion_helps::FailedConversion;
 use crate::schema::evaluate::place;
 use crate::schema::rules::AttributeRules;
 use crate::schema::types::Type as SchemaType;
@@ -188,12 +189,17 @@ pub(crate) fn mismatches(
     let Err(mismatches) = convert(actual, expected) else { return Vec::new() };
     let is_secret = actual.all_marks().has(Marks::SECRET);
 
+    let syntax = Some((document.text(), value));
+    let conversion =
+        FailedConversion { name, syntax, value: actual, target: expected, functions: None };
+
     let mut diagnostics = Vec::new();
     for mismatch in mismatches {
         let span = place(document.text(), value, &Step::path(&mismatch.path));
         let keys = PathKey::format_path(if is_secret { &[] } else { &mismatch.path });
         let diagnostic =
             wrong_type::mismatch(span, &format!("{name}{keys}"), &mismatch.reason, None);
+        let diagnostic = conversion.explain(diagnostic, &mismatch.path);
         diagnostics.push(diagnostic.at_most(Severity::error_if(mismatch.is_certain)));
     }
     diagnostics

@@ -6,12 +6,24 @@ use crate::db::Files;
 use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::redact::{SecretSource, hide_related_labels};
 use crate::diagnostic::refusal::Refusal;
-use crate::diagnostic::{Diagnostic, RelatedFile};
-use crate::messages::{unknown_attribute, unknown_function, unknown_symbol};
-use crate::span::{Span, merged};
+use crate::diagnostic::{Diagnostic, QuotedCode, RelatedFile};
+use crate::messages::{
+    invalid_call, invalid_index, unknown_attribute, unknown_function, unknown_symbol, wrong_type,
+};
+use crate::span::{Span, merged, overlapping};
 use foldhash::HashMap;
 use std::path::Path;
 use std::sync::Arc;
+
+/// The lints whose help can repeat the code around the underlined place, which their message never quotes.
+const REWRITING_LINTS: [&str; 6] = [
+    invalid_call::NAME,
+    invalid_index::NAME,
+    unknown_attribute::NAME,
+    unknown_function::NAME,
+    unknown_symbol::NAME,
+    wrong_type::NAME,
+];
 
 /// Removes the secrets from the diagnostics of one file.
 pub(crate) struct Redactor<'a> {
@@ -60,6 +72,7 @@ impl<'a> Redactor<'a> {
             }
         }
         hide_related_labels(diagnostic.text_mut());
+        self.hide_rewritten_code(diagnostic.text_mut());
 
         if self.is_about_name(diagnostic) {
             return;
@@ -72,6 +85,18 @@ impl<'a> Redactor<'a> {
         }
         if !self.keeps_fixes && self.shows_secret_in_fix(diagnostic) {
             diagnostic.refuse_fix_quietly(Refusal::ShowsSecret);
+        }
+    }
+
+    /// Withholds only the help if it repeats a secret, as in "write `join("secret", var.list)`".
+    fn hide_rewritten_code(&self, diagnostic: &mut Diagnostic) {
+        if let QuotedCode::Within(code) = diagnostic.quoted_code()
+            && code != diagnostic.span
+            && REWRITING_LINTS.contains(&diagnostic.lint)
+            && !overlapping(self.source.secrets, code).is_empty()
+        {
+            diagnostic.help = None;
+            diagnostic.set_quoted_code(QuotedCode::Within(diagnostic.span));
         }
     }
 

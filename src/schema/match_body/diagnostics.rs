@@ -52,7 +52,7 @@ impl Fault<'_, '_> {
             Self::NotAnAttribute(attribute, declared) => {
                 report_block_as_attribute(attribute, declared, context)
             }
-            Self::NotABlock(block, _) => unknown_block::not_an_attribute(&block.block_type),
+            Self::NotABlock(block, _) => unknown_block::block_as_attribute(block),
             Self::DuplicateAttribute { first, again } => {
                 duplicate_attribute::duplicate(&again.name.text, *first, again.name.span)
             }
@@ -100,7 +100,7 @@ fn hint_for_unknown<'s>(
 
     let Some(suggestion) = similar_name(&name.text, &declared_names) else {
         return UnknownNameHint::Other(NameAlternatives {
-            parents: context.schema.parents_of_item(kind, &name.text, context.body),
+            parents: context.schema.destinations(kind, &name.text, context.body),
             at_top: kind == SchemaItemKind::Block && context.schema.top_declares(&name.text),
             names: declared_names,
         });

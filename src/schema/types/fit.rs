@@ -53,7 +53,7 @@ impl Step {
         }
     }
 
-    fn to_key(&self) -> PathKey {
+    pub(in crate::schema) fn to_key(&self) -> PathKey {
         match self {
             Self::Index(index) => PathKey::Index(*index),
             Self::Name(name) => PathKey::Name(name.as_str().into()),

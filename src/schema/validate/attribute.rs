@@ -4,11 +4,12 @@ use super::notes::UndecidedRules;
 use super::{SchemaRole, SchemaValidator};
 use crate::diagnostic::Diagnostic;
 use crate::messages::{invalid_schema, wrong_type};
+use crate::schema::conversion_helps::FailedConversion;
 use crate::schema::evaluate::{place, type_of, value_of, value_of_setting};
 use crate::schema::misspellings::{bare_words, dropped_key};
 use crate::schema::rules::AttributeRules;
 use crate::schema::types::Type;
-use crate::schema::types::fit::Misfit;
+use crate::schema::types::fit::{Misfit, Step};
 use crate::schema::{Attribute as AttributeSchema, ExampleSyntax};
 use crate::semantic::eval::Value;
 use crate::semantic::types::{self, convert, misspelled_attributes};
@@ -202,7 +203,18 @@ impl<'t> SchemaValidator<'t, '_> {
         let path = format!("{}{}", attribute.name, mismatch.steps());
         let syntax = ExampleSyntax::of(self.document);
         let example = mismatch.missing.as_ref().map(|name| syntax.assignment(name));
-        wrong_type::mismatch(span, &path, &mismatch.reason, example.as_deref())
+        let diagnostic = wrong_type::mismatch(span, &path, &mismatch.reason, example.as_deref());
+
+        let text = self.document.text();
+        let keys: Vec<_> = mismatch.path.iter().map(Step::to_key).collect();
+        let conversion = FailedConversion {
+            name: attribute.name,
+            syntax: Some((text, attribute.value)),
+            value: &type_of(text, attribute.value),
+            target: &attribute.rules.of.constraint(),
+            functions: None,
+        };
+        conversion.explain(diagnostic, &keys)
     }
 
     /// Records that rules for an attribute could not be checked.

@@ -1,11 +1,16 @@
 //! Diagnostics for unknown, missing and repeated items, with references to the rules of the schema.
 
 use super::{BodyPosition, OWN_ATTRIBUTES, SchemaRole, SchemaValidator};
+use crate::diagnostic::name_remedies::item_remedy;
 use crate::diagnostic::{Diagnostic, Severity};
-use crate::schema::Body;
+use crate::messages::unknown_attribute;
 use crate::schema::built_in::may_be_new;
+use crate::schema::evaluate::type_of;
 use crate::schema::match_body::{BodyContents, Fault, FaultContext};
 use crate::schema::rules::Origin;
+use crate::schema::{Body, SchemaItemKind};
+use crate::semantic::types::convert;
+use crate::suggest::{related_names, similar_name};
 use crate::syntax::document::{Block, BodyRef};
 
 impl<'t, 's> SchemaValidator<'t, 's> {
@@ -79,6 +84,9 @@ impl<'t, 's> SchemaValidator<'t, 's> {
                     None => fault.diagnostic(context),
                 }
             }
+            Fault::UnknownAttribute(_) | Fault::UnknownBlock(_) => {
+                self.report_unknown_item(fault, contents, context)
+            }
             _ => fault.diagnostic(context),
         };
 
@@ -92,6 +100,43 @@ impl<'t, 's> SchemaValidator<'t, 's> {
         Some(diagnostic.at_most(Severity::warning_if(may_be_valid)))
     }
 
+    /// Reports an unknown attribute or block. A similar name is only a fix if the item fits it.
+    fn report_unknown_item(
+        &self,
+        fault: &Fault<'t, 's>,
+        contents: &BodyContents<'t, 's>,
+        context: FaultContext<'_>,
+    ) -> Diagnostic {
+        let mut diagnostic = fault.diagnostic(context);
+        if let Some(fix) = &diagnostic.fix
+            && !self.fits_name(fault, fix.edits[0].text.trim_matches('"'), context.body)
+        {
+            diagnostic.fix_in_words();
+        }
+
+        // The blocks of a user's schema can mean anything.
+        if matches!(self.role, SchemaRole::User) {
+            return diagnostic;
+        }
+        diagnostic.help_if_any(help_in_built_in_language(fault, contents, context))
+    }
+
+    /// Checks whether the value or the labels of an unknown item may fit the item `name` of a body.
+    fn fits_name(&self, fault: &Fault<'t, 's>, name: &str, body: &Body) -> bool {
+        match fault {
+            Fault::UnknownAttribute(attribute) => {
+                let rules = body.attribute(name).and_then(|declared| declared.rules.as_ref());
+                let value = type_of(self.document.text(), attribute.value);
+                rules.is_none_or(|rules| convert(&value, &rules.of.constraint()).is_ok())
+            }
+            // In JSON, the labels of an unknown block look like its body.
+            Fault::UnknownBlock(block) if !self.document.is_json() => {
+                body.block(name).is_none_or(|declared| declared.labels.accepts(block.labels.len()))
+            }
+            _ => true,
+        }
+    }
+
     /// Checks whether a fault is a name that a newer release of a built-in language may define.
     fn may_be_in_newer_release(&self, fault: &Fault<'_, '_>, body: &Body) -> bool {
         match self.role {
@@ -99,6 +144,41 @@ impl<'t, 's> SchemaValidator<'t, 's> {
             SchemaRole::BuiltInFile(_) => may_be_new(fault, body, Some(self.schema)),
             SchemaRole::BuiltInBlock => may_be_new(fault, body, None),
         }
+    }
+}
+
+/// Returns the help for an unknown item that comes from another language, or that stands for a missing attribute.
+fn help_in_built_in_language(
+    fault: &Fault<'_, '_>,
+    contents: &BodyContents<'_, '_>,
+    FaultContext { block_type, body, schema, .. }: FaultContext<'_>,
+) -> Option<String> {
+    let (kind, name) = fault.unknown_item()?;
+    let declares = |name: &str| body.attribute(name).is_some() || body.block(name).is_some();
+    if let Some(help) = item_remedy(block_type, &declares, &name.text) {
+        return Some(help);
+    }
+
+    // The general help names a similar item, or the block that the item belongs in.
+    let names = body.names(kind);
+    if similar_name(&name.text, &names).is_some()
+        || !schema.destinations(kind, &name.text, body).is_empty()
+    {
+        return None;
+    }
+
+    match (&contents.faults[..], kind) {
+        // output "id" { id = … }
+        ([Fault::UnknownAttribute(_), Fault::MissingAttribute(missing)], _) => {
+            Some(unknown_attribute::help_for_missing(&missing.name))
+        }
+        _ if !related_names(&name.text, &names).is_empty() => None,
+        // aws_vpc "main" { … }
+        (_, SchemaItemKind::Block) if declares("resource") && name.text.contains('_') => {
+            Some(format!("write `resource \"{}\" \"NAME\" {{ … }}`", name.text))
+        }
+        (_, SchemaItemKind::Block) => item_remedy(block_type, &declares, "any-block"),
+        (_, SchemaItemKind::Attribute) => item_remedy(block_type, &declares, "any-attribute"),
     }
 }
 

@@ -89,7 +89,7 @@ impl<'a> Inference<'a> {
 
     /// Infers the condition of a conditional, an `if` directive or a `for` expression.
     pub(super) fn infer_condition(&mut self, expr: &'a Expression) -> Type {
-        self.infer_and_convert(expr, &Type::BOOL, &"the condition", Certainty::Evaluated)
+        self.infer_and_convert(expr, &Type::BOOL, "?", &"the condition", Certainty::Evaluated)
     }
 
     /// Like [`Self::infer_condition`], but lets the scope decide an unknown condition. A scope can
@@ -164,7 +164,12 @@ impl<'a> Inference<'a> {
         let span = self.span(&expr.true_expr).to(self.span(&expr.false_expr));
         let marks = branches.if_true.all_marks() | branches.if_false.all_marks();
         let visible_types = if marks.has(Marks::HIDDEN) { None } else { Some(branches.both()) };
-        self.fail(Certainty::of_marks(marks), wrong_type::branches(span, visible_types))
+
+        let start = self.problems.len();
+        self.fail(Certainty::of_marks(marks), wrong_type::branches(span, visible_types));
+        let results = [(&expr.true_expr, branches.if_true), (&expr.false_expr, branches.if_false)];
+        self.add_remedy(start, "?:", &results);
+        Type::UNKNOWN
     }
 
     /// Returns the result of a conditional whose branches have the `unified` type.

@@ -48,7 +48,7 @@ impl<'e> TypeConstructor<'e> {
             }
             Expression::FuncCall(call) if !call.name.is_namespaced() => call,
             Expression::String(text) => return Err(invalid_type::quoted(span, text).into()),
-            _ => return Err(invalid_type::not_a_type(span).into()),
+            _ => return Err(invalid_type::value_as_type(span, expr).into()),
         };
 
         let name = call.name.name.as_str();

@@ -40,6 +40,8 @@ pub(super) struct Inference<'a> {
     pub(super) misplaced_collections: Vec<Span>,
     /// Number of visited expressions that are not constant, and can therefore fail unnoticed.
     pub(super) non_constant_count: usize,
+    /// Whether the expression is in `try` or `can`, whose failures are common and need no help.
+    pub(super) is_guarded: bool,
     /// The causes in the operands of the expressions that are being inferred.
     pub(super) operand_causes: Vec<OperandCause>,
 }
@@ -61,6 +63,7 @@ impl<'a> Inference<'a> {
             problems: Vec::new(),
             misplaced_collections: Vec::new(),
             non_constant_count: 0,
+            is_guarded: false,
             operand_causes: Vec::new(),
         }
     }
@@ -155,15 +158,22 @@ impl<'a> Inference<'a> {
         self.fail(certainty, wrong_type::mismatch_in_expression(span, subject, &reason))
     }
 
-    /// Infers the type of `expr`, and converts it like [`Self::require`].
+    /// Infers the type of `expr`, and converts it like [`Self::require`]. `operation` selects the
+    /// [remedies](super::remedies) for a mismatch.
     pub(super) fn infer_and_convert(
         &mut self,
         expr: &'a Expression,
         target: &Type,
+        operation: &str,
         subject: &dyn Display,
         certainty_if_unknown: Certainty,
     ) -> Type {
         let value = self.infer_expression(expr);
-        self.require(&value, self.span(expr), target, subject, certainty_if_unknown)
+
+        let start = self.problems.len();
+        let converted =
+            self.require(&value, self.span(expr), target, subject, certainty_if_unknown);
+        self.add_remedy(start, operation, &[(expr, &value)]);
+        converted
     }
 }

@@ -53,7 +53,9 @@ impl<'a> Inference<'a> {
         if collection.is_null() || collection.is_primitive() {
             let reason = collection.instead_of("a collection");
             let diagnostic = wrong_type::mismatch_in_expression(self.span(expr), &"`for`", &reason);
+            let start = self.problems.len();
             self.fail(Certainty::of(&collection), diagnostic);
+            self.add_remedy(start, "for", &[(expr, &collection)]);
 
             // The body is only visited for the problems that it has of its own.
             self.iterate_arbitrary_element(variables, &collection, body);

@@ -51,7 +51,8 @@ impl<'a> Inference<'a> {
 
     /// Infers a key that is an expression. Reports `{ var.name = 1 }`, which HCL rejects as ambiguous.
     fn infer_computed_key(&mut self, expr: &'a Expression) -> Type {
-        let key = self.infer_and_convert(expr, &Type::STRING, &"an object key", Certainty::Always);
+        let key =
+            self.infer_and_convert(expr, &Type::STRING, "{}", &"an object key", Certainty::Always);
         if is_dotted_name(expr) {
             self.report_mistake(Certainty::Always, invalid_index::ambiguous_key(self.span(expr)));
             return Type::UNKNOWN;

@@ -93,6 +93,7 @@ impl<'a> Inference<'a> {
                 Some(key) => this.infer_and_convert(
                     key,
                     &Type::STRING,
+                    "{}",
                     &"an object key",
                     Certainty::Evaluated,
                 ),

@@ -18,6 +18,7 @@ mod convert;
 mod display;
 mod failures;
 mod functions;
+mod helps;
 mod index;
 mod infer;
 mod iteration;
@@ -30,6 +31,7 @@ mod operators;
 pub(crate) mod partial;
 mod passed;
 mod problems;
+mod remedies;
 mod scope;
 mod set_order;
 mod source;
@@ -58,6 +60,7 @@ pub(crate) use marks::Marks;
 pub(crate) use misspellings::misspelled_attributes;
 pub(crate) use partial::{UNKNOWN_GAP, is_gap, known_parts, may_equal};
 pub(crate) use passed::{PassedReference, passed_references};
+pub(crate) use remedies::{FailedOperation, Operand};
 pub(crate) use scope::{
     Certainty, FileLookup, FileRequest, InferenceScope, NoScope, OtherEncoding, ResolvedSymbol,
     StepAccess, TraversalStep, TypeProblem, ValueReference, Witness,

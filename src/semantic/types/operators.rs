@@ -13,6 +13,7 @@ use super::marks::Marks;
 use super::problems::Reachability;
 use super::scope::Certainty;
 use super::value::Type;
+use crate::diagnostic::QuotedCode;
 use crate::messages::invalid_call;
 use crate::semantic::eval::Number;
 use hcl_edit::expr::{BinaryOp, BinaryOperator as Op, Expression, UnaryOp, UnaryOperator};
@@ -92,8 +93,11 @@ impl<'a> Inference<'a> {
         }
 
         // The types of the operands are checked last, so that these problems are not downgraded.
+        let start = self.problems.len();
         self.check_logical_operand(&left, &operation.lhs_expr, operator);
         self.check_logical_operand(&right, &operation.rhs_expr, operator);
+        let operands = [(&operation.lhs_expr, &left), (&operation.rhs_expr, &right)];
+        self.add_remedy(start, operator.as_str(), &operands);
 
         let result = logical_result(left_bool.as_bool(), right_bool.as_bool(), decisive);
         with_operand_marks(result, left_bool.marks() | right_bool.marks())
@@ -107,13 +111,14 @@ impl<'a> Inference<'a> {
 
         let operator = operator.as_str();
         let subject = format_args!("the operand of `{operator}`");
+        let start = self.problems.len();
         self.require(value, self.span(expr), &Type::BOOL, &subject, Certainty::Always);
+        self.add_remedy(start, "?", &[(expr, value)]);
     }
 
     /// Infers an arithmetic operator or a comparison of numbers.
     fn infer_arithmetic(&mut self, operation: &'a BinaryOp, operator: Op) -> Type {
-        let left = self.infer_operand(&operation.lhs_expr, &Type::NUMBER, operator.as_str());
-        let right = self.infer_operand(&operation.rhs_expr, &Type::NUMBER, operator.as_str());
+        let [left, right] = self.infer_numbers(operation, operator);
 
         let result = match (left.as_number(), right.as_number()) {
             (Some(left), Some(right)) => calculate(left, operator, right),
@@ -130,10 +135,35 @@ impl<'a> Inference<'a> {
         }
     }
 
-    /// Infers an operand of `operator`, and converts it to `target`.
+    /// Infers both operands, and converts them to numbers.
+    fn infer_numbers(&mut self, operation: &'a BinaryOp, operator: Op) -> [Type; 2] {
+        let inner_start = self.problems.len();
+        let left = self.infer_expression(&operation.lhs_expr);
+        let right = self.infer_expression(&operation.rhs_expr);
+
+        // In `"a" + b + "c"`, one help for the whole sum replaces the help for `"a" + b`.
+        let continues_sum = operator == Op::Plus
+            && operation.lhs_expr.is_binary_op()
+            && self.problems[inner_start..].iter().all(|problem| {
+                problem.diagnostic.quoted_code()
+                    == QuotedCode::Within(self.span(&operation.lhs_expr))
+            });
+        let start = if continues_sum { inner_start } else { self.problems.len() };
+
+        let operator = operator.as_str();
+        let subject = format_args!("the operand of `{operator}`");
+        let operands = [(&operation.lhs_expr, &left), (&operation.rhs_expr, &right)];
+        let numbers = operands.map(|(expr, value)| {
+            self.require(value, self.span(expr), &Type::NUMBER, &subject, Certainty::Always)
+        });
+        self.add_remedy(start, operator, &operands);
+        numbers
+    }
+
+    /// Infers the operand of a unary `operator`, and converts it to `target`.
     fn infer_operand(&mut self, expr: &'a Expression, target: &Type, operator: &str) -> Type {
         let subject = format_args!("the operand of `{operator}`");
-        self.infer_and_convert(expr, target, &subject, Certainty::Always)
+        self.infer_and_convert(expr, target, operator, &subject, Certainty::Always)
     }
 }
 

@@ -81,8 +81,13 @@ impl<'a> Inference<'a> {
 
     /// Infers `${expr}` as a string. If its text is unknown, the scope may still know its form.
     fn infer_interpolation(&mut self, expr: &'a Expression) -> Type {
-        let value =
-            self.infer_and_convert(expr, &Type::STRING, &"an interpolation", Certainty::Evaluated);
+        let value = self.infer_and_convert(
+            expr,
+            &Type::STRING,
+            "${}",
+            &"an interpolation",
+            Certainty::Evaluated,
+        );
         if value.text().is_none()
             && let Some(form) = self.scope.known_string_pattern(expr)
         {

@@ -9,8 +9,10 @@
 //!
 //! The step `.size` is *inside* the splat `[*]`: it is applied to each disk.
 
+use super::helps::WrittenTraversal;
 use super::infer::Inference;
 use super::marks::Marks;
+use super::remedies::code_of;
 use super::scope::{Certainty, ResolvedSymbol, StepAccess, TraversalStep, ValueReference};
 use super::splat::steps_inside_splat;
 use super::value::{ObjectField, Type};
@@ -29,6 +31,8 @@ const MAX_SPLAT_DEPTH: u8 = 8;
 #[derive(Clone, Copy)]
 pub(super) struct StepChain<'s, 'a> {
     pub(super) steps: &'s [TraversalStep<'a>],
+    /// The traversal that the steps are a part of.
+    traversal: &'s WrittenTraversal<'s, 'a>,
     /// Number of splats around the steps.
     splat_depth: u8,
     /// Whether the scope knows that the last step results in a string that is not empty.
@@ -36,8 +40,8 @@ pub(super) struct StepChain<'s, 'a> {
 }
 
 impl<'s, 'a> StepChain<'s, 'a> {
-    const fn new(steps: &'s [TraversalStep<'a>]) -> Self {
-        Self { steps, splat_depth: 0, is_never_empty: false }
+    const fn new(traversal: &'s WrittenTraversal<'s, 'a>, steps: &'s [TraversalStep<'a>]) -> Self {
+        Self { steps, traversal, splat_depth: 0, is_never_empty: false }
     }
 
     /// Removes the first step from the chain, together with the steps inside it if it is a splat.
@@ -85,7 +89,9 @@ impl<'a> Inference<'a> {
         }
 
         let value = self.infer_expression(&traversal.expr);
-        self.apply_steps(value, span, StepChain::new(&steps))
+        let start = code_of(&traversal.expr, self.text);
+        let written = WrittenTraversal { start, start_span: span, steps: &steps };
+        self.apply_steps(value, span, StepChain::new(&written, &steps))
     }
 
     /// Converts an operator of the tree to a step with a span in the file.
@@ -112,6 +118,8 @@ impl<'a> Inference<'a> {
         span: Span,
         steps: &[TraversalStep<'a>],
     ) -> Type {
+        let start = self.problems.len();
+        let written = WrittenTraversal { start: root, start_span: span, steps };
         let reference = ValueReference { root, span, steps, loop_variables: &self.loop_variables };
         let loop_variable = self.loop_variables.iter().rfind(|(name, _)| *name == root);
         let ResolvedSymbol { value, name_steps } = match loop_variable {
@@ -124,7 +132,16 @@ impl<'a> Inference<'a> {
 
         let rest = steps.get(name_steps..).unwrap_or_default();
         let is_never_empty = !rest.is_empty() && self.scope.is_never_empty(root, steps);
-        self.apply_steps(value, span, StepChain { is_never_empty, ..StepChain::new(rest) })
+        let is_rejected = self.problems.len() > start;
+        let chain = StepChain { is_never_empty, ..StepChain::new(&written, rest) };
+        let value = self.apply_steps(value, span, chain);
+
+        // The scope has rejected a step. A splat would still result in a list, which causes a second report.
+        if is_rejected && written.splat().is_some() {
+            self.explain_index_in_splat(start, &written);
+            return Type::UNKNOWN;
+        }
+        value
     }
 
     /// Applies steps to the value at `span`, and passes the result of each to the scope.
@@ -164,23 +181,33 @@ impl<'a> Inference<'a> {
         // Inside a splat, the value is an element, which has no span of its own in the source.
         let value_span = if later.splat_depth == 0 { Some(span) } else { None };
 
+        let key = match step.access {
+            StepAccess::Index(key) => self.infer_expression(key),
+            StepAccess::LegacyIndex(index) => Type::number(index.into()),
+            _ => Type::UNKNOWN,
+        };
+
+        let start = self.problems.len();
         let part = match step.access {
             StepAccess::Attribute(name) => self.infer_attribute(&value, name, step.span),
-            StepAccess::Index(key) => {
-                let key = self.infer_expression(key);
+            StepAccess::Index(_) | StepAccess::LegacyIndex(_) => {
                 value = keep_selected_attribute(value, &key, later.steps);
                 self.infer_index(&value, value_span, &key, step.span)
             }
-            StepAccess::LegacyIndex(index) => {
-                self.infer_index(&value, value_span, &Type::number(index.into()), step.span)
-            }
             StepAccess::Splat | StepAccess::LegacySplat if later.can_infer_splat() => {
-                let inside =
-                    StepChain { splat_depth: later.splat_depth + 1, ..StepChain::new(inside) };
+                let inside = StepChain {
+                    splat_depth: later.splat_depth + 1,
+                    ..StepChain::new(later.traversal, inside)
+                };
                 self.infer_splat(&value, span.to(step.span), inside)
             }
             StepAccess::Splat | StepAccess::LegacySplat => Type::UNKNOWN,
         };
+
+        // The steps inside a splat are explained one by one.
+        if self.problems.len() > start && inside.is_empty() && !self.is_guarded {
+            self.explain_step(start, later.traversal, step, (&value, &key));
+        }
 
         // A part has the marks of the whole, but is not itself an object that the plan creates.
         part.marked(value.marks().without(Marks::CREATED)).due_to(value.cause)

@@ -81,6 +81,28 @@ impl AddressForm<'_> {
         })
     }
 
+    /// Returns the help for a value that does not have this form. `address` is the value, if it is an address at all.
+    pub(super) fn help(self, address: Option<&ObjectAddress>) -> Option<String> {
+        let whole_object =
+            address.and_then(|address| Some(address.object_symbol(address.first_object()?)));
+        let help = match (self, whole_object) {
+            (Self::Dependency, Some(object)) => return Some(format!("write `{object}`")),
+            (Self::Dependency, None) => {
+                "name the whole resource or module, as in `TYPE.NAME`, without a condition"
+            }
+            (Self::AttributePath, _) => "name only the attribute, as in `tags` or `tags[\"Name\"]`",
+            (Self::Provider, _) => {
+                "name one provider configuration; to choose between two, write a block for each with `count`"
+            }
+            (Self::MoveTarget, _) => {
+                "name the whole resource, or write one block with literal keys for each instance"
+            }
+            (Self::RemovalTarget, _) => "name the whole resource or module",
+            _ => return None,
+        };
+        Some(help.to_owned())
+    }
+
     /// Returns whether Terraform accepts an address of this form in quotes.
     pub(super) fn quotes(self) -> QuotedAddress {
         match self {

@@ -231,7 +231,8 @@ impl<'t> GrammarRules<'_, 't> {
     ) -> Option<ObjectAddress> {
         let address = ObjectAddress::of(self.document.text(), value);
         if !address.as_ref().is_some_and(|address| form.accepts(address)) {
-            self.report(invalid_address::expected(value.span(), &form.description()));
+            let diagnostic = invalid_address::expected(value.span(), &form.description());
+            self.report(diagnostic.help_if_any(form.help(address.as_ref())));
             return None;
         }
 

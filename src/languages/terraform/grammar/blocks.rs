@@ -65,8 +65,10 @@ impl<'t> GrammarRules<'_, 't> {
         }
 
         for item in self.document.plain_items(body) {
-            if matches!(item, Item::Block(_)) && !allowed_types.contains(&&*item.name().text) {
-                self.report(unknown_block::not_an_attribute(item.name()));
+            if let Item::Block(block) = &item
+                && !allowed_types.contains(&&*block.block_type.text)
+            {
+                self.report(unknown_block::block_as_attribute(block));
             }
         }
     }
@@ -186,7 +188,8 @@ impl<'t> GrammarRules<'_, 't> {
         let suggestion = similar_name(&label.text, &schemas.block_types());
         if block_type == "provisioner" && REMOVED_PROVISIONERS.contains(&&*label.text) {
             let reason = "it was removed in Terraform 0.15";
-            self.report(invalid_label::invalid_name(label, block_type, reason));
+            let help = "run the tool with a `remote-exec` or `local-exec` provisioner";
+            self.report(invalid_label::invalid_name(label, block_type, reason).help(help));
         } else if suggestion.is_some() || block_type == "backend" {
             // A plugin can add a provisioner, so an unknown provisioner is only reported if it looks like a typo.
             self.report(invalid_label::unknown_type(label, block_type, suggestion));

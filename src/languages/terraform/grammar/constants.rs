@@ -5,6 +5,7 @@
 
 use super::GrammarRules;
 use crate::diagnostic::Diagnostic;
+use crate::diagnostic::name_remedies::word_remedy;
 use crate::messages::non_constant_value;
 use crate::semantic::eval::{Constant, evaluate};
 use crate::span::Span;
@@ -31,7 +32,17 @@ pub(crate) fn find_non_constant(
 ) -> Option<Diagnostic> {
     Some(match find_computed_part(document, value)? {
         ComputedPart::FunctionCall(span) => non_constant_value::call(span, name),
-        ComputedPart::Reference(span) => non_constant_value::reference(span, name),
+        ComputedPart::Reference(span) => {
+            let diagnostic = non_constant_value::reference(span, name);
+
+            // stage = prod
+            let (word, rest) = document.text()[span.start as usize..].split_at(span.len());
+            if word.contains(['.', '[']) || rest.starts_with(['.', '[']) {
+                diagnostic
+            } else {
+                diagnostic.help(word_remedy(word, document.text(), span))
+            }
+        }
     })
 }
 

@@ -34,7 +34,8 @@ impl<'t> GrammarRules<'_, 't> {
                 "provider" | "provider_meta" | "mock_provider" => self.check_provider_name(label),
                 "variable" if RESERVED_VARIABLE_NAMES.contains(&&*label.text) => {
                     let reason = "it is reserved in `module` blocks";
-                    self.report(invalid_name(label, "variable", reason));
+                    let help = format!("choose another name, such as `app_{}`", label.text);
+                    self.report(invalid_name(label, "variable", reason).help(help));
                 }
                 // These labels select a type, and do not define a name.
                 "backend" | "provisioner" | "dynamic" => {}
@@ -69,7 +70,11 @@ impl<'t> GrammarRules<'_, 't> {
     pub(super) fn check_provider_name(&mut self, name: &Name<'_>) {
         if !is_provider_name(&name.text) || name.text.contains(char::is_uppercase) {
             let reason = "expected lower-case words and digits, separated by `-`";
-            self.report(invalid_name(name, "provider", reason));
+
+            // provider "hashicorp/aws" {}
+            let local_name = name.text.rsplit('/').next().unwrap_or_default().to_lowercase();
+            let help = is_provider_name(&local_name).then(|| format!("write `{local_name}`"));
+            self.report(invalid_name(name, "provider", reason).help_if_any(help));
         }
     }
 }

@@ -13,8 +13,10 @@
 use super::bodies::{BodyChecker, MatchedBody, OverrideRole, as_static_block};
 use super::unknown_names::SchemaVerdict;
 use crate::diagnostic::Diagnostic;
+use crate::diagnostic::name_remedies::name_remedy;
 use crate::diagnostic::omission::SchemaLimit;
 use crate::diagnostic::verdict::Verdict;
+use crate::messages::unknown_attribute::{NameAlternatives, UnknownItem, UnknownNameHint};
 use crate::messages::{too_few_blocks, too_many_blocks};
 use crate::providers::{DefinitionKind, SchemaMember, flag, is_misspelled};
 use crate::schema::match_body::{self, BodyContents, Fault, FaultContext};
@@ -27,6 +29,9 @@ use std::sync::Arc;
 /// Arguments that belong in a `lifecycle` block.
 const LIFECYCLE_ARGUMENTS: [&str; 4] =
     ["create_before_destroy", "ignore_changes", "prevent_destroy", "replace_triggered_by"];
+
+/// The meta-arguments that are blocks.
+const META_BLOCKS: [&str; 3] = ["lifecycle", "provisioner", "connection"];
 
 /// Maximum number of longer names that are suggested for an unknown one.
 const MAX_LONGER_NAMES: usize = 3;
@@ -253,14 +258,13 @@ impl<'m> BodyChecker<'_, 'm> {
         let unknown_name = &*name.text;
         let members = matched_body.member.members();
 
-        let has_suggestion = diagnostic.fix.is_some()
-            || similar_name(
-                unknown_name,
-                &match_body::names(matched_body.contents.declared, is_block),
-            )
-            .is_some();
+        // A similar name that cannot be set is no suggestion.
+        let declared_names = match_body::names(matched_body.contents.declared, is_block);
+        let has_suggestion = similar_name(unknown_name, &declared_names).is_some_and(|similar| {
+            matched_body.member.get(similar).is_none_or(|member| !member.is(flag::READ_ONLY))
+        });
         if !has_suggestion {
-            diagnostic = self.with_suggestion(diagnostic, name, members);
+            diagnostic = self.with_suggestion(diagnostic, name, is_block, matched_body);
         }
 
         let arguments = members.iter().filter(|member| !member.is(flag::READ_ONLY));
@@ -271,30 +275,77 @@ impl<'m> BodyChecker<'_, 'm> {
         self.schema_fit.adjust_unknown_name(diagnostic, &path, &valid_names)
     }
 
-    /// Suggests a similar meta-argument for an unknown name. Otherwise suggests the `members` whose names contain
-    /// the unknown name, such as `instance_type` for `type`.
+    /// Adds the best help for an unknown name that is not similar to a member.
     fn with_suggestion(
         &self,
         diagnostic: Diagnostic,
         name: &Name<'_>,
-        members: &[Arc<SchemaMember>],
+        is_block: bool,
+        matched_body: &MatchedBody<'_, 'm>,
     ) -> Diagnostic {
         let unknown_name = &*name.text;
+        let members = matched_body.member.members().iter();
+        let settable: Vec<_> = members.filter(|member| !member.is(flag::READ_ONLY)).collect();
+        let names: Vec<&str> = settable.iter().map(|member| &*member.name).collect();
+
+        if let Some(help) = self.find_remedy(unknown_name, matched_body.name, &names) {
+            return diagnostic.help(help);
+        }
         if let Some(meta_argument) = similar_name(unknown_name, self.meta_arguments()) {
             let span = self.document.without_quotes(name.span);
             return diagnostic.suggest(span, meta_argument);
         }
 
-        let longer_names: Vec<&str> = members
-            .iter()
-            .filter(|member| !member.is(flag::READ_ONLY) && member.name.contains(unknown_name))
-            .map(|member| &*member.name)
-            .take(MAX_LONGER_NAMES)
-            .collect();
-        if longer_names.is_empty() {
-            return diagnostic;
+        // `volume_size` belongs in `root_block_device`.
+        let has_name = |member: &&&Arc<SchemaMember>| {
+            member.is(flag::BLOCK)
+                && member.get(unknown_name).is_some_and(|inner| !inner.is(flag::READ_ONLY))
+        };
+        let parents: Vec<&str> =
+            settable.iter().filter(has_name).map(|block| &*block.name).collect();
+
+        // `instance_type` for `type`
+        let longer_names = names.iter().filter(|name| name.contains(unknown_name));
+        let longer_names: Vec<_> = longer_names.take(MAX_LONGER_NAMES).collect();
+        if !longer_names.is_empty() {
+            return diagnostic.help(format!("did you mean {}?", listed(&longer_names, "or")));
         }
-        diagnostic.help(format!("did you mean {}?", listed(&longer_names, "or")))
+
+        let mut allowed = match_body::names(matched_body.contents.declared, is_block);
+        allowed.retain(|name| names.contains(name));
+        if is_block {
+            allowed.extend(META_BLOCKS.iter().filter(|name| self.meta_arguments().contains(name)));
+        }
+
+        let item = if is_block { UnknownItem::Block } else { UnknownItem::Attribute };
+        UnknownNameHint::Other(NameAlternatives { parents, at_top: false, names: allowed }).add_to(
+            diagnostic,
+            item,
+            name,
+            Some(matched_body.name),
+        )
+    }
+
+    /// Returns the help for a name that Terraform or another tool has elsewhere, such as `count` in a nested `block`.
+    fn find_remedy(&self, name: &str, block: &str, members: &[&str]) -> Option<String> {
+        let is_resource =
+            self.is_outermost() && self.schema_fit.kind != DefinitionKind::Configuration;
+        if is_resource && self.meta_arguments().contains(&name) {
+            // Only the label of a `dynamic` block gets here with such a name.
+            return name_remedy("reserved-in-dynamic", name);
+        }
+        if is_resource && let Some(help) = name_remedy(block, name) {
+            return Some(help);
+        }
+
+        // `count` can also be meant as `node_count`.
+        let is_part_of_member =
+            members.iter().any(|member| member.split('_').any(|word| word == name));
+        if is_part_of_member || (self.is_outermost() && !is_resource) {
+            return None;
+        }
+        let context = if is_resource { "resource" } else { "nested" };
+        Some(name_remedy(context, name)?.replace("<block>", block))
     }
 }
 

@@ -8,6 +8,7 @@
 use super::SchemaFit;
 use crate::diagnostic::edit::{Edit, Fix};
 use crate::diagnostic::full::FullDiagnostic;
+use crate::diagnostic::name_remedies::name_remedy;
 use crate::diagnostic::omission::SchemaLimit;
 use crate::diagnostic::verdict::Verdict;
 use crate::languages::terraform::model::Declaration;
@@ -278,7 +279,8 @@ impl<'a> SchemaCursor<'a> {
         if self.member.body().is_some() {
             self.reject(unknown_attribute::access_on_collection(span, name, noun))
         } else {
-            self.reject(unknown_attribute::access_on_non_object(span, name, noun))
+            let diagnostic = unknown_attribute::access_on_non_object(span, name, noun);
+            self.reject(diagnostic.help_if_any(name_remedy("plain-value", name)))
         }
     }
 

@@ -5,12 +5,13 @@
 //! ```
 
 use super::evaluator::BlockEvaluator;
+use super::functions::FUNCTIONS;
 use crate::diagnostic::Diagnostic;
+use crate::diagnostic::name_remedies::word_remedy;
 use crate::languages::terraform::model::SymbolKind;
-use crate::messages::invalid_reference::terraform::{self as invalid_reference, IntendedCode};
+use crate::messages::invalid_reference::terraform as invalid_reference;
 use crate::semantic::types::ValueReference;
-use crate::span::Span;
-use crate::suggest::similar_name;
+use crate::suggest::{did_you_mean, similar_name};
 
 /// Returns the diagnostic for a single name that is not defined. For `region`, it suggests a
 /// declaration such as `var.region`, or else a similar name that is in scope.
@@ -19,28 +20,68 @@ pub(super) fn diagnose_bare_name(
     reference: &ValueReference<'_>,
 ) -> Diagnostic {
     let ValueReference { root, span, .. } = *reference;
+    let diagnostic = invalid_reference::bare_name(span, root);
 
+    // Only the validation of a variable can refer to its own declaration.
     let same_named_declaration = [SymbolKind::Variable, SymbolKind::Local, SymbolKind::Module]
         .into_iter()
         .filter_map(|kind| evaluator.declaration(kind, &[root]))
-        .find(|declaration| !evaluator.is_owner(declaration));
+        .find(|declaration| !evaluator.is_owner(declaration) || declaration.variable().is_some());
     let suggestion = match same_named_declaration {
         Some(declaration) => Some(&*declaration.symbol.address),
         None => similar_name(root, &names_in_scope(evaluator, reference)),
     };
+    if let Some(suggestion) = suggestion {
+        return diagnostic.suggest(span, suggestion);
+    }
 
-    let intended_code = match suggestion {
-        Some(suggestion) => IntendedCode::Reference(suggestion),
-        None if starts_interpolation(evaluator, span) => IntendedCode::LiteralInterpolation,
-        None => IntendedCode::String,
-    };
-    invalid_reference::bare_name(span, root, intended_code)
+    if let Some(expression) = find_longer_expression(evaluator, reference) {
+        return diagnostic.help(did_you_mean(&expression));
+    }
+    diagnostic.help(word_remedy(root, evaluator.facts.sources.text(evaluator.current_file()), span))
 }
 
-/// Checks whether the code at `span` directly follows `${`. It reads the text, since a string in JSON has no tokens.
-fn starts_interpolation(evaluator: &BlockEvaluator<'_>, span: Span) -> bool {
-    let text = evaluator.facts.sources.text(evaluator.current_file());
-    text.get(..span.start as usize).is_some_and(|before| before.trim_end().ends_with("${"))
+/// Returns an expression that contains the name, such as `user.name` for `name`, or `timestamp()` for `timestamp`.
+fn find_longer_expression(
+    evaluator: &BlockEvaluator<'_>,
+    reference: &ValueReference<'_>,
+) -> Option<String> {
+    let name = reference.root;
+    let context = &evaluator.context;
+    if let Some((element, _)) =
+        reference.loop_variables.iter().rfind(|(_, value)| value.field(name).is_some())
+    {
+        return Some(format!("{element}.{name}"));
+    }
+
+    let iterators =
+        context.iterators.iter().rev().map(|iterator| (&*iterator.name, &iterator.element));
+    for (iterator, element) in iterators.chain(context.each.iter().map(|each| ("each", each))) {
+        if element.field(name).is_some() {
+            return Some(format!("{iterator}.{name}"));
+        }
+        if element.field("value").is_some_and(|value| value.field(name).is_some()) {
+            return Some(format!("{iterator}.value.{name}"));
+        }
+    }
+
+    match name {
+        "index" | "i" if context.count_index.is_some() => Some("count.index".to_owned()),
+        "workspace" => Some("terraform.workspace".to_owned()),
+        _ if FUNCTIONS.get(name).is_some_and(|function| function.parameters.is_empty()) => {
+            Some(format!("{name}()"))
+        }
+        // `aws_vpc` for `aws_vpc.main`, and `main[0]` for `aws_vpc.main[0]`
+        _ => {
+            let resources = evaluator.facts.module.symbols(SymbolKind::Resource);
+            let mut symbols = resources.map(|resource| &resource.symbol);
+            let has_index = !reference.steps.is_empty();
+            let resource = symbols.find(|symbol| {
+                symbol.type_name() == Some(name) || (has_index && symbol.name() == name)
+            })?;
+            Some(resource.address.to_string())
+        }
+    }
 }
 
 /// Returns the names that are valid without any step: loop variables, iterators and keywords.

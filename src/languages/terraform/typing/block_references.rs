@@ -45,7 +45,9 @@ pub(super) fn resolve_block(
         return Type::UNKNOWN;
     }
 
-    if let Some(problem) = check_instance_key(declaration, reference, address_steps, &instance) {
+    if let Some(problem) =
+        check_instance_key(declaration, reference, address_steps, &instance, &evaluator.context)
+    {
         // Terraform checks references to resources before it evaluates anything, so even `try` does
         // not hide the mistake.
         if problem.certainty == Certainty::Always && !is_call {

@@ -1,13 +1,15 @@
 //! Resolves the names that Terraform itself defines, such as `self`, `each.key` and `path.module`.
 
 use super::block_references::resolve_resource_instance;
-use super::context::{BlockSection, ValueContext};
+use super::context::BlockSection;
 use super::directories::{module_path, root_path, working_directory};
 use super::evaluator::BlockEvaluator;
+use super::loop_helps::{instead_of_attribute, instead_of_iterator};
 use super::references::report_invalid;
 use super::walk::WalkEvent;
 use crate::diagnostic::{Assumptions, Diagnostic, Severity};
 use crate::messages::invalid_reference::terraform as invalid_reference;
+use crate::messages::reference_cycle::SHARE_THROUGH_LOCAL;
 use crate::messages::unknown_attribute;
 use crate::semantic::types::{Marks, Type, TypeProblem, ValueReference};
 use crate::span::Span;
@@ -28,17 +30,20 @@ pub(super) fn resolve_built_in(
         ("each", "value") if evaluator.context.section == BlockSection::BeforeDestroy => {
             report_invalid(evaluator, invalid_reference::in_destroy_provisioner(span))
         }
-        ("each", "key" | "value") => resolve_each(evaluator, name, span),
-        ("count", "index") => resolve_count_index(evaluator, span),
+        ("each", "key" | "value") => resolve_each(evaluator, name, reference),
+        ("count", "index") => resolve_count_index(evaluator, reference),
         ("path", "module") => module_path(evaluator),
         ("path", "root") => root_path(evaluator),
         ("path", "cwd") => working_directory(evaluator),
         ("terraform" | "tofu", "workspace") => resolve_workspace(evaluator, span),
         ("terraform" | "tofu", "applying") => Type::BOOL.marked(Marks::EPHEMERAL),
-        _ => report_invalid(
-            evaluator,
-            diagnose_unknown_attribute(root, name, reference.steps[0].span),
-        ),
+        _ => {
+            let mut diagnostic = diagnose_unknown_attribute(root, name, reference.steps[0].span);
+            if diagnostic.fix.is_none() {
+                diagnostic = diagnostic.help_if_any(instead_of_attribute(evaluator, root, name));
+            }
+            report_invalid(evaluator, diagnostic)
+        }
     }
 }
 
@@ -54,39 +59,47 @@ pub(super) fn resolve_self(
     );
 
     if has_self && let Some(resource) = evaluator.owner {
-        resolve_resource_instance(evaluator, resource, reference, 0, problems)
-    } else {
-        report_invalid(evaluator, invalid_reference::misplaced_self(reference.span))
+        return resolve_resource_instance(evaluator, resource, reference, 0, problems);
     }
+
+    let help = match (evaluator.owner, evaluator.context.section) {
+        (Some(owner), _) if owner.variable().is_some() => {
+            format!("write `{}`", owner.symbol.address)
+        }
+        (Some(owner), BlockSection::Condition) if owner.resource().is_some() => {
+            "write a `postcondition` to check the attributes of this resource".to_owned()
+        }
+        (Some(owner), _) if owner.resource().is_some() => SHARE_THROUGH_LOCAL.to_owned(),
+        _ => "name the resource, as in `TYPE.NAME.id`".to_owned(),
+    };
+    report_invalid(evaluator, invalid_reference::misplaced_self(reference.span).help(help))
 }
 
 /// Returns the value of `each.key` or `each.value`, or reports that the block has no `for_each`.
-fn resolve_each(evaluator: &mut BlockEvaluator<'_>, name: &str, span: Span) -> Type {
-    let ValueContext { each, count_index: index, iterators, .. } = &evaluator.context;
-    if let Some(each) = each
+fn resolve_each(
+    evaluator: &mut BlockEvaluator<'_>,
+    name: &str,
+    reference: &ValueReference<'_>,
+) -> Type {
+    if let Some(each) = &evaluator.context.each
         && let Some(value) = each.field(name)
     {
         return value.clone().marked(each.marks());
     }
 
-    // Suggest the name that is available in place of `each`.
-    let alternative = match iterators.last() {
-        Some(iterator) => Some(&*iterator.name),
-        None if index.is_some() => Some("count.index"),
-        None => None,
-    };
-    let diagnostic = invalid_reference::not_repeated(span, "each", "for_each", alternative);
+    let diagnostic = invalid_reference::not_repeated(reference.span_to(1), "each", "for_each")
+        .help_if_any(instead_of_iterator(evaluator, reference, name));
     report_invalid(evaluator, diagnostic)
 }
 
 /// Returns the value of `count.index`, or reports that the block has no `count`.
-fn resolve_count_index(evaluator: &mut BlockEvaluator<'_>, span: Span) -> Type {
+fn resolve_count_index(evaluator: &mut BlockEvaluator<'_>, reference: &ValueReference<'_>) -> Type {
     if let Some(index) = &evaluator.context.count_index {
         return index.clone();
     }
 
-    let alternative = if evaluator.context.each.is_some() { Some("each.key") } else { None };
-    let diagnostic = invalid_reference::not_repeated(span, "count.index", "count", alternative);
+    let diagnostic = invalid_reference::not_repeated(reference.span_to(1), "count.index", "count")
+        .help_if_any(instead_of_iterator(evaluator, reference, "index"));
     report_invalid(evaluator, diagnostic)
 }
 

@@ -14,6 +14,7 @@
 
 use super::context::{BlockSection, ValueContext};
 use super::facts::{ModuleFacts, ModuleValues};
+use super::functions::FUNCTIONS;
 use super::walk::{ModuleWalk, WalkEvent};
 use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::omission::{OmissionKind, Omissions, SchemaLimit, UncheckedValues};
@@ -22,6 +23,7 @@ use crate::id::FileId;
 use crate::languages::terraform::model::{Declaration, ReferencedAddress, SymbolKind};
 use crate::languages::terraform::reporter::ValueFinding;
 use crate::messages::wrong_type;
+use crate::schema::conversion_helps::FailedConversion;
 use crate::semantic::types::{
     Certainty, InferredValue, Type, TypeProblem, convert, infer_attribute,
 };
@@ -283,6 +285,7 @@ impl BlockEvaluator<'_> {
             if value.is_constant() { Certainty::Always } else { Certainty::Evaluated };
         let diagnostic =
             wrong_type::mismatch(attribute.value_span(), &attribute.name(), &reason, None);
+        let diagnostic = with_remedy(diagnostic, &attribute.name(), attribute, (value, target));
         self.report_failure(Certainty::of(value).min(max_certainty), diagnostic);
     }
 
@@ -350,6 +353,18 @@ impl BlockEvaluator<'_> {
     pub(crate) fn omit(&mut self, reason: UncheckedValues) {
         self.report.omissions.add(OmissionKind::Values, reason, None);
     }
+}
+
+/// Adds the help for an `attribute` whose `value` does not fit the type `target`. `name` selects the remedies.
+pub(super) fn with_remedy(
+    diagnostic: Diagnostic,
+    name: &str,
+    attribute: Node<'_>,
+    (value, target): (&Type, &Type),
+) -> Diagnostic {
+    let syntax = attribute.value().map(|value| (attribute.document().text(), value));
+    FailedConversion { name, syntax, value, target, functions: Some(&FUNCTIONS) }
+        .explain(diagnostic, &[])
 }
 
 /// Returns the first attribute or block called `name`.

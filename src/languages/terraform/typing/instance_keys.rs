@@ -4,6 +4,7 @@
 //! In this file, `address_steps` is the number of steps before the key: 1 for `aws_instance.web`, and 2 for
 //! `data.aws_ami.main`.
 
+use super::context::ValueContext;
 use crate::diagnostic::Diagnostic;
 use crate::languages::terraform::model::{Declaration, Repetition};
 use crate::messages::invalid_reference::terraform as invalid_reference;
@@ -40,6 +41,7 @@ pub(super) fn check_instance_key(
     reference: &ValueReference<'_>,
     address_steps: usize,
     instance: &Type,
+    context: &ValueContext,
 ) -> Option<TypeProblem> {
     let address = &declaration.symbol.address;
     let steps_after_address = &reference.steps[address_steps..];
@@ -53,22 +55,28 @@ pub(super) fn check_instance_key(
         return Some(TypeProblem::failure(certainty, diagnostic));
     };
 
-    let missing_key = || invalid_reference::missing_key(span(), address, repetition.argument());
+    let missing_key = |attribute| {
+        let own_key = match repetition {
+            Repetition::Count => context.count_index.as_ref().map(|_| "count.index"),
+            Repetition::ForEach => context.each.as_ref().map(|_| "each.key"),
+        };
+        invalid_reference::missing_key(span(), (address, attribute), repetition.argument(), own_key)
+    };
     let is_call = declaration.call().is_some();
     let selects_attribute =
         steps_after_address.len() == 2 && reference.name(address_steps + 1).is_some();
 
     match access {
         // `aws_instance.web.id`
-        StepAccess::Attribute(_) if !is_call || repetition == Repetition::Count => {
-            Some(TypeProblem::failure(Certainty::Always, missing_key()))
+        StepAccess::Attribute(name) if !is_call || repetition == Repetition::Count => {
+            Some(TypeProblem::failure(Certainty::Always, missing_key(name)))
         }
         // On a call with `for_each`, the `id` in `module.db.id` can also be the key of an instance. It is
         // only suspicious if the module has an output with this name.
         StepAccess::Attribute(name)
             if steps_after_address.len() == 1 && instance.field(name).is_some() =>
         {
-            Some(TypeProblem::failure(Certainty::Possible, missing_key()))
+            Some(TypeProblem::failure(Certainty::Possible, missing_key(name)))
         }
         // A splat such as `aws_instance.web[*].id` does not iterate over a map.
         StepAccess::Splat | StepAccess::LegacySplat

@@ -35,6 +35,7 @@ mod instance_types;
 mod interface;
 pub(super) mod legacy;
 mod local_order;
+mod loop_helps;
 mod named_attributes;
 mod primitive_rules;
 mod provider_body;

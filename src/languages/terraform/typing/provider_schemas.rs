@@ -9,6 +9,7 @@
 //! ```
 
 use super::evaluator::BlockEvaluator;
+use super::functions::FUNCTIONS;
 use super::inputs::ValueSite;
 use super::value_rules::find_broken_rules;
 use super::walk::WalkEvent;
@@ -170,7 +171,8 @@ fn find_value_problems(
 
     let marked_value =
         value.clone().marked(Marks::SENSITIVE.when(member.contains(flag::SENSITIVE)));
-    ValueSite::of(argument).convert(&marked_value, &member.constraint_for(value)).problems
+    let target = member.constraint_for(value);
+    ValueSite::of(argument).convert_with(&marked_value, &target, Some(&FUNCTIONS)).problems
 }
 
 /// A use of an argument that is wrong although its value may have the right type.

@@ -75,6 +75,11 @@ pub(super) fn resolve_reference(
         return ResolvedSymbol::new(value, address_steps);
     }
 
+    if is_reserved_root(evaluator, root, address) {
+        let diagnostic = invalid_reference::reserved_root(reference.span_to(1), root);
+        return ResolvedSymbol::root(report_invalid(evaluator, diagnostic));
+    }
+
     let reason = || {
         let address = address_text(reference, address_steps);
         format!("`{address}` has no single definition in the module")
@@ -86,6 +91,33 @@ pub(super) fn resolve_reference(
 pub(super) fn report_invalid(evaluator: &mut BlockEvaluator<'_>, diagnostic: Diagnostic) -> Type {
     evaluator.report_mistake(diagnostic);
     Type::UNKNOWN
+}
+
+/// Checks whether the `root` of an undefined `address` only has a meaning in tests, queries, triggers or the
+/// `terraform` block. `unknown-symbol` skips these names, since it also sees those places.
+fn is_reserved_root(
+    evaluator: &BlockEvaluator<'_>,
+    root: &str,
+    address: ReferencedAddress<'_>,
+) -> bool {
+    const RESERVED_ROOTS: [&str; 9] = [
+        "action",
+        "check",
+        "key_provider",
+        "list",
+        "method",
+        "output",
+        "run",
+        "state_store",
+        "template",
+    ];
+
+    // A provider can have a resource type with such a name, and `rf eval` can be asked for an output.
+    let module = evaluator.facts.module;
+    RESERVED_ROOTS.contains(&root)
+        && module.referenced(address).is_none()
+        && !module.may_hide(&[address.name])
+        && !evaluator.values.is_for_question()
 }
 
 /// Checks whether a reference such as `provider.aws` names a `provider` block of the module.
@@ -178,7 +210,12 @@ fn report_self_reference(evaluator: &mut BlockEvaluator<'_>, resource: &Declarat
         BlockSection::Arguments | BlockSection::Condition | BlockSection::Postcondition
     );
     if is_cycle {
-        let diagnostic = reference_cycle::cycle(span, &[resource.symbol.address.to_string()]);
+        let help = match evaluator.context.section {
+            BlockSection::Postcondition => "write `self` instead",
+            _ => reference_cycle::SHARE_THROUGH_LOCAL,
+        };
+        let diagnostic =
+            reference_cycle::cycle(span, &[resource.symbol.address.to_string()]).help(help);
         evaluator.report_failure(Certainty::Evaluated, diagnostic);
     }
 }

@@ -3,7 +3,7 @@
 
 use super::context::Occasions;
 use super::cycles::ReferringPart;
-use super::evaluator::{BlockEvaluator, item_named};
+use super::evaluator::{BlockEvaluator, item_named, with_remedy};
 use super::walk::WalkEvent;
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::Fix;
@@ -63,6 +63,7 @@ pub(crate) fn check_count(evaluator: &mut BlockEvaluator<'_>, attribute: Node<'_
         Ok(count) => return count,
     };
 
+    let diagnostic = with_remedy(diagnostic, "count", attribute, (&value, &Type::NUMBER));
     evaluator.report_failure(evaluator.values.certainty(&value), diagnostic);
     Type::UNKNOWN
 }
@@ -101,16 +102,20 @@ fn find_for_each_problem(
     let is_set = value.kind() == Some(CollectionKind::Set);
     let has_strings =
         || matches!(value.element().shape(), TypeShape::String(_) | TypeShape::Unknown);
-    let wrong_value = |description: &str| invalid_repetition::for_each(span, description);
+    let wrong_value = |description: &str| {
+        let diagnostic = invalid_repetition::for_each(span, description);
+        with_remedy(diagnostic, "for_each", attribute, (value, &Type::UNKNOWN))
+    };
 
     if value.is_null() {
         return Some(TypeProblem::failure(Certainty::Always, wrong_value("`null`")));
     }
 
-    // `for_each = ["a", "b"]` needs `toset`.
+    // `for_each = ["a", "b"]` needs `toset`, unless the strings cannot be keys.
     if value.is_primitive() || (value.is_sequence() && !is_set) {
-        let mut diagnostic = invalid_repetition::for_each(span, value.noun());
-        if value.is_sequence() && has_strings() && can_be_wrapped(attribute) {
+        let mut diagnostic = wrong_value(value.noun());
+        let are_keys = has_strings() && !value.all_marks().has(Marks::LATE | Marks::CONFIDENTIAL);
+        if value.is_sequence() && are_keys && can_be_wrapped(attribute) {
             diagnostic = diagnostic.fix(Fix::call(span, "toset"));
         }
         return Some(TypeProblem::failure(Certainty::Always, diagnostic));
@@ -161,6 +166,7 @@ pub(crate) fn check_collection(evaluator: &mut BlockEvaluator<'_>, for_each: Nod
     if value.is_null() || value.is_primitive() {
         let reason = value.instead_of("a collection");
         let diagnostic = invalid_repetition::iteration(for_each.value_span(), &reason);
+        let diagnostic = with_remedy(diagnostic, "dynamic", for_each, (&value, &Type::UNKNOWN));
         evaluator.report_failure(Certainty::of(&value), diagnostic);
     }
     value

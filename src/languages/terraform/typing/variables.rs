@@ -139,7 +139,8 @@ fn check_default(
         let is_intended = is_empty && violation.outcome == ConditionOutcome::False;
         if !is_intended {
             let diagnostic =
-                failed_validation::failed(default.value_span(), &input.name, &violation.message);
+                failed_validation::failed(default.value_span(), &input.name, &violation.message)
+                    .help("the default fails its own validation; change it, or remove it to make the variable required");
             evaluator.report_mistake(diagnostic.warning());
             return None;
         }

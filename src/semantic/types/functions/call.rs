@@ -11,6 +11,7 @@ use super::{FunctionSignature, FunctionTable};
 use crate::diagnostic::Diagnostic;
 use crate::messages::{invalid_call, unknown_function, wrong_type};
 use crate::semantic::types::constraint::read_constraint;
+use crate::semantic::types::convert::convert;
 use crate::semantic::types::infer::Inference;
 use crate::semantic::types::marks::Marks;
 use crate::semantic::types::problems::Reachability;
@@ -34,8 +35,9 @@ impl<'a> Inference<'a> {
             return Type::UNKNOWN;
         }
 
+        let start = self.problems.len();
         let Some(signature) = self.resolve_signature(call, span) else {
-            return self.infer_unknown_call(call);
+            return self.infer_unknown_call(call, start);
         };
 
         // These functions take expressions instead of values.
@@ -53,8 +55,11 @@ impl<'a> Inference<'a> {
         self.infer_call_with_values(signature, call, span)
     }
 
-    /// Infers a call of a function that is not in the table, and lets the scope check it.
-    fn infer_unknown_call(&mut self, call: &'a FuncCall) -> Type {
+    /// Infers a call of a function that is not in the table, and lets the scope check it. If its name was
+    /// reported, the problem is at index `start`.
+    fn infer_unknown_call(&mut self, call: &'a FuncCall, start: usize) -> Type {
+        let is_reported = self.problems.len() > start;
+
         let mut arguments = Vec::with_capacity(call.args.len());
         for argument in &call.args {
             // An unknown function may catch failures like `try`, so failures in its arguments are warnings.
@@ -63,10 +68,32 @@ impl<'a> Inference<'a> {
             arguments.push((value, self.span(argument)));
         }
 
+        if is_reported {
+            let values: Vec<Type> = arguments.iter().map(|(value, _)| value.clone()).collect();
+            self.review_suggestion(start, call, &values);
+            self.add_call_remedy(start, call, &values);
+        }
+
         let name_span = self.span(&call.name.name);
         self.scope
             .check_unknown_call(call, name_span, &arguments, &mut self.problems)
             .unwrap_or(Type::UNKNOWN)
+    }
+
+    /// Turns the fix of the problem at `index` into a help if the suggested function rejects the `arguments`.
+    fn review_suggestion(&mut self, index: usize, call: &FuncCall, arguments: &[Type]) {
+        let diagnostic = self.problems[index].diagnostic.text_mut();
+        let Some(fix) = &diagnostic.fix else { return };
+        let suggested = self.scope.functions().and_then(|table| table.get(&fix.edits[0].text));
+        let Some(suggested) = suggested.filter(|_| !call.args.expand_final()) else { return };
+
+        let fits = |(position, value)| {
+            let parameter = suggested.parameter(position);
+            parameter.is_some_and(|parameter| convert(value, &parameter.value_type).is_ok())
+        };
+        if arguments.len() < suggested.min_arguments || !arguments.iter().enumerate().all(fits) {
+            diagnostic.fix_in_words();
+        }
     }
 
     /// Infers the arguments of a call, expands `...`, checks their number, and applies the function.
@@ -94,7 +121,9 @@ impl<'a> Inference<'a> {
             return self.expand_and_evaluate(signature, call, span, arguments);
         }
         if let Some(diagnostic) = check_argument_count(signature, arguments.len(), span) {
+            let index = self.problems.len();
             self.report_mistake(Certainty::Always, diagnostic);
+            self.add_call_remedy(index, call, &arguments);
             return Type::UNKNOWN;
         }
         self.convert_and_evaluate(signature, call, arguments)
@@ -196,7 +225,8 @@ impl<'a> Inference<'a> {
         mut arguments: Vec<Type>,
     ) -> Type {
         let start = self.problems.len();
-        for (index, value) in arguments.iter_mut().enumerate() {
+        for index in 0..arguments.len() {
+            let value = &arguments[index];
             let Some(parameter) = signature.parameter(index) else { continue };
             let needs_no_conversion = if value.is_null() {
                 parameter.is_nullable
@@ -213,13 +243,18 @@ impl<'a> Inference<'a> {
             }
 
             let subject = format_args!("argument `{}` of `{}`", parameter.name, signature.name);
-            *value = self.require(value, span, &parameter.value_type, &subject, Certainty::Always);
+            let converted =
+                self.require(value, span, &parameter.value_type, &subject, Certainty::Always);
             if self.problems.len() > start {
+                self.add_call_remedy(start, call, &arguments);
                 return Type::UNKNOWN;
             }
+            arguments[index] = converted;
         }
 
-        self.evaluate_call(signature, call, &arguments)
+        let result = self.evaluate_call(signature, call, &arguments);
+        self.add_call_remedy(start, call, &arguments);
+        result
     }
 
     /// Infers a call such as `convert(var.ports, list(number))`, whose second argument is a type.

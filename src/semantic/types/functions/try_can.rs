@@ -70,7 +70,9 @@ impl<'a> Inference<'a> {
     fn infer_guarded_argument(&mut self, expr: &'a Expression) -> GuardedArgument {
         let start = self.problems.len();
         let count_before = self.non_constant_count;
+        let was_guarded = std::mem::replace(&mut self.is_guarded, true);
         let value = self.infer_expression(expr);
+        self.is_guarded = was_guarded;
 
         let highest_certainty =
             self.problems[start..].iter().map(|problem| problem.certainty).max();

@@ -148,7 +148,13 @@ impl DeclarationGraph {
         for cycle in find_cycles(self.cycle_candidates(), successors) {
             let addresses: Vec<String> =
                 cycle.vertices.iter().map(|vertex| self.address(*vertex, module)).collect();
-            let diagnostic = reference_cycle::cycle(cycle.edge.span, &addresses);
+            let help = match addresses[..] {
+                [_] => reference_cycle::SHARE_THROUGH_LOCAL,
+                _ => {
+                    "remove one of these references, or move the part that needs it to a separate definition"
+                }
+            };
+            let diagnostic = reference_cycle::cycle(cycle.edge.span, &addresses).help(help);
             findings.push(ValueFinding::new(cycle.edge.file, diagnostic));
         }
         findings

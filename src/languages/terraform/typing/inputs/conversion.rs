@@ -4,14 +4,17 @@ use super::CheckedValue;
 use crate::diagnostic::{Diagnostic, QuotedCode};
 use crate::languages::terraform::typing::evaluator::BlockEvaluator;
 use crate::messages::{unknown_attribute, wrong_type};
+use crate::schema::conversion_helps::FailedConversion;
 use crate::schema::evaluate::place;
 use crate::schema::misspellings::dropped_key;
 use crate::schema::types::fit::Step;
 use crate::semantic::types::{
-    Certainty, Marks, PathKey, Type, TypeMismatch, TypeProblem, convert, misspelled_attributes,
+    Certainty, FunctionTable, Marks, PathKey, STANDARD_FUNCTIONS, Type, TypeMismatch, TypeProblem,
+    convert, misspelled_attributes,
 };
 use crate::span::Span;
 use crate::syntax::document::{Node, ValueRef};
+use crate::syntax::token::TokenKind;
 use std::borrow::Cow;
 
 /// The place where a value is written.
@@ -33,6 +36,19 @@ impl<'a> ValueSite<'a> {
     /// Converts the value to `target`. The problems are the parts that do not fit, and the misspelled
     /// attributes that the conversion drops.
     pub(crate) fn convert(&self, value: &Type, target: &Type) -> CheckedValue {
+        // A default or a variable file cannot call functions, but code with a reference is neither.
+        let has_reference = matches!(self.syntax, Some((_, ValueRef::Native(tokens)))
+            if tokens.iter().any(|token| token.kind == TokenKind::Dot));
+        self.convert_with(value, target, has_reference.then(|| &*STANDARD_FUNCTIONS))
+    }
+
+    /// Like [`Self::convert`], with the `functions` that a help can suggest.
+    pub(crate) fn convert_with(
+        &self,
+        value: &Type,
+        target: &Type,
+        functions: Option<&'static FunctionTable>,
+    ) -> CheckedValue {
         // Messages must not show the keys of a secret.
         let is_secret = value.all_marks().has(Marks::SECRET);
 
@@ -51,10 +67,15 @@ impl<'a> ValueSite<'a> {
             Err(mismatches) => mismatches,
         };
 
-        for TypeMismatch { path, reason, is_certain, .. } in &mismatches {
+        let conversion =
+            FailedConversion { name: &self.name, syntax: self.syntax, value, target, functions };
+        for TypeMismatch { path, reason, is_certain, missing } in &mismatches {
             let shown_path: &[PathKey] = if is_secret { &[] } else { path };
             let name = self.name_of_part(shown_path);
-            let diagnostic = wrong_type::mismatch(self.span_of_part(path), &name, reason, None);
+            let example = missing.as_ref().map(|name| format!("{name} = …"));
+            let diagnostic =
+                wrong_type::mismatch(self.span_of_part(path), &name, reason, example.as_deref());
+            let diagnostic = conversion.explain(diagnostic, path);
             let certainty = if *is_certain { Certainty::Always } else { Certainty::Possible };
 
             let mut problem = TypeProblem::failure(certainty, diagnostic);

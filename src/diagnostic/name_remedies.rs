@@ -1,0 +1,70 @@
+//! The table of helps for names that are wrong in their context, most of which come from other languages.
+//!
+//! ```text
+//! variable: required mandatory => remove it: a variable without a `default` is required
+//! ```
+//!
+//! A row of `name_remedies.txt` has contexts, names or `*` for any name, and a help. The first row that matches
+//! applies. A context is a block type, or a word that the caller chooses. Block types that several languages have
+//! are told apart by an item that they declare, as in `terraform+required_providers`. The top level has no type.
+//!
+//! In a help, `<name>` stands for the name. Callers that know a block replace `<block>`.
+
+use crate::span::Span;
+
+/// The help for `"${HOME}"`, which is meant for another program.
+pub(crate) const ESCAPE_HELP: &str = "write `$${` for a literal `${`";
+
+/// Returns the help for `name` in a `context`.
+pub(crate) fn name_remedy(context: &str, name: &str) -> Option<String> {
+    find(&|candidate| candidate == context, name)
+}
+
+/// Returns the help for an unknown item in a block of this type, or at the top level. `declares` checks whether the
+/// block can have an item.
+pub(crate) fn item_remedy(
+    block_type: Option<&str>,
+    declares: &dyn Fn(&str) -> bool,
+    name: &str,
+) -> Option<String> {
+    let block_type = block_type.unwrap_or_default();
+    let is_context = |context: &str| match context.split_once('+') {
+        Some((candidate, item)) => candidate == block_type && declares(item),
+        None => context == block_type,
+    };
+    find(&is_context, name)
+}
+
+#[cold]
+fn find(is_context: &dyn Fn(&str) -> bool, name: &str) -> Option<String> {
+    let mut rows = include_str!("name_remedies.txt").lines().filter(|line| !line.starts_with('#'));
+    rows.find_map(|row| {
+        let (contexts, rest) = row.split_once(": ")?;
+        let (names, help) = rest.split_once(" => ")?;
+
+        let matches = contexts.split(' ').any(is_context)
+            && names.split(' ').any(|candidate| candidate == name || candidate == "*");
+        matches.then(|| help.replace("<name>", name))
+    })
+}
+
+/// Checks whether the code at `span` directly follows `${`. It reads the text, since a string in JSON has no tokens.
+pub(crate) fn starts_interpolation(text: &str, span: Span) -> bool {
+    text.get(..span.start as usize).is_some_and(|before| before.trim_end().ends_with("${"))
+}
+
+/// Returns the help for the `word` at `span` in `text`, which stands alone and names nothing, such as `None` or `prod`.
+pub(crate) fn word_remedy(word: &str, text: &str, span: Span) -> String {
+    if starts_interpolation(text, span) {
+        return ESCAPE_HELP.to_owned();
+    }
+
+    // `python3.12` and `team/web`
+    let (before, after) = (text.get(..span.start as usize), text.get(span.end as usize..));
+    if before.is_some_and(|code| code.ends_with('/'))
+        || after.is_some_and(|code| code.starts_with(['/', '.', '[']))
+    {
+        return "if this is a part of a string, put all of it in quotes".to_owned();
+    }
+    name_remedy("word", word).unwrap_or_else(|| format!("write `\"{word}\"` for a string"))
+}

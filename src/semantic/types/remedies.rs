@@ -1,0 +1,366 @@
+//! The table of remedies, which shows the user's own code, corrected, for an operation that fails.
+//!
+//! ```text
+//! contains(string, string) => write `strcontains(<a>, <b>)`
+//! ```
+//!
+//! A row of `remedies.txt` has the names of operations, a [pattern](Operand::matches) for each operand, and a help
+//! with [placeholders](FailedOperation::expand). A final `...` allows further operands of any kind, and
+//! `PATTERN...` any number that match. The first row applies whose patterns match, whose placeholders can be filled,
+//! and whose functions the language has.
+//!
+//! | Operation | Operands |
+//! | --- | --- |
+//! | a function or an operator | its arguments |
+//! | `?`, `${}`, `{}`, `for` | a condition, an interpolation, an object key, the collection of a loop |
+//! | `?:` | the two results of a conditional |
+//! | `.NAME`, or `.` for any name | the value that lacks the attribute |
+//! | `[]` | a value and its index |
+//! | `NAME=`, `[]=`, or `=` for any | the value of an attribute or a list element, and the type that it needs |
+
+use super::functions::FunctionTable;
+use super::marks::Marks;
+use super::value::{CollectionKind, Type, TypeShape};
+use crate::semantic::eval::Number;
+use crate::syntax::lexer::lex;
+use crate::syntax::parse::{builtin_call, expression};
+use crate::syntax::token::TokenKind;
+use foldhash::HashMap;
+use hcl_edit::expr::{BinaryOperator, Expression};
+use std::sync::LazyLock;
+
+/// Maximum length of an operand that a help repeats.
+const MAX_CODE_LENGTH: usize = 60;
+
+/// The attributes that usually identify an object.
+const IDENTIFYING_NAMES: [&str; 3] = ["name", "key", "id"];
+
+/// The patterns and the help of each row, by the name of its operation.
+static ROWS: LazyLock<HashMap<&str, Vec<(&str, &str)>>> = LazyLock::new(|| {
+    let mut rows: HashMap<_, Vec<_>> = HashMap::default();
+    for line in include_str!("remedies.txt").lines() {
+        if line.is_empty() || line.starts_with('#') {
+            continue;
+        }
+
+        let (head, help) = line.split_once(") => ").expect(line);
+        let (names, patterns) = head.split_once('(').expect(line);
+        for name in names.split(' ') {
+            rows.entry(name).or_default().push((patterns, help));
+        }
+    }
+    rows
+});
+
+/// A value in an operation, with its source code.
+#[derive(Clone, Copy)]
+pub(crate) struct Operand<'a> {
+    pub(crate) value: &'a Type,
+    pub(crate) code: &'a str,
+}
+
+/// An operation for which a remedy is looked up.
+pub(crate) struct FailedOperation<'a> {
+    pub(crate) name: &'a str,
+    pub(crate) operands: &'a [Operand<'a>],
+    /// The functions that the code can call.
+    pub(crate) functions: Option<&'static FunctionTable>,
+    /// Whether the help may repeat literals. They can be secret, so the diagnostic then has to be
+    /// [about](crate::diagnostic::Diagnostic::about) all operands.
+    pub(crate) shows_literals: bool,
+}
+
+impl FailedOperation<'_> {
+    /// Returns the help of the first row that applies.
+    pub(crate) fn remedy(&self) -> Option<String> {
+        let general_name = match self.name {
+            "<=" | ">=" => None,
+            name if name.ends_with('=') => Some("="),
+            name if name.starts_with('.') => Some("."),
+            _ => None,
+        };
+
+        let names = [Some(self.name), general_name].into_iter().flatten();
+        names
+            .filter_map(|name| ROWS.get(name))
+            .flatten()
+            .filter(|(patterns, help)| self.matches(patterns) && self.has_functions_of(help))
+            .find_map(|(_, help)| self.fill_in(help))
+    }
+
+    fn matches(&self, patterns: &str) -> bool {
+        let mut operands = self.operands.iter();
+        for pattern in patterns.split_terminator(", ") {
+            if let Some(repeated) = pattern.strip_suffix("...") {
+                return repeated.is_empty() || operands.all(|operand| operand.matches(repeated));
+            }
+            if !operands.next().is_some_and(|operand| operand.matches(pattern)) {
+                return false;
+            }
+        }
+        operands.next().is_none()
+    }
+
+    /// Checks whether the code can call all functions that a help suggests.
+    fn has_functions_of(&self, help: &str) -> bool {
+        help.match_indices('(').all(|(end, _)| {
+            let name = help[..end].rsplit(|c: char| !c.is_alphanumeric() && c != '_').next();
+            match name.unwrap_or_default() {
+                // Parentheses, and the constructors of types.
+                "" | "list" | "map" | "optional" => true,
+                name => self.functions.is_some_and(|functions| functions.get(name).is_some()),
+            }
+        })
+    }
+
+    /// Replaces the placeholders in a help.
+    fn fill_in(&self, mut help: &str) -> Option<String> {
+        let mut filled = String::new();
+        while let Some((before, rest)) = help.split_once('<') {
+            let (placeholder, after) = rest.split_once('>')?;
+            let code = self.expand(placeholder)?;
+
+            // An operator of the help would take a part of the operand, as in `a ? b : c > 0`.
+            let is_delimited = !before.ends_with('!')
+                && (after.starts_with([')', ']', ',', '`']) || after.starts_with(" :"));
+            let is_operation =
+                || expression(&code).is_some_and(|e| e.is_binary_op() || e.is_conditional());
+
+            // An index after `a[*].b` would apply to each element.
+            let continues_splat = after.starts_with('[') && code.contains('*');
+
+            filled.push_str(before);
+            if continues_splat || (!is_delimited && is_operation()) {
+                filled.extend(["(", &code, ")"]);
+            } else {
+                filled.push_str(&code);
+            }
+            help = after;
+        }
+        Some(filled + help)
+    }
+
+    /// Returns the text for a placeholder, or `None` if the operands have no such part.
+    fn expand(&self, placeholder: &str) -> Option<String> {
+        let codes = || self.operands.iter().map(|operand| operand.code);
+        let terms = || codes().flat_map(summands).map(|term| self.written(term));
+        let list = |skipped| {
+            let written: Vec<_> = codes().skip(skipped).map(|code| self.written(code)).collect();
+            written.join(", ")
+        };
+
+        Some(match placeholder {
+            // One operand, all of them, or all but the first.
+            "a" => self.written(codes().next()?),
+            "b" => self.written(codes().nth(1)?),
+            "c" => self.written(codes().nth(2)?),
+            "all" => list(0),
+            "rest" => list(1),
+            // The name of the function or the attribute.
+            "name" => self.name.trim_start_matches('.').to_owned(),
+            // `a, b, c` for `a + b + c`, or the same as one template.
+            "terms" => terms().collect::<Vec<_>>().join(", "),
+            "text" => format!("\"{}\"", terms().map(|term| in_template(&term)).collect::<String>()),
+            // Parts of the first operand: `b` in `f(b)`, `a ==` in `a == b`, and an attribute of its objects.
+            "inner" => {
+                let code = codes().next()?;
+                self.written(code_of(expression(code)?.as_func_call()?.args.get(0)?, code))
+            }
+            "compared" => {
+                let code = codes().next()?;
+                let tree = expression(code)?;
+                let comparison = tree.as_binary_op()?;
+                let operator = *comparison.operator.value();
+                if !matches!(operator, BinaryOperator::Eq | BinaryOperator::NotEq) {
+                    return None;
+                }
+                let subject = self.written(code_of(&comparison.lhs_expr, code));
+                format!("{subject} {}", operator.as_str())
+            }
+            "key" => identifying_attribute(self.operands.first()?.value)?,
+            _ => unreachable!("unknown placeholder `{placeholder}`"),
+        })
+    }
+
+    /// Returns code as a help shows it, which is only its outline if it is long or may be secret.
+    fn written(&self, code: &str) -> String {
+        let is_short = code.len() <= MAX_CODE_LENGTH && !code.contains(['\n', '`']);
+        if is_short && (self.shows_literals || !has_literal(code)) {
+            return code.to_owned();
+        }
+
+        let outline = match code.as_bytes() {
+            [b'"', .., b'"'] => "\"…\"",
+            [b'[', .., b']'] => "[…]",
+            [b'{', .., b'}'] => "{ … }",
+            _ => "…",
+        };
+        outline.to_owned()
+    }
+}
+
+impl Operand<'_> {
+    /// Checks a pattern such as `string|list+of:number`, which is a string or a list of numbers.
+    fn matches(self, pattern: &str) -> bool {
+        pattern.split('|').any(|kinds| kinds.split('+').all(|kind| self.is(kind)))
+    }
+
+    fn is(self, kind: &str) -> bool {
+        let Self { value, code } = self;
+        let is_written_as =
+            |test: &dyn Fn(&Expression) -> bool| expression(code).is_some_and(|tree| test(&tree));
+        let is_empty = || value.length() == Some(0) || value.as_str() == Some("");
+
+        if let Some(element_kind) = kind.strip_prefix("of:") {
+            return Operand { value: &value.element(), code: "" }.is(element_kind);
+        }
+        if let Some(function) = kind.strip_prefix("call:") {
+            return is_written_as(&|tree| builtin_call(tree, function).is_some());
+        }
+
+        match kind {
+            // Types.
+            "any" => true,
+            "unknown" => value.is_unknown() && !value.is_null(),
+            "null" => value.is_null(),
+            "string" => matches!(value.shape(), TypeShape::String(_)),
+            "number" => matches!(value.shape(), TypeShape::Number(_)),
+            "bool" => matches!(value.shape(), TypeShape::Bool(_)),
+            "primitive" => value.is_primitive(),
+            "list" => value.is_list_or_tuple(),
+            "set" => value.kind() == Some(CollectionKind::Set),
+            "sequence" => value.is_sequence(),
+            "object" => matches!(value.shape(), TypeShape::Object(_)),
+            "map" => value.is_keyed(),
+            "collection" => value.is_sequence() || value.is_keyed(),
+            "resource" => {
+                let has_id = value.field("id").is_some_and(|id| !id.is_present());
+                value.is_keyed() && (has_id || value.marks().has(Marks::CREATED))
+            }
+            // Values. Only literals are examined, since a value can differ between inputs.
+            "late" => value.marks().has(Marks::LATE),
+            "empty" => is_empty() && self.is("literal"),
+            "filled" => !self.is("empty"),
+            "single" => value.length() == Some(1),
+            "negative" => value.as_number().is_some_and(Number::is_negative),
+            "commas" => code.contains(',') && self.is("literal"),
+            "braces" => {
+                value.as_str().is_some_and(|text| text.contains('{') && !text.contains('%'))
+            }
+            // Syntax.
+            "literal" => is_written_as(&is_literal),
+            "computed" => !self.is("literal"),
+            "variable" => is_written_as(&Expression::is_variable),
+            "conditional" => is_written_as(&Expression::is_conditional),
+            "each-key" => code == "each.key",
+            "each-value" => code == "each.value",
+            "defaulted" => is_written_as(&|tree| {
+                let default = builtin_call(tree, "lookup").and_then(|call| call.args.get(2));
+                default.is_some_and(|default| !default.is_null())
+            }),
+            _ => unreachable!("unknown kind `{kind}`"),
+        }
+    }
+}
+
+/// Returns the source of a node that was parsed from `text`.
+pub(super) fn code_of<'t>(node: &Expression, text: &'t str) -> &'t str {
+    hcl_edit::Span::span(node).and_then(|range| text.get(range)).map_or("…", str::trim)
+}
+
+/// Checks whether the outermost level of a value is written out, as in `"a-${var.b}"` and `[var.b]`.
+fn is_literal(tree: &Expression) -> bool {
+    matches!(
+        tree,
+        Expression::Null(_)
+            | Expression::Bool(_)
+            | Expression::Number(_)
+            | Expression::String(_)
+            | Expression::StringTemplate(_)
+            | Expression::HeredocTemplate(_)
+            | Expression::Array(_)
+            | Expression::Object(_)
+    )
+}
+
+/// Checks whether code can reveal a secret: it has text, an object, a comment, or a number that is not an index.
+fn has_literal(code: &str) -> bool {
+    let kinds: Vec<TokenKind> = lex(code).iter().map(|token| token.kind).collect();
+    kinds.iter().enumerate().any(|(position, kind)| match kind {
+        TokenKind::QuotedText | TokenKind::HeredocText => true,
+        TokenKind::OpenBrace => kinds.get(position + 1) != Some(&TokenKind::CloseBrace),
+        TokenKind::Number => {
+            !kinds[..position].ends_with(&[TokenKind::Identifier, TokenKind::OpenBracket])
+        }
+        _ => kind.is_comment(),
+    })
+}
+
+/// Splits `a + b + c` into its three terms. Any other code is one term.
+fn summands(code: &str) -> Vec<&str> {
+    let Some(tree) = expression(code) else { return vec![code] };
+
+    let mut terms = Vec::new();
+    let mut rest = &tree;
+    while let Expression::BinaryOp(sum) = rest
+        && *sum.operator.value() == BinaryOperator::Plus
+    {
+        terms.push(code_of(&sum.rhs_expr, code));
+        rest = &sum.lhs_expr;
+    }
+    terms.push(code_of(rest, code));
+    terms.reverse();
+    terms
+}
+
+/// Returns a term as a part of a template: `a` for `"a"`, and `${var.b}` for `var.b`.
+fn in_template(term: &str) -> String {
+    match expression(term) {
+        Some(Expression::String(_) | Expression::StringTemplate(_)) => {
+            term[1..term.len() - 1].to_owned()
+        }
+        _ => format!("${{{term}}}"),
+    }
+}
+
+/// Returns the name of a string that identifies an object, or each object in a list.
+fn identifying_attribute(value: &Type) -> Option<String> {
+    let object = if value.is_sequence() { value.element() } else { value.clone() };
+    if let Some(name) = IDENTIFYING_NAMES.iter().find(|name| object.field(name).is_some()) {
+        return Some((*name).to_owned());
+    }
+
+    // The keys of a secret must not be shown.
+    if value.all_marks().has(Marks::SECRET) {
+        return None;
+    }
+    let field = object.fields()?.iter().find(|field| {
+        matches!(field.value.shape(), TypeShape::String(_))
+            && hcl_edit::Ident::try_new(&*field.name).is_ok()
+    })?;
+    Some(field.name.to_string())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::semantic::types::STANDARD_FUNCTIONS;
+
+    #[test]
+    fn all_rows_use_known_kinds_placeholders_and_functions() {
+        let operand = Operand { value: &Type::STRING, code: "a" };
+        let functions = Some(&*STANDARD_FUNCTIONS);
+        let operation =
+            FailedOperation { name: "f", operands: &[operand; 3], functions, shows_literals: true };
+
+        for (patterns, help) in ROWS.values().flatten() {
+            for kind in patterns.split([',', ' ', '|', '+', '.']).filter(|kind| !kind.is_empty()) {
+                operand.is(kind);
+            }
+            for rest in help.split('<').skip(1) {
+                operation.expand(rest.split_once('>').expect(help).0);
+            }
+            assert!(operation.has_functions_of(help) || help.contains("`get_"), "{help}");
+        }
+    }
+}

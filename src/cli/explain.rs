@@ -2,6 +2,7 @@
 
 use super::args::{Color, ExplainArgs};
 use super::files;
+use super::habits::lint_for_foreign_name;
 use super::output::CommandOutput;
 use super::status::Status;
 use crate::lint::MISTAKES;
@@ -46,7 +47,8 @@ fn unknown_name_message(name: &str, custom_lints: &[Arc<CustomLint>]) -> String 
     candidates.dedup();
 
     let as_code = name.to_ascii_uppercase();
-    match similar_name(name, &candidates).or_else(|| similar_name(&as_code, &candidates)) {
+    let similar = similar_name(name, &candidates).or_else(|| similar_name(&as_code, &candidates));
+    match similar.or_else(|| lint_for_foreign_name(name)) {
         Some(suggestion) => format!("unknown lint or code `{name}`; {}", did_you_mean(suggestion)),
         None => format!("unknown lint or code `{name}`; run `rf lints` to list all lints"),
     }

@@ -2,7 +2,9 @@
 
 use super::args::FileArgs;
 use super::output::CommandOutput;
-use super::problems::{report_config_errors, report_open_error, report_problems};
+use super::problems::{
+    report_config_errors, report_open_error, report_problems, unused_tflint_config,
+};
 use super::progress::Progress;
 use super::status::Status;
 use crate::config::{ConfigChoice, FILE_NAME, Globs};
@@ -99,13 +101,26 @@ pub(super) fn open(
     };
     drop(progress);
 
-    let project = opened.map_err(|errors| report_config_errors(&errors, output))?;
+    let project = opened.map_err(|errors| {
+        let status = report_config_errors(&errors, output);
+        note_tflint_config(args, output);
+        status
+    })?;
     report_problems(project.problems(), output);
     warn_of_misnamed_configs(&project, output);
     if meaning == PathMeaning::Requested {
         warn_if_empty(&project, args, output);
     }
     Ok(CommandInput::Files(Box::new(project)))
+}
+
+/// Explains the errors that a configuration of `tflint` causes if it is passed to `--config`.
+fn note_tflint_config(args: &FileArgs, output: &mut CommandOutput) {
+    let Some(path) = &args.config else { return };
+    if path.file_stem().is_some_and(|stem| stem == ".tflint") {
+        output
+            .note(&format!("`--config` takes an `{FILE_NAME}`, so {}", unused_tflint_config(path)));
+    }
 }
 
 /// Checks whether to read standard input: if the path is `-`, or if only a name for it is given. Fails if there are

@@ -1,5 +1,6 @@
-//! The spellings that users know from rustfmt, clippy and ruff. Some work, and for the others an error names ours.
+//! The spellings that users know from rustfmt, clippy, ruff and tflint. Some work, and for the others an error names ours.
 
+use crate::lint::known_names;
 use clap::error::{ContextKind, ContextValue};
 use clap::{Arg, Command, Error};
 use std::ffi::OsString;
@@ -9,6 +10,10 @@ const SEPARATOR: &str = "--";
 
 /// The commands that take flags after the separator, like `cargo fmt` and `cargo clippy`.
 const LIKE_CARGO: [&str; 3] = ["fmt", "lint", "check"];
+
+/// Words for the things that our lints call a definition or a symbol.
+const NAMED_THINGS: [&str; 8] =
+    ["data", "declaration", "local", "name", "output", "resource", "var", "variable"];
 
 /// Moves the flags after `--` in front of it. Otherwise `rf fmt . -- --check` would rewrite the files.
 pub(super) fn move_flags_before_separator(arguments: &mut Vec<OsString>, program: &Command) {
@@ -79,7 +84,7 @@ pub(super) fn suggest_spelling(error: &mut Error, arguments: &[OsString], progra
     }
 }
 
-/// Returns what to write instead of an `unknown` command or flag that another tool has.
+/// Returns what to write instead of an `unknown` command or flag that another tool has, or about a missing flag.
 fn tip_for(command: Option<&str>, unknown: &str) -> Option<&'static str> {
     let tip = match (command, unknown) {
         (None, "fix") => "run `rf lint --fix` to apply fixes, or `rf check --fix` to also format",
@@ -93,10 +98,39 @@ fn tip_for(command: Option<&str>, unknown: &str) -> Option<&'static str> {
         (None | Some("lint" | "check" | "upgrade" | "migrate"), "--dry-run") => {
             "use `--diff` to see the changes without writing them"
         }
+        (Some("lint" | "check"), "--recursive" | "-r") => {
+            "omit this flag: `rf` always checks subdirectories"
+        }
+        (None | Some("fmt" | "lint" | "check"), "--chdir") => {
+            "pass the directory as an argument, as in `rf lint envs/prod`"
+        }
+        (Some("lint" | "check"), "--init") => {
+            "omit this step: `rf` has no plugins to install; `rf init` converts `.tflint.hcl`"
+        }
+        (Some("lint" | "check"), "--only") => "use `--select NAME`",
+        (Some("lint" | "check"), "--enable-rule") => "use `-W NAME`",
+        (Some("lint" | "check"), "--disable-rule") => "use `-A NAME`",
+        // Clap names the group of flags that `--unsafe-fixes` requires.
+        (Some("lint" | "check"), "<--fix|--diff>") => {
+            "add `--fix` to apply the unsafe fixes, or `--diff` to preview them"
+        }
         (Some("fmt"), "--output-format" | "--message-format") => {
             "run `rf check --format FORMAT` to report unformatted files in another format"
         }
         _ => return None,
     };
     Some(tip)
+}
+
+/// Returns the lint that other linters would call `name`, such as `unused-definition` for `unused-variable`.
+pub(super) fn lint_for_foreign_name(name: &str) -> Option<&'static str> {
+    let (adjective, noun) = name.split_once(['-', '_'])?;
+    if !NAMED_THINGS.iter().any(|thing| noun.starts_with(thing)) {
+        return None;
+    }
+
+    let adjective =
+        if matches!(adjective, "undeclared" | "undefined") { "unknown" } else { adjective };
+    let candidates = [format!("{adjective}-definition"), format!("{adjective}-symbol")];
+    known_names().find(|known| candidates.iter().any(|candidate| candidate == known))
 }

@@ -25,6 +25,10 @@ pub(super) fn run(args: &LintsArgs) -> Status {
     output.print(text + "\n");
 
     if args.format == TableFormat::Text {
+        output.print_error(
+            "\nreports also use the names `unformatted-file` and `unchecked-file`, which are not lints\n",
+        );
+
         let total = lint_rows(&custom_lints, None).len();
         output.print_error(&match args.language {
             Some(_) => {

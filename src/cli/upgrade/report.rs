@@ -133,6 +133,11 @@ impl UpgradeReport<'_> {
             output.print_error(&format!("{files}; {diagnostics} to fix by hand\n"));
         }
 
+        // There is no next step for a provider that no module uses.
+        let unused = self.project.missed_providers(self.upgraded).unused;
+        if self.project.upgrades().iter().all(|upgrade| unused.contains(&upgrade.address)) {
+            return;
+        }
         match self.request.constraints {
             ConstraintPolicy::Keep => self.advise_to_raise_constraints(output),
             ConstraintPolicy::Raise => self.advise_to_initialize(remaining, output),

@@ -10,7 +10,9 @@
 //! ```
 
 use crate::diagnostic::edit::{Edit, Fix};
-use crate::diagnostic::refusal::{OrRefusal, Refusal, VersionRefusal, refuse_if};
+use crate::diagnostic::refusal::{
+    HiddenCode, OrRefusal, Refusal, VersionRefusal, refuse_for_gap, refuse_if,
+};
 use crate::id::FileId;
 use crate::languages::terraform::model::ModuleFile;
 use crate::languages::terraform::pass::ModuleContext;
@@ -28,7 +30,7 @@ pub(super) fn pin(
     span: Span,
 ) -> OrRefusal<(FileId, Fix)> {
     let module = context.module;
-    let name = provider_at(&module.files[file], span).ok_or(Refusal::UnreadableCode)?;
+    let name = provider_at(&module.files[file], span).ok_or(Refusal::NoKnownEdit)?;
 
     let locks = context.files().get::<LockedProviders>(&module.directory);
     refuse_if(locks.is_broken, VersionRefusal::BrokenLockFile)?;
@@ -38,9 +40,8 @@ pub(super) fn pin(
     // A lock file only applies to runs in its own directory.
     refuse_if(is_run_by_others(module, context.files()), VersionRefusal::OtherLockFile)?;
 
-    let may_have_unread_entry =
-        module.may_be_overridden() || module.may_hide(&["required_providers"]);
-    refuse_if(may_have_unread_entry, Refusal::UnreadableCode)?;
+    let gap = module.overriding_gap().or_else(|| module.gap_hiding(&["required_providers"]));
+    refuse_for_gap(gap, HiddenCode::Settings)?;
     context.refuse_if_published()?;
 
     let version_line = format!("version = \"~> {}\"", MinorRelease::of(&lock.version));

@@ -9,6 +9,7 @@
 
 use super::attributes::usage_of_attribute;
 use super::usage::{AS_BOOL, AS_NUMBER, PrimitiveType, ValueUsage};
+use crate::diagnostic::refusal::{HiddenCode, OrRefusal, Refusal, TypeRefusal};
 use crate::id::{DeclarationId, FileId};
 use crate::languages::terraform::model::{
     Declaration, FileReferences, Module, Reference, ReferencedAddress, SymbolKind,
@@ -30,15 +31,20 @@ use hcl_edit::visit::{Visit, visit_expr};
 /// The direct usages of each variable and local value.
 pub(super) type UsagesByDeclaration = HashMap<DeclarationId, Vec<ValueUsage>>;
 
-/// Returns the usages in the configuration of a module, or `None` if a use may be in code that cannot be parsed.
-pub(super) fn collect_usages(context: &ModuleContext<'_>) -> Option<UsagesByDeclaration> {
+/// Returns the usages in the configuration of a module. Refuses if a use may be in code that cannot be parsed.
+pub(super) fn collect_usages(context: &ModuleContext<'_>) -> OrRefusal<UsagesByDeclaration> {
     let mut usages = HashMap::default();
-    for (file, _) in context.module.configuration_files() {
-        for attribute in attributes_with_uses(file, context)? {
+    for (file, module_file) in context.module.configuration_files() {
+        let unparsed = || match module_file.gap_reason() {
+            Some(gap) => Refusal::Gap { gap, hidden: HiddenCode::Uses },
+            None => TypeRefusal::UnparsedUses { path: context.shown_path(file) }.into(),
+        };
+
+        for attribute in attributes_with_uses(file, context).ok_or_else(unparsed)? {
             if attribute.is_json() {
-                return None;
+                return Err(unparsed());
             }
-            let tree = attribute.tree()?;
+            let tree = attribute.tree().ok_or_else(unparsed)?;
 
             let mut collector = UsageCollector {
                 context,
@@ -51,7 +57,7 @@ pub(super) fn collect_usages(context: &ModuleContext<'_>) -> Option<UsagesByDecl
             collector.visit_expr(tree.expression());
         }
     }
-    Some(usages)
+    Ok(usages)
 }
 
 /// Returns the attributes in a file that may use a local value, or a variable without a type. Returns `None` if the

@@ -16,7 +16,10 @@ use super::usage::{PrimitiveType, SimpleType};
 use super::uses::{UsageIndex, UsageVerdict};
 use crate::diagnostic::edit::Fix;
 use crate::diagnostic::full::UnitDiagnostic;
-use crate::diagnostic::refusal::{OrRefusal, Refusal, TypeRefusal, refuse_if};
+use crate::diagnostic::refusal::{
+    HiddenCode, OrRefusal, Refusal, TypeRefusal, refuse_for_gap, refuse_if,
+};
+use crate::id::{FileId, Id};
 use crate::languages::terraform::model::{Declaration, Role};
 use crate::languages::terraform::pass::ModuleContext;
 use crate::schema::insertion::{Position, insert_into};
@@ -31,8 +34,8 @@ pub(super) fn add_fixes(context: &ModuleContext<'_>, diagnostics: &mut [&mut Uni
     let chooser = TypeChooser::new(context);
 
     context.fix_each(diagnostics, &|file, span| {
-        let chooser = chooser.as_ref().ok_or(TypeRefusal::UnreadCode)?;
-        let variable = context.declaration_at(file, span).ok_or(Refusal::UnreadableCode)?;
+        let chooser = chooser.as_ref().map_err(Refusal::clone)?;
+        let variable = context.declaration_at(file, span).ok_or(Refusal::NoKnownEdit)?;
         Ok((file, add_type(variable, chooser, context)?))
     });
 }
@@ -45,12 +48,12 @@ fn add_type(
 ) -> OrRefusal<Fix> {
     let is_defined_once = variable.overrides.is_empty() && variable.alternatives.is_empty();
     refuse_if(!is_defined_once, TypeRefusal::SeveralDefinitions)?;
-    refuse_if(context.module.may_hide(&[variable.symbol.name()]), Refusal::UnreadableCode)?;
+    refuse_for_gap(context.module.gap_hiding(&[variable.symbol.name()]), HiddenCode::Uses)?;
 
     let line = format!("type = {}", chooser.type_for(variable)?.constraint());
     refuse_if(context.toolchain().is_before(TYPE_EXPRESSIONS), TypeRefusal::OldTerraform)?;
 
-    let block = context.sources().nodes(variable).next().ok_or(Refusal::UnreadableCode)?;
+    let block = context.sources().nodes(variable).next().ok_or(Refusal::UnusualLayout)?;
     let edits = insert_into(block, &line, position_of_type(block))?;
     Ok(Fix::risky(format!("add `{line}`"), edits))
 }
@@ -74,6 +77,12 @@ struct PrimitiveDefault<'a> {
     primitive: PrimitiveType,
 }
 
+impl PrimitiveDefault<'_> {
+    fn type_name(self) -> String {
+        SimpleType::primitive(self.primitive).constraint().to_string()
+    }
+}
+
 /// The code that suggests a type for a variable.
 enum TypeSource<'a> {
     /// Only the uses, since the variable has no primitive default.
@@ -92,18 +101,15 @@ struct TypeChooser<'a> {
 }
 
 impl<'a> TypeChooser<'a> {
-    /// Returns `None` if the module may have uses of variables that are not known.
-    fn new(context: &'a ModuleContext<'a>) -> Option<Self> {
+    /// Refuses if the module may have uses of variables that are not known.
+    fn new(context: &'a ModuleContext<'a>) -> OrRefusal<Self> {
         let typing = context.typing();
-        if context.module.may_be_overridden()
-            || !typing.is_complete()
-            || typing.has_invalid_reference()
-        {
-            return None;
-        }
+        refuse_for_gap(context.module.overriding_gap(), HiddenCode::Uses)?;
+        refuse_if(!typing.is_complete(), TypeRefusal::TooLarge)?;
+        context.refuse_for_wrong_reference(typing.file_with_invalid_reference())?;
 
         let uses = UsageIndex::of(context)?;
-        Some(Self { context, uses, inputs: VariableInputs::new(context) })
+        Ok(Self { context, uses, inputs: VariableInputs::new(context) })
     }
 
     /// Returns a type for a variable that changes no plan.
@@ -139,7 +145,7 @@ impl<'a> TypeChooser<'a> {
         }
 
         // With `type = number`, `-var release=1.30` becomes `1.3`, which `"v${var.release}"` shows.
-        Err(TypeRefusal::CannotInfer.into())
+        Err(TypeRefusal::UnconfirmedDefault { suggested: default.type_name() }.into())
     }
 
     /// Returns the type to which all uses convert the value anyway, if it accepts all inputs.
@@ -150,13 +156,17 @@ impl<'a> TypeChooser<'a> {
     ) -> OrRefusal<SimpleType> {
         let common_type = self.uses.common_type(variable.id).ok_or(TypeRefusal::CannotInfer)?;
 
-        let has_other_uses =
-            self.is_used_in_tests(variable) || self.inputs.is_in_unread_text(variable);
-        refuse_if(has_other_uses, TypeRefusal::UnreadCode)?;
+        if let Some(test) = self.find_test_using(variable) {
+            return Err(TypeRefusal::UsedInTest { path: self.context.shown_path(test) }.into());
+        }
+        if let Some(setter) = self.inputs.find_in_unread_text(variable) {
+            return Err(TypeRefusal::InUnreadText(setter).into());
+        }
 
-        let are_accepted = self.inputs.are_accepted_by(common_type, variable, default)?;
-        refuse_if(!are_accepted, TypeRefusal::SeveralTypes)?;
-
+        if !self.inputs.are_accepted_by(common_type, variable, default)? {
+            let suggested = common_type.constraint().to_string();
+            return Err(TypeRefusal::MayChangeInput { suggested }.into());
+        }
         Ok(common_type)
     }
 
@@ -167,25 +177,29 @@ impl<'a> TypeChooser<'a> {
         default: PrimitiveDefault<'_>,
     ) -> OrRefusal<SimpleType> {
         let verdict = self.uses.verdict(variable.id, default.primitive);
-        refuse_if(verdict == UsageVerdict::Against, TypeRefusal::SeveralTypes)?;
-
-        let are_unchanged = self.inputs.are_unchanged_by(default.primitive, variable)?;
-        refuse_if(!are_unchanged, TypeRefusal::SeveralTypes)?;
+        if verdict == UsageVerdict::Against {
+            return Err(TypeRefusal::UnconfirmedDefault { suggested: default.type_name() }.into());
+        }
+        if !self.inputs.are_unchanged_by(default.primitive, variable)? {
+            return Err(TypeRefusal::MayChangeInput { suggested: default.type_name() }.into());
+        }
 
         // An empty string can mean "not set" for any type.
         let mut values = self.inputs.known_values(variable)?.iter().chain([default.value]);
         let is_always_empty = values.all(|value| value.as_str() == Some(""));
-        refuse_if(is_always_empty && verdict != UsageVerdict::For, TypeRefusal::SeveralTypes)?;
+        refuse_if(is_always_empty && verdict != UsageVerdict::For, TypeRefusal::AlwaysEmpty)?;
 
         Ok(SimpleType::primitive(default.primitive))
     }
 
-    /// Checks whether a test refers to a variable. The usages in tests are not collected.
-    fn is_used_in_tests(&self, variable: &Declaration) -> bool {
-        let files = self.context.module.files.iter().zip(&self.context.references().files);
-        files
-            .filter(|(file, _)| file.role == Role::Test)
-            .flat_map(|(_, file_references)| &file_references.references)
-            .any(|reference| reference.symbol == variable.symbol)
+    /// Returns a test that refers to a variable. The usages in tests are not collected.
+    fn find_test_using(&self, variable: &Declaration) -> Option<FileId> {
+        let uses_variable = |file: FileId| {
+            let references = &self.context.references().files[file].references;
+            references.iter().any(|reference| reference.symbol == variable.symbol)
+        };
+        FileId::enumerate(&self.context.module.files)
+            .find(|&(id, file)| file.role == Role::Test && uses_variable(id))
+            .map(|(id, _)| id)
     }
 }

@@ -4,7 +4,8 @@
 //! `type = string` leaves that input unchanged, `type = number` converts it, and `type = bool` rejects it.
 
 use super::usage::{PrimitiveType, SimpleType};
-use crate::diagnostic::refusal::{OrRefusal, TypeRefusal};
+use crate::diagnostic::omission::OmissionReason;
+use crate::diagnostic::refusal::{OrRefusal, TypeRefusal, VariableSetter};
 use crate::languages::terraform::evaluation::{KnownInputs, known_inputs};
 use crate::languages::terraform::model::Declaration;
 use crate::languages::terraform::pass::ModuleContext;
@@ -19,7 +20,7 @@ use std::cell::OnceCell;
 pub(super) struct VariableInputs<'a> {
     context: &'a ModuleContext<'a>,
     /// The values that variable files and callers give to the variables.
-    inputs: OnceCell<Option<KnownInputs>>,
+    inputs: OnceCell<Result<KnownInputs, OmissionReason>>,
     /// Everything else that may set a variable.
     setters: OnceCell<VariableSetters<'a>>,
 }
@@ -77,9 +78,9 @@ impl<'a> VariableInputs<'a> {
         Ok(self.inputs()?.values_for(variable))
     }
 
-    /// Checks whether a file whose assignments are not read has the name of a variable.
-    pub(super) fn is_in_unread_text(&self, variable: &Declaration) -> bool {
-        self.setters().is_in_unread_text(variable.symbol.name())
+    /// Returns a file whose assignments are not read, and that has the name of a variable.
+    pub(super) fn find_in_unread_text(&self, variable: &Declaration) -> Option<VariableSetter> {
+        self.setters().find_in_unread_text(variable.symbol.name())
     }
 
     /// Checks whether anything may give a variable a value that is not among its known values.
@@ -88,7 +89,7 @@ impl<'a> VariableInputs<'a> {
         let inputs = self.inputs()?;
 
         if inputs.values_for(variable).is_empty() {
-            return Ok(self.setters().may_set_in_code(name));
+            return Ok(self.setters().find_in_code(name).is_some());
         }
         Ok(self.setters().may_set_except_in(name, &inputs.paths))
     }
@@ -100,7 +101,9 @@ impl<'a> VariableInputs<'a> {
     fn inputs(&self) -> OrRefusal<&KnownInputs> {
         let inputs =
             self.inputs.get_or_init(|| known_inputs(self.context.typing(), self.context.files()));
-        inputs.as_ref().ok_or(TypeRefusal::UnreadCode.into())
+        inputs
+            .as_ref()
+            .map_err(|reason| TypeRefusal::UnknownInputs(Box::new(reason.clone())).into())
     }
 
     fn setters(&self) -> &VariableSetters<'a> {

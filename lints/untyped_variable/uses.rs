@@ -4,6 +4,7 @@
 
 use super::collector::{UsagesByDeclaration, collect_usages};
 use super::usage::{PrimitiveType, SimpleType, ValueUsage};
+use crate::diagnostic::refusal::OrRefusal;
 use crate::id::DeclarationId;
 use crate::languages::terraform::pass::ModuleContext;
 use foldhash::HashSet;
@@ -34,9 +35,9 @@ enum ValueHolder {
 }
 
 impl UsageIndex {
-    /// Collects the usages in a module. Returns `None` if a use may be in code that cannot be parsed.
-    pub(super) fn of(context: &ModuleContext<'_>) -> Option<Self> {
-        Some(Self { direct_usages: collect_usages(context)? })
+    /// Collects the usages in a module. Refuses if a use may be in code that cannot be parsed.
+    pub(super) fn of(context: &ModuleContext<'_>) -> OrRefusal<Self> {
+        Ok(Self { direct_usages: collect_usages(context)? })
     }
 
     /// Compares the type of a default with the uses of its variable.

@@ -24,7 +24,7 @@ declare_lint! {
     languages: [Rootform, Terraform, Nomad, Packer, Bake, Terragrunt],
     reports_unused_code: true,
     fix: Unsafe,
-    no_fix: "`rf` only removes unused definitions from `*.tf` files",
+    no_fix: "`rf` only removes unused definitions from `*.tf` files; remove this one by hand",
     reported_for: Unit,
     reads_only_names: true,
     passes: [RootPass(rootform::check), ModulePass(terraform::check)],

@@ -6,7 +6,9 @@ use super::failures::may_fail;
 use crate::db::Files;
 use crate::diagnostic::edit::{Edit, Fix};
 use crate::diagnostic::full::UnitDiagnostic;
-use crate::diagnostic::refusal::{OrRefusal, Refusal, RemovalRefusal, refuse_if};
+use crate::diagnostic::refusal::{
+    HiddenCode, OrRefusal, Refusal, RemovalRefusal, refuse_for_gap, refuse_if,
+};
 use crate::id::FileId;
 use crate::languages::terraform::model::{
     Declaration, Module, ModuleReferences, Symbol, SymbolKind,
@@ -39,7 +41,7 @@ struct DefinitionRemover<'a> {
     context: &'a ModuleContext<'a>,
     /// The symbols that are defined once, by the file and the span of their header.
     by_header: HashMap<(FileId, Span), &'a Declaration>,
-    has_invalid_reference: OnceCell<bool>,
+    file_with_invalid_reference: OnceCell<Option<FileId>>,
     /// The modules in the directories below the module.
     nested_modules: OnceCell<Vec<Arc<Module>>>,
     spelled_addresses: OnceCell<HashSet<&'a str>>,
@@ -60,7 +62,7 @@ impl<'a> DefinitionRemover<'a> {
         Self {
             context,
             by_header,
-            has_invalid_reference: OnceCell::new(),
+            file_with_invalid_reference: OnceCell::new(),
             nested_modules: OnceCell::new(),
             spelled_addresses: OnceCell::new(),
             scripts: OnceCell::new(),
@@ -76,12 +78,9 @@ impl<'a> DefinitionRemover<'a> {
 
         let declaration =
             self.by_header.get(&(file, header)).ok_or(RemovalRefusal::NotSingleDefinition)?;
-        let node = context.sources().nodes(declaration).next().ok_or(Refusal::UnreadableCode)?;
+        let node = context.sources().nodes(declaration).next().ok_or(Refusal::UnusualLayout)?;
         self.check_unknown_names(&declaration.symbol)?;
-        refuse_if(
-            self.is_spelled_in_string(&declaration.symbol),
-            RemovalRefusal::InvalidReference,
-        )?;
+        refuse_if(self.is_spelled_in_string(&declaration.symbol), RemovalRefusal::SpelledInString)?;
         self.check_scripts(declaration)?;
 
         let symbol = &declaration.symbol;
@@ -101,12 +100,13 @@ impl<'a> DefinitionRemover<'a> {
 
     /// Refuses if a file that cannot be read, or an invalid reference, may be the use that seems to be missing.
     fn check_references_are_known(&self) -> OrRefusal<()> {
-        refuse_if(!self.context.module.gaps.is_empty(), Refusal::UnreadableCode)?;
+        let gap = self.context.module.gaps.first();
+        refuse_for_gap(gap.map(|gap| gap.reason.clone()), HiddenCode::Uses)?;
 
-        let has_invalid_reference = self
-            .has_invalid_reference
-            .get_or_init(|| self.context.typing().has_invalid_reference());
-        refuse_if(*has_invalid_reference, RemovalRefusal::InvalidReference)
+        let file = self
+            .file_with_invalid_reference
+            .get_or_init(|| self.context.typing().file_with_invalid_reference());
+        self.context.refuse_for_wrong_reference(*file)
     }
 
     /// Refuses if a reference to an unknown name may be meant for a symbol. In the module itself, the reference may have
@@ -116,10 +116,8 @@ impl<'a> DefinitionRemover<'a> {
         let files = self.context.files();
 
         let mut unknown = self.context.references().undefined_references(module);
-        refuse_if(
-            unknown.any(|(_, reference)| reference.symbol.kind == symbol.kind),
-            RemovalRefusal::InvalidReference,
-        )?;
+        let of_same_kind = unknown.find(|(_, reference)| reference.symbol.kind == symbol.kind);
+        self.context.refuse_for_wrong_reference(of_same_kind.map(|(file, _)| file))?;
 
         for nested in self.nested_modules.get_or_init(|| modules_below(&module.directory, files)) {
             // Fast path: most modules define the name themselves, or do not mention it.
@@ -156,7 +154,10 @@ impl<'a> DefinitionRemover<'a> {
 
         let scripts =
             self.scripts.get_or_init(|| RepositoryScripts::around(&module.directory, files));
-        refuse_if(scripts.mentions(address), RemovalRefusal::MentionedInScript)?;
+        if let Some(script) = scripts.find_mention(address, &module.directory, files) {
+            let script = files.shown_name(&script);
+            return Err(RemovalRefusal::MentionedInScript { script }.into());
+        }
 
         if let Some(script) =
             find_copying_script(address, &module.files[declaration.file].path, files)
@@ -177,10 +178,9 @@ impl<'a> DefinitionRemover<'a> {
         if let Some(setter) = setters.find_setter(name) {
             return Err(RemovalRefusal::MayBeSet(setter).into());
         }
-        refuse_if(
-            files.get::<ModuleExamples>(directory).sets_variable(name),
-            RemovalRefusal::SetInExample,
-        )?;
+        if let Some(example) = files.get::<ModuleExamples>(directory).find_setter(name) {
+            return Err(RemovalRefusal::SetInExample { path: files.shown_name(example) }.into());
+        }
 
         self.publication_check.get_or_init(|| self.context.refuse_if_published()).clone()
     }

@@ -2,6 +2,7 @@
 
 use super::cache::lock;
 use super::{Derived, EntryKind, Files, Listing, Storage, parent};
+use crate::diagnostic::omission::FileProblem;
 use crate::semantic::types::{FileLookup, OtherEncoding};
 use crate::source::{ReadError, ReadErrorKind, Source, raw_bytes};
 use crate::text::file_contains;
@@ -135,6 +136,14 @@ impl Files<'_> {
             return None;
         }
         self.text(path)
+    }
+
+    /// Returns why [`Self::text_up_to`] has no text for a file, or `None` if it has one.
+    pub(crate) fn why_unread(self, path: &Path, limit: usize) -> Option<FileProblem> {
+        if self.size(path).is_some_and(|size| size > limit as u64) {
+            return Some(FileProblem::TooLarge { limit });
+        }
+        self.text(path).is_none().then_some(FileProblem::Unreadable)
     }
 
     /// Returns the name of the last file among `paths` whose text `is_wanted` accepts.

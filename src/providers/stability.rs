@@ -76,6 +76,11 @@ impl ProviderSchema {
         }
     }
 
+    /// Returns the first major version whose rules are built in.
+    pub(crate) fn first_major_with_rules(&self) -> Option<u64> {
+        builtin::first_major_with_rules(builtin::schema_address(self.address()))
+    }
+
     /// Returns the built-in exports of the major versions in use, after the last export of an earlier version.
     /// Bindings are left out, since they only repeat the rules of an export.
     fn compared_exports(&self) -> impl Iterator<Item = &'static SchemaRelease> {

@@ -1,7 +1,7 @@
 //! Why a call of a module is not compared with that module.
 
-use super::GapReasons;
 use super::reason::CHECK_OUT_SUBMODULES;
+use super::{GapReason, GapReasons};
 use thiserror::Error;
 
 /// Reason why the directory of the module that a call runs is not known.
@@ -9,8 +9,8 @@ use thiserror::Error;
 pub(crate) enum UnknownTarget {
     #[error("the `source` or the `version` is not a constant")]
     ComputedSource,
-    #[error("the directory of the module does not exist, or is outside of the repository")]
-    MissingDirectory,
+    #[error("the `source` directory `{path}` does not exist, or is outside the repository")]
+    MissingDirectory { path: String },
     #[error("a Git submodule is not checked out")]
     MissingSubmodule,
     #[error("the module is not installed")]
@@ -45,7 +45,7 @@ impl UnknownTarget {
             Self::OwnRemote { .. } => Some("add this repository to `[terraform.source-map]`"),
             Self::MissingInCheckout => Some("correct the path in the source map"),
             Self::MappedOutside => Some("pass `--source-map`"),
-            Self::ComputedSource | Self::MissingDirectory | Self::ChangedByUnit => None,
+            Self::ComputedSource | Self::MissingDirectory { .. } | Self::ChangedByUnit => None,
         }
     }
 }
@@ -78,10 +78,10 @@ pub(crate) enum UncheckedCall {
     EndlessStack,
     #[error("the stack needs `values`, and no other stack in the repository uses it")]
     UnusedTemplate,
-    #[error("`rf` cannot tell which module the unit runs")]
+    #[error("the unit's `terraform.source` names a missing directory, or `rf` cannot compute it")]
     UnknownSourceOfUnit,
-    #[error("a file in the module of the unit is generated, encrypted or invalid")]
-    IncompleteModuleOfUnit,
+    #[error("the inputs cannot be compared with the unit's module: {gap}{}", .gap.advice())]
+    IncompleteModuleOfUnit { gap: GapReason },
     #[error("the inputs in `terragrunt.hcl.json` are not compared with the module")]
     UnitInJson,
     #[error("the unit is a template, and no stack in the repository uses it")]

@@ -1,8 +1,15 @@
 //! Why a part of a Terraform module is not known.
 
+use crate::text::listed;
 use std::collections::BTreeSet;
 use std::fmt;
+use std::path::Path;
 use thiserror::Error;
+
+/// Maximum number of templates that a reason lists.
+const MAX_TEMPLATES: usize = 3;
+
+const MIGHT_ADD_CODE: &str = "might add code to the module";
 
 /// Reason why some definitions of a module are not known.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Error)]
@@ -12,44 +19,87 @@ pub(crate) enum GapReason {
     StandardInput,
     #[error("the directory cannot be read")]
     UnreadableDirectory,
-    #[error("the directory uses variables but declares none")]
+    #[error("the directory uses variables but declares none, like a fragment of another module")]
     Fragment,
+    #[error("the directory has no `*.tf` files")]
+    NoConfiguration,
 
     // Single files.
-    #[error("`{name}` cannot be read as HCL")]
-    BrokenFile { name: String },
+    #[error(transparent)]
+    BrokenFile(BrokenFile),
     #[error("`{name}` is encrypted")]
     EncryptedFile { name: String },
-    #[error("`{name}` is a template")]
+    #[error("`{name}` {MIGHT_ADD_CODE}")]
     Template { name: String },
-    #[error("`{name}` is not generated yet")]
+    #[error("`{name}` is in `generated-files` but is not generated yet")]
     NotGenerated { name: String },
-    #[error("`{name}` is in `.gitignore`, so it may be generated")]
+    #[error("`{name}` is in `.gitignore` and might be generated")]
     IgnoredFile { name: String },
 
     // Terragrunt.
     #[error("`{generator}` generates a file whose contents `rf` cannot compute")]
     UnknownGeneratedFile { generator: String },
-    #[error("Terragrunt copies these files into another module")]
+    #[error("Terragrunt copies the files in this directory into the unit's `source` module")]
     CopiedByUnit,
-    #[error("a Terragrunt unit generates code that `rf` cannot compute")]
+    #[error("a `generate` block defines names that `rf` cannot compute")]
     UnknownGeneratedNames,
-    #[error("a Terragrunt unit may add files that `rf` cannot read")]
-    UnknownAddedFiles,
+    #[error("the Terragrunt unit `{unit}` has a file or an `include` that `rf` cannot read")]
+    UnknownAddedFiles { unit: String },
 }
 
-/// The reasons for all gaps of an incomplete module. A module without any file has none.
+impl GapReason {
+    /// Returns the end of a sentence that says how to close the gap. It is empty if the cause already shows that.
+    pub(crate) const fn advice(&self) -> &'static str {
+        match self {
+            Self::Template { .. } | Self::IgnoredFile { .. } => {
+                "; to ignore such files, add `generated-files = []` to `[terraform]` in `rf-lint.toml`"
+            }
+            _ => "",
+        }
+    }
+}
+
+/// A file whose code is not known.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Error)]
+pub(crate) enum BrokenFile {
+    #[error("`{name}` has a syntax error")]
+    Invalid { name: String },
+    #[error("`{name}` cannot be read (it may be a broken symlink, or not UTF-8)")]
+    Unreadable { name: String },
+}
+
+impl BrokenFile {
+    /// Describes the broken file at `path`. Its `text` is empty if it cannot be read.
+    pub(crate) fn new(path: &Path, text: &str) -> Self {
+        let name = path.file_name().unwrap_or_default().to_string_lossy().into_owned();
+        if text.is_empty() { Self::Unreadable { name } } else { Self::Invalid { name } }
+    }
+}
+
+/// The reasons for all gaps of an incomplete module.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(crate) struct GapReasons(pub(crate) BTreeSet<GapReason>);
 
 impl fmt::Display for GapReasons {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        if self.0.is_empty() {
-            return f.write_str("the directory has no `*.tf` files");
+        let mut sentences = Vec::new();
+        let mut templates = Vec::new();
+        for gap in &self.0 {
+            match gap {
+                GapReason::Template { name } => templates.push(name),
+                _ => sentences.push(gap.to_string()),
+            }
         }
 
-        let mut sentences: Vec<String> = self.0.iter().map(GapReason::to_string).collect();
-        sentences.sort_unstable();
-        f.write_str(&sentences.join("; "))
+        // The templates share a sentence. It comes last, next to its advice.
+        if templates.len() > MAX_TEMPLATES {
+            let (first, others) = (templates[0], templates.len() - 1);
+            sentences.push(format!("`{first}` and {others} other templates {MIGHT_ADD_CODE}"));
+        } else if !templates.is_empty() {
+            sentences.push(format!("{} {MIGHT_ADD_CODE}", listed(&templates, "and")));
+        }
+
+        let advice = self.0.iter().map(GapReason::advice).find(|advice| !advice.is_empty());
+        write!(f, "{}{}", sentences.join("; "), advice.unwrap_or_default())
     }
 }

@@ -1,5 +1,6 @@
 //! Why a module is not evaluated with some of the inputs that the repository gives it.
 
+use super::OmissionReason;
 use std::path::PathBuf;
 use thiserror::Error;
 
@@ -8,9 +9,11 @@ use thiserror::Error;
 pub(crate) enum UncheckedInputs {
     #[error("the module has too many different sets of inputs to evaluate them all")]
     TooManyScenarios,
-    #[error("`rf` cannot read all code that calls the module")]
-    IncompleteCaller,
-    #[error("`rf` cannot compute all keys in the `inputs` of a Terragrunt unit")]
+    #[error("the inputs from the calling module `{caller}` are unknown: {cause}")]
+    IncompleteCaller { caller: String, cause: Box<OmissionReason> },
+    #[error(
+        "`rf` cannot compute all keys in the `inputs` of a Terragrunt unit, so it does not know which variables keep their defaults"
+    )]
     UnknownKeys,
     #[error("other modules have symlinks to these variables, and may use the variable files too")]
     LinkedVariables,
@@ -44,7 +47,9 @@ impl UncheckedInputs {
 pub(crate) enum UncheckedEnvironment {
     #[error("the module has none of its declared environments")]
     NonePresent,
-    #[error("`rf` cannot tell which module the variable file is for")]
+    #[error(
+        "`rf` cannot tell which module the variable file is for; name it in `[[terraform.environments]]` in `rf-lint.toml`"
+    )]
     NoModule,
     #[error("`{path}` {cause}, so it may set any variable")]
     UnavailableFile { path: PathBuf, cause: FileUnavailability },

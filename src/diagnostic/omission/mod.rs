@@ -14,7 +14,7 @@ mod values;
 
 pub(crate) use calls::{UncheckedCall, UncheckedExample, UnknownTarget};
 pub(crate) use conditions::UndecidedCondition;
-pub(crate) use gaps::{GapReason, GapReasons};
+pub(crate) use gaps::{BrokenFile, GapReason, GapReasons};
 pub(crate) use inputs::{
     FileUnavailability, UncheckedEnvironment, UncheckedInputs, UnknownRunInputs, UnknownUnitInputs,
 };
@@ -24,13 +24,11 @@ pub(crate) use schemas::{NoSchema, SchemaLimit};
 pub(crate) use settings::{CanceledPart, PatternOwner, UnusedSetting, VariableSetting};
 pub(crate) use skipped::SkipCause;
 pub(crate) use upgrade::UncheckedUpgradeStep;
-pub(crate) use values::UncheckedValues;
+pub(crate) use values::{FileProblem, UncheckedValues};
 
-use crate::text::PathText;
 use crate::text::counted;
 use clap::ValueEnum;
 use std::cmp::Ordering;
-use std::path::Path;
 use std::sync::Arc;
 
 /// Kind of code that was not checked. `--deny-unchecked` takes the same names as the JSON output.
@@ -184,12 +182,6 @@ impl Omissions {
         if reason != UndecidedCondition::AfterApply {
             self.add(OmissionKind::Condition, reason, [name]);
         }
-    }
-
-    /// Records that a file which the check needs has a syntax error or cannot be read.
-    pub(crate) fn add_unreadable(&mut self, kind: OmissionKind, path: &Path) {
-        let name = path.file_name().unwrap_or_default().with_slashes();
-        self.add(kind, OmissionReason::BrokenFile { name }, None);
     }
 
     pub(crate) fn extend(&mut self, others: &Self) {

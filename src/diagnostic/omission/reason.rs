@@ -1,7 +1,7 @@
 //! The reason of an omission. Each subject with many reasons has an enum of its own, in a file next to this one.
 
 use super::{
-    GapReason, GapReasons, SchemaLimit, SkipCause, UncheckedCall, UncheckedEnvironment,
+    BrokenFile, GapReason, GapReasons, SchemaLimit, SkipCause, UncheckedCall, UncheckedEnvironment,
     UncheckedExample, UncheckedInputs, UncheckedUpgradeStep, UncheckedValues, UndecidedCondition,
     UnknownTarget, UnknownUnitInputs, UnusedSetting,
 };
@@ -17,8 +17,8 @@ pub(crate) enum OmissionReason {
     // Files.
     #[error("the file {cause}")]
     SkippedFile { cause: SkipCause },
-    #[error("`{name}` cannot be read as HCL")]
-    BrokenFile { name: String },
+    #[error(transparent)]
+    BrokenFile(#[from] BrokenFile),
     #[error("only the syntax of Terraform Stacks is checked")]
     TerraformStack,
     #[error(
@@ -27,7 +27,7 @@ pub(crate) enum OmissionReason {
     HiddenDirectory { pattern: String },
 
     // Files that are checked together.
-    #[error("one of the files cannot be read as HCL")]
+    #[error("one of the files cannot be read as HCL; fix its errors first")]
     BrokenUnit,
     #[error("the file is hidden, so it is not read with the other files of its directory")]
     HiddenFile,
@@ -35,7 +35,7 @@ pub(crate) enum OmissionReason {
     UnknownUnit,
     #[error("the file is removed, so its module is not known")]
     RemovedTerragruntFile,
-    #[error("Terragrunt copies these files into other modules")]
+    #[error("Terragrunt copies these files into other modules, which may define these names")]
     CopiedIntoOtherModules,
     #[error("{gaps}")]
     IncompleteModule { gaps: GapReasons },
@@ -55,7 +55,9 @@ pub(crate) enum OmissionReason {
     Schema(#[from] SchemaLimit),
     #[error(transparent)]
     Upgrade(#[from] UncheckedUpgradeStep),
-    #[error("there is no schema for the settings of this plugin")]
+    #[error(
+        "there is no schema for the settings of this plugin, so only the tool itself can validate them"
+    )]
     Plugin,
 
     // Values.

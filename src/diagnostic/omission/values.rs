@@ -5,7 +5,7 @@ use super::reason::CHECK_OUT_SUBMODULES;
 use thiserror::Error;
 
 /// Reason why some values are not inferred or evaluated.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Error)]
+#[derive(Clone, PartialEq, Eq, Debug, Error)]
 pub(crate) enum UncheckedValues {
     // Limits on sizes.
     #[error("a value is too large, or is nested too deeply")]
@@ -18,40 +18,33 @@ pub(crate) enum UncheckedValues {
     TooManyCombinations { limit: usize },
 
     // Budgets of steps.
-    #[error("evaluating the code needs too many steps")]
+    #[error("the code is too expensive to evaluate, so `rf` stopped early")]
     TooManySteps,
-    #[error("too much code only runs with inputs that no environment sets")]
+    #[error(
+        "the module has too much code that no known set of inputs enables, so `rf` tried only some of it"
+    )]
     WitnessBudget,
 
     // Files that functions read.
     #[error("{}", UnknownTarget::MissingSubmodule)]
     MissingSubmodule,
-    #[error("the code reads a file that is in `.gitignore` and does not exist")]
-    MissingIgnoredFile,
+    /// The `name` is `None` if it is secret or not known.
+    #[error("{} {problem}", .name.as_ref().map_or("a file".to_owned(), |name| format!("`{name}`")))]
+    File { name: Option<String>, problem: FileProblem },
     #[error("a Terragrunt unit may replace a file that the module reads")]
     ReplacedFile,
-    #[error("the code reads a file that is too large or unreadable")]
-    UnreadableFile,
-    #[error("the backend or the keys of the `config` in `remote_state` are not known")]
+    #[error(
+        "`rf` cannot compute the `backend` or the `config` of `remote_state`, so it cannot check the backend settings"
+    )]
     RemoteState,
     #[error("the name of the file does not show its backend")]
     UnnamedBackend,
     #[error("a setting of the backend is not a constant, which only OpenTofu can accept")]
     ComputedBackendSetting,
-    #[error("a template reads another file")]
-    FileInTemplate,
-    #[error("the path of a file is sensitive")]
+    #[error("the path of a file is sensitive, so `rf` does not read that file")]
     SecretPath,
-    #[error("a data file is not valid JSON")]
-    InvalidJson,
     #[error("JSON repeats a key with a value of another type, which newer releases reject")]
     ConflictingJsonKey,
-    #[error("a CSV file has syntax that `rf` cannot decode")]
-    UnsupportedCsv,
-    #[error(
-        "a YAML file has syntax that `rf` cannot decode, such as a list after `<<`, which Terraform rejects"
-    )]
-    UnsupportedYaml,
     #[error("`fileset` finds a symlink, or too many files")]
     IncompleteFileset,
     #[error("the unit reads a file that does not exist, but a build may create it")]
@@ -76,13 +69,17 @@ pub(crate) enum UncheckedValues {
     FilesAfterHook,
     #[error("the downloaded module may still have files from an earlier run of the unit")]
     FilesOfEarlierRun,
-    #[error("`rf` cannot tell whether the code that the unit copies or generates is valid")]
+    #[error(
+        "`rf` cannot tell whether the code that the unit copies or generates is valid; run `terragrunt validate` to check it"
+    )]
     UncertainCodeOfUnit,
     #[error("the copy that Terragrunt makes may lack a file or a directory that the module needs")]
     UncertainFileInCopy,
     #[error("Terragrunt has to copy a symlink that is broken or leaves the repository")]
     UnreadableFileInCopy,
-    #[error("`rf` does not compute the values in the code of `generate` blocks")]
+    #[error(
+        "`rf` does not compute the values in the code of `generate` blocks; run `terragrunt plan` to check them"
+    )]
     GeneratedCode,
     #[error(
         "a generated setting does not fit the schema of its provider, but may fit another version"
@@ -90,7 +87,9 @@ pub(crate) enum UncheckedValues {
     GeneratedSetting,
     #[error("the unit generates code in another directory than that of its module")]
     GeneratedElsewhere,
-    #[error("`rf` does not follow inputs into variables that a Terragrunt unit adds to the module")]
+    #[error(
+        "a Terragrunt unit generates or copies a `variable` block into this module, and `rf` does not check the code with that variable's input"
+    )]
     InputOfAddedVariable,
     #[error("a `generate` block gets a value from `sensitive`, at which Terragrunt 1.0 crashes")]
     SensitiveGenerator,
@@ -112,7 +111,7 @@ pub(crate) enum UncheckedValues {
 }
 
 impl UncheckedValues {
-    pub(super) const fn remedy(self) -> Option<&'static str> {
+    pub(super) const fn remedy(&self) -> Option<&'static str> {
         match self {
             Self::MissingSubmodule => Some(CHECK_OUT_SUBMODULES),
             Self::UnnamedBackend => Some("name the file like `prod.s3.tfbackend`"),
@@ -120,4 +119,27 @@ impl UncheckedValues {
             _ => None,
         }
     }
+}
+
+/// Reason why the contents of a file that a function reads are not checked. The sentence follows its name.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Error)]
+pub(crate) enum FileProblem {
+    #[error("is missing and in `.gitignore`, so `rf` assumes that a build creates it")]
+    MissingAndIgnored,
+    #[error("is larger than {} KiB, so `rf` does not check its contents", .limit >> 10)]
+    TooLarge { limit: usize },
+    #[error("cannot be read; check its permissions and its encoding")]
+    Unreadable,
+    #[error("has template syntax that `rf` cannot parse")]
+    UnparsedTemplate,
+    #[error("reads another file, and `rf` does not follow file reads inside templates")]
+    ReadsOtherFile,
+    #[error("is not valid JSON, so `rf` does not check its contents")]
+    InvalidJson,
+    #[error("has CSV syntax that `rf` cannot decode")]
+    UnsupportedCsv,
+    #[error(
+        "has YAML syntax that `rf` cannot decode, such as a list after `<<`, which Terraform rejects"
+    )]
+    UnsupportedYaml,
 }

@@ -10,7 +10,7 @@ use thiserror::Error;
 pub(crate) enum MigrationRefusal {
     #[error("`rf` does not know how to rewrite this; see the documentation of the provider")]
     Unknown,
-    #[error("a person has to decide on the change")]
+    #[error("`rf` cannot make this change safely; make it by hand and review the plan")]
     NeedsDecision,
     #[error("`{name}` {problem}")]
     Item { name: String, problem: ItemProblem },
@@ -23,9 +23,9 @@ pub(crate) enum MigrationRefusal {
 
     // The provider may not accept the result.
     #[error(
-        "the replacement needs version {needed} of the provider, but the version constraint still allows {allowed}"
+        "{new_form} needs version {needed} of the provider, but this module may run with {allowed}; require `>= {needed}` first"
     )]
-    ProviderTooOld { needed: Version, allowed: Version },
+    ProviderTooOld { new_form: NewForm, needed: Version, allowed: Version },
     #[error("this version of the provider has no `{name}`")]
     MissingInProvider { name: String },
 
@@ -38,7 +38,7 @@ pub(crate) enum MigrationRefusal {
     MayBeDefinedElsewhere,
     #[error("the fix would add `{address}`, but that name is taken")]
     AddressInUse { address: String },
-    #[error("a `{resource_type}` may already configure this resource")]
+    #[error("an existing `{resource_type}` may already configure this resource")]
     CompanionMayExist { resource_type: String },
 
     // Some code cannot be read.
@@ -58,7 +58,7 @@ pub(crate) enum MigrationRefusal {
     NeededByOtherArgument { name: String },
     #[error("`{name}` is read in a way that `rf` cannot rewrite")]
     ReadInUnusualForm { name: String },
-    #[error("`{path}` is read, and would lose its value")]
+    #[error("other code reads `{path}`, which the change would leave without a value")]
     WouldLoseValue { path: String },
     #[error("`{name}` is read, and its blocks would change in different ways")]
     BlocksChangeDifferently { name: String },
@@ -74,10 +74,23 @@ pub(crate) enum MigrationRefusal {
     // The plan could change.
     #[error("changing the type would destroy and recreate the resource")]
     WouldBeReplaced,
-    #[error("`{address}` may need the setting, and would not wait for the new resource")]
+    #[error(
+        "the setting would move to a new resource, and `{address}` may need it but would not wait for it"
+    )]
     DependentWouldNotWait { address: String },
     #[error("resources in `{root}` may already have the new default")]
     MayHaveNewDefault { root: String },
+}
+
+/// The result of a migration, as the subject of a sentence.
+#[derive(Clone, PartialEq, Eq, Debug, Error)]
+pub(crate) enum NewForm {
+    #[error("the replacement `{name}`")]
+    Replacement { name: String },
+    #[error("removing `{name}`")]
+    Removal { name: String },
+    #[error("the new form of `{name}`")]
+    Rewritten { name: String },
 }
 
 /// What prevents the migration of an attribute or a block. The sentence follows its name.
@@ -94,7 +107,7 @@ pub(crate) enum ItemProblem {
     NotConvertible,
     #[error("may have a value that `{path}` does not take")]
     RejectedByNewName { path: String },
-    #[error("is not the literal {}", listed(.literals, "or"))]
+    #[error("is not the literal {}, and `rf` cannot migrate other values", listed(.literals, "or"))]
     NotOneOf { literals: Vec<String> },
     #[error("is not a string that starts with `{prefix}`")]
     LacksPrefix { prefix: String },

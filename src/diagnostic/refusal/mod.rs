@@ -11,10 +11,11 @@ pub(crate) use housekeeping::{
     PublicationSign, RemovalRefusal, TypeRefusal, VariableSetter, VersionRefusal,
 };
 pub(crate) use migration::{
-    ItemProblem, MigrationRefusal, TestProblem, UpgradeRefusal, WaitReason,
+    ItemProblem, MigrationRefusal, NewForm, TestProblem, UpgradeRefusal, WaitReason,
 };
 pub(crate) use refused_fix::RefusedFix;
 
+use crate::diagnostic::omission::GapReason;
 use thiserror::Error;
 
 /// The result of a step towards a fix.
@@ -36,7 +37,7 @@ pub(crate) enum Refusal {
     Placeholders,
     #[error("the file overrides or replaces other files")]
     OverrideFile,
-    #[error("other modules share the file")]
+    #[error("other modules share the file through a symlink or a Terragrunt copy")]
     SharedFile,
     #[error("the fix would be wrong for another module that shares the file")]
     WrongForSomeModules,
@@ -60,17 +61,21 @@ pub(crate) enum Refusal {
     ShowsSecret,
 
     // The fix is not known to be right.
-    #[error("`rf` cannot tell what the code should be instead")]
+    #[error("`rf` has no fix for this case; change the code by hand")]
     NoKnownEdit,
-    #[error("the similar name may mean something else")]
+    #[error("the suggested name may belong to something else; check it before you use it")]
     DoubtfulSuggestion,
     #[error("the fix would cause an error: {error}")]
     CausesError { error: String },
-    #[error("the module may have files that `rf` cannot read")]
-    UnreadableCode,
+    #[error("{gap}, so `rf` cannot see {hidden}{}", .gap.advice())]
+    Gap { gap: GapReason, hidden: HiddenCode },
+    #[error(
+        "`{path}` has an unknown or invalid reference that may be a typo of this name; fix that first"
+    )]
+    WrongReference { path: String },
     #[error("the code is in JSON, or is written in a way that `rf` cannot rewrite")]
     UnusualLayout,
-    #[error("other repositories may call the module, since {0}")]
+    #[error("the change could break other repositories that call the module: {0}")]
     Published(PublicationSign),
     #[error("the result would merge with the code around it; rewrite it by hand")]
     MergesWithSurroundings,
@@ -108,6 +113,20 @@ impl Refusal {
     pub(crate) const fn is_worth_a_note(&self) -> bool {
         !matches!(self, Self::Migration(MigrationRefusal::NeedsDecision))
     }
+}
+
+/// The code that a fix has to know in full.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Error)]
+pub(crate) enum HiddenCode {
+    #[error("all uses of this name")]
+    Uses,
+    #[error("all `terraform` blocks")]
+    Settings,
+}
+
+/// Ends the attempt at a fix if there is a `gap` that may contain the `hidden` code.
+pub(crate) fn refuse_for_gap(gap: Option<GapReason>, hidden: HiddenCode) -> OrRefusal<()> {
+    gap.map_or(Ok(()), |gap| Err(Refusal::Gap { gap, hidden }))
 }
 
 /// Ends the attempt at a fix if there is an obstacle.

@@ -13,7 +13,9 @@ use super::{NameMention, NamePattern, NameTable, TableItem, ToolLanguage, UnitIt
 use crate::db::{Derived, Files, ParsedFile, parent};
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::full::{FullDiagnostic, UnitDiagnostic};
-use crate::diagnostic::omission::{OmissionKind, OmissionReason, Omissions, UncheckedValues};
+use crate::diagnostic::omission::{
+    BrokenFile, OmissionKind, OmissionReason, Omissions, UncheckedValues,
+};
 use crate::id::{FileId, Id};
 use crate::messages::wrong_type;
 use crate::schema::built_in::mark_release_dependent;
@@ -72,7 +74,13 @@ impl UnitAnalysis {
             omissions.add(OmissionKind::Values, UncheckedValues::TooManySteps, None);
         }
         if !items.is_complete {
-            omissions.add(OmissionKind::Names, OmissionReason::BrokenUnit, None);
+            let broken =
+                paths.iter().zip(&parsed).find(|(_, file)| file.valid_document().is_none());
+            let reason = match broken {
+                Some((path, file)) => BrokenFile::new(path, &file.text).into(),
+                None => OmissionReason::BrokenUnit,
+            };
+            omissions.add(OmissionKind::Names, reason, None);
         }
 
         Self { paths, names, types: inference.expression_types, diagnostics, omissions }

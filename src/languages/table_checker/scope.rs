@@ -10,7 +10,7 @@ use crate::diagnostic::omission::{OmissionKind, UncheckedValues};
 use crate::messages::unknown_symbol;
 use crate::semantic::types::{
     Certainty, FileLookup, FileRequest, FunctionTable, InferenceScope, Marks, ObjectField,
-    ResolvedSymbol, StepBudget, Type, TypeProblem, ValueReference,
+    ResolvedSymbol, StepBudget, Type, TypeProblem, ValueReference, unchecked_file,
 };
 use crate::span::Span;
 use crate::suggest::did_you_mean;
@@ -68,9 +68,9 @@ impl InferenceScope for CheckerScope<'_, '_> {
         self.checker.tool.rules.check_function_call(self.checker, call, problems)
     }
 
-    fn file(&mut self, path: &Type, request: FileRequest) -> FileLookup {
+    fn file(&mut self, path_value: &Type, request: FileRequest) -> FileLookup {
         let files = self.checker.files;
-        let Some(path) = path.as_str() else { return FileLookup::Unknown };
+        let Some(path) = path_value.as_str() else { return FileLookup::Unknown };
         let Some(base) = self.checker.tool.rules.file_base_directory(self.attribute) else {
             return FileLookup::Unknown;
         };
@@ -91,11 +91,11 @@ impl InferenceScope for CheckerScope<'_, '_> {
                 if let Some(encoding) = files.other_encoding(&path) {
                     return FileLookup::NotUtf8(encoding);
                 }
-                let Some(text) = files.text_up_to(&path, FileLookup::MAX_TEXT_SIZE) else {
-                    self.record_omission(UncheckedValues::UnreadableFile);
+                if let Some(problem) = files.why_unread(&path, FileLookup::MAX_TEXT_SIZE) {
+                    self.record_omission(unchecked_file(path_value, problem));
                     return FileLookup::Unknown;
-                };
-                FileLookup::Text(text, Marks::OF_FILE)
+                }
+                FileLookup::Text(files.text(&path).unwrap_or_default(), Marks::OF_FILE)
             }
             Some(_) => FileLookup::Unknown,
         }

@@ -16,8 +16,8 @@ use std::sync::Arc;
 /// The [`DirectoryAssignments`] of all directories of a repository.
 #[derive(Default)]
 pub(super) struct RepositoryAssignments {
-    /// The receivers of the values for each variable.
-    pub(super) by_name: HashMap<Box<str>, Vec<ValueReceiver>>,
+    /// The assignments to each variable.
+    pub(super) by_name: HashMap<Box<str>, Vec<Assignment>>,
     /// See [`DirectoryAssignments::unread`].
     pub(super) unread: Vec<PathBuf>,
 }
@@ -27,13 +27,20 @@ impl Derived for RepositoryAssignments {
         let mut merged = Self::default();
         for assignments in files.tree(root).get_all(files) {
             let DirectoryAssignments { variables, unread } = &*assignments;
-            for (name, receiver) in variables {
-                merged.by_name.entry(name.clone()).or_default().push(receiver.clone());
+            for (name, assignment) in variables {
+                merged.by_name.entry(name.clone()).or_default().push(assignment.clone());
             }
             merged.unread.extend_from_slice(unread);
         }
         merged
     }
+}
+
+/// The file that sets a variable, and the module that gets the value.
+#[derive(Clone, PartialEq, Eq)]
+pub(super) struct Assignment {
+    pub(super) file: Arc<Path>,
+    pub(super) receiver: ValueReceiver,
 }
 
 /// The module that gets a value.
@@ -42,7 +49,7 @@ pub(super) enum ValueReceiver {
     /// The module in this directory.
     Module(PathBuf),
     /// The module at or above a variable file, if there is one. The file is probably meant for it.
-    VariableFile { file: Arc<Path>, module: Option<PathBuf> },
+    VariableFile { module: Option<PathBuf> },
     /// Any module whose directory has this name, in any letter case. It is used for a local `source` that does not exist, as in
     /// a template whose paths only work after it is copied.
     DirectoryName(OsString),
@@ -67,8 +74,8 @@ impl ValueReceiver {
 /// The variables that the files in a directory set, besides the arguments of local calls.
 #[derive(Default, PartialEq, Eq)]
 struct DirectoryAssignments {
-    /// The name of each variable that is set, with the module that gets its value.
-    variables: Vec<(Box<str>, ValueReceiver)>,
+    /// The name of each variable that is set, with its assignment.
+    variables: Vec<(Box<str>, Assignment)>,
     /// The files whose assignments are not read: stacks, and variable files or tests with syntax errors.
     unread: Vec<PathBuf>,
 }
@@ -110,18 +117,20 @@ impl DirectoryAssignments {
                 self.unread.push(path.to_owned());
             }
             Role::Values => {
-                let receiver = ValueReceiver::VariableFile {
-                    file: path.into(),
-                    module: owning_module(path, files),
-                };
-                self.add(argument_names(&files.get::<FileDefinitions>(path).values), &receiver);
+                let receiver = ValueReceiver::VariableFile { module: owning_module(path, files) };
+                self.add(
+                    argument_names(&files.get::<FileDefinitions>(path).values),
+                    path,
+                    receiver,
+                );
             }
             Role::Test => self.add_test(path, files),
         }
     }
 
-    fn add(&mut self, names: impl Iterator<Item = Box<str>>, receiver: &ValueReceiver) {
-        self.variables.extend(names.map(|name| (name, receiver.clone())));
+    fn add(&mut self, names: impl Iterator<Item = Box<str>>, file: &Path, receiver: ValueReceiver) {
+        let assignment = Assignment { file: file.into(), receiver };
+        self.variables.extend(names.map(|name| (name, assignment.clone())));
     }
 
     /// Adds the calls whose source is computed, leads nowhere, or may be a remote copy of this repository.
@@ -129,7 +138,7 @@ impl DirectoryAssignments {
         let file = files.get::<FileDefinitions>(path);
         for call in file.definitions.iter().filter_map(|definition| definition.call()) {
             if let Some(receiver) = ValueReceiver::of_call(call, directory, files) {
-                self.add(argument_names(&call.arguments), &receiver);
+                self.add(argument_names(&call.arguments), path, receiver);
             }
         }
     }
@@ -144,7 +153,11 @@ impl DirectoryAssignments {
         for module in other_modules.chain([owner.clone()]) {
             let symbols = references.mentions.iter().map(|mention| &mention.symbol);
             let variables = symbols.filter(|symbol| symbol.kind == SymbolKind::Variable);
-            self.add(variables.map(|symbol| symbol.name().into()), &ValueReceiver::Module(module));
+            self.add(
+                variables.map(|symbol| symbol.name().into()),
+                path,
+                ValueReceiver::Module(module),
+            );
         }
     }
 }

@@ -1,7 +1,7 @@
 //! Finds the places in a repository that can set the variables of a module: calls, Terragrunt units,
 //! stacks, tests, scripts and variable files. In doubt, a variable counts as set.
 
-use super::assignments::{RepositoryAssignments, ValueReceiver, argument_names};
+use super::assignments::{Assignment, RepositoryAssignments, ValueReceiver, argument_names};
 use super::deployment::orchestrator;
 use super::environments::declared::DeclaredEnvironments;
 use super::environments::value_files::hidden_value_files;
@@ -26,10 +26,17 @@ pub(crate) struct VariableSetters<'a> {
     /// The arguments in the local calls of the module.
     arguments: Arc<ReceivedArguments>,
     /// The files whose assignments are not read, so that any word in them may be a variable that is set.
-    unread_texts: Vec<Arc<str>>,
+    unread_texts: Vec<UnreadText>,
     /// The assignments in variable files, in tests, and in calls that are not resolved locally.
     assignments: Arc<RepositoryAssignments>,
     scripts: Arc<RepositoryScripts>,
+}
+
+/// The text of a file whose assignments are not read.
+struct UnreadText {
+    /// `None` for the code in a `generate` block.
+    path: Option<PathBuf>,
+    text: Arc<str>,
 }
 
 impl<'a> VariableSetters<'a> {
@@ -39,10 +46,15 @@ impl<'a> VariableSetters<'a> {
         let arguments = files.get(directory);
         let assignments = files.get::<RepositoryAssignments>(&files.repository(directory));
 
-        let mut unread_texts = orchestrator(files).generated_texts(directory, files);
+        let generated_texts = orchestrator(files).generated_texts(directory, files);
+        let mut unread_texts: Vec<_> =
+            generated_texts.into_iter().map(|text| UnreadText { path: None, text }).collect();
         let hidden_files = hidden_value_files(directory, files);
         let unread_paths = assignments.unread.iter().chain(&hidden_files);
-        unread_texts.extend(unread_paths.filter_map(|path| files.text(path)));
+        for path in unread_paths {
+            unread_texts
+                .extend(files.text(path).map(|text| UnreadText { path: Some(path.clone()), text }));
+        }
 
         let scripts = RepositoryScripts::around(directory, files);
         Self { directory, files, is_called, arguments, unread_texts, assignments, scripts }
@@ -50,63 +62,70 @@ impl<'a> VariableSetters<'a> {
 
     /// Returns what in the repository may set the variable `name`.
     pub(crate) fn find_setter(&self, name: &str) -> Option<VariableSetter> {
-        if self.arguments.names.contains(name) {
-            Some(VariableSetter::Caller)
-        } else if self.may_set_in_code(name) {
-            Some(VariableSetter::Code)
-        } else if self.scripts.may_need(name) {
-            Some(VariableSetter::Script)
-        } else if self.may_terragrunt_set(name) {
-            Some(VariableSetter::Terragrunt)
-        } else {
-            None
+        if let Some(setter) = self.find_in_code(name) {
+            return Some(setter);
         }
+
+        let script = self.scripts.find_setter(name, self.directory, self.files);
+        Some(self.setter_at(&script.or_else(|| self.find_in_terragrunt(name))?))
     }
 
-    /// Checks whether a call, a test or a variable file may set a variable.
-    pub(crate) fn may_set_in_code(&self, name: &str) -> bool {
-        self.arguments.names.contains(name)
-            || self.receivers(name).next().is_some()
-            || self.is_in_unread_text(name)
-            || self.is_set_by_environment(name)
+    /// Returns a call, a test or a variable file that may set a variable.
+    pub(crate) fn find_in_code(&self, name: &str) -> Option<VariableSetter> {
+        if let Some(caller) = self.arguments.caller_by_name.get(name) {
+            return Some(VariableSetter::Caller { directory: self.files.shown_name(caller) });
+        }
+        if let Some(assignment) = self.assignments_to(name).next() {
+            return Some(self.setter_at(&assignment.file));
+        }
+        self.find_in_unread_text(name)
+            .or_else(|| self.is_set_by_environment(name).then_some(VariableSetter::Environment))
     }
 
     /// Checks whether a test, an unresolved call or a variable file may set a variable. The local calls of the
     /// module and the variable files in `ignored_files` do not count.
     pub(crate) fn may_set_except_in(&self, name: &str, ignored_files: &BTreeSet<PathBuf>) -> bool {
-        let is_outside = |receiver: &ValueReceiver| match receiver {
-            ValueReceiver::VariableFile { file, .. } => !ignored_files.contains(&**file),
+        let is_outside = |Assignment { file, receiver }: &Assignment| match receiver {
+            ValueReceiver::VariableFile { .. } => !ignored_files.contains(&**file),
             _ => true,
         };
-        self.receivers(name).any(is_outside) || self.is_in_unread_text(name)
+        self.assignments_to(name).any(is_outside) || self.find_in_unread_text(name).is_some()
     }
 
     /// Checks whether a script, or a variable file outside of the module, may set a variable.
     pub(crate) fn may_set_from_other_directory(&self, name: &str) -> bool {
-        let is_other_file = |receiver: &ValueReceiver| match receiver {
-            ValueReceiver::VariableFile { module, .. } => module.as_deref() != Some(self.directory),
+        let is_other_file = |assignment: &Assignment| match &assignment.receiver {
+            ValueReceiver::VariableFile { module } => module.as_deref() != Some(self.directory),
             _ => false,
         };
-        self.receivers(name).any(is_other_file) || self.scripts.passes(name)
+        self.assignments_to(name).any(is_other_file) || self.scripts.passes(name)
     }
 
     /// Checks whether a script or Terragrunt may set a variable. They pass all values as text.
     pub(crate) fn may_set_as_text(&self, name: &str) -> bool {
-        self.scripts.may_pass(name) || self.may_terragrunt_set(name)
+        self.scripts.may_pass(name) || self.find_in_terragrunt(name).is_some()
     }
 
-    /// Checks whether a file whose assignments are not read has the word `name` outside of its comments.
-    pub(crate) fn is_in_unread_text(&self, name: &str) -> bool {
+    /// Returns a file whose assignments are not read, and that has the word `name` outside its comments.
+    pub(crate) fn find_in_unread_text(&self, name: &str) -> Option<VariableSetter> {
         let has_name = |text: &str| {
             find_word(text, name).is_some() || text.contains(&format!("TF_VAR_{name}"))
         };
 
         // The first search is a fast path that avoids removing the comments.
-        self.unread_texts.iter().any(|text| has_name(text) && has_name(&without_comments(text)))
+        let UnreadText { path, .. } = self
+            .unread_texts
+            .iter()
+            .find(|unread| has_name(&unread.text) && has_name(&without_comments(&unread.text)))?;
+        Some(path.as_ref().map_or(VariableSetter::GeneratedCode, |path| self.setter_at(path)))
     }
 
-    fn may_terragrunt_set(&self, name: &str) -> bool {
-        orchestrator(self.files).may_set_variable(self.directory, name, self.files)
+    fn find_in_terragrunt(&self, name: &str) -> Option<PathBuf> {
+        orchestrator(self.files).find_setter(self.directory, name, self.files)
+    }
+
+    fn setter_at(&self, path: &Path) -> VariableSetter {
+        VariableSetter::File { path: self.files.shown_name(path) }
     }
 
     /// Checks whether a declared environment of the module may set a variable.
@@ -124,10 +143,10 @@ impl<'a> VariableSetters<'a> {
             .any(|source| source.may_set(name, files))
     }
 
-    /// Returns the receivers of the assignments to `name` that may reach this module.
-    fn receivers(&self, name: &str) -> impl Iterator<Item = &ValueReceiver> {
-        let receivers = self.assignments.by_name.get(name).into_iter().flatten();
-        receivers.filter(move |receiver| self.may_receive(receiver, name))
+    /// Returns the assignments to `name` that may reach this module.
+    fn assignments_to(&self, name: &str) -> impl Iterator<Item = &Assignment> {
+        let assignments = self.assignments.by_name.get(name).into_iter().flatten();
+        assignments.filter(move |assignment| self.may_receive(&assignment.receiver, name))
     }
 
     /// Checks whether a value that is assigned to the variable `name` of `receiver` may reach this module.
@@ -146,14 +165,14 @@ impl<'a> VariableSetters<'a> {
                 .directory
                 .file_name()
                 .is_some_and(|name| is_same_ignoring_case(name, directory_name)),
-            ValueReceiver::VariableFile { module: Some(directory), .. }
+            ValueReceiver::VariableFile { module: Some(directory) }
                 if directory == self.directory =>
             {
                 true
             }
             // With `-var-file`, a root module can be given any variable file. The value is assumed to be
             // meant for this module, unless the module nearest to the file declares the variable.
-            ValueReceiver::VariableFile { module, .. } => {
+            ValueReceiver::VariableFile { module } => {
                 !self.is_called && !module.as_ref().is_some_and(has_variable)
             }
         }
@@ -162,19 +181,20 @@ impl<'a> VariableSetters<'a> {
 
 /// The names of the arguments in the local calls of a module.
 struct ReceivedArguments {
-    names: HashSet<Box<str>>,
+    /// The directory of the first module that passes each argument.
+    caller_by_name: HashMap<Box<str>, PathBuf>,
 }
 
 impl Derived for ReceivedArguments {
     fn derive(directory: &Path, files: Files<'_>) -> Self {
-        let mut names = HashSet::default();
+        let mut caller_by_name = HashMap::default();
         for caller in callers(directory, files).iter() {
             let passed = files.get::<PassedArguments>(caller);
-            if let Some(arguments) = passed.names_by_module.get(directory) {
-                names.extend(arguments.iter().cloned());
+            for name in passed.names_by_module.get(directory).into_iter().flatten() {
+                caller_by_name.entry(name.clone()).or_insert_with(|| caller.clone());
             }
         }
-        Self { names }
+        Self { caller_by_name }
     }
 }
 

@@ -12,7 +12,7 @@ use crate::languages::terraform::deployment::{Deployment, Orchestrator, UnitValu
 use crate::languages::terraform::editor::{RenameVerdict, UseSearch};
 use crate::languages::terraform::evaluation::EvaluationPurpose;
 use crate::languages::terragrunt::stacks::{StackExpansion, StackIndex, doubt_about_stack};
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 impl Orchestrator for Terragrunt {
@@ -73,14 +73,15 @@ impl Orchestrator for Terragrunt {
         files.get::<UsedVariableFiles>(&files.repository(parent(path))).0.contains(path)
     }
 
-    fn may_set_variable(&self, module: &Path, name: &str, files: Files<'_>) -> bool {
-        UnitIndex::around(module, files).units_running(module).any(|unit| {
-            unit.has_unknown_include
-                || unit
-                    .configs
-                    .iter()
-                    .any(|path| files.get::<PossibleInputs>(path).names.may_contain(name))
-                || may_pass_variable(unit, name, files)
+    fn find_setter(&self, module: &Path, name: &str, files: Files<'_>) -> Option<PathBuf> {
+        let has_input = |path: &&PathBuf| files.get::<PossibleInputs>(path).names.may_contain(name);
+
+        UnitIndex::around(module, files).units_running(module).find_map(|unit| {
+            if let Some(config) = unit.configs.iter().find(has_input) {
+                return Some(config.clone());
+            }
+            let may_set = unit.has_unknown_include || may_pass_variable(unit, name, files);
+            may_set.then(|| unit.configs.first().unwrap_or(&unit.directory).clone())
         })
     }
 

@@ -184,7 +184,8 @@ pub(super) fn find_rejected_code(project: &Project) -> HashSet<RejectedCode> {
     }
 
     for (module, omission) in project.omissions() {
-        let OmissionReason::Schema(SchemaLimit::UnknownName { schema }) = &omission.reason else {
+        let OmissionReason::Schema(SchemaLimit::UnknownName { schema, .. }) = &omission.reason
+        else {
             continue;
         };
         rejected.extend(omission.names.iter().map(|name| RejectedCode {

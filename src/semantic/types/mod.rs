@@ -54,7 +54,7 @@ pub(crate) use failures::{FailureSearch, UnknownTypes};
 pub(crate) use functions::{
     FunctionProperty, FunctionSignature, FunctionTable, IpNetwork, READING_FUNCTIONS,
     STANDARD_FUNCTIONS, STANDARD_TABLE, TemplateSpans, check_template_file, decode_yaml,
-    encode_json, is_data_file, lines_of_plain_scalars, may_be_key_file,
+    encode_json, is_data_file, lines_of_plain_scalars, may_be_key_file, unchecked_file,
 };
 pub(crate) use marks::Marks;
 pub(crate) use misspellings::misspelled_attributes;

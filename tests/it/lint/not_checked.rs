@@ -48,11 +48,17 @@ const GENERATE: &str = indoc! {r#"
 #[test]
 fn a_module_with_a_gap_gets_a_warning_for_a_typo_and_is_listed() {
     let main = module("local.team, local.prefx, local.zone_2");
+    let advice =
+        "to ignore such files, add `generated-files = []` to `[terraform]` in `rf-lint.toml`";
+    let ignored = "is in `.gitignore` and might be generated";
     for (other, reason) in [
-        (("m/a.tf.j2", "{% include 'b' %}"), "`a.tf.j2` is a template"),
+        (
+            ("m/a.tf.j2", "{% include 'b' %}"),
+            &*format!("`a.tf.j2` might add code to the module; {advice}"),
+        ),
         (("m/a.tf.enc", "?"), "`a.tf.enc` is encrypted"),
-        ((".gitignore", "m/_made.tf\n"), "`_made.tf` is in `.gitignore`, so it may be generated"),
-        (("m/.gitignore", "*.gen.tf\n"), "`*.gen.tf` is in `.gitignore`, so it may be generated"),
+        ((".gitignore", "m/_made.tf\n"), &format!("`_made.tf` {ignored}; {advice}")),
+        (("m/.gitignore", "*.gen.tf\n"), &format!("`*.gen.tf` {ignored}; {advice}")),
         (
             ("m/terragrunt.hcl", GENERATE),
             "`terragrunt.hcl` generates a file whose contents `rf` cannot compute",
@@ -148,7 +154,7 @@ fn a_name_that_is_ignored_everywhere_only_makes_errors_warnings() {
 fn parts_of_modules_are_listed() {
     let fragment = [("m/main.tf", &*module("var.team, local.prefx"))];
     assert_eq!(diagnostics(&fragment, &[])[1], "m/main.tf warning unknown local value `prefx`");
-    assert!(not_checked(&fragment)[0].ends_with("the directory uses variables but declares none"));
+    assert!(not_checked(&fragment)[0].contains("the directory uses variables but declares none"));
 
     let unit = GENERATE.replace("run_cmd(\"a\")", "file(\"../shared/a.tf\")");
     let shared = indoc! {r#"
@@ -163,8 +169,8 @@ fn parts_of_modules_are_listed() {
     assert_eq!(
         not_checked(&files),
         [
-            r#"names shared ["var.c"] Terragrunt copies these files into other modules"#,
-            "values u/terragrunt.hcl [] `rf` does not compute the values in the code of `generate` blocks"
+            r#"names shared ["var.c"] Terragrunt copies these files into other modules, which may define these names"#,
+            "values u/terragrunt.hcl [] `rf` does not compute the values in the code of `generate` blocks; run `terragrunt plan` to check them"
         ]
     );
 }
@@ -567,7 +573,7 @@ fn what_a_scenario_leaves_out_is_listed() {
 
     for (files, reason) in [
         (&[("main.tf", repeated)][..], "only the first 2048 instances"),
-        (&[("main.tf", decoded), ("a.yaml", &"#".repeat(3 << 20))], "too large"),
+        (&[("main.tf", decoded), ("a.yaml", &"#".repeat(3 << 20))], "`a.yaml` is larger than"),
         (&[("main.tf", decoded), ("a.yaml", "a: !!int 1\n")], "cannot decode"),
         (&[("main.tf", "variable \"a\" {}\n"), ("terragrunt.hcl", unit)], "`extra_arguments`"),
         (&[("docker-bake.hcl", matrix)], "more than 256 combinations"),
@@ -612,6 +618,9 @@ fn a_template_with_a_lone_carriage_return_is_listed_and_not_reported() {
         assert_eq!(diagnostics(&files, &[]), [""; 0], "{template:?}");
 
         let listed = not_checked(&files);
-        assert!(listed.len() == 1 && listed[0].contains("unreadable"), "{template:?}: {listed:?}");
+        assert!(
+            listed.len() == 1 && listed[0].contains("`t` has template syntax"),
+            "{template:?}: {listed:?}"
+        );
     }
 }

@@ -121,7 +121,7 @@ fn large_data_files_are_not_read() {
         // The files are sparse.
         std::fs::File::create(dir.path(name)).unwrap().set_len(3 << 30).unwrap();
     }
-    assert!(report(&dir)["not_checked"].to_string().contains("too large"));
+    assert!(report(&dir)["not_checked"].to_string().contains("is larger than"));
 }
 
 #[test]

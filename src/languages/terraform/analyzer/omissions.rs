@@ -5,8 +5,8 @@
 
 use crate::db::Files;
 use crate::diagnostic::omission::{
-    GapReasons, OmissionKind, OmissionReason, Omissions, UncheckedCall, UncheckedEnvironment,
-    UncheckedInputs, UncheckedValues,
+    GapReason, GapReasons, OmissionKind, OmissionReason, Omissions, UncheckedCall,
+    UncheckedEnvironment, UncheckedInputs, UncheckedValues,
 };
 use crate::languages::terraform::deployment::orchestrator;
 use crate::languages::terraform::environments::declared::{DeclaredEnvironments, find_file_users};
@@ -66,11 +66,13 @@ fn add_unchecked_values(module: &Module, queries: &dyn ModuleQueries, omissions:
 
     for (file, references) in module.files.iter().zip(&queries.references().files) {
         // A broken configuration file is a gap of the module, which `add_unchecked_names` covers.
-        if file.is_broken() && !file.role.is_configuration() {
+        if let Some(broken_file) = file.why_broken(&file.path)
+            && !file.role.is_configuration()
+        {
             // A variable file neither defines nor uses names, but a test can use them.
             let kind =
                 if file.role == Role::Values { OmissionKind::Values } else { OmissionKind::Names };
-            omissions.add_unreadable(kind, &file.path);
+            omissions.add(kind, broken_file, None);
         }
         if !file.is_own() || file.is_broken() {
             continue;
@@ -152,5 +154,8 @@ fn add_unchecked_calls(module: &Module, queries: &dyn ModuleQueries, omissions: 
 
 /// Returns the reasons why parts of a module are not known.
 fn gap_reasons(module: &Module) -> GapReasons {
+    if module.gaps.is_empty() {
+        return GapReasons([GapReason::NoConfiguration].into());
+    }
     GapReasons(module.gaps.iter().map(|gap| gap.reason.clone()).collect())
 }

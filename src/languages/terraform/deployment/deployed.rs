@@ -40,8 +40,9 @@ pub(crate) fn with_added_files(module: &Module, files: Files<'_>) -> Option<Modu
         gaps.push(ModuleGap::unknown(GapReason::UnknownGeneratedNames));
     }
 
-    if deployments.iter().any(|deployment| deployment.may_generate_more) {
-        gaps.push(ModuleGap::unknown(GapReason::UnknownAddedFiles));
+    if let Some(deployment) = deployments.iter().find(|deployment| deployment.may_generate_more) {
+        let unit = files.shown_name(&deployment.directory);
+        gaps.push(ModuleGap::unknown(GapReason::UnknownAddedFiles { unit }));
     }
 
     let all_files = module.files.iter().cloned().chain(added_files).collect();
@@ -101,7 +102,9 @@ pub(crate) fn has_input_for_any(
         && symbols.iter().any(|symbol| {
             symbol.kind == SymbolKind::Variable
                 && extended.symbol(&symbol.address).is_some()
-                && orchestrator(files).may_set_variable(&extended.directory, symbol.name(), files)
+                && orchestrator(files)
+                    .find_setter(&extended.directory, symbol.name(), files)
+                    .is_some()
         })
 }
 

@@ -158,8 +158,8 @@ fn omissions_in(file: &ModuleFile, typing: &Typing) -> Vec<UncheckedValues> {
 
     let mut reasons = Vec::new();
     for omission in typing.omissions.iter() {
-        if let OmissionReason::Values(reason) = omission.reason {
-            reasons.push(reason);
+        if let OmissionReason::Values(reason) = &omission.reason {
+            reasons.push(reason.clone());
         } else if omission.kind == OmissionKind::Arguments && omission.names.iter().any(is_in_file)
         {
             reasons.push(UncheckedValues::GeneratedSetting);

@@ -246,9 +246,9 @@ pub(crate) trait Orchestrator: Sync {
     /// Checks whether a deployment gives a variable file to its module. Searches the repository.
     fn uses_variable_file(&self, path: &Path, files: Files<'_>) -> bool;
 
-    /// Checks whether the inputs or the arguments of a deployment may set the variable `name` of a module.
+    /// Returns a configuration whose inputs or arguments may set the variable `name` of a module.
     /// Searches the repository.
-    fn may_set_variable(&self, module: &Path, name: &str, files: Files<'_>) -> bool;
+    fn find_setter(&self, module: &Path, name: &str, files: Files<'_>) -> Option<PathBuf>;
 
     /// Returns the generated files that are added to a module, or may call it. Searches the repository.
     fn generated_texts(&self, module: &Path, files: Files<'_>) -> Vec<Arc<str>>;

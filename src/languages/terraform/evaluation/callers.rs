@@ -3,7 +3,7 @@
 use super::sources::ModuleScenarios;
 use super::{EvaluationPurpose, MAX_EVALUATIONS, ScenarioResults, ScenarioValues};
 use crate::db::{Derived, Files};
-use crate::diagnostic::omission::{OmissionKind, UncheckedInputs};
+use crate::diagnostic::omission::{OmissionKind, OmissionReason, UncheckedInputs};
 use crate::languages::terraform::environments::declared::takes_inputs;
 use crate::languages::terraform::model::{Module, callers, calls_directory, has_finite_calls};
 use crate::languages::terraform::typing::Typing;
@@ -38,8 +38,8 @@ impl ModuleScenarios {
                     Arc::clone(&proof.results)
                 }
             };
-            if caller_results.lacks_inputs {
-                self.omissions.add(OmissionKind::Values, UncheckedInputs::IncompleteCaller, None);
+            if let Some(cause) = &caller_results.input_gap {
+                self.add_incomplete_caller(&caller, cause, files);
             }
 
             for call in &caller_results.calls {
@@ -54,6 +54,25 @@ impl ModuleScenarios {
                 self.add(&call.scenario, files);
             }
         }
+    }
+
+    /// Records that the inputs from `caller` are not known. One such caller stands for all others.
+    fn add_incomplete_caller(&mut self, caller: &Path, cause: &OmissionReason, files: Files<'_>) {
+        let is_about_caller = |reason: &OmissionReason| {
+            matches!(reason, OmissionReason::Inputs(UncheckedInputs::IncompleteCaller { .. }))
+        };
+        if self.omissions.iter().any(|omission| is_about_caller(&omission.reason)) {
+            return;
+        }
+
+        // In a chain of calls, name the module that has the cause.
+        let reason = if is_about_caller(cause) {
+            cause.clone()
+        } else {
+            let cause = Box::new(cause.clone());
+            UncheckedInputs::IncompleteCaller { caller: files.shown_name(caller), cause }.into()
+        };
+        self.omissions.add(OmissionKind::Values, reason, None);
     }
 }
 

@@ -4,6 +4,7 @@
 use super::EvaluationPurpose;
 use super::sources::scenarios_of;
 use crate::db::Files;
+use crate::diagnostic::omission::{OmissionReason, UncheckedInputs};
 use crate::id::DeclarationId;
 use crate::languages::terraform::model::Declaration;
 use crate::languages::terraform::typing::Typing;
@@ -26,11 +27,17 @@ impl KnownInputs {
     }
 }
 
-/// Returns the inputs in all scenarios of a module, or `None` if some were left out. Searches the repository.
-pub(crate) fn known_inputs(typing: &Typing, files: Files<'_>) -> Option<KnownInputs> {
+/// Returns the inputs in all scenarios of a module, or why some were left out. Searches the repository.
+pub(crate) fn known_inputs(
+    typing: &Typing,
+    files: Files<'_>,
+) -> Result<KnownInputs, OmissionReason> {
     let scenarios = scenarios_of(typing, EvaluationPurpose::Proof, files);
-    if !scenarios.is_complete || scenarios.has_omissions() {
-        return None;
+    if let Some(reason) = scenarios.first_omission() {
+        return Err(reason);
+    }
+    if !scenarios.is_complete {
+        return Err(UncheckedInputs::TooManyScenarios.into());
     }
 
     let mut inputs = KnownInputs::default();
@@ -40,5 +47,5 @@ pub(crate) fn known_inputs(typing: &Typing, files: Files<'_>) -> Option<KnownInp
             inputs.values.entry(given.variable).or_default().push(given.value.clone());
         }
     }
-    Some(inputs)
+    Ok(inputs)
 }

@@ -7,7 +7,7 @@ use super::instances::InstancePresence;
 use super::value_files::CheckedFiles;
 use crate::db::{Derived, Files};
 use crate::diagnostic::full::{FullDiagnostic, UnitDiagnostic};
-use crate::diagnostic::omission::Omissions;
+use crate::diagnostic::omission::{OmissionReason, Omissions};
 use crate::id::{DeclarationId, FileId, Id};
 use crate::languages::terraform::model::{Declaration, Module};
 use crate::languages::terraform::reporter::ValueFinding;
@@ -26,8 +26,8 @@ pub(crate) struct ScenarioResults {
     pub(crate) custom_diagnostics: Vec<UnitDiagnostic>,
     pub(super) custom_decisions: CustomDecisions,
     pub(crate) omissions: Omissions,
-    /// Whether a file of the module or with its inputs cannot be read, so that `calls` may lack values.
-    pub(super) lacks_inputs: bool,
+    /// The first reason why a file of the module or its inputs are not known, so that `calls` may lack values.
+    pub(super) input_gap: Option<OmissionReason>,
     /// The data files and templates that the module reads, each with the declaration that reads it.
     pub(crate) read_files: BTreeSet<(DeclarationId, PathBuf)>,
     /// The mistakes in the variable files of the module that are in other directories.

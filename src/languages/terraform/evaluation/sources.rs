@@ -22,7 +22,7 @@ use super::units::scenario_of_unit;
 use super::value_files::{CheckedFiles, ValueReader};
 use super::{EvaluationPurpose, MAX_EVALUATIONS};
 use crate::db::Files;
-use crate::diagnostic::omission::{OmissionKind, Omissions, UncheckedInputs};
+use crate::diagnostic::omission::{OmissionKind, OmissionReason, Omissions, UncheckedInputs};
 use crate::diagnostic::run_names::RunNames;
 use crate::languages::terraform::deployment::{Deployment, orchestrator};
 use crate::languages::terraform::environments::declared::{
@@ -88,9 +88,9 @@ pub(super) fn scenarios_of(
 }
 
 impl ModuleScenarios {
-    /// Checks whether any inputs could not be read.
-    pub(super) fn has_omissions(&self) -> bool {
-        self.omissions.iter().next().is_some()
+    /// Returns the first reason why inputs could not be read.
+    pub(super) fn first_omission(&self) -> Option<OmissionReason> {
+        self.omissions.iter().next().map(|omission| omission.reason.clone())
     }
 
     /// Adds a scenario, or merges it into an earlier scenario with the same inputs.

@@ -151,12 +151,12 @@ impl ScenarioValues {
     /// scenario reaches, and with the assertions of tests.
     fn evaluate(mut planner: Planner<'_>, scenarios: ModuleScenarios) -> Self {
         let Planner { typing, purpose, facts, .. } = planner;
-        let has_broken_file = facts.module.files.iter().any(|file| file.is_broken());
-        let lacks_inputs = has_broken_file || scenarios.has_omissions();
+        let broken_file = facts.module.files.iter().find_map(|file| file.why_broken(&file.path));
+        let input_gap = broken_file.map(Into::into).or_else(|| scenarios.first_omission());
 
         let deployed = DeployedPlans::run(&mut planner, scenarios.deployed.scenarios);
         let mut results = ScenarioResults {
-            lacks_inputs,
+            input_gap,
             presence: deployed.presence,
             omissions: scenarios.omissions,
             checked_files: scenarios.checked_files,
@@ -229,7 +229,7 @@ impl ScenarioValues {
 
     /// Returns the keys of the instances of a block in all scenarios together, if they are known in each scenario.
     pub(crate) fn instance_keys(&self, block: &Declaration) -> Option<Vec<&Type>> {
-        if !self.is_exhaustive || self.results.lacks_inputs {
+        if !self.is_exhaustive || self.results.input_gap.is_some() {
             return None;
         }
 

@@ -8,9 +8,10 @@
 //! - A check that reports something as missing calls [`Module::severity_if_missing`].
 //! - A check that relies on a known definition calls [`Module::may_be_overridden`].
 
-use super::Module;
 use super::gaps::{GapExtent, ModuleGap};
+use super::{Module, ModuleFile, Role};
 use crate::diagnostic::Severity;
+use crate::diagnostic::omission::GapReason;
 
 /// The certainty that a module lacks a name, given the parts of it that cannot be read.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -66,6 +67,17 @@ impl Module {
         names.iter().any(|name| self.severity_if_missing(name).is_none())
     }
 
+    /// Returns the reason why the module [may hide](Self::may_hide) any of `names`.
+    pub(crate) fn gap_hiding(&self, names: &[&str]) -> Option<GapReason> {
+        if !self.may_hide(names) {
+            return None;
+        }
+
+        let mentioning = self.gaps.iter().find(|gap| names.iter().any(|name| gap.mentions(name)));
+        let gap = mentioning.or_else(|| self.gaps.iter().find(|gap| gap.may_define_any_name()));
+        Some(gap.map_or(GapReason::NoConfiguration, |gap| gap.reason.clone()))
+    }
+
     /// Returns a file of the module that exists, but whose text is not known. It may use any name.
     pub(crate) fn unreadable_file(&self) -> Option<&ModuleGap> {
         self.gaps.iter().find(|gap| gap.is_unreadable)
@@ -76,5 +88,18 @@ impl Module {
         self.has_broken_override
             || !self.has_primary_file()
             || self.gaps.iter().any(|gap| gap.extent == GapExtent::Overrides)
+    }
+
+    /// Returns the reason why the module [may be overridden](Self::may_be_overridden).
+    pub(crate) fn overriding_gap(&self) -> Option<GapReason> {
+        if !self.may_be_overridden() {
+            return None;
+        }
+
+        let overrides = self.files.iter().filter(|file| file.role == Role::Override);
+        let gaps = self.gaps.iter().filter(|gap| gap.extent == GapExtent::Overrides);
+        let mut reasons =
+            overrides.filter_map(ModuleFile::gap_reason).chain(gaps.map(|gap| gap.reason.clone()));
+        Some(reasons.next().unwrap_or(GapReason::NoConfiguration))
     }
 }

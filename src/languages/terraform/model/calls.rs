@@ -56,8 +56,9 @@ impl Module {
             if files.is_in_missing_submodule(&self.directory, Path::new(&*path)) {
                 return Err(UnknownTarget::MissingSubmodule);
             }
-            let directory =
-                files.directory(&self.directory, &*path).ok_or(UnknownTarget::MissingDirectory)?;
+            let directory = files
+                .directory(&self.directory, &*path)
+                .ok_or_else(|| self.reason_for_missing_directory(&path))?;
             if self.changed_children.contains(&directory) {
                 return Err(UnknownTarget::ChangedByUnit);
             }
@@ -67,6 +68,19 @@ impl Module {
         let user =
             RemoteUser::Call { name: call.symbol.name(), source, version: required_version(call)? };
         find_copy(user, &self.directory, files)
+    }
+
+    /// Returns why there is no module at the local `path` in a `source`.
+    fn reason_for_missing_directory(&self, path: &str) -> UnknownTarget {
+        // `./.terraform/modules/lib/queue` appears once the call `lib` is installed. Another module fills any other
+        // `.terraform` directory.
+        if let Some((root, package_path)) = path.split_once("/.terraform/modules/") {
+            let call_name = package_path.split(['/', '.']).next().unwrap_or_default();
+            if root != "." || self.find_by_names(SymbolKind::Module, &[call_name]).is_some() {
+                return UnknownTarget::NotInstalled;
+            }
+        }
+        UnknownTarget::MissingDirectory { path: path.to_owned() }
     }
 
     /// Returns the directories that the source map gives to the calls of this module.

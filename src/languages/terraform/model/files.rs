@@ -196,6 +196,16 @@ impl ModuleFile {
         }
     }
 
+    /// Returns why the code of this file is not known, if it is broken.
+    pub(crate) fn gap_reason(&self) -> Option<GapReason> {
+        let broken_file = self.why_broken(&self.path)?;
+        Some(if self.is_own() {
+            GapReason::BrokenFile(broken_file)
+        } else {
+            GapReason::UnknownGeneratedFile { generator: self.name() }
+        })
+    }
+
     /// Returns a [`ModuleGap`] for the definitions that may be missing, if this is a broken configuration file.
     pub(super) fn gap(&self) -> Option<ModuleGap> {
         let text = self.broken_text.as_ref()?;
@@ -203,11 +213,8 @@ impl ModuleFile {
             return None;
         }
 
-        let reason = if self.is_own() {
-            GapReason::BrokenFile { name: self.name() }
-        } else {
-            GapReason::UnknownGeneratedFile { generator: self.name() }
-        };
+        let reason = self.gap_reason()?;
+
         // The text of a file that is encrypted as a whole, or kept in Git LFS, has no code.
         let is_unreadable = self.is_own() && !text.contains(['{', '}']);
         Some(ModuleGap { text: Some(Arc::clone(text)), is_unreadable, ..ModuleGap::file(reason) })

@@ -65,6 +65,16 @@ impl ModuleContext<'_> {
         }
     }
 
+    /// Refuses a fix that needs all uses of a name, if a `file` has a wrong reference that may be one of them.
+    pub(crate) fn refuse_for_wrong_reference(&self, file: Option<FileId>) -> OrRefusal<()> {
+        file.map_or(Ok(()), |file| Err(Refusal::WrongReference { path: self.shown_path(file) }))
+    }
+
+    /// Returns the path of a file for a reason.
+    pub(crate) fn shown_path(&self, file: FileId) -> String {
+        self.files().shown_name(&self.module.files[file].path)
+    }
+
     /// Returns the reason why fixes must not edit a file, if there is one.
     pub(crate) fn why_not_rewritable(&self, id: FileId) -> Option<Refusal> {
         let files = self.files();

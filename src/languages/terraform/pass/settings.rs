@@ -2,7 +2,7 @@
 
 use super::ModuleContext;
 use crate::diagnostic::edit::Edit;
-use crate::diagnostic::refusal::{OrRefusal, Refusal, refuse_if};
+use crate::diagnostic::refusal::{HiddenCode, OrRefusal, Refusal, refuse_for_gap};
 use crate::id::FileId;
 use crate::languages::terraform::model::ModuleFile;
 use crate::schema::insertion::{Position, block_around, insert_into};
@@ -17,7 +17,7 @@ impl ModuleContext<'_> {
         code: &str,
         position: Position,
     ) -> OrRefusal<(FileId, Vec<Edit>)> {
-        refuse_if(self.module.may_be_overridden(), Refusal::UnreadableCode)?;
+        refuse_for_gap(self.module.overriding_gap(), HiddenCode::Settings)?;
 
         if let Some(block) = self.best_terraform_block() {
             return Ok((block.file, insert_into(block, code, position)?));

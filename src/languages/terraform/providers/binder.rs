@@ -229,8 +229,11 @@ impl<'m> SchemaBinder<'m> {
             let reason =
                 SchemaLimit::ExportWithoutRules { provider: provider.address().to_owned() };
             self.omissions.add(OmissionKind::Values, reason, None);
-        } else if provider.is_outdated() {
-            let reason = SchemaLimit::MajorWithoutRules { schema: provider.label.clone() };
+        } else if provider.is_outdated()
+            && let Some(first_major) = provider.first_major_with_rules()
+        {
+            let provider = provider.address().to_owned();
+            let reason = SchemaLimit::MajorWithoutRules { provider, first_major };
             self.omissions.add(OmissionKind::Values, reason, None);
         }
     }

@@ -42,7 +42,8 @@ impl SchemaFit {
         if self.provider.is_from_bindings() && !self.is_uncertain() {
             return SchemaLimit::UnknownNameInBindings { schema };
         }
-        SchemaLimit::UnknownName { schema }
+        let variant = self.provider.is_of_variant.then(|| self.address.to_string());
+        SchemaLimit::UnknownName { schema, variant }
     }
 
     /// Returns the reason why a broken rule is not reported: the version in use may not have it.

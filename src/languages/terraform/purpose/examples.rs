@@ -12,7 +12,9 @@ use crate::semantic::types::Type;
 use crate::source::absolute;
 use crate::source::text::strip_bom;
 use crate::text::PathText;
+use std::iter;
 use std::path::Path;
+use std::sync::Arc;
 
 /// Maximum number of directories between a module and an example below it.
 const MAX_DEPTH: usize = 2;
@@ -20,8 +22,8 @@ const MAX_DEPTH: usize = 2;
 /// The examples of the module in a directory.
 #[derive(Default, PartialEq, Eq)]
 pub(crate) struct ModuleExamples {
-    /// The arguments of the calls, and the lines of the samples.
-    assignments: Vec<ShownAssignment>,
+    /// The arguments of the calls, and the lines of the samples, each with its file.
+    assignments: Vec<(Arc<Path>, ShownAssignment)>,
     /// Whether a call in a README has a source that is not a local path.
     pub(super) has_remote_source: bool,
     /// Whether the README in the directory of the module lists its variables.
@@ -55,17 +57,17 @@ impl Derived for ModuleExamples {
 }
 
 impl ModuleExamples {
-    /// Checks whether any example sets a variable.
-    pub(crate) fn sets_variable(&self, variable: &str) -> bool {
-        self.assignments.iter().any(|assignment| assignment.name == variable)
+    /// Returns the file of the first example that sets a variable.
+    pub(crate) fn find_setter(&self, variable: &str) -> Option<&Path> {
+        Some(&self.assignments.iter().find(|(_, assignment)| assignment.name == variable)?.0)
     }
 
     /// Returns the type of each literal that an example gives to a variable.
     pub(crate) fn types_of(&self, variable: &str) -> impl Iterator<Item = Type> {
         self.assignments
             .iter()
-            .filter(move |assignment| assignment.name == variable)
-            .filter_map(ShownAssignment::literal_type)
+            .filter(move |(_, assignment)| assignment.name == variable)
+            .filter_map(|(_, assignment)| assignment.literal_type())
     }
 
     /// Adds the examples in the directory of a module, and in the directories above it.
@@ -139,7 +141,7 @@ impl ModuleExamples {
             if (scope.means_module)(source) {
                 let is_remote = source.contains('/') && !source.starts_with('.');
                 self.has_remote_source |= is_remote;
-                self.assignments.extend(call.arguments);
+                self.assignments.extend(iter::repeat(path.into()).zip(call.arguments));
             }
         }
     }
@@ -151,7 +153,8 @@ impl ModuleExamples {
 
         // JSON can have all its properties in one line.
         let separators: &[char] = if text.starts_with('{') { &['\n', ',', '{'] } else { &['\n'] };
-        self.assignments.extend(text.split(separators).filter_map(ShownAssignment::parse_line));
+        let assignments = text.split(separators).filter_map(ShownAssignment::parse_line);
+        self.assignments.extend(iter::repeat(path.into()).zip(assignments));
     }
 }
 

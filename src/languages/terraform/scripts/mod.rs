@@ -25,9 +25,19 @@ pub(crate) fn find_passing_script(
     directory: &Path,
     files: Files<'_>,
 ) -> Option<PathBuf> {
-    let passes =
-        |path: &PathBuf| files.get::<ScriptFacts>(path).names.passed_variables.contains(variable);
-    files.scripts(directory).into_iter().find(passes)
+    find_script(&|names| names.passed_variables.contains(variable), directory, files)
+}
+
+/// Returns the first script in the repository of `directory` whose names `is_wanted` accepts.
+fn find_script(
+    is_wanted: &dyn Fn(&ScriptNames) -> bool,
+    directory: &Path,
+    files: Files<'_>,
+) -> Option<PathBuf> {
+    files
+        .scripts(directory)
+        .into_iter()
+        .find(|path| is_wanted(&files.get::<ScriptFacts>(path).names))
 }
 
 /// The names and paths in all scripts of a repository.
@@ -98,16 +108,30 @@ impl RepositoryScripts {
         self.names.may_pass(variable)
     }
 
-    /// Checks whether a script may need the declaration of a variable. A computed name after `TF_VAR_` does
+    /// Returns a script that may need the declaration of a variable. A computed name after `TF_VAR_` does
     /// not count, since Terraform ignores such an environment variable if the variable is not declared.
-    pub(crate) fn may_need(&self, variable: &str) -> bool {
-        self.passes(variable)
-            || self.names.computes_flag_names
-            || self.names.assigned_names.contains(variable)
+    pub(crate) fn find_setter(
+        &self,
+        variable: &str,
+        directory: &Path,
+        files: Files<'_>,
+    ) -> Option<PathBuf> {
+        let may_set = |names: &ScriptNames| {
+            names.passed_variables.contains(variable)
+                || names.computes_flag_names
+                || names.assigned_names.contains(variable)
+        };
+        may_set(&self.names).then(|| find_script(&may_set, directory, files))?
     }
 
-    /// Checks whether a script or a template contains an address such as `local.name`.
-    pub(crate) fn mentions(&self, address: &str) -> bool {
-        self.names.addresses.contains(address)
+    /// Returns a script or a template that contains an address such as `local.name`.
+    pub(crate) fn find_mention(
+        &self,
+        address: &str,
+        directory: &Path,
+        files: Files<'_>,
+    ) -> Option<PathBuf> {
+        let mentions = |names: &ScriptNames| names.addresses.contains(address);
+        mentions(&self.names).then(|| find_script(&mentions, directory, files))?
     }
 }

@@ -192,9 +192,10 @@ impl Typing {
         self.findings.iter().any(|finding| finding.overlaps(file, span))
     }
 
-    /// Checks whether the module has an invalid reference, such as `var` without a name.
-    pub(crate) fn has_invalid_reference(&self) -> bool {
-        self.findings.iter().any(|finding| finding.diagnostic.lint == invalid_reference::NAME)
+    /// Returns the first file with an invalid reference, such as `var` without a name.
+    pub(crate) fn file_with_invalid_reference(&self) -> Option<FileId> {
+        let mut findings = self.findings.iter();
+        Some(findings.find(|finding| finding.diagnostic.lint == invalid_reference::NAME)?.file)
     }
 
     /// Returns the default of a variable, if the default is valid.

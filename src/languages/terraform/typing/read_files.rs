@@ -8,7 +8,7 @@ use super::evaluator::BlockEvaluator;
 use super::facts::ModuleFacts;
 use super::walk::WalkEvent;
 use crate::db::{Derived, EntryKind, Files, parent};
-use crate::diagnostic::omission::UncheckedValues;
+use crate::diagnostic::omission::{FileProblem, UncheckedValues};
 use crate::languages::terraform::deployment::overlay::{
     FileOverlay, Replacement, Replacements, may_exist_in_copy,
 };
@@ -19,7 +19,10 @@ use crate::languages::terraform::model::{
 use crate::languages::terraform::purpose::is_root;
 use crate::languages::terraform::test_run::TestRun;
 use crate::semantic::types::partial::ROOT_GAP;
-use crate::semantic::types::{FileLookup, FileRequest, Marks, Type, is_data_file, may_be_key_file};
+use crate::semantic::types::{
+    FileLookup, FileRequest, Marks, TemplateFile, Type, is_data_file, may_be_key_file,
+    unchecked_file,
+};
 use crate::source::path::absolute;
 use serde::de::IgnoredAny;
 use std::path::{Path, PathBuf};
@@ -79,7 +82,9 @@ pub(super) fn find_file(
         (None, None) if gap == ROOT_GAP && exists_in_tests(&directory, relative, files) => {
             return None;
         }
-        (None, None) => return classify_absent_file(evaluator, &directory, relative, request),
+        (None, None) => {
+            return classify_absent_file(evaluator, path, &directory, relative, request);
+        }
         (Some(Replacement::Unknown), _) => {
             // Without a unit, the file is looked up again for each unit.
             if request != FileRequest::Existence && evaluator.values.overlay != FileOverlay::Unknown
@@ -107,10 +112,15 @@ pub(super) fn find_file(
 
     let marks = EvalRequest::marks_of_file(&file, files);
     if request == FileRequest::Template {
-        return Some(FileLookup::Template(files.get(&file), marks));
+        let template = files.get::<TemplateFile>(&file);
+        if template.is_unread() {
+            let problem = files.why_unread(&file, TemplateFile::MAX_SIZE);
+            evaluator.omit(unchecked_file(path, problem.unwrap_or(FileProblem::UnparsedTemplate)));
+        }
+        return Some(FileLookup::Template(template, marks));
     }
 
-    let text = read_text(evaluator, &file)?;
+    let text = read_text(evaluator, path, &file)?;
     if !is_name_secret {
         evaluator.read_data_files.push(file);
     }
@@ -137,6 +147,7 @@ pub(super) fn find_replacement(
 /// Returns [`FileLookup::Missing`] for a file that does not exist, unless the file may exist when Terraform runs.
 fn classify_absent_file(
     evaluator: &mut BlockEvaluator<'_>,
+    path: &Type,
     directory: &Path,
     relative: &Path,
     request: FileRequest,
@@ -170,7 +181,7 @@ fn classify_absent_file(
 
     if is_created_later(directory, relative, files) {
         if request != FileRequest::Existence {
-            evaluator.omit(UncheckedValues::MissingIgnoredFile);
+            evaluator.omit(unchecked_file(path, FileProblem::MissingAndIgnored));
         }
         return None;
     }
@@ -186,21 +197,21 @@ fn classify_absent_file(
     Some(FileLookup::Missing)
 }
 
-/// Reads a data file. Records an omission if its content cannot be checked.
-fn read_text(evaluator: &mut BlockEvaluator<'_>, path: &Path) -> Option<Arc<str>> {
+/// Reads the data `file` that `path` names. Records an omission if its content cannot be checked.
+fn read_text(evaluator: &mut BlockEvaluator<'_>, path: &Type, file: &Path) -> Option<Arc<str>> {
     let files = evaluator.facts.files;
     let is_passed_on = is_only_passed_on(evaluator);
     let max_size = if is_passed_on { MAX_PASSED_SIZE } else { FileLookup::MAX_TEXT_SIZE };
 
-    let Some(text) = files.text_up_to(path, max_size) else {
+    let Some(text) = files.text_up_to(file, max_size) else {
         // Nothing would be checked in a long script that is only passed on.
-        if !is_passed_on || is_data_file(&path.to_string_lossy()) {
-            evaluator.omit(UncheckedValues::UnreadableFile);
+        if !is_passed_on || is_data_file(&file.to_string_lossy()) {
+            evaluator.omit(unchecked_file(path, files.why_unread(file, max_size)?));
         }
         return None;
     };
-    if files.get::<JsonValidity>(path).is_broken {
-        evaluator.omit(UncheckedValues::InvalidJson);
+    if files.get::<JsonValidity>(file).is_broken {
+        evaluator.omit(unchecked_file(path, FileProblem::InvalidJson));
     }
     Some(text)
 }

@@ -81,11 +81,7 @@ impl InferenceScope for BlockEvaluator<'_> {
     }
 
     fn file(&mut self, path: &Type, request: FileRequest) -> FileLookup {
-        let file = find_file(self, path, request).unwrap_or(FileLookup::Unknown);
-        if matches!(&file, FileLookup::Template(template, _) if template.is_unread()) {
-            self.omit(UncheckedValues::UnreadableFile);
-        }
-        file
+        find_file(self, path, request).unwrap_or(FileLookup::Unknown)
     }
 
     fn name_of_read_file(&self, is_wanted: &dyn Fn(&str) -> bool) -> Option<String> {

@@ -40,7 +40,7 @@ pub(crate) fn report_unit_failures(path: &Path, report: &mut UnitReport, files: 
         let is_entry_file = entry_file.is_some_and(|file| file == path);
         if is_entry_file {
             for reason in result.omissions.iter().chain(&handover.omissions) {
-                report.omissions.add(OmissionKind::Values, *reason, None);
+                report.omissions.add(OmissionKind::Values, reason.clone(), None);
             }
             for (name, reason) in &result.unchecked_outputs {
                 report.omissions.add(OmissionKind::Values, reason.clone(), [name.clone()]);

@@ -4,6 +4,7 @@
 
 use crate::db::{Derived, Files};
 use crate::diagnostic::Diagnostic;
+use crate::diagnostic::omission::GapReason;
 use crate::languages::terraform::copies::ModuleLocation;
 use crate::languages::terraform::deployment::unit_files::UnitFiles;
 use crate::languages::terraform::deployment::unit_inputs::DeclaredType;
@@ -28,6 +29,8 @@ pub(crate) struct UnitModule {
     pub(super) is_mapped: bool,
     /// The outputs as an object. `None` if the name of any variable or output may be unknown.
     pub(crate) outputs: Option<Type>,
+    /// The reason why names may be unknown although the module is found.
+    pub(super) gap: Option<GapReason>,
     pub(super) variables: BTreeSet<String>,
     /// The variables without a default.
     pub(super) required_variables: BTreeSet<String>,
@@ -70,7 +73,8 @@ impl Derived for UnitModule {
             return Self::default();
         };
         if unit.may_generate_more {
-            return Self::default();
+            let gap = GapReason::UnknownAddedFiles { unit: files.shown_name(directory) };
+            return Self { gap: Some(gap), ..Self::default() };
         }
 
         let source = files.get::<Module>(&source_directory);
@@ -78,9 +82,8 @@ impl Derived for UnitModule {
             module_in_copy(&source, UnitFiles { unit: &unit, module: &source_directory, files });
         let module = extended_module.as_ref().unwrap_or(&source);
 
-        let has_unknown_names =
-            source.may_hide(&["variable", "output"]) || !has_known_interface(module);
-        let outputs = if has_unknown_names {
+        let gap = source.gap_hiding(&["variable", "output"]).or_else(|| gap_in_interface(module));
+        let outputs = if gap.is_some() {
             None
         } else if extended_module.is_some() || is_mapped {
             // A file that the unit adds can replace an output, and another version can give it another type. So only
@@ -105,6 +108,7 @@ impl Derived for UnitModule {
         Self {
             is_mapped,
             outputs,
+            gap,
             variables,
             required_variables,
             variables_in_tfvars,
@@ -192,15 +196,17 @@ fn may_affect_interface(file: &GeneratedSource) -> bool {
     file.name.to_string_lossy().contains(".tfvars")
 }
 
-/// Checks whether the names of all variables and outputs in the files of a module are known.
-fn has_known_interface(module: &Module) -> bool {
-    if module.files.iter().any(|file| file.is_broken()) {
-        return false;
+/// Returns why the names of some variables or outputs in the files of a module are not known.
+fn gap_in_interface(module: &Module) -> Option<GapReason> {
+    if let Some(gap) = module.files.iter().find_map(ModuleFile::gap_reason) {
+        return Some(gap);
     }
 
     let mut declarations =
         module.symbols(SymbolKind::Variable).chain(module.symbols(SymbolKind::Output));
-    !declarations.any(|declaration| declaration.symbol.name().contains(UNKNOWN_NAME))
+    declarations
+        .any(|declaration| declaration.symbol.name().contains(UNKNOWN_NAME))
+        .then_some(GapReason::UnknownGeneratedNames)
 }
 
 /// Returns an object with a field of unknown type for each output.

@@ -3,7 +3,7 @@
 use super::UnitConfig;
 use super::scope::ConfigScope;
 use crate::diagnostic::Diagnostic;
-use crate::diagnostic::omission::UncheckedValues;
+use crate::diagnostic::omission::{FileProblem, UncheckedValues};
 use crate::languages::table_checker::has_placeholder;
 use crate::languages::terraform::deployment::orchestrator;
 use crate::languages::terragrunt::TerragruntUnit;
@@ -14,7 +14,7 @@ use crate::languages::terragrunt::placement::may_run_in_copy;
 use crate::languages::terragrunt::reads::READ_CONFIG;
 use crate::messages::{invalid_source, missing_file};
 use crate::semantic::types::{
-    FileLookup, FileRequest, InferenceScope, Marks, READING_FUNCTIONS, Type,
+    FileLookup, FileRequest, InferenceScope, Marks, READING_FUNCTIONS, Type, unchecked_file,
 };
 use crate::span::Span;
 use crate::syntax::parse::builtin_name;
@@ -102,7 +102,8 @@ impl ConfigScope<'_, '_> {
             evaluator.text_files.borrow_mut().push(file);
             return Some(FileLookup::Template(template, Marks::ORIGIN));
         }
-        self.record_omission(UncheckedValues::UnreadableFile);
+        let problem = files.why_unread(&file, FileLookup::MAX_TEXT_SIZE);
+        self.record_omission(unchecked_file(path, problem.unwrap_or(FileProblem::Unreadable)));
         None
     }
 

@@ -1103,9 +1103,16 @@ release "6.0.0" {
 
   migration "deployment-stage" {
     blocks  = ["resource.aws_api_gateway_deployment"]
-    from    = ["canary_settings", "execution_arn", "invoke_url", "stage_description", "stage_name"]
+    from    = ["canary_settings", "stage_description", "stage_name"]
     to      = "aws_api_gateway_stage"
     by_hand = "import the existing stage: creating it again fails"
+  }
+
+  migration "deployment-stage-attributes" {
+    blocks  = ["resource.aws_api_gateway_deployment"]
+    from    = ["execution_arn", "invoke_url"]
+    to      = "aws_api_gateway_stage"
+    by_hand = "read the same attribute of the stage instead, as in `aws_api_gateway_stage.NAME.invoke_url`"
   }
 
   # https://github.com/hashicorp/terraform-provider-aws/issues/49618

@@ -2,8 +2,8 @@
 
 use super::{FixTarget, MigrationFixer};
 use crate::db::Files;
-use crate::diagnostic::refusal::MigrationRefusal;
-use crate::languages::lint_files::migrations::Migration;
+use crate::diagnostic::refusal::{MigrationRefusal, NewForm};
+use crate::languages::lint_files::migrations::{ItemDestination, Migration};
 use crate::languages::terraform::model::{Module, callers, has_callers, reachable_directories};
 use crate::languages::terraform::providers::{LockedProviders, provider_usage};
 use crate::languages::terraform::purpose::may_rely_on_lock_file;
@@ -40,8 +40,11 @@ impl MigrationFixer<'_> {
         if let Some(oldest) = self.oldest_version(target)
             && oldest < migration.since
         {
-            let needed = migration.since.clone();
-            let refusal = MigrationRefusal::ProviderTooOld { needed, allowed: oldest };
+            let refusal = MigrationRefusal::ProviderTooOld {
+                new_form: new_form(target, migration),
+                needed: migration.since.clone(),
+                allowed: oldest,
+            };
             return Err(MigrationError::new(refusal));
         }
         Ok(())
@@ -70,6 +73,18 @@ impl MigrationFixer<'_> {
             provider.versions.iter().filter_map(VersionConstraint::lower_bound).min().cloned()
         };
         oldest.or_else(|| schema_fit.provider.oldest_release().cloned())
+    }
+}
+
+/// Returns what a migration makes of a target.
+fn new_form(target: &FixTarget<'_>, migration: &Migration) -> NewForm {
+    let name = target.schema_path().pop().unwrap_or_default().to_owned();
+    match migration.replacement(&name) {
+        Some(name) => NewForm::Replacement { name },
+        None if matches!(migration.change.to, ItemDestination::Nowhere) => {
+            NewForm::Removal { name }
+        }
+        None => NewForm::Rewritten { name },
     }
 }
 

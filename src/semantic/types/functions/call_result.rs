@@ -14,7 +14,7 @@ use super::patterns::CachedPattern;
 use super::regexes::pattern_to_match;
 use super::rule::{self, CallFailure, CallFailureKind};
 use super::{FunctionProperty, FunctionSignature};
-use crate::diagnostic::omission::UncheckedValues;
+use crate::diagnostic::omission::{FileProblem, UncheckedValues};
 use crate::messages::{invalid_call, wrong_type};
 use crate::semantic::types::convert::convert;
 use crate::semantic::types::infer::Inference;
@@ -82,16 +82,19 @@ impl Inference<'_> {
 
     /// Tells the scope if a function has not decoded a file, because `rf` only knows a part of its format.
     fn record_undecoded_file(&mut self, signature: &FunctionSignature, arguments: &[Type]) {
-        let reason = match signature.rule {
-            "csvdecode" => UncheckedValues::UnsupportedCsv,
-            "yamldecode" => UncheckedValues::UnsupportedYaml,
+        let problem = match signature.rule {
+            "csvdecode" => FileProblem::UnsupportedCsv,
+            "yamldecode" => FileProblem::UnsupportedYaml,
             _ => return,
         };
 
         // Both functions have exactly one parameter.
         let text = &arguments[0];
-        if text.as_str().is_some() && text.marks().has(Marks::FROM_FILE) {
-            self.scope.record_omission(reason);
+        if let Some(contents) = text.as_str()
+            && text.marks().has(Marks::FROM_FILE)
+        {
+            let name = self.scope.name_of_read_file(&|candidate| candidate == contents);
+            self.scope.record_omission(UncheckedValues::File { name, problem });
         }
     }
 

@@ -8,7 +8,7 @@
 use super::FunctionSignature;
 use super::hashes::digest;
 use super::templates::TemplateSpans;
-use crate::diagnostic::omission::UncheckedValues;
+use crate::diagnostic::omission::{FileProblem, UncheckedValues};
 use crate::messages::{invalid_call, missing_file};
 use crate::semantic::types::infer::Inference;
 use crate::semantic::types::marks::Marks;
@@ -209,6 +209,12 @@ pub(super) fn display_name(path: &Type) -> &str {
         Some(name) if !path.marks().has(Marks::HIDDEN) => name,
         _ => "…",
     }
+}
+
+/// Returns the reason why the file at `path` is not checked.
+pub(crate) fn unchecked_file(path: &Type, problem: FileProblem) -> UncheckedValues {
+    let name = file_name(path).filter(|_| !path.marks().has(Marks::HIDDEN));
+    UncheckedValues::File { name: name.map(str::to_owned), problem }
 }
 
 pub(crate) fn is_data_file(path: &str) -> bool {

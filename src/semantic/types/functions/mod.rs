@@ -44,7 +44,7 @@ mod yaml;
 mod yaml_mistakes;
 mod yaml_writer;
 
-pub(crate) use files::{is_data_file, may_be_key_file};
+pub(crate) use files::{is_data_file, may_be_key_file, unchecked_file};
 pub(crate) use json_writer::encode_json;
 pub(crate) use network::IpNetwork;
 pub(crate) use property::FunctionProperty;

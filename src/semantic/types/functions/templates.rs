@@ -3,8 +3,8 @@
 //! The problems in a template are reported at the call, with their position but without the text of the template.
 
 use super::FunctionTable;
-use super::files::{display_name, file_name};
-use crate::diagnostic::omission::UncheckedValues;
+use super::files::{display_name, file_name, unchecked_file};
+use crate::diagnostic::omission::FileProblem;
 use crate::messages::{invalid_template, unknown_function};
 use crate::semantic::types::infer::Inference;
 use crate::semantic::types::marks::Marks;
@@ -75,7 +75,7 @@ impl Inference<'_> {
         self.report_functions_of_caller(&call, &inferred.problems);
         self.report_template_failures(&call, &inferred.problems);
         if scope.reads_file {
-            self.scope.record_omission(UncheckedValues::FileInTemplate);
+            self.scope.record_omission(unchecked_file(path, FileProblem::ReadsOtherFile));
         }
 
         // The result of a single interpolation is its value, which need not be a string.

@@ -84,8 +84,8 @@ impl EnvironmentGuess {
             // A broken file of the module itself is kept, since the check of the module already lists it.
             let is_module_file = position < module_file_count;
             let is_left_out = file.is_broken() && !is_module_file;
-            if is_left_out {
-                guess.omissions.add_unreadable(OmissionKind::Values, &path);
+            if is_left_out && let Some(broken_file) = file.why_broken(&path) {
+                guess.omissions.add(OmissionKind::Values, broken_file, None);
             }
 
             if is_loaded_automatically(&path) && parent(&path) == module.directory {

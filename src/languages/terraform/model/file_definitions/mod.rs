@@ -13,6 +13,7 @@ use super::{
     WrittenDefinition,
 };
 use crate::db::{Derived, Files, ParsedFile};
+use crate::diagnostic::omission::BrokenFile;
 use crate::semantic::types::infer_constant;
 use crate::span::Span;
 use crate::syntax::document::{Document, Node};
@@ -106,6 +107,11 @@ impl FileDefinitions {
     /// Checks whether definitions and references may be missing.
     pub(crate) fn is_broken(&self) -> bool {
         self.broken_text.is_some()
+    }
+
+    /// Returns what is wrong with the file at `path`, if it is broken.
+    pub(crate) fn why_broken(&self, path: &Path) -> Option<BrokenFile> {
+        Some(BrokenFile::new(path, self.broken_text.as_ref()?))
     }
 
     fn add_block(&mut self, block_type: &str, block: Node<'_>) {

@@ -153,6 +153,6 @@ pub(super) fn reason_for_unknown_module(
     if let Err(reason) = unit.locate_module(files) {
         return Some(reason);
     }
-    let is_known = files.get::<UnitModule>(&unit.directory).is_known();
-    if is_known { None } else { Some(UncheckedCall::IncompleteModuleOfUnit.into()) }
+    let gap = files.get::<UnitModule>(&unit.directory).gap.clone()?;
+    Some(UncheckedCall::IncompleteModuleOfUnit { gap }.into())
 }

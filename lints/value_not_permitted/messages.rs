@@ -5,6 +5,7 @@ use crate::diagnostic::Diagnostic;
 use crate::span::Span;
 use crate::suggest::did_you_mean;
 use crate::text::listed;
+use crate::version::Version;
 
 /// What the help shows of the values that a schema accepts.
 pub(crate) enum AcceptedValues<'a> {
@@ -14,6 +15,8 @@ pub(crate) enum AcceptedValues<'a> {
     Values(Vec<String>),
     /// Nothing, since there are too many values to list.
     Many,
+    /// The address of a provider, and a later version of it that accepts the value.
+    InLaterRelease(&'a str, &'a Version),
 }
 
 /// Reports a value of the attribute `name` that is not in the `enum` list of the schema.
@@ -28,6 +31,8 @@ pub(crate) fn invalid(
         AcceptedValues::Similar(suggestion, Some(span)) => diagnostic.suggest(span, suggestion),
         AcceptedValues::Similar(suggestion, None) => diagnostic.help(did_you_mean(suggestion)),
         AcceptedValues::Many => diagnostic.help("see the documentation for the allowed values"),
+        AcceptedValues::InLaterRelease(provider, version) => diagnostic
+            .help(format!("upgrade the provider: {provider} {version} accepts this value")),
         AcceptedValues::Values(values) if values.is_empty() => {
             diagnostic.help("remove the attribute; its schema allows no value")
         }

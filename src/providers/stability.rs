@@ -4,6 +4,7 @@
 
 use super::release::SchemaRelease;
 use super::{DefinitionKind, MemberRules, ProviderSchema, builtin};
+use crate::version::Version;
 
 /// Words in the names of arguments whose allowed values follow the offers of a cloud.
 const GROWING_LISTS: [&str; 9] = [
@@ -79,6 +80,25 @@ impl ProviderSchema {
     /// Returns the first major version whose rules are built in.
     pub(crate) fn first_major_with_rules(&self) -> Option<u64> {
         builtin::first_major_with_rules(builtin::schema_address(self.address()))
+    }
+
+    /// Returns the first built-in release after this schema in which the member at `path` lists `value` as allowed.
+    pub(crate) fn later_release_allowing(
+        &self,
+        value: &str,
+        kind: DefinitionKind,
+        path: &[&str],
+    ) -> Option<&'static Version> {
+        let allows_value = |export: &&SchemaRelease| {
+            let member = export.member_at(kind, path);
+            let rules = member.as_ref().and_then(|member| member.rules());
+            rules.is_some_and(|rules| rules.values.iter().any(|allowed| allowed == value))
+        };
+
+        builtin::exports(builtin::schema_address(self.address()))
+            .filter(|export| export.version > self.newest().version)
+            .find(allows_value)
+            .map(|export| &export.version)
     }
 
     /// Returns the built-in exports of the major versions in use, after the last export of an earlier version.

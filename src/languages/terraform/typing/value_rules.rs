@@ -160,11 +160,17 @@ impl RuleChecker<'_> {
     /// Checks whether a rule for the current part is stable across provider versions. A stable rule can be expected
     /// in the version in use, even if the schema is from a different version.
     fn is_stable(&self, rule: ChangeableRule) -> bool {
-        let Some(argument_path) = (self.schema_path)() else { return false };
+        let SchemaFit { provider, kind, .. } = self.schema_fit;
+        self.with_member_path(|path| provider.is_stable(rule, *kind, path)).unwrap_or(false)
+    }
+
+    /// Calls `look_up` with the path of the current part in the schema, if that path is known.
+    fn with_member_path<T>(&self, look_up: impl FnOnce(&[&str]) -> T) -> Option<T> {
+        let argument_path = (self.schema_path)()?;
 
         let field_names = self.member_names.iter().map(|name| &**name);
         let path: Vec<&str> = argument_path.iter().map(String::as_str).chain(field_names).collect();
-        self.schema_fit.provider.is_stable(rule, self.schema_fit.kind, &path)
+        Some(look_up(&path))
     }
 
     /// Checks a string or a number against the rules of `member`, up to the first rule that it breaks.
@@ -268,9 +274,18 @@ impl RuleChecker<'_> {
             return value_not_permitted::invalid_secret(Span::default(), name);
         };
 
+        let SchemaFit { provider, kind, .. } = self.schema_fit;
+        let later_release = |path: &[&str]| provider.later_release_allowing(text, *kind, path);
+        if let Some(version) = self.with_member_path(later_release).flatten() {
+            let accepted = AcceptedValues::InLaterRelease(provider.address(), version);
+            return value_not_permitted::invalid(Span::default(), name, &shown_text, accepted);
+        }
+
         let words: Vec<&str> = allowed_values.iter().map(String::as_str).collect();
         let respelled = rules.respelled(text);
-        let accepted = match respelled.as_deref().or_else(|| similar_name(text, &words)) {
+        // `python3.14` is another version than `python3.10`, and no typo of it.
+        let typo_of = || similar_name(text, &words).filter(|word| !is_other_number(text, word));
+        let accepted = match respelled.as_deref().or_else(typo_of) {
             Some(suggestion) => AcceptedValues::Similar(suggestion, self.span_inside_quotes(text)),
             None if allowed_values.len() > MAX_LISTED_VALUES => AcceptedValues::Many,
             None => AcceptedValues::Values(allowed_values.to_vec()),
@@ -288,6 +303,12 @@ impl RuleChecker<'_> {
         let is_literal = open.kind == TokenKind::OpenQuote && content.text(source) == text;
         if is_literal { Some(content.span.shifted(span.start)) } else { None }
     }
+}
+
+/// Checks whether two values only differ in their digits.
+fn is_other_number(first: &str, second: &str) -> bool {
+    let without_digits = |text: &str| text.replace(|c: char| c.is_ascii_digit(), "");
+    without_digits(first) == without_digits(second)
 }
 
 /// Checks the number of elements of a collection.

@@ -10,6 +10,7 @@
 
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, Fix, Safety};
+use crate::diagnostic::refusal::FixHazard;
 use crate::languages::interface::{DocumentPass, UnitContext, UnitPass};
 use crate::languages::rootform::passes::{Source, SourcePass};
 use crate::lint::declare_lint;
@@ -116,7 +117,7 @@ impl DoubleNegation<'_, '_> {
     fn diagnostic(&self, document: Document<'_>, safety: Safety) -> Diagnostic {
         let edits = remove_pairs(&self.chain, document);
         Diagnostic::new(NAME, self.chain[0].expr.span, "redundant double negation").fix(Fix {
-            message: "remove both operators".to_owned(),
+            message: FixHazard::Null.qualify("remove both operators", safety),
             safety,
             edits,
         })

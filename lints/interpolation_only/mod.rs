@@ -15,6 +15,7 @@ mod safety;
 
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, Fix, Safety};
+use crate::diagnostic::refusal::FixHazard;
 use crate::languages::interface::DocumentPass;
 use crate::languages::rootform::passes::SourcePass;
 use crate::lint::declare_lint;
@@ -188,5 +189,6 @@ fn diagnostic(
         return diagnostic
             .help("write the expression without quotes, in parentheses if it has several lines");
     };
-    diagnostic.fix(Fix { message: "remove the quotes and `${…}`".to_owned(), safety, edits })
+    let message = FixHazard::NeedsString.qualify("remove the quotes and `${…}`", safety);
+    diagnostic.fix(Fix { message, safety, edits })
 }

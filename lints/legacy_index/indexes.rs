@@ -87,9 +87,18 @@ impl LegacyIndexes {
             return diagnostic.fix(Fix::safe(help, [edit]));
         }
 
-        // The fix would remove the comment in `a./* first */0`.
-        if tokens[range].iter().any(|token| token.kind.is_comment()) {
-            return diagnostic.help("write the index in brackets and move the comment");
+        // `a./* first */0` becomes `a[/* first */0]`.
+        let title = format!("replace it with `{in_brackets}`");
+        if tokens[range.clone()].iter().any(|token| token.kind.is_comment()) {
+            let edits = tokens[range].iter().filter_map(|token| {
+                let replacement = match token.kind {
+                    T::Dot => "[".to_owned(),
+                    T::Number => format!("{}]", token.text(text)),
+                    _ => return None,
+                };
+                Some(Edit::replace(span_in_file(token.span), replacement))
+            });
+            return diagnostic.fix(Fix::safe(title, Vec::from_iter(edits)));
         }
 
         // `a .0` becomes `a[0]`, without the space.
@@ -98,7 +107,6 @@ impl LegacyIndexes {
         {
             span.start = previous.span.end;
         }
-        let title = format!("replace it with `{in_brackets}`");
         diagnostic.fix(Fix::safe(title, [Edit::replace(span_in_file(span), in_brackets)]))
     }
 }

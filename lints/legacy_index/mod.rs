@@ -32,7 +32,7 @@ declare_lint! {
     summary: "index that is written with a dot: `a.0.b`",
     languages: [All],
     fix: Safe,
-    no_fix: "brackets could change the result after a splat, or would move a comment",
+    no_fix: "after `[*]`, an index applies to each element instead of the whole list",
     rewrites_expressions: true,
     passes: [SourcePass(check_rootform), DocumentPass(check)],
 }

@@ -9,6 +9,7 @@ mod edits;
 
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Fix, Safety};
+use crate::diagnostic::refusal::FixHazard;
 use crate::id::FileId;
 use crate::languages::interface::{UnitContext, UnitPass};
 use crate::languages::terraform::identifiers::plain_reference;
@@ -98,7 +99,12 @@ impl LookupChecker<'_, '_> {
         Some(match self.classify_target(lookup.map) {
             LookupTarget::Indexable => match source.rewrite_as_index() {
                 Some(edits) => {
-                    let message = "write the key in brackets".to_owned();
+                    let hazard = if reach.is_caught {
+                        FixHazard::CaughtError
+                    } else {
+                        FixHazard::UnusualLookup
+                    };
+                    let message = hazard.qualify("write the key in brackets", safety);
                     diagnostic.fix(Fix { message, safety, edits })
                 }
                 None => diagnostic.help("write the key in brackets after the map"),

@@ -2,7 +2,7 @@
 
 use crate::diagnostic::edit::{Edit, Fix, Safety};
 use crate::diagnostic::full::UnitDiagnostic;
-use crate::diagnostic::refusal::{OrRefusal, Refusal, VersionRefusal, refuse_if};
+use crate::diagnostic::refusal::{FixHazard, OrRefusal, Refusal, VersionRefusal, refuse_if};
 use crate::id::FileId;
 use crate::languages::terraform::model::ModuleFile;
 use crate::languages::terraform::pass::ModuleContext;
@@ -62,7 +62,11 @@ fn add_default_source(
 
     let source = format!("source = \"hashicorp/{name}\"");
     let edits = insert_attribute(entry, &source).ok_or(Refusal::UnusualLayout)?;
-    Ok(Fix { message: format!("add `{source}`"), safety, edits })
+    Ok(Fix {
+        message: FixHazard::NoProviderSources.qualify(&format!("add `{source}`"), safety),
+        safety,
+        edits,
+    })
 }
 
 /// Checks whether the default source of a provider certainly exists: `rf` knows it, or the lock file has it.

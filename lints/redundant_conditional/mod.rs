@@ -8,6 +8,7 @@
 
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::Safety;
+use crate::diagnostic::refusal::FixHazard;
 use crate::languages::interface::{DocumentPass, UnitContext, UnitPass};
 use crate::lint::declare_lint;
 use crate::semantic::condition::{ConditionText, constant, exact_span, is_boolean, lower};
@@ -154,7 +155,7 @@ impl<'a> RepeatedCondition<'a> {
             Some(safety) => ConditionText::new(document).with_replacements(
                 diagnostic,
                 &replacements,
-                title,
+                &FixHazard::Null.qualify(title, safety),
                 safety,
             ),
             None => {

@@ -114,7 +114,7 @@ fn code_for_people(diagnostic: &Diagnostic, path: &str) -> Option<&'static str> 
 fn further_lines(diagnostic: &FullDiagnostic) -> impl Iterator<Item = String> {
     let fix_title = diagnostic.fix.as_ref().map(|fix| fix.message.as_str());
     let help = diagnostic.help.as_deref().or(fix_title).map(|help| format!("help: {help}"));
-    help.into_iter().chain(diagnostic.missing_fix_note().map(|note| format!("note: {note}")))
+    help.into_iter().chain(diagnostic.fix_note().map(|note| format!("note: {note}")))
 }
 
 /// Returns the word for the safety of a fix in JSON and SARIF.

@@ -72,7 +72,7 @@ impl FileRenderer<'_> {
             }
         }
 
-        if let Some(note) = diagnostic.missing_fix_note() {
+        if let Some(note) = diagnostic.fix_note() {
             let note = escape::wrapped(&note, renderer.prose_width());
             group = group.element(Severity::NOTE.message(note));
         }

@@ -1,7 +1,7 @@
 //! How a diagnostic is resolved: by edits in one or several files, by the formatter, or only by a person.
 
 use super::FullDiagnostic;
-use crate::diagnostic::edit::{Edit, Fix};
+use crate::diagnostic::edit::{Edit, Fix, Safety};
 use crate::diagnostic::refusal::Refusal;
 use crate::diagnostic::{Assumptions, Location, RelatedFile};
 use crate::span::Span;
@@ -9,6 +9,8 @@ use crate::text::on_one_line;
 use crate::version::Version;
 use std::sync::Arc;
 use std::{mem, slice};
+
+const OLD_TERRAFORM_NOTE: &str = "unsafe because this module might still run on Terraform 0.11: a variable has a `type` in quotes";
 
 /// What there is to know about the fix of a diagnostic, besides the edits in its own file.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -21,6 +23,8 @@ pub(super) enum Remedy {
     Migration(Vec<Arc<OtherFileEdits>>),
     /// All edits of the fix are in another file.
     Elsewhere(Arc<OtherFileEdits>),
+    /// Like `InText`, for a fix that would be safe if the module could not be for Terraform 0.11.
+    UnsafeForOldTerraform,
     /// The formatter resolves the diagnostic.
     Formatting,
     /// There is no fix, and a note says why.
@@ -123,7 +127,7 @@ impl FullDiagnostic {
         }
     }
 
-    /// Records why there is no fix, for a [note](Self::missing_fix_note).
+    /// Records why there is no fix, for a [note](Self::fix_note).
     pub(crate) fn refuse_fix(&mut self, refusal: impl Into<Refusal>) {
         self.remedy = Remedy::Refused(Arc::new(refusal.into()));
     }
@@ -140,12 +144,29 @@ impl FullDiagnostic {
     }
 
     /// Returns the note that says why there is no fix, unless it would tell the user nothing.
-    pub(crate) fn missing_fix_note(&self) -> Option<String> {
+    pub(super) fn missing_fix_note(&self) -> Option<String> {
         let Remedy::Refused(refusal) = &self.remedy else { return None };
         if self.fix.is_some() || !refusal.is_worth_a_note() {
             return None;
         }
         Some(on_one_line(format!("no automatic fix: {refusal}")))
+    }
+
+    /// Makes a safe fix unsafe, since Terraform 0.11 may have to read its result.
+    pub(crate) fn mark_unsafe_for_old_terraform(&mut self) {
+        let Some(fix) = &mut self.text.fix else { return };
+        if fix.safety == Safety::Safe && self.remedy == Remedy::InText {
+            self.remedy = Remedy::UnsafeForOldTerraform;
+        }
+        fix.safety = Safety::Unsafe;
+    }
+
+    /// Returns the note that says why the fix is missing or unsafe.
+    pub(crate) fn fix_note(&self) -> Option<String> {
+        if self.fix.is_some() && self.remedy == Remedy::UnsafeForOldTerraform {
+            return Some(OLD_TERRAFORM_NOTE.to_owned());
+        }
+        self.missing_fix_note()
     }
 
     /// Returns the reason why there is no fix, whether or not a note has it.

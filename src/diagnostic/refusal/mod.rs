@@ -3,10 +3,12 @@
 //! Each sentence follows "no automatic fix:". It states the result and not the analysis, so reasons that leave the user
 //! with the same task share one variant. It may contain names, but never a value, which could be secret.
 
+mod hazard;
 mod housekeeping;
 mod migration;
 mod refused_fix;
 
+pub(crate) use hazard::FixHazard;
 pub(crate) use housekeeping::{
     PublicationSign, RemovalRefusal, TypeRefusal, VariableSetter, VersionRefusal,
 };

@@ -2,7 +2,6 @@
 
 use super::{FilePurpose, ProjectFile};
 use crate::db::parent;
-use crate::diagnostic::edit::Safety;
 use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::refusal::Refusal;
 use crate::diagnostic::{Assumptions, Diagnostic};
@@ -24,9 +23,11 @@ impl ProjectFile {
         checked: &CheckedFile,
         project: &Project,
     ) {
-        let Some(fix) = &mut diagnostic.text_mut().fix else { return };
+        if diagnostic.fix.is_none() {
+            return;
+        }
         if checked.fix_hazards.may_be_for_old_terraform {
-            fix.safety = Safety::Unsafe;
+            diagnostic.mark_unsafe_for_old_terraform();
         }
 
         // A quiet refusal keeps the title of the fix as the help, which needs no further explanation.

@@ -6,7 +6,7 @@ use std::ops::Range;
 use std::path::Path;
 
 /// Maximum number of names that a message lists.
-const MAX_LISTED: usize = 12;
+pub(crate) const MAX_LISTED: usize = 12;
 
 /// Maximum number of characters that a message quotes from a value.
 const MAX_EXCERPT: usize = 60;

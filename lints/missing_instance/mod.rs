@@ -138,6 +138,8 @@ fn check_conditions(
     let diagnostic = Diagnostic::new(NAME, span, format!("`{address}` may have no instance here"))
         .label(format!("`{address}[0]` may not exist"))
         .related_at(count_location, "`count` is set here")
-        .help(format!("only use it if `{missing_condition}`, or write `one({address}[*].…)`"));
+        .help(format!(
+            "only use it if `{missing_condition}`, or write `one({address}[*].ATTRIBUTE)`, which is `null` if there is none"
+        ));
     Some(diagnostic.warning())
 }

@@ -6,7 +6,7 @@ use crate::diagnostic::edit::Edit;
 use crate::diagnostic::name_remedies::name_remedy;
 use crate::span::{Name, Span};
 use crate::suggest::{did_you_mean, similar_name, suggest_related};
-use crate::text::{in_body, listed, on_one_line, quoted};
+use crate::text::{MAX_LISTED, in_body, listed, on_one_line, quoted};
 
 const CODE: &str = "UNKNOWN_ATTRIBUTE";
 
@@ -76,6 +76,10 @@ impl NameAlternatives<'_> {
         let names = listed(&self.names, "and");
         match (item, self.names.len()) {
             (UnknownItem::Block, 0) => format!("{body} cannot contain blocks"),
+            // The list ends with "4 others".
+            (UnknownItem::Block, count) if count > MAX_LISTED + 1 => {
+                format!("{body} can only contain the blocks {names}")
+            }
             (UnknownItem::Block, _) => format!("{body} can only contain {names} blocks"),
             (UnknownItem::Attribute, 0) => format!("{body} cannot contain attributes"),
             (UnknownItem::Attribute, 1) => format!("{body} can only contain the attribute {names}"),

@@ -81,8 +81,7 @@ fn help_without_typo(
     // module.network.aws_vpc.main.id
     let is_resource_type = |resource: &Declaration| resource.symbol.type_name() == Some(name);
     if kind == SymbolKind::Output && module.symbols(SymbolKind::Resource).any(is_resource_type) {
-        return "a module only exposes its outputs; declare an `output` for this value in it"
-            .to_owned();
+        return name_remedy("module-output", "resource").unwrap_or(declaration);
     }
 
     let names: Vec<_> = module.symbols(kind).map(|declaration| declaration.symbol.name()).collect();

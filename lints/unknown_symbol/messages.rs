@@ -51,12 +51,15 @@ impl UndefinedSymbol<'_> {
     }
 }
 
-/// Reports the first use of a variable in a Terraform directory that does not look like a module.
-pub(crate) fn fragment(span: Span) -> FullDiagnostic {
+/// Reports the first use of a variable in a Terraform directory that does not look like a module. `local` is
+/// the address of a local value with the same name.
+pub(crate) fn fragment(span: Span, local: Option<&str>) -> FullDiagnostic {
     let message = "names are not checked: this directory uses variables but defines none";
-    let diagnostic = Diagnostic::new(NAME, span, message).help(
-        "if the directory is a whole module, declare the variables or add a `terraform` block",
-    );
+    let diagnostic = Diagnostic::new(NAME, span, message)
+        .help(
+            "if the directory is a whole module, declare the variables or add a `terraform` block",
+        )
+        .help_if_any(local.map(did_you_mean));
     FullDiagnostic::from(diagnostic.warning()).harmless()
 }
 

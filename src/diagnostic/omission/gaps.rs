@@ -33,7 +33,7 @@ pub(crate) enum GapReason {
     Template { name: String },
     #[error("`{name}` is in `generated-files` but is not generated yet")]
     NotGenerated { name: String },
-    #[error("`{name}` is in `.gitignore` and might be generated")]
+    #[error("`.gitignore` lists `{name}`, which might be a generated part of the module")]
     IgnoredFile { name: String },
 
     // Terragrunt.
@@ -52,7 +52,7 @@ impl GapReason {
     pub(crate) const fn advice(&self) -> &'static str {
         match self {
             Self::Template { .. } | Self::IgnoredFile { .. } => {
-                "; to ignore such files, add `generated-files = []` to `[terraform]` in `rf-lint.toml`"
+                "; if nothing generates code here, add `generated-files = []` to `[terraform]` in `rf-lint.toml`"
             }
             _ => "",
         }

@@ -73,7 +73,9 @@ pub(crate) enum UncheckedValues {
         "`rf` cannot tell whether the code that the unit copies or generates is valid; run `terragrunt validate` to check it"
     )]
     UncertainCodeOfUnit,
-    #[error("the copy that Terragrunt makes may lack a file or a directory that the module needs")]
+    #[error(
+        "the copy that Terragrunt makes may lack a file or a directory that the module needs; run `terragrunt validate` to check it"
+    )]
     UncertainFileInCopy,
     #[error("Terragrunt has to copy a symlink that is broken or leaves the repository")]
     UnreadableFileInCopy,

@@ -25,7 +25,7 @@ pub(crate) enum RemovalRefusal {
     NeededByState,
     #[error("the `validation` of the variable may be there to reject bad input")]
     HasValidation,
-    #[error("{0} may set the variable; remove it there first")]
+    #[error("{0} may set the variable; if it does, remove it there first")]
     MayBeSet(VariableSetter),
     #[error("the example in `{path}` sets the variable; remove it there first")]
     SetInExample { path: String },
@@ -61,7 +61,7 @@ pub(crate) enum TypeRefusal {
     UsedInTest { path: String },
     #[error("{0} may set or use the variable in a way that `rf` cannot read")]
     InUnreadText(VariableSetter),
-    #[error("a type has to fit all values of the variable, but {0}")]
+    #[error("choose the type by hand, since `rf` cannot see all values of the variable: {0}")]
     UnknownInputs(Box<OmissionReason>),
 
     #[error("the variable is declared more than once")]

@@ -131,7 +131,7 @@ pub(crate) enum ItemProblem {
     ConditionNotMet,
 
     // The way in which it is written.
-    #[error("is written in a way that `rf` cannot rewrite")]
+    #[error("is written in a way that `rf` cannot rewrite; make the change by hand")]
     UnusualForm,
     #[error("is not a single block without `dynamic`")]
     NotSingleBlock,

@@ -16,6 +16,7 @@ use crate::languages::table_checker::{
     TableChecker, TableItem, WrittenString, has_placeholder, unknown_name,
 };
 use crate::messages::missing_attribute;
+use crate::text::spelled;
 use foldhash::HashSet;
 
 /// A kind of labels. All paths start at the group.
@@ -25,6 +26,8 @@ struct LabelKind {
     definers: &'static [&'static str],
     /// The paths of the attributes that name the labels.
     uses: &'static [&'static str],
+    /// The block in which a definition belongs.
+    parent: &'static str,
 }
 
 const LABEL_KINDS: [LabelKind; 3] = [
@@ -39,9 +42,20 @@ const LABEL_KINDS: [LabelKind; 3] = [
             "task.service.check.port",
             "task.config.ports",
         ],
+        parent: "the `network` block of the group",
     },
-    LabelKind { noun: "volume", definers: &["volume"], uses: &["task.volume_mount.volume"] },
-    LabelKind { noun: "task", definers: &["task"], uses: &["service.task", "service.check.task"] },
+    LabelKind {
+        noun: "volume",
+        definers: &["volume"],
+        uses: &["task.volume_mount.volume"],
+        parent: "the group",
+    },
+    LabelKind {
+        noun: "task",
+        definers: &["task"],
+        uses: &["service.task", "service.check.task"],
+        parent: "the group",
+    },
 ];
 
 /// Checks a `group` block.
@@ -76,7 +90,10 @@ fn check_labels<'a>(checker: &mut TableChecker<'a>, group: TableItem<'a>, kind: 
 
             let suggestion =
                 checker.similar_name_budget.similar_name(&name, labels.iter().copied());
-            let diagnostic = unknown_name(attribute, span, kind.noun, &name, suggestion);
+            let LabelKind { noun, parent, .. } = kind;
+            let definition = format!("declare `{noun} \"{}\" {{ … }}` in {parent}", spelled(&name));
+            let diagnostic = unknown_name(attribute, span, noun, &name, suggestion)
+                .help_if_any(suggestion.is_none().then_some(definition));
             checker.report(attribute, diagnostic.warning());
         }
     }

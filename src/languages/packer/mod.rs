@@ -112,7 +112,7 @@ impl ToolRules for PackerRules {
         let diagnostic = match call.function() {
             "env" if is_in_default => return false,
             "env" => unknown_function::unknown(call.span, "env", None)
-                .help("`env` only exists in the default of a variable"),
+                .help("`env` only exists in the default of a variable; declare one with `default = env(…)`, and use that"),
             _ if is_in_default => non_constant_value::call(call.span, call.attribute.name()),
             _ => return false,
         };

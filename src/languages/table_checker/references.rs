@@ -8,6 +8,7 @@ use crate::diagnostic::name_remedies::name_remedy;
 use crate::messages::{non_constant_value, unknown_symbol};
 use crate::semantic::types::{ResolvedSymbol, StepAccess, Type, TypeProblem, ValueReference};
 use crate::span::Span;
+use crate::suggest::did_you_mean;
 
 impl<'a> TableChecker<'a> {
     /// Resolves a reference to a name of this kind, like [`crate::semantic::types::InferenceScope::resolve`].
@@ -85,13 +86,23 @@ impl<'a> TableChecker<'a> {
             self.intended_names.push(NameMention::new(kind, suggestion, item, span));
         }
         let diagnostic = unknown_name(item, span, kind.noun, name, suggestion);
-        match kind.root() {
-            Some(root) if suggestion.is_none() => {
-                let context = format!("{}-{root}", self.tool.language);
-                Some(diagnostic.help_if_any(name_remedy(&context, name)))
-            }
-            _ => Some(diagnostic),
+        if suggestion.is_some() {
+            return Some(diagnostic);
         }
+        Some(diagnostic.help_if_any(self.help_without_typo(kind, name)))
+    }
+
+    /// Returns the help for an undefined `name` that is not similar to a defined one.
+    fn help_without_typo(&self, kind: &ToolNameKind, name: &str) -> Option<String> {
+        // `docker.web` for `web`, which lacks the type.
+        let label = name.rsplit('.').next()?;
+        let has_label =
+            |defined: &&str| defined.split_once('.').is_some_and(|(_, own)| own == label);
+        if let Some(defined) = self.names.defined(kind).filter(has_label).min() {
+            return Some(did_you_mean(defined));
+        }
+
+        name_remedy(&format!("{}-{}", self.tool.language, kind.root()?), name)
     }
 }
 

@@ -153,6 +153,13 @@ impl CheckerScope<'_, '_> {
             return Some(did_you_mean(&format!("{prefix}.{root}")));
         }
 
+        // A call without its parentheses. A short name such as `max` is more likely meant for a shell.
+        if tool.functions.get(root).is_some_and(|function| {
+            function.parameters.is_empty() || (function.min_arguments == 0 && root.contains('_'))
+        }) {
+            return Some(did_you_mean(&format!("{root}()")));
+        }
+
         let text = self.attribute.node.document().text();
         if reference.steps.is_empty() {
             return Some(word_remedy(root, text, span));

@@ -1,7 +1,7 @@
 //! Diagnostics for unknown, missing and repeated items, with references to the rules of the schema.
 
 use super::{BodyPosition, OWN_ATTRIBUTES, SchemaRole, SchemaValidator};
-use crate::diagnostic::name_remedies::item_remedy;
+use crate::diagnostic::name_remedies::{item_remedy, name_remedy};
 use crate::diagnostic::{Diagnostic, Severity};
 use crate::messages::unknown_attribute;
 use crate::schema::built_in::may_be_new;
@@ -86,6 +86,10 @@ impl<'t, 's> SchemaValidator<'t, 's> {
             }
             Fault::UnknownAttribute(_) | Fault::UnknownBlock(_) => {
                 self.report_unknown_item(fault, contents, context)
+            }
+            Fault::NotAnAttribute(attribute, _) if !matches!(self.role, SchemaRole::User) => {
+                let place = format!("attribute-in-{}", context.block_type.unwrap_or_default());
+                fault.diagnostic(context).help_if_any(name_remedy(&place, &attribute.name.text))
             }
             _ => fault.diagnostic(context),
         };

@@ -48,17 +48,22 @@ const GENERATE: &str = indoc! {r#"
 #[test]
 fn a_module_with_a_gap_gets_a_warning_for_a_typo_and_is_listed() {
     let main = module("local.team, local.prefx, local.zone_2");
-    let advice =
-        "to ignore such files, add `generated-files = []` to `[terraform]` in `rf-lint.toml`";
-    let ignored = "is in `.gitignore` and might be generated";
+    let advice = "if nothing generates code here, add `generated-files = []` to `[terraform]` in `rf-lint.toml`";
+    let ignored = "which might be a generated part of the module";
     for (other, reason) in [
         (
             ("m/a.tf.j2", "{% include 'b' %}"),
             &*format!("`a.tf.j2` might add code to the module; {advice}"),
         ),
         (("m/a.tf.enc", "?"), "`a.tf.enc` is encrypted"),
-        ((".gitignore", "m/_made.tf\n"), &format!("`_made.tf` {ignored}; {advice}")),
-        (("m/.gitignore", "*.gen.tf\n"), &format!("`*.gen.tf` {ignored}; {advice}")),
+        (
+            (".gitignore", "m/_made.tf\n"),
+            &format!("`.gitignore` lists `_made.tf`, {ignored}; {advice}"),
+        ),
+        (
+            ("m/.gitignore", "*.gen.tf\n"),
+            &format!("`.gitignore` lists `*.gen.tf`, {ignored}; {advice}"),
+        ),
         (
             ("m/terragrunt.hcl", GENERATE),
             "`terragrunt.hcl` generates a file whose contents `rf` cannot compute",

@@ -109,7 +109,9 @@ impl<'a> ModuleCheck<'a> {
         }
 
         if module.is_complete {
-            let diagnostic = unknown_symbol::fragment(reference.span);
+            let local = module.find_by_names(SymbolKind::Local, &[reference.symbol.name()]);
+            let diagnostic =
+                unknown_symbol::fragment(reference.span, local.map(|local| &*local.symbol.address));
             self.reporter.report(file, diagnostic);
         }
 

@@ -107,7 +107,9 @@ impl BuiltInChecks<'_> {
             || files.is_ignored_or_excluded(&absolute(&directory, path));
 
         let suggestion = similar_directory(missing_path, &listing);
-        let diagnostic = invalid_source::missing(span, source, suggestion);
+        let help = "correct the path, which is relative to the directory of this file";
+        let diagnostic = invalid_source::missing(span, source, suggestion)
+            .help_if_any((suggestion.is_none() && !may_be_created).then(|| help.to_owned()));
         Some(diagnostic.at_most(Severity::warning_if(may_be_created)))
     }
 

@@ -59,7 +59,9 @@ pub(super) fn instead_of_iterator(
             "add `for_each = …` to the resource, or generate this block with `dynamic` and use its label instead"
         }
         (true, _) => "add `for_each = …` to this block",
-        (false, "index") => "select all instances with `[*]`, or one with `[0]`",
+        (false, "index") => {
+            "move this expression into the block that has `count`, or select instances with `[*]` or `[0]`"
+        }
         (false, _) => "loop over the instances, as in `{ for key, item in … : key => item.id }`",
     };
     Some(help.to_owned())

@@ -16,7 +16,7 @@ pub(crate) struct FunctionSignature {
     pub(super) result: Type,
     /// Name of the rule that checks and evaluates calls.
     pub(super) rule: &'static str,
-    pub(super) min_arguments: usize,
+    pub(crate) min_arguments: usize,
     /// Whether the last parameter can be repeated.
     is_variadic: bool,
     properties: SmallVec<[FunctionProperty; 8]>,

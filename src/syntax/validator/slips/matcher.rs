@@ -102,8 +102,12 @@ impl<'t> SlipMatcher<'t> {
     }
 
     /// Checks whether the lines of a match, up to its end, have a value for a name such as `password`. Without its
-    /// quotes, that value looks like a reference, and would not be redacted.
+    /// quotes, that value looks like a reference, and would not be redacted. A URL with a user may have a password too.
     pub(super) fn reaches_secret(&self, span: Span) -> bool {
+        if self.text[span.range()].split_once("://").is_some_and(|(_, rest)| rest.contains('@')) {
+            return true;
+        }
+
         let line_start = self.text[..span.start as usize].rfind('\n').unwrap_or(0);
         let first = self.tokens.partition_point(|token| (token.span.start as usize) < line_start);
         let end = self.tokens.partition_point(|token| token.span.start < span.end);

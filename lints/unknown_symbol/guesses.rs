@@ -181,5 +181,5 @@ fn innermost_iterator(mut items: Vec<Node<'_>>, span: Span) -> Option<String> {
         }
         items = block.items().iter().collect();
     }
-    iterator
+    iterator.filter(|name| hcl_edit::Ident::try_new(name).is_ok())
 }

@@ -6,7 +6,7 @@
 use super::NAME;
 use super::guesses::UndefinedReference;
 use super::interface::check_interface_name;
-use super::suggestions::{how_to_define, unknown_reference, unknown_with_suggestion};
+use super::suggestions::{how_to_define, review_suggestions, unknown_reference, unknown_with_suggestion};
 use crate::diagnostic::{Diagnostic, Severity};
 use crate::id::{FileId, Id};
 use crate::languages::terraform::model::{
@@ -18,6 +18,8 @@ use crate::suggest::SuggestionBudget;
 use foldhash::HashMap;
 
 pub(super) fn check(context: &ModuleContext<'_>) {
+    context.fix_with(review_suggestions);
+
     let mut budget = SuggestionBudget::default();
     check_undefined_references(context, &mut budget);
     check_scoped_data_sources(context);

@@ -30,13 +30,18 @@ const KEY_PATHS: [&[&str]; 6] = [
 
 const ATTRIBUTE_PATH: &[&str] = &["attribute", "name"];
 
+/// The arguments that copy another table, which supplies its attributes.
+const RESTORE_SOURCES: [&str; 2] = ["restore_source_name", "restore_source_table_arn"];
+
 pub(super) fn check(context: &ModuleContext<'_>) {
     if context.module.may_be_overridden() {
         return;
     }
 
     for table in context.resources("aws_dynamodb_table") {
-        if context.is_disabled(table) {
+        let is_restored =
+            RESTORE_SOURCES.iter().any(|name| context.argument(table, name).is_some());
+        if is_restored || context.is_disabled(table) {
             continue;
         }
 

@@ -10,10 +10,10 @@ use super::NAME;
 use super::guesses::UndefinedReference;
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::full::UnitDiagnostic;
-use crate::languages::terraform::pass::ModuleContext;
-use crate::semantic::types::convert;
 use crate::languages::terraform::grammar::RESERVED_VARIABLE_NAMES;
 use crate::languages::terraform::model::{Module, Reference, Symbol, SymbolKind};
+use crate::languages::terraform::pass::ModuleContext;
+use crate::semantic::types::convert;
 use crate::suggest::{SuggestionBudget, did_you_mean, similar_name};
 
 /// Creates the diagnostic for an undefined reference, without a help.
@@ -77,11 +77,18 @@ fn similar_address(module: &Module, symbol: &Symbol) -> Option<String> {
 
 /// Turns the fix for a misspelled variable into a help if that variable does not fit the argument that it sets. The
 /// fix would only cause another error.
-pub(super) fn review_suggestions(context: &ModuleContext<'_>, diagnostics: &mut [&mut UnitDiagnostic]) {
+pub(super) fn review_suggestions(
+    context: &ModuleContext<'_>,
+    diagnostics: &mut [&mut UnitDiagnostic],
+) {
     for UnitDiagnostic { file, diagnostic } in diagnostics.iter_mut().map(|entry| &mut **entry) {
         let Some(fix) = &diagnostic.fix else { continue };
-        let Some(argument) = context.sources().attribute_at(*file, diagnostic.span) else { continue };
-        if argument.value_span() != diagnostic.span || !argument.text(diagnostic.span).starts_with("var.") {
+        let Some(argument) = context.sources().attribute_at(*file, diagnostic.span) else {
+            continue;
+        };
+        if argument.value_span() != diagnostic.span
+            || !argument.text(diagnostic.span).starts_with("var.")
+        {
             continue;
         }
 
@@ -90,8 +97,12 @@ pub(super) fn review_suggestions(context: &ModuleContext<'_>, diagnostics: &mut 
             let call = context.declaration_at(*file, diagnostic.span)?;
             context.interface().called_interface(call)?.variable_type(&argument.name()).cloned()
         };
-        let in_provider = context.schema_of_argument(argument).map(|member| member.constraint_for(value));
-        if in_provider.or_else(in_child_module).is_some_and(|target| convert(value, &target).is_err()) {
+        let in_provider =
+            context.schema_of_argument(argument).map(|member| member.constraint_for(value));
+        if in_provider
+            .or_else(in_child_module)
+            .is_some_and(|target| convert(value, &target).is_err())
+        {
             diagnostic.text_mut().fix_in_words();
         }
     }

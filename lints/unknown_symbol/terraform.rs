@@ -6,7 +6,9 @@
 use super::NAME;
 use super::guesses::UndefinedReference;
 use super::interface::check_interface_name;
-use super::suggestions::{how_to_define, review_suggestions, unknown_reference, unknown_with_suggestion};
+use super::suggestions::{
+    how_to_define, review_suggestions, unknown_reference, unknown_with_suggestion,
+};
 use crate::diagnostic::{Diagnostic, Severity};
 use crate::id::{FileId, Id};
 use crate::languages::terraform::model::{

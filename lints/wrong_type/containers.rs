@@ -131,8 +131,20 @@ impl ContainerChecker<'_> {
             JsonType::List(_) if self.path.is_empty() && is_string => {
                 self.json.help_for_double_encoding()
             }
+            JsonType::List(_) if value.field("containerDefinitions").is_some() => {
+                "this is a whole task definition; encode only its `containerDefinitions`".to_owned()
+            }
             JsonType::List(_) if self.path.is_empty() => {
                 format!("put the container in a list: write `[{code}]`")
+            }
+            JsonType::List(_) if self.is_in("healthCheck") && is_string => {
+                format!("write `[\"CMD-SHELL\", {code}]`")
+            }
+            JsonType::List(_)
+                if (self.is_in("command") || self.is_in("entryPoint")) && is_string =>
+            {
+                "list the program and each of its arguments, as in `[\"npm\", \"start\"]`"
+                    .to_owned()
             }
             JsonType::Object(_) if self.path.len() == 1 && is_string => {
                 format!("if this string is JSON, write `jsondecode({code})`")
@@ -181,6 +193,12 @@ impl ContainerChecker<'_> {
         } else {
             format!("write `{}`", converted.written())
         }
+    }
+
+    fn is_in(&self, field: &str) -> bool {
+        self.path
+            .iter()
+            .any(|key| matches!(key, PathKey::Name(name) if name.eq_ignore_ascii_case(field)))
     }
 
     fn is_in_list(&self) -> bool {

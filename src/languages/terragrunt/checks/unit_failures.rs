@@ -260,7 +260,9 @@ fn diagnostic_in_unit(
         if let Some(file) = unit.merged.iter().find(|file| file.path == failure.file) {
             include.span = file.include.unwrap_or(include.span);
         }
-        text.add_related(include, "it fails for this unit");
+        let is_input = text.lint == unknown_argument::NAME;
+        let label = if is_input { "this unit ignores it" } else { "it fails for this unit" };
+        text.add_related(include, label);
         relative_path(&files.repository(parent(unit_file)), unit_file).with_slashes()
     };
 

@@ -74,6 +74,12 @@ impl ArgumentType {
             Self::String if name == "content" => {
                 format!("to upload JSON, write `{name} = jsonencode({code})`")
             }
+            Self::String if name == "script" && value.is_sequence() => {
+                "write `scripts` to run several files".to_owned()
+            }
+            Self::String if name == "source" && value.is_sequence() => {
+                "write one provisioner for each file, or upload their directory".to_owned()
+            }
             Self::String if argument.elements().is_some() => {
                 "write one string without brackets".to_owned()
             }
@@ -86,6 +92,9 @@ impl ArgumentType {
             Self::String | Self::Command => "select an attribute that is a string".to_owned(),
             Self::Number => format!("write a number, as in `{name} = 22`"),
             Self::Bool => format!("write `{name} = true` or `{name} = false`"),
+            Self::StringList if name == "interpreter" => {
+                "list the program and each of its arguments, as in `[\"bash\", \"-c\"]`".to_owned()
+            }
             Self::StringList if value.is_primitive() => {
                 format!("put the string in a list: write `{name} = [{code}]`")
             }

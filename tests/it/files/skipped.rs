@@ -587,8 +587,13 @@ fn a_merge_conflict_is_one_error() {
         let found = diagnostics(&TestDir::new(&[(path, &text)]), &[path]);
         assert_eq!(found, [format!("{path} error[syntax-error] unresolved merge conflict")]);
     }
+
+    // In a heredoc, the markers are valid text.
     let text = format!("a = <<EOT\n{}EOT\n", conflict("b", "c"));
-    assert_eq!(diagnostics(&TestDir::new(&[("a.hcl", &text)]), &[]), [""; 0]);
+    assert_eq!(
+        diagnostics(&TestDir::new(&[("a.hcl", &text)]), &[]),
+        ["a.hcl warning[invalid-template] unresolved merge conflict in a heredoc"]
+    );
 }
 
 #[test]

@@ -27,7 +27,7 @@ fn custom_lints_have_a_budget() {
         let config = "custom-lints = [\"a.lint.hcl\"]\n";
         let dir = TestDir::new(&[("rf-lint.toml", config), ("a.lint.hcl", lint), (name, &blocks)]);
         let not_checked = report(&dir)["not_checked"].to_string();
-        assert!(not_checked.contains("too many steps"), "{name}: {not_checked}");
+        assert!(not_checked.contains("too expensive to evaluate"), "{name}: {not_checked}");
     }
 }
 
@@ -67,7 +67,7 @@ fn outputs_of_a_tree_of_calls_have_a_budget() {
         "#};
         dir.write(&format!("l{}/main.tf", below + 1), main);
     }
-    assert!(report(&dir)["not_checked"].to_string().contains("too many steps"));
+    assert!(report(&dir)["not_checked"].to_string().contains("too expensive to evaluate"));
 }
 
 #[test]
@@ -94,7 +94,7 @@ fn decoding_is_paid_for() {
             "},
         ),
     ]);
-    assert!(report(&dir)["not_checked"].to_string().contains("too many steps"));
+    assert!(report(&dir)["not_checked"].to_string().contains("too expensive to evaluate"));
 }
 
 #[cfg(target_os = "linux")]

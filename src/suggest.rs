@@ -55,23 +55,27 @@ pub(crate) fn related_names<'c>(word: &str, candidates: &[&'c str]) -> Vec<&'c s
     const MIN_PREFIX_LENGTH: usize = 3;
     const MAX_RELATED: usize = 3;
 
+    if candidates.len() > MOST {
+        return Vec::new();
+    }
+
     let is_prefix =
         |short: &str, long: &str| short.len() >= MIN_PREFIX_LENGTH && long.starts_with(short);
     let is_part = |short: &str, long: &str| {
         short.split('_').all(|part| long.split('_').any(|other| other == part))
     };
-    let relations: [&dyn Fn(&str, &str) -> bool; 2] = [&is_prefix, &is_part];
+    let select = |holds: fn(&str, &str) -> bool| -> Vec<&'c str> {
+        // `kms_key_id` is more than another word for `id`.
+        let is_related = |name: &&str| {
+            let drops_one_word = word.split('_').count() <= name.split('_').count() + 1;
+            holds(word, name) || (drops_one_word && holds(name, word))
+        };
+        candidates.iter().copied().filter(is_related).collect()
+    };
 
-    let mut related = Vec::new();
-    for holds in relations {
-        if related.is_empty() && candidates.len() <= MOST {
-            // `kms_key_id` is more than another word for `id`.
-            let is_related = |name: &str| {
-                let drops_one_word = word.split('_').count() <= name.split('_').count() + 1;
-                holds(word, name) || (drops_one_word && holds(name, word))
-            };
-            related.extend(candidates.iter().filter(|name| is_related(name)));
-        }
+    let mut related = select(is_prefix);
+    if related.is_empty() {
+        related = select(is_part);
     }
     if related.len() > MAX_RELATED { Vec::new() } else { related }
 }

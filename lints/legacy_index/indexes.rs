@@ -98,7 +98,7 @@ impl LegacyIndexes {
                 };
                 Some(Edit::replace(span_in_file(token.span), replacement))
             });
-            return diagnostic.fix(Fix::safe(title, Vec::from_iter(edits)));
+            return diagnostic.fix(Fix::safe(title, edits.collect::<Vec<_>>()));
         }
 
         // `a .0` becomes `a[0]`, without the space.

@@ -5,7 +5,6 @@ use crate::diagnostic::Diagnostic;
 use crate::span::Span;
 use crate::suggest::did_you_mean;
 use crate::text::listed;
-use crate::version::Version;
 
 /// What the help shows of the values that a schema accepts.
 pub(crate) enum AcceptedValues<'a> {
@@ -16,7 +15,7 @@ pub(crate) enum AcceptedValues<'a> {
     /// Nothing, since there are too many values to list.
     Many,
     /// The address of a provider, and a later version of it that accepts the value.
-    InLaterRelease(&'a str, &'a Version),
+    InLaterRelease(&'a str, String),
 }
 
 /// Reports a value of the attribute `name` that is not in the `enum` list of the schema.

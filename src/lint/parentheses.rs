@@ -87,7 +87,7 @@ fn edited(text: &str, span: Span, edits: &[Edit]) -> Option<String> {
         let Span { start, end } = edit.span;
         Edit::replace(Span { start: start - span.start, end: end - span.start }, &edit.text)
     };
-    apply(&text[span.range()], &Vec::from_iter(edits.iter().map(relative)))
+    apply(&text[span.range()], &edits.iter().map(relative).collect::<Vec<_>>())
 }
 
 /// The punctuation on both sides of an expression, if nothing beyond it can become a part of the expression.

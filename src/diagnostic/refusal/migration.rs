@@ -25,7 +25,7 @@ pub(crate) enum MigrationRefusal {
     #[error(
         "{new_form} needs version {needed} of the provider, but this module may run with {allowed}; require `>= {needed}` first"
     )]
-    ProviderTooOld { new_form: NewForm, needed: Version, allowed: Version },
+    ProviderTooOld { new_form: Box<NewForm>, needed: Version, allowed: Version },
     #[error("this version of the provider has no `{name}`")]
     MissingInProvider { name: String },
 

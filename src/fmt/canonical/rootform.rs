@@ -108,7 +108,7 @@ impl ValuePasses<'_> {
             }
             (Value::OneOrList(element_kind), _) => self.run(value, expr, element_kind, edits),
             (Value::Predicate | Value::Assertion, _) if self.writes_literals => {
-                write_integers(value, expr, edits)
+                write_integers(value, expr, edits);
             }
             _ => {}
         }

@@ -45,7 +45,7 @@ impl OtherPlace {
     }
 
     /// Checks whether a suppression or an entry of the baseline hides any of the diagnostics.
-    fn is_hidden(self, project: &Project) -> bool {
+    fn has_hidden_diagnostic(self, project: &Project) -> bool {
         self.is_suppressed() || project.baselines.has_entry_for(self)
     }
 }
@@ -68,7 +68,7 @@ pub(crate) fn superseded_place(
     };
 
     let (last, others) = locations.split_last()?;
-    let shown = others.iter().find(|location| !place_at(location).is_hidden(project));
+    let shown = others.iter().find(|location| !place_at(location).has_hidden_diagnostic(project));
     Some(place_at(shown.unwrap_or(last)))
 }
 
@@ -101,5 +101,5 @@ fn is_missed_by_run(lint: &str, path: &Path, span: Span, project: &Project) -> b
     }
 
     // A suppression or an entry of the baseline for that file still counts.
-    !place.is_hidden(project)
+    !place.has_hidden_diagnostic(project)
 }

@@ -37,7 +37,7 @@ const NOTE: &str = "note: 2 warnings are likely mistakes; pass `-D mistakes` to 
 /// Runs `rf lint` with `flags`, and returns the level and the lint of each diagnostic.
 fn levels(dir: &TestDir, flags: &str) -> Vec<String> {
     let args = format!("lint --format json -A missing-required-version {flags}");
-    let run = dir.rf(&Vec::from_iter(args.split_whitespace()));
+    let run = dir.rf(&args.split_whitespace().collect::<Vec<_>>());
     let report: Value = serde_json::from_str(&run.out).unwrap_or_else(|_| panic!("{run:?}"));
 
     let mut levels = Vec::new();

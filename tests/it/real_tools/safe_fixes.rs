@@ -33,7 +33,8 @@ fn safe_fixes_and_formatting_keep_results() {
     // Each version pairs its expressions with the indexes of their originals.
     let fixed = fixed(&original);
     let whole_runs = [rewritten(&original, &["fmt"]), rewritten(&fixed, &["fmt"]), fixed];
-    let mut versions = Vec::from(whole_runs.map(|run| Vec::from_iter(run.into_iter().enumerate())));
+    let mut versions =
+        Vec::from(whole_runs.map(|run| run.into_iter().enumerate().collect::<Vec<_>>()));
     versions.push(single_fixes(&original));
 
     for tool in [TERRAFORM, TOFU] {

@@ -277,7 +277,7 @@ impl RuleChecker<'_> {
         let SchemaFit { provider, kind, .. } = self.schema_fit;
         let later_release = |path: &[&str]| provider.later_release_allowing(text, *kind, path);
         if let Some(version) = self.with_member_path(later_release).flatten() {
-            let accepted = AcceptedValues::InLaterRelease(provider.address(), version);
+            let accepted = AcceptedValues::InLaterRelease(provider.address(), version.to_string());
             return value_not_permitted::invalid(Span::default(), name, &shown_text, accepted);
         }
 

@@ -41,7 +41,7 @@ impl MigrationFixer<'_> {
             && oldest < migration.since
         {
             let refusal = MigrationRefusal::ProviderTooOld {
-                new_form: new_form(target, migration),
+                new_form: Box::new(new_form(target, migration)),
                 needed: migration.since.clone(),
                 allowed: oldest,
             };

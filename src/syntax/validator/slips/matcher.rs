@@ -162,16 +162,14 @@ impl<'t> SlipMatcher<'t> {
                 });
             }
             PatternPart::Hole(hole, name) => {
-                match self.holes.iter().find(|filled| filled.name == name) {
-                    Some(earlier) => text.len() - rest.strip_prefix(earlier.source)?.len(),
-                    None => {
-                        let tokens = self.tokens_in(Span::new(offset, text.len()));
-                        return hole.lengths(rest, tokens).into_iter().find_map(|length| {
-                            let filled = FilledHole { hole, name, source: &rest[..length] };
-                            self.match_after(filled, later, offset, place)
-                        });
-                    }
-                }
+                let Some(earlier) = self.holes.iter().find(|filled| filled.name == name) else {
+                    let tokens = self.tokens_in(Span::new(offset, text.len()));
+                    return hole.lengths(rest, tokens).into_iter().find_map(|length| {
+                        let filled = FilledHole { hole, name, source: &rest[..length] };
+                        self.match_after(filled, later, offset, place)
+                    });
+                };
+                text.len() - rest.strip_prefix(earlier.source)?.len()
             }
         };
         self.match_parts(later, end, place)

@@ -5,10 +5,14 @@ use crate::diagnostic::Diagnostic;
 use crate::diagnostic::name_remedies::name_remedy;
 use crate::span::Span;
 
-/// Reports a syntax error at `position` in a template.
-pub(crate) fn syntax(span: Span, position: &str) -> Diagnostic {
-    Diagnostic::new(NAME, span, format!("syntax error in the template at `{position}`"))
-        .help("write `$${` and `%%{` for a literal `${` and `%{`")
+/// Reports a syntax error at `position` in a template. If that line `has_directive`, it is not meant as plain text.
+pub(crate) fn syntax(span: Span, position: &str, has_directive: bool) -> Diagnostic {
+    let help = if has_directive {
+        "write `%{ if … }` with `%{ endif }`, or `%{ for … in … }` with `%{ endfor }`"
+    } else {
+        "write `$${` and `%%{` for a literal `${` and `%{`"
+    };
+    Diagnostic::new(NAME, span, format!("syntax error in the template at `{position}`")).help(help)
 }
 
 /// Reports a variable at `position` in a template that the call does not set.

@@ -87,7 +87,7 @@ impl UndefinedReference<'_, '_> {
 
         // `main.id` and `aws_vpc.id`
         let lacks_name = |other: &Symbol| {
-            other.type_name() == Some(written_type) && COMMON_ATTRIBUTES.contains(&name)
+            other.type_name() == Some(written_type) && self.may_have_attribute(other, name)
         };
         if let Some(block) = only(&|other| other.name() == written_type || lacks_name(other)) {
             return Some(did_you_mean(&format!("{}.{name}", block.address)));
@@ -99,6 +99,12 @@ impl UndefinedReference<'_, '_> {
             other.name() == name && other.type_name().and_then(last_word) == last_word(written_type)
         })?;
         Some(self.unless_new(&did_you_mean(&block.address)))
+    }
+
+    fn may_have_attribute(&self, resource: &Symbol, name: &str) -> bool {
+        let declaration = self.context.module.symbol(&resource.address);
+        let schema = declaration.and_then(|declaration| self.context.schema(declaration));
+        COMMON_ATTRIBUTES.contains(&name) || schema.is_some_and(|schema| schema.get(name).is_some())
     }
 
     /// Returns the help for a resource or an output of a child module.

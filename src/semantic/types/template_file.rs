@@ -146,6 +146,17 @@ impl TemplateFile {
         let column = before.chars().rev().take_while(|c| *c != '\n').count() + 1;
         format!("{line}:{column}")
     }
+
+    /// Checks whether the line of a span in the heredoc has a directive. The `%{http_code}` of curl is none.
+    pub(super) fn has_directive_near(&self, span: Span) -> bool {
+        let before = self.text.get(..self.offset_in_file(span.start)).unwrap_or(&self.text);
+        let line = self.text.lines().nth(before.matches('\n').count()).unwrap_or_default();
+
+        line.split("%{").skip(1).any(|rest| {
+            let code = rest.trim_start_matches(['~', ' ']);
+            ["if ", "for ", "else", "end"].iter().any(|keyword| code.starts_with(keyword))
+        })
+    }
 }
 
 /// A concatenation of parts of a text, whose offsets can be converted back to the whole text.

@@ -17,7 +17,14 @@ impl<E: Events> SyntaxChecker<'_, E> {
         ) {
             let message = format!("unexpected closing {}", self.describe_next_token());
             let diagnostic = error(self.next_span(), message);
-            return Box::new(diagnostic.help("remove it or add the opening bracket"));
+
+            // The checker only notices a `}` that closes a block too early at the last one.
+            let help = if self.peek() == Some(TokenKind::CloseBrace) {
+                "remove it, or the `}` above that closes the block too early"
+            } else {
+                "remove it or add the opening bracket"
+            };
+            return Box::new(diagnostic.help(help));
         }
 
         let diagnostic = self.expected("an attribute or a block");

@@ -64,7 +64,9 @@ impl Inference<'_> {
         let tree = match &template.tree {
             Ok(tree) => tree.as_ref()?,
             Err(error) => {
-                let diagnostic = invalid_template::syntax(spans.path, &call.position(*error));
+                let has_directive = template.has_directive_near(*error);
+                let diagnostic =
+                    invalid_template::syntax(spans.path, &call.position(*error), has_directive);
                 return Some(self.fail(call.certainty, diagnostic));
             }
         };

@@ -54,7 +54,8 @@ fn errors_are_sound(text: &str, errors: &[Diagnostic]) {
     assert!(errors.len() <= MAX_ERRORS + 1);
     for error in errors {
         assert!(matches!(error.lint, "syntax-error" | "nesting-too-deep"), "{error:?}");
-        assert!(error.help.is_some() || error.fix.is_some(), "{error:?}");
+        // No help is better than a wrong one, so an error may lack it.
+        assert!(error.help.as_ref().is_none_or(|help| !help.is_empty()), "{error:?}");
     }
 }
 

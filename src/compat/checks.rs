@@ -8,7 +8,7 @@ use crate::languages::interface::{TypedUnit, UnitFile, UnitPass};
 use crate::languages::rootform::passes::{Context, Source};
 use crate::languages::rootform::root::Root;
 use crate::lint::LintSet;
-use crate::lint::check_parentheses;
+use crate::lint::ParenthesisCheck;
 use crate::lints::empty_collection_comparison;
 use crate::source::file_types::{FileType, Language, Semantics};
 use crate::span::Span;
@@ -75,8 +75,9 @@ pub fn check_document(
         }
     }
 
+    let mut parentheses = ParenthesisCheck::default();
     for mut diagnostic in found.into_iter().map(FullDiagnostic::from) {
-        check_parentheses(&mut diagnostic, document.text(), || Some(document));
+        parentheses.run(&mut diagnostic, document.text(), || Some(document));
         out.push(diagnostic.into_public());
     }
 }

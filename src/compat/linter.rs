@@ -142,8 +142,9 @@ fn lint_parsed_file(
     }
 
     let mut diagnostics = Vec::new();
+    let mut parentheses = lint::ParenthesisCheck::default();
     for mut diagnostic in found {
-        lint::check_parentheses(&mut diagnostic, &file.text, || file.valid_document());
+        parentheses.run(&mut diagnostic, &file.text, || file.valid_document());
         diagnostics.push(diagnostic.into_public());
     }
 

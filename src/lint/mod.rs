@@ -34,7 +34,7 @@ pub use group::Group;
 pub use level::{LevelError, Levels, known_names};
 pub(crate) use mistakes::{MISTAKES, WarningKind, is_likely_mistake};
 pub use options::check_options;
-pub(crate) use parentheses::check_parentheses;
+pub(crate) use parentheses::ParenthesisCheck;
 pub use selection::Selection;
 pub use set::LintSet;
 pub use suppression::{Directives, suppress};

@@ -23,45 +23,59 @@ use crate::syntax::reach::visit_for_template_expr;
 use hcl_edit::expr::Expression;
 use hcl_edit::template::ForTemplateExpr;
 use hcl_edit::visit::{self, Visit};
+use std::iter;
 
-/// Checks the fix of a diagnostic in the file `text`, if its lint rewrites expressions. Adds parentheses where the fix
-/// needs them, and withholds it if they do not help. Most fixes are settled without calling `parse`.
-pub(crate) fn check_parentheses<'t>(
-    diagnostic: &mut FullDiagnostic,
-    text: &str,
-    parse: impl FnOnce() -> Option<Document<'t>>,
-) {
-    let Some(fix) = &diagnostic.fix else { return };
-    let Some(extent) = fix.edits.iter().map(|edit| edit.span).reduce(Span::to) else { return };
-    if !LintDeclaration::named(diagnostic.lint).is_some_and(|lint| lint.rewrites_expressions)
-        || is_plainly_separate(text, extent, &fix.edits)
-    {
-        return;
-    }
+/// The check for the fixes of one file.
+#[derive(Default)]
+pub(crate) struct ParenthesisCheck {
+    /// The value with the previous fix. It can have thousands of fixes, so it is only traversed once.
+    value: ValueOutline,
+}
 
-    // Without a tree, there is nothing to compare with.
-    let Some(document) = parse() else { return };
-    let Some(tree) = document.tree_around(extent) else { return };
-    let enclosing = EnclosingExpressions::find(&tree, extent);
-    let Some(target) = enclosing.last() else { return };
-
-    // In JSON, a string with several parts is a template without quotes of its own.
-    let code = &enclosing[usize::from(tree.has_added_line_break())..];
-
-    // Quotes keep the text of a template apart from other code, but not from other edits of that text.
-    if code.is_empty() || (target.is_template && target.span.start < extent.start) {
-        diagnostic.set_edited_template(target.span);
-        return;
-    }
-
-    match FixContext::around(code, document).separate(&fix.edits, target.span) {
-        Separation::Unneeded => {}
-        Separation::Parenthesized(edits) => {
-            if let Some(fix) = &mut diagnostic.text_mut().fix {
-                fix.edits = edits;
-            }
+impl ParenthesisCheck {
+    /// Checks the fix of a diagnostic in the file `text`, if its lint rewrites expressions. Adds parentheses where the
+    /// fix needs them, and withholds it if they do not help. Most fixes are settled without calling `parse`.
+    pub(crate) fn run<'t>(
+        &mut self,
+        diagnostic: &mut FullDiagnostic,
+        text: &str,
+        parse: impl FnOnce() -> Option<Document<'t>>,
+    ) {
+        let Some(fix) = &diagnostic.fix else { return };
+        let Some(extent) = fix.edits.iter().map(|edit| edit.span).reduce(Span::to) else { return };
+        if !LintDeclaration::named(diagnostic.lint).is_some_and(|lint| lint.rewrites_expressions)
+            || is_plainly_separate(text, extent, &fix.edits)
+        {
+            return;
         }
-        Separation::Impossible => diagnostic.withhold_fix(Refusal::MergesWithSurroundings),
+
+        // Without a tree, there is nothing to compare with.
+        let Some(document) = parse() else { return };
+        if !self.value.covers(extent) {
+            let Some(tree) = document.tree_around(extent) else { return };
+            self.value = ValueOutline::of(&tree);
+        }
+        let enclosing = self.value.enclosing(extent);
+        let Some(target) = enclosing.last() else { return };
+
+        // In JSON, a string with several parts is a template without quotes of its own.
+        let code = &enclosing[usize::from(self.value.is_bare_template)..];
+
+        // Quotes keep the text of a template apart from other code, but not from other edits of that text.
+        if code.is_empty() || (target.is_template && target.span.start < extent.start) {
+            diagnostic.set_edited_template(target.span);
+            return;
+        }
+
+        match FixContext::around(code, document).separate(&fix.edits, target.span) {
+            Separation::Unneeded => {}
+            Separation::Parenthesized(edits) => {
+                if let Some(fix) = &mut diagnostic.text_mut().fix {
+                    fix.edits = edits;
+                }
+            }
+            Separation::Impossible => diagnostic.withhold_fix(Refusal::MergesWithSurroundings),
+        }
     }
 }
 
@@ -127,40 +141,72 @@ impl Delimiters {
     }
 }
 
-/// An expression that contains all edits of a fix.
-struct EnclosingExpression {
+/// The places of all expressions in a value.
+#[derive(Default)]
+struct ValueOutline {
+    /// In the order of the source, so each expression comes before its parts.
+    expressions: Vec<ExpressionPlace>,
+    is_bare_template: bool,
+}
+
+#[derive(Clone, Copy)]
+struct ExpressionPlace {
     /// Its span in the file.
     span: Span,
     is_template: bool,
+    /// The index of the expression around it.
+    parent: Option<usize>,
 }
 
-struct EnclosingExpressions<'a> {
-    tree: &'a ValueTree<'a>,
-    extent: Span,
-    found: Vec<EnclosingExpression>,
-}
+impl ValueOutline {
+    fn of(tree: &ValueTree<'_>) -> Self {
+        let mut builder = OutlineBuilder { tree, expressions: Vec::new(), parent: None };
+        builder.visit_expr(tree.expression());
+        Self { expressions: builder.expressions, is_bare_template: tree.has_added_line_break() }
+    }
 
-impl<'a> EnclosingExpressions<'a> {
-    /// Returns the expressions in `tree` that contain `extent`, starting with the outermost.
-    fn find(tree: &'a ValueTree<'a>, extent: Span) -> Vec<EnclosingExpression> {
-        let mut finder = Self { tree, extent, found: Vec::new() };
-        finder.visit_expr(tree.expression());
-        finder.found
+    fn covers(&self, extent: Span) -> bool {
+        self.expressions.first().is_some_and(|whole| whole.span.covers(extent))
+    }
+
+    /// Returns the expressions that contain `extent`, starting with the outermost.
+    fn enclosing(&self, extent: Span) -> Vec<ExpressionPlace> {
+        let started = self.expressions.partition_point(|place| place.span.start <= extent.start);
+        let ancestors = iter::successors(self.expressions[..started].last(), |place| {
+            Some(&self.expressions[place.parent?])
+        });
+
+        let mut enclosing: Vec<_> =
+            ancestors.filter(|place| place.span.covers(extent)).copied().collect();
+        enclosing.reverse();
+        enclosing
     }
 }
 
-impl Visit for EnclosingExpressions<'_> {
+struct OutlineBuilder<'a> {
+    tree: &'a ValueTree<'a>,
+    expressions: Vec<ExpressionPlace>,
+    parent: Option<usize>,
+}
+
+impl Visit for OutlineBuilder<'_> {
     fn visit_for_template_expr(&mut self, node: &ForTemplateExpr) {
         visit_for_template_expr(self, node);
     }
 
     fn visit_expr(&mut self, node: &Expression) {
         let span = self.tree.span_in_file(exact_span(self.tree, node));
-        if span.covers(self.extent) {
-            let is_template = node.is_string_template() || node.is_heredoc_template();
-            self.found.push(EnclosingExpression { span, is_template });
-            visit::visit_expr(self, node);
+        let is_template = node.is_string_template() || node.is_heredoc_template();
+        let parent = self.parent;
+
+        // A node without a span would disturb the order.
+        if !span.is_empty() {
+            self.parent = Some(self.expressions.len());
+            self.expressions.push(ExpressionPlace { span, is_template, parent });
         }
+
+        visit::visit_expr(self, node);
+        self.parent = parent;
     }
 }
 
@@ -181,8 +227,8 @@ struct FixContext<'t> {
 
 impl<'t> FixContext<'t> {
     /// Returns the innermost of the `enclosing` expressions that has delimiters, or else the whole value.
-    fn around(enclosing: &[EnclosingExpression], document: Document<'t>) -> Self {
-        let delimited = enclosing.iter().rev().find_map(|&EnclosingExpression { span, .. }| {
+    fn around(enclosing: &[ExpressionPlace], document: Document<'t>) -> Self {
+        let delimited = enclosing.iter().rev().find_map(|&ExpressionPlace { span, .. }| {
             Some(Self { document, span, delimiters: Delimiters::around(document.text(), span)? })
         });
 

@@ -17,7 +17,7 @@ use crate::diagnostic::omission::SkipCause;
 use crate::diagnostic::refusal::Refusal;
 use crate::diagnostic::{Assumptions, Diagnostic};
 use crate::lint::{
-    Level, LintDeclaration, ReportFilter, add_from_unit, check_parentheses, is_error,
+    Level, LintDeclaration, ParenthesisCheck, ReportFilter, add_from_unit, is_error,
     is_syntax_error,
 };
 use crate::messages::skipped_file;
@@ -295,8 +295,9 @@ impl ProjectFile {
         let report = &checked.file_check.report;
         let parsed = LazyCell::new(|| ParsedFile::new(Arc::clone(&report.text), report.file_type));
 
+        let mut parentheses = ParenthesisCheck::default();
         for (level, diagnostic) in diagnostics {
-            check_parentheses(diagnostic, &report.text, || parsed.valid_document());
+            parentheses.run(diagnostic, &report.text, || parsed.valid_document());
             if !checked.file_check.settings.allows_fix(diagnostic, *level) {
                 diagnostic.withhold_fix(Refusal::TurnedOff);
             }

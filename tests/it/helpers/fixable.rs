@@ -168,7 +168,9 @@ pub(crate) fn single_fixes(expressions: &[String]) -> Vec<(usize, String)> {
     let mut starts: Vec<usize> = text.match_indices("locals {").map(|(start, _)| start).collect();
     starts.push(text.len());
 
-    let run = dir.rf(&["lint", "-W", "all", "--format", "json", "main.tf"]);
+    // The fix for line endings changes the whole file, and not one expression.
+    let run =
+        dir.rf(&["lint", "-W", "all", "-A", "mixed-line-endings", "--format", "json", "main.tf"]);
     let report: Value = serde_json::from_str(&run.out).unwrap();
     let fixes = report["diagnostics"].as_array().unwrap().iter().map(|found| &found["fix"]);
 

@@ -6,7 +6,6 @@ use crate::diagnostic::{Diagnostic, Location};
 use crate::messages::unknown_attribute::{UnknownItem, UnknownNameHint, help_for_reserved};
 use crate::span::{Name, Span};
 use crate::suggest::did_you_mean;
-use crate::syntax::document::Block;
 use crate::text::{in_body, spelled};
 
 const CODE: &str = "UNKNOWN_BLOCK";
@@ -28,12 +27,12 @@ pub(crate) fn not_an_attribute(name: &Name<'_>) -> Diagnostic {
     Diagnostic::new(NAME, name.span, message).code(CODE).help(format!("write `{} = …`", name.text))
 }
 
-/// Like [`not_an_attribute`]. A block with labels, such as `variable "zone"`, was not meant as an attribute.
-pub(crate) fn block_as_attribute(block: &Block<'_>) -> Diagnostic {
-    let diagnostic = not_an_attribute(&block.block_type);
-    let Some(label) = block.labels.first() else { return diagnostic };
+/// Like [`not_an_attribute`]. A block with `labels`, such as `variable "zone"`, was not meant as an attribute.
+pub(crate) fn block_as_attribute(block_type: &Name<'_>, labels: &[Name<'_>]) -> Diagnostic {
+    let diagnostic = not_an_attribute(block_type);
+    let Some(label) = labels.first() else { return diagnostic };
 
-    let help = name_remedy("labeled-block", &block.block_type.text);
+    let help = name_remedy("labeled-block", &block_type.text);
     diagnostic.help_if_any(help.map(|help| help.replace("<block>", &spelled(&label.text))))
 }
 

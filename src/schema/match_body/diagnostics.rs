@@ -52,7 +52,9 @@ impl Fault<'_, '_> {
             Self::NotAnAttribute(attribute, declared) => {
                 report_block_as_attribute(attribute, declared, context)
             }
-            Self::NotABlock(block, _) => unknown_block::block_as_attribute(block),
+            Self::NotABlock(block, _) => {
+                unknown_block::block_as_attribute(&block.block_type, &block.labels)
+            }
             Self::DuplicateAttribute { first, again } => {
                 duplicate_attribute::duplicate(&again.name.text, *first, again.name.span)
             }

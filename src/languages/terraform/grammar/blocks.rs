@@ -68,7 +68,7 @@ impl<'t> GrammarRules<'_, 't> {
             if let Item::Block(block) = &item
                 && !allowed_types.contains(&&*block.block_type.text)
             {
-                self.report(unknown_block::block_as_attribute(block));
+                self.report(unknown_block::block_as_attribute(&block.block_type, &block.labels));
             }
         }
     }

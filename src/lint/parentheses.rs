@@ -255,6 +255,14 @@ impl<'t> FixContext<'t> {
             return Separation::Unneeded;
         }
 
+        // In `{ a.0 = 1 }`, parentheses would already change the original key, so they are not what was meant.
+        let tree_after = |edits: &[Edit]| fingerprint(&self.valid_code(edits)?);
+        if let Some(original) = tree_after(&[])
+            && tree_after(&parenthesized(&[], target, closing)).is_some_and(|tree| tree != original)
+        {
+            return Separation::Unneeded;
+        }
+
         let edits = parenthesized(edits, target, ")");
         if is_as_intended(&edits) {
             Separation::Parenthesized(edits)

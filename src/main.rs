@@ -10,11 +10,5 @@ use std::process::ExitCode;
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 
 fn main() -> ExitCode {
-    // The shells of Windows leave it to the program to expand `*.tf`.
-    #[cfg(windows)]
-    let arguments = wild::args_os();
-    #[cfg(not(windows))]
-    let arguments = std::env::args_os();
-
-    rf_lint::cli::run(arguments).into()
+    rf_lint::cli::run(std::env::args_os()).into()
 }

@@ -26,7 +26,7 @@ pub(super) struct EnvironmentsArgs {
     affected: bool,
 
     #[command(flatten)]
-    files: FileArgs,
+    pub(super) files: FileArgs,
 }
 
 /// Runs the command.

@@ -41,7 +41,7 @@ pub(super) struct EvalArgs {
 
     /// A Terraform module or a Terragrunt unit
     #[arg(default_value = ".")]
-    directory: PathBuf,
+    pub(super) directory: PathBuf,
 
     /// Only this environment, as `rf environments` lists it, or only the calls from the root module at this path. --var and --var-file add inputs to that environment
     #[arg(long, value_name = "NAME")]

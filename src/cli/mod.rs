@@ -32,6 +32,8 @@ mod summary;
 mod table;
 mod terraform_flags;
 mod upgrade;
+#[cfg(windows)]
+mod wildcards;
 
 pub use status::Status;
 
@@ -88,7 +90,12 @@ fn parse(
     arguments: &[OsString],
 ) -> Result<(Cli, ArgMatches), clap::Error> {
     let matches = program.try_get_matches_from_mut(arguments)?;
-    Ok((Cli::from_arg_matches(&matches)?, matches))
+    #[cfg_attr(not(windows), expect(unused_mut))]
+    let mut cli = Cli::from_arg_matches(&matches)?;
+
+    #[cfg(windows)]
+    wildcards::expand_paths(&mut cli.command);
+    Ok((cli, matches))
 }
 
 /// Prints an error in the arguments, or the help or the version, which clap also returns as errors.

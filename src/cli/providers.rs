@@ -62,7 +62,7 @@ pub(super) struct ProvidersArgs {
     options: ProviderFlags,
 
     #[command(flatten)]
-    files: FileArgs,
+    pub(super) files: FileArgs,
 }
 
 /// Runs the command.

@@ -145,7 +145,7 @@ pub(in crate::cli) struct LintArgs {
     pub(super) affected: bool,
 
     #[command(flatten, next_help_heading = "Files")]
-    pub(super) files: FileArgs,
+    pub(in crate::cli) files: FileArgs,
 }
 
 impl LintArgs {

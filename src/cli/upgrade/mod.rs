@@ -29,7 +29,7 @@ pub(super) struct UpgradeArgs {
     ///
     /// Only these paths are changed. What is left in the modules that they call is reported too.
     #[arg(value_name = "NAME=[OLD..]NEW|PATH", required = true)]
-    arguments: Vec<PathBuf>,
+    pub(super) arguments: Vec<PathBuf>,
 
     /// Change no version constraint; the exit status assumes that you raise them
     #[arg(long)]

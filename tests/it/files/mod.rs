@@ -13,3 +13,4 @@ mod spellings;
 mod types;
 #[cfg(unix)]
 mod units;
+mod wildcards;

@@ -146,7 +146,7 @@ fn the_plain_hook_checks_what_is_staged_and_changes_nothing() {
     let (name, hook) = file_in(HOOKS, ".git/hooks/pre-commit");
 
     for (change, passes) in [
-        // A file is staged in part.
+        // A file is partially staged.
         ("echo 'port=80' > a.hcl && git add a.hcl && echo 'port = 80' > a.hcl", false),
         ("echo 'port = 80' > a.hcl && git add a.hcl && echo 'port=80' > a.hcl", true),
         // A file is removed, in the index or only in the working tree.
@@ -155,6 +155,13 @@ fn the_plain_hook_checks_what_is_staged_and_changes_nothing() {
         ("echo 'port = true ? 80 : 443' > a.hcl && git add a.hcl", false),
         ("echo 'port=80' > 'my agent.hcl' && git add .", false),
         ("echo 'port = 80' > 'my agent.hcl' && git add .", true),
+        // A sparse checkout lacks a module that the commit still contains.
+        ("git sparse-checkout set live && echo 'port = 80' > a.hcl && git add a.hcl", true),
+        // A file that is only intended to be added isn't part of the commit.
+        (
+            "echo '{}' > b.hcl.json && git add -N . && echo 'port = 80' > a.hcl && git add a.hcl",
+            true,
+        ),
     ] {
         let dir = repository_without_commit();
         dir.write(name, format!("#!/bin/sh{hook}"));
@@ -170,4 +177,66 @@ fn the_plain_hook_checks_what_is_staged_and_changes_nothing() {
         assert_eq!(output.status.success(), passes, "{change}: {output:?}");
         assert_eq!(working_tree(), before, "{change}");
     }
+}
+
+/// Creates a repository with the manual's recipe for lefthook.
+fn repository_with_lefthook() -> TestDir {
+    let dir = repository_without_commit();
+    let (name, recipe) = file_in(HOOKS, "lefthook.yml");
+    dir.write(name, recipe);
+    run(&dir, "git add --all && git commit --message start && lefthook install");
+    dir
+}
+
+#[test]
+#[ignore = "needs git and lefthook"]
+fn lefthook_formats_staged_files_and_keeps_unstaged_work() {
+    let dir = repository_with_lefthook();
+    dir.write("-agent.hcl", "port=80\n");
+    run(&dir, "git add --all && git commit --message dash");
+    assert_eq!(try_run(&dir, "git show HEAD:./-agent.hcl").stdout, b"port = 80\n");
+
+    // Formatting the staged line conflicts with the unstaged change to the same line.
+    dir.write("web.hcl", "port=80\n");
+    run(&dir, "git add web.hcl");
+    dir.write("web.hcl", "port=8080\n");
+    dir.write("live/banner.motd", "size: ${size}");
+    try_run(&dir, "git commit --message partial");
+    assert!(dir.read("web.hcl").contains("8080"));
+    assert_eq!(dir.read("live/banner.motd"), "size: ${size}");
+}
+
+#[test]
+#[ignore = "needs git and lefthook 2.1.4"]
+fn lefthook_versions_that_lose_unstaged_work_refuse_the_recipe() {
+    let dir = repository_with_lefthook();
+    dir.write("web.hcl", "port=80\n");
+
+    run(&dir, "lefthook-2.1.4 version && git add --all && ! lefthook-2.1.4 run pre-commit");
+    assert_eq!(dir.read("web.hcl"), "port=80\n");
+}
+
+#[test]
+#[ignore = "needs git"]
+fn the_plain_hook_sees_submodules() {
+    let (name, hook) = file_in(HOOKS, ".git/hooks/pre-commit");
+    let shared = repository_without_commit();
+    shared.write("base.toml", "");
+    run(&shared, "git add . && git commit --message start");
+
+    let dir = repository_without_commit();
+    dir.write(name, format!("#!/bin/sh{hook}"));
+    dir.write("rf-lint.toml", "extend = \"shared code/base.toml\"\n");
+    let add = format!(
+        "git -c protocol.file.allow=always submodule add '{}' 'shared code'",
+        shared.path("").display()
+    );
+    run(&dir, &format!("chmod +x {name} && {add} && git add . && git commit --message start"));
+
+    dir.write("app/main.tf", "module \"disk\" {\n  source = \"../shared code/modules/disk\"\n}\n");
+    let output = try_run(&dir, "git add . && git commit --message call 2>&1");
+    assert!(
+        String::from_utf8_lossy(&output.stdout).contains("error[missing-argument]"),
+        "{output:?}"
+    );
 }

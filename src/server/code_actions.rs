@@ -354,7 +354,7 @@ fn declaration_edit(
     let FileEdits { path, text, edits } = declaration.edits(document);
     let new_text = document.project.with_edits(&path, &text, &edits)?;
 
-    let edits = document.view.positions(&text).edits_to(&new_text);
+    let edits = document.view.positions(&path, &text).edits_to(&new_text);
     let changes = HashMap::from([(document.view.uri(&path)?, edits)]);
     Some(WorkspaceEdit { changes: Some(changes), ..WorkspaceEdit::default() })
 }

@@ -49,9 +49,10 @@ fn definitions_at(
     let context = CursorContext::new(document, syntax, offset);
     let target = iterator_at(&context).or_else(|| context.editor.definition(&context.cursor))?;
     let text = context.cursor.files.text(&target.path)?;
+    let path = document.project.display_path(&target.path);
     Some(vec![Location {
-        uri: document.view.uri(&document.project.display_path(&target.path))?,
-        range: document.view.positions(&text).range(target.span),
+        uri: document.view.uri(&path)?,
+        range: document.view.positions(&path, &text).range(target.span),
     }])
 }
 

@@ -52,7 +52,7 @@ impl SessionView<'_> {
         positions: &PositionIndex<'_>,
     ) -> Option<gen_lsp_types::Diagnostic> {
         let CausedDiagnostic { cause, level, diagnostic, path, text } = caused;
-        let original = self.diagnostic(path, &self.positions(text), *level, diagnostic);
+        let original = self.diagnostic(path, &self.positions(path, text), *level, diagnostic);
 
         let file_name = path.file_name()?.with_slashes();
         let line = original.range.start.line + 1;
@@ -82,7 +82,7 @@ impl SessionView<'_> {
         let location = match &related.file {
             Some(file) => Location {
                 uri: self.uri(&file.path)?,
-                range: self.positions(&file.text).range(related.span),
+                range: self.positions(&file.path, &file.text).range(related.span),
             },
             None => Location { uri: self.uri(path)?, range: positions.range(related.span) },
         };
@@ -96,7 +96,7 @@ impl SessionView<'_> {
         };
 
         gen_lsp_types::Diagnostic {
-            range: self.positions(&error.text).range(error.span.unwrap_or_default()),
+            range: self.positions(&error.path, &error.text).range(error.span.unwrap_or_default()),
             severity: Some(DiagnosticSeverity::Error),
             source: Some("rf".to_owned()),
             message: Message::String(message),

@@ -190,7 +190,7 @@ impl Session {
             file.diagnostics.iter().partition(|(level, _)| *level == Level::Deny);
 
         let view = self.view();
-        let positions = view.positions(file.text);
+        let positions = view.positions(path, file.text);
         errors
             .into_iter()
             .chain(warnings)
@@ -203,7 +203,7 @@ impl Session {
     fn caused_in_closed_files(&self, path: &Path, text: &str) -> Vec<gen_lsp_types::Diagnostic> {
         let Some(index) = self.folder_index(path) else { return Vec::new() };
         let view = self.view();
-        let positions = view.positions(text);
+        let positions = view.positions(path, text);
 
         let caused = self.folders[index].project.diagnostics_caused_by(path);
         caused

@@ -101,7 +101,7 @@ pub(super) fn rename(
         let Some(uri) = document.view.uri(&path) else {
             return Err(RequestError::failed(format!("cannot edit `{}`", path.with_slashes())));
         };
-        let positions = document.view.positions(&text);
+        let positions = document.view.positions(&path, &text);
 
         // A name of another length can break the alignment. If it does not, each edit stays a whole name.
         let formatted = document.project.with_edits(&path, &text, &edits);
@@ -218,7 +218,7 @@ impl<'s> SymbolAtCursor<'s> {
         let mut locations = Vec::new();
         for FileOccurrences { path, text, occurrences } in &self.files {
             let Some(uri) = self.view.uri(path) else { continue };
-            let positions = self.view.positions(text);
+            let positions = self.view.positions(path, text);
 
             for occurrence in occurrences.iter().filter(|occurrence| is_wanted(occurrence.role)) {
                 let range = positions.range(occurrence.name);

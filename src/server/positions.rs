@@ -2,7 +2,7 @@
 
 use super::text_edits::small_edits;
 use crate::diagnostic::edit::{Edit, apply};
-use crate::source::text::floor_char_boundary;
+use crate::source::text::{floor_char_boundary, strip_bom};
 use crate::span::Span;
 use gen_lsp_types::{Position, PositionEncodingKind, Range, TextEdit};
 use std::cell::Cell;
@@ -67,6 +67,7 @@ impl PositionEncoding {
 pub(super) struct PositionIndex<'t> {
     text: &'t str,
     encoding: PositionEncoding,
+    /// The first line starts after a byte-order mark that the client doesn't see.
     line_starts: Vec<usize>,
     /// The result of the last conversion. The next offset is often on the same line, which can be long.
     last_converted: Cell<ConvertedOffset>,
@@ -94,10 +95,16 @@ impl<'t> PositionIndex<'t> {
         Self { text, encoding, line_starts, last_converted: Cell::default() }
     }
 
+    /// Excludes a leading byte-order mark from all positions and edits, because editors strip it when they load a file.
+    pub(super) fn skipping_bom(mut self) -> Self {
+        self.line_starts[0] = self.text.len() - strip_bom(self.text).len();
+        self
+    }
+
     /// Returns the position of the byte at `offset`. An offset inside a character is treated as its
     /// first byte.
     pub(super) fn position(&self, offset: usize) -> Position {
-        let offset = floor_char_boundary(self.text, offset);
+        let offset = floor_char_boundary(self.text, offset).max(self.line_starts[0]);
         let line = self.line_starts.partition_point(|start| *start <= offset) - 1;
         let line_start = self.line_starts[line];
 
@@ -147,9 +154,18 @@ impl<'t> PositionIndex<'t> {
 
     /// Returns small edits that turn the text into `new`.
     pub(super) fn edits_to(&self, new: &str) -> Vec<TextEdit> {
-        let edits = small_edits(self.text, new);
-        assert_eq!(apply(self.text, &edits).as_deref(), Some(new));
-        edits.iter().map(|edit| self.edit(edit)).collect()
+        let start = self.line_starts[0];
+        let old = &self.text[start..];
+        let new = if start > 0 { strip_bom(new) } else { new };
+
+        let edits = small_edits(old, new);
+        assert_eq!(apply(old, &edits).as_deref(), Some(new));
+
+        let convert = |edit: Edit| TextEdit {
+            range: self.range(edit.span.shifted(start as u32)),
+            new_text: edit.text,
+        };
+        edits.into_iter().map(convert).collect()
     }
 }
 

@@ -11,6 +11,7 @@ use super::positions::PositionIndex;
 use crate::config::ConfigChoice;
 use crate::languages::interface::editor::EditorHint;
 use crate::project::{Overrides, Project};
+use crate::source::text::has_bom;
 use gen_lsp_types::{
     MessageType, Notification as _, ShowMessageNotification, ShowMessageParams,
     TextDocumentIdentifier, Uri, WorkspaceFolder,
@@ -143,7 +144,8 @@ impl Session {
 
         let project = &mut self.folders[index].project;
         let view = SessionView { client: &self.client, documents: &self.documents };
-        Some(DocumentContext { path, text, positions: view.positions(text), project, view })
+        let positions = view.positions(&path, text);
+        Some(DocumentContext { path, text, positions, project, view })
     }
 
     /// Like [`Self::document`], but also checks the document if something has changed.
@@ -223,17 +225,25 @@ pub(super) struct SessionView<'s> {
 }
 
 impl SessionView<'_> {
-    pub(super) fn positions<'t>(&self, text: &'t str) -> PositionIndex<'t> {
-        PositionIndex::new(text, self.client.encoding)
+    /// Indexes the `text` of the file at `path` the way the client sees it.
+    pub(super) fn positions<'t>(&self, path: &Path, text: &'t str) -> PositionIndex<'t> {
+        let positions = PositionIndex::new(text, self.client.encoding);
+
+        // A byte-order mark only occupies a column if the client sent it as part of an open document.
+        let is_sent = || self.open_document(path).is_some_and(|document| has_bom(&document.text));
+        if has_bom(text) && !is_sent() { positions.skipping_bom() } else { positions }
     }
 
     /// Returns the URI of the file at `path`, as the client writes it if the file is open.
     pub(super) fn uri(&self, path: &Path) -> Option<Uri> {
-        let path = std::path::absolute(path).ok()?;
-        match self.documents.get(&path) {
+        match self.open_document(path) {
             Some(document) => Some(document.uri.clone()),
-            None => Uri::from_file_path(path).ok(),
+            None => Uri::from_file_path(std::path::absolute(path).ok()?).ok(),
         }
+    }
+
+    fn open_document(&self, path: &Path) -> Option<&OpenDocument> {
+        self.documents.get(&std::path::absolute(path).ok()?)
     }
 }
 

@@ -103,7 +103,7 @@ pub(super) fn workspace_symbols(
         for FileOccurrences { path, text, occurrences } in folder.project.definitions(&params.query)
         {
             let Some(uri) = view.uri(&path) else { continue };
-            let positions = view.positions(&text);
+            let positions = view.positions(&path, &text);
 
             for definition in occurrences {
                 let location =

@@ -1,5 +1,6 @@
 //! Tests of the language server.
 
+mod byte_order_marks;
 mod checked_names;
 pub(crate) mod client;
 mod completion;

@@ -198,7 +198,7 @@ pub(super) fn listed_name(path: &Path) -> Vec<u8> {
 
 /// Checks whether a terminal or a CI service would act on a part of a name.
 fn is_unsafe(name: &str) -> bool {
-    name.contains(char::is_control) || name.contains(logs::INLINE_COMMAND)
+    name.contains(char::is_control) || logs::has_inline_command(name)
 }
 
 /// Returns a name in quotes, with the escapes of Git.
@@ -211,8 +211,7 @@ fn quoted(bytes: &[u8]) -> String {
                 '\n' => name.push_str("\\n"),
                 '\r' => name.push_str("\\r"),
                 '"' | '\\' => name.extend(['\\', character]),
-                // `##[` starts a command in the log of a CI service.
-                '[' if name.ends_with("##") => push_octal(b"[", &mut name),
+                '[' if logs::ends_with_command_prefix(&name) => push_octal(b"[", &mut name),
                 _ if character.is_control() => {
                     push_octal(character.to_string().as_bytes(), &mut name);
                 }

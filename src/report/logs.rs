@@ -1,13 +1,35 @@
 //! Output that is safe in a terminal and in the log of a CI service, whatever files contain.
 //!
-//! GitHub Actions runs `##[COMMAND]` anywhere in a line of output, and `::COMMAND::` at its start.
+//! GitHub Actions runs `##[COMMAND]` anywhere in a line of output, and `::COMMAND::` at its start. Azure Pipelines
+//! runs `##vso[COMMAND]` anywhere in a line.
 
 use super::escape;
 use std::borrow::Cow;
 use std::fmt::Write as _;
 
-/// The start of a command that can stand anywhere in a line.
-pub(crate) const INLINE_COMMAND: &str = "##[";
+/// What precedes the `[` of a command that can appear anywhere in a line.
+const INLINE_PREFIXES: [&str; 2] = ["##", "##vso"];
+
+/// Checks whether a `[` appended to `text` would open a command.
+pub(crate) fn ends_with_command_prefix(text: &str) -> bool {
+    INLINE_PREFIXES.iter().any(|prefix| text.ends_with(prefix))
+}
+
+/// Checks whether `text` contains an inline command.
+pub(crate) fn has_inline_command(text: &str) -> bool {
+    text.contains("##")
+        && text.match_indices('[').any(|(at, _)| ends_with_command_prefix(&text[..at]))
+}
+
+/// Replaces the opening bracket of each inline command with `bracket`.
+pub(super) fn replace_command_brackets(mut text: String, bracket: &str) -> String {
+    if text.contains("##") {
+        for prefix in INLINE_PREFIXES {
+            text = text.replace(&format!("{prefix}["), &format!("{prefix}{bracket}"));
+        }
+    }
+    text
+}
 
 /// Checks whether a line would start a command.
 pub(crate) fn starts_command(line: &str) -> bool {
@@ -16,7 +38,7 @@ pub(crate) fn starts_command(line: &str) -> bool {
 
 /// Replaces the bracket of each inline command with a similar character of the same width.
 pub(super) fn without_inline_commands(text: String) -> String {
-    if text.contains(INLINE_COMMAND) { text.replace(INLINE_COMMAND, "##⟦") } else { text }
+    replace_command_brackets(text, "⟦")
 }
 
 /// Replaces a character of each command in a text for people.
@@ -51,12 +73,13 @@ pub(crate) fn line(text: &str) -> String {
 /// Returns the same JSON with escapes for commands, and for the control characters that JSON allows.
 pub(crate) fn json(text: String) -> String {
     let is_control = |c: char| c >= '\u{7f}' && c.is_control();
-    if !text.contains(INLINE_COMMAND) && !text.contains(is_control) {
+    let text = replace_command_brackets(text, "\\u005b");
+    if !text.contains(is_control) {
         return text;
     }
 
     let mut out = String::with_capacity(text.len());
-    for c in text.replace(INLINE_COMMAND, "##\\u005b").chars() {
+    for c in text.chars() {
         if is_control(c) {
             // Writing to a string cannot fail.
             let _ = write!(out, "\\u{:04x}", c as u32);

@@ -25,7 +25,7 @@ pub(super) fn escaped(text: &str) -> String {
         }
     }
     // These would start commands in the log of a CI service.
-    out.replace(logs::INLINE_COMMAND, "##&#91;").replace("::", ":&#58;")
+    logs::replace_command_brackets(out, "&#91;").replace("::", ":&#58;")
 }
 
 #[cfg(test)]

@@ -27,16 +27,27 @@ pub(super) struct SarifMessage {
 }
 
 impl SarifMessage {
-    /// Creates a message. Its braces are doubled, since `{0}` is a placeholder.
+    /// Creates a message that shows `text` literally.
     pub(super) fn new(text: &str) -> Self {
-        Self { text: text.replace('{', "{{").replace('}', "}}") }
+        // Brackets only form a link in `[text](target)`. Elsewhere, some viewers would show their backslashes.
+        let text = if text.contains("](") { &escape_brackets(text) } else { text };
+        Self { text: escape_braces(text) }
     }
 
     /// Adds a line with a link to the related location `id`. GitHub only shows the locations that have a link.
     pub(super) fn add_link(&mut self, label: &str, id: usize) {
-        let label = label.replace('\\', "\\\\").replace('[', "\\[").replace(']', "\\]");
-        self.text += &Self::new(&format!("\n[{label}]({id})")).text;
+        self.text += &escape_braces(&format!("\n[{}]({id})", escape_brackets(label)));
     }
+}
+
+/// Doubles each brace, because `{0}` is a placeholder (SARIF 2.1.0, section 3.11.5).
+fn escape_braces(text: &str) -> String {
+    text.replace('{', "{{").replace('}', "}}")
+}
+
+/// Escapes the characters that delimit a link (SARIF 2.1.0, section 3.11.6).
+fn escape_brackets(text: &str) -> String {
+    text.replace('\\', "\\\\").replace('[', "\\[").replace(']', "\\]")
 }
 
 #[derive(Serialize)]

@@ -51,12 +51,13 @@ fn names_of_tests_are_unique() {
 #[test]
 #[cfg(unix)]
 fn files_cannot_write_commands_or_escape_sequences() {
-    let text = "locals {\n  a=local.b[\"##[error]\u{1b}[2J\u{9b}\"] # ##[error]\u{1b}[2J\n}\n\
+    let text = "locals {\n  a=local.b[\"##[error]\u{1b}[2J\u{9b}\"] # ##[error]\u{1b}[2J\n  b=local.c[\"##vso[task.complete]\"]\n}\n\
                 resource \"##[error]\\u001b\\n::error::\\u009b\" \"a\" {}\n";
     let names = [
         "::error::a.tf",
         " ::error::b.tf",
         "##[error].tf",
+        "##vso[task.complete].tf",
         "\u{1b}[2J\u{9b}.tf",
         "c\n::error::.tf",
     ];
@@ -84,7 +85,9 @@ fn files_cannot_write_commands_or_escape_sequences() {
                 "{args:?}: {line}"
             );
             assert!(
-                !line.contains("##[") && !line.contains(char::is_control),
+                !line.contains("##[")
+                    && !line.contains("##vso[")
+                    && !line.contains(char::is_control),
                 "{args:?}: {line:?}"
             );
         }

@@ -19,6 +19,22 @@ fn rules_are_described_and_lines_are_hashed() {
 }
 
 #[test]
+fn text_from_a_file_does_not_become_a_link() {
+    for (key, expected) in [
+        ("[rules](https://example.com)", r"`\[rules\](https://example.com)`"),
+        ("[first](1)", r"`\[first\](1)`"),
+        ("zones[0]", "`zones[0]`"),
+    ] {
+        let text = format!("output \"size\" {{\n  value = {{ small = 1 }}[\"{key}\"]\n}}\n");
+        let out = TestDir::new(&[("main.tf", &text)]).rf(&["lint", "--format", "sarif"]).out;
+
+        let report: Value = serde_json::from_str(&out).unwrap();
+        let message = report["runs"][0]["results"][0]["message"]["text"].as_str().unwrap();
+        assert!(message.contains(expected), "{message}");
+    }
+}
+
+#[test]
 #[ignore = "slow: 25,000 diagnostics"]
 fn too_many_results_cause_a_warning() {
     let dir = TestDir::new(&[("a.hcl", &format!("a = [\n{}]\n", "b.0,\n".repeat(25_001)))]);

@@ -4,15 +4,10 @@ use super::ignored::IGNORE_FILES;
 use super::{Derived, Files, Storage};
 use crate::sort;
 use crate::source::absolute;
-use crate::source::file_types::{FileType, may_run_terraform};
+use crate::source::file_types::{FileType, may_lead_to_version_file, may_run_terraform};
 use std::fs;
 use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
-
-/// Checks whether a path may be the file of a version manager, such as `.terraform-version`.
-pub(crate) fn is_version_file(path: &[u8]) -> bool {
-    ["-version", ".tool-versions", "mise.toml"].iter().any(|end| path.ends_with(end.as_bytes()))
-}
 
 /// The contents of a directory.
 #[derive(Default, PartialEq, Eq)]
@@ -31,7 +26,7 @@ pub(crate) struct Listing {
     pub(crate) is_foreign: bool,
     /// Whether it has one of the [`IGNORE_FILES`], which few directories do.
     pub(crate) has_ignore_file: bool,
-    /// Whether it has a file such as `.terraform-version`.
+    /// Whether it may have a file such as `.terraform-version` or `.config/mise.toml`.
     pub(crate) has_version_file: bool,
 }
 
@@ -78,7 +73,7 @@ impl Listing {
 
             self.is_foreign |= matches!(name_bytes, b".git" | b"CACHEDIR.TAG" | b"pyvenv.cfg");
             self.has_ignore_file |= IGNORE_FILES.iter().any(|ignore_file| name == *ignore_file);
-            self.has_version_file |= is_version_file(name_bytes);
+            self.has_version_file |= may_lead_to_version_file(name_bytes);
 
             let entry = ListingEntry::on_disk(absolute(directory, name.as_ref()), disk_type, files);
             if entry.is_script() {
@@ -106,8 +101,9 @@ impl Listing {
     fn apply_overlay(&mut self, directory: &Path, files: Files<'_>) {
         let mut added = Vec::new();
         for (path, kind) in files.overlay_entries(directory) {
-            self.has_ignore_file |= IGNORE_FILES.iter().any(|name| path.ends_with(name));
-            self.has_version_file |= is_version_file(path.as_os_str().as_encoded_bytes());
+            let name = path.file_name().unwrap_or_default();
+            self.has_ignore_file |= IGNORE_FILES.iter().any(|ignore_file| name == *ignore_file);
+            self.has_version_file |= may_lead_to_version_file(name.as_encoded_bytes());
 
             match (self.position(path), *kind) {
                 (Some(position), None) => {

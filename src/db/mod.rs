@@ -33,7 +33,7 @@ pub(crate) use all_entries::AllEntries;
 pub(crate) use cache::{Derived, lock};
 pub(crate) use disk::{FileText, SMALL_FILE};
 pub(crate) use ignored::IGNORE_FILES;
-pub(crate) use listing::{EntryKind, Listing, ListingEntry, is_version_file};
+pub(crate) use listing::{EntryKind, Listing, ListingEntry};
 pub(crate) use parallel::STACK_SIZE;
 pub(crate) use parsed::ParsedFile;
 pub(crate) use requests::RequestedFile;

@@ -7,6 +7,7 @@ use crate::languages::terraform::environments::value_files::is_loaded_automatica
 use crate::languages::terraform::model::{FileDefinitions, Role};
 use crate::languages::terraform::providers::LOCK_FILE;
 use crate::semantic::types::{is_gap, known_parts};
+use crate::source::file_types::is_mise_file;
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -14,16 +15,9 @@ use std::sync::Arc;
 /// Maximum number of names of one changed file. Symlinks can form cycles.
 const MAX_ALIASES: usize = 4096;
 
-/// The files that apply to all roots in and below their directory.
-const SETTINGS: [&str; 7] = [
-    FILE_NAME,
-    ".mise.toml",
-    ".opentofu-version",
-    ".terraform-version",
-    ".terragrunt-version",
-    ".tool-versions",
-    "mise.toml",
-];
+/// The files that apply to all roots in and below their directory, in addition to mise's.
+const SETTINGS: [&str; 5] =
+    [FILE_NAME, ".opentofu-version", ".terraform-version", ".terragrunt-version", ".tool-versions"];
 
 /// The first words in the names of plain texts for people.
 const DOCUMENTS: [&str; 7] =
@@ -37,7 +31,7 @@ pub(super) enum FileCategory {
     Code,
     /// Any other HCL, which includes variable files and the settings of backends.
     Hcl,
-    /// One of the [`SETTINGS`].
+    /// One of the [`SETTINGS`], or a configuration file of mise.
     Settings,
     /// Anything else, such as a template or a script.
     Data,
@@ -46,7 +40,7 @@ pub(super) enum FileCategory {
 impl FileCategory {
     pub(super) fn of(path: &Path) -> Self {
         let name = path.file_name().unwrap_or_default().to_string_lossy().to_lowercase();
-        if SETTINGS.contains(&name.as_str()) {
+        if SETTINGS.contains(&name.as_str()) || is_mise_file(path) {
             return Self::Settings;
         }
 

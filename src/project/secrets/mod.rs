@@ -21,7 +21,7 @@ pub(super) use redactor::Redactor;
 
 use super::file::ProjectFile;
 use super::{Project, analyzers};
-use crate::db::{Derived, Files, ParsedFile, is_version_file, parent};
+use crate::db::{Derived, Files, ParsedFile, parent};
 use crate::diagnostic::redact::hide_related_labels;
 use crate::diagnostic::{Diagnostic, RelatedFile};
 use crate::languages::interface::FileReport;
@@ -29,6 +29,7 @@ use crate::languages::terraform::analyzer::secrets_in_other_file;
 use crate::languages::terraform::purpose::has_variable_file_name;
 use crate::lint::is_syntax_error;
 use crate::source::file_types::FileType;
+use crate::source::file_types::is_version_file;
 use crate::source::is_outside;
 use crate::source::path::in_current_directory;
 use crate::span::{Span, merged};
@@ -140,7 +141,7 @@ fn spans_to_hide(subject: &Path, path: &Path, text: &str, files: Files<'_>) -> V
     }
 
     // Of such a file, a diagnostic only has the line with the version.
-    if is_version_file(path.as_os_str().as_encoded_bytes()) {
+    if is_version_file(path) {
         return Vec::new();
     }
 

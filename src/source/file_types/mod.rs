@@ -13,11 +13,15 @@ mod scripts;
 mod terraform;
 mod terragrunt;
 mod unrelated;
+mod version_files;
 
 pub(crate) use content::{UNNAMED, is_backend_file, is_template, name_of_stdin, needs_content};
 pub(crate) use family::Family;
 pub(crate) use scripts::may_run_terraform;
 pub(crate) use unrelated::{has_hcl_name, has_unrelated_name, is_environment, is_ini, is_script};
+pub(crate) use version_files::{
+    MISE_FILES, is_mise_file, is_version_file, may_lead_to_version_file,
+};
 
 use crate::syntax::json;
 use crate::syntax::validator::Vocabulary;

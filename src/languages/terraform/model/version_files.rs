@@ -8,12 +8,23 @@
 
 use crate::db::{Files, Listing, SMALL_FILE};
 use crate::diagnostic::{Location, RelatedFile};
+use crate::source::file_types::MISE_FILES;
 use crate::source::text::strip_bom;
 use crate::span::Span;
 use crate::version::Version;
 use std::path::Path;
 use std::sync::Arc;
 use toml::de::{DeTable, DeValue};
+
+/// The repositories that publish each tool, as mise's backends name them.
+const REPOSITORIES: [(&str, &str); 3] = [
+    ("opentofu", "opentofu/opentofu"),
+    ("terraform", "hashicorp/terraform"),
+    ("terragrunt", "gruntwork-io/terragrunt"),
+];
+
+/// The backends of mise that install a tool by its plain name. On npm or PyPI, that name belongs to other software.
+const BACKENDS_BY_NAME: [&str; 5] = ["aqua", "asdf", "conda", "http", "vfox"];
 
 /// The version that a file asks for.
 pub(crate) struct VersionRequest {
@@ -37,18 +48,24 @@ impl<'a> VersionFiles<'a> {
 
     /// Reads the file that is only for one `tool`, such as `.terraform-version`.
     pub(crate) fn in_own_file(self, tool: &str) -> Option<VersionRequest> {
-        self.read(&format!(".{tool}-version"), |text| Some(span_in(text, text.trim())))
+        self.read(&format!(".{tool}-version"), tool, |text| Some(span_in(text, text.trim())))
     }
 
     /// Reads the entry for a `tool` in the files of asdf and mise, which are for many tools.
     pub(crate) fn in_shared_file(self, tool: &str) -> Option<VersionRequest> {
-        self.read(".tool-versions", |text| find_in_tool_versions(text, tool))
-            .or_else(|| self.read("mise.toml", |text| find_in_mise(text, tool)))
-            .or_else(|| self.read(".mise.toml", |text| find_in_mise(text, tool)))
+        MISE_FILES
+            .iter()
+            .find_map(|name| self.read(name, tool, |text| find_in_mise(text, tool)))
+            .or_else(|| self.read(".tool-versions", tool, |text| find_in_tool_versions(text, tool)))
     }
 
-    /// Reads the version at the span that `find` returns for the text of the file `name`.
-    fn read(self, name: &str, find: impl Fn(&str) -> Option<Span>) -> Option<VersionRequest> {
+    /// Reads the version of `tool` at the span that `find` returns for the text of the file `name`.
+    fn read(
+        self,
+        name: &str,
+        tool: &str,
+        find: impl Fn(&str) -> Option<Span>,
+    ) -> Option<VersionRequest> {
         let path = self.files.file(self.directory, name)?;
         let content = self.files.text_up_to(&path, SMALL_FILE).unwrap_or_default();
         let text = strip_bom(&content);
@@ -57,9 +74,9 @@ impl<'a> VersionFiles<'a> {
         let written = text[span.range()].trim_matches(['"', '\'']);
         let version = Version::parse(written).filter(|_| written.contains('.'));
 
-        // The file can have secrets, or be a link to any other file. So only a line with a version is quoted.
+        // The file can have secrets, or be a link to any other file. So nothing but a version is quoted.
         let (excerpt, span) = match version {
-            Some(_) => only_line(text, span),
+            Some(_) => only_version(text, span, tool),
             None => (String::new(), Span::default()),
         };
         let file = Arc::new(RelatedFile::new(self.files.shown(&path), excerpt));
@@ -90,9 +107,14 @@ fn find_in_mise(text: &str, tool: &str) -> Option<Span> {
     Some(value.get_ref().get("version").unwrap_or(value).span().into())
 }
 
-/// Checks whether `name` is the `tool`, also after a backend of mise, as in `aqua:hashicorp/terraform`.
+/// Checks whether `name` is the `tool`, including spellings of mise like `ubi:opentofu/opentofu[exe=tofu]`.
 fn is_name_of(tool: &str, name: &str) -> bool {
-    name.rsplit([':', '/']).next() == Some(tool)
+    let name = name.split_once('[').map_or(name, |(name, _options)| name);
+    let Some((backend, package)) = name.split_once(':') else { return name == tool };
+
+    let repository = package.trim_start_matches("github.com/");
+    REPOSITORIES.contains(&(tool, repository))
+        || (package == tool && BACKENDS_BY_NAME.contains(&backend))
 }
 
 /// Returns the span of a `part` of a `text`.
@@ -101,12 +123,22 @@ fn span_in(text: &str, part: &str) -> Span {
     Span::new(start, start + part.len())
 }
 
-/// Returns a `text` up to the end of `span`, in which the earlier lines are empty, and the same span in the result.
-fn only_line(text: &str, span: Span) -> (String, Span) {
-    let start = text[..span.end as usize].rfind('\n').map_or(0, |line_break| line_break + 1);
-    let mut excerpt = "\n".repeat(text[..start].matches('\n').count());
-    excerpt.push_str(&text[start..span.end as usize]);
+/// Returns an excerpt that shows the version at `span` in its original line and column, and the version's new span.
+fn only_version(text: &str, span: Span, tool: &str) -> (String, Span) {
+    let before = &text[..span.start as usize];
+    let line_start = before.rfind('\n').map_or(0, |newline| newline + 1);
+    let mut excerpt = "\n".repeat(before.matches('\n').count());
 
-    let span = Span::new(excerpt.len() - span.len(), excerpt.len());
+    // `terraform = ` is safe to show. Anything more can hold a token, as in `{ install_env = { … }, version = `.
+    let prefix = &before[line_start..];
+    if prefix.trim_matches(|c: char| !c.is_alphanumeric()) == tool {
+        excerpt.push_str(prefix);
+    } else {
+        excerpt.extend(prefix.chars().map(|_| ' '));
+    }
+
+    let start = excerpt.len();
+    excerpt.push_str(&text[span.range()]);
+    let span = Span::new(start, excerpt.len());
     (excerpt, span)
 }

@@ -69,6 +69,8 @@ pub(crate) enum OmissionKind {
     Setting,
     /// A file of Terraform Stacks, of which only the syntax is checked.
     Stack,
+    /// A file with a `job` block that may not be for Nomad.
+    Job,
     /// The format of a file that must not change.
     Format,
     /// The changes of one major version of a provider, for one root module.
@@ -95,6 +97,7 @@ impl OmissionKind {
             Self::CustomLint => "custom-lint",
             Self::Setting => "setting",
             Self::Stack => "stack",
+            Self::Job => "job",
             Self::Format => "format",
             Self::Upgrade => "upgrade",
         }
@@ -121,6 +124,7 @@ impl OmissionKind {
             Self::CustomLint => counted(count, "custom lint"),
             Self::Setting => format!("{} without an effect", counted(count, "setting")),
             Self::Stack => counted(count, "Terraform Stacks file"),
+            Self::Job => counted(count, "possible Nomad job"),
             Self::Upgrade => format!("{} of the upgrade", counted(count, "step")),
             Self::Format => format!("the format of {}", counted(count, "file")),
         }

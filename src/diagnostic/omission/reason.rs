@@ -22,6 +22,10 @@ pub(crate) enum OmissionReason {
     #[error("only the syntax of Terraform Stacks is checked")]
     TerraformStack,
     #[error(
+        "its `job` block has no `group`, `task` or `datacenters`, so only the syntax is checked; if it is a Nomad job, name it `*.nomad.hcl`"
+    )]
+    UncertainJob,
+    #[error(
         "the directory is hidden; to check it, add `include = [\"{pattern}\"]` to `[files]` in `rf-lint.toml`"
     )]
     HiddenDirectory { pattern: String },

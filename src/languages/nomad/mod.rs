@@ -3,7 +3,7 @@
 mod groups;
 
 use crate::db::ParsedFile;
-use crate::diagnostic::omission::{OmissionKind, OmissionReason};
+use crate::diagnostic::omission::{Omission, OmissionKind, OmissionReason};
 use crate::diagnostic::{Diagnostic, Severity};
 use crate::languages::table_checker::{
     AttributeCall, COMMON_FUNCTIONS, DiagnosticFilter, DuplicateScope, LOCAL, TableChecker,
@@ -62,6 +62,20 @@ const JOB_BLOCKS: [&str; 5] = ["job", "group", "task", "variable", "locals"];
 const CHECKED_BY_SERVER: [&str; 3] =
     [value_not_permitted::NAME, out_of_bounds::NAME, duplicate_labels::NAME];
 
+/// Checks whether only a `job` block, and not the file name, suggests Nomad.
+fn is_recognized_by_content(path: &Path, file: &ParsedFile) -> bool {
+    FileType::of(path) != file.file_type
+}
+
+/// Checks whether an item in a `job` block is typical of Nomad.
+fn is_part_of_job(item: Node<'_>) -> bool {
+    // A task with a driver also identifies a job whose `group` is misspelled.
+    let is_task = |inner: Node<'_>| {
+        inner.name() == "task" && inner.items().iter().any(|setting| setting.name() == "driver")
+    };
+    matches!(&*item.name(), "group" | "task" | "datacenters") || item.items().iter().any(is_task)
+}
+
 struct NomadRules;
 
 impl ToolRules for NomadRules {
@@ -71,15 +85,18 @@ impl ToolRules for NomadRules {
         let mut blocks = document.top_level().iter().filter(|item| item.is_block());
 
         // If only the content has suggested Nomad, the file needs an item that is typical of a job.
-        if FileType::of(path) != file.file_type {
-            let is_part_of_job =
-                |item: Node<'_>| matches!(&*item.name(), "group" | "task" | "datacenters");
+        if is_recognized_by_content(path, file) {
             return blocks.any(|block| block.items().iter().any(is_part_of_job));
         }
 
         // In a new file, the user may only have typed the first word.
         let is_new = file.text.trim().chars().all(char::is_alphabetic);
         is_new || blocks.any(|block| similar_name(&block.name(), &JOB_BLOCKS).is_some())
+    }
+
+    fn omission_if_undescribed(&self, path: &Path, file: &ParsedFile) -> Option<Omission> {
+        is_recognized_by_content(path, file)
+            .then(|| Omission::new(OmissionKind::Job, OmissionReason::UncertainJob))
     }
 
     fn resolve<'a>(

@@ -42,6 +42,7 @@ pub(crate) use variables::is_default;
 
 use crate::db::{Files, ParsedFile};
 use crate::diagnostic::Diagnostic;
+use crate::diagnostic::omission::Omission;
 use crate::schema::built_in::BuiltIn;
 use crate::schema::{Body, BodyId};
 use crate::semantic::types::{FunctionTable, ResolvedSymbol, TypeProblem, ValueReference};
@@ -97,6 +98,11 @@ pub(crate) trait ToolRules: Sync {
     /// Checks whether the schema describes a file of the language.
     fn describes(&self, _path: &Path, _file: &ParsedFile) -> bool {
         true
+    }
+
+    /// Returns how to list a file that the schema doesn't [describe](Self::describes), if it might need checking.
+    fn omission_if_undescribed(&self, _path: &Path, _file: &ParsedFile) -> Option<Omission> {
+        None
     }
 
     /// Checks whether a file of the language is never used with the `unit` that it is outside of.

@@ -15,12 +15,15 @@ impl<'a> TableChecker<'a> {
         let unit = self.unit;
 
         for (file, (path, parsed)) in FileId::enumerate(unit.paths.iter().zip(unit.parsed)) {
-            if let Some(document) = parsed.valid_document()
-                && !parsed.text.trim().is_empty()
-                && !self.has_user_schema[file]
-                && self.tool.rules.describes(path, parsed)
-            {
+            let Some(document) = parsed.valid_document() else { continue };
+            if parsed.text.trim().is_empty() || self.has_user_schema[file] {
+                continue;
+            }
+
+            if self.tool.rules.describes(path, parsed) {
                 self.report_in(file, self.tool.schema.check(document, &|_, _| {}));
+            } else if let Some(omission) = self.tool.rules.omission_if_undescribed(path, parsed) {
+                self.omissions.add(omission.kind, omission.reason, None);
             }
         }
 

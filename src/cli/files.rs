@@ -107,7 +107,7 @@ pub(super) fn open(
         status
     })?;
     report_problems(project.problems(), output);
-    warn_of_misnamed_configs(&project, output);
+    warn_of_ineffective_settings(&project, output);
     if meaning == PathMeaning::Requested {
         warn_if_empty(&project, args, output);
     }
@@ -149,7 +149,7 @@ fn open_stdin(
 ) -> Result<CommandInput, Status> {
     match Project::open_stdin_with(args.stdin_filename.as_deref(), options) {
         Ok(Stdin::Project(project)) => {
-            warn_of_misnamed_configs(&project, output);
+            warn_of_ineffective_settings(&project, output);
             Ok(CommandInput::Stdin(project))
         }
         Ok(Stdin::Excluded(bytes)) => Ok(CommandInput::Excluded(bytes)),
@@ -161,12 +161,18 @@ fn open_stdin(
     }
 }
 
-fn warn_of_misnamed_configs(project: &Project, output: &mut CommandOutput) {
+/// Prints warnings that never affect the exit code.
+fn warn_of_ineffective_settings(project: &Project, output: &mut CommandOutput) {
     for path in project.misnamed_configs() {
         let path = path.with_slashes();
         output.warning(&format!(
             "`{path}` has no effect: the configuration must be named `{FILE_NAME}`"
         ));
+    }
+
+    for exclude in project.misleading_excludes() {
+        output.warning(&exclude.message());
+        output.help(&exclude.help());
     }
 }
 

@@ -22,32 +22,32 @@ pub struct Globs {
 impl Globs {
     /// Compiles `patterns`, or returns an error message for each invalid one.
     pub fn new(patterns: Vec<Located<String>>) -> Result<Self, BadGlobs> {
-        Self::compile(patterns, GlobBase::ConfigDirectory, |pattern| vec![pattern])
+        Self::compile(patterns, GlobKind::Files)
     }
 
     /// Like [`Globs::new`], but for patterns that exclude whole directories: `dir`, `dir/` and
     /// `dir/**` all match the directory. Only the last one also matches the files in it, for a
     /// search that starts inside the directory.
     pub fn for_exclusion(patterns: Vec<Located<String>>) -> Result<Self, BadGlobs> {
-        Self::compile(patterns, GlobBase::ConfigDirectory, with_directory)
+        Self::compile(patterns, GlobKind::Exclusion)
     }
 
     /// Like [`Globs::for_exclusion`], for patterns from the command line.
     pub(crate) fn for_exclusion_flag(patterns: Vec<Located<String>>) -> Result<Self, BadGlobs> {
-        Self::compile(patterns, GlobBase::CurrentDirectory, with_directory)
+        Self::compile(patterns, GlobKind::ExclusionFlag)
     }
 
-    /// Compiles the globs that `variants` returns for each of the `patterns`.
-    fn compile(
-        patterns: Vec<Located<String>>,
-        base: GlobBase,
-        variants: fn(&str) -> Vec<&str>,
-    ) -> Result<Self, BadGlobs> {
+    /// Like [`Globs::new`], but a pattern without wildcards also matches the contents of the directory it names.
+    pub(crate) fn for_override(patterns: Vec<Located<String>>) -> Result<Self, BadGlobs> {
+        Self::compile(patterns, GlobKind::Override)
+    }
+
+    fn compile(patterns: Vec<Located<String>>, kind: GlobKind) -> Result<Self, BadGlobs> {
         let mut builder = GlobSetBuilder::new();
         let mut ends_in_wildcard = Vec::new();
         let mut errors = Vec::new();
         for pattern in &patterns {
-            match compile_pattern(&pattern.value, base, variants) {
+            match compile_pattern(&pattern.value, kind) {
                 Ok(globs) => {
                     for glob in globs {
                         ends_in_wildcard.push(glob.glob().trim_end_matches('}').ends_with('*'));
@@ -69,6 +69,8 @@ impl Globs {
         let group = GlobGroup {
             prefix: literal_prefix(&patterns),
             patterns,
+            kind,
+            file: None,
             set,
             ends_in_wildcard,
             relocation: None,
@@ -99,11 +101,11 @@ impl Globs {
             || self.groups.iter().any(|group| group.matches_by_name(path))
     }
 
-    /// Checks whether a glob names the hidden directory at `path`, as `.ci` and `.ci/**/*.tf` do. A wildcard such as
-    /// `**` does not name a hidden directory.
-    pub(crate) fn names_hidden(&self, path: &Path) -> bool {
+    /// Checks whether a glob spells out the name of the directory at `path`, as `.ci` and `.ci/**/*.tf` do for `.ci`.
+    /// A wildcard such as `**` doesn't. Only meant for directories that a search skips: hidden ones and `vendor`.
+    pub(crate) fn names_skipped_directory(&self, path: &Path) -> bool {
         self.groups.iter().any(|group| {
-            let prefixes = group.patterns.iter().flat_map(hidden_prefixes).collect();
+            let prefixes = group.patterns.iter().flat_map(skipped_directory_prefixes).collect();
             let Ok(Self { groups, .. }) = Self::new(prefixes) else { return false };
             groups.into_iter().any(|prefixes| {
                 GlobGroup { relocation: group.relocation.clone(), ..prefixes }.matches(path)
@@ -111,16 +113,44 @@ impl Globs {
         })
     }
 
-    /// Returns the globs of [`Globs::new`] that match none of the relative `paths`, which are sorted by their bytes.
+    /// Returns the patterns that match none of the relative `paths`, which are sorted by their bytes.
     /// The globs of an extended configuration are left out, since they may be for other directories.
     pub(crate) fn unmatched(&self, paths: &[String]) -> Vec<&str> {
         self.groups
             .iter()
             .filter(|group| group.relocation.is_none())
-            .flat_map(|group| &group.patterns)
-            .filter(|pattern| !matches_any_path(pattern, paths))
+            .flat_map(|group| {
+                group
+                    .patterns
+                    .iter()
+                    .filter(|pattern| !matches_any_path(pattern, group.kind, paths))
+            })
             .map(|pattern| pattern.value.as_str())
             .collect()
+    }
+
+    /// Records the configuration `file` that contains the patterns.
+    pub(super) fn written_in(mut self, file: &Path) -> Self {
+        for group in &mut self.groups {
+            group.file = Some(file.to_owned());
+        }
+        self
+    }
+
+    /// Returns each pattern as the user wrote it, for globs that are used in the absolute `directory`.
+    pub(crate) fn as_written<'a>(
+        &'a self,
+        directory: &'a Path,
+    ) -> impl Iterator<Item = WrittenGlob<'a>> {
+        self.groups.iter().flat_map(move |group| {
+            let base = group.relocation.as_ref().map_or(directory, |moved| &moved.written_in);
+            let file = group.file.as_deref();
+            group.patterns.iter().map(move |pattern| WrittenGlob {
+                pattern: &pattern.value,
+                base,
+                file,
+            })
+        })
     }
 
     pub(crate) fn append(&mut self, others: Self) {
@@ -150,10 +180,23 @@ impl PartialEq for Globs {
     }
 }
 
+/// A pattern and where it comes from.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct WrittenGlob<'a> {
+    pub(crate) pattern: &'a str,
+    /// The absolute directory that the pattern is relative to.
+    pub(crate) base: &'a Path,
+    /// The configuration file that contains it, or `None` for the command line.
+    pub(crate) file: Option<&'a Path>,
+}
+
 /// The globs of one list.
 #[derive(Clone, Debug)]
 struct GlobGroup {
     patterns: Vec<Located<String>>,
+    kind: GlobKind,
+    /// The configuration file that contains the list, as it is shown. Only set for `exclude`.
+    file: Option<PathBuf>,
     set: GlobSet,
     /// For each glob in the set, whether it ends in `*`.
     ends_in_wildcard: Vec<bool>,
@@ -232,9 +275,9 @@ impl DirectoryGlobs {
 }
 
 /// Checks whether a single pattern matches one of the relative `paths`, which are sorted by their bytes.
-fn matches_any_path(pattern: &Located<String>, paths: &[String]) -> bool {
+fn matches_any_path(pattern: &Located<String>, kind: GlobKind, paths: &[String]) -> bool {
     // The pattern is compiled again, since the set that contains it would try each of its globs.
-    let glob = Globs::new(vec![pattern.clone()]).unwrap_or_default();
+    let glob = Globs::compile(vec![pattern.clone()], kind).unwrap_or_default();
 
     let prefix = literal_prefix(std::slice::from_ref(pattern));
     let first_candidate = paths.partition_point(|path| *path < prefix);
@@ -269,38 +312,43 @@ fn may_start_with(path: &Path, prefix: &str) -> bool {
     cfg!(windows) || path.as_os_str().as_encoded_bytes().starts_with(prefix.as_bytes())
 }
 
-/// Returns a pattern, and also `dir` for the pattern `dir/**`.
-fn with_directory(pattern: &str) -> Vec<&str> {
-    let mut directory = pattern;
-    while let Some(shorter) = directory.strip_suffix("/**") {
-        directory = shorter;
-    }
-    if directory == pattern { vec![pattern] } else { vec![directory, pattern] }
+/// What a list of patterns is for, which determines how it treats directories.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+enum GlobKind {
+    Files,
+    Override,
+    Exclusion,
+    ExclusionFlag,
 }
 
-/// The directory that globs are relative to.
-#[derive(Clone, Copy)]
-enum GlobBase {
-    ConfigDirectory,
-    CurrentDirectory,
-}
-
-impl GlobBase {
-    /// Returns the description of the directory in a message.
-    const fn description(self) -> &'static str {
+impl GlobKind {
+    /// Describes the directory that the patterns are relative to, for a message.
+    const fn base_description(self) -> &'static str {
         match self {
-            Self::ConfigDirectory => "the directory of this file",
-            Self::CurrentDirectory => "the current directory",
+            Self::Files | Self::Override | Self::Exclusion => "the directory of this file",
+            Self::ExclusionFlag => "the current directory",
+        }
+    }
+
+    /// Returns the glob that `pattern` implies in addition to itself, if any.
+    fn implied_glob(self, pattern: &str) -> Option<String> {
+        match self {
+            Self::Files => None,
+            // `legacy` also matches `legacy/**`.
+            Self::Override if pattern.contains(['*', '?', '[', '{']) => None,
+            Self::Override if pattern == "." => Some("**".to_owned()),
+            Self::Override => Some(format!("{pattern}/**")),
+            // `vendor/**` also matches `vendor`.
+            Self::Exclusion | Self::ExclusionFlag => {
+                let directory = pattern.trim_end_matches("/**");
+                (directory != pattern).then(|| directory.to_owned())
+            }
         }
     }
 }
 
-/// Compiles the variants of a pattern, or returns an error message.
-fn compile_pattern(
-    original: &str,
-    base: GlobBase,
-    variants: fn(&str) -> Vec<&str>,
-) -> Result<Vec<Glob>, String> {
+/// Compiles a pattern and the glob that it implies, or returns an error message.
+fn compile_pattern(original: &str, kind: GlobKind) -> Result<Vec<Glob>, String> {
     let mut pattern = original;
     while let Some(rest) = pattern.strip_prefix("./") {
         pattern = rest;
@@ -310,28 +358,33 @@ fn compile_pattern(
         return Err("the glob must not be empty".to_owned());
     }
     if Path::new(pattern).has_root() {
-        let reason = format!("expected a path relative to {}", base.description());
+        let reason = format!("expected a path relative to {}", kind.base_description());
         return Err(invalid("glob", pattern, &reason));
     }
     if pattern.split('/').any(|part| part == "..") {
-        let reason = format!("expected a path in {}", base.description());
+        let reason = format!("expected a path in {}", kind.base_description());
         return Err(invalid("glob", pattern, &reason));
     }
 
-    variants(pattern.trim_end_matches('/'))
+    let pattern = pattern.trim_end_matches('/');
+    let implied = kind.implied_glob(pattern);
+    implied
+        .as_deref()
         .into_iter()
-        .map(|variant| GlobBuilder::new(variant).literal_separator(true).build())
+        .chain([pattern])
+        .map(|glob| GlobBuilder::new(glob).literal_separator(true).build())
         .collect::<Result<_, _>>()
         .map_err(|error| invalid("glob", original, &error.kind().to_string()))
 }
 
-/// Returns the starts of a pattern that end in a hidden name, such as `ops/.ci` for `ops/.ci/*.tf`.
-fn hidden_prefixes(pattern: &Located<String>) -> Vec<Located<String>> {
+/// Returns the prefixes of a pattern that end in a hidden name or `vendor`, such as `ops/.ci` for `ops/.ci/*.tf`.
+fn skipped_directory_prefixes(pattern: &Located<String>) -> Vec<Located<String>> {
     let parts: Vec<&str> = pattern.value.split('/').collect();
 
     let mut prefixes = Vec::new();
     for (index, part) in parts.iter().enumerate() {
-        if part.starts_with('.') && !matches!(*part, "." | "..") {
+        let is_hidden = part.starts_with('.') && !matches!(*part, "." | "..");
+        if is_hidden || *part == "vendor" {
             prefixes.push(Located { value: parts[..=index].join("/"), ..pattern.clone() });
         }
     }

@@ -24,6 +24,7 @@ pub use globs::{BadGlobs, Globs};
 pub use json_schema::{Leveled, json_schema};
 pub use lints::{LintOption, LintSetting, OptionDefault, OptionEntry, OptionKind, OptionValue};
 
+pub(crate) use globs::WrittenGlob;
 pub(crate) use lints::LintTable;
 pub(crate) use loaded::{LintFile, LoadedConfig};
 pub(crate) use style::{BlankLines, FmtStyle, SortedBlockTypes};

@@ -34,7 +34,7 @@ impl Derived for RepositoryTree {
                 return !is_named_any(directory, &["node_modules"]);
             }
             let config = files.config(directory);
-            config.settings.include.names_hidden(config.for_globs(directory))
+            config.settings.include.names_skipped_directory(config.for_globs(directory))
         };
         let mut directories = files.listings_below(root, &is_searched);
 

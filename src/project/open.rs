@@ -2,6 +2,7 @@
 
 use super::diagnostics::baseline::Baselines;
 use super::discovery::affected::RunChange;
+use super::discovery::go_vendor::is_vendored;
 use super::discovery::{FileList, RunScope, discover, is_unrelated};
 use super::fix::write::WriteGroups;
 use super::threads::Threads;
@@ -158,6 +159,7 @@ impl Project {
 
         finder.excludes(&absolute)
             || discover::belongs_to_tool(finder.relative(&absolute))
+            || is_vendored(&absolute, finder)
             || path.is_some_and(|path| discover::is_skipped(path, &finder.for_file(path)))
     }
 

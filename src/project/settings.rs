@@ -3,6 +3,7 @@
 use super::discovery::discover::{
     self, FileEntry, LeavesOut, SearchBounds, belongs_to_tool, is_skipped,
 };
+use super::discovery::go_vendor::is_vendored;
 use super::discovery::has_other_format;
 use super::file::CheckState;
 use super::{Project, analyzers};
@@ -37,6 +38,8 @@ pub(crate) enum UncheckedReason {
     Excluded,
     #[error("it is in a directory that a tool manages")]
     ManagedByTool,
+    #[error("it is in the `vendor` directory of a Go module; `include` can add that directory")]
+    Vendored,
     #[error("it is hidden, or in a hidden directory")]
     Hidden,
     #[error("it has the name of a template")]
@@ -136,6 +139,8 @@ impl Project {
             UncheckedReason::Excluded
         } else if belongs_to_tool(relative) {
             UncheckedReason::ManagedByTool
+        } else if is_vendored(&absolute, finder) {
+            UncheckedReason::Vendored
         } else if absolute.strip_prefix(&start).is_ok_and(is_hidden) {
             UncheckedReason::Hidden
         } else if is_template(path) {

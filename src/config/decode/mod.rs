@@ -178,7 +178,10 @@ impl ConfigDecoder<'_> {
             let name = key.get_ref().as_ref();
             match name {
                 "include" => settings.include.append(self.globs(name, value, Globs::new)),
-                "exclude" => settings.exclude.append(self.globs(name, value, Globs::for_exclusion)),
+                "exclude" => {
+                    let globs = self.globs(name, value, Globs::for_exclusion);
+                    settings.exclude.append(globs.written_in(self.path));
+                }
                 "languages" => settings.languages = self.languages(value),
                 "markdown" => {
                     settings.include.has_markdown = self.boolean(name, value).unwrap_or_default();
@@ -284,7 +287,7 @@ impl ConfigDecoder<'_> {
         let mut fmt = None;
         for (key, value) in self.table("overrides", table) {
             match key.get_ref().as_ref() {
-                "files" => files = Some(self.globs("files", value, Globs::new)),
+                "files" => files = Some(self.globs("files", value, Globs::for_override)),
                 "lints" => lints = Some(self.lints(value, more)),
                 "fmt" => fmt = Some(self.fmt(value, "in `fmt`")),
                 // In `[fmt]`, the setting would apply to all files.

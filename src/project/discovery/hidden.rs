@@ -65,7 +65,7 @@ pub(super) fn find_skipped_directory(
         let absolute = root.absolute.join(hidden);
         let config = finder.for_directory(parent(&absolute));
         let glob_path = config.for_globs(&absolute);
-        if config.settings.include.names_hidden(glob_path) {
+        if config.settings.include.names_skipped_directory(glob_path) {
             return None;
         }
 

@@ -8,8 +8,10 @@ pub mod discover;
 mod duplicates;
 pub mod error;
 mod file_list;
+pub(super) mod go_vendor;
 pub(crate) mod hidden;
 mod ignore_files;
+mod misleading_excludes;
 pub(super) mod scope;
 mod search;
 mod symlinks;
@@ -45,7 +47,13 @@ impl FileDiscovery<'_> {
 
         let SearchOutcome { discovered, duplicates, hidden } =
             self.scope.discover(&self.scope.paths, self.workspace);
-        let Discovered { files, mut problems, .. } = discovered;
+        let Discovered { mut files, mut problems, .. } = discovered;
+
+        // Opening a file in an editor doesn't override `exclude` the way naming it on the command line does.
+        // `Project::open_file` decides whether to add it.
+        if self.workspace.stamps.is_some() {
+            files.retain(|entry| !entry.named);
+        }
         if self.scope.changed.is_some() {
             problems.retain(|problem| !problem.is_expected_in_change());
         }

@@ -7,6 +7,7 @@ use super::discover::{
 };
 use super::duplicates::{ResolvedFile, deduplicate};
 use super::error::{Problem, ProblemKind};
+use super::go_vendor::is_vendored;
 use super::walk::{FoundFile, OutsideFile, SearchRoot, walk};
 use crate::sort;
 use crate::source::file_types::FileType;
@@ -132,6 +133,7 @@ impl<'a> FileSearch<'a> {
 
         finder.excludes(absolute)
             || belongs_to_tool(finder.relative(absolute))
+            || is_vendored(absolute, finder)
             || (metadata.is_file() && is_skipped(path, &finder.for_file(path)))
     }
 

@@ -6,6 +6,7 @@
 
 use super::discover::{LeavesOut, Options, SearchBounds, selected_type};
 use super::error::{Problem, ProblemKind};
+use super::go_vendor::is_skipped_vendor_directory;
 use super::hidden::{HiddenDirectory, is_cache};
 use super::ignore_files::IgnoreFiles;
 use super::symlinks::{DirectoryLinks, SymlinkedFile};
@@ -209,6 +210,9 @@ impl WalkThread<'_, '_> {
         }
 
         if kind.is_dir() {
+            if uses_exclude && name == "vendor" && self.is_go_vendor(entry.path()) {
+                return WalkState::Skip;
+            }
             if entry.path_is_symlink()
                 && let Err(error) = self.shared.links.add(entry.path())
             {
@@ -224,11 +228,19 @@ impl WalkThread<'_, '_> {
         WalkState::Continue
     }
 
+    fn is_go_vendor(&self, directory: &Path) -> bool {
+        let finder = self.shared.options.finder;
+        is_skipped_vendor_directory(&finder.absolute(directory), finder)
+    }
+
     /// Checks whether a hidden directory is a cache or a symlink, and `include` does not name it.
     fn is_unwanted_cache(&mut self, root: usize, entry: &DirEntry, name: &OsStr) -> bool {
         let directory = self.directory_of(root, entry.path());
-        let is_named =
-            directory.config.settings.include.names_hidden(&directory.glob_path.join(name));
+        let is_named = directory
+            .config
+            .settings
+            .include
+            .names_skipped_directory(&directory.glob_path.join(name));
         !is_named && (entry.path_is_symlink() || is_cache(entry.path(), name))
     }
 

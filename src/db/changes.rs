@@ -78,11 +78,24 @@ impl Workspace {
         }
     }
 
-    /// Lets the disk decide again whether the file at `path` exists.
+    /// Lets the disk decide again whether the file at `path` exists, along with each directory that was only in the
+    /// overlay for its sake.
     fn remove_from_overlay(&mut self, path: &Path) {
-        let Some(entries) = self.overlay.get_mut(parent(path)) else { return };
-        if entries.remove(path).is_some() {
-            self.outdate_entry(path);
+        let mut entry = path;
+
+        while let Some(directory) = entry.parent() {
+            let Some(entries) = self.overlay.get_mut(directory) else { return };
+            if entries.remove(entry).is_none() {
+                return;
+            }
+            let is_still_needed = !entries.is_empty();
+            self.outdate_entry(entry);
+
+            if is_still_needed {
+                return;
+            }
+            self.overlay.remove(directory);
+            entry = directory;
         }
     }
 

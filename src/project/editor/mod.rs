@@ -11,6 +11,7 @@ pub use symbols::FileOccurrences;
 
 use super::diagnostics::FixTexts;
 use super::discovery::discover::FileEntry;
+use super::discovery::go_vendor::is_vendored;
 use super::discovery::has_other_format;
 use super::file::{FileDiagnostics, FilePurpose, FullDiagnostics, ProjectFile, into_public};
 use super::fix::fixer::ProjectFixer;
@@ -36,7 +37,7 @@ use std::path::{Path, PathBuf};
 impl Project {
     /// Checks the file at `path` from now on as if it was requested, even if its name is not that
     /// of an HCL file or if it is ignored. Returns `false` if the configuration excludes it, if it is in
-    /// a downloaded module, or if it is JSON without an extension of HCL.
+    /// a downloaded module or in vendored Go code, or if it is JSON without an extension of HCL.
     pub fn open_file(&mut self, path: &Path) -> bool {
         let path = self.workspace.finder.absolute(path);
 
@@ -44,7 +45,8 @@ impl Project {
         if path.ends_with(FILE_NAME) || is_template(&path) {
             return false;
         }
-        if self.workspace.finder.excludes(&path) || is_downloaded_module(&path) {
+        let finder = &self.workspace.finder;
+        if finder.excludes(&path) || is_downloaded_module(&path) || is_vendored(&path, finder) {
             return false;
         }
 
@@ -58,9 +60,20 @@ impl Project {
             return false;
         }
 
+        // A symlink can lead into a repository below the directory that has its configuration.
+        if self.is_excluded_behind_symlink(&entry.path) {
+            return false;
+        }
+
         self.discovery().add(entry, FilePurpose::Requested);
         self.mark_outdated_files();
         true
+    }
+
+    fn is_excluded_behind_symlink(&self, path: &Path) -> bool {
+        // On Windows, `canonicalize` respells every path, which would load each configuration a second time.
+        path.ancestors().any(Path::is_symlink)
+            && path.canonicalize().is_ok_and(|target| self.workspace.finder.excludes(&target))
     }
 
     /// Checks for a JSON or Markdown file that no language claims, and that the configuration does not include.

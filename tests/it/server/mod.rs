@@ -7,6 +7,7 @@ mod completion;
 mod declarations;
 mod definition;
 mod diagnostics;
+mod file_operations;
 mod fixes;
 mod half_written;
 mod includes;

@@ -27,7 +27,8 @@ pub(super) fn is_always_set(root: &str, steps: &[TraversalStep<'_>]) -> bool {
 
     // Unlike `var` or `local`, the type of a resource contains a `_`, as in `aws_vpc`.
     let is_resource = root == "data" || root.contains('_');
-    let is_identifier = is_resource && IDENTIFIERS.contains(&last_name);
+    let is_identifier =
+        is_resource && IDENTIFIERS.contains(&last_name) && is_own_attribute(root, steps);
     let is_document = root == "data" && DOCUMENT_SOURCES.contains(&first_name);
     if !is_identifier && !is_document {
         return false;
@@ -35,6 +36,14 @@ pub(super) fn is_always_set(root: &str, steps: &[TraversalStep<'_>]) -> bool {
 
     // A splat gives a list, not a string.
     !steps.iter().any(|step| matches!(step.access, StepAccess::Splat | StepAccess::LegacySplat))
+}
+
+/// Checks whether a reference ends in an attribute of the resource itself. A nested `id` or `name` identifies
+/// nothing and can be null, as in `data.terraform_remote_state.base.outputs.id`.
+fn is_own_attribute(root: &str, steps: &[TraversalStep<'_>]) -> bool {
+    let address_length = if root == "data" { 2 } else { 1 };
+    let attributes = steps.iter().filter(|step| matches!(step.access, StepAccess::Attribute(_)));
+    attributes.count() == address_length + 1
 }
 
 /// Returns the text, with gaps, of a reference to an ARN or to one field of an ARN.

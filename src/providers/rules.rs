@@ -30,6 +30,8 @@ pub(crate) struct MemberRules {
     pub(crate) format: Option<StringFormat>,
     /// Whether `""` or 0 is allowed in spite of the other rules.
     pub(crate) allows_empty: bool,
+    /// Keywords that are allowed in spite of the other rules, such as `ROOT` for a lowercase prefix.
+    pub(crate) exceptions: Vec<String>,
 
     /// The number of elements or blocks.
     pub(crate) count: RuleBounds,
@@ -99,6 +101,7 @@ impl MemberRules {
             is_name: self.is_name || other.is_name,
             format: if self.format == other.format { self.format } else { None },
             allows_empty: self.allows_empty || other.allows_empty,
+            exceptions: [&self.exceptions[..], &other.exceptions].concat(),
             count: self.count.union(other.count),
             is_required: self.is_required && other.is_required,
             conflicts: intersection(&self.conflicts, &other.conflicts),

@@ -195,7 +195,9 @@ impl RuleChecker<'_> {
         };
 
         let empty_text = if is_number { "0" } else { "" };
-        if rules.allows_empty && primitive.text == empty_text {
+        let is_exception = (rules.allows_empty && primitive.text == empty_text)
+            || rules.exceptions.iter().any(|exception| primitive.may_be(exception));
+        if is_exception {
             RuleVerdict::Accepted
         } else if !rules.values.is_empty() {
             self.check_allowed_values(&primitive)

@@ -16,6 +16,8 @@ class Argument:
         self.baseline = body.errors({**self.partners, name: None})
         self.is_string = self.member.element == "string"
         self.empty: Value = "" if self.is_string else 0
+        # Every error that a probe has caused so far.
+        self.rejections: set[str] = set()
 
     def all_errors(self, elements: list[Value]) -> list[str]:
         """Returns the errors that setting the argument adds."""
@@ -24,7 +26,9 @@ class Argument:
 
     def errors(self, value: Value) -> list[str]:
         """Returns the errors about a value, without those about combinations."""
-        return [message for message in self.all_errors([value]) if not parse_combination_message(message)]
+        errors = [message for message in self.all_errors([value]) if not parse_combination_message(message)]
+        self.rejections.update(errors)
+        return errors
 
     def accepts(self, value: Value) -> bool:
         return not self.errors(value)

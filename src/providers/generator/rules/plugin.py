@@ -44,6 +44,8 @@ class Provider:
 
     def start(self) -> None:
         environment = {"HOME": self.directory, "TMPDIR": self.directory, "TF_PLUGIN_MAGIC_COOKIE": MAGIC_COOKIE}
+        # Calls come one at a time, and collecting garbage less often saves a fifth of the time.
+        environment |= {"GOMAXPROCS": "1", "GOGC": "800"}
         self.process = subprocess.Popen(
             self.command, env=environment, cwd=self.directory, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL
         )

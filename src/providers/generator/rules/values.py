@@ -6,6 +6,7 @@ from collections.abc import Callable, Sequence
 
 import patterns
 from argument import Argument, Value
+from exceptions import is_within, learn_exceptions
 from formats import EXCEPTIONS, FORMATS, NEAR_MISSES
 from members import PLAIN_NAME
 from names import learn_name
@@ -37,6 +38,8 @@ def learn_values(argument: Argument, dropped: Counter[str]) -> Rules:
         rules |= learn_name(argument, has_length="length" in rules)
     if rejects_empty(rules, argument.empty) and argument.accepts(argument.empty):
         rules["allows_empty"] = True
+    if argument.is_string:
+        rules |= learn_exceptions(argument, rules)
     return rules
 
 
@@ -59,10 +62,6 @@ def rejects_empty(rules: Rules, empty: Value) -> bool:
         or ("pattern" in rules and not patterns.matches(rules["pattern"], ""))
         or any(not is_within(0, *rules[key]) for key in ("length", "range") if key in rules)
     )
-
-
-def is_within(number: float, low: float | None, high: float | None) -> bool:
-    return (low is None or number >= low) and (high is None or number <= high)
 
 
 class Confirmation:

@@ -4,18 +4,18 @@
 
 mod json;
 
-pub(crate) use crate::languages::terraform::evaluation::runs::MAX_RUNS;
+pub(crate) use crate::languages::terraform::evaluation::scenarios::runs::MAX_RUNS;
 pub(crate) use json::results_as_json;
 
 use super::Project;
 use crate::db::Files;
 use crate::diagnostic::Diagnostic;
 use crate::languages::terraform::environments::declared::{DeclaredEnvironment, FlagEnvironment};
-use crate::languages::terraform::evaluation::question::{
+use crate::languages::terraform::evaluation::questions::question::{
     QuestionSubject, RunAnswer, answer_question,
 };
-use crate::languages::terraform::evaluation::request::EvalRequest;
-use crate::languages::terraform::evaluation::runs::ModuleRun;
+use crate::languages::terraform::evaluation::questions::request::EvalRequest;
+use crate::languages::terraform::evaluation::scenarios::runs::ModuleRun;
 use crate::text::PathText;
 use crate::text::quoted;
 use indexmap::IndexSet;

@@ -8,7 +8,7 @@ use super::secret_names::{SecretNames, TargetModule, secret_variables};
 use crate::db::{Derived, Files, ParsedFile, parent};
 use crate::languages::terraform::editor::{nearest_module, owning_module};
 use crate::languages::terraform::environments::declared::{FlagEnvironment, find_file_users};
-use crate::languages::terraform::evaluation::request::EvalRequest;
+use crate::languages::terraform::evaluation::questions::request::EvalRequest;
 use crate::languages::terraform::grammar::is_backend_setting;
 use crate::languages::terraform::model::{FileDefinitions, Module, Role, module_directory};
 use crate::languages::terraform::providers::{

@@ -7,6 +7,19 @@
 //!
 //! [`Typing`]: super::typing::Typing
 //!
+//! # Map
+//!
+//! | Directory | Job |
+//! | --- | --- |
+//! | `scenarios/` | Collects a module's inputs from variable files, callers, and Terragrunt units |
+//! | `planning/` | Evaluates the declarations in one scenario |
+//! | `witnesses/` | Makes up inputs for code that no scenario reaches |
+//! | `results/` | Records the values and reports the mistakes |
+//! | `causes/` | Traces a mistake back to the input that caused it |
+//! | `questions/` | Answers `rf eval` and the editor |
+//! | `terraform_tests/` | Evaluates test runs, mocks, and assertions |
+//! | `custom_lints/` | Runs custom lints on the values |
+//!
 //! # Terms
 //!
 //! `docs/architecture.md` defines scenarios, environments, runs, layers and witnesses.
@@ -17,68 +30,27 @@
 //! - The *focus* is the parts of a declaration that refer to refined declarations. Only these parts are
 //!   evaluated again.
 
-mod answers;
-mod arguments;
-mod assertions;
-mod bodies;
-mod callers;
-mod calls;
 mod causes;
-mod completion;
-mod custom;
-mod custom_decisions;
-mod declaration_values;
-mod declarations;
-mod declared_environments;
-pub(super) mod default_tags;
-mod defaults;
-mod distinct;
-mod explanations;
-mod expression_file;
-mod expression_walk;
-mod first_plan;
-mod focus;
-mod imports;
-mod instances;
-mod known_inputs;
-mod layers;
-mod mocks;
-mod outputs;
-mod places;
-pub(super) mod planner;
-mod purpose;
-pub(crate) mod question;
-mod reporting;
-pub(crate) mod request;
+pub(super) mod custom_lints;
+pub(super) mod planning;
+pub(crate) mod questions;
 mod results;
-mod run_search;
-pub(crate) mod runs;
-pub(super) mod scenario;
-mod scenario_names;
-pub(super) mod sources;
-mod test_runs;
-mod unit_values;
-mod units;
-mod unknown_input;
-mod used_outputs;
-pub(super) mod value_files;
-mod values;
-mod variables;
-mod visit;
+pub(crate) mod scenarios;
+mod terraform_tests;
 mod witnesses;
 
-pub(crate) use answers::{AnswerValues, values_in_scenarios};
-pub(crate) use callers::evaluated_callers;
 pub(crate) use causes::MistakeCause;
-pub(crate) use declaration_values::DeclarationValues;
-pub(crate) use declared_environments::{add_declared_omissions, parse_value};
-pub(crate) use defaults::failures_with_defaults;
-pub(crate) use known_inputs::{KnownInputs, known_inputs};
-pub(crate) use purpose::EvaluationPurpose;
-pub(crate) use results::ScenarioResults;
-pub(crate) use units::copied_variable_files;
-pub(crate) use unknown_input::UnknownInputReason;
-pub(crate) use values::{CauseSearch, ScenarioValues};
+pub(crate) use planning::defaults::failures_with_defaults;
+pub(crate) use planning::purpose::EvaluationPurpose;
+pub(crate) use questions::answers::{AnswerValues, values_in_scenarios};
+pub(crate) use results::declaration_values::DeclarationValues;
+pub(crate) use results::scenario_results::ScenarioResults;
+pub(crate) use results::scenario_values::{CauseSearch, ScenarioValues};
+pub(crate) use scenarios::callers::evaluated_callers;
+pub(crate) use scenarios::declared_environments::{add_declared_omissions, parse_value};
+pub(crate) use scenarios::known_inputs::{KnownInputs, known_inputs};
+pub(crate) use scenarios::terragrunt_units::copied_variable_files;
+pub(crate) use scenarios::unknown_input::UnknownInputReason;
 
 /// Maximum number of scenarios of a module, and of instances of a block, that are evaluated. It bounds their memory;
 /// the budget of steps bounds the time.

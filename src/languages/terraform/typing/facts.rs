@@ -4,7 +4,7 @@ use super::ModuleInterface;
 use crate::db::Files;
 use crate::id::{DeclarationId, FileId};
 use crate::languages::terraform::deployment::overlay::FileOverlay;
-use crate::languages::terraform::evaluation::request::EvalRequest;
+use crate::languages::terraform::evaluation::questions::request::EvalRequest;
 use crate::languages::terraform::model::{
     Declaration, Module, ModuleSources, SymbolKind, ToolFlavor, has_callers,
 };

@@ -12,7 +12,7 @@ use crate::diagnostic::omission::{FileProblem, UncheckedValues};
 use crate::languages::terraform::deployment::overlay::{
     FileOverlay, Replacement, Replacements, may_exist_in_copy,
 };
-use crate::languages::terraform::evaluation::request::EvalRequest;
+use crate::languages::terraform::evaluation::questions::request::EvalRequest;
 use crate::languages::terraform::model::{
     Module, ModuleSources, SymbolKind, callers, reachable_directories,
 };

@@ -1,5 +1,5 @@
 //! Guesses with which `*.tfvars` files a root module is run. It only looks at paths and at the names of
-//! variables; the [values](crate::languages::terraform::evaluation::value_files) are read afterwards.
+//! variables; the [values](crate::languages::terraform::evaluation::scenarios::variable_files) are read afterwards.
 //!
 //! ```text
 //! terraform.tfvars     automatic: Terraform always loads it

@@ -4,7 +4,7 @@ use crate::db::Files;
 use crate::languages::terraform::deployment::orchestrator;
 use crate::languages::terraform::environments::declared::DeclaredEnvironments;
 use crate::languages::terraform::environments::guess::EnvironmentGuess;
-use crate::languages::terraform::evaluation::sources::only_shares_variables;
+use crate::languages::terraform::evaluation::scenarios::sources::only_shares_variables;
 use crate::languages::terraform::model::Module;
 use crate::languages::terraform::providers::LOCK_FILE;
 use crate::languages::terraform::purpose::{is_library, may_be_run_by_unit};

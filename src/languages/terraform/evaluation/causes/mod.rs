@@ -4,7 +4,7 @@ mod entries;
 mod notes;
 mod references;
 
-use super::scenario::Scenario;
+use super::scenarios::scenario::Scenario;
 use crate::db::Files;
 use crate::diagnostic::Related;
 use crate::id::{DeclarationId, FileId};

@@ -15,7 +15,7 @@ use crate::diagnostic::{Location, Related, RelatedFile};
 use crate::id::FileId;
 use crate::languages::interface::WithoutValues;
 use crate::languages::terraform::deployment::overlay::FileOverlay;
-use crate::languages::terraform::evaluation::layers::{InputLayer, ScenarioInput};
+use crate::languages::terraform::evaluation::scenarios::layers::{InputLayer, ScenarioInput};
 use crate::languages::terraform::model::{Declaration, Role, SymbolKind};
 use crate::languages::terraform::typing::inputs::GivenValue;
 use crate::semantic::types::Type;

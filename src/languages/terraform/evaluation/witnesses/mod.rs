@@ -19,10 +19,10 @@ mod optional_inputs;
 mod restrictions;
 mod suspects;
 
-use super::layers::InputLayer;
-use super::planner::Planner;
-use super::scenario::{Scenario, ScenarioOrigin};
-use super::used_outputs::{ResourceParts, needed_declarations};
+use super::planning::planner::Planner;
+use super::planning::used_outputs::{ResourceParts, needed_declarations};
+use super::scenarios::layers::InputLayer;
+use super::scenarios::scenario::{Scenario, ScenarioOrigin};
 use super::{EvaluationPurpose, ScenarioResults};
 use crate::db::Files;
 use crate::diagnostic::omission::{OmissionKind, UncheckedValues};
@@ -39,7 +39,7 @@ use std::rc::Rc;
 
 /// A variable with a value.
 #[derive(PartialEq)]
-pub(super) struct VariableAssignment {
+pub(crate) struct VariableAssignment {
     pub(super) variable: DeclarationId,
     pub(super) value: Type,
 }

@@ -1,0 +1,18 @@
+//! Evaluates a module's declarations in one scenario, as `terraform plan` would. Start at `planner`.
+
+pub(super) mod arguments;
+mod bodies;
+pub(super) mod calls;
+mod computed_attributes;
+mod declarations;
+pub(super) mod defaults;
+pub(super) mod expression_walk;
+pub(super) mod focus;
+mod imports;
+pub(super) mod instances;
+mod outputs;
+pub(crate) mod planner;
+pub(super) mod purpose;
+pub(super) mod used_outputs;
+pub(super) mod variables;
+pub(super) mod visit;

@@ -1,0 +1,8 @@
+//! Computes the values that a user asks for, with `rf eval` or in an editor. Start at `question`.
+
+pub(super) mod answers;
+mod explanations;
+mod expression_file;
+pub(crate) mod question;
+pub(crate) mod request;
+mod terragrunt_unit;

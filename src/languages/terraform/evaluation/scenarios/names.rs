@@ -1,0 +1,89 @@
+//! The names of scenarios and of their files, for messages and baselines.
+
+use super::scenario::Scenario;
+use crate::db::{Files, parent};
+use crate::text::PathText;
+use std::path::Path;
+
+impl Scenario {
+    /// Returns the declared name of its environment, or the path of its variable file or Terragrunt unit. If the
+    /// root module has none of these, a child module uses the directory of the root module.
+    pub(crate) fn environment_name(&self, files: Files<'_>) -> Option<String> {
+        if let Some(declared) = &self.declared_environment {
+            // The command line has no name, but usually a file.
+            if declared.location.is_none()
+                && let Some(path) = declared.sources.iter().rev().find_map(|source| source.path())
+            {
+                return Some(from_repository(path, files).with_slashes());
+            }
+            return Some(declared.name.clone());
+        }
+
+        if let Some(instance) = &self.instance {
+            return Some(instance.name(files));
+        }
+
+        let path = self.environment_path.as_ref().or(self.callers.first())?;
+        let relative_path = from_repository(path, files);
+        if relative_path.as_os_str().is_empty() {
+            return None;
+        }
+        Some(relative_path.with_slashes())
+    }
+
+    /// Returns the name of this run of the root module in `directory`. Baselines store it, so it must not change.
+    pub(super) fn name_in_baseline(&self, directory: &Path, files: Files<'_>) -> String {
+        let root = from_repository(directory, files).with_slashes();
+        let root = if root.is_empty() { ".".to_owned() } else { root };
+
+        // Only an environment in the configuration file has a location.
+        let is_configured =
+            self.declared_environment.as_ref().is_some_and(|declared| declared.location.is_some());
+        match self.environment_name(files) {
+            // Many root modules can have an environment that is called `prod`.
+            Some(name) if is_configured => format!("{root} ({name})"),
+            Some(path) => path,
+            None => root,
+        }
+    }
+
+    /// Returns its variable file, its Terragrunt unit or its instance of a stack, in backticks.
+    pub(crate) fn quoted_environment(&self, files: Files<'_>) -> Option<String> {
+        match &self.instance {
+            Some(instance) => Some(format!("`{}`", instance.name(files))),
+            None => Some(quoted_path(self.environment_path.as_ref()?, files)),
+        }
+    }
+
+    /// Returns the name for messages, such as `module.db` with `prod.tfvars`.
+    pub(crate) fn name(&self, files: Files<'_>) -> String {
+        let environment = match &self.declared_environment {
+            Some(declared) => Some(format!("environment `{}`", declared.name)),
+            None => self.quoted_environment(files),
+        };
+        let last_layer = match self.layers.last() {
+            Some(layer) if !layer.is_inline() => layer,
+            _ => return environment.unwrap_or_else(|| "the defaults".to_owned()),
+        };
+
+        let file = quoted_path(&last_layer.path, files);
+        let Some(call) = &last_layer.call else { return environment.unwrap_or(file) };
+
+        let address = &call.block().symbol.address;
+        match environment {
+            Some(environment) => format!("`{address}` in {file} with {environment}"),
+            None => format!("`{address}` in {file}"),
+        }
+    }
+}
+
+/// Returns a path in backticks, relative to the top of its repository.
+pub(super) fn quoted_path(path: &Path, files: Files<'_>) -> String {
+    format!("`{}`", from_repository(path, files).with_slashes())
+}
+
+/// Returns a path relative to the top of its repository.
+pub(crate) fn from_repository<'p>(path: &'p Path, files: Files<'_>) -> &'p Path {
+    let directory = if files.directory(path, "").is_some() { path } else { parent(path) };
+    path.strip_prefix(files.repository(directory)).unwrap_or(path)
+}

@@ -15,8 +15,9 @@
 use super::evaluation::{MistakeCause, ScenarioResults};
 use super::model::has_callers;
 use super::purpose::is_certain_root;
-use super::typing::context::Occasions;
-use super::typing::{Typing, legacy};
+use super::typing::Typing;
+use super::typing::analysis::context::Occasions;
+use super::typing::analysis::legacy;
 use crate::db::Files;
 use crate::diagnostic::full::{FullDiagnostic, UnitDiagnostic};
 use crate::diagnostic::{Diagnostic, QuotedCode, Related, RelatedFile, Severity};
@@ -39,7 +40,7 @@ pub(crate) const ENOUGH_RELATED: usize = 10;
 pub(crate) struct ValueFinding {
     pub(super) file: FileId,
     pub(super) diagnostic: FullDiagnostic,
-    /// The [keys](super::typing::context::ValueContext::known_keys) of the instance with the mistake.
+    /// The [keys](super::typing::analysis::context::ValueContext::known_keys) of the instance with the mistake.
     pub(super) keys: Vec<Type>,
     /// Whether the value is only a mistake in a root module.
     pub(super) is_only_in_root: bool,

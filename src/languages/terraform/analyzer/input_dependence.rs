@@ -9,7 +9,7 @@ use crate::languages::terraform::model::{
     Declaration, Role, SymbolKind, has_finite_calls, module_directory,
 };
 use crate::languages::terraform::typing::ModuleInterface;
-use crate::languages::terraform::typing::cycles::DependencyEdge;
+use crate::languages::terraform::typing::dependencies::cycles::DependencyEdge;
 use crate::span::{Span, merged};
 use std::path::Path;
 

@@ -6,7 +6,7 @@ use crate::db::{Files, ParsedFile, parent};
 use crate::diagnostic::omission::{OmissionKind, Omissions, UncheckedExample};
 use crate::languages::terraform::purpose::ShownCall;
 use crate::languages::terraform::typing::ModuleInterface;
-use crate::languages::terraform::typing::calls::META_ARGUMENTS;
+use crate::languages::terraform::typing::blocks::calls::META_ARGUMENTS;
 use crate::source::file_types::FileType;
 use crate::span::Span;
 use crate::syntax::document::Node;

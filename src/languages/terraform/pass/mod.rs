@@ -20,7 +20,8 @@ use super::model::{Declaration, Module, ModuleReferences, ModuleSources, SymbolK
 use super::origins::{ValueOrigin, origins};
 use super::policies::ModulePolicies;
 use super::reporter::ModuleReporter;
-use super::typing::{ModuleInterface, Typing, legacy};
+use super::typing::analysis::legacy;
+use super::typing::{ModuleInterface, Typing};
 use crate::db::Files;
 use crate::diagnostic::full::{FullDiagnostic, UnitDiagnostic};
 use crate::diagnostic::omission::Omissions;

@@ -7,63 +7,35 @@
 //!
 //! - A scenario evaluates the module with known inputs, as `terraform plan` does.
 //! - A *question* computes a value that a user asks for, as with `rf eval`.
+//!
+//! # Map
+//!
+//! | Directory | Job |
+//! | --- | --- |
+//! | `analysis/` | Walks the module and builds its [`Typing`] and [`ModuleInterface`] |
+//! | `blocks/` | Checks each kind of block |
+//! | `references/` | Resolves `var.name`, `aws_vpc.main.id`, and other references |
+//! | `inputs/` | Checks a value against the variable that receives it |
+//! | `provider_rules/` | Checks arguments against their provider's schema and rules |
+//! | `file_access/` | Finds the files that functions read |
+//! | `dependencies/` | Orders declarations and finds cycles |
+//! | `secrets/` | Decides which values must be redacted |
 
-mod bare_names;
-pub(super) mod block_references;
-pub(super) mod bodies;
-pub(super) mod body_rules;
-mod built_in_names;
-pub(super) mod calls;
-mod confidential_files;
-pub(super) mod context;
-mod copied_files;
-pub(super) mod custom;
-pub(super) mod cycles;
-mod dependency_queries;
-pub(super) mod directories;
-pub(super) mod evaluator;
-pub(super) mod facts;
-mod fileset;
-mod flags;
-mod functions;
-mod ignored_changes;
-mod inference;
-pub(super) mod input;
+pub(super) mod analysis;
+pub(super) mod blocks;
+pub(super) mod dependencies;
+pub(super) mod file_access;
 pub(crate) mod inputs;
-mod instance_keys;
-mod instance_types;
-mod interface;
-pub(super) mod legacy;
-mod local_order;
-mod loop_helps;
-mod named_attributes;
-mod primitive_rules;
-mod provider_body;
-mod provider_schemas;
-mod query;
-mod read_files;
-mod recorder;
-mod references;
-pub(super) mod remote_state;
-pub(super) mod repetition;
-mod resources;
-mod scope;
+pub(super) mod provider_rules;
+pub(super) mod references;
 pub(super) mod secrets;
-pub(super) mod template_source;
-mod test_files;
-mod unknown_arguments;
-mod validation;
-mod validation_blocks;
-mod value_rules;
-pub(super) mod variables;
-pub(super) mod walk;
 
-pub(crate) use functions::{FUNCTIONS, OLDER_FUNCTIONS};
-pub(super) use inference::infer_for_run;
+pub(crate) use analysis::functions::{FUNCTIONS, OLDER_FUNCTIONS};
+pub(super) use analysis::inference::infer_for_run;
+pub(crate) use analysis::interface::{ModuleInterface, PassedResource};
+pub(crate) use analysis::query::{ModulePosition, type_at_position, type_of_source};
 pub(crate) use inputs::ValueSite;
-pub(crate) use interface::{ModuleInterface, PassedResource};
-pub(crate) use query::{ModulePosition, type_at_position, type_of_source};
-pub(crate) use value_rules::find_broken_rules;
+pub(crate) use provider_rules::value_rules::find_broken_rules;
 
 use super::model::{Declaration, Module, ModuleFile, ModuleSources};
 use super::providers::SchemaBindings;
@@ -78,11 +50,11 @@ use crate::providers::SchemaMember;
 use crate::semantic::types::{Type, TypeTable, infer_constant};
 use crate::span::{Areas, Span};
 use crate::syntax::document::Node;
-use facts::ModuleFacts;
+use analysis::facts::ModuleFacts;
+use analysis::validation::GivenValues;
 use foldhash::{HashMap, HashSet};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
-use validation::GivenValues;
 
 /// The types of a module, and the mistakes in its values.
 pub(crate) struct Typing {
@@ -127,7 +99,7 @@ impl Derived for Typing {
     }
 
     fn derive(directory: &Path, files: Files<'_>) -> Self {
-        inference::infer_module(&files.get(directory), files)
+        analysis::inference::infer_module(&files.get(directory), files)
     }
 }
 
@@ -145,7 +117,7 @@ impl Typing {
         if is_unchanged && !module.uses_source_map {
             files.get(&module.directory)
         } else {
-            Arc::new(inference::infer_module(module, files))
+            Arc::new(analysis::inference::infer_module(module, files))
         }
     }
 

@@ -16,7 +16,7 @@ use crate::languages::terraform::evaluation::scenarios::scenario::Scenario;
 use crate::languages::terraform::evaluation::{EvaluationPurpose, UnknownInputReason};
 use crate::languages::terraform::model::{Module, ModuleSources, SymbolKind};
 use crate::languages::terraform::typing::Typing;
-use crate::languages::terraform::typing::legacy::is_untyped;
+use crate::languages::terraform::typing::analysis::legacy::is_untyped;
 use crate::text::PathText;
 use roots::is_plain_root;
 use serde::{Serialize, Serializer};

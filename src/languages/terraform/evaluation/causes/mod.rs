@@ -9,7 +9,7 @@ use crate::db::Files;
 use crate::diagnostic::Related;
 use crate::id::{DeclarationId, FileId};
 use crate::languages::terraform::model::{Declaration, ModuleSources, SymbolKind};
-use crate::languages::terraform::typing::cycles::DeclarationGraph;
+use crate::languages::terraform::typing::dependencies::cycles::DeclarationGraph;
 use crate::semantic::types::{StepBudget, Type};
 use crate::sort;
 use crate::span::Span;

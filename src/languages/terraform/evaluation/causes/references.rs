@@ -15,7 +15,7 @@
 use super::CauseFinder;
 use crate::id::{DeclarationId, FileId};
 use crate::languages::terraform::model::{Declaration, SymbolKind};
-use crate::languages::terraform::typing::cycles::DependencyEdge;
+use crate::languages::terraform::typing::dependencies::cycles::DependencyEdge;
 use crate::span::Span;
 use crate::syntax::document::Node;
 use indexmap::IndexSet;

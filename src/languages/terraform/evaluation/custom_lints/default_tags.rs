@@ -17,7 +17,7 @@ use crate::languages::terraform::model::{
     Declaration, Module, ModuleSources, PassedProviders, callers, has_callers, has_finite_calls,
 };
 use crate::languages::terraform::typing::Typing;
-use crate::languages::terraform::typing::evaluator::{BlockEvaluator, item_named};
+use crate::languages::terraform::typing::analysis::evaluator::{BlockEvaluator, item_named};
 use crate::semantic::types::Type;
 use crate::syntax::document::Node;
 use std::collections::BTreeMap;

@@ -3,12 +3,12 @@
 use super::instances::element_objects;
 use crate::diagnostic::omission::UncheckedValues;
 use crate::languages::terraform::evaluation::MAX_EVALUATIONS;
-use crate::languages::terraform::typing::bodies::check_argument_or_enter;
-use crate::languages::terraform::typing::context::BlockIterator;
-use crate::languages::terraform::typing::evaluator::BlockEvaluator;
-use crate::languages::terraform::typing::remote_state::check_remote_state;
-use crate::languages::terraform::typing::repetition::check_collection;
-use crate::languages::terraform::typing::template_source::check_template_source;
+use crate::languages::terraform::typing::analysis::context::BlockIterator;
+use crate::languages::terraform::typing::analysis::evaluator::BlockEvaluator;
+use crate::languages::terraform::typing::blocks::bodies::check_argument_or_enter;
+use crate::languages::terraform::typing::blocks::remote_state::check_remote_state;
+use crate::languages::terraform::typing::blocks::repetition::check_collection;
+use crate::languages::terraform::typing::blocks::template_source::check_template_source;
 use crate::messages::failed_validation;
 use crate::semantic::types::{Certainty, Type, infer_constant};
 use crate::syntax::document::{DynamicNode, Node};

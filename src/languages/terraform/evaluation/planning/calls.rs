@@ -20,8 +20,8 @@ use crate::languages::terraform::evaluation::scenarios::scenario::{Scenario, Uns
 use crate::languages::terraform::evaluation::{EvaluationPurpose, MAX_EVALUATIONS};
 use crate::languages::terraform::guards::GuardContext;
 use crate::languages::terraform::model::Declaration;
-use crate::languages::terraform::typing::calls::check_arguments;
-use crate::languages::terraform::typing::directories::value_for_callee;
+use crate::languages::terraform::typing::blocks::calls::check_arguments;
+use crate::languages::terraform::typing::file_access::directories::value_for_callee;
 use crate::languages::terraform::typing::inputs::GivenValue;
 use crate::semantic::types::{Marks, Type, TypeShape};
 use crate::syntax::document::Node;

@@ -24,9 +24,9 @@ use crate::languages::terraform::evaluation::results::declaration_values::Instan
 use crate::languages::terraform::evaluation::scenarios::scenario::Scenario;
 use crate::languages::terraform::evaluation::{EvaluationPurpose, MAX_EVALUATIONS};
 use crate::languages::terraform::model::{Declaration, SymbolKind};
-use crate::languages::terraform::typing::bodies::{OutputValue, infer_output_value};
-use crate::languages::terraform::typing::body_rules::check_body_rules;
-use crate::languages::terraform::typing::evaluator::BlockEvaluator;
+use crate::languages::terraform::typing::analysis::evaluator::BlockEvaluator;
+use crate::languages::terraform::typing::blocks::bodies::{OutputValue, infer_output_value};
+use crate::languages::terraform::typing::provider_rules::body_rules::check_body_rules;
 use crate::semantic::types::{Marks, Type, Witness};
 use crate::syntax::document::Node;
 

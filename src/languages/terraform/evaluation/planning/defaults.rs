@@ -10,7 +10,7 @@ use crate::languages::terraform::evaluation::scenarios::scenario::{Scenario, Uns
 use crate::languages::terraform::evaluation::scenarios::variable_files::ValueReader;
 use crate::languages::terraform::evaluation::{EvaluationPurpose, ScenarioResults};
 use crate::languages::terraform::model::ModuleSources;
-use crate::languages::terraform::typing::cycles::DependencyEdge;
+use crate::languages::terraform::typing::dependencies::cycles::DependencyEdge;
 use crate::languages::terraform::typing::{ModuleInterface, Typing};
 
 /// Returns the failures of a plan in which each variable has its default, unless a file such as

@@ -1,8 +1,8 @@
 //! The walk over an expression that is evaluated after a plan, such as the question of a user or an assertion.
 
 use crate::id::FileId;
-use crate::languages::terraform::typing::context::Occasions;
-use crate::languages::terraform::typing::walk::{ModuleWalk, WalkEvent};
+use crate::languages::terraform::typing::analysis::context::Occasions;
+use crate::languages::terraform::typing::analysis::walk::{ModuleWalk, WalkEvent};
 use crate::messages::{deprecated_attribute, deprecated_block};
 use crate::semantic::types::{Certainty, Type, TypeProblem};
 use crate::span::Span;

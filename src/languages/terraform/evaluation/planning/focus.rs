@@ -10,8 +10,8 @@
 use crate::id::{DeclarationId, FileId};
 use crate::languages::terraform::evaluation::results::declaration_values::ObservedValues;
 use crate::languages::terraform::evaluation::scenarios::scenario::Scenario;
-use crate::languages::terraform::typing::context::{Occasions, ValueContext};
-use crate::languages::terraform::typing::walk::{ModuleWalk, WalkEvent};
+use crate::languages::terraform::typing::analysis::context::{Occasions, ValueContext};
+use crate::languages::terraform::typing::analysis::walk::{ModuleWalk, WalkEvent};
 use crate::semantic::types::{Certainty, Marks, Type, TypeProblem};
 use crate::span::Span;
 use crate::syntax::document::Node;

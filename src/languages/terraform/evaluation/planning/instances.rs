@@ -2,9 +2,9 @@
 
 use crate::languages::terraform::evaluation::MAX_EVALUATIONS;
 use crate::languages::terraform::model::Repetition;
-use crate::languages::terraform::typing::context::ValueContext;
-use crate::languages::terraform::typing::evaluator::{BlockEvaluator, item_named};
-use crate::languages::terraform::typing::repetition::{check_count, check_for_each};
+use crate::languages::terraform::typing::analysis::context::ValueContext;
+use crate::languages::terraform::typing::analysis::evaluator::{BlockEvaluator, item_named};
+use crate::languages::terraform::typing::blocks::repetition::{check_count, check_for_each};
 use crate::semantic::types::{CollectionKind, Marks, ObjectField, Type, convert};
 use crate::syntax::document::Node;
 use std::iter::repeat;

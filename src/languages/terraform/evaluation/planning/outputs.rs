@@ -23,8 +23,10 @@ use crate::languages::terraform::deployment::overlay::FileOverlay;
 use crate::languages::terraform::evaluation::EvaluationPurpose;
 use crate::languages::terraform::evaluation::scenarios::scenario::Scenario;
 use crate::languages::terraform::model::{Declaration, ModuleSources, SymbolKind};
-use crate::languages::terraform::typing::block_references::{call_instance, unknown_instances};
-use crate::languages::terraform::typing::directories::value_for_caller;
+use crate::languages::terraform::typing::file_access::directories::value_for_caller;
+use crate::languages::terraform::typing::references::block_references::{
+    call_instance, unknown_instances,
+};
 use crate::languages::terraform::typing::{ModuleInterface, Typing};
 use crate::semantic::types::{Marks, ObjectField, Type};
 use std::collections::BTreeSet;

@@ -5,7 +5,7 @@ use crate::languages::interface::cycles::{TopologicalOrder, dependencies_first};
 use crate::languages::terraform::evaluation::EvaluationPurpose;
 use crate::languages::terraform::model::SymbolKind;
 use crate::languages::terraform::typing::ModuleInterface;
-use crate::languages::terraform::typing::cycles::DependencyEdge;
+use crate::languages::terraform::typing::dependencies::cycles::DependencyEdge;
 use foldhash::HashMap;
 use std::collections::BTreeSet;
 

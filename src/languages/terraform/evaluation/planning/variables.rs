@@ -19,9 +19,9 @@ use crate::languages::terraform::purpose::is_placeholder;
 use crate::languages::terraform::reporter::ValueFinding;
 use crate::languages::terraform::scripts::RepositoryScripts;
 use crate::languages::terraform::typing::ModuleInterface;
-use crate::languages::terraform::typing::input::VariableInput;
+use crate::languages::terraform::typing::blocks::variables::DefaultValue;
 use crate::languages::terraform::typing::inputs::GivenValue;
-use crate::languages::terraform::typing::variables::DefaultValue;
+use crate::languages::terraform::typing::inputs::requirements::VariableInput;
 use crate::semantic::types::{Marks, Type};
 
 /// The value of a variable in a scenario.

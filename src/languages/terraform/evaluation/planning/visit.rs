@@ -5,8 +5,8 @@ use crate::diagnostic::run_names::RunNames;
 use crate::languages::terraform::evaluation::results::declaration_values::ObservedValues;
 use crate::languages::terraform::evaluation::scenarios::scenario::Scenario;
 use crate::languages::terraform::model::Declaration;
-use crate::languages::terraform::typing::context::ValueContext;
-use crate::languages::terraform::typing::evaluator::EvaluationReport;
+use crate::languages::terraform::typing::analysis::context::ValueContext;
+use crate::languages::terraform::typing::analysis::evaluator::EvaluationReport;
 use std::cell::OnceCell;
 
 /// The evaluation of one declaration in one scenario.

@@ -19,7 +19,7 @@ use crate::languages::terraform::evaluation::scenarios::scenario::{Scenario, Uns
 use crate::languages::terraform::evaluation::{EvaluationPurpose, UnknownInputReason};
 use crate::languages::terraform::model::{Declaration, ModuleSources};
 use crate::languages::terraform::typing::Typing;
-use crate::languages::terraform::typing::facts::ModuleFacts;
+use crate::languages::terraform::typing::analysis::facts::ModuleFacts;
 use crate::semantic::types::{CauseTable, Type, UnknownCause};
 use std::cell::LazyCell;
 use std::path::PathBuf;

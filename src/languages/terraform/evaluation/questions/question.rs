@@ -23,8 +23,8 @@ use crate::languages::terraform::evaluation::scenarios::runs::{ModuleRun, deploy
 use crate::languages::terraform::evaluation::scenarios::scenario::Scenario;
 use crate::languages::terraform::model::{Declaration, Module, ModuleSources, Reference};
 use crate::languages::terraform::typing::Typing;
-use crate::languages::terraform::typing::evaluator::BlockEvaluator;
-use crate::languages::terraform::typing::legacy::is_untyped;
+use crate::languages::terraform::typing::analysis::evaluator::BlockEvaluator;
+use crate::languages::terraform::typing::analysis::legacy::is_untyped;
 use crate::messages::{invalid_value, unknown_symbol};
 use crate::semantic::types::{CauseTable, Marks, Type, UnknownCause};
 use crate::syntax::document::Node;

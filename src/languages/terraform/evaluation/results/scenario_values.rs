@@ -29,7 +29,7 @@ use crate::languages::terraform::evaluation::{EvaluationPurpose, ScenarioResults
 use crate::languages::terraform::guards::GuardContext;
 use crate::languages::terraform::model::{Declaration, Module, ModuleSources};
 use crate::languages::terraform::typing::Typing;
-use crate::languages::terraform::typing::legacy::is_untyped;
+use crate::languages::terraform::typing::analysis::legacy::is_untyped;
 use crate::semantic::types::{StepBudget, Type};
 use crate::source::file_types::FileType;
 use crate::span::Span;

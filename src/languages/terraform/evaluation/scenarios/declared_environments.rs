@@ -19,7 +19,7 @@ use crate::languages::terraform::evaluation::questions::request::may_read_worksp
 use crate::languages::terraform::grammar::find_non_constant;
 use crate::languages::terraform::model::{FileDefinitions, ModuleSources, SymbolKind};
 use crate::languages::terraform::typing::ValueSite;
-use crate::languages::terraform::typing::evaluator::item_named;
+use crate::languages::terraform::typing::analysis::evaluator::item_named;
 use crate::languages::terraform::typing::inputs::GivenValue;
 use crate::messages::invalid_value;
 use crate::semantic::types::{Type, infer_constant};

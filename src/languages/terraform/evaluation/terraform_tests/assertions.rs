@@ -29,7 +29,7 @@ use crate::languages::terraform::model::{Module, ModuleSources, SymbolKind};
 use crate::languages::terraform::reporter::ValueFinding;
 use crate::languages::terraform::test_run::TestRun;
 use crate::languages::terraform::typing::Typing;
-use crate::languages::terraform::typing::evaluator::BlockEvaluator;
+use crate::languages::terraform::typing::analysis::evaluator::BlockEvaluator;
 use crate::messages::{failed_validation, invalid_call, invalid_index, missing_instance};
 use crate::semantic::types::{
     Certainty, InferredValue, Marks, StepBudget, Type, TypeProblem, UnknownCause, convert, infer,

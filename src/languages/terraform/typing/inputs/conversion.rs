@@ -2,7 +2,7 @@
 
 use super::CheckedValue;
 use crate::diagnostic::{Diagnostic, QuotedCode};
-use crate::languages::terraform::typing::evaluator::BlockEvaluator;
+use crate::languages::terraform::typing::analysis::evaluator::BlockEvaluator;
 use crate::messages::{unknown_attribute, wrong_type};
 use crate::schema::conversion_helps::FailedConversion;
 use crate::schema::evaluate::place;

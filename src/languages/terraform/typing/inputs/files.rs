@@ -9,6 +9,7 @@
 //! ```
 
 use super::load_order::variables_set_after;
+use super::requirements::VariableInput;
 use super::{CheckedValue, GivenValue, ValueSite, first_failure};
 use crate::db::Files;
 use crate::diagnostic::Diagnostic;
@@ -23,9 +24,8 @@ use crate::languages::terraform::purpose::{
 };
 use crate::languages::terraform::reporter::ValueFinding;
 use crate::languages::terraform::typing::ModuleInterface;
-use crate::languages::terraform::typing::context::Occasions;
-use crate::languages::terraform::typing::facts::ModuleFacts;
-use crate::languages::terraform::typing::input::VariableInput;
+use crate::languages::terraform::typing::analysis::context::Occasions;
+use crate::languages::terraform::typing::analysis::facts::ModuleFacts;
 use crate::messages::duplicate_attribute;
 use crate::semantic::types::{StepBudget, Type, TypeProblem, infer_constant};
 use crate::syntax::document::Node;

@@ -10,8 +10,9 @@ mod conversion;
 mod dropped;
 mod files;
 mod load_order;
+pub(crate) mod requirements;
+pub(super) mod validation_blocks;
 
-use super::input::{ForwardTarget, VariableInput};
 use crate::db::Files;
 use crate::diagnostic::Location;
 use crate::diagnostic::full::{DiagnosticPrecedence, FullDiagnostic, UnitDiagnostic};
@@ -20,6 +21,7 @@ use crate::languages::terraform::model::Module;
 use crate::semantic::types::{StepBudget, Type, TypeProblem};
 use crate::span::Span;
 use crate::syntax::document::Node;
+use requirements::{ForwardTarget, VariableInput};
 use std::path::PathBuf;
 use std::rc::Rc;
 use std::sync::Arc;

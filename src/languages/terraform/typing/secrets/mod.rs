@@ -14,6 +14,7 @@
 //! Secrets are found before anything is evaluated. Their spans are masked in excerpts and diffs, and their values get
 //! [`Marks::HIDDEN`](crate::semantic::types::Marks::HIDDEN), so all commands hide the same values.
 
+pub(super) mod confidential_files;
 mod sources;
 
 use super::ModuleInterface;

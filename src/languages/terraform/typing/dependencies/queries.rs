@@ -1,0 +1,120 @@
+//! Queries about which declarations of a module depend on which other declarations.
+
+use crate::id::{DeclarationId, FileId};
+use crate::languages::terraform::model::{Declaration, SymbolKind};
+use crate::languages::terraform::typing::ModuleInterface;
+use crate::span::Span;
+use foldhash::HashSet;
+use std::collections::BTreeSet;
+use std::path::Path;
+
+impl ModuleInterface {
+    /// Returns the declarations that `owner` refers to.
+    pub(crate) fn referenced_declarations(
+        &self,
+        owner: &Declaration,
+    ) -> impl Iterator<Item = &Declaration> {
+        self.graph.references(owner.id).iter().map(|edge| &self.module.declarations[edge.target()])
+    }
+
+    /// Like [`Self::referenced_declarations`], with the place of each reference.
+    pub(crate) fn references_in(
+        &self,
+        owner: &Declaration,
+    ) -> impl Iterator<Item = (&Declaration, FileId, Span)> {
+        self.graph
+            .references(owner.id)
+            .iter()
+            .map(|edge| (&self.module.declarations[edge.target()], edge.file, edge.span))
+    }
+
+    /// Returns the declarations that an output depends on, directly or not.
+    pub(crate) fn output_dependencies(
+        &self,
+        name: &str,
+    ) -> impl Iterator<Item = &Declaration> + use<'_> {
+        let dependencies = match self.find_declaration(SymbolKind::Output, name) {
+            Some(output) => self.graph.needed_by(output),
+            None => BTreeSet::new(),
+        };
+        dependencies.into_iter().map(|id| &self.module.declarations[id])
+    }
+
+    /// Returns the directories of the called modules that receive outputs of the modules in the directories
+    /// `sources`, directly or not.
+    ///
+    /// ```hcl
+    /// module "app" {
+    ///   source = "./app" # a receiver, if `sources` has the directory of `module.db`
+    ///   url    = module.db.url
+    /// }
+    /// ```
+    pub(crate) fn receivers_of_outputs(&self, sources: &HashSet<&Path>) -> HashSet<&Path> {
+        let called_directory =
+            |id: DeclarationId| self.graph.called_interfaces[id].as_deref().map(Self::directory);
+        let calls_source =
+            |id| called_directory(id).is_some_and(|directory| sources.contains(directory));
+
+        let mut receivers = HashSet::default();
+        for call in self.module.symbols(SymbolKind::Module) {
+            if let Some(directory) = called_directory(call.id)
+                && !receivers.contains(directory)
+                && self.graph.needed_by(call.id).into_iter().any(calls_source)
+            {
+                receivers.insert(directory);
+            }
+        }
+        receivers
+    }
+
+    /// Returns the variables that the expression at a span in `owner` refers to, also through local values.
+    pub(crate) fn variables_at(
+        &self,
+        owner: &Declaration,
+        file: FileId,
+        span: Span,
+    ) -> Vec<&Declaration> {
+        let mut declarations = self.declarations_at(owner, file, span);
+        declarations.retain(|declaration| declaration.symbol.kind == SymbolKind::Variable);
+        declarations
+    }
+
+    /// Returns the variables that the `count` or `for_each` of a block refers to, also through local values.
+    pub(crate) fn variables_in_repetition(&self, block: &Declaration) -> Vec<&Declaration> {
+        self.graph
+            .references(block.id)
+            .iter()
+            .filter(|edge| edge.is_in_repetition())
+            .flat_map(|edge| self.variables_at(block, edge.file, edge.span))
+            .collect()
+    }
+
+    /// Like [`Self::variables_at`], but returns declarations of all kinds.
+    pub(crate) fn declarations_at(
+        &self,
+        owner: &Declaration,
+        file: FileId,
+        span: Span,
+    ) -> Vec<&Declaration> {
+        let mut pending: Vec<&Declaration> = self
+            .graph
+            .references(owner.id)
+            .iter()
+            .filter(|edge| edge.file == file && span.covers(edge.span))
+            .map(|edge| &self.module.declarations[edge.target()])
+            .collect();
+
+        let mut visited = HashSet::default();
+        let mut declarations = Vec::new();
+        while let Some(declaration) = pending.pop() {
+            if !visited.insert(declaration.id) {
+                continue;
+            }
+            if declaration.symbol.kind == SymbolKind::Local {
+                pending.extend(self.referenced_declarations(declaration));
+            }
+            declarations.push(declaration);
+        }
+        declarations
+    }
+}

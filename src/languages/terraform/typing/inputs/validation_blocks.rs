@@ -1,0 +1,151 @@
+//! Evaluates the `validation` blocks of a variable for a value.
+//!
+//! ```hcl
+//! validation {
+//!   condition     = var.port > 0
+//!   error_message = "The port must be positive."
+//! }
+//! ```
+
+use super::requirements::VariableInput;
+use crate::db::ParsedFile;
+use crate::diagnostic::full::UnitDiagnostic;
+use crate::id::FileId;
+use crate::languages::terraform::typing::FUNCTIONS;
+use crate::messages::failed_validation;
+use crate::semantic::types::{
+    Certainty, FunctionTable, InferredValue, StepBudget, Type, ValidationScope, infer_attribute,
+    infer_constant,
+};
+use crate::syntax::document::{Node, NodeId};
+use crate::text::shorten;
+use std::rc::Rc;
+use std::sync::Arc;
+
+/// A `validation` block. It keeps its parsed file, since it is evaluated with the values of all callers.
+#[derive(Clone)]
+pub(crate) struct ValidationBlock {
+    pub(crate) file: FileId,
+    pub(crate) parsed: Arc<ParsedFile>,
+    pub(crate) block: NodeId,
+}
+
+impl ValidationBlock {
+    fn block(&self) -> Option<Node<'_>> {
+        self.parsed.document()?.node(self.file, self.block)
+    }
+}
+
+/// A validation that does not accept a value.
+pub(crate) struct ValidationViolation {
+    pub(crate) outcome: ConditionOutcome,
+    /// The explanation for the diagnostic at the value.
+    pub(crate) message: String,
+    /// The diagnostic at the condition.
+    pub(crate) diagnostic: UnitDiagnostic,
+}
+
+/// The way in which a condition does not accept a value.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum ConditionOutcome {
+    /// The condition is `false`.
+    False,
+    /// The condition cannot be evaluated, as `length(var.names) > 0` cannot for `null`.
+    Failure,
+}
+
+impl VariableInput {
+    /// Checks whether the conditions of all validations are certainly true for a value of the right type.
+    pub(crate) fn is_certainly_valid(&self, value: &Type, budget: &Rc<StepBudget>) -> bool {
+        let result_of = |validation: &ValidationBlock| {
+            let condition = validation.block()?.attribute("condition")?;
+            self.evaluate_condition(condition, value, &FUNCTIONS, budget)?.value.as_bool()
+        };
+        self.validations.iter().all(|validation| result_of(validation) == Some(true))
+    }
+
+    /// Returns the first validation that does not accept `value`, which must have the right type.
+    pub(crate) fn find_violation(
+        &self,
+        value: &Type,
+        functions: &'static FunctionTable,
+        budget: &Rc<StepBudget>,
+    ) -> Option<ValidationViolation> {
+        let is_known = value.is_present() || value.is_null();
+        if !is_known {
+            return None;
+        }
+        if budget.is_exhausted() {
+            return None;
+        }
+
+        self.validations
+            .iter()
+            .find_map(|validation| self.check_validation(validation, value, functions, budget))
+    }
+
+    /// Evaluates a condition with `value` for the variable.
+    fn evaluate_condition(
+        &self,
+        condition: Node<'_>,
+        value: &Type,
+        functions: &'static FunctionTable,
+        budget: &Rc<StepBudget>,
+    ) -> Option<InferredValue> {
+        let mut scope =
+            ValidationScope { root: Some("var"), name: &self.name, value, functions, budget };
+        infer_attribute(&mut scope, condition)
+    }
+
+    /// Checks a value against one `validation` block.
+    fn check_validation(
+        &self,
+        validation: &ValidationBlock,
+        value: &Type,
+        functions: &'static FunctionTable,
+        budget: &Rc<StepBudget>,
+    ) -> Option<ValidationViolation> {
+        let block = validation.block()?;
+        let condition = block.attribute("condition")?;
+        let infer_with =
+            |value: &Type| self.evaluate_condition(condition, value, functions, budget);
+        let result = infer_with(value)?;
+        let source = condition.text(condition.value()?.without_parentheses().span());
+
+        // The value is only at fault if the condition can be evaluated for the declared type. A condition
+        // that fails for every value is reported where it is written.
+        let file = validation.file;
+        if let Some(failure) =
+            result.problems.iter().find(|problem| problem.certainty == Certainty::Always)
+            && infer_with(&self.constraint)?.problems.is_empty()
+        {
+            let message = format!("`{}` fails for this value", shorten(source));
+            let diagnostic = UnitDiagnostic { file, diagnostic: failure.diagnostic.clone() };
+            return Some(ValidationViolation {
+                message,
+                outcome: ConditionOutcome::Failure,
+                diagnostic,
+            });
+        }
+
+        if result.value.as_bool() != Some(false) {
+            return None;
+        }
+
+        let message_value =
+            block.attribute("error_message").map(|attribute| infer_constant(attribute).value);
+        let error_message = message_value.as_ref().and_then(Type::as_str);
+        let diagnostic =
+            failed_validation::unmet(condition.value_span(), "validation", error_message);
+
+        let message = match error_message {
+            Some(error_message) => error_message.trim().to_owned(),
+            None => format!("`{}` is false", shorten(source)),
+        };
+        Some(ValidationViolation {
+            message,
+            outcome: ConditionOutcome::False,
+            diagnostic: UnitDiagnostic::new(file, diagnostic),
+        })
+    }
+}

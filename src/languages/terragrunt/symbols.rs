@@ -6,6 +6,7 @@ use super::evaluation::{UnitEvaluator, native_tree};
 use super::input_keys::InputKeys;
 use crate::db::{Files, ParsedFile};
 use crate::languages::interface::symbols::{Occurrence, Role, Symbol};
+use crate::languages::terraform::editor::kind_of;
 use crate::languages::terraform::model::SymbolKind;
 use crate::languages::terragrunt::unit::{UnitPlace, resolve_unit};
 use crate::sort;
@@ -85,7 +86,7 @@ struct WholeOutputs {
 impl InterfaceUses {
     /// Returns the span of the first key of `inputs` with this name.
     pub(super) fn input_key(&self, name: &str) -> Option<Span> {
-        self.find(|symbol| symbol.kind == SymbolKind::Variable.noun() && symbol.name == name)
+        self.find(|symbol| kind_of(symbol) == Some(SymbolKind::Variable) && symbol.name == name)
     }
 
     /// Returns the span of the first reference to a symbol of the module in the directory `module`.

@@ -2,6 +2,7 @@
 //! `count`, the interface of a remote module, and the paths of files.
 
 use super::module_of;
+use super::module_symbol::ModuleSymbol;
 use super::occurrences::occurrences;
 use super::schema_hover::word_at;
 use crate::db::Files;
@@ -63,12 +64,12 @@ pub(crate) fn definition_in_module(
     directory: &Path,
     files: Files<'_>,
 ) -> Option<EditorTarget> {
+    let symbol = ModuleSymbol::from_public(symbol)?;
     let module = files.get::<Module>(directory);
-    let declaration = module.declarations.iter().find(|declaration| {
-        declaration.symbol.kind.noun() == symbol.kind
-            && declaration.symbol.type_name() == symbol.type_name.as_deref()
-            && declaration.symbol.name() == symbol.name
-    })?;
+    let declaration = module
+        .declarations
+        .iter()
+        .find(|declaration| symbol.has_address_of(&declaration.symbol))?;
     Some(name_of(declaration, &module))
 }
 
@@ -98,7 +99,10 @@ fn name_in_called_module(cursor: &EditorCursor<'_>, module: &Module) -> Option<E
         .into_iter()
         .find(|occurrence| occurrence.name.reaches(*offset))?;
 
-    let call = module.find_by_names(SymbolKind::Module, &[occurrence.symbol.owner.as_deref()?])?;
+    let [call_name] = ModuleSymbol::from_public(&occurrence.symbol)?.call_path[..] else {
+        return None;
+    };
+    let call = module.find_by_names(SymbolKind::Module, &[call_name])?;
     let child = module.locate_call(call, *files).ok()?;
     definition_in_module(&occurrence.symbol, &child.directory, *files)
 }

@@ -3,6 +3,7 @@
 mod definition;
 mod foreign_names;
 mod inputs;
+mod module_symbol;
 mod moved;
 mod occurrences;
 mod owners;
@@ -18,6 +19,7 @@ mod values;
 
 pub(crate) use definition::{definition_in_module, start_of_module};
 pub(crate) use inputs::variables_as_attributes;
+pub(crate) use module_symbol::kind_of;
 pub(crate) use occurrences::occurrences;
 pub(crate) use owners::{follow_module_step, nearest_module, owning_module};
 pub(crate) use rename::{RenameVerdict, UseSearch};

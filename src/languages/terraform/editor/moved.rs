@@ -9,6 +9,7 @@
 //! }
 //! ```
 
+use super::module_symbol::kind_of;
 use crate::db::{Files, ParsedFile};
 use crate::diagnostic::edit::Edit;
 use crate::languages::interface::symbols::Occurrence;
@@ -33,7 +34,7 @@ pub(super) fn add_moved_block(
     files: Files<'_>,
 ) -> Result<(), String> {
     let symbol = rename.symbol;
-    if ![SymbolKind::Resource.noun(), SymbolKind::Module.noun()].contains(&symbol.kind) {
+    if !matches!(kind_of(symbol), Some(SymbolKind::Resource | SymbolKind::Module)) {
         return Ok(());
     }
 

@@ -11,6 +11,7 @@
 //!
 //! The *home* of a symbol is the module that defines it. The *owner* of a file is the module that the file belongs to.
 
+use super::module_symbol::kind_of;
 use super::owners::{follow_module_step, owning_module};
 use crate::db::{Files, ParsedFile};
 use crate::languages::interface::symbols::SymbolRename;
@@ -69,7 +70,7 @@ pub(crate) struct UseSearch<'a> {
 impl UseSearch<'_> {
     /// Checks whether the renamed symbol is of this kind.
     pub(crate) fn renames_kind(&self, kind: SymbolKind) -> bool {
-        self.rename.symbol.kind == kind.noun()
+        kind_of(self.rename.symbol) == Some(kind)
     }
 
     /// Checks whether callers use the symbol by its name.

@@ -1,5 +1,6 @@
 //! Finds the symbols of Terraform modules, for navigation and renames.
 
+use super::module_symbol::{ModuleSymbol, kind_of};
 use super::owners::{follow_module_step, owning_module};
 use super::{module_with_added_files, moved, occurrences, rename};
 use crate::db::{Files, ParsedFile};
@@ -42,12 +43,8 @@ impl SymbolResolver for Terraform {
 
     fn home(&self, path: &Path, symbol: &Symbol, files: Files<'_>) -> Option<PathBuf> {
         let mut directory = owning_module(path, files)?;
-
-        // The owner lists the steps to the module of the symbol, one per line. See `occurrences`.
-        if let Some(owner) = &symbol.owner {
-            for step in owner.split('\n') {
-                directory = follow_module_step(&directory, step, files)?;
-            }
+        for step in ModuleSymbol::from_public(symbol)?.call_path {
+            directory = follow_module_step(&directory, step, files)?;
         }
         Some(directory)
     }
@@ -79,8 +76,9 @@ impl SymbolResolver for Terraform {
     }
 
     fn check_name(&self, symbol: &Symbol, name: &str) -> Result<(), String> {
-        let is_variable = symbol.kind == SymbolKind::Variable.noun();
-        let is_output = symbol.kind == SymbolKind::Output.noun();
+        let kind = kind_of(symbol);
+        let is_variable = kind == Some(SymbolKind::Variable);
+        let is_output = kind == Some(SymbolKind::Output);
 
         // As the first key of an object, such as the inputs of Terragrunt, `for` starts a loop.
         let starts_loop = (is_variable || is_output) && name == "for";

@@ -173,7 +173,7 @@ impl Files<'_> {
     }
 
     /// Returns a value that exists once in a workspace, and not for each path.
-    pub(super) fn get_global<T: Derived>(self) -> Arc<T> {
+    pub(crate) fn get_global<T: Derived>(self) -> Arc<T> {
         self.get(Path::new(GLOBAL_KEY))
     }
 

@@ -49,12 +49,17 @@ impl FileLintSettings {
     /// overrides, all files of a configuration share them.
     pub(crate) fn of(path: &Path, config: &Config, files: Files<'_>) -> Arc<Self> {
         if config.path.is_none() {
-            files.get(Path::new(WITHOUT_CONFIG))
+            Self::without_config(files)
         } else if config.settings.overrides.is_empty() {
             files.get(&config.directory.join(FILE_NAME))
         } else {
             files.get(path)
         }
+    }
+
+    /// Returns the settings that all files without a configuration share.
+    pub(crate) fn without_config(files: Files<'_>) -> Arc<Self> {
+        files.get(Path::new(WITHOUT_CONFIG))
     }
 
     /// Checks whether the diagnostics of the lint with this name are reported.

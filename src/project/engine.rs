@@ -28,8 +28,7 @@ impl Engine for ProjectEngine {
     ) -> Arc<EnabledPasses> {
         let mut file_settings =
             paths.map(|path| FileLintSettings::of(path, &files.config(path), files));
-        // The empty path is the key for the settings of files without a configuration.
-        let first = file_settings.next().unwrap_or_else(|| files.get(Path::new("")));
+        let first = file_settings.next().unwrap_or_else(|| FileLintSettings::without_config(files));
 
         let mut running_lints = first.running;
         let mut has_mixed_options = false;

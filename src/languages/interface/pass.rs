@@ -79,8 +79,7 @@ impl Derived for CountsErrors {
 
 impl CountsErrors {
     pub(crate) fn is_set(files: Files<'_>) -> bool {
-        // The option applies to the whole workspace, so the path does not matter.
-        files.get::<Self>(Path::new("")).is_set
+        files.get_global::<Self>().is_set
     }
 }
 

@@ -129,7 +129,7 @@ impl<'a> UnitEvaluator<'a> {
 
     /// Returns an evaluator for an answer, which shows the values to a user, as `rf eval` does.
     pub(super) fn for_answer(env_variables: EnvVariables, files: Files<'a>) -> Self {
-        let goal = EvaluationGoal::Answer { causes: files.get(Path::new("")) };
+        let goal = EvaluationGoal::Answer { causes: files.get_global() };
         Self { goal, env_variables, ..Self::new(files) }
     }
 

@@ -43,7 +43,6 @@ use crate::semantic::types::{StepBudget, Type};
 use foldhash::HashMap;
 use std::cell::OnceCell;
 use std::mem;
-use std::path::Path;
 use std::rc::Rc;
 use std::sync::Arc;
 
@@ -134,7 +133,7 @@ impl<'m> Planner<'m> {
             ModuleValues::new(typing.declaration_values.clone(), new_budget(typing.steps_left));
         if is_answer {
             // The table belongs to no directory, since causes pass from one module to another.
-            values.causes = Some(files.get(Path::new("")));
+            values.causes = Some(files.get_global());
         }
 
         Self {

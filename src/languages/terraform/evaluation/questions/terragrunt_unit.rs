@@ -18,7 +18,7 @@ pub(super) fn values_of_unit(
     module: &Module,
     files: Files<'_>,
 ) -> HashMap<String, Type> {
-    let causes = files.get::<CauseTable>(Path::new(""));
+    let causes = files.get_global::<CauseTable>();
     let secrets = SecretNames::new(Vec::new(), &module.directory.join("terragrunt.hcl"), files);
 
     let mut values = HashMap::default();

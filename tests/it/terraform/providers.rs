@@ -1,6 +1,6 @@
 //! Checks against the schemas of providers, the choice of their versions, and exports.
 
-use crate::helpers::mdtest::variants_of;
+use crate::helpers::mdtest::{variants_of, with_newest_releases};
 use crate::helpers::program::TestDir;
 use indoc::{formatdoc, indoc};
 use serde_json::{Value, json};
@@ -142,7 +142,7 @@ fn lock_files_callers_and_siblings_decide() {
     for (path, text, expected) in [
         ("b/main.tf", requiring("aws", "~> 3.0"), ""),
         ("b/main.tf", requiring("aws", ">= 4.0"), "warning in line 2"),
-        ("root/.terraform.lock.hcl", lock("6.70.0"), "warning in line 2, warning in line 4"),
+        ("root/.terraform.lock.hcl", lock("6.999.0"), "warning in line 2, warning in line 4"),
         (
             "a/.terraform.lock.hcl",
             lock("6.1.0"),
@@ -177,9 +177,10 @@ fn an_upgrade_names_what_was_removed() {
     let out = lint(&dir, &["--provider-version", "aws=6"]);
     assert_eq!(out.matches(": removed in version 6").count(), 3, "{out}");
     for (value, message) in
-        [("aws=9", "5.100.0 and 6.69.1"), ("asw=6", "this provider"), ("aws", "`aws=6`")]
+        [("aws=9", "5.100.0 and <aws 6>"), ("asw=6", "this provider"), ("aws", "`aws=6`")]
     {
-        dir.rf(&["lint", "--provider-version", value]).status(2).err_contains(&[message]);
+        let message = with_newest_releases(message);
+        dir.rf(&["lint", "--provider-version", value]).status(2).err_contains(&[&message]);
     }
 }
 
@@ -329,13 +330,13 @@ fn the_providers_in_use_are_listed() {
         provider "nomad" {}
         resource "null_resource" "a" {}
     "#});
-    dir.rf(&["providers"]).status(0).out("\
+    dir.rf(&["providers"]).status(0).out(&with_newest_releases("\
 provider          version  modules  schema
 acme/shop         >= 1           1  in export.json
-hashicorp/google  ~> 3.0         1  none: no built-in schema for this version, only for 4.84.0, 5.42.0, 6.49.2, 7.46.1 and 8.7.0
+hashicorp/google  ~> 3.0         1  none: no built-in schema for this version, only for 4.84.0, 5.42.0, 6.49.2, <google 7> and <google 8>
 hashicorp/nomad   any            1  none: no built-in schema for this provider
-hashicorp/null    any            1  3.3.0: mostly warnings, since the version in use can differ
-");
+hashicorp/null    any            1  <null 3>: mostly warnings, since the version in use can differ
+"));
     let rows: Value =
         serde_json::from_str(&dir.rf(&["providers", "--format", "json"]).out).unwrap();
     assert_eq!(rows[0]["directories"], json!(["m"]));

@@ -164,7 +164,7 @@ fn learned_rules_are_warnings_in_a_newer_release() {
         export("hashicorp/aws", "aws_lb", &json!({"name": {"type": "string", "optional": true}}));
     let code = format!("resource \"aws_lb\" \"a\" {{ name = \"{}\" }}", "a".repeat(40));
 
-    for (version, level) in [("6.20.0", "error"), ("6.99.0", "warning")] {
+    for (version, level) in [("6.20.0", "error"), ("6.999.0", "warning")] {
         let dir = TestDir::new(&[("main.tf", &module("hashicorp/aws", version, &code))]);
         save(&dir, "hashicorp/aws", version, &export);
         let out = lint(&dir);

@@ -3,9 +3,11 @@
 mod check;
 mod marker;
 mod parse;
+mod releases;
 
 pub(crate) use marker::Marker;
 pub(crate) use parse::parse;
+pub(crate) use releases::with_newest_releases;
 
 use super::program::TestDir;
 use std::collections::BTreeMap;
@@ -154,7 +156,7 @@ fn read_directory(directory: &str) -> Vec<Case> {
         if path.is_dir() {
             cases.extend(read_directory(&relative));
         } else if path.extension() == Some("md".as_ref()) && !path.ends_with("README.md") {
-            match parse(&relative, &fs::read_to_string(path).unwrap()) {
+            match parse(&relative, &with_newest_releases(&fs::read_to_string(path).unwrap())) {
                 Ok(found) => cases.extend(found),
                 Err(Failure { line, message }) => panic!("{relative}:{line}: {message}"),
             }

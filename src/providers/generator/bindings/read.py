@@ -9,9 +9,10 @@ import re
 import tarfile
 import zipfile
 from collections import defaultdict
+from collections.abc import Iterator
 from dataclasses import dataclass, field
 from pathlib import Path
-from typing import Any
+from typing import IO, Any
 
 Json = dict[str, Any]
 
@@ -107,20 +108,30 @@ def read_body(code: dict[str, str], path: tuple[str, ...]) -> Json:
     return body
 
 
-def read_wheel(path: Path) -> tuple[Json, Json]:
-    """Returns the `name` and the `version` of the provider, and its schemas."""
-    directories: dict[str, dict[str, str]] = defaultdict(dict)
+def package_files(path: Path) -> Iterator[tuple[str, IO[bytes]]]:
+    """Yields the names and contents of the files in the npm package that a wheel wraps."""
     with zipfile.ZipFile(path) as wheel:
         (package,) = (name for name in wheel.namelist() if name.endswith(".tgz"))
         with tarfile.open(fileobj=wheel.open(package), mode="r|gz") as archive:
             for entry in archive:
-                file = archive.extractfile(entry)
-                if file and entry.name == "package/package.json":
-                    provider = json.load(file)["cdktf"]["provider"]
-                elif file and (found := re.fullmatch(r"package/lib/([^/]+)/.*\.js", entry.name)):
-                    source_map = json.loads(base64.b64decode(file.read().rpartition(b"base64,")[2]))
-                    parts = DECLARATION.split(source_map["sourcesContent"][0])
-                    directories[found[1]].update(zip(parts[1::2], parts[2::2], strict=True))
+                if file := archive.extractfile(entry):
+                    yield entry.name, file
+
+
+def read_provider(path: Path) -> Json:
+    """Returns the `name` and the `version` of the provider that a wheel was generated from."""
+    manifest = next(json.load(file) for name, file in package_files(path) if name == "package/package.json")
+    return dict(manifest["cdktf"]["provider"])
+
+
+def read_wheel(path: Path) -> tuple[Json, Json]:
+    """Returns the `name` and the `version` of the provider, and its schemas."""
+    directories: dict[str, dict[str, str]] = defaultdict(dict)
+    for name, file in package_files(path):
+        if found := re.fullmatch(r"package/lib/([^/]+)/.*\.js", name):
+            source_map = json.loads(base64.b64decode(file.read().rpartition(b"base64,")[2]))
+            parts = DECLARATION.split(source_map["sourcesContent"][0])
+            directories[found[1]].update(zip(parts[1::2], parts[2::2], strict=True))
 
     schemas: Json = {section: {} for section in SECTIONS.values()}
     for code in directories.values():
@@ -133,4 +144,4 @@ def read_wheel(path: Path) -> tuple[Json, Json]:
                 schemas["provider"] = {"block": body}
             else:
                 schemas[SECTIONS[found[1]]][found[2]] = {"block": body}
-    return provider, schemas
+    return read_provider(path), schemas

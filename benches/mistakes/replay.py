@@ -140,6 +140,7 @@ def main() -> None:
     parser.add_argument("program", type=Path)
     parser.add_argument("mistakes", type=Path, help="a list such as development.jsonl")
     parser.add_argument("clones", type=Path, help="directory with clones named owner+name")
+    parser.add_argument("--flags", type=str.split, default=[], help="more flags for rf, as in --flags='-A warnings'")
     parser.add_argument("--verbose", action="store_true", help="print the result of each mistake")
     parser.add_argument("--compare", type=Path, metavar="PLUGINS", help="providers, laid out as for `-plugin-dir`")
     parser.add_argument("--cache", type=Path, help="keeps answers of the other tools; empty it when they change")
@@ -155,7 +156,7 @@ def main() -> None:
     rows = []
     for mistake in map(Mistake.parse, options.mistakes.read_text().splitlines()):
         clone = Clone.of(options.clones, mistake.repository)
-        own = judge(partial(tools.rf, options.program.resolve()), clone, mistake, mistake.module)
+        own = judge(partial(tools.rf, options.program.resolve(), options.flags), clone, mistake, mistake.module)
         results = {name: judge_other(tool, clone, mistake) for name, tool in others.items()}
         rows.append({"rf": own} | results)
         total[mistake.knowledge] += 1

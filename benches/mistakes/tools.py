@@ -75,8 +75,8 @@ class Copy:
         return Diagnostic(path, message, frozenset((path, line) for line in range(first, last + 1)), is_fatal)
 
 
-def rf(program: Path, copy: Copy) -> list[Diagnostic]:
-    command = [str(program), "lint", "--no-config", "--no-ignore", "--format", "json", copy.module]
+def rf(program: Path, flags: list[str], copy: Copy) -> list[Diagnostic]:
+    command = [str(program), "lint", "--no-config", "--no-ignore", "--format", "json", *flags, copy.module]
     done = subprocess.run(command, cwd=copy.root, capture_output=True, timeout=300, check=False)
     if done.returncode not in (0, 1):
         raise RuntimeError(f"rf on {copy.module}: {done.stderr.decode().strip()}")

@@ -10,29 +10,29 @@ use clap::{Args, Parser, Subcommand, ValueEnum};
 use std::path::PathBuf;
 
 const STATUSES: &str = "\
-Exit statuses:
-  0  no errors; there may be warnings
-  1  an error, or a check that failed
+Exit codes:
+  0  no errors (warnings are allowed)
+  1  errors, or a failed check
   2  invalid arguments or configuration
-  4  a file could not be read or written; other files were still processed";
+  4  a file was unreadable or unwritable; other files were still processed";
 
 const CHECK_EXAMPLES: &str = "\
 Examples:
-  rf check                  report diagnostics and files that are not formatted
+  rf check                  report diagnostics and unformatted files
   rf check -D mistakes      also fail on likely mistakes, for hooks and CI
-  rf check --fix            apply safe fixes, and then format
+  rf check --fix            apply safe fixes, then format
   rf check --diff           show what --fix would change
   rf check --format github  annotate a pull request";
 
 const FMT_EXAMPLES: &str = "\
 Examples:
   rf fmt                           format all HCL files in this directory
-  rf fmt --check                   list files that are not formatted, for CI
+  rf fmt --check                   list unformatted files, for CI
   rf fmt --diff modules/           show what would change
   rf fmt main.tf job.nomad         format two files
   rf fmt --stdin-filename x.tf -   format standard input
 
-The flags of `terraform fmt` work too: -check, -diff, -recursive, -list=false, -write=false and
+The `terraform fmt` flags also work: -check, -diff, -recursive, -list=false, -write=false, and
 -no-color. Unlike --diff, -diff also writes the files.";
 
 const LINT_EXAMPLES: &str = "\
@@ -51,18 +51,18 @@ Examples:
 const SCHEMA_EXAMPLES: &str = "\
 Examples:
   rf schema check service.schema.hcl                report errors in a schema
-  rf schema docs service.schema.hcl > SERVICE.md    write its reference
-  rf schema infer config/*.hcl > config.schema.hcl  write a schema for these files
-  rf schema bundle service.schema.hcl               include its imports";
+  rf schema docs service.schema.hcl > SERVICE.md    generate its documentation
+  rf schema infer config/*.hcl > config.schema.hcl  generate a schema from these files
+  rf schema bundle service.schema.hcl               inline its imports";
 
 const LSP_OPTIONS: &str = "\
 Initialization options:
   diagnosticMode  \"openFilesOnly\" (default) or \"workspace\"
-  config          configuration of all files, instead of the nearest rf-lint.toml
+  config          a configuration file to use instead of the nearest rf-lint.toml
   diagnostics, formatting, codeActions, hover, completion, definition, references, rename,
   highlight, symbols, folding, selectionRanges, semanticTokens, links, signatureHelp, inlayHints
-                  `false` switches the feature off
-  environment     the only environment whose values inlay hints show";
+                  set to `false` to turn the feature off
+  environment     show inlay hints for this environment only";
 
 /// A formatter and linter for HCL.
 #[derive(Parser, Debug)]
@@ -75,14 +75,14 @@ pub(super) struct Cli {
 
 #[derive(Subcommand, Debug)]
 pub(super) enum Command {
-    /// Check the format of HCL files and lint them; with --fix, fix and then format them
+    /// Lint HCL files and check their formatting, or fix and format them with --fix
     #[command(after_help = STATUSES, after_long_help = format!("{CHECK_EXAMPLES}\n\n{STATUSES}"))]
     Check(LintArgs),
     /// Format HCL files
     #[command(after_help = STATUSES, after_long_help = format!("{FMT_EXAMPLES}\n\n{STATUSES}"))]
     #[command(visible_alias = "format")]
     Fmt(FmtArgs),
-    /// Check HCL files, and fix problems with --fix
+    /// Lint HCL files, or fix them with --fix
     #[command(after_help = STATUSES, after_long_help = format!("{LINT_EXAMPLES}\n\n{STATUSES}"))]
     Lint(LintArgs),
     /// Explain a lint or a diagnostic code
@@ -92,42 +92,42 @@ pub(super) enum Command {
     /// Print the value of a Terraform expression in each environment
     #[command(after_help = STATUSES, after_long_help = format!("{}\n\n{STATUSES}", eval::EXAMPLES))]
     Eval(eval::EvalArgs),
-    /// List the environments of Terraform root modules, and the variables that stay unknown
+    /// List each Terraform root module's environments and unknown variables
     Environments(environments::EnvironmentsArgs),
-    /// List the Terraform providers in use, and the schemas that check them
+    /// List the Terraform providers in use and the schemas they're checked against
     Providers(providers::ProvidersArgs),
-    /// Update Terraform modules for a new version of a provider
+    /// Migrate Terraform modules to a new provider version
     #[command(after_help = STATUSES, after_long_help = format!("{}\n\n{STATUSES}", upgrade::EXAMPLES))]
     Upgrade(upgrade::UpgradeArgs),
-    /// Update Rootform files from before language 0.1.0
+    /// Migrate Rootform files written before language version 0.1.0
     #[command(after_help = STATUSES, after_long_help = format!("{}\n\n{STATUSES}", migrate::EXAMPLES))]
     Migrate(migrate::MigrateArgs),
     /// Draw a Rootform dialect
     #[command(after_long_help = graph::EXAMPLES)]
     Graph(graph::GraphArgs),
-    /// Check, document, infer or bundle schemas
+    /// Check, document, infer, or bundle schemas
     #[command(after_long_help = format!("{SCHEMA_EXAMPLES}\n\n{STATUSES}"))]
     Schema(SchemaArgs),
     /// Create an rf-lint.toml with all settings and their defaults
     ///
-    /// Below another configuration, the new file only extends that configuration.
+    /// If a parent directory already has a configuration, the new file just extends it.
     Init(InitArgs),
     /// Start the language server for editors
     ///
-    /// The server speaks the Language Server Protocol on standard input and output. Editors start it;
-    /// docs/editors.md contains their settings.
+    /// The server speaks LSP over stdin and stdout, and is normally started by your editor.
+    /// See docs/editors.md for setup instructions.
     #[command(after_long_help = LSP_OPTIONS)]
     Lsp {
-        /// Use standard input and output, which is the default
+        /// Communicate over stdin and stdout (the default)
         #[arg(long)]
         stdio: bool,
     },
-    /// Print a completion script for a shell
+    /// Print a shell completion script
     Completions {
-        /// The shell
+        /// The shell to generate completions for
         shell: clap_complete::Shell,
     },
-    /// Print the manual page
+    /// Print the man page
     Man,
 }
 
@@ -140,45 +140,45 @@ pub(super) enum TextOrJson {
 /// Arguments that select files and their configuration.
 #[derive(Args, Debug)]
 pub(super) struct FileArgs {
-    /// Files and directories; `-` is standard input [default: the current directory]
+    /// Files and directories, or `-` for standard input [default: the current directory]
     ///
-    /// In directories, the files of Terraform, OpenTofu, Terragrunt, Nomad, Packer, Docker Bake and
-    /// Rootform are processed, all other `*.hcl` files, and files that the configuration includes.
-    /// A file that is named is skipped if its name or its `#!` line shows another format.
+    /// Directories are searched for Terraform, OpenTofu, Terragrunt, Nomad, Packer, Docker Bake, and
+    /// Rootform files, other `*.hcl` files, and anything in `include`. A file passed directly is
+    /// treated as HCL unless its name or `#!` line says otherwise.
     #[arg(value_name = "PATH", help_heading = None)]
     pub(super) paths: Vec<PathBuf>,
 
     /// File name for standard input [default: guessed from the blocks in the text]
     ///
-    /// The name determines the language and the configuration. `-` can be omitted.
+    /// The name determines the language and configuration. With this flag, `-` is optional.
     #[arg(long, value_name = "NAME")]
     pub(super) stdin_filename: Option<PathBuf>,
 
-    /// Include files that are ignored by `.gitignore`, `.ignore` or git's excludes
+    /// Include files ignored by `.gitignore`, `.ignore`, or Git's excludes
     ///
-    /// `rf lint` always reads ignored and excluded files that belong to the source root of a Rootform
-    /// file, but reports nothing in them.
+    /// `rf lint` always reads ignored and excluded files in a Rootform source root, but doesn't report
+    /// problems in them.
     #[arg(long)]
     pub(super) no_ignore: bool,
 
-    /// Skip these files and directories, in addition to `exclude`; can be repeated
+    /// Skip these files and directories, in addition to `exclude` (repeatable)
     ///
-    /// The glob is relative to the current directory, as in `examples` or `**/test`.
+    /// The glob is relative to the current directory. Use `**/test` to match at any depth.
     #[arg(long, value_name = "GLOB", value_parser = parse_exclude_glob)]
     pub(super) exclude: Vec<Globs>,
 
-    /// Apply `exclude` also to files that are named on the command line
+    /// Apply `exclude` even to files passed on the command line
     ///
-    /// Files in the directories of tools, such as `.terraform` and `.rootform`, are skipped too. If
-    /// the name of standard input is excluded, the text is returned unchanged.
+    /// Also skips tool-managed directories like `.terraform` and `.rootform`. If the name given for
+    /// standard input is excluded, the input is passed through unchanged.
     #[arg(long)]
     pub(super) force_exclude: bool,
 
-    /// Use this configuration for all files, instead of the nearest `rf-lint.toml`
+    /// Use this configuration for all files instead of the nearest `rf-lint.toml`
     #[arg(long, value_name = "FILE", conflicts_with = "no_config")]
     pub(super) config: Option<PathBuf>,
 
-    /// Use no configuration
+    /// Ignore all configuration files
     #[arg(long)]
     pub(super) no_config: bool,
 
@@ -209,19 +209,19 @@ pub(super) enum Color {
 #[derive(Args, Debug)]
 #[expect(clippy::struct_excessive_bools, reason = "each is a flag of the command line")]
 pub(super) struct FmtArgs {
-    /// Write nothing; list files that are not formatted, and exit with status 1 if there are any
+    /// List unformatted files without changing them, and exit with 1 if there are any
     #[arg(long)]
     pub(super) check: bool,
 
-    /// Write nothing; print a unified diff, and exit with status 1 if there are changes
+    /// Print a diff instead of writing files, and exit with 1 if it isn't empty
     #[arg(long)]
     pub(super) diff: bool,
 
-    /// Exit with status 1 if a file was changed
+    /// Exit with 1 if any file was changed
     #[arg(long)]
     pub(super) exit_non_zero_on_format: bool,
 
-    /// Do not print the names of changed files
+    /// Don't print the names of changed files
     #[arg(short, long)]
     pub(super) quiet: bool,
 
@@ -235,7 +235,7 @@ pub(super) struct FmtArgs {
 
 #[derive(Args, Debug)]
 pub(super) struct InitArgs {
-    /// Print the JSON Schema of rf-lint.toml, for editors, and write no file
+    /// Print the JSON Schema for rf-lint.toml instead of creating a file
     #[arg(long)]
     pub(super) schema: bool,
 }
@@ -249,29 +249,29 @@ pub(super) struct SchemaArgs {
 
 #[derive(Subcommand, Debug)]
 pub(super) enum SchemaCommand {
-    /// Print the built-in schema of a language
+    /// Print a language's built-in schema
     Show {
         /// The language, such as `nomad` or `terragrunt`
         language: String,
     },
     /// Report errors in schema documents
     Check(SchemaCheckArgs),
-    /// Write the reference of a schema as Markdown
+    /// Generate Markdown documentation for a schema
     Docs {
-        /// The document
+        /// The schema file
         #[arg(value_name = "FILE")]
         path: PathBuf,
     },
-    /// Write a schema that all given files match
+    /// Generate a schema from existing files
     ///
-    /// Attributes get a type if it is the same in all files. Bodies stay open if the files disagree on
-    /// what a name is or on the number of labels.
+    /// An attribute is given a type when all files agree on it. A body is left open if the files
+    /// disagree on whether a name is an attribute or a block, or on its number of labels.
     Infer(SchemaInferArgs),
-    /// Combine a schema and its imports in one document
+    /// Combine a schema and its imports into one document
     ///
-    /// The result accepts the same files. Comments are not included.
+    /// The result accepts the same files. Comments are dropped.
     Bundle {
-        /// The document
+        /// The schema file
         #[arg(value_name = "FILE")]
         path: PathBuf,
     },
@@ -279,7 +279,7 @@ pub(super) enum SchemaCommand {
 
 #[derive(Args, Debug)]
 pub(super) struct SchemaCheckArgs {
-    /// The schema documents
+    /// The schema files
     #[arg(value_name = "FILE", required = true)]
     pub(super) paths: Vec<PathBuf>,
 
@@ -305,13 +305,13 @@ pub(super) struct SchemaInferArgs {
 
 #[derive(Args, Debug)]
 pub(super) struct ExplainArgs {
-    /// A lint such as `duplicate-attribute`, a group such as `style`, `mistakes`, or a code such as `HCL_PARSE`
+    /// A lint (`duplicate-attribute`), a group (`style`), a Rootform code (`HCL_PARSE`), or `mistakes`
     pub(super) name: String,
 }
 
 #[derive(Args, Debug)]
 pub(super) struct LintsArgs {
-    /// Only list the lints that check this language
+    /// Only list lints for this language
     #[arg(long, value_name = "NAME", value_parser = file_types::names())]
     pub(super) language: Option<String>,
 

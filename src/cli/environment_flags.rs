@@ -11,13 +11,13 @@ use std::path::PathBuf;
 
 #[derive(Args, Debug)]
 pub(super) struct EnvironmentFlags {
-    /// Evaluate root modules with this variable file, instead of their environments; can be repeated
+    /// Evaluate root modules with this variable file instead of their environments (repeatable)
     #[arg(long, value_name = "FILE")]
     var_file: Vec<PathBuf>,
 
-    /// Set a variable of root modules; the last --var or --var-file wins
+    /// Set a root module variable; the last --var or --var-file wins
     ///
-    /// The value is read as by Terraform. Diagnostics never show it.
+    /// The value is parsed the same way Terraform parses it, and is redacted in diagnostics.
     #[arg(long, value_name = "NAME=VALUE")]
     var: Vec<String>,
 

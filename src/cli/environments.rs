@@ -19,9 +19,9 @@ pub(super) struct EnvironmentsArgs {
     #[arg(long, value_name = "FORMAT", default_value = "text")]
     format: TextOrJson,
 
-    /// Treat the paths as changed files, and list the environments whose plan they can alter
+    /// Treat the paths as changed files and list the environments that need a new plan
     ///
-    /// The paths can be removed files, as `git diff --name-only --no-renames` lists them.
+    /// Deleted files are fine, so you can pass the output of `git diff --name-only --no-renames`.
     #[arg(long)]
     affected: bool,
 

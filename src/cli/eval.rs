@@ -24,7 +24,7 @@ use std::slice;
 pub(super) const EXAMPLES: &str = "\
 Examples:
   rf eval local.name stacks/shop                  the value in each environment
-  rf eval --environment prod aws_sqs_queue.jobs   the arguments of a resource
+  rf eval --environment prod aws_sqs_queue.jobs   a resource's arguments
   rf eval --var stage=qa 'upper(local.name)'      the value for other inputs";
 
 /// Maximum number of notes that are printed.
@@ -43,14 +43,16 @@ pub(super) struct EvalArgs {
     #[arg(default_value = ".")]
     pub(super) directory: PathBuf,
 
-    /// Only this environment, as `rf environments` lists it, or only the calls from the root module at this path. --var and --var-file add inputs to that environment
+    /// Evaluate only this environment, or only calls from the root module at this path
+    ///
+    /// Run `rf environments` to see the names. --var and --var-file add inputs to the selected environment.
     #[arg(long, value_name = "NAME")]
     environment: Option<String>,
 
     #[command(flatten)]
     inputs: EnvironmentFlags,
 
-    /// Show the content of files, unless Git ignores them or they hold secrets
+    /// Show file contents, unless they're ignored by Git or hold secrets
     #[arg(long)]
     show_files: bool,
 
@@ -58,7 +60,7 @@ pub(super) struct EvalArgs {
     #[arg(long, value_name = "FORMAT", default_value = "text")]
     format: TextOrJson,
 
-    /// Use this configuration, instead of the nearest `rf-lint.toml`
+    /// Use this configuration instead of the nearest `rf-lint.toml`
     #[arg(long, value_name = "FILE")]
     config: Option<PathBuf>,
 

@@ -21,7 +21,7 @@ Examples:
 
 #[derive(Args, Debug)]
 pub(super) struct GraphArgs {
-    /// The directory of the dialect, or files of it [default: the current directory]
+    /// The dialect's directory or files [default: the current directory]
     ///
     /// Each box is a concept with the rules that assign it, or a rule without a concept. Arrows are
     /// relations, contexts (dashed) and contributions (bold). Concepts without a rule and arrows that
@@ -44,9 +44,9 @@ pub(super) struct GraphArgs {
 
 #[derive(Clone, Copy, PartialEq, Eq, ValueEnum, Debug)]
 pub(super) enum GraphFormat {
-    /// The language of Graphviz
+    /// Graphviz DOT
     Dot,
-    /// A diagram that GitHub and GitLab show in Markdown
+    /// A diagram that GitHub and GitLab render in Markdown
     Mermaid,
 }
 

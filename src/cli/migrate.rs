@@ -32,7 +32,7 @@ pub(super) struct MigrateArgs {
     /// Files and directories [default: the current directory]
     ///
     /// Files named `*.rf` are renamed to `*.rf.hcl`, and syntax that Rootform no longer accepts is
-    /// replaced or removed. `rf explain legacy-syntax` lists it. Comments are kept. Remaining errors
+    /// replaced or removed (see `rf explain legacy-syntax`). Comments are preserved. Remaining errors
     /// are reported.
     #[arg(value_name = "PATH")]
     pub(super) paths: Vec<PathBuf>,

@@ -15,15 +15,15 @@ use std::path::PathBuf;
 
 #[derive(Args, Debug)]
 pub(super) struct ProviderFlags {
-    /// Check providers against the output of `terraform providers schema -json`; can be repeated
+    /// Check providers against the output of `terraform providers schema -json` (repeatable)
     #[arg(long, value_name = "FILE")]
     provider_schemas: Vec<PathBuf>,
 
-    /// Check against this version of a provider instead of the pinned version, as in `aws=6`
+    /// Check against this provider version (`aws=6`) instead of the pinned one
     #[arg(long, value_name = "NAME=VERSION", value_delimiter = ',', value_parser = ProviderUpgrade::parse)]
     provider_version: Vec<ProviderUpgrade>,
 
-    /// Do not use the built-in schemas of providers
+    /// Don't use the built-in provider schemas
     #[arg(long, conflicts_with = "provider_version")]
     no_builtin_providers: bool,
 }
@@ -54,7 +54,7 @@ pub(super) struct ProvidersArgs {
 
     /// Save the output of `terraform providers schema -json` in `.rf/providers`; `-` is standard input
     ///
-    /// The versions come from the lock file in PATH. Later runs find the files without configuration.
+    /// Versions are read from the lock file in PATH. Later runs pick up the saved files automatically.
     #[arg(long, value_name = "FILE", conflicts_with_all = ["format", "provider_schemas", "provider_version"])]
     save: Option<PathBuf>,
 

@@ -37,16 +37,16 @@ pub fn json_schema(leveled: &[Leveled<'_>]) -> Value {
         "properties": {
             "required-version": {
                 "type": "string",
-                "description": "The releases of `rf` that may run, such as `>= 0.1`.",
+                "description": "The required `rf` version, like `>= 0.1`.",
             },
             "extend": {
                 "type": "string",
                 "description": "Another configuration file to inherit settings from.",
             },
-            "custom-lints": described("Files with custom lints.", strings()),
+            "custom-lints": described("Files that define custom lints.", strings()),
             "files": files(),
             "fmt": fmt(),
-            "lints": described("The levels and options of lints and groups.", lints()),
+            "lints": described("Levels and options for lints and groups.", lints()),
             "link": link(),
             "schema": schemas(),
             "schema-map": {
@@ -72,7 +72,7 @@ fn files() -> Value {
     languages.insert(0, ALL_LANGUAGES);
 
     let properties = json!({
-        "include": described("Files to read as HCL, in addition to the files of the known languages.", globs()),
+        "include": described("Files to read as HCL, in addition to the ones that are recognized by name.", globs()),
         "markdown": boolean("Also check and format the HCL code blocks in Markdown files.", false),
         "exclude": described("Files and directories to skip.", globs()),
         "languages": described("The languages to check and format.", json!({
@@ -81,7 +81,7 @@ fn files() -> Value {
             "default": [ALL_LANGUAGES],
         })),
     });
-    table("The files that are checked and formatted.", properties)
+    table("Which files to check and format.", properties)
 }
 
 fn fmt() -> Value {
@@ -107,12 +107,12 @@ fn fmt() -> Value {
         },
         "canonical-json": boolean("Also write `*.rf.json` files in the canonical form.", false),
         "terraform-order": boolean("Sort the items in Terraform blocks.", false),
-        "sort-attributes": described("The types of Terraform blocks whose attributes to sort by name.", json!({
+        "sort-attributes": described("Sort the attributes in these Terraform blocks by name.", json!({
             "type": "array",
             "items": {"enum": SORTABLE_BODIES},
             "default": [],
         })),
-        "sort-blocks": described("The types of top-level Terraform blocks to sort by name.", json!({
+        "sort-blocks": described("Sort these top-level Terraform blocks by name.", json!({
             "type": "array",
             "items": {"enum": SORTABLE_BLOCKS},
             "default": [],
@@ -123,7 +123,7 @@ fn fmt() -> Value {
 
 fn link() -> Value {
     let properties = json!({
-        "dialects": described("Directories of dialects.", strings()),
+        "dialects": described("Directories that contain dialects.", strings()),
         "complete": boolean(
             "Whether `dialects` lists all dialects. A reference to any other dialect is then an error.",
             LinkSettings::default().complete,
@@ -144,7 +144,7 @@ fn terraform() -> Value {
     let properties = json!({
         "tool": {"enum": ["terraform", "opentofu"], "description": "The tool that runs the modules."},
         "version": {"type": "string", "description": "The release of `tool`, such as `1.12`."},
-        "generated-files": described("The files that a build adds to modules.", globs()),
+        "generated-files": described("Files that your build generates inside modules.", globs()),
         "source-map": {
             "type": "object",
             "additionalProperties": {"type": "string"},
@@ -155,7 +155,7 @@ fn terraform() -> Value {
             "Files with the output of `terraform providers schema -json`.",
             json!({"anyOf": [{"type": "string"}, strings()]}),
         ),
-        "builtin-providers": boolean("Use the built-in schemas of providers.", true),
+        "builtin-providers": boolean("Use the built-in provider schemas.", true),
     });
     table("Terraform and OpenTofu.", properties)
 }
@@ -164,8 +164,8 @@ fn environments() -> Value {
     let description = "The environments in which root modules are run. Paths and values can use the \
                        placeholders `{name}`, `{module}` and `{directory}`.";
     let properties = json!({
-        "modules": described("The directories of the root modules.", globs()),
-        "names": described("The names of the environments.", strings()),
+        "modules": described("The root module directories.", globs()),
+        "names": described("The environment names.", strings()),
         "var-files": described("Variable files. Later files take precedence.", strings()),
         "workspace": {"type": "string", "description": "The value of `terraform.workspace`."},
         "variables": {"type": "object", "description": "Values that take precedence over the files."},
@@ -175,13 +175,13 @@ fn environments() -> Value {
 
 fn overrides() -> Value {
     let properties = json!({
-        "files": described("The files that the table applies to.", globs()),
-        "lints": described("The levels and options of lints in these files.", lints()),
+        "files": described("The files to override. A directory name without wildcards covers everything in it.", globs()),
+        "lints": described("Lint levels and options for these files.", lints()),
         "fmt": fmt(),
     });
 
     let mut overrides = array_of_tables(
-        "Other settings for some files. Later overrides take precedence.",
+        "Different settings for certain files. Later overrides take precedence.",
         &["files"],
         properties,
     );

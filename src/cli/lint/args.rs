@@ -16,38 +16,38 @@ use std::path::PathBuf;
 #[command(group = ArgGroup::new("repair").multiple(true))]
 #[expect(clippy::struct_excessive_bools, reason = "each is a flag of the command line")]
 pub(in crate::cli) struct LintArgs {
-    /// Apply safe fixes, and report the remaining diagnostics
+    /// Apply safe fixes and report what's left
     ///
-    /// Fixes that introduce errors are undone. The fixed text of standard input is written to standard
-    /// output, and diagnostics to standard error.
+    /// Fixes that introduce errors are reverted. When reading standard input, the fixed code goes to
+    /// stdout and diagnostics go to stderr.
     #[arg(help_heading = "Fixes", long, group = "repair")]
     pub(super) fix: bool,
 
-    /// Include fixes that may change the meaning, with --fix or --diff
+    /// With --fix or --diff, include fixes that may change behavior
     #[arg(help_heading = "Fixes", long, requires = "repair")]
     pub(super) unsafe_fixes: bool,
 
-    /// Print the fixes as a unified diff, write nothing, and exit with status 1 if there are any
+    /// Print fixes as a diff instead of applying them, and exit with 1 if there are any
     ///
-    /// The diagnostics that remain after the fixes are written to standard error.
+    /// Any remaining diagnostics go to stderr.
     #[arg(help_heading = "Fixes", long, group = "repair", conflicts_with = "statistics")]
     pub(super) diff: bool,
 
-    /// Exit with status 1 if --fix has changed a file, even if no error remains
+    /// Exit with 1 if --fix changed a file, even if no errors remain
     #[arg(help_heading = "Fixes", long)]
     pub(super) exit_non_zero_on_fix: bool,
 
-    /// Run only these lints or groups; allowed lints are reported as warnings
+    /// Run only these lints or groups, reporting allowed ones as warnings
     ///
     /// `syntax-error` and `nesting-too-deep` are always reported.
     #[arg(help_heading = "Lints", long, value_name = "NAME", value_delimiter = ',')]
     pub(super) select: Vec<String>,
 
-    /// Run all lints except these lints or groups
+    /// Skip these lints or groups
     #[arg(help_heading = "Lints", long, value_name = "NAME", value_delimiter = ',')]
     pub(super) ignore: Vec<String>,
 
-    /// Do not report a lint, a group, `mistakes`, `warnings` or `all`; the last of -A, -W and -D wins
+    /// Turn off a lint, a group, `mistakes`, `warnings`, or `all`; the last -A, -W, or -D wins
     #[arg(help_heading = "Lints", short = 'A', long = "allow", value_name = "NAME")]
     pub(super) allow: Vec<String>,
 
@@ -61,26 +61,26 @@ pub(in crate::cli) struct LintArgs {
     #[arg(help_heading = "Lints", short = 'D', long = "deny", value_name = "NAME")]
     pub(super) deny: Vec<String>,
 
-    /// Exit with status 1 if there are more than N warnings
+    /// Exit with 1 if there are more than N warnings
     #[arg(help_heading = "Lints", long, value_name = "N")]
     pub(super) max_warnings: Option<usize>,
 
-    /// Exit with status 1 if anything was not checked
+    /// Exit with 1 if anything wasn't checked
     ///
-    /// To fail only for some kinds of `not_checked`, name them, as in `--deny-unchecked=module-call,resources`.
+    /// To fail on certain kinds only, list them: `--deny-unchecked=module-call,resources`.
     #[arg(help_heading = "Lints", long, value_name = "KIND", hide_possible_values = true)]
     #[arg(num_args = 0..=1, require_equals = true, value_delimiter = ',')]
     pub(super) deny_unchecked: Option<Vec<OmissionKind>>,
 
-    /// Record the diagnostics in rf-baseline.jsonl, so that only new diagnostics are reported
+    /// Record current diagnostics in rf-baseline.jsonl so that only new ones are reported
     ///
-    /// The file is in the root of the repository. Entries of files and lints that are not checked
-    /// are kept.
+    /// The file is written to the repository root. Entries for files and lints outside this run
+    /// are preserved.
     #[arg(help_heading = "Baseline", long, conflicts_with_all = ["diff", "no_baseline"])]
     #[arg(conflicts_with_all = ["var_file", "var", "workspace"])]
     pub(super) write_baseline: bool,
 
-    /// Also report the diagnostics that are recorded in rf-baseline.jsonl
+    /// Also report the diagnostics recorded in rf-baseline.jsonl
     #[arg(help_heading = "Baseline", long)]
     pub(super) no_baseline: bool,
 
@@ -93,27 +93,27 @@ pub(in crate::cli) struct LintArgs {
     #[arg(short, long, hide = true)]
     pub(super) quiet: bool,
 
-    /// Also write the diagnostics to a file; can be repeated
+    /// Also write diagnostics to a file (repeatable)
     ///
     /// The file is replaced at the end of the run.
     #[arg(help_heading = "Output", long, value_name = "FORMAT=FILE", value_parser = ReportRequest::parse)]
     pub(super) report: Vec<ReportRequest>,
 
-    /// Print the number of diagnostics for each lint instead of the diagnostics
+    /// Print a count for each lint instead of the diagnostics
     #[arg(help_heading = "Output", long, conflicts_with = "format")]
     pub(super) statistics: bool,
 
-    /// List everything that was not checked, and show the low-priority warnings that a terminal only counts
+    /// List every unchecked item, and don't collapse low-priority warnings in a terminal
     #[arg(help_heading = "Output", long)]
     pub(super) show_all: bool,
 
-    /// Print the language, the settings and the lint levels of a file, or why it is skipped
+    /// Print a file's language, settings, and lint levels, or why it's skipped
     #[arg(help_heading = "Output", long, value_name = "PATH", conflicts_with_all = ["paths", "repair", "format", "write_baseline"])]
     pub(super) show_settings: Option<PathBuf>,
 
-    /// Check every file that is neither a schema nor a Rootform source against this schema
+    /// Check all files against this schema, except schemas and Rootform files
     ///
-    /// By default, the schema is set in the configuration or in the file itself.
+    /// By default, the schema comes from the configuration or the file itself.
     #[arg(help_heading = "Schemas", long, value_name = "FILE")]
     pub(super) schema: Option<PathBuf>,
 
@@ -127,20 +127,21 @@ pub(in crate::cli) struct LintArgs {
     #[command(flatten, next_help_heading = "Terraform environment")]
     pub(super) environment: EnvironmentFlags,
 
-    /// Check calls of a remote module against a directory; can be repeated
+    /// Check calls to a remote module against a local directory (repeatable)
     ///
-    /// For example, `--source-map github.com/acme/modules=../modules`. Unlike the setting
-    /// `[terraform.source-map]`, the flag can name a directory outside of the repository.
+    /// For example, `--source-map github.com/acme/modules=../modules`. Unlike the
+    /// `[terraform.source-map]` setting, this can point outside the repository.
     #[arg(help_heading = "Files", long, value_name = "SOURCE=DIR")]
     pub(super) source_map: Vec<SourceMapping>,
 
-    /// Also report errors in the files that the given files can break
+    /// Also report errors in files that depend on the given files
     ///
-    /// A file can break the rest of its module or source root, and the modules and policy packs that
-    /// depend on it. A changed rf-lint.toml affects all files that it applies to. Affected files are
-    /// not fixed, and only show the warnings that the change may cause.
+    /// That includes the rest of their modules or source roots, and any modules and policy packs that
+    /// use them. A changed rf-lint.toml affects every file it configures. Dependent files are never
+    /// fixed, and only show warnings that the change might have caused.
     ///
-    /// You can pass any path of a commit, including removed files and files that are not HCL.
+    /// You can pass any changed path, including deleted and non-HCL files. Hidden files and unknown
+    /// formats are treated as HCL unless you add them to `exclude` and pass --force-exclude.
     #[arg(help_heading = "Files", long)]
     pub(super) affected: bool,
 

@@ -20,22 +20,22 @@ pub(super) const EXAMPLES: &str = "\
 Examples:
   rf upgrade aws=6                   migrate the code and raise the constraints
   rf upgrade aws=6 --diff envs/dev   show what would change in one directory
-  rf upgrade azurerm=4..5            name the old version, if the constraints are raised already
+  rf upgrade azurerm=4..5            specify the old version if the constraints are already raised
   rf upgrade google=7 google-beta=7  upgrade two providers";
 
 #[derive(Args, Debug)]
 pub(super) struct UpgradeArgs {
-    /// Providers with their versions, as in `aws=6`, and then files and directories [default: the current directory]
+    /// Provider versions (`aws=6`), followed by files and directories [default: the current directory]
     ///
-    /// Only these paths are changed. What is left in the modules that they call is reported too.
+    /// Only these paths are modified, but remaining work in their child modules is also reported.
     #[arg(value_name = "NAME=[OLD..]NEW|PATH", required = true)]
     pub(super) arguments: Vec<PathBuf>,
 
-    /// Change no version constraint; the exit status assumes that you raise them
+    /// Leave version constraints unchanged; the exit code assumes that you'll raise them
     #[arg(long)]
     keep_constraints: bool,
 
-    /// Output format; `json` is the report of `rf lint` for what is left, with the `changed` files
+    /// Output format; `json` prints the `rf lint` report for what's left, plus the `changed` files
     #[arg(long, value_name = "FORMAT", default_value = "text")]
     format: TextOrJson,
 
@@ -47,27 +47,27 @@ pub(super) struct UpgradeArgs {
 #[derive(Args, Debug)]
 #[expect(clippy::struct_excessive_bools, reason = "each is a flag of the command line")]
 pub(super) struct MigrationFlags {
-    /// Write nothing; print a unified diff, and exit with status 1 if there are changes
+    /// Print a diff instead of writing files, and exit with 1 if it isn't empty
     #[arg(long)]
     pub(super) diff: bool,
 
-    /// List everything that was not checked
+    /// List every unchecked item
     #[arg(long)]
     show_all: bool,
 
-    /// Skip these files and directories, in addition to `exclude`; can be repeated
+    /// Skip these files and directories, in addition to `exclude` (repeatable)
     #[arg(long, value_name = "GLOB", value_parser = parse_exclude_glob)]
     exclude: Vec<Globs>,
 
-    /// Include files that are ignored by `.gitignore`, `.ignore` or git's excludes
+    /// Include files ignored by `.gitignore`, `.ignore`, or Git's excludes
     #[arg(long)]
     no_ignore: bool,
 
-    /// Use this configuration for all files, instead of the nearest `rf-lint.toml`
+    /// Use this configuration for all files instead of the nearest `rf-lint.toml`
     #[arg(long, value_name = "FILE", conflicts_with = "no_config")]
     config: Option<PathBuf>,
 
-    /// Use no configuration
+    /// Ignore all configuration files
     #[arg(long)]
     no_config: bool,
 

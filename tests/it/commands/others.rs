@@ -157,7 +157,8 @@ fn help_describes_every_option() {
         let mut lines = options.lines().skip_while(|line| *line != "Options:").skip(1).peekable();
         let mut flags = 0;
         while let Some(line) = lines.next() {
-            if line.trim_start().starts_with('-') && !line.contains(" - ") {
+            let is_description = line.starts_with(&" ".repeat(10));
+            if line.trim_start().starts_with('-') && !is_description {
                 flags += 1;
                 let words = lines.peek().map_or("", |next| next.trim());
                 assert!(

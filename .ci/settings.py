@@ -22,7 +22,7 @@ def values(setting: Schema) -> str:
 
 
 def print_table(settings: dict[str, Schema]) -> None:
-    print("\n| Key | Meaning | Value | Default |\n| --- | --- | --- | --- |")
+    print("\n| Key | Description | Value | Default |\n| --- | --- | --- | --- |")
     for name, setting in settings.items():
         default = f"`{json.dumps(setting['default'])}`" if "default" in setting else ""
         meaning = setting["description"]
@@ -52,7 +52,7 @@ def main() -> None:
     schema = json.load(sys.stdin)
     print_section([], schema)
 
-    print('\n## Options of lints\n\nSet them with the level, as in `near-limit = { level = "warn", percent = 90 }`. Every lint and group also has [`fix`](linting.md#fixes).')
+    print('\n## Lint options\n\nSet options alongside the level: `near-limit = { level = "warn", percent = 90 }`. Every lint and group also accepts [`fix`](linting.md#limiting-fixes).')
     for name, lint in schema["definitions"]["lints"]["properties"].items():
         options = {key: value for key, value in keys_of(lint["anyOf"][1]).items() if key not in ("level", "fix")}
         is_tflint_alias = "_" in name

@@ -11,13 +11,19 @@ const pages = new Map();
 const lints = readLints();
 const hasPlayground = existsSync(join(process.argv[2], "playground"));
 
-/** @param {string} text */
-function playgroundPage(text) {
-  const place = /<!-- playground -->.*<!-- \/playground -->/s;
-  if (!hasPlayground) return text.replace(place, "**This site was built without the playground.**");
+/** The build instructions in `docs/installing.md`, which the site replaces with the playground itself. */
+const INSTRUCTIONS = /<!-- playground -->.*<!-- \/playground -->/s;
+
+/**
+ * Returns the playground's own page, which is made from the last section of `docs/installing.md`.
+ * @param {string} installing
+ */
+function playgroundPage(installing) {
+  const text = installing.slice(installing.indexOf("## Playground")).replace("##", "#");
+  if (!hasPlayground) return text.replace(INSTRUCTIONS, "**This site was built without the playground.**");
   const options = Object.entries(TITLES).map(([name, title]) => `<option value="${name}">${title}</option>`);
   const html = readFileSync("docs/site/playground/page.html", "utf8").replace("<!-- examples -->", options.join(""));
-  return `${text.replace(place, () => html)}\n[Licenses of the code and data in the playground](../playground/NOTICES.txt)\n`;
+  return `${text.replace(INSTRUCTIONS, () => html)}\n[Licenses of the code and data in the playground](../playground/NOTICES.txt)\n`;
 }
 
 const summary = readFileSync("docs/site/SUMMARY.md", "utf8").replace(/\]\((.+)\)/g, (_, link) => {
@@ -28,7 +34,12 @@ const summary = readFileSync("docs/site/SUMMARY.md", "utf8").replace(/\]\((.+)\)
     text = text.replace(/<!-- lints -->.*/s, () => lintList(lints));
     entry += lints.map((lint) => `\n  - [${lint.name}](${lint.path})`).join("");
   }
-  pages.set(path, path === "docs/playground.md" ? playgroundPage(text) : text);
+  if (path === "docs/installing.md") {
+    pages.set("docs/playground.md", playgroundPage(text));
+    text = text.replace(INSTRUCTIONS, "[Open the playground](playground.md).");
+    entry += "\n- [Playground](docs/playground.md)";
+  }
+  pages.set(path, text);
   return entry;
 });
 pages.set("SUMMARY.md", summary);

@@ -53,6 +53,9 @@ pub struct Diagnostic {
     /// What to write instead, if there is no fix.
     pub help: Option<String>,
     /// The fix. Its title is shown as the help.
+    ///
+    /// Only set if the fix is confined to one file. [`Project::fix`](crate::project::Project::fix) also applies fixes
+    /// that span several.
     pub fix: Option<Fix>,
     /// Whether it is a warning by default, even if its lint is denied by default.
     pub mild: bool,

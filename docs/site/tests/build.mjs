@@ -23,7 +23,7 @@ function buildWith(context, page, text) {
 }
 
 test("without the WebAssembly target, the site is built without the playground and says so", (context) => {
-  const { copy, status, stderr } = buildWith(context, "questions.md", "");
+  const { copy, status, stderr } = buildWith(context, "faq.md", "");
   assert.match(stderr, /without the playground, which needs the Rust target wasm32-unknown-unknown/);
   assert.equal(status, 0);
   const read = (path) => readFileSync(join(copy, "target/site", path), "utf8");
@@ -38,10 +38,10 @@ test("a page that is not listed fails the build", (context) => {
 });
 
 test("only broken links and foreign resources fail the build", (context) => {
-  const good = "[a](../README.md) [a](#questions) [a](../lints/wrong_type/page.md#why) [a](../deny.toml) [a](../src/)";
+  const good = "[a](../README.md) [a](#faq) [a](../lints/wrong_type/page.md#why) [a](../deny.toml) [a](../src/)";
   const bad = "[a](gone.md) [a](terraform-checks.md#gone) [a](#gone) [a](../..) ![a](https://example.com/a.png)";
-  const { copy, status, stderr } = buildWith(context, "questions.md", `\n${good} ${bad}\n\n~~~rust\nfn main() {}\n~~~\n`);
-  assert.deepEqual([...new Set(stderr.match(/(?<=^docs\/questions.html: ).*/gm))], [
+  const { copy, status, stderr } = buildWith(context, "faq.md", `\n${good} ${bad}\n\n~~~rust\nfn main() {}\n~~~\n`);
+  assert.deepEqual([...new Set(stderr.match(/(?<=^docs\/faq.html: ).*/gm))], [
     "broken link: gone.html",
     "broken link: terraform-checks.html#gone",
     "broken link: #gone",
@@ -50,7 +50,7 @@ test("only broken links and foreign resources fail the build", (context) => {
   ]);
   assert.equal(status, 1);
   const read = (path) => readFileSync(join(copy, path), "utf8");
-  assert.match(read("target/site/docs/questions.html"), /href="..\/deny.toml.txt"/);
-  assert.doesNotMatch(read("target/site/docs/questions.html"), /class="playground"/);
+  assert.match(read("target/site/docs/faq.html"), /href="..\/deny.toml.txt"/);
+  assert.doesNotMatch(read("target/site/docs/faq.html"), /class="playground"/);
   assert.equal(read("target/site/deny.toml.txt"), read("deny.toml"));
 });

@@ -129,8 +129,7 @@ fn completions_exist_for_every_shell() {
 fn manual_page_contains_every_command() {
     let manual = TestDir::new(&[]).rf(&["man"]).status(0).err("").out;
     assert!(manual.contains(".TH rf 1"), "{}", &manual[..200]);
-    for piece in ["\\-\\-check", "\\-\\-max\\-warnings", "\\-\\-stdin\\-filename", "Exit statuses"]
-    {
+    for piece in ["\\-\\-check", "\\-\\-max\\-warnings", "\\-\\-stdin\\-filename", "Exit codes"] {
         assert!(manual.contains(piece), "no {piece:?}");
     }
     let pages =
@@ -149,9 +148,7 @@ fn help_describes_every_option() {
         let help = dir.rf(&["help", command]).status(0).err("").out;
         assert_eq!(dir.rf(&[command, "--help"]).status(0).out, help);
         let (options, ends) = help.split_once("Examples:\n").expect("there are examples");
-        assert!(
-            ends.contains(&format!("  rf {command}")) && ends.contains("Exit statuses:\n  0  ")
-        );
+        assert!(ends.contains(&format!("  rf {command}")) && ends.contains("Exit codes:\n  0  "));
         assert!(options.contains("[default: guessed from the blocks"));
         // Each flag is on its own line, with its description below.
         let mut lines = options.lines().skip_while(|line| *line != "Options:").skip(1).peekable();

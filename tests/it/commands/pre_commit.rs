@@ -5,8 +5,8 @@ use std::path::Path;
 use std::process::Output;
 
 const README: &str = include_str!("../../../README.md");
-const GUIDE: &str = include_str!("../../../docs/first-run.md");
-const HOOKS: &str = include_str!("../../../docs/ci-and-hooks.md");
+const GUIDE: &str = include_str!("../../../docs/getting-started.md");
+const HOOKS: &str = include_str!("../../../docs/hooks.md");
 
 const ROOT_MODULE: &str = r#"module "disk" {
   source = "../modules/disk"

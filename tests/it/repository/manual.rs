@@ -8,14 +8,15 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::Path;
 
-const PAGES: [&str; 7] = [
+const PAGES: [&str; 8] = [
     "environments",
+    "from-tflint",
     "linting",
-    "migrating",
     "modules",
+    "nomad-packer-bake",
     "providers",
     "terraform-checks",
-    "terragrunt-nomad-packer-bake",
+    "terragrunt",
 ];
 
 #[test]

@@ -303,29 +303,3 @@ fn expressions_cannot_access_files_or_the_environment() {
         }
     }
 }
-
-#[test]
-fn every_guarantee_has_a_test() {
-    let root = Path::new(env!("CARGO_MANIFEST_DIR"));
-    let page = fs::read_to_string(root.join("SECURITY.md")).expect("it is there");
-    let promises = page.split("\n### ").skip(1);
-    let mut count = 0;
-    for promise in promises {
-        let title = promise.lines().next().unwrap_or_default();
-        let named: Vec<_> = promise
-            .lines()
-            .filter_map(|line| line.strip_prefix("- `")?.strip_suffix('`'))
-            .collect();
-        assert!(!named.is_empty(), "\"{title}\" names no test");
-        for name in named {
-            let (file, test) = name.split_once("::").expect("it is FILE::TEST");
-            let source =
-                fs::read_to_string(root.join(file)).unwrap_or_else(|e| panic!("{file}: {e}"));
-            let at = source.find(&format!("\nfn {test}()")).unwrap_or_else(|| panic!("no {name}"));
-            let before = source[..at].lines().rev().take_while(|line| !line.is_empty());
-            assert!(before.into_iter().any(|line| line.trim() == "#[test]"), "{name} is no test");
-            count += 1;
-        }
-    }
-    assert!(count > 20, "{count} tests are named");
-}

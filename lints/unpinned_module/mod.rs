@@ -24,13 +24,13 @@ declare_lint! {
     summary: "module from a registry or repository without a fixed version",
     languages: [Terraform],
     options: [
-        OptionEntry::one_of("revisions", &["fixed", "semver", "any"], "the `ref` that a module from a repository needs"),
+        OptionEntry::one_of("revisions", &["fixed", "semver", "any"], "how strictly modules from a repository must be pinned"),
         OptionEntry::one_of(
             "versions",
             &["constrained", "exact", "any"],
-            "the `version` that a module from a registry needs",
+            "how strictly registry modules must be pinned",
         ),
-        OptionEntry::pattern("branches", "a regular expression for the names of branches, in place of `main`, `master` and `develop`"),
+        OptionEntry::pattern("branches", "a regular expression for branch names, used instead of `main`, `master`, and `develop`"),
     ],
     is_self_contained: true,
     passes: [ModulePass(check)],

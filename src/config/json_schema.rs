@@ -31,7 +31,7 @@ pub fn json_schema(leveled: &[Leveled<'_>]) -> Value {
     json!({
         "$schema": "http://json-schema.org/draft-07/schema#",
         "title": super::FILE_NAME,
-        "description": "Settings of `rf`.",
+        "description": "Settings for `rf`.",
         "type": "object",
         "additionalProperties": false,
         "properties": {
@@ -97,7 +97,7 @@ fn fmt() -> Value {
             "minimum": LINE_WIDTHS.start(),
             "maximum": LINE_WIDTHS.end(),
             "default": DEFAULT_LINE_WIDTH,
-            "description": "The full style splits lines that are longer than this.",
+            "description": "The length at which the full style wraps lines.",
         },
         "order": boolean("In Rootform, put blocks and attributes in the language's order.", defaults.order),
         "literals": boolean("In Rootform, write constant strings as direct literals, and numbers like `2.0` as integers.", defaults.literals),
@@ -143,12 +143,12 @@ fn schemas() -> Value {
 fn terraform() -> Value {
     let properties = json!({
         "tool": {"enum": ["terraform", "opentofu"], "description": "The tool that runs the modules."},
-        "version": {"type": "string", "description": "The release of `tool`, such as `1.12`."},
+        "version": {"type": "string", "description": "The tool's version, like `1.12`."},
         "generated-files": described("Files that your build generates inside modules.", globs()),
         "source-map": {
             "type": "object",
             "additionalProperties": {"type": "string"},
-            "description": "Maps the source of a remote module to a directory in your repository that contains the module's code.",
+            "description": "Maps a remote module's source to its directory in your repository.",
         },
         "environments": environments(),
         "provider-schemas": described(

@@ -141,7 +141,7 @@ pub(in crate::cli) struct LintArgs {
     /// fixed, and only show warnings that the change might have caused.
     ///
     /// You can pass any changed path, including deleted and non-HCL files. Hidden files and unknown
-    /// formats are treated as HCL unless you add them to `exclude` and pass --force-exclude.
+    /// formats may be read as HCL unless you add them to `exclude` and pass --force-exclude.
     #[arg(help_heading = "Files", long)]
     pub(super) affected: bool,
 

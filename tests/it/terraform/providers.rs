@@ -112,7 +112,9 @@ fn a_schema_that_may_be_outdated_only_causes_errors_for_shapes_and_obvious_typos
 
 #[test]
 fn a_range_has_errors_exactly_if_it_ends_within_one_built_in_major() {
-    let versions = [(4, 9), (5, 0), (5, 100), (5, 101), (6, 0), (6, 69), (6, 70), (7, 0)];
+    let newest: u32 = with_newest_releases("<aws 6>").split('.').nth(1).unwrap().parse().unwrap();
+    let versions =
+        [(4, 9), (5, 0), (5, 100), (5, 101), (6, 0), (6, newest), (6, newest + 1), (7, 0)];
     let ranges = versions.iter().flat_map(|low| versions.iter().map(move |high| (*low, *high)));
     let dir = TestDir::new(&[]);
     for (at, (low, high)) in ranges.clone().enumerate() {
@@ -121,7 +123,7 @@ fn a_range_has_errors_exactly_if_it_ends_within_one_built_in_major() {
     }
     let out = lint(&dir, &[]);
     for (at, (low, high)) in ranges.enumerate() {
-        let is_known = low.0 == high.0 && high <= (6, 69);
+        let is_known = low.0 == high.0 && high <= (6, newest);
         let has_error = out.contains(&format!("m{at}/main.tf:2:3: error"));
         assert_eq!(has_error, low <= high && is_known, "{low:?} to {high:?}");
     }

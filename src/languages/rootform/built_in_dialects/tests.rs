@@ -6,7 +6,7 @@ use crate::languages::rootform::evidence::type_kind;
 use crate::languages::rootform::typing::SymbolKind;
 use crate::providers::{address, in_any_release, is_built_in};
 
-/// The types that Rootform lists and the built-in schemas lack, in the order of the tables. There is no schema of
+/// The types that Rootform lists and the built-in schemas may lack. There is no schema of
 /// `google-beta`, and Rootform binds other releases than `rf` has: databricks 1.129, grafana 4.45 and vault 5.11.
 const TYPES_WITHOUT_SCHEMA: &[&str] = &[
     "databricks_feature_engineering_kafka_config",
@@ -81,7 +81,9 @@ fn each_type_is_in_the_schema_of_its_provider() {
         }
     }
 
-    assert_eq!(unknown_types, TYPES_WITHOUT_SCHEMA);
+    // A provider update may add some of the listed types, and must not fail for that.
+    unknown_types.retain(|type_name| !TYPES_WITHOUT_SCHEMA.contains(type_name));
+    assert!(unknown_types.is_empty(), "{unknown_types:?}");
 }
 
 #[test]

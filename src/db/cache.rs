@@ -32,12 +32,12 @@ pub(crate) trait Derived: Send + Sync + Sized + 'static {
         false
     }
 
-    /// Computes the value for an absolute `path`. Everything has to be read through `files`.
+    /// Computes the value for an absolute `path`, or for [`GLOBAL_KEY`]. Everything has to be read through `files`.
     fn derive(path: &Path, files: Files<'_>) -> Self;
 }
 
 /// The path under which the cache keeps a value that exists once in a workspace. No file has this path.
-pub(super) const GLOBAL_KEY: &str = "";
+pub(crate) const GLOBAL_KEY: &str = "";
 
 /// All that a workspace has computed from its files.
 pub(super) struct ComputedValues {

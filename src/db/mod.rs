@@ -30,7 +30,7 @@ mod tree;
 mod watch;
 
 pub(crate) use all_entries::AllEntries;
-pub(crate) use cache::{Derived, lock};
+pub(crate) use cache::{Derived, GLOBAL_KEY, lock};
 pub(crate) use disk::{FileText, SMALL_FILE};
 pub(crate) use ignored::IGNORE_FILES;
 pub(crate) use listing::{EntryKind, Listing, ListingEntry};

@@ -8,7 +8,7 @@ use super::custom::CustomLints;
 use super::level::{WARNINGS, refers_to};
 use super::{Level, Levels, LintSet, MISTAKES, check_options, is_likely_mistake, known_names};
 use crate::config::{Config, ConfigError, FILE_NAME, LoadedConfig};
-use crate::db::{Derived, Files};
+use crate::db::{Derived, Files, GLOBAL_KEY};
 use crate::diagnostic::full::FullDiagnostic;
 use crate::languages::interface::{CountsErrors, EnabledPasses, Options};
 use crate::languages::lint_files::custom::CustomLint;
@@ -18,9 +18,6 @@ use std::path::Path;
 use std::sync::Arc;
 
 pub use super::overrides::LintOverrides;
-
-/// The path under which the settings of all files without a configuration are cached. No file has this path.
-const WITHOUT_CONFIG: &str = "";
 
 /// The lint settings of a file.
 pub(crate) struct FileLintSettings {
@@ -59,7 +56,7 @@ impl FileLintSettings {
 
     /// Returns the settings that all files without a configuration share.
     pub(crate) fn without_config(files: Files<'_>) -> Arc<Self> {
-        files.get(Path::new(WITHOUT_CONFIG))
+        files.get_global()
     }
 
     /// Checks whether the diagnostics of the lint with this name are reported.
@@ -87,7 +84,7 @@ impl FileLintSettings {
 impl Derived for FileLintSettings {
     fn derive(path: &Path, files: Files<'_>) -> Self {
         let config =
-            if path.as_os_str() == WITHOUT_CONFIG { Arc::default() } else { files.config(path) };
+            if path.as_os_str() == GLOBAL_KEY { Arc::default() } else { files.config(path) };
         let custom = CustomLints::of(&config, files);
         let no_overrides = LintOverrides::default();
         let command_line = files.option().unwrap_or(&no_overrides);

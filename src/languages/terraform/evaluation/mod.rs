@@ -40,7 +40,7 @@ mod terraform_tests;
 mod witnesses;
 
 pub(crate) use causes::MistakeCause;
-pub(crate) use planning::defaults::failures_with_defaults;
+pub(crate) use planning::minimal_call::failures_with_defaults;
 pub(crate) use planning::purpose::EvaluationPurpose;
 pub(crate) use questions::answers::{AnswerValues, values_in_scenarios};
 pub(crate) use results::declaration_values::DeclarationValues;

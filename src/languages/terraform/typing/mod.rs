@@ -10,6 +10,9 @@
 //!
 //! # Map
 //!
+//! Operators, function calls, splats, and other expressions are typed in [`crate::semantic::types`], which all
+//! languages share.
+//!
 //! | Directory | Job |
 //! | --- | --- |
 //! | `analysis/` | Walks the module and builds its [`Typing`] and [`ModuleInterface`] |

@@ -8,10 +8,10 @@
 
 mod conversion;
 mod dropped;
-mod files;
 mod load_order;
 pub(crate) mod requirements;
 pub(super) mod validation_blocks;
+mod variable_file;
 
 use crate::db::Files;
 use crate::diagnostic::Location;
@@ -28,8 +28,8 @@ use std::sync::Arc;
 
 pub(crate) use conversion::ValueSite;
 pub(crate) use dropped::find_dropped_attributes;
-pub(crate) use files::{MistakePlacement, VariableFile, check_own_files};
 pub(crate) use load_order::load_order;
+pub(crate) use variable_file::{MistakePlacement, VariableFile, check_own_files};
 
 /// Maximum number of variables that a value is followed to, when modules pass it on unchanged.
 const MAX_FORWARDS: usize = 32;

@@ -42,7 +42,7 @@ pub(crate) trait Analyzer: SymbolResolver + Any + Sync {
     /// Runs the checks of a file that do not depend on other files.
     fn check_file(&self, _file: &SingleFile<'_>, _report: &mut FileReport) {}
 
-    /// Returns the units that the check of a unit reads. They are checked right before it, and
+    /// Returns the units that the check of a unit reads. They are queued right before it, and
     /// freed after the last unit that reads them.
     fn prerequisites(&self, _unit: &Path, _files: Files<'_>) -> Vec<PathBuf> {
         Vec::new()

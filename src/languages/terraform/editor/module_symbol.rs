@@ -1,7 +1,7 @@
 //! A Terraform symbol as the editor code sees it.
 //!
 //! The public [`Symbol`] serves every language, so it stores the kind as a display name and the path to another
-//! module as one string. This file is the only one that knows that encoding.
+//! module as one string. The rest of the Terraform editor never sees that encoding.
 
 use crate::languages::interface::symbols::Symbol;
 use crate::languages::terraform::model::{self, SymbolKind};

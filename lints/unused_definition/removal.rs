@@ -154,8 +154,8 @@ impl<'a> DefinitionRemover<'a> {
 
         let scripts =
             self.scripts.get_or_init(|| RepositoryScripts::around(&module.directory, files));
-        if let Some(script) = scripts.find_mention(address, &module.directory, files) {
-            let script = files.shown_name(&script);
+        if let Some(script) = scripts.find_mention(address) {
+            let script = files.shown_name(script);
             return Err(RemovalRefusal::MentionedInScript { script }.into());
         }
 

@@ -66,7 +66,7 @@ impl<'a> VariableSetters<'a> {
             return Some(setter);
         }
 
-        let script = self.scripts.find_setter(name, self.directory, self.files);
+        let script = self.scripts.find_setter(name).map(Path::to_owned);
         Some(self.setter_at(&script.or_else(|| self.find_in_terragrunt(name))?))
     }
 

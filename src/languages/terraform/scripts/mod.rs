@@ -25,19 +25,8 @@ pub(crate) fn find_passing_script(
     directory: &Path,
     files: Files<'_>,
 ) -> Option<PathBuf> {
-    find_script(&|names| names.passed_variables.contains(variable), directory, files)
-}
-
-/// Returns the first script in the repository of `directory` whose names `is_wanted` accepts.
-fn find_script(
-    is_wanted: &dyn Fn(&ScriptNames) -> bool,
-    directory: &Path,
-    files: Files<'_>,
-) -> Option<PathBuf> {
-    files
-        .scripts(directory)
-        .into_iter()
-        .find(|path| is_wanted(&files.get::<ScriptFacts>(path).names))
+    let scripts = RepositoryScripts::around(directory, files);
+    scripts.find(&|names| names.passed_variables.contains(variable)).map(Path::to_owned)
 }
 
 /// The names and paths in all scripts of a repository.
@@ -45,6 +34,8 @@ fn find_script(
 pub(crate) struct RepositoryScripts {
     /// The names in all scripts.
     names: ScriptNames,
+    /// The scripts that have any names, for finding out where a name comes from.
+    with_names: Vec<(PathBuf, Arc<ScriptFacts>)>,
     /// The names in the scripts that run tests.
     names_for_tests: ScriptNames,
     /// The variable files that scripts may pass to tests.
@@ -82,11 +73,14 @@ impl RepositoryScripts {
     }
 
     /// Adds what was found in the script at the path `script`.
-    fn add(&mut self, script: &Path, facts: &ScriptFacts) {
+    fn add(&mut self, script: &Path, facts: &Arc<ScriptFacts>) {
         let with_script =
             |path: &String| PathInScript { script: script.to_owned(), path: path.clone() };
 
         self.names.extend(&facts.names);
+        if facts.names != ScriptNames::default() {
+            self.with_names.push((script.to_owned(), Arc::clone(facts)));
+        }
         self.copy_sources.extend(facts.copy_sources.iter().map(with_script));
 
         if let Some(release) = facts.release {
@@ -110,28 +104,27 @@ impl RepositoryScripts {
 
     /// Returns a script that may need the declaration of a variable. A computed name after `TF_VAR_` does
     /// not count, since Terraform ignores such an environment variable if the variable is not declared.
-    pub(crate) fn find_setter(
-        &self,
-        variable: &str,
-        directory: &Path,
-        files: Files<'_>,
-    ) -> Option<PathBuf> {
-        let may_set = |names: &ScriptNames| {
+    pub(crate) fn find_setter(&self, variable: &str) -> Option<&Path> {
+        self.find(&|names| {
             names.passed_variables.contains(variable)
                 || names.computes_flag_names
                 || names.assigned_names.contains(variable)
-        };
-        may_set(&self.names).then(|| find_script(&may_set, directory, files))?
+        })
     }
 
     /// Returns a script or a template that contains an address such as `local.name`.
-    pub(crate) fn find_mention(
-        &self,
-        address: &str,
-        directory: &Path,
-        files: Files<'_>,
-    ) -> Option<PathBuf> {
-        let mentions = |names: &ScriptNames| names.addresses.contains(address);
-        mentions(&self.names).then(|| find_script(&mentions, directory, files))?
+    pub(crate) fn find_mention(&self, address: &str) -> Option<&Path> {
+        self.find(&|names| names.addresses.contains(address))
+    }
+
+    /// Returns the first script whose names `is_wanted` accepts.
+    fn find(&self, is_wanted: &dyn Fn(&ScriptNames) -> bool) -> Option<&Path> {
+        // Fast path: most names are in no script.
+        if !is_wanted(&self.names) {
+            return None;
+        }
+
+        let (script, _) = self.with_names.iter().find(|(_, facts)| is_wanted(&facts.names))?;
+        Some(script)
     }
 }

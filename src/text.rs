@@ -246,6 +246,11 @@ pub(crate) fn compare_names(a: &str, b: &str) -> Ordering {
 pub(crate) fn find_word(text: &str, word: &str) -> Option<Range<usize>> {
     let is_name_part = |c: char| c.is_alphanumeric() || c == '_' || c == '-';
 
+    // Fast path: unlike `match_indices`, this needs no setup.
+    if !text.contains(word) {
+        return None;
+    }
+
     text.match_indices(word).map(|(start, _)| start..start + word.len()).find(|range| {
         !text[..range.start].ends_with(is_name_part) && !text[range.end..].starts_with(is_name_part)
     })

@@ -37,6 +37,12 @@ pub(super) fn check(context: &ModuleContext<'_>) {
 
 fn check_argument<'a>(argument: Node<'a>, resource: &'a Declaration, context: &ModuleContext<'a>) {
     for instance in context.instances(resource) {
+        // Fast path: a text that starts like an object isn't encoded twice, and needn't be decoded.
+        if instance.value_of(argument).text().is_some_and(|text| text.trim_start().starts_with('{'))
+        {
+            continue;
+        }
+
         let Some(json) = EncodedJson::of(argument, instance, context) else { continue };
         if !may_be_json_object(&json.decoded) {
             continue;

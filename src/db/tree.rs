@@ -5,7 +5,7 @@ use super::{
 };
 use crate::sort;
 use crate::source::file_types::FileType;
-use crate::source::path::{by_path, file_name, is_hidden, is_within};
+use crate::source::path::{by_path, is_hidden, is_named_any, is_within};
 use crate::source::{Source, absolute};
 use foldhash::HashMap;
 use ignore::WalkBuilder;
@@ -197,9 +197,4 @@ impl Files<'_> {
         sort::by(&mut directories, |(a, _), (b, _)| by_path(a, b));
         directories
     }
-}
-
-/// Checks whether the last component of a path is one of the `names`.
-fn is_named_any(path: &Path, names: &[&str]) -> bool {
-    file_name(path).is_some_and(|last| names.iter().any(|name| last == *name))
 }

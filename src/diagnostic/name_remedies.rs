@@ -11,6 +11,18 @@
 //! In a help, `<name>` stands for the name. Callers that know a block replace `<block>`.
 
 use crate::span::Span;
+use std::sync::LazyLock;
+
+/// The contexts, the names, and the help of each row.
+static ROWS: LazyLock<Vec<(&str, &str, &str)>> = LazyLock::new(|| {
+    let lines = include_str!("name_remedies.txt").lines().filter(|line| !line.starts_with('#'));
+    let parse = |line: &'static str| {
+        let (contexts, rest) = line.split_once(": ")?;
+        let (names, help) = rest.split_once(" => ")?;
+        Some((contexts, names, help))
+    };
+    lines.filter_map(parse).collect()
+});
 
 /// The help for `"${HOME}"`, which is meant for another program.
 pub(crate) const ESCAPE_HELP: &str = "write `$${` for a literal `${`";
@@ -37,11 +49,7 @@ pub(crate) fn item_remedy(
 
 #[cold]
 fn find(is_context: &dyn Fn(&str) -> bool, name: &str) -> Option<String> {
-    let mut rows = include_str!("name_remedies.txt").lines().filter(|line| !line.starts_with('#'));
-    rows.find_map(|row| {
-        let (contexts, rest) = row.split_once(": ")?;
-        let (names, help) = rest.split_once(" => ")?;
-
+    ROWS.iter().find_map(|(contexts, names, help)| {
         let matches = contexts.split(' ').any(is_context)
             && names.split(' ').any(|candidate| candidate == name || candidate == "*");
         matches.then(|| help.replace("<name>", name))

@@ -37,6 +37,11 @@ pub(crate) fn is_hidden(path: impl AsRef<Path>) -> bool {
     file_name(path.as_ref()).is_some_and(|name| name.as_encoded_bytes().starts_with(b"."))
 }
 
+/// Checks whether the last part of a path is one of the `names`.
+pub(crate) fn is_named_any(path: &Path, names: &[&str]) -> bool {
+    file_name(path).is_some_and(|last| names.iter().any(|name| last == *name))
+}
+
 /// Returns the current directory, which is empty if it is not known. A browser has none, so its files are
 /// in a fixed directory.
 pub(crate) fn current_directory() -> PathBuf {

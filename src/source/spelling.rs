@@ -5,7 +5,7 @@
 //!
 //! Symlinks inside of the project are kept, since a file has the settings of the place in which the user sees it.
 
-use crate::source::path::{absolute, current_directory};
+use crate::source::path::{absolute, current_directory, file_name};
 use foldhash::HashMap;
 use std::ffi::{OsStr, OsString};
 use std::fs;
@@ -114,7 +114,7 @@ pub(crate) fn spelled_like(directory: &Path, path: &Path) -> Option<PathBuf> {
 
 /// Checks whether the entry at `path` is also found in another letter case. This is cheaper than reading its directory.
 pub(crate) fn may_ignore_case(path: &Path) -> bool {
-    let Some(name) = path.file_name().and_then(OsStr::to_str) else { return false };
+    let Some(name) = file_name(path).and_then(OsStr::to_str) else { return false };
     let conversions =
         [str::to_ascii_uppercase, str::to_ascii_lowercase, str::to_uppercase, str::to_lowercase];
     let other_name = conversions.iter().map(|convert| convert(name)).find(|other| other != name);

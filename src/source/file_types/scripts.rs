@@ -1,5 +1,6 @@
 //! The names of files that are not HCL, and that can run Terraform or add files to its modules.
 
+use crate::source::path::file_name;
 use std::path::Path;
 
 /// The extensions of scripts, of workflows and their settings, and of templates.
@@ -15,7 +16,7 @@ const NAME_PREFIXES: [&str; 6] =
 
 /// Checks whether the name of a file suggests a script, a workflow, a template or a disabled Terraform file.
 pub(crate) fn may_run_terraform(path: &Path) -> bool {
-    let Some(name) = path.file_name().and_then(|name| name.to_str()) else { return false };
+    let Some(name) = file_name(path).and_then(|name| name.to_str()) else { return false };
 
     // Scripts often have no extension.
     let Some((stem, extension)) = name.rsplit_once('.') else { return true };

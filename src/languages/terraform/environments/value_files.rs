@@ -3,6 +3,7 @@
 use crate::db::{EntryKind, Files, Listing};
 use crate::languages::terraform::model::Role;
 use crate::source::file_types::FileType;
+use crate::source::path::is_named_any;
 use std::path::{Path, PathBuf};
 
 /// The directories that are not searched, since their files can be invalid on purpose.
@@ -40,7 +41,7 @@ pub(super) fn collect_files_below(
         if !is_real_directory {
             continue;
         }
-        if TEST_DIRECTORIES.iter().any(|name| entry.path.ends_with(name)) {
+        if is_named_any(&entry.path, &TEST_DIRECTORIES) {
             continue;
         }
 

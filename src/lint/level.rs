@@ -268,8 +268,7 @@ impl Levels {
     }
 
     fn level_of(&self, diagnostic: &Diagnostic, is_harmless: bool) -> Level {
-        let Some(position) = lints::CATALOG.iter().position(|lint| lint.name == diagnostic.lint)
-        else {
+        let Some(position) = LintDeclaration::position(diagnostic.lint) else {
             return self.level(diagnostic.lint);
         };
         let (lint, levels) = (lints::CATALOG[position], self.built_in[position]);

@@ -16,9 +16,9 @@ use crate::languages::terraform::reporter::InstanceId;
 use crate::languages::terraform::tool::Toolchain;
 use crate::languages::terraform::typing::Typing;
 use crate::semantic::types::{StepBudget, Type};
+use crate::sort;
 use crate::span::Span;
 use std::cell::OnceCell;
-use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
@@ -35,8 +35,8 @@ pub(crate) struct ModuleAnalysis<'a> {
     /// The values from which [`Self::possible_values_at`] proves that a fix is right.
     proof_values: OnceCell<ScenarioValues>,
     pub(super) policies: OnceCell<ModulePolicies>,
-    /// The blocks of the declarations and of their overrides, by their file and their start offset.
-    blocks: OnceCell<BTreeMap<(FileId, u32), IndexedBlock>>,
+    /// The blocks of the declarations and of their overrides, sorted by file and start offset.
+    blocks: OnceCell<Vec<IndexedBlock>>,
     /// For a directory that only has variable files, the directory of the nearest module above it.
     owner: OnceCell<Option<PathBuf>>,
     /// The steps that are left for finding the causes of values.
@@ -45,7 +45,8 @@ pub(crate) struct ModuleAnalysis<'a> {
 
 /// An entry of [`ModuleAnalysis::blocks`].
 struct IndexedBlock {
-    end: u32,
+    file: FileId,
+    span: Span,
     /// The id of the declaration that the block defines or overrides.
     declaration: DeclarationId,
 }
@@ -123,8 +124,10 @@ impl<'a> ModuleAnalysis<'a> {
         let blocks = self.blocks.get_or_init(|| index_blocks(self.module));
 
         // Blocks do not overlap, so only the last block that starts before the span can contain it.
-        let (_, block) = blocks.range((file, 0)..=(file, span.start)).next_back()?;
-        if span.end > block.end {
+        let end =
+            blocks.partition_point(|block| (block.file, block.span.start) <= (file, span.start));
+        let block = blocks[..end].last()?;
+        if block.file != file || span.end > block.span.end {
             return None;
         }
         Some(&self.module.declarations[block.declaration])
@@ -202,14 +205,15 @@ impl<'a> ModuleAnalysis<'a> {
 }
 
 /// Computes [`ModuleAnalysis::blocks`].
-fn index_blocks(module: &Module) -> BTreeMap<(FileId, u32), IndexedBlock> {
-    let mut blocks = BTreeMap::new();
+fn index_blocks(module: &Module) -> Vec<IndexedBlock> {
+    let mut blocks = Vec::with_capacity(module.declarations.len());
     for declaration in &module.declarations {
         let overrides = declaration.overrides.iter().map(|block| (block.file, block.span));
         for (file, span) in overrides.chain([(declaration.file, declaration.span)]) {
-            let block = IndexedBlock { end: span.end, declaration: declaration.id };
-            blocks.insert((file, span.start), block);
+            blocks.push(IndexedBlock { file, span, declaration: declaration.id });
         }
     }
+
+    sort::by_key(&mut blocks, |block| (block.file, block.span.start));
     blocks
 }

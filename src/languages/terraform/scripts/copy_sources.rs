@@ -3,6 +3,7 @@
 
 use super::command::{CopyCommand, is_module_file, may_concern_module, program_name, split_words};
 use super::script::join_continued_lines;
+use memchr::memchr2_iter;
 use std::cell::LazyCell;
 
 /// The commands and the keys of workflows that are followed by a message for people, and not by code.
@@ -18,13 +19,16 @@ const WHOLE_DIRECTORY_SUFFIXES: [&str; 4] = ["/", "/.", "/*", "/*.*"];
 /// Returns the paths of the Terraform files that a script may copy. These are the paths in its copy commands. If such
 /// a command takes its source from elsewhere, as `cp $file .` does, all other paths count too.
 pub(super) fn find_copy_sources(text: &str) -> Vec<String> {
-    let text = join_continued_lines(text).replace(['"', '\''], "");
+    let text = without_quotes(&join_continued_lines(text));
     let is_about_terraform = LazyCell::new(|| mentions_terraform(&text));
+
+    let lines = lines_of_code(&text).filter(|line| may_concern_module(line));
+    let commands = lines.flat_map(|line| line.split([';', '|', '&']));
 
     let mut copy_sources = Vec::new();
     let mut other_paths = Vec::new();
     let mut has_indirect_source = false;
-    for command in lines_of_code(&text).flat_map(|line| line.split([';', '|', '&'])) {
+    for command in commands {
         if !may_concern_module(command) || is_message(command) {
             continue;
         }
@@ -50,6 +54,17 @@ pub(super) fn find_copy_sources(text: &str) -> Vec<String> {
         copy_sources.extend(other_paths);
     }
     copy_sources
+}
+
+/// Removes all quotes. `str::replace` would decode every character, which is slow for long scripts.
+fn without_quotes(text: &str) -> String {
+    let mut unquoted = String::with_capacity(text.len());
+    let mut start = 0;
+    for quote in memchr2_iter(b'"', b'\'', text.as_bytes()) {
+        unquoted.push_str(&text[start..quote]);
+        start = quote + 1;
+    }
+    unquoted + &text[start..]
 }
 
 /// Checks whether a script has the name of Terraform or of a related tool as a word.

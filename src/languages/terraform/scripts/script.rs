@@ -7,6 +7,7 @@ use crate::version::MinorRelease;
 use foldhash::HashSet;
 use memchr::memchr2_iter;
 use regex::Regex;
+use std::borrow::Cow;
 use std::path::Path;
 use std::sync::LazyLock;
 
@@ -182,8 +183,9 @@ fn oldest_release(text: &str) -> Option<MinorRelease> {
 }
 
 /// Joins the lines of a script that end with a backslash to their next lines.
-pub(super) fn join_continued_lines(text: &str) -> String {
-    text.replace("\\\r\n", " ").replace("\\\n", " ")
+pub(super) fn join_continued_lines(text: &str) -> Cow<'_, str> {
+    static CONTINUATION: LazyLock<Regex> = LazyLock::new(|| ascii_regex(r"\\\r?\n"));
+    CONTINUATION.replace_all(text, " ")
 }
 
 #[cfg(test)]
@@ -253,6 +255,7 @@ mod tests {
             ("pip install -r $REQUIREMENTS\nterraform fmt main.tf", &[]),
             ("paths:\n  - '**/*.tf'\nrun: cp $PLAN out", &[]),
             ("install -m 644 parts/a.tf stack", &["parts/a.tf"]),
+            ("cd é && cp \\\n  'é/a.tf' \\\r\n  \"b.tf\" stack", &["é/a.tf", "b.tf"]),
         ] {
             assert_eq!(ScriptFacts::search(text).copy_sources, expected, "{text}");
         }

@@ -72,7 +72,8 @@ impl MigrationFile {
 
 /// Returns all migrations of the provider with an address.
 pub(crate) fn provider_migrations(address: &str) -> &'static [Migration] {
-    match FILES.iter().find(|file| file.address == schema_address(address)) {
+    let address = schema_address(address);
+    match FILES.iter().find(|file| file.address == address) {
         Some(file) => file.migrations(),
         None => &[],
     }

@@ -46,7 +46,7 @@ impl Files<'_> {
 
     /// Detects changes of the entries of `directory`, and of the [`SETTINGS_FILES`] in it, from now on.
     pub(super) fn watch_directory(self, directory: &Path) {
-        if self.workspace.stamps.is_none() {
+        if !self.workspace.is_in_editor() {
             return;
         }
 
@@ -58,6 +58,11 @@ impl Files<'_> {
 }
 
 impl Workspace {
+    /// Checks whether this is the workspace of an editor, which records the state of each file that it reads.
+    pub(crate) fn is_in_editor(&self) -> bool {
+        self.stamps.is_some()
+    }
+
     /// Checks whether the file or directory at `path` was read, or was looked for.
     pub(crate) fn is_watched(&self, path: &Path) -> bool {
         self.stamps.as_ref().is_some_and(|FileStamps(stamps)| lock(stamps).contains_key(path))

@@ -51,7 +51,7 @@ impl FileDiscovery<'_> {
 
         // Opening a file in an editor doesn't override `exclude` the way naming it on the command line does.
         // `Project::open_file` decides whether to add it.
-        if self.workspace.stamps.is_some() {
+        if self.workspace.is_in_editor() {
             files.retain(|entry| !entry.named);
         }
         if self.scope.changed.is_some() {

@@ -20,11 +20,6 @@ impl Project {
         project
     }
 
-    /// Checks whether the project is a folder of an editor, which records the state of each file that it reads.
-    pub(super) fn is_watching(&self) -> bool {
-        self.workspace.stamps.is_some()
-    }
-
     /// Makes the workspace watch the searched directories and all configuration files, so that new files and
     /// changed configurations are detected from now on.
     pub(super) fn watch_inputs(&self) {
@@ -93,7 +88,7 @@ impl Project {
         self.forget_changed_files(changed);
         self.search_again();
 
-        if self.is_watching() {
+        if self.workspace.is_in_editor() {
             self.watch_inputs();
             self.read_baselines();
         }

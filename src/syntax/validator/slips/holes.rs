@@ -47,7 +47,7 @@ pub(super) static HOLE_NAMES: LazyLock<Regex> = LazyLock::new(|| {
 });
 
 /// A part of a pattern that stands for the user's code.
-#[derive(Clone, Copy, PartialEq, Eq)]
+#[derive(Clone, Copy, PartialEq, Eq, Hash)]
 pub(super) enum Hole {
     Name,
     /// `item` or `key, item`

@@ -4,15 +4,13 @@
 //! match can start, and where an expression can end.
 
 use super::holes::{HOLE_NAMES, Hole, is_name_part};
+use super::starts::MatchStarts;
 use super::table::{PatternPart, SlipPlace, SlipRow};
 use crate::span::Span;
-use crate::syntax::literal::is_trivia;
 use crate::syntax::secret_names::is_named_like_secret;
 use crate::syntax::token::{Token, TokenKind};
 use regex::Captures;
 
-/// Maximum number of tokens between the start of a match and its error.
-const MAX_DISTANCE: usize = 60;
 /// Maximum number of steps for one text, which bounds the time for any input.
 const MAX_STEPS: usize = 1_000_000;
 /// Number of bytes that can be checked in the time of one step.
@@ -25,8 +23,7 @@ pub(super) struct SlipMatcher<'t> {
     tokens: &'t [Token],
     /// The offset of the error, which each match has to reach.
     error: usize,
-    /// The offsets at which a match can start, in order.
-    starts: Vec<(SlipPlace, usize)>,
+    starts: MatchStarts<'t>,
     /// The holes of the current attempt that are filled so far.
     holes: Vec<FilledHole<'t>>,
     steps_left: usize,
@@ -52,7 +49,7 @@ impl<'t> SlipMatcher<'t> {
             text,
             tokens,
             error: 0,
-            starts: Vec::new(),
+            starts: MatchStarts::new(text, tokens, 0),
             holes: Vec::new(),
             steps_left: MAX_STEPS,
         }
@@ -60,32 +57,16 @@ impl<'t> SlipMatcher<'t> {
 
     /// Prepares the search around the error at this offset.
     pub(super) fn move_to(&mut self, error: usize) {
-        use SlipPlace::{Line, Operand, Sequence, TopLevel, Value};
-
         self.error = error;
-        self.starts.clear();
-
-        let end = self.tokens.partition_point(|token| token.span.start as usize <= error);
-        for position in end.saturating_sub(MAX_DISTANCE)..end {
-            for place in [TopLevel, Line, Value, Operand, Sequence] {
-                if can_start(place, self.tokens[position], &self.tokens[..position]) {
-                    self.starts.push((place, self.tokens[position].span.start as usize));
-                }
-            }
-        }
+        self.starts = MatchStarts::new(self.text, self.tokens, error);
     }
 
     /// Returns the matches of a row that reach the error, starting with the most likely one.
     pub(super) fn find_all(&mut self, row: &'static SlipRow) -> Vec<SlipMatch<'t>> {
         let mut matches = Vec::new();
-        for index in 0..self.starts.len() {
-            let (place, start) = self.starts[index];
-            if place != row.place {
-                continue;
-            }
-
+        for start in self.starts.for_row(row) {
             self.holes.clear();
-            if let Some(end) = self.match_parts(&row.pattern, start, place) {
+            if let Some(end) = self.match_parts(&row.pattern, start, row.place) {
                 matches.push(SlipMatch {
                     row,
                     span: Span::new(start, end),
@@ -135,13 +116,13 @@ impl<'t> SlipMatcher<'t> {
         place: SlipPlace,
     ) -> Option<usize> {
         self.steps_left = self.steps_left.checked_sub(1)?;
-        let Some((&part, later)) = parts.split_first() else {
+        let Some((part, later)) = parts.split_first() else {
             return self.can_end(offset, place).then_some(offset);
         };
 
         let text = self.text;
         let rest = &text[offset..];
-        let end = match part {
+        let end = match *part {
             PatternPart::Character(character) => text.len() - rest.strip_prefix(character)?.len(),
             PatternPart::Blanks | PatternPart::Whitespace if self.is_inside_name(offset) => {
                 return None;
@@ -155,8 +136,8 @@ impl<'t> SlipMatcher<'t> {
             }
             PatternPart::LineEnd if ends_line(rest) => offset,
             PatternPart::Newline | PatternPart::LineEnd => return None,
-            PatternPart::Choice(words) => {
-                return words.split('|').filter(|word| rest.starts_with(word)).find_map(|word| {
+            PatternPart::Choice(ref words) => {
+                return words.iter().filter(|&word| rest.starts_with(word)).find_map(|word| {
                     let choice = FilledHole { hole: Hole::Text, name: "CHOICE", source: word };
                     self.match_after(choice, later, offset, place)
                 });
@@ -254,46 +235,6 @@ impl SlipMatch<'_> {
             filled.map(|filled| show(filled.hole.rewrite(filled.source))).unwrap_or_default()
         };
         HOLE_NAMES.replace_all(template, code_of).into_owned()
-    }
-}
-
-/// Checks whether a match for `place` can start at a token, given the tokens `before` it.
-fn can_start(place: SlipPlace, token: Token, before: &[Token]) -> bool {
-    use TokenKind::{
-        Colon, Comma, Dot, Equal, FatArrow, HeredocText, OpenBracket, OpenDirective,
-        OpenInterpolation, OpenParen, Question, QuotedText,
-    };
-
-    match token.kind {
-        OpenInterpolation | OpenDirective => return place == SlipPlace::Sequence,
-        QuotedText | HeredocText => return false,
-        kind if is_trivia(kind) || kind.closes_group() => return false,
-        _ => {}
-    }
-
-    let previous = before.last();
-    match place {
-        SlipPlace::TopLevel => previous.is_none_or(|previous| {
-            previous.kind.ends_line() && previous.span.end == token.span.start
-        }),
-        SlipPlace::Line => previous.is_none_or(|previous| previous.kind.ends_line()),
-        SlipPlace::Value => {
-            before.iter().rfind(|token| !is_trivia(token.kind)).is_some_and(|code| {
-                matches!(
-                    code.kind,
-                    Equal
-                        | OpenParen
-                        | OpenBracket
-                        | Comma
-                        | Question
-                        | Colon
-                        | FatArrow
-                        | OpenInterpolation
-                )
-            })
-        }
-        SlipPlace::Operand => previous.is_none_or(|previous| previous.kind != Dot),
-        SlipPlace::Sequence => false,
     }
 }
 

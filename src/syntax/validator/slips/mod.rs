@@ -12,6 +12,7 @@
 
 mod holes;
 mod matcher;
+mod starts;
 mod table;
 
 use super::{MAX_ERRORS, Vocabulary, find_errors, template_messages};

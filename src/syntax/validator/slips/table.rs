@@ -20,13 +20,14 @@ pub(super) struct SlipRow {
     /// Whether the remedy uses a function, a loop or a block that Rootform lacks.
     needs_full_vocabulary: bool,
     pub(super) pattern: Vec<PatternPart>,
+    pub(super) opening: PatternOpening,
     /// The code that replaces a match.
     pub(super) correction: Option<&'static str>,
     pub(super) help: &'static str,
 }
 
 /// Where a match can start and end.
-#[derive(Clone, Copy, PartialEq, Eq)]
+#[derive(Clone, Copy, PartialEq, Eq, Hash)]
 pub(super) enum SlipPlace {
     /// It starts a line without indentation.
     TopLevel,
@@ -40,7 +41,6 @@ pub(super) enum SlipPlace {
     Sequence,
 }
 
-#[derive(Clone, Copy)]
 pub(super) enum PatternPart {
     Character(char),
     /// Any number of spaces and tabs.
@@ -52,7 +52,7 @@ pub(super) enum PatternPart {
     /// Nothing, if only a comment follows on the line.
     LineEnd,
     /// One of the words in `a|b|c`.
-    Choice(&'static str),
+    Choice(Vec<&'static str>),
     /// A hole with its name, such as `EXPR2`.
     Hole(Hole, &'static str),
 }
@@ -60,6 +60,50 @@ pub(super) enum PatternPart {
 impl SlipRow {
     pub(super) fn applies_to(&self, vocabulary: Vocabulary) -> bool {
         vocabulary == Vocabulary::Full || !self.needs_full_vocabulary
+    }
+}
+
+/// How a pattern begins.
+pub(super) struct PatternOpening {
+    /// The hole at the very start, if there is one.
+    pub(super) hole: Option<Hole>,
+    /// The characters that can come next, ignoring whitespace.
+    pub(super) next: CharacterSet,
+}
+
+impl PatternOpening {
+    fn of(pattern: &[PatternPart]) -> Self {
+        use PatternPart::{Blanks, Character, Choice, Newline, Whitespace};
+
+        let (hole, rest) = match pattern {
+            [PatternPart::Hole(hole, _), rest @ ..] => (Some(*hole), rest),
+            _ => (None, pattern),
+        };
+        let next = match rest.iter().find(|part| !matches!(part, Blanks | Whitespace | Newline)) {
+            Some(Character(character)) => CharacterSet::of([*character]),
+            Some(Choice(words)) => {
+                CharacterSet::of(words.iter().filter_map(|word| word.chars().next()))
+            }
+            _ => CharacterSet::ALL,
+        };
+        Self { hole, next }
+    }
+}
+
+/// An approximate set of characters: those beyond ASCII share their bits with others.
+#[derive(Clone, Copy)]
+pub(super) struct CharacterSet(u128);
+
+impl CharacterSet {
+    const ALL: Self = Self(u128::MAX);
+
+    pub(super) fn of(characters: impl IntoIterator<Item = char>) -> Self {
+        let bit = |character: char| 1 << (u32::from(character) % u128::BITS);
+        Self(characters.into_iter().fold(0, |bits, character| bits | bit(character)))
+    }
+
+    pub(super) fn overlaps(self, other: Self) -> bool {
+        self.0 & other.0 != 0
     }
 }
 
@@ -83,10 +127,12 @@ fn parse(table: &'static str) -> Vec<SlipRow> {
                 Some((pattern, correction)) => (pattern.trim_end(), Some(correction)),
                 None => (line, None),
             };
+            let pattern = parse_pattern(pattern, place);
             rows.push(SlipRow {
                 place,
                 needs_full_vocabulary,
-                pattern: parse_pattern(pattern, place),
+                opening: PatternOpening::of(&pattern),
+                pattern,
                 correction,
                 help: help.unwrap_or("write `FIXED`"),
             });
@@ -122,7 +168,7 @@ fn parse_pattern(pattern: &'static str, place: SlipPlace) -> Vec<PatternPart> {
             text => match (Hole::named(text), text.parse()) {
                 (Some(hole), _) => PatternPart::Hole(hole, text),
                 (None, Ok(character)) => PatternPart::Character(character),
-                (None, Err(_)) => PatternPart::Choice(text),
+                (None, Err(_)) => PatternPart::Choice(text.split('|').collect()),
             },
         });
     }

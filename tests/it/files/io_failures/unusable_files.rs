@@ -139,7 +139,7 @@ fn file_that_cannot_be_written() {
 fn much_output() -> TestDir {
     let dir = TestDir::new(&[]);
     for n in 0..60 {
-        let text = "attribute=[1 2]\n".repeat(40);
+        let text = "attribute = 1\n".repeat(40);
         dir.write(&format!("f{n}.rf.hcl"), text);
     }
     dir

@@ -78,6 +78,10 @@ pub(crate) enum MigrationRefusal {
         "the setting would move to a new resource, and `{address}` may need it but would not wait for it"
     )]
     DependentWouldNotWait { address: String },
+    #[error(
+        "the setting would move to a new resource, and an `{resource_type}` may need it but would not wait for it"
+    )]
+    LinkedResourceWouldNotWait { resource_type: String },
     #[error("resources in `{root}` may already have the new default")]
     MayHaveNewDefault { root: String },
 }

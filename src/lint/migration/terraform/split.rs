@@ -175,12 +175,14 @@ impl<'a> MigrationFixer<'a> {
         self.check_address_is_free(split.companion_address())?;
 
         // The dependency graph is not enough here: a resource can also name its bucket as `bucket = "logs"`.
-        for linked_type in [resource_type].into_iter().chain(not_with).chain(needed_by) {
-            if self.links.may_include(linked_type, split, self.context) {
-                let resource_type = linked_type.clone();
-                let refusal = MigrationRefusal::CompanionMayExist { resource_type };
-                return Err(MigrationError::new(refusal));
-            }
+        let is_linked = |name: &&String| self.links.may_include(name, split, self.context);
+        let mut conflicting_types = [resource_type].into_iter().chain(not_with);
+        if let Some(resource_type) = conflicting_types.find(is_linked).cloned() {
+            return Err(MigrationError::new(MigrationRefusal::CompanionMayExist { resource_type }));
+        }
+        if let Some(resource_type) = needed_by.iter().find(is_linked).cloned() {
+            let refusal = MigrationRefusal::LinkedResourceWouldNotWait { resource_type };
+            return Err(MigrationError::new(refusal));
         }
         Ok(())
     }

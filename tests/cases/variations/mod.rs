@@ -19,7 +19,7 @@ use std::path::Path;
 use std::sync::Mutex;
 
 /// One in so many cases is in the sample that `cargo test` runs.
-const SAMPLE: u64 = 128;
+const SAMPLE: u64 = 64;
 
 /// The start of the names of the cases that are in each sample. Together, they have all kinds of variations.
 const ALWAYS_VARIED: &str = "variations/all_kinds";

@@ -20,7 +20,7 @@ use crate::syntax::document::{Document, ValueTree};
 use crate::syntax::fingerprint::Fingerprint;
 use crate::syntax::native::Reader;
 use crate::syntax::reach::visit_for_template_expr;
-use hcl_edit::expr::Expression;
+use hcl_edit::expr::{Expression, ObjectKey, ObjectValue};
 use hcl_edit::template::ForTemplateExpr;
 use hcl_edit::visit::{self, Visit};
 use std::iter;
@@ -84,9 +84,7 @@ impl ParenthesisCheck {
 fn is_plainly_separate(text: &str, extent: Span, edits: &[Edit]) -> bool {
     // A delimiter in the text of a template means nothing. An edit there starts with a tag or with whitespace.
     let starts_expression = |c: char| c.is_alphanumeric() || matches!(c, '"' | '(' | '!');
-    if !text[extent.range()].starts_with(starts_expression)
-        || Delimiters::around(text, extent).is_none()
-    {
+    if !text[extent.range()].starts_with(starts_expression) || !has_plain_delimiters(text, extent) {
         return false;
     }
 
@@ -104,41 +102,39 @@ fn edited(text: &str, span: Span, edits: &[Edit]) -> Option<String> {
     apply(&text[span.range()], &edits.iter().map(relative).collect::<Vec<_>>())
 }
 
+/// Checks whether the text alone shows that `span` is a whole value, argument, or element.
+fn has_plain_delimiters(text: &str, span: Span) -> bool {
+    let before = text[..span.start as usize].trim_end_matches([' ', '\t']);
+    let after = &text[span.end as usize..];
+
+    if let Some(name) = before.strip_suffix('=') {
+        let is_operator = name.ends_with(['=', '!', '<', '>']);
+        let is_ended = after.trim_start_matches([' ', '\t']).starts_with(['\r', '\n', ',', '}']);
+        return is_ended && !is_operator;
+    }
+
+    // At the end of an earlier line, a comma might belong to a comment.
+    let previous_code = before.trim_end();
+    if previous_code.len() < before.len() {
+        let line = previous_code.rsplit('\n').next().unwrap_or_default();
+        if line.contains('#') || line.contains("//") {
+            return false;
+        }
+    }
+
+    let is_opened = previous_code.ends_with(['(', '[', ',', ':']) || previous_code.ends_with("${");
+    is_opened && after.trim_start().starts_with([')', ']', ',', '}'])
+}
+
 /// The punctuation on both sides of an expression, if nothing beyond it can become a part of the expression.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Delimiters {
-    /// `name = …`, which a newline ends.
+    /// `name = …` or `name : …`, which a newline ends.
     Assignment,
-    /// `f(…)`, `[a, …]`, `{ a : … }` or `${…}`
+    /// `{ … = value }`
+    Key,
+    /// `(…)`, `f(…)`, `[a, …]`, `${…}`, or `%{ if … }`
     Brackets,
-}
-
-impl Delimiters {
-    fn around(text: &str, span: Span) -> Option<Self> {
-        let before = text[..span.start as usize].trim_end_matches([' ', '\t']);
-        let after = &text[span.end as usize..];
-
-        if let Some(name) = before.strip_suffix('=') {
-            let is_operator = name.ends_with(['=', '!', '<', '>']);
-            let is_ended =
-                after.trim_start_matches([' ', '\t']).starts_with(['\r', '\n', ',', '}']);
-            return (is_ended && !is_operator).then_some(Self::Assignment);
-        }
-
-        // At the end of an earlier line, a comma might belong to a comment.
-        let previous_code = before.trim_end();
-        if previous_code.len() < before.len() {
-            let line = previous_code.rsplit('\n').next().unwrap_or_default();
-            if line.contains('#') || line.contains("//") {
-                return None;
-            }
-        }
-
-        let is_opened =
-            previous_code.ends_with(['(', '[', ',', ':']) || previous_code.ends_with("${");
-        let is_closed = after.trim_start().starts_with([')', ']', ',', '}']);
-        (is_opened && is_closed).then_some(Self::Brackets)
-    }
 }
 
 /// The places of all expressions in a value.
@@ -154,13 +150,15 @@ struct ExpressionPlace {
     /// Its span in the file.
     span: Span,
     is_template: bool,
+    delimiters: Option<Delimiters>,
     /// The index of the expression around it.
     parent: Option<usize>,
 }
 
 impl ValueOutline {
     fn of(tree: &ValueTree<'_>) -> Self {
-        let mut builder = OutlineBuilder { tree, expressions: Vec::new(), parent: None };
+        let mut builder =
+            OutlineBuilder { tree, expressions: Vec::new(), parent: None, delimiters: None };
         builder.visit_expr(tree.expression());
         Self { expressions: builder.expressions, is_bare_template: tree.has_added_line_break() }
     }
@@ -187,9 +185,18 @@ struct OutlineBuilder<'a> {
     tree: &'a ValueTree<'a>,
     expressions: Vec<ExpressionPlace>,
     parent: Option<usize>,
+    /// The delimiters of the next expression.
+    delimiters: Option<Delimiters>,
 }
 
 impl Visit for OutlineBuilder<'_> {
+    fn visit_object_item(&mut self, key: &ObjectKey, value: &ObjectValue) {
+        self.delimiters = Some(Delimiters::Key);
+        self.visit_object_key(key);
+        self.delimiters = Some(Delimiters::Assignment);
+        self.visit_object_value(value);
+    }
+
     fn visit_for_template_expr(&mut self, node: &ForTemplateExpr) {
         visit_for_template_expr(self, node);
     }
@@ -197,16 +204,19 @@ impl Visit for OutlineBuilder<'_> {
     fn visit_expr(&mut self, node: &Expression) {
         let span = self.tree.span_in_file(exact_span(self.tree, node));
         let is_template = node.is_string_template() || node.is_heredoc_template();
-        let parent = self.parent;
+        let Self { parent, delimiters, .. } = *self;
 
         // A node without a span would disturb the order.
         if !span.is_empty() {
             self.parent = Some(self.expressions.len());
-            self.expressions.push(ExpressionPlace { span, is_template, parent });
+            self.expressions.push(ExpressionPlace { span, is_template, delimiters, parent });
         }
 
+        let has_brackets =
+            is_template || node.is_array() || node.is_func_call() || node.is_parenthesis();
+        self.delimiters = has_brackets.then_some(Delimiters::Brackets);
         visit::visit_expr(self, node);
-        self.parent = parent;
+        (self.parent, self.delimiters) = (parent, delimiters);
     }
 }
 
@@ -228,9 +238,14 @@ struct FixContext<'t> {
 impl<'t> FixContext<'t> {
     /// Returns the innermost of the `enclosing` expressions that has delimiters, or else the whole value.
     fn around(enclosing: &[ExpressionPlace], document: Document<'t>) -> Self {
-        let delimited = enclosing.iter().rev().find_map(|&ExpressionPlace { span, .. }| {
-            Some(Self { document, span, delimiters: Delimiters::around(document.text(), span)? })
-        });
+        // In `%{ if(on) }`, only the parentheses separate the expression from the keyword.
+        let follows_keyword = |place: &ExpressionPlace| {
+            document.text()[..place.span.start as usize].ends_with(char::is_alphabetic)
+        };
+        let delimited =
+            enclosing.iter().rev().filter(|place| !follows_keyword(place)).find_map(|place| {
+                Some(Self { document, span: place.span, delimiters: place.delimiters? })
+            });
 
         let delimiters =
             if document.is_json() { Delimiters::Brackets } else { Delimiters::Assignment };
@@ -284,6 +299,8 @@ impl<'t> FixContext<'t> {
         let line_end = if rest.is_empty() || rest.starts_with('\n') { "\n" } else { "" };
         let value = match self.delimiters {
             Delimiters::Assignment => format!("{{ a = {code}{line_end} }}"),
+            Delimiters::Key => format!("{{ {code} = a }}"),
+            Delimiters::Brackets if rest.starts_with("...") => format!("f({code}...)"),
             Delimiters::Brackets => format!("[{code}{line_end}]"),
         };
         Reader::default().read(&format!("a = {value}\n")).is_empty().then_some(value)

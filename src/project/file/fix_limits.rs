@@ -146,6 +146,7 @@ fn is_about_name_of_value(diagnostic: &Diagnostic) -> bool {
 
 /// Checks whether the code after a name continues with `[`, apart from spaces and comments in the same line.
 fn starts_with_index(code: &str) -> bool {
-    let next = lex(code).into_iter().find(|token| token.kind != TokenKind::BlockComment);
+    let line = code.lines().next().unwrap_or_default();
+    let next = lex(line).into_iter().find(|token| token.kind != TokenKind::BlockComment);
     next.is_some_and(|token| token.kind == TokenKind::OpenBracket)
 }

@@ -7,8 +7,10 @@ use crate::span::Span;
 use crate::syntax::document::ValueRef;
 use crate::syntax::json;
 use crate::syntax::parse::{expression, unwrapped};
+use foldhash::HashMap;
 use hcl_edit::Span as _;
 use hcl_edit::expr::{Expression, ObjectKey};
+use std::cell::RefCell;
 
 /// Returns the span of the part of `value` at `path` in the document `text`.
 ///
@@ -26,31 +28,60 @@ pub(crate) fn place(text: &str, value: ValueRef<'_>, path: &[Step]) -> Span {
 }
 
 fn native_part(text: &str, value_span: Span, path: &[Step]) -> Span {
+    thread_local! {
+        /// The source and the parts of the last value, which can have thousands of wrong parts.
+        static LAST_VALUE: RefCell<(String, ValuePart)> = RefCell::default();
+    }
+
     let source = &text[value_span.range()];
-    let Some(tree) = expression(source) else { return value_span };
+    LAST_VALUE.with_borrow_mut(|(last_source, whole)| {
+        if last_source != source {
+            *whole =
+                expression(source).map(|tree| ValuePart::of(&tree, source)).unwrap_or_default();
+            source.clone_into(last_source);
+        }
 
-    let mut part = &tree;
-    for step in path {
-        let Some(child) = native_child(part, source, step) else { break };
-        part = child;
-    }
-
-    match part.span() {
-        Some(range) => Span::from(range).shifted(value_span.start),
-        None => value_span,
-    }
+        let mut part = &*whole;
+        for step in path {
+            let Some(child) = part.child(step) else { break };
+            part = child;
+        }
+        part.span.map_or(value_span, |span| span.shifted(value_span.start))
+    })
 }
 
-/// Returns the element of `parent` that a step selects. `source` is the text of the whole value.
-fn native_child<'e>(parent: &'e Expression, source: &str, step: &Step) -> Option<&'e Expression> {
-    match (unwrapped(parent), step) {
-        (Expression::Array(elements), Step::Index(index)) => elements.get(*index),
-        (Expression::Object(entries), Step::Name(name)) => {
-            let (_, value) =
-                entries.iter().find(|(key, _)| evaluate_key(key, source).as_ref() == Some(name))?;
-            Some(value.expr())
+/// A part of a native value, with the elements or entries that are written out in it.
+#[derive(Default)]
+struct ValuePart {
+    span: Option<Span>,
+    elements: Vec<Self>,
+    entries: HashMap<String, Self>,
+}
+
+impl ValuePart {
+    /// Indexes a `node`. `source` is the text of the whole value.
+    fn of(node: &Expression, source: &str) -> Self {
+        let mut part = Self { span: node.span().map(Span::from), ..Self::default() };
+        match unwrapped(node) {
+            Expression::Array(elements) => {
+                part.elements = elements.iter().map(|element| Self::of(element, source)).collect();
+            }
+            Expression::Object(entries) => {
+                for (key, value) in entries {
+                    let Some(name) = evaluate_key(key, source) else { continue };
+                    part.entries.entry(name).or_insert_with(|| Self::of(value.expr(), source));
+                }
+            }
+            _ => {}
         }
-        _ => None,
+        part
+    }
+
+    fn child(&self, step: &Step) -> Option<&Self> {
+        match step {
+            Step::Index(index) => self.elements.get(*index),
+            Step::Name(name) => self.entries.get(name),
+        }
     }
 }
 

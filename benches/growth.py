@@ -70,12 +70,13 @@ class Input:
 class Benchmark(NamedTuple):
     """An input, the arguments of `rf` for it, and the smaller of its two sizes.
 
-    An argument with a `#` is repeated for each number.
+    An argument with a `#` is repeated for each number. The instructions of the command `baseline` are subtracted.
     """
 
     files: Callable[[Input], Files]
     command: str = "lint"
     size: int = 1000
+    baseline: str | None = None
 
     def arguments(self, n: Input) -> list[str]:
         return [argument for word in self.command.split() for argument in (n.each(word) if "#" in word else [word])]
@@ -202,6 +203,29 @@ def local_values(text: str) -> Files:
     return {"main.tf": f"locals {{\n{text}}}\n"}
 
 
+def fixable_items(item: str, brackets: str) -> Benchmark:
+    """Returns a benchmark with one collection, in which each item has a fix."""
+
+    def files(n: Input) -> Files:
+        items = n.text(f"    {item}\n")
+        output = f'output "o" {{\n  value = {brackets[0]}\n{items}  {brackets[1]}\n}}\n'
+        return {"variables.tf": n.text(VARIABLE), "main.tf": output}
+
+    # hcl-edit itself is quadratic in larger objects.
+    return Benchmark(files, size=100)
+
+
+def wrong_container_fields(n: Input) -> Files:
+    entries = n.text('{ name = "V#", value = # },\n')
+    definitions = f'container_definitions = jsonencode([{{ name = "app", environment = [\n{entries}] }}])'
+    return {"main.tf": f'resource "aws_ecs_task_definition" "app" {{\nfamily = "app"\n{definitions}\n}}\n'}
+
+
+def constant_conditionals(n: Input) -> Files:
+    lines = n.text('line ${true ? "a#" : "b"}\n')
+    return {"main.tf": f'output "o" {{\n  value = <<EOT\n{lines}EOT\n}}\n'}
+
+
 def copies(n: Input) -> Files:
     entries = Input(2000).text("key_# = #,")
     return local_values(f"all = {{ {entries} }}\n" + n.text("c# = merge(local.all, { z = # })\n"))
@@ -259,6 +283,13 @@ COUNTED = {
     **{name: Benchmark(files, "check --format concise", size=60) for name, files in INPUTS.items()},
     "migrated-calls": Benchmark(migrated_calls, "lint --fix --unsafe-fixes", size=60),
     "changed-files": Benchmark(roots_with_data, "environments --affected data/p#.json", size=300),
+    "commented-entries": fixable_items('k# = "${var.v#}" // note', "{}"),
+    "entries-with-colons": fixable_items('"k#" : "${var.v#}"', "{}"),
+    # hcl-edit compares each key with all earlier ones. For templates, that alone exceeds the limit.
+    "wrapped-keys": fixable_items('"${var.v#}" = 1', "{}")._replace(baseline="lint -A interpolation-only"),
+    "commented-elements": fixable_items('"${var.v#}", // note', "[]"),
+    "container-fields": Benchmark(wrong_container_fields, size=100),
+    "conditionals-in-heredoc": Benchmark(constant_conditionals, "lint --fix", size=100),
 }
 
 TIMED = {
@@ -320,7 +351,9 @@ def count(program: Path, benchmark: Benchmark, n: Input) -> int:
         Path(directory, ".git").mkdir()
         write(benchmark.files(n), directory)
         log = run([*COUNTER, str(program), *benchmark.arguments(n), "-j1"], directory)
-    return int(re.findall(r"I +refs: +([\d,]+)", log)[0].replace(",", ""))
+
+    total = int(re.findall(r"I +refs: +([\d,]+)", log)[0].replace(",", ""))
+    return total - count(program, Benchmark(benchmark.files, benchmark.baseline), n) if benchmark.baseline else total
 
 
 def time_and_memory(program: Path, arguments: list[str], files: Files) -> tuple[float, int]:

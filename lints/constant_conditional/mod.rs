@@ -30,9 +30,12 @@ use crate::languages::terraform::pass::ModulePass;
 use crate::lint::declare_lint;
 use crate::semantic::condition::ConstantCause;
 use crate::source::file_types::{Language, Semantics};
+use crate::span::Span;
 use crate::syntax::document::{Document, ValueTree};
 use crate::syntax::parse::unwrapped;
+use foldhash::HashMap;
 use places::{ConditionPlace, ConstantCondition, constant_value, visit_constant_conditions};
+use std::cell::LazyCell;
 use useless_tests::UselessTest;
 
 declare_lint! {
@@ -56,6 +59,10 @@ declare_lint! {
 const CONDITION_WORDS: &[&str] =
     &[":", "%{", "%{~", "!", "&&", "||", "==", "!=", "<", "<=", ">", ">="];
 
+/// Maximum number of constant conditions in a template whose conditions are fixed. Each fix is proven by parsing the
+/// whole template again, and needs a round of its own.
+const MAX_FIXES_IN_TEMPLATE: usize = 100;
+
 fn check(document: Document<'_>, language: &Language, out: &mut Vec<Diagnostic>) {
     // The pass for Rootform knows which parts of a source are expressions.
     if language.semantics == Semantics::Rootform {
@@ -64,9 +71,7 @@ fn check(document: Document<'_>, language: &Language, out: &mut Vec<Diagnostic>)
 
     document.visit_trees_with(CONDITION_WORDS, |tree| {
         out.extend(check_condition_attribute(document, tree));
-        visit_constant_conditions(tree, &mut |condition| {
-            out.push(diagnostic(document, tree, &condition));
-        });
+        diagnose_conditions(document, tree, &mut |_, diagnostic| out.push(diagnostic));
         out.extend(useless_tests::find(tree).iter().map(UselessTest::diagnostic));
     });
 }
@@ -89,14 +94,48 @@ fn check_condition_attribute(document: Document<'_>, tree: &ValueTree<'_>) -> Op
     Some(Diagnostic::new(NAME, span, always(value)).label(label))
 }
 
-/// Returns the diagnostic for a constant condition, with the fix that removes the condition.
-fn diagnostic(
+/// Calls `report` with each constant condition in a tree and its diagnostic.
+fn diagnose_conditions(
+    document: Document<'_>,
+    tree: &ValueTree<'_>,
+    report: &mut dyn FnMut(&ConstantCondition<'_>, Diagnostic),
+) {
+    let counts = LazyCell::new(|| count_conditions_by_template(tree));
+
+    visit_constant_conditions(tree, &mut |condition| {
+        let diagnostic =
+            Diagnostic::new(NAME, tree.span_in_file(condition.span), always(condition.value));
+        let count = condition.template().map_or(0, |template| counts[&tree.span_of(template)]);
+
+        let diagnostic = if count > MAX_FIXES_IN_TEMPLATE {
+            diagnostic.help(format!(
+                "simplify it by hand: `rf` does not fix a template with more than {MAX_FIXES_IN_TEMPLATE} constant conditions"
+            ))
+        } else {
+            with_fix(diagnostic, document, tree, &condition)
+        };
+        report(&condition, diagnostic);
+    });
+}
+
+/// Returns the number of constant conditions in each template of a tree, by the span of the template.
+fn count_conditions_by_template(tree: &ValueTree<'_>) -> HashMap<Span, usize> {
+    let mut counts = HashMap::default();
+    visit_constant_conditions(tree, &mut |condition| {
+        if let Some(template) = condition.template() {
+            *counts.entry(tree.span_of(template)).or_default() += 1;
+        }
+    });
+    counts
+}
+
+/// Adds the fix that removes a constant condition.
+fn with_fix(
+    diagnostic: Diagnostic,
     document: Document<'_>,
     tree: &ValueTree<'_>,
     condition: &ConstantCondition<'_>,
 ) -> Diagnostic {
-    let diagnostic =
-        Diagnostic::new(NAME, tree.span_in_file(condition.span), always(condition.value));
     let cause = ConstantCause::of(condition.expression);
     if let Some(help) = cause.correction() {
         return diagnostic.help(help);

@@ -19,6 +19,20 @@ pub(super) struct ConstantCondition<'e> {
     pub(super) place: ConditionPlace<'e>,
 }
 
+impl<'e> ConstantCondition<'e> {
+    /// Returns the string or heredoc whose text the condition decides.
+    pub(super) const fn template(&self) -> Option<&'e Expression> {
+        match self.place {
+            ConditionPlace::Directive { template, .. }
+            | ConditionPlace::Conditional(DecidedConditional {
+                position: ExpressionPosition::Interpolated { template, .. },
+                ..
+            }) => Some(template),
+            _ => None,
+        }
+    }
+}
+
 /// The code that a condition decides.
 pub(super) enum ConditionPlace<'e> {
     /// `condition ? a : b`

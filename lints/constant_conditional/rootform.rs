@@ -3,9 +3,9 @@
 //! Most attributes take a constant string, which a conditional may compute. `where` and `assert` accept no conditional
 //! at all, so there the fix also removes an error.
 
-use super::diagnostic;
+use super::diagnose_conditions;
 use super::fixes::replacement_title;
-use super::places::{ConditionPlace, DecidedConditional, visit_constant_conditions};
+use super::places::{ConditionPlace, DecidedConditional};
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, Fix};
 use crate::languages::rootform::bodies::SourceBody;
@@ -63,16 +63,12 @@ fn check_json(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
 }
 
 fn check_condition(document: Document<'_>, tree: &ValueTree<'_>, out: &mut Vec<Diagnostic>) {
-    visit_constant_conditions(tree, &mut |condition| {
-        out.push(diagnostic(document, tree, &condition));
-    });
+    diagnose_conditions(document, tree, &mut |_, diagnostic| out.push(diagnostic));
 }
 
 /// Checks the value of an attribute that takes a constant string.
 fn check_string(document: Document<'_>, tree: &ValueTree<'_>, out: &mut Vec<Diagnostic>) {
-    visit_constant_conditions(tree, &mut |condition| {
-        let mut diagnostic = diagnostic(document, tree, &condition);
-
+    diagnose_conditions(document, tree, &mut |condition, mut diagnostic| {
         if let ConditionPlace::Conditional(decided) = &condition.place {
             if let Some(fix) = replace_with_literal(tree, decided) {
                 diagnostic.set_fix(fix);

@@ -1,6 +1,6 @@
 //! Tests of `rf lint --fix`, `--diff` and `--statistics`, and of the selection of lints.
 
-use crate::helpers::program::run_in;
+use crate::helpers::program::{TestDir, run_in};
 use indoc::{formatdoc, indoc};
 use std::fs;
 use std::path::Path;
@@ -348,4 +348,14 @@ fn fix_may_leave_a_skip_comment_without_effect() {
     assert_eq!((status, err.lines().last()), (0, Some("1 fixed, 1 warning")));
     assert!(out.starts_with("a.rf.hcl:4:7: warning[unknown-directive]"), "{out}");
     assert_eq!(text(&dir, "a.rf.hcl"), rule.replace("    where = true\n", ""));
+}
+
+#[test]
+fn template_with_too_many_constant_conditions_is_left_alone_with_a_reason() {
+    let template = format!("a = <<EOT\n{}EOT\n", "- ${true ? 1 : 2}\n".repeat(101));
+    let dir = TestDir::new(&[("a.hcl", &format!("{template}b = true ? 1 : 2\n"))]);
+
+    let run = dir.rf(&["lint", "--fix", "a.hcl"]);
+    assert!(run.out.contains("more than 100 constant conditions"), "{}", run.out);
+    assert_eq!(dir.read("a.hcl"), format!("{template}b = 1\n"));
 }

@@ -293,6 +293,21 @@ impl Diagnostic {
         }
     }
 
+    /// Moves it from a value to a `span` elsewhere, such as the declaration of its variable.
+    ///
+    /// The redactor only looks at the new location, so whatever may quote the source of the value stays behind. The
+    /// message must only describe evaluated values, whose marks keep secrets out of it.
+    pub(crate) fn move_away_from_value(&mut self, span: Span) {
+        self.fix_in_words();
+        if self.quoted_code() != QuotedCode::NoSecret {
+            self.help = None;
+            self.set_quoted_code(QuotedCode::MarkedPlaces);
+        }
+
+        self.related.retain(|related| related.file.is_some());
+        self.span = span;
+    }
+
     /// Makes it a warning without a fix.
     pub(crate) fn doubt(&mut self) {
         self.set_severity(Severity::Warning);

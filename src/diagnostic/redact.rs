@@ -82,7 +82,15 @@ impl<'a> SecretSource<'a> {
     /// Checks whether the underlined place or a related place in this file has a secret.
     fn is_secret_at_marks(self, diagnostic: &Diagnostic) -> bool {
         let mut related_here = diagnostic.related.iter().filter(|related| related.file.is_none());
-        self.is_secret(diagnostic.span) || related_here.any(|related| self.is_secret(related.span))
+
+        // An error at the end of a line can quote the word before it.
+        let Span { start, end } = diagnostic.span;
+        let follows_secret =
+            start == end && self.is_secret(Span { start: start.saturating_sub(1), end });
+
+        self.is_secret(diagnostic.span)
+            || follows_secret
+            || related_here.any(|related| self.is_secret(related.span))
     }
 
     /// Withholds the title of a fix that edits a secret, as in "replace it with `…`".

@@ -11,9 +11,10 @@
 //! This module therefore works on tokens and on text. It finds the schema of the file, which says
 //! whether there can be secrets, and everything that could be a value. If in doubt, it hides more.
 
-use crate::span::Span;
+use crate::span::{Span, merged};
 use crate::syntax::lexer::lex;
 use crate::syntax::literal::unescape;
+use crate::syntax::misquoted::possible_values;
 use crate::syntax::token::{Token, TokenKind};
 
 /// Returns the spans of everything in `text` that could be a value, in order.
@@ -23,7 +24,7 @@ pub fn values(text: &str, json: bool) -> Vec<Span> {
     if json {
         return vec![Span::new(0, text.len())];
     }
-    native_values(&lex(text))
+    merged([native_values(&lex(text)), possible_values(text, &|_| true)].concat())
 }
 
 /// Returns the spans of the assigned values, and of the literals outside of assignments.

@@ -15,6 +15,7 @@ pub mod json;
 pub mod lexer;
 pub mod literal;
 pub(crate) mod markdown;
+pub(crate) mod misquoted;
 pub(crate) mod named_values;
 pub mod native;
 pub mod other_format;

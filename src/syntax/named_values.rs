@@ -2,20 +2,23 @@
 
 use super::lexer::lex;
 use super::literal::{is_trivia, span_of};
+use super::misquoted::{lone_words, loop_variables, possible_values};
 use super::token::{Token, TokenKind};
 use crate::span::Span;
+use std::cell::LazyCell;
 
 /// A value after `name =`, `"name" =` or `"name":`, at any depth.
 pub(crate) struct NamedValue {
     pub(crate) span: Span,
-    /// Whether it has a string or a number, and so does not only refer to other values.
-    pub(crate) has_literal: bool,
+    /// Whether it [may reveal the value](may_reveal_value), instead of only referring to other values.
+    pub(crate) is_revealing: bool,
 }
 
 /// Returns the values in `text` whose names `is_wanted` accepts, in order. Such a value is not searched
 /// for further names.
 pub(crate) fn named_values(text: &str, is_wanted: impl Fn(&str) -> bool) -> Vec<NamedValue> {
     let tokens = lex(text);
+    let loop_variables = LazyCell::new(|| loop_variables(&tokens, text));
 
     let mut values = Vec::new();
     let mut position = 0;
@@ -40,12 +43,28 @@ pub(crate) fn named_values(text: &str, is_wanted: impl Fn(&str) -> bool) -> Vec<
             .get(position)
             .filter(|next| last.kind == TokenKind::Colon && next.kind.is_comment());
         let span = span_of(value).to(rest_of_url.unwrap_or(last).span);
-        values.push(NamedValue { span, has_literal: has_literal(value) || rest_of_url.is_some() });
+
+        // { for name, key in var.keys : name => { password = key } }
+        let is_loop_variable = value.len() == 1 && loop_variables.contains(last.text(text));
+        values.push(NamedValue {
+            span,
+            is_revealing: !is_loop_variable && may_reveal_value(value, text),
+        });
     }
     values
 }
 
-/// Returns the first argument of each call of `function` in `text`, if it has a string or a number.
+/// Returns the spans of the revealing [`named_values`] in a `text` with syntax errors, including the parts that wrong
+/// quotes have cut off. The spans can overlap.
+pub(crate) fn revealing_values_in_broken(
+    text: &str,
+    is_wanted: &dyn Fn(&str) -> bool,
+) -> Vec<Span> {
+    let values = named_values(text, is_wanted).into_iter().filter(|value| value.is_revealing);
+    values.map(|value| value.span).chain(possible_values(text, is_wanted)).collect()
+}
+
+/// Returns the first argument of each call of `function` in `text`, if it may reveal a value.
 pub(crate) fn literal_arguments(text: &str, function: &str) -> Vec<Span> {
     if !may_call(text, function) {
         return Vec::new();
@@ -63,7 +82,7 @@ pub(crate) fn literal_arguments(text: &str, function: &str) -> Vec<Span> {
         }
 
         let argument = value_at_start(inside);
-        if has_literal(argument) {
+        if may_reveal_value(argument, text) {
             arguments.push(span_of(argument));
         }
         rest = &inside[argument.len()..];
@@ -84,10 +103,12 @@ pub(crate) fn names_in<'t>(value: &[Token], text: &'t str) -> impl Iterator<Item
     separators.filter_map(|separator| name_at_end(&value[..separator], text))
 }
 
-/// Checks whether the tokens of a value have a string or a number.
-pub(crate) fn has_literal(value: &[Token]) -> bool {
-    use TokenKind::{HeredocText, Number, QuotedText};
-    value.iter().any(|token| matches!(token.kind, QuotedText | HeredocText | Number))
+/// Checks whether the tokens of a value include a number or a string, even one with wrong or missing quotes.
+pub(crate) fn may_reveal_value(value: &[Token], text: &str) -> bool {
+    use TokenKind::{HeredocText, Number, QuotedText, Unknown};
+
+    value.iter().any(|token| matches!(token.kind, QuotedText | HeredocText | Number | Unknown))
+        || !lone_words(value, text).is_empty()
 }
 
 /// Returns the name in `name` or `"name"`, if the tokens end with one of these forms.
@@ -100,7 +121,7 @@ fn name_at_end<'t>(tokens: &[Token], text: &'t str) -> Option<&'t str> {
 }
 
 /// Returns the tokens up to the first comma, line break or closing bracket that is outside of brackets.
-fn value_at_start(tokens: &[Token]) -> &[Token] {
+pub(super) fn value_at_start(tokens: &[Token]) -> &[Token] {
     let mut depth = 0;
     for (position, token) in tokens.iter().enumerate() {
         let kind = token.kind;

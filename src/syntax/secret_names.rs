@@ -1,6 +1,9 @@
 //! Recognizes the names of arguments whose values are secret, where no schema says so.
 
+use super::named_values::revealing_values_in_broken;
+use crate::span::Span;
 use crate::suggest::similar_name;
+use crate::text::find_word;
 
 /// The suffixes of the names of arguments that providers mark as sensitive.
 const SECRET_SUFFIXES: [&str; 9] = [
@@ -52,4 +55,16 @@ pub(crate) fn resembles_secret_name(name: &str) -> bool {
         secret.len().abs_diff(name.len()) <= 2 && similar_name(name, &[secret]).is_some()
     };
     is_named_like_secret(name) || SECRET_SUFFIXES.iter().chain(&SECRET_NAMES).any(is_similar)
+}
+
+/// Guesses the secret values in a file with syntax errors from their names.
+pub(crate) fn guess_secrets_from_names(text: &str) -> Vec<Span> {
+    // Without a tree, there's no telling which block has `sensitive = true`, so every default is hidden. `expression`
+    // is the value of a `local` block in Packer.
+    let has_secret_block =
+        ["sensitive", "ephemeral"].iter().any(|flag| find_word(text, flag).is_some());
+    let is_secret = |name: &str| {
+        is_named_like_secret(name) || (has_secret_block && matches!(name, "default" | "expression"))
+    };
+    revealing_values_in_broken(text, &is_secret)
 }

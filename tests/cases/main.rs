@@ -39,8 +39,13 @@ fn main() -> ExitCode {
         })
     });
 
+    let misquoted = variations::misquoted::SPELLINGS.iter().map(|(name, value)| {
+        Trial::test(format!("secret with {name}"), || Ok(variations::misquoted::check(value)?))
+    });
+
     let args = Arguments::from_args();
-    let conclusion = libtest_mimic::run(&args, fixtures.chain(trials).chain(varied).collect());
+    let conclusion =
+        libtest_mimic::run(&args, fixtures.chain(trials).chain(varied).chain(misquoted).collect());
     if args.filter.is_none() && args.skip.is_empty() && !args.list {
         variations::assert_counts(!args.ignored && !args.include_ignored);
     }

@@ -5,23 +5,59 @@ use crate::db::{Files, ParsedFile};
 use crate::semantic::types::constant_bool;
 use crate::span::Span;
 use crate::syntax::document::Node;
-use crate::syntax::named_values::named_values;
-use crate::syntax::secret_names::is_named_like_secret;
+use crate::syntax::lexer::lex;
+use crate::syntax::misquoted::lone_words;
+use crate::syntax::named_values::{NamedValue, named_values, revealing_values_in_broken};
+use crate::syntax::secret_names::{guess_secrets_from_names, is_named_like_secret};
 use foldhash::HashSet;
+use std::cell::LazyCell;
 use std::path::Path;
 
 /// Returns the spans of the secret values in the file at `path`.
 pub(super) fn secret_spans(path: &Path, files: Files<'_>) -> Vec<Span> {
-    [credentials(path, files), sensitive_values(path, files)].concat()
+    let mut spans = [credentials(path, files), sensitive_values(path, files)].concat();
+
+    let file = files.get::<ParsedFile>(path);
+    if file.valid_document().is_none() {
+        let names = sensitive_names(path, files);
+        spans.extend(revealing_values_in_broken(&file.text, &|name| names.contains(name)));
+        spans.extend(guess_secrets_from_names(&file.text));
+    }
+    spans
 }
 
 /// Returns the values of arguments such as `ssh_password = "…"`.
 fn credentials(path: &Path, files: Files<'_>) -> Vec<Span> {
     let text = files.text(path).unwrap_or_default();
-    let spans = named_values(&text, is_named_like_secret).into_iter().map(|value| value.span);
+    let variables = LazyCell::new(|| bare_variables(path, files));
 
-    // Only strings and heredocs count. The `secret` of Bake is a list, which only says where the secrets are.
-    spans.filter(|span| text[span.range()].starts_with(['"', '<'])).collect()
+    // Only strings count, with or without their quotes. Bake's `secret` is a list of where the secrets are.
+    let is_string = |value: &NamedValue| {
+        let code = &text[value.span.range()];
+        let starts_with_word =
+            || lone_words(&lex(code), code).first().is_some_and(|word| word.span.start == 0);
+        code.starts_with(['"', '<'])
+            || (value.is_revealing && starts_with_word() && !variables.contains(code))
+    };
+    named_values(&text, is_named_like_secret)
+        .into_iter()
+        .filter(is_string)
+        .map(|value| value.span)
+        .collect()
+}
+
+/// Returns the variables in the unit of the file at `path`, which Bake refers to by their names alone.
+fn bare_variables(path: &Path, files: Files<'_>) -> HashSet<String> {
+    let mut names = HashSet::default();
+    for member in &*members(path, files) {
+        let file = files.get::<ParsedFile>(member);
+        let blocks = file
+            .document()
+            .into_iter()
+            .flat_map(|document| document.top_level().blocks("variable", 1));
+        names.extend(blocks.filter_map(Node::label).map(|label| label.text.into_owned()));
+    }
+    names
 }
 
 /// Returns the values that a file defines for, or assigns to, the sensitive names of its unit.
@@ -43,7 +79,7 @@ fn sensitive_values(path: &Path, files: Files<'_>) -> Vec<Span> {
 
     // token = "…"
     for value in named_values(&file.text, |name| names.contains(name)) {
-        if value.has_literal {
+        if value.is_revealing {
             spans.push(value.span);
         }
     }

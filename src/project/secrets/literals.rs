@@ -6,6 +6,7 @@ use crate::diagnostic::redact::SecretSource;
 use crate::source::diff;
 use crate::span::{Span, overlapping};
 use crate::syntax::lexer::lex;
+use crate::syntax::misquoted::lone_words;
 use crate::syntax::token::{Token, TokenKind};
 use foldhash::HashMap;
 use similar::DiffTag;
@@ -14,14 +15,18 @@ use std::sync::Mutex;
 /// Returns the parts of a secret value in native syntax that can show anything. In `try(var.a[0], "b")`, that is only
 /// the string.
 pub(super) fn revealing_parts(text: &str, value: Span) -> Vec<Span> {
-    let tokens = lex(&text[value.range()]);
+    let code = &text[value.range()];
+    let tokens = lex(code);
 
-    // In a constant, the keys and the shape can be secret too.
-    if !has_reference_or_call(&tokens) {
+    // In a constant, the keys and the shape can be secret too. Generated code can have strings in the wrong quotes.
+    if !has_reference_or_call(&tokens)
+        || tokens.iter().any(|token| token.kind == TokenKind::Unknown)
+    {
         return vec![value];
     }
 
-    let mut parts = Vec::new();
+    let words = lone_words(&tokens, code);
+    let mut parts: Vec<Span> = words.iter().map(|word| word.span.shifted(value.start)).collect();
     for (position, token) in tokens.iter().enumerate() {
         let is_value = is_literal(token) && !is_index(token, &tokens[..position]);
         if is_value || token.kind.is_comment() {

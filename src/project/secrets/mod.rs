@@ -33,6 +33,7 @@ use crate::source::file_types::is_version_file;
 use crate::source::is_outside;
 use crate::source::path::in_current_directory;
 use crate::span::{Span, merged};
+use crate::syntax::misquoted::{with_attached_comment, with_possible_rest};
 use crate::syntax::named_values::literal_arguments;
 use literals::revealing_parts;
 use std::path::Path;
@@ -58,7 +59,7 @@ impl Derived for FileSecrets {
             return Self { values: whole_text_spans(text), hidden: whole_text_spans(text) };
         }
 
-        let mut values = SecretValues::find(path, &report, files);
+        let mut values = SecretValues::find(path, &report, is_broken, files);
 
         // In these files, what looks like a name can be a value that lacks its quotes.
         if is_broken || report.file_type.is_json || has_variable_file_name(path) {
@@ -84,14 +85,20 @@ struct SecretValues {
 }
 
 impl SecretValues {
-    fn find(path: &Path, report: &FileReport, files: Files<'_>) -> Self {
+    fn find(path: &Path, report: &FileReport, is_broken: bool, files: Files<'_>) -> Self {
         let mut hidden_whole = report.sensitive.clone();
         let mut in_code = Vec::new();
 
         match analyzers::analyzer_for(path, files) {
             Some(analyzer) => {
                 in_code = analyzer.secrets(path, files);
-                in_code.extend(literal_arguments(&report.text, "sensitive"));
+                for argument in literal_arguments(&report.text, "sensitive") {
+                    in_code.push(if is_broken {
+                        with_possible_rest(&report.text, argument)
+                    } else {
+                        argument
+                    });
+                }
             }
             None => hidden_whole.extend(secrets_in_other_file(path, files)),
         }
@@ -105,7 +112,7 @@ impl SecretValues {
     fn hidden_parts(&self, text: &str) -> Vec<Span> {
         let mut parts = self.hidden_whole.clone();
         parts.extend(self.in_code.iter().flat_map(|value| revealing_parts(text, *value)));
-        parts
+        parts.into_iter().map(|part| with_attached_comment(text, part)).collect()
     }
 }
 
@@ -175,7 +182,8 @@ fn with_hidden(file: &RelatedFile, spans: Vec<Span>) -> Arc<RelatedFile> {
 
 /// Returns the spans of the values of all attributes in `text`, which is read like the file at `path`.
 fn all_value_spans(path: &Path, text: &str) -> Vec<Span> {
-    ParsedFile::read_once(text.into(), FileType::of(path), ParsedFile::value_spans)
+    let values = ParsedFile::read_once(text.into(), FileType::of(path), ParsedFile::value_spans);
+    values.into_iter().map(|value| with_attached_comment(text, value)).collect()
 }
 
 fn whole_text_spans(text: &str) -> Vec<Span> {

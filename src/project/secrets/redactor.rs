@@ -7,10 +7,13 @@ use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::redact::{SecretSource, hide_related_labels};
 use crate::diagnostic::refusal::Refusal;
 use crate::diagnostic::{Diagnostic, QuotedCode, RelatedFile};
+use crate::lint::is_syntax_error;
 use crate::messages::{
     invalid_call, invalid_index, unknown_attribute, unknown_function, unknown_symbol, wrong_type,
 };
 use crate::span::{Span, merged, overlapping};
+use crate::syntax::lexer::lex;
+use crate::syntax::misquoted::{QUOTES, lone_words};
 use foldhash::HashMap;
 use std::path::Path;
 use std::sync::Arc;
@@ -24,6 +27,9 @@ const REWRITING_LINTS: [&str; 6] = [
     unknown_symbol::NAME,
     wrong_type::NAME,
 ];
+
+/// The help for a string without the right quotes, when the string itself can't be shown.
+const QUOTES_HELP: &str = "use double quotes for a string: `\"…\"`";
 
 /// Removes the secrets from the diagnostics of one file.
 pub(crate) struct Redactor<'a> {
@@ -86,6 +92,47 @@ impl<'a> Redactor<'a> {
         if !self.keeps_fixes && self.shows_secret_in_fix(diagnostic) {
             diagnostic.refuse_fix_quietly(Refusal::ShowsSecret);
         }
+
+        if diagnostic.help.is_none()
+            && diagnostic.fix.is_none()
+            && let Some(help) = self.quoting_help(diagnostic)
+        {
+            diagnostic.text_mut().set_help(help);
+        }
+    }
+
+    /// Returns a help that quotes nothing, if the diagnostic points at a secret whose quotes look wrong.
+    fn quoting_help(&self, diagnostic: &Diagnostic) -> Option<&'static str> {
+        let SecretSource { text, secrets } = self.source;
+        let secret = text.get(overlapping(secrets, diagnostic.span).first()?.range())?;
+
+        if !is_syntax_error(diagnostic) {
+            return self.is_at_lone_word(diagnostic).then_some(QUOTES_HELP);
+        }
+        if secret.starts_with(['[', '{']) || secret.starts_with("<<") {
+            let marked = text.get(diagnostic.span.range())?;
+            return (marked.starts_with(QUOTES) && !marked.starts_with('"')).then_some(QUOTES_HELP);
+        }
+
+        Some(if secret.contains('\n') {
+            "use double quotes for a string, or a heredoc (`<<EOT`) if it has several lines"
+        } else if secret.starts_with('"') {
+            "use double quotes at both ends of the string, and escape any `\"`, `\\`, or `${` in it"
+        } else {
+            QUOTES_HELP
+        })
+    }
+
+    /// Checks whether a diagnostic points at a word that isn't part of a reference or a call.
+    fn is_at_lone_word(&self, diagnostic: &Diagnostic) -> bool {
+        let text = self.source.text;
+        let Some(marked) = text.get(diagnostic.span.range()) else { return false };
+        let (before, after) =
+            (&text[..diagnostic.span.start as usize], &text[diagnostic.span.end as usize..]);
+
+        !before.ends_with(['.', '{', '"'])
+            && !after.trim_start().starts_with(['.', '(', '='])
+            && matches!(lone_words(&lex(marked), marked)[..], [word] if word.span.len() == marked.len())
     }
 
     /// Withholds only the help if it repeats a secret, as in "write `join("secret", var.list)`".
@@ -119,7 +166,11 @@ impl<'a> Redactor<'a> {
     /// Checks whether a diagnostic is about the name of a symbol or a function, which is not a value.
     fn is_about_name(&self, diagnostic: &Diagnostic) -> bool {
         match diagnostic.lint {
-            unknown_symbol::NAME | unknown_function::NAME => true,
+            unknown_function::NAME => true,
+            // A lone word may be a string without its quotes.
+            unknown_symbol::NAME => {
+                self.source.secrets.is_empty() || !self.is_at_lone_word(diagnostic)
+            }
             // Only an attribute after a dot, as in `var.database.port`, is certainly not a value.
             unknown_attribute::NAME => {
                 self.source.text[..diagnostic.span.start as usize].ends_with('.')

@@ -4,6 +4,7 @@
 mod exceptions;
 mod failed_values;
 mod gates;
+pub(crate) mod misquoted;
 mod repository;
 mod rewrite;
 mod secrets;

@@ -61,12 +61,11 @@ impl Secrecy {
         let module = Path::new(".").join(literal.path).parent().unwrap().display().to_string();
         let symbol = if self == Self::PassedToPassword { "local.varied" } else { "var.varied" };
         let block = original.address_at(literal.path, literal.position.line);
-        let reports = FORMATS.map(|format| format!("--report={format}=.git/{format}")).join(" ");
 
         let mut commands =
             Vec::from_iter((self == Self::Migrated).then(|| "upgrade helm=3".to_owned()));
         commands.extend([
-            format!("lint {reports}"),
+            lint_in_all_formats(),
             "check --diff --unsafe-fixes".to_owned(),
             "environments".to_owned(),
         ]);
@@ -89,7 +88,7 @@ impl Secrecy {
             }
             outputs.extend([run.out, run.err]);
         }
-        outputs.extend(FORMATS.map(|format| dir.read(&format!(".git/{format}"))));
+        outputs.extend(reports(&dir));
         outputs.push(inlay_hints(&dir, literal.path));
 
         // SARIF starts with the pages of all lints, whose examples can have the same string.
@@ -99,6 +98,15 @@ impl Secrecy {
         faults.extend(leak.map(|line| format!("{secret:?} is in {line}")));
         faults
     }
+}
+
+/// Returns the command that prints the default format and writes the other [`reports`].
+pub(super) fn lint_in_all_formats() -> String {
+    format!("lint {}", FORMATS.map(|format| format!("--report={format}=.git/{format}")).join(" "))
+}
+
+pub(super) fn reports(dir: &TestDir) -> [String; FORMATS.len()] {
+    FORMATS.map(|format| dir.read(&format!(".git/{format}")))
 }
 
 /// Returns the answer of the language server to a request for all hints in a file.

@@ -22,9 +22,8 @@ use crate::source::file_types::{FileType, is_backend_file};
 use crate::source::path::is_same_path;
 use crate::span::Span;
 use crate::syntax::document::{Document, Node};
-use crate::syntax::named_values::named_values;
-use crate::syntax::secret_names::is_named_like_secret;
-use crate::text::find_word;
+use crate::syntax::named_values::{named_values, revealing_values_in_broken};
+use crate::syntax::secret_names::{guess_secrets_from_names, is_named_like_secret};
 use std::collections::BTreeSet;
 use std::path::Path;
 
@@ -43,6 +42,12 @@ pub(super) fn secrets_in_file(path: &Path, files: Files<'_>) -> Vec<Span> {
                 spans.extend(find_backend_credentials(path, files));
             }
             spans
+        }
+        Role::Test if is_broken => {
+            let names = SecretNames::for_users_of(path, files);
+            let text = files.text(path).unwrap_or_default();
+            let inputs = revealing_values_in_broken(&text, &|name| names.contains(name));
+            [inputs, guess_secrets_from_names(&text)].concat()
         }
         Role::Test => [find_secret_inputs(path, files), find_secrets_in_test(path, files)].concat(),
         _ if is_broken => guess_secrets_from_names(&files.text(path).unwrap_or_default()),
@@ -136,6 +141,9 @@ fn find_backend_credentials(path: &Path, files: Files<'_>) -> Vec<Span> {
     let is_credential = |name: &str| {
         if is_backend_setting(name) { is_named_like_secret(name) } else { is_backend_file(path) }
     };
+    if file.valid_document().is_none() {
+        return revealing_values_in_broken(&file.text, &is_credential);
+    }
     named_values(&file.text, is_credential).into_iter().map(|value| value.span).collect()
 }
 
@@ -165,7 +173,7 @@ fn find_values_for_names(path: &Path, names: &SecretNames<'_>, files: Files<'_>)
 
     // A value in a test can consist of references, such as `run.setup.token`, which reveal no secret.
     if Role::of_file(path) == Role::Test {
-        return values.iter().filter(|value| value.has_literal).map(|value| value.span).collect();
+        return values.iter().filter(|value| value.is_revealing).map(|value| value.span).collect();
     }
 
     let mut spans: Vec<Span> = values.iter().map(|value| value.span).collect();
@@ -206,7 +214,7 @@ fn find_secrets_in_test(path: &Path, files: Files<'_>) -> Vec<Span> {
 
     let values =
         named_values(&file.text, |name| secret_names.contains(name) || is_named_like_secret(name));
-    spans.extend(values.iter().filter(|value| value.has_literal).map(|value| value.span));
+    spans.extend(values.iter().filter(|value| value.is_revealing).map(|value| value.span));
 
     spans.extend(find_provider_secrets(document, path, files));
     spans
@@ -230,17 +238,6 @@ fn find_provider_secrets(test: Document<'_>, path: &Path, files: Files<'_>) -> V
         }
     }
     spans
-}
-
-/// Guesses the secret values in a configuration file with syntax errors from their names.
-fn guess_secrets_from_names(text: &str) -> Vec<Span> {
-    // Without a tree, it is not known which variable has `sensitive = true`, so each `default` is hidden.
-    let has_sensitive_variable = find_word(text, "sensitive").is_some();
-    let is_secret =
-        |name: &str| is_named_like_secret(name) || (name == "default" && has_sensitive_variable);
-
-    let values = named_values(text, is_secret).into_iter();
-    values.filter(|value| value.has_literal).map(|value| value.span).collect()
 }
 
 /// Returns the values that inference has found to be secret in a valid configuration file.

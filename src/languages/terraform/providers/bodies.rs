@@ -145,6 +145,11 @@ impl<'a, 'm> BodyChecker<'a, 'm> {
 
     /// Records that the item `name` of the current body is not checked, or else the body as a whole.
     pub(super) fn record_unchecked(&mut self, name: Option<&str>, reason: SchemaLimit) {
+        // After a syntax error, what looks like a name may be a line of a secret. The file is listed as a whole.
+        if self.binder.module.files[self.file].is_broken() {
+            return;
+        }
+
         // The path starts with the type of the resource, which the address already contains.
         let nested_blocks = &self.path[1..];
         let path = [&[self.address], nested_blocks, name.as_slice()].concat().join(".");

@@ -21,8 +21,9 @@ use crate::languages::terraform::deployment::stack_instance::StackInstance;
 use crate::languages::terragrunt::stacks::{StackExpansion, StackIndex};
 use crate::semantic::types::passed_references;
 use crate::span::Span;
-use crate::syntax::document::{Document, Node};
-use crate::syntax::named_values::named_values;
+use crate::syntax::document::{Document, Node, ValueRef};
+use crate::syntax::misquoted::{lone_words, possible_values};
+use crate::syntax::named_values::{named_values, revealing_values_in_broken};
 use crate::syntax::parse::{expression, step_name, unwrapped};
 use crate::syntax::secret_names::{is_named_like_secret, resembles_secret_name};
 use credentials::{credentials_in_flags, parts_with_credentials};
@@ -124,10 +125,22 @@ impl SecretFinder {
             finder.add_secret_values(&file.text, part, is_secret);
         }
 
+        // After a syntax error, there's no telling which values configure the backend.
+        if file.valid_document().is_none() {
+            let locals: HashSet<&str> = finder.pending_locals.iter().map(String::as_str).collect();
+            let may_be_secret =
+                |name: &str| is_secret(name) || is_named_like_secret(name) || locals.contains(name);
+            finder.spans.extend(revealing_values_in_broken(&file.text, &may_be_secret));
+        }
+
         let Some(document) = file.document() else { return finder };
         for part in parts_with_credentials(document) {
             finder.add_secret_values(&file.text, part, resembles_secret_name);
             finder.spans.extend(credentials_in_flags(&file.text, part));
+
+            // The code in a `generate` block can have syntax errors of its own.
+            let misquoted = possible_values(&file.text[part.range()], &is_named_like_secret);
+            finder.spans.extend(misquoted.iter().map(|value| value.shifted(part.start)));
         }
 
         if path.ends_with(STACK_FILE) {
@@ -206,7 +219,8 @@ impl SecretFinder {
             // A call such as `file("key.txt")` returns the secret, but does not contain it.
             let is_written_out = local.literal().is_some()
                 || local.entries().is_some()
-                || local.elements().is_some();
+                || local.elements().is_some()
+                || matches!(local.value(), Some(ValueRef::Native(tokens)) if !lone_words(tokens, document.text()).is_empty());
             if is_written_out {
                 self.spans.push(local.value_span());
             }
@@ -218,7 +232,7 @@ impl SecretFinder {
     fn add_secret_values(&mut self, text: &str, part: Span, is_secret: impl Fn(&str) -> bool) {
         let source = &text[part.range()];
         for value in named_values(source, is_secret) {
-            if value.has_literal {
+            if value.is_revealing {
                 self.spans.push(value.span.shifted(part.start));
             }
             self.follow_references(&source[value.span.range()]);

@@ -86,8 +86,7 @@ impl VariableInput {
     /// Returns a diagnostic about a value, moved to the name of the variable.
     pub(crate) fn rejection(&self, mut diagnostic: FullDiagnostic) -> Arc<UnitDiagnostic> {
         let (file, span) = self.declared_at;
-        diagnostic.text_mut().span = span;
-        diagnostic.text_mut().fix_in_words();
+        diagnostic.text_mut().move_away_from_value(span);
         Arc::new(UnitDiagnostic { file, diagnostic })
     }
 

@@ -172,7 +172,7 @@ impl VariableFile<'_> {
 
         let diagnostic = problem.diagnostic.text_mut();
         diagnostic.label = format!("set in `{}`", shorten(&file_name));
-        diagnostic.span = variable_span;
+        diagnostic.move_away_from_value(variable_span);
         ValueFinding::for_problem(variable_file, problem, occasions)
     }
 
@@ -239,7 +239,8 @@ fn diagnose_unevaluable(
     if let Some(value) = attribute.value()
         && let Some(diagnostic) = find_non_constant(attribute.document(), &input.name, value)
     {
-        return Some(diagnostic);
+        let help = "write the value itself, and use double quotes for a string";
+        return Some(diagnostic.help(help).quoting_no_secret());
     }
 
     // The message of the failure is replaced, since it can quote the expression.

@@ -25,7 +25,7 @@ use crate::languages::terraform::test_run::TestRun;
 use crate::semantic::types::{constant_bool, passed_references};
 use crate::span::Span;
 use crate::syntax::document::{Node, ValueRef, ValueTree};
-use crate::syntax::named_values::has_literal;
+use crate::syntax::named_values::may_reveal_value;
 use crate::syntax::parse::{is_call_of, unwrapped};
 use foldhash::HashSet;
 use hcl_edit::expr::Expression;
@@ -236,5 +236,5 @@ fn may_show_value(attribute: Node<'_>) -> bool {
         Expression::FuncCall(call) => is_call_of(call, &["file", "filebase64"]),
         _ => false,
     };
-    has_literal(tokens) && !attribute.tree().is_some_and(is_file)
+    may_reveal_value(tokens, attribute.document().text()) && !attribute.tree().is_some_and(is_file)
 }

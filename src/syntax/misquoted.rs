@@ -149,8 +149,9 @@ fn revealing_length(text: &str) -> Option<usize> {
         return may_reveal_value(value, line).then(|| span_of(value).end as usize);
     }
 
-    // A bracket at the end of the line continues a valid value, whose end the tokens show.
-    let is_code = tokens.last().is_some_and(|last| last.kind.opens())
+    // `${var.a}`, `var.a +`, or a bracket that continues a value on the next line.
+    let is_code = line.starts_with("${")
+        || tokens.last().is_some_and(|last| last.kind.opens())
         || tokens
             .get(1)
             .is_some_and(|second| matches!(second.kind, TokenKind::Dot | TokenKind::OpenParen));
@@ -255,6 +256,7 @@ mod tests {
             "key = vars.a\nb 1",
             "key = var.a ? : var.b",
             "key = string",
+            "key = ${var.a}",
             "key \"a\" {",
             "key =\nb = 1",
         ] {

@@ -2,7 +2,7 @@
 
 use super::lexer::lex;
 use super::literal::{is_trivia, span_of};
-use super::misquoted::{lone_words, loop_variables, possible_values};
+use super::misquoted::{QUOTES, lone_words, loop_variables, possible_values};
 use super::token::{Token, TokenKind};
 use crate::span::Span;
 use std::cell::LazyCell;
@@ -107,8 +107,12 @@ pub(crate) fn names_in<'t>(value: &[Token], text: &'t str) -> impl Iterator<Item
 pub(crate) fn may_reveal_value(value: &[Token], text: &str) -> bool {
     use TokenKind::{HeredocText, Number, QuotedText, Unknown};
 
-    value.iter().any(|token| matches!(token.kind, QuotedText | HeredocText | Number | Unknown))
-        || !lone_words(value, text).is_empty()
+    let is_literal = |token: &Token| match token.kind {
+        QuotedText | HeredocText | Number => true,
+        Unknown => token.text(text).contains(QUOTES),
+        _ => false,
+    };
+    value.iter().any(is_literal) || !lone_words(value, text).is_empty()
 }
 
 /// Returns the name in `name` or `"name"`, if the tokens end with one of these forms.

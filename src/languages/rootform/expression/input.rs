@@ -4,7 +4,7 @@
 use super::lower::{ExprSource, parse_number};
 use super::{Binary, Expr, Form, Kind, Name, Operator, Step, StepKind, Traversal};
 use crate::diagnostic::Diagnostic;
-use crate::languages::rootform::typing::MAX_BYTES;
+use crate::languages::rootform::typing::{MAX_BYTES, MAX_DEPTH};
 use crate::span::Span;
 use crate::syntax::json::{self, JsonString};
 use crate::syntax::literal::{Layer, layers, span_of, trimmed};
@@ -32,8 +32,12 @@ pub struct ParsedExpr<'t> {
 /// Maximum number of nested wrappers.
 const MAX_WRAPPERS: usize = 64;
 
-/// Maximum number of nested parentheses in which long chains are split.
-const MAX_CHAIN_NESTING: usize = 4;
+/// The operators at which an expression is split if it's too deep for hcl-edit, from the lowest precedence up.
+const CHAIN_OPERATORS: [&[(TokenKind, Operator)]; 3] = [
+    &[(TokenKind::OrOr, Operator::Or)],
+    &[(TokenKind::AndAnd, Operator::And)],
+    &[(TokenKind::EqualEqual, Operator::Equal), (TokenKind::BangEqual, Operator::NotEqual)],
+];
 
 /// Parses the expression in `tokens`, which were created from `text`: the value of an attribute
 /// ([`crate::syntax::outline::Item::inside`]) or an element of a list.
@@ -112,24 +116,29 @@ impl<'t> ExprSource<'t, '_> {
             return (self.rejected(unwrapped_span, Form::TooDeep), bytes);
         }
 
-        let mut expr = self.parse_expr(tokens_inside(layers.last()), 0);
+        let inside = tokens_inside(layers.last());
+        let expr = self
+            .parse_expr(inside, 0)
+            .unwrap_or_else(|| self.rejected(span_of(inside), Form::TooDeep));
+        (self.enclosed(expr, &layers, tokens), bytes)
+    }
+
+    /// Puts an expression into the parentheses and wrappers that surround it in `tokens`.
+    fn enclosed(&self, mut expr: Expr<'t>, layers: &[Layer], tokens: &[Token]) -> Expr<'t> {
         for layer in layers.iter().rev() {
             let inner = Box::new(expr);
             let kind = if layer.is_wrapper { Kind::Wrapper(inner) } else { Kind::Paren(inner) };
             expr = self.expr_at(span_of(&tokens[layer.tokens.clone()]), kind);
         }
-        (expr, bytes)
+        expr
     }
 
-    /// Parses an expression without surrounding parentheses.
-    ///
-    /// If it has more operators than hcl-edit supports, it is split at `||` and `&&`, and the operands are
-    /// parsed separately. `nesting` is the number of parentheses that such splits have entered so far.
-    fn parse_expr(&self, tokens: &[Token], nesting: usize) -> Expr<'t> {
+    /// Parses an expression below `depth` operators. Returns `None` if it's too deep to be parsed at all.
+    fn parse_expr(&self, tokens: &[Token], depth: usize) -> Option<Expr<'t>> {
         let name_at = |span| self.name(span);
         if let Some(path) = parse_plain_path(self.text, trimmed(tokens), name_at, self.to_file_span)
         {
-            return path;
+            return Some(path);
         }
 
         let span = span_of(tokens);
@@ -137,77 +146,81 @@ impl<'t> ExprSource<'t, '_> {
         match parse(text) {
             Ok(tree) => {
                 let to_file_span = |part: Span| (self.to_file_span)(part.shifted(span.start));
-                ExprSource { file: self.file, text, to_file_span: &to_file_span }.lower(&tree)
+                Some(ExprSource { file: self.file, text, to_file_span: &to_file_span }.lower(&tree))
             }
-            Err(Refusal::TooDeep) => self
-                .parse_chain(tokens, TokenKind::OrOr, Operator::Or, nesting)
-                .or_else(|| self.parse_chain(tokens, TokenKind::AndAnd, Operator::And, nesting))
-                .or_else(|| self.parse_parenthesized_chain(trimmed(tokens), nesting))
-                .unwrap_or_else(|| self.rejected(span, Form::TooDeep)),
-            Err(Refusal::Keys) => self.rejected(span, Form::Object),
-            Err(Refusal::Other) => self.rejected(span, Form::Malformed),
+            Err(Refusal::TooDeep) if depth > MAX_DEPTH => None,
+            Err(Refusal::TooDeep) => self.parse_in_parts(trimmed(tokens), depth),
+            Err(Refusal::Keys) => Some(self.rejected(span, Form::Object)),
+            Err(Refusal::Other) => Some(self.rejected(span, Form::Malformed)),
         }
     }
 
-    /// Parses `a || b || c` one operand at a time. Returns `None` if there is no `separator` outside of brackets.
+    /// Takes the outermost operator or parentheses off an expression, and parses what's inside separately. Unlike
+    /// Rootform, hcl-edit counts parentheses as a level and limits the length of a chain.
+    fn parse_in_parts(&self, tokens: &[Token], depth: usize) -> Option<Expr<'t>> {
+        for operators in CHAIN_OPERATORS {
+            let separators = operators_outside_brackets(tokens, operators);
+            if !separators.is_empty() {
+                return self.parse_chain(tokens, &separators, depth + 1);
+            }
+        }
+
+        if tokens.first()?.kind == TokenKind::Bang {
+            let operand = self.parse_expr(&tokens[1..], depth + 1)?;
+            return Some(self.expr_at(span_of(tokens), Kind::Not(Box::new(operand))));
+        }
+
+        let layers = layers(tokens);
+        match layers.last() {
+            Some(innermost) if layers.iter().all(|layer| !layer.is_wrapper) => {
+                let expr = self.parse_expr(&tokens[innermost.inside.clone()], depth)?;
+                Some(self.enclosed(expr, &layers, tokens))
+            }
+            _ => Some(self.rejected(span_of(tokens), Form::TooDeep)),
+        }
+    }
+
+    /// Parses `a || b || c` one operand at a time. `separators` are its operators with their positions.
     fn parse_chain(
         &self,
         tokens: &[Token],
-        separator: TokenKind,
-        operator: Operator,
-        nesting: usize,
+        separators: &[(usize, Operator)],
+        depth: usize,
     ) -> Option<Expr<'t>> {
-        let positions = positions_outside_brackets(tokens, separator);
-        let first_operand = &tokens[..*positions.first()?];
-        let mut chain = self.parse_expr(first_operand, nesting);
+        let operand_end =
+            |index: usize| separators.get(index).map_or(tokens.len(), |(position, _)| *position);
+        let mut chain = self.parse_expr(&tokens[..operand_end(0)], depth)?;
 
-        for (index, &position) in positions.iter().enumerate() {
-            let operand_end = positions.get(index + 1).copied().unwrap_or(tokens.len());
+        for (index, &(position, operator)) in separators.iter().enumerate() {
+            let end = operand_end(index + 1);
             let binary = Binary {
                 operator,
                 operator_span: (self.to_file_span)(tokens[position].span),
                 left: chain,
-                right: self.parse_expr(&tokens[position + 1..operand_end], nesting),
+                right: self.parse_expr(&tokens[position + 1..end], depth)?,
             };
-            chain = self.expr_at(span_of(&tokens[..operand_end]), Kind::Binary(Box::new(binary)));
+            chain = self.expr_at(span_of(&tokens[..end]), Kind::Binary(Box::new(binary)));
         }
         Some(chain)
     }
-
-    /// Parses a chain in one pair of parentheses, which may be negated: `(a || b)` or `!(a || b)`.
-    fn parse_parenthesized_chain(&self, tokens: &[Token], nesting: usize) -> Option<Expr<'t>> {
-        if nesting == MAX_CHAIN_NESTING {
-            return None;
-        }
-
-        let is_negated = tokens.first()?.kind == TokenKind::Bang;
-        let operand = trimmed(if is_negated { &tokens[1..] } else { tokens });
-        let [Layer { is_wrapper: false, inside, .. }] = &layers(operand)[..] else { return None };
-
-        let chain = self.parse_expr(&operand[inside.clone()], nesting + 1);
-        if !matches!(chain.kind, Kind::Binary(_)) {
-            return None;
-        }
-
-        let mut expr = self.expr_at(span_of(operand), Kind::Paren(Box::new(chain)));
-        if is_negated {
-            expr = self.expr_at(span_of(tokens), Kind::Not(Box::new(expr)));
-        }
-        Some(expr)
-    }
 }
 
-/// Returns the positions of the tokens of one `kind` that are not inside of brackets.
-fn positions_outside_brackets(tokens: &[Token], kind: TokenKind) -> Vec<usize> {
-    let mut positions = Vec::new();
+/// Returns the `operators` that aren't inside brackets, with their positions.
+fn operators_outside_brackets(
+    tokens: &[Token],
+    operators: &[(TokenKind, Operator)],
+) -> Vec<(usize, Operator)> {
+    let mut found = Vec::new();
     let mut depth = 0;
     for (position, token) in tokens.iter().enumerate() {
         depth += token.kind.nesting();
-        if depth == 0 && token.kind == kind {
-            positions.push(position);
+        if depth == 0
+            && let Some((_, operator)) = operators.iter().find(|(kind, _)| *kind == token.kind)
+        {
+            found.push((position, *operator));
         }
     }
-    positions
+    found
 }
 
 /// Parses a traversal that consists only of names and integer indexes, such as `source.a[0].b`. Most

@@ -25,3 +25,8 @@ pub(crate) fn deprecated_provider_type(
 ) -> Diagnostic {
     Diagnostic::new(NAME, span, deprecated(noun, name, &advice(successor)))
 }
+
+/// Reports a `noun`, such as "data source", whose whole `provider` is no longer maintained.
+pub(super) fn archived_type(span: Span, noun: &str, name: &str, provider: &str) -> Diagnostic {
+    Diagnostic::new(NAME, span, deprecated(noun, name, &format!("{provider} is archived")))
+}

@@ -5,9 +5,11 @@
 //! ```
 //!
 //! The engine reports the deprecations in schemas, with the functions in `messages.rs`. For Terraform, the pass
-//! adds the fixes, the backends, and the migrations of the configuration.
+//! adds the fixes, the backends, the archived providers, and the migrations of the configuration.
 
 pub(crate) mod messages;
+
+mod archived;
 
 use crate::diagnostic::full::UnitDiagnostic;
 use crate::languages::terraform::pass::{ModuleContext, ModulePass};
@@ -28,6 +30,7 @@ declare_lint! {
 fn check(context: &ModuleContext<'_>) {
     migration::offer_fixes(context);
     check_backends(context, NAME);
+    archived::check(context);
 
     for UnitDiagnostic { file, diagnostic } in migration::custom_deprecations(context, NAME) {
         context.report(file, diagnostic);

@@ -9,6 +9,7 @@
 
 use super::block::label_texts;
 use super::successors::{mentioned_attribute, mentioned_block, states_replacement};
+use super::units::suggest_different_units;
 use super::{BodyPosition, SchemaValidator};
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, Fix};
@@ -54,7 +55,12 @@ impl<'t, 's> SchemaValidator<'t, 's> {
             )
             && self.try_attribute_rename(attribute, successor, contents)
         {
-            diagnostic = diagnostic.fix(self.rename_fix(span, &successor.name));
+            if suggest_different_units(&declared.name, &successor.name) {
+                let refusal = Refusal::DifferentUnit { name: successor.name.to_string() };
+                self.refusals.push(RefusedFix::new(&diagnostic, refusal));
+            } else {
+                diagnostic.set_fix(self.rename_fix(span, &successor.name));
+            }
         }
 
         diagnostics.push(self.schema.pointed(diagnostic, message.origin, "deprecated here"));

@@ -21,6 +21,7 @@ mod notes;
 mod secrets;
 mod siblings;
 mod successors;
+mod units;
 mod variants;
 
 pub(super) use limits::broken_rule;

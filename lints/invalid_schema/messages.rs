@@ -16,7 +16,7 @@ fn error(span: Span, message: impl Into<String>) -> Diagnostic {
 /// Reports a file whose schema at `path` has errors.
 pub(crate) fn not_checked(span: Span, path: &str) -> Diagnostic {
     error(span, format!("this file is not checked: its schema `{path}` is invalid"))
-        .help(format!("run `rf lint {path}` to show all errors of the schema"))
+        .help(format!("run `rf schema check {path}` to see all of its errors"))
 }
 
 // Types.

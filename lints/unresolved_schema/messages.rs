@@ -33,7 +33,7 @@ pub(crate) fn wrong_digest(span: Span, name: &str, actual: &str) -> Diagnostic {
 pub(crate) fn not_checked(span: Span, path: &str) -> Diagnostic {
     let message = format!("this file is not checked: an import of its schema `{path}` failed");
     Diagnostic::new(NAME, span, message)
-        .help(format!("run `rf lint {path}` to show all errors of the schema"))
+        .help(format!("run `rf schema check {path}` to see all of its errors"))
 }
 
 /// Reports a file that is only partly checked, because its schema at `path` has an import without a

@@ -20,7 +20,7 @@ const DEFAULT_WIDTH: usize = 140;
 const HANGING_INDENT: &str = "  ";
 
 /// Maximum number of paths in a list on a terminal.
-const MAX_LISTED_PATHS: usize = 10;
+pub(super) const MAX_LISTED_PATHS: usize = 10;
 
 /// Standard output and standard error of one run.
 pub(super) struct CommandOutput {

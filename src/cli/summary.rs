@@ -1,10 +1,10 @@
 //! The last lines of `rf lint` and `rf check`.
 
-use super::output::CommandOutput;
+use super::output::{CommandOutput, MAX_LISTED_PATHS};
 use super::problems::suggest_exclusion;
 use crate::diagnostic::omission::{Omission, OmissionKind};
 use crate::lint::is_syntax_error;
-use crate::report::{Counts, FileReport, UncheckedParts, omissions};
+use crate::report::{Counts, FileReport, UncheckedParts, logs, omissions};
 use crate::text::{counted, on_one_line};
 use std::path::PathBuf;
 
@@ -30,6 +30,8 @@ pub(super) struct RunSummary {
     /// The number of files whose warnings `--affected` has left out.
     pub(super) files_with_unrelated_warnings: usize,
     pub(super) applied_fixes: usize,
+    /// A line for each file that `--fix` wrote.
+    pub(super) changed_files: Vec<String>,
     /// The number of files that were formatted after the fixes.
     pub(super) formatted_files: usize,
     /// The number of diagnostics with an entry in the baseline.
@@ -46,8 +48,8 @@ pub(super) struct RunSummary {
 pub(super) struct SummaryStyle {
     /// Whether the changes were only shown.
     pub(super) is_dry_run: bool,
-    /// Whether everything that was not checked is listed, and not only counted.
-    pub(super) lists_omissions: bool,
+    /// Whether all changed files and unchecked items are listed, and not only counted.
+    pub(super) shows_all: bool,
     /// Whether the line with the counts is left out. What was not checked is still named.
     pub(super) is_quiet: bool,
 }
@@ -76,6 +78,10 @@ impl RunSummary {
         passes: bool,
         output: &mut CommandOutput,
     ) {
+        if !self.style.is_quiet {
+            self.list_changed_files(output);
+        }
+
         // These errors were printed before all diagnostics.
         if self.is_long() && self.unchecked.errors > 0 {
             let files = counted(self.unchecked.errors, "file");
@@ -91,7 +97,7 @@ impl RunSummary {
             output.warning(&on_one_line(setting.reason.to_string()));
         }
 
-        for line in omissions::footer(not_checked, self.style.lists_omissions).lines() {
+        for line in omissions::footer(not_checked, self.style.shows_all).lines() {
             output.print_sentence(line);
         }
 
@@ -99,6 +105,19 @@ impl RunSummary {
             && let Some(line) = self.last_line()
         {
             output.print_sentence(&line);
+        }
+    }
+
+    fn list_changed_files(&self, output: &mut CommandOutput) {
+        let is_shortened = output.is_terminal() && !self.style.shows_all;
+        let limit = if is_shortened { MAX_LISTED_PATHS } else { usize::MAX };
+        for line in self.changed_files.iter().take(limit) {
+            output.print_sentence(&logs::line(line));
+        }
+
+        if self.changed_files.len() > limit {
+            let others = counted(self.changed_files.len() - limit, "more file");
+            output.print_sentence(&format!("fixed {others} (`--show-all` lists every file)"));
         }
     }
 
@@ -166,6 +185,10 @@ impl RunSummary {
         match (self.hidden_by_baseline, self.fixed_in_baseline) {
             (0, 0) => String::new(),
             (hidden, 0) => format!("; baseline: {hidden} hidden"),
+            // An update would also hide whatever this run reports.
+            (hidden, fixed) if self.counts != Counts::default() => {
+                format!("; baseline: {hidden} hidden, {fixed} fixed")
+            }
             (hidden, fixed) => {
                 format!(
                     "; baseline: {hidden} hidden, {fixed} fixed (update it with --write-baseline)"

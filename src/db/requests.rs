@@ -14,7 +14,7 @@ pub(crate) struct GivenPaths {
     /// Directories that take the place of the repository if there is none. The first directory that
     /// contains a file applies.
     pub(crate) boundaries: Vec<PathBuf>,
-    /// The directories that were given by name.
+    /// The directories that were given by name, or the current directory if no path was given.
     pub(crate) named_directories: Vec<PathBuf>,
     /// The excluded paths that the user has named, so that their values are not secret.
     pub(crate) named_exclusions: Vec<PathBuf>,

@@ -179,6 +179,7 @@ fn check_schema<'a>(
     let checked =
         subject.check_with_omissions(document, &mut report.omissions, &mut report.refusals);
     report.sensitive = checked.sensitive;
+    report.has_schema = checked.has_schema || !checked.diagnostics.is_empty();
     add_schema_diagnostics(&mut report.diagnostics, checked.diagnostics);
     if checked.has_schema {
         return None;

@@ -13,7 +13,7 @@ use crate::languages::terraform::copies::{SourceMap, SourceMapFlags};
 use crate::languages::terraform::environments::declared::{all_tables, missing_file_errors};
 use crate::schema::find::Schemas;
 use crate::sort;
-use crate::source::file_types::{UNNAMED, is_template, name_of_stdin};
+use crate::source::file_types::{PLAIN_STDIN, UNNAMED, is_template, name_of_stdin};
 use crate::source::spelling::PathSpeller;
 use crate::source::{Documents, Source};
 use foldhash::HashMap;
@@ -141,6 +141,9 @@ impl Project {
         let text = Source::read_stdin(name).map_err(Problem::from)?.text;
         let (name, storage) = match path {
             Some(path) => (path.to_owned(), Storage::Disk),
+            None if project.scope.options.overrides.schema.is_some() => {
+                (PLAIN_STDIN.into(), Storage::Excerpt)
+            }
             None => (name_of_stdin(&text).into(), Storage::Excerpt),
         };
         project.scope.record_named_exclusions(&mut project.workspace);

@@ -17,6 +17,7 @@ mod junit;
 mod line_hash;
 mod list;
 pub(crate) mod logs;
+mod omission_summary;
 pub(crate) mod omissions;
 pub(crate) mod order;
 mod plain;

@@ -1,18 +1,13 @@
-//! The list and the summary of what a run has not checked.
+//! The list of what a run has not checked.
 
 use super::logs;
+use super::omission_summary::summary;
 use crate::diagnostic::Level;
 use crate::diagnostic::omission::{Omission, OmissionKind};
-use crate::sort;
 use crate::text::PathText;
-use crate::text::{counted, on_one_line, quoted};
+use crate::text::{on_one_line, quoted};
 use std::borrow::Cow;
-use std::cmp::Reverse;
-use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
-
-/// Maximum number of remedies that get a line of their own in the summary.
-const MAX_REMEDIES: usize = 2;
 
 /// Maximum number of names in the [description](describe_omission) of an omission.
 const MAX_NAMES: usize = 10;
@@ -96,66 +91,4 @@ pub(crate) fn footer(parts: UncheckedParts<'_>, lists_all: bool) -> String {
     listed
         .map(|(path, omission)| logs::line(&describe_at(&path.to_slash_lossy(), omission)) + "\n")
         .collect()
-}
-
-/// Returns a line for each of the remedies that cover the most items, and a line that counts all other items.
-///
-/// ```text
-/// not checked: 14 module calls; run `terraform get`
-/// not checked: 60 other items; --show-all lists them with the reasons
-/// ```
-fn summary(omissions: &[(PathBuf, Omission)]) -> String {
-    let mut by_remedy: BTreeMap<&str, OmissionTally> = BTreeMap::new();
-    for (_, omission) in omissions {
-        if let Some(remedy) = omission.reason.remedy() {
-            by_remedy.entry(remedy).or_default().add(omission);
-        }
-    }
-    let mut largest = Vec::from_iter(by_remedy);
-    sort::by_key(&mut largest, |(_, tally)| Reverse(tally.count));
-    largest.truncate(MAX_REMEDIES);
-
-    let mut others = OmissionTally::default();
-    for (_, omission) in omissions {
-        let remedy = omission.reason.remedy();
-        if !largest.iter().any(|(named, _)| Some(*named) == remedy) {
-            others.add(omission);
-        }
-    }
-
-    let mut lines = Vec::new();
-    for (remedy, tally) in &largest {
-        lines.push(format!("not checked: {}; {remedy}\n", tally.describe()));
-    }
-
-    let amount =
-        if largest.is_empty() { others.describe() } else { counted(others.count, "other item") };
-    match others.count {
-        0 => {}
-        1 => lines.push(format!("not checked: {amount}; --show-all lists it with the reason\n")),
-        _ => lines.push(format!("not checked: {amount}; --show-all lists them with the reasons\n")),
-    }
-    lines.concat()
-}
-
-/// The items that one line of the summary counts.
-#[derive(Default)]
-struct OmissionTally {
-    count: usize,
-    kinds: BTreeSet<OmissionKind>,
-}
-
-impl OmissionTally {
-    fn add(&mut self, omission: &Omission) {
-        self.count += omission.count();
-        self.kinds.insert(omission.kind);
-    }
-
-    /// Returns the count with the name of the kind, if all items have the same kind.
-    fn describe(&self) -> String {
-        match self.kinds.first() {
-            Some(kind) if self.kinds.len() == 1 => kind.describe(self.count),
-            _ => counted(self.count, "item"),
-        }
-    }
 }

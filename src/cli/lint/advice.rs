@@ -56,7 +56,7 @@ impl AdviceTable {
     }
 
     /// Returns the table, with the most frequent lint first. It is empty if there is no advice.
-    pub(super) fn render(&self) -> String {
+    pub(super) fn render(&self, has_baseline: bool) -> String {
         if self.rows.is_empty() {
             return String::new();
         }
@@ -75,8 +75,9 @@ impl AdviceTable {
         let mut lines = vec!["counted only, with the first place of each lint:".to_owned()];
         lines.extend(table::lines(&cells, [Align::Right, Align::Left, Align::Left], None));
 
-        // A baseline does not hide unformatted files, which are the only errors in the table.
-        if self.rows.values().any(|row| row.level == Level::Warn) {
+        // A baseline does not hide unformatted files, which are the only errors in the table. If there already is one,
+        // these diagnostics are new, and updating it would hide them.
+        if !has_baseline && self.rows.values().any(|row| row.level == Level::Warn) {
             let help =
                 "help: to report only new problems from now on, run `rf lint --write-baseline`";
             lines.push(help.to_owned());

@@ -11,9 +11,9 @@ use crate::cli::progress::with_progress;
 use crate::cli::status::Status;
 use crate::diagnostic::edit::Safety;
 use crate::lint::Level;
-use crate::project::{Change, Project};
+use crate::project::{BaselineChanges, Change, Project};
 use crate::source::raw_bytes::encode;
-use crate::text::PathText;
+use crate::text::{PathText, counted};
 use std::collections::HashSet;
 use std::path::Path;
 
@@ -91,6 +91,12 @@ impl ProjectRun<'_, '_> {
         summary.applied_fixes = changes.iter().map(|change| change.fixes).sum();
         summary.formatted_files =
             changes.iter().filter(|change| formatted_paths.contains(&change.path)).count();
+        if self.mode == FixMode::Write {
+            let describe = |Change { path, .. }: &Change| {
+                describe_change(path, formatted_paths.contains(path), self.project)
+            };
+            summary.changed_files = changes.iter().map(describe).collect();
+        }
 
         status.max(self.report_changes(changes))
     }
@@ -157,7 +163,7 @@ impl ProjectRun<'_, '_> {
         let mut status = Status::Success;
         for result in self.project.write_baselines() {
             match result {
-                Ok(path) => self.output.note(&format!("wrote `{}`", path.with_slashes())),
+                Ok((path, changes)) => self.output.note(&describe_baseline(&path, changes)),
                 Err(error) => {
                     self.output.error(&error);
                     status = Status::Io;
@@ -175,7 +181,7 @@ impl ProjectRun<'_, '_> {
         summary.hidden_by_baseline = comparison.hidden;
         // The comparison is with the fixed texts, which `--diff` does not write.
         if self.mode != FixMode::Diff {
-            summary.fixed_in_baseline = comparison.fixed;
+            summary.fixed_in_baseline = comparison.fixed();
         }
 
         summary.omissions = self.project.omissions();
@@ -195,6 +201,29 @@ impl ProjectRun<'_, '_> {
         }
         status
     }
+}
+
+/// Returns a line like ``fixed `main.tf`: legacy-index (2), formatting``.
+fn describe_change(path: &Path, is_formatted: bool, project: &Project) -> String {
+    let mut parts: Vec<String> =
+        project.applied_fixes(path).map(|(lint, count)| format!("{lint} ({count})")).collect();
+    if is_formatted {
+        parts.push("formatting".to_owned());
+    }
+    format!("fixed `{}`: {}", path.with_slashes(), parts.join(", "))
+}
+
+/// Returns a sentence like ``wrote `rf-baseline.jsonl`: 3 entries added (1 error), 2 removed``.
+fn describe_baseline(
+    path: &Path,
+    BaselineChanges { added, added_errors, removed }: BaselineChanges,
+) -> String {
+    let entries = if added == 1 { "entry" } else { "entries" };
+    let errors = counted(added_errors, "error");
+    format!(
+        "wrote `{}`: {added} {entries} added ({errors}), {removed} removed",
+        path.with_slashes()
+    )
 }
 
 /// Checks whether a change adds or removes lines.

@@ -161,7 +161,7 @@ impl<'args> LintReport<'args> {
         if self.counts_advice(output) {
             let advice = AdviceTable::take_from(&mut reports);
             self.summary.only_counted = advice.count();
-            self.print(&advice.render(), output);
+            self.print(&advice.render(project.has_baseline()), output);
         }
         if self.args.format == OutputFormat::Text {
             reports = if output.is_terminal() {
@@ -255,7 +255,7 @@ impl<'args> LintReport<'args> {
 fn summary_style(args: &LintArgs, mode: FixMode) -> SummaryStyle {
     SummaryStyle {
         is_dry_run: mode == FixMode::Diff,
-        lists_omissions: args.show_all,
+        shows_all: args.show_all,
         is_quiet: args.quiet,
     }
 }

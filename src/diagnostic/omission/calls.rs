@@ -39,9 +39,9 @@ impl UnknownTarget {
     pub(super) const fn remedy(&self) -> Option<&'static str> {
         match self {
             Self::MissingSubmodule => Some(CHECK_OUT_SUBMODULES),
-            Self::NotInstalled => Some("run `terraform get`"),
+            Self::NotInstalled => Some("run `terraform get` in each root module"),
             Self::MissingManifest => Some("fix the errors that `terraform get` prints"),
-            Self::NotCached => Some("run `terragrunt init`"),
+            Self::NotCached => Some("run `terragrunt init` in each unit"),
             Self::OwnRemote { .. } => Some("add this repository to `[terraform.source-map]`"),
             Self::MissingInCheckout => Some("correct the path in the source map"),
             Self::MappedOutside => Some("pass `--source-map`"),

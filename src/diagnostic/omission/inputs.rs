@@ -47,9 +47,7 @@ impl UncheckedInputs {
 pub(crate) enum UncheckedEnvironment {
     #[error("the module has none of its declared environments")]
     NonePresent,
-    #[error(
-        "`rf` cannot tell which module the variable file is for; name it in `[[terraform.environments]]` in `rf-lint.toml`"
-    )]
+    #[error("`rf` cannot tell which module the variable file is for")]
     NoModule,
     #[error("`{path}` {cause}, so it may set any variable")]
     UnavailableFile { path: PathBuf, cause: FileUnavailability },

@@ -40,6 +40,11 @@ pub(crate) enum OmissionKind {
     HiddenDirectory,
     /// The names in a module that can have definitions which are not known.
     Names,
+    /// The names in Rootform sources. Programs know this kind as `names`.
+    #[value(skip)]
+    RootformNames,
+    /// A plain HCL file that was probably meant to have a schema or a language.
+    Schema,
     /// The arguments and outputs of a call whose module is not known.
     ModuleCall,
     /// The inputs of a Terragrunt unit. Programs know this kind as `module-call`.
@@ -61,6 +66,9 @@ pub(crate) enum OmissionKind {
     BuiltInDialect,
     /// Values whose types were not inferred.
     Values,
+    /// A variable file that no module is known to use. Programs know this kind as `values`.
+    #[value(skip)]
+    VariableFile,
     /// A condition of a custom lint or a test that could not be decided.
     Condition,
     /// A custom lint that no block can match.
@@ -83,7 +91,8 @@ impl OmissionKind {
         match self {
             Self::File => "file",
             Self::HiddenDirectory => "hidden-directory",
-            Self::Names => "names",
+            Self::Names | Self::RootformNames => "names",
+            Self::Schema => "schema",
             Self::ModuleCall | Self::Unit => "module-call",
             Self::Example => "example",
             Self::Resources => "resources",
@@ -92,7 +101,7 @@ impl OmissionKind {
             Self::Rules => "rules",
             Self::Dialect => "dialect",
             Self::BuiltInDialect => "built-in-dialect",
-            Self::Values => "values",
+            Self::Values | Self::VariableFile => "values",
             Self::Condition => "condition",
             Self::CustomLint => "custom-lint",
             Self::Setting => "setting",
@@ -110,6 +119,9 @@ impl OmissionKind {
             Self::HiddenDirectory if count == 1 => "1 hidden directory".to_owned(),
             Self::HiddenDirectory => format!("{count} hidden directories"),
             Self::Names => format!("references in {}", counted(count, "module")),
+            Self::RootformNames => format!("references in {}", counted(count, "Rootform source")),
+            Self::Schema => format!("{} without a schema", counted(count, "file")),
+            Self::VariableFile => counted(count, "variable file"),
             Self::ModuleCall => counted(count, "module call"),
             Self::Unit => counted(count, "Terragrunt unit"),
             Self::Example => counted(count, "example"),
@@ -157,7 +169,7 @@ impl Omission {
     /// Returns the number that it adds to the summary.
     pub(crate) fn count(&self) -> usize {
         match self.kind {
-            OmissionKind::File | OmissionKind::Names => 1,
+            OmissionKind::File | OmissionKind::Names | OmissionKind::RootformNames => 1,
             _ => self.names.len().max(1),
         }
     }

@@ -6,6 +6,7 @@ use super::{
     UnknownTarget, UnknownUnitInputs, UnusedSetting,
 };
 use crate::suggest::did_you_mean;
+use std::borrow::Cow;
 use thiserror::Error;
 
 /// Reason why something was not checked. Its text is the cause, which [`Self::with_remedy`] completes.
@@ -29,13 +30,24 @@ pub(crate) enum OmissionReason {
         "the directory is hidden; to check it, add `include = [\"{pattern}\"]` to `[files]` in `rf-lint.toml`"
     )]
     HiddenDirectory { pattern: String },
+    /// The run has a `schema` that no file uses. `link` is its path from a file without a schema.
+    #[error(
+        "no file uses `{schema}`; to link it, add `__schema = \"{link}\"` to the file, or pass `--schema {schema}`"
+    )]
+    UnlinkedSchema { schema: String, link: String },
+    #[error(
+        "standard input was read as plain HCL; pass `--stdin-filename` to set its language, or `--schema`"
+    )]
+    PlainStdin,
 
     // Files that are checked together.
     #[error("one of the files cannot be read as HCL; fix its errors first")]
     BrokenUnit,
     #[error("the file is hidden, so it is not read with the other files of its directory")]
     HiddenFile,
-    #[error("the other files of its source root or template are not known")]
+    #[error("no `dialect` or `policy_pack` block was found")]
+    NoManifest,
+    #[error("the other files of its template are not known")]
     UnknownUnit,
     #[error("the file is removed, so its module is not known")]
     RemovedTerragruntFile,
@@ -95,8 +107,14 @@ impl OmissionReason {
     ///
     /// The summary of a run counts the omissions with the same remedy in one line, without their causes. So advice
     /// that needs details is a part of the cause.
-    pub(crate) fn remedy(&self) -> Option<&'static str> {
+    fn remedy(&self) -> Option<&'static str> {
         match self {
+            Self::SkippedFile { cause: SkipCause::Lookalike } => {
+                Some("to check HCL with an unusual name, add it to `include` in `rf-lint.toml`")
+            }
+            Self::Environment(UncheckedEnvironment::NoModule) => Some(
+                "assign each to its module with `[[terraform.environments]]` in `rf-lint.toml`",
+            ),
             Self::RemovedTerragruntFile => Some("run `rf lint` without `--affected`"),
             Self::IncompleteModule { gaps } if gaps.0.contains(&GapReason::StandardInput) => {
                 Some("pass `--stdin-filename`")
@@ -115,6 +133,19 @@ impl OmissionReason {
             Self::Values(reason) => reason.remedy(),
             Self::Inputs(reason) => reason.remedy(),
             _ => None,
+        }
+    }
+
+    /// Returns the text that follows the count in the summary of a run, if the reason deserves a line there.
+    pub(crate) fn summary(&self) -> Option<Cow<'static, str>> {
+        match self {
+            Self::HiddenDirectory { .. } => {
+                Some("add each to `[files] include` in `rf-lint.toml`".into())
+            }
+            Self::UnlinkedSchema { .. } | Self::PlainStdin | Self::NoManifest => {
+                Some(self.to_string().into())
+            }
+            _ => self.remedy().map(Cow::from),
         }
     }
 

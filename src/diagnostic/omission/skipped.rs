@@ -32,6 +32,9 @@ pub(crate) enum SkipCause {
     /// Its name or its first line shows a format that has nothing to do with HCL.
     #[error("is not an HCL file")]
     Unrelated,
+    /// It's in a list of changed files and resembles HCL, but a full run wouldn't select it.
+    #[error("might not be HCL")]
+    Lookalike,
 }
 
 impl SkipCause {

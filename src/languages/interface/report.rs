@@ -25,6 +25,8 @@ pub(crate) struct FileReport {
     pub(crate) diagnostics: Vec<Diagnostic>,
     /// The reasons why some of the diagnostics have no fix. The public [`Diagnostic`] has no room for them.
     pub(crate) refusals: Vec<RefusedFix>,
+    /// Whether the file is a schema, or has one that isn't built in. That schema may be unreadable.
+    pub(crate) has_schema: bool,
     /// What the check against its schema has left out.
     pub(crate) omissions: Omissions,
     /// The spans of sensitive values, in order.
@@ -45,6 +47,7 @@ impl FileReport {
             text: Arc::clone(&file.text),
             diagnostics: Vec::new(),
             refusals: Vec::new(),
+            has_schema: false,
             omissions: Omissions::default(),
             sensitive: Vec::new(),
             summary: None,

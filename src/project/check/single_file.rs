@@ -76,7 +76,7 @@ impl SingleFileChecker<'_> {
         } else {
             check_file(parsed, Some(&subject), analyzer, &self.settings.passes)
         };
-        report.diagnostics.extend(check_file_name(path, parsed, files));
+        report.diagnostics.extend(check_file_name(path, parsed, report.has_schema, files));
 
         // The quotes around a placeholder belong to the value that replaces it.
         let template = VariableFileTemplate::of(path, parsed, files);

@@ -3,6 +3,7 @@
 
 pub(super) mod baseline;
 pub(super) mod coverage;
+mod missing_schemas;
 mod omissions;
 pub(super) mod superseded;
 mod unmatched_patterns;

@@ -1,5 +1,6 @@
 //! Collects the omissions of a run: the checks that could not run for the requested files, and why.
 
+use super::missing_schemas::find_missing_schemas;
 use super::unused_settings::find_unused_settings;
 use crate::diagnostic::omission::{Omission, OmissionKind, OmissionReason, UncheckedInputs};
 use crate::languages::terraform::model::Module;
@@ -22,7 +23,7 @@ pub(super) fn collect_omissions(project: &Project) -> Vec<(PathBuf, Omission)> {
     let mut seen_units = HashSet::default();
     for file in project.files.requested() {
         for omission in file_omissions(file, project) {
-            omissions.push((file.entry.path.clone(), omission));
+            omissions.push((file.entry.path.clone(), in_terms_of(file, omission)));
         }
 
         if let Some(checked) = file.checked()
@@ -31,7 +32,7 @@ pub(super) fn collect_omissions(project: &Project) -> Vec<(PathBuf, Omission)> {
         {
             let unit = project.workspace.files().shown_directory(&report.unit);
             for omission in report.omissions.iter() {
-                omissions.push((unit.to_owned(), omission.clone()));
+                omissions.push((unit.to_owned(), in_terms_of(file, omission.clone())));
             }
             if let Some(omission) = unchecked_recipients(file, project) {
                 omissions.push((unit.to_owned(), omission));
@@ -42,6 +43,7 @@ pub(super) fn collect_omissions(project: &Project) -> Vec<(PathBuf, Omission)> {
     for (path, reason) in project.hidden_directories() {
         omissions.push((path.to_owned(), Omission::new(OmissionKind::HiddenDirectory, reason)));
     }
+    omissions.extend(find_missing_schemas(project));
     omissions.extend(removed_units(project));
     omissions.extend(find_unused_settings(project));
 
@@ -49,6 +51,16 @@ pub(super) fn collect_omissions(project: &Project) -> Vec<(PathBuf, Omission)> {
         by_path(left_path, right_path).then_with(|| left.compare_for_report(right))
     });
     omissions
+}
+
+/// Words an omission for the language of a file. Rootform has no modules.
+fn in_terms_of(file: &ProjectFile, mut omission: Omission) -> Omission {
+    if omission.kind == OmissionKind::Names
+        && file.entry.file_type.semantics() == Semantics::Rootform
+    {
+        omission.kind = OmissionKind::RootformNames;
+    }
+    omission
 }
 
 /// Returns the omissions that are about a file, and not about its unit.
@@ -72,6 +84,8 @@ fn file_omissions(file: &ProjectFile, project: &Project) -> Vec<Omission> {
     if checked.lacks_unit() {
         let reason = if is_hidden(&file.entry.path) {
             OmissionReason::HiddenFile
+        } else if file.entry.file_type.semantics() == Semantics::Rootform {
+            OmissionReason::NoManifest
         } else {
             OmissionReason::UnknownUnit
         };

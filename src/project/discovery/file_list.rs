@@ -100,6 +100,7 @@ impl FileList {
             purpose,
             style,
             state: CheckState::Unchecked,
+            applied_fixes: BTreeMap::new(),
             rejected_fixes: BTreeMap::new(),
             obstacles: Vec::new(),
         });

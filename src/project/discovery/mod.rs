@@ -28,10 +28,11 @@ use super::open::config_errors;
 use super::skipped::FileSkip;
 use crate::db::Workspace;
 use crate::diagnostic::omission::SkipCause;
-use crate::lint::Directives;
+use crate::lint::{Directives, Level};
 use crate::source::file_types::FileType;
 use discover::{Discovered, FileEntry, SearchOutcome};
 use std::path::PathBuf;
+use unrelated::is_lookalike;
 
 /// Changes the list of the files of a project.
 pub(super) struct FileDiscovery<'p> {
@@ -62,7 +63,10 @@ impl FileDiscovery<'_> {
         self.files.take(self.workspace);
         self.add_discovered(files);
         for entry in duplicates {
-            if !entry.has_invalid_config(self.workspace) {
+            let is_skipped = entry.named
+                && (is_unrelated(&entry, self.scope, self.workspace)
+                    || is_lookalike(&entry, self.scope, self.workspace));
+            if !is_skipped && !entry.has_invalid_config(self.workspace) {
                 self.add(entry, FilePurpose::Link);
             }
         }
@@ -129,7 +133,14 @@ impl FileDiscovery<'_> {
     /// Adds a file that is itself one of the given paths. It is skipped if it has nothing to do with HCL.
     fn add_argument(&mut self, entry: FileEntry) {
         if !is_unrelated(&entry, self.scope, self.workspace) {
+            let is_lookalike = is_lookalike(&entry, self.scope, self.workspace);
             self.add(entry, FilePurpose::Requested);
+
+            // It's only listed as not checked, because a full run wouldn't warn about it either.
+            if is_lookalike && let Some(index) = self.files.unchecked.pop() {
+                let skip = FileSkip { cause: SkipCause::Lookalike, level: Level::Allow };
+                self.files[index].state = CheckState::Skipped(skip);
+            }
             return;
         }
 

@@ -94,10 +94,8 @@ impl RunScope {
         }
         self.searched_directories = searched;
 
-        if !self.paths.is_empty() {
-            workspace.given_paths.named_directories =
-                self.searched_directories.iter().map(|directory| directory.real.clone()).collect();
-        }
+        workspace.given_paths.named_directories =
+            self.searched_directories.iter().map(|directory| directory.real.clone()).collect();
         self.record_named_exclusions(workspace);
 
         // The given paths are used, not the discovered files: an excluded file, such as vendored code,

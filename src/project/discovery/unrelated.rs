@@ -2,12 +2,13 @@
 //! them.
 
 use super::RunScope;
-use super::discover::FileEntry;
+use super::discover::{FileEntry, selected_type_with};
 use crate::db::{ParsedFile, Workspace};
 use crate::languages::rootform::analyzer::may_be_source;
 use crate::project::analyzers;
 use crate::schema::find::Subject;
 use crate::source::file_types::{self, FileType, Semantics};
+use crate::syntax::document::Document;
 use crate::syntax::token::TokenKind;
 
 /// Checks whether a file that was given by name is something other than HCL, such as a script.
@@ -32,6 +33,39 @@ pub(crate) fn is_unrelated(entry: &FileEntry, scope: &RunScope, workspace: &Work
     !is_asked_for
         && !entry.file_type.is_json
         && !may_be_hcl(&workspace.files().get::<ParsedFile>(&workspace.key(path)))
+}
+
+/// Checks whether a changed file that isn't [unrelated](is_unrelated) gives too little evidence of being HCL. Shell
+/// settings like `A=1` are valid HCL, but formatting would break them.
+pub(super) fn is_lookalike(entry: &FileEntry, scope: &RunScope, workspace: &Workspace) -> bool {
+    let FileEntry { path, file_type, config, .. } = entry;
+    if scope.changed.is_none()
+        || !scope.options.overrides.force_exclude
+        || FileType::recognize(path).is_some()
+    {
+        return false;
+    }
+
+    let parsed = workspace.files().get::<ParsedFile>(&workspace.key(path));
+    let is_in_full_run = config.takes(config.for_globs(&workspace.finder.absolute(path)))
+        || selected_type_with(path, config, || Some(parsed.text.to_string())).is_some();
+    // JSON is unrelated unless it has a schema or a unit.
+    if is_in_full_run || file_type.is_json {
+        return false;
+    }
+
+    let subject = Subject { schemas: &workspace.schemas, path, file_type: *file_type, config };
+    let has_schema = subject.has_given_schema()
+        || parsed.document().is_some_and(|document| subject.schema_link(document).is_some());
+    !has_schema && !has_labeled_block(&parsed)
+}
+
+/// Checks whether a file is valid HCL with a block like `listener "tcp" { … }`, at any depth.
+fn has_labeled_block(file: &ParsedFile) -> bool {
+    let Some(Document::Native { outline, .. }) = file.valid_document() else { return false };
+    (0..outline.len())
+        .map(|index| outline.item(index))
+        .any(|item| item.is_block() && !item.labels().is_empty())
 }
 
 /// Checks whether the name or the content of a file clearly shows another format than HCL.
@@ -77,9 +111,12 @@ fn is_json_for_hcl(entry: &FileEntry, parsed: &ParsedFile, workspace: &Workspace
         || analyzers::analyzer_for(&workspace.key(path), workspace.files()).is_some()
 }
 
-/// Checks whether a file is valid HCL, or starts like it and is not in the style of nginx.
+/// Checks whether a file is valid HCL with some code, or starts like HCL and is not in the style of nginx.
 fn may_be_hcl(file: &ParsedFile) -> bool {
-    file.valid_document().is_some() || (starts_like_hcl(file) && !is_like_nginx(&file.text))
+    match file.valid_document() {
+        Some(document) => document.top_level().iter().next().is_some(),
+        None => starts_like_hcl(file) && !is_like_nginx(&file.text),
+    }
 }
 
 /// Checks whether the first line with code is like `name = …` or `name "label" {`.

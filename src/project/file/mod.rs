@@ -39,6 +39,8 @@ pub(crate) struct ProjectFile {
     pub(super) purpose: FilePurpose,
     pub(super) style: FmtStyle,
     pub(super) state: CheckState,
+    /// The number of fixes that were applied for each lint.
+    pub(super) applied_fixes: BTreeMap<&'static str, usize>,
     /// The fixes that are not applied again, each with an error that it has caused.
     pub(super) rejected_fixes: BTreeMap<FixId, String>,
     /// The diagnostics of an upgrade about code that `rf` cannot change, such as an installed module that the file calls.

@@ -118,7 +118,11 @@ impl<'p> ProjectFixer<'p> {
         for pending in kept {
             let unfixed = FixedFile { original: pending.before, fix_count: 0 };
             let fixed = self.fixed_files.entry(pending.file).or_insert(unfixed);
-            fixed.fix_count += pending.fix_count;
+            fixed.fix_count += pending.fixed_lints.len();
+
+            for lint in pending.fixed_lints {
+                *self.project.files[pending.file].applied_fixes.entry(lint).or_default() += 1;
+            }
         }
     }
 

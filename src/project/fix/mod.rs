@@ -117,6 +117,11 @@ impl Project {
         ProjectFixer::run(self, FixSelection::in_all_files(FixSource::All, allowed))
     }
 
+    /// Returns the lints that were fixed in the file at `path`, each with its number of fixes.
+    pub(crate) fn applied_fixes(&self, path: &Path) -> impl Iterator<Item = (&'static str, usize)> {
+        self.file_at(path).into_iter().flat_map(|file| file.applied_fixes.clone())
+    }
+
     /// Returns the different errors that the reverted fixes of the file at `path` have caused.
     pub(crate) fn errors_of_reverted_fixes(&self, path: &Path) -> BTreeSet<&str> {
         let Some(file) = self.file_at(path) else { return BTreeSet::new() };

@@ -23,8 +23,8 @@ pub(super) struct PendingFile {
     pub(super) after: String,
     /// The secrets of `before`, at their places in `after`.
     pub(super) carried_secrets: Vec<Span>,
-    /// A fix that changes several files counts in each of them.
-    pub(super) fix_count: usize,
+    /// The lint of each fix. A fix that changes several files is listed in each of them.
+    pub(super) fixed_lints: Vec<&'static str>,
     pub(super) has_unsafe_fix: bool,
     /// The fixes whose first edits are in this file. They are bisected if the file is undone.
     pub(super) batch: FixBatch,
@@ -205,7 +205,7 @@ impl RoundBuilder<'_> {
             before,
             after,
             carried_secrets: carried,
-            fix_count: fixes.len(),
+            fixed_lints: fixes.iter().map(|fix| fix.lint).collect(),
             has_unsafe_fix: fixes.iter().any(|fix| fix.safety == Safety::Unsafe),
             batch: self.fixes_starting_in(index, fixes)?,
             origin_units: self.origin_units(fixes),

@@ -79,23 +79,24 @@ impl Subject<'_> {
         result
     }
 
-    /// Checks whether a schema of the document is the file at the absolute `path`, or imports it.
-    pub(crate) fn uses(&self, document: Document<'_>, path: &Path) -> bool {
-        let is_path = |candidate: &Path| in_current_directory(candidate) == path;
-
-        for selected in self.select(&SchemaReference::of(document)).schemas {
-            if let Ok(cached) = self.schemas.get(&selected.path, self.config)
-                && cached.loaded.schema.files.iter().any(|file| is_path(&file.path))
-            {
-                return true;
-            }
-
-            // A schema that cannot be read has no files.
-            if is_path(&selected.path) {
-                return true;
-            }
+    /// Returns the absolute paths of the document's schemas and their imports. For a schema, these are its imports.
+    pub(crate) fn schema_files(&self, document: Document<'_>) -> Vec<PathBuf> {
+        if self.is_schema_document() {
+            return self.with_imports(self.path).split_off(MAIN_DOCUMENT + 1);
         }
-        false
+
+        let selected = self.select(&SchemaReference::of(document)).schemas;
+        selected.iter().flat_map(|schema| self.with_imports(&schema.path)).collect()
+    }
+
+    /// Returns the absolute path of a schema, followed by those of its imports if it can be read.
+    fn with_imports(&self, schema: &Path) -> Vec<PathBuf> {
+        let mut paths = vec![in_current_directory(schema)];
+        if let Ok(cached) = self.schemas.get(schema, self.config) {
+            let imports = cached.loaded.schema.files.iter().skip(MAIN_DOCUMENT + 1);
+            paths.extend(imports.map(|file| in_current_directory(&file.path)));
+        }
+        paths
     }
 
     /// Calls `read` with the schema that applies to the document, if there is one, and its top level.
@@ -139,7 +140,11 @@ impl Subject<'_> {
     }
 
     fn is_schema_document(&self) -> bool {
+        // `--schema schema.hcl` and `files = ["*.hcl"]` also select the schema itself, whatever its name.
+        let includes_file =
+            |schema: &PathBuf| self.with_imports(schema).contains(&in_current_directory(self.path));
         self.file_type.semantics() == Semantics::Schema
+            || self.given_paths().iter().any(includes_file)
     }
 
     fn declares_secrets(&self, schema_path: &Path) -> bool {

@@ -95,9 +95,8 @@ impl Subject<'_> {
 
     /// Returns the paths of the schemas for a `text` with syntax errors.
     pub(super) fn schemas_of_invalid_file(&self, text: &str) -> Vec<PathBuf> {
-        let given_schemas = self.given_schemas();
-        if !given_schemas.is_empty() {
-            return given_schemas.into_iter().filter_map(GivenSchema::into_path).collect();
+        if self.has_given_schema() {
+            return self.given_paths();
         }
 
         let name = if self.file_type.is_json {
@@ -106,6 +105,11 @@ impl Subject<'_> {
             name_in_invalid_native(text)
         };
         Vec::from_iter(name.and_then(|name| self.resolve(&name)))
+    }
+
+    /// Returns the paths of the [given schemas](Self::given_schemas) that have a local copy.
+    pub(super) fn given_paths(&self) -> Vec<PathBuf> {
+        self.given_schemas().into_iter().filter_map(GivenSchema::into_path).collect()
     }
 
     /// Returns the schemas that the command line or the configuration sets for the file, each once.

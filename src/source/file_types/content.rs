@@ -69,8 +69,11 @@ const BAKE_BLOCK_TYPES: [&str; 4] = ["function", "group", "target", "variable"];
 /// Attributes that tell a `target` of Bake from the `target` blocks of other programs.
 const BAKE_TARGET_ATTRIBUTES: [&str; 4] = ["cache-from", "dockerfile", "inherits", "platforms"];
 
-/// The name of standard input, if nothing indicates another language.
+/// The name of standard input before it's read, and if it's Rootform.
 pub(crate) const UNNAMED: &str = "stdin.rf.hcl";
+
+/// The name of standard input if it's plain HCL.
+pub(crate) const PLAIN_STDIN: &str = "stdin.hcl";
 
 /// The name of standard input if it contains one of these blocks. The first row that matches applies.
 ///
@@ -142,7 +145,21 @@ pub(crate) fn name_of_stdin(text: &str) -> &'static str {
             return name;
         }
     }
-    UNNAMED
+
+    // A known block with a typo or the wrong labels is a mistake in that language.
+    let resembles = |(block_type, labels): BlockShape<'_>,
+                     &(known_type, known_labels): &BlockShape<'_>| {
+        block_type == known_type
+            || (labels == known_labels && similar_name(block_type, &[known_type]).is_some())
+    };
+    for (blocks, name) in STDIN_NAMES {
+        if top_level_blocks(text, &reader)
+            .any(|block| blocks.iter().any(|known| resembles(block, known)))
+        {
+            return name;
+        }
+    }
+    PLAIN_STDIN
 }
 
 /// Checks whether the file at `path` is a text template, although its name ends with `.hcl`.

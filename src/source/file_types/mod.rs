@@ -15,7 +15,9 @@ mod terragrunt;
 mod unrelated;
 mod version_files;
 
-pub(crate) use content::{UNNAMED, is_backend_file, is_template, name_of_stdin, needs_content};
+pub(crate) use content::{
+    PLAIN_STDIN, UNNAMED, is_backend_file, is_template, name_of_stdin, needs_content,
+};
 pub(crate) use family::Family;
 pub(crate) use scripts::may_run_terraform;
 pub(crate) use unrelated::{has_hcl_name, has_unrelated_name, is_environment, is_ini, is_script};

@@ -178,17 +178,20 @@ pub(super) fn named_causes(repository: &Repository) -> Vec<Outcome> {
     outcomes
 }
 
+/// The run that the hook is compared with. The hook passes files by name, which then need no manifest.
+const FULL_CHECK: [&str; 3] = ["check", "-A", "missing-manifest"];
+
 /// Changes one file at a time. If that makes `rf check` fail, the hook must fail for that file.
 pub(super) fn hook(repository: &Repository) -> Vec<Outcome> {
     // Most cases are not formatted, and so would fail in any form.
     let Some(formatted) = repository.after_if_valid(&["fmt"]) else { return Vec::new() };
     let dir = formatted.write();
-    let passes_as_written = passes(&dir, &["check"]);
+    let passes_as_written = passes(&dir, &FULL_CHECK);
 
     let mut outcomes = Vec::new();
     for (path, text) in formatted.files.iter().filter(|(path, _)| !is_never_committed(path)) {
         dir.write(path, "");
-        let passes_if_empty = passes(&dir, &["check"]);
+        let passes_if_empty = passes(&dir, &FULL_CHECK);
         if passes_as_written && !passes_if_empty && !links_to_other_code(text) {
             outcomes.push(run_hook(&dir, path, "emptying"));
         }
@@ -202,7 +205,7 @@ pub(super) fn hook(repository: &Repository) -> Vec<Outcome> {
     if passes_as_written && !formatted.files.contains_key("rf-lint.toml") {
         for configuration in NEW_CONFIGURATIONS {
             dir.write("rf-lint.toml", configuration);
-            if !passes(&dir, &["check"]) {
+            if !passes(&dir, &FULL_CHECK) {
                 outcomes.push(run_hook(&dir, "rf-lint.toml", "adding"));
             }
         }
@@ -245,4 +248,14 @@ fn run_hook(dir: &TestDir, path: &str, change: &str) -> Outcome {
     }
     passes(dir, &["check", "--affected", "--force-exclude", path])
         .then(|| format!("{change} {path} makes `rf check` fail, but not the hook"))
+}
+
+/// Checks that a run without a path has the same diagnostics and exit code as a run on `.`.
+pub(super) fn default_path(repository: &Repository) -> Vec<Option<String>> {
+    let dir = repository.write();
+    let implicit = dir.rf(&["check", "--format", "json"]);
+    let explicit = dir.rf(&["check", "--format", "json", "."]);
+
+    let differs = (implicit.status, &implicit.out) != (explicit.status, &explicit.out);
+    vec![differs.then(|| format!("without a path: {}with `.`: {}", implicit.out, explicit.out))]
 }

@@ -27,9 +27,10 @@ const ALWAYS_VARIED: &str = "variations/all_kinds";
 
 /// The kinds of variations, each with the least number that the cases outside of the sample must have. With fewer, a
 /// pattern no longer matches the cases.
-const KINDS: [(&str, usize); 23] = [
+const KINDS: [(&str, usize); 24] = [
     ("affected", 1000),
     ("declared values", 5),
+    ("default path", 1000),
     ("failed value", 100),
     ("fixes", 1000),
     ("hook", 1000),
@@ -165,6 +166,7 @@ impl Check<'_> {
             ("line suppression", gates::line_suppressions(self.repository, self.original)),
             ("kept comments", gates::kept_comments(self.repository)),
             ("named causes", gates::named_causes(self.repository)),
+            ("default path", gates::default_path(self.repository)),
             ("hook", gates::hook(self.repository)),
         ] {
             for fault in outcomes {

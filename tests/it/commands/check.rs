@@ -29,7 +29,9 @@ fn fixes_are_followed_by_formatting() {
     assert!(diff.ends_with(&format!("-{UNTIDY}+{fixed}")), "{diff}");
     dir.pipe(&["check", "--fix", "--stdin-filename", "a.hcl", "-"], UNTIDY).status(0).out(fixed);
     assert_eq!(dir.read("a.hcl"), UNTIDY);
-    dir.rf(&["check", "--fix"]).status(0).err("1 fixed, 1 file formatted\n");
+    dir.rf(&["check", "--fix"])
+        .status(0)
+        .err("fixed `a.hcl`: legacy-index (1), formatting\n1 fixed, 1 file formatted\n");
     assert_eq!(dir.read("a.hcl"), fixed);
     dir.rf(&["format", "--check"]).status(0);
 }

@@ -45,7 +45,8 @@ fn blocks_determine_the_language_of_standard_input() {
         ("include {}\n", "terragrunt.hcl:"),
         ("b = 1\n", "stdin.tfvars:"),
         ("provider \"a\" {}\nrule \"a\" {}\n", "stdin.rf.hcl:"),
-        ("listener {}\n", "stdin.rf.hcl:"),
+        ("listener {}\n", "stdin.hcl:"),
+        ("rul \"a\" {}\n", "stdin.rf.hcl:"),
     ] {
         let out = dir.pipe(&["lint", "--format", "concise", "-"], format!("{text}a =\n")).out;
         assert!(out.starts_with(name), "{text}: {out}");

@@ -273,3 +273,18 @@ fn output_does_not_depend_on_the_number_of_threads() {
         assert!(dir.rf(&["lint", "--format", format, "-j", "8"]) == one, "{format} differs");
     }
 }
+
+#[test]
+fn standard_input_with_unknown_blocks_is_plain_hcl() {
+    let schema = "body {\n  block_header \"jetty\" {\n    deprecated = \"too low\"\n  }\n}\n";
+    let dir = TestDir::new(&[("port.schema.hcl", schema)]);
+
+    let run = dir.pipe(&["lint", "--schema", "port.schema.hcl", "-"], "jetty {}\n").status(0);
+    assert!(run.out.contains("warning[deprecated-block]"), "{}", run.out);
+
+    let run = dir.pipe(&["lint", "--format", "json", "-"], "jetty {}\n").status(0);
+    assert!(run.out.contains("read as plain HCL; pass `--stdin-filename`"), "{}", run.out);
+
+    let run = dir.pipe(&["lint", "-"], "resorce \"a\" \"b\" {}\n").status(1);
+    assert!(run.out.contains("did you mean `resource`?"), "{}", run.out);
+}

@@ -38,13 +38,19 @@ const MISSPELLED: &str = indoc! {"
 fn fix_writes_files_and_reports_what_remains() {
     let dir = files(&[("a.hcl", MARKED), ("b.hcl", TWICE), ("c.hcl", "a = 1\n")]);
     let (status, out, err) = rf(dir.path(), &["lint", "--fix", "a.hcl", "c.hcl"], "");
-    assert_eq!((status, out.as_str(), err.as_str()), (0, "", "1 fixed\n"));
+    assert_eq!(
+        (status, out.as_str(), err.as_str()),
+        (0, "", "fixed `a.hcl`: byte-order-mark (1)\n1 fixed\n")
+    );
     assert_eq!(text(&dir, "a.hcl"), "a = 1\n");
     let concise = ["lint", "--fix", "--format", "concise", "b.hcl"];
     let (status, out, err) = rf(dir.path(), &concise, "");
     let expected = "b.hcl:2:1: error[duplicate-attribute] \
                     attribute `a` is already set\n";
-    assert_eq!((status, out.as_str(), err.as_str()), (1, expected, "1 fixed, 1 error\n"));
+    assert_eq!(
+        (status, out.as_str(), err.as_str()),
+        (1, expected, "fixed `b.hcl`: byte-order-mark (1)\n1 fixed, 1 error\n")
+    );
     assert_eq!(text(&dir, "b.hcl"), "a = 1\na = 2\n");
 }
 
@@ -64,7 +70,7 @@ fn unsafe_fixes_are_only_applied_on_request() {
     assert_eq!(text(&dir, "a.hcl"), MISSPELLED);
     let (status, _, err) =
         rf(dir.path(), &["lint", "--fix", "--unsafe-fixes", "-A", "style", "a.hcl"], "");
-    assert_eq!((status, err.as_str()), (0, "1 fixed\n"));
+    assert_eq!((status, err.as_str()), (0, "fixed `a.hcl`: unknown-directive (1)\n1 fixed\n"));
     assert_eq!(text(&dir, "a.hcl"), MISSPELLED.replace("stile", "style"));
     let (status, _, err) = rf(dir.path(), &["lint", "--unsafe-fixes", "a.hcl"], "");
     assert_eq!(status, 2);
@@ -164,6 +170,8 @@ fn diff_of_a_source_root_matches_the_fix() {
     let (_, remaining, done) =
         rf(fixed.path(), &[&["lint", "--fix", "--format", "concise"][..], &all].concat(), "");
     assert_eq!(status, 1);
+    let done: String =
+        done.split_inclusive('\n').filter(|line| !line.starts_with("fixed `")).collect();
     assert_eq!(said.replace("would be fixed", "fixed").replace(&remaining, ""), done);
     assert!(done.contains("`invalid-label` in `rules.rf.hcl` were reverted"), "{done}");
     assert!(done.contains("fixed, 1 error, 2 warnings"), "{done}");
@@ -199,7 +207,7 @@ fn json_summary_counts_remaining_diagnostics() {
     let json: serde_json::Value = serde_json::from_str(&out).unwrap();
     assert_eq!(json["summary"]["errors"], 1);
     assert_eq!(json["summary"]["warnings"], 0);
-    assert_eq!(err, "1 fixed, 1 error\n");
+    assert_eq!(err, "fixed `a.hcl`: byte-order-mark (1)\n1 fixed, 1 error\n");
 }
 
 #[test]

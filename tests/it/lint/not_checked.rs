@@ -321,9 +321,9 @@ fn the_summary_counts_what_the_json_output_lists() {
     let stderr = |files| {
         String::from_utf8(TestDir::new(files).command(&["lint"]).output().unwrap().stderr).unwrap()
     };
-    let summary = "not checked: 3 items; run `rf providers` to see which schemas to add\n\
-                   not checked: 1 module call; run `terraform get`\n\
-                   not checked: 3 other items; --show-all lists them with the reasons\n\
+    let summary = "not checked: 2 resources and 1 other item; run `rf providers` to see which schemas to add\n\
+                   not checked: 1 module call; run `terraform get` in each root module\n\
+                   not checked: 1 skipped file and 2 other items; pass `--show-all` for details\n\
                    checked 3 files: ";
     assert!(stderr(&files).contains(summary), "{}", stderr(&files));
     assert_eq!(stderr(&[("a.hcl", "a = 1\n")]), "checked 1 file: no problems found\n");

@@ -77,7 +77,7 @@ fn former_names_of_lints_are_aliases() {
         let dir = TestDir::new(&[("a.rf.hcl", text)]);
         assert!(dir.rf(&["lint", "--select", name]).status(1).out.contains("[legacy-syntax]"));
         for flag in ["-A", "-W", "--ignore"] {
-            dir.rf(&["lint", flag, name]).status(0);
+            dir.rf(&["lint", flag, name, "a.rf.hcl"]).status(0);
         }
         assert_eq!(dir.rf(&["explain", name]), dir.rf(&["explain", "legacy-syntax"]));
         assert!(dir.rf(&["init", "--schema"]).out.contains(name));
@@ -89,7 +89,7 @@ fn former_names_of_lints_are_aliases() {
                 [overrides.lints]"#},
         ] {
             dir.write("rf-lint.toml", format!("{table}\n{name} = \"allow\"\n"));
-            dir.rf(&["lint"]).status(0).out("");
+            dir.rf(&["lint", "a.rf.hcl"]).status(0).out("");
         }
         for directive in ["allow", "allow-file"] {
             dir.write(
@@ -98,7 +98,7 @@ fn former_names_of_lints_are_aliases() {
                     # rf-lint: {directive}({name})
                     {text}"},
             );
-            dir.rf(&["lint", "--no-config"]).status(0).out("");
+            dir.rf(&["lint", "--no-config", "a.rf.hcl"]).status(0).out("");
         }
     }
 }

@@ -93,7 +93,7 @@ fn unsaved_text_is_checked_with_its_source_root() {
 fn missing_manifest_of_a_named_directory_is_reported_once() {
     let dir = TestDir::new(&[("a/one.rf.hcl", VOCABULARY), ("a/two.rf.hcl", RULES)]);
     assert_eq!(found(&dir, &["a"]), ["a/one.rf.hcl:1:1: error[missing-manifest]"]);
-    assert_eq!(found(&dir, &[]), [""; 0]);
+    assert_eq!(found(&dir, &[]), ["a/one.rf.hcl:1:1: error[missing-manifest]"]);
     assert_eq!(found(&dir, &["a/one.rf.hcl"]), [""; 0]);
 }
 

@@ -83,7 +83,9 @@ fn add_unchecked_values(module: &Module, queries: &dyn ModuleQueries, omissions:
         }
 
         if let Some(reason) = why_values_are_unchecked(file, references, module, queries) {
-            omissions.add(OmissionKind::Values, reason, [file.name()]);
+            let is_unused = reason == UncheckedEnvironment::NoModule.into();
+            let kind = if is_unused { OmissionKind::VariableFile } else { OmissionKind::Values };
+            omissions.add(kind, reason, [file.name()]);
         }
     }
 }

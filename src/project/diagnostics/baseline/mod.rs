@@ -7,6 +7,8 @@ mod keys;
 pub(crate) mod stored;
 mod update;
 
+pub(crate) use update::BaselineChanges;
+
 use super::superseded::OtherPlace;
 use crate::db::{Files, parent};
 use crate::diagnostic::full::FullDiagnostic;
@@ -78,8 +80,8 @@ impl Project {
     }
 
     /// Writes the diagnostics of the last check to the baselines, and reads them again. Returns the written
-    /// path or the error for each baseline.
-    pub(crate) fn write_baselines(&mut self) -> Vec<Result<PathBuf, String>> {
+    /// path with the changes, or the error, for each baseline.
+    pub(crate) fn write_baselines(&mut self) -> Vec<Result<(PathBuf, BaselineChanges), String>> {
         let results = self.compare_baselines().write(self.workspace.files());
         self.read_baselines();
         results

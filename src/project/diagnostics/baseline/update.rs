@@ -3,6 +3,7 @@
 use super::Baselines;
 use super::keys::{compute_keys, match_entries, superseded_keys};
 use crate::db::Files;
+use crate::diagnostic::Level;
 use crate::project::Project;
 use crate::project::diagnostics::FixTexts;
 use crate::project::diagnostics::baseline::stored::{
@@ -22,13 +23,22 @@ use std::path::{Path, PathBuf};
 pub(crate) struct BaselineUpdate {
     /// The number of diagnostics with an entry.
     pub(crate) hidden: usize,
-    /// The number of entries whose diagnostic no longer exists.
-    pub(crate) fixed: usize,
     /// The baselines that record the last check, by their roots.
-    baselines: BTreeMap<PathBuf, Baseline>,
+    baselines: BTreeMap<PathBuf, (Baseline, BaselineChanges)>,
+}
+
+/// How a baseline that records the last check differs from the stored one.
+#[derive(Clone, Copy, Default)]
+pub(crate) struct BaselineChanges {
+    /// The number of entries for diagnostics that weren't hidden before.
+    pub(crate) added: usize,
+    pub(crate) added_errors: usize,
+    /// The number of entries whose diagnostic no longer exists.
+    pub(crate) removed: usize,
 }
 
 /// The result of comparing the last check of one file with its entries.
+#[derive(Default)]
 struct FileComparison<'a> {
     /// The keys of its diagnostics; `None` for a syntax error.
     keys: Vec<Option<BaselineKey>>,
@@ -36,6 +46,8 @@ struct FileComparison<'a> {
     unmatched: Vec<&'a BaselineKey>,
     /// The number of entries that hide a diagnostic.
     hidden: usize,
+    /// The level of each diagnostic that needs a new entry.
+    new_levels: Vec<Level>,
 }
 
 impl BaselineUpdate {
@@ -59,16 +71,20 @@ impl BaselineUpdate {
             }
             update.hidden += comparison.hidden;
 
+            let (new_baseline, changes) =
+                update.baselines.entry(baseline.root.to_owned()).or_default();
+            changes.added += comparison.new_levels.len();
+            changes.added_errors +=
+                comparison.new_levels.iter().filter(|level| **level == Level::Deny).count();
+
             let mut entries: Vec<BaselineKey> = comparison.keys.into_iter().flatten().collect();
             for entry in comparison.unmatched {
                 if could_find(&entry.lint, file, project) {
-                    update.fixed += 1;
+                    changes.removed += 1;
                 } else {
                     entries.push(entry.clone());
                 }
             }
-
-            let new_baseline = update.baselines.entry(baseline.root.to_owned()).or_default();
             new_baseline.files.insert(baseline.name, entries);
         }
         update
@@ -79,11 +95,11 @@ impl BaselineUpdate {
     fn without_removed_files(baselines: &Baselines, project: &Project) -> Self {
         let mut update = Self::default();
         for (root, baseline) in &baselines.by_root {
-            let copy = update.baselines.entry(root.clone()).or_default();
+            let (copy, changes) = update.baselines.entry(root.clone()).or_default();
             for (name, entries) in &baseline.files {
                 let path = root.join(name);
                 if project.scope.is_searched(&path) && matches!(path.try_exists(), Ok(false)) {
-                    update.fixed += entries.len();
+                    changes.removed += entries.len();
                 } else {
                     copy.files.insert(name.clone(), entries.clone());
                 }
@@ -92,11 +108,18 @@ impl BaselineUpdate {
         update
     }
 
-    /// Writes the baselines that record the last check. Returns the written path or the error for each.
-    pub(crate) fn write(self, files: Files<'_>) -> Vec<Result<PathBuf, String>> {
+    /// Returns the number of entries whose diagnostic no longer exists.
+    pub(crate) fn fixed(&self) -> usize {
+        self.baselines.values().map(|(_, changes)| changes.removed).sum()
+    }
+
+    /// Writes the baselines that record the last check. Returns the path and the changes, or the error, for each.
+    pub(crate) fn write(self, files: Files<'_>) -> Vec<Result<(PathBuf, BaselineChanges), String>> {
         self.baselines
             .into_iter()
-            .map(|(root, baseline)| write_baseline(baseline, &root, files))
+            .map(|(root, (baseline, changes))| {
+                Ok((write_baseline(baseline, &root, files)?, changes))
+            })
             .collect()
     }
 }
@@ -108,13 +131,20 @@ fn compare_file<'a>(
     project: &Project,
 ) -> FileComparison<'a> {
     let Some(results) = project.redacted_diagnostics(file, FixTexts::WithoutSecrets) else {
-        return FileComparison { keys: Vec::new(), unmatched: Vec::from_iter(entries), hidden: 0 };
+        return FileComparison { unmatched: Vec::from_iter(entries), ..FileComparison::default() };
     };
 
     let mut keys = compute_keys(file.checked(), &results, file.secret_values());
     let pairing = match_entries(entries, &keys, file, &results);
     let mut hidden =
         pairing.statuses.iter().filter(|status| **status == BaselineStatus::Known).count();
+
+    let mut new_levels = Vec::new();
+    for (index, (level, _)) in results.diagnostics.iter().enumerate() {
+        if keys[index].is_some() && pairing.statuses[index] != BaselineStatus::Known {
+            new_levels.push(*level);
+        }
+    }
 
     // An entry for a superseded diagnostic still hides something, but no new entry is written for one.
     let superseded = match file.checked() {
@@ -128,7 +158,7 @@ fn compare_file<'a>(
             keys.push(key);
         }
     }
-    FileComparison { keys, unmatched, hidden }
+    FileComparison { keys, unmatched, hidden, new_levels }
 }
 
 /// Checks whether the last check would have reported each diagnostic of `lint` in a file.

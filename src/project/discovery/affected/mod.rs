@@ -219,5 +219,6 @@ fn uses_schema(path: &Path, schema: &Path, files: Files<'_>) -> bool {
         file_type: file.file_type,
         config: &config,
     };
-    file.valid_document().is_some_and(|document| subject.uses(document, schema))
+    file.valid_document()
+        .is_some_and(|document| subject.schema_files(document).iter().any(|used| used == schema))
 }

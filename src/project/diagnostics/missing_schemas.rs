@@ -1,0 +1,94 @@
+//! Finds the plain HCL files that were probably meant to have a schema. Without one, they pass almost unchecked.
+
+use crate::db::{ParsedFile, parent};
+use crate::diagnostic::omission::{Omission, OmissionKind, OmissionReason};
+use crate::lint::custom::lint_file_grammar;
+use crate::project::Project;
+use crate::project::file::ProjectFile;
+use crate::source::file_types::{FileType, Semantics, is_backend_file};
+use crate::source::path::relative_path;
+use crate::text::PathText;
+use foldhash::HashSet;
+use std::path::PathBuf;
+use std::sync::Arc;
+
+/// Returns an omission for each plain file, if it's standard input or the run has a schema that nothing uses.
+pub(super) fn find_missing_schemas(project: &Project) -> Vec<(PathBuf, Omission)> {
+    let plain_files: Vec<&ProjectFile> =
+        project.files.requested().filter(|file| lacks_schema(file)).collect();
+    let omission_for = |file: &ProjectFile, reason| {
+        (file.entry.path.clone(), Omission::new(OmissionKind::Schema, reason))
+    };
+
+    if !project.is_on_disk() {
+        return plain_files
+            .iter()
+            .map(|file| omission_for(file, OmissionReason::PlainStdin))
+            .collect();
+    }
+
+    // A list of changes rarely includes the files that use a schema.
+    if plain_files.is_empty() || project.scope.is_list_of_changes() {
+        return Vec::new();
+    }
+
+    let unused = unused_schemas(project);
+    let mut omissions = Vec::new();
+    for file in plain_files {
+        let Some(schema) = nearest_to(file, &unused) else { break };
+        let link = relative_path(parent(&file.key), &schema.key).with_slashes();
+        let reason =
+            OmissionReason::UnlinkedSchema { schema: schema.entry.path.with_slashes(), link };
+        omissions.push(omission_for(file, reason));
+    }
+    omissions
+}
+
+/// Checks whether a file is valid HCL that neither a language nor a schema describes.
+fn lacks_schema(file: &ProjectFile) -> bool {
+    let Some(check) = file.checked().map(|checked| &checked.file_check) else { return false };
+
+    check.analyzer.is_none()
+        && !check.report.has_schema
+        && [FileType::HCL, FileType::HCL_JSON].contains(&check.report.file_type)
+        && !file.state.is_broken()
+        && !is_backend_file(&file.key)
+        && lint_file_grammar(&file.key).is_none()
+}
+
+/// Returns the schemas in the run that no other file in it uses or imports.
+fn unused_schemas(project: &Project) -> Vec<&ProjectFile> {
+    let is_schema = |file: &&ProjectFile| file.entry.file_type.semantics() == Semantics::Schema;
+    let mut schemas: Vec<&ProjectFile> = project.files.requested().filter(is_schema).collect();
+    if schemas.is_empty() {
+        return schemas;
+    }
+
+    let mut used = HashSet::default();
+    for file in project.files.requested() {
+        let Some(report) = file.checked().map(|checked| &checked.file_check.report) else {
+            continue;
+        };
+        if report.has_schema || file.state.is_broken() {
+            let subject = file.subject(&project.workspace.schemas);
+            let paths =
+                ParsedFile::read_once(Arc::clone(&report.text), report.file_type, |parsed| {
+                    parsed.document().map(|document| subject.schema_files(document))
+                });
+            used.extend(paths.into_iter().flatten());
+        }
+    }
+
+    let used: HashSet<PathBuf> = used.iter().map(|path| project.workspace.key(path)).collect();
+    schemas.retain(|schema| !used.contains(&*schema.key));
+    schemas
+}
+
+/// Returns the schema whose path has the longest prefix in common with that of `file`. It only serves as an example.
+fn nearest_to<'p>(file: &ProjectFile, schemas: &[&'p ProjectFile]) -> Option<&'p ProjectFile> {
+    let path = file.key.as_os_str().as_encoded_bytes();
+    schemas.iter().copied().max_by_key(|schema| {
+        let pairs = schema.key.as_os_str().as_encoded_bytes().iter().zip(path);
+        pairs.take_while(|(left, right)| left == right).count()
+    })
+}

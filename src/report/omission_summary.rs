@@ -1,0 +1,106 @@
+//! The lines at the end of a run that sum up what wasn't checked.
+//!
+//! ```text
+//! not checked: 1 hidden directory (`.account`); add each to `[files] include` in `rf-lint.toml`
+//! not checked: 14 module calls; run `terraform get` in each root module
+//! not checked: 40 resources and 20 other items; pass `--show-all` for details
+//! ```
+
+use super::logs;
+use crate::diagnostic::omission::{Omission, OmissionKind};
+use crate::sort;
+use crate::text::{PathText, counted, quoted};
+use std::borrow::Cow;
+use std::cmp::Reverse;
+use std::collections::BTreeMap;
+use std::path::{Path, PathBuf};
+
+const MAX_LINES: usize = 3;
+
+/// Maximum number of paths that a line names.
+const MAX_PATHS: usize = 2;
+
+/// The kinds that come first and are listed by path. A single item of these can stand for most of a repository.
+const WHOLE_PATHS: [OmissionKind; 3] =
+    [OmissionKind::HiddenDirectory, OmissionKind::VariableFile, OmissionKind::Schema];
+
+/// Returns a line for each of the biggest gaps that have a remedy, and a line that counts the rest.
+pub(super) fn summary(omissions: &[(PathBuf, Omission)]) -> String {
+    let mut by_advice: BTreeMap<Cow<'_, str>, OmissionGroup<'_>> = BTreeMap::new();
+    let mut rest = OmissionGroup::default();
+    for (path, omission) in omissions {
+        let group = match omission.reason.summary() {
+            Some(advice) => by_advice.entry(advice).or_default(),
+            None => &mut rest,
+        };
+        group.members.push((path, omission));
+    }
+
+    let mut groups = Vec::from_iter(by_advice);
+    sort::by_key(&mut groups, |(_, group)| group.main_kind().map(importance));
+    if groups.len() + usize::from(!rest.members.is_empty()) > MAX_LINES {
+        rest.members.extend(groups.drain(MAX_LINES - 1..).flat_map(|(_, group)| group.members));
+    }
+    groups.push(("pass `--show-all` for details".into(), rest));
+
+    let line = |(advice, group): &(Cow<'_, str>, OmissionGroup<'_>)| {
+        Some(logs::line(&format!("not checked: {}; {advice}", group.describe()?)) + "\n")
+    };
+    groups.iter().filter_map(line).collect()
+}
+
+/// Returns the key that sorts the most important kind first, given its number of items.
+fn importance((kind, count): (OmissionKind, usize)) -> (usize, Reverse<usize>) {
+    let rank = WHOLE_PATHS.iter().position(|first| *first == kind);
+    (rank.unwrap_or(WHOLE_PATHS.len()), Reverse(count))
+}
+
+/// The omissions that one line counts, with the paths of their files or units.
+#[derive(Default)]
+struct OmissionGroup<'a> {
+    members: Vec<(&'a Path, &'a Omission)>,
+}
+
+impl OmissionGroup<'_> {
+    /// Returns the most important kind and its number of items, unless the group is empty.
+    fn main_kind(&self) -> Option<(OmissionKind, usize)> {
+        let mut counts = BTreeMap::new();
+        for (_, omission) in &self.members {
+            *counts.entry(omission.kind).or_default() += omission.count();
+        }
+        counts.into_iter().min_by_key(|entry| importance(*entry))
+    }
+
+    /// Returns a phrase like "40 resources and 20 other items".
+    fn describe(&self) -> Option<String> {
+        let (kind, count) = self.main_kind()?;
+        let mut phrase = kind.describe(count);
+
+        if WHOLE_PATHS.contains(&kind) {
+            let more = if count > MAX_PATHS { ", …" } else { "" };
+            phrase = format!("{phrase} ({}{more})", quoted(&self.first_paths(kind)));
+        }
+
+        let total: usize = self.members.iter().map(|(_, omission)| omission.count()).sum();
+        Some(if total > count {
+            format!("{phrase} and {}", counted(total - count, "other item"))
+        } else {
+            phrase
+        })
+    }
+
+    fn first_paths(&self, kind: OmissionKind) -> Vec<String> {
+        let mut paths = Vec::new();
+        for (path, omission) in self.members.iter().filter(|(_, omission)| omission.kind == kind) {
+            if omission.names.is_empty() {
+                paths.push(path.with_slashes());
+            }
+
+            // Variable files are listed by name, under the path of their directory.
+            let directory = path.strip_prefix(".").unwrap_or(path);
+            paths.extend(omission.names.iter().map(|name| directory.join(name).with_slashes()));
+        }
+        paths.truncate(MAX_PATHS);
+        paths
+    }
+}

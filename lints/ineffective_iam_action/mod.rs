@@ -11,15 +11,18 @@
 //! }
 //! ```
 
+mod coverage;
 mod suggestions;
 
 use crate::diagnostic::Diagnostic;
+use crate::diagnostic::full::FullDiagnostic;
 use crate::languages::terraform::pass::{ModuleContext, ModulePass};
 use crate::languages::terraform::policies::{
     ANY, ActionScope, IamPolicy, IamService, PolicyPart, PolicyPlace,
 };
 use crate::lint::declare_lint;
 use crate::suggest::did_you_mean;
+use coverage::StatementCoverage;
 use suggestions::suggest_action;
 
 declare_lint! {
@@ -41,8 +44,9 @@ fn check(context: &ModuleContext<'_>) {
 fn check_statement(statement: &PolicyPart, policy: &IamPolicy, context: &ModuleContext<'_>) {
     // The actions in `NotAction` need not apply to the resources.
     for (key, resources) in [("Action", statement.get("Resource")), ("NotAction", None)] {
+        let coverage = StatementCoverage { statement, key, policy, context };
         for action in statement.get(key).map(PolicyPart::elements).unwrap_or_default() {
-            if let Some(diagnostic) = check_action(action, resources) {
+            if let Some(diagnostic) = check_action(action, resources, &coverage) {
                 let text = action.text().unwrap_or_default();
                 context.report_in_policy(policy, action.place, text, diagnostic);
             }
@@ -51,7 +55,11 @@ fn check_statement(statement: &PolicyPart, policy: &IamPolicy, context: &ModuleC
 }
 
 /// Checks that an action such as `s3:GetObject` exists, and applies to one of the `resources`.
-fn check_action(action: &PolicyPart, resources: Option<&PolicyPart>) -> Option<Diagnostic> {
+fn check_action(
+    action: &PolicyPart,
+    resources: Option<&PolicyPart>,
+    coverage: &StatementCoverage<'_, '_>,
+) -> Option<FullDiagnostic> {
     let place = action.place;
     let text = action.constant()?;
     let (prefix, name) = text.split_once(':')?;
@@ -61,7 +69,8 @@ fn check_action(action: &PolicyPart, resources: Option<&PolicyPart>) -> Option<D
         // An unknown action that resembles no known action may be newer than the table.
         let shown_name = if place.is_secret { "…" } else { name };
         let suggestion = suggest_action(text, &prefix, name, shown_name)?;
-        return Some(unknown_action(place, text, &suggestion));
+        let diagnostic = FullDiagnostic::from(unknown_action(place, text, &suggestion));
+        return Some(diagnostic.harmless_if(coverage.has_action(&suggestion)));
     };
 
     let resources = resources?.elements();
@@ -71,7 +80,8 @@ fn check_action(action: &PolicyPart, resources: Option<&PolicyPart>) -> Option<D
     if resources.is_empty() || !resources.iter().all(is_unaffected) {
         return None;
     }
-    Some(inapplicable_action(place, text, definition.scope))
+    let diagnostic = FullDiagnostic::from(inapplicable_action(place, text, definition.scope));
+    Some(diagnostic.harmless_if(coverage.has_action_for_buckets(text, definition.scope)))
 }
 
 fn unknown_action(place: PolicyPlace, action: &str, suggestion: &str) -> Diagnostic {

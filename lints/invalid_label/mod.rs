@@ -12,4 +12,5 @@ declare_lint! {
     codes: ["INVALID_LABEL"],
     fix: Unsafe,
     reported_for: File,
+    reports_unknown_names: true,
 }

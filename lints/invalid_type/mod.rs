@@ -11,4 +11,5 @@ declare_lint! {
     languages: [Terraform, Nomad, Packer, Bake],
     fix: Unsafe,
     reported_for: Unit,
+    reports_unknown_names: true,
 }

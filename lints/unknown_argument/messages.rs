@@ -22,8 +22,7 @@ pub(crate) fn ignored(span: Span, name: &str, suggestion: Option<&str>) -> Diagn
 /// Like [`ignored`], for a value in a variable file or in `inputs`. Without a similar name, it is usually left over,
 /// or meant for another module.
 pub(crate) fn ignored_input(span: Span, name: &str, suggestion: Option<&str>) -> FullDiagnostic {
-    let diagnostic = FullDiagnostic::from(ignored(span, name, suggestion));
-    if suggestion.is_some() { diagnostic } else { diagnostic.harmless() }
+    FullDiagnostic::from(ignored(span, name, suggestion)).harmless_if(suggestion.is_none())
 }
 
 /// Reports an argument in an example that the module in `directory` does not have.

@@ -72,6 +72,7 @@ fn check_variable_files(context: &ModuleContext<'_>, budget: &mut SuggestionBudg
         let other_module = context.module_of_values(file);
         let receiver = match other_module.as_deref() {
             Some(other_module) if !has_only_variables(other_module) => other_module,
+            None if module.has_only_settings() => continue,
             _ => module,
         };
 
@@ -96,7 +97,7 @@ fn check_variable_files(context: &ModuleContext<'_>, budget: &mut SuggestionBudg
             // is usually left over, or meant for another module.
             let is_typo = diagnostic.assumptions.meet(Assumptions::TYPO);
             let warning = FullDiagnostic::from(diagnostic.warning());
-            context.report(file_id, if is_typo { warning } else { warning.harmless() });
+            context.report(file_id, warning.harmless_if(!is_typo));
         }
     }
 }

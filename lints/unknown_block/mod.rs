@@ -14,5 +14,6 @@ declare_lint! {
     codes: ["UNKNOWN_BLOCK"],
     fix: Unsafe,
     reported_for: File,
+    reports_unknown_names: true,
     passes: [ModulePass(migration::offer_fixes)],
 }

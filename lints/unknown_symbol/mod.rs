@@ -27,5 +27,6 @@ declare_lint! {
     codes: ["CONCEPT_UNKNOWN", "CONTEXT_UNKNOWN", "RELATION_UNKNOWN", "RULE_UNKNOWN"],
     fix: Unsafe,
     reported_for: Unit,
+    reports_unknown_names: true,
     passes: [ModulePass(terraform::check)],
 }

@@ -11,4 +11,5 @@ declare_lint! {
     languages: [Terraform, Nomad, Packer, Terragrunt, WithSchema],
     fix: Unsafe,
     reported_for: File,
+    reports_unknown_names: true,
 }

@@ -30,6 +30,7 @@ macro_rules! declare_lint {
         $(reported_for: $reported_for:ident,)?
         $(is_self_contained: $is_self_contained:literal,)?
         $(reads_only_names: $reads_only_names:literal,)?
+        $(reports_unknown_names: $reports_unknown_names:literal,)?
         $(passes: [$($pass:ident($check:path)),+ $(,)?],)?
     ) => {
         pub(crate) const NAME: &str = $name;
@@ -50,6 +51,7 @@ macro_rules! declare_lint {
             $(reported_for: Some($crate::lint::ReportedFor::$reported_for),)?
             $(is_self_contained: $is_self_contained,)?
             $(reads_only_names: $reads_only_names,)?
+            $(reports_unknown_names: $reports_unknown_names,)?
             $(passes: &[$(&$pass($check)),+],)?
             ..$crate::lint::LintDeclaration::DEFAULT
         };
@@ -94,6 +96,8 @@ pub(crate) struct LintDeclaration {
     pub(crate) is_self_contained: bool,
     /// Whether it needs no values, schemas or called modules, and so finds everything without them.
     pub(crate) reads_only_names: bool,
+    /// Whether it reports names that a newer release of the tool may have added.
+    pub(crate) reports_unknown_names: bool,
     /// The checks that the lint runs itself, if it is enabled.
     pub(crate) passes: &'static [&'static dyn Pass],
 }
@@ -148,6 +152,7 @@ impl LintDeclaration {
         reported_for: None,
         is_self_contained: false,
         reads_only_names: false,
+        reports_unknown_names: false,
         passes: &[],
     };
 

@@ -4,7 +4,9 @@
 
 use super::release::SchemaRelease;
 use super::{DefinitionKind, MemberRules, ProviderSchema, builtin};
+use super::{SchemaMember, VersionFit};
 use crate::version::Version;
+use std::sync::Arc;
 
 /// Words in the names of arguments whose allowed values follow the offers of a cloud.
 const GROWING_LISTS: [&str; 9] = [
@@ -95,10 +97,28 @@ impl ProviderSchema {
             rules.is_some_and(|rules| rules.values.iter().any(|allowed| allowed == value))
         };
 
+        self.later_exports().find(allows_value).map(|export| &export.version)
+    }
+
+    /// Returns the member at `path` in each later built-in release whose rules the version in use might already have.
+    pub(crate) fn members_with_later_rules(
+        &self,
+        kind: DefinitionKind,
+        path: &[&str],
+    ) -> Vec<Arc<SchemaMember>> {
+        let may_be_newer = self.fit_of_rules() == VersionFit::Uncertain
+            && !builtin::is_last_release(self.address(), &self.newest().version);
+        if !may_be_newer {
+            return Vec::new();
+        }
+
+        let members = self.later_exports().filter_map(|export| export.member_at(kind, path));
+        members.filter(|member| member.rules().is_some()).collect()
+    }
+
+    fn later_exports(&self) -> impl Iterator<Item = &'static SchemaRelease> {
         builtin::exports(builtin::schema_address(self.address()))
             .filter(|export| export.version > self.newest().version)
-            .find(allows_value)
-            .map(|export| &export.version)
     }
 
     /// Returns the built-in exports of the major versions in use, after the last export of an earlier version.

@@ -97,6 +97,19 @@ fn may_call(text: &str, function: &str) -> bool {
         .any(|start| text[start + function.len()..].trim_start().starts_with(['(', '/', '#']))
 }
 
+/// Checks whether the object keys at two spans have the same value, apart from layout and comments.
+pub(crate) fn have_same_value(keys: [Span; 2], tokens: &[Token], text: &str) -> bool {
+    let [first, second] = keys.map(|key| {
+        let after_key = &tokens[tokens.partition_point(|token| token.span.start < key.end)..];
+        let is_separator = |token: &&Token| {
+            is_trivia(token.kind) || matches!(token.kind, TokenKind::Equal | TokenKind::Colon)
+        };
+        let value = value_at_start(&after_key[after_key.iter().take_while(is_separator).count()..]);
+        value.iter().filter(|token| !is_trivia(token.kind)).map(|token| token.text(text))
+    });
+    first.eq(second)
+}
+
 /// Returns the keys of the objects in a value, at any depth.
 pub(crate) fn names_in<'t>(value: &[Token], text: &'t str) -> impl Iterator<Item = &'t str> {
     let separators = (0..value.len()).filter(|&index| value[index].kind == TokenKind::Equal);

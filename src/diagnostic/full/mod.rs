@@ -114,7 +114,13 @@ impl FullDiagnostic {
     /// treats such a warning like advice.
     #[must_use]
     pub(crate) fn harmless(self) -> Self {
-        Self { is_harmless: true, ..self }
+        Self { is_harmless: true, ..self.warning() }
+    }
+
+    /// Makes it [harmless](Self::harmless) if the condition holds.
+    #[must_use]
+    pub(crate) fn harmless_if(self, condition: bool) -> Self {
+        if condition { self.harmless() } else { self }
     }
 
     pub(crate) fn environments(&self) -> &[String] {
@@ -149,6 +155,9 @@ impl FullDiagnostic {
 
     /// Adds the runs of `repeat`, which is another diagnostic about the same mistake.
     pub(crate) fn add_failing_runs(&mut self, repeat: &Self) {
+        // It's a mistake if it does harm in any run.
+        self.is_harmless &= repeat.is_harmless;
+
         let FailingInputs { runs, further_failures, .. } = &mut self.inputs;
 
         // If either diagnostic shows with any inputs, the mistake does not depend on a run.

@@ -6,10 +6,14 @@ use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::omission::Omissions;
 use crate::diagnostic::refusal::RefusedFix;
 use crate::diagnostic::{Assumptions, Diagnostic, RelatedFile};
+use crate::messages::duplicate_object_key;
 use crate::source::file_types::FileType;
 use crate::span::Span;
+use crate::syntax::lexer::lex;
+use crate::syntax::named_values::have_same_value;
 use foldhash::HashMap;
 use std::any::Any;
+use std::cell::LazyCell;
 use std::ffi::OsString;
 use std::marker::PhantomData;
 use std::path::{Path, PathBuf};
@@ -54,7 +58,7 @@ impl FileReport {
         }
     }
 
-    /// Returns the diagnostics with their refusals.
+    /// Returns the diagnostics with what the public type has no room for.
     pub(crate) fn full_diagnostics(&self) -> Vec<FullDiagnostic> {
         let refusals: HashMap<_, _> = self
             .refusals
@@ -62,14 +66,18 @@ impl FileReport {
             .map(|refused| ((refused.lint, refused.span), &refused.refusal))
             .collect();
 
-        let with_refusal = |diagnostic: &Diagnostic| {
+        let tokens = LazyCell::new(|| lex(&self.text));
+        let complete = |diagnostic: &Diagnostic| {
             let mut full = FullDiagnostic::from(diagnostic.clone());
             if let Some(&refusal) = refusals.get(&(diagnostic.lint, diagnostic.span)) {
                 full.refuse_fix(refusal.clone());
             }
-            full
+
+            // A key that's repeated with the same value loses nothing.
+            let keys = duplicate_object_key::keys_of(diagnostic);
+            full.harmless_if(keys.is_some_and(|keys| have_same_value(keys, &tokens, &self.text)))
         };
-        self.diagnostics.iter().map(with_refusal).collect()
+        self.diagnostics.iter().map(complete).collect()
     }
 }
 

@@ -4,7 +4,7 @@ use super::checker::UnitAnalysis;
 use super::units::{ToolRegistry, former_unit, members, tool_of};
 use super::{ToolLanguage, secrets};
 use crate::db::{Files, ParsedFile, Storage};
-use crate::diagnostic::Diagnostic;
+use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::full::UnitDiagnostic;
 use crate::diagnostic::omission::Omissions;
 use crate::id::{FileId, Id};
@@ -32,7 +32,7 @@ impl TableAnalyzer {
         directory: &Path,
         path: &Path,
         files: Files<'_>,
-    ) -> Vec<Diagnostic> {
+    ) -> Vec<FullDiagnostic> {
         let original = files.get::<UnitAnalysis>(path);
         let known: HashSet<_> = original
             .diagnostics
@@ -42,7 +42,7 @@ impl TableAnalyzer {
 
         let in_copy = UnitAnalysis::in_directory(path, directory, files).diagnostics.into_iter();
         in_copy
-            .map(|mistake| mistake.diagnostic.into_public())
+            .map(|mistake| mistake.diagnostic)
             .filter(|mistake| !known.contains(&(mistake.lint, mistake.span)))
             .collect()
     }

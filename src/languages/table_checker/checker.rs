@@ -187,17 +187,14 @@ impl<'a> TableChecker<'a> {
             if seen.insert(DuplicateKey::new(file, &diagnostic)) {
                 let text = mark_release_dependent(Diagnostic { code: None, ..diagnostic });
                 let full = FullDiagnostic::from(text);
-                reported.push(UnitDiagnostic::new(
-                    file,
-                    if is_harmless { full.harmless() } else { full },
-                ));
+                reported.push(UnitDiagnostic::new(file, full.harmless_if(is_harmless)));
             }
         }
         reported
     }
 
     /// Reports a diagnostic in the file of `item`.
-    pub(crate) fn report(&mut self, item: TableItem<'_>, diagnostic: Diagnostic) {
+    pub(crate) fn report(&mut self, item: TableItem<'_>, diagnostic: impl Into<FullDiagnostic>) {
         self.report_in(item.file, [diagnostic]);
     }
 

@@ -1,6 +1,7 @@
 //! The defaults and the `validation` blocks of variables.
 
 use super::{TableChecker, TableItem, ToolNameKind, VARIABLE};
+use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::{Diagnostic, Severity};
 use crate::messages::{failed_validation, invalid_value};
 use crate::semantic::types::{Type, ValidationScope, convert, infer_attribute};
@@ -92,10 +93,11 @@ impl<'a> TableChecker<'a> {
                     "a sentence that starts with a capital letter and ends with a period";
                 let diagnostic = invalid_value::expected(message.span(), message.name(), expected);
                 let diagnostic = match severity {
-                    Severity::Error => diagnostic,
-                    Severity::Warning => {
-                        diagnostic.warning().label("older releases reject this message")
-                    }
+                    Severity::Error => diagnostic.into(),
+                    Severity::Warning => FullDiagnostic::from(
+                        diagnostic.warning().label("older releases reject this message"),
+                    )
+                    .harmless(),
                 };
                 self.report_structure(message, diagnostic);
             }

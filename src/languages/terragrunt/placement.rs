@@ -20,14 +20,17 @@ pub(super) fn is_run(unit: &TerragruntUnit, files: Files<'_>) -> bool {
 
 /// Checks whether the unit file at `path` has instances, and is not meant to run in its own directory too.
 pub(super) fn is_only_copied(path: &Path, files: Files<'_>) -> bool {
-    if StackIndex::around(path, files).instances_of(path).is_empty() {
-        return false;
-    }
+    let stacks = StackIndex::around(path, files);
+    !stacks.instances_of(path).is_empty()
+        && (uses_values(&files.get(path)) || is_among_templates(parent(path), &stacks, files))
+}
 
-    let directory = parent(path);
-    uses_values(&files.get(path))
-        || is_below_catalog(directory, files)
-        || files.ancestors(directory).any(|ancestor| ancestor.ends_with("units"))
+/// Checks whether a directory is in a `catalog`, or in a `units` directory that stacks take their units from.
+fn is_among_templates(directory: &Path, stacks: &StackIndex, files: Files<'_>) -> bool {
+    let holds_templates =
+        |ancestor: &Path| ancestor.ends_with("units") && stacks.has_source_in(ancestor);
+    stacks.has_sources()
+        && (is_below_catalog(directory, files) || files.ancestors(directory).any(holds_templates))
 }
 
 pub(super) fn is_below_catalog(directory: &Path, files: Files<'_>) -> bool {
@@ -50,8 +53,7 @@ pub(super) fn may_run_in_copy(path: &Path, files: Files<'_>) -> bool {
     }
 
     let stacks = StackIndex::around(path, files);
-    let is_in_catalog = stacks.has_sources() && is_below_catalog(directory, files);
-    is_in_catalog
+    is_among_templates(directory, &stacks, files)
         || stacks.may_copy(directory)
         || stacks.is_template(path)
         || files.is_target_of_links(path)

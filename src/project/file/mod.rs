@@ -126,6 +126,20 @@ pub(super) fn into_public(file: FullDiagnostics<'_>) -> FileDiagnostics<'_> {
     FileDiagnostics { path, text, diagnostics, sensitive }
 }
 
+/// Adjusts a diagnostic in a file that requires a newer release of its tool than our tables describe.
+fn for_newer_tool(mut diagnostic: FullDiagnostic) -> FullDiagnostic {
+    if !diagnostic.assumptions.meet(Assumptions::KNOWN_RELEASE) {
+        return diagnostic;
+    }
+    diagnostic.text_mut().doubt();
+
+    // A name that resembles no known one was probably added in that release.
+    let is_about_name =
+        LintDeclaration::named(diagnostic.lint).is_some_and(|lint| lint.reports_unknown_names);
+    let is_typo = diagnostic.assumptions.meet(Assumptions::TYPO);
+    diagnostic.harmless_if(is_about_name && !is_typo)
+}
+
 impl ProjectFile {
     pub(super) fn is_requested(&self) -> bool {
         matches!(self.purpose, FilePurpose::Requested | FilePurpose::ReadOnly)
@@ -247,11 +261,7 @@ impl ProjectFile {
 
         // A newer release of the tool may accept what our tables reject.
         if checked.needs_newer_tool {
-            for diagnostic in &mut diagnostics {
-                if diagnostic.assumptions.meet(Assumptions::KNOWN_RELEASE) {
-                    diagnostic.text_mut().doubt();
-                }
-            }
+            diagnostics = diagnostics.into_iter().map(for_newer_tool).collect();
         }
         diagnostics
     }

@@ -119,7 +119,8 @@ fn why_values_are_unchecked(
     }
 
     let has_configuration = || module.configuration_files().next().is_some();
-    if !file.values.is_empty() && !has_configuration() && queries.module_of_values(file).is_none() {
+    let owns_values = || has_configuration() && !module.has_only_settings();
+    if !file.values.is_empty() && !owns_values() && queries.module_of_values(file).is_none() {
         // A file for `init -backend-config` sets no variables, and a unit has its own module.
         let files = queries.analysis().files;
         if has_backend_settings(&file.path, files)

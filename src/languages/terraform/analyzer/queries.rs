@@ -115,7 +115,7 @@ impl ModuleQueries for CachedQueries<'_> {
         if let Some(directory) = self.analysis.module_of_values(file) {
             return Some(self.files.get(directory));
         }
-        if self.module.has_primary_file() {
+        if self.module.has_primary_file() && !self.module.has_only_settings() {
             return None;
         }
 

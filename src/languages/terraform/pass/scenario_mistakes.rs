@@ -38,8 +38,9 @@ impl ModuleContext<'_> {
         &self,
         instance: InstanceId,
         file: FileId,
-        diagnostic: Diagnostic,
+        diagnostic: impl Into<FullDiagnostic>,
     ) {
+        let diagnostic = diagnostic.into();
         let span = diagnostic.span;
         self.report_due_to_values(instance, file, diagnostic, &[(file, span)]);
     }

@@ -8,7 +8,8 @@
 
 use super::{ANY, FIELD, IamPolicy, PolicyPlace};
 use crate::db::{Derived, Files, SMALL_FILE};
-use crate::diagnostic::{Diagnostic, RelatedFile};
+use crate::diagnostic::RelatedFile;
+use crate::diagnostic::full::FullDiagnostic;
 use crate::id::DeclarationId;
 use crate::languages::terraform::evaluation::ScenarioResults;
 use crate::languages::terraform::model::{Declaration, SymbolKind, callers, reachable_directories};
@@ -40,12 +41,13 @@ impl ModuleContext<'_> {
         policy: &IamPolicy,
         place: PolicyPlace,
         text: &str,
-        mut diagnostic: Diagnostic,
+        diagnostic: impl Into<FullDiagnostic>,
     ) {
+        let mut diagnostic = diagnostic.into();
         if place.is_secret
             && let Some((file, span)) = self.find_in_policy_files(place, text)
         {
-            diagnostic = diagnostic.related_in(file, span, "written here");
+            diagnostic = diagnostic.map(|text| text.related_in(file, span, "written here"));
         }
         self.report_in_instance(policy.instance, place.file, diagnostic);
     }

@@ -30,7 +30,7 @@ pub(crate) struct PolicyPlace {
     /// Whether the value must not appear in a message.
     pub(crate) is_secret: bool,
     /// Whether a `dynamic` block generates the value, so that it may not exist.
-    pub(super) is_generated: bool,
+    pub(crate) is_generated: bool,
 }
 
 /// The content of a [`PolicyPart`].

@@ -95,7 +95,8 @@ impl PolicyReader<'_, '_> {
             if let Some(test) = self.read_block_argument(condition.node, "test")
                 && let Some(operator) = test.constant()
             {
-                operators.push(entry_at_value(operator, PolicyPart::unknown(test.place)));
+                let value = PolicyPart::unknown(test.place.at(condition.node.extent()));
+                operators.push(PolicyEntry { key: operator.to_owned(), place: test.place, value });
             }
         }
         PolicyPart { place, value: PolicyValue::Object(operators) }

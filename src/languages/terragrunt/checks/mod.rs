@@ -223,8 +223,6 @@ impl ToolRules for TerragruntRules {
             cycles::check(checker, &unit);
             inputs::check(checker, &unit);
             generate_labels::check(checker, &unit);
-        } else {
-            inputs::read_inputs::check(checker);
         }
     }
 

@@ -52,7 +52,8 @@ pub(crate) fn report_unit_failures(path: &Path, report: &mut UnitReport, files: 
             let has_fallback = matches!(failure.precedence, DiagnosticPrecedence::Supersedes(_));
 
             if failure.file == path {
-                let mut in_unit = diagnostic_in_unit(&failure, unit, &result, files);
+                let mut in_unit = diagnostic_in_unit(&failure, unit, &result, files)
+                    .harmless_if(failure.is_harmless);
                 in_unit.add_inputs(&[], &files_of_units(&failure.involved_units, files));
                 in_unit.set_precedence(failure.precedence.clone());
 
@@ -69,7 +70,10 @@ pub(crate) fn report_unit_failures(path: &Path, report: &mut UnitReport, files: 
             } else if is_entry_file && !has_fallback {
                 in_other_files
                     .entry((failure.file.clone(), MistakeKey::of(&failure)))
-                    .or_insert_with(|| diagnostic_at_unit(&failure, unit, &result, files));
+                    .or_insert_with(|| {
+                        diagnostic_at_unit(&failure, unit, &result, files)
+                            .harmless_if(failure.is_harmless)
+                    });
             }
         }
     }

@@ -32,6 +32,8 @@ pub(crate) struct ConfigFailure {
     /// The configuration with the expression.
     pub(crate) file: PathBuf,
     pub(crate) diagnostic: Diagnostic,
+    /// See [`FullDiagnostic::harmless`](crate::diagnostic::full::FullDiagnostic::harmless).
+    pub(crate) is_harmless: bool,
     /// The configuration whose `locals` lack the name that the expression selects, if that is the cause.
     pub(crate) lacking_file: Option<PathBuf>,
     /// Whether the cause is a name that `values` lacks.
@@ -49,6 +51,7 @@ impl ConfigFailure {
         Self {
             file: file.to_owned(),
             diagnostic,
+            is_harmless: false,
             lacking_file: None,
             lacks_value: false,
             generated_subject: None,

@@ -104,6 +104,16 @@ impl StackIndex {
         !self.sources.is_empty()
     }
 
+    /// Checks whether a stack copies anything from the directory or below it.
+    pub(crate) fn has_source_in(&self, directory: &Path) -> bool {
+        self.sources.iter().any(|source| match source {
+            SourceLocation::Exact(path) => path.starts_with(directory),
+            SourceLocation::Suffix(suffix) => suffix
+                .ancestors()
+                .any(|start| start.file_name().is_some() && directory.ends_with(start)),
+        })
+    }
+
     /// Checks whether the directory is the source of a block in a stack.
     pub(crate) fn copies(&self, directory: &Path) -> bool {
         self.sources.contains(&SourceLocation::Exact(directory.to_owned()))

@@ -282,6 +282,9 @@ impl ArgumentMarks {
 
         let sources = if signature.is(FunctionProperty::Lazy) {
             self.first
+        } else if signature.rule == "issensitive" && self.first.has(Marks::SENSITIVE) {
+            // The plan already has the mark.
+            Marks::NONE
         } else if signature.rule == "length" && arguments.iter().any(is_set) {
             // The tool knows that a set with an unknown element is not empty.
             Marks::NONE

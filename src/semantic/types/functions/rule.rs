@@ -71,10 +71,9 @@ fn apply_conversion(value: &Type, target: &Type) -> RuleResult {
 }
 
 fn apply_is_sensitive(value: &Type) -> Option<Type> {
-    if !value.is_constant() {
-        return None;
-    }
-    Some(Type::bool(value.marks().has(Marks::SENSITIVE)))
+    // A value keeps its mark once it's known, but an unknown value can still get one.
+    let is_sensitive = value.marks().has(Marks::SENSITIVE);
+    (is_sensitive || value.is_constant()).then(|| Type::bool(is_sensitive))
 }
 
 /// The failure of a call because of one of its arguments.

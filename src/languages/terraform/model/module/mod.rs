@@ -110,6 +110,17 @@ impl Module {
         FileId::enumerate(&self.files).filter(|(_, file)| file.role.is_configuration())
     }
 
+    /// Checks whether the `*.tf` files only contain `terraform` blocks. Such a directory is usually copied over the
+    /// real module, so the variable files in it are for that module.
+    pub(crate) fn has_only_settings(&self) -> bool {
+        let files = || self.configuration_files().map(|(_, file)| file);
+        self.declarations.is_empty()
+            && files().any(|file| !file.terraform_headers.is_empty())
+            && files().all(|file| {
+                !file.has_other_blocks && file.check_block_labels.is_empty() && !file.is_broken()
+            })
+    }
+
     /// Returns what a variable file of the module is for.
     pub(crate) fn purpose_of(&self, file: &ModuleFile) -> VariableFilePurpose {
         let names: Vec<&str> = file.values.iter().map(|value| &*value.name.name).collect();

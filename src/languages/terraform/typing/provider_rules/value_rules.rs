@@ -93,8 +93,12 @@ impl RuleChecker<'_> {
         if value.is_primitive() {
             match self.check_primitive(value, member) {
                 RuleVerdict::Accepted => {}
-                RuleVerdict::Rejected(diagnostic) => self.report(*diagnostic, value),
-                RuleVerdict::Uncertain => self.result.has_unchecked_rule = true,
+                RuleVerdict::Rejected(diagnostic) if !self.is_accepted_later(value) => {
+                    self.report(*diagnostic, value)
+                }
+                RuleVerdict::Rejected(_) | RuleVerdict::Uncertain => {
+                    self.result.has_unchecked_rule = true
+                }
             }
             return;
         }
@@ -105,7 +109,11 @@ impl RuleChecker<'_> {
             && let Some(rules) = member.rules()
             && let Some(diagnostic) = check_element_count(value, member, rules)
         {
-            self.report(diagnostic, value);
+            if self.is_accepted_later(value) {
+                self.result.has_unchecked_rule = true;
+            } else {
+                self.report(diagnostic, value);
+            }
         }
 
         self.visit_parts(value, member, depth);
@@ -162,6 +170,22 @@ impl RuleChecker<'_> {
     fn is_stable(&self, rule: ChangeableRule) -> bool {
         let SchemaFit { provider, kind, .. } = self.schema_fit;
         self.with_member_path(|path| provider.is_stable(rule, *kind, path)).unwrap_or(false)
+    }
+
+    /// Checks whether a later release accepts the current part, and the version in use might have its rules.
+    fn is_accepted_later(&self, value: &Type) -> bool {
+        let SchemaFit { provider, kind, .. } = self.schema_fit;
+        let later = self.with_member_path(|path| provider.members_with_later_rules(*kind, path));
+
+        later.iter().flatten().any(|member| {
+            if value.is_primitive() {
+                matches!(self.check_primitive(value, member), RuleVerdict::Accepted)
+            } else {
+                member
+                    .rules()
+                    .is_some_and(|rules| check_element_count(value, member, rules).is_none())
+            }
+        })
     }
 
     /// Calls `look_up` with the path of the current part in the schema, if that path is known.

@@ -5,7 +5,6 @@ mod decoding;
 pub(super) mod input_override;
 mod input_types;
 pub(super) mod passed_outputs;
-pub(super) mod read_inputs;
 pub(super) mod shared_inputs;
 mod unset_variables;
 
@@ -21,12 +20,11 @@ use crate::languages::terragrunt::placement::{is_run, may_run_in_copy};
 use crate::languages::terragrunt::possible_names::names_read_from;
 use crate::languages::terragrunt::stacks::StackIndex;
 use crate::languages::terragrunt::{ConfigReaders, TerragruntUnit};
-use crate::messages::{missing_argument, unknown_argument};
+use crate::messages::unknown_argument;
 use crate::syntax::document::Document;
-use read_inputs::misspelled_inputs;
 use shared_inputs::find_shared_typos;
 use std::path::Path;
-use unset_variables::find_unset_variables;
+use unset_variables::{diagnose_unset, find_unset_variables};
 
 /// Checks the inputs in a unit file.
 pub(super) fn check(checker: &mut TableChecker<'_>, unit: &TerragruntUnit) {
@@ -97,20 +95,15 @@ fn check_names<'a>(
 
     // If the misspelled input comes from a file that the unit reads or includes, it is reported in that file instead.
     if !unset_variables.is_empty() {
-        for input in misspelled_inputs(unit, &unset_variables, files) {
-            unset_variables.retain(|variable| *variable != input.variable);
-        }
         for typo in find_shared_typos(unit, files) {
             unset_variables.retain(|variable| *variable != typo.variable);
         }
     }
 
-    // A missing input is only a warning, since the environment or `-var-file` can set a variable.
     if !unset_variables.is_empty()
         && let Some(item) = inputs.or(checker.unit.top_level().next())
     {
-        let diagnostic = missing_argument::missing(item.key().span, "input", &unset_variables);
-        diagnostics.push(diagnostic.warning().into());
+        diagnostics.push(diagnose_unset(item.key().span, &unset_variables, unit, files));
     }
     diagnostics
 }

@@ -1,10 +1,10 @@
-//! Misspelled keys in the `inputs` of an included file.
+//! Misspelled inputs in a file that a unit includes, or that it reads, as in `inputs = local.env.locals`.
 //!
 //! Such a file often has inputs for several modules, and some that no module needs. So a key is only reported if
 //! nothing uses it, and it resembles a variable that a unit leaves unset.
 
 use super::may_be_read;
-use super::unset_variables::{find_unset_variables, retain_unset};
+use super::unset_variables::{diagnose_unset, find_unset_variables, retain_unset};
 use crate::db::{Derived, Files, ParsedFile};
 use crate::diagnostic::full::DiagnosticPrecedence;
 use crate::languages::terragrunt::checks::unit_failures::place_in;
@@ -12,20 +12,23 @@ use crate::languages::terragrunt::checks::unit_module::UnitModule;
 use crate::languages::terragrunt::evaluation::ConfigFailure;
 use crate::languages::terragrunt::input_keys::InputKeys;
 use crate::languages::terragrunt::known_inputs::UnitInputs;
-use crate::languages::terragrunt::{ConfigReaders, TerragruntUnit};
-use crate::messages::{missing_argument, unknown_argument};
+use crate::languages::terragrunt::{ConfigReaders, STACK_FILE, TerragruntUnit};
+use crate::messages::unknown_argument;
 use crate::span::Span;
 use crate::suggest::{are_siblings, similar_name};
-use std::path::Path;
+use crate::syntax::selections::Selections;
+use foldhash::HashSet;
+use std::collections::BTreeSet;
+use std::path::{Path, PathBuf};
 
-/// A misspelled key in an included file.
+/// A misspelled key in a shared file.
 pub(super) struct SharedTypo {
     failure: ConfigFailure,
     /// The variable that is probably meant.
     pub(super) variable: String,
 }
 
-/// Returns the failures for the typos in the files that a unit includes, and for the missing inputs that they explain.
+/// Returns the failures for the typos in the shared files of a unit, and for the missing inputs that they explain.
 pub(crate) fn check(unit: &TerragruntUnit, files: Files<'_>) -> Vec<ConfigFailure> {
     let typos = find_shared_typos(unit, files);
     if typos.is_empty() {
@@ -52,7 +55,8 @@ pub(crate) fn check(unit: &TerragruntUnit, files: Files<'_>) -> Vec<ConfigFailur
 
     // The superseded warning keeps the suppressions and the baseline entries of the unit working.
     if !places.is_empty() {
-        let diagnostic = module.qualify(missing_argument::missing(inputs.span, "input", &missing));
+        let diagnostic =
+            module.qualify(diagnose_unset(inputs.span, &missing, unit, files).into_public());
         let by = if is_only_cause { places } else { Vec::new() };
         let precedence = DiagnosticPrecedence::Superseded { by };
         failures.push(ConfigFailure { precedence, ..ConfigFailure::new(unit_file, diagnostic) });
@@ -60,33 +64,47 @@ pub(crate) fn check(unit: &TerragruntUnit, files: Files<'_>) -> Vec<ConfigFailur
     failures
 }
 
-/// Returns the unused keys in the files that a unit includes, if they resemble a variable that it leaves unset.
+/// Returns the unused keys in the shared files of a unit, if they resemble a variable that it leaves unset.
 pub(super) fn find_shared_typos(unit: &TerragruntUnit, files: Files<'_>) -> Vec<SharedTypo> {
     let module = files.get::<UnitModule>(&unit.directory);
-    if unit.merged_includes().is_empty() || !module.is_known() {
+    if !module.is_known() {
         return Vec::new();
     }
 
-    let inputs = files.get::<UnitInputs>(&unit.directory);
-    let is_included = |path: &Path| unit.merged_includes().iter().any(|file| file.path == path);
-
     let mut typos = Vec::new();
-    for object in inputs.objects.iter().filter(|object| is_included(&object.path)) {
+    for object in files.get::<UnitInputs>(&unit.directory).objects.iter() {
+        let path = &object.path;
+        let is_included = unit.merged_includes().iter().any(|file| file.path == *path);
+        let is_read = !unit.configs.contains(path) && !path.ends_with(STACK_FILE);
+        if !is_included && !is_read {
+            continue;
+        }
+
         for input in object.values.iter().filter(|input| !module.variables.contains(&*input.name)) {
             let Some(variable) = intended_variable(&input.name, unit, &module, files) else {
                 continue;
             };
+            let is_required = module.required_variables.contains(variable);
 
-            // This comes last, since it reads the modules of all units that include the file. A module that is not
-            // known may declare the key, so only a missing input is then evidence enough.
-            let unused = files.get::<UnusedKeys>(&object.path);
-            let is_certain =
-                unused.are_modules_known || module.required_variables.contains(variable);
-            if is_certain && unused.spans.contains(&input.name_span) {
+            // This comes last, because it reads the modules of all units that share the file. An unknown module may
+            // declare the key, in which case only a missing input is evidence enough.
+            let users = files.get::<SharedFileUsers>(path);
+            let is_undeclared =
+                !users.variables.contains(&*input.name) && (users.are_modules_known || is_required);
+            let is_typo = if is_included {
+                is_undeclared
+                    && users.input_keys.contains(&input.name_span)
+                    && !may_be_read(path, &input.name, files)
+            } else {
+                // A local can have other uses and still be the reason why a required input is missing.
+                is_required || (is_undeclared && !users.read_by_name(&input.name, files))
+            };
+
+            if is_typo {
                 let diagnostic =
                     unknown_argument::ignored(input.name_span, &input.name, Some(variable))
                         .label(unknown_argument::UNDECLARED);
-                let failure = ConfigFailure::new(&object.path, module.qualify(diagnostic));
+                let failure = ConfigFailure::new(path, module.qualify(diagnostic));
                 typos.push(SharedTypo { failure, variable: variable.to_owned() });
             }
         }
@@ -107,28 +125,51 @@ fn intended_variable<'m>(
             && (module.required_variables.contains(*name) || !are_siblings(key, name))
     };
     let similar = module.variables.iter().map(String::as_str).filter(is_similar).collect();
-    similar_name(key, &retain_unset(similar, unit, module, files))
+    let (required, optional): (Vec<_>, Vec<_>) = retain_unset(similar, unit, module, files)
+        .into_iter()
+        .partition(|name| module.required_variables.contains(*name));
+    similar_name(key, &required).or_else(|| similar_name(key, &optional))
 }
 
-/// The keys in the `inputs` of an included file that no known module declares, and that no configuration reads.
-struct UnusedKeys {
-    spans: Vec<Span>,
-    /// Whether the variables are known for all units that include the file.
+/// What the units that include or read a file could need its keys for.
+struct SharedFileUsers {
+    /// The variables of all their known modules.
+    variables: HashSet<String>,
     are_modules_known: bool,
+    /// The file itself, and the configurations that may see its values.
+    configs: BTreeSet<PathBuf>,
+    /// The spans of the keys that are written directly in its `inputs`.
+    input_keys: HashSet<Span>,
 }
 
-impl Derived for UnusedKeys {
+impl Derived for SharedFileUsers {
     fn derive(path: &Path, files: Files<'_>) -> Self {
-        let units = ConfigReaders::around(path, files).units_using(path, files);
-        let modules: Vec<_> =
-            units.iter().map(|unit| files.get::<UnitModule>(&unit.directory)).collect();
+        let readers = ConfigReaders::around(path, files);
+        let mut configs = readers.readers_of(path);
+        configs.insert(path);
+
+        let units = configs.iter().flat_map(|config| readers.units_using(config, files));
+        let modules: Vec<_> = units.map(|unit| files.get::<UnitModule>(&unit.directory)).collect();
 
         let file = files.get::<ParsedFile>(path);
-        let mut keys = file.document().map(InputKeys::collect).unwrap_or_default().literal_keys;
-        keys.retain(|key| !modules.iter().any(|module| module.variables.contains(&key.name)));
-        keys.retain(|key| !may_be_read(path, &key.name, files));
+        let keys = file.document().map(InputKeys::collect).unwrap_or_default().literal_keys;
+        Self {
+            variables: modules.iter().flat_map(|module| module.variables.iter().cloned()).collect(),
+            are_modules_known: modules.iter().all(|module| module.is_known()),
+            configs: configs.into_iter().map(Path::to_owned).collect(),
+            input_keys: keys.iter().map(|key| key.span).collect(),
+        }
+    }
+}
 
-        let are_modules_known = modules.iter().all(|module| module.is_known());
-        Self { spans: keys.iter().map(|key| key.span).collect(), are_modules_known }
+impl SharedFileUsers {
+    /// Checks whether any configuration may select `name`, as in `local.NAME` and `local.env.locals.NAME`.
+    fn read_by_name(&self, name: &str, files: Files<'_>) -> bool {
+        self.configs.iter().filter(|config| files.may_contain(config, name)).any(|config| {
+            let file = files.get::<ParsedFile>(config);
+            file.valid_document().is_none_or(|document| {
+                Selections::with_name(document, name).may_have(|chain| chain.selects(name))
+            })
+        })
     }
 }

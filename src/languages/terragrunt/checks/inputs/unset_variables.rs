@@ -1,11 +1,16 @@
 //! Finds the variables of a module that a unit leaves without a value.
 
 use crate::db::Files;
+use crate::diagnostic::full::FullDiagnostic;
 use crate::languages::terraform::scripts::RepositoryScripts;
+use crate::languages::terraform::typing::ModuleInterface;
 use crate::languages::terragrunt::TerragruntUnit;
 use crate::languages::terragrunt::arguments::may_pass_variable;
 use crate::languages::terragrunt::checks::unit_module::UnitModule;
 use crate::languages::terragrunt::known_inputs::UnitInputs;
+use crate::messages::missing_argument;
+use crate::semantic::types::Marks;
+use crate::span::Span;
 use foldhash::HashSet;
 
 /// Returns the required variables that no input, variable file, argument or script may set.
@@ -47,4 +52,31 @@ pub(super) fn retain_unset<'m>(
     names.retain(|name| !may_pass_variable(unit, name, files));
     names.retain(|name| !RepositoryScripts::around(&unit.directory, files).may_pass(name));
     names
+}
+
+/// Reports the required variables with these `names`. It's only a warning, because the environment or `-var-file` can
+/// set them. For a sensitive variable, that's to be expected.
+pub(super) fn diagnose_unset(
+    span: Span,
+    names: &[&str],
+    unit: &TerragruntUnit,
+    files: Files<'_>,
+) -> FullDiagnostic {
+    let interface =
+        unit.locate_module(files).ok().map(|module| ModuleInterface::of(&module.directory, files));
+    let is_sensitive = |name: &str| {
+        let variable = interface.as_ref().and_then(|interface| interface.variable(name));
+        variable.is_some_and(|variable| variable.marks.has(Marks::SENSITIVE))
+    };
+
+    let ordinary = names.iter().find(|name| !is_sensitive(name));
+    let help = match ordinary {
+        Some(name) => format!("add `{name} = …`"),
+        None => format!(
+            "set `TF_VAR_{}` in the environment, which keeps the secret out of Git",
+            names[0]
+        ),
+    };
+    let diagnostic = missing_argument::missing(span, "input", names).help(help).warning();
+    FullDiagnostic::from(diagnostic).harmless_if(ordinary.is_none())
 }

@@ -60,7 +60,10 @@ pub(crate) fn has_opening(text: &str) -> bool {
 pub(crate) fn are_hcl_sequences(text: &str, errors: &[Span]) -> bool {
     let is_sequence = |error: &Span| {
         let rest = text.get(error.start as usize..).unwrap_or_default();
-        rest.starts_with("${") || rest.starts_with("%{")
+
+        // In `name = ${var.stage}-web"`, the string has only lost its opening quote.
+        (rest.starts_with("${") || rest.starts_with("%{"))
+            && !ends_in_string(rest.lines().next().unwrap_or_default())
     };
     !errors.is_empty() && errors.iter().all(is_sequence)
 }

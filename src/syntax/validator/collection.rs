@@ -51,8 +51,6 @@ impl<E: Events> SyntaxChecker<'_, E> {
         // variable "name" {
         let key = self.position;
         if self.is_unindented_block_header(key) && self.are_nested_blocks_indented() {
-            // Recovery starts at the end of the previous line, so that it finds this block.
-            self.position -= 1;
             return Err(self.unclosed_bracket(self.innermost_start()));
         }
 

@@ -88,24 +88,9 @@ impl<E: Events> SyntaxChecker<'_, E> {
         loop {
             match self.peek() {
                 Some(TokenKind::Identifier) => self.position += 1,
-                Some(TokenKind::OpenQuote) => match self.check_quoted_label() {
-                    Ok(()) => {}
-                    // variable "name {
-                    Err(error) if self.label_ends_with_brace() => {
-                        return Ok(self.enter_broken_block(name, self.position - 1, *error));
-                    }
-                    Err(error) => return Err(error),
-                },
+                Some(TokenKind::OpenQuote) => self.check_quoted_label()?,
                 Some(TokenKind::OpenBrace) => break,
                 Some(TokenKind::Newline) if self.skip_to_misplaced_brace(name) => break,
-                // variable "name"
-                //   type = string
-                Some(TokenKind::Newline | TokenKind::LineComment)
-                    if self.has_indented_body(name) =>
-                {
-                    let error = self.invalid_item_header(name);
-                    return Ok(self.enter_broken_block(name, self.position, *error));
-                }
                 _ => return Err(self.invalid_item_header(name)),
             }
         }
@@ -129,14 +114,6 @@ impl<E: Events> SyntaxChecker<'_, E> {
             }
             _ => Err(self.unclosed_label(quote)),
         }
-    }
-
-    /// Reports an error in the header of a block, and continues as if the body started at `brace`.
-    fn enter_broken_block(&mut self, name: usize, brace: usize, error: Diagnostic) -> CheckerState {
-        self.errors.push(error);
-        self.events.open_block(name, brace);
-        self.push(FrameKind::Block, brace, LineBreaks::Significant);
-        CheckerState::Item
     }
 
     /// Checks the `{` of a block, and the start of the attribute in a one-line block.
@@ -207,15 +184,8 @@ impl<E: Events> SyntaxChecker<'_, E> {
 
     /// Reports the innermost block that is still open at the end of the text, if there is one.
     fn report_unclosed_block(&mut self) {
-        let Some(block) = self.stack.last() else { return };
-
-        // A heredoc that is not closed includes the `}` of the blocks around it, and is already
-        // reported.
-        let last_kind = self.tokens.last().map(|token| token.kind);
-        if matches!(last_kind, Some(TokenKind::OpenHeredoc | TokenKind::HeredocText)) {
-            return;
+        if let Some(block) = self.stack.last() {
+            self.errors.push(self.unclosed_block(block.start));
         }
-
-        self.errors.push(self.unclosed_block(block.start));
     }
 }

@@ -176,12 +176,6 @@ impl<E: Events> SyntaxChecker<'_, E> {
         is_blank.then_some(before.len())
     }
 
-    /// Checks whether the last label, which is not closed, ends with the `{` of its block.
-    pub(super) fn label_ends_with_brace(&self) -> bool {
-        let [.., last] = self.tokens[..self.position] else { return false };
-        last.kind == TokenKind::QuotedText && last.text(self.text).trim_end().ends_with('{')
-    }
-
     /// Reports a `<<` that does not start a heredoc because of spaces or quotes around its marker,
     /// and skips the text of the heredoc. Fails unless a line with the marker ends that text.
     ///

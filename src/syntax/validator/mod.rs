@@ -6,8 +6,8 @@
 //! byte order mark, any expression as an object key.
 //!
 //! The grammar is in the modules `items`, `expression`, `collection`, `for_expression` and
-//! `template`. `recovery` continues after an error, and `mistakes` handles errors with an obvious
-//! correction. Afterwards, `slips` looks at the code around each error for a better help.
+//! `template`. `recovery` and `unbalanced` continue after an error, and `mistakes` handles errors with an
+//! obvious correction. Afterwards, `slips` looks at the code around each error for a better help.
 
 mod collection;
 mod events;
@@ -25,6 +25,7 @@ mod slips;
 mod template;
 mod template_messages;
 mod template_text;
+mod unbalanced;
 mod unclosed;
 mod value_messages;
 
@@ -141,6 +142,7 @@ impl<'a, E: Events> SyntaxChecker<'a, E> {
     /// Runs the check, starting with `state`, and returns the errors in source order.
     fn run(mut self, mut state: CheckerState) -> Vec<Diagnostic> {
         loop {
+            let error_count = self.errors.len();
             let result = match state {
                 CheckerState::Item => self.check_items(),
                 CheckerState::Operand => self.check_operand(),
@@ -150,8 +152,8 @@ impl<'a, E: Events> SyntaxChecker<'a, E> {
                 CheckerState::End => break,
             };
             state = match result {
-                Ok(next) => next,
-                Err(error) => self.report_and_recover(*error),
+                Ok(next) if self.errors.len() == error_count => next,
+                _ => self.report_and_recover(result, error_count),
             };
 
             if self.stack.len() > MAX_NESTING {

@@ -1,34 +1,40 @@
 //! Recovery after an error.
 //!
-//! An error leaves the checker at an unexpected token. It continues after the end of the line, at
-//! the closing bracket of an open construct, at the next comma of a list, or at the next item that
-//! is not indented, whichever comes first. Nothing is reported twice.
+//! An error leaves the checker at an unexpected token. It continues after the end of the line, at the closing bracket
+//! of an open construct, or at the next comma of a list, whichever comes first. That relies on brackets pairing up;
+//! `unbalanced` handles the items in which they don't.
 
 use super::frame::{FrameKind, LineBreaks};
-use super::{CheckerState, Events, SyntaxChecker};
-use crate::diagnostic::Diagnostic;
+use super::{CheckerState, Events, StepResult, SyntaxChecker};
 use crate::syntax::token::TokenKind;
 
 impl<E: Events> SyntaxChecker<'_, E> {
-    /// Reports an error at the next token, and returns the state in which the check continues.
+    /// Returns the state in which the check continues after a step with errors. `first_error` is the index of the
+    /// first of them.
     #[cold]
-    pub(super) fn report_and_recover(&mut self, error: Diagnostic) -> CheckerState {
+    pub(super) fn report_and_recover(
+        &mut self,
+        result: StepResult,
+        first_error: usize,
+    ) -> CheckerState {
         // A comment that is not closed is the cause of the error, and includes the rest of the text.
-        if let Some(unclosed_comment) = self.find_unclosed_comment() {
+        if result.is_err()
+            && let Some(unclosed_comment) = self.find_unclosed_comment()
+        {
             self.errors.push(unclosed_comment);
             return CheckerState::End;
         }
 
-        self.errors.push(error);
-        self.recover()
+        let next_state = result.map_err(|error| self.errors.push(*error));
+        if next_state != Ok(CheckerState::End) && self.skip_unbalanced_item() {
+            self.errors.truncate(first_error + 1);
+            return CheckerState::Item;
+        }
+        next_state.unwrap_or_else(|()| self.recover())
     }
 
     /// Skips tokens up to a position where the check can continue.
     fn recover(&mut self) -> CheckerState {
-        if let Some(state) = self.resume_at_attribute(self.position) {
-            return state;
-        }
-
         let mut depth = 0_usize;
         while let Some(kind) = self.peek_raw() {
             if kind.opens_group() {
@@ -51,40 +57,12 @@ impl<E: Events> SyntaxChecker<'_, E> {
     fn resume_at(&mut self, kind: TokenKind, depth: usize) -> Option<CheckerState> {
         match kind {
             TokenKind::Comma if depth == 0 => self.resume_at_comma(),
-            TokenKind::Newline | TokenKind::LineComment => self.resume_at_line_break(depth),
+            TokenKind::Newline | TokenKind::LineComment if depth == 0 => {
+                self.resume_at_line_break()
+            }
             _ if kind.closes_group() => self.resume_at_closing_token(kind),
             _ => None,
         }
-    }
-
-    /// Continues with the next item if a line starts with `name =` at `position`, and only brackets
-    /// are open in the current value. In an object or a template, such a line is not an attribute.
-    ///
-    /// ```hcl
-    /// ports = [80, 443
-    /// name  = "web"
-    /// ```
-    fn resume_at_attribute(&mut self, position: usize) -> Option<CheckerState> {
-        let starts_attribute = self.follows_line_break(position) && self.is_assignment(position);
-        if !starts_attribute {
-            return None;
-        }
-
-        for frame in self.stack.iter().rev() {
-            match frame.kind {
-                FrameKind::Block => break,
-                FrameKind::Attribute
-                | FrameKind::Parentheses
-                | FrameKind::Call
-                | FrameKind::Tuple
-                | FrameKind::Index
-                | FrameKind::Conditional => {}
-                _ => return None,
-            }
-        }
-
-        self.pop_until(FrameKind::Block);
-        Some(CheckerState::Item)
     }
 
     /// Continues with the next element, argument or key, if the comma separates them.
@@ -99,25 +77,7 @@ impl<E: Events> SyntaxChecker<'_, E> {
     }
 
     /// Continues with the next item or key, if one can start after this line break.
-    fn resume_at_line_break(&mut self, depth: usize) -> Option<CheckerState> {
-        let next_line = self.position + 1;
-
-        // A block at the top level ends everything that is open.
-        if self.is_unindented_block_header(next_line)
-            && (depth > 0 || self.is_in_brackets())
-            && self.are_nested_blocks_indented()
-        {
-            self.pop_all();
-            return Some(CheckerState::Item);
-        }
-
-        if depth > 0 {
-            return None;
-        }
-        if let Some(state) = self.resume_at_attribute(next_line) {
-            return Some(state);
-        }
-
+    fn resume_at_line_break(&mut self) -> Option<CheckerState> {
         match self.enclosing_kind() {
             None | Some(FrameKind::Block) => Some(CheckerState::Item),
             Some(object @ (FrameKind::ObjectKey | FrameKind::ObjectValue)) => {
@@ -186,18 +146,10 @@ impl<E: Events> SyntaxChecker<'_, E> {
     }
 
     /// Closes frames until the innermost frame has this kind, or none is left.
-    fn pop_until(&mut self, kind: FrameKind) {
+    pub(super) fn pop_until(&mut self, kind: FrameKind) {
         while self.innermost_kind().is_some_and(|innermost| innermost != kind) {
             self.pop();
         }
-    }
-
-    /// Checks whether a bracket or a template is open in the current value.
-    fn is_in_brackets(&self) -> bool {
-        !matches!(
-            self.enclosing_kind(),
-            None | Some(FrameKind::Block | FrameKind::Attribute | FrameKind::OneLineAttribute)
-        )
     }
 
     /// Checks whether all open blocks but the outermost are indented. Only then does a line without
@@ -205,24 +157,6 @@ impl<E: Events> SyntaxChecker<'_, E> {
     pub(super) fn are_nested_blocks_indented(&self) -> bool {
         let blocks = self.stack.iter().filter(|frame| frame.kind == FrameKind::Block);
         blocks.skip(1).all(|block| self.line_before(block.start).starts_with([' ', '\t']))
-    }
-
-    /// Checks whether a header such as `variable "name" {` is at `position`, right after a line break.
-    pub(super) fn is_unindented_block_header(&self, position: usize) -> bool {
-        let Some(name) = self.tokens.get(position) else { return false };
-        if name.kind != TokenKind::Identifier {
-            return false;
-        }
-
-        let previous_byte = self.text.as_bytes().get((name.span.start as usize).wrapping_sub(1));
-        if previous_byte != Some(&b'\n') {
-            return false;
-        }
-
-        let after_labels = self.position_after(position + 1, |kind| {
-            kind.is_in_label() || kind == TokenKind::BlockComment
-        });
-        self.kind_at(after_labels) == Some(TokenKind::OpenBrace)
     }
 
     /// Skips to the end of the current template sequence, or to the end of the template if the

@@ -365,12 +365,12 @@ fn all_errors_of_a_document_are_reported() {
           d = "\q"
         }
         e = f(1,)
-        f = )
-        g: 1
+        f: 1
+        g = )
     "#};
     let places: Vec<_> =
         errors(text).iter().map(|e| e.split(' ').next().unwrap().to_owned()).collect();
-    assert_eq!(places, ["1:5", "3:10", "4:8", "7:5", "8:2"]);
+    assert_eq!(places, ["1:5", "3:10", "4:8", "7:2", "8:5"]);
 }
 
 /// Compares `text` and its diagnostics with `snapshots/mistake_NAME.snap`.

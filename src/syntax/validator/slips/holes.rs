@@ -175,7 +175,9 @@ impl Hole {
 
         match self {
             Self::Name => source.starts_with(|c: char| c.is_alphabetic() || c == '_'),
-            Self::Number | Self::Labels | Self::List | Self::YamlItems => !source.is_empty(),
+            // In `variable "name {`, the rest of the line is in the open label.
+            Self::Labels => source.ends_with('"') && source.matches('"').count().is_multiple_of(2),
+            Self::Number | Self::List | Self::YamlItems => !source.is_empty(),
             Self::YamlText => true,
             Self::LoopVariables => source.split(',').all(|name| !name.trim().contains(' ')),
             Self::Reference => starts_with_reference(source) && is_expression(),

@@ -288,6 +288,10 @@ COUNTED = {
     # hcl-edit compares each key with all earlier ones. For templates, that alone exceeds the limit.
     "wrapped-keys": fixable_items('"${var.v#}" = 1', "{}")._replace(baseline="lint -A interpolation-only"),
     "commented-elements": fixable_items('"${var.v#}", // note', "[]"),
+    "borrowed-functions": fixable_items("!isnull(var.v#), // note", "[]"),
+    "swapped-arguments": fixable_items('join([var.v#], ","),', "[]")._replace(command="lint --fix --unsafe-fixes"),
+    "wrong-prefixes": fixable_items("local.v#,", "[]"),
+    "blocks-as-attributes": Benchmark(lambda n: local_values(n.text("m# {\n  a = 1\n}\n")), size=100),
     "container-fields": Benchmark(wrong_container_fields, size=100),
     "conditionals-in-heredoc": Benchmark(constant_conditionals, "lint --fix", size=100),
 }

@@ -9,5 +9,7 @@ declare_lint! {
     group: Correctness,
     summary: "call with the wrong number of arguments, or with a value that must fail",
     languages: [Terraform, Nomad, Packer, Bake, Terragrunt],
+    fix: Unsafe,
+    rewrites_expressions: true,
     reported_for: Unit,
 }

@@ -20,6 +20,7 @@ declare_lint! {
     summary: "index or key that a value cannot have",
     languages: [Terraform, Nomad, Packer, Bake, Terragrunt],
     fix: Unsafe,
+    rewrites_expressions: true,
     reported_for: Unit,
     passes: [ModulePass(former_lists::check)],
 }

@@ -10,5 +10,6 @@ declare_lint! {
     summary: "invalid value of `count` or `for_each`",
     languages: [Terraform],
     fix: Unsafe,
+    rewrites_expressions: true,
     reported_for: Unit,
 }

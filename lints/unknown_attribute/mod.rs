@@ -13,6 +13,7 @@ declare_lint! {
     languages: [Rootform, Terraform, Nomad, Packer, Bake, Terragrunt, WithSchema],
     codes: ["UNKNOWN_ATTRIBUTE"],
     fix: Unsafe,
+    rewrites_expressions: true,
     reported_for: File,
     reports_unknown_names: true,
     passes: [ModulePass(migration::offer_fixes)],

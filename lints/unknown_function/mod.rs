@@ -10,6 +10,7 @@ declare_lint! {
     summary: "call of a function that does not exist",
     languages: [Terraform, Nomad, Packer, Bake, Terragrunt],
     fix: Unsafe,
+    rewrites_expressions: true,
     reported_for: Unit,
     reports_unknown_names: true,
 }

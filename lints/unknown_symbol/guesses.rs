@@ -13,7 +13,7 @@ use crate::id::FileId;
 use crate::languages::terraform::model::{Reference, Symbol, SymbolKind};
 use crate::languages::terraform::pass::ModuleContext;
 use crate::span::Span;
-use crate::suggest::{did_you_mean, related_names};
+use crate::suggest::{did_you_mean, related_names, similar_name};
 use crate::syntax::document::Node;
 use crate::text::{listed, spelled};
 
@@ -28,7 +28,7 @@ pub(super) struct UndefinedReference<'a, 'm> {
 }
 
 impl UndefinedReference<'_, '_> {
-    fn symbol(&self) -> &Symbol {
+    pub(super) fn symbol(&self) -> &Symbol {
         &self.reference.symbol
     }
 
@@ -51,17 +51,39 @@ impl UndefinedReference<'_, '_> {
         (is_defined && !rest.is_empty()).then_some((defined, rest))
     }
 
-    /// Returns the help for a first name that is an iterator, or that comes from another language.
+    /// For `rules.value` in a `dynamic` block, returns the iterators that it might mean, with the innermost last.
+    pub(super) fn possible_iterators(&self) -> Vec<String> {
+        let symbol = self.symbol();
+        if symbol.kind != SymbolKind::Resource || !matches!(symbol.name(), "key" | "value") {
+            return Vec::new();
+        }
+        iterators_around(self.context.sources().top_level(self.file).collect(), self.reference.span)
+    }
+
+    /// Returns the help for a reference whose block has a misspelled type, like `aws_vcp.main` for `aws_vpc.main`.
+    pub(super) fn as_misdeclared(&self) -> Option<String> {
+        let symbol = self.symbol();
+        let type_name = symbol.type_name().filter(|_| self.context.has_analysis())?;
+        let last_word = |name| str::rsplit(name, '_').next();
+        let is_similar = |other| {
+            similar_name(type_name, &[other]).is_some() || last_word(other) == last_word(type_name)
+        };
+
+        let block = self.context.module.symbols(symbol.kind).find(|block| {
+            block.symbol.name() == symbol.name()
+                && block.symbol.type_name().is_some_and(is_similar)
+                && self.context.typing().has_unknown_type(block)
+        })?;
+        Some(format!(
+            "check the type in the declaration of `{}`, which its provider does not have",
+            block.symbol.address
+        ))
+    }
+
+    /// Returns the help for a first name that stands for the current element, or that comes from another language.
     pub(super) fn as_other_root(&self) -> Option<String> {
         let symbol = self.symbol();
         let root = symbol.type_name().filter(|_| symbol.kind == SymbolKind::Resource)?;
-
-        let blocks = self.context.sources().top_level(self.file);
-        if matches!(symbol.name(), "key" | "value")
-            && let Some(iterator) = innermost_iterator(blocks.collect(), self.reference.span)
-        {
-            return Some(format!("write `{iterator}.{}`", symbol.name()));
-        }
 
         // `server.size` in a block with `for_each = var.servers`
         let owner = self.context.declaration_at(self.file, self.reference.span);
@@ -175,17 +197,18 @@ impl UndefinedReference<'_, '_> {
     }
 }
 
-/// Returns the iterator of the innermost `dynamic` block among `items` whose content has the code at `span`.
-fn innermost_iterator(mut items: Vec<Node<'_>>, span: Span) -> Option<String> {
-    let mut iterator = None;
+/// Returns the iterators of the `dynamic` blocks among `items` whose content has the code at `span`.
+fn iterators_around(mut items: Vec<Node<'_>>, span: Span) -> Vec<String> {
+    let mut iterators = Vec::new();
     while let Some(block) = items.iter().find(|item| item.is_block() && item.extent().covers(span))
     {
         if let Some(dynamic) = block.dynamic_blocks().next()
             && dynamic.generated().any(|content| content.extent().covers(span))
         {
-            iterator = Some(dynamic.iterator.to_string());
+            iterators.push(dynamic.iterator.to_string());
         }
         items = block.items().iter().collect();
     }
-    iterator.filter(|name| hcl_edit::Ident::try_new(name).is_ok())
+    iterators.retain(|name| hcl_edit::Ident::try_new(name).is_ok());
+    iterators
 }

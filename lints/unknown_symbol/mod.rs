@@ -10,6 +10,7 @@
 //!
 //! In languages other than Terraform, the engine reports it with the functions in `messages.rs`.
 
+mod corrections;
 mod guesses;
 pub(super) mod interface;
 pub(crate) mod messages;

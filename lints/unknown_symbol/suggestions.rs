@@ -2,7 +2,7 @@
 //!
 //! ```hcl
 //! a = var.regoin  # the fix changes the name to `region`
-//! b = vars.region # the help suggests `var.region`
+//! b = vars.region # the fix writes `var.region`
 //! c = var.zone    # nothing is similar, so the help shows how to define it
 //! ```
 
@@ -34,15 +34,38 @@ pub(super) fn unknown_with_suggestion(
         return diagnostic.help_if_any(how_to_define(symbol));
     }
 
-    if let Some(help) = undefined.as_subtraction() {
+    if !undefined.context.has_analysis() {
+        return match module.suggest_symbol(symbol) {
+            Some(intended) => suggest_symbol(diagnostic, reference, intended),
+            None => diagnostic.help_if_any(how_to_define(symbol)),
+        };
+    }
+
+    if let Some(help) = undefined.as_subtraction().or_else(|| undefined.as_misdeclared()) {
         return diagnostic.help(help);
     }
+    if let Some(code) = undefined.correction() {
+        return diagnostic.suggest(reference.span, &code);
+    }
+
+    let iterators = undefined.possible_iterators();
+    if let Some(innermost) = iterators.last() {
+        let names: Vec<&str> = iterators.iter().map(String::as_str).collect();
+        let similar = symbol.type_name().and_then(|root| similar_name(root, &names));
+        let code = format!("{}.{}", similar.unwrap_or(innermost), symbol.name());
+        return match similar {
+            Some(_) if undefined.is_replaceable() => diagnostic.suggest(reference.span, &code),
+            _ => diagnostic.help(format!("write `{code}`")),
+        };
+    }
+
     if let Some(intended) = module.suggest_symbol(symbol) {
-        // The fix only replaces the last name of the address.
-        if intended.kind == symbol.kind && intended.type_name() == symbol.type_name() {
-            return diagnostic.suggest(reference.name, intended.name());
+        // locals { zone = var.zone }
+        if module.symbol(&intended.address).is_some_and(|target| undefined.may_close_cycle(target))
+        {
+            return diagnostic.help_if_any(how_to_define(symbol));
         }
-        return diagnostic.help(did_you_mean(&intended.address));
+        return suggest_symbol(diagnostic, reference, intended);
     }
 
     let help = undefined
@@ -55,6 +78,17 @@ pub(super) fn unknown_with_suggestion(
     match help {
         Some(help) => diagnostic.help(help),
         None => undefined.explain_as_text(diagnostic),
+    }
+}
+
+/// Suggests the `intended` symbol, with a fix if only the last name of the address differs.
+fn suggest_symbol(diagnostic: Diagnostic, reference: &Reference, intended: &Symbol) -> Diagnostic {
+    if intended.kind == reference.symbol.kind
+        && intended.type_name() == reference.symbol.type_name()
+    {
+        diagnostic.suggest(reference.name, intended.name())
+    } else {
+        diagnostic.help(did_you_mean(&intended.address))
     }
 }
 
@@ -87,12 +121,18 @@ pub(super) fn review_suggestions(
             continue;
         };
         if argument.value_span() != diagnostic.span
-            || !argument.text(diagnostic.span).starts_with("var.")
+            || ![argument.text(diagnostic.span), &fix.edits[0].text]
+                .iter()
+                .any(|code| code.starts_with("var."))
         {
             continue;
         }
 
-        let Some(value) = context.interface().variable_type(&fix.edits[0].text) else { continue };
+        let Some(value) =
+            context.interface().variable_type(fix.edits[0].text.trim_start_matches("var."))
+        else {
+            continue;
+        };
         let in_child_module = || {
             let call = context.declaration_at(*file, diagnostic.span)?;
             context.interface().called_interface(call)?.variable_type(&argument.name()).cloned()

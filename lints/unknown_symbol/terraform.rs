@@ -9,13 +9,15 @@ use super::interface::check_interface_name;
 use super::suggestions::{
     how_to_define, review_suggestions, unknown_reference, unknown_with_suggestion,
 };
+use crate::diagnostic::edit::Edit;
 use crate::diagnostic::{Diagnostic, Severity};
 use crate::id::{FileId, Id};
 use crate::languages::terraform::model::{
-    Module, NameAbsence, Reference, Role, Symbol, SymbolKind, Usage,
+    Module, NameAbsence, Place, Reference, Role, Symbol, SymbolKind, Usage,
 };
 use crate::languages::terraform::pass::ModuleContext;
 use crate::messages::unknown_symbol::probable_typo;
+use crate::span::Span;
 use crate::suggest::SuggestionBudget;
 use foldhash::HashMap;
 
@@ -56,7 +58,9 @@ fn check_undefined_references(context: &ModuleContext<'_>, budget: &mut Suggesti
                 unknown_with_suggestion(&UndefinedReference { context, file, reference }, budget)
             }
             SymbolVerdict::TypoOf(intended) => {
+                let misdeclared = UndefinedReference { context, file, reference }.as_misdeclared();
                 probable_typo(unknown_reference(reference), &intended.address)
+                    .help_if_any(misdeclared)
             }
             SymbolVerdict::ProbablyUndefined => unknown_reference(reference)
                 .label("not defined, unless an ignored file is generated here")
@@ -143,11 +147,27 @@ fn check_outputs_of_calls(context: &ModuleContext<'_>, budget: &mut SuggestionBu
         if let Some(diagnostic) =
             check_interface_name(&child_module, SymbolKind::Output, output, budget, &describe)
         {
+            let text = context.text(output_use.file);
+            let removal = needless_outputs_step(output, &text, &child_module)
+                .filter(|_| !output_use.is_dependency);
+            let diagnostic = diagnostic.fix_from_help(removal.map(|span| [Edit::delete(span)]));
+
             // In `depends_on`, Terraform accepts an output that does not exist.
             let severity = Severity::warning_if(output_use.is_dependency);
             report_with_severity_of_place(context, output_use.file, diagnostic.at_most(severity));
         }
     }
+}
+
+/// Returns the span of `outputs.` in `module.network.outputs.id`, if the `child` module has that output.
+fn needless_outputs_step(step: &Place, text: &str, child: &Module) -> Option<Span> {
+    let rest = text.get(step.span.end as usize..)?.strip_prefix('.')?;
+    let next_name = rest.split(|c: char| !c.is_alphanumeric() && !matches!(c, '_' | '-')).next()?;
+
+    let is_needless = matches!(&*step.name, "output" | "outputs")
+        && child.absence(&step.name) == NameAbsence::Certain
+        && child.find_by_names(SymbolKind::Output, &[next_name]).is_some();
+    is_needless.then_some(Span { end: step.span.end + 1, ..step.span })
 }
 
 /// Reports the undefined targets of overrides and plans in tests, such as the `target` of an `override_resource`.

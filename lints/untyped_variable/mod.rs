@@ -41,7 +41,7 @@ fn check(context: &ModuleContext<'_>) {
         let help = if variable.has_default {
             "add a `type` that fits the default value"
         } else {
-            "add a `type`, such as `type = string`"
+            "add a `type`"
         };
         let diagnostic =
             Diagnostic::new(NAME, declaration.header, message).quoting_no_secret().help(help);

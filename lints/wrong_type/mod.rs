@@ -16,6 +16,7 @@ declare_lint! {
     summary: "value that does not have the expected type",
     languages: [Terraform, Nomad, Packer, Bake, Terragrunt, WithSchema],
     fix: Unsafe,
+    rewrites_expressions: true,
     reported_for: File,
     passes: [ModulePass(migration::offer_fixes), ModulePass(containers::check)],
 }

@@ -259,6 +259,10 @@ impl ModuleQueries for ViewQueries<'_, '_> {
         Severity::Error
     }
 
+    fn has_analysis(&self) -> bool {
+        false
+    }
+
     fn analysis(&self) -> &ModuleAnalysis<'_> {
         unreachable!("a view has no syntax, so it only runs the passes of `WITH_MODULE_CHECK`")
     }

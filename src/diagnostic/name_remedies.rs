@@ -9,27 +9,58 @@
 //! are told apart by an item that they declare, as in `terraform+required_providers`. The top level has no type.
 //!
 //! In a help, `<name>` stands for the name. Callers that know a block replace `<block>`.
+//!
+//! A row for an item can end with `-> NAME` instead of a help, which gives it an unsafe fix that renames it.
 
 use crate::span::Span;
 use std::sync::LazyLock;
 
-/// The contexts, the names, and the help of each row.
-static ROWS: LazyLock<Vec<(&str, &str, &str)>> = LazyLock::new(|| {
-    let lines = include_str!("name_remedies.txt").lines().filter(|line| !line.starts_with('#'));
-    let parse = |line: &'static str| {
-        let (contexts, rest) = line.split_once(": ")?;
-        let (names, help) = rest.split_once(" => ")?;
-        Some((contexts, names, help))
-    };
-    lines.filter_map(parse).collect()
+static ROWS: LazyLock<Vec<NameRow>> = LazyLock::new(|| {
+    let lines = include_str!("name_remedies.txt")
+        .lines()
+        .filter(|line| !line.is_empty() && !line.starts_with('#'));
+    lines.map(|line| NameRow::parse(line).expect(line)).collect()
 });
+
+struct NameRow {
+    contexts: &'static str,
+    names: &'static str,
+    remedy: NameRemedy,
+}
+
+#[derive(Clone, Copy)]
+enum NameRemedy {
+    Help(&'static str),
+    Rename(&'static str),
+}
+
+impl NameRow {
+    fn parse(line: &'static str) -> Option<Self> {
+        let (contexts, rest) = line.split_once(": ")?;
+        if let Some((names, help)) = rest.split_once(" => ") {
+            return Some(Self { contexts, names, remedy: NameRemedy::Help(help) });
+        }
+
+        let (names, new_name) = rest.split_once(" -> ")?;
+        Some(Self { contexts, names, remedy: NameRemedy::Rename(new_name) })
+    }
+}
+
+impl NameRemedy {
+    fn help(self, name: &str) -> String {
+        match self {
+            Self::Help(help) => help.replace("<name>", name),
+            Self::Rename(new_name) => format!("write `{new_name}` instead"),
+        }
+    }
+}
 
 /// The help for `"${HOME}"`, which is meant for another program.
 pub(crate) const ESCAPE_HELP: &str = "write `$${` for a literal `${`";
 
 /// Returns the help for `name` in a `context`.
 pub(crate) fn name_remedy(context: &str, name: &str) -> Option<String> {
-    find(&|candidate| candidate == context, name)
+    Some(find(&|candidate| candidate == context, name)?.help(name))
 }
 
 /// Returns the help for an unknown item in a block of this type, or at the top level. `declares` checks whether the
@@ -39,6 +70,26 @@ pub(crate) fn item_remedy(
     declares: &dyn Fn(&str) -> bool,
     name: &str,
 ) -> Option<String> {
+    Some(find_item(block_type, declares, name)?.help(name))
+}
+
+/// Like [`item_remedy`], but returns the new name if renaming the item is all it takes.
+pub(crate) fn item_rename(
+    block_type: Option<&str>,
+    declares: &dyn Fn(&str) -> bool,
+    name: &str,
+) -> Option<&'static str> {
+    match find_item(block_type, declares, name)? {
+        NameRemedy::Rename(new_name) => Some(new_name),
+        NameRemedy::Help(_) => None,
+    }
+}
+
+fn find_item(
+    block_type: Option<&str>,
+    declares: &dyn Fn(&str) -> bool,
+    name: &str,
+) -> Option<NameRemedy> {
     let block_type = block_type.unwrap_or_default();
     let is_context = |context: &str| match context.split_once('+') {
         Some((candidate, item)) => candidate == block_type && declares(item),
@@ -48,12 +99,12 @@ pub(crate) fn item_remedy(
 }
 
 #[cold]
-fn find(is_context: &dyn Fn(&str) -> bool, name: &str) -> Option<String> {
-    ROWS.iter().find_map(|(contexts, names, help)| {
-        let matches = contexts.split(' ').any(is_context)
-            && names.split(' ').any(|candidate| candidate == name || candidate == "*");
-        matches.then(|| help.replace("<name>", name))
-    })
+fn find(is_context: &dyn Fn(&str) -> bool, name: &str) -> Option<NameRemedy> {
+    let matches = |row: &&NameRow| {
+        row.contexts.split(' ').any(is_context)
+            && row.names.split(' ').any(|candidate| candidate == name || candidate == "*")
+    };
+    Some(ROWS.iter().find(matches)?.remedy)
 }
 
 /// Checks whether the code at `span` directly follows `${`. It reads the text, since a string in JSON has no tokens.

@@ -43,7 +43,14 @@ impl ParenthesisCheck {
     ) {
         let Some(fix) = &diagnostic.fix else { return };
         let Some(extent) = fix.edits.iter().map(|edit| edit.span).reduce(Span::to) else { return };
+
+        // A single insertion, like `? 1 : 0` after a value, doesn't show which expression it extends.
+        if extent.is_empty() {
+            return;
+        }
+
         if !LintDeclaration::named(diagnostic.lint).is_some_and(|lint| lint.rewrites_expressions)
+            || diagnostic.has_migration()
             || is_plainly_separate(text, extent, &fix.edits)
         {
             return;
@@ -85,6 +92,11 @@ fn is_plainly_separate(text: &str, extent: Span, edits: &[Edit]) -> bool {
     // A delimiter in the text of a template means nothing. An edit there starts with a tag or with whitespace.
     let starts_expression = |c: char| c.is_alphanumeric() || matches!(c, '"' | '(' | '!');
     if !text[extent.range()].starts_with(starts_expression) || !has_plain_delimiters(text, extent) {
+        return false;
+    }
+
+    // In JSON, a new quote would end the string that contains the expression.
+    if !text[extent.range()].contains('"') && edits.iter().any(|edit| edit.text.contains('"')) {
         return false;
     }
 

@@ -100,7 +100,7 @@ impl<'a> JsonFile<'a> {
             span: JsonSpan::new(diagnostic.span, &self.index),
             related: diagnostic.related.iter().map(|related| self.related(related)).collect(),
             environments: diagnostic.environments(),
-            help: diagnostic.help.as_deref(),
+            help: diagnostic.help.as_deref().or_else(|| Some(&diagnostic.fix.as_ref()?.message)),
             fix: self.fix(diagnostic),
             no_fix: diagnostic.refusal().map(|refusal| on_one_line(refusal.to_string())),
         }

@@ -20,16 +20,13 @@ pub(crate) struct FailedConversion<'a> {
 
 impl FailedConversion<'_> {
     /// Adds a help to the diagnostic about the part at `path`, unless it has a help or a fix.
-    pub(crate) fn explain(&self, diagnostic: Diagnostic, path: &[PathKey]) -> Diagnostic {
+    pub(crate) fn explain(&self, mut diagnostic: Diagnostic, path: &[PathKey]) -> Diagnostic {
         if diagnostic.help.is_some() || diagnostic.fix.is_some() {
             return diagnostic;
         }
-        diagnostic.help_if_any(self.remedy(path))
-    }
 
-    fn remedy(&self, path: &[PathKey]) -> Option<String> {
         // The remedies are written in native syntax.
-        let (text, syntax @ ValueRef::Native(_)) = self.syntax? else { return None };
+        let Some((text, syntax @ ValueRef::Native(_))) = self.syntax else { return diagnostic };
         let span_at = |path: &[PathKey]| place(text, syntax, &Step::path(path));
 
         // A part of a computed value, such as an element of `var.subnets`, has no code of its own.
@@ -50,8 +47,12 @@ impl FailedConversion<'_> {
             Operand { value: &part_at(self.target, path), code: "" },
         ];
         let functions = self.functions;
-        FailedOperation { name: &name, operands: &operands, functions, shows_literals: false }
-            .remedy()
+        let operation =
+            FailedOperation { name: &name, operands: &operands, functions, shows_literals: false };
+        if let Some(remedy) = operation.remedy() {
+            remedy.add_to(&mut diagnostic, span_at(path), operands[0].code);
+        }
+        diagnostic
     }
 }
 

@@ -17,6 +17,7 @@
 use super::{SOURCE, components};
 use crate::languages::table_checker::{TableChecker, TableItem, WrittenString, unknown_name};
 use crate::messages::{conflicting_attributes, missing_attribute};
+use crate::text::quoted;
 
 /// The paths of the steps in a `build` block.
 const STEPS: [&str; 4] = [
@@ -159,7 +160,14 @@ fn check_filter_entries<'a>(
             .similar_name(&name, candidates.clone())
             .or_else(|| candidates.find(has_same_end));
 
-        let diagnostic = unknown_name(filter, span, SOURCE.noun, &name, suggestion);
+        let mut diagnostic = unknown_name(filter, span, SOURCE.noun, &name, suggestion);
+        if name.contains(['*', '?']) && !sources.is_empty() {
+            let help = format!(
+                "patterns only work on the command line; list each source by name: {}",
+                quoted(sources)
+            );
+            diagnostic = diagnostic.help_if_any(Some(help));
+        }
         checker.report(filter, diagnostic.warning());
     }
 }

@@ -78,12 +78,13 @@ impl<'a> Redactor<'a> {
             }
         }
         hide_related_labels(diagnostic.text_mut());
-        self.hide_rewritten_code(diagnostic.text_mut());
+        let rewrites_secret = self.hide_rewritten_code(diagnostic.text_mut());
 
-        if self.is_about_name(diagnostic) {
+        if !self.is_about_name(diagnostic) {
+            self.source.hide_texts(diagnostic.text_mut());
+        } else if !rewrites_secret {
             return;
         }
-        self.source.hide_texts(diagnostic.text_mut());
 
         // The title of a migration only has names.
         if !diagnostic.has_migration() {
@@ -135,8 +136,8 @@ impl<'a> Redactor<'a> {
             && matches!(lone_words(&lex(marked), marked)[..], [word] if word.span.len() == marked.len())
     }
 
-    /// Withholds only the help if it repeats a secret, as in "write `join("secret", var.list)`".
-    fn hide_rewritten_code(&self, diagnostic: &mut Diagnostic) {
+    /// Withholds only the help if it repeats a secret, as in "write `join("secret", var.list)`". Returns whether it did.
+    fn hide_rewritten_code(&self, diagnostic: &mut Diagnostic) -> bool {
         if let QuotedCode::Within(code) = diagnostic.quoted_code()
             && code != diagnostic.span
             && REWRITING_LINTS.contains(&diagnostic.lint)
@@ -144,7 +145,9 @@ impl<'a> Redactor<'a> {
         {
             diagnostic.help = None;
             diagnostic.set_quoted_code(QuotedCode::Within(diagnostic.span));
+            return true;
         }
+        false
     }
 
     fn shows_secret_in_fix(&mut self, diagnostic: &FullDiagnostic) -> bool {

@@ -5,6 +5,7 @@
 mod contents;
 mod diagnostics;
 mod fault;
+pub(crate) mod form_fixes;
 
 pub use contents::BodyContents;
 pub use diagnostics::FaultContext;

@@ -1,7 +1,8 @@
 //! Diagnostics for unknown, missing and repeated items, with references to the rules of the schema.
 
 use super::{BodyPosition, OWN_ATTRIBUTES, SchemaRole, SchemaValidator};
-use crate::diagnostic::name_remedies::{item_remedy, name_remedy};
+use crate::diagnostic::edit::Edit;
+use crate::diagnostic::name_remedies::{item_remedy, item_rename, name_remedy};
 use crate::diagnostic::{Diagnostic, Severity};
 use crate::messages::unknown_attribute;
 use crate::schema::built_in::may_be_new;
@@ -93,6 +94,8 @@ impl<'t, 's> SchemaValidator<'t, 's> {
             }
             _ => fault.diagnostic(context),
         };
+        let diagnostic =
+            diagnostic.fix_from_help(contents.form_fix(fault, self.schema, self.document));
 
         let (origin, label) = declaration_for(fault, context);
         let mut diagnostic = self.schema.pointed(diagnostic, origin, label);
@@ -122,7 +125,26 @@ impl<'t, 's> SchemaValidator<'t, 's> {
         if matches!(self.role, SchemaRole::User) {
             return diagnostic;
         }
-        diagnostic.help_if_any(help_in_built_in_language(fault, contents, context))
+        let diagnostic =
+            diagnostic.help_if_any(help_in_built_in_language(fault, contents, context));
+        diagnostic.fix_from_help(self.rename_borrowed_item(fault, context))
+    }
+
+    /// Returns the edit for an item that has the name it would have in another tool, like `replicas` for `count`.
+    fn rename_borrowed_item(
+        &self,
+        fault: &Fault<'t, 's>,
+        context: FaultContext<'_>,
+    ) -> Option<[Edit; 1]> {
+        let FaultContext { block_type, body, full: taken_names, .. } = context;
+        let (kind, name) = fault.unknown_item()?;
+        let declares = |name: &str| body.attribute(name).is_some() || body.block(name).is_some();
+        let new_name = item_rename(block_type, &declares, &name.text)?;
+
+        let fits = body.names(kind).contains(&new_name)
+            && !taken_names.contains(&new_name)
+            && self.fits_name(fault, new_name, body);
+        fits.then(|| [Edit::replace(self.document.without_quotes(name.span), new_name)])
     }
 
     /// Checks whether the value or the labels of an unknown item may fit the item `name` of a body.

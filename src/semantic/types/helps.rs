@@ -2,16 +2,19 @@
 
 use super::infer::Inference;
 use super::marks::Marks;
-use super::remedies::{FailedOperation, Operand, code_of};
+use super::remedies::{FailedOperation, Operand, OperationRemedy, code_of};
 use super::scope::{StepAccess, TraversalStep};
 use super::value::Type;
 use crate::diagnostic::QuotedCode;
 use crate::messages::invalid_index;
 use crate::span::Span;
 use crate::suggest::{did_you_mean, similar_name};
-use crate::text::shorten;
+use crate::text::{find_word, shorten};
 use hcl_edit::expr::{Expression, FuncCall};
 use std::fmt::Write as _;
+
+/// The attributes that a language puts around the user's own, and that are easily forgotten or added by mistake.
+const BUILT_IN_LEVELS: [&str; 3] = ["value", "locals", "outputs"];
 
 /// A whole traversal, from which a help takes the code before and after a step.
 pub(super) struct WrittenTraversal<'s, 'a> {
@@ -36,7 +39,7 @@ const fn is_splat(access: StepAccess<'_>) -> bool {
     matches!(access, StepAccess::Splat | StepAccess::LegacySplat)
 }
 
-impl Inference<'_> {
+impl<'a> Inference<'a> {
     /// Gives the problems from index `start` on the remedy for an `operation`, unless they have a fix.
     pub(super) fn add_remedy(
         &mut self,
@@ -50,9 +53,9 @@ impl Inference<'_> {
 
         let spans = operands.iter().map(|(expr, _)| self.span(*expr));
         let whole = spans.reduce(Span::to).unwrap_or(self.problems[start].diagnostic.span);
-        let Some(help) = self.remedy_for(operation, operands) else { return };
+        let Some(remedy) = self.remedy_for(operation, operands) else { return };
         for index in start..self.problems.len() {
-            self.set_help(index, &help, whole);
+            self.set_remedy(index, &remedy, whole, Some(whole));
         }
     }
 
@@ -64,15 +67,17 @@ impl Inference<'_> {
         }
 
         let operands: Vec<_> = call.args.iter().zip(arguments).collect();
-        let Some(help) = self.remedy_for(call.name.name.as_str(), &operands) else { return };
+        let Some(remedy) = self.remedy_for(call.name.name.as_str(), &operands) else { return };
 
         let name_span = self.problems[index].diagnostic.span;
         let whole = call.args.iter().fold(name_span, |span, argument| span.to(self.span(argument)));
         self.problems[index].diagnostic.text_mut().fix = None;
-        self.set_help(index, &help, whole);
+        // `provider::text::unique(…)` is another function than the `unique` of other languages.
+        let operation = call.name.namespace.is_empty().then(|| self.span(call));
+        self.set_remedy(index, &remedy, whole, operation);
     }
 
-    fn remedy_for(&self, name: &str, operands: &[(&Expression, &Type)]) -> Option<String> {
+    fn remedy_for(&self, name: &str, operands: &[(&Expression, &Type)]) -> Option<OperationRemedy> {
         let operands: Vec<_> = operands
             .iter()
             .map(|(expr, value)| Operand { value, code: code_of(expr, self.text) })
@@ -80,7 +85,7 @@ impl Inference<'_> {
         self.look_up_remedy(name, &operands)
     }
 
-    fn look_up_remedy(&self, name: &str, operands: &[Operand<'_>]) -> Option<String> {
+    fn look_up_remedy(&self, name: &str, operands: &[Operand<'_>]) -> Option<OperationRemedy> {
         let functions = self.scope.functions();
         FailedOperation { name, operands, functions, shows_literals: self.shows_literals() }
             .remedy()
@@ -92,18 +97,63 @@ impl Inference<'_> {
         self.scope.functions().is_some() && self.answering.is_none()
     }
 
-    /// Gives the problem at `index` a help that quotes the code at `whole`, unless it has a fix.
-    fn set_help(&mut self, index: usize, help: &str, whole: Span) {
+    /// Gives the problem at `index` a remedy that quotes the code at `whole`, unless it has a fix. A fix in the
+    /// remedy replaces the `operation`.
+    fn set_remedy(
+        &mut self,
+        index: usize,
+        remedy: &OperationRemedy,
+        whole: Span,
+        operation: Option<Span>,
+    ) {
         let shows_literals = self.shows_literals();
+        let replaceable =
+            operation.and_then(|span| Some((span, self.replaceable_code(index, span)?)));
+
         let text = self.problems[index].diagnostic.text_mut();
         if text.fix.is_some() {
             return;
         }
 
-        text.set_help(help);
+        match replaceable {
+            Some((span, code)) => remedy.add_to(text, span, code),
+            None => text.set_help(&remedy.help),
+        }
         if shows_literals {
             text.set_quoted_code(QuotedCode::Within(whole));
         }
+    }
+
+    /// Returns the code at `span`, if a fix for the problem at `index` may replace it.
+    fn replaceable_code(&self, index: usize, span: Span) -> Option<&'a str> {
+        // The tool accepts a failure in `try`.
+        if self.is_guarded || !self.shows_literals() {
+            return None;
+        }
+
+        // The other elements of a loop might have a type that needs the code as it is.
+        let code = self.code_at(span)?;
+        let depends_on_element = !self.problems[index].is_reported_in_try
+            && self.loop_variables.iter().any(|(name, _)| find_word(code, name).is_some());
+        (!depends_on_element).then_some(code)
+    }
+
+    /// Returns the code at a span in the file, unless the value is in JSON and has escapes.
+    fn code_at(&self, span: Span) -> Option<&'a str> {
+        let value = (self.span_in_file)(Span::new(0, self.text.len()));
+        let start = span.start.checked_sub(value.start)? as usize;
+        self.text.get(start..start + span.len()).filter(|_| value.len() == self.text.len())
+    }
+
+    /// Returns the span of a traversal up to the last of its first `steps`, if it's written the way helps write it.
+    fn span_if_plain(
+        &self,
+        traversal: &WrittenTraversal<'_, '_>,
+        steps: &[TraversalStep<'_>],
+    ) -> Option<Span> {
+        let code = format!("{}{}", traversal.start, self.written_steps(steps));
+        let span = Span::new(0, code.len()).shifted(traversal.start_span.start);
+        (self.code_at(span)? == code).then_some(span)
     }
 
     /// Gives the problem at index `start` a help for the `step` that fails on `value`. `key` is the value of
@@ -125,18 +175,23 @@ impl Inference<'_> {
         let operand = Operand { value, code: &code };
         let is_in_splat = before.iter().any(|step| is_splat(step.access));
 
-        let help = match step.access {
+        let remedy = match step.access {
             StepAccess::Attribute(name) => {
-                if let Some(help) = self.find_one_level_off(traversal, position, value) {
+                if let Some(remedy) = self.find_one_level_off(traversal, position, value) {
                     // An exact name one level off is more likely meant than a similar name.
                     self.problems[start].diagnostic.text_mut().fix = None;
-                    Some(help)
+                    let operation = self.span_if_plain(traversal, traversal.steps);
+                    return self.set_remedy(start, &remedy, traversal.span(), operation);
                 } else if is_in_splat {
                     None
                 } else if value.marks().has(Marks::FROM_FILE) && value.fields().is_some() {
                     let has_help = self.problems[start].diagnostic.help.is_some();
                     let access = format!("{code}{}", self.written_steps(rest));
-                    if has_help { None } else { self.explain_missing_entry(value, name, &access) }
+                    if has_help {
+                        None
+                    } else {
+                        self.explain_missing_entry(value, name, &access).map(Into::into)
+                    }
                 } else {
                     self.look_up_remedy(&format!(".{name}"), &[operand])
                 }
@@ -149,18 +204,19 @@ impl Inference<'_> {
             _ => None,
         };
 
-        if let Some(help) = help {
-            self.set_help(start, &help, traversal.span());
+        if let Some(remedy) = remedy {
+            let operation = self.span_if_plain(traversal, &traversal.steps[..=position]);
+            self.set_remedy(start, &remedy, traversal.span(), operation);
         }
     }
 
-    /// Returns a help if the attribute in the step at `position` exists one level below or above.
+    /// Returns a remedy if the attribute in the step at `position` exists one level below or above.
     fn find_one_level_off(
         &self,
         traversal: &WrittenTraversal<'_, '_>,
         position: usize,
         value: &Type,
-    ) -> Option<String> {
+    ) -> Option<OperationRemedy> {
         let (before, rest) = traversal.steps.split_at(position);
         let StepAccess::Attribute(name) = rest[0].access else { return None };
         if !self.shows_literals() || value.marks().has(Marks::SECRET) {
@@ -171,31 +227,41 @@ impl Inference<'_> {
         let mut parents = value.fields()?.iter().filter(|field| field.value.field(name).is_some());
         let parent = parents.next();
 
-        let corrected = match (before, rest) {
+        let (corrected, is_certain) = match (before, rest) {
             // `var.servers[*].size`, where `servers` is a map
             ([map @ .., splat], _) if is_splat(splat.access) && parent.is_some() => {
-                format!("values({start}{})[*]{}", self.written_steps(map), self.written_steps(rest))
+                let (map, rest) = (self.written_steps(map), self.written_steps(rest));
+                (format!("values({start}{map})[*]{rest}"), value.kind().is_some())
             }
             // `ingress.port` for `ingress.value.port`
             _ if parent.is_some() && parents.next().is_none() && value.kind().is_none() => {
                 let parent = hcl_edit::Ident::try_new(&*parent?.name).ok()?;
                 let (before, rest) = (self.written_steps(before), self.written_steps(rest));
-                format!("{start}{before}.{parent}{rest}")
+                (
+                    format!("{start}{before}.{parent}{rest}"),
+                    BUILT_IN_LEVELS.contains(&parent.as_str()),
+                )
             }
             // `var.servers.size`, which lacks the key
             _ if parent.is_some() => {
                 let (before, rest) = (self.written_steps(before), self.written_steps(rest));
-                format!("{start}{before}[\"KEY\"]{rest}")
+                (format!("{start}{before}[\"KEY\"]{rest}"), false)
             }
             // `server.value.size` for `server.size`
             (_, [_, next, ..]) if similar_name(name, &value.names()).is_none() => {
                 let StepAccess::Attribute(next) = next.access else { return None };
                 value.field(next)?;
-                format!("{start}{}{}", self.written_steps(before), self.written_steps(&rest[1..]))
+                let (before, rest) = (self.written_steps(before), self.written_steps(&rest[1..]));
+                (format!("{start}{before}{rest}"), BUILT_IN_LEVELS.contains(&name))
             }
             _ => return None,
         };
-        Some(did_you_mean(&shorten(&corrected)))
+
+        let has_rival = !is_certain || similar_name(name, &value.names()).is_some();
+        Some(OperationRemedy {
+            help: did_you_mean(&shorten(&corrected)),
+            replacement: (!has_rival).then_some(corrected),
+        })
     }
 
     /// Returns the help for an attribute that an `entry` of a data file lacks. `access` is the code that reads it.
@@ -238,7 +304,7 @@ impl Inference<'_> {
         let steps = [before, &inside[index..=index], &inside[..index], &inside[index + 1..]];
         let corrected = format!("{}{}", traversal.start, self.written_steps(&steps.concat()));
         let help = format!("after `[*]`, an index applies to each element; write `{corrected}`");
-        self.set_help(start, &help, traversal.span());
+        self.set_remedy(start, &help.into(), traversal.span(), None);
     }
 
     fn written_steps(&self, steps: &[TraversalStep<'_>]) -> String {

@@ -149,6 +149,9 @@ impl<'a> Inference<'a> {
                     == QuotedCode::Within(self.span(&operation.lhs_expr))
             });
         let start = if continues_sum { inner_start } else { self.problems.len() };
+        for problem in &mut self.problems[start..] {
+            problem.diagnostic.text_mut().fix_in_words();
+        }
 
         let operator = operator.as_str();
         let subject = format_args!("the operand of `{operator}`");

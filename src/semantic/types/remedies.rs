@@ -7,7 +7,10 @@
 //! A row of `remedies.txt` has the names of operations, a [pattern](Operand::matches) for each operand, and a help
 //! with [placeholders](FailedOperation::expand). A final `...` allows further operands of any kind, and
 //! `PATTERN...` any number that match. The first row applies whose patterns match, whose placeholders can be filled,
-//! and whose functions the language has.
+//! and whose functions the language has. The rows after `[unknown]` only apply to functions that it lacks.
+//!
+//! If the code in a help has no plausible rival, an indented `fixes: EXAMPLE` below the row makes it an unsafe fix for
+//! the whole operation. `tests/it/lint/remedies.rs` applies the fix to that example.
 //!
 //! | Operation | Operands |
 //! | --- | --- |
@@ -21,7 +24,10 @@
 use super::functions::FunctionTable;
 use super::marks::Marks;
 use super::value::{CollectionKind, Type, TypeShape};
+use crate::diagnostic::Diagnostic;
+use crate::diagnostic::edit::{Edit, Fix};
 use crate::semantic::eval::Number;
+use crate::span::Span;
 use crate::syntax::lexer::lex;
 use crate::syntax::parse::{builtin_call, expression};
 use crate::syntax::token::TokenKind;
@@ -35,22 +41,74 @@ const MAX_CODE_LENGTH: usize = 60;
 /// The attributes that usually identify an object.
 const IDENTIFYING_NAMES: [&str; 3] = ["name", "key", "id"];
 
-/// The patterns and the help of each row, by the name of its operation.
-static ROWS: LazyLock<HashMap<&str, Vec<(&str, &str)>>> = LazyLock::new(|| {
+/// The rows, by the name of their operation.
+static ROWS: LazyLock<HashMap<&str, Vec<RemedyRow>>> = LazyLock::new(|| {
     let mut rows: HashMap<_, Vec<_>> = HashMap::default();
-    for line in include_str!("remedies.txt").lines() {
-        if line.is_empty() || line.starts_with('#') {
+    let mut is_for_unknown_function = false;
+
+    let mut lines = include_str!("remedies.txt")
+        .lines()
+        .filter(|line| !line.is_empty() && !line.starts_with('#'))
+        .peekable();
+    while let Some(line) = lines.next() {
+        if line == "[unknown]" {
+            is_for_unknown_function = true;
             continue;
         }
 
         let (head, help) = line.split_once(") => ").expect(line);
         let (names, patterns) = head.split_once('(').expect(line);
+        let has_fix = lines.next_if(|next| next.starts_with("  fixes: ")).is_some();
         for name in names.split(' ') {
-            rows.entry(name).or_default().push((patterns, help));
+            rows.entry(name).or_default().push(RemedyRow {
+                patterns,
+                help,
+                has_fix,
+                is_for_unknown_function,
+            });
         }
     }
     rows
 });
+
+struct RemedyRow {
+    patterns: &'static str,
+    help: &'static str,
+    has_fix: bool,
+    is_for_unknown_function: bool,
+}
+
+/// What to write instead of an operation.
+pub(crate) struct OperationRemedy {
+    pub(crate) help: String,
+    /// The last code in the help, in full, if it can replace the operation automatically.
+    pub(crate) replacement: Option<String>,
+}
+
+impl From<String> for OperationRemedy {
+    fn from(help: String) -> Self {
+        Self { help, replacement: None }
+    }
+}
+
+impl OperationRemedy {
+    /// Gives a diagnostic the help, as a fix if possible. The operation is the `code` at `span`.
+    pub(crate) fn add_to(&self, diagnostic: &mut Diagnostic, span: Span, code: &str) {
+        // A comment would be lost, and the end of a heredoc needs a line of its own.
+        let is_movable = || {
+            lex(code)
+                .iter()
+                .all(|token| !token.kind.is_comment() && token.kind != TokenKind::OpenHeredoc)
+        };
+
+        match &self.replacement {
+            Some(replacement) if is_movable() => {
+                diagnostic.set_fix(Fix::risky(&self.help, [Edit::replace(span, replacement)]))
+            }
+            _ => diagnostic.set_help(&self.help),
+        }
+    }
+}
 
 /// A value in an operation, with its source code.
 #[derive(Clone, Copy)]
@@ -71,8 +129,8 @@ pub(crate) struct FailedOperation<'a> {
 }
 
 impl FailedOperation<'_> {
-    /// Returns the help of the first row that applies.
-    pub(crate) fn remedy(&self) -> Option<String> {
+    /// Returns the remedy of the first row that applies.
+    pub(crate) fn remedy(&self) -> Option<OperationRemedy> {
         let general_name = match self.name {
             "<=" | ">=" => None,
             name if name.ends_with('=') => Some("="),
@@ -84,8 +142,20 @@ impl FailedOperation<'_> {
         names
             .filter_map(|name| ROWS.get(name))
             .flatten()
-            .filter(|(patterns, help)| self.matches(patterns) && self.has_functions_of(help))
-            .find_map(|(_, help)| self.fill_in(help))
+            .filter(|row| !(row.is_for_unknown_function && self.has_function(self.name)))
+            .filter(|row| self.matches(row.patterns) && self.has_functions_of(row.help))
+            .find_map(|row| self.apply(row))
+    }
+
+    fn apply(&self, row: &RemedyRow) -> Option<OperationRemedy> {
+        let help = self.fill_in(row.help, &|code| self.written(code))?;
+        let last_code = row.help.rsplit('`').nth(1).filter(|_| row.has_fix);
+        let replacement = last_code.and_then(|code| self.fill_in(code, &str::to_owned));
+        Some(OperationRemedy { help, replacement })
+    }
+
+    fn has_function(&self, name: &str) -> bool {
+        self.functions.is_some_and(|functions| functions.get(name).is_some())
     }
 
     fn matches(&self, patterns: &str) -> bool {
@@ -108,21 +178,24 @@ impl FailedOperation<'_> {
             match name.unwrap_or_default() {
                 // Parentheses, and the constructors of types.
                 "" | "list" | "map" | "optional" => true,
-                name => self.functions.is_some_and(|functions| functions.get(name).is_some()),
+                name => self.has_function(name),
             }
         })
     }
 
-    /// Replaces the placeholders in a help.
-    fn fill_in(&self, mut help: &str) -> Option<String> {
+    /// Replaces the placeholders in a help. `written` returns the text for the code of an operand.
+    fn fill_in(&self, mut help: &str, written: &dyn Fn(&str) -> String) -> Option<String> {
         let mut filled = String::new();
         while let Some((before, rest)) = help.split_once('<') {
             let (placeholder, after) = rest.split_once('>')?;
-            let code = self.expand(placeholder)?;
+            let code = self.expand(placeholder, written)?;
 
             // An operator of the help would take a part of the operand, as in `a ? b : c > 0`.
-            let is_delimited = !before.ends_with('!')
-                && (after.starts_with([')', ']', ',', '`']) || after.starts_with(" :"));
+            let is_delimited = !before.trim_end().ends_with(['!', '%', '+', '&', '|'])
+                && !before.ends_with("== ")
+                && (after.is_empty()
+                    || after.starts_with([')', ']', ',', '`'])
+                    || after.starts_with(" :"));
             let is_operation =
                 || expression(&code).is_some_and(|e| e.is_binary_op() || e.is_conditional());
 
@@ -141,19 +214,16 @@ impl FailedOperation<'_> {
     }
 
     /// Returns the text for a placeholder, or `None` if the operands have no such part.
-    fn expand(&self, placeholder: &str) -> Option<String> {
+    fn expand(&self, placeholder: &str, written: &dyn Fn(&str) -> String) -> Option<String> {
         let codes = || self.operands.iter().map(|operand| operand.code);
-        let terms = || codes().flat_map(summands).map(|term| self.written(term));
-        let list = |skipped| {
-            let written: Vec<_> = codes().skip(skipped).map(|code| self.written(code)).collect();
-            written.join(", ")
-        };
+        let terms = || codes().flat_map(summands).map(written);
+        let list = |skipped| codes().skip(skipped).map(written).collect::<Vec<_>>().join(", ");
 
         Some(match placeholder {
             // One operand, all of them, or all but the first.
-            "a" => self.written(codes().next()?),
-            "b" => self.written(codes().nth(1)?),
-            "c" => self.written(codes().nth(2)?),
+            "a" => written(codes().next()?),
+            "b" => written(codes().nth(1)?),
+            "c" => written(codes().nth(2)?),
             "all" => list(0),
             "rest" => list(1),
             // The name of the function or the attribute.
@@ -164,7 +234,7 @@ impl FailedOperation<'_> {
             // Parts of the first operand: `b` in `f(b)`, `a ==` in `a == b`, and an attribute of its objects.
             "inner" => {
                 let code = codes().next()?;
-                self.written(code_of(expression(code)?.as_func_call()?.args.get(0)?, code))
+                written(code_of(expression(code)?.as_func_call()?.args.get(0)?, code))
             }
             "compared" => {
                 let code = codes().next()?;
@@ -174,10 +244,13 @@ impl FailedOperation<'_> {
                 if !matches!(operator, BinaryOperator::Eq | BinaryOperator::NotEq) {
                     return None;
                 }
-                let subject = self.written(code_of(&comparison.lhs_expr, code));
+                let subject = written(code_of(&comparison.lhs_expr, code));
                 format!("{subject} {}", operator.as_str())
             }
             "key" => identifying_attribute(self.operands.first()?.value)?,
+            "fitting" => {
+                fitting_attribute(self.name.strip_suffix('=')?, *self.operands.first()?)?.to_owned()
+            }
             _ => unreachable!("unknown placeholder `{placeholder}`"),
         })
     }
@@ -203,6 +276,12 @@ impl Operand<'_> {
     /// Checks a pattern such as `string|list+of:number`, which is a string or a list of numbers.
     fn matches(self, pattern: &str) -> bool {
         pattern.split('|').any(|kinds| kinds.split('+').all(|kind| self.is(kind)))
+    }
+
+    /// Returns the names in a reference, without its indexes: `module` and `db` for `module.db[each.key]`.
+    fn names(&self) -> Vec<&str> {
+        let outside_brackets = self.code.split(['[', ']']).step_by(2);
+        outside_brackets.flat_map(|part| part.split('.')).filter(|name| !name.is_empty()).collect()
     }
 
     fn is(self, kind: &str) -> bool {
@@ -244,6 +323,12 @@ impl Operand<'_> {
             "single" => value.length() == Some(1),
             "negative" => value.as_number().is_some_and(Number::is_negative),
             "commas" => code.contains(',') && self.is("literal"),
+            "word" => {
+                let is_in_word = |c: char| c.is_alphanumeric() || "-_./:*@".contains(c);
+                is_written_as(&|tree| {
+                    tree.as_str().is_some_and(|text| text.chars().all(is_in_word))
+                })
+            }
             "braces" => {
                 value.as_str().is_some_and(|text| text.contains('{') && !text.contains('%'))
             }
@@ -252,6 +337,10 @@ impl Operand<'_> {
             "computed" => !self.is("literal"),
             "variable" => is_written_as(&Expression::is_variable),
             "conditional" => is_written_as(&Expression::is_conditional),
+            "block" => {
+                matches!(self.names()[..], ["data", _, _] | ["module", _]) && !value.is_sequence()
+            }
+            "output" => matches!(self.names()[..], ["module", _, _]),
             "each-key" => code == "each.key",
             "each-value" => code == "each.value",
             "defaulted" => is_written_as(&|tree| {
@@ -323,6 +412,22 @@ fn in_template(term: &str) -> String {
     }
 }
 
+/// Returns the attribute of a resource, data source, or module that an `argument` asks for, like `arn` for `role_arn`.
+fn fitting_attribute<'a>(argument: &'a str, block: Operand<'_>) -> Option<&'a str> {
+    if block.code.starts_with("data.aws_iam_policy_document.") {
+        return Some("json");
+    }
+
+    let has = |name: &str| block.value.field(name).is_some();
+    let last_word = argument.rsplit('_').next()?.trim_end_matches('s');
+    if block.code.starts_with("module.") {
+        return [argument, last_word].into_iter().find(|name| has(name));
+    }
+
+    // A reference to a whole resource doesn't list its attributes, but these are nearly universal.
+    ["id", "arn"].contains(&last_word).then_some(last_word)
+}
+
 /// Returns the name of a string that identifies an object, or each object in a list.
 fn identifying_attribute(value: &Type) -> Option<String> {
     let object = if value.is_sequence() { value.element() } else { value.clone() };
@@ -353,12 +458,12 @@ mod tests {
         let operation =
             FailedOperation { name: "f", operands: &[operand; 3], functions, shows_literals: true };
 
-        for (patterns, help) in ROWS.values().flatten() {
+        for RemedyRow { patterns, help, .. } in ROWS.values().flatten() {
             for kind in patterns.split([',', ' ', '|', '+', '.']).filter(|kind| !kind.is_empty()) {
                 operand.is(kind);
             }
             for rest in help.split('<').skip(1) {
-                operation.expand(rest.split_once('>').expect(help).0);
+                operation.expand(rest.split_once('>').expect(help).0, &str::to_owned);
             }
             assert!(operation.has_functions_of(help) || help.contains("`get_"), "{help}");
         }

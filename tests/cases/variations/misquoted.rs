@@ -77,6 +77,11 @@ const PLACES: &[&[(&str, &str)]] = &[
         ("main.tf", SENSITIVE),
         ("main.tftest.hcl", "variables {\n  pin = VALUE\n}\n\nrun \"a\" {}\n"),
     ],
+    // Mistakes whose fixes copy or move the secret
+    &[("main.tf", "resource \"ledger_user\" \"a\" {\n  password = upcase(VALUE)\n}\n")],
+    &[("main.tf", "resource \"ledger_user\" \"a\" {\n  password = join([VALUE], \"-\")\n}\n")],
+    &[("main.tf", "resource \"ledger_user\" \"a\" {\n  password = VALUE + path.module\n}\n")],
+    &[("main.tf", "locals {\n  a = sensitive(toset(VALUE, VALUE))\n}\n")],
     // Terragrunt
     &[("main.tf", SENSITIVE), ("terragrunt.hcl", "inputs = {\n  pin = VALUE\n}\n")],
     &[

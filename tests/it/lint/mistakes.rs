@@ -188,8 +188,11 @@ fn a_custom_lint_keeps_its_level_and_its_name() {
 #[test]
 fn the_manual_lists_the_same_exceptions_as_rf_explain() {
     let page = TestDir::new(&[]).rf(&["explain", "mistakes"]).status(0).out;
-    let mut explained: Vec<&str> =
-        page.lines().filter_map(|line| line.strip_prefix("- ")).collect();
+    let mut explained: Vec<&str> = page
+        .lines()
+        .filter_map(|line| line.strip_prefix("- "))
+        .filter(|item| item.starts_with('`'))
+        .collect();
     explained.sort_unstable();
 
     let (_, table) = include_str!("../../../docs/linting.md").split_once("| Exception |").unwrap();

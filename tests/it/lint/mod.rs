@@ -11,5 +11,6 @@ mod mistakes;
 mod not_checked;
 mod project;
 mod registry;
+mod remedies;
 mod safe_fixes;
 mod single_mistakes;

@@ -374,7 +374,7 @@ fn long_cycles_of_units_are_found() {
 #[test]
 fn a_stack_only_excuses_the_paths_of_unknown_copies() {
     let unit = (
-        "units/db/terragrunt.hcl",
+        "parts/db/terragrunt.hcl",
         indoc! {r#"
             dependencies {
               paths = ["../network"]
@@ -384,7 +384,7 @@ fn a_stack_only_excuses_the_paths_of_unknown_copies() {
     for (block, errors) in [
         (
             indoc! {r#"
-                source = "../units/dbproxy"
+                source = "../parts/dbproxy"
                 path = "db""#},
             1,
         ),
@@ -396,26 +396,26 @@ fn a_stack_only_excuses_the_paths_of_unknown_copies() {
         ),
         (
             indoc! {r#"
-                source = "../units/db"
+                source = "../parts/db"
                 path = "a""#},
             1,
         ),
         (
             indoc! {r#"
-                source = "git::https://example.com/a.git//units/db?ref=v1"
+                source = "git::https://example.com/a.git//parts/db?ref=v1"
                 path = "a""#},
             0,
         ),
         (
             indoc! {r#"
-                source = "${values.catalog}/units/db"
+                source = "${values.catalog}/parts/db"
                 path = "a""#},
             0,
         ),
         (
             indoc! {r#"
                 source = "../a"
-                path = "../units/network"
+                path = "../parts/network"
                 no_dot_terragrunt_stack = true"#},
             1,
         ),

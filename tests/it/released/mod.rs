@@ -126,7 +126,7 @@ fn json_output_has_its_fields() {
         "diagnostics": [
             {
                 "lint": "", "group": "", "level": "", "code": null, "message": "", "path": "",
-                "span": span, "help": null, "fix": {"message": "", "safety": "", "edits": [edit]},
+                "span": span, "help": "", "fix": {"message": "", "safety": "", "edits": [edit]},
             },
             {"related": [{"message": "", "path": "", "span": span}], "fix": null},
         ],

@@ -118,7 +118,8 @@ impl<'t> FileDecoder<'_, 't> {
                 diagnostic = diagnostic.help(unknown_attribute::help_for_missing(intended.name));
             }
 
-            let diagnostic = adapt(fault, diagnostic);
+            let form_fix = body.form_fix(fault, context.schema, self.document);
+            let diagnostic = adapt(fault, diagnostic.fix_from_help(form_fix));
             if let Fault::TooManyBlocks { again, .. } = fault {
                 let extent = again.header.to(again.span);
                 self.excess_blocks.push(ExcessBlock { extent, diagnostic });

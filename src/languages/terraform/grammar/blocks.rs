@@ -2,17 +2,20 @@
 
 use super::{GrammarRules, schemas_by_label};
 use crate::diagnostic::Severity;
-use crate::id::FileId;
+use crate::id::{FileId, Id};
 use crate::messages::{
     conflicting_attributes, duplicate_attribute, invalid_label, missing_attribute,
     unknown_attribute, unknown_block,
 };
 use crate::schema::built_in::VisitedBody;
+use crate::schema::match_body::form_fixes::block_to_attribute;
 use crate::schema::match_body::{BodyContents, Fault};
 use crate::semantic::types::infer_constant;
 use crate::suggest::similar_name;
 use crate::syntax::document::{Block, BodyItems, BodyRef, Item, Node};
 use crate::syntax::duplicates::for_each_twice;
+use foldhash::HashSet;
+use std::cell::LazyCell;
 
 /// The provisioners that Terraform 0.15 has removed.
 const REMOVED_PROVISIONERS: [&str; 4] = ["chef", "habitat", "puppet", "salt-masterless"];
@@ -64,11 +67,24 @@ impl<'t> GrammarRules<'_, 't> {
             return;
         }
 
-        for item in self.document.plain_items(body) {
+        // Several items with one name would have to be merged, so they get no fix.
+        let document = self.document;
+        let repeated_names = LazyCell::new(|| {
+            let mut seen = HashSet::default();
+            let names = document.items_of(FileId::new(0), body).iter().map(Node::name);
+            names.filter(|name| !seen.insert(name.clone())).collect::<HashSet<_>>()
+        });
+
+        for item in document.plain_items(body) {
             if let Item::Block(block) = &item
                 && !allowed_types.contains(&&*block.block_type.text)
             {
-                self.report(unknown_block::block_as_attribute(&block.block_type, &block.labels));
+                let edit = block_to_attribute(block, document)
+                    .filter(|_| !repeated_names.contains(&block.block_type.text));
+                self.report(
+                    unknown_block::block_as_attribute(&block.block_type, &block.labels)
+                        .fix_from_help(edit),
+                );
             }
         }
     }

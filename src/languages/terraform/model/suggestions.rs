@@ -37,7 +37,7 @@ impl Module {
     }
 
     /// Finds `var.name` for `var.nmae`.
-    fn find_with_similar_name(&self, symbol: &Symbol) -> Option<&Symbol> {
+    pub(crate) fn find_with_similar_name(&self, symbol: &Symbol) -> Option<&Symbol> {
         let candidates = || {
             self.symbols(symbol.kind)
                 .map(|declaration| &declaration.symbol)

@@ -84,6 +84,11 @@ pub(crate) trait ModuleQueries {
     /// evaluate, such as those in a `dynamic` block without elements.
     fn severity_at(&self, file: FileId, span: Span) -> Severity;
 
+    /// Checks whether syntax and types are available. The deprecated views of the library only have names.
+    fn has_analysis(&self) -> bool {
+        true
+    }
+
     /// Returns the module in another directory that a variable file is checked against.
     fn module_of_values(&self, _file: &ModuleFile) -> Option<Arc<Module>> {
         None

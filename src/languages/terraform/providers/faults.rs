@@ -13,13 +13,16 @@
 use super::bodies::{BodyChecker, MatchedBody, OverrideRole, as_static_block};
 use super::unknown_names::SchemaVerdict;
 use crate::diagnostic::Diagnostic;
+use crate::diagnostic::edit::Edit;
 use crate::diagnostic::name_remedies::name_remedy;
 use crate::diagnostic::omission::SchemaLimit;
 use crate::diagnostic::verdict::Verdict;
 use crate::messages::unknown_attribute::{NameAlternatives, UnknownItem, UnknownNameHint};
 use crate::messages::{too_few_blocks, too_many_blocks};
 use crate::providers::{DefinitionKind, SchemaMember, flag, is_misspelled};
+use crate::schema::match_body::form_fixes::{attribute_to_block, block_to_attribute};
 use crate::schema::match_body::{self, BodyContents, Fault, FaultContext};
+use crate::semantic::types::CollectionKind;
 use crate::span::Name;
 use crate::suggest::similar_name;
 use crate::syntax::document::{Block, DynamicNode, Node};
@@ -173,7 +176,8 @@ impl<'m> BodyChecker<'_, 'm> {
                 self.complete_unknown_name(diagnostic, fault, matched_body)
             }
             Fault::NotABlock(..) | Fault::NotAnAttribute(..) => {
-                Verdict::Failed(self.schema_fit.adjust_shape_error(diagnostic))
+                let edit = self.form_fix(fault, matched_body);
+                Verdict::Failed(self.schema_fit.adjust_shape_error(diagnostic.fix_from_help(edit)))
             }
             // A variant such as `google-beta` is checked against the schema of `google`. The variant can
             // require fewer items, and allow more blocks.
@@ -235,6 +239,31 @@ impl<'m> BodyChecker<'_, 'm> {
                 full: taken_names,
                 quoted,
             })),
+        }
+    }
+
+    /// Returns the edit that turns a block into the map that the provider expects, or an object into its block.
+    fn form_fix(
+        &self,
+        fault: &Fault<'m, '_>,
+        matched_body: &MatchedBody<'_, 'm>,
+    ) -> Option<[Edit; 1]> {
+        let member = matched_body.member.get(&fault.misplaced_name()?.text)?;
+        if !matched_body.contents.is_only_item_with_its_name(fault) {
+            return None;
+        }
+
+        match fault {
+            // Providers do turn blocks into objects, which migrations handle. A map has always been an attribute.
+            Fault::NotABlock(block, _) if *member.layers == [CollectionKind::Map] => {
+                block_to_attribute(block, self.document)
+            }
+            Fault::NotAnAttribute(attribute, _) if !self.schema_fit.may_have_other_shapes() => {
+                let declares =
+                    |name: &str| member.get(name).is_some_and(|inner| !inner.is(flag::BLOCK));
+                attribute_to_block(attribute, self.document.text(), &declares)
+            }
+            _ => None,
         }
     }
 

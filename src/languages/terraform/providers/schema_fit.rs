@@ -75,7 +75,7 @@ impl SchemaFit {
     }
 
     /// Checks whether a value or a block can have a different shape in the version in use.
-    fn may_have_other_shapes(&self) -> bool {
+    pub(super) fn may_have_other_shapes(&self) -> bool {
         // A variant is checked against the schema of another provider, as `google-beta` is against `google`.
         if self.provider.is_of_variant {
             return true;

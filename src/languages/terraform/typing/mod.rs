@@ -188,6 +188,12 @@ impl Typing {
         Some(self.schemas.argument_member(argument)?.member)
     }
 
+    /// Checks whether the provider of a resource is known, but doesn't have its type.
+    pub(crate) fn has_unknown_type(&self, resource: &Declaration) -> bool {
+        self.schemas.schema_fit(resource).is_some()
+            && self.schemas.declaration_member(resource).is_none()
+    }
+
     /// Returns the schema of a resource, if its provider is known.
     pub(crate) fn resource_schema(&self, resource: &Declaration) -> Option<&SchemaMember> {
         Some(self.schemas.resource_member(resource)?.member)

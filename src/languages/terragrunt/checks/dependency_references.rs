@@ -54,7 +54,12 @@ pub(super) fn check<'a>(
     if let Some(id) = checker.definition(&DEPENDENCY, label, attribute.file) {
         let is_repeated = checker.defining_item(id).node.items().find("expansion").is_some();
         if let Some(diagnostic) = check_section(reference, is_repeated, path, files) {
-            problems.push(failure(diagnostic));
+            let dependencies =
+                checked_unit(checker).map(|unit| files.get::<UnitDependencies>(&unit.directory));
+            problems.push(failure(match dependencies.as_ref().and_then(|all| all.find(label)) {
+                Some(dependency) => suggest_outputs(diagnostic, reference, dependency, files),
+                None => diagnostic,
+            }));
             return None;
         }
     }
@@ -87,7 +92,9 @@ pub(crate) fn check_reference(
     files: Files<'_>,
 ) -> ReferenceVerdict {
     if let Some(diagnostic) = check_section(reference, dependency.is_repeated, path, files) {
-        return ReferenceVerdict::Mistake(diagnostic);
+        return ReferenceVerdict::Mistake(suggest_outputs(
+            diagnostic, reference, dependency, files,
+        ));
     }
     let (Some("outputs"), Some(output)) = (step_name(reference, 1), named_step(reference, 2))
     else {
@@ -123,6 +130,32 @@ pub(crate) fn check_reference(
         Some(directory) => files.get::<UnitModule>(directory).qualify(diagnostic),
         None => diagnostic,
     })
+}
+
+/// Adds the fix from `dependency.vpc.id` to `dependency.vpc.outputs.id`, unless there's a fix already.
+fn suggest_outputs(
+    diagnostic: Diagnostic,
+    reference: &ValueReference<'_>,
+    dependency: &UnitDependency,
+    files: Files<'_>,
+) -> Diagnostic {
+    match named_step(reference, 1) {
+        Some(step) if diagnostic.fix.is_none() && may_be_output(step, dependency, files) => {
+            diagnostic.suggest(step.span, &format!("outputs.{}", step.name))
+        }
+        _ => diagnostic,
+    }
+}
+
+/// Checks whether the `id` in `dependency.vpc.id` only lacks the `outputs.` before it.
+fn may_be_output(step: NamedStep<'_>, dependency: &UnitDependency, files: Files<'_>) -> bool {
+    const OTHER_PARTS: [&str; 6] =
+        ["config_path", "enabled", "inputs", "locals", "mock_outputs", "skip_outputs"];
+
+    let is_after_dot = step.span.len() == step.name.len();
+    let is_missing = outputs_for(step.name, dependency, files)
+        .is_ok_and(|outputs| outputs.fields().is_some() && outputs.field(step.name).is_none());
+    is_after_dot && !is_missing && !OTHER_PARTS.contains(&step.name)
 }
 
 /// Returns the diagnostic for a step after the label that is not `outputs`.

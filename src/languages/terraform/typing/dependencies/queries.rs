@@ -28,6 +28,16 @@ impl ModuleInterface {
             .map(|edge| (&self.module.declarations[edge.target()], edge.file, edge.span))
     }
 
+    /// Checks whether a new reference from `owner` to `target` could create a cycle.
+    pub(crate) fn may_close_cycle(&self, owner: &Declaration, target: &Declaration) -> bool {
+        // Resources and module calls depend on their providers without referring to them.
+        let needs_provider =
+            |id: DeclarationId| !self.module.declarations[id].symbol.kind.is_named_value();
+
+        let mut needed = self.graph.needed_by(target.id).into_iter().chain([target.id]);
+        needed.any(|id| id == owner.id || (owner.provider().is_some() && needs_provider(id)))
+    }
+
     /// Returns the declarations that an output depends on, directly or not.
     pub(crate) fn output_dependencies(
         &self,

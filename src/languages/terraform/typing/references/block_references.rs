@@ -46,7 +46,7 @@ pub(super) fn resolve_block(
     }
 
     if let Some(problem) =
-        check_instance_key(declaration, reference, address_steps, &instance, &evaluator.context)
+        check_instance_key(declaration, reference, address_steps, &instance, evaluator)
     {
         // Terraform checks references to resources before it evaluates anything, so even `try` does
         // not hide the mistake.

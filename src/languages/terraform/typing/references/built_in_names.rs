@@ -1,8 +1,11 @@
 //! Resolves the names that Terraform itself defines, such as `self`, `each.key` and `path.module`.
 
 use super::block_references::resolve_resource_instance;
-use super::loop_helps::{instead_of_attribute, instead_of_iterator};
+use super::loop_helps::{
+    corrected_attribute, instead_of_attribute, instead_of_iterator, only_iterator,
+};
 use super::resolution::report_invalid;
+use crate::diagnostic::edit::{Edit, Fix};
 use crate::diagnostic::{Assumptions, Diagnostic, Severity};
 use crate::languages::terraform::typing::analysis::context::BlockSection;
 use crate::languages::terraform::typing::analysis::evaluator::BlockEvaluator;
@@ -43,6 +46,11 @@ pub(super) fn resolve_built_in(
             let mut diagnostic = diagnose_unknown_attribute(root, name, reference.steps[0].span);
             if diagnostic.fix.is_none() {
                 diagnostic = diagnostic.help_if_any(instead_of_attribute(evaluator, root, name));
+                diagnostic = with_correction(
+                    diagnostic,
+                    reference,
+                    corrected_attribute(evaluator, root, name),
+                );
             }
             report_invalid(evaluator, diagnostic)
         }
@@ -91,7 +99,23 @@ fn resolve_each(
 
     let diagnostic = invalid_reference::not_repeated(reference.span_to(1), "each", "for_each")
         .help_if_any(instead_of_iterator(evaluator, reference, name));
+    let diagnostic =
+        with_correction(diagnostic, reference, only_iterator(evaluator, reference, name));
     report_invalid(evaluator, diagnostic)
+}
+
+/// Adds the fix that writes `code` instead of the first two names of a reference, if only a dot separates them.
+fn with_correction(
+    diagnostic: Diagnostic,
+    reference: &ValueReference<'_>,
+    code: Option<String>,
+) -> Diagnostic {
+    let span = reference.span_to(1);
+    let written = format!("{}.{}", reference.root, reference.name(0).unwrap_or_default());
+    let fix = |code| {
+        Fix::risky(format!("write `{code}` instead of `{written}`"), [Edit::replace(span, code)])
+    };
+    diagnostic.fix_if_any(code.filter(|_| span.len() == written.len()).map(fix))
 }
 
 /// Returns the value of `count.index`, or reports that the block has no `count`.

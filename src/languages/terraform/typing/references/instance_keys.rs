@@ -5,11 +5,14 @@
 //! `data.aws_ami.main`.
 
 use crate::diagnostic::Diagnostic;
+use crate::diagnostic::edit::Edit;
 use crate::languages::terraform::model::{Declaration, Repetition};
-use crate::languages::terraform::typing::analysis::context::ValueContext;
+use crate::languages::terraform::typing::analysis::evaluator::BlockEvaluator;
 use crate::messages::invalid_reference::terraform as invalid_reference;
 use crate::messages::missing_instance;
 use crate::semantic::types::{Certainty, StepAccess, Type, TypeProblem, ValueReference};
+use crate::span::Span;
+use crate::syntax::fingerprint::Fingerprint;
 use hcl_edit::expr::Expression;
 
 /// Returns the diagnostic for an index that no instance has, such as `aws_instance.web[2]` with
@@ -41,8 +44,9 @@ pub(super) fn check_instance_key(
     reference: &ValueReference<'_>,
     address_steps: usize,
     instance: &Type,
-    context: &ValueContext,
+    evaluator: &BlockEvaluator<'_>,
 ) -> Option<TypeProblem> {
+    let context = &evaluator.context;
     let address = &declaration.symbol.address;
     let steps_after_address = &reference.steps[address_steps..];
     let access = steps_after_address.first()?.access;
@@ -69,7 +73,12 @@ pub(super) fn check_instance_key(
     match access {
         // `aws_instance.web.id`
         StepAccess::Attribute(name) if !is_call || repetition == Repetition::Count => {
-            Some(TypeProblem::failure(Certainty::Always, missing_key(name)))
+            let is_paired = steps_after_address.len() == 1
+                && means_matching_instance(declaration, span(), evaluator);
+            let index = is_paired.then(|| {
+                [Edit::insert(reference.span_to(address_steps).end as usize, "[count.index]")]
+            });
+            Some(TypeProblem::failure(Certainty::Always, missing_key(name).fix_from_help(index)))
         }
         // On a call with `for_each`, the `id` in `module.db.id` can also be the key of an instance. It is
         // only suspicious if the module has an output with this name.
@@ -88,6 +97,32 @@ pub(super) fn check_instance_key(
         }
         _ => None,
     }
+}
+
+/// Checks whether the reference at `span` can only mean the instance of `target` that has the current `count.index`.
+fn means_matching_instance(
+    target: &Declaration,
+    span: Span,
+    evaluator: &BlockEvaluator<'_>,
+) -> bool {
+    let sources = &evaluator.facts.sources;
+    let count_of = |block: &Declaration| {
+        let tree = sources.argument(block, "count")?.tree()?;
+        Some(Fingerprint::exact(tree.expression(), tree.source()))
+    };
+    let has_same_count = |owner: &Declaration| {
+        owner.id != target.id
+            && count_of(owner).is_some_and(|count| Some(count) == count_of(target))
+    };
+    if evaluator.context.count_index.is_none() || !evaluator.owner.is_some_and(has_same_count) {
+        return false;
+    }
+
+    // In `element(aws_subnet.a.id, count.index)` and `subnet_ids = aws_subnet.a.id`, a splat is more likely meant.
+    let Some(argument) = sources.attribute_at(evaluator.current_file(), span) else { return false };
+    let before = argument.text(Span { end: span.start, ..argument.value_span() });
+    let takes_list = argument.name().ends_with('s') && !before.starts_with('{');
+    !takes_list && !before.contains('(') && !argument.has_name_in_code("for")
 }
 
 /// Returns how certain it is that the step after an address is an instance key, such as `[0]` or

@@ -8,6 +8,7 @@
 use crate::languages::terraform::typing::analysis::evaluator::BlockEvaluator;
 use crate::languages::terraform::typing::dependencies::cycles::ReferringPart;
 use crate::semantic::types::ValueReference;
+use crate::syntax::document::Node;
 use crate::syntax::parse::first_argument;
 
 /// Returns the help for `each.key`, `each.value` or `count.index` where it is not defined. `name` is its last name.
@@ -65,6 +66,57 @@ pub(super) fn instead_of_iterator(
         (false, _) => "loop over the instances, as in `{ for key, item in … : key => item.id }`",
     };
     Some(help.to_owned())
+}
+
+/// Returns the code for `each.key` or `each.value` in a block without `for_each`, if only one loop can be meant.
+pub(super) fn only_iterator(
+    evaluator: &BlockEvaluator<'_>,
+    reference: &ValueReference<'_>,
+    name: &str,
+) -> Option<String> {
+    let owner = evaluator.owner.filter(|owner| owner.repetition.is_none())?;
+    let can_repeat = owner.resource().is_some() || owner.call().is_some();
+    let items = || evaluator.facts.sources.items(owner);
+
+    match (reference.loop_variables, &evaluator.context.iterators[..]) {
+        ([(element, _)], []) if name == "value" && !can_repeat => Some((*element).to_owned()),
+        ([], [iterator]) if items().into_iter().all(has_each_only_as_iterator) => {
+            Some(format!("{}.{name}", iterator.name))
+        }
+        _ => None,
+    }
+}
+
+/// Checks whether `each` only occurs in `dynamic` blocks that don't use their own iterator. Anywhere else, it suggests
+/// that the resource lacks its `for_each`.
+fn has_each_only_as_iterator(item: Node<'_>) -> bool {
+    if !item.has_name_in_code("each") {
+        return true;
+    }
+
+    match item.dynamic_blocks().next() {
+        Some(dynamic) => {
+            dynamic.for_each().is_some_and(|collection| !collection.has_name_in_code("each"))
+                && dynamic.generated().all(|content| !content.has_name_in_code(&dynamic.iterator))
+        }
+        None => item.is_block() && item.items().iter().all(has_each_only_as_iterator),
+    }
+}
+
+/// Returns the code for an attribute `name` that a built-in object lacks, if nothing else can be meant.
+pub(super) fn corrected_attribute(
+    evaluator: &BlockEvaluator<'_>,
+    root: &str,
+    name: &str,
+) -> Option<String> {
+    match (root, name) {
+        ("terraform", "env") => Some("terraform.workspace".to_owned()),
+        ("each", _) => {
+            evaluator.context.each.as_ref()?.field("value")?.field(name)?;
+            Some(format!("each.value.{name}"))
+        }
+        _ => None,
+    }
 }
 
 /// Returns the help for an attribute `name` that `each` or `count` does not have.

@@ -1,0 +1,132 @@
+//! Applies the fix of every row in the remedy tables that has one.
+
+use crate::helpers::program::TestDir;
+use indoc::{formatdoc, indoc};
+use serde_json::Value;
+
+const LINT: [&str; 5] = ["lint", "--select", "correctness,schema", "--format", "json"];
+
+/// The names that the examples in `remedies.txt` can use.
+const VARIABLES: &str = indoc! {r#"
+    variable "text" { type = string }
+    variable "number" { type = number }
+    variable "bool" { type = bool }
+    variable "texts" { type = list(string) }
+    variable "numbers" { type = list(number) }
+    variable "set" { type = set(string) }
+    variable "map" { type = map(string) }
+    module "child" { source = "./child" }
+"#};
+
+const CHILD: &str = indoc! {r#"
+    variable "texts" {
+      type    = list(string)
+      default = []
+    }
+    output "text" { value = "a" }
+"#};
+
+fn diagnostics(dir: &TestDir, flags: &[&str]) -> Vec<Value> {
+    let report: Value = serde_json::from_str(&dir.rf(&[&LINT, flags].concat()).out).unwrap();
+    report["diagnostics"].as_array().unwrap().clone()
+}
+
+/// Checks that an unsafe fix removes the mistake in an `example`, and returns its title.
+fn apply_fix(files: &[(&str, &str)], example: &str) -> String {
+    let dir = TestDir::new(files);
+    let before = diagnostics(&dir, &["--fix"]);
+    let title = before.iter().find_map(|diagnostic| diagnostic["fix"]["message"].as_str());
+    let title = title.unwrap_or_else(|| panic!("no unsafe fix for {example}: {before:?}"));
+
+    let after = diagnostics(&dir, &["--fix", "--unsafe-fixes"]);
+    assert!(after.is_empty(), "{example}: {after:?}");
+    title.to_owned()
+}
+
+/// Returns a block that contains an expression, or an argument like `count = 1`.
+fn block_around(example: &str) -> String {
+    match example.split_once(" = ") {
+        Some(("count" | "texts", _)) => {
+            format!("module \"a\" {{\n  source = \"./child\"\n  {example}\n}}\n")
+        }
+        Some(("for_each", _)) => formatdoc! {r#"
+            resource "ledger_account" "a" {{
+              dynamic "rule" {{
+                {example}
+                content {{}}
+              }}
+            }}
+        "#},
+        _ => format!("output \"a\" {{\n  value = {example}\n}}\n"),
+    }
+}
+
+#[test]
+fn each_fix_for_an_operation_removes_the_error_in_its_example() {
+    let lines: Vec<&str> =
+        include_str!("../../../src/semantic/types/remedies.txt").lines().collect();
+    let rows: Vec<_> = lines
+        .windows(2)
+        .filter_map(|pair| Some((pair[0], pair[1].strip_prefix("  fixes: ")?)))
+        .collect();
+    assert!(rows.len() > 50);
+
+    for (row, example) in rows {
+        let files = [
+            ("main.tf", &*block_around(example)),
+            ("variables.tf", VARIABLES),
+            ("child/main.tf", CHILD),
+        ];
+        let title = apply_fix(&files, example);
+
+        // The text between the placeholders shows that the fix comes from this row.
+        let (_, help) = row.split_once(") => ").unwrap();
+        let mut texts =
+            help.split('<').map(|part| part.split_once('>').map_or(part, |(_, text)| text));
+        assert!(texts.all(|text| title.contains(text)), "{row}: {title}");
+    }
+}
+
+#[test]
+fn each_renamed_item_is_valid_under_its_new_name() {
+    let table = include_str!("../../../src/diagnostic/name_remedies.txt");
+    let rows: Vec<_> = table.lines().filter_map(|line| line.split_once(" -> ")).collect();
+    assert!(rows.len() > 5);
+
+    for (head, new_name) in rows {
+        let (contexts, names) = head.split_once(": ").unwrap();
+        let name = names.split(' ').next().unwrap();
+        let item = match new_name {
+            "env" | "required_providers" => format!("{name} {{}}"),
+            "sensitive" => format!("{name} = true"),
+            "count" | "memory" => format!("{name} = 100"),
+            _ => format!("{name} = \">= 1.0\""),
+        };
+
+        for context in contexts.split(' ') {
+            let (path, text) = file_with(&item, context);
+            assert_eq!(apply_fix(&[(path, &text)], &item), format!("write `{new_name}` instead"));
+        }
+    }
+}
+
+/// Returns the name and the contents of a file that has an `item` in a context of `name_remedies.txt`.
+fn file_with(item: &str, context: &str) -> (&'static str, String) {
+    let job = |in_group: &str, in_task: &str| {
+        let task = format!(
+            "task \"a\" {{\ndriver = \"exec\"\nconfig {{ command = \"a\" }}\n{in_task}\n}}"
+        );
+        ("a.nomad.hcl", format!("job \"a\" {{\ngroup \"a\" {{\n{in_group}\n{task}\n}}\n}}\n"))
+    };
+
+    match context {
+        "variable" => ("main.tf", format!("variable \"a\" {{\n{item}\n}}\n")),
+        "output" => ("main.tf", format!("output \"a\" {{\nvalue = 1\n{item}\n}}\n")),
+        "terraform+required_providers" => ("main.tf", format!("terraform {{\n{item}\n}}\n")),
+        "group" => job(item, ""),
+        "task" => job("", item),
+        "resources" => job("", &format!("resources {{\n{item}\n}}")),
+        "template+destination" => job("", &format!("template {{\ndestination = \"a\"\n{item}\n}}")),
+        _ => panic!("add an example for the context `{context}`"),
+    }
+}

@@ -84,7 +84,7 @@ impl<E: Events> SyntaxChecker<'_, E> {
                 | TokenKind::OpenInterpolation
                 | TokenKind::OpenDirective => open_templates += 1,
                 TokenKind::CloseHeredoc | TokenKind::CloseSequence => {
-                    open_templates = open_templates.saturating_sub(1)
+                    open_templates = open_templates.saturating_sub(1);
                 }
                 TokenKind::CloseBrace if self.is_unindented(position) => is_in_block = false,
                 _ if position < current_line || open_templates > 0 => {}

@@ -94,10 +94,10 @@ impl RuleChecker<'_> {
             match self.check_primitive(value, member) {
                 RuleVerdict::Accepted => {}
                 RuleVerdict::Rejected(diagnostic) if !self.is_accepted_later(value) => {
-                    self.report(*diagnostic, value)
+                    self.report(*diagnostic, value);
                 }
                 RuleVerdict::Rejected(_) | RuleVerdict::Uncertain => {
-                    self.result.has_unchecked_rule = true
+                    self.result.has_unchecked_rule = true;
                 }
             }
             return;

@@ -176,12 +176,13 @@ fn is_complete(value: &[Token], line: &str) -> bool {
 
 /// Returns the length of the first line of `text` and the lines that may continue it.
 fn length_before_next_item(text: &str) -> usize {
+    let string_end = end_of_multiline_string(text).unwrap_or(0);
     let mut length = 0;
     let mut line_start = 0;
 
     for line in text.split_inclusive('\n') {
         let code = line.trim();
-        if line_start > 0 && starts_item(code) {
+        if line_start > string_end && starts_item(code) {
             break;
         }
 
@@ -195,6 +196,17 @@ fn length_before_next_item(text: &str) -> usize {
         line_start += line.len();
     }
     length
+}
+
+/// Returns the offset of the quote that closes a string left open in the first line of `text`, if it ends a later line.
+pub(crate) fn end_of_multiline_string(text: &str) -> Option<usize> {
+    let line = first_line(text);
+    if line.matches('"').count() % 2 == 0 {
+        return None;
+    }
+
+    let quote = line.len() + text[line.len()..].find('"')?;
+    matches!(first_line(&text[quote + 1..]), "" | ",").then_some(quote)
 }
 
 /// Checks whether a line without its indentation clearly starts an attribute or a block.

@@ -12,6 +12,7 @@
 
 use super::frame::FrameKind;
 use super::{Events, SyntaxChecker};
+use crate::syntax::misquoted::end_of_multiline_string;
 use crate::syntax::token::TokenKind;
 
 impl<E: Events> SyntaxChecker<'_, E> {
@@ -72,12 +73,25 @@ impl<E: Events> SyntaxChecker<'_, E> {
     fn next_top_level_item(&self, start: usize) -> usize {
         let current_line =
             (0..=self.position).rfind(|&position| self.follows_line_break(position)).unwrap_or(0);
+        let line_start = self
+            .tokens
+            .get(current_line)
+            .map_or(self.text.len(), |token| token.span.start as usize);
+        let mut earliest_offset =
+            line_start + end_of_multiline_string(&self.text[line_start..]).unwrap_or(0);
         let mut open_templates = 0_usize;
 
         // In a block, an attribute that isn't indented is more likely a line of a broken string.
         let mut is_in_block = !self.is_assignment(start);
 
         for (position, token) in self.tokens.iter().enumerate().skip(start + 1) {
+            let starts_item = || {
+                self.is_unindented_block_header(position)
+                    || (!is_in_block
+                        && self.is_unindented(position)
+                        && self.is_assignment(position))
+            };
+
             match token.kind {
                 // Until these are closed, the lexer misreads the code.
                 TokenKind::OpenHeredoc
@@ -87,18 +101,39 @@ impl<E: Events> SyntaxChecker<'_, E> {
                     open_templates = open_templates.saturating_sub(1);
                 }
                 TokenKind::CloseBrace if self.is_unindented(position) => is_in_block = false,
-                _ if position < current_line || open_templates > 0 => {}
-                _ if self.is_unindented_block_header(position) => return position,
-                _ if !is_in_block
-                    && self.is_unindented(position)
-                    && self.is_assignment(position) =>
-                {
-                    return position;
-                }
+                _ if (token.span.start as usize) < earliest_offset || open_templates > 0 => {}
+                _ if starts_item() => match self.end_of_block_around(position) {
+                    Some(brace) => earliest_offset = brace,
+                    None => return position,
+                },
                 _ => {}
             }
         }
         self.tokens.len()
+    }
+
+    /// Returns the offset of a surplus `}` which shows that the item at `start` is nested, although it isn't indented.
+    fn end_of_block_around(&self, start: usize) -> Option<usize> {
+        let mut depth = 0_usize;
+        for (position, token) in self.tokens.iter().enumerate().skip(start) {
+            match token.kind {
+                TokenKind::OpenBrace => depth += 1,
+                TokenKind::CloseBrace if depth == 0 => return Some(token.span.start as usize),
+                TokenKind::CloseBrace => depth -= 1,
+                // Few nested blocks have labels, so a later `}` is a separate mistake.
+                TokenKind::OpenQuote
+                    if self.is_unindented_name(position - 1)
+                        && !matches!(
+                            self.tokens[position - 1].text(self.text),
+                            "dynamic" | "provisioner"
+                        ) =>
+                {
+                    return None;
+                }
+                _ => {}
+            }
+        }
+        None
     }
 
     /// Returns the position of the last name up to `position` that starts an unindented line.

@@ -34,6 +34,7 @@ pub(crate) const SPELLINGS: &[(&str, &str)] = &[
     ("a quote inside", "\"WORD\"WORD\""),
     ("an open interpolation", "\"WORD${WORD\""),
     ("quotes around several lines", "\"WORD\nWORD\n//WORD+WORD\nWORD=\""),
+    ("quotes around several settings", "\"host=WORD;\nport=1\nWORD=WORD;\npass=WORD\""),
     ("quotes around JSON", "\"{\n  \"id\": \"WORD\",\n  \"key\": \"WORD\"\n}\""),
     ("half a heredoc", "<EOT\nWORD\nWORD\nEOT"),
 ];

@@ -29,6 +29,7 @@ use crate::diagnostic::edit::{Edit, Fix};
 use crate::semantic::eval::Number;
 use crate::span::Span;
 use crate::syntax::lexer::lex;
+use crate::syntax::misquoted::lone_words;
 use crate::syntax::parse::{builtin_call, expression};
 use crate::syntax::token::TokenKind;
 use foldhash::HashMap;
@@ -230,7 +231,7 @@ impl FailedOperation<'_> {
             "name" => self.name.trim_start_matches('.').to_owned(),
             // `a, b, c` for `a + b + c`, or the same as one template.
             "terms" => terms().collect::<Vec<_>>().join(", "),
-            "text" => format!("\"{}\"", terms().map(|term| in_template(&term)).collect::<String>()),
+            "text" => joined_template(&terms().collect::<Vec<_>>()),
             // Parts of the first operand: `b` in `f(b)`, `a ==` in `a == b`, and an attribute of its objects.
             "inner" => {
                 let code = codes().next()?;
@@ -374,7 +375,14 @@ fn is_literal(tree: &Expression) -> bool {
 
 /// Checks whether code can reveal a secret: it has text, an object, a comment, or a number that is not an index.
 fn has_literal(code: &str) -> bool {
-    let kinds: Vec<TokenKind> = lex(code).iter().map(|token| token.kind).collect();
+    let tokens = lex(code);
+
+    // The words in `[a, b]` may be strings without their quotes.
+    if code.starts_with('[') && !lone_words(&tokens, code).is_empty() {
+        return true;
+    }
+
+    let kinds: Vec<TokenKind> = tokens.iter().map(|token| token.kind).collect();
     kinds.iter().enumerate().any(|(position, kind)| match kind {
         TokenKind::QuotedText | TokenKind::HeredocText => true,
         TokenKind::OpenBrace => kinds.get(position + 1) != Some(&TokenKind::CloseBrace),
@@ -402,14 +410,24 @@ fn summands(code: &str) -> Vec<&str> {
     terms
 }
 
-/// Returns a term as a part of a template: `a` for `"a"`, and `${var.b}` for `var.b`.
-fn in_template(term: &str) -> String {
-    match expression(term) {
-        Some(Expression::String(_) | Expression::StringTemplate(_)) => {
-            term[1..term.len() - 1].to_owned()
+/// Returns the template that joins `terms`: `"a${var.b}"` for `"a"` and `var.b`.
+fn joined_template(terms: &[String]) -> String {
+    let mut content = String::new();
+    for term in terms.iter().rev() {
+        let is_quoted =
+            matches!(expression(term), Some(Expression::String(_) | Expression::StringTemplate(_)));
+
+        // A `$` before `${` would escape it, and one before `{` would start an interpolation.
+        let merges_with_rest = (term.ends_with("$\"") && content.starts_with(['$', '{']))
+            || (term.ends_with("%\"") && content.starts_with(['%', '{']));
+
+        if is_quoted && !merges_with_rest {
+            content.insert_str(0, &term[1..term.len() - 1]);
+        } else {
+            content.insert_str(0, &format!("${{{term}}}"));
         }
-        _ => format!("${{{term}}}"),
     }
+    format!("\"{content}\"")
 }
 
 /// Returns the attribute of a resource, data source, or module that an `argument` asks for, like `arn` for `role_arn`.
@@ -424,8 +442,10 @@ fn fitting_attribute<'a>(argument: &'a str, block: Operand<'_>) -> Option<&'a st
         return [argument, last_word].into_iter().find(|name| has(name));
     }
 
-    // A reference to a whole resource doesn't list its attributes, but these are nearly universal.
-    ["id", "arn"].contains(&last_word).then_some(last_word)
+    // A reference to a whole resource doesn't list its attributes, but these are nearly universal. The ID of a
+    // subnet isn't a `vpc_id`, though.
+    let is_namesake = || argument.rsplit('_').nth(1).is_none_or(|kind| block.code.contains(kind));
+    (last_word == "arn" || (last_word == "id" && is_namesake())).then_some(last_word)
 }
 
 /// Returns the name of a string that identifies an object, or each object in a list.

@@ -25,6 +25,7 @@ declare_lint! {
     group: Suspicious,
     summary: "attribute that the type of a variable drops",
     languages: [Terraform],
+    checks_module_interface: true,
     passes: [ModulePass(check)],
 }
 

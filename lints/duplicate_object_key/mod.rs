@@ -10,4 +10,5 @@ declare_lint! {
     summary: "key that is set twice in one object",
     languages: [All],
     reported_for: File,
+    is_refined_by_languages: true,
 }

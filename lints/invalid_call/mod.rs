@@ -12,4 +12,5 @@ declare_lint! {
     fix: Unsafe,
     rewrites_expressions: true,
     reported_for: Unit,
+    quotes_code_in_help: true,
 }

@@ -22,5 +22,6 @@ declare_lint! {
     fix: Unsafe,
     rewrites_expressions: true,
     reported_for: Unit,
+    quotes_code_in_help: true,
     passes: [ModulePass(former_lists::check)],
 }

@@ -13,4 +13,5 @@ declare_lint! {
     fix: Unsafe,
     reported_for: File,
     reports_unknown_names: true,
+    is_explained_by_tags: true,
 }

@@ -10,4 +10,5 @@ declare_lint! {
     summary: "invalid source of a module or provider, or missing module directory",
     languages: [Terraform, Terragrunt],
     reported_for: Unit,
+    is_explained_by_tags: true,
 }

@@ -7,6 +7,7 @@ use crate::lint::declare_lint;
 declare_lint! {
     name: "late-repetition",
     group: Suspicious,
+    warning_kind: Caution,
     summary: "`count` or keys of `for_each` that are only known after apply",
     languages: [Terraform],
     reported_for: Unit,

@@ -19,6 +19,7 @@ declare_lint! {
     summary: "call of a module that does not set a required variable",
     languages: [Terraform, Terragrunt],
     reported_for: Unit,
+    checks_module_interface: true,
     passes: [ModulePass(check)],
 }
 

@@ -7,6 +7,7 @@ use crate::lint::declare_lint;
 declare_lint! {
     name: "missing-file",
     group: Suspicious,
+    warning_kind: Caution,
     summary: "function that reads a file that does not exist",
     languages: [Terraform, Packer, Terragrunt],
     reported_for: Unit,

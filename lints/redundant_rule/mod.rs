@@ -20,6 +20,7 @@ use foldhash::{HashMap, HashSet};
 declare_lint! {
     name: "redundant-rule",
     group: Suspicious,
+    warning_kind: LowPriority,
     summary: "rule that only assigns a concept that is not used",
     languages: [Rootform],
     passes: [RootPass(check)],

@@ -7,6 +7,7 @@ use crate::lint::declare_lint;
 declare_lint! {
     name: "skipped-file",
     group: Suspicious,
+    warning_kind: Caution,
     summary: "file that is not checked: a template, HCL 1, or encrypted",
     languages: [All],
     reported_for: File,

@@ -16,5 +16,6 @@ declare_lint! {
     rewrites_expressions: true,
     reported_for: File,
     reports_unknown_names: true,
+    quotes_code_in_help: true,
     passes: [ModulePass(migration::offer_fixes)],
 }

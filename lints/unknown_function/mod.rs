@@ -13,4 +13,5 @@ declare_lint! {
     rewrites_expressions: true,
     reported_for: Unit,
     reports_unknown_names: true,
+    quotes_code_in_help: true,
 }

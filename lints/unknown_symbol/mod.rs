@@ -29,5 +29,7 @@ declare_lint! {
     fix: Unsafe,
     reported_for: Unit,
     reports_unknown_names: true,
+    checks_module_interface: true,
+    quotes_code_in_help: true,
     passes: [ModulePass(terraform::check)],
 }

@@ -21,6 +21,7 @@ use regex::Regex;
 declare_lint! {
     name: "unpinned-module",
     group: Suspicious,
+    warning_kind: LowPriority,
     summary: "module from a registry or repository without a fixed version",
     languages: [Terraform],
     options: [

@@ -23,6 +23,7 @@ use hcl_edit::visit::{Visit, visit_expr, visit_object_item};
 declare_lint! {
     name: "unstable-argument",
     group: Suspicious,
+    warning_kind: LowPriority,
     summary: "`timestamp()` or `uuid()` in an argument of a resource",
     languages: [Terraform],
     passes: [ModulePass(check)],

@@ -20,6 +20,7 @@ use crate::lint::declare_lint;
 declare_lint! {
     name: "unused-definition",
     group: Suspicious,
+    warning_kind: LowPriority,
     summary: "definition that is never used",
     languages: [Rootform, Terraform, Nomad, Packer, Bake, Terragrunt],
     reports_unused_code: true,

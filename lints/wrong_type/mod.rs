@@ -18,5 +18,6 @@ declare_lint! {
     fix: Unsafe,
     rewrites_expressions: true,
     reported_for: File,
+    quotes_code_in_help: true,
     passes: [ModulePass(migration::offer_fixes), ModulePass(containers::check)],
 }

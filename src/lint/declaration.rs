@@ -1,6 +1,6 @@
 //! The declaration of a lint, and finding lints by name or code.
 
-use super::Group;
+use super::{Group, WarningKind};
 use crate::config::OptionEntry;
 use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::refusal::Refusal;
@@ -13,11 +13,13 @@ use std::sync::LazyLock;
 
 /// Declares the lint of a folder, as the constant `NAME` and the static `DECLARATION`.
 ///
-/// It takes the fields of [`LintDeclaration`], in their order. The fields after `languages` can be left out.
+/// It takes the fields of [`LintDeclaration`], in their order. Only `name`, `group`, `summary`, and `languages` are
+/// required.
 macro_rules! declare_lint {
     (
         name: $name:literal,
         group: $group:ident,
+        $(warning_kind: $warning_kind:ident,)?
         summary: $summary:expr,
         languages: [$($language:ident),+],
         $(reports_unused_code: $reports_unused_code:literal,)?
@@ -31,6 +33,10 @@ macro_rules! declare_lint {
         $(is_self_contained: $is_self_contained:literal,)?
         $(reads_only_names: $reads_only_names:literal,)?
         $(reports_unknown_names: $reports_unknown_names:literal,)?
+        $(checks_module_interface: $checks_module_interface:literal,)?
+        $(quotes_code_in_help: $quotes_code_in_help:literal,)?
+        $(is_explained_by_tags: $is_explained_by_tags:literal,)?
+        $(is_refined_by_languages: $is_refined_by_languages:literal,)?
         $(passes: [$($pass:ident($check:path)),+ $(,)?],)?
     ) => {
         pub(crate) const NAME: &str = $name;
@@ -38,6 +44,7 @@ macro_rules! declare_lint {
         pub(crate) static DECLARATION: $crate::lint::LintDeclaration = $crate::lint::LintDeclaration {
             name: NAME,
             group: $crate::lint::Group::$group,
+            $(warning_kind: Some($crate::lint::WarningKind::$warning_kind),)?
             summary: $summary,
             page: include_str!("page.md"),
             languages: &[$($crate::source::file_types::Family::$language),+],
@@ -52,6 +59,10 @@ macro_rules! declare_lint {
             $(is_self_contained: $is_self_contained,)?
             $(reads_only_names: $reads_only_names,)?
             $(reports_unknown_names: $reports_unknown_names,)?
+            $(checks_module_interface: $checks_module_interface,)?
+            $(quotes_code_in_help: $quotes_code_in_help,)?
+            $(is_explained_by_tags: $is_explained_by_tags,)?
+            $(is_refined_by_languages: $is_refined_by_languages,)?
             $(passes: &[$(&$pass($check)),+],)?
             ..$crate::lint::LintDeclaration::DEFAULT
         };
@@ -69,6 +80,8 @@ pub(crate) struct LintDeclaration {
     pub(crate) name: &'static str,
     /// The group, which determines the default level.
     pub(crate) group: Group,
+    /// What its warnings mean, if that differs from the rest of its group.
+    pub(crate) warning_kind: Option<WarningKind>,
     /// The description in one line, for lists of lints.
     pub(crate) summary: &'static str,
     /// The documentation in Markdown, as `rf explain` prints it, with at most 80 columns.
@@ -98,6 +111,14 @@ pub(crate) struct LintDeclaration {
     pub(crate) reads_only_names: bool,
     /// Whether it reports names that a newer release of the tool may have added.
     pub(crate) reports_unknown_names: bool,
+    /// Whether it can report code that doesn't fit the variables or outputs of a module.
+    pub(crate) checks_module_interface: bool,
+    /// Whether its help can repeat the code around the underlined span, which its message never quotes.
+    pub(crate) quotes_code_in_help: bool,
+    /// Whether any template tag, like `{{ name }}`, can explain its errors.
+    pub(crate) is_explained_by_tags: bool,
+    /// Whether the built-in checks of a language can report it too, although it applies to all languages.
+    pub(crate) is_refined_by_languages: bool,
     /// The checks that the lint runs itself, if it is enabled.
     pub(crate) passes: &'static [&'static dyn Pass],
 }
@@ -139,6 +160,7 @@ impl LintDeclaration {
     pub(crate) const DEFAULT: Self = Self {
         name: "",
         group: Group::Pedantic,
+        warning_kind: None,
         summary: "",
         page: "",
         languages: &[],
@@ -153,6 +175,10 @@ impl LintDeclaration {
         is_self_contained: false,
         reads_only_names: false,
         reports_unknown_names: false,
+        checks_module_interface: false,
+        quotes_code_in_help: false,
+        is_explained_by_tags: false,
+        is_refined_by_languages: false,
         passes: &[],
     };
 

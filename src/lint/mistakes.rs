@@ -3,25 +3,9 @@
 
 use super::{Group, LintDeclaration, is_error};
 use crate::diagnostic::full::FullDiagnostic;
-use crate::lints::{
-    late_repetition, missing_file, redundant_ignore_changes, redundant_rule, skipped_file,
-    unpinned_module, unstable_argument, unused_definition,
-};
 
 /// The name that sets the level of all likely mistakes.
 pub(crate) const MISTAKES: &str = "mistakes";
-
-/// The `suspicious` lints about code that works as its author intended.
-const LOW_PRIORITY: [&str; 5] = [
-    redundant_ignore_changes::NAME,
-    redundant_rule::NAME,
-    unpinned_module::NAME,
-    unstable_argument::NAME,
-    unused_definition::NAME,
-];
-
-/// The `suspicious` lints whose findings depend on the build or the state, which `rf` cannot see.
-const CIRCUMSTANTIAL: [&str; 3] = [late_repetition::NAME, missing_file::NAME, skipped_file::NAME];
 
 /// What a warning means for the author of the code.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -37,13 +21,11 @@ pub(crate) enum WarningKind {
 impl WarningKind {
     /// Returns the kind of a lint's warnings, apart from the [harmless](FullDiagnostic::harmless) ones.
     pub(crate) fn of_lint(lint: &LintDeclaration) -> Self {
-        match lint.group {
+        lint.warning_kind.unwrap_or(match lint.group {
             Group::Style | Group::Deprecated | Group::Pedantic => Self::LowPriority,
             Group::Limits => Self::Caution,
-            Group::Suspicious if LOW_PRIORITY.contains(&lint.name) => Self::LowPriority,
-            Group::Suspicious if CIRCUMSTANTIAL.contains(&lint.name) => Self::Caution,
             Group::Suspicious | Group::Correctness | Group::Schema => Self::LikelyMistake,
-        }
+        })
     }
 }
 

@@ -108,12 +108,7 @@ impl LintSet {
 
 /// Checks whether the built-in checks of an analyzer can report a lint, so that they have to run for it.
 fn needs_built_in_checks(lint: &LintDeclaration) -> bool {
-    // Of the lints for all languages, only these two get diagnostics from more than the syntax.
-    const ABOUT_DUPLICATES: [&str; 2] =
-        [lints::duplicate_attribute::NAME, lints::duplicate_object_key::NAME];
-
-    lint.reported_for.is_some()
-        && (ABOUT_DUPLICATES.contains(&lint.name) || !is_for_all_languages(lint))
+    lint.reported_for.is_some() && (lint.is_refined_by_languages || !is_for_all_languages(lint))
 }
 
 fn is_for_all_languages(lint: &LintDeclaration) -> bool {

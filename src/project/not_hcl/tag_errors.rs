@@ -7,13 +7,10 @@
 
 use super::SkipCandidate;
 use crate::diagnostic::Diagnostic;
-use crate::messages::{invalid_label, invalid_source, invalid_version, syntax_error};
+use crate::lint::LintDeclaration;
+use crate::messages::syntax_error;
 use crate::source::file_types::FileType;
 use crate::syntax::tags::{self, TagSyntax};
-
-/// The lints whose errors any tag can explain.
-const LINTS_THAT_TAGS_EXPLAIN: [&str; 4] =
-    [syntax_error::NAME, invalid_label::NAME, invalid_source::NAME, invalid_version::NAME];
 
 /// What has led to an error in a file that may be a template.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -52,7 +49,9 @@ fn find_origin(error: &Diagnostic, file: &SkipCandidate<'_>) -> ErrorOrigin {
             if file.file_type == FileType::HCL { ErrorOrigin::Tag } else { ErrorOrigin::TagOrTypo }
         }
         // Other tags can be meant as text in a string, so they only explain the errors of a few lints.
-        _ if LINTS_THAT_TAGS_EXPLAIN.contains(&error.lint) => ErrorOrigin::Tag,
+        _ if LintDeclaration::named(error.lint).is_some_and(|lint| lint.is_explained_by_tags) => {
+            ErrorOrigin::Tag
+        }
         _ => ErrorOrigin::Typo,
     }
 }

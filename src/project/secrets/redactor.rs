@@ -7,26 +7,15 @@ use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::redact::{SecretSource, hide_related_labels};
 use crate::diagnostic::refusal::Refusal;
 use crate::diagnostic::{Diagnostic, QuotedCode, RelatedFile};
+use crate::lint::LintDeclaration;
 use crate::lint::is_syntax_error;
-use crate::messages::{
-    invalid_call, invalid_index, unknown_attribute, unknown_function, unknown_symbol, wrong_type,
-};
+use crate::messages::{unknown_attribute, unknown_function, unknown_symbol};
 use crate::span::{Span, merged, overlapping};
 use crate::syntax::lexer::lex;
 use crate::syntax::misquoted::{QUOTES, lone_words};
 use foldhash::HashMap;
 use std::path::Path;
 use std::sync::Arc;
-
-/// The lints whose help can repeat the code around the underlined place, which their message never quotes.
-const REWRITING_LINTS: [&str; 6] = [
-    invalid_call::NAME,
-    invalid_index::NAME,
-    unknown_attribute::NAME,
-    unknown_function::NAME,
-    unknown_symbol::NAME,
-    wrong_type::NAME,
-];
 
 /// The help for a string without the right quotes, when the string itself can't be shown.
 const QUOTES_HELP: &str = "use double quotes for a string: `\"…\"`";
@@ -140,7 +129,7 @@ impl<'a> Redactor<'a> {
     fn hide_rewritten_code(&self, diagnostic: &mut Diagnostic) -> bool {
         if let QuotedCode::Within(code) = diagnostic.quoted_code()
             && code != diagnostic.span
-            && REWRITING_LINTS.contains(&diagnostic.lint)
+            && LintDeclaration::named(diagnostic.lint).is_some_and(|lint| lint.quotes_code_in_help)
             && !overlapping(self.source.secrets, code).is_empty()
         {
             diagnostic.help = None;

@@ -6,7 +6,7 @@ use crate::diagnostic::{Diagnostic, Severity};
 use crate::languages::terraform::editor::nearest_module;
 use crate::languages::terraform::model::{Role, callers, module_directory, reachable_directories};
 use crate::languages::terraform::reporter::ENOUGH_RELATED;
-use crate::lints::{dropped_attribute, missing_argument, unknown_argument, unknown_symbol};
+use crate::lint::LintDeclaration;
 use crate::project::check::results::CheckedFile;
 use crate::project::file::ProjectFile;
 use crate::project::graph::{may_be_read_as_data, with_removed_directories};
@@ -14,10 +14,6 @@ use crate::project::{Project, analyzers};
 use crate::source::file_types::{FileType, Semantics};
 use foldhash::HashSet;
 use std::path::{Path, PathBuf};
-
-/// The lints that can say that code does not fit the variables or outputs of a module.
-const INTERFACE_LINTS: [&str; 4] =
-    [dropped_attribute::NAME, missing_argument::NAME, unknown_argument::NAME, unknown_symbol::NAME];
 
 /// The change that `--affected` is given. It is an option of the run.
 pub(crate) struct RunChange {
@@ -140,8 +136,9 @@ fn has_input_from_change(
 /// Checks whether a diagnostic says that code does not fit the variables or outputs of a module, and `file` uses a
 /// module with a requested file. A removed variable has no place that the diagnostic could refer to.
 fn is_about_changed_module(diagnostic: &Diagnostic, file: &ProjectFile, project: &Project) -> bool {
-    let is_about_call =
-        INTERFACE_LINTS.contains(&diagnostic.lint) || file.entry.file_type == FileType::MARKDOWN;
+    let is_about_call = LintDeclaration::named(diagnostic.lint)
+        .is_some_and(|lint| lint.checks_module_interface)
+        || file.entry.file_type == FileType::MARKDOWN;
     if !is_about_call {
         return false;
     }

@@ -24,13 +24,14 @@ mod template_files;
 mod useless_tests;
 
 use crate::diagnostic::Diagnostic;
-use crate::languages::interface::{DocumentPass, UnitPass};
+use crate::languages::interface::{ExpressionPass, UnitPass};
 use crate::languages::rootform::passes::SourcePass;
 use crate::languages::terraform::pass::ModulePass;
 use crate::lint::declare_lint;
 use crate::semantic::condition::ConstantCause;
 use crate::source::file_types::{Language, Semantics};
 use crate::span::Span;
+use crate::syntax::document::Expressions;
 use crate::syntax::document::{Document, ValueTree};
 use crate::syntax::parse::unwrapped;
 use foldhash::HashMap;
@@ -49,7 +50,7 @@ declare_lint! {
     reads_only_names: true,
     passes: [
         SourcePass(rootform::check),
-        DocumentPass(check),
+        ExpressionPass(check),
         UnitPass(useless_tests::check_calls_of_can),
         ModulePass(template_files::check),
     ],
@@ -63,15 +64,15 @@ const CONDITION_WORDS: &[&str] =
 /// whole template again, and needs a round of its own.
 const MAX_FIXES_IN_TEMPLATE: usize = 100;
 
-fn check(document: Document<'_>, language: &Language, out: &mut Vec<Diagnostic>) {
-    // The pass for Rootform knows which parts of a source are expressions.
+fn check(expressions: Expressions<'_>, language: &Language, out: &mut Vec<Diagnostic>) {
+    // The pass for Rootform knows which parts of a source are expressions.document.
     if language.semantics == Semantics::Rootform {
         return;
     }
 
-    document.visit_trees_with(CONDITION_WORDS, |tree| {
-        out.extend(check_condition_attribute(document, tree));
-        diagnose_conditions(document, tree, &mut |_, diagnostic| out.push(diagnostic));
+    expressions.visit_trees_with(CONDITION_WORDS, |tree| {
+        out.extend(check_condition_attribute(expressions.document, tree));
+        diagnose_conditions(expressions.document, tree, &mut |_, diagnostic| out.push(diagnostic));
         out.extend(useless_tests::find(tree).iter().map(UselessTest::diagnostic));
     });
 }

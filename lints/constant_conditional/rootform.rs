@@ -12,6 +12,7 @@ use crate::languages::rootform::bodies::SourceBody;
 use crate::languages::rootform::passes::Source;
 use crate::semantic::condition::{exact_span, has_more_than_its_value};
 use crate::semantic::eval::{StaticFault, source_string};
+use crate::syntax::document::PlainText;
 use crate::syntax::document::{Document, ValueRef, ValueTree};
 use crate::syntax::escape::in_quotes;
 use crate::syntax::parse::{unwrapped, without_parentheses};
@@ -31,7 +32,7 @@ pub(super) fn check(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
         return;
     }
 
-    document.visit_trees_with(&["?", "%{", "%{~"], |tree| {
+    document.expressions(PlainText::None).visit_trees_with(&["?", "%{", "%{~"], |tree| {
         let Some(attribute) = document.attribute_at(tree.span_of(tree.expression())) else {
             return;
         };

@@ -5,21 +5,21 @@
 //! ```
 
 use crate::diagnostic::Diagnostic;
-use crate::languages::interface::DocumentPass;
+use crate::languages::interface::ExpressionPass;
 use crate::languages::rootform::passes::{Source, SourcePass};
 use crate::lint::declare_lint;
 use crate::semantic::condition::{
     ConditionText, LOGICAL_OPERATORS, Observation, visit_observations,
 };
 use crate::source::file_types::Language;
-use crate::syntax::document::Document;
+use crate::syntax::document::Expressions;
 
 declare_lint! {
     name: "contradictory-comparisons",
     group: Suspicious,
     summary: "comparisons joined with `&&` that are never true together",
     languages: [All],
-    passes: [SourcePass(check_rootform), DocumentPass(check_document)],
+    passes: [SourcePass(check_rootform), ExpressionPass(check_expressions)],
 }
 
 fn check_rootform(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
@@ -28,9 +28,9 @@ fn check_rootform(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
     }
 }
 
-fn check_document(document: Document<'_>, language: &Language, out: &mut Vec<Diagnostic>) {
-    visit_observations(document, language, LOGICAL_OPERATORS, |observation| {
-        out.extend(check(ConditionText::new(document), observation));
+fn check_expressions(expressions: Expressions<'_>, language: &Language, out: &mut Vec<Diagnostic>) {
+    visit_observations(expressions, language, LOGICAL_OPERATORS, |observation| {
+        out.extend(check(ConditionText::new(expressions.document), observation));
     });
 }
 

@@ -11,7 +11,7 @@
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, Fix, Safety};
 use crate::diagnostic::refusal::FixHazard;
-use crate::languages::interface::{DocumentPass, UnitContext, UnitPass};
+use crate::languages::interface::{ExpressionPass, UnitContext, UnitPass};
 use crate::languages::rootform::passes::{Source, SourcePass};
 use crate::lint::declare_lint;
 use crate::semantic::condition::expr::{Expr, Kind};
@@ -22,6 +22,7 @@ use crate::semantic::condition::visit_conditions;
 use crate::source::file_types::{Language, Semantics};
 use crate::span::Span;
 use crate::syntax::document::Document;
+use crate::syntax::document::Expressions;
 use std::ptr;
 
 declare_lint! {
@@ -31,7 +32,7 @@ declare_lint! {
     languages: [All],
     fix: Either,
     rewrites_expressions: true,
-    passes: [SourcePass(check_rootform), DocumentPass(check_document), UnitPass(check_with_types)],
+    passes: [SourcePass(check_rootform), ExpressionPass(check_expressions), UnitPass(check_with_types)],
 }
 
 fn check_rootform(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
@@ -48,16 +49,16 @@ fn check_rootform(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
 }
 
 /// Reports the double negations that are redundant whatever the type of their operand is.
-fn check_document(document: Document<'_>, language: &Language, out: &mut Vec<Diagnostic>) {
+fn check_expressions(expressions: Expressions<'_>, language: &Language, out: &mut Vec<Diagnostic>) {
     if language.semantics == Semantics::Rootform {
         return;
     }
 
-    document.visit_trees_with(&["!"], |tree| {
+    expressions.visit_trees_with(&["!"], |tree| {
         visit_conditions(tree, &mut |condition, _| {
             for negation in double_negations(condition) {
                 if let Some(safety) = negation.safety_for_any_type() {
-                    out.push(negation.diagnostic(document, safety));
+                    out.push(negation.diagnostic(expressions.document, safety));
                 }
             }
         });

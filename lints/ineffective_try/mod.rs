@@ -46,8 +46,8 @@ fn check(context: &ModuleContext<'_>) {
     }
 
     for (file, _) in context.module.configuration_files() {
-        let Some(document) = context.sources().valid_document(file) else { continue };
-        document.visit_trees_with(&["try"], |tree| {
+        let Some(expressions) = context.sources().expressions(file) else { continue };
+        expressions.visit_trees_with(&["try"], |tree| {
             let mut checker = TryChecker { context, file, tree, loop_variables: Vec::new() };
             checker.visit_expr(tree.expression());
         });

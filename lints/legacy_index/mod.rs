@@ -10,17 +10,16 @@ mod placeholders;
 mod splats;
 
 use crate::diagnostic::Diagnostic;
-use crate::languages::interface::DocumentPass;
+use crate::languages::interface::ExpressionPass;
 use crate::languages::rootform::passes::{Source, SourcePass};
 use crate::lint::declare_lint;
 use crate::schema::Value;
 use crate::source::file_types::{Language, Semantics};
 use crate::span::Span;
-use crate::syntax::document::json::string_values;
+use crate::syntax::document::Expressions;
 use crate::syntax::document::{Document, ValueRef};
-use crate::syntax::json;
 use crate::syntax::literal::is_trivia;
-use crate::syntax::template::{JsonTemplate, is_template};
+use crate::syntax::template::JsonTemplate;
 use crate::syntax::token::{Token, TokenKind as T};
 use placeholders::{find_placeholders, traversal_up_to};
 use std::cell::LazyCell;
@@ -34,7 +33,7 @@ declare_lint! {
     fix: Safe,
     no_fix: "after `[*]`, an index applies to each element instead of the whole list",
     rewrites_expressions: true,
-    passes: [SourcePass(check_rootform), DocumentPass(check)],
+    passes: [SourcePass(check_rootform), ExpressionPass(check)],
 }
 
 /// Checks the constant strings of a Rootform source. In paths and references, such an index is
@@ -58,12 +57,13 @@ fn check_rootform(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
 }
 
 /// Checks HCL other than Rootform.
-fn check(document: Document<'_>, language: &Language, out: &mut Vec<Diagnostic>) {
+fn check(expressions: Expressions<'_>, language: &Language, out: &mut Vec<Diagnostic>) {
     // `check_rootform` checks these files, since it knows which parts of them are expressions.
     if language.semantics == Semantics::Rootform {
         return;
     }
 
+    let document = expressions.document;
     match document {
         Document::Native { text, tokens, .. } => {
             if has_number_after_dot(document, tokens) {
@@ -73,7 +73,7 @@ fn check(document: Document<'_>, language: &Language, out: &mut Vec<Diagnostic>)
                 splats::check(document, tokens, out);
             }
         }
-        Document::Json { text, value } => check_json(text, value, out),
+        Document::Json { .. } => check_json(expressions, out),
     }
 }
 
@@ -90,15 +90,13 @@ fn check_native(text: &str, tokens: &[Token], language: &Language, out: &mut Vec
     out.extend(diagnostics.into_iter().filter(|diagnostic| !is_in_placeholder(diagnostic.span)));
 }
 
-/// Checks the strings of a JSON file, which are templates.
-fn check_json(text: &str, value: &json::Value, out: &mut Vec<Diagnostic>) {
-    for string in string_values(text, value) {
-        let decoded = string.decode(text);
-        if is_template(&decoded.value) {
-            let template = JsonTemplate::of(&decoded.value);
-            let span_in_file = |span: Span| decoded.span(template.range(span));
-            indexes::check(&template.text, &template.tokens, &span_in_file, out);
-        }
+/// Checks the templates of a JSON file.
+fn check_json(expressions: Expressions<'_>, out: &mut Vec<Diagnostic>) {
+    for string in expressions.json_templates() {
+        let decoded = string.decode(expressions.document.text());
+        let template = JsonTemplate::of(&decoded.value);
+        let span_in_file = |span: Span| decoded.span(template.range(span));
+        indexes::check(&template.text, &template.tokens, &span_in_file, out);
     }
 }
 

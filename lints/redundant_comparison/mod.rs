@@ -7,7 +7,7 @@
 
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::Safety;
-use crate::languages::interface::DocumentPass;
+use crate::languages::interface::ExpressionPass;
 use crate::languages::rootform::passes::{Source, SourcePass};
 use crate::lint::declare_lint;
 use crate::semantic::condition::expr::Operator;
@@ -15,7 +15,7 @@ use crate::semantic::condition::{
     ConditionText, LOGICAL_OPERATORS, Observation, Part, Term, is_null_test, visit_observations,
 };
 use crate::source::file_types::Language;
-use crate::syntax::document::Document;
+use crate::syntax::document::Expressions;
 
 declare_lint! {
     name: "redundant-comparison",
@@ -23,7 +23,7 @@ declare_lint! {
     summary: "comparison that is implied by another one",
     languages: [All],
     fix: Unsafe,
-    passes: [SourcePass(check_rootform), DocumentPass(check_document)],
+    passes: [SourcePass(check_rootform), ExpressionPass(check_expressions)],
 }
 
 fn check_rootform(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
@@ -34,8 +34,8 @@ fn check_rootform(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
     }
 }
 
-fn check_document(document: Document<'_>, language: &Language, out: &mut Vec<Diagnostic>) {
-    visit_observations(document, language, LOGICAL_OPERATORS, |observation| {
+fn check_expressions(expressions: Expressions<'_>, language: &Language, out: &mut Vec<Diagnostic>) {
+    visit_observations(expressions, language, LOGICAL_OPERATORS, |observation| {
         let Observation::Implied { part, by, operator } = observation else { return };
 
         // In `var.tier != null && var.tier == "gold"`, the first test tells the reader that `null` is expected.
@@ -43,7 +43,12 @@ fn check_document(document: Document<'_>, language: &Language, out: &mut Vec<Dia
             return;
         }
 
-        out.push(redundant_comparison(ConditionText::new(document), part, by, *operator));
+        out.push(redundant_comparison(
+            ConditionText::new(expressions.document),
+            part,
+            by,
+            *operator,
+        ));
     });
 }
 

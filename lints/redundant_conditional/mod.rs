@@ -9,12 +9,13 @@
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::Safety;
 use crate::diagnostic::refusal::FixHazard;
-use crate::languages::interface::{DocumentPass, UnitContext, UnitPass};
+use crate::languages::interface::{ExpressionPass, UnitContext, UnitPass};
 use crate::lint::declare_lint;
 use crate::semantic::condition::{ConditionText, constant, exact_span, is_boolean, lower};
 use crate::semantic::types::TypeShape;
 use crate::source::file_types::{FileType, Language, Semantics};
 use crate::span::Span;
+use crate::syntax::document::Expressions;
 use crate::syntax::document::{Document, ValueTree};
 use crate::syntax::fingerprint::Fingerprint;
 use crate::syntax::parse::{builtin_call, without_parentheses};
@@ -29,26 +30,26 @@ declare_lint! {
     fix: Either,
     no_fix: "`rf` cannot tell what the conditional is meant to do",
     rewrites_expressions: true,
-    passes: [DocumentPass(check_document), UnitPass(check_with_types)],
+    passes: [ExpressionPass(check_expressions), UnitPass(check_with_types)],
 }
 
 /// Reports the conditionals for which the type of the condition does not matter, or cannot be known.
-fn check_document(document: Document<'_>, language: &Language, out: &mut Vec<Diagnostic>) {
+fn check_expressions(expressions: Expressions<'_>, language: &Language, out: &mut Vec<Diagnostic>) {
     // Rootform accepts no conditional whose condition is not constant.
     if language.semantics == Semantics::Rootform {
         return;
     }
     let has_types = language != FileType::HCL.language;
 
-    document.visit_trees_with(&["?"], |tree| {
+    expressions.visit_trees_with(&["?"], |tree| {
         visit_conditionals(tree, |conditional| {
             if let Some(diagnostic) = check_same_branches(tree, conditional) {
                 out.push(diagnostic);
             } else if let Some(repetition) = RepeatedCondition::new(tree, conditional) {
                 if repetition.converted_value().is_none() {
-                    out.push(repetition.diagnostic(document, Some(Safety::Safe)));
+                    out.push(repetition.diagnostic(expressions.document, Some(Safety::Safe)));
                 } else if !has_types {
-                    out.push(repetition.diagnostic(document, None));
+                    out.push(repetition.diagnostic(expressions.document, None));
                 }
             }
         });

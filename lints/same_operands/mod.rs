@@ -7,12 +7,12 @@
 
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::Safety;
-use crate::languages::interface::DocumentPass;
+use crate::languages::interface::ExpressionPass;
 use crate::languages::rootform::passes::{Source, SourcePass};
 use crate::lint::declare_lint;
 use crate::semantic::condition::{ConditionText, OPERATORS, Observation, visit_observations};
 use crate::source::file_types::Language;
-use crate::syntax::document::Document;
+use crate::syntax::document::Expressions;
 
 declare_lint! {
     name: "same-operands",
@@ -20,7 +20,7 @@ declare_lint! {
     summary: "operator with the same expression on both sides",
     languages: [All],
     fix: Unsafe,
-    passes: [SourcePass(check_rootform), DocumentPass(check_document)],
+    passes: [SourcePass(check_rootform), ExpressionPass(check_expressions)],
 }
 
 fn check_rootform(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
@@ -29,9 +29,9 @@ fn check_rootform(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
     }
 }
 
-fn check_document(document: Document<'_>, language: &Language, out: &mut Vec<Diagnostic>) {
-    visit_observations(document, language, OPERATORS, |observation| {
-        out.extend(check(ConditionText::new(document), observation));
+fn check_expressions(expressions: Expressions<'_>, language: &Language, out: &mut Vec<Diagnostic>) {
+    visit_observations(expressions, language, OPERATORS, |observation| {
+        out.extend(check(ConditionText::new(expressions.document), observation));
     });
 }
 

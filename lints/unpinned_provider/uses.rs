@@ -7,6 +7,7 @@ use crate::languages::terraform::pass::ModuleContext;
 use crate::languages::terraform::provider_functions::provider_calls;
 use crate::source::file_types::FileType;
 use crate::span::Span;
+use crate::syntax::document::PlainText;
 use crate::text::file_contains;
 use foldhash::HashSet;
 
@@ -57,7 +58,7 @@ pub(super) fn provider_uses(context: &ModuleContext<'_>) -> Vec<ProviderUse> {
             FileType { is_json: context.module.files[file].is_json(), ..FileType::TERRAFORM };
         let parsed = ParsedFile::new(text, file_type);
         let Some(document) = parsed.document() else { continue };
-        for call in provider_calls(document) {
+        for call in provider_calls(document.expressions(PlainText::Terraform)) {
             add(&call.provider.text, file, call.namespace);
         }
     }

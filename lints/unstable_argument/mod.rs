@@ -13,7 +13,8 @@ use crate::languages::terraform::pass::{ModuleContext, ModulePass};
 use crate::lint::declare_lint;
 use crate::lint::migration::setting_name;
 use crate::span::Span;
-use crate::syntax::document::{Document, Node, ValueTree};
+use crate::syntax::document::Expressions;
+use crate::syntax::document::{Node, ValueTree};
 use crate::syntax::parse::{builtin_name, is_call_of, key_name};
 use crate::syntax::reach::visit_for_template_expr;
 use hcl_edit::expr::{Expression, FuncCall, ObjectKey, ObjectValue};
@@ -54,9 +55,9 @@ const EXEMPT_ITEMS: [&str; 6] =
 
 fn check(context: &ModuleContext<'_>) {
     // Fast path: most modules call none of these functions.
-    let mut documents =
-        context.module.file_ids().filter_map(|file| context.sources().valid_document(file));
-    if !documents.any(may_call_unstable_function) {
+    let mut files =
+        context.module.file_ids().filter_map(|file| context.sources().expressions(file));
+    if !files.any(may_call_unstable_function) {
         return;
     }
 
@@ -69,9 +70,9 @@ fn check(context: &ModuleContext<'_>) {
     }
 }
 
-fn may_call_unstable_function(document: Document<'_>) -> bool {
+fn may_call_unstable_function(expressions: Expressions<'_>) -> bool {
     let mut has_call = false;
-    document.visit_trees_with(&UNSTABLE_FUNCTIONS.map(|(name, _)| name), |_| has_call = true);
+    expressions.visit_trees_with(&UNSTABLE_FUNCTIONS.map(|(name, _)| name), |_| has_call = true);
     has_call
 }
 

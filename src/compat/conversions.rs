@@ -9,6 +9,7 @@ use crate::languages::terraform::model::{
 use crate::lints::empty_collection_comparison::{OPERATORS, find_comparisons};
 use crate::span::Span;
 use crate::syntax::document::Document;
+use crate::syntax::document::PlainText;
 use foldhash::HashMap;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -115,7 +116,7 @@ fn empty_comparisons(document: Document<'_>, references: &FileReferences) -> Vec
         .collect();
 
     let mut comparisons = Vec::new();
-    document.visit_trees_with(OPERATORS, |tree| {
+    document.expressions(PlainText::None).visit_trees_with(OPERATORS, |tree| {
         find_comparisons(tree.expression(), |comparison| {
             let operand = tree.span_of(comparison.operand);
             let literal = tree.span_of(comparison.literal);

@@ -28,6 +28,11 @@ macro_rules! public_check {
     (DocumentPass($check:path)) => {
         $crate::lint::Check::Document($check)
     };
+    (ExpressionPass($check:path)) => {
+        $crate::lint::Check::Document(|document, language, out| {
+            $check(document.expressions($crate::syntax::document::PlainText::None), language, out);
+        })
+    };
     (SourcePass($check:path)) => {
         $crate::lint::Check::Model($check)
     };

@@ -2,6 +2,7 @@
 
 use crate::span::Span;
 use crate::syntax::document::Document;
+use crate::syntax::document::PlainText;
 use hcl_edit::expr::Expression;
 use memchr::memmem;
 use std::ops::Range;
@@ -14,7 +15,7 @@ pub type Visitor<'v> = &'v mut dyn FnMut(&Expression, &str, &dyn Fn(Range<usize>
 pub fn visit_expressions(document: Document<'_>, word: &str, visit: Visitor<'_>) {
     let finder = memmem::Finder::new(word);
     let contains_word = |source: &str| finder.find(source.as_bytes()).is_some();
-    document.visit_trees(contains_word, |tree| {
+    document.expressions(PlainText::None).visit_trees(contains_word, |tree| {
         visit(tree.expression(), tree.source(), &|range| tree.span_in_file(range.into()));
     });
 }

@@ -4,18 +4,14 @@ use super::{Directives, custom, is_syntax_error};
 use crate::db::ParsedFile;
 use crate::diagnostic::Diagnostic;
 use crate::languages::interface::{
-    Analyzer, DocumentPass, EnabledPasses, FileReport, SingleFile, TextPass,
-};
-use crate::lints::{
-    constant_conditional, contradictory_comparisons, double_negation, legacy_index,
-    redundant_comparison, redundant_conditional, same_operands,
+    Analyzer, DocumentPass, EnabledPasses, ExpressionPass, FileReport, SingleFile, TextPass,
 };
 use crate::messages::{duplicate_attribute, duplicate_object_key, syntax_error};
 use crate::schema::find::Subject;
 use crate::source::file_types::FileType;
-use crate::source::file_types::literal_json::literal_values;
 use crate::source::text::BOM;
 use crate::span::Span;
+use crate::syntax::document::PlainText;
 use crate::syntax::document::{Document, is_bodies};
 use crate::syntax::json;
 use crate::syntax::native::Reader;
@@ -138,7 +134,6 @@ impl DocumentChecker<'_> {
         {
             self.run_passes(document, report);
             if let Some(subject) = self.subject {
-                remove_diagnostics_in_literals(document, subject.path, &mut report.diagnostics);
                 grammar_path = check_schema(subject, document, report);
             }
         } else if let Some(subject) = self.subject {
@@ -166,6 +161,12 @@ impl DocumentChecker<'_> {
         for (_, DocumentPass(check)) in self.passes.of_type() {
             check(document, language, &mut report.diagnostics);
         }
+
+        let plain_text =
+            self.subject.map_or(PlainText::None, |subject| PlainText::in_file(subject.path));
+        for (_, ExpressionPass(check)) in self.passes.of_type() {
+            check(document.expressions(plain_text), language, &mut report.diagnostics);
+        }
     }
 }
 
@@ -189,33 +190,6 @@ fn check_schema<'a>(
         report.diagnostics.extend(custom::check_lint_file(document));
     }
     Some(subject.path)
-}
-
-/// Removes the diagnostics about expressions in JSON strings that look like templates, but that the tool
-/// reads as plain text.
-fn remove_diagnostics_in_literals(
-    document: Document<'_>,
-    path: &Path,
-    diagnostics: &mut Vec<Diagnostic>,
-) {
-    const ABOUT_EXPRESSIONS: [&str; 7] = [
-        constant_conditional::NAME,
-        contradictory_comparisons::NAME,
-        double_negation::NAME,
-        legacy_index::NAME,
-        redundant_comparison::NAME,
-        redundant_conditional::NAME,
-        same_operands::NAME,
-    ];
-
-    if !document.is_json() {
-        return;
-    }
-
-    let literals = literal_values(document, path);
-    diagnostics.retain(|diagnostic| {
-        !ABOUT_EXPRESSIONS.contains(&diagnostic.lint) || literals.around(diagnostic.span).is_none()
-    });
 }
 
 /// Adds the diagnostics of a schema. It detects duplicate attributes more precisely than the syntax

@@ -9,6 +9,7 @@ use super::document::{Document, ValueTree};
 use super::parse::{is_call_of, unwrapped};
 use super::reach::visit_loop_body;
 use crate::span::{Name, Span};
+use crate::syntax::document::PlainText;
 use hcl_edit::Span as _;
 use hcl_edit::expr::{Expression, ForExpr, FuncCall, TraversalOperator};
 use hcl_edit::template::ForDirective;
@@ -67,8 +68,9 @@ impl Selections {
         let may_have_name = |source: &str| source.contains(name) || source.contains("\\u");
 
         let mut chains = Vec::new();
-        let is_complete =
-            document.visit_trees(may_have_name, |tree| chains.extend(selections(tree)));
+        let is_complete = document
+            .expressions(PlainText::None)
+            .visit_trees(may_have_name, |tree| chains.extend(selections(tree)));
         Self { chains, is_complete }
     }
 

@@ -16,7 +16,9 @@ mod unit_pass;
 pub(crate) use edge::{EdgeReason, UnitEdge};
 pub(crate) use options::LintOptions;
 pub use options::Options;
-pub(crate) use pass::{CountsErrors, DocumentPass, EnabledPass, EnabledPasses, Pass, TextPass};
+pub(crate) use pass::{
+    CountsErrors, DocumentPass, EnabledPass, EnabledPasses, ExpressionPass, Pass, TextPass,
+};
 pub(crate) use path_collector::PathCollector;
 pub(crate) use report::{FileReport, MemberReport, UnitFileSummary, UnitReport, WithoutValues};
 pub(crate) use unit_pass::{TypedUnit, UnitContext, UnitFile, UnitPass};

@@ -9,6 +9,7 @@ use crate::languages::lint_files::migrations::Migration;
 use crate::source::file_types::{Family, Language};
 use crate::span::Span;
 use crate::syntax::document::Document;
+use crate::syntax::document::Expressions;
 use std::any::{Any, TypeId};
 use std::panic::RefUnwindSafe;
 use std::path::Path;
@@ -29,8 +30,12 @@ pub(crate) struct TextPass(pub(crate) fn(&str, &[Span], &mut Vec<Diagnostic>));
 /// Checks a document of any language that has no syntax errors.
 pub(crate) struct DocumentPass(pub(crate) fn(Document<'_>, &Language, &mut Vec<Diagnostic>));
 
+/// Checks the expressions in such a document.
+pub(crate) struct ExpressionPass(pub(crate) fn(Expressions<'_>, &Language, &mut Vec<Diagnostic>));
+
 impl Pass for TextPass {}
 impl Pass for DocumentPass {}
+impl Pass for ExpressionPass {}
 
 /// A pass with its lint.
 #[derive(Clone, Copy)]

@@ -7,8 +7,8 @@ use crate::diagnostic::full::UnitDiagnostic;
 use crate::id::FileId;
 use crate::semantic::types::{Marks, STANDARD_FUNCTIONS, Type, TypeShape};
 use crate::source::file_types::Family;
-use crate::source::file_types::literal_json::literal_values;
 use crate::span::Span;
+use crate::syntax::document::PlainText;
 use crate::syntax::document::{Document, Node, ValueTree};
 use hcl_edit::expr::Expression;
 use std::cell::RefCell;
@@ -115,13 +115,8 @@ impl UnitContext<'_> {
         mut visit: impl FnMut(FileId, &ValueTree<'_>),
     ) {
         for file in self.files {
-            // Some strings in JSON are plain text, even if they look like templates.
-            let plain_texts = literal_values(file.document, file.path);
-            file.document.visit_trees_with(words, |tree| {
-                if plain_texts.around(tree.span_of(tree.expression())).is_none() {
-                    visit(file.index, tree);
-                }
-            });
+            let expressions = file.document.expressions(PlainText::in_file(file.path));
+            expressions.visit_trees_with(words, |tree| visit(file.index, tree));
         }
     }
 

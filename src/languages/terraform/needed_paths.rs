@@ -91,11 +91,11 @@ impl NeededPaths {
         for (file_id, file) in
             module.configuration_files().filter(|(_, file)| may_read_files(file, files))
         {
-            let Some(document) = sources.valid_document(file_id) else { continue };
+            let Some(expressions) = sources.expressions(file_id) else { continue };
             let overridden = overridden_spans(&sources, file_id);
             let mut scope = ConstantScope::new(&sources);
 
-            document.visit_trees_with(&READING_FUNCTIONS, |tree| {
+            expressions.visit_trees_with(&READING_FUNCTIONS, |tree| {
                 visit_parts(tree.expression(), &mut |part, reach| {
                     if reach.is_always_evaluated()
                         && let Some((path, usage)) = read_path(part, tree.source(), &mut scope)

@@ -2,6 +2,7 @@
 
 use crate::span::{Name, Span};
 use crate::syntax::document::Document;
+use crate::syntax::document::Expressions;
 use crate::syntax::lexer::lex;
 use crate::syntax::literal::is_trivia;
 use crate::syntax::token::{Token, TokenKind};
@@ -15,7 +16,8 @@ pub(crate) struct ProviderCall {
 }
 
 /// Returns the calls in a document.
-pub(crate) fn provider_calls(document: Document<'_>) -> Vec<ProviderCall> {
+pub(crate) fn provider_calls(expressions: Expressions<'_>) -> Vec<ProviderCall> {
+    let document = expressions.document;
     if let Document::Native { text, tokens, .. } = document {
         let has_namespace = document.words(TokenKind::DoubleColon).next().is_some();
         if !has_namespace {
@@ -27,7 +29,7 @@ pub(crate) fn provider_calls(document: Document<'_>) -> Vec<ProviderCall> {
     // In JSON, calls are in templates. The search for `::` only avoids parsing the templates without any.
     let mut calls = Vec::new();
     let may_have_call = |template: &str| template.contains("::");
-    document.visit_trees(may_have_call, |tree| {
+    expressions.visit_trees(may_have_call, |tree| {
         let tokens = lex(tree.source());
         calls.extend(find_calls(tree.source(), &tokens, |span| tree.span_in_file(span)));
     });

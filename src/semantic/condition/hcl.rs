@@ -8,7 +8,8 @@ use super::{Observation, is_independent, review_except_null_guards};
 use crate::semantic::types::{FunctionSignature, STANDARD_FUNCTIONS};
 use crate::source::file_types::{Language, Semantics};
 use crate::span::Span;
-use crate::syntax::document::{Document, ValueTree};
+use crate::syntax::document::Expressions;
+use crate::syntax::document::ValueTree;
 use crate::syntax::parse::{unwrapped, without_parentheses};
 use crate::syntax::reach::{ExpressionReach, visit_parts};
 use hcl_edit::expr::{Expression, UnaryOperator};
@@ -23,7 +24,7 @@ pub(crate) const OPERATORS: &[&str] = &["&&", "||", "==", "!=", "<", "<=", ">", 
 /// Calls `visit` with each problem in the conditions of a document. Only reads the values that have one of the
 /// `operators`.
 pub(crate) fn visit_observations(
-    document: Document<'_>,
+    expressions: Expressions<'_>,
     language: &Language,
     operators: &[&str],
     mut visit: impl FnMut(&Observation<'_, '_>),
@@ -33,7 +34,7 @@ pub(crate) fn visit_observations(
         return;
     }
 
-    document.visit_trees_with(operators, |tree| {
+    expressions.visit_trees_with(operators, |tree| {
         visit_conditions(tree, &mut |condition, _| {
             if !is_independent(condition) {
                 review_except_null_guards(condition).iter().for_each(&mut visit);

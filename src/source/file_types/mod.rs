@@ -4,7 +4,6 @@ mod bake;
 mod content;
 mod family;
 mod hcl;
-pub(crate) mod literal_json;
 mod nomad;
 mod packer;
 mod rootform;

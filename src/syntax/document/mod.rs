@@ -1,15 +1,19 @@
 //! Attributes and blocks of native and JSON files, with their spans.
 
+mod expressions;
 mod item;
 pub(crate) mod json;
 mod node;
+mod plain_text;
 mod tree;
 mod value;
 
+pub(crate) use expressions::Expressions;
 pub(crate) use item::native_item;
 pub use item::{Attribute, Block, Item};
 pub use json::is_bodies;
 pub(crate) use node::{BodyItems, DynamicNode, Node, NodeId};
+pub(crate) use plain_text::PlainText;
 pub(crate) use tree::ValueTree;
 pub use value::ValueRef;
 

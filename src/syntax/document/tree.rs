@@ -1,13 +1,11 @@
 //! Parses the values of a document with hcl-edit, and maps spans in their trees back to the file.
 
-use super::{Document, ValueRef, json};
+use super::{Document, ValueRef};
 use crate::span::Span;
 use crate::syntax::json::{Decoded, JsonString};
 use crate::syntax::literal::span_of;
-use crate::syntax::template::{JsonTemplate, is_template};
-use crate::syntax::token::Token;
+use crate::syntax::template::JsonTemplate;
 use crate::syntax::{parse, recent_trees};
-use crate::text::ByteSet;
 use hcl_edit::expr::Expression;
 use std::borrow::Cow;
 use std::sync::Arc;
@@ -170,81 +168,5 @@ impl<'t> Document<'t> {
             return ValueTree::native(self.text(), self.without_quotes(string.span), None);
         }
         self.tree(value)
-    }
-
-    /// Visits the trees of the values that call one of the functions or use one of the operators in `words`.
-    /// In JSON, it also visits other templates that contain their text.
-    pub(crate) fn visit_trees_with(self, words: &[&str], mut visit: impl FnMut(&ValueTree<'t>)) {
-        let Self::Native { text, tokens, outline } = self else {
-            // The search of the text only skips templates that cannot contain any of the words.
-            self.visit_trees(|source| words.iter().any(|word| source.contains(word)), visit);
-            return;
-        };
-
-        // The first byte rules out most words.
-        let first_bytes: ByteSet = words.iter().filter_map(|word| word.bytes().next()).collect();
-        let is_wanted = |token: Token| {
-            first_bytes.contains(text.as_bytes()[token.span.start as usize])
-                && words.contains(&token.text(text))
-        };
-
-        // A value with several of the words is visited once.
-        let mut visited_end = 0;
-        for word in outline.words(tokens) {
-            if word < visited_end || !is_wanted(tokens[word]) {
-                continue;
-            }
-
-            let Some(index) = outline.last_starting_by(word) else { continue };
-            let item = outline.item(index);
-            if item.is_block() {
-                continue;
-            }
-
-            let cached = outline.expression(index, text, tokens);
-            if let Some(tree) = ValueTree::native(text, item.value_span(tokens), cached) {
-                visit(&tree);
-            }
-            visited_end = item.end;
-        }
-    }
-
-    /// Visits the trees of all values whose source `is_wanted` accepts. In JSON, these are the templates
-    /// in strings. Returns `false` if one of them cannot be parsed.
-    pub(crate) fn visit_trees(
-        self,
-        is_wanted: impl Fn(&str) -> bool,
-        mut visit: impl FnMut(&ValueTree<'t>),
-    ) -> bool {
-        let mut is_complete = true;
-        let mut visit_if_parsed = |tree: Option<ValueTree<'t>>| match tree {
-            Some(tree) => visit(&tree),
-            None => is_complete = false,
-        };
-
-        match self {
-            // One search of the whole file saves a search of each value.
-            Self::Native { text, .. } if !is_wanted(text) => {}
-            Self::Native { text, tokens, outline } => {
-                let attributes =
-                    (0..outline.len()).filter(|&index| !outline.item(index).is_block());
-                for index in attributes {
-                    let span = outline.item(index).value_span(tokens);
-                    if is_wanted(&text[span.range()]) {
-                        let cached = outline.expression(index, text, tokens);
-                        visit_if_parsed(ValueTree::native(text, span, cached));
-                    }
-                }
-            }
-            Self::Json { text, value } => {
-                for string in json::string_values(text, value) {
-                    let content = string.value(text);
-                    if is_template(&content) && is_wanted(&content) {
-                        visit_if_parsed(ValueTree::of_template(text, string));
-                    }
-                }
-            }
-        }
-        is_complete
     }
 }

@@ -58,8 +58,8 @@ impl<'a> CachedQueries<'a> {
 
         let mut operands = HashSet::default();
         for file in self.module.file_ids() {
-            let Some(document) = self.sources.valid_document(file) else { continue };
-            document.visit_trees(may_have_test, |tree| {
+            let Some(expressions) = self.sources.expressions(file) else { continue };
+            expressions.visit_trees(may_have_test, |tree| {
                 visit_parts(tree.expression(), &mut |part, _| {
                     if let Some((operand, _)) = null_test(part) {
                         operands.insert(Fingerprint::of(operand));

@@ -77,9 +77,9 @@ impl BuiltInChecks<'_> {
     pub(super) fn check_provider_functions(&mut self) {
         let Some(severity) = self.module.severity_if_missing("required_providers") else { return };
         for (file, _) in self.module.configuration_files() {
-            let Some(document) = self.sources.valid_document(file) else { continue };
+            let Some(expressions) = self.sources.expressions(file) else { continue };
 
-            for ProviderCall { provider, .. } in provider_calls(document) {
+            for ProviderCall { provider, .. } in provider_calls(expressions) {
                 let name = &*provider.text;
                 if is_provider_name(name)
                     && !self.module.requirements.provider_addresses.contains_key(name)

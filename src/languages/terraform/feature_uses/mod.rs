@@ -17,7 +17,8 @@ use super::tool::features::{self, FeatureKind, FirstReleases};
 use crate::config::terraform::TerraformTool;
 use crate::id::{DeclarationId, FileId};
 use crate::span::Span;
-use crate::syntax::document::{Document, Node};
+use crate::syntax::document::Expressions;
+use crate::syntax::document::Node;
 use crate::syntax::parse::builtin_name;
 use crate::syntax::reach::visit_parts;
 use foldhash::HashMap;
@@ -83,12 +84,12 @@ pub(crate) fn find_feature_uses(
     search.find_open_validations();
 
     for (file, _) in context.module.configuration_files().filter(|(_, file)| file.is_own()) {
-        let Some(document) = context.sources().valid_document(file) else { continue };
+        let Some(expressions) = context.sources().expressions(file) else { continue };
 
-        search.find_provider_calls(file, document);
-        search.find_built_in_calls(&functions, file, document);
+        search.find_provider_calls(file, expressions);
+        search.find_built_in_calls(&functions, file, expressions);
         if is_wanted(features::SHORT_CIRCUIT) {
-            null_guards::find(file, document, &mut search);
+            null_guards::find(file, expressions, &mut search);
         }
     }
     search.uses
@@ -160,8 +161,8 @@ impl FeatureSearch<'_> {
     }
 
     /// Finds calls such as `provider::aws::arn_parse(…)`.
-    fn find_provider_calls(&mut self, file: FileId, document: Document<'_>) {
-        for call in provider_calls(document) {
+    fn find_provider_calls(&mut self, file: FileId, expressions: Expressions<'_>) {
+        for call in provider_calls(expressions) {
             let feature = Feature::Named("a function of a provider".to_owned());
             self.add(feature, features::PROVIDER_FUNCTIONS, file, call.namespace);
         }
@@ -172,10 +173,10 @@ impl FeatureSearch<'_> {
         &mut self,
         functions: &[WantedFunction],
         file: FileId,
-        document: Document<'_>,
+        expressions: Expressions<'_>,
     ) {
         let names: Vec<&str> = functions.iter().map(|function| function.name).collect();
-        document.visit_trees_with(&names, |tree| {
+        expressions.visit_trees_with(&names, |tree| {
             visit_parts(tree.expression(), &mut |part, _| {
                 let Some(call) = part.as_func_call() else { return };
                 let Some(name) = builtin_name(call) else { return };

@@ -14,7 +14,8 @@ use crate::languages::terraform::pass::ModuleContext;
 use crate::languages::terraform::tool::features::SHORT_CIRCUIT;
 use crate::semantic::types::StepBudget;
 use crate::span::Span;
-use crate::syntax::document::{Document, ValueTree};
+use crate::syntax::document::Expressions;
+use crate::syntax::document::ValueTree;
 use crate::syntax::parse::unwrapped;
 use crate::syntax::reach::{ExpressionReach, null_test, visit_parts};
 use foldhash::HashSet;
@@ -22,8 +23,8 @@ use hcl_edit::expr::{BinaryOperator, Expression};
 use std::rc::Rc;
 
 /// Finds the operands in a file that fail for `null` unless the release ignores their failure.
-pub(super) fn find(file: FileId, document: Document<'_>, search: &mut FeatureSearch<'_>) {
-    let tests = collect_tests(search.context, file, document);
+pub(super) fn find(file: FileId, expressions: Expressions<'_>, search: &mut FeatureSearch<'_>) {
+    let tests = collect_tests(search.context, file, expressions);
     for test in &tests.ineffective {
         // Another test in the same block, such as one in its `count`, may already rule out `null`.
         if tests.outside_of_chains.iter().any(|other| other.may_be_same_as(&test.tested_value)) {
@@ -34,13 +35,17 @@ pub(super) fn find(file: FileId, document: Document<'_>, search: &mut FeatureSea
     }
 }
 
-fn collect_tests(context: &ModuleContext<'_>, file: FileId, document: Document<'_>) -> NullTests {
-    let budget = Rc::new(StepBudget::for_size(document.text().len()));
+fn collect_tests(
+    context: &ModuleContext<'_>,
+    file: FileId,
+    expressions: Expressions<'_>,
+) -> NullTests {
+    let budget = Rc::new(StepBudget::for_size(expressions.document.text().len()));
     let mut tests = NullTests::default();
 
     // Fast path: a value without the word `null` has no such test, and need not be parsed.
     let may_have_test = |source: &str| source.contains("null");
-    document.visit_trees(may_have_test, |tree| {
+    expressions.visit_trees(may_have_test, |tree| {
         let mut collector = NullTestCollector {
             context,
             file,

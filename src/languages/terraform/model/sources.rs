@@ -5,6 +5,8 @@ use super::{Declaration, Module, ModuleFile};
 use crate::db::{Files, ParsedFile};
 use crate::id::{FileId, Id};
 use crate::span::Span;
+use crate::syntax::document::Expressions;
+use crate::syntax::document::PlainText;
 use crate::syntax::document::{BodyItems, Document, Node, NodeId};
 use std::cell::OnceCell;
 use std::sync::Arc;
@@ -37,6 +39,12 @@ impl<'m> ModuleSources<'m> {
     /// Returns the number of bytes in all files.
     pub(crate) fn size(&self) -> usize {
         self.parsed.iter().map(|file| file.text.len()).sum()
+    }
+
+    /// Returns the expressions of a file that has no syntax errors.
+    pub(crate) fn expressions(&self, file: FileId) -> Option<Expressions<'_>> {
+        let plain_text = PlainText::in_file(&self.module.files[file].path);
+        Some(self.valid_document(file)?.expressions(plain_text))
     }
 
     /// Returns the document of a file that has no syntax errors.

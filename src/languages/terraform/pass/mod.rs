@@ -181,9 +181,9 @@ impl<'a> ModuleContext<'a> {
         visit: &mut dyn FnMut(FileId, Span),
     ) {
         for (file, _) in self.module.configuration_files() {
-            let Some(document) = self.sources().valid_document(file) else { continue };
+            let Some(expressions) = self.sources().expressions(file) else { continue };
 
-            document.visit_trees_with(&[function], |tree| {
+            expressions.visit_trees_with(&[function], |tree| {
                 visit_parts(tree.expression(), &mut |part, _| {
                     if let Some(argument) = first_argument(part, function) {
                         visit(file, tree.span_of(argument));

@@ -6,6 +6,7 @@ use crate::diagnostic::edit::{Edit, Fix};
 use crate::languages::table_checker::TableItem;
 use crate::languages::terragrunt::evaluation::takes_include_label;
 use crate::span::Span;
+use crate::syntax::document::PlainText;
 use crate::syntax::document::{Document, Node};
 use crate::syntax::parse::unwrapped;
 use crate::syntax::reach::visit_parts;
@@ -49,7 +50,7 @@ fn reference_edits(
 
     let mut edits = Vec::new();
     let mut is_unfixable = false;
-    document.visit_trees(may_use_include, |tree| {
+    document.expressions(PlainText::None).visit_trees(may_use_include, |tree| {
         let mut uses = IncludeUses { syntax, label_spans: Vec::new(), is_unfixable: false };
         visit_parts(tree.expression(), &mut |part, _| uses.add(part));
 

@@ -8,6 +8,7 @@ use crate::languages::table_checker::find_word;
 use crate::languages::terragrunt::ConfigReaders;
 use crate::languages::terragrunt::evaluation::takes_include_label;
 use crate::span::Span;
+use crate::syntax::document::PlainText;
 use crate::syntax::reach::visit_parts;
 use std::path::Path;
 
@@ -63,7 +64,7 @@ fn find_call_with_label(file: &ParsedFile) -> Option<Span> {
     let Some(document) = file.valid_document() else { return Some(Span::default()) };
 
     let mut first_call = None;
-    let is_complete = document.visit_trees(may_call, |tree| {
+    let is_complete = document.expressions(PlainText::None).visit_trees(may_call, |tree| {
         visit_parts(tree.expression(), &mut |part, _| {
             if let Some(call) = part.as_func_call()
                 && takes_include_label(call)

@@ -1,7 +1,6 @@
 //! Strings in JSON files that are plain text and not templates, so that `${…}` has no meaning.
 
 use crate::span::{Areas, Span};
-use crate::syntax::document::Document;
 use crate::syntax::json::{Kind, Value};
 use std::path::Path;
 
@@ -13,25 +12,39 @@ const LITERAL_PATHS: [&[&str]; 4] = [
     &["terraform", "backend"],
 ];
 
-/// Returns the values in the file at `path` whose strings are plain text.
-///
-/// ```json
-/// { "variable": { "greeting": { "default": "Hello, ${name}" } } }
-/// ```
-pub(crate) fn literal_values(document: Document<'_>, path: &Path) -> Areas {
-    let mut spans = Vec::new();
-    if let Document::Json { text, value } = document {
+/// The strings of a JSON file that its tool reads as plain text.
+#[derive(Clone, Copy)]
+pub(crate) enum PlainText {
+    None,
+    /// Descriptions, defaults, and backend settings: `{ "variable": { "a": { "default": "Hello, ${name}" } } }`.
+    Terraform,
+    /// Every string, as in a variable file.
+    All,
+}
+
+impl PlainText {
+    pub(crate) fn in_file(path: &Path) -> Self {
         match inner_extension(path) {
-            Some("tfvars" | "pkrvars") => spans.push(value.span),
-            Some("tf" | "tofu") => {
-                for names in LITERAL_PATHS {
-                    collect_values(text, value, names, &mut spans);
-                }
-            }
-            _ => {}
+            Some("tfvars" | "pkrvars") => Self::All,
+            Some("tf" | "tofu") => Self::Terraform,
+            _ => Self::None,
         }
     }
-    Areas::of(spans)
+
+    /// Returns the values below the `root` of a file whose strings are plain text.
+    pub(super) fn areas(self, text: &str, root: &Value) -> Areas {
+        let mut spans = Vec::new();
+        match self {
+            Self::None => {}
+            Self::Terraform => {
+                for names in LITERAL_PATHS {
+                    collect_values(text, root, names, &mut spans);
+                }
+            }
+            Self::All => spans.push(root.span),
+        }
+        Areas::of(spans)
+    }
 }
 
 /// Returns the extension before the last extension, such as `tf` for `main.tf.json`.

@@ -3,6 +3,7 @@
 use super::rules::{AttributeRules, BlockRules, Group, Located, Origin, Variant};
 use super::tool_deprecation::ToolDeprecation;
 use super::{BodyId, Name};
+use crate::schema::tolerance::Tolerances;
 use crate::syntax::document::Document;
 use crate::text::find_word;
 use foldhash::HashMap;
@@ -27,6 +28,8 @@ pub struct Body {
     pub origin: Option<Origin>,
     /// The deprecations of items that depend on the release of a tool. Only built-in schemas have any.
     pub(crate) tool_deprecations: Vec<ToolDeprecation>,
+    /// Only built-in schemas have any.
+    pub(crate) tolerances: Tolerances,
     /// The `replaced_by` of deprecated attributes, by their names. Only the schemas of users have any.
     pub(crate) replacements: BTreeMap<String, DeclaredReplacement>,
     /// Positions of the items by name. Only filled if there are more than [`MAX_UNINDEXED_ITEMS`].

@@ -23,6 +23,7 @@ pub(crate) mod misspellings;
 pub mod recover;
 pub mod removal;
 pub mod rules;
+mod tolerance;
 pub(crate) mod tool_deprecation;
 pub mod types;
 pub mod validate;

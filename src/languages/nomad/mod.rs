@@ -3,16 +3,13 @@
 mod groups;
 
 use crate::db::ParsedFile;
+use crate::diagnostic::Severity;
 use crate::diagnostic::omission::{Omission, OmissionKind, OmissionReason};
-use crate::diagnostic::{Diagnostic, Severity};
 use crate::languages::table_checker::{
-    AttributeCall, COMMON_FUNCTIONS, DiagnosticFilter, DuplicateScope, LOCAL, TableChecker,
-    TableItem, ToolLanguage, ToolRules, VARIABLE, failure, functions, is_default,
+    AttributeCall, COMMON_FUNCTIONS, DuplicateScope, LOCAL, TableChecker, TableItem, ToolLanguage,
+    ToolRules, VARIABLE, failure, functions, is_default,
 };
-use crate::messages::{
-    duplicate_block, duplicate_labels, invalid_type, missing_attribute, non_constant_value,
-    out_of_bounds, value_not_permitted,
-};
+use crate::messages::{duplicate_block, invalid_type, non_constant_value};
 use crate::schema::built_in::BuiltIn;
 use crate::semantic::types::{CollectionKind, ResolvedSymbol, Type, TypeProblem, ValueReference};
 use crate::source::file_types::{Family, FileType};
@@ -57,10 +54,6 @@ pub(crate) static NOMAD: ToolLanguage = ToolLanguage {
 
 /// The usual types of blocks in a file with a job, or with a part of a job.
 const JOB_BLOCKS: [&str; 5] = ["job", "group", "task", "variable", "locals"];
-
-/// The lints for the mistakes that `nomad job validate` leaves to a server.
-const CHECKED_BY_SERVER: [&str; 3] =
-    [value_not_permitted::NAME, out_of_bounds::NAME, duplicate_labels::NAME];
 
 /// Checks whether only a `job` block, and not the file name, suggests Nomad.
 fn is_recognized_by_content(path: &Path, file: &ParsedFile) -> bool {
@@ -160,27 +153,6 @@ impl ToolRules for NomadRules {
             }
         }
     }
-
-    fn diagnostic_filter<'a>(&self, _: &TableChecker<'a>) -> DiagnosticFilter<'a> {
-        Box::new(filter_diagnostic)
-    }
-}
-
-/// Drops a diagnostic if Nomad accepts the code, and makes it a warning if only a server rejects the code.
-fn filter_diagnostic(item: Option<TableItem<'_>>, diagnostic: Diagnostic) -> Option<Diagnostic> {
-    // An empty string selects the default.
-    if diagnostic.lint == value_not_permitted::NAME
-        && item.is_some_and(|item| item.node.text(diagnostic.span) == "\"\"")
-    {
-        return None;
-    }
-
-    let is_incomplete_task = diagnostic.lint == missing_attribute::NAME
-        && item.is_some_and(|block| {
-            matches!(block.name(), "task" | "template") && block.span() == diagnostic.span
-        });
-    let is_left_to_server = is_incomplete_task || CHECKED_BY_SERVER.contains(&diagnostic.lint);
-    Some(diagnostic.at_most(Severity::warning_if(is_left_to_server)))
 }
 
 /// Checks a block that stands for a map, such as `env { PORT = 80 }`.

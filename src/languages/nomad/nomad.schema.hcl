@@ -1,6 +1,9 @@
 # Job specifications of Nomad.
 # Describes Nomad 1.11.
 
+# `nomad job validate` leaves values and labels to a server.
+tolerates = ["invalid_values", "duplicate_labels", "empty_strings"]
+
 body {
   block_header "variable" {
     description = "Input that can be set from outside."
@@ -1762,6 +1765,9 @@ body {
             unique_labels = true
             id            = "task"
             body {
+              # Only a server rejects these.
+              tolerates = ["missing_attributes"]
+
               attribute "driver" {
                 description = "Driver that runs the task."
                 type        = string
@@ -1924,6 +1930,9 @@ body {
               block_header "template" {
                 description = "File that is rendered for the task."
                 body {
+                  # Only a server rejects these.
+                  tolerates = ["missing_attributes"]
+
                   attribute "source" {
                     description = "Path of the template."
                     type        = string

@@ -169,5 +169,7 @@ pub(crate) trait ToolRules: Sync {
 
     /// Returns the filter for the diagnostics of all checks. The tables say what is wrong, but each tool
     /// overlooks some mistakes.
-    fn diagnostic_filter<'a>(&self, checker: &TableChecker<'a>) -> DiagnosticFilter<'a>;
+    fn diagnostic_filter<'a>(&self, _checker: &TableChecker<'a>) -> DiagnosticFilter<'a> {
+        Box::new(|_, diagnostic| Some(diagnostic))
+    }
 }

@@ -8,6 +8,7 @@ use crate::messages::invalid_schema;
 use crate::schema::body::DeclaredReplacement;
 use crate::schema::meta_schema::LANGUAGE;
 use crate::schema::rules::{Group, Located, Origin};
+use crate::schema::tolerance::Tolerances;
 use crate::schema::tool_deprecation::ToolDeprecation;
 use crate::schema::{BodyId, Item, SchemaItemKind};
 use crate::span::Span;
@@ -24,6 +25,7 @@ pub(super) struct RawBody {
     pub(super) open: bool,
     pub(super) groups: Vec<Group>,
     pub(super) tool_deprecations: Vec<ToolDeprecation>,
+    pub(super) tolerances: Tolerances,
     pub(super) replacements: BTreeMap<String, DeclaredReplacement>,
     /// Variants of each `one_of` block.
     pub(super) one_ofs: Vec<Vec<RawVariant>>,
@@ -65,6 +67,9 @@ impl SchemaLoader<'_> {
 
         let settings = file.settings(contents, LANGUAGE.body);
         body.open = settings.flag("open").is_some();
+        if self.author == SchemaAuthor::BuiltIn {
+            body.tolerances = file.tolerances | settings.tolerances();
+        }
 
         let mut first_headers: HashMap<(SchemaItemKind, &str), Span> = HashMap::new();
         for (declared, block) in &settings.contents.blocks {

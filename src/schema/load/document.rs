@@ -16,6 +16,7 @@ use crate::diagnostic::edit::{Edit, Fix};
 use crate::diagnostic::{Diagnostic, RelatedFile};
 use crate::messages::{duplicate_attribute, invalid_schema, wrong_type};
 use crate::schema::meta_schema::LANGUAGE;
+use crate::schema::tolerance::Tolerances;
 use crate::schema::validate::check_document;
 use crate::schema::{BodyId, recover};
 use crate::source::file_types::FileType;
@@ -111,9 +112,17 @@ impl SchemaLoader<'_> {
         }
 
         // The draft is a setting of the top level, and does not change how that is read.
-        let mut file = ParsedSchemaFile { document, index, draft: Draft::D2025 };
+        let mut file = ParsedSchemaFile {
+            document,
+            index,
+            draft: Draft::D2025,
+            tolerances: Tolerances::empty(),
+        };
         let settings = file.settings(document.root(), LANGUAGE.document);
         file.draft = if self.options.strict { Draft::D2026 } else { declared_draft(&settings) };
+        if self.author == SchemaAuthor::BuiltIn {
+            file.tolerances = settings.tolerances();
+        }
 
         self.documents[index].draft = file.draft;
         self.documents[index].id = settings.string("__id").map(|id| id.value);

@@ -7,9 +7,10 @@ use super::Draft;
 use super::expression_text::ExpressionText;
 use crate::schema::BodyId;
 use crate::schema::evaluate::{into_string, value_of, value_of_setting};
-use crate::schema::match_body::{self, BodyContents};
+use crate::schema::match_body::{self, BodyContents, Fault};
 use crate::schema::meta_schema::LANGUAGE;
 use crate::schema::rules::{Located, Origin};
+use crate::schema::tolerance::Tolerances;
 use crate::semantic::eval::{Number, Value};
 use crate::span::Span;
 use crate::syntax::document::{Attribute, BodyRef, Document};
@@ -24,6 +25,8 @@ pub(super) struct ParsedSchemaFile<'t> {
     /// Index of the document in [`crate::schema::Schema::files`].
     pub(super) index: usize,
     pub(super) draft: Draft,
+    /// What all of its bodies tolerate.
+    pub(super) tolerances: Tolerances,
 }
 
 /// The contents of one body in a schema document.
@@ -142,6 +145,20 @@ impl SchemaSettings<'_> {
             "true" => Some(Located { value: String::new(), ..message }),
             _ => Some(message),
         }
+    }
+
+    /// Returns `tolerates` in a built-in schema. The schema language doesn't have this setting.
+    pub(super) fn tolerances(&self) -> Tolerances {
+        let value = self.contents.faults.iter().find_map(|fault| match fault {
+            Fault::UnknownAttribute(setting) if setting.name.text == "tolerates" => {
+                self.file.evaluate(setting)
+            }
+            _ => None,
+        });
+        let Some(Value::Tuple(names)) = value else { return Tolerances::empty() };
+
+        let parse = |name: String| Tolerances::from_name(&name.to_uppercase()).expect(&name);
+        names.into_iter().filter_map(into_string).map(parse).collect()
     }
 
     /// Returns the constant value of a setting, with its span.

@@ -102,7 +102,16 @@ impl SchemaLoader<'_> {
             .map(|combination| self.add_combination(file, combination))
             .collect();
 
-        let RawBody { items, open, groups, tool_deprecations, replacements, origin, .. } = body;
+        let RawBody {
+            items,
+            open,
+            groups,
+            tool_deprecations,
+            tolerances,
+            replacements,
+            origin,
+            ..
+        } = body;
         self.schema.add(Body {
             items,
             open,
@@ -110,6 +119,7 @@ impl SchemaLoader<'_> {
             groups,
             origin,
             tool_deprecations,
+            tolerances,
             replacements,
             ..Body::default()
         })

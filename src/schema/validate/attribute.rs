@@ -8,6 +8,7 @@ use crate::schema::conversion_helps::FailedConversion;
 use crate::schema::evaluate::{place, type_of, value_of, value_of_setting};
 use crate::schema::misspellings::{bare_words, dropped_key};
 use crate::schema::rules::AttributeRules;
+use crate::schema::tolerance::Tolerances;
 use crate::schema::types::Type;
 use crate::schema::types::fit::{Misfit, Step};
 use crate::schema::{Attribute as AttributeSchema, ExampleSyntax};
@@ -22,6 +23,7 @@ pub(super) struct CheckedAttribute<'a> {
     pub(super) name_span: Span,
     pub(super) value: ValueRef<'a>,
     pub(super) rules: &'a AttributeRules,
+    pub(super) tolerances: Tolerances,
 }
 
 impl CheckedAttribute<'_> {
@@ -42,6 +44,7 @@ impl<'t> SchemaValidator<'t, '_> {
         &mut self,
         declared: &AttributeSchema,
         attribute: &Attribute<'t>,
+        tolerances: Tolerances,
         diagnostics: &mut Vec<Diagnostic>,
     ) {
         let Some(rules) = declared.rules.as_deref() else { return };
@@ -59,6 +62,7 @@ impl<'t> SchemaValidator<'t, '_> {
             name_span: attribute.name.span,
             value: attribute.value,
             rules,
+            tolerances,
         };
         if rules.constant {
             self.check_setting(declared, &attribute, diagnostics);

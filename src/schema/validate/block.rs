@@ -8,6 +8,7 @@ use crate::messages::invalid_label::{self, AcceptedLabels};
 use crate::messages::{duplicate_labels, too_few_blocks, too_many_blocks};
 use crate::schema::match_body::BodyContents;
 use crate::schema::rules::{LabelRule, Located, Pattern};
+use crate::schema::tolerance::Tolerances;
 use crate::schema::{Block as BlockSchema, ExampleSyntax};
 use crate::span::{Name, Span};
 use crate::suggest::similar_name;
@@ -175,7 +176,9 @@ impl<'t, 's> SchemaValidator<'t, 's> {
             let header = display_header(&declared.block_type, block);
             let removal = removal_of_copy(self.document, first, block);
             let diagnostic =
-                duplicate_labels::duplicate(&header, first.header, block.header, removal);
+                duplicate_labels::duplicate(&header, first.header, block.header, removal).at_most(
+                    contents.declared.tolerances.severity_of(Tolerances::DUPLICATE_LABELS),
+                );
 
             let origin = unique_labels.origin.or(rules.origin);
             diagnostics.push(self.schema.pointed(

@@ -17,6 +17,7 @@ use crate::diagnostic::refusal::{Refusal, RefusedFix};
 use crate::messages::{deprecated_attribute, deprecated_block};
 use crate::schema::body::with_replacement;
 use crate::schema::match_body::{BodyContents, Fault};
+use crate::schema::tolerance::Tolerances;
 use crate::schema::{Attribute as AttributeSchema, Block as BlockSchema};
 use crate::span::Span;
 use crate::syntax::document::{Attribute, Block};
@@ -123,7 +124,7 @@ impl<'t, 's> SchemaValidator<'t, 's> {
 
         let checkpoint = self.notes.checkpoint();
         let mut diagnostics = Vec::new();
-        self.check_attribute(successor, attribute, &mut diagnostics);
+        self.check_attribute(successor, attribute, Tolerances::empty(), &mut diagnostics);
         self.notes.forget_undecided_since(checkpoint);
 
         diagnostics.is_empty()

@@ -9,6 +9,7 @@ use crate::schema::built_in::may_be_new;
 use crate::schema::evaluate::type_of;
 use crate::schema::match_body::{BodyContents, Fault, FaultContext};
 use crate::schema::rules::Origin;
+use crate::schema::tolerance::Tolerances;
 use crate::schema::{Body, SchemaItemKind};
 use crate::semantic::types::convert;
 use crate::suggest::{related_names, similar_name};
@@ -103,7 +104,13 @@ impl<'t, 's> SchemaValidator<'t, 's> {
         // The default diagnostics have the codes of Rootform.
         diagnostic.code = None;
 
-        let may_be_valid = self.may_be_in_newer_release(fault, contents.declared);
+        let mistake = match fault {
+            Fault::MissingAttribute(_) => Tolerances::MISSING_ATTRIBUTES,
+            _ if fault.misplaced_name().is_some() => Tolerances::UNKNOWN_ITEMS,
+            _ => Tolerances::empty(),
+        };
+        let may_be_valid = contents.declared.tolerances.intersects(mistake)
+            || self.may_be_in_newer_release(fault, contents.declared);
         Some(diagnostic.at_most(Severity::warning_if(may_be_valid)))
     }
 

@@ -8,6 +8,7 @@ use crate::messages::value_not_permitted::{self, AcceptedValues};
 use crate::messages::{failed_validation, pattern_mismatch};
 use crate::schema::evaluate::into_string;
 use crate::schema::rules::{AttributeRules, Validation};
+use crate::schema::tolerance::Tolerances;
 use crate::semantic::eval::{Constant, EvalError, Number, Value, evaluate_with};
 use crate::semantic::types::{
     Certainty, InferredValue, STANDARD_FUNCTIONS, StepBudget, ValidationScope, infer,
@@ -29,16 +30,23 @@ impl SchemaValidator<'_, '_> {
         value: &Value,
         diagnostics: &mut Vec<Diagnostic>,
     ) {
+        let severity = attribute.tolerances.severity_of(Tolerances::INVALID_VALUES);
+        let selects_default = attribute.tolerances.contains(Tolerances::EMPTY_STRINGS)
+            && &self.document.text()[attribute.value.span().range()] == "\"\"";
+
         if let Some(permitted) = &attribute.rules.permitted
             && !contains_value(&permitted.value, value)
+            && !selects_default
         {
-            let diagnostic = report_not_permitted(attribute, value, &permitted.value);
+            let diagnostic =
+                report_not_permitted(attribute, value, &permitted.value).at_most(severity);
             diagnostics.push(self.schema.pointed(diagnostic, permitted.origin, "allowed values"));
             return;
         }
 
         diagnostics.extend(self.check_pattern(attribute, value));
-        diagnostics.extend(self.check_bounds(attribute, value));
+        diagnostics
+            .extend(self.check_bounds(attribute, value).map(|error| error.at_most(severity)));
         for validation in &attribute.rules.validations {
             diagnostics.extend(self.check_condition(attribute, value, validation));
         }

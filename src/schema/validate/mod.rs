@@ -301,7 +301,12 @@ impl<'t, 's> SchemaValidator<'t, 's> {
 
         let mut diagnostics = self.report_faults(body, &contents, position);
         for (declared, attribute) in &contents.attributes {
-            self.check_attribute(declared, attribute, &mut diagnostics);
+            self.check_attribute(
+                declared,
+                attribute,
+                contents.declared.tolerances,
+                &mut diagnostics,
+            );
             self.check_deprecated_attribute(declared, attribute, &contents, &mut diagnostics);
         }
         self.check_siblings(&contents, position, &mut diagnostics);

@@ -243,7 +243,9 @@ fn built_in_schemas_are_valid() {
     assert!(schemas.len() >= 10, "{schemas:?}");
 
     for path in schemas {
-        let dir = TestDir::new(&[("a.schema.hcl", &fs::read_to_string(&path).unwrap())]);
+        // Only built-in schemas have this setting, and loading one checks its value.
+        let text = fs::read_to_string(&path).unwrap().replace("tolerates =", "# tolerates =");
+        let dir = TestDir::new(&[("a.schema.hcl", &text)]);
         let found = dir.rf(&["lint", "--select", "invalid-schema", "a.schema.hcl"]).out;
         assert_eq!(found, "", "{}", path.display());
     }

@@ -13,7 +13,7 @@ mod requirements;
 
 use super::model::Role;
 use crate::diagnostic::Diagnostic;
-use crate::messages::{duplicate_labels, missing_attribute, syntax_error, unknown_block};
+use crate::messages::{missing_attribute, syntax_error, unknown_block};
 use crate::schema::Item;
 use crate::schema::built_in::{BuiltIn, VisitedBody, mark_release_dependent};
 use crate::source::path::file_name;
@@ -59,20 +59,11 @@ pub fn check_blocks(document: Document<'_>, path: &Path) -> Vec<Diagnostic> {
         diagnostics.push(syntax_error::byte_order_mark(span, "Terraform"));
     }
 
-    match role {
-        Role::Test => diagnostics = diagnostics.into_iter().map(downgrade_duplicate_run).collect(),
-        // An override can omit a required attribute, since the block that it overrides can set it.
-        Role::Override => {
-            diagnostics.retain(|diagnostic| diagnostic.lint != missing_attribute::NAME);
-        }
-        _ => {}
+    // An override can omit a required attribute, since the block that it overrides can set it.
+    if role == Role::Override {
+        diagnostics.retain(|diagnostic| diagnostic.lint != missing_attribute::NAME);
     }
     diagnostics
-}
-
-/// Makes two `run` blocks with one name only a warning, because OpenTofu accepts them.
-fn downgrade_duplicate_run(diagnostic: Diagnostic) -> Diagnostic {
-    if diagnostic.lint == duplicate_labels::NAME { diagnostic.warning() } else { diagnostic }
 }
 
 /// Returns the grammar of the file at `path`.

@@ -2,6 +2,9 @@
 # Describes Terraform 1.17 and OpenTofu 1.13.
 
 body {
+  # OpenTofu accepts two `run` blocks with the same name.
+  tolerates = ["duplicate_labels"]
+
   block_header "test" {
     description = "Settings of the file."
     max_items   = 1

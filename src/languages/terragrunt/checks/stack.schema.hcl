@@ -25,6 +25,9 @@ body {
     unique_labels = true
     id            = "unit"
     body {
+      # Terragrunt ignores them.
+      tolerates = ["unknown_items"]
+
       attribute "source" {
         description = "Location of the files to copy."
         type        = string

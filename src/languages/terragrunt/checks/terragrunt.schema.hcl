@@ -271,6 +271,9 @@ body {
     description = "Unit whose outputs this one uses."
     label_names = ["name"]
     body {
+      # Terragrunt only reads the merge strategy once the dependency has a state.
+      tolerates = ["invalid_values"]
+
       attribute "config_path" {
         description = "Directory of the unit."
         type        = string

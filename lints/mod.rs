@@ -1,6 +1,6 @@
 //! Catalog of lints. Each lint has a folder with its name next to this file, which `lints/README.md` describes.
 
-pub(crate) mod renamed;
+pub(crate) mod split;
 pub mod tflint;
 
 // The macro below could declare these modules, but `cargo fmt` would not find them.

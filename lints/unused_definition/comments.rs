@@ -13,13 +13,10 @@
 
 use crate::span::Span;
 use crate::syntax::comments::{FILE_HEADER_WORDS, is_ruler, looks_like_code, with_comments};
+use crate::syntax::directives::belongs_to_item;
 use crate::syntax::literal::is_trivia;
 use crate::syntax::token::{Token, TokenKind};
 use std::ops::Range;
-
-/// Parts of the comments that tell a tool to ignore the next item. Such a comment must be removed with its
-/// item, or it would apply to the item after it.
-const DIRECTIVES: [&str; 5] = ["rf-lint:", "tflint-ignore:", ":ignore", ":skip", "nosemgrep"];
 
 /// Returns the indices of the tokens of the definition of `name` at `span`, with the comments that are only
 /// about this definition.
@@ -95,7 +92,9 @@ impl<'a> CommentedDefinition<'a> {
             }
 
             let comment = token.text(self.text);
-            (is_heading && !is_directive(comment)) || is_ruler(comment) || looks_like_code(comment)
+            (is_heading && !belongs_to_item(comment))
+                || is_ruler(comment)
+                || looks_like_code(comment)
         })
     }
 
@@ -192,10 +191,6 @@ fn is_sentence_about(name: &str, comments: &str) -> bool {
 /// Checks whether comments in lower case are about the whole file.
 fn is_about_file(comments: &str) -> bool {
     FILE_HEADER_WORDS.iter().any(|word| comments.contains(word))
-}
-
-fn is_directive(comment: &str) -> bool {
-    DIRECTIVES.iter().any(|part| comment.contains(part))
 }
 
 /// An item that follows the definition, and has no comment of its own.

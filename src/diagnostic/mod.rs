@@ -7,6 +7,7 @@ mod assumptions;
 pub(crate) mod edit;
 pub(crate) mod full;
 mod level;
+pub(crate) mod lint_aliases;
 pub(crate) mod name_remedies;
 pub(crate) mod omission;
 pub(crate) mod redact;

@@ -1,11 +1,11 @@
 //! Formats the blocks of HCL in a Markdown file. Everything outside of them keeps its bytes.
 
 use super::canonical::Rejection;
-use super::skip::{SkipScope, parse_skip};
 use super::{Formatted, Formatter};
 use crate::config::FmtStyle;
 use crate::source::file_types::{FileType, name_of_stdin};
 use crate::source::text::BOM;
+use crate::syntax::directives::{SkipScope, parse_skip};
 use crate::syntax::markdown::{CodeBlock, MarkdownFile};
 use std::path::Path;
 

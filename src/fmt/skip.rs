@@ -19,33 +19,13 @@
 
 use super::document::TokenDocument;
 use super::layout::{Scratch, layout};
+use crate::syntax::comments::comment_text;
+use crate::syntax::directives::{FMT_MARK, SkipScope, parse_skip};
 use crate::syntax::literal::is_trivia;
 use crate::syntax::native::Reader;
 use crate::syntax::token::{Token, TokenKind};
 use crate::text::file_contains;
 use std::ops::Range;
-
-/// The prefix of all directives for the formatter.
-pub(crate) const MARK: &str = "rf-fmt:";
-
-/// The code that a directive keeps unchanged.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum SkipScope {
-    /// `rf-fmt: skip`
-    Item,
-    /// `rf-fmt: skip-file`
-    File,
-}
-
-/// Parses the `content` of a comment, without its delimiters. A reason can follow the directive.
-pub(crate) fn parse_skip(content: &str) -> Option<SkipScope> {
-    let keyword = content.trim_start().strip_prefix(MARK)?.split_whitespace().next()?;
-    match keyword {
-        "skip" => Some(SkipScope::Item),
-        "skip-file" => Some(SkipScope::File),
-        _ => None,
-    }
-}
 
 /// Returns the directive in a token, if the token is a comment.
 fn directive_in(token: Token, text: &str) -> Option<SkipScope> {
@@ -53,12 +33,7 @@ fn directive_in(token: Token, text: &str) -> Option<SkipScope> {
         return None;
     }
 
-    let comment = token.text(text);
-    let content = match comment.strip_prefix("/*") {
-        Some(rest) => rest.strip_suffix("*/").unwrap_or(rest),
-        None => comment.trim_start_matches(['#', '/']),
-    };
-    parse_skip(content)
+    parse_skip(comment_text(token.text(text)))
 }
 
 /// Checks whether a comment before the first item is `rf-fmt: skip-file`.
@@ -116,7 +91,7 @@ pub(crate) fn applied_skips(text: &str, tokens: &[Token]) -> Vec<AppliedSkip> {
 /// Returns the index of each `rf-fmt: skip` among the `tokens`.
 pub(super) fn find_skip_comments(text: &str, tokens: &[Token]) -> Vec<usize> {
     // This only saves time: most files have no directive.
-    if !file_contains(text, MARK) {
+    if !file_contains(text, FMT_MARK) {
         return Vec::new();
     }
     (0..tokens.len())
@@ -127,7 +102,7 @@ pub(super) fn find_skip_comments(text: &str, tokens: &[Token]) -> Vec<usize> {
 /// Returns the tokens of each run of skipped lines. The ranges are sorted, and do not overlap.
 pub(super) fn find_skipped_lines(text: &str, tokens: &[Token]) -> Vec<Range<usize>> {
     // This only saves time: most files have no directive.
-    if !file_contains(text, MARK) {
+    if !file_contains(text, FMT_MARK) {
         return Vec::new();
     }
 

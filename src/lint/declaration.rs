@@ -3,10 +3,11 @@
 use super::{Group, WarningKind};
 use crate::config::OptionEntry;
 use crate::diagnostic::full::FullDiagnostic;
+use crate::diagnostic::lint_aliases;
 use crate::diagnostic::refusal::Refusal;
 use crate::diagnostic::{Diagnostic, Severity};
 use crate::languages::interface::{LintOptions, Options, Pass};
-use crate::lints::{CATALOG, renamed};
+use crate::lints::CATALOG;
 use crate::source::file_types::Family;
 use foldhash::HashMap;
 use std::sync::LazyLock;
@@ -193,7 +194,7 @@ impl LintDeclaration {
             CATALOG.iter().enumerate().map(|(position, lint)| (lint.name, position)).collect()
         });
 
-        BY_NAME.get(renamed::current_lint_name(name)).copied()
+        BY_NAME.get(lint_aliases::current_lint_name(name)).copied()
     }
 
     /// Returns the lints that report Rootform's diagnostic `code`, which is in upper case.

@@ -5,6 +5,7 @@
 
 use super::{Group, LintDeclaration, MISTAKES, WarningKind};
 use crate::diagnostic::full::FullDiagnostic;
+use crate::diagnostic::lint_aliases;
 use crate::diagnostic::{Diagnostic, Level, Severity};
 use crate::languages::lint_files::custom::CustomLint;
 use crate::lints;
@@ -39,7 +40,7 @@ pub(super) fn refers_to(setting: &str, name: &str) -> bool {
     }
 
     match LintDeclaration::named(name) {
-        Some(lint) => lints::renamed::refers_to(setting, lint) || setting == lint.group.name(),
+        Some(lint) => lint_aliases::refers_to(setting, lint.name) || setting == lint.group.name(),
         // A name that is not built in belongs to a custom lint.
         None => setting == CustomLint::GROUP && !is_reserved(name),
     }
@@ -207,7 +208,7 @@ impl Levels {
     fn set_built_in(&mut self, name: &str, level: Level) {
         let group = Group::from_name(name);
         let includes = |lint: &LintDeclaration| {
-            lints::renamed::refers_to(name, lint) || Some(lint.group) == group
+            lint_aliases::refers_to(name, lint.name) || Some(lint.group) == group
         };
 
         for (lint, levels) in lints::CATALOG.iter().zip(&mut self.built_in) {
@@ -216,7 +217,7 @@ impl Levels {
                 let is_named = match name {
                     ALL_LINTS => true,
                     WARNINGS => *current == Level::Warn,
-                    _ if level == Level::Allow => lints::renamed::with_origin(lint).any(includes),
+                    _ if level == Level::Allow => lints::split::with_origin(lint).any(includes),
                     _ => includes(lint),
                 };
                 if is_named && !lint.fixed_level {

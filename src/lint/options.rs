@@ -7,8 +7,9 @@
 
 use super::{LintDeclaration, known_names};
 use crate::config::{Config, ConfigError, LintSetting, OptionDefault, OptionEntry, OptionValue};
+use crate::diagnostic::lint_aliases;
 use crate::languages::interface::Options;
-use crate::lints::{self, renamed};
+use crate::lints::{self};
 use crate::syntax::pattern;
 use crate::text::listed;
 use std::path::Path;
@@ -36,7 +37,7 @@ impl Options {
 /// Reports options in `config` that do not exist or have an invalid value.
 pub fn check_options(config: &Config) -> Vec<ConfigError> {
     let mut errors = Vec::new();
-    for name in known_names().chain(renamed::accepted_aliases()) {
+    for name in known_names().chain(lint_aliases::accepted_aliases()) {
         let options = LintDeclaration::named(name).into_iter().flat_map(|lint| lint.options);
         let declared: Vec<_> = options.map(|option| (option.name, option.kind())).collect();
         errors.extend(config.check_options(name, &declared));
@@ -87,7 +88,7 @@ fn invalid_value_message(entry: &OptionEntry, value: &OptionValue) -> Option<Str
 
 /// Checks whether a setting has the current or a former name of `lint`.
 fn is_for_lint(setting: &LintSetting, lint: &LintDeclaration) -> bool {
-    renamed::current_lint_name(&setting.name.value) == lint.name
+    lint_aliases::current_lint_name(&setting.name.value) == lint.name
 }
 
 /// Returns the declaration of the option `name` of `lint`.

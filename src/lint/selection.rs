@@ -5,6 +5,7 @@
 
 use super::level::ALL_LINTS;
 use super::{Group, Level, LevelError, Levels, LintDeclaration, LintSet};
+use crate::diagnostic::lint_aliases;
 use crate::languages::lint_files::custom::CustomLint;
 use crate::lints;
 
@@ -123,8 +124,9 @@ impl Selection {
 fn optional_lints_named(name: &str) -> LintSet {
     let group = Group::from_name(name);
     LintSet::matching(|lint| {
-        let is_named =
-            name == ALL_LINTS || lints::renamed::refers_to(name, lint) || Some(lint.group) == group;
+        let is_named = name == ALL_LINTS
+            || lint_aliases::refers_to(name, lint.name)
+            || Some(lint.group) == group;
         is_named && !lint.fixed_level
     })
 }

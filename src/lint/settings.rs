@@ -10,6 +10,7 @@ use super::{Level, Levels, LintSet, MISTAKES, check_options, is_likely_mistake, 
 use crate::config::{Config, ConfigError, FILE_NAME, LoadedConfig};
 use crate::db::{Derived, Files, GLOBAL_KEY};
 use crate::diagnostic::full::FullDiagnostic;
+use crate::diagnostic::lint_aliases;
 use crate::languages::interface::{CountsErrors, EnabledPasses, Options};
 use crate::languages::lint_files::custom::CustomLint;
 use crate::lints;
@@ -156,7 +157,7 @@ pub(crate) fn check_config(config: &LoadedConfig) -> Vec<ConfigError> {
 
     let custom_names = || custom.lints.iter().map(|lint| lint.name).chain([CustomLint::GROUP]);
     let valid_names: Vec<&str> =
-        known_names().chain(lints::renamed::accepted_aliases()).chain(custom_names()).collect();
+        known_names().chain(lint_aliases::accepted_aliases()).chain(custom_names()).collect();
     let with_fixed_level: Vec<&str> =
         lints::CATALOG.iter().filter(|lint| lint.fixed_level).map(|lint| lint.name).collect();
 

@@ -2,8 +2,8 @@
 
 use super::tflint::{self, ConvertedSettings, TflintError};
 use crate::config::{EXAMPLE, FILE_NAME, Leveled, json_schema};
+use crate::diagnostic::lint_aliases;
 use crate::lint::{Group, LintDeclaration, MISTAKES, known_names};
-use crate::lints::renamed;
 use crate::source::temp_file::write_whole;
 use crate::text::PathText;
 use std::io::{self, Write};
@@ -81,7 +81,7 @@ fn find_config_above() -> Option<String> {
 /// Returns the JSON Schema of `rf-lint.toml`.
 pub(crate) fn config_schema() -> serde_json::Value {
     let keys: Vec<_> =
-        known_names().chain(renamed::accepted_aliases()).map(describe_lint_key).collect();
+        known_names().chain(lint_aliases::accepted_aliases()).map(describe_lint_key).collect();
     json_schema(&keys)
 }
 

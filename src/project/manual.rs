@@ -1,9 +1,10 @@
 //! The pages that `rf explain` prints for built-in lints, groups and diagnostic codes.
 
 use super::discovery_error::CODE_PAGES;
+use crate::diagnostic::lint_aliases;
 use crate::languages::rootform::run_time_codes;
 use crate::lint::{Group, LintDeclaration, WarningKind};
-use crate::lints::{CATALOG, renamed};
+use crate::lints::CATALOG;
 use crate::report::page_of;
 
 /// Returns the page of a lint, a group or a code. A code or a former name can stand for several lints.
@@ -14,7 +15,7 @@ pub(crate) fn built_in_page(name: &str) -> Option<String> {
 
     let code = name.to_ascii_uppercase();
     let lint_pages: Vec<String> = if LintDeclaration::named(name).is_some() {
-        let lints = CATALOG.iter().filter(|lint| renamed::refers_to(name, lint));
+        let lints = CATALOG.iter().filter(|lint| lint_aliases::refers_to(name, lint.name));
         lints.map(|lint| lint_page(lint)).collect()
     } else {
         LintDeclaration::with_code(&code).map(lint_page).collect()

@@ -9,6 +9,25 @@ use std::ops::Range;
 pub(crate) const FILE_HEADER_WORDS: [&str; 7] =
     ["allow-file", "copyright", "ignore-file", "licence", "license", "schema(", "spdx"];
 
+/// The characters in the delimiters of comments. People also repeat them as decoration.
+pub(crate) const SIGNS: [char; 3] = ['#', '/', '*'];
+
+/// Returns the length of the opening delimiter of a comment, and its text without delimiters.
+pub(crate) fn strip_delimiters(comment: &str) -> (usize, &str) {
+    if let Some(block) = comment.strip_prefix("/*") {
+        return ("/*".len(), block.strip_suffix("*/").unwrap_or(block));
+    }
+
+    let delimiter = if comment.starts_with('#') { "#" } else { "//" };
+    (delimiter.len(), comment.get(delimiter.len()..).unwrap_or_default().trim_end())
+}
+
+/// Returns the text of a comment without its delimiters, even repeated ones like `##` and `/**`.
+pub(crate) fn comment_text(comment: &str) -> &str {
+    let (_, content) = strip_delimiters(comment);
+    content.trim_start_matches(SIGNS)
+}
+
 /// Returns a text in native syntax without its comments. It may have syntax errors.
 pub(crate) fn without_comments(text: &str) -> String {
     // A text without these characters has no comments, and does not have to be lexed.
@@ -99,7 +118,7 @@ pub(crate) fn looks_like_code(comment: &str) -> bool {
 }
 
 fn is_line_of_code(line: &str) -> bool {
-    let line = line.trim_matches(|c: char| c.is_whitespace() || matches!(c, '#' | '/' | '*'));
+    let line = line.trim_matches(|c: char| c.is_whitespace() || SIGNS.contains(&c));
     let is_attribute = line.split_once('=').is_some_and(|(name, _)| is_key(name.trim_end()));
     is_attribute || line.ends_with(['{', '[', '(', '}']) || line.starts_with(['}', ']', ')'])
 }

@@ -5,10 +5,11 @@
 //! name = "${var.name}" # rf-lint: allow(interpolation-only)
 //! ```
 
+use crate::diagnostic::lint_aliases::current_lint_name;
 use crate::fmt::document::TokenDocument;
 use crate::messages::{constant_conditional, interpolation_only, redundant_parentheses};
-use crate::syntax::comments::with_comments;
-use crate::syntax::directives::{self, CommentPosition, MARK};
+use crate::syntax::comments::{comment_text, with_comments};
+use crate::syntax::directives::{self, CommentDirective, CommentPosition, MARK};
 use crate::syntax::literal::is_trivia;
 use crate::syntax::token::Token;
 use crate::text::contains_rare;
@@ -83,22 +84,18 @@ fn next_line(doc: &TokenDocument, token: usize) -> usize {
     line_end.map_or(doc.tokens.len(), |line_end| line_end + 1)
 }
 
-/// Returns the names in each `rf-lint: KEYWORD(…)` of a token, if the token is a comment.
+/// Returns the current names in each `rf-lint: KEYWORD(…)` of a token, if the token is a comment.
 fn names_in_directives<'a>(doc: &TokenDocument<'a>, token: Token, keyword: &str) -> Vec<&'a str> {
     if !token.kind.is_comment() {
         return Vec::new();
     }
-    let content = token.text(doc.text).trim_start_matches(['#', '/', '*']);
+    let content = comment_text(token.text(doc.text));
 
     // Keeping a value does no harm, so a comment also counts if it may be code that is commented out.
     let mut names = Vec::new();
-    for directive in directives::find(content, CommentPosition::AfterCode) {
-        let call = &content[directive.range][MARK.len()..];
-        if let Some((callee, rest)) = call.split_once('(')
-            && callee.trim() == keyword
-            && let Some((arguments, _)) = rest.split_once(')')
-        {
-            names.extend(arguments.split(',').map(str::trim));
+    for CommentDirective { call, .. } in directives::find(content, CommentPosition::AfterCode) {
+        if &content[call.keyword.clone()] == keyword {
+            names.extend(call.names(content).map(|name| current_lint_name(&content[name])));
         }
     }
     names

@@ -1,6 +1,7 @@
 use super::*;
 use crate::fmt::{Formatted, Formatter};
 use crate::source::file_types::FileType;
+use crate::syntax::directives::FMT_MARK;
 
 /// Formats `text`, which must be valid, and checks that the result is stable.
 fn formatted(text: &str) -> String {
@@ -14,7 +15,7 @@ fn formatted(text: &str) -> String {
     };
 
     assert_eq!(reader.read(&out), []);
-    if !out.contains(skip::MARK) {
+    if !out.contains(FMT_MARK) {
         assert_eq!(layout::layout(&out, &reader.tokens, &mut scratch), None);
     }
     assert_eq!(format(&out, &mut reader, options, &mut scratch), Ok(None), "not stable: {out:?}");

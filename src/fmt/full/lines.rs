@@ -1,13 +1,10 @@
 //! The lines of a document, and which of them must not get another line break.
 
 use crate::fmt::document::TokenDocument;
+use crate::syntax::directives::applies_to_next_line;
 use crate::syntax::literal::is_trivia;
 use crate::syntax::token::{Token, TokenKind};
 use std::ops::Range;
-
-/// Comments for other tools that apply to the next line, but not to any further one.
-const NEXT_LINE_DIRECTIVES: [&str; 5] =
-    ["tflint-ignore:", "trivy:ignore", "tfsec:ignore", "nosemgrep", "renovate:"];
 
 /// A line of code. All lines of a heredoc or a string belong to the line in which it starts.
 pub(super) struct CodeLine {
@@ -16,7 +13,7 @@ pub(super) struct CodeLine {
     /// Whether no line break may be added to it, because it has a comment, a heredoc or a string over
     /// several lines, or because it is skipped or another directive applies to it.
     pub(super) is_pinned: bool,
-    /// Whether one of the [`NEXT_LINE_DIRECTIVES`] applies to the line after it.
+    /// Whether a directive of another tool applies to the line after it.
     pub(super) pins_next: bool,
 }
 
@@ -61,7 +58,7 @@ fn read_line(doc: &TokenDocument, start: usize) -> CodeLine {
         let is_template = next > end + 1;
         if token.kind.is_comment() {
             is_pinned = true;
-            pins_next |= has_next_line_directive(token.text(doc.text));
+            pins_next |= applies_to_next_line(token.text(doc.text));
         } else if is_template {
             is_pinned |= has_comment_or_line_break(&doc.tokens[end..next]);
         }
@@ -74,10 +71,6 @@ fn read_line(doc: &TokenDocument, start: usize) -> CodeLine {
 
     is_pinned |= doc.has_skipped_token(start..end);
     CodeLine { tokens: start..end, is_pinned, pins_next }
-}
-
-fn has_next_line_directive(comment: &str) -> bool {
-    NEXT_LINE_DIRECTIVES.iter().any(|directive| comment.contains(directive))
 }
 
 fn has_comment_or_line_break(template: &[Token]) -> bool {

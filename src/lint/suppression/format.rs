@@ -1,11 +1,11 @@
 //! Checks of the comments for the formatter, `rf-fmt: skip`.
 
-use super::parse::{ToSpan, skip_blanks, word_after};
+use super::parse::ToSpan;
 use crate::diagnostic::Diagnostic;
-use crate::fmt::skip::{MARK, SkipScope, parse_skip};
 use crate::messages::unknown_directive;
 use crate::span::Span;
 use crate::suggest::similar_name;
+use crate::syntax::directives::{FMT_MARK, SkipScope, parse_skip, skip_blanks, word_after};
 
 /// The position of a `rf-fmt: skip`, which decides whether it has an effect.
 #[derive(Clone, Copy)]
@@ -26,23 +26,23 @@ pub(super) fn check(
     placement: impl FnOnce(SkipScope) -> SkipPlacement,
 ) -> Option<Diagnostic> {
     let start = skip_blanks(text, 0);
-    if !text[start..].starts_with(MARK) {
+    if !text[start..].starts_with(FMT_MARK) {
         return None;
     }
 
-    let mark = start..start + MARK.len();
+    let mark = start..start + FMT_MARK.len();
     let word = word_after(text, mark.end);
 
     if let Some(skip) = parse_skip(text) {
         return check_placement(skip, placement(skip), to_span(start..word.end));
     }
     if word.is_empty() {
-        return Some(unknown_directive::missing(to_span(mark), MARK));
+        return Some(unknown_directive::missing(to_span(mark), FMT_MARK));
     }
 
     let name = &text[word.clone()];
     let suggestion = similar_name(name, &["skip", "skip-file"]);
-    Some(unknown_directive::unknown(to_span(word), MARK, name, suggestion))
+    Some(unknown_directive::unknown(to_span(word), FMT_MARK, name, suggestion))
 }
 
 /// Returns a diagnostic if the valid directive at `span` has no effect.

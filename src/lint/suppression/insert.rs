@@ -1,6 +1,6 @@
 //! Writing new suppressions, for editors.
 
-use super::parse::{AllowScope, skip_blanks};
+use super::parse::AllowScope;
 use super::tflint;
 use crate::diagnostic::edit::Edit;
 use crate::lint::LintDeclaration;
@@ -8,7 +8,7 @@ use crate::source::file_types::FileType;
 use crate::source::text::{BOM, has_bom};
 use crate::span::Span;
 use crate::syntax::comments;
-use crate::syntax::directives::{MARK, has_other_directive};
+use crate::syntax::directives::{MARK, has_other_directive, skip_blanks};
 use crate::syntax::json::{self, Kind, Value};
 use crate::syntax::native::Reader;
 use crate::syntax::outline::{Item, Outline};

@@ -4,9 +4,8 @@ use super::format::{self, SkipPlacement};
 use super::parse::{AllowScope, parse_comment};
 use super::{Cover, Directives};
 use crate::diagnostic::edit::Edit;
-use crate::fmt::skip::SkipScope;
 use crate::span::Span;
-use crate::syntax::directives::CommentPosition;
+use crate::syntax::directives::{CommentPosition, SkipScope};
 use crate::syntax::markdown::{HtmlComment, MarkdownFile};
 use std::ops::Range;
 

@@ -33,7 +33,6 @@ pub(crate) use unused::UnusedSuppression;
 
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, Safety};
-use crate::fmt::skip;
 use crate::messages::unknown_directive;
 use crate::span::Span;
 use crate::syntax::directives::{self, CommentDirective};
@@ -270,7 +269,7 @@ fn removal_of(
 /// A JSON string with escapes in the prefix is not a directive.
 fn may_contain_directives(text: &str) -> bool {
     static PREFIXES: LazyLock<[Finder; 3]> =
-        LazyLock::new(|| [directives::MARK, skip::MARK, tflint::MARK].map(Finder::new));
+        LazyLock::new(|| [directives::MARK, directives::FMT_MARK, tflint::MARK].map(Finder::new));
 
     PREFIXES.iter().any(|prefix| prefix.find(text.as_bytes()).is_some())
 }

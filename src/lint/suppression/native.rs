@@ -23,9 +23,10 @@ use super::format::{self, SkipPlacement};
 use super::parse::AllowScope;
 use super::removal::remove_comment;
 use super::{Cover, Directives, parse, tflint};
-use crate::fmt::skip::{AppliedSkip, SkipScope, applied_skips};
+use crate::fmt::skip::{AppliedSkip, applied_skips};
 use crate::span::Span;
-use crate::syntax::directives::CommentPosition;
+use crate::syntax::comments::strip_delimiters;
+use crate::syntax::directives::{CommentPosition, SkipScope};
 use crate::syntax::outline::{Item, Outline};
 use crate::syntax::token::Token;
 use std::cell::OnceCell;
@@ -91,16 +92,6 @@ pub(crate) fn comment_allows(comment: &str, lint: &str) -> bool {
         .flat_map(|allow| allow.names)
         .filter_map(|name| name.target)
         .any(|target| target.includes(lint))
-}
-
-/// Returns the length of the opening delimiter of a comment, and its text without delimiters.
-fn strip_delimiters(comment: &str) -> (usize, &str) {
-    if let Some(block) = comment.strip_prefix("/*") {
-        return ("/*".len(), block.strip_suffix("*/").unwrap_or(block));
-    }
-
-    let delimiter = if comment.starts_with('#') { "#" } else { "//" };
-    (delimiter.len(), comment.get(delimiter.len()..).unwrap_or_default().trim_end())
 }
 
 /// The state for finding the code that the comments of a file apply to.

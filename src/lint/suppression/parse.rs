@@ -10,7 +10,7 @@ use crate::lints;
 use crate::messages::unknown_directive;
 use crate::span::Span;
 use crate::suggest::similar_name;
-use crate::syntax::directives::{self, CommentDirective, CommentPosition, MARK};
+use crate::syntax::directives::{self, CommentDirective, CommentPosition, DirectiveCall, MARK};
 use std::ops::Range;
 
 /// Converts a range in the text of a comment to a span in the file.
@@ -112,10 +112,11 @@ pub(super) fn parse_comment(
     let mut parsed_directives = Vec::new();
     for occurrence in directives::find(text, position) {
         let mut parser = DirectiveParser {
-            text: &text[..occurrence.range.end],
+            text,
             to_span,
             custom_names,
             start: occurrence.range.start,
+            call: &occurrence.call,
             errors: Vec::new(),
         };
         let content = parser.parse_directive();
@@ -139,6 +140,7 @@ struct DirectiveParser<'a> {
     custom_names: &'a [&'static str],
     /// The offset of the prefix.
     start: usize,
+    call: &'a DirectiveCall,
     errors: Vec<Diagnostic>,
 }
 
@@ -147,19 +149,18 @@ impl DirectiveParser<'_> {
     fn parse_directive(&mut self) -> DirectiveContent {
         let text = self.text;
         let mark = self.start..self.start + MARK.len();
-        let word_range = word_after(text, mark.end);
+        let word_range = self.call.keyword.clone();
         if word_range.is_empty() {
             self.report(unknown_directive::missing(self.span(mark), MARK));
             return DirectiveContent::Invalid;
         }
 
-        let open = skip_blanks(text, word_range.end);
         let word = &text[word_range.clone()];
         let span = self.span(word_range);
-        if !text[open..].starts_with('(') {
+        let Some(open) = self.call.open else {
             self.report(missing_arguments(word, span));
             return DirectiveContent::Invalid;
-        }
+        };
 
         match DirectiveKeyword::parse(word) {
             Some(DirectiveKeyword::Allow(scope)) => match self.parse_allow(scope, open) {
@@ -193,8 +194,8 @@ impl DirectiveParser<'_> {
 
     /// Parses the `(PATH)` after `schema`, which begins at `open`.
     fn parse_schema(&mut self, open: usize) -> DirectiveContent {
-        if let Some(close) = self.closing_parenthesis(open)
-            && !self.text[open + 1..close].trim().is_empty()
+        if let Some(close) = self.call.close
+            && self.call.schema_path(self.text).is_some()
         {
             return DirectiveContent::Schema(self.start..close + 1);
         }
@@ -206,19 +207,14 @@ impl DirectiveParser<'_> {
     /// Parses the `(NAME, …)` after `allow` or `allow-file`, which begins at `open`.
     fn parse_allow(&mut self, scope: AllowScope, open: usize) -> Option<ParsedAllow> {
         let keyword = scope.keyword();
-        let Some(close) = self.closing_parenthesis(open) else {
+        let Some(close) = self.call.close else {
             self.report(unknown_directive::unclosed(self.span(open..open + 1), keyword));
             return None;
         };
 
         let mut names = Vec::new();
-        let mut piece_start = open + 1;
-        for piece in self.text[open + 1..close].split(',') {
-            let name = piece.trim();
-            let name_start = piece_start + (piece.len() - piece.trim_start().len());
-            let range = name_start..name_start + name.len();
-            piece_start += piece.len() + ",".len();
-
+        for range in self.call.names(self.text) {
+            let name = &self.text[range.clone()];
             let target = if name.is_empty() {
                 self.report(unknown_directive::missing_name(self.span(open..close + 1), keyword));
                 None
@@ -229,12 +225,6 @@ impl DirectiveParser<'_> {
         }
 
         Some(ParsedAllow { scope, range: self.start..close + 1, names })
-    }
-
-    /// Returns the offset of the first `)` after `open`, if it is on the same line.
-    fn closing_parenthesis(&self, open: usize) -> Option<usize> {
-        let close = open + self.text[open..].find([')', '\n'])?;
-        if self.text[close..].starts_with(')') { Some(close) } else { None }
     }
 
     /// Returns the lints that the `name` at `span` refers to, or reports why it cannot be allowed.
@@ -284,20 +274,6 @@ fn missing_arguments(word: &str, span: Span) -> Diagnostic {
 fn allowable_names(custom_names: &[&'static str]) -> Vec<&'static str> {
     let lints = lints::CATALOG.iter().filter(|lint| !lint.fixed_level).map(|lint| lint.name);
     lints.chain(Group::ALL.map(Group::name)).chain(custom_names.iter().copied()).collect()
-}
-
-/// Returns the offset after the spaces and tabs at `offset`.
-pub(super) fn skip_blanks(text: &str, offset: usize) -> usize {
-    text.len() - text[offset..].trim_start_matches([' ', '\t']).len()
-}
-
-/// Returns the range of the letters, digits, `-` and `_` that follow the blanks at `offset`.
-pub(super) fn word_after(text: &str, offset: usize) -> Range<usize> {
-    let is_word_part = |c: char| c.is_alphanumeric() || c == '-' || c == '_';
-
-    let start = skip_blanks(text, offset);
-    let end = text.len() - text[start..].trim_start_matches(is_word_part).len();
-    start..end
 }
 
 #[cfg(test)]

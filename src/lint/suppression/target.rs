@@ -1,5 +1,6 @@
 //! The lints that the names in an `allow` comment refer to.
 
+use crate::diagnostic::lint_aliases;
 use crate::languages::lint_files::custom::CustomLint;
 use crate::lint::{Group, LintDeclaration};
 use crate::lints;
@@ -49,8 +50,8 @@ impl AllowTarget {
             return false;
         }
 
-        lints::renamed::with_origin(lint).any(|lint| match self {
-            Self::TflintRule(rule) => lints::renamed::refers_to(rule, lint),
+        lints::split::with_origin(lint).any(|lint| match self {
+            Self::TflintRule(rule) => lint_aliases::refers_to(rule, lint.name),
             Self::Lint(target) => target.name == lint.name,
             Self::Group(group) => group == lint.group,
             Self::Custom(_) => false,

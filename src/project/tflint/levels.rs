@@ -105,7 +105,7 @@ fn enabled_rules(settings: &mut TflintSettings) -> BTreeSet<&'static str> {
     };
 
     // A setting can only be taken once, so a rule with two lints is only visited with the last one.
-    let lint_by_rule: BTreeMap<_, _> = rules().copied().collect();
+    let lint_by_rule: BTreeMap<_, _> = rules().collect();
 
     let mut enabled = BTreeSet::new();
     for (rule, lint) in lint_by_rule {

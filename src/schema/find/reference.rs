@@ -13,7 +13,8 @@ use crate::schema::evaluate::value_of;
 use crate::schema::recover;
 use crate::semantic::eval::Value;
 use crate::span::{Name, Span};
-use crate::syntax::directives::{self, CommentPosition, MARK};
+use crate::syntax::comments::SIGNS;
+use crate::syntax::directives::{self, CommentPosition};
 use crate::syntax::document::json::properties;
 use crate::syntax::document::{Document, ValueRef};
 use crate::syntax::json::Value as JsonValue;
@@ -158,29 +159,14 @@ fn name_in_json_comments(text: &str, root: &JsonValue) -> Option<SchemaName> {
 
 /// Returns the range of `PATH` in a comment that contains `rf-lint: schema(PATH)`.
 fn find_schema_path(comment: &str) -> Option<Range<usize>> {
-    let content = comment.trim_start_matches(['#', '/', '*', ' ', '\t']);
+    let content = comment.trim_start_matches(|c| SIGNS.contains(&c) || matches!(c, ' ' | '\t'));
     let content_start = comment.len() - content.len();
 
     directives::find(content, CommentPosition::OwnLine)
         .into_iter()
         .filter(|directive| !directive.is_in_sentence)
-        .find_map(|directive| path_of_directive(comment, content_start + directive.range.start))
-}
-
-/// Returns the range of `PATH`, if the directive at the offset `start` is `rf-lint: schema(PATH)`.
-fn path_of_directive(comment: &str, start: usize) -> Option<Range<usize>> {
-    let after_mark = comment[start..].strip_prefix(MARK)?.trim_start();
-    let after_keyword = after_mark.strip_prefix("schema")?.trim_start_matches([' ', '\t']);
-    let from_path = after_keyword.strip_prefix('(')?.trim_start();
-
-    let (path, _) = from_path.split_once(')')?;
-    let path = path.trim_end();
-    if path.is_empty() {
-        return None;
-    }
-
-    let path_start = comment.len() - from_path.len();
-    Some(path_start..path_start + path.len())
+        .find_map(|directive| directive.call.schema_path(content))
+        .map(|path| content_start + path.start..content_start + path.end)
 }
 
 #[cfg(test)]

@@ -12,6 +12,7 @@ use crate::languages::interface::editor::ForeignNames;
 use crate::lint::{MISTAKES, known_names};
 use crate::sort;
 use crate::span::Span;
+use crate::syntax::directives::MARK;
 use gen_lsp_types::{
     CompletionItem, CompletionItemKind, CompletionItemTag, CompletionItemTextEdit,
     CompletionParams, CompletionResponse, Documentation, InsertTextFormat, Range, TextEdit,
@@ -96,7 +97,7 @@ impl<'a> CompletionSite<'a> {
 
 /// Returns the names of lints and groups, if the line starts like `# rf-lint: allow(`.
 fn lint_names(context: &CursorContext<'_>, line_prefix: &str) -> Vec<Completion> {
-    let Some((_, directive)) = line_prefix.rsplit_once("rf-lint:") else { return Vec::new() };
+    let Some((_, directive)) = line_prefix.rsplit_once(MARK) else { return Vec::new() };
     let is_in_list =
         directive.contains("allow") && directive.contains('(') && !directive.contains(')');
     if !is_in_list {

@@ -11,6 +11,7 @@ use crate::schema::docs::{block_sentences, describe_attribute};
 use crate::schema::{Attribute, Block, ExampleSyntax, Item, SchemaItemKind, Value};
 use crate::semantic::types::{Marks, Type};
 use crate::span::Span;
+use crate::syntax::directives::MARK;
 use definition::describe_symbol;
 use gen_lsp_types::{Contents, Hover, HoverParams};
 use type_layout::lay_out_type;
@@ -71,7 +72,7 @@ fn describe_lint(context: &CursorContext<'_>) -> Option<HoverText> {
     let CursorContext { document, syntax, cursor, .. } = context;
     let token = syntax.token_at(cursor.offset)?;
     let comment = token.text(syntax.text);
-    if !token.kind.is_comment() || !comment.contains("rf-lint:") {
+    if !token.kind.is_comment() || !comment.contains(MARK) {
         return None;
     }
 

@@ -17,7 +17,9 @@
 use super::markers::is_paired_marker;
 use crate::fmt::document::TokenDocument;
 use crate::fmt::gap::line_end;
-use crate::syntax::comments::{FILE_HEADER_WORDS, has_only_signs, is_ruler, looks_like_code};
+use crate::syntax::comments::{
+    FILE_HEADER_WORDS, has_only_signs, is_ruler, looks_like_code, strip_delimiters,
+};
 use crate::syntax::directives::{applies_to_file, applies_to_next_item, has_other_directive};
 use crate::syntax::generated::has_mark_of_generator;
 use crate::syntax::token::TokenKind;
@@ -208,10 +210,7 @@ fn is_title(comment: &str) -> bool {
     }
 
     let is_sign = |c: char| "#-=*~+/─━═—".contains(c);
-    let content = match comment.strip_prefix("/*") {
-        Some(rest) => rest.trim_end_matches("*/").trim(),
-        None => comment.strip_prefix("//").unwrap_or(&comment[1..]).trim(),
-    };
+    let content = strip_delimiters(comment).1.trim();
     let signs_before = content.chars().take_while(|c| is_sign(*c)).count();
     let signs_after = content.chars().rev().take_while(|c| is_sign(*c)).count();
 

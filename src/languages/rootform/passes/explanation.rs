@@ -3,7 +3,8 @@
 use super::Source;
 use crate::languages::rootform::bodies::SourceBody;
 use crate::span::Span;
-use crate::syntax::comments::with_comments;
+use crate::syntax::comments::{comment_text, with_comments};
+use crate::syntax::directives::{FMT_MARK, MARK};
 use crate::syntax::document::{BodyRef, Document};
 use crate::syntax::token::Token;
 
@@ -31,7 +32,7 @@ fn has_explaining_comment(text: &str, tokens: &[Token], span: Span) -> bool {
     tokens[with_comments(tokens, span)]
         .iter()
         .filter(|token| token.kind.is_comment())
-        .any(|comment| is_explanation(without_delimiters(comment.text(text))))
+        .any(|comment| is_explanation(comment_text(comment.text(text))))
 }
 
 fn has_attribute_at(body: &SourceBody<'_>, span: Span) -> bool {
@@ -53,13 +54,6 @@ fn has_explaining_property(text: &str, body: &SourceBody<'_>) -> bool {
 /// Checks whether the text of a comment has words, and is not a directive such as a suppression.
 fn is_explanation(comment: &str) -> bool {
     let comment = comment.trim();
-    let is_directive = comment.starts_with("rf-lint:") || comment.starts_with("rf-fmt:");
+    let is_directive = comment.starts_with(MARK) || comment.starts_with(FMT_MARK);
     !is_directive && comment.chars().any(char::is_alphanumeric)
-}
-
-fn without_delimiters(comment: &str) -> &str {
-    match comment.strip_prefix("/*") {
-        Some(inside) => inside.strip_suffix("*/").unwrap_or(inside),
-        None => comment.trim_start_matches(['#', '/']),
-    }
 }

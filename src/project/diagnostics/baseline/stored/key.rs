@@ -3,9 +3,10 @@
 
 use crate::diagnostic::Level;
 use crate::diagnostic::full::FullDiagnostic;
+use crate::diagnostic::lint_aliases::current_lint_name;
 use crate::diagnostic::redact::message_about_secret;
 use crate::lint::is_syntax_error;
-use crate::lints::renamed::{SPLIT_LINTS, current_lint_name};
+use crate::lints::split::SPLIT_LINTS;
 use crate::span::Span;
 use crate::syntax::document::Document;
 use crate::syntax::json;

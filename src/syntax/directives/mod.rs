@@ -9,7 +9,13 @@
 //! A *delimiter* is a `#` or `//` inside of the comment. A *piece* is a word together with a delimiter that
 //! is attached to it, such as `#tfsec:ignore:b`.
 
-use super::comments::looks_like_code;
+mod call;
+mod skip;
+
+pub(crate) use call::{DirectiveCall, skip_blanks, word_after};
+pub(crate) use skip::{FMT_MARK, SkipScope, parse_skip};
+
+use super::comments::{SIGNS, comment_text, looks_like_code};
 use super::native::Reader;
 use std::ops::Range;
 
@@ -30,12 +36,16 @@ const OTHER_PREFIXES: [&str; 11] = [
     "nosonar",
     "pragma:",
     "prettier-ignore",
-    "rf-fmt:",
+    FMT_MARK,
     "tflint-ignore",
 ];
 
 /// The verbs that follow the name of a tool, as in `trivy:ignore` and `checkov:skip`.
 const OTHER_VERBS: [&str; 4] = [":allow", ":disable", ":ignore", ":skip"];
+
+/// The directives of other tools that apply to the next line, but not to any further one.
+const NEXT_LINE_DIRECTIVES: [&str; 5] =
+    ["tflint-ignore:", "trivy:ignore", "tfsec:ignore", "nosemgrep", "renovate:"];
 
 /// The position of a comment in its line.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -50,6 +60,7 @@ pub(crate) enum CommentPosition {
 pub(crate) struct CommentDirective {
     /// The range from [`MARK`] to the end of the reason.
     pub(crate) range: Range<usize>,
+    pub(crate) call: DirectiveCall,
     /// Whether it continues a sentence, as in `# never add rf-lint: allow(style) here`. The author may
     /// then only have mentioned a directive.
     pub(crate) is_in_sentence: bool,
@@ -77,6 +88,7 @@ pub(crate) fn find(comment: &str, position: CommentPosition) -> Vec<CommentDirec
         let follows_text = previous.is_some_and(|previous| previous.kind == CommentPartKind::Text);
         directives.push(CommentDirective {
             range: part.words.clone(),
+            call: DirectiveCall::parse(comment, &part.words),
             is_in_sentence: follows_text && !part.has_delimiter(),
             removal: part.removal(previous, parts.get(index + 1)),
         });
@@ -87,7 +99,7 @@ pub(crate) fn find(comment: &str, position: CommentPosition) -> Vec<CommentDirec
 /// Checks whether a comment has a directive for another tool, such as `trivy:ignore:AVD-AWS-0092`.
 pub(crate) fn has_other_directive(comment: &str) -> bool {
     pieces(comment)
-        .map(|word| word.trim_start_matches(['#', '/', '*']))
+        .map(|word| word.trim_start_matches(SIGNS))
         .any(|word| CommentPartKind::starting_with(word) == CommentPartKind::OtherDirective)
 }
 
@@ -95,6 +107,21 @@ pub(crate) fn has_other_directive(comment: &str) -> bool {
 /// file do not count.
 pub(crate) fn applies_to_next_item(comment: &str) -> bool {
     comment.contains("tflint-ignore:") || !comment.split(MARK).skip(1).all(starts_with_file_keyword)
+}
+
+/// Checks whether a comment has a directive, for any tool, that would apply to another item if its own were removed.
+pub(crate) fn belongs_to_item(comment: &str) -> bool {
+    // `kics-scan ignore` is for the file, unlike `kics-scan ignore-line` and `ignore-block`.
+    let is_for_file = applies_to_file(comment)
+        || parse_skip(comment_text(comment)) == Some(SkipScope::File)
+        || (comment.contains("kics-scan") && !comment.contains("ignore-"))
+        || comment.contains("cspell:words");
+    applies_to_next_item(comment) || (has_other_directive(comment) && !is_for_file)
+}
+
+/// Checks whether a comment has one of the [`NEXT_LINE_DIRECTIVES`].
+pub(crate) fn applies_to_next_line(comment: &str) -> bool {
+    NEXT_LINE_DIRECTIVES.iter().any(|directive| comment.contains(directive))
 }
 
 /// Checks whether a comment may have a directive of `rf` or `tflint` for the whole file.

@@ -8,6 +8,8 @@
 //! git@github.com:acme/modules.git//vpc
 //! ```
 
+use crate::languages::terraform::model::SourceParts;
+
 /// The hosts that a registry address without a host stands for.
 const PUBLIC_REGISTRIES: [&str; 2] = ["registry.terraform.io", "registry.opentofu.org"];
 
@@ -19,7 +21,7 @@ pub(super) struct RemoteAddress {
 
 impl RemoteAddress {
     pub(super) fn parse(source: &str) -> Self {
-        let location = source.split('?').next().unwrap_or_default();
+        let location = SourceParts::split(source).location;
 
         // git::ssh://git@example.com:22/acme/modules
         let location = location.rsplit_once("::").map_or(location, |(_, url)| url);

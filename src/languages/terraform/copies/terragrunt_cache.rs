@@ -11,6 +11,7 @@
 use crate::db::{AllEntries, Files};
 use crate::diagnostic::omission::UnknownTarget;
 use crate::languages::terraform::model::Module;
+use crate::languages::terraform::model::SourceParts;
 use crate::sort;
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
@@ -36,8 +37,9 @@ pub(super) fn find(
     files: Files<'_>,
 ) -> Result<PathBuf, UnknownTarget> {
     let cache = files.directory(directory, CACHE_DIRECTORY).ok_or(UnknownTarget::NotCached)?;
-    let source = CachedSource::parse(source);
-    let version = hash(&normalize_query(source.query));
+    let parts = SourceParts::split(source);
+    let source = CachedSource::new(parts);
+    let version = hash(&normalize_query(parts));
 
     // The first hash is not compared, since it changes if the repository is moved, or if CI restores the cache.
     let AllEntries(entries) = &*files.get::<AllEntries>(&cache);
@@ -68,13 +70,11 @@ struct CachedSource<'a> {
     /// repository, so a hash that matches any of them is proof enough.
     urls: Vec<String>,
     subdirectory: &'a str,
-    query: &'a str,
 }
 
 impl<'a> CachedSource<'a> {
-    fn parse(source: &'a str) -> Self {
-        let (location, query) = source.split_once('?').unwrap_or((source, ""));
-        let (repository, subdirectory) = split_subdirectory(location);
+    fn new(parts: SourceParts<'a>) -> Self {
+        let (repository, subdirectory) = split_subdirectory(parts);
 
         // `git@example.com:acme/modules` and `github.com/acme/modules` are short for URLs.
         let unforced = repository.strip_prefix("git::").unwrap_or(repository);
@@ -88,38 +88,29 @@ impl<'a> CachedSource<'a> {
         };
 
         let urls = vec![repository.to_owned(), format!("git::{url}"), format!("git::{url}.git")];
-        Self { urls, subdirectory: subdirectory.trim_start_matches('/'), query }
+        Self { urls, subdirectory: subdirectory.trim_start_matches('/') }
     }
 }
 
-/// Splits a source without its query into the repository and the directory in it.
-fn split_subdirectory(location: &str) -> (&str, &str) {
-    let after_scheme = location.find("://").map_or(0, |scheme| scheme + "://".len());
-    let (scheme, rest) = location.split_at(after_scheme);
-
-    let double_slash = rest.find("//");
-    let is_short = scheme.is_empty() && SHORT_HOSTS.iter().any(|host| rest.starts_with(host));
-    let third_slash = || rest.match_indices('/').nth(2).map(|(position, _)| position);
-
-    match double_slash {
-        Some(position) => location.split_at(after_scheme + position),
-        None if is_short => {
-            third_slash().map_or((location, ""), |position| location.split_at(position))
-        }
-        None => (location, ""),
+/// Returns the repository and the directory in it.
+fn split_subdirectory(SourceParts { package, subdirectory, .. }: SourceParts<'_>) -> (&str, &str) {
+    if subdirectory.is_none()
+        && SHORT_HOSTS.iter().any(|host| package.starts_with(host))
+        && let Some((third_slash, _)) = package.match_indices('/').nth(2)
+    {
+        return package.split_at(third_slash);
     }
+    (package, subdirectory.unwrap_or_default())
 }
 
 /// Returns a query as Go encodes it: sorted by its keys, and with all special characters escaped.
-fn normalize_query(query: &str) -> String {
+fn normalize_query(parts: SourceParts<'_>) -> String {
     let escape = |text: &str| {
         let decoded = percent_decode_str(&text.replace('+', " ")).decode_utf8_lossy().into_owned();
         utf8_percent_encode(&decoded, ESCAPED_IN_QUERY).to_string().replace("%20", "+")
     };
 
-    let parameters = query.split('&').filter(|parameter| !parameter.is_empty());
-    let mut pairs: Vec<_> =
-        parameters.map(|parameter| parameter.split_once('=').unwrap_or((parameter, ""))).collect();
+    let mut pairs: Vec<_> = parts.parameters().collect();
     sort::by_key(&mut pairs, |(key, _)| *key);
 
     let encoded: Vec<String> =
@@ -162,7 +153,7 @@ mod tests {
             ("git::file:///srv/infra//app", "git::file:///srv/infra", "app"),
             ("tfr:///acme/vpc/aws//.?version=1.0.0", "tfr:///acme/vpc/aws", "."),
         ] {
-            let parsed = CachedSource::parse(source);
+            let parsed = CachedSource::new(SourceParts::split(source));
             assert!(
                 parsed.urls.iter().any(|candidate| candidate == url),
                 "{source}: {:?}",
@@ -174,7 +165,10 @@ mod tests {
 
     #[test]
     fn a_query_is_sorted_and_escaped() {
-        assert_eq!(normalize_query("ref=app/v1.0&depth=1"), "depth=1&ref=app%2Fv1.0");
-        assert_eq!(normalize_query(""), "");
+        assert_eq!(
+            normalize_query(SourceParts::split("a?ref=app/v1.0&depth=1")),
+            "depth=1&ref=app%2Fv1.0"
+        );
+        assert_eq!(normalize_query(SourceParts::split("a")), "");
     }
 }

@@ -4,15 +4,15 @@
 //! repository itself, or a path into the reader's own copy.
 
 use crate::db::Files;
-use crate::languages::terraform::model::{Module, SourceKind, has_finite_calls};
+use crate::languages::terraform::model::{Module, SourceKind, SourceParts, has_finite_calls};
 use std::path::{Path, PathBuf};
 
 /// Returns the directory of the module that a `source` in a Markdown file in `directory` means.
 pub(super) fn resolve_source(source: &str, directory: &Path, files: Files<'_>) -> Option<PathBuf> {
-    let without_query = source.split('?').next()?;
-    let location = without_query.rsplit("://").next()?;
+    let parts = SourceParts::split(source);
+    let location = parts.location.rsplit("://").next()?;
     let repository = files.repository(directory);
-    let resolver = SourceResolver { source, location, directory, repository, files };
+    let resolver = SourceResolver { source, parts, location, directory, repository, files };
 
     // `./modules/net`, `/modules/net` or `<path to this repository>/modules/net`
     if SourceKind::of(source) == SourceKind::Local || source.starts_with(['/', '<']) {
@@ -25,6 +25,7 @@ pub(super) fn resolve_source(source: &str, directory: &Path, files: Files<'_>) -
 /// The search for the module that one source means.
 struct SourceResolver<'a> {
     source: &'a str,
+    parts: SourceParts<'a>,
     /// The source without its scheme and its query: `host/infra//net` for `https://host/infra//net?ref=v1`.
     location: &'a str,
     /// The directory of the Markdown file.
@@ -61,8 +62,8 @@ impl SourceResolver<'_> {
     /// Resolves a source such as `github.com/acme/infra//modules/net` or `acme/net/aws`.
     fn resolve_remote(&self) -> Option<PathBuf> {
         let remotes = self.files.remotes(&self.repository);
-        if let Some((address, subdirectory)) = self.location.split_once("//") {
-            return self.resolve_address(address, subdirectory, &remotes);
+        if let Some(subdirectory) = self.parts.subdirectory {
+            return self.resolve_address(self.parts.package, subdirectory, &remotes);
         }
 
         // Without `//`, the address of the repository can end at any slash, or be the whole source.
@@ -82,7 +83,7 @@ impl SourceResolver<'_> {
 
         let is_on_page_of_module = directory != self.repository
             && self.directory.starts_with(&directory)
-            && self.location.contains("//");
+            && self.parts.subdirectory.is_some();
         let strictness = if is_on_page_of_module {
             MatchStrictness::Name
         } else {

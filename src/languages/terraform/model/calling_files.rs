@@ -4,8 +4,8 @@
 //! remote packages, so most files can be skipped. The search of the text only skips work: the files that remain are
 //! parsed.
 
+use super::SourceParts;
 use super::directories::terraform_files;
-use super::module_source::subdirectory_in;
 use crate::db::{Derived, Files, Listing};
 use memchr::memmem::Finder;
 use std::path::{Path, PathBuf};
@@ -92,7 +92,7 @@ fn is_blank_or_comment(line: &str) -> bool {
 
 /// Checks whether a source is remote, and does not select a directory with `//`.
 fn is_whole_package(source: &str) -> bool {
-    !source.starts_with('.') && subdirectory_in(source).is_none()
+    !source.starts_with('.') && SourceParts::split(source).subdirectory.is_none()
 }
 
 #[cfg(test)]

@@ -26,6 +26,7 @@ mod referenced_address;
 mod references;
 mod requirements;
 mod role;
+mod source_parts;
 mod sources;
 mod suggestions;
 mod symbol;
@@ -58,6 +59,7 @@ pub(crate) use referenced_address::{AddressForm, ReferenceRoot, ReferencedAddres
 pub(crate) use references::{CallSelector, CallUse, FileReferences, ModuleReferences};
 pub(crate) use requirements::{ModuleRequirements, VersionDemand};
 pub use role::Role;
+pub(crate) use source_parts::SourceParts;
 pub(crate) use sources::ModuleSources;
 pub use symbol::{Place, Reference, Symbol, SymbolKind, Usage, Variable};
 pub(crate) use unique_setting::UniqueSetting;

@@ -1,7 +1,8 @@
 //! The `source` of a module call: its kind, its parts, and whether two spellings mean the same module.
 
-use super::Place;
+use super::{Place, SourceParts};
 use crate::span::Span;
+use percent_encoding::percent_decode_str;
 use std::borrow::Cow;
 
 /// The prefixes of the sources that are Git or Mercurial repositories.
@@ -56,7 +57,8 @@ fn is_registry_address(source: &str) -> bool {
         !word.is_empty() && word.chars().all(|c| c.is_alphanumeric() || "-_".contains(c))
     };
 
-    let address = source.split_once("//").map_or(source, |(address, _)| address);
+    let parts = SourceParts::split(source);
+    let address = if parts.subdirectory.is_some() { parts.package } else { source };
     match &address.split('/').collect::<Vec<_>>()[..] {
         // example/network/aws
         names @ [_, _, _] => names.iter().all(is_word),
@@ -68,17 +70,6 @@ fn is_registry_address(source: &str) -> bool {
         }
         _ => false,
     }
-}
-
-/// Returns the directory after the `//` of a remote source, such as `vpc` in `https://example.com/a.zip//vpc`.
-pub(super) fn subdirectory_in(source: &str) -> Option<&str> {
-    let location = source.split('?').next()?;
-    if !location.contains("//") {
-        return None;
-    }
-
-    let address = location.split_once("://").map_or(location, |(_, address)| address);
-    Some(address.split_once("//")?.1)
 }
 
 impl ModuleSource {
@@ -101,13 +92,18 @@ impl ModuleSource {
 
     /// Returns the directory in a remote package, which follows `//`.
     pub(crate) fn subdirectory(&self) -> Option<&str> {
-        if self.kind == SourceKind::Local { None } else { subdirectory_in(&self.text) }
+        if self.kind == SourceKind::Local {
+            None
+        } else {
+            SourceParts::split(&self.text).subdirectory
+        }
     }
 
     /// Returns the value of a parameter after the `?`.
     pub(crate) fn parameter(&self, name: &str) -> Option<&str> {
-        let (_, query) = self.text.split_once('?')?;
-        query.split('&').find_map(|parameter| parameter.strip_prefix(name)?.strip_prefix('='))
+        SourceParts::split(&self.text)
+            .parameters()
+            .find_map(|(key, value)| (key == name).then_some(value))
     }
 
     /// Returns the branch, tag or commit of a repository.
@@ -132,7 +128,7 @@ struct NormalizedSource {
     /// The host, the repository and the directory in it.
     segments: Vec<String>,
     /// The parameters, sorted.
-    parameters: Vec<String>,
+    parameters: Vec<[String; 2]>,
 }
 
 impl NormalizedSource {
@@ -140,16 +136,18 @@ impl NormalizedSource {
         for prefix in IMPLIED_PREFIXES {
             source = source.strip_prefix(prefix).unwrap_or(source);
         }
-        let (location, query) = source.split_once('?').unwrap_or((source, ""));
+        let parts = SourceParts::split(source);
 
-        let segments = location
+        let segments = parts
+            .location
             .split(['/', ':'])
             .filter(|segment| !matches!(*segment, "" | "."))
             .map(|segment| segment.trim_end_matches(".git").to_owned())
             .collect();
 
-        let decoded_query = query.replace("%2F", "/").replace("%2B", "+").replace("%40", "@");
-        let mut parameters: Vec<_> = decoded_query.split('&').map(str::to_owned).collect();
+        let decode = |text| percent_decode_str(text).decode_utf8_lossy().into_owned();
+        let mut parameters: Vec<_> =
+            parts.parameters().map(|(name, value)| [name, value].map(decode)).collect();
         parameters.sort();
 
         Self { segments, parameters }

@@ -13,6 +13,7 @@ use super::source::{SourcePath, evaluate_source, is_local_source, is_remote_sour
 use super::{TerragruntUnit, find_unit_file};
 use crate::db::{Files, ParsedFile};
 use crate::languages::terraform::deployment::{CopyGlob, Deployment};
+use crate::languages::terraform::model::SourceParts;
 use crate::languages::terragrunt::STACK_FILE;
 use crate::languages::terragrunt::evaluation::{UnitConfig, UnitEvaluator};
 use crate::languages::terragrunt::merge_strategy::{MergeStrategy, MergedFile};
@@ -209,7 +210,7 @@ impl UnitReader<'_> {
     fn copied_root(&self, source: &str, config: UnitConfig<'_>) -> Option<PathBuf> {
         let module = self.deployment.modules.first().filter(|_| is_local_source(source))?;
 
-        let root = config.place.directory_at(source.split("//").next()?, self.files)?;
+        let root = config.place.directory_at(SourceParts::split(source).package, self.files)?;
         module.starts_with(&root).then_some(root)
     }
 

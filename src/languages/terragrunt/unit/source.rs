@@ -1,7 +1,7 @@
 //! The `source` of a unit or of a block in a stack, which may be remote or only partly known.
 
 use crate::languages::terraform::deployment::stack_instance::StackInstance;
-use crate::languages::terraform::model::Module;
+use crate::languages::terraform::model::{Module, SourceParts};
 use crate::languages::terragrunt::evaluation::{
     PossibleTexts, UNKNOWN, UnitConfig, native_tree, unknown_texts,
 };
@@ -36,28 +36,21 @@ pub(crate) enum SourcePath<'a> {
 impl<'a> SourcePath<'a> {
     /// Parses a `source`. Returns `None` for the root of a remote repository.
     pub(crate) fn parse(source: &'a str) -> Option<Self> {
-        let without_query = source.split('?').next().unwrap_or(source);
-        let source = without_query.trim_start_matches("git::").trim_start_matches("file://");
+        let parts = SourceParts::split(source);
+        let source = parts.location.trim_start_matches("git::").trim_start_matches("file://");
 
         // A remote address starts with a scheme or a host, such as `https:` or `github.com`.
         let first_name = source.split('/').next().unwrap_or_default();
         let is_remote = !Path::new(source).has_root()
             && !first_name.starts_with('.')
             && first_name.contains([':', '.']);
-        if !is_remote {
-            return Some(Self::Local(source));
-        }
-
-        // The path follows the first `//` after the scheme.
-        let address = source.split_once("://").map_or(source, |(_, address)| address);
-        let (_, path) = address.split_once("//")?;
-        Some(Self::Remote(path))
+        if is_remote { parts.subdirectory.map(Self::Remote) } else { Some(Self::Local(source)) }
     }
 }
 
 /// Checks whether a `source` certainly names something that Terragrunt downloads, such as a Git repository.
 pub(crate) fn is_remote_source(source: &str) -> bool {
-    let location = source.split('?').next().unwrap_or(source);
+    let location = SourceParts::split(source).location;
     let is_path = matches!(SourcePath::parse(source), Some(SourcePath::Local(_)))
         && !location.starts_with("git::");
     !is_path && !location.contains(UNKNOWN)

@@ -1,15 +1,13 @@
 //! The JSON Schema of `rf-lint.toml`, for completion and validation in editors. It must match what
 //! [`super::decode`] accepts. The lints and groups are passed by the caller.
 
-use super::decode::ALL_LANGUAGES;
+use super::decode::settings::{self, Setting};
 use super::lints::FIX;
-use super::style::{
-    DEFAULT_LINE_WIDTH, LINE_WIDTHS, SORTABLE_BLOCKS, SORTABLE_BODIES, STYLE_NAMES,
-};
-use super::{FmtSettings, LinkSettings, OptionDefault, OptionEntry};
+use super::{OptionDefault, OptionEntry};
 use crate::diagnostic::Level;
-use crate::source::file_types;
+use serde::Serialize;
 use serde_json::{Map, Value, json};
+use std::ops::RangeInclusive;
 
 /// A lint or group, whose level can be set.
 #[derive(Clone, Copy, Debug)]
@@ -35,26 +33,18 @@ pub fn json_schema(leveled: &[Leveled<'_>]) -> Value {
         "type": "object",
         "additionalProperties": false,
         "properties": {
-            "required-version": {
-                "type": "string",
-                "description": "The required `rf` version, like `>= 0.1`.",
-            },
-            "extend": {
-                "type": "string",
-                "description": "Another configuration file to inherit settings from.",
-            },
+            "required-version": string("The required `rf` version, like `>= 0.1`."),
+            "extend": string("Another configuration file to inherit settings from."),
             "custom-lints": described("Files that define custom lints.", strings()),
-            "files": files(),
+            "files": table("Which files to check and format.", settings::FILES),
             "fmt": fmt(),
             "lints": described("Levels and options for lints and groups.", lints()),
-            "link": link(),
+            "link": table("The Rootform dialects that your policies can refer to.", settings::LINK),
             "schema": schemas(),
-            "schema-map": {
-                "description": "Maps a URL prefix to a local directory. Schemas under that URL are read from the directory.",
-                "type": "object",
-                "additionalProperties": {"type": "string"},
-            },
-            "terraform": terraform(),
+            "schema-map": string_map(
+                "Maps a URL prefix to a local directory. Schemas under that URL are read from the directory.",
+            ),
+            "terraform": table("Terraform and OpenTofu.", settings::TERRAFORM),
             "overrides": overrides(),
         },
         // Without `extend` and `custom-lints`, only the names of built-in lints are valid.
@@ -67,107 +57,26 @@ pub fn json_schema(leveled: &[Leveled<'_>]) -> Value {
     })
 }
 
-fn files() -> Value {
-    let mut languages = file_types::names();
-    languages.insert(0, ALL_LANGUAGES);
-
-    let properties = json!({
-        "include": described("Files to read as HCL, in addition to the ones that are recognized by name.", globs()),
-        "markdown": boolean("Also check and format the HCL code blocks in Markdown files.", false),
-        "exclude": described("Files and directories to skip.", globs()),
-        "languages": described("The languages to check and format.", json!({
-            "type": "array",
-            "items": {"enum": languages},
-            "default": [ALL_LANGUAGES],
-        })),
-    });
-    table("Which files to check and format.", properties)
-}
-
 fn fmt() -> Value {
-    let defaults = FmtSettings::default();
-    let properties = json!({
-        "style": {
-            "enum": STYLE_NAMES,
-            "default": STYLE_NAMES[0],
-            "description": "`full` also splits long lines, and makes commas and blank lines consistent.",
-        },
-        "line-width": {
-            "type": "integer",
-            "minimum": LINE_WIDTHS.start(),
-            "maximum": LINE_WIDTHS.end(),
-            "default": DEFAULT_LINE_WIDTH,
-            "description": "The length at which the full style wraps lines.",
-        },
-        "order": boolean("In Rootform, put blocks and attributes in the language's order.", defaults.order),
-        "literals": boolean("In Rootform, write constant strings as direct literals, and numbers like `2.0` as integers.", defaults.literals),
-        "blank-lines": {
-            "type": "boolean",
-            "description": "In Rootform, put blank lines around blocks. If this is not set, `rf` only does so in the blocks that it reorders.",
-        },
-        "canonical-json": boolean("Also write `*.rf.json` files in the canonical form.", false),
-        "terraform-order": boolean("Sort the items in Terraform blocks.", false),
-        "sort-attributes": described("Sort the attributes in these Terraform blocks by name.", json!({
-            "type": "array",
-            "items": {"enum": SORTABLE_BODIES},
-            "default": [],
-        })),
-        "sort-blocks": described("Sort these top-level Terraform blocks by name.", json!({
-            "type": "array",
-            "items": {"enum": SORTABLE_BLOCKS},
-            "default": [],
-        })),
-    });
-    table("What `rf fmt` changes besides spaces and indentation.", properties)
-}
-
-fn link() -> Value {
-    let properties = json!({
-        "dialects": described("Directories that contain dialects.", strings()),
-        "complete": boolean(
-            "Whether `dialects` lists all dialects. A reference to any other dialect is then an error.",
-            LinkSettings::default().complete,
-        ),
-    });
-    table("The Rootform dialects that your policies can refer to.", properties)
+    table("What `rf fmt` changes besides spaces and indentation.", settings::FMT)
 }
 
 fn schemas() -> Value {
     let properties = json!({
         "files": described("The files that the schema applies to.", globs()),
-        "path": {"type": "string", "description": "The schema document."},
+        "path": string("The schema document."),
     });
     array_of_tables("Schemas for other HCL files.", &["files", "path"], properties)
 }
 
-fn terraform() -> Value {
-    let properties = json!({
-        "tool": {"enum": ["terraform", "opentofu"], "description": "The tool that runs the modules."},
-        "version": {"type": "string", "description": "The tool's version, like `1.12`."},
-        "generated-files": described("Files that your build generates inside modules.", globs()),
-        "source-map": {
-            "type": "object",
-            "additionalProperties": {"type": "string"},
-            "description": "Maps a remote module's source to its directory in your repository.",
-        },
-        "environments": environments(),
-        "provider-schemas": described(
-            "Files with the output of `terraform providers schema -json`.",
-            json!({"anyOf": [{"type": "string"}, strings()]}),
-        ),
-        "builtin-providers": boolean("Use the built-in provider schemas.", true),
-    });
-    table("Terraform and OpenTofu.", properties)
-}
-
-fn environments() -> Value {
+pub(super) fn environments() -> Value {
     let description = "The environments in which root modules are run. Paths and values can use the \
                        placeholders `{name}`, `{module}` and `{directory}`.";
     let properties = json!({
         "modules": described("The root module directories.", globs()),
         "names": described("The environment names.", strings()),
         "var-files": described("Variable files. Later files take precedence.", strings()),
-        "workspace": {"type": "string", "description": "The value of `terraform.workspace`."},
+        "workspace": string("The value of `terraform.workspace`."),
         "variables": {"type": "object", "description": "Values that take precedence over the files."},
     });
     array_of_tables(description, &["modules", "names"], properties)
@@ -230,23 +139,13 @@ fn lint_setting(lint: &Leveled<'_>) -> Value {
 
 fn option(entry: &OptionEntry) -> Value {
     match &entry.default {
-        OptionDefault::Integer { value, within } => json!({
-            "type": "integer",
-            "minimum": within.start(),
-            "maximum": within.end(),
-            "default": value,
-            "description": entry.about,
-        }),
+        OptionDefault::Integer { value, within } => integer(entry.about, within, value),
         OptionDefault::OneOf { value, among: [] } => json!({
             "type": "string",
             "default": value,
             "description": entry.about,
         }),
-        OptionDefault::OneOf { value, among } => json!({
-            "enum": among,
-            "default": value,
-            "description": entry.about,
-        }),
+        OptionDefault::OneOf { value, among } => one_of(entry.about, among, value),
     }
 }
 
@@ -255,11 +154,11 @@ fn level(levels: &[Level]) -> Value {
     json!({"type": "string", "enum": names})
 }
 
-fn strings() -> Value {
+pub(super) fn strings() -> Value {
     json!({"type": "array", "items": {"type": "string"}})
 }
 
-fn globs() -> Value {
+pub(super) fn globs() -> Value {
     json!({"$ref": "#/definitions/globs"})
 }
 
@@ -269,21 +168,50 @@ fn lints() -> Value {
 
 /// Adds a description to `value`. Descriptions next to a `$ref` are ignored, so the reference is
 /// wrapped.
-fn described(description: &str, value: Value) -> Value {
+pub(super) fn described(description: &str, value: Value) -> Value {
     let mut value = if value.get("$ref").is_some() { json!({"allOf": [value]}) } else { value };
     value["description"] = description.into();
     value
 }
 
-fn boolean(description: &str, default: bool) -> Value {
+pub(super) fn boolean(description: &str, default: bool) -> Value {
     json!({"type": "boolean", "description": description, "default": default})
 }
 
-fn table(description: &str, properties: Value) -> Value {
-    let mut table = json!({"type": "object", "additionalProperties": false});
-    table["description"] = description.into();
-    table["properties"] = properties;
-    table
+pub(super) fn string(description: &str) -> Value {
+    json!({"type": "string", "description": description})
+}
+
+pub(super) fn string_map(description: &str) -> Value {
+    json!({"type": "object", "description": description, "additionalProperties": {"type": "string"}})
+}
+
+pub(super) fn integer<T: Serialize>(
+    description: &str,
+    within: &RangeInclusive<T>,
+    default: &T,
+) -> Value {
+    described(
+        description,
+        json!({"type": "integer", "minimum": within.start(), "maximum": within.end(), "default": default}),
+    )
+}
+
+pub(super) fn one_of(description: &str, words: &[&str], default: &str) -> Value {
+    json!({"enum": words, "description": description, "default": default})
+}
+
+pub(super) fn some_of(description: &str, words: &[&str], default: &[&str]) -> Value {
+    json!({"type": "array", "items": {"enum": words}, "description": description, "default": default})
+}
+
+fn table<T, R>(description: &str, settings: &[Setting<T, R>]) -> Value {
+    let properties: Map<_, _> =
+        settings.iter().map(|setting| (setting.key.to_owned(), (setting.schema)())).collect();
+    described(
+        description,
+        json!({"type": "object", "additionalProperties": false, "properties": properties}),
+    )
 }
 
 fn array_of_tables(description: &str, required_keys: &[&str], properties: Value) -> Value {

@@ -1,53 +1,23 @@
 //! Decodes the settings of the formatter.
 
+use super::settings::FMT;
 use super::{ConfigDecoder, TomlValue};
 use crate::config::style::{
-    DEFAULT_LINE_WIDTH, FmtTable, LINE_WIDTHS, SORTABLE_BLOCKS, SORTABLE_BODIES, STYLE_NAMES,
-    SortedBlockTypes,
+    DEFAULT_LINE_WIDTH, FmtTable, LINE_WIDTHS, STYLE_NAMES, SortedBlockTypes,
 };
 use crate::text::listed;
 use toml::de::DeValue;
-
-pub(super) const KEYS: [&str; 9] = [
-    "style",
-    "line-width",
-    "order",
-    "literals",
-    "blank-lines",
-    "canonical-json",
-    "terraform-order",
-    "sort-blocks",
-    "sort-attributes",
-];
 
 impl ConfigDecoder<'_> {
     /// Decodes `[fmt]`, or the `fmt` of an override. `place` names the table in errors.
     pub(super) fn fmt(&mut self, value: &TomlValue<'_>, place: &str) -> FmtTable {
         let mut table = FmtTable::default();
-        for (key, value) in self.table("fmt", value) {
-            let name = key.get_ref().as_ref();
-            match name {
-                "style" => table.is_full = self.is_full_style(value),
-                "line-width" => table.line_width = self.line_width(value),
-                "order" => table.order = self.boolean(name, value),
-                "literals" => table.literals = self.boolean(name, value),
-                "blank-lines" => table.blank_lines = self.boolean(name, value),
-                "canonical-json" => table.canonical_json = self.boolean(name, value),
-                "terraform-order" => table.terraform_order = self.boolean(name, value),
-                "sort-blocks" => {
-                    table.sort_blocks = Some(self.block_types(name, value, &SORTABLE_BLOCKS));
-                }
-                "sort-attributes" => {
-                    table.sort_attributes = Some(self.block_types(name, value, &SORTABLE_BODIES));
-                }
-                _ => self.report_unknown_key(key, value, place, &KEYS),
-            }
-        }
+        self.settings("fmt", value, place, FMT, &mut table);
         table
     }
 
     /// Decodes `style`, and returns whether it is `full`.
-    fn is_full_style(&mut self, value: &TomlValue<'_>) -> Option<bool> {
+    pub(super) fn is_full_style(&mut self, value: &TomlValue<'_>) -> Option<bool> {
         let name = self.string("style", value)?;
         if STYLE_NAMES.contains(&name.value.as_str()) {
             return Some(name.value == "full");
@@ -58,7 +28,7 @@ impl ConfigDecoder<'_> {
     }
 
     /// Decodes the list of the types of blocks that the setting `key` sorts.
-    fn block_types(
+    pub(super) fn block_types(
         &mut self,
         key: &str,
         value: &TomlValue<'_>,
@@ -79,7 +49,7 @@ impl ConfigDecoder<'_> {
         SortedBlockTypes::new(&names)
     }
 
-    fn line_width(&mut self, value: &TomlValue<'_>) -> Option<usize> {
+    pub(super) fn line_width(&mut self, value: &TomlValue<'_>) -> Option<usize> {
         let DeValue::Integer(number) = value.get_ref() else {
             self.report_wrong_type("line-width", "an integer", value);
             return None;

@@ -5,6 +5,7 @@ mod fmt;
 mod lints;
 mod report;
 mod secrets;
+pub(super) mod settings;
 mod terraform;
 mod values;
 
@@ -16,12 +17,14 @@ use super::{
     Config, ConfigError, Globs, InternalSettings, Located, Override, SchemaMapping, SchemaRule,
     Settings,
 };
+use crate::diagnostic::RelatedFile;
 use crate::sort;
 use crate::source::file_types;
 use crate::source::{absolute, is_url};
 use crate::span::Span;
 use crate::suggest::{did_you_mean, similar_name};
 use crate::text::listed;
+use settings::{FILES, FMT, LINK, Setting, keys};
 use std::borrow::Cow;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -48,9 +51,6 @@ const TOP_LEVEL_KEYS: [&str; 11] = [
 
 /// The top-level keys that are not tables. If they are written below a table, TOML makes them a part of it.
 const TOP_LEVEL_VALUE_KEYS: [&str; 3] = [required_version::KEY, "extend", "custom-lints"];
-
-const FILES_KEYS: [&str; 4] = ["include", "exclude", "languages", "markdown"];
-const LINK_KEYS: [&str; 2] = ["dialects", "complete"];
 
 type TomlKey<'t> = Spanned<Cow<'t, str>>;
 type TomlValue<'t> = Spanned<DeValue<'t>>;
@@ -87,7 +87,9 @@ pub(super) fn decode(
     };
 
     let awaits_extended = document.contains_key("extend") && !inherited.is_inherited;
-    let mut decoder = ConfigDecoder { path, directory, text, awaits_extended, errors: Vec::new() };
+    let source = Arc::new(RelatedFile::new(path, &**text));
+    let mut decoder =
+        ConfigDecoder { path, directory, text, source, awaits_extended, errors: Vec::new() };
     let config = decoder.document(&document, inherited);
 
     let mut errors = decoder.errors;
@@ -113,6 +115,8 @@ struct ConfigDecoder<'a> {
     /// The absolute directory that paths in the file are relative to.
     directory: &'a Path,
     text: &'a Arc<str>,
+    /// The file, for diagnostics that point at a setting later.
+    source: Arc<RelatedFile>,
     /// Whether the file will be decoded again, with the settings of the configuration that it extends.
     awaits_extended: bool,
     errors: Vec<ConfigError>,
@@ -134,13 +138,13 @@ impl ConfigDecoder<'_> {
                     let paths = self.strings(name, value);
                     *custom_lints = paths.iter().map(|path| self.normalized_path(path)).collect();
                 }
-                "files" => self.files(value, settings),
+                "files" => self.settings(name, value, "in `[files]`", FILES, settings),
                 "fmt" => {
                     more.fmt = self.fmt(value, "in `[fmt]`").or(more.fmt);
                     settings.fmt = more.fmt.style().into();
                 }
                 "lints" => settings.lints.extend(self.lints(value, more)),
-                "link" => self.link(value, settings),
+                "link" => self.settings(name, value, "in `[link]`", LINK, &mut settings.link),
                 "schema" => {
                     for table in self.array_of_tables(name, value) {
                         settings.schemas.extend(self.schema_rule(table));
@@ -172,21 +176,19 @@ impl ConfigDecoder<'_> {
         }
     }
 
-    /// Decodes `[files]`.
-    fn files(&mut self, table: &TomlValue<'_>, settings: &mut Settings) {
-        for (key, value) in self.table("files", table) {
-            let name = key.get_ref().as_ref();
-            match name {
-                "include" => settings.include.append(self.globs(name, value, Globs::new)),
-                "exclude" => {
-                    let globs = self.globs(name, value, Globs::for_exclusion);
-                    settings.exclude.append(globs.written_in(self.path));
-                }
-                "languages" => settings.languages = self.languages(value),
-                "markdown" => {
-                    settings.include.has_markdown = self.boolean(name, value).unwrap_or_default();
-                }
-                _ => self.report_unknown_key(key, value, "in `[files]`", &FILES_KEYS),
+    /// Decodes the table `name`, whose keys are the `settings`. `place` describes it in errors.
+    fn settings<T, R>(
+        &mut self,
+        name: &str,
+        table: &TomlValue<'_>,
+        place: &str,
+        settings: &[Setting<T, R>],
+        target: &mut T,
+    ) {
+        for (key, value) in self.table(name, table) {
+            match settings.iter().find(|setting| setting.key == key.get_ref()) {
+                Some(setting) => (setting.decode)(self, setting.key, value, target),
+                None => self.report_unknown_key(key, value, place, &keys(settings)),
             }
         }
     }
@@ -212,24 +214,6 @@ impl ConfigDecoder<'_> {
             self.report_with_help(span, format!("unknown language `{name}`"), help);
         }
         Some(selected)
-    }
-
-    /// Decodes `[link]`.
-    fn link(&mut self, table: &TomlValue<'_>, settings: &mut Settings) {
-        for (key, value) in self.table("link", table) {
-            let name = key.get_ref().as_ref();
-            match name {
-                "dialects" => {
-                    for path in self.strings(name, value) {
-                        settings.link.dialects.push(self.joined_path(path));
-                    }
-                }
-                "complete" => {
-                    settings.link.complete = self.boolean(name, value).unwrap_or_default();
-                }
-                _ => self.report_unknown_key(key, value, "in `[link]`", &LINK_KEYS),
-            }
-        }
     }
 
     /// Decodes one `[[schema]]`.
@@ -291,7 +275,7 @@ impl ConfigDecoder<'_> {
                 "lints" => lints = Some(self.lints(value, more)),
                 "fmt" => fmt = Some(self.fmt(value, "in `fmt`")),
                 // In `[fmt]`, the setting would apply to all files.
-                name if fmt::KEYS.contains(&name) && !lints::is_level(value) => {
+                name if keys(FMT).contains(&name) && !lints::is_level(value) => {
                     let message = format!("unknown key `{name}` in `[[overrides]]`");
                     self.report_with_help(
                         key.span().into(),

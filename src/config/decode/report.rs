@@ -1,9 +1,7 @@
 //! The errors that all tables have in common.
 
-use super::{
-    ConfigDecoder, FILES_KEYS, LINK_KEYS, TOP_LEVEL_VALUE_KEYS, TomlKey, TomlValue, fmt, lints,
-    terraform,
-};
+use super::settings::{FILES, FMT, LINK, TERRAFORM, keys};
+use super::{ConfigDecoder, TOP_LEVEL_VALUE_KEYS, TomlKey, TomlValue, lints, terraform};
 use crate::config::ConfigError;
 use crate::span::Span;
 use crate::suggest::{did_you_mean, is_plural_of, similar_name};
@@ -89,17 +87,17 @@ impl ConfigDecoder<'_> {
 
 /// Returns the help for a key that belongs in another table, or `None` if no table has such a key.
 pub(super) fn where_to_move(key: &str) -> Option<String> {
-    const TABLES: [(&str, &[&str]); 5] = [
-        ("[files]", &FILES_KEYS),
-        ("[fmt]", &fmt::KEYS),
-        ("[link]", &LINK_KEYS),
-        ("[terraform]", &terraform::KEYS),
-        ("[[terraform.environments]]", &terraform::ENVIRONMENT_KEYS),
+    let tables = [
+        ("[files]", keys(FILES)),
+        ("[fmt]", keys(FMT)),
+        ("[link]", keys(LINK)),
+        ("[terraform]", keys(TERRAFORM)),
+        ("[[terraform.environments]]", terraform::ENVIRONMENT_KEYS.to_vec()),
     ];
 
     if TOP_LEVEL_VALUE_KEYS.contains(&key) {
         return Some("move it above the first table".to_owned());
     }
-    let (table, _) = TABLES.iter().find(|(_, keys)| keys.contains(&key))?;
+    let (table, _) = tables.iter().find(|(_, keys)| keys.contains(&key))?;
     Some(format!("move it to `{table}`"))
 }

@@ -1,6 +1,7 @@
 //! Decodes `[terraform]` and `[[terraform.environments]]`.
 
 use super::secrets::environment_variable_values;
+use super::settings::TERRAFORM;
 use super::{ConfigDecoder, TomlValue};
 use crate::config::globs::DirectoryGlobs;
 use crate::config::terraform::{
@@ -8,7 +9,7 @@ use crate::config::terraform::{
     TerraformTool, ToolPin,
 };
 use crate::config::{Globs, InternalSettings, Located};
-use crate::diagnostic::{Location, RelatedFile};
+use crate::diagnostic::Location;
 use crate::span::Span;
 use crate::syntax::escape::in_quotes;
 use crate::text::{invalid, listed};
@@ -16,66 +17,21 @@ use crate::version::Version;
 use std::sync::Arc;
 use toml::de::DeValue;
 
-pub(super) const KEYS: [&str; 7] = [
-    "tool",
-    "version",
-    "generated-files",
-    "source-map",
-    "environments",
-    "provider-schemas",
-    "builtin-providers",
-];
 pub(super) const ENVIRONMENT_KEYS: [&str; 5] =
     ["modules", "names", "var-files", "workspace", "variables"];
 
 impl ConfigDecoder<'_> {
     /// Decodes `[terraform]`.
     pub(super) fn terraform(&mut self, table: &TomlValue<'_>, more: &mut InternalSettings) {
-        let source = Arc::new(RelatedFile::new(self.path, &**self.text));
-        source.hide(environment_variable_values(table));
-
-        for (key, value) in self.table("terraform", table) {
-            let name = key.get_ref().as_ref();
-            match name {
-                // These keys depend on each other, so they are decoded together below.
-                "tool" | "version" => {}
-                "generated-files" => {
-                    let generated = self.generated_files(value);
-                    more.terraform.generated_files.get_or_insert_default().extend(generated);
-                }
-                "source-map" => {
-                    let entries = self.source_map(value);
-                    more.terraform.source_map.extend(entries);
-                }
-                "environments" => {
-                    for environment in self.array_of_tables("terraform.environments", value) {
-                        let environment = self.environment_table(environment, &source);
-                        more.terraform.environments.push(Arc::new(environment));
-                    }
-                }
-                "provider-schemas" => {
-                    for path in self.string_or_strings(name, value) {
-                        more.provider_schemas.push(self.normalized_path(&path).value);
-                    }
-                }
-                "builtin-providers" => {
-                    more.builtin_providers = self.boolean(name, value).unwrap_or_default();
-                }
-                _ => self.report_unknown_key(key, value, "in `[terraform]`", &KEYS),
-            }
-        }
-
-        more.terraform.tool = self.tool_pin(table, more.terraform.tool.take(), &source);
+        self.source.hide(environment_variable_values(table));
+        self.settings("terraform", table, "in `[terraform]`", TERRAFORM, more);
+        more.terraform.tool = self.tool_pin(table, more.terraform.tool.take());
     }
 
     /// Applies `tool` and `version` to the pin that is `inherited` from an extended configuration.
-    fn tool_pin(
-        &mut self,
-        table: &TomlValue<'_>,
-        inherited: Option<ToolPin>,
-        source: &Arc<RelatedFile>,
-    ) -> Option<ToolPin> {
-        let location = |span| Location { file: Some(Arc::clone(source)), span };
+    fn tool_pin(&mut self, table: &TomlValue<'_>, inherited: Option<ToolPin>) -> Option<ToolPin> {
+        let source = Arc::clone(&self.source);
+        let location = |span| Location { file: Some(Arc::clone(&source)), span };
 
         let mut pin = inherited;
         if let Some(value) = table.get_ref().get("tool") {
@@ -128,7 +84,7 @@ impl ConfigDecoder<'_> {
         None
     }
 
-    fn source_map(&mut self, table: &TomlValue<'_>) -> Vec<SourceMapping> {
+    pub(super) fn source_map(&mut self, table: &TomlValue<'_>) -> Vec<SourceMapping> {
         let mut entries = Vec::new();
         for (key, value) in self.table("terraform.source-map", table) {
             let source = key.get_ref().as_ref();
@@ -140,7 +96,7 @@ impl ConfigDecoder<'_> {
         entries
     }
 
-    fn generated_files(&mut self, value: &TomlValue<'_>) -> Vec<GeneratedFileGlob> {
+    pub(super) fn generated_files(&mut self, value: &TomlValue<'_>) -> Vec<GeneratedFileGlob> {
         let globs = self.globs("generated-files", value, Globs::new);
         globs.patterns().map(|pattern| self.generated_file(&pattern.value, pattern.span)).collect()
     }
@@ -166,11 +122,7 @@ impl ConfigDecoder<'_> {
     }
 
     /// Decodes one `[[terraform.environments]]`.
-    fn environment_table(
-        &mut self,
-        table: &TomlValue<'_>,
-        source: &Arc<RelatedFile>,
-    ) -> EnvironmentTable {
+    pub(super) fn environment_table(&mut self, table: &TomlValue<'_>) -> EnvironmentTable {
         let mut modules = Globs::default();
         let mut names = Vec::new();
         let mut var_files = Vec::new();
@@ -201,7 +153,7 @@ impl ConfigDecoder<'_> {
         self.report_missing_keys(table, "`[[terraform.environments]]`", &["modules", "names"]);
 
         EnvironmentTable {
-            source: Arc::clone(source),
+            source: Arc::clone(&self.source),
             span: table.span().into(),
             modules: DirectoryGlobs::new(self.directory, modules.patterns().cloned().collect()),
             names,

@@ -3,7 +3,7 @@
 
 use super::syntax::DocumentSyntax;
 use crate::languages::interface::symbols::check_identifier;
-use crate::languages::interface::symbols::{Occurrence, Role, Symbol};
+use crate::languages::interface::symbols::{Occurrence, RenameError, Role, Symbol};
 use crate::span::Span;
 use crate::syntax::literal::is_trivia;
 use crate::syntax::token::{Token, TokenKind};
@@ -83,10 +83,10 @@ impl<'t> LoopScopes<'t> {
     }
 
     /// Checks that every name keeps its meaning if the variable that is defined at a span is renamed.
-    pub(super) fn check_new_name(&self, variable: Span, new_name: &str) -> Result<(), String> {
+    pub(super) fn check_new_name(&self, variable: Span, new_name: &str) -> Result<(), RenameError> {
         check_identifier(new_name)?;
         if KEYWORDS.contains(&new_name) {
-            return Err(format!("`{new_name}` is not a valid name: it is reserved"));
+            return Err(RenameError::ReservedName(new_name.into()));
         }
 
         let Some(owner) = self.loops.iter().find(|owner| owner.variables.contains(&variable))
@@ -97,7 +97,7 @@ impl<'t> LoopScopes<'t> {
             let is_in_loop = owner.variables.contains(&other)
                 || owner.scope.is_some_and(|scope| scope.covers(other));
             if is_in_loop && self.name(other) == new_name {
-                return Err(format!("the loop already uses the name `{new_name}`"));
+                return Err(RenameError::UsedInLoop(new_name.into()));
             }
         }
         Ok(())

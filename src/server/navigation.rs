@@ -9,7 +9,7 @@ use super::session::{DocumentContext, Session, SessionView};
 use super::sync;
 use super::syntax::DocumentSyntax;
 use crate::diagnostic::edit::{Edit, apply};
-use crate::languages::interface::symbols::{Occurrence, Role, Symbol};
+use crate::languages::interface::symbols::{Occurrence, RenameError, Role, Symbol};
 use crate::project::{FileEdits, FileOccurrences};
 use crate::text::PathText;
 use gen_lsp_types::{
@@ -91,7 +91,8 @@ pub(super) fn rename(
     let Some(document) = session.checked_document(&cursor.text_document) else { return Ok(None) };
     let offset = document.positions.offset(cursor.position);
 
-    let files = rename_edits(&document, offset, &params.new_name).map_err(RequestError::failed)?;
+    let files = rename_edits(&document, offset, &params.new_name)
+        .map_err(|error| RequestError::failed(error.to_string()))?;
     if files.is_empty() {
         return Ok(None);
     }
@@ -120,7 +121,7 @@ fn rename_edits(
     document: &DocumentContext<'_>,
     offset: usize,
     new_name: &str,
-) -> Result<Vec<FileEdits>, String> {
+) -> Result<Vec<FileEdits>, RenameError> {
     let DocumentContext { project, path, text, .. } = document;
 
     let syntax = DocumentSyntax::or_empty(document);
@@ -134,7 +135,7 @@ fn rename_edits(
     }
 
     let Some(Occurrence { symbol, .. }) = project.symbol_at(path, text, offset) else {
-        return Err("there is no symbol at this position".to_owned());
+        return Err(RenameError::NoSymbol);
     };
     if symbol.name == new_name {
         return Ok(Vec::new());
@@ -148,14 +149,14 @@ fn rename_loop_variable(
     loops: &LoopScopes<'_>,
     occurrences: &[Occurrence],
     new_name: &str,
-) -> Result<Vec<Edit>, String> {
+) -> Result<Vec<Edit>, RenameError> {
     let definition = &occurrences[0];
     let old_name = &definition.symbol.name;
     if old_name == new_name {
         return Ok(Vec::new());
     }
     if syntax.has_errors {
-        return Err(format!("cannot rename `{old_name}`: there is a syntax error in the file"));
+        return Err(RenameError::SyntaxError(old_name.clone()));
     }
     loops.check_new_name(definition.name, new_name)?;
 

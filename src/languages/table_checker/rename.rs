@@ -18,8 +18,8 @@ use super::units::{members, tool_of};
 use super::{ReferenceForm, ToolLanguage, ToolNameKind, VARIABLE};
 use crate::db::{Files, ParsedFile, parent};
 use crate::id::{FileId, Id};
-use crate::languages::interface::symbols::Symbol;
 use crate::languages::interface::symbols::SymbolRename;
+use crate::languages::interface::symbols::{RenameError, Symbol};
 use crate::source::file_types::is_markdown;
 use crate::span::Span;
 use crate::syntax::token::TokenKind;
@@ -35,7 +35,7 @@ pub(crate) fn check_unit(
     rename: &SymbolRename<'_>,
     home: &Path,
     files: Files<'_>,
-) -> Result<(), String> {
+) -> Result<(), RenameError> {
     let analysis = files.get::<UnitAnalysis>(home);
     let check = RenameCheck { rename, tool: tool_of(home, files), analysis: &analysis, files };
 
@@ -54,7 +54,7 @@ struct RenameCheck<'a> {
 
 impl RenameCheck<'_> {
     /// Refuses the rename if the old or the new name has a meaning of its own.
-    fn check_definitions(&self) -> Result<(), String> {
+    fn check_definitions(&self) -> Result<(), RenameError> {
         for definition in self.definitions() {
             let mention = &definition.mention;
             if let Some(reason) = definition.rename_refusal {
@@ -76,7 +76,7 @@ impl RenameCheck<'_> {
     }
 
     /// Refuses the rename if a use of the old name cannot be replaced, or if the new name is used.
-    fn check_mentions(&self) -> Result<(), String> {
+    fn check_mentions(&self) -> Result<(), RenameError> {
         let UnitAnalysis { paths, names, .. } = self.analysis;
         let old = self.rename.symbol;
         let new = Symbol { name: self.rename.name.to_owned(), ..old.clone() };
@@ -103,7 +103,7 @@ impl RenameCheck<'_> {
     }
 
     /// Refuses the rename if a file has the old or the new name in a place that the analysis does not resolve.
-    fn check_texts(&self) -> Result<(), String> {
+    fn check_texts(&self) -> Result<(), RenameError> {
         let old_name = &self.rename.symbol.name;
         let is_bare = self.definitions().any(|definition| has_bare_names(definition.mention.kind));
 
@@ -131,7 +131,7 @@ impl RenameCheck<'_> {
             .filter(|definition| definition.mention.symbol().has_same_name(self.rename.symbol))
     }
 
-    fn refuse(&self, reason: &str, file: FileId, span: Span) -> Result<(), String> {
+    fn refuse(&self, reason: &str, file: FileId, span: Span) -> Result<(), RenameError> {
         Err(self.rename.refusal(reason, &self.analysis.paths[file], span, self.files))
     }
 }
@@ -189,7 +189,7 @@ pub(super) fn check_other_files(
     rename: &SymbolRename<'_>,
     home: &Path,
     files: Files<'_>,
-) -> Result<(), String> {
+) -> Result<(), RenameError> {
     let tool = tool_of(home, files);
     let unit_members = members(home, files);
 

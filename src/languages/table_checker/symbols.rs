@@ -5,7 +5,7 @@ use super::rename::{check_other_files, check_unit};
 use super::units::{members, tool_of};
 use super::{NameMention, ReferenceForm, TableAnalyzer};
 use crate::db::{Files, ParsedFile};
-use crate::languages::interface::symbols::{Occurrence, Role, Symbol};
+use crate::languages::interface::symbols::{Occurrence, RenameError, Role, Symbol};
 use crate::languages::interface::symbols::{SymbolRename, SymbolResolver};
 use crate::sort;
 use std::path::{Path, PathBuf};
@@ -87,7 +87,7 @@ impl SymbolResolver for TableAnalyzer {
         &self,
         rename: &mut SymbolRename<'_>,
         files: Files<'_>,
-    ) -> Result<(), String> {
+    ) -> Result<(), RenameError> {
         for home in &rename.uses.homes {
             check_unit(rename, home, files)?;
 

@@ -2,7 +2,7 @@
 
 use crate::db::ParsedFile;
 use crate::diagnostic::edit::Edit;
-use crate::languages::interface::symbols::{Occurrence, Role, Symbol};
+use crate::languages::interface::symbols::{Occurrence, RenameError, Role, Symbol};
 use crate::languages::interface::symbols::{
     SymbolRename, SymbolUses, home, occurrences, unit_members,
 };
@@ -71,7 +71,9 @@ impl Project {
     /// Checks whether a `symbol` of the file at `path` can be renamed to `name`. Returns the reason
     /// if not.
     pub fn check_new_name(&self, path: &Path, symbol: &Symbol, name: &str) -> Result<(), String> {
-        SymbolRename::new(&self.workspace.key(path), symbol, name, self.workspace.files()).map(drop)
+        SymbolRename::new(&self.workspace.key(path), symbol, name, self.workspace.files())
+            .map(drop)
+            .map_err(|error| error.to_string())
     }
 
     /// Returns the edits that rename a `symbol` of the file at `path`, or the reason why that could
@@ -81,17 +83,14 @@ impl Project {
         path: &Path,
         symbol: &Symbol,
         name: &str,
-    ) -> Result<Vec<FileEdits>, String> {
+    ) -> Result<Vec<FileEdits>, RenameError> {
         let files = self.workspace.files();
         let rename = SymbolRename::new(&self.workspace.key(path), symbol, name, files)?;
 
         let mut edited_files = Vec::new();
         for (path, edits) in rename.finish(files)? {
             if is_downloaded_module(&path) {
-                return Err(format!(
-                    "cannot rename `{}`: it is in a downloaded module",
-                    symbol.name
-                ));
+                return Err(RenameError::Downloaded(symbol.name.clone()));
             }
 
             let text = files.text(&path).unwrap_or_default();

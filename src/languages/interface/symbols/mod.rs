@@ -7,7 +7,7 @@ mod occurrence;
 mod rename;
 
 pub use occurrence::{Occurrence, Role, Symbol};
-pub(crate) use rename::SymbolRename;
+pub(crate) use rename::{RenameError, SymbolRename};
 
 use crate::db::{Files, ParsedFile, parent};
 use crate::sort;
@@ -38,7 +38,7 @@ pub(crate) trait SymbolResolver {
     }
 
     /// Returns an error if `symbol` cannot have this name.
-    fn check_name(&self, _symbol: &Symbol, name: &str) -> Result<(), String> {
+    fn check_name(&self, _symbol: &Symbol, name: &str) -> Result<(), RenameError> {
         check_identifier(name)
     }
 
@@ -48,18 +48,19 @@ pub(crate) trait SymbolResolver {
         &self,
         _rename: &mut SymbolRename<'_>,
         _files: Files<'_>,
-    ) -> Result<(), String> {
+    ) -> Result<(), RenameError> {
         Ok(())
     }
 }
 
 /// Returns an error unless `name` is an HCL identifier.
-pub(crate) fn check_identifier(name: &str) -> Result<(), String> {
+pub(crate) fn check_identifier(name: &str) -> Result<(), RenameError> {
     match &lex(name)[..] {
         [token] if token.kind == TokenKind::Identifier && token.span.len() == name.len() => Ok(()),
-        _ => Err(format!(
-            "`{name}` is not a valid name: only letters, digits, `_` and `-` are allowed"
-        )),
+        _ => Err(RenameError::InvalidName {
+            name: name.into(),
+            reason: "only letters, digits, `_` and `-` are allowed".into(),
+        }),
     }
 }
 

@@ -11,6 +11,33 @@ use crate::text::PathText;
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
+/// The reason why a rename is refused.
+#[derive(Debug, thiserror::Error)]
+pub(crate) enum RenameError {
+    #[error("there is no symbol at this position")]
+    NoSymbol,
+    #[error("the {kind} `{name}` is not defined in these files")]
+    Undefined { kind: &'static str, name: String },
+    #[error("the {kind} `{name}` is already defined in `{path}`")]
+    AlreadyDefined { kind: &'static str, name: String, path: String },
+    #[error("the loop already uses the name `{0}`")]
+    UsedInLoop(String),
+    #[error("`{name}` is not a valid name: {reason}")]
+    InvalidName { name: String, reason: String },
+    #[error("`{0}` is not a valid name: it is reserved")]
+    ReservedName(String),
+    #[error("a name must have at most {0} characters")]
+    NameTooLong(usize),
+    #[error("cannot rename `{0}`: there is a syntax error in the file")]
+    SyntaxError(String),
+    #[error("cannot rename `{0}`: it is in a downloaded module")]
+    Downloaded(String),
+    #[error("cannot rename `{0}`: `variables` in the configuration sets it")]
+    SetInConfig(String),
+    #[error("cannot rename `{name}`: {reason} at `{path}:{line}`")]
+    Obstacle { name: String, reason: String, path: String, line: u32 },
+}
+
 /// A rename that is being prepared.
 pub(crate) struct SymbolRename<'a> {
     /// The symbol with its old name.
@@ -33,7 +60,7 @@ impl<'a> SymbolRename<'a> {
         symbol: &'a Symbol,
         name: &'a str,
         files: Files<'_>,
-    ) -> Result<Self, String> {
+    ) -> Result<Self, RenameError> {
         let homes = BTreeSet::from_iter(home(path, symbol, files));
         let searched = match homes.first() {
             Some(home) => files_to_search(path, home, files),
@@ -50,7 +77,7 @@ impl<'a> SymbolRename<'a> {
         let rename = Self { symbol, name, uses, searched, edits: Vec::new() };
         if let Some(path) = rename.uses_of_new_name(files).defining_file() {
             let path = path.file_name().unwrap_or_default().with_slashes();
-            return Err(format!("the {} `{name}` is already defined in `{path}`", symbol.kind));
+            return Err(RenameError::AlreadyDefined { kind: symbol.kind, name: name.into(), path });
         }
         Ok(rename)
     }
@@ -61,24 +88,24 @@ impl<'a> SymbolRename<'a> {
         SymbolUses::search(&new, &self.searched, self.uses.homes.clone(), files)
     }
 
-    /// Returns the message that refuses the rename because of a place in a file.
+    /// Returns the error that refuses the rename because of a place in a file.
     pub(crate) fn refusal(
         &self,
         reason: &str,
         path: &Path,
         span: Span,
         files: Files<'_>,
-    ) -> String {
+    ) -> RenameError {
         let text = files.text(path).unwrap_or_default();
         let line = LineIndex::new(&text).position(span.start).line;
 
         let root = files.repository(parent(path));
         let path = path.strip_prefix(root).unwrap_or(path).with_slashes();
-        format!("cannot rename `{}`: {reason} at `{path}:{line}`", self.symbol.name)
+        RenameError::Obstacle { name: self.symbol.name.clone(), reason: reason.into(), path, line }
     }
 
     /// Refuses the rename if a part of the file at `path` cannot be read.
-    pub(crate) fn check_syntax(&self, path: &Path, files: Files<'_>) -> Result<(), String> {
+    pub(crate) fn check_syntax(&self, path: &Path, files: Files<'_>) -> Result<(), RenameError> {
         let file = files.get::<ParsedFile>(path);
         if let Some(error) = file.errors().next() {
             return Err(self.refusal("there is a syntax error", path, error.span, files));
@@ -93,12 +120,12 @@ impl<'a> SymbolRename<'a> {
     pub(crate) fn finish(
         mut self,
         files: Files<'_>,
-    ) -> Result<BTreeMap<PathBuf, Vec<Edit>>, String> {
+    ) -> Result<BTreeMap<PathBuf, Vec<Edit>>, RenameError> {
         let defining_file = self.uses.defining_file();
         let Some(analyzer) = defining_file.and_then(|path| files.engine().analyzer(path, files))
         else {
             let Symbol { kind, name, .. } = self.symbol;
-            return Err(format!("the {kind} `{name}` is not defined in these files"));
+            return Err(RenameError::Undefined { kind, name: name.clone() });
         };
 
         self.check_syntax_of_units(files)?;
@@ -108,7 +135,7 @@ impl<'a> SymbolRename<'a> {
 
     /// Checks the syntax of all files of the units with an occurrence, since an error can hide
     /// further occurrences.
-    fn check_syntax_of_units(&self, files: Files<'_>) -> Result<(), String> {
+    fn check_syntax_of_units(&self, files: Files<'_>) -> Result<(), RenameError> {
         let mut members = BTreeSet::new();
         for path in self.uses.occurrences_by_path.keys() {
             if !members.contains(path) {

@@ -5,7 +5,7 @@ use super::dialects::DialectSet;
 use super::roots::EnclosingRoot;
 use crate::db::{Files, ParsedFile};
 use crate::languages::interface::Analyzer;
-use crate::languages::interface::symbols::{Occurrence, Symbol};
+use crate::languages::interface::symbols::{Occurrence, RenameError, Symbol};
 use crate::languages::interface::symbols::{SymbolResolver, occurrences};
 use crate::languages::rootform::built_in_dialects::BUILT_IN_DIALECTS;
 use crate::languages::rootform::model::decode;
@@ -86,12 +86,12 @@ impl SymbolResolver for Rootform {
         references
     }
 
-    fn check_name(&self, _: &Symbol, name: &str) -> Result<(), String> {
+    fn check_name(&self, _: &Symbol, name: &str) -> Result<(), RenameError> {
         if let Some(reason) = identifier_fault(name) {
-            return Err(format!("`{name}` is not a valid name: {reason}"));
+            return Err(RenameError::InvalidName { name: name.into(), reason: reason.into() });
         }
         if name.len() > MAX_NAME {
-            return Err(format!("a name must have at most {MAX_NAME} characters"));
+            return Err(RenameError::NameTooLong(MAX_NAME));
         }
         Ok(())
     }

@@ -15,6 +15,7 @@ use super::environments::declared::DeclaredEnvironment;
 use super::evaluation::EvaluationPurpose;
 use crate::db::Files;
 use crate::diagnostic::omission::UnknownUnitInputs;
+use crate::languages::interface::symbols::RenameError;
 use crate::semantic::types::{ObjectField, Type};
 use crate::span::Span;
 use foldhash::HashMap;
@@ -262,7 +263,7 @@ pub(crate) trait Orchestrator: Sync {
     ) -> Result<UnitValues, UnknownUnitInputs>;
 
     /// Refuses a rename if a deployment may use the symbol in a way that cannot be changed.
-    fn check_rename(&self, search: &UseSearch<'_>) -> Result<(), String>;
+    fn check_rename(&self, search: &UseSearch<'_>) -> Result<(), RenameError>;
 }
 
 /// Returns the orchestrator that the engine has passed to the workspace.

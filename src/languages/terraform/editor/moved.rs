@@ -12,8 +12,8 @@
 use super::module_symbol::kind_of;
 use crate::db::{Files, ParsedFile};
 use crate::diagnostic::edit::Edit;
-use crate::languages::interface::symbols::Occurrence;
 use crate::languages::interface::symbols::SymbolRename;
+use crate::languages::interface::symbols::{Occurrence, RenameError};
 use crate::languages::terraform::model::{FileReferences, Role, SymbolKind};
 use crate::span::Span;
 use crate::syntax::json::Value;
@@ -32,7 +32,7 @@ struct MovedBlock {
 pub(super) fn add_moved_block(
     rename: &mut SymbolRename<'_>,
     files: Files<'_>,
-) -> Result<(), String> {
+) -> Result<(), RenameError> {
     let symbol = rename.symbol;
     if !matches!(kind_of(symbol), Some(SymbolKind::Resource | SymbolKind::Module)) {
         return Ok(());
@@ -74,7 +74,7 @@ fn check_earlier_addresses(
     rename: &SymbolRename<'_>,
     block: &MovedBlock,
     files: Files<'_>,
-) -> Result<(), String> {
+) -> Result<(), RenameError> {
     for (path, occurrence) in rename.uses_of_new_name(files).all() {
         let references = files.get::<FileReferences>(path);
         if is_in_any_span(&references.moved_addresses, occurrence)

@@ -14,7 +14,7 @@
 use super::module_symbol::kind_of;
 use super::owners::{follow_module_step, owning_module};
 use crate::db::{Files, ParsedFile};
-use crate::languages::interface::symbols::SymbolRename;
+use crate::languages::interface::symbols::{RenameError, SymbolRename};
 use crate::languages::terraform::deployment::orchestrator;
 use crate::languages::terraform::environments::declared::{
     DeclaredEnvironments, ValueSource, find_all_file_users,
@@ -33,7 +33,7 @@ use crate::text::find_word;
 use std::path::{Path, PathBuf};
 
 /// The result of a check. The error is the message that refuses the rename, with reason and place.
-pub(crate) type RenameVerdict = Result<(), String>;
+pub(crate) type RenameVerdict = Result<(), RenameError>;
 
 /// Refuses a rename if a use may have been missed, or if the rename would change other modules or
 /// values.
@@ -171,10 +171,7 @@ impl UseSearch<'_> {
         for source in environments.sources() {
             match source {
                 ValueSource::Variable(inline) if inline.name == self.name_before_rename() => {
-                    return Err(format!(
-                        "cannot rename `{}`: `variables` in the configuration sets it",
-                        inline.name
-                    ));
+                    return Err(RenameError::SetInConfig(inline.name.clone()));
                 }
                 ValueSource::File(path) if !self.changes_file(path) => {
                     self.refuse_if_name_is_in(path, "an environment may set it")?;

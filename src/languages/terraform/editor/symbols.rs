@@ -4,7 +4,7 @@ use super::module_symbol::{ModuleSymbol, kind_of};
 use super::owners::{follow_module_step, owning_module};
 use super::{module_with_added_files, moved, occurrences, rename};
 use crate::db::{Files, ParsedFile};
-use crate::languages::interface::symbols::{Occurrence, Symbol};
+use crate::languages::interface::symbols::{Occurrence, RenameError, Symbol};
 use crate::languages::interface::symbols::{SymbolRename, SymbolResolver, check_identifier};
 use crate::languages::terraform::analyzer::Terraform;
 use crate::languages::terraform::grammar::RESERVED_VARIABLE_NAMES;
@@ -75,7 +75,7 @@ impl SymbolResolver for Terraform {
         addresses.into_iter().collect()
     }
 
-    fn check_name(&self, symbol: &Symbol, name: &str) -> Result<(), String> {
+    fn check_name(&self, symbol: &Symbol, name: &str) -> Result<(), RenameError> {
         let kind = kind_of(symbol);
         let is_variable = kind == Some(SymbolKind::Variable);
         let is_output = kind == Some(SymbolKind::Output);
@@ -84,7 +84,7 @@ impl SymbolResolver for Terraform {
         let starts_loop = (is_variable || is_output) && name == "for";
         let is_reserved_variable = is_variable && RESERVED_VARIABLE_NAMES.contains(&name);
         if starts_loop || is_reserved_variable {
-            return Err(format!("`{name}` is not a valid name: it is reserved"));
+            return Err(RenameError::ReservedName(name.into()));
         }
         check_identifier(name)
     }
@@ -93,7 +93,7 @@ impl SymbolResolver for Terraform {
         &self,
         rename: &mut SymbolRename<'_>,
         files: Files<'_>,
-    ) -> Result<(), String> {
+    ) -> Result<(), RenameError> {
         rename::check_uses(rename, files)?;
         moved::add_moved_block(rename, files)
     }

@@ -11,7 +11,7 @@ use super::unit::{UnitPlace, find_unit_file};
 use super::{STACK, STACK_FILE, TERRAGRUNT, Terragrunt, TerragruntUnit, rename};
 use crate::db::{Files, ParsedFile, parent};
 use crate::languages::interface::editor::{EditorCursor, EditorTarget, LanguageEditor};
-use crate::languages::interface::symbols::{Occurrence, Symbol};
+use crate::languages::interface::symbols::{Occurrence, RenameError, Symbol};
 use crate::languages::interface::symbols::{SymbolRename, SymbolResolver};
 use crate::languages::table_checker::{TableAnalyzer, uniform_object};
 use crate::languages::terraform;
@@ -61,7 +61,7 @@ impl SymbolResolver for Terragrunt {
         &self,
         rename: &mut SymbolRename<'_>,
         files: Files<'_>,
-    ) -> Result<(), String> {
+    ) -> Result<(), RenameError> {
         rename.uses.homes.iter().try_for_each(|home| rename::check(rename, home, files))
     }
 }

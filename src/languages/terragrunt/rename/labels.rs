@@ -3,7 +3,7 @@
 
 use super::RenamedKind;
 use crate::db::{Files, ParsedFile};
-use crate::languages::interface::symbols::SymbolRename;
+use crate::languages::interface::symbols::{RenameError, SymbolRename};
 use crate::languages::table_checker::find_word;
 use crate::languages::terragrunt::ConfigReaders;
 use crate::languages::terragrunt::evaluation::takes_include_label;
@@ -19,7 +19,7 @@ pub(super) fn check_label(
     home: &Path,
     readers: &ConfigReaders,
     files: Files<'_>,
-) -> Result<(), String> {
+) -> Result<(), RenameError> {
     // Only a unit file that no other unit includes, and whose includes are all known, can be checked.
     let units = readers.units_using(home, files);
     let unit = match &units[..] {

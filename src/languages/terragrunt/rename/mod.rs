@@ -6,8 +6,8 @@ mod readers;
 use super::ConfigReaders;
 use super::checks::{INCLUDE, may_be_read_by_atlantis};
 use crate::db::Files;
-use crate::languages::interface::symbols::Symbol;
 use crate::languages::interface::symbols::SymbolRename;
+use crate::languages::interface::symbols::{RenameError, Symbol};
 use crate::languages::table_checker::{LOCAL, check_unit};
 use crate::span::Span;
 use labels::check_label;
@@ -19,7 +19,7 @@ pub(super) fn check(
     rename: &SymbolRename<'_>,
     home: &Path,
     files: Files<'_>,
-) -> Result<(), String> {
+) -> Result<(), RenameError> {
     check_unit(rename, home, files)?;
 
     let readers = ConfigReaders::around(home, files);

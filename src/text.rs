@@ -274,6 +274,12 @@ impl<T: AsRef<Path> + ?Sized> PathText for T {
     }
 }
 
+/// Returns the lines of a built-in table without blank lines and comments. Readers panic on a malformed row, so that
+/// every test that uses the table fails.
+pub(crate) fn table_rows(table: &str) -> impl Iterator<Item = &str> {
+    table.lines().filter(|line| !line.is_empty() && !line.starts_with('#'))
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

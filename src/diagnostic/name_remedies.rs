@@ -13,12 +13,11 @@
 //! A row for an item can end with `-> NAME` instead of a help, which gives it an unsafe fix that renames it.
 
 use crate::span::Span;
+use crate::text::table_rows;
 use std::sync::LazyLock;
 
 static ROWS: LazyLock<Vec<NameRow>> = LazyLock::new(|| {
-    let lines = include_str!("name_remedies.txt")
-        .lines()
-        .filter(|line| !line.is_empty() && !line.starts_with('#'));
+    let lines = table_rows(include_str!("name_remedies.txt"));
     lines.map(|line| NameRow::parse(line).expect(line)).collect()
 });
 

@@ -32,6 +32,7 @@ use crate::syntax::lexer::lex;
 use crate::syntax::misquoted::lone_words;
 use crate::syntax::parse::{builtin_call, expression};
 use crate::syntax::token::TokenKind;
+use crate::text::table_rows;
 use foldhash::HashMap;
 use hcl_edit::expr::{BinaryOperator, Expression};
 use std::sync::LazyLock;
@@ -47,10 +48,7 @@ static ROWS: LazyLock<HashMap<&str, Vec<RemedyRow>>> = LazyLock::new(|| {
     let mut rows: HashMap<_, Vec<_>> = HashMap::default();
     let mut is_for_unknown_function = false;
 
-    let mut lines = include_str!("remedies.txt")
-        .lines()
-        .filter(|line| !line.is_empty() && !line.starts_with('#'))
-        .peekable();
+    let mut lines = table_rows(include_str!("remedies.txt")).peekable();
     while let Some(line) = lines.next() {
         if line == "[unknown]" {
             is_for_unknown_function = true;

@@ -25,6 +25,7 @@
 use crate::languages::rootform::builtins;
 use crate::languages::rootform::model::EmissionKind;
 use crate::languages::rootform::typing::SymbolKind;
+use crate::text::table_rows;
 
 /// The facts about a built-in dialect.
 #[derive(Default)]
@@ -81,7 +82,7 @@ impl DialectTable {
     /// Parses a table. The tests parse all tables, so an invalid line cannot reach a user.
     pub(super) fn parse(text: &'static str) -> Self {
         let mut table = Self::default();
-        for line in text.lines().filter(|line| !line.is_empty() && !line.starts_with('#')) {
+        for line in table_rows(text) {
             let entry = parse_line(line);
             match (entry, table.rules.last_mut()) {
                 (Some(TableLine::Header), _) => {}

@@ -6,6 +6,7 @@
 //! 2. The texts that the last field of its ARNs can start with, each after a `=`.
 //! 3. Its actions, sorted without regard to case. A sign after an action is its [`ActionScope`].
 
+use crate::text::table_rows;
 use foldhash::HashMap;
 use std::sync::{LazyLock, OnceLock};
 
@@ -16,10 +17,9 @@ const SCOPE_SIGNS: [(char, ActionScope); 3] =
 /// All services, by their prefix.
 static SERVICES: LazyLock<HashMap<&str, IamService>> = LazyLock::new(|| {
     let mut services = HashMap::default();
-    for line in include_str!("actions.txt").lines().filter(|line| !line.starts_with('#')) {
-        if let Some((prefix, words)) = line.split_once(' ') {
-            services.insert(prefix, IamService { words, actions: OnceLock::new() });
-        }
+    for line in table_rows(include_str!("actions.txt")) {
+        let (prefix, words) = line.split_once(' ').expect(line);
+        services.insert(prefix, IamService { words, actions: OnceLock::new() });
     }
     services
 });

@@ -1,6 +1,7 @@
 //! The releases of Terraform and OpenTofu that first accepted each feature.
 
 use crate::config::terraform::TerraformTool;
+use crate::text::table_rows;
 use crate::version::{MinorRelease, Version};
 use std::sync::LazyLock;
 
@@ -38,8 +39,9 @@ pub(crate) const MARKED_KNOWN_CONDITIONALS: MinorRelease = MinorRelease::new(1, 
 pub(crate) const STRICT_JSON_KEYS: MinorRelease = MinorRelease::new(1, 13);
 
 /// The rows of `features.txt`.
-pub(crate) static FEATURE_TABLE: LazyLock<Vec<FeatureRow>> =
-    LazyLock::new(|| include_str!("features.txt").lines().filter_map(FeatureRow::parse).collect());
+pub(crate) static FEATURE_TABLE: LazyLock<Vec<FeatureRow>> = LazyLock::new(|| {
+    table_rows(include_str!("features.txt")).map(|row| FeatureRow::parse(row).expect(row)).collect()
+});
 
 /// The first release of each tool with a feature. `None` means that the tool has never had the feature.
 #[derive(Clone, Copy)]
@@ -88,7 +90,7 @@ pub(crate) struct FeatureRow {
 }
 
 impl FeatureRow {
-    /// Parses a line such as `function 1.8 1.7 issensitive`. Returns `None` for a comment or an empty line.
+    /// Parses a line such as `function 1.8 1.7 issensitive`.
     fn parse(line: &'static str) -> Option<Self> {
         let mut words = line.split_ascii_whitespace();
         let kind = match words.next()? {
@@ -107,7 +109,8 @@ impl FeatureRow {
             opentofu: parse_release(opentofu),
             suggests_opentofu: opentofu.ends_with('*'),
         };
-        Some(Self { kind, since, names: words.collect() })
+        let names: Vec<_> = words.collect();
+        (!names.is_empty()).then_some(Self { kind, since, names })
     }
 }
 

@@ -53,6 +53,7 @@ pub(crate) use templates::{TemplateSpans, check_template_file};
 pub(crate) use yaml::{decode as decode_yaml, lines_of_plain_scalars};
 
 use crate::syntax::parse::builtin_name;
+use crate::text::table_rows;
 use foldhash::HashMap;
 use hcl_edit::expr::FuncCall;
 use std::sync::LazyLock;
@@ -93,14 +94,13 @@ impl FunctionTable {
     /// Panics if an entry is invalid.
     pub(crate) fn new(tables: &[&'static str]) -> Self {
         let mut functions = Self::default();
-        let lines = tables.iter().flat_map(|table| table.lines());
-        let mut lines = lines.filter(|line| !line.is_empty() && !line.starts_with('#')).peekable();
+        let mut lines = tables.iter().copied().flat_map(table_rows).peekable();
         while let Some(line) = lines.next() {
             if let Some((name, replacement)) = line.split_once(" => ") {
                 functions.signatures.remove(name);
                 functions.replacements.insert(name, replacement);
             } else if let Some(entry) = line.strip_prefix("removed ") {
-                functions.removed.extend(entry.split_once(": "));
+                functions.removed.extend([entry.split_once(": ").expect(line)]);
             } else if let Some(namespace) = line.strip_suffix("::") {
                 functions.namespace = Some(namespace);
             } else {

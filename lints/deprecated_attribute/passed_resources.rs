@@ -5,7 +5,7 @@
 use crate::languages::terraform::model::SymbolKind;
 use crate::languages::terraform::origins::ResourceAttribute;
 use crate::languages::terraform::typing::{ModuleInterface, PassedResource};
-use crate::providers::{SchemaMember, flag};
+use crate::providers::{Flags, SchemaMember};
 use foldhash::{HashMap, HashSet};
 use std::path::Path;
 
@@ -54,9 +54,9 @@ impl<'a> PassedResources<'a> {
 
     fn add_deprecated_names(&mut self, object: &'a SchemaMember) {
         for member in object.members() {
-            if member.is(flag::DEPRECATED) {
+            if member.is(Flags::DEPRECATED) {
                 self.deprecated_names.insert(&member.name);
-            } else if member.contains(flag::DEPRECATED) {
+            } else if member.contains(Flags::DEPRECATED) {
                 self.add_deprecated_names(member);
             }
         }
@@ -88,14 +88,14 @@ impl<'a> PassedResources<'a> {
         let mut member = definition;
         for name in member_names {
             // The deprecated resource type or block around the attribute has its own diagnostic.
-            if member.is(flag::DEPRECATED) {
+            if member.is(Flags::DEPRECATED) {
                 return None;
             }
             member = member.get(name)?;
             path.push(name);
         }
 
-        if !member.is(flag::DEPRECATED) {
+        if !member.is(Flags::DEPRECATED) {
             return None;
         }
         Some(DeprecatedAttribute { resource, address, path, member })

@@ -2,7 +2,7 @@
 
 use crate::languages::terraform::model::Declaration;
 use crate::languages::terraform::typing::Typing;
-use crate::providers::{SchemaMember, flag};
+use crate::providers::{Flags, SchemaMember};
 use smol_str::SmolStr;
 
 /// The optional parts of an identity that default to a setting of the provider. A type with any other optional
@@ -74,9 +74,9 @@ impl ResourceIdentity {
         let mut identity = Self { names: Vec::new(), scopes: Vec::new() };
         for part in identity_schema.members() {
             let name = part.name.clone();
-            if part.is(flag::REQUIRED) {
+            if part.is(Flags::REQUIRED) {
                 // A part such as `arn` is only known once the object exists.
-                if schema.get(&name)?.is(flag::READ_ONLY) {
+                if schema.get(&name)?.is(Flags::READ_ONLY) {
                     return None;
                 }
                 identity.names.push(name);
@@ -117,7 +117,7 @@ impl ResourceIdentity {
             return None;
         }
 
-        let name = schema.get("name").filter(|name| name.is(flag::REQUIRED))?;
+        let name = schema.get("name").filter(|name| name.is(Flags::REQUIRED))?;
         let scopes = schema.members().iter().filter(|argument| may_be_in_path(argument));
         Some(Self {
             names: vec![name.name.clone()],
@@ -140,7 +140,7 @@ fn may_be_in_path(argument: &SchemaMember) -> bool {
         return false;
     }
 
-    argument.is(flag::REQUIRED)
+    argument.is(Flags::REQUIRED)
         || may_name_parent(&argument.name)
         || PATH_ARGUMENTS.contains(&&*argument.name)
 }
@@ -153,8 +153,8 @@ fn may_name_parent(argument: &str) -> bool {
 /// Checks whether an argument may select one of several parents. A key or a display name does not.
 fn is_optional_parent(argument: &SchemaMember) -> bool {
     let name = &*argument.name;
-    !argument.is(flag::REQUIRED)
-        && !argument.is(flag::READ_ONLY)
+    !argument.is(Flags::REQUIRED)
+        && !argument.is(Flags::READ_ONLY)
         && may_name_parent(name)
         && !name.contains("key")
         && name != "display_name"

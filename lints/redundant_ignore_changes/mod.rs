@@ -13,7 +13,7 @@ use crate::languages::terraform::ignore_changes::whole_item_name;
 use crate::languages::terraform::model::SymbolKind;
 use crate::languages::terraform::pass::{ModuleContext, ModulePass};
 use crate::lint::declare_lint;
-use crate::providers::{SchemaMember, flag};
+use crate::providers::{Flags, SchemaMember};
 use crate::syntax::document::Node;
 
 declare_lint! {
@@ -44,7 +44,7 @@ fn check(context: &ModuleContext<'_>) {
 fn check_list(context: &ModuleContext<'_>, list: Node<'_>, schema: &SchemaMember) {
     for entry in list.elements().unwrap_or_default() {
         let Some(name) = whole_item_name(list, entry) else { continue };
-        if !schema.get(&name).is_some_and(|member| member.is(flag::READ_ONLY)) {
+        if !schema.get(&name).is_some_and(|member| member.is(Flags::READ_ONLY)) {
             continue;
         }
 

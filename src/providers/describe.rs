@@ -1,6 +1,6 @@
 //! Members as they are shown to users.
 
-use super::{DefinitionKind, MemberRules, ProviderSchema, SchemaMember, flag};
+use super::{DefinitionKind, Flags, MemberRules, ProviderSchema, SchemaMember};
 use crate::schema::Item;
 use crate::schema::rules::{AttributeRules, BlockRules, Located};
 use crate::schema::types::Type;
@@ -33,7 +33,7 @@ impl SchemaMember {
     pub(crate) fn notes(&self) -> String {
         let mut notes = Vec::new();
 
-        if self.is(flag::DEPRECATED) {
+        if self.is(Flags::DEPRECATED) {
             notes.push(match &self.replacement {
                 Some(replacement) => format!("Deprecated: use `{replacement}` instead."),
                 None => "Deprecated.".to_owned(),
@@ -43,17 +43,18 @@ impl SchemaMember {
         if self.min > 0 {
             notes.push("Required.".to_owned());
         }
-        if self.is(flag::ATTRIBUTE) && !self.is(flag::REQUIRED | flag::READ_ONLY | flag::FIELD) {
+        if self.is(Flags::ATTRIBUTE) && !self.is(Flags::REQUIRED | Flags::READ_ONLY | Flags::FIELD)
+        {
             notes.push("Optional.".to_owned());
-            if self.is(flag::COMPUTED) {
+            if self.is(Flags::COMPUTED) {
                 notes.push("Computed if it is not set.".to_owned());
             }
         }
 
         for (flag, note) in [
-            (flag::READ_ONLY, "Read-only."),
-            (flag::WRITE_ONLY, "Write-only."),
-            (flag::SENSITIVE, "Sensitive."),
+            (Flags::READ_ONLY, "Read-only."),
+            (Flags::WRITE_ONLY, "Write-only."),
+            (Flags::SENSITIVE, "Sensitive."),
         ] {
             if self.is(flag) {
                 notes.push(note.to_owned());
@@ -75,7 +76,7 @@ impl SchemaMember {
         for item in &schema.body(*body_id).items {
             let (_, name) = item.key();
             if let Some(member) = body.get(name)
-                && !member.is(flag::READ_ONLY)
+                && !member.is(Flags::READ_ONLY)
             {
                 items.push(member.describe(item.clone()));
             }
@@ -90,7 +91,7 @@ impl SchemaMember {
 
         // The text of the deprecation is empty, since the description has the advice.
         let deprecated =
-            self.is(flag::DEPRECATED).then(|| Located { value: String::new(), origin: None });
+            self.is(Flags::DEPRECATED).then(|| Located { value: String::new(), origin: None });
 
         match &mut item {
             Item::Attribute(attribute) => {

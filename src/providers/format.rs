@@ -77,7 +77,7 @@ impl StoredType {
 #[derive(Clone, Copy, Default)]
 pub(super) struct MemberRecord {
     pub(super) name: usize,
-    pub(super) flags: u32,
+    pub(super) flags: Flags,
     pub(super) shape: StoredType,
     pub(super) max_blocks: usize,
     pub(super) min_blocks: usize,
@@ -89,47 +89,60 @@ impl MemberRecord {
     pub(super) fn from_numbers(numbers: [usize; 8]) -> Self {
         let [name, flags, leaf, layers, max_blocks, min_blocks, replacement, rules] = numbers;
         let shape = StoredType { leaf, layers };
-        Self { name, flags: flags as u32, shape, max_blocks, min_blocks, replacement, rules }
+        let flags = Flags::from_bits_retain(flags as u32);
+        Self { name, flags, shape, max_blocks, min_blocks, replacement, rules }
     }
 
     pub(super) fn to_numbers(self) -> [usize; 8] {
         let Self { name, flags, shape, max_blocks, min_blocks, replacement, rules } = self;
-        [name, flags as usize, shape.leaf, shape.layers, max_blocks, min_blocks, replacement, rules]
+        [
+            name,
+            flags.bits() as usize,
+            shape.leaf,
+            shape.layers,
+            max_blocks,
+            min_blocks,
+            replacement,
+            rules,
+        ]
     }
 }
 
-/// Properties of a member.
-pub(crate) mod flag {
-    /// It can be written as an attribute.
-    pub(crate) const ATTRIBUTE: u32 = 1;
-    /// It can be written as blocks.
-    pub(crate) const BLOCK: u32 = 1 << 1;
-    pub(crate) const REQUIRED: u32 = 1 << 2;
-    /// Only the provider sets it.
-    pub(crate) const READ_ONLY: u32 = 1 << 3;
-    /// The provider sets it unless the configuration does.
-    pub(crate) const COMPUTED: u32 = 1 << 4;
-    pub(crate) const SENSITIVE: u32 = 1 << 5;
-    pub(crate) const WRITE_ONLY: u32 = 1 << 6;
-    pub(crate) const DEPRECATED: u32 = 1 << 7;
-    /// It is required in an object, but not in a block that stands for the object.
-    pub(crate) const FIELD: u32 = 1 << 8;
-    /// It is a parameter that can be repeated or left out.
-    pub(crate) const VARIADIC: u32 = 1 << 9;
-    /// It has rules for its value.
-    pub(crate) const VALUE_RULES: u32 = 1 << 10;
-    /// It has rules for which members are set, or for the number of its blocks.
-    pub(crate) const BODY_RULES: u32 = 1 << 11;
-    /// In a union of releases, some release marks it or a part of it as secret. This flag is never stored.
-    pub(crate) const SECRET_IN_SOME: u32 = 1 << 12;
-    /// Only bindings have it, so it is not known whether the provider calls it sensitive.
-    pub(crate) const NEW: u32 = 1 << 13;
-    /// The bindings lack its parts, which are those of an earlier release.
-    pub(crate) const INHERITED: u32 = 1 << 14;
-    /// It is the `id` that the older SDK adds to each type, and then rejects.
-    pub(crate) const ADDED_BY_SDK: u32 = 1 << 15;
-    /// The flags of a value that no output may show.
-    pub(crate) const SECRET: u32 = SENSITIVE | WRITE_ONLY | SECRET_IN_SOME;
+bitflags::bitflags! {
+    /// Properties of a member.
+    #[derive(Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+    pub(crate) struct Flags: u32 {
+        /// It can be written as an attribute.
+        const ATTRIBUTE = 1;
+        /// It can be written as blocks.
+        const BLOCK = 1 << 1;
+        const REQUIRED = 1 << 2;
+        /// Only the provider sets it.
+        const READ_ONLY = 1 << 3;
+        /// The provider sets it unless the configuration does.
+        const COMPUTED = 1 << 4;
+        const SENSITIVE = 1 << 5;
+        const WRITE_ONLY = 1 << 6;
+        const DEPRECATED = 1 << 7;
+        /// It is required in an object, but not in a block that stands for the object.
+        const FIELD = 1 << 8;
+        /// It is a parameter that can be repeated or left out.
+        const VARIADIC = 1 << 9;
+        /// It has rules for its value.
+        const VALUE_RULES = 1 << 10;
+        /// It has rules for which members are set, or for the number of its blocks.
+        const BODY_RULES = 1 << 11;
+        /// In a union of releases, some release marks it or a part of it as secret. This flag is never stored.
+        const SECRET_IN_SOME = 1 << 12;
+        /// Only bindings have it, so it is not known whether the provider calls it sensitive.
+        const NEW = 1 << 13;
+        /// The bindings lack its parts, which are those of an earlier release.
+        const INHERITED = 1 << 14;
+        /// It is the `id` that the older SDK adds to each type, and then rejects.
+        const ADDED_BY_SDK = 1 << 15;
+        /// The flags of a value that no output may show.
+        const SECRET = Self::SENSITIVE.bits() | Self::WRITE_ONLY.bits() | Self::SECRET_IN_SOME.bits();
+    }
 }
 
 /// Returns the form of the source of a provider that identifies it, such as `hashicorp/aws`. The two

@@ -7,7 +7,7 @@
 //! A member has two types. Its *value* is the type of a reference to it, and its *constraint* is the type that an
 //! assigned value is converted to.
 
-use super::flag;
+use super::Flags;
 use super::rules::{LazyRules, MemberRules};
 use crate::schema::{self, BodyId, Item, Labels, Schema};
 use crate::semantic::types::{CollectionKind, ObjectField, Type, TypeShape};
@@ -19,7 +19,7 @@ use std::sync::{Arc, OnceLock};
 #[derive(Clone)]
 pub(crate) struct SchemaMember {
     pub(crate) name: SmolStr,
-    pub(super) flags: u32,
+    pub(super) flags: Flags,
     /// The collections around the leaf, starting with the outermost. A single block has none.
     pub(crate) layers: Box<[CollectionKind]>,
     pub(crate) leaf: MemberLeaf,
@@ -49,7 +49,7 @@ pub(crate) struct MemberBody {
     /// The members, sorted by name. For a function, the result and then the parameters.
     pub(crate) members: Vec<Arc<SchemaMember>>,
     /// The flags of all members at any depth.
-    flags: u32,
+    flags: Flags,
     /// The type of a reference to the object.
     value_type: OnceLock<Type>,
     /// The type that an assigned object is converted to.
@@ -62,7 +62,7 @@ impl SchemaMember {
     pub(super) fn unknown(name: &str) -> Self {
         Self {
             name: name.into(),
-            flags: 0,
+            flags: Flags::empty(),
             layers: Box::default(),
             leaf: MemberLeaf::Value(Type::UNKNOWN),
             min: 0,
@@ -74,17 +74,17 @@ impl SchemaMember {
     }
 
     /// Checks whether it has any of these [flags](flag).
-    pub(crate) fn is(&self, flags: u32) -> bool {
-        self.flags & flags != 0
+    pub(crate) fn is(&self, flags: Flags) -> bool {
+        self.flags.intersects(flags)
     }
 
-    pub(crate) const fn remove_flags(&mut self, flags: u32) {
-        self.flags &= !flags;
+    pub(crate) fn remove_flags(&mut self, flags: Flags) {
+        self.flags.remove(flags);
     }
 
     /// Checks whether it or one of its parts has any of these flags.
-    pub(crate) fn contains(&self, flags: u32) -> bool {
-        self.is(flags) || self.body().is_some_and(|body| body.flags & flags != 0)
+    pub(crate) fn contains(&self, flags: Flags) -> bool {
+        self.is(flags) || self.body().is_some_and(|body| body.flags.intersects(flags))
     }
 
     /// Checks whether it or its elements are numbers.
@@ -181,7 +181,7 @@ impl SchemaMember {
     fn attribute_schema(&self) -> schema::Attribute {
         schema::Attribute {
             name: self.name.to_string().into(),
-            required: self.is(flag::REQUIRED),
+            required: self.is(Flags::REQUIRED),
             value: schema::Value::Any,
             rules: None,
         }
@@ -205,7 +205,7 @@ impl SchemaMember {
 
 impl MemberBody {
     pub(super) fn new(members: Vec<Arc<SchemaMember>>) -> Self {
-        let mut flags = 0;
+        let mut flags = Flags::empty();
         for member in &members {
             flags |= member.flags;
             if let Some(body) = member.body() {
@@ -229,7 +229,7 @@ impl MemberBody {
         self.constraint.get_or_init(|| {
             let fields = self.members.iter().map(|member| {
                 let constraint = member.constraint();
-                let is_optional = !member.is(flag::REQUIRED | flag::FIELD);
+                let is_optional = !member.is(Flags::REQUIRED | Flags::FIELD);
                 let default = is_optional.then(|| constraint.null().into());
                 ObjectField { name: member.name.clone(), value: constraint, default }
             });
@@ -251,10 +251,10 @@ impl MemberBody {
             let open_body = schema.add(schema::Body { open: true, ..schema::Body::default() });
 
             for member in &self.members {
-                if member.is(flag::ATTRIBUTE) {
+                if member.is(Flags::ATTRIBUTE) {
                     body.items.push(Item::Attribute(member.attribute_schema()));
                 }
-                if member.is(flag::BLOCK) {
+                if member.is(Flags::BLOCK) {
                     body.items.push(Item::Block(member.block_schema(open_body)));
                 }
             }

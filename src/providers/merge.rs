@@ -3,7 +3,7 @@
 //! A *definition* is a top-level type such as `aws_instance`, and its *members* are its attributes and blocks. If
 //! one version requires `name` and the other has `title` in its place, the union has both as optional members.
 
-use super::flag;
+use super::Flags;
 use super::member::{MemberBody, MemberLeaf, SchemaMember};
 use crate::semantic::types::Type;
 use crate::sort;
@@ -12,11 +12,15 @@ use std::sync::Arc;
 
 /// The flags that allow something or leave it open. The union has them if either version has them. All other flags
 /// demand or report something, such as `REQUIRED` and `READ_ONLY`, and so need both versions.
-const PERMISSIONS: u32 =
-    flag::ATTRIBUTE | flag::BLOCK | flag::WRITE_ONLY | flag::COMPUTED | flag::NEW | flag::INHERITED;
+const PERMISSIONS: Flags = Flags::ATTRIBUTE
+    .union(Flags::BLOCK)
+    .union(Flags::WRITE_ONLY)
+    .union(Flags::COMPUTED)
+    .union(Flags::NEW)
+    .union(Flags::INHERITED);
 
 /// The flags that make a member necessary, which it is not if only one version has it.
-const OBLIGATIONS: u32 = flag::REQUIRED | flag::FIELD | flag::BODY_RULES;
+const OBLIGATIONS: Flags = Flags::REQUIRED.union(Flags::FIELD).union(Flags::BODY_RULES);
 
 /// How far two versions of a definition are apart.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -58,14 +62,14 @@ impl MemberMerger {
 
         let mut flags = self.merge_flags(old, new);
         let (layers, leaf) = if let Some(leaf) = self.merge_leaves(old, new) {
-            if old.is(flag::SECRET) || new.is(flag::SECRET) {
-                flags |= flag::SECRET_IN_SOME;
+            if old.is(Flags::SECRET) || new.is(Flags::SECRET) {
+                flags |= Flags::SECRET_IN_SOME;
             }
             (new.layers.clone(), leaf)
         } else {
             // A union of different types accepts any value, and has no parts that could keep their own flags.
-            if old.contains(flag::SECRET) || new.contains(flag::SECRET) {
-                flags |= flag::SECRET_IN_SOME;
+            if old.contains(Flags::SECRET) || new.contains(Flags::SECRET) {
+                flags |= Flags::SECRET_IN_SOME;
             }
             (Box::default(), MemberLeaf::Value(Type::UNKNOWN))
         };
@@ -134,12 +138,12 @@ impl MemberMerger {
         merged
     }
 
-    fn merge_flags(&self, old: &SchemaMember, new: &SchemaMember) -> u32 {
+    fn merge_flags(&self, old: &SchemaMember, new: &SchemaMember) -> Flags {
         let in_both = old.flags & new.flags;
         let permissions = (old.flags | new.flags) & PERMISSIONS;
         let deprecation = match self.gap {
-            VersionGap::SameMajor => new.flags & flag::DEPRECATED,
-            VersionGap::DifferentMajors => 0,
+            VersionGap::SameMajor => new.flags & Flags::DEPRECATED,
+            VersionGap::DifferentMajors => Flags::empty(),
         };
         in_both | permissions | deprecation
     }
@@ -151,7 +155,7 @@ impl MemberMerger {
         }
 
         let may_be_stricter = self.gap == VersionGap::DifferentMajors
-            && new.contains(flag::VALUE_RULES | flag::BODY_RULES);
+            && new.contains(Flags::VALUE_RULES | Flags::BODY_RULES);
         may_be_stricter.then(|| Arc::clone(new))
     }
 }

@@ -32,7 +32,7 @@ pub(crate) use builtin::{
 pub(crate) use catalog::{CatalogOptions, ProviderCatalog, UsedProvider};
 pub(crate) use choice::fallback_constraint;
 pub(crate) use export::InvalidExport;
-pub(crate) use format::{address, flag};
+pub(crate) use format::{Flags, address};
 pub(crate) use kind::DefinitionKind;
 pub(crate) use member::{MemberBody, MemberLeaf, SchemaMember};
 pub(crate) use provider::{ProviderSchema, VersionFit};

@@ -11,7 +11,7 @@ use super::definition_cache::DefinitionCache;
 use super::merge::{VersionGap, merge};
 use super::release::{ReleaseDefinitions, SchemaRelease};
 use super::saved::{Descriptions, SavedFiles};
-use super::{DefinitionKind, SchemaMember, builtin, flag, is_misspelled, registry, replacements};
+use super::{DefinitionKind, Flags, SchemaMember, builtin, is_misspelled, registry, replacements};
 use crate::db::Files;
 use crate::diagnostic::omission::{SchemaLabel, SchemaSource};
 use crate::version::{Version, VersionConstraint};
@@ -143,7 +143,7 @@ impl ProviderSchema {
                 // The bindings lack the parts of an inherited block.
                 let mut parents =
                     (1..path.len()).filter_map(|end| newest.member_at(kind, &path[..end]));
-                parents.any(|parent| parent.is(flag::INHERITED))
+                parents.any(|parent| parent.is(Flags::INHERITED))
             }
         }
     }

@@ -1,7 +1,7 @@
 //! Replacements for deprecations that have none in their own schema. Older releases of providers only
 //! say that something is deprecated.
 
-use super::flag;
+use super::Flags;
 use super::member::{MemberBody, MemberLeaf, SchemaMember};
 use std::sync::Arc;
 
@@ -37,5 +37,5 @@ pub(super) fn add_missing(
 }
 
 fn lacks_replacement(member: &SchemaMember) -> bool {
-    member.is(flag::DEPRECATED) && member.replacement.is_none()
+    member.is(Flags::DEPRECATED) && member.replacement.is_none()
 }

@@ -8,8 +8,8 @@ use crate::db::ParsedFile;
 use crate::languages::lint_files::custom::BlockHeader;
 use crate::languages::lint_files::migrations::{FILES, ItemChange, Migration, member_migrations};
 use crate::providers::{
-    CatalogOptions, DefinitionKind, MemberLeaf, ProviderCatalog, ProviderSchema, ProviderUpgrade,
-    SchemaMember, flag,
+    CatalogOptions, DefinitionKind, Flags, MemberLeaf, ProviderCatalog, ProviderSchema,
+    ProviderUpgrade, SchemaMember,
 };
 use crate::semantic::types::{CollectionKind, Type, infer_constant};
 use crate::source::file_types::FileType;
@@ -221,7 +221,7 @@ impl Place {
 
 /// Returns the source of an old item that a change covers.
 fn old_item(member: &SchemaMember, change: &ItemChange) -> String {
-    if !member.is(flag::BLOCK) {
+    if !member.is(Flags::BLOCK) {
         return format!("{} = {}", member.name, old_value(member, change, None));
     }
 
@@ -237,7 +237,7 @@ fn old_item(member: &SchemaMember, change: &ItemChange) -> String {
     let mut lines = Vec::new();
     for part in member.members() {
         let item = described.iter().find(|item| *item.name == *part.name);
-        let is_required = part.is(flag::REQUIRED) || part.min > 0;
+        let is_required = part.is(Flags::REQUIRED) || part.min > 0;
         match item {
             Some(item)
                 if is_required
@@ -421,14 +421,14 @@ impl Row {
             for &name in &names {
                 let former = before.and_then(|old| old.body().get(name));
                 let old = match new.body().get(name) {
-                    _ if name.is_empty() => new.body().is(flag::DEPRECATED).then_some(new),
+                    _ if name.is_empty() => new.body().is(Flags::DEPRECATED).then_some(new),
                     Some(_) if migration.default.is_some() || !migration.rejects.is_empty() => {
                         before
                     }
                     Some(member) if migration.identifier().is_some() => {
-                        (!member.is(flag::READ_ONLY | flag::BLOCK)).then_some(new)
+                        (!member.is(Flags::READ_ONLY | Flags::BLOCK)).then_some(new)
                     }
-                    Some(member) if member.is(flag::DEPRECATED) => Some(new),
+                    Some(member) if member.is(Flags::DEPRECATED) => Some(new),
                     Some(member) => before
                         .filter(|_| former.is_some_and(|former| has_other_form(former, member))),
                     None => before.filter(|_| former.is_some() && migration.identifier().is_none()),
@@ -446,7 +446,7 @@ impl Row {
         let migration = &self.migration;
         let member = old.body().get(name).filter(|_| migration.default.is_none());
         let is_read_only =
-            member.into_iter().chain(&old.members).any(|member| member.is(flag::READ_ONLY));
+            member.into_iter().chain(&old.members).any(|member| member.is(Flags::READ_ONLY));
         let before = match member {
             // A conversion or removal of an attribute that is read only gives advice.
             _ if is_read_only
@@ -517,7 +517,7 @@ impl Row {
 }
 
 fn has_other_form(old: &SchemaMember, new: &SchemaMember) -> bool {
-    let flags = [flag::ATTRIBUTE, flag::BLOCK, flag::READ_ONLY];
+    let flags = [Flags::ATTRIBUTE, Flags::BLOCK, Flags::READ_ONLY];
     old.layers != new.layers || flags.iter().any(|flag| old.is(*flag) != new.is(*flag))
 }
 

@@ -22,7 +22,7 @@ use super::rewriter::ItemRewriter;
 use super::setting::BlockSetting;
 use crate::diagnostic::edit::Edit;
 use crate::diagnostic::refusal::ItemProblem;
-use crate::providers::{SchemaMember, flag};
+use crate::providers::{Flags, SchemaMember};
 use crate::semantic::types::CollectionKind;
 use crate::span::Span;
 use crate::syntax::document::{DynamicNode, Node};
@@ -38,7 +38,7 @@ enum ValueForm {
 
 /// Checks whether a member takes objects, which cannot be written as blocks.
 pub(super) fn takes_objects(member: &SchemaMember) -> bool {
-    member.body().is_some() && !member.is(flag::BLOCK | flag::READ_ONLY)
+    member.body().is_some() && !member.is(Flags::BLOCK | Flags::READ_ONLY)
 }
 
 /// Returns the form that the blocks of a setting have as the attribute `member`. Refuses if they cannot become

@@ -12,7 +12,7 @@ mod replacement;
 
 pub(crate) use error::InvalidExport;
 
-use super::format::{LAYERS, LEAVES, MemberRecord, StoredType, WORD, address, flag};
+use super::format::{Flags, LAYERS, LEAVES, MemberRecord, StoredType, WORD, address};
 use document::{BlockExport, ByName, ExportDocument, FunctionExport, ItemExport, ProviderExport};
 use entries::EntryBuffer;
 use learned_rules::{LearnedRules, RuleFields, RuleScope};
@@ -23,8 +23,6 @@ use std::collections::BTreeMap;
 /// The keys of the rules for which members are set, and for the number of blocks or elements.
 const BODY_RULES: [&str; 6] =
     ["at_least_one", "conflicts", "count", "exactly_one", "is_required", "requires"];
-
-const NO_FLAGS: u32 = 0;
 
 /// Writer of stored facts. Most of its methods add an entry, and return its offset.
 pub(super) struct SchemaWriter {
@@ -134,28 +132,32 @@ impl SchemaWriter {
 
     /// Adds a function as a body that contains its result and then its parameters.
     fn add_function(&mut self, name: &str, function: &FunctionExport) -> usize {
-        let mut members = vec![self.add_typed_member("", NO_FLAGS, &function.return_type)];
+        let mut members = vec![self.add_typed_member("", Flags::empty(), &function.return_type)];
         for parameter in &function.parameters {
-            members.push(self.add_typed_member(&parameter.name, NO_FLAGS, &parameter.value_type));
+            members.push(self.add_typed_member(
+                &parameter.name,
+                Flags::empty(),
+                &parameter.value_type,
+            ));
         }
         if let Some(parameter) = &function.variadic_parameter {
-            let flags = flag::VARIADIC;
+            let flags = Flags::VARIADIC;
             members.push(self.add_typed_member(&parameter.name, flags, &parameter.value_type));
         }
 
         let body = self.entries.add_record(&members);
-        self.add_plain_member(name, NO_FLAGS, StoredType::of_leaf(body))
+        self.add_plain_member(name, Flags::empty(), StoredType::of_leaf(body))
     }
 
     fn add_identity(&mut self, type_name: &str, identity: &ItemExport) -> usize {
         let mut members = Vec::new();
         for (name, attribute) in &identity.attributes {
-            let flags = flag::ATTRIBUTE | flag_if(attribute.required_for_import, flag::REQUIRED);
+            let flags = Flags::ATTRIBUTE | flag_if(attribute.required_for_import, Flags::REQUIRED);
             members.push(self.add_typed_member(name, flags, &attribute.value_type));
         }
 
         let body = self.entries.add_record(&members);
-        self.add_plain_member(type_name, NO_FLAGS, StoredType::of_leaf(body))
+        self.add_plain_member(type_name, Flags::empty(), StoredType::of_leaf(body))
     }
 
     /// Adds a type of blocks in `parent`, or a whole definition.
@@ -176,7 +178,7 @@ impl SchemaWriter {
 
         let replacement = find_replacement(name, block, parent, provider);
         let record = MemberRecord {
-            flags: flag::BLOCK | common_flags(block),
+            flags: Flags::BLOCK | common_flags(block),
             shape,
             max_blocks: usize::from(max_blocks),
             min_blocks: usize::from(*min_items),
@@ -215,7 +217,11 @@ impl SchemaWriter {
         let shape = if let Some(nested) = &attribute.nested_type {
             self.add_body(nested, provider, &inner_scope).inside(&nested.nesting_mode)
         } else {
-            self.add_type(&attribute.value_type, flag_if(attribute.is_new, flag::NEW), &inner_scope)
+            self.add_type(
+                &attribute.value_type,
+                flag_if(attribute.is_new, Flags::NEW),
+                &inner_scope,
+            )
         };
 
         let replacement = find_replacement(name, attribute, parent, provider);
@@ -229,7 +235,7 @@ impl SchemaWriter {
     }
 
     /// Adds a type in JSON. All fields of its objects get the `field_flags`.
-    fn add_type(&mut self, json: &Value, field_flags: u32, scope: &RuleScope<'_>) -> StoredType {
+    fn add_type(&mut self, json: &Value, field_flags: Flags, scope: &RuleScope<'_>) -> StoredType {
         match (json[0].as_str(), &json[1]) {
             // ["object", {"name": "string", "port": "number"}, ["port"]]
             (Some("object"), Value::Object(fields)) => {
@@ -239,7 +245,7 @@ impl SchemaWriter {
                 for (name, field) in fields {
                     let is_required = optional_names.iter().all(|optional| optional != name);
                     let flags =
-                        field_flags | syntax_flags(field) | flag_if(is_required, flag::FIELD);
+                        field_flags | syntax_flags(field) | flag_if(is_required, Flags::FIELD);
                     let shape = self.add_type(field, field_flags, &scope.inside(name));
                     let record = MemberRecord { flags, shape, ..MemberRecord::default() };
                     members.insert(name, self.add_member(name, record, scope.rules_of(name)));
@@ -266,13 +272,13 @@ impl SchemaWriter {
     }
 
     /// Adds a member with a type in JSON, such as a parameter.
-    fn add_typed_member(&mut self, name: &str, flags: u32, json_type: &Value) -> usize {
-        let shape = self.add_type(json_type, NO_FLAGS, &RuleScope::Empty);
+    fn add_typed_member(&mut self, name: &str, flags: Flags, json_type: &Value) -> usize {
+        let shape = self.add_type(json_type, Flags::empty(), &RuleScope::Empty);
         self.add_plain_member(name, flags, shape)
     }
 
     /// Adds a member that has only a name, flags and a type.
-    fn add_plain_member(&mut self, name: &str, flags: u32, shape: StoredType) -> usize {
+    fn add_plain_member(&mut self, name: &str, flags: Flags, shape: StoredType) -> usize {
         self.add_member(name, MemberRecord { flags, shape, ..MemberRecord::default() }, None)
     }
 
@@ -285,7 +291,7 @@ impl SchemaWriter {
     ) -> usize {
         if let Some(rules) = rules {
             if rules.contains_key("is_read_only") {
-                record.flags |= flag::READ_ONLY | flag::ADDED_BY_SDK;
+                record.flags |= Flags::READ_ONLY | Flags::ADDED_BY_SDK;
             } else {
                 record.flags |= rule_flags(rules, record.flags);
                 let json = Value::from_iter(rules.clone()).to_string();
@@ -298,45 +304,45 @@ impl SchemaWriter {
     }
 }
 
-fn flag_if(condition: bool, flags: u32) -> u32 {
-    if condition { flags } else { NO_FLAGS }
+fn flag_if(condition: bool, flags: Flags) -> Flags {
+    if condition { flags } else { Flags::empty() }
 }
 
 /// Returns the flags that both attributes and blocks can have.
-fn common_flags(item: &ItemExport) -> u32 {
-    flag_if(item.deprecated, flag::DEPRECATED)
-        | flag_if(item.is_new, flag::NEW)
-        | flag_if(item.is_inherited, flag::INHERITED)
+fn common_flags(item: &ItemExport) -> Flags {
+    flag_if(item.deprecated, Flags::DEPRECATED)
+        | flag_if(item.is_new, Flags::NEW)
+        | flag_if(item.is_inherited, Flags::INHERITED)
 }
 
-fn attribute_flags(attribute: &ItemExport) -> u32 {
+fn attribute_flags(attribute: &ItemExport) -> Flags {
     let is_read_only = attribute.computed && !attribute.optional && !attribute.required;
 
     common_flags(attribute)
         | syntax_flags(&attribute.value_type)
-        | flag_if(attribute.required, flag::REQUIRED)
-        | flag_if(attribute.computed, flag::COMPUTED)
-        | flag_if(is_read_only, flag::READ_ONLY)
-        | flag_if(attribute.sensitive, flag::SENSITIVE)
-        | flag_if(attribute.write_only, flag::WRITE_ONLY)
-        | flag_if(attribute.is_cut_off, flag::BLOCK)
+        | flag_if(attribute.required, Flags::REQUIRED)
+        | flag_if(attribute.computed, Flags::COMPUTED)
+        | flag_if(is_read_only, Flags::READ_ONLY)
+        | flag_if(attribute.sensitive, Flags::SENSITIVE)
+        | flag_if(attribute.write_only, Flags::WRITE_ONLY)
+        | flag_if(attribute.is_cut_off, Flags::BLOCK)
 }
 
 /// Returns the flags for how an attribute of a type can be written. A list or a set of objects can also be blocks.
-fn syntax_flags(json_type: &Value) -> u32 {
+fn syntax_flags(json_type: &Value) -> Flags {
     let is_list_or_set = json_type[0] == "list" || json_type[0] == "set";
     let has_objects = json_type[1][0] == "object";
-    flag::ATTRIBUTE | flag_if(is_list_or_set && has_objects, flag::BLOCK)
+    Flags::ATTRIBUTE | flag_if(is_list_or_set && has_objects, Flags::BLOCK)
 }
 
 /// Returns the flags for the kinds of `rules` that a member has.
-fn rule_flags(rules: &RuleFields, member_flags: u32) -> u32 {
+fn rule_flags(rules: &RuleFields, member_flags: Flags) -> Flags {
     let is_body_rule = |key: &String| BODY_RULES.contains(&key.as_str());
     let has_body_rules = rules.keys().any(is_body_rule);
 
     // The number of elements of an attribute is a property of its value.
-    let counts_elements = rules.contains_key("count") && member_flags & flag::ATTRIBUTE != 0;
+    let counts_elements = rules.contains_key("count") && member_flags.intersects(Flags::ATTRIBUTE);
     let has_value_rules = counts_elements || !rules.keys().all(is_body_rule);
 
-    flag_if(has_body_rules, flag::BODY_RULES) | flag_if(has_value_rules, flag::VALUE_RULES)
+    flag_if(has_body_rules, Flags::BODY_RULES) | flag_if(has_value_rules, Flags::VALUE_RULES)
 }

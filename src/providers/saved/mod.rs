@@ -16,8 +16,8 @@ use super::definition_cache::DefinitionCache;
 use super::release::{ReleaseDefinitions, SchemaRelease};
 use super::store::StoredRelease;
 use super::{
-    DefinitionKind, MemberBody, MemberLeaf, NoSchema, ProviderSchema, SchemaMember, VersionFit,
-    builtin, flag,
+    DefinitionKind, Flags, MemberBody, MemberLeaf, NoSchema, ProviderSchema, SchemaMember,
+    VersionFit, builtin,
 };
 use crate::db::{AllEntries, Derived, EntryKind, Files, parent};
 use crate::sort;
@@ -216,11 +216,11 @@ fn with_learned_rules(
     member: &Arc<SchemaMember>,
     built_in: Option<&Arc<SchemaMember>>,
 ) -> Arc<SchemaMember> {
-    const RULE_FLAGS: u32 = flag::VALUE_RULES | flag::BODY_RULES;
-    const ID_FLAGS: u32 = flag::READ_ONLY | flag::ADDED_BY_SDK;
+    const RULE_FLAGS: Flags = Flags::VALUE_RULES.union(Flags::BODY_RULES);
+    const ID_FLAGS: Flags = Flags::READ_ONLY.union(Flags::ADDED_BY_SDK);
 
     let Some(built_in) = built_in else { return Arc::clone(member) };
-    let has_learned_facts = built_in.contains(RULE_FLAGS | flag::DEPRECATED | flag::READ_ONLY);
+    let has_learned_facts = built_in.contains(RULE_FLAGS | Flags::DEPRECATED | Flags::READ_ONLY);
     if built_in.layers != member.layers || !has_learned_facts {
         return Arc::clone(member);
     }

@@ -8,7 +8,7 @@
 //! ```
 
 use super::AttributeValues;
-use crate::providers::{SchemaMember, flag};
+use crate::providers::{Flags, SchemaMember};
 use crate::schema::{BodyId, Labels, Schema};
 use crate::semantic::types::{CollectionKind, ObjectField, Type, convert};
 use crate::syntax::document::Node;
@@ -68,7 +68,7 @@ impl<'a> BlockSchema<'a> {
         }
 
         let member = self.member?.get(name)?;
-        if !member.is(flag::BLOCK) {
+        if !member.is(Flags::BLOCK) {
             return None;
         }
         Some(BlockType { label_count: 0, schema: Self { grammar: None, member: Some(member) } })

@@ -1,7 +1,7 @@
 //! Finds comparisons in `where` that are false for all values that the provider allows.
 
 use crate::languages::rootform::expression::{Expr, Kind, Operator};
-use crate::providers::{SchemaMember, flag};
+use crate::providers::{Flags, SchemaMember};
 use crate::span::Span;
 use crate::text::listed;
 use std::ops::RangeInclusive;
@@ -56,7 +56,7 @@ impl LiteralComparison {
         };
 
         // A plan can have `""` or 0 for an argument that is not set.
-        let may_be_empty = rules.allows_empty || !member.is(flag::REQUIRED);
+        let may_be_empty = rules.allows_empty || !member.is(Flags::REQUIRED);
         let empty_value = if member.is_number() { "0" } else { "" };
         if may_be_empty && is_satisfied_by(empty_value) {
             return None;

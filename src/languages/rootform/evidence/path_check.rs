@@ -21,7 +21,7 @@ use crate::diagnostic::{Diagnostic, Severity};
 use crate::languages::rootform::value::attribute_path_fault;
 use crate::messages::{unknown_path, wrong_path_type};
 use crate::providers::{
-    ChangeableRule, DefinitionKind, ProviderSchema, SchemaMember, VersionFit, flag,
+    ChangeableRule, DefinitionKind, Flags, ProviderSchema, SchemaMember, VersionFit,
 };
 use crate::span::Span;
 use crate::suggest::similar_name;
@@ -220,7 +220,7 @@ impl PathChecker<'_> {
                 // An index only corrects the path if the elements have this attribute. If a user can write several
                 // blocks, a test of the first block is not the test of any block that was probably meant.
                 let is_any_block_meant =
-                    before.member.max != Some(1) && !before.member.is(flag::READ_ONLY);
+                    before.member.max != Some(1) && !before.member.is(Flags::READ_ONLY);
                 let dot = match step_span {
                     Some(Span { start, .. })
                         if before.member.get(name).is_some() && !is_any_block_meant =>

@@ -1,7 +1,7 @@
 //! Follows the steps of a path through the schema of a type.
 
 use super::ScalarType;
-use crate::providers::{MemberLeaf, SchemaMember, flag, is_misspelled};
+use crate::providers::{Flags, MemberLeaf, SchemaMember, is_misspelled};
 use crate::semantic::types::{CollectionKind, ObjectField, Type, TypeShape};
 use std::ops::Range;
 
@@ -127,7 +127,7 @@ impl<'m> ValueAtPath<'m> {
         match self.layers {
             [] => {
                 let member = self.member.get(name)?;
-                let is_sensitive = self.is_sensitive || member.is(flag::SENSITIVE);
+                let is_sensitive = self.is_sensitive || member.is(Flags::SENSITIVE);
                 Some(Self { member, layers: &member.layers, is_sensitive })
             }
             [outer, layers @ ..] if outer.is_keyed() => Some(Self { layers, ..self }),

@@ -4,7 +4,7 @@ use super::module_of;
 use super::resource_schema::{ResourceSchema, nested_block_types};
 use crate::languages::interface::editor::{CursorBlock, EditorCursor, PluginFunction};
 use crate::languages::terraform::providers::ModuleProviders;
-use crate::providers::{DefinitionKind, flag};
+use crate::providers::{DefinitionKind, Flags};
 use crate::schema::Item;
 use crate::sort;
 use foldhash::HashMap;
@@ -105,7 +105,8 @@ pub(super) fn provider_functions(cursor: &EditorCursor<'_>) -> Vec<PluginFunctio
 pub(super) fn ignore_changes_values(cursor: &EditorCursor<'_>) -> Vec<String> {
     let mut names = vec!["all".to_owned()];
     if let Some(schema) = ResourceSchema::around_cursor(cursor) {
-        let arguments = schema.member.members().iter().filter(|member| !member.is(flag::READ_ONLY));
+        let arguments =
+            schema.member.members().iter().filter(|member| !member.is(Flags::READ_ONLY));
         names.extend(arguments.map(|member| member.name.to_string()));
     }
     names

@@ -7,7 +7,7 @@ use super::resource_schema::{ResourceSchema, nested_block_types};
 use crate::languages::interface::editor::EditorCursor;
 use crate::languages::terraform::model::{FileDefinitions, FileReferences, WrittenDefinition};
 use crate::languages::terraform::providers::ModuleProviders;
-use crate::providers::{DefinitionKind, flag};
+use crate::providers::{DefinitionKind, Flags};
 use crate::span::Span;
 
 /// Describes the resource type, argument or attribute whose name is at the cursor.
@@ -103,7 +103,7 @@ fn describe_item(cursor: &EditorCursor<'_>, name: &str) -> Option<String> {
     let member = schema.nested_member(&names)?;
 
     // The editor already shows the notes of a member that can be set, as the description of its completion item.
-    let notes = if member.is(flag::READ_ONLY) { member.notes() } else { String::new() };
+    let notes = if member.is(Flags::READ_ONLY) { member.notes() } else { String::new() };
     Some(schema.describe(cursor, &names, &notes))
 }
 

@@ -23,7 +23,7 @@ use crate::diagnostic::verdict::Verdict;
 use crate::id::FileId;
 use crate::languages::terraform::model::{Module, ModuleSources, Role, WrittenDefinition};
 use crate::messages::{unknown_block, unresolved_schema};
-use crate::providers::{DefinitionKind, ProviderSchema, SchemaMember, flag};
+use crate::providers::{DefinitionKind, Flags, ProviderSchema, SchemaMember};
 use crate::span::Span;
 use crate::suggest::{SuggestionBudget, similar_name};
 use crate::syntax::document::Node;
@@ -277,7 +277,7 @@ impl<'m> SchemaBinder<'m> {
 
         if let Some(diagnostic) = schema_fit.diagnose_deprecated_type(span, &member) {
             self.report(block.file, with_block_as_subject(diagnostic));
-        } else if member.is(flag::DEPRECATED) {
+        } else if member.is(Flags::DEPRECATED) {
             self.record_unchecked_resource(definition, schema_fit.uncertain_deprecation_limit());
         }
         Some(member)

@@ -13,7 +13,7 @@ use crate::diagnostic::omission::{OmissionKind, SchemaLimit};
 use crate::diagnostic::verdict::Verdict;
 use crate::id::FileId;
 use crate::messages::{deprecated_block, unknown_attribute, unknown_block};
-use crate::providers::{DefinitionKind, SchemaMember, VersionFit, flag};
+use crate::providers::{DefinitionKind, Flags, SchemaMember, VersionFit};
 use crate::schema::Schema;
 use crate::schema::match_body::{self, BodyContents};
 use crate::span::{Name, Span};
@@ -241,7 +241,7 @@ impl<'a, 'm> BodyChecker<'a, 'm> {
         // In JSON, Terraform reads a member as an attribute if it can be an attribute or a block. But the version in
         // use may only allow a block, which looks the same and has different rules. So the member is left unbound.
         if self.document.is_json()
-            && member.is(flag::BLOCK)
+            && member.is(Flags::BLOCK)
             && self.schema_fit.provider.fit != VersionFit::Exact
         {
             return;
@@ -252,8 +252,8 @@ impl<'a, 'm> BodyChecker<'a, 'm> {
         let mut member = Arc::clone(member);
         if self.confirm_deprecation(&member) {
             Arc::make_mut(&mut member).replacement = self.replacement(&member);
-        } else if member.is(flag::DEPRECATED) {
-            Arc::make_mut(&mut member).remove_flags(flag::DEPRECATED);
+        } else if member.is(Flags::DEPRECATED) {
+            Arc::make_mut(&mut member).remove_flags(Flags::DEPRECATED);
         }
 
         let position = self.name_position(&attribute.name);
@@ -264,7 +264,7 @@ impl<'a, 'm> BodyChecker<'a, 'm> {
     /// Checks whether a member of the current body is deprecated in the version in use. If that version may lack
     /// the replacement, records the member as unchecked and returns `false`.
     fn confirm_deprecation(&mut self, member: &SchemaMember) -> bool {
-        if !member.is(flag::DEPRECATED) {
+        if !member.is(Flags::DEPRECATED) {
             return false;
         }
 
@@ -294,14 +294,14 @@ impl<'a, 'm> BodyChecker<'a, 'm> {
         self.check_age(block_type, unknown_block::NAME);
 
         // In JSON, a block and a list of objects look the same.
-        if !self.document.is_json() && !member.is(flag::READ_ONLY) {
+        if !self.document.is_json() && !member.is(Flags::READ_ONLY) {
             self.apply_verdict(
                 &member.name,
                 self.schema_fit.judge_block_syntax(block_type, member),
             );
         }
 
-        if member.is(flag::READ_ONLY) {
+        if member.is(Flags::READ_ONLY) {
             let diagnostic = unknown_attribute::read_only(block_type.span, &member.name);
             let diagnostic = self.schema_fit.adjust_error(diagnostic).at_most(read_only_severity);
             self.report_item(&member.name, diagnostic);
@@ -336,7 +336,7 @@ impl<'a, 'm> BodyChecker<'a, 'm> {
         let mut seen_types = HashSet::default();
         for dynamic in dynamic_blocks {
             let Some(member) = parent.get(&dynamic.label.text) else { continue };
-            if !member.is(flag::BLOCK) {
+            if !member.is(Flags::BLOCK) {
                 continue;
             }
 

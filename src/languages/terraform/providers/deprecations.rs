@@ -5,7 +5,7 @@ use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::omission::SchemaLimit;
 use crate::languages::lint_files::migrations::{Migration, member_migrations};
 use crate::messages::{deprecated_attribute, deprecated_block};
-use crate::providers::{DefinitionKind, SchemaMember, flag};
+use crate::providers::{DefinitionKind, Flags, SchemaMember};
 use crate::span::Span;
 use std::sync::Arc;
 
@@ -33,7 +33,7 @@ impl SchemaFit {
     /// Checks whether the deprecation of the `member` at `path` should be reported. It is not reported if a pin
     /// or a lock file selects a version that may lack the replacement.
     pub(crate) fn should_report_deprecation(&self, path: &[&str], member: &SchemaMember) -> bool {
-        if !member.is(flag::DEPRECATED) {
+        if !member.is(Flags::DEPRECATED) {
             return false;
         }
         let Some(replacement) = self.replacement(path, Some(member)) else { return true };

@@ -19,7 +19,7 @@ use crate::diagnostic::omission::SchemaLimit;
 use crate::diagnostic::verdict::Verdict;
 use crate::messages::unknown_attribute::{NameAlternatives, UnknownItem, UnknownNameHint};
 use crate::messages::{too_few_blocks, too_many_blocks};
-use crate::providers::{DefinitionKind, SchemaMember, flag, is_misspelled};
+use crate::providers::{DefinitionKind, Flags, SchemaMember, is_misspelled};
 use crate::schema::match_body::form_fixes::{attribute_to_block, block_to_attribute};
 use crate::schema::match_body::{self, BodyContents, Fault, FaultContext};
 use crate::semantic::types::CollectionKind;
@@ -260,7 +260,7 @@ impl<'m> BodyChecker<'_, 'm> {
             }
             Fault::NotAnAttribute(attribute, _) if !self.schema_fit.may_have_other_shapes() => {
                 let declares =
-                    |name: &str| member.get(name).is_some_and(|inner| !inner.is(flag::BLOCK));
+                    |name: &str| member.get(name).is_some_and(|inner| !inner.is(Flags::BLOCK));
                 attribute_to_block(attribute, self.document.text(), &declares)
             }
             _ => None,
@@ -290,13 +290,13 @@ impl<'m> BodyChecker<'_, 'm> {
         // A similar name that cannot be set is no suggestion.
         let declared_names = match_body::names(matched_body.contents.declared, is_block);
         let has_suggestion = similar_name(unknown_name, &declared_names).is_some_and(|similar| {
-            matched_body.member.get(similar).is_none_or(|member| !member.is(flag::READ_ONLY))
+            matched_body.member.get(similar).is_none_or(|member| !member.is(Flags::READ_ONLY))
         });
         if !has_suggestion {
             diagnostic = self.with_suggestion(diagnostic, name, is_block, matched_body);
         }
 
-        let arguments = members.iter().filter(|member| !member.is(flag::READ_ONLY));
+        let arguments = members.iter().filter(|member| !member.is(Flags::READ_ONLY));
         let mut valid_names: Vec<&str> = arguments.map(|member| &*member.name).collect();
         valid_names.extend(self.meta_arguments());
 
@@ -314,7 +314,7 @@ impl<'m> BodyChecker<'_, 'm> {
     ) -> Diagnostic {
         let unknown_name = &*name.text;
         let members = matched_body.member.members().iter();
-        let settable: Vec<_> = members.filter(|member| !member.is(flag::READ_ONLY)).collect();
+        let settable: Vec<_> = members.filter(|member| !member.is(Flags::READ_ONLY)).collect();
         let names: Vec<&str> = settable.iter().map(|member| &*member.name).collect();
 
         if let Some(help) = self.find_remedy(unknown_name, matched_body.name, &names) {
@@ -327,8 +327,8 @@ impl<'m> BodyChecker<'_, 'm> {
 
         // `volume_size` belongs in `root_block_device`.
         let has_name = |member: &&&Arc<SchemaMember>| {
-            member.is(flag::BLOCK)
-                && member.get(unknown_name).is_some_and(|inner| !inner.is(flag::READ_ONLY))
+            member.is(Flags::BLOCK)
+                && member.get(unknown_name).is_some_and(|inner| !inner.is(Flags::READ_ONLY))
         };
         let parents: Vec<&str> =
             settable.iter().filter(has_name).map(|block| &*block.name).collect();

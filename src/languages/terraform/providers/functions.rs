@@ -6,7 +6,7 @@ use crate::diagnostic::Severity;
 use crate::diagnostic::omission::{OmissionKind, Omissions};
 use crate::diagnostic::verdict::Verdict;
 use crate::messages::{invalid_call, unknown_function, wrong_type};
-use crate::providers::{DefinitionKind, SchemaMember, flag};
+use crate::providers::{DefinitionKind, Flags, SchemaMember};
 use crate::semantic::types::{Certainty, Marks, Type, TypeProblem, convert};
 use crate::span::Span;
 use crate::suggest::similar_name;
@@ -93,7 +93,7 @@ struct ProviderSignature<'a> {
 impl ProviderSignature<'_> {
     /// Returns the last parameter, if it can be repeated.
     fn variadic(&self) -> Option<&Arc<SchemaMember>> {
-        self.parameters.last().filter(|last| last.is(flag::VARIADIC))
+        self.parameters.last().filter(|last| last.is(Flags::VARIADIC))
     }
 
     /// Returns the problem with a call that has too few or too many arguments.

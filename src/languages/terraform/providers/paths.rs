@@ -13,7 +13,7 @@ use crate::diagnostic::omission::SchemaLimit;
 use crate::diagnostic::verdict::Verdict;
 use crate::languages::terraform::model::Declaration;
 use crate::messages::{invalid_index, unknown_attribute};
-use crate::providers::{MemberBody, MemberLeaf, SchemaMember, flag};
+use crate::providers::{Flags, MemberBody, MemberLeaf, SchemaMember};
 use crate::semantic::types::{CollectionKind, Marks, StepAccess, TraversalStep, Type};
 use crate::span::Span;
 use hcl_edit::expr::Expression;
@@ -138,8 +138,8 @@ impl SchemaFit {
             end,
             deprecation: cursor.deprecation,
             unchecked: cursor.unchecked,
-            has_deprecated_members: !cursor.member.is(flag::DEPRECATED)
-                && cursor.member.contains(flag::DEPRECATED),
+            has_deprecated_members: !cursor.member.is(Flags::DEPRECATED)
+                && cursor.member.contains(Flags::DEPRECATED),
         }
     }
 }
@@ -298,13 +298,13 @@ impl<'a> SchemaCursor<'a> {
                 self.unchecked.push((self.format_reference(&self.path), reason));
             }
         }
-        if member.is(flag::DEPRECATED) && self.deprecation.is_none() {
+        if member.is(Flags::DEPRECATED) && self.deprecation.is_none() {
             self.record_deprecation(member, name, span);
         }
 
         self.member = member;
         self.layers = &member.layers;
-        self.marks = self.marks | Marks::SENSITIVE.when(member.is(flag::SENSITIVE));
+        self.marks = self.marks | Marks::SENSITIVE.when(member.is(Flags::SENSITIVE));
         StepOutcome::Valid
     }
 

@@ -1,10 +1,10 @@
 //! Finds the arguments whose values are secret.
 //!
 //! If an export of the provider has the argument, the export says whether it is sensitive. Otherwise a name such as
-//! `password` makes the argument secret. This also applies to a member with [`flag::NEW`]: such a member is only
+//! `password` makes the argument secret. This also applies to a member with [`Flags::NEW`]: such a member is only
 //! known from CDK bindings, which do not say what is sensitive.
 
-use crate::providers::{SchemaMember, flag, is_misspelled};
+use crate::providers::{Flags, SchemaMember, is_misspelled};
 use crate::semantic::types::CollectionKind;
 use crate::syntax::document::{Node, ValueRef};
 use crate::syntax::named_values::names_in;
@@ -63,7 +63,7 @@ fn may_be_attribute(item: Node<'_>, parent: Option<&SchemaMember>) -> bool {
 
     // In JSON, an object can be a value or a block.
     item.is_json()
-        && !child_member(parent, &item.name()).is_some_and(|member| member.is(flag::BLOCK))
+        && !child_member(parent, &item.name()).is_some_and(|member| member.is(Flags::BLOCK))
 }
 
 /// The secret attributes of the objects in a value.
@@ -84,12 +84,12 @@ impl SecretParts {
         let name = attribute.name();
 
         if let Some(member) = parent.and_then(|parent| parent.get(&name)) {
-            if member.contains(flag::SECRET) {
+            if member.contains(Flags::SECRET) {
                 return Some(Self::of_secret_member(member));
             }
 
             // An export has all of the member, and marks no part as sensitive.
-            if !member.contains(flag::NEW) {
+            if !member.contains(Flags::NEW) {
                 return None;
             }
         }
@@ -113,7 +113,7 @@ impl SecretParts {
     /// Returns the secret parts of a member that is secret, or that contains a secret member.
     fn of_secret_member(member: &Arc<SchemaMember>) -> Self {
         // The keys of a map are not names in the schema, so they do not show which parts are secret.
-        if member.is(flag::SECRET) || member.layers.contains(&CollectionKind::Map) {
+        if member.is(Flags::SECRET) || member.layers.contains(&CollectionKind::Map) {
             Self::All
         } else {
             Self::InSchema(Arc::clone(member))
@@ -127,7 +127,7 @@ impl SecretParts {
             Self::Only(name) => name == key,
             Self::InSchema(member) => member
                 .get(key)
-                .is_none_or(|part| part.contains(flag::SECRET) || is_guessed_secret(part)),
+                .is_none_or(|part| part.contains(Flags::SECRET) || is_guessed_secret(part)),
             Self::ByName => is_named_like_secret(key),
         }
     }
@@ -135,7 +135,7 @@ impl SecretParts {
 
 /// Checks whether a member that only CDK bindings have is named like a secret.
 fn is_guessed_secret(member: &SchemaMember) -> bool {
-    member.is(flag::NEW) && is_named_like_secret(&member.name)
+    member.is(Flags::NEW) && is_named_like_secret(&member.name)
 }
 
 /// Checks whether `name` is a misspelling of a secret member of `parent`.
@@ -143,6 +143,6 @@ fn is_misspelled_secret(name: &str, parent: &SchemaMember) -> bool {
     parent
         .members()
         .iter()
-        .filter(|member| member.is(flag::SECRET) || is_guessed_secret(member))
+        .filter(|member| member.is(Flags::SECRET) || is_guessed_secret(member))
         .any(|member| is_misspelled(name, &member.name))
 }

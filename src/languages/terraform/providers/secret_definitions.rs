@@ -5,7 +5,7 @@
 
 use super::{BoundMember, PROVIDER_BLOCK, SchemaBinder, find_secret_arguments};
 use crate::languages::terraform::model::WrittenDefinition;
-use crate::providers::{DefinitionKind, SchemaMember, flag, in_any_release};
+use crate::providers::{DefinitionKind, Flags, SchemaMember, in_any_release};
 use crate::syntax::document::Node;
 use std::sync::Arc;
 
@@ -104,7 +104,7 @@ fn may_have_secret(block: Node<'_>, member: &SchemaMember, validity: BodyValidit
     }
 
     // The schema marks a member as secret, or does not know whether a member is secret.
-    if member.contains(flag::SECRET | flag::NEW) {
+    if member.contains(Flags::SECRET | Flags::NEW) {
         return true;
     }
 

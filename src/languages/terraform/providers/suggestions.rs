@@ -8,7 +8,7 @@ use super::bodies::BodyChecker;
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::full::UnitDiagnostic;
 use crate::languages::terraform::model::ModuleSources;
-use crate::providers::{SchemaMember, flag};
+use crate::providers::{Flags, SchemaMember};
 use crate::semantic::types::{TypeTable, convert, infer_constant, is_known_to_fit};
 use crate::span::Span;
 use crate::syntax::document::Attribute;
@@ -39,7 +39,7 @@ impl<'m> BodyChecker<'_, 'm> {
         let Some(member) = parent.get(rename.text.trim_matches('"')) else { return };
 
         // A read-only attribute cannot be set either.
-        if member.is(flag::READ_ONLY) {
+        if member.is(Flags::READ_ONLY) {
             diagnostic.fix = None;
             return;
         }

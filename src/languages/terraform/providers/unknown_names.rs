@@ -15,7 +15,7 @@ use crate::diagnostic::verdict::Verdict;
 use crate::diagnostic::{Assumptions, Diagnostic};
 use crate::messages::{unknown_attribute, unknown_block};
 use crate::providers::{
-    CORE, SchemaMember, VersionFit, flag, is_in_any_release, is_misspelled, is_obvious_typo,
+    CORE, Flags, SchemaMember, VersionFit, is_in_any_release, is_misspelled, is_obvious_typo,
 };
 use crate::span::{Name, Span};
 use std::sync::Arc;
@@ -130,7 +130,7 @@ impl SchemaFit {
         member: &SchemaMember,
     ) -> SchemaVerdict {
         // Bindings show a list of objects in the same way whether or not it can also be written as blocks.
-        let is_only_assumed = member.is(flag::ATTRIBUTE) && member.is(flag::NEW);
+        let is_only_assumed = member.is(Flags::ATTRIBUTE) && member.is(Flags::NEW);
         if !is_only_assumed {
             return Verdict::Passed;
         }

@@ -20,7 +20,7 @@ use crate::lint::migration::rewriter::{ItemRewriter, ItemRule};
 use crate::lint::migration::setting::BlockSetting;
 use crate::lint::migration::to_attribute::takes_objects;
 use crate::messages::{invalid_value, wrong_type};
-use crate::providers::{SchemaMember, flag};
+use crate::providers::{Flags, SchemaMember};
 use crate::semantic::types::{Type, convert};
 use crate::syntax::document::Node;
 use foldhash::HashSet;
@@ -148,7 +148,7 @@ impl<'a> MigrationFixer<'a> {
         }
 
         let old_member = schema.schema_fit.former_member(&target.schema_path());
-        let is_required = old_member.is_some_and(|member| member.is(flag::REQUIRED));
+        let is_required = old_member.is_some_and(|member| member.is(Flags::REQUIRED));
 
         let mut edits = rewriter.rewrite_in_place(setting, ItemRule { change, is_required })?;
         edits.extend(self.drop_arguments(target, setting, &migration.drops)?);
@@ -242,11 +242,11 @@ fn accepts_item(
     schema_fit: &SchemaFit,
     rewriter: &ItemRewriter<'_>,
 ) -> bool {
-    if member.is(flag::READ_ONLY) {
+    if member.is(Flags::READ_ONLY) {
         return false;
     }
     if item.is_block() || !change.content.is_empty() {
-        return member.is(flag::BLOCK);
+        return member.is(Flags::BLOCK);
     }
     // The new value is another attribute of a resource, so the old values do not show what it is.
     if change.reference.is_some() {

@@ -13,7 +13,7 @@
 
 use crate::languages::terraform::evaluation::planning::planner::Planner;
 use crate::languages::terraform::model::{Declaration, ModuleFile, SymbolKind};
-use crate::providers::{SchemaMember, flag};
+use crate::providers::{Flags, SchemaMember};
 use crate::semantic::types::{Marks, ObjectField, Type};
 use crate::span::Span;
 use crate::syntax::document::ValueTree;
@@ -55,8 +55,8 @@ fn unknown_value(
         // Unlike providers, Terraform knows that the `id` will not be `null`.
         ("terraform_data", "id") => return Some(Type::some_string()),
         ("terraform_data", "output") => has_input,
-        (_, "id" | "arn") => attribute.is(flag::COMPUTED),
-        (type_name, _) => type_name.starts_with("random_") && attribute.is(flag::READ_ONLY),
+        (_, "id" | "arn") => attribute.is(Flags::COMPUTED),
+        (type_name, _) => type_name.starts_with("random_") && attribute.is(Flags::READ_ONLY),
     };
     is_late.then(|| attribute.value())
 }

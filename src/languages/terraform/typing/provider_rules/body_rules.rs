@@ -20,7 +20,7 @@ use crate::languages::terraform::typing::analysis::evaluator::BlockEvaluator;
 use crate::messages::{
     attribute_group, conflicting_attributes, missing_attribute, missing_companion, too_many_blocks,
 };
-use crate::providers::{MemberRules, SchemaMember, flag};
+use crate::providers::{Flags, MemberRules, SchemaMember};
 use crate::semantic::types::Certainty;
 use crate::sort;
 use crate::span::Span;
@@ -34,7 +34,7 @@ pub(crate) fn check_body_rules(
 ) {
     let Some(definition) = evaluator.facts.schemas.resource_member(resource) else { return };
     let newest_schema = definition.member.newest.as_deref().unwrap_or(definition.member);
-    if !newest_schema.contains(flag::BODY_RULES) {
+    if !newest_schema.contains(Flags::BODY_RULES) {
         return;
     }
 
@@ -97,7 +97,7 @@ struct SetMember {
 /// Checks the rules for the groups of members in a body, and then the rules of each member.
 fn check_body(evaluator: &mut BlockEvaluator<'_>, body: &ProviderBody<'_, '_>) {
     if let Some(rules) = body.schema.rules()
-        && body.schema.is(flag::BODY_RULES)
+        && body.schema.is(Flags::BODY_RULES)
     {
         for group in &rules.exactly_one {
             check_group(evaluator, body, group, GroupRule::ExactlyOne);
@@ -109,17 +109,17 @@ fn check_body(evaluator: &mut BlockEvaluator<'_>, body: &ProviderBody<'_, '_>) {
 
     for member in body.schema.members() {
         // `contains` includes the flags of nested members, and `is` does not.
-        if !member.contains(flag::BODY_RULES) {
+        if !member.contains(Flags::BODY_RULES) {
             continue;
         }
         if let Some(rules) = member.rules()
-            && member.is(flag::BODY_RULES)
+            && member.is(Flags::BODY_RULES)
         {
             check_member(evaluator, body, member, rules);
         }
 
         // Blocks in a map have a label, and their bodies are not checked.
-        if member.is(flag::BLOCK) && !member.layers.iter().any(|layer| layer.is_keyed()) {
+        if member.is(Flags::BLOCK) && !member.layers.iter().any(|layer| layer.is_keyed()) {
             check_nested_blocks(evaluator, body, member);
         }
     }
@@ -201,7 +201,7 @@ fn check_missing_member(
     }
 
     // The check against the schema already reports the members that the schema requires.
-    if member.is(flag::REQUIRED) || member.min != 0 {
+    if member.is(Flags::REQUIRED) || member.min != 0 {
         return;
     }
 
@@ -210,7 +210,7 @@ fn check_missing_member(
         return;
     }
 
-    let placeholder = if member.is(flag::ATTRIBUTE) { "= …" } else { "{ … }" };
+    let placeholder = if member.is(Flags::ATTRIBUTE) { "= …" } else { "{ … }" };
     let example = format!("{name} {placeholder}");
     let diagnostic =
         missing_attribute::missing(body.header, name, Some(&body.schema.name), &example);
@@ -282,7 +282,7 @@ fn check_number_of_blocks(
     rules: &MemberRules,
 ) {
     let Some(max) = rules.count.max else { return };
-    if !member.is(flag::BLOCK) || member.max.is_some() {
+    if !member.is(Flags::BLOCK) || member.max.is_some() {
         return;
     }
 

@@ -5,7 +5,7 @@
 use crate::id::FileId;
 use crate::languages::terraform::providers::{SchemaFit, meta_arguments};
 use crate::languages::terraform::typing::analysis::evaluator::BlockEvaluator;
-use crate::providers::{DefinitionKind, SchemaMember, flag};
+use crate::providers::{DefinitionKind, Flags, SchemaMember};
 use crate::semantic::types::{Certainty, Type, infer_constant};
 use crate::span::Span;
 use crate::syntax::document::{DynamicNode, Node};
@@ -54,7 +54,7 @@ impl<'m> ProviderBody<'_, 'm> {
     }
 
     /// Checks whether the body has a name that the rules do not cover, since the schema lacks it or it is
-    /// [new](flag::NEW). Such a name can be a typo for a member that seems to be missing. It can also be an
+    /// [new](Flags::NEW). Such a name can be a typo for a member that seems to be missing. It can also be an
     /// alternative that a later version of the provider added.
     pub(super) fn has_unknown_item(&self) -> bool {
         let static_names =
@@ -62,7 +62,7 @@ impl<'m> ProviderBody<'_, 'm> {
         let generated_names = self.dynamic_blocks.iter().map(|dynamic| dynamic.label.text.clone());
 
         static_names.chain(generated_names).any(|name| {
-            self.schema.get(&name).is_none_or(|member| member.is(flag::NEW))
+            self.schema.get(&name).is_none_or(|member| member.is(Flags::NEW))
                 && !meta_arguments(DefinitionKind::Resource).contains(&&*name)
         })
     }
@@ -96,7 +96,7 @@ pub(super) fn infer_presence(
     };
 
     let is_block =
-        body.schema.get(name).is_some_and(|member| member.is(flag::BLOCK)) && item.is_block();
+        body.schema.get(name).is_some_and(|member| member.is(Flags::BLOCK)) && item.is_block();
     if is_block && !item.blocks(0).is_empty() {
         return MemberPresence::Set(Certainty::Always);
     }

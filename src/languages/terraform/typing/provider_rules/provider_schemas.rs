@@ -16,7 +16,7 @@ use crate::languages::terraform::typing::analysis::functions::FUNCTIONS;
 use crate::languages::terraform::typing::analysis::walk::WalkEvent;
 use crate::languages::terraform::typing::inputs::ValueSite;
 use crate::messages::{exposed_value, invalid_value, missing_attribute, unknown_attribute};
-use crate::providers::{DefinitionKind, MemberLeaf, SchemaMember, flag};
+use crate::providers::{DefinitionKind, Flags, MemberLeaf, SchemaMember};
 use crate::semantic::types::{Certainty, CollectionKind, Marks, Type, TypeProblem};
 use crate::syntax::document::Node;
 use std::mem;
@@ -30,7 +30,7 @@ pub(crate) fn check_against_provider_schema(
     let Some(definition) = evaluator.facts.schemas.argument_member(argument) else { return false };
     let member = definition.member;
 
-    let is_sensitive = member.contains(flag::SECRET);
+    let is_sensitive = member.contains(Flags::SECRET);
     let can_be_skipped = accepts_literal(member, argument) && !evaluator.walk.needs_value(argument);
     let value = if can_be_skipped { None } else { evaluator.try_infer(argument) };
     if is_sensitive {
@@ -64,7 +64,7 @@ fn check_argument_value(
         evaluator.report_in_argument(argument, problem);
     }
 
-    if member.is(flag::DEPRECATED) && !value.is_null() {
+    if member.is(Flags::DEPRECATED) && !value.is_null() {
         let replacement = member.replacement.as_deref();
         let deprecation =
             schema_fit.diagnose_deprecated(argument.name_span(), &member.name, replacement);
@@ -127,7 +127,7 @@ fn find_adjusted_problems(
 
     // The argument may be settable in the version in use. A module that supports several versions can
     // pass it a variable that is `null` by default.
-    if member.is(flag::READ_ONLY) && !value.is_present() && schema_fit.is_uncertain() {
+    if member.is(Flags::READ_ONLY) && !value.is_present() && schema_fit.is_uncertain() {
         return Vec::new();
     }
 
@@ -136,7 +136,7 @@ fn find_adjusted_problems(
     problems.dedup_by_key(|problem| problem.diagnostic.span);
 
     let has_wrong_shape = !problems.is_empty()
-        && !member.is(flag::READ_ONLY)
+        && !member.is(Flags::READ_ONLY)
         && differs_in_shape(value, &member.constraint());
 
     let adjust = |diagnostic| {
@@ -170,7 +170,7 @@ fn find_value_problems(
     }
 
     let marked_value =
-        value.clone().marked(Marks::SENSITIVE.when(member.contains(flag::SENSITIVE)));
+        value.clone().marked(Marks::SENSITIVE.when(member.contains(Flags::SENSITIVE)));
     let target = member.constraint_for(value);
     ValueSite::of(argument).convert_with(&marked_value, &target, Some(&FUNCTIONS)).problems
 }
@@ -199,16 +199,16 @@ fn find_misuse(
     if value.is_null() {
         // A provider can get its required arguments elsewhere, such as from the environment.
         let may_be_provider = matches!(owner_kind, None | Some(SymbolKind::Provider));
-        let needs_value = member.is(flag::REQUIRED) && !may_be_provider;
+        let needs_value = member.is(Flags::REQUIRED) && !may_be_provider;
         return needs_value.then_some(ArgumentMisuse::RequiredIsNull);
     }
 
-    if member.is(flag::READ_ONLY) {
+    if member.is(Flags::READ_ONLY) {
         return Some(ArgumentMisuse::ReadOnlyIsSet);
     }
 
     let is_stored = matches!(owner_kind, Some(SymbolKind::Resource | SymbolKind::Data))
-        && !member.contains(flag::WRITE_ONLY);
+        && !member.contains(Flags::WRITE_ONLY);
     if value.all_marks().has(Marks::EPHEMERAL) && is_stored {
         return Some(ArgumentMisuse::EphemeralIsStored);
     }
@@ -268,12 +268,12 @@ fn rejects_null_elements(evaluator: &BlockEvaluator<'_>) -> bool {
     let Some(resource) = evaluator.facts.schemas.resource_member(owner) else { return false };
     let Some(id) = resource.member.get("id") else { return false };
 
-    id.is(flag::COMPUTED) && (id.is(flag::ADDED_BY_SDK) || !id.is(flag::READ_ONLY))
+    id.is(Flags::COMPUTED) && (id.is(Flags::ADDED_BY_SDK) || !id.is(Flags::READ_ONLY))
 }
 
 /// Checks whether an argument needs more checks than the check of its type.
 fn needs_more_checks(member: &SchemaMember) -> bool {
-    member.is(flag::READ_ONLY | flag::DEPRECATED | flag::VALUE_RULES) || member.newest.is_some()
+    member.is(Flags::READ_ONLY | Flags::DEPRECATED | Flags::VALUE_RULES) || member.newest.is_some()
 }
 
 /// Checks whether the value of an argument is certainly valid if it only consists of literals.

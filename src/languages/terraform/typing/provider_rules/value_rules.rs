@@ -9,7 +9,9 @@ use crate::diagnostic::Diagnostic;
 use crate::languages::terraform::providers::SchemaFit;
 use crate::messages::out_of_bounds;
 use crate::messages::value_not_permitted::{self, AcceptedValues};
-use crate::providers::{ChangeableRule, MemberRules, SchemaMember, StringFormat, VersionFit, flag};
+use crate::providers::{
+    ChangeableRule, Flags, MemberRules, SchemaMember, StringFormat, VersionFit,
+};
 use crate::schema::evaluate::place;
 use crate::schema::types::fit::Step;
 use crate::semantic::types::{Certainty, Marks, PathKey, Type, TypeProblem, TypeShape, convert};
@@ -86,7 +88,7 @@ impl RuleChecker<'_> {
     /// Checks a value and its parts. `depth` is the number of collections of `member` around the value:
     /// for a `list(string)`, it is 0 for the list and 1 for its strings.
     fn visit(&mut self, value: &Type, member: &SchemaMember, depth: usize) {
-        if !value.is_present() || !member.contains(flag::VALUE_RULES) {
+        if !value.is_present() || !member.contains(Flags::VALUE_RULES) {
             return;
         }
 
@@ -215,7 +217,7 @@ impl RuleChecker<'_> {
             rules,
             text,
             is_constant: as_string.is_constant(),
-            is_secret: value.marks().has(Marks::SECRET) || member.is(flag::SENSITIVE),
+            is_secret: value.marks().has(Marks::SECRET) || member.is(Flags::SENSITIVE),
         };
 
         let empty_text = if is_number { "0" } else { "" };

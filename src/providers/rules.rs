@@ -1,5 +1,5 @@
 //! What a provider demands of a member besides its type. The rules are learned from the provider by
-//! `generator/rules`, and stored as the JSON that it writes.
+//! `scripts/providers/rules`, and stored as the JSON that it writes.
 
 use super::{StringFormat, is_misspelled};
 use crate::messages::out_of_bounds::BrokenLimit;

@@ -16,7 +16,7 @@ from enum import StrEnum
 from pathlib import Path
 from typing import NamedTuple
 
-sys.path.append(str(Path(__file__).resolve().parents[2] / "src/providers/generator/rules"))
+sys.path.append(str(Path(__file__).resolve().parents[2] / "scripts/providers/rules"))
 
 import msgpack
 from bodies import add_required, decode, remove, select, to_json, walk

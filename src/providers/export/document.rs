@@ -37,7 +37,7 @@ pub(super) struct ProviderExport {
     pub(super) lists: ByName<BlockExport>,
     #[serde(rename = "resource_identity_schemas")]
     pub(super) identities: ByName<ItemExport>,
-    /// Only `generator/bindings` writes this.
+    /// Only `scripts/providers/bindings` writes this.
     pub(super) is_from_bindings: bool,
 }
 
@@ -71,7 +71,7 @@ pub(super) struct ItemExport {
     pub(super) write_only: bool,
     pub(super) deprecated: bool,
     pub(super) deprecation_message: String,
-    /// Only `generator/bindings` writes this field and the next two.
+    /// Only `scripts/providers/bindings` writes this field and the next two.
     pub(super) is_new: bool,
     pub(super) is_inherited: bool,
     /// Whether nothing is known about it, not even whether it is a block.

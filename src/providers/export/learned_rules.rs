@@ -1,4 +1,4 @@
-//! The rules that were learned from a provider, as the JSON that `generator/rules` writes.
+//! The rules that were learned from a provider, as the JSON that `scripts/providers/rules` writes.
 //!
 //! They are nested by the kind of a definition, by its name, and by the path of a member. The empty path stands
 //! for the definition itself.

@@ -61,7 +61,7 @@ fn parse_cases(lines: &str) -> Vec<serde_json::Value> {
 #[test]
 fn recorded_results_match() {
     // Each case has the form `{"expr", "json"}`, where `json` is the result of `jsonencode` or `ERR`.
-    let cases = parse_cases(include_str!("recorded.jsonl"));
+    let cases = parse_cases(include_str!("../../../tests/reference/recorded.jsonl"));
     assert!(cases.len() > 500);
 
     let mut differences = Vec::new();

@@ -63,11 +63,6 @@ fn imports() -> BTreeMap<String, BTreeSet<String>> {
         let names = below.iter().map(|name| name.to_str().unwrap());
         let module: Vec<&str> = names.filter(|name| !matches!(*name, "src" | "mod")).collect();
 
-        // The generator is a program of its own.
-        if module.contains(&"generator") {
-            continue;
-        }
-
         let used = imports.entry(layer_of(&module)).or_default();
         for found in import.captures_iter(&no_import.replace_all(&code(&path), "")) {
             let start = match found[1].matches("super").count() {
@@ -229,8 +224,7 @@ fn closures_do_not_compile_the_sort_again() {
 fn paths_are_shown_with_slashes() {
     let package = Path::new(env!("CARGO_MANIFEST_DIR"));
     for path in sources(&package.join("src")).into_iter().chain(sources(&package.join("lints"))) {
-        let is_in_program = !path.components().any(|part| part.as_os_str() == "generator");
-        let has_display = is_in_program && code(&path).contains(".display()");
+        let has_display = code(&path).contains(".display()");
         assert!(!has_display, "use `PathText::with_slashes` in {}", path.display());
     }
 }

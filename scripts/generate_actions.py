@@ -14,7 +14,7 @@ from zipfile import ZipFile
 
 HEADER = """\
 # The actions of AWS IAM, from the data of cfn-lint (MIT-0, copyright Amazon.com, Inc. or its affiliates).
-# `generate_actions.py` generates it, and `actions.rs` describes the format."""
+# `scripts/generate_actions.py` generates it, and `actions.rs` describes the format."""
 # The resource types of S3 for which the ARNs of the data do not say that they are objects or buckets.
 S3_SCOPES = {"object": "/", "bucket": "."}
 

@@ -2,10 +2,10 @@
 //! with names such as `aws-6.46.0.json`, whose rules are in `aws-6.46.0.rules` if any were learned.
 //! `.ci/providers` runs it.
 
-#[path = "../export/mod.rs"]
+#[path = "../../src/providers/export/mod.rs"]
 mod export;
 #[expect(dead_code, reason = "a part of it is for reading")]
-#[path = "../format.rs"]
+#[path = "../../src/providers/format.rs"]
 mod format;
 
 use std::error::Error;

@@ -55,8 +55,8 @@ pub(super) fn grammars() -> Vec<(&'static str, &'static BuiltIn)> {
 }
 
 /// Returns the names and texts of the built-in schema documents.
-pub(crate) fn schema_documents() -> Vec<(&'static str, &'static str)> {
-    grammars().into_iter().map(|(name, grammar)| (name, grammar.text)).collect()
+pub(crate) fn schema_documents() -> Vec<(&'static str, String)> {
+    grammars().into_iter().map(|(name, grammar)| (name, grammar.portable_text())).collect()
 }
 
 /// Returns the analyzer of the file at `path`, if it has one.

@@ -21,7 +21,7 @@ use std::sync::OnceLock;
 /// A schema document without imports, which is loaded on first use. A block without a `body` accepts
 /// anything. Avoid `pattern`: each one is compiled when the document is loaded.
 pub(crate) struct BuiltIn {
-    pub(crate) text: &'static str,
+    text: &'static str,
     loaded: OnceLock<(Schema, BodyId)>,
 }
 
@@ -40,6 +40,14 @@ pub(crate) type BodyCallback<'a, 't> = &'a dyn Fn(&VisitedBody<'_, 't>, &mut Vec
 impl BuiltIn {
     pub(crate) const fn new(text: &'static str) -> Self {
         Self { text, loaded: OnceLock::new() }
+    }
+
+    /// Returns the document without its [tolerances](super::tolerance), which makes it valid as a user's schema.
+    pub(crate) fn portable_text(&self) -> String {
+        self.text
+            .split_inclusive('\n')
+            .filter(|line| !line.trim_start().starts_with("tolerates ="))
+            .collect()
     }
 
     /// Returns the schema and its top level.

@@ -1,9 +1,7 @@
 # Job specifications of Nomad.
 # Describes Nomad 1.11.
 
-# `nomad job validate` leaves values and labels to a server.
-tolerates = ["invalid_values", "duplicate_labels", "empty_strings"]
-
+tolerates = ["invalid_values", "duplicate_labels", "empty_strings"] # Only a server checks these.
 body {
   block_header "variable" {
     description = "Input that can be set from outside."
@@ -1765,9 +1763,7 @@ body {
             unique_labels = true
             id            = "task"
             body {
-              # Only a server rejects these.
-              tolerates = ["missing_attributes"]
-
+              tolerates = ["missing_attributes"] # Only a server rejects these.
               attribute "driver" {
                 description = "Driver that runs the task."
                 type        = string
@@ -1930,9 +1926,7 @@ body {
               block_header "template" {
                 description = "File that is rendered for the task."
                 body {
-                  # Only a server rejects these.
-                  tolerates = ["missing_attributes"]
-
+                  tolerates = ["missing_attributes"] # Only a server rejects these.
                   attribute "source" {
                     description = "Path of the template."
                     type        = string

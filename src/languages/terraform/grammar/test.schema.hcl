@@ -2,9 +2,7 @@
 # Describes Terraform 1.17 and OpenTofu 1.13.
 
 body {
-  # OpenTofu accepts two `run` blocks with the same name.
-  tolerates = ["duplicate_labels"]
-
+  tolerates = ["duplicate_labels"] # OpenTofu accepts two `run` blocks with the same name.
   block_header "test" {
     description = "Settings of the file."
     max_items   = 1

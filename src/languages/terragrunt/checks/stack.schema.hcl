@@ -25,9 +25,7 @@ body {
     unique_labels = true
     id            = "unit"
     body {
-      # Terragrunt ignores them.
-      tolerates = ["unknown_items"]
-
+      tolerates = ["unknown_items"] # Terragrunt ignores them.
       attribute "source" {
         description = "Location of the files to copy."
         type        = string

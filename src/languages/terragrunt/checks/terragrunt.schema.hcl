@@ -271,9 +271,7 @@ body {
     description = "Unit whose outputs this one uses."
     label_names = ["name"]
     body {
-      # Terragrunt only reads the merge strategy once the dependency has a state.
-      tolerates = ["invalid_values"]
-
+      tolerates = ["invalid_values"] # The merge strategy is only read once the dependency has a state.
       attribute "config_path" {
         description = "Directory of the unit."
         type        = string

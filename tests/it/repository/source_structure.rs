@@ -183,6 +183,8 @@ fn names_of_lints_are_only_in_their_folders() {
     let literal = Regex::new(&format!("\"({})\"", names.join("|"))).unwrap();
     let found: Vec<String> = sources(&package.join("src"))
         .into_iter()
+        // Most of the lints that it names have no messages. Resolving an alias checks its name.
+        .filter(|path| !path.ends_with("lint_aliases.rs"))
         .filter(|path| literal.is_match(&code(path)))
         .map(|path| path.strip_prefix(package).unwrap().to_string_lossy().replace('\\', "/"))
         .collect();

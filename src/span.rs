@@ -75,6 +75,11 @@ impl Span {
     pub(crate) fn overlaps(self, other: Self) -> bool {
         self.start < other.end && other.start < self.end
     }
+
+    /// Checks whether two spans overlap or are adjacent.
+    pub(crate) fn touches(self, other: Self) -> bool {
+        self.start <= other.end && other.start <= self.end
+    }
 }
 
 impl From<Range<usize>> for Span {

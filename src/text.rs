@@ -150,7 +150,7 @@ pub(crate) fn shorten_pair(first: &str, second: &str) -> [String; 2] {
     })
 }
 
-fn with_single_spaces(text: &str) -> String {
+pub(crate) fn with_single_spaces(text: &str) -> String {
     text.split_whitespace().collect::<Vec<_>>().join(" ")
 }
 
@@ -278,6 +278,22 @@ impl<T: AsRef<Path> + ?Sized> PathText for T {
 /// every test that uses the table fails.
 pub(crate) fn table_rows(table: &str) -> impl Iterator<Item = &str> {
     table.lines().filter(|line| !line.is_empty() && !line.starts_with('#'))
+}
+
+pub(crate) fn strip_line_break(text: &str) -> &str {
+    match text.strip_suffix('\n') {
+        Some(line) => line.strip_suffix('\r').unwrap_or(line),
+        None => text,
+    }
+}
+
+/// Returns the offset after the spaces and tabs at `offset`.
+pub(crate) fn skip_blanks(text: &str, offset: usize) -> usize {
+    text.len() - text[offset..].trim_start_matches([' ', '\t']).len()
+}
+
+pub(crate) fn is_name_part(c: char) -> bool {
+    c.is_alphanumeric() || matches!(c, '_' | '-')
 }
 
 #[cfg(test)]

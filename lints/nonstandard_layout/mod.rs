@@ -6,7 +6,6 @@
 //! ```
 
 use crate::diagnostic::Diagnostic;
-use crate::id::FileId;
 use crate::languages::terraform::model::SymbolKind;
 use crate::languages::terraform::pass::{ModuleContext, ModulePass};
 use crate::lint::declare_lint;
@@ -38,7 +37,10 @@ fn check_missing_files(context: &ModuleContext<'_>) {
     }
 
     let mut file_ids = module.configuration_files().map(|(file_id, _)| file_id);
-    let Some(first_file) = file_ids.find(|&file_id| !is_json(context, file_id)) else { return };
+    let Some(first_file) = file_ids.find(|&file_id| !context.module.files[file_id].is_json())
+    else {
+        return;
+    };
 
     let require_file = |stem: &str| {
         if module.configuration_files().all(|(_, file)| &*file.stem != stem) {
@@ -64,7 +66,7 @@ fn check_misplaced_definitions(context: &ModuleContext<'_>) {
     for (kind, stem) in DEDICATED_FILES {
         for declaration in module.symbols(kind) {
             let file = declaration.file;
-            if &*module.files[file].stem == stem || is_json(context, file) {
+            if &*module.files[file].stem == stem || context.module.files[file].is_json() {
                 continue;
             }
 
@@ -75,8 +77,4 @@ fn check_misplaced_definitions(context: &ModuleContext<'_>) {
             context.report(file, diagnostic);
         }
     }
-}
-
-fn is_json(context: &ModuleContext<'_>, file: FileId) -> bool {
-    context.as_related_file(file).path.extension().is_some_and(|extension| extension == "json")
 }

@@ -10,9 +10,8 @@
 
 use super::decode::{DecodedConfig, decode, extended_path};
 use super::{Config, ConfigError, LintFile, LoadedConfig, Located, required_version};
-use crate::source::path::is_same_path;
+use crate::source::path::{canonical_path, is_same_path};
 use crate::source::{Documents, ReadError, Source, absolute, is_outside, repository_of};
-use std::fs;
 use std::panic::{RefUnwindSafe, UnwindSafe};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -106,7 +105,7 @@ impl<'a> ConfigLoader<'a> {
 
     /// Loads one configuration of the chain. Returns `None` if it, or a file that it names, cannot be used.
     fn load_file(&mut self, path: &Path, source: &Source) -> Option<LoadedConfig> {
-        self.chain.push(without_symlinks(path));
+        self.chain.push(canonical_path(path));
         let mut config = undecoded(path, source);
         let mut decoded = self.decode(&config, DecodedConfig::default())?;
 
@@ -145,7 +144,7 @@ impl<'a> ConfigLoader<'a> {
 
     /// Loads the configuration that `config` extends, unless it has errors.
     fn load_extended(&mut self, config: &Config, path: &Located<PathBuf>) -> Option<LoadedConfig> {
-        if self.chain.contains(&without_symlinks(&path.value)) {
+        if self.chain.contains(&canonical_path(&path.value)) {
             let error = config.error(path.span, "the configuration extends itself");
             self.errors.push(error.help("remove `extend` from one of the files in the cycle"));
             return None;
@@ -205,8 +204,4 @@ fn undecoded(path: &Path, source: &Source) -> Config {
         text: source.text.as_str().into(),
         ..Config::default()
     }
-}
-
-fn without_symlinks(path: &Path) -> PathBuf {
-    fs::canonicalize(path).unwrap_or_else(|_| path.to_owned())
 }

@@ -122,7 +122,7 @@ pub(crate) struct FixPart<'d> {
 impl FixPart<'_> {
     /// Checks whether two parts in the same file cannot be applied together.
     fn conflicts_with(&self, other: &Self) -> bool {
-        if !touch(self.extent, other.extent) {
+        if !self.extent.touches(other.extent) {
             return false;
         }
         if self.lint != other.lint || self.is_exclusive || other.is_exclusive {
@@ -134,7 +134,7 @@ impl FixPart<'_> {
     }
 
     fn has_edit_touching(&self, span: Span) -> bool {
-        self.edits.iter().any(|edit| touch(edit.span, span))
+        self.edits.iter().any(|edit| edit.span.touches(span))
     }
 }
 
@@ -176,11 +176,6 @@ fn extent(edits: &[Edit], text: &str) -> Span {
     }
 
     edits.iter().map(|edit| edit.span).reduce(Span::to).unwrap_or_default()
-}
-
-/// Checks whether two spans overlap or are adjacent.
-fn touch(a: Span, b: Span) -> bool {
-    a.start <= b.end && b.start <= a.end
 }
 
 #[cfg(test)]

@@ -4,11 +4,12 @@
 //! changes invisible characters, or its lines are too long to be shown completely.
 
 use super::escape;
-use super::excerpt::{ExcerptMark, SourceExcerpt, strip_line_break};
+use super::excerpt::{ExcerptMark, SourceExcerpt};
 use super::snippet::ShownFile;
 use crate::diagnostic::edit::{Edit, Fix, Safety};
 use crate::sort;
 use crate::source::text::BOM;
+use crate::text::strip_line_break;
 use annotate_snippets::{Patch, Snippet};
 use std::ops::Range;
 use unicode_width::UnicodeWidthStr;

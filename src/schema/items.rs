@@ -17,7 +17,7 @@
 
 use super::{Block as BlockSchema, Body, Labels, Schema};
 use crate::span::{Name, Span};
-use crate::syntax::document::json::{self, is_bodies, properties};
+use crate::syntax::document::json::{self, is_bodies, properties, property_name};
 use crate::syntax::document::{Attribute, Block, BodyRef, Document, Item, ValueRef, native_item};
 use crate::syntax::json::{Kind, Property, Value};
 use std::{ptr, slice};
@@ -65,7 +65,7 @@ fn json_items<'t>(
     let mut items = Vec::new();
 
     for property in json::items(text, body) {
-        let name = name_of(text, property);
+        let name = property_name(text, property);
 
         if is_attribute(&name.text, &property.value, declared) {
             let value = ValueRef::Json(&property.value);
@@ -104,10 +104,6 @@ fn is_null_or_empty_array(value: &Value) -> bool {
 /// Returns the elements of an array, or else the value itself.
 fn elements_or_self(value: &Value) -> &[Value] {
     value.as_array().unwrap_or(slice::from_ref(value))
-}
-
-fn name_of<'t>(text: &'t str, property: &'t Property) -> Name<'t> {
-    Name { text: property.name.value(text), span: property.name.span }
 }
 
 /// Returns the schema of the body of a block, followed by the schemas of its variants at any depth.
@@ -188,7 +184,7 @@ impl<'t> JsonBlockReader<'_, 't> {
         }
 
         for property in properties(value) {
-            labels.push(name_of(self.text, property));
+            labels.push(property_name(self.text, property));
             self.read_labels(&property.value, property, labels, label_count);
             labels.pop();
         }
@@ -210,7 +206,7 @@ impl<'t> JsonBlockReader<'_, 't> {
             if self.has_extra_labels(body) {
                 for property in json::items(self.text, body) {
                     let mut all_labels = labels.to_vec();
-                    all_labels.push(name_of(self.text, property));
+                    all_labels.push(property_name(self.text, property));
                     self.add_block(&property.value, property, &all_labels);
                 }
             } else {

@@ -223,6 +223,11 @@ pub(crate) fn relative_path(from: &Path, to: &Path) -> PathBuf {
     if path.as_os_str().is_empty() { ".".into() } else { path }
 }
 
+/// Returns a path without symlinks, or the path itself if it can't be resolved.
+pub(crate) fn canonical_path(path: &Path) -> PathBuf {
+    path.canonicalize().unwrap_or_else(|_| path.to_owned())
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -14,6 +14,7 @@ use super::named_values::{may_reveal_value, value_at_start};
 use super::token::{Token, TokenKind};
 use super::validator::check_value;
 use crate::span::Span;
+use crate::text::is_name_part;
 use foldhash::HashSet;
 
 /// The characters that people put around a string.
@@ -76,7 +77,8 @@ pub(crate) fn with_attached_comment(text: &str, value: Span) -> Span {
     let Some((before, rest)) = text.split_at_checked(value.end as usize) else { return value };
 
     // The formatter puts a space before the comment.
-    let comment = if before.ends_with(is_in_name) { rest.trim_start_matches(BLANKS) } else { rest };
+    let comment =
+        if before.ends_with(is_name_part) { rest.trim_start_matches(BLANKS) } else { rest };
     match comment.strip_prefix('#').or_else(|| comment.strip_prefix("//")) {
         Some(content) if !content.starts_with(char::is_whitespace) => {
             Span { end: value.end + first_line(rest).len() as u32, ..value }
@@ -97,9 +99,9 @@ pub(crate) fn possible_values(text: &str, is_wanted: &dyn Fn(&str) -> bool) -> V
     let mut spans = Vec::new();
     let mut offset = 0;
 
-    while let Some(distance) = text[offset..].find(is_in_name) {
+    while let Some(distance) = text[offset..].find(is_name_part) {
         let (before, rest) = text.split_at(offset + distance);
-        let (name, after) = rest.split_at(rest.find(|c| !is_in_name(c)).unwrap_or(rest.len()));
+        let (name, after) = rest.split_at(rest.find(|c| !is_name_part(c)).unwrap_or(rest.len()));
         offset = text.len() - after.len();
 
         if is_start_of_item(before)
@@ -211,7 +213,7 @@ pub(crate) fn end_of_multiline_string(text: &str) -> Option<usize> {
 
 /// Checks whether a line without its indentation clearly starts an attribute or a block.
 fn starts_item(line: &str) -> bool {
-    let rest = line.trim_start_matches(|c| is_in_name(c) || c == '.');
+    let rest = line.trim_start_matches(|c| is_name_part(c) || c == '.');
     if rest == line {
         return false;
     }
@@ -221,10 +223,6 @@ fn starts_item(line: &str) -> bool {
         Some(value) => value.contains(char::is_alphanumeric),
         None => rest.trim_start().starts_with('=') || rest.ends_with(" {") || rest.ends_with(" {}"),
     }
-}
-
-fn is_in_name(character: char) -> bool {
-    character.is_alphanumeric() || matches!(character, '_' | '-')
 }
 
 fn first_line(text: &str) -> &str {

@@ -5,7 +5,8 @@ use crate::diagnostic::Diagnostic;
 use crate::messages::unknown_directive;
 use crate::span::Span;
 use crate::suggest::similar_name;
-use crate::syntax::directives::{FMT_MARK, SkipScope, parse_skip, skip_blanks, word_after};
+use crate::syntax::directives::{FMT_MARK, SkipScope, parse_skip, word_after};
+use crate::text::skip_blanks;
 
 /// The position of a `rf-fmt: skip`, which decides whether it has an effect.
 #[derive(Clone, Copy)]

@@ -8,11 +8,12 @@ use crate::source::file_types::FileType;
 use crate::source::text::{BOM, has_bom};
 use crate::span::Span;
 use crate::syntax::comments;
-use crate::syntax::directives::{MARK, has_other_directive, skip_blanks};
+use crate::syntax::directives::{MARK, has_other_directive};
 use crate::syntax::json::{self, Kind, Value};
 use crate::syntax::native::Reader;
 use crate::syntax::outline::{Item, Outline};
 use crate::syntax::token::Token;
+use crate::text::skip_blanks;
 
 /// Returns the edit that suppresses `lint` for the item that contains `span`, or for the whole file
 /// if there is none. Returns `None` if the lint cannot be suppressed.

@@ -4,6 +4,7 @@ use crate::diagnostic::edit::Edit;
 use crate::source::text::{BOM, has_bom};
 use crate::span::Span;
 use crate::syntax::token::{Token, TokenKind};
+use crate::text::strip_line_break;
 
 /// Returns the edit that removes the comment token at `index`: with its line if there is nothing
 /// else on it, otherwise with the spaces that separate it from the code.
@@ -42,13 +43,5 @@ pub(super) fn remove_comment(text: &str, tokens: &[Token], index: usize) -> Edit
         Edit::replace(with_leading_spaces, " ")
     } else {
         Edit::delete(with_leading_spaces)
-    }
-}
-
-/// Returns `line` without the LF or CRLF at its end. A CR alone is not a line break.
-fn strip_line_break(line: &str) -> &str {
-    match line.strip_suffix('\n') {
-        Some(line) => line.strip_suffix('\r').unwrap_or(line),
-        None => line,
     }
 }

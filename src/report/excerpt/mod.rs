@@ -9,6 +9,7 @@ use super::escape::{ELLIPSIS, ShownChar, is_plain};
 use crate::diagnostic::HIDDEN;
 use crate::source::text::{BOM, LineIndex, ceil_char_boundary, floor_char_boundary};
 use crate::span::{Span, overlapping};
+use crate::text::strip_line_break;
 use std::ops::Range;
 
 /// Maximum number of lines in a marked span. Only the first line of longer spans is marked.
@@ -90,14 +91,6 @@ pub(super) fn markable_range(text: &str, range: Range<usize>) -> Range<usize> {
         _ => strip_line_break(covered),
     };
     start..start + kept.len()
-}
-
-/// Returns `text` without a `\n` or `\r\n` at its end.
-pub(super) fn strip_line_break(text: &str) -> &str {
-    match text.strip_suffix('\n') {
-        Some(line) => line.strip_suffix('\r').unwrap_or(line),
-        None => text,
-    }
 }
 
 /// The state of [`SourceExcerpt::new`].

@@ -1,5 +1,7 @@
 //! Formatting and escaping of text in Markdown.
 
+use crate::text::with_single_spaces;
+
 /// Formats a text from a schema as a sentence, which ends with a punctuation mark.
 pub(super) fn sentence(text: &str) -> String {
     let text = text.trim();
@@ -60,12 +62,7 @@ pub(super) fn code_list(texts: impl IntoIterator<Item = impl AsRef<str>>) -> Str
 
 /// Escapes text for a table cell.
 pub(super) fn table_cell(text: &str) -> String {
-    single_line(&text.replace('|', "\\|"))
-}
-
-/// Replaces each run of whitespace with one space.
-pub(super) fn single_line(text: &str) -> String {
-    text.split_whitespace().collect::<Vec<_>>().join(" ")
+    with_single_spaces(&text.replace('|', "\\|"))
 }
 
 /// Returns the anchor that Markdown renderers generate for a heading.

@@ -9,7 +9,8 @@ pub(crate) use descriptions::{block_sentences, describe_attribute};
 
 use super::rules::{AttributeRules, BlockRules};
 use super::{Block, Body, BodyId, Schema};
-use markup::{anchor, code, code_list, sentence, single_line, table_cell};
+use crate::text::with_single_spaces;
+use markup::{anchor, code, code_list, sentence, table_cell};
 use std::collections::{HashMap, HashSet};
 use std::fmt::Write as _;
 
@@ -195,7 +196,7 @@ impl ReferenceWriter<'_> {
             self.take_anchor(&heading);
 
             if let Some(description) = &variant.description {
-                let _ = write!(self.out, "\n{}\n", single_line(&sentence(description)));
+                let _ = write!(self.out, "\n{}\n", with_single_spaces(&sentence(description)));
             }
             sections.extend(self.write_body(self.schema.body(variant.body), &heading));
         }

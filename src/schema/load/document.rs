@@ -9,7 +9,6 @@
 //! body { … }
 //! ```
 
-use super::files::canonical_path;
 use super::settings::{ParsedSchemaFile, SchemaSettings};
 use super::{Draft, SchemaAuthor, SchemaLoader};
 use crate::diagnostic::edit::{Edit, Fix};
@@ -20,6 +19,7 @@ use crate::schema::tolerance::Tolerances;
 use crate::schema::validate::check_document;
 use crate::schema::{BodyId, recover};
 use crate::source::file_types::FileType;
+use crate::source::path::canonical_path;
 use crate::span::Span;
 use crate::syntax::document::Document;
 use crate::syntax::json;

@@ -33,8 +33,3 @@ fn is_same_file(first: &Path, second: &Path) -> bool {
     let Ok(first) = fs::canonicalize(first) else { return false };
     fs::canonicalize(second).is_ok_and(|second| first == second)
 }
-
-/// Returns the path that identifies a document, which does not have to exist.
-pub(super) fn canonical_path(path: &Path) -> PathBuf {
-    fs::canonicalize(path).unwrap_or_else(|_| path.to_owned())
-}

@@ -12,7 +12,7 @@
 //!
 //! A `file` is the index of the importing document, and `imported` is the index of the imported document.
 
-use super::files::{beside, canonical_path, digest};
+use super::files::{beside, digest};
 use super::settings::{ParsedSchemaFile, SchemaSettings};
 use super::{Import, SchemaLoader};
 use crate::diagnostic::{Related, Severity};
@@ -20,6 +20,7 @@ use crate::messages::{invalid_schema, unresolved_schema};
 use crate::schema::meta_schema::LANGUAGE;
 use crate::schema::rules::Located;
 use crate::source::is_url;
+use crate::source::path::canonical_path;
 use crate::source::raw_bytes::encode;
 use crate::span::Span;
 use crate::syntax::document::Block;

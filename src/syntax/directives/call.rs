@@ -1,6 +1,7 @@
 //! The syntax of a directive for the linter: `rf-lint: KEYWORD(ARGUMENT, …)`.
 
 use super::{MARK, offset_in};
+use crate::text::{is_name_part, skip_blanks};
 use std::ops::Range;
 
 /// The parts of a directive, as positions in the text of its comment.
@@ -44,16 +45,9 @@ fn trimmed_range(comment: &str, piece: &str) -> Range<usize> {
     start..start + piece.trim().len()
 }
 
-/// Returns the offset after the spaces and tabs at `offset`.
-pub(crate) fn skip_blanks(text: &str, offset: usize) -> usize {
-    text.len() - text[offset..].trim_start_matches([' ', '\t']).len()
-}
-
 /// Returns the range of the letters, digits, `-` and `_` that follow the blanks at `offset`.
 pub(crate) fn word_after(text: &str, offset: usize) -> Range<usize> {
-    let is_word_part = |c: char| c.is_alphanumeric() || c == '-' || c == '_';
-
     let start = skip_blanks(text, offset);
-    let end = text.len() - text[start..].trim_start_matches(is_word_part).len();
+    let end = text.len() - text[start..].trim_start_matches(is_name_part).len();
     start..end
 }

@@ -12,7 +12,7 @@
 mod call;
 mod skip;
 
-pub(crate) use call::{DirectiveCall, skip_blanks, word_after};
+pub(crate) use call::{DirectiveCall, word_after};
 pub(crate) use skip::{FMT_MARK, SkipScope, parse_skip};
 
 use super::comments::{SIGNS, comment_text, looks_like_code};

@@ -52,7 +52,7 @@ pub(super) fn plain_item<'t>(text: &'t str, property: &'t Property) -> Item<'t> 
 }
 
 /// Returns the name of a property. Its span includes the quotes.
-pub(super) fn property_name<'t>(text: &'t str, property: &Property) -> Name<'t> {
+pub(crate) fn property_name<'t>(text: &'t str, property: &Property) -> Name<'t> {
     Name { text: property.name.value(text), span: property.name.span }
 }
 

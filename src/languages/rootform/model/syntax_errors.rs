@@ -19,7 +19,7 @@ pub(super) struct BrokenItems(Vec<Span>);
 impl BrokenItems {
     /// Checks whether `span` overlaps a broken item or is directly next to one.
     pub(super) fn touches(&self, span: Span) -> bool {
-        self.0.iter().any(|&item| touch(item, span))
+        self.0.iter().any(|&item| item.touches(span))
     }
 }
 
@@ -47,7 +47,7 @@ impl<'t> FileDecoder<'_, 't> {
         for (index, item) in items.into_iter().enumerate() {
             let span = span_of(&item);
             let is_broken = split_blocks.iter().any(|parts| parts.contains(&index))
-                || errors.iter().any(|error| touch(error.span, span));
+                || errors.iter().any(|error| error.span.touches(span));
             if !is_broken {
                 continue;
             }
@@ -144,7 +144,7 @@ fn stopped_early(errors: &[Diagnostic]) -> bool {
 }
 
 fn is_in_block(error: &Diagnostic, items: &[Item<'_>]) -> bool {
-    items.iter().any(|item| matches!(item, Item::Block(block) if touch(error.span, block.span)))
+    items.iter().any(|item| matches!(item, Item::Block(block) if error.span.touches(block.span)))
 }
 
 fn span_of(item: &Item<'_>) -> Span {
@@ -152,9 +152,4 @@ fn span_of(item: &Item<'_>) -> Span {
         Item::Attribute(attribute) => attribute.span,
         Item::Block(block) => block.span,
     }
-}
-
-/// Checks whether two spans overlap or are adjacent.
-fn touch(first: Span, second: Span) -> bool {
-    first.start <= second.end && second.start <= first.end
 }

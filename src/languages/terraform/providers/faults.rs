@@ -138,7 +138,7 @@ impl<'m> BodyChecker<'_, 'm> {
                 Verdict::Passed => continue,
                 Verdict::Failed(diagnostic) => diagnostic,
                 Verdict::Undecided(reason) => {
-                    self.record_unchecked(fault.misplaced_name().map(|name| &*name.text), reason);
+                    self.record_unchecked(rejected_name(fault), reason);
                     continue;
                 }
             };
@@ -392,13 +392,6 @@ fn find_label_fault<'m, 's>(
     })
 }
 
-/// Returns the name of an item that the schema lacks, or that it declares as the other kind of item.
 fn rejected_name<'f>(fault: &'f Fault<'_, '_>) -> Option<&'f str> {
-    match fault {
-        Fault::NotABlock(block, _) | Fault::UnknownBlock(block) => Some(&block.block_type.text),
-        Fault::NotAnAttribute(attribute, _) | Fault::UnknownAttribute(attribute) => {
-            Some(&attribute.name.text)
-        }
-        _ => None,
-    }
+    Some(&fault.misplaced_name()?.text)
 }

@@ -3,6 +3,7 @@
 use crate::syntax::literal::is_trivia;
 use crate::syntax::token::{Token, TokenKind};
 use crate::syntax::validator::check_value;
+use crate::text::is_name_part;
 use regex::Regex;
 use std::sync::LazyLock;
 
@@ -208,10 +209,6 @@ impl Hole {
             _ => source.to_owned(),
         }
     }
-}
-
-pub(super) fn is_name_part(c: char) -> bool {
-    c.is_alphanumeric() || matches!(c, '_' | '-')
 }
 
 fn starts_with_reference(source: &str) -> bool {

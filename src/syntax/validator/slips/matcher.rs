@@ -3,12 +3,13 @@
 //! It compares text, since the lexer misreads foreign code such as `'#fff'` and `https://`. Tokens only show where a
 //! match can start, and where an expression can end.
 
-use super::holes::{HOLE_NAMES, Hole, is_name_part};
+use super::holes::{HOLE_NAMES, Hole};
 use super::starts::MatchStarts;
 use super::table::{PatternPart, SlipPlace, SlipRow};
 use crate::span::Span;
 use crate::syntax::secret_names::is_named_like_secret;
 use crate::syntax::token::{Token, TokenKind};
+use crate::text::{is_name_part, skip_blanks};
 use regex::Captures;
 
 /// Maximum number of steps for one text, which bounds the time for any input.
@@ -127,11 +128,9 @@ impl<'t> SlipMatcher<'t> {
             PatternPart::Blanks | PatternPart::Whitespace if self.is_inside_name(offset) => {
                 return None;
             }
-            PatternPart::Blanks => after_blanks(text, offset),
+            PatternPart::Blanks => skip_blanks(text, offset),
             PatternPart::Whitespace => text.len() - rest.trim_ascii_start().len(),
-            PatternPart::Newline
-                if text[after_blanks(text, offset)..].starts_with(['\r', '\n']) =>
-            {
+            PatternPart::Newline if text[skip_blanks(text, offset)..].starts_with(['\r', '\n']) => {
                 text.len() - rest.trim_ascii_start().len()
             }
             PatternPart::LineEnd if ends_line(rest) => offset,
@@ -179,7 +178,7 @@ impl<'t> SlipMatcher<'t> {
     }
 
     fn can_end(&self, end: usize, place: SlipPlace) -> bool {
-        let next_token = after_blanks(self.text, end);
+        let next_token = skip_blanks(self.text, end);
         if next_token < self.error || self.is_inside_name(end) {
             return false;
         }
@@ -238,14 +237,9 @@ impl SlipMatch<'_> {
     }
 }
 
-/// Returns the offset after the spaces and tabs at `offset`.
-pub(super) fn after_blanks(text: &str, offset: usize) -> usize {
-    text.len() - text[offset..].trim_start_matches([' ', '\t']).len()
-}
-
 /// Checks whether the first line of `rest` is blank or a comment. Without a space, `//` is a part of a URL.
 fn ends_line(rest: &str) -> bool {
-    let code = &rest[after_blanks(rest, 0)..];
+    let code = &rest[skip_blanks(rest, 0)..];
     let is_comment = code.len() < rest.len() && (code.starts_with('#') || code.starts_with("//"));
     is_comment || code.is_empty() || code.starts_with(['\r', '\n'])
 }

@@ -22,7 +22,8 @@ use crate::sort;
 use crate::span::Span;
 use crate::syntax::lexer::lex;
 use crate::syntax::token::{Token, TokenKind};
-use matcher::{SlipMatch, SlipMatcher, after_blanks};
+use crate::text::skip_blanks;
+use matcher::{SlipMatch, SlipMatcher};
 use table::ROWS;
 
 /// Maximum number of errors in a file that are explained.
@@ -149,7 +150,7 @@ impl CorrectedText {
     /// Checks a `text` that has `length` new bytes instead of the original text at `replaced`.
     fn check(text: &str, replaced: Span, length: usize) -> Self {
         let correction = Span { end: replaced.start + length as u32, ..replaced };
-        let next_token = after_blanks(text, correction.end as usize) as u32;
+        let next_token = skip_blanks(text, correction.end as usize) as u32;
 
         let tokens = lex(text);
         let mut errors = find_errors(text, &tokens, &mut ());

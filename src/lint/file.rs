@@ -162,10 +162,12 @@ impl DocumentChecker<'_> {
             check(document, language, &mut report.diagnostics);
         }
 
-        let plain_text =
-            self.subject.map_or(PlainText::None, |subject| PlainText::in_file(subject.path));
+        let expressions = match self.subject {
+            Some(subject) => document.expressions_in_file(subject.path),
+            None => document.expressions(PlainText::None),
+        };
         for (_, ExpressionPass(check)) in self.passes.of_type() {
-            check(document.expressions(plain_text), language, &mut report.diagnostics);
+            check(expressions, language, &mut report.diagnostics);
         }
     }
 }

@@ -5,7 +5,6 @@ use crate::schema::Item;
 use crate::schema::types::Field;
 use crate::semantic::types::{FunctionTable, Type};
 use crate::span::Span;
-use crate::syntax::document::PlainText;
 use crate::syntax::document::ValueTree;
 use crate::syntax::parse::is_call_of;
 use crate::syntax::reach::visit_parts;
@@ -102,21 +101,18 @@ impl EditorCursor<'_> {
         let parsed = self.files.get::<ParsedFile>(&self.path);
 
         let mut file = None;
-        parsed.document()?.expressions(PlainText::in_file(&self.path)).visit_trees_with(
-            functions,
-            |tree| {
-                visit_parts(tree.expression(), &mut |part, _| {
-                    let Some(call) = part.as_func_call().filter(|call| is_call_of(call, functions))
-                    else {
-                        return;
-                    };
-                    let end = tree.span_of(call.args.get(0).unwrap_or(part)).end;
-                    if (Span { end, ..tree.span_of(part) }).reaches(self.offset) {
-                        file = resolve(tree, part);
-                    }
-                });
-            },
-        );
+        parsed.document()?.expressions_in_file(&self.path).visit_trees_with(functions, |tree| {
+            visit_parts(tree.expression(), &mut |part, _| {
+                let Some(call) = part.as_func_call().filter(|call| is_call_of(call, functions))
+                else {
+                    return;
+                };
+                let end = tree.span_of(call.args.get(0).unwrap_or(part)).end;
+                if (Span { end, ..tree.span_of(part) }).reaches(self.offset) {
+                    file = resolve(tree, part);
+                }
+            });
+        });
         file
     }
 

@@ -8,7 +8,6 @@ use crate::id::FileId;
 use crate::semantic::types::{Marks, STANDARD_FUNCTIONS, Type, TypeShape};
 use crate::source::file_types::Family;
 use crate::span::Span;
-use crate::syntax::document::PlainText;
 use crate::syntax::document::{Document, Node, ValueTree};
 use hcl_edit::expr::Expression;
 use std::cell::RefCell;
@@ -115,7 +114,7 @@ impl UnitContext<'_> {
         mut visit: impl FnMut(FileId, &ValueTree<'_>),
     ) {
         for file in self.files {
-            let expressions = file.document.expressions(PlainText::in_file(file.path));
+            let expressions = file.document.expressions_in_file(file.path);
             expressions.visit_trees_with(words, |tree| visit(file.index, tree));
         }
     }

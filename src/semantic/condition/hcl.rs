@@ -44,6 +44,7 @@ pub(crate) fn visit_observations(
 }
 
 /// Calls `visit` with each whole condition in a tree. `a && f(b || c)` has two: the whole chain, and `b || c`.
+/// Skips a lone [plain test](is_plain_test), which is the most common condition and has nothing to analyze.
 pub(crate) fn visit_conditions(
     tree: &ValueTree<'_>,
     visit: &mut dyn FnMut(&Expr<'_>, ExpressionReach<'_>),
@@ -58,10 +59,23 @@ pub(crate) fn visit_conditions(
 
         match operands.iter().rposition(|operand| ptr::eq(*operand, part)) {
             Some(position) => _ = operands.swap_remove(position),
+            None if is_plain_test(part) => {}
             None => visit(&lower(tree, part), reach),
         }
         operands.extend(logical_operands(part).into_iter().flatten().map(ptr::from_ref));
     });
+}
+
+/// Checks for an equality test between a reference and a literal, like `var.name != null`.
+fn is_plain_test(condition: &Expression) -> bool {
+    let Some(test) = condition.as_binary_op() else { return false };
+
+    matches!(operator_of(test), Some(Operator::Equal | Operator::NotEqual))
+        && test.lhs_expr.as_traversal().is_some_and(|path| path.expr.is_variable())
+        && matches!(
+            test.rhs_expr,
+            Expression::Null(_) | Expression::Bool(_) | Expression::String(_)
+        )
 }
 
 /// Returns the operands of `!`, `&&` or `||`, without their parentheses.

@@ -6,6 +6,7 @@ use crate::syntax::json::JsonString;
 use crate::syntax::template::is_template;
 use crate::syntax::token::Token;
 use crate::text::ByteSet;
+use std::path::Path;
 
 /// The values of a document that its tool evaluates.
 #[derive(Clone, Copy)]
@@ -17,6 +18,11 @@ pub(crate) struct Expressions<'t> {
 impl<'t> Document<'t> {
     pub(crate) const fn expressions(self, plain_text: PlainText) -> Expressions<'t> {
         Expressions { document: self, plain_text }
+    }
+
+    /// Like [`Self::expressions`], for the file at `path`. Its name only matters in JSON.
+    pub(crate) fn expressions_in_file(self, path: &Path) -> Expressions<'t> {
+        self.expressions(if self.is_json() { PlainText::in_file(path) } else { PlainText::None })
     }
 }
 

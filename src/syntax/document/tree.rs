@@ -4,8 +4,8 @@ use super::{Document, ValueRef};
 use crate::span::Span;
 use crate::syntax::json::{Decoded, JsonString};
 use crate::syntax::literal::span_of;
+use crate::syntax::recent_trees;
 use crate::syntax::template::JsonTemplate;
-use crate::syntax::{parse, recent_trees};
 use hcl_edit::expr::Expression;
 use std::borrow::Cow;
 use std::sync::Arc;
@@ -48,10 +48,8 @@ impl<'t> ValueTree<'t> {
     /// Parses the source of `origin`. Returns `None` if hcl-edit rejects it.
     fn parse(origin: TreeOrigin<'t>) -> Option<Self> {
         let source = origin.source();
-        let expression = match parse::expression(source) {
-            Some(expression) => Arc::new(expression),
-            None => recent_trees::with_repeated_keys(source)?,
-        };
+        let expression = recent_trees::expression(source)
+            .or_else(|| recent_trees::with_repeated_keys(source))?;
         Some(Self { expression: TreeStorage::Shared(expression), origin })
     }
 

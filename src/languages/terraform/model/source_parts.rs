@@ -19,6 +19,11 @@ impl<'a> SourceParts<'a> {
     pub(crate) fn split(source: &'a str) -> Self {
         let (location, query) = source.split_once('?').unwrap_or((source, ""));
 
+        // Most sources have no `//`, and testing for it is much faster than locating it.
+        if !location.contains("//") {
+            return Self { location, package: location, subdirectory: None, query };
+        }
+
         let host = location.find("://").map_or(0, |scheme| scheme + "://".len());
         let (package, subdirectory) = match location[host..].split_once("//") {
             Some((path, subdirectory)) => (&location[..host + path.len()], Some(subdirectory)),

@@ -6,7 +6,6 @@ use crate::db::{Files, ParsedFile};
 use crate::id::{FileId, Id};
 use crate::span::Span;
 use crate::syntax::document::Expressions;
-use crate::syntax::document::PlainText;
 use crate::syntax::document::{BodyItems, Document, Node, NodeId};
 use std::cell::OnceCell;
 use std::sync::Arc;
@@ -43,8 +42,7 @@ impl<'m> ModuleSources<'m> {
 
     /// Returns the expressions of a file that has no syntax errors.
     pub(crate) fn expressions(&self, file: FileId) -> Option<Expressions<'_>> {
-        let plain_text = PlainText::in_file(&self.module.files[file].path);
-        Some(self.valid_document(file)?.expressions(plain_text))
+        Some(self.valid_document(file)?.expressions_in_file(&self.module.files[file].path))
     }
 
     /// Returns the document of a file that has no syntax errors.

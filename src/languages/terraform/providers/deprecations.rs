@@ -36,15 +36,18 @@ impl SchemaFit {
         if !member.is(Flags::DEPRECATED) {
             return false;
         }
-        let Some(replacement) = self.replacement(path, Some(member)) else { return true };
+        self.replacement(path, Some(member))
+            .is_none_or(|replacement| !self.may_lack(path, &replacement))
+    }
 
+    /// Checks whether the version in use might predate the `replacement` of the member at `path`.
+    fn may_lack(&self, path: &[&str], replacement: &str) -> bool {
         // The replacement is in the same body or in one around it, or is a resource type.
         let names: Vec<&str> = replacement.split('.').collect();
         let may_be_newer =
             |depth| self.provider.may_precede(self.kind, &[&path[..depth], &names].concat());
-        let may_lack_replacement = (0..path.len()).any(may_be_newer)
-            || self.provider.may_precede(DefinitionKind::Resource, &names);
-        !may_lack_replacement
+        (0..path.len()).any(may_be_newer)
+            || self.provider.may_precede(DefinitionKind::Resource, &names)
     }
 
     /// Returns the reason why a deprecation is not reported.
@@ -59,13 +62,15 @@ impl SchemaFit {
         definition: &SchemaMember,
     ) -> Option<FullDiagnostic> {
         let name = &*definition.name;
-        if self.kind == DefinitionKind::Configuration
-            || !self.should_report_deprecation(&[name], definition)
-        {
+        if self.kind == DefinitionKind::Configuration || !definition.is(Flags::DEPRECATED) {
             return None;
         }
 
         let replacement = self.replacement(&[name], Some(definition));
+        if replacement.as_ref().is_some_and(|replacement| self.may_lack(&[name], replacement)) {
+            return None;
+        }
+
         let diagnostic = deprecated_block::deprecated_provider_type(
             span(),
             self.kind.noun(),

@@ -15,18 +15,26 @@ mod comments;
 mod fixtures;
 mod variations;
 
-use libtest_mimic::{Arguments, Trial};
+use libtest_mimic::{Arguments, FormatSetting, Trial};
 use std::process::ExitCode;
 
 fn main() -> ExitCode {
     helpers::worker::serve_if_worker();
 
+    let mut args = Arguments::from_args();
+    let runs_all_cases = args.filter.is_none() && args.skip.is_empty() && !args.list;
+    let is_sample = !args.ignored && !args.include_ignored;
+    args.format.get_or_insert(FormatSetting::Terse);
+
     let trials = helpers::mdtest::cases().iter().map(|case| {
         let needs_unix = case.variants.iter().any(|variant| !variant.links.is_empty());
         Trial::test(&case.name, || Ok(case.run()?)).with_ignored_flag(needs_unix && !cfg!(unix))
     });
-    let varied =
-        helpers::mdtest::cases().iter().filter(|case| variations::applies_to(case)).map(|case| {
+    let varied = helpers::mdtest::cases()
+        .iter()
+        .filter(|case| variations::applies_to(case))
+        .filter(|case| !is_sample || variations::is_in_sample(case))
+        .map(|case| {
             let name = format!("variations of {}", case.name);
             Trial::test(name, || Ok(variations::run(case)?))
                 .with_ignored_flag(!variations::is_in_sample(case))
@@ -43,11 +51,15 @@ fn main() -> ExitCode {
         Trial::test(format!("secret with {name}"), || Ok(variations::misquoted::check(value)?))
     });
 
-    let args = Arguments::from_args();
     let conclusion =
         libtest_mimic::run(&args, fixtures.chain(trials).chain(varied).chain(misquoted).collect());
-    if args.filter.is_none() && args.skip.is_empty() && !args.list {
-        variations::assert_counts(!args.ignored && !args.include_ignored);
+    if runs_all_cases {
+        variations::assert_counts(is_sample);
+        if is_sample {
+            println!(
+                "ran a sample of the variations; to run the rest, use `cargo test --test cases -- --ignored`\n"
+            );
+        }
     }
     conclusion.exit_code()
 }

@@ -75,8 +75,10 @@ pub(crate) fn is_in_sample(case: &Case) -> bool {
 /// Checks that each kind has run often enough, after the sample or after all other cases.
 pub(crate) fn assert_counts(is_sample: bool) {
     let counts = COUNTS.lock().unwrap();
-    for (kind, count) in counts.iter() {
-        eprintln!("{count:6} variations: {kind}");
+    if !is_sample {
+        for (kind, count) in counts.iter() {
+            eprintln!("{count:6} variations: {kind}");
+        }
     }
 
     for (kind, least) in KINDS {

@@ -84,7 +84,8 @@ fn imports() -> BTreeMap<String, BTreeSet<String>> {
 fn layers() -> BTreeMap<String, usize> {
     let guide = Path::new(env!("CARGO_MANIFEST_DIR")).join("docs/architecture.md");
     let guide = fs::read_to_string(guide).unwrap();
-    let tree = guide.split("```").nth(1).expect("the guide starts with the tree");
+    let (_, section) = guide.split_once("## Layers").expect("the guide describes the layers");
+    let tree = section.split("```").nth(1).expect("the section starts with the tree");
 
     let mut layers = BTreeMap::new();
     let mut parent = "";

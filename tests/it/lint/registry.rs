@@ -11,8 +11,9 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-const HEADINGS: [&str; 6] =
-    ["What it does", "Why", "Example", "What to write instead", "Fix safety", "Options"];
+/// The sections of every page. "Options" follows them if there are any.
+const HEADINGS: [&str; 5] =
+    ["What it does", "Why", "Example", "What to write instead", "Fix safety"];
 
 fn folder(lint: &Lint) -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("lints").join(lint.name.replace('-', "_"))
@@ -88,9 +89,9 @@ fn pages_have_the_same_sections() {
             }
         }
         assert!(!in_code, "{name}: a block of code is not closed");
-        assert_eq!(headings, HEADINGS, "{name}");
+        assert_eq!(headings.strip_suffix(&["Options"]).unwrap_or(&headings), HEADINGS, "{name}");
         assert!(sections.iter().all(|text| !text.is_empty()), "{name}: an empty section");
-        let [_, _, example, instead, safety, _] = &sections[..] else { unreachable!() };
+        let [_, _, example, instead, safety, ..] = &sections[..] else { unreachable!() };
         let has_code = |text: &str| text.contains("```hcl") || text.contains("```json");
         assert!(has_code(example), "{name}: no example");
         assert!(has_code(instead), "{name}: nothing to write instead");

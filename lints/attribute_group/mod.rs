@@ -7,7 +7,7 @@ use crate::lint::declare_lint;
 declare_lint! {
     name: "attribute-group",
     group: Schema,
-    summary: "body with none or too many attributes of a group",
+    summary: "too few or too many attributes set from a group",
     languages: [Terraform, Packer, WithSchema],
     reported_for: File,
 }

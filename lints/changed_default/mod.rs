@@ -33,7 +33,7 @@ use crate::text::PathText;
 declare_lint! {
     name: "changed-default",
     group: Deprecated,
-    summary: "unset argument whose default changes with an upgrade of its provider",
+    summary: "omitted argument whose default changes in a provider upgrade",
     languages: [Terraform],
     fix: Unsafe,
     passes: [ModulePass(check)],

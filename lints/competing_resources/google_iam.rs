@@ -116,7 +116,7 @@ fn report(pair: &EqualPair<'_>, scope: IamScope, context: &ModuleContext<'_>) {
     let second = pair.second.declaration;
 
     let (label, help) = if scope == IamScope::Policy {
-        ("this replaces all roles of the object", "grant all roles in one policy")
+        ("this replaces the resource's entire IAM policy", "grant all roles in one policy")
     } else {
         (
             "this replaces all members of the role",

@@ -20,7 +20,7 @@ use crate::lint::declare_lint;
 declare_lint! {
     name: "competing-resources",
     group: Suspicious,
-    summary: "resources that undo the changes of each other",
+    summary: "resources that overwrite each other's changes",
     languages: [Terraform],
     passes: [ModulePass(inline::check), ModulePass(google_iam::check)],
 }

@@ -7,7 +7,7 @@ use crate::lint::declare_lint;
 declare_lint! {
     name: "conflicting-attributes",
     group: Schema,
-    summary: "attributes that must not be set together",
+    summary: "mutually exclusive attributes set together",
     languages: [Terraform, Packer, WithSchema],
     reported_for: File,
 }

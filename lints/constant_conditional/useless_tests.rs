@@ -48,10 +48,10 @@ impl UselessTest {
                 .help("to test for elements, write `length(…) > 0`"),
             UselessTestKind::Inequalities => diagnostic
                 .label("a value cannot be equal to two different values")
-                .help("to exclude each of the values, write `&&` in place of `||`"),
+                .help("to exclude each of the values, write `&&` instead of `||`"),
             UselessTestKind::OtherAlternatives => diagnostic
                 .label("one of the operands is true for every value")
-                .help("compare with other values, or write `&&` in place of `||`"),
+                .help("compare with other values, or write `&&` instead of `||`"),
         }
     }
 }
@@ -134,7 +134,7 @@ fn check_can(test: &Expression, span: Span, search: &FailureSearch<'_>) -> Optio
         && !tests_by_failing(test)
         && !is_repeated(test, search.tree)
     {
-        return Some(diagnostic().help("write `try(…, false)` in place of `can(…)`"));
+        return Some(diagnostic().help("write `try(…, false)` instead of `can(…)`"));
     }
 
     // If the pattern is an input, `can` tests whether the pattern is valid.

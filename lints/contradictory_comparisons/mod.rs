@@ -17,7 +17,7 @@ use crate::syntax::document::Expressions;
 declare_lint! {
     name: "contradictory-comparisons",
     group: Suspicious,
-    summary: "comparisons joined with `&&` that are never true together",
+    summary: "mutually exclusive comparisons joined with `&&`",
     languages: [All],
     passes: [SourcePass(check_rootform), ExpressionPass(check_expressions)],
 }

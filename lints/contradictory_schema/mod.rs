@@ -7,7 +7,7 @@ use crate::lint::declare_lint;
 declare_lint! {
     name: "contradictory-schema",
     group: Suspicious,
-    summary: "schema whose rules contradict each other or its default",
+    summary: "schema with conflicting rules or an invalid default",
     languages: [WithSchema],
     reported_for: File,
 }

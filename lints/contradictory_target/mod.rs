@@ -7,7 +7,7 @@ use crate::lint::declare_lint;
 declare_lint! {
     name: "contradictory-target",
     group: Correctness,
-    summary: "policy target with filters that exclude each other",
+    summary: "policy target with mutually exclusive filters",
     languages: [Rootform],
     codes: ["POLICY_TARGET_CONTRADICTORY"],
     reported_for: Unit,

@@ -9,7 +9,7 @@ use crate::text::on_one_line;
 /// Reports a search of Terragrunt for a root configuration named `terragrunt.hcl`.
 pub(crate) fn root_configuration_name(call: Span) -> Diagnostic {
     Diagnostic::new(NAME, call, "the name `terragrunt.hcl` is deprecated for a root configuration")
-        .help("rename the `terragrunt.hcl` in the parent directory to `root.hcl`, and write `find_in_parent_folders(\"root.hcl\")`")
+        .help("rename the parent `terragrunt.hcl` to `root.hcl` and use `find_in_parent_folders(\"root.hcl\")`")
 }
 
 /// Reports a deprecated attribute. `text` is the deprecation message of the schema.

@@ -27,7 +27,7 @@ use foldhash::HashSet;
 declare_lint! {
     name: "deprecated-attribute",
     group: Deprecated,
-    summary: "attribute that is marked as deprecated in the schema",
+    summary: "use of a deprecated attribute",
     languages: [Terraform, Nomad, Packer, Terragrunt, WithSchema],
     fix: Unsafe,
     reported_for: File,

@@ -20,7 +20,7 @@ use crate::lint::migration;
 declare_lint! {
     name: "deprecated-block",
     group: Deprecated,
-    summary: "block that is marked as deprecated in the schema",
+    summary: "use of a deprecated block",
     languages: [Terraform, Nomad, Packer, WithSchema],
     fix: Unsafe,
     reported_for: File,

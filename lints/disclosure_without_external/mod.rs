@@ -7,7 +7,7 @@ use crate::lint::declare_lint;
 declare_lint! {
     name: "disclosure-without-external",
     group: Correctness,
-    summary: "`disclose` attribute without `external = \"allow\"`",
+    summary: "`disclose` used without `external = \"allow\"`",
     languages: [Rootform],
     codes: ["DISCLOSE_REQUIRES_EXTERNAL_ALLOW"],
     reported_for: File,

@@ -28,7 +28,7 @@ use std::ptr;
 declare_lint! {
     name: "double-negation",
     group: Style,
-    summary: "double negation: `!!x`",
+    summary: "double negation, as in `!!x`",
     languages: [All],
     fix: Either,
     rewrites_expressions: true,

@@ -23,7 +23,7 @@ use std::cell::LazyCell;
 declare_lint! {
     name: "dropped-attribute",
     group: Suspicious,
-    summary: "attribute that the type of a variable drops",
+    summary: "attribute dropped by a variable's type",
     languages: [Terraform],
     checks_module_interface: true,
     passes: [ModulePass(check)],

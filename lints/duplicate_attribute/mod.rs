@@ -7,7 +7,7 @@ use crate::lint::declare_lint;
 declare_lint! {
     name: "duplicate-attribute",
     group: Correctness,
-    summary: "attribute that is set twice in one body",
+    summary: "attribute set twice in the same body",
     languages: [All],
     codes: ["HCL_PARSE"],
     reported_for: File,

@@ -7,7 +7,7 @@ use crate::lint::declare_lint;
 declare_lint! {
     name: "duplicate-block",
     group: Correctness,
-    summary: "second block of a type that may appear only once",
+    summary: "repeated block where only one is allowed",
     languages: [Rootform, Terraform, Nomad],
     codes: ["DUPLICATE_BLOCK"],
     reported_for: Unit,

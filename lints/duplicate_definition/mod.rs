@@ -16,7 +16,7 @@ use crate::lint::declare_lint;
 declare_lint! {
     name: "duplicate-definition",
     group: Correctness,
-    summary: "definition with the same name as another one",
+    summary: "name defined more than once",
     languages: [Rootform, Terraform, Nomad, Packer, Terragrunt],
     codes: ["DUPLICATE_ID"],
     reported_for: Unit,

@@ -7,7 +7,7 @@ use crate::lint::declare_lint;
 declare_lint! {
     name: "duplicate-labels",
     group: Schema,
-    summary: "block with the same labels as another one of its type",
+    summary: "two blocks with the same type and labels",
     languages: [Terraform, Nomad, Terragrunt, WithSchema],
     fix: Unsafe,
     reported_for: File,

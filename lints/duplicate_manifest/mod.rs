@@ -7,7 +7,7 @@ use crate::lint::declare_lint;
 declare_lint! {
     name: "duplicate-manifest",
     group: Correctness,
-    summary: "second `dialect` or `policy_pack` block in a source root",
+    summary: "multiple `dialect` or `policy_pack` blocks in one source root",
     languages: [Rootform],
     codes: ["DIALECT_DUPLICATE", "PACK_DUPLICATE"],
     reported_for: Unit,

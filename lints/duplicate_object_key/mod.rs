@@ -7,7 +7,7 @@ use crate::lint::declare_lint;
 declare_lint! {
     name: "duplicate-object-key",
     group: Suspicious,
-    summary: "key that is set twice in one object",
+    summary: "duplicate key in an object",
     languages: [All],
     reported_for: File,
     is_refined_by_languages: true,

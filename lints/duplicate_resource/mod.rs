@@ -33,7 +33,7 @@ use indexmap::IndexMap;
 declare_lint! {
     name: "duplicate-resource",
     group: Suspicious,
-    summary: "two resources for the same object",
+    summary: "two resources managing the same object",
     languages: [Terraform],
     passes: [ModulePass(check), ModulePass(calls::check)],
 }

@@ -19,7 +19,7 @@ use hcl_edit::expr::{BinaryOp, BinaryOperator, Expression};
 declare_lint! {
     name: "empty-collection-comparison",
     group: Suspicious,
-    summary: "comparison of a list, set or map with `[]` or `{}`",
+    summary: "list, set, or map compared with `[]` or `{}`",
     languages: [Terraform, Nomad, Packer, Bake, Terragrunt],
     fix: Unsafe,
     no_fix: "`length` could fail for `null`, or create or destroy instances",

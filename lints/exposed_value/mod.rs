@@ -7,7 +7,7 @@ use crate::lint::declare_lint;
 declare_lint! {
     name: "exposed-value",
     group: Correctness,
-    summary: "sensitive or ephemeral value in a place that shows or stores it",
+    summary: "sensitive or ephemeral value that would be displayed or stored",
     languages: [Terraform],
     reported_for: Unit,
 }

@@ -7,7 +7,7 @@ use crate::lint::declare_lint;
 declare_lint! {
     name: "failed-validation",
     group: Schema,
-    summary: "value that does not meet a `validation` condition",
+    summary: "value that fails a `validation` condition",
     languages: [Terraform, Nomad, Packer, Bake, Terragrunt, WithSchema],
     reported_for: File,
 }

@@ -17,7 +17,7 @@ use crate::span::Span;
 declare_lint! {
     name: "full-module-clone",
     group: Pedantic,
-    summary: "pinned Git module that is cloned with its history",
+    summary: "pinned Git module cloned with its full history",
     languages: [Terraform],
     fix: Unsafe,
     no_fix: "`ref` is not the last part of the `source`",

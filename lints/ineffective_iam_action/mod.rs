@@ -28,7 +28,7 @@ use suggestions::suggest_action;
 declare_lint! {
     name: "ineffective-iam-action",
     group: Suspicious,
-    summary: "IAM action that does not exist, or fits none of its resources",
+    summary: "IAM action that is unknown or applies to none of the listed resources",
     languages: [Terraform],
     passes: [ModulePass(check)],
 }
@@ -96,7 +96,9 @@ fn inapplicable_action(place: PolicyPlace, action: &str, scope: ActionScope) -> 
         ActionScope::Objects => {
             "it applies to objects, whose ARNs are that of the bucket followed by `/` and a key"
         }
-        ActionScope::Buckets => "it applies to buckets, whose ARNs have no `/`",
+        ActionScope::Buckets => {
+            "this action applies to buckets; use the bucket's ARN without a `/` suffix"
+        }
         ActionScope::Any | ActionScope::OwnService => {
             "it only applies to resources of its own service"
         }

@@ -31,7 +31,7 @@ use hcl_edit::{Decorated, Ident};
 declare_lint! {
     name: "ineffective-try",
     group: Suspicious,
-    summary: "argument of `try` that always fails",
+    summary: "`try` argument that always fails",
     languages: [Terraform],
     fix: Unsafe,
     passes: [ModulePass(check)],

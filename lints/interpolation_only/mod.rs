@@ -30,7 +30,7 @@ use safety::fix_safety;
 declare_lint! {
     name: "interpolation-only",
     group: Style,
-    summary: "quoted template with only an interpolation: `\"${x}\"`",
+    summary: "unnecessary interpolation, as in `\"${x}\"`",
     languages: [All],
     fix: Either,
     no_fix: "the quotes contain a heredoc or a comment that could not stay in its place",

@@ -7,7 +7,7 @@ use crate::lint::declare_lint;
 declare_lint! {
     name: "invalid-address",
     group: Correctness,
-    summary: "invalid address in `depends_on`, `lifecycle`, `moved` or a similar place",
+    summary: "invalid address in `depends_on`, `lifecycle`, `moved`, and the like",
     languages: [Terraform],
     fix: Unsafe,
     reported_for: Unit,

@@ -7,7 +7,7 @@ use crate::lint::declare_lint;
 declare_lint! {
     name: "invalid-call",
     group: Correctness,
-    summary: "call with the wrong number of arguments, or with a value that must fail",
+    summary: "function call with missing, extra, or invalid arguments",
     languages: [Terraform, Nomad, Packer, Bake, Terragrunt],
     fix: Unsafe,
     rewrites_expressions: true,

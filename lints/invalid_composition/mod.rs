@@ -7,7 +7,7 @@ use crate::lint::declare_lint;
 declare_lint! {
     name: "invalid-composition",
     group: Correctness,
-    summary: "composition without members or with an invalid member",
+    summary: "composition with missing or invalid members",
     languages: [Rootform],
     codes: ["COMPOSITION_INVALID"],
     fix: Unsafe,

@@ -7,7 +7,7 @@ use crate::lint::declare_lint;
 declare_lint! {
     name: "invalid-definition",
     group: Correctness,
-    summary: "concept, context or relation with a description that is too long",
+    summary: "overly long description on a concept, context, or relation",
     languages: [Rootform],
     codes: ["CONCEPT_INVALID", "CONTEXT_INVALID", "RELATION_INVALID"],
     reported_for: File,

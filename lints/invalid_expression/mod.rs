@@ -7,7 +7,7 @@ use crate::lint::declare_lint;
 declare_lint! {
     name: "invalid-expression",
     group: Correctness,
-    summary: "expression that `where` or `assert` does not support",
+    summary: "unsupported expression in `where` or `assert`",
     languages: [Rootform],
     codes: ["INVALID_EXPRESSION"],
     fix: Either,

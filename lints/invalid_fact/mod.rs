@@ -7,7 +7,7 @@ use crate::lint::declare_lint;
 declare_lint! {
     name: "invalid-fact",
     group: Correctness,
-    summary: "`context`, `relation` or `contribution` without `to`, `via` or exactly one name",
+    summary: "incomplete or ambiguous `context`, `relation`, or `contribution`",
     languages: [Rootform],
     codes: ["FACT_INVALID"],
     reported_for: File,

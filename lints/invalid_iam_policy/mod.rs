@@ -30,7 +30,7 @@ use keys::STATEMENT_KEYS;
 declare_lint! {
     name: "invalid-iam-policy",
     group: Suspicious,
-    summary: "IAM policy that AWS rejects",
+    summary: "IAM policy that AWS would reject",
     languages: [Terraform],
     passes: [ModulePass(check), ModulePass(encoding::check)],
 }

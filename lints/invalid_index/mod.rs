@@ -17,7 +17,7 @@ use crate::lint::declare_lint;
 declare_lint! {
     name: "invalid-index",
     group: Correctness,
-    summary: "index or key that a value cannot have",
+    summary: "out-of-range index or nonexistent key",
     languages: [Terraform, Nomad, Packer, Bake, Terragrunt],
     fix: Unsafe,
     rewrites_expressions: true,

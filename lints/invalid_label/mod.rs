@@ -7,7 +7,7 @@ use crate::lint::declare_lint;
 declare_lint! {
     name: "invalid-label",
     group: Correctness,
-    summary: "block label that is missing, unexpected or invalid",
+    summary: "missing, unexpected, or invalid block label",
     languages: [Rootform, Terraform, Nomad, Packer, Bake, Terragrunt, WithSchema],
     codes: ["INVALID_LABEL"],
     fix: Unsafe,

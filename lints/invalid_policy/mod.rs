@@ -7,7 +7,7 @@ use crate::lint::declare_lint;
 declare_lint! {
     name: "invalid-policy",
     group: Correctness,
-    summary: "policy with an invalid target, message or assertion",
+    summary: "policy with an invalid target, message, or assertion",
     languages: [Rootform],
     codes: ["POLICY_INVALID"],
     fix: Either,

@@ -32,7 +32,7 @@ use strings::{Violation, check_label, check_resource_key, check_symbol};
 declare_lint! {
     name: "invalid-presentation",
     group: Correctness,
-    summary: "error in the `presentation.json` of a dialect",
+    summary: "error in a dialect's `presentation.json`",
     languages: [Rootform],
     fix: Unsafe,
     passes: [PresentationPass(check)],

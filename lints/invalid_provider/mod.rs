@@ -7,7 +7,7 @@ use crate::lint::declare_lint;
 declare_lint! {
     name: "invalid-provider",
     group: Correctness,
-    summary: "provider with an invalid source address or version constraint",
+    summary: "invalid provider address or version constraint",
     languages: [Rootform],
     codes: ["PROVIDER_INVALID"],
     fix: Unsafe,

@@ -7,7 +7,7 @@ use crate::lint::declare_lint;
 declare_lint! {
     name: "invalid-reference",
     group: Correctness,
-    summary: "reference or traversal that is not valid at its position",
+    summary: "malformed or misplaced reference",
     languages: [Rootform, Terraform],
     codes: ["INVALID_REFERENCE"],
     fix: Either,

@@ -7,7 +7,7 @@ use crate::lint::declare_lint;
 declare_lint! {
     name: "invalid-repetition",
     group: Correctness,
-    summary: "invalid value of `count` or `for_each`",
+    summary: "invalid `count` or `for_each` value",
     languages: [Terraform],
     fix: Unsafe,
     rewrites_expressions: true,

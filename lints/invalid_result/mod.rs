@@ -25,7 +25,7 @@ use crate::syntax::document::Item;
 declare_lint! {
     name: "invalid-result",
     group: Suspicious,
-    summary: "composition or external target that Rootform's results cannot contain",
+    summary: "composition or external target that makes Rootform's result invalid",
     languages: [Rootform],
     passes: [SourcePass(check_compositions), RootPass(check_external_targets)],
 }

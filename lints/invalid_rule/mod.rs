@@ -7,7 +7,7 @@ use crate::lint::declare_lint;
 declare_lint! {
     name: "invalid-rule",
     group: Correctness,
-    summary: "rule without exactly one valid `match` block",
+    summary: "rule with a missing, repeated, or invalid `match` block",
     languages: [Rootform],
     codes: ["RULE_INVALID"],
     reported_for: File,

@@ -7,7 +7,7 @@ use crate::lint::declare_lint;
 declare_lint! {
     name: "invalid-schema",
     group: Schema,
-    summary: "schema document with an error",
+    summary: "error in a schema document",
     languages: [WithSchema],
     fix: Unsafe,
     reported_for: File,

@@ -7,7 +7,7 @@ use crate::lint::declare_lint;
 declare_lint! {
     name: "invalid-source",
     group: Correctness,
-    summary: "invalid source of a module or provider, or missing module directory",
+    summary: "invalid module or provider source, or missing module directory",
     languages: [Terraform, Terragrunt],
     reported_for: Unit,
     is_explained_by_tags: true,

@@ -18,7 +18,7 @@ use crate::semantic::types::{Type, convert};
 declare_lint! {
     name: "invalid-task-size",
     group: Suspicious,
-    summary: "combination of CPU and memory that Fargate does not offer",
+    summary: "CPU and memory combination not supported by Fargate",
     languages: [Terraform],
     passes: [ModulePass(check)],
 }

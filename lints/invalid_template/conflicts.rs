@@ -28,7 +28,7 @@ pub(super) fn check(document: Document<'_>, _: &Language, out: &mut Vec<Diagnost
 
         let diagnostic = Diagnostic::new(NAME, marker, "unresolved merge conflict in a heredoc")
             .label("the markers and both versions become part of the string")
-            .help("keep one of the two versions, and remove the lines with the markers")
+            .help("keep one version and remove the conflict markers")
             .quoting_no_secret();
         out.push(diagnostic.warning());
     }

@@ -11,7 +11,7 @@ use crate::lint::declare_lint;
 declare_lint! {
     name: "invalid-template",
     group: Correctness,
-    summary: "template file with a syntax error or a variable that is not set",
+    summary: "template file with a syntax error or an undefined variable",
     languages: [Terraform, Packer, Terragrunt],
     reported_for: Unit,
     passes: [DocumentPass(conflicts::check)],

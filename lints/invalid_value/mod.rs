@@ -18,7 +18,7 @@ use crate::lint::declare_lint;
 declare_lint! {
     name: "invalid-value",
     group: Correctness,
-    summary: "constant value that its attribute does not accept",
+    summary: "invalid constant value for an attribute",
     languages: [Rootform, Terraform, Nomad, Packer, Bake, Terragrunt],
     codes: ["INVALID_VALUE"],
     fix: Either,

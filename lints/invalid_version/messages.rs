@@ -59,7 +59,7 @@ pub(crate) fn conflict(
 
     let message = format!("no version of {subject} satisfies both `{first}` and `{second}`");
     Diagnostic::new(NAME, span, message)
-        .help("change one of them; a module and all that it calls run with one version")
+        .help("change one of them; a module and its child modules must agree on one version")
 }
 
 /// Reports a constraint that the version in the lock file does not meet. This is a warning, since

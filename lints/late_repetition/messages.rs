@@ -4,13 +4,13 @@ pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
 use crate::span::Span;
 
-const LABEL: &str = "a plan fails until the resource that this needs exists";
+const LABEL: &str = "depends on a resource that might not exist yet";
 
 /// Reports a `count` that depends on a resource that the same plan creates.
 pub(crate) fn count(span: Span) -> Diagnostic {
     Diagnostic::new(NAME, span, "`count` is only known after apply")
         .label(LABEL)
-        .help("decide with a value that the configuration sets, such as a bool variable")
+        .help("use a value known at plan time, like a `bool` variable")
         .warning()
 }
 
@@ -18,7 +18,7 @@ pub(crate) fn count(span: Span) -> Diagnostic {
 pub(crate) fn keys(span: Span) -> Diagnostic {
     Diagnostic::new(NAME, span, "the keys of `for_each` are only known after apply")
         .label(LABEL)
-        .help("use a map with fixed keys, and put the computed parts into its values")
+        .help("use a map with static keys and move the computed parts to its values")
         .warning()
 }
 

@@ -8,7 +8,7 @@ declare_lint! {
     name: "late-repetition",
     group: Suspicious,
     warning_kind: Caution,
-    summary: "`count` or keys of `for_each` that are only known after apply",
+    summary: "`count` or `for_each` keys not known until apply",
     languages: [Terraform],
     reported_for: Unit,
 }

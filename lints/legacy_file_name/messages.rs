@@ -7,5 +7,5 @@ use crate::span::Span;
 /// Reports a block of Rootform in a plain HCL file.
 pub(crate) fn unread(span: Span, block_type: &str) -> Diagnostic {
     Diagnostic::new(NAME, span, format!("Rootform never reads this {block_type}"))
-        .help("change the extension of the file to `.rf.hcl`")
+        .help("change the file extension to `.rf.hcl`")
 }

@@ -20,7 +20,7 @@ use crate::span::Span;
 declare_lint! {
     name: "legacy-file-name",
     group: Deprecated,
-    summary: "Rootform file with the extension `.rf` or only `.hcl`",
+    summary: "Rootform file named `*.rf` or `*.hcl` instead of `*.rf.hcl`",
     languages: [Rootform],
     passes: [SourcePass(check)],
 }

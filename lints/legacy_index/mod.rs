@@ -28,7 +28,7 @@ use std::convert::identity;
 declare_lint! {
     name: "legacy-index",
     group: Deprecated,
-    summary: "index that is written with a dot: `a.0.b`",
+    summary: "legacy dot index, as in `a.0.b`",
     languages: [All],
     fix: Safe,
     no_fix: "after `[*]`, an index applies to each element instead of the whole list",

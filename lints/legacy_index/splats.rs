@@ -41,9 +41,9 @@ fn check_splat(span: Span, after: &[Token]) -> Option<Diagnostic> {
 
     let diagnostic = Diagnostic::new(NAME, span, "legacy splat syntax `.*`").quoting_no_secret();
     if kinds.next() == Some(T::OpenBracket) {
-        return Some(diagnostic.help(
-            "use `[*]`, and put the list in parentheses before the index, as in `(a[*].b)[0]`",
-        ));
+        return Some(
+            diagnostic.help("use `[*]` and add parentheses before indexing, as in `(a[*].b)[0]`"),
+        );
     }
     Some(diagnostic.fix(Fix::safe("replace it with `[*]`", [Edit::replace(span, "[*]")])))
 }

@@ -25,7 +25,7 @@ use hcl_edit::expr::{Expression, FuncCall};
 declare_lint! {
     name: "legacy-lookup",
     group: Deprecated,
-    summary: "`lookup` without a default value",
+    summary: "`lookup` call without a default",
     languages: [Terraform],
     fix: Either,
     no_fix: "an index could mean something else here, or would remove a comment",
@@ -104,13 +104,13 @@ impl LookupChecker<'_, '_> {
                     } else {
                         FixHazard::UnusualLookup
                     };
-                    let message = hazard.qualify("write the key in brackets", safety);
+                    let message = hazard.qualify("use index syntax", safety);
                     diagnostic.fix(Fix { message, safety, edits })
                 }
-                None => diagnostic.help("write the key in brackets after the map"),
+                None => diagnostic.help("use index syntax, as in `map[key]`"),
             },
             LookupTarget::SingleInstance => diagnostic
-                .help("write the name of the attribute after a dot")
+                .help("use a dot to access the attribute")
                 .fix_from_help(source.rewrite_as_attribute()),
             LookupTarget::UnknownBlock => diagnostic
                 .help("write an attribute after a dot, or the key of an instance in brackets"),

@@ -29,7 +29,7 @@ use std::cell::LazyCell;
 declare_lint! {
     name: "legacy-provider-requirement",
     group: Style,
-    summary: "required provider without `source`, or `version` in a `provider` block",
+    summary: "provider missing its `source`, or `version` set in a `provider` block",
     languages: [Terraform],
     fix: Either,
     reads_only_names: true,

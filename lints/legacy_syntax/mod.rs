@@ -7,7 +7,7 @@ use crate::lint::declare_lint;
 declare_lint! {
     name: "legacy-syntax",
     group: Correctness,
-    summary: "Rootform syntax from before language 0.1.0",
+    summary: "Rootform syntax that predates version 0.1.0",
     languages: [Rootform],
     codes: ["UNKNOWN_BLOCK", "UNKNOWN_ATTRIBUTE", "INVALID_REFERENCE", "POLICY_OWNER_UNKNOWN"],
     fix: Either,

@@ -18,7 +18,7 @@ use crate::text::grouped;
 declare_lint! {
     name: "limit-exceeded",
     group: Correctness,
-    summary: "value that exceeds a limit of Rootform or AWS",
+    summary: "value exceeding a Rootform or AWS limit",
     languages: [Rootform, Terraform, Terragrunt],
     codes: ["INVALID_EXPRESSION", "INVALID_REFERENCE", "POLICY_INVALID"],
     fix: Safe,

@@ -28,7 +28,7 @@ use crate::version::{MinorRelease, Version};
 declare_lint! {
     name: "loose-required-version",
     group: Pedantic,
-    summary: "`required_version` that allows releases which reject the code",
+    summary: "`required_version` that allows versions too old for the code",
     languages: [Terraform],
     passes: [ModulePass(check)],
 }

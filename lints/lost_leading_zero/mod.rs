@@ -27,7 +27,7 @@ use std::borrow::Cow;
 declare_lint! {
     name: "lost-leading-zero",
     group: Suspicious,
-    summary: "number with a leading zero that becomes a string",
+    summary: "number that loses its leading zero when converted to a string",
     languages: [Terraform],
     fix: Unsafe,
     passes: [ModulePass(check), ModulePass(yaml::check)],
@@ -74,7 +74,7 @@ fn check_file(document: Document<'_>, file: FileId, context: &ModuleContext<'_>)
             let fix = Fix::risky("put it in quotes", Edit::around(number, "\"", "\""));
             context.report(file, lost_zero(number).fix(fix));
         } else if digits.len() == ACCOUNT_ID_LENGTH {
-            let help = "if it is the ID of an account, put it in quotes";
+            let help = "if it is an account ID, put it in quotes";
             context.report(file, lost_zero(number).help(help));
         }
     }

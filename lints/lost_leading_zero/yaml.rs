@@ -34,7 +34,7 @@ pub(super) fn check(context: &ModuleContext<'_>) {
         let name = context.files().shown_name(&path);
         for line in lines_of_plain_scalars(&text, is_account_id) {
             let message = format!("the number in line {line} of `{name}` loses its leading zero");
-            let help = "if it is the ID of an account, put it in quotes";
+            let help = "if it is an account ID, put it in quotes";
             context.report(file, Diagnostic::new(NAME, argument, message).help(help));
         }
     }

@@ -24,7 +24,7 @@ use table::{ArgumentSyntax, SyntaxUse};
 declare_lint! {
     name: "malformed-argument",
     group: Suspicious,
-    summary: "schedule, duration, member, pattern or machine type that a cloud rejects",
+    summary: "malformed schedule, duration, IAM member, pattern, or machine type",
     languages: [Terraform],
     passes: [ModulePass(check)],
 }

@@ -20,7 +20,7 @@ use hcl_edit::expr::{BinaryOp, BinaryOperator, Expression};
 declare_lint! {
     name: "mismatched-comparison",
     group: Suspicious,
-    summary: "comparison of values whose types are never equal",
+    summary: "comparison between types that can never be equal",
     languages: [Terraform, Nomad, Packer, Bake, Terragrunt],
     fix: Unsafe,
     passes: [UnitPass(check)],

@@ -12,7 +12,7 @@ use crate::lint::declare_lint;
 declare_lint! {
     name: "mismatched-literals",
     group: Suspicious,
-    summary: "equality of literals with different types",
+    summary: "equality test between literals of different types",
     languages: [Rootform],
     passes: [SourcePass(check)],
 }

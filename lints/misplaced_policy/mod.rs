@@ -7,7 +7,7 @@ use crate::lint::declare_lint;
 declare_lint! {
     name: "misplaced-policy",
     group: Correctness,
-    summary: "policy in a dialect",
+    summary: "policy defined in a dialect instead of a policy pack",
     languages: [Rootform],
     codes: ["POLICY_NOT_ALLOWED"],
     reported_for: Unit,

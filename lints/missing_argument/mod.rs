@@ -16,7 +16,7 @@ use foldhash::HashSet;
 declare_lint! {
     name: "missing-argument",
     group: Correctness,
-    summary: "call of a module that does not set a required variable",
+    summary: "module call missing a required argument",
     languages: [Terraform, Terragrunt],
     reported_for: Unit,
     checks_module_interface: true,

@@ -20,7 +20,7 @@ use crate::lint::migration::{MigrationMatch, new_demands};
 declare_lint! {
     name: "missing-attribute",
     group: Correctness,
-    summary: "block without a required attribute",
+    summary: "block missing a required attribute",
     languages: [Rootform, Terraform, Nomad, Packer, Bake, Terragrunt, WithSchema],
     codes: ["MISSING_ATTRIBUTE"],
     fix: Unsafe,

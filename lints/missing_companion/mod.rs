@@ -12,7 +12,7 @@ use crate::lint::declare_lint;
 declare_lint! {
     name: "missing-companion",
     group: Schema,
-    summary: "attribute that is set without another one that it requires",
+    summary: "attribute set without another attribute it requires",
     languages: [Terraform, Bake, WithSchema],
     reported_for: File,
     passes: [ModulePass(table_keys::check)],

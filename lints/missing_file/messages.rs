@@ -12,7 +12,7 @@ pub(crate) fn missing(span: Span, name: &str) -> Diagnostic {
 
 /// Like [`missing`], for a path in an included file that would find its file from the unit.
 pub(crate) fn beside_unit(span: Span, path: &str) -> Diagnostic {
-    let help = "the path starts at this file; for a file of the unit, begin it with `${get_terragrunt_dir()}/`";
+    let help = "the path is relative to this file; for a file in the unit, prefix it with `${get_terragrunt_dir()}/`";
     missing(span, path).help(help)
 }
 

@@ -8,7 +8,7 @@ declare_lint! {
     name: "missing-file",
     group: Suspicious,
     warning_kind: Caution,
-    summary: "function that reads a file that does not exist",
+    summary: "function call that reads a nonexistent file",
     languages: [Terraform, Packer, Terragrunt],
     reported_for: Unit,
 }

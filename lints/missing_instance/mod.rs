@@ -29,7 +29,7 @@ use uses::{InstanceUse, uses_in};
 declare_lint! {
     name: "missing-instance",
     group: Correctness,
-    summary: "instance of a resource or module that may not exist",
+    summary: "reference to a resource or module instance that might not exist",
     languages: [Terraform],
     reported_for: Unit,
     passes: [ModulePass(check)],
@@ -124,7 +124,7 @@ fn check_conditions(
         let diagnostic = Diagnostic::new(NAME, span, message)
             .label(format!("`{address}[0]` does not exist"))
             .related_at(count_location, "`count` is set here")
-            .help(format!("only use it if `{count_condition}`"));
+            .help(format!("guard this reference with `{count_condition}`"));
         return Some(diagnostic.warning());
     }
 
@@ -139,7 +139,8 @@ fn check_conditions(
         .label(format!("`{address}[0]` may not exist"))
         .related_at(count_location, "`count` is set here")
         .help(format!(
-            "only use it if `{missing_condition}`, or write `one({address}[*].ATTRIBUTE)`, which is `null` if there is none"
+            "guard this reference with `{missing_condition}`, \
+             or use `one({address}[*].ATTRIBUTE)` to get `null` instead"
         ));
     Some(diagnostic.warning())
 }

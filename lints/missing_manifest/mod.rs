@@ -7,7 +7,7 @@ use crate::lint::declare_lint;
 declare_lint! {
     name: "missing-manifest",
     group: Correctness,
-    summary: "source directory without a `dialect` or `policy_pack` block",
+    summary: "source directory with no `dialect` or `policy_pack` block",
     languages: [Rootform],
     codes: ["DIALECT_MISSING", "PACK_MISSING"],
     reported_for: Unit,

@@ -7,7 +7,7 @@ use crate::lint::declare_lint;
 declare_lint! {
     name: "missing-null-policy",
     group: Correctness,
-    summary: "`context`, `relation` or `contribution` without `on_null` or `on_empty`",
+    summary: "`context`, `relation`, or `contribution` missing `on_null` or `on_empty`",
     languages: [Rootform],
     codes: ["EMISSION_ON_NULL_REQUIRED", "EMISSION_ON_EMPTY_REQUIRED"],
     fix: Unsafe,

@@ -7,7 +7,7 @@ use crate::lint::declare_lint;
 declare_lint! {
     name: "missing-provider",
     group: Correctness,
-    summary: "dialect with rules but without a provider",
+    summary: "dialect with rules but no provider",
     languages: [Rootform],
     codes: ["PROVIDER_REQUIRED"],
     reported_for: Unit,

@@ -106,7 +106,9 @@ pub(super) fn check_keys(
         };
         if let Some((message, help)) = problem {
             let diagnostic = Diagnostic::new(NAME, to_span, message);
-            return Some(diagnostic.label("the object is destroyed, and not moved").help(help));
+            return Some(
+                diagnostic.label("the resource will be destroyed instead of moved").help(help),
+            );
         }
 
         // Only a local module has the callers that give it its keys.

@@ -28,7 +28,7 @@ use std::sync::Arc;
 declare_lint! {
     name: "misspelled-move",
     group: Suspicious,
-    summary: "`moved` block that leads to a misspelled address",
+    summary: "`moved` block with a misspelled destination",
     languages: [Terraform],
     passes: [ModulePass(check)],
 }
@@ -71,7 +71,7 @@ fn check(context: &ModuleContext<'_>) {
 
         let message = format!("`{}` is not defined", undefined.symbol);
         let diagnostic = Diagnostic::new(NAME, to.value_span(), message)
-            .label("the object is destroyed, and not moved")
+            .label("the resource will be destroyed instead of moved")
             .help(help);
         context.report(block.file, diagnostic);
     }

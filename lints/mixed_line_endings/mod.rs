@@ -16,7 +16,7 @@ use memchr::{memchr, memchr_iter};
 declare_lint! {
     name: "mixed-line-endings",
     group: Style,
-    summary: "file with both `\\n` and `\\r\\n` line endings",
+    summary: "file that mixes LF and CRLF line endings",
     languages: [All],
     fix: Safe,
     passes: [TextPass(check)],

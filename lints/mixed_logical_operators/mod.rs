@@ -16,7 +16,7 @@ use crate::span::Span;
 declare_lint! {
     name: "mixed-logical-operators",
     group: Style,
-    summary: "`&&` and `||` without parentheses between them",
+    summary: "`&&` and `||` mixed without parentheses",
     languages: [Rootform],
     fix: Safe,
     passes: [SourcePass(check)],

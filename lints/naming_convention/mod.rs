@@ -16,7 +16,7 @@ use regex::Regex;
 declare_lint! {
     name: "naming-convention",
     group: Pedantic,
-    summary: "name that is not in snake_case",
+    summary: "name not written in snake_case",
     languages: [Terraform],
     options: [
         OptionEntry::one_of(

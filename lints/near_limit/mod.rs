@@ -23,7 +23,7 @@ use crate::text::grouped;
 declare_lint! {
     name: "near-limit",
     group: Limits,
-    summary: "value that is close to a limit of Rootform or AWS",
+    summary: "value approaching a Rootform or AWS limit",
     languages: [Rootform, Terraform],
     fix: Safe,
     no_fix: "adding parentheses is not enough to stay clear of the limit",

@@ -17,7 +17,7 @@ use crate::lint::declare_lint;
 declare_lint! {
     name: "negated-comparison",
     group: Pedantic,
-    summary: "negated comparison: `!(a == b)`",
+    summary: "negated comparison, as in `!(a == b)`",
     languages: [Rootform],
     fix: Safe,
     passes: [SourcePass(check)],

@@ -7,7 +7,7 @@ use crate::lint::declare_lint;
 declare_lint! {
     name: "nested-root",
     group: Suspicious,
-    summary: "dialect or policy pack in the directory of another one",
+    summary: "dialect or policy pack nested inside another",
     languages: [Rootform],
     reported_for: Unit,
 }

@@ -7,7 +7,7 @@ use crate::lint::declare_lint;
 declare_lint! {
     name: "no-matching-variant",
     group: Schema,
-    summary: "body that does not match exactly one variant in the schema",
+    summary: "body matching none or several of the schema's variants",
     languages: [WithSchema],
     reported_for: File,
 }

@@ -7,7 +7,7 @@ use crate::lint::declare_lint;
 declare_lint! {
     name: "non-constant-value",
     group: Correctness,
-    summary: "reference or function call where a constant is needed",
+    summary: "reference or function call where a constant is required",
     languages: [Terraform, Nomad, Packer],
     reported_for: Unit,
 }

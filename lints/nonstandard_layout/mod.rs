@@ -14,7 +14,7 @@ use crate::span::Span;
 declare_lint! {
     name: "nonstandard-layout",
     group: Pedantic,
-    summary: "module that is not split into `main.tf`, `variables.tf` and `outputs.tf`",
+    summary: "module not split into `main.tf`, `variables.tf`, and `outputs.tf`",
     languages: [Terraform],
     reads_only_names: true,
     passes: [ModulePass(check)],

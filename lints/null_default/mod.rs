@@ -28,7 +28,7 @@ use std::collections::BTreeMap;
 declare_lint! {
     name: "null-default",
     group: Suspicious,
-    summary: "`default = null` of a variable that is used where `null` fails",
+    summary: "variable that defaults to `null` but is used where `null` fails",
     languages: [Terraform],
     passes: [ModulePass(check)],
 }

@@ -14,7 +14,7 @@ use crate::lint::declare_lint;
 declare_lint! {
     name: "ordering-non-number",
     group: Suspicious,
-    summary: "`<`, `<=`, `>` or `>=` with a string or boolean",
+    summary: "`<`, `<=`, `>`, or `>=` applied to a string or Boolean",
     languages: [Rootform],
     fix: Unsafe,
     passes: [SourcePass(check)],

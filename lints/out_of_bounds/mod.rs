@@ -7,7 +7,7 @@ use crate::lint::declare_lint;
 declare_lint! {
     name: "out-of-bounds",
     group: Schema,
-    summary: "value outside the `min` and `max` in the schema",
+    summary: "value outside the schema's `min` and `max`",
     languages: [Terraform, Nomad, Packer, Terragrunt, WithSchema],
     reported_for: File,
 }

@@ -37,7 +37,7 @@ use std::collections::BTreeMap;
 declare_lint! {
     name: "overlapping-rules",
     group: Suspicious,
-    summary: "rules that match the same resources",
+    summary: "multiple rules matching the same resources",
     languages: [Rootform],
     codes: [CODE],
     passes: [RootPass(check), RootPass(peers::check), BuiltInPeerPass(built_in::check)],

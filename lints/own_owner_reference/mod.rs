@@ -17,7 +17,7 @@ use crate::span::Span;
 declare_lint! {
     name: "own-owner-reference",
     group: Pedantic,
-    summary: "reference that contains the name of its own dialect",
+    summary: "reference needlessly prefixed with its own dialect",
     languages: [Rootform],
     fix: Safe,
     passes: [RootPass(check)],

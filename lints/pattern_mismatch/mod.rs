@@ -7,7 +7,7 @@ use crate::lint::declare_lint;
 declare_lint! {
     name: "pattern-mismatch",
     group: Schema,
-    summary: "string that does not match the `pattern` in the schema",
+    summary: "string that does not match the schema's `pattern`",
     languages: [Terraform, WithSchema],
     reported_for: File,
 }

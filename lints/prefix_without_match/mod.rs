@@ -7,7 +7,7 @@ use crate::lint::declare_lint;
 declare_lint! {
     name: "prefix-without-match",
     group: Correctness,
-    summary: "`prefix` attribute without a `match` block",
+    summary: "`prefix` used without a `match` block",
     languages: [Rootform],
     codes: ["PREFIX_REQUIRES_MATCH"],
     reported_for: File,

@@ -7,7 +7,7 @@ use crate::lint::declare_lint;
 declare_lint! {
     name: "quoted-reference",
     group: Deprecated,
-    summary: "reference or keyword in quotes, as in Terraform 0.11",
+    summary: "reference or keyword quoted in Terraform 0.11 style",
     languages: [Terraform],
     fix: Unsafe,
     reported_for: Unit,

@@ -20,7 +20,7 @@ use crate::syntax::document::Expressions;
 declare_lint! {
     name: "redundant-comparison",
     group: Suspicious,
-    summary: "comparison that is implied by another one",
+    summary: "comparison already implied by another",
     languages: [All],
     fix: Unsafe,
     passes: [SourcePass(check_rootform), ExpressionPass(check_expressions)],

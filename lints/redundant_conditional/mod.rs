@@ -25,7 +25,7 @@ use hcl_edit::expr::{BinaryOp, BinaryOperator, Conditional, Expression, UnaryOp,
 declare_lint! {
     name: "redundant-conditional",
     group: Style,
-    summary: "conditional that repeats its condition, or has the same branches",
+    summary: "conditional that restates its condition or has identical branches",
     languages: [All],
     fix: Either,
     no_fix: "`rf` cannot tell what the conditional is meant to do",
@@ -146,7 +146,7 @@ impl<'a> RepeatedCondition<'a> {
             (
                 "this conditional only repeats its condition",
                 "the result is the same as the condition",
-                "use the condition itself",
+                "use the condition directly",
                 vec![(branches, "")],
             )
         };

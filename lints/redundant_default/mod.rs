@@ -19,7 +19,7 @@ use crate::syntax::document::ValueRef;
 declare_lint! {
     name: "redundant-default",
     group: Pedantic,
-    summary: "attribute that is set to its default value",
+    summary: "attribute explicitly set to its default",
     languages: [Rootform],
     fix: Safe,
     no_fix: "the attribute has a comment, which would be lost",

@@ -21,7 +21,7 @@ declare_lint! {
     name: "redundant-rule",
     group: Suspicious,
     warning_kind: LowPriority,
-    summary: "rule that only assigns a concept that is not used",
+    summary: "rule that only assigns an unused concept",
     languages: [Rootform],
     passes: [RootPass(check)],
 }

@@ -18,7 +18,7 @@ use crate::lint::declare_lint;
 declare_lint! {
     name: "reference-cycle",
     group: Correctness,
-    summary: "value that depends on itself",
+    summary: "circular reference between values",
     languages: [Terraform, Nomad, Packer, Bake, Terragrunt],
     reported_for: Unit,
     passes: [ModulePass(providers::check)],

@@ -18,7 +18,7 @@ use crate::lint::declare_lint;
 declare_lint! {
     name: "reference-in-string",
     group: Suspicious,
-    summary: "string that spells a reference",
+    summary: "reference accidentally written as a plain string",
     languages: [Rootform, Terraform],
     fix: Unsafe,
     passes: [SourcePass(rootform::check), ModulePass(terraform::check)],

@@ -119,7 +119,7 @@ impl StringChecker<'_> {
         };
 
         let diagnostic = Diagnostic::new(NAME, span, format!("`{text}` is in quotes"))
-            .label(format!("this is text, and not the value of the {noun}"))
+            .label(format!("this is literal text, not the value of the {noun}"))
             .fix(Fix::unquote(span, text));
         self.context.report(self.attribute.file, diagnostic);
     }
@@ -159,7 +159,7 @@ impl StringChecker<'_> {
             let with_braces = Span::new(start, start + name.len() + "{}".len());
             let message = format!("missing `$` before `{{{name}}}`");
             let mut diagnostic = Diagnostic::new(NAME, with_braces, message)
-                .label("this is text, and not an interpolation")
+                .label("this is literal text, not an interpolation")
                 .fix(Fix::risky("add the `$`", [Edit::insert(start, "$")]));
 
             // Any other value may fail in an interpolation, or form a cycle.

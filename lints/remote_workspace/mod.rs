@@ -28,7 +28,7 @@ use crate::version::Version;
 declare_lint! {
     name: "remote-workspace",
     group: Style,
-    summary: "`terraform.workspace` with the `remote` backend in Terraform 1.0",
+    summary: "`terraform.workspace` used with the `remote` backend in Terraform 1.0",
     languages: [Terraform],
     passes: [ModulePass(check)],
 }

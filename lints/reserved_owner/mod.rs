@@ -7,7 +7,7 @@ use crate::lint::declare_lint;
 declare_lint! {
     name: "reserved-owner",
     group: Correctness,
-    summary: "dialect with the reserved name `rf`",
+    summary: "dialect using the reserved name `rf`",
     languages: [Rootform],
     codes: ["DIALECT_RESERVED"],
     reported_for: File,

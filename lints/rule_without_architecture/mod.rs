@@ -7,7 +7,7 @@ use crate::lint::declare_lint;
 declare_lint! {
     name: "rule-without-architecture",
     group: Correctness,
-    summary: "rule that matches resources but does not describe them",
+    summary: "rule that matches resources without describing them",
     languages: [Rootform],
     codes: ["RULE_NO_ARCHITECTURE"],
     reported_for: File,

@@ -17,7 +17,7 @@ use crate::syntax::document::Expressions;
 declare_lint! {
     name: "same-operands",
     group: Suspicious,
-    summary: "operator with the same expression on both sides",
+    summary: "identical expressions on both sides of an operator",
     languages: [All],
     fix: Unsafe,
     passes: [SourcePass(check_rootform), ExpressionPass(check_expressions)],

@@ -7,7 +7,7 @@ use crate::lint::declare_lint;
 declare_lint! {
     name: "sensitive-path",
     group: Suspicious,
-    summary: "sensitive attribute in `where` or `identity`",
+    summary: "sensitive attribute used in `where` or `identity`",
     languages: [Rootform],
     reported_for: Unit,
 }

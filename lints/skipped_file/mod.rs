@@ -8,7 +8,7 @@ declare_lint! {
     name: "skipped-file",
     group: Suspicious,
     warning_kind: Caution,
-    summary: "file that is not checked: a template, HCL 1, or encrypted",
+    summary: "template, HCL 1, or encrypted file that cannot be checked",
     languages: [All],
     reported_for: File,
 }

@@ -17,7 +17,7 @@ use crate::syntax::token::{Token, TokenKind};
 declare_lint! {
     name: "slash-comment",
     group: Pedantic,
-    summary: "comment that starts with `//`",
+    summary: "comment using `//` instead of `#`",
     languages: [All],
     fix: Safe,
     no_fix: "only a comment that starts with `//` is rewritten",

@@ -30,5 +30,5 @@ pub(crate) fn byte_order_mark(span: Span, reader: &str) -> Diagnostic {
 /// Reports the first marker of a merge conflict.
 pub(crate) fn merge_conflict(marker: Span) -> Diagnostic {
     plain_error(marker, "unresolved merge conflict")
-        .help("keep one of the two versions, and remove the lines with the markers")
+        .help("keep one version and remove the conflict markers")
 }

@@ -13,7 +13,7 @@ use crate::lint::declare_lint;
 declare_lint! {
     name: "too-few-blocks",
     group: Schema,
-    summary: "body with fewer blocks of a type than the schema requires",
+    summary: "fewer blocks than the schema requires",
     languages: [Terraform, Nomad, Packer, WithSchema],
     reported_for: File,
     passes: [ModulePass(connections::check), ModulePass(features::check)],

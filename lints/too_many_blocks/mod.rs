@@ -7,7 +7,7 @@ use crate::lint::declare_lint;
 declare_lint! {
     name: "too-many-blocks",
     group: Schema,
-    summary: "body with more blocks of a type than the schema allows",
+    summary: "more blocks than the schema allows",
     languages: [Terraform, Nomad, Packer, Terragrunt, WithSchema],
     fix: Unsafe,
     reported_for: File,

@@ -14,7 +14,7 @@ use crate::syntax::document::Document;
 declare_lint! {
     name: "top-level-array",
     group: Style,
-    summary: "Terraform JSON file that is an array",
+    summary: "Terraform JSON file with a top-level array",
     languages: [Terraform],
     passes: [DocumentPass(check)],
 }

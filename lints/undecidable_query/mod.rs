@@ -7,7 +7,7 @@ use crate::lint::declare_lint;
 declare_lint! {
     name: "undecidable-query",
     group: Suspicious,
-    summary: "query in a policy that is always unknown for some of its rules",
+    summary: "policy query that is always unknown for some rules",
     languages: [Rootform],
     reported_for: Unit,
 }

@@ -30,7 +30,7 @@ use std::collections::{BTreeMap, BTreeSet};
 declare_lint! {
     name: "undeclared-endpoint",
     group: Suspicious,
-    summary: "target of a link without `identity` or `endpoint`",
+    summary: "link target with no `identity` or `endpoint`",
     languages: [Rootform],
     fix: Unsafe,
     passes: [RootPass(check)],

@@ -7,7 +7,7 @@ use crate::lint::declare_lint;
 declare_lint! {
     name: "undeclared-identity",
     group: Correctness,
-    summary: "`by` attribute that the target does not declare as its identity",
+    summary: "`by` attribute missing from the target's identity",
     languages: [Rootform],
     codes: ["MATCH_IDENTITY_UNDECLARED"],
     fix: Unsafe,

@@ -15,7 +15,7 @@ use crate::lint::declare_lint;
 declare_lint! {
     name: "undocumented-disclosure",
     group: Style,
-    summary: "`disclose` without a comment that explains it",
+    summary: "`disclose` without an explanatory comment",
     languages: [Rootform],
     passes: [SourcePass(check)],
 }

@@ -14,7 +14,7 @@ use crate::lint::declare_lint;
 declare_lint! {
     name: "unexplained-external",
     group: Style,
-    summary: "`external = \"allow\"` without a comment that explains it",
+    summary: "`external = \"allow\"` without an explanatory comment",
     languages: [Rootform],
     passes: [SourcePass(check)],
 }

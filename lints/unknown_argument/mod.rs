@@ -23,7 +23,7 @@ use crate::suggest::SuggestionBudget;
 declare_lint! {
     name: "unknown-argument",
     group: Correctness,
-    summary: "argument of a module, or value in a `*.tfvars` file, without a variable",
+    summary: "module argument or `*.tfvars` value with no matching variable",
     languages: [Terraform, Packer, Terragrunt],
     fix: Unsafe,
     reported_for: Unit,

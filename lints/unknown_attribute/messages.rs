@@ -152,8 +152,7 @@ pub(crate) fn missing_in_type(
 
     // ignore_changes = [aws_instance.web.tags]
     if name == owner {
-        return diagnostic
-            .help("omit the type and the name of the resource, and name only the attribute");
+        return diagnostic.help("write only the attribute, without the resource's type and name");
     }
     if diagnostic.fix.is_some() {
         return diagnostic;
@@ -183,7 +182,7 @@ pub(crate) fn removed(
     };
 
     let message = format!("{}: removed in {version}{advice}", unknown.message);
-    Diagnostic { message, fix: None, ..unknown }.help("see the upgrade guide of the provider")
+    Diagnostic { message, fix: None, ..unknown }.help("see the provider's upgrade guide")
 }
 
 /// Reports an access to an attribute of a value that is not an object. `noun` describes the value, such as

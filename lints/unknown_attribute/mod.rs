@@ -9,7 +9,7 @@ use crate::lint::migration;
 declare_lint! {
     name: "unknown-attribute",
     group: Correctness,
-    summary: "attribute that is not defined for its block",
+    summary: "attribute not supported by its block",
     languages: [Rootform, Terraform, Nomad, Packer, Bake, Terragrunt, WithSchema],
     codes: ["UNKNOWN_ATTRIBUTE"],
     fix: Unsafe,

@@ -9,7 +9,7 @@ use crate::lint::migration;
 declare_lint! {
     name: "unknown-block",
     group: Correctness,
-    summary: "block type that is not allowed at its position",
+    summary: "unknown or misplaced block type",
     languages: [Rootform, Terraform, Nomad, Packer, Bake, Terragrunt, WithSchema],
     codes: ["UNKNOWN_BLOCK"],
     fix: Unsafe,

@@ -7,7 +7,7 @@ use crate::lint::declare_lint;
 declare_lint! {
     name: "unknown-directive",
     group: Correctness,
-    summary: "`rf-lint:` or `rf-fmt:` comment that is invalid or has no effect",
+    summary: "invalid or misplaced `rf-lint:` or `rf-fmt:` comment",
     languages: [All],
     fix: Unsafe,
     reported_for: File,

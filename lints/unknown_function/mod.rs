@@ -7,7 +7,7 @@ use crate::lint::declare_lint;
 declare_lint! {
     name: "unknown-function",
     group: Correctness,
-    summary: "call of a function that does not exist",
+    summary: "call to an unknown function",
     languages: [Terraform, Nomad, Packer, Bake, Terragrunt],
     fix: Unsafe,
     rewrites_expressions: true,

@@ -7,7 +7,7 @@ use crate::lint::declare_lint;
 declare_lint! {
     name: "unknown-match-kind",
     group: Correctness,
-    summary: "`match` block with an unknown `kind`",
+    summary: "unknown `kind` in a `match` block",
     languages: [Rootform],
     codes: ["MATCH_KIND_UNKNOWN"],
     fix: Unsafe,

@@ -24,7 +24,7 @@ use crate::providers::DefinitionKind;
 declare_lint! {
     name: "unknown-match-type",
     group: Suspicious,
-    summary: "`type` in a rule that no provider of the dialect has",
+    summary: "rule matching a `type` not found in the dialect's providers",
     languages: [Rootform],
     fix: Unsafe,
     reported_for: Unit,

@@ -7,7 +7,7 @@ use crate::lint::declare_lint;
 declare_lint! {
     name: "unknown-path",
     group: Suspicious,
-    summary: "path in a rule that the schema of the provider does not have",
+    summary: "attribute path not found in the provider schema",
     languages: [Rootform],
     codes: ["EMISSION_PATH_UNDEFINED"],
     fix: Unsafe,

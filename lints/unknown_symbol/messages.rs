@@ -57,7 +57,7 @@ pub(crate) fn fragment(span: Span, local: Option<&str>) -> FullDiagnostic {
     let message = "names are not checked: this directory uses variables but defines none";
     let diagnostic = Diagnostic::new(NAME, span, message)
         .help(
-            "if the directory is a whole module, declare the variables or add a `terraform` block",
+            "if this directory is a standalone module, declare the variables or add a `terraform` block",
         )
         .help_if_any(local.map(did_you_mean));
     FullDiagnostic::from(diagnostic.warning()).harmless()
@@ -142,5 +142,5 @@ pub(crate) fn in_generated_file(span: Span, noun: &str, name: &str) -> Diagnosti
 /// Reports a Terragrunt unit whose module still uses a definition from a `file` that Terraform does not get.
 pub(crate) fn lost_in_unit(span: Span, address: &str, file: &str) -> Diagnostic {
     Diagnostic::new(NAME, span, format!("`{address}` is not defined for this unit"))
-        .label(format!("the unit replaces or leaves out `{file}` of the module, which defines it"))
+        .label(format!("defined in the module's `{file}`, which the unit replaces or excludes"))
 }

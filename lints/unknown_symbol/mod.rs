@@ -23,7 +23,7 @@ use crate::lint::declare_lint;
 declare_lint! {
     name: "unknown-symbol",
     group: Correctness,
-    summary: "reference to a symbol that is not defined",
+    summary: "reference to an undefined name",
     languages: [Rootform, Terraform, Nomad, Packer, Bake, Terragrunt],
     codes: ["CONCEPT_UNKNOWN", "CONTEXT_UNKNOWN", "RELATION_UNKNOWN", "RULE_UNKNOWN"],
     fix: Unsafe,

@@ -207,5 +207,5 @@ fn out_of_scope(reference: &Reference) -> Diagnostic {
     let name = reference.symbol.full_name();
     let message = format!("data source `{name}` is only available in its `check` block");
     Diagnostic::new(NAME, reference.span, message)
-        .help("define the data source outside of the `check` block")
+        .help("define the data source outside the `check` block")
 }

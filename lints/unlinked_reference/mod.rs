@@ -7,7 +7,7 @@ use crate::lint::declare_lint;
 declare_lint! {
     name: "unlinked-reference",
     group: Correctness,
-    summary: "reference in a policy to a symbol that its dialect does not define",
+    summary: "policy reference not found in the linked dialect",
     languages: [Rootform],
     codes: [
         "POLICY_OWNER_UNKNOWN",

@@ -7,7 +7,7 @@ use crate::lint::declare_lint;
 declare_lint! {
     name: "unmatched-identity",
     group: Suspicious,
-    summary: "link to a built-in concept by attributes that are not an identity",
+    summary: "link to a built-in concept using non-identity attributes",
     languages: [Rootform],
     fix: Unsafe,
     reported_for: Unit,

@@ -22,7 +22,7 @@ declare_lint! {
     name: "unpinned-module",
     group: Suspicious,
     warning_kind: LowPriority,
-    summary: "module from a registry or repository without a fixed version",
+    summary: "remote module not pinned to a version",
     languages: [Terraform],
     options: [
         OptionEntry::one_of("revisions", &["fixed", "semver", "any"], "how strictly modules from a repository must be pinned"),
@@ -142,7 +142,9 @@ fn unfixed_revision(
 ) -> Option<Diagnostic> {
     let Some(revision) = source.revision() else {
         let message = "this module has no fixed revision";
-        return Some(Diagnostic::new(NAME, source.span, message).help("add `?ref=` with a tag"));
+        return Some(
+            Diagnostic::new(NAME, source.span, message).help("pin it to a tag with `?ref=`"),
+        );
     };
 
     let is_branch = match branches {
@@ -151,7 +153,7 @@ fn unfixed_revision(
     };
     if is_branch {
         let message = format!("this module follows the branch `{revision}`");
-        let help = "use a tag or a commit as `ref`";
+        let help = "set `ref` to a tag or commit";
         return Some(Diagnostic::new(NAME, source.span, message).help(help));
     }
 

@@ -46,7 +46,10 @@ pub(super) fn pin(
 
     let version_line = format!("version = \"~> {}\"", MinorRelease::of(&lock.version));
     let (edited_file, edits) = add_requirement(name, &lock.address, &version_line, context)?;
-    Ok((edited_file, Fix::risky(format!("add `{version_line}`, as in the lock file"), edits)))
+    Ok((
+        edited_file,
+        Fix::risky(format!("add `{version_line}`, which matches the lock file"), edits),
+    ))
 }
 
 /// Returns the local name of the provider whose entry in `required_providers`, or whose use, is at `span`.

@@ -28,7 +28,7 @@ use uses::{ProviderUse, provider_uses};
 declare_lint! {
     name: "unpinned-provider",
     group: Style,
-    summary: "provider without a version constraint in `required_providers`",
+    summary: "provider with no version constraint in `required_providers`",
     languages: [Terraform],
     fix: Unsafe,
     options: [OptionEntry::one_of("modules", &["root", "all"], "the modules that need a constraint")],
@@ -97,7 +97,7 @@ fn help_for_missing_entry(context: &ModuleContext<'_>, name: &str) -> String {
         Some(source) => format!(
             "add `{name}` with `source = \"{source}\"` to `required_providers`; a module does not inherit that from its caller"
         ),
-        None => format!("add `{name}` with a `version` to `required_providers`"),
+        None => format!("add a version constraint for `{name}` to `required_providers`"),
     }
 }
 

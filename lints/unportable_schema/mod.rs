@@ -26,7 +26,7 @@ use attributes::difference_in;
 declare_lint! {
     name: "unportable-schema",
     group: Pedantic,
-    summary: "schema that only `rf` accepts",
+    summary: "schema that only works with `rf`",
     languages: [WithSchema],
     passes: [DocumentPass(check)],
 }

@@ -7,7 +7,7 @@ use crate::lint::declare_lint;
 declare_lint! {
     name: "unqualified-reference",
     group: Correctness,
-    summary: "reference in a policy without the name of a dialect",
+    summary: "policy reference missing its dialect prefix",
     languages: [Rootform],
     codes: ["POLICY_REFERENCE_UNQUALIFIED"],
     fix: Unsafe,

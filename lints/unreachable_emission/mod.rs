@@ -24,7 +24,7 @@ use crate::lint::declare_lint;
 declare_lint! {
     name: "unreachable-emission",
     group: Suspicious,
-    summary: "link that never finds its target",
+    summary: "link that can never find its target",
     languages: [Rootform],
     passes: [RootPass(check)],
 }

@@ -16,7 +16,7 @@ use crate::lint::declare_lint;
 declare_lint! {
     name: "unreachable-match-kind",
     group: Suspicious,
-    summary: "`match` block with a `kind` that never matches",
+    summary: "`match` block whose `kind` never matches",
     languages: [Rootform],
     passes: [SourcePass(check)],
 }

@@ -7,7 +7,7 @@ use crate::lint::declare_lint;
 declare_lint! {
     name: "unresolved-predicate",
     group: Correctness,
-    summary: "part of a `where` condition that is not a comparison",
+    summary: "`where` operand that is not a comparison",
     languages: [Rootform],
     codes: ["PREDICATE_UNRESOLVED"],
     fix: Either,

@@ -19,8 +19,7 @@ pub(crate) fn no_copy(span: Span, url: &str) -> Diagnostic {
 
 /// Reports a schema that cannot be read. `error` says why.
 pub(crate) fn unreadable(span: Span, error: &str) -> Diagnostic {
-    Diagnostic::new(NAME, span, error)
-        .help("a relative path starts at the directory of the file that contains it")
+    Diagnostic::new(NAME, span, error).help("paths are relative to the file that contains them")
 }
 
 /// Reports an expected digest that differs from the `actual` digest of the schema `name`.

@@ -7,7 +7,7 @@ use crate::lint::declare_lint;
 declare_lint! {
     name: "unresolved-schema",
     group: Schema,
-    summary: "schema that cannot be found, read or verified",
+    summary: "schema that cannot be found, read, or verified",
     languages: [WithSchema],
     reported_for: File,
 }

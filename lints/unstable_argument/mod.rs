@@ -25,7 +25,7 @@ declare_lint! {
     name: "unstable-argument",
     group: Suspicious,
     warning_kind: LowPriority,
-    summary: "`timestamp()` or `uuid()` in an argument of a resource",
+    summary: "`timestamp()` or `uuid()` in a resource argument",
     languages: [Terraform],
     passes: [ModulePass(check)],
 }

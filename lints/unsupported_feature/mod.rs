@@ -23,7 +23,7 @@ use releases::{is_unavailable, report_with_cause, unsupported_feature};
 declare_lint! {
     name: "unsupported-feature",
     group: Suspicious,
-    summary: "feature that no allowed version of Terraform has",
+    summary: "feature unavailable in every allowed Terraform version",
     languages: [Terraform],
     passes: [ModulePass(check)],
 }

@@ -39,7 +39,7 @@ fn check(context: &ModuleContext<'_>) {
 
         let message = format!("missing type for variable `{}`", declaration.symbol.name());
         let help = if variable.has_default {
-            "add a `type` that fits the default value"
+            "add a `type` that matches the default"
         } else {
             "add a `type`"
         };

@@ -7,7 +7,7 @@ use crate::lint::declare_lint;
 declare_lint! {
     name: "unused-allow",
     group: Style,
-    summary: "`allow` comment that does not suppress a diagnostic",
+    summary: "`allow` comment that suppresses nothing",
     languages: [All],
     reports_unused_code: true,
     fix: Either,

@@ -21,7 +21,7 @@ declare_lint! {
     name: "unused-definition",
     group: Suspicious,
     warning_kind: LowPriority,
-    summary: "definition that is never used",
+    summary: "unused variable, local, or other definition",
     languages: [Rootform, Terraform, Nomad, Packer, Bake, Terragrunt],
     reports_unused_code: true,
     fix: Unsafe,

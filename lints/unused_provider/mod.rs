@@ -17,7 +17,7 @@ use crate::lint::declare_lint;
 declare_lint! {
     name: "unused-provider",
     group: Pedantic,
-    summary: "required provider that the module does not use",
+    summary: "unused entry in `required_providers`",
     languages: [Terraform],
     reports_unused_code: true,
     reads_only_names: true,

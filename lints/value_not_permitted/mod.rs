@@ -7,7 +7,7 @@ use crate::lint::declare_lint;
 declare_lint! {
     name: "value-not-permitted",
     group: Schema,
-    summary: "value that is not in the `enum` list of the schema",
+    summary: "value not listed in the schema's `enum`",
     languages: [Terraform, Nomad, Packer, Terragrunt, WithSchema],
     fix: Unsafe,
     reported_for: File,

@@ -28,7 +28,7 @@ use references::{IdentifierReference, visit_references};
 declare_lint! {
     name: "wrong-identifier",
     group: Suspicious,
-    summary: "name, ID or ARN of a resource where another one is needed",
+    summary: "mix-up between a resource's name, ID, and ARN",
     languages: [Terraform],
     fix: Unsafe,
     passes: [ModulePass(check)],

@@ -7,7 +7,7 @@ use crate::lint::declare_lint;
 declare_lint! {
     name: "wrong-path-type",
     group: Suspicious,
-    summary: "path in a rule to a value of a type that Rootform cannot use there",
+    summary: "attribute path leading to a value of an unsupported type",
     languages: [Rootform],
     codes: ["VIA_VALUE_SHAPE"],
     fix: Unsafe,

@@ -13,7 +13,7 @@ use crate::lint::migration;
 declare_lint! {
     name: "wrong-type",
     group: Schema,
-    summary: "value that does not have the expected type",
+    summary: "value of the wrong type",
     languages: [Terraform, Nomad, Packer, Bake, Terragrunt, WithSchema],
     fix: Unsafe,
     rewrites_expressions: true,

@@ -67,7 +67,7 @@ fn list_all(overview: &EnvironmentOverview, format: TextOrJson, output: &mut Com
 fn list_affected(affected: &AffectedRoots, format: TextOrJson, output: &mut CommandOutput) {
     note_libraries(&affected.overview, output);
     for path in &affected.unplaced {
-        output.note(&on_one_line(format!("`{path}` is in no module, and no code names it")));
+        output.note(&on_one_line(format!("`{path}` is not in a module and is never referenced")));
     }
     for path in &affected.without_effect {
         output.note(&on_one_line(format!("`{path}` affects no environment")));
@@ -88,7 +88,7 @@ fn list_affected(affected: &AffectedRoots, format: TextOrJson, output: &mut Comm
 fn note_libraries(overview: &EnvironmentOverview, output: &mut CommandOutput) {
     for path in &overview.libraries {
         output.note(&on_one_line(format!(
-            "`{path}` is not a root: it is below `modules`, and nothing sets its required variables"
+            "`{path}` is not a root module: it is in `modules/`, and nothing sets its required variables"
         )));
     }
 }
@@ -100,19 +100,19 @@ fn print_overview(overview: &EnvironmentOverview, output: &mut CommandOutput) {
             print_environment(environment, output);
         }
         for cause in &root.affected_by {
-            print_line(format!("  affected, since it {} {}", cause.reason, cause.file), output);
+            print_line(format!("  affected because it {} {}", cause.reason, cause.file), output);
         }
     }
 
-    print_list("variable files that no environment uses:", &overview.unused_files, output);
+    print_list("variable files not used by any environment:", &overview.unused_files, output);
     print_list("tables that match no module:", &overview.unmatched_tables, output);
 }
 
 /// Prints an environment with its variable files, and a line for each reason why variables are unknown.
 fn print_environment(environment: &EnvironmentSummary, output: &mut CommandOutput) {
     let inputs = match &environment.skipped {
-        Some(reason) => format!("not evaluated, since {reason}"),
-        None if environment.files.is_empty() => "no files".to_owned(),
+        Some(reason) => format!("not evaluated: {reason}"),
+        None if environment.files.is_empty() => "no variable files".to_owned(),
         None => environment.files.join(", "),
     };
     print_line(format!("  {} ({}): {inputs}", environment.name, environment.origin), output);

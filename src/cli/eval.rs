@@ -142,7 +142,7 @@ fn warn_of_ignored_inputs(
         ));
     }
     for name in args.inputs.variable_names().filter(|name| evaluator.lacks_variable(name)) {
-        let message = format!("`--var` has no effect, since the module has no variable `{name}`");
+        let message = format!("`--var` has no effect: the module has no variable `{name}`");
         output.warning(&message);
     }
 }
@@ -190,7 +190,8 @@ fn report_notes(results: &[RunResult<'_>], output: &mut CommandOutput) {
         }
     }
     if labels_by_note.len() > MAX_NOTES {
-        output.note("ask for a part of the value, or pass `--format json`, to see the other notes");
+        output
+            .note("to see the remaining notes, evaluate part of the value or pass `--format json`");
     }
 }
 

@@ -74,7 +74,11 @@ pub(super) fn suggest_spelling(error: &mut Error, arguments: &[OsString], progra
     let Some(unknown) = context.map(ToString::to_string) else { return };
     let command = arguments.get(1).and_then(|name| program.find_subcommand(name));
 
-    if let Some(tip) = tip_for(command.map(Command::get_name), &unknown) {
+    let tip = command
+        .and_then(|command| flag_with_one_dash(&unknown, arguments, command))
+        .map(|name| format!("use `--{name}`, with two dashes"))
+        .or_else(|| tip_for(command.map(Command::get_name), &unknown).map(str::to_owned));
+    if let Some(tip) = tip {
         error.remove(ContextKind::SuggestedSubcommand);
         error.remove(ContextKind::SuggestedArg);
         error.insert(ContextKind::Suggested, ContextValue::StyledStrs(vec![tip.into()]));
@@ -82,6 +86,20 @@ pub(super) fn suggest_spelling(error: &mut Error, arguments: &[OsString], progra
         // Clap would advise to write it after the separator, where it is a flag too.
         error.remove(ContextKind::Suggested);
     }
+}
+
+/// Finds a long flag spelled Terraform's way, like `-var-file=x`. Clap reports its first letter as `unknown`.
+fn flag_with_one_dash<'c>(
+    unknown: &str,
+    arguments: &[OsString],
+    command: &'c Command,
+) -> Option<&'c str> {
+    let argument = arguments
+        .iter()
+        .filter_map(|argument| argument.to_str())
+        .find(|argument| argument.starts_with(unknown))?;
+    let name = argument.strip_prefix('-')?.split('=').next()?;
+    command.get_arguments().filter_map(Arg::get_long).find(|long| *long == name)
 }
 
 /// Returns what to write instead of an `unknown` command or flag that another tool has, or about a missing flag.

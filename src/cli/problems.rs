@@ -86,7 +86,7 @@ pub(super) fn unreadable_entry(problem: &Problem, level: Level) -> UncheckedFile
 
 /// Reports a file that was skipped because it is not HCL 2, at the level of `skipped-file`.
 pub(super) fn report_skipped(file: &SkippedFile, output: &mut CommandOutput) {
-    let message = format!("skipped `{}`: {}", file.path.with_slashes(), file.skip.cause);
+    let message = format!("skipped `{}`: it {}", file.path.with_slashes(), file.skip.cause);
     match file.skip.level {
         Level::Allow => {}
         Level::Warn => output.warning(&message),

@@ -109,10 +109,10 @@ fn print_table(providers: &[ProviderRow], output: &mut CommandOutput) {
 fn table_cells(row: &ProviderRow) -> [String; 4] {
     let ProviderSetup { provider, versions, schema, note } = &row.setup;
 
-    let schema = schema.as_deref().unwrap_or("none");
-    let schema = match note {
-        Some(note) => format!("{schema}: {note}"),
-        None => schema.to_owned(),
+    let schema = match (schema, note) {
+        (Some(schema), Some(note)) => format!("{schema} ({note})"),
+        (Some(text), None) | (None, Some(text)) => text.clone(),
+        (None, None) => "none".to_owned(),
     };
     let modules = row.directories.len().to_string();
     [provider.clone(), versions.join(" or "), modules, schema].map(on_one_line)

@@ -85,7 +85,7 @@ impl RunSummary {
         // These errors were printed before all diagnostics.
         if self.is_long() && self.unchecked.errors > 0 {
             let files = counted(self.unchecked.errors, "file");
-            output.error(&format!("{files} could not be checked, as the first lines say"));
+            output.error(&format!("{files} could not be checked; see the errors at the top"));
         }
         suggest_exclusion(self.unchecked.errors + self.files_with_syntax_errors, output);
         self.note_hidden_diagnostics(output);
@@ -124,16 +124,16 @@ impl RunSummary {
     fn note_hidden_diagnostics(&self, output: &mut CommandOutput) {
         match self.only_counted {
             0 => {}
-            1 => output.note("1 diagnostic is only counted above; --show-all shows it"),
+            1 => output.note("1 diagnostic was collapsed; pass `--show-all` to see it"),
             count => output.note(&format!(
-                "{} are only counted above; --show-all shows them",
+                "{} were collapsed; pass `--show-all` to see them",
                 counted(count, "diagnostic")
             )),
         }
         if self.files_with_unrelated_warnings > 0 {
             let files = counted(self.files_with_unrelated_warnings, "other file");
             output.note(&format!(
-                "warnings in {files} are not shown, since nothing ties them to this change; `rf lint` shows all"
+                "warnings in {files} are unrelated to this change; run `rf lint` to see them"
             ));
         }
     }

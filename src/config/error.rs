@@ -53,8 +53,8 @@ impl ConfigError {
             Some(position) => format!("`{path}` has an error in line {}", position.line),
             None => format!("`{path}` has an error"),
         };
-        let help = "a file outside of the repository or in `.git` is not quoted; \
-                    copy it into the repository to see the error";
+        let help = "files outside the repository or in `.git` are not shown; \
+             copy this one into the repository to see the error";
         Self::unreadable(&self.path, message).help(help)
     }
 

@@ -5,11 +5,14 @@ use super::{
     Counts, FileReport, Format, OutputFormat, Root, Style, UncheckedParts, checkstyle, concise,
     github, gitlab, json, junit, logs, sarif, text,
 };
+use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::omission::Omission;
+use crate::diagnostic::refusal::{Refusal, VersionRefusal};
 use crate::languages::lint_files::custom::CustomLint;
 use crate::source::raw_bytes::ByteEscapes;
 use std::borrow::Cow;
 use std::collections::HashSet;
+use std::mem;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
@@ -25,12 +28,23 @@ pub struct Reporter {
 
 /// The lints for which a note was printed, so that it is printed only once per run.
 #[derive(Clone, Default, Debug)]
-pub struct NotedLints(HashSet<&'static str>);
+pub struct NotedLints {
+    names: HashSet<&'static str>,
+    has_lock_file_note: bool,
+}
 
 impl NotedLints {
     /// Adds `lint`, and returns whether it is new.
     pub(super) fn insert(&mut self, lint: &'static str) -> bool {
-        self.0.insert(lint)
+        self.names.insert(lint)
+    }
+
+    /// Records the note about a diagnostic's fix, and returns whether to print it. The note about a missing lock file
+    /// would be the same for every provider, so it's only printed once.
+    pub(super) fn insert_fix_note(&mut self, diagnostic: &FullDiagnostic) -> bool {
+        let lacks_lock_file =
+            diagnostic.refusal() == Some(&Refusal::Version(VersionRefusal::NotLocked));
+        !lacks_lock_file || !mem::replace(&mut self.has_lock_file_note, true)
     }
 }
 
@@ -107,6 +121,7 @@ impl Reporter {
         let fork = self.clone();
         for (_, diagnostic) in &report.diagnostics {
             self.noted_lints.insert(diagnostic.lint);
+            self.noted_lints.insert_fix_note(diagnostic);
             self.list = DiagnosticList::Started;
         }
         fork

@@ -72,7 +72,9 @@ impl FileRenderer<'_> {
             }
         }
 
-        if let Some(note) = diagnostic.fix_note() {
+        if self.noted_lints.insert_fix_note(diagnostic)
+            && let Some(note) = diagnostic.fix_note()
+        {
             let note = escape::wrapped(&note, renderer.prose_width());
             group = group.element(Severity::NOTE.message(note));
         }

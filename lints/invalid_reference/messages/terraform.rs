@@ -39,7 +39,9 @@ pub(crate) fn misplaced_self(span: Span) -> Diagnostic {
 /// Reports a reference that a provisioner with `when = destroy` cannot use.
 pub(crate) fn in_destroy_provisioner(span: Span) -> Diagnostic {
     let message = "a destroy provisioner can only refer to `self`, `count.index` and `each.key`";
-    Diagnostic::new(NAME, span, message).help("store the value in the resource, and use `self`")
+    Diagnostic::new(NAME, span, message).help(
+        "store the value in an argument like `input` or `triggers`, then read it through `self`",
+    )
 }
 
 /// Reports the `attribute` of a resource or module that has `argument`, and thus several instances. `own_key` is the
@@ -92,5 +94,5 @@ pub(crate) fn constant_condition(span: Span) -> Diagnostic {
 /// Reports a reference to a provider configuration in an ordinary expression.
 pub(crate) fn provider_as_value(span: Span) -> Diagnostic {
     Diagnostic::new(NAME, span, "a provider configuration is not a value")
-        .help("put the setting into a local value, and use that in both places")
+        .help("move the setting to a local and use that in both places")
 }

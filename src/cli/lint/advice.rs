@@ -72,7 +72,7 @@ impl AdviceTable {
             ]);
         }
 
-        let mut lines = vec!["counted only, with the first place of each lint:".to_owned()];
+        let mut lines = vec!["not shown in full (count, lint, first location):".to_owned()];
         lines.extend(table::lines(&cells, [Align::Right, Align::Left, Align::Left], None));
 
         // A baseline does not hide unformatted files, which are the only errors in the table. If there already is one,

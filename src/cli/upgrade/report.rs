@@ -15,8 +15,8 @@ use crate::text::{counted, quoted};
 use indexmap::IndexMap;
 use std::path::PathBuf;
 
-/// Maximum number of directories or modules that a note names.
-const MAX_NAMED: usize = 10;
+/// Maximum number of directories or modules that a note names. `--show-all` lists them all as unchecked items.
+const MAX_NAMED: usize = 3;
 
 /// A finished upgrade, whose project has been checked again.
 pub(super) struct UpgradeReport<'a> {
@@ -86,10 +86,7 @@ impl UpgradeReport<'_> {
 
         let arguments = self.project.arguments_to_recheck_defaults(self.upgraded);
         if !arguments.is_empty() {
-            output.note(&format!(
-                "a later run only checks these defaults if it gets the old version: `{}`",
-                arguments.join(" ")
-            ));
+            output.note(&format!("to check these defaults again, pass `{}`", arguments.join(" ")));
         }
         self.warn_of_missed_providers(output);
 
@@ -113,7 +110,9 @@ impl UpgradeReport<'_> {
             output.warning(&format!("no module uses the provider `{address}`"));
         }
         for address in &missed.variants {
-            output.warning(&format!("`{address}` is used too; name it as well to upgrade it"));
+            output.warning(&format!(
+                "`{address}` is also in use; add it to the command to upgrade it"
+            ));
         }
     }
 
@@ -152,7 +151,7 @@ impl UpgradeReport<'_> {
             .map(|upgrade| format!("{} {}", upgrade.address, upgrade.version))
             .collect();
         output.note(&format!(
-            "next, raise the constraints to {}, run `terraform init -upgrade`, and read the plan",
+            "next, raise the constraints to {}, then run `terraform init -upgrade` and `terraform plan`",
             versions.join(", ")
         ));
     }
@@ -163,10 +162,10 @@ impl UpgradeReport<'_> {
             return;
         }
 
-        let first_step = if remaining.errors > 0 { "fix the errors, " } else { "" };
+        let first_step = if remaining.errors > 0 { "fix the errors, then " } else { "" };
         let roots: Vec<_> = roots.iter().map(|root| root.to_slash_lossy()).collect();
         output.note(&format!(
-            "next, {first_step}run `terraform init -upgrade` and read the plan in {}",
+            "next, {first_step}run `terraform init -upgrade` and `terraform plan` in {}",
             quoted(&roots)
         ));
     }
@@ -183,8 +182,11 @@ fn warn_of_unchecked_calls(omissions: &[(PathBuf, Omission)], output: &mut Comma
     }
 
     if !calls.is_empty() {
+        let count = counted(calls.len(), "module");
         let calls = abbreviated_list(&calls);
-        output.warning(&format!("these modules may not work with the new version: {calls}"));
+        output.warning(&format!(
+            "{count} could not be read and might not support the new version: {calls}"
+        ));
     }
 }
 
@@ -200,7 +202,7 @@ fn note_unchecked_steps(omissions: &[(PathBuf, Omission)], output: &mut CommandO
     let mut steps = Vec::from_iter(roots_by_step);
     sort::by_key(&mut steps, |(step, _)| step.to_string());
     for (step, roots) in steps {
-        output.note(&format!("in {}, {step}", abbreviated_list(&roots)));
+        output.note(&format!("{step} (in {})", abbreviated_list(&roots)));
     }
 }
 

@@ -36,6 +36,9 @@ impl ConfigDecoder<'_> {
         let plural = valid_keys.iter().copied().find(|valid| is_plural_of(valid, name));
         let help = if lints::is_level(value) {
             "move it to `[lints]`".to_owned()
+        } else if name == "exclude" && valid_keys == keys(FMT) {
+            "move it to `[files]` to skip both formatting and linting, or pass `rf fmt --exclude`"
+                .to_owned()
         } else if let Some(help) = where_to_move(name) {
             help
         } else if let Some(similar) = plural.or(similar_name(name, valid_keys)) {

@@ -7,21 +7,21 @@ use thiserror::Error;
 /// Reason why the directory of the module that a call runs is not known.
 #[derive(Clone, PartialEq, Eq, Debug, Error)]
 pub(crate) enum UnknownTarget {
-    #[error("the `source` or the `version` is not a constant")]
+    #[error("`source` or `version` is not a constant")]
     ComputedSource,
-    #[error("the `source` directory `{path}` does not exist, or is outside the repository")]
+    #[error("the `source` directory `{path}` is missing or outside the repository")]
     MissingDirectory { path: String },
     #[error("a Git submodule is not checked out")]
     MissingSubmodule,
     #[error("the module is not installed")]
     NotInstalled,
     #[error(
-        "modules were downloaded, but `modules.json` is missing, which happens if a call has an error"
+        "modules were downloaded, but `modules.json` is missing, probably because a module call failed"
     )]
     MissingManifest,
 
     // Terragrunt.
-    #[error("`.terragrunt-cache` does not have this version of the module")]
+    #[error("this module version is not in `.terragrunt-cache`")]
     NotCached,
     #[error("a Terragrunt unit adds code to the child module")]
     ChangedByUnit,
@@ -29,9 +29,9 @@ pub(crate) enum UnknownTarget {
     // The source map.
     #[error("the source is this repository, but the source map has no entry `{entry}`")]
     OwnRemote { entry: String },
-    #[error("the directory in the source map does not have the module")]
+    #[error("the module is not where the source map points")]
     MissingInCheckout,
-    #[error("the source map in `rf-lint.toml` cannot point outside of the repository")]
+    #[error("the source map in `rf-lint.toml` cannot point outside the repository")]
     MappedOutside,
 }
 
@@ -56,31 +56,31 @@ pub(crate) enum UncheckedCall {
     // `module` blocks.
     #[error("the child modules call each other in a cycle")]
     EndlessCalls,
-    #[error("`rf` cannot read all of the module: {gaps}")]
+    #[error("the module could only be partially read: {gaps}")]
     IncompleteModule { gaps: GapReasons },
 
     // Terragrunt.
-    #[error("the `source` in the stack is not a unit or a stack of this repository")]
+    #[error("the stack's `source` is not a unit or stack in this repository")]
     UnknownSourceOfStack,
-    #[error("the `source` in the stack is remote")]
+    #[error("the stack uses a remote `source`")]
     RemoteUnit,
-    #[error("the `source` in the stack is computed from a value that is not known")]
+    #[error("the stack's `source` depends on an unknown value")]
     ComputedSource,
-    #[error("the `path` in the stack is not a known directory below the stack")]
+    #[error("the stack's `path` is unknown or outside its directory")]
     ComputedPath,
-    #[error("the `path` in the stack already contains another unit or stack")]
+    #[error("the stack's `path` already contains another unit or stack")]
     OccupiedPath,
     #[error("`rf` does not follow `{name}` in a stack")]
     StackSetting { name: &'static str },
     #[error("the stack has a syntax error")]
     BrokenStack,
-    #[error("the stack includes itself, or generates too many units")]
+    #[error("the stack includes itself or generates too many units")]
     EndlessStack,
     #[error("the stack needs `values`, and no other stack in the repository uses it")]
     UnusedTemplate,
-    #[error("the unit's `terraform.source` names a missing directory, or `rf` cannot compute it")]
+    #[error("the unit's `terraform.source` cannot be evaluated or points to a missing directory")]
     UnknownSourceOfUnit,
-    #[error("the inputs cannot be compared with the unit's module: {gap}{}", .gap.advice())]
+    #[error("the unit's inputs were skipped because {gap}{}", .gap.advice())]
     IncompleteModuleOfUnit { gap: GapReason },
     #[error("the inputs in `terragrunt.hcl.json` are not compared with the module")]
     UnitInJson,
@@ -91,13 +91,13 @@ pub(crate) enum UncheckedCall {
 /// Reason why a `module` block in Markdown is not checked.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Error)]
 pub(crate) enum UncheckedExample {
-    #[error("the path of the file suggests that the example shows an old version")]
+    #[error("judging by its path, this page describes an old version")]
     OldVersion,
     #[error("the example is not in a fenced block with a language such as `hcl`")]
     NotFenced,
     #[error("the example is not valid HCL")]
     InvalidSyntax,
-    #[error("the `source` is not a module of this repository")]
+    #[error("`source` is not a module in this repository")]
     UnknownSource,
     #[error("the example has a nested block, but a module call only has arguments")]
     NestedBlock,

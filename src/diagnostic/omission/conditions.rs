@@ -10,20 +10,20 @@ pub(crate) enum UndecidedCondition {
     AfterApply,
 
     // Custom lints.
-    #[error("the custom lint `{lint}` depends on values that are not known")]
+    #[error("the custom lint `{lint}` depends on unknown values")]
     CustomLint { lint: &'static str },
 
     // Assertions of tests.
-    #[error("an assertion depends on values that are not known")]
+    #[error("an assertion depends on unknown values")]
     UnknownValues,
     #[error("an assertion reads files, which an `apply` may write")]
     ReadsFiles,
     #[error("a provider may normalize the strings that an assertion compares")]
     NormalizedStrings,
     #[error(
-        "a test run has `expect_failures` or `plan_options`, so it only plans a part of its module"
+        "a test run has `expect_failures` or `plan_options`, so it only plans part of its module"
     )]
     PartialPlan,
-    #[error("the `module` block of a test run does not name a local module that can be read")]
+    #[error("a test run's `module` block does not point to a readable local module")]
     UnknownModule,
 }

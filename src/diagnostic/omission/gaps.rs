@@ -19,7 +19,9 @@ pub(crate) enum GapReason {
     StandardInput,
     #[error("the directory cannot be read")]
     UnreadableDirectory,
-    #[error("the directory uses variables but declares none, like a fragment of another module")]
+    #[error(
+        "the directory uses variables but declares none, so it might be part of another module"
+    )]
     Fragment,
     #[error("the directory has no `*.tf` files")]
     NoConfiguration,
@@ -37,7 +39,7 @@ pub(crate) enum GapReason {
     IgnoredFile { name: String },
 
     // Terragrunt.
-    #[error("`{generator}` generates a file whose contents `rf` cannot compute")]
+    #[error("a `generate` block in `{generator}` cannot be evaluated")]
     UnknownGeneratedFile { generator: String },
     #[error("Terragrunt copies the files in this directory into the unit's `source` module")]
     CopiedByUnit,

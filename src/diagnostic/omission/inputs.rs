@@ -7,27 +7,25 @@ use thiserror::Error;
 /// Reason why the inputs from a variable file, a caller or a test are not checked.
 #[derive(Clone, PartialEq, Eq, Debug, Error)]
 pub(crate) enum UncheckedInputs {
-    #[error("the module has too many different sets of inputs to evaluate them all")]
+    #[error("the module has too many input combinations to evaluate")]
     TooManyScenarios,
     #[error("the inputs from the calling module `{caller}` are unknown: {cause}")]
     IncompleteCaller { caller: String, cause: Box<OmissionReason> },
-    #[error(
-        "`rf` cannot compute all keys in the `inputs` of a Terragrunt unit, so it does not know which variables keep their defaults"
-    )]
+    #[error("some keys in the unit's `inputs` are unknown and might override defaults")]
     UnknownKeys,
-    #[error("other modules have symlinks to these variables, and may use the variable files too")]
+    #[error("other modules symlink these variables and might share the variable files")]
     LinkedVariables,
 
     // The module is not in the run.
-    #[error("the values are passed to modules outside of the checked paths")]
+    #[error("the values are passed to modules outside the checked paths")]
     RecipientsOutsideRun,
     #[error("the values are only checked with their module, `./{module}`")]
     ModuleOutsideRun { module: PathBuf },
 
     // Tests.
-    #[error("a test is only compared with its module if it is next to the module, or in `tests`")]
+    #[error("tests must be in their module's directory or in `tests` to be checked against it")]
     TestWithoutModule,
-    #[error("the values of a test or a query in JSON are not compared with its module")]
+    #[error("JSON tests and queries are not checked against their module")]
     TestInJson,
 }
 
@@ -36,7 +34,7 @@ impl UncheckedInputs {
         match self {
             Self::LinkedVariables => Some("declare the environments in `rf-lint.toml`"),
             Self::RecipientsOutsideRun => Some("pass `--affected`"),
-            Self::ModuleOutsideRun { .. } => Some("pass the directory of the module too"),
+            Self::ModuleOutsideRun { .. } => Some("also pass the module's directory"),
             _ => None,
         }
     }
@@ -45,9 +43,9 @@ impl UncheckedInputs {
 /// Reason why the values of an environment are not checked. `rf environments` says more about each of these.
 #[derive(Clone, PartialEq, Eq, Debug, Error)]
 pub(crate) enum UncheckedEnvironment {
-    #[error("the module has none of its declared environments")]
+    #[error("none of the declared environments exist for this module")]
     NonePresent,
-    #[error("`rf` cannot tell which module the variable file is for")]
+    #[error("no matching module was found")]
     NoModule,
     #[error("`{path}` {cause}, so it may set any variable")]
     UnavailableFile { path: PathBuf, cause: FileUnavailability },
@@ -64,7 +62,7 @@ pub(crate) enum FileUnavailability {
     NotGenerated,
     #[error("is not copied by Terragrunt")]
     NotCopied,
-    #[error("is not a file of the repository")]
+    #[error("is not in the repository")]
     OutsideRepository,
     #[error("cannot be read as HCL")]
     Broken,
@@ -83,16 +81,16 @@ pub(crate) enum UnknownRunInputs {
 /// Reason why none of the inputs of a Terragrunt unit are known.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Error)]
 pub(crate) enum UnknownUnitInputs {
-    #[error("`rf` cannot compute all units of the stack")]
+    #[error("some of the stack's units could not be resolved")]
     Stack,
-    #[error("the unit does not run a module of this repository")]
+    #[error("the unit has no module in this repository")]
     UnknownModule,
     #[error("`rf` cannot tell whether a Terragrunt unit runs this module")]
     UncertainModule,
-    #[error("a Terragrunt unit adds files that may override the `inputs`")]
+    #[error("a Terragrunt unit adds files that might override its `inputs`")]
     AddedFiles,
-    #[error("a Terragrunt unit merges its inputs with a `merge_strategy` that is not known")]
+    #[error("a Terragrunt unit merges its inputs with an unknown `merge_strategy`")]
     MergeStrategy,
-    #[error("a Terragrunt unit has `extra_arguments` that may override the `inputs`")]
+    #[error("a Terragrunt unit has `extra_arguments` that might override its `inputs`")]
     ExtraArguments,
 }

@@ -43,13 +43,13 @@ pub(crate) enum OmissionReason {
     // Files that are checked together.
     #[error("one of the files cannot be read as HCL; fix its errors first")]
     BrokenUnit,
-    #[error("the file is hidden, so it is not read with the other files of its directory")]
+    #[error("the file is hidden, so it is not loaded with the rest of its directory")]
     HiddenFile,
     #[error("no `dialect` or `policy_pack` block was found")]
     NoManifest,
-    #[error("the other files of its template are not known")]
+    #[error("the template's other files are unknown")]
     UnknownUnit,
-    #[error("the file is removed, so its module is not known")]
+    #[error("the file was deleted, so its module is unknown")]
     RemovedTerragruntFile,
     #[error("Terragrunt copies these files into other modules, which may define these names")]
     CopiedIntoOtherModules,
@@ -71,9 +71,7 @@ pub(crate) enum OmissionReason {
     Schema(#[from] SchemaLimit),
     #[error(transparent)]
     Upgrade(#[from] UncheckedUpgradeStep),
-    #[error(
-        "there is no schema for the settings of this plugin, so only the tool itself can validate them"
-    )]
+    #[error("`rf` has no schema for this plugin")]
     Plugin,
 
     // Values.
@@ -95,7 +93,7 @@ pub(crate) enum OmissionReason {
         /// The name that is probably meant.
         suggestion: Option<String>,
     },
-    #[error("the `blocks` of the lint cannot occur in any checked file")]
+    #[error("the lint's `blocks` cannot occur in any checked file")]
     UnmatchedCustomLint,
 }
 
@@ -112,15 +110,15 @@ impl OmissionReason {
             Self::SkippedFile { cause: SkipCause::Lookalike } => {
                 Some("to check HCL with an unusual name, add it to `include` in `rf-lint.toml`")
             }
-            Self::Environment(UncheckedEnvironment::NoModule) => Some(
-                "assign each to its module with `[[terraform.environments]]` in `rf-lint.toml`",
-            ),
+            Self::Environment(UncheckedEnvironment::NoModule) => {
+                Some("list variable files under `[[terraform.environments]]` in `rf-lint.toml`")
+            }
             Self::RemovedTerragruntFile => Some("run `rf lint` without `--affected`"),
             Self::IncompleteModule { gaps } if gaps.0.contains(&GapReason::StandardInput) => {
                 Some("pass `--stdin-filename`")
             }
             Self::Call(UncheckedCall::RemoteUnit) => {
-                Some("add the sources of the stacks to `[terraform.source-map]`")
+                Some("add the stack sources to `[terraform.source-map]`")
             }
             Self::Schema(SchemaLimit::NoSchema { .. }) => {
                 Some("run `rf providers` to see which schemas to add")
@@ -140,7 +138,7 @@ impl OmissionReason {
     pub(crate) fn summary(&self) -> Option<Cow<'static, str>> {
         match self {
             Self::HiddenDirectory { .. } => {
-                Some("add each to `[files] include` in `rf-lint.toml`".into())
+                Some("list hidden directories under `[files] include` in `rf-lint.toml`".into())
             }
             Self::UnlinkedSchema { .. } | Self::PlainStdin | Self::NoManifest => {
                 Some(self.to_string().into())
@@ -177,13 +175,13 @@ pub(crate) enum UnknownDialect {
     Deselected,
     #[error("not in {release}, but a later release may have it")]
     NotInRelease { release: &'static str },
-    #[error("`rf` does not know the links of the rules in this dialect")]
+    #[error("`rf` does not know which links this dialect's rules create")]
     UnknownLinks,
     #[error("`rootform.lock` cannot be read, so `rf` does not know which dialects are selected")]
     UnreadableLock,
     #[error("a built-in rule matches the same type, with a `where` that `rf` does not know")]
     UnknownCondition,
-    #[error("the result of the policy depends on a dialect that `rf` cannot read")]
+    #[error("the policy's result depends on a dialect that `rf` cannot read")]
     MayAnswerQuery,
 }
 

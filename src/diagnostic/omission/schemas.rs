@@ -6,7 +6,7 @@ use std::path::PathBuf;
 use thiserror::Error;
 
 /// The action that replaces a nearby release with the version in use.
-const SAVE_SCHEMA: &str = "; to check it, commit `.terraform.lock.hcl` and run `terraform providers schema -json | rf providers --save -`";
+const SAVE_SCHEMA: &str = "; to check, save your version's schema with `terraform providers schema -json | rf providers --save -`";
 
 /// Reason why the schema of a provider cannot judge some code.
 #[derive(Clone, PartialEq, Eq, Debug, Error)]
@@ -16,11 +16,11 @@ pub(crate) enum SchemaLimit {
     NoSchema { provider: String, cause: NoSchema },
     #[error("the saved schema of {schema} is damaged; save it again")]
     Damaged { schema: SchemaLabel },
-    #[error("`{name}` is broken, so the versions of the providers are not known")]
+    #[error("`{name}` is broken, so the provider versions are unknown")]
     BrokenLockFile { name: &'static str },
 
     // The schema has no rules for values.
-    #[error("{provider}: an exported schema does not say which values the provider accepts")]
+    #[error("{provider}: exported schemas do not list allowed values")]
     ExportWithoutRules { provider: String },
     #[error(
         "allowed values are only known for {provider} {first_major} and later; run `terraform validate`"
@@ -30,7 +30,7 @@ pub(crate) enum SchemaLimit {
     // The version in use may differ from the schema.
     /// The schema lacks an argument, an attribute, a type or a function.
     #[error(
-        "not in the schema of {}, but {} may have it{}",
+        "not found in {}, but {} might support it{}",
         list_releases(.schema),
         .variant.as_deref().unwrap_or("your version"),
         if .schema.address == CORE { "" } else { SAVE_SCHEMA }
@@ -41,9 +41,9 @@ pub(crate) enum SchemaLimit {
         variant: Option<String>,
     },
     /// Like [`Self::UnknownName`], for a schema of the right version that is only known from bindings.
-    #[error("not in the schema of {}, but that schema is incomplete{SAVE_SCHEMA}", list_releases(.schema))]
+    #[error("not found in {}, whose built-in schema is incomplete{SAVE_SCHEMA}", list_releases(.schema))]
     UnknownNameInBindings { schema: SchemaLabel },
-    #[error("{} has this, but your older version may not{SAVE_SCHEMA}", list_releases(.schema))]
+    #[error("valid in {}, but possibly not in your version{SAVE_SCHEMA}", list_releases(.schema))]
     MaybeTooNew { schema: SchemaLabel },
     #[error(
         "the schema of {schema} does not show whether this can be written as a block{SAVE_SCHEMA}"
@@ -51,17 +51,19 @@ pub(crate) enum SchemaLimit {
     UncertainBlockSyntax { schema: SchemaLabel },
     #[error("{schema} requires other arguments here, but you use a variant of that provider")]
     RequirementInVariant { schema: SchemaLabel },
-    #[error("deprecated in {schema}, but your older version may lack the replacement{SAVE_SCHEMA}")]
+    #[error(
+        "deprecated in {schema}, but your version might not have the replacement yet{SAVE_SCHEMA}"
+    )]
     UncertainDeprecation { schema: SchemaLabel },
     #[error("{} rejects this, but your version may accept it; run `terraform validate`", list_releases(.schema))]
     UncertainRule { schema: SchemaLabel },
-    #[error("only the first {limit} versions of providers are checked one by one")]
+    #[error("only the first {limit} provider versions are checked individually")]
     TooManyVersions { limit: usize },
 
     // The rules of a Rootform dialect.
-    #[error("a newer version of the provider may have this type")]
+    #[error("a newer provider version might have this type")]
     UnknownTypeInRule,
-    #[error("the schema lacks this path or value, but a newer version of the provider may have it")]
+    #[error("the schema lacks this path or value, but a newer provider version might have it")]
     UnknownPathInRule,
 }
 
@@ -75,7 +77,7 @@ pub(crate) enum NoSchema {
     Version { known: Vec<Version> },
     #[error("the built-in schemas are turned off")]
     Disabled,
-    #[error("an export cannot be read")]
+    #[error("an exported schema cannot be read")]
     BrokenExport,
     /// The saved schema cannot be read.
     #[error("`{path}` is damaged; save it again")]

@@ -8,13 +8,12 @@ pub(crate) enum UncheckedUpgradeStep {
     #[error("there are no migrations for {provider} {major}; read its upgrade guide")]
     NoMigrations { provider: String, major: u64 },
     #[error(
-        "changed defaults were not checked for {provider} {major}: \
-         unlike other root modules, this one is already locked at that version"
+        "skipped the check for changed defaults: already locked at {provider} {major}, unlike other root modules"
     )]
     AlreadyLocked { provider: String, major: u64 },
     #[error(
-        "changed defaults were not checked for {provider} {major}: \
-         the module may use that version already; if not, name your current version, as in `{argument}`"
+        "skipped the check for changed defaults: {provider} {major} might already be in use; if not, \
+         rerun with `{argument}`"
     )]
     UnknownOldVersion {
         provider: String,

@@ -8,7 +8,7 @@ use thiserror::Error;
 #[derive(Clone, PartialEq, Eq, Debug, Error)]
 pub(crate) enum UncheckedValues {
     // Limits on sizes.
-    #[error("a value is too large, or is nested too deeply")]
+    #[error("a value is too large or too deeply nested")]
     TooLarge,
     #[error("only the first {limit} instances of a block are evaluated")]
     TooManyInstances { limit: usize },
@@ -21,7 +21,7 @@ pub(crate) enum UncheckedValues {
     #[error("the code is too expensive to evaluate, so `rf` stopped early")]
     TooManySteps,
     #[error(
-        "the module has too much code that no known set of inputs enables, so `rf` tried only some of it"
+        "much of the module is disabled by its known inputs, and `rf` only evaluated part of that code"
     )]
     WitnessBudget,
 
@@ -33,29 +33,29 @@ pub(crate) enum UncheckedValues {
     File { name: Option<String>, problem: FileProblem },
     #[error("a Terragrunt unit may replace a file that the module reads")]
     ReplacedFile,
-    #[error(
-        "`rf` cannot compute the `backend` or the `config` of `remote_state`, so it cannot check the backend settings"
-    )]
+    #[error("the backend settings in `remote_state` cannot be evaluated")]
     RemoteState,
-    #[error("the name of the file does not show its backend")]
+    #[error("the file name does not include the backend type")]
     UnnamedBackend,
-    #[error("a setting of the backend is not a constant, which only OpenTofu can accept")]
+    #[error("a backend setting is computed, which only OpenTofu supports")]
     ComputedBackendSetting,
-    #[error("the path of a file is sensitive, so `rf` does not read that file")]
+    #[error("a file was not read because its path is sensitive")]
     SecretPath,
     #[error("JSON repeats a key with a value of another type, which newer releases reject")]
     ConflictingJsonKey,
-    #[error("`fileset` finds a symlink, or too many files")]
+    #[error("`fileset` matches a symlink or too many files")]
     IncompleteFileset,
-    #[error("the unit reads a file that does not exist, but a build may create it")]
+    #[error("the unit reads a missing file, which a build step might create")]
     MissingFileOfUnit,
-    #[error("a path depends on the environment, or on the directory in which Terragrunt starts")]
+    #[error("a path depends on an environment variable or the working directory")]
     GuessedPath,
 
     // The dependencies of a Terragrunt unit.
-    #[error("the `config_path` of a dependency is not a known unit, so its outputs are unknown")]
+    #[error(
+        "a dependency's `config_path` does not point to a known unit, so its outputs are unknown"
+    )]
     UnknownDependency,
-    #[error("`enabled` may turn a dependency off, so its outputs are unknown")]
+    #[error("a dependency might be disabled by `enabled`, so its outputs are unknown")]
     DisabledDependency,
     #[error("an `include` with an unknown file or `merge_strategy` may change a dependency")]
     UnknownMergeOfDependency,
@@ -65,41 +65,37 @@ pub(crate) enum UncheckedValues {
     OutputsInUnmergedFile,
 
     // What Terragrunt hands over to Terraform.
-    #[error("a hook of the unit may change the files that Terraform gets")]
+    #[error("a Terragrunt hook might change the files before Terraform reads them")]
     FilesAfterHook,
     #[error("the downloaded module may still have files from an earlier run of the unit")]
     FilesOfEarlierRun,
-    #[error(
-        "`rf` cannot tell whether the code that the unit copies or generates is valid; run `terragrunt validate` to check it"
-    )]
+    #[error("copied or generated code could not be validated; run `terragrunt validate`")]
     UncertainCodeOfUnit,
     #[error(
-        "the copy that Terragrunt makes may lack a file or a directory that the module needs; run `terragrunt validate` to check it"
+        "Terragrunt might not copy every file that the module needs; run `terragrunt validate` to check it"
     )]
     UncertainFileInCopy,
     #[error("Terragrunt has to copy a symlink that is broken or leaves the repository")]
     UnreadableFileInCopy,
-    #[error(
-        "`rf` does not compute the values in the code of `generate` blocks; run `terragrunt plan` to check them"
-    )]
+    #[error("values in `generate` blocks are not evaluated; run `terragrunt plan` to check them")]
     GeneratedCode,
     #[error(
-        "a generated setting does not fit the schema of its provider, but may fit another version"
+        "a generated setting does not match the provider schema, but might be valid in your version"
     )]
     GeneratedSetting,
-    #[error("the unit generates code in another directory than that of its module")]
+    #[error("the unit generates code outside its module's directory")]
     GeneratedElsewhere,
     #[error(
-        "a Terragrunt unit generates or copies a `variable` block into this module, and `rf` does not check the code with that variable's input"
+        "inputs are not evaluated for variables that a Terragrunt unit generates or copies into the module"
     )]
     InputOfAddedVariable,
-    #[error("a `generate` block gets a value from `sensitive`, at which Terragrunt 1.0 crashes")]
+    #[error("a `generate` block uses a `sensitive` value, which crashes Terragrunt 1.0")]
     SensitiveGenerator,
     #[error("inputs are not compared with the validations that the unit adds to its module")]
     AddedValidation,
     #[error("an argument of `plan` overrides an invalid input, which `init` may still reject")]
     InputBeforePlan,
-    #[error("the unit only works with some releases of Terragrunt")]
+    #[error("the unit only works with some Terragrunt versions")]
     UnknownRelease,
     #[error(
         "`fileset` may also find the hidden manifest that Terragrunt adds to a copied directory"
@@ -108,7 +104,7 @@ pub(crate) enum UncheckedValues {
     #[error("the module uses a name that only some of its Terragrunt units define")]
     NameOfSomeUnits,
 
-    #[error("the rules of the schema cannot be applied to a value with a variable or a function")]
+    #[error("values that use variables or functions cannot be checked against the schema")]
     UnknownToSchema,
 }
 
@@ -126,7 +122,7 @@ impl UncheckedValues {
 /// Reason why the contents of a file that a function reads are not checked. The sentence follows its name.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Error)]
 pub(crate) enum FileProblem {
-    #[error("is missing and in `.gitignore`, so `rf` assumes that a build creates it")]
+    #[error("is missing and ignored by Git, so it is probably a build artifact")]
     MissingAndIgnored,
     #[error("is larger than {} KiB, so `rf` does not check its contents", .limit >> 10)]
     TooLarge { limit: usize },

@@ -8,11 +8,11 @@ use thiserror::Error;
 pub(crate) enum FixHazard {
     #[error("the value can be `null`")]
     Null,
-    #[error("they are needed to make the value a string")]
+    #[error("you rely on the conversion to a string")]
     NeedsString,
-    #[error("`try` or `can` relies on the errors of `lookup`")]
+    #[error("`try` or `can` relies on `lookup` failing")]
     CaughtError,
-    #[error("the key is sensitive, or the value is not a map or an object")]
+    #[error("the key is sensitive or the value is not a map or object")]
     UnusualLookup,
     #[error("the module still runs on Terraform 0.12, which `required_version` allows")]
     NoProviderSources,

@@ -7,25 +7,25 @@ use thiserror::Error;
 /// The reason why an unused definition is not removed.
 #[derive(Clone, PartialEq, Eq, Debug, Error)]
 pub(crate) enum RemovalRefusal {
-    #[error("a string spells this name without `${{…}}`, and may be meant as a reference to it")]
+    #[error("this name appears in a string that might be missing its `${{…}}`")]
     SpelledInString,
-    #[error("code in `{directory}` may be meant to use this definition")]
+    #[error("code in `{directory}` might need this definition")]
     UsedBelow { directory: String },
     #[error("the name is declared more than once, or in a test")]
     NotSingleDefinition,
-    #[error("`{script}` mentions this name, and may use it")]
+    #[error("`{script}` mentions this name and might use it")]
     MentionedInScript { script: String },
-    #[error("`{script}` may copy in a file that uses this definition")]
+    #[error("`{script}` might copy in a file that uses this definition")]
     CopiedByScript { script: String },
-    #[error("the local value may be there to fail the plan on bad input")]
+    #[error("this local can fail, so it might be a deliberate input check")]
     ValueCanFail,
-    #[error("the data source may be there to check that something exists, or for a side effect")]
+    #[error("this data source might be an existence check or have a side effect")]
     DataSourceHasEffect,
     #[error("resources in the state may still need this provider configuration")]
     NeededByState,
-    #[error("the `validation` of the variable may be there to reject bad input")]
+    #[error("this variable's `validation` might be a deliberate input check")]
     HasValidation,
-    #[error("{0} may set the variable; if it does, remove it there first")]
+    #[error("{0} might still set this variable; remove it there first")]
     MayBeSet(VariableSetter),
     #[error("the example in `{path}` sets the variable; remove it there first")]
     SetInExample { path: String },
@@ -35,19 +35,13 @@ pub(crate) enum RemovalRefusal {
 #[derive(Clone, PartialEq, Eq, Debug, Error)]
 pub(crate) enum TypeRefusal {
     // The code does not show one type.
-    #[error("cannot infer the type from how the variable is used; choose it by hand")]
+    #[error("cannot infer the type from its uses")]
     CannotInfer,
-    #[error(
-        "cannot infer the type: the default suggests `{suggested}`, but the uses do not confirm it; choose it by hand"
-    )]
+    #[error("the default suggests `{suggested}`, but other types might also work")]
     UnconfirmedDefault { suggested: String },
-    #[error(
-        "the only known value is `\"\"`, which can mean \"not set\" for any type; choose the type by hand"
-    )]
+    #[error("the only known value is `\"\"`, which can mean \"not set\" for any type")]
     AlwaysEmpty,
-    #[error(
-        "`type = {suggested}` could reject or convert a value that is passed to the variable; check those values first"
-    )]
+    #[error("`type = {suggested}` might reject or convert an existing input")]
     MayChangeInput { suggested: String },
 
     // Some uses or inputs are not known.
@@ -59,9 +53,9 @@ pub(crate) enum TypeRefusal {
     UnparsedUses { path: String },
     #[error("the test `{path}` uses the variable, and `rf` does not infer types from tests")]
     UsedInTest { path: String },
-    #[error("{0} may set or use the variable in a way that `rf` cannot read")]
+    #[error("{0} might set or use this variable, so its type is uncertain")]
     InUnreadText(VariableSetter),
-    #[error("choose the type by hand, since `rf` cannot see all values of the variable: {0}")]
+    #[error("cannot verify the type because {0}")]
     UnknownInputs(Box<OmissionReason>),
 
     #[error("the variable is declared more than once")]
@@ -75,9 +69,7 @@ pub(crate) enum TypeRefusal {
 pub(crate) enum VersionRefusal {
     #[error("`.terraform.lock.hcl` has errors")]
     BrokenLockFile,
-    #[error(
-        "no `.terraform.lock.hcl` shows which version you use; in a root module, run `terraform init`"
-    )]
+    #[error("this provider has no locked version; run `terraform init` in the root module")]
     NotLocked,
     #[error("the locked version is a pre-release")]
     LockedPreRelease,
@@ -85,13 +77,11 @@ pub(crate) enum VersionRefusal {
     OtherLockFile,
     #[error("the module has several `required_providers` blocks")]
     SeveralRequiredProviders,
-    #[error(
-        "no file such as `.terraform-version` shows which version you use; take it from `terraform version`"
-    )]
+    #[error("your Terraform version is unknown; run `terraform version` to find it")]
     NoSelectedRelease,
     #[error("the module may also be run with another tool or an older release")]
     OtherToolOrRelease,
-    #[error("`{script}` names the older release {release}")]
+    #[error("`{script}` mentions the older version {release}")]
     OlderReleaseInScript { script: String, release: MinorRelease },
     #[error("`source` needs Terraform 0.13, and the module allows older releases")]
     TooOldForSources,
@@ -99,7 +89,7 @@ pub(crate) enum VersionRefusal {
     NotInRequiredProviders,
     #[error("`rf` cannot tell who publishes the provider")]
     UnknownNamespace,
-    #[error("a calling module has another `source` for the provider")]
+    #[error("a calling module uses a different `source` for the provider")]
     OtherSourceInCaller,
 }
 
@@ -122,8 +112,8 @@ pub(crate) enum VariableSetter {
 pub(crate) enum PublicationSign {
     #[error("its README lists its inputs")]
     InputsInReadme,
-    #[error("a README shows its remote `source`")]
+    #[error("a README shows how to call it remotely")]
     RemoteSourceInReadme,
-    #[error("it is below `modules/` and nothing in this repository deploys it")]
+    #[error("it is in `modules/` and is not deployed from this repository")]
     BelowModules,
 }

@@ -8,7 +8,7 @@ use thiserror::Error;
 /// The reason why a migration has no fix.
 #[derive(Clone, PartialEq, Eq, Debug, Error)]
 pub(crate) enum MigrationRefusal {
-    #[error("`rf` does not know how to rewrite this; see the documentation of the provider")]
+    #[error("no migration is available")]
     Unknown,
     #[error("`rf` cannot make this change safely; make it by hand and review the plan")]
     NeedsDecision,
@@ -18,7 +18,7 @@ pub(crate) enum MigrationRefusal {
     Test { file_name: String, problem: TestProblem },
     #[error("the changes would overlap")]
     OverlappingEdits,
-    #[error("the fix of an earlier diagnostic changes this code too")]
+    #[error("an earlier fix also changes this code")]
     FixedByEarlierDiagnostic,
 
     // The provider may not accept the result.
@@ -38,7 +38,7 @@ pub(crate) enum MigrationRefusal {
     MayBeDefinedElsewhere,
     #[error("the fix would add `{address}`, but that name is taken")]
     AddressInUse { address: String },
-    #[error("an existing `{resource_type}` may already configure this resource")]
+    #[error("an existing `{resource_type}` might conflict with this change")]
     CompanionMayExist { resource_type: String },
 
     // Some code cannot be read.
@@ -50,9 +50,9 @@ pub(crate) enum MigrationRefusal {
     UnreadableValue { file_name: String },
 
     // Other code uses the old form.
-    #[error("`{address}` is passed on as a whole, so other code may read its `{name}`")]
+    #[error("`{address}` is used as a whole object, so other code might read its `{name}`")]
     PassedAsWhole { address: String, name: String },
-    #[error("the attribute is read from a resource that is passed on as a whole")]
+    #[error("the attribute is read from a resource that is used as a whole object")]
     SelectedFromPassedValue,
     #[error("another argument needs the `{name}` from the same value")]
     NeededByOtherArgument { name: String },
@@ -177,14 +177,14 @@ pub(crate) enum UpgradeRefusal {
     ComplexConstraint,
     #[error("installed modules are not changed")]
     InstalledModule,
-    #[error("the code is in a string")]
+    #[error("the code is inside a string or heredoc")]
     CodeInString,
     #[error("the providers of tests are not changed")]
     ProviderOfTest,
     #[error("`{root}` keeps its version while {reason}")]
     RootWaits { root: String, reason: WaitReason },
     #[error(
-        "`{root}` calls the module too and stays on a version before {needed}; add it to the paths"
+        "`{root}` also calls the module and would stay below version {needed}; pass its directory as well"
     )]
     RootStaysBehind { root: String, needed: Version },
     #[error("`{root}` has no other bound for its version; add it to the paths")]

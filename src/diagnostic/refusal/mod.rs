@@ -33,7 +33,7 @@ pub(crate) enum Refusal {
     MarkedAsGenerated,
     #[error("`rf` does not rewrite generated files or JSON")]
     NotWrittenByHand,
-    #[error("a hash pins the text of the file")]
+    #[error("the file is pinned by its hash")]
     PinnedByHash,
     #[error("the file has placeholders in `${{…}}`")]
     Placeholders,
@@ -63,21 +63,21 @@ pub(crate) enum Refusal {
     ShowsSecret,
 
     // The fix is not known to be right.
-    #[error("`rf` has no fix for this case; change the code by hand")]
+    #[error("this case needs a manual edit")]
     NoKnownEdit,
-    #[error("the suggested name may belong to something else; check it before you use it")]
+    #[error("the suggested name might refer to something else")]
     DoubtfulSuggestion,
     #[error("the fix would cause an error: {error}")]
     CausesError { error: String },
     #[error("{gap}, so `rf` cannot see {hidden}{}", .gap.advice())]
     Gap { gap: GapReason, hidden: HiddenCode },
     #[error(
-        "`{path}` has an unknown or invalid reference that may be a typo of this name; fix that first"
+        "`{path}` has an invalid reference; fix that first, in case it was meant to use this name"
     )]
     WrongReference { path: String },
-    #[error("the code is in JSON, or is written in a way that `rf` cannot rewrite")]
+    #[error("the code is JSON or has a form that `rf` cannot rewrite")]
     UnusualLayout,
-    #[error("the change could break other repositories that call the module: {0}")]
+    #[error("other repositories might depend on this module because {0}")]
     Published(PublicationSign),
     #[error("the result would merge with the code around it; rewrite it by hand")]
     MergesWithSurroundings,
@@ -115,7 +115,11 @@ pub(crate) enum Refusal {
 impl Refusal {
     /// Checks whether the reason tells the user more than that there is no fix.
     pub(crate) const fn is_worth_a_note(&self) -> bool {
-        !matches!(self, Self::Migration(MigrationRefusal::NeedsDecision))
+        !matches!(
+            self,
+            Self::Migration(MigrationRefusal::NeedsDecision | MigrationRefusal::Unknown)
+                | Self::Type(TypeRefusal::CannotInfer | TypeRefusal::UnconfirmedDefault { .. })
+        )
     }
 }
 

@@ -42,7 +42,7 @@ const LABEL_KINDS: [LabelKind; 3] = [
             "task.service.check.port",
             "task.config.ports",
         ],
-        parent: "the `network` block of the group",
+        parent: "the group's `network` block",
     },
     LabelKind {
         noun: "volume",

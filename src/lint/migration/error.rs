@@ -72,7 +72,7 @@ impl MigrationError {
 
         let is_already_shown = obstacle_file == file && span.overlaps(diagnostic.span);
         if !is_already_shown {
-            diagnostic.add_related(locate(obstacle_file, span), "this prevents a fix");
+            diagnostic.add_related(locate(obstacle_file, span), "this prevents an automatic fix");
         }
     }
 }

@@ -34,13 +34,17 @@ fn read_export(path: &Path) -> Result<BTreeMap<String, String>, String> {
         Ok(_) => "it has no providers".to_owned(),
         // The messages of these errors quote a part of the file.
         Err(InvalidExport::UnexpectedString { .. } | InvalidExport::UnsupportedVersion { .. }) => {
-            "it has other values".to_owned()
+            "it has an unexpected format".to_owned()
         }
         Err(error) => error.to_string(),
     };
+    let input = if path == Path::new("-") {
+        "standard input".to_owned()
+    } else {
+        format!("`{}`", path.with_slashes())
+    };
     Err(format!(
-        "`{}` is not an export: {reason}; run `terraform providers schema -json` after `terraform init`",
-        path.with_slashes()
+        "{input} is not provider schema JSON: {reason}; run `terraform providers schema -json` after `terraform init`"
     ))
 }
 

@@ -63,9 +63,9 @@ impl From<UsedProvider> for ProviderSetup {
 /// Says why a `schema` cannot find all mistakes in the uses of the provider with this `address`.
 fn describe_limits(schema: &ProviderSchema, address: &str) -> Option<&'static str> {
     if schema.fit == VersionFit::Uncertain && address != CORE {
-        Some("mostly warnings, since the version in use can differ")
+        Some("might not match your version, so most problems are only warnings")
     } else if schema.is_from_bindings() {
-        Some("from bindings, which lack new deprecations and rules")
+        Some("partial schema, without recent deprecations and validation rules")
     } else {
         None
     }

@@ -226,7 +226,10 @@ fn notes_on_old_defaults(project: &Project) -> Vec<String> {
                 && let Some(fix) = &diagnostic.fix
                 && let Some(advice) = &diagnostic.help
             {
-                notes.push(format!("the fixes {}: {advice}", fix.message));
+                notes.push(format!(
+                    "to keep the current behavior, the fixes {} ({advice})",
+                    fix.message
+                ));
             }
         }
     }

@@ -1,6 +1,7 @@
 //! The result of an upgrade: its fixes, and the facts that its summary needs.
 
 use super::leftovers::EarlierDiagnostics;
+use crate::languages::terraform::environments::overview::is_uncalled_library;
 use crate::languages::terraform::upgrade::UpgradeRun;
 use crate::project::{Fixes, Project};
 use crate::providers::ProviderUpgrade;
@@ -37,7 +38,10 @@ impl UpgradeOutcome {
             for root in self.run.requested_roots(upgrade) {
                 let has_new_lock =
                     root.locked.as_ref().is_some_and(|locked| *locked >= *upgrade.version);
-                if self.run.upgrades_root(root) && !has_new_lock {
+                if self.run.upgrades_root(root)
+                    && !has_new_lock
+                    && !is_uncalled_library(&root.directory, files)
+                {
                     directories.insert(files.shown_directory(&root.directory).to_owned());
                 }
             }

@@ -132,10 +132,20 @@ impl Type {
 #[derive(Clone)]
 pub(crate) struct AnswerSettings {
     pub(crate) causes: Arc<CauseTable>,
-    /// The code that is evaluated, such as `` `local.size` ``.
-    pub(crate) place: String,
+    /// The code that is evaluated, such as `` `local.size` ``. It's `None` for the user's own expression.
+    pub(crate) place: Option<String>,
     /// Whether a message about that code could show a secret.
     pub(crate) is_secret: bool,
+}
+
+impl AnswerSettings {
+    /// Appends the name of the evaluated code to `reason`.
+    fn locate(&self, reason: &str) -> String {
+        match &self.place {
+            Some(place) => format!("{reason}, in {place}"),
+            None => reason.to_owned(),
+        }
+    }
 }
 
 /// The cause of an unknown operand, which can make the result of its expression unknown too.
@@ -214,20 +224,20 @@ impl Inference<'_> {
 
     /// Adds a cause for the first problem since `start` that makes the tool fail, if there is such a problem.
     fn add_cause_for_failure(&self, start: TraceStart) -> Option<CauseId> {
-        let AnswerSettings { causes, place, is_secret } = self.answering.as_ref()?;
+        let settings = self.answering.as_ref()?;
 
         let problems = &self.problems[start.problem_count..];
         let TypeProblem { diagnostic, .. } =
             problems.iter().find(|problem| problem.certainty >= Certainty::Evaluated)?;
 
-        let message = if *is_secret { diagnostic.lint } else { &diagnostic.message };
-        Some(causes.add(UnknownCause::Failure(format!("{message}, in {place}"))))
+        let message = if settings.is_secret { diagnostic.lint } else { &diagnostic.message };
+        Some(settings.causes.add(UnknownCause::Failure(settings.locate(message))))
     }
 
     /// Like [`CauseTable::explain`], with the place of the code, and only if a user asks for the value.
     pub(super) fn explain(&self, value: Type, reason: &dyn Fn() -> String) -> Type {
-        let Some(AnswerSettings { causes, place, .. }) = &self.answering else { return value };
-        causes.explain(value, &|| format!("{}, in {place}", reason()))
+        let Some(settings) = &self.answering else { return value };
+        settings.causes.explain(value, &|| settings.locate(&reason()))
     }
 
     /// Records that the operands since `start` are in a branch that is not taken.
@@ -244,14 +254,14 @@ fn why_call_is_unknown(call: &FuncCall) -> String {
         return format!("the function `{}` comes from a provider", call.name.name.as_str());
     };
     if name.starts_with("file") || name == "templatefile" {
-        return format!("`{name}` needs a file that is missing here, is no text or is too large");
+        return format!("`{name}` reads a file that is missing, binary, or too large");
     }
 
     // The results of `abspath` and `pathexpand` depend on the machine.
     let is_pure =
         STANDARD_FUNCTIONS.get(name).is_some_and(|function| !function.is(FunctionProperty::Impure));
     if is_pure && !name.contains("path") {
-        return format!("`rf` does not compute `{name}` for these arguments");
+        return format!("`rf` cannot evaluate `{name}` with these arguments");
     }
     format!("the result of `{name}` depends on when or where it runs")
 }

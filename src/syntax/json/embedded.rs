@@ -23,7 +23,7 @@ pub(crate) fn point_to_error(
     } else if let Some(heredoc_line) = line_in_heredoc(expression, json, line) {
         diagnostic.related(heredoc_line.shifted(span.start), "syntax error in this line")
     } else if json.contains('\n') {
-        diagnostic.label(format!("syntax error in line {line} of this value"))
+        diagnostic.label(format!("syntax error on line {line} of this value"))
     } else {
         diagnostic
     }

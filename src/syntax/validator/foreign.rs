@@ -83,7 +83,7 @@ impl<E: Events> SyntaxChecker<'_, E> {
                 "remove the `;`"
             }
             ';' if self.innermost_kind() == Some(FrameKind::OneLineAttribute) => {
-                "remove the `;`, and write each item of the block on its own line"
+                "remove the `;`, and put each attribute and nested block on its own line"
             }
             ';' if self.is_assignment(after) => "start a new line instead of the `;`",
             ';' if is_before(TokenKind::Identifier) => "start a comment with `#`",

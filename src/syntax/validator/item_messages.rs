@@ -122,13 +122,13 @@ impl<E: Events> SyntaxChecker<'_, E> {
     /// Returns the error for `outer { inner {} }`.
     pub(super) fn invalid_one_line_block(&mut self) -> Box<Diagnostic> {
         let diagnostic = self.expected("one attribute, `}` or a line break after `{`");
-        self.with_help(diagnostic, "write each item of the block on its own line")
+        self.with_help(diagnostic, "put each attribute and nested block on its own line")
     }
 
     /// Returns the error for `block { a = 1, b = 2 }`.
     pub(super) fn expected_one_line_block_end(&mut self) -> Box<Diagnostic> {
         let diagnostic = self.expected("`}` after the attribute of a one-line block");
-        self.with_help(diagnostic, "write each item of the block on its own line")
+        self.with_help(diagnostic, "put each attribute and nested block on its own line")
     }
 
     pub(super) fn expected_line_break_after_block(&mut self) -> Box<Diagnostic> {
@@ -151,7 +151,7 @@ impl<E: Events> SyntaxChecker<'_, E> {
 
         let help = match self.peek() {
             Some(TokenKind::Comma) if self.is_at_last_token_of_line() => {
-                Some("remove the comma; attributes are separated by line breaks")
+                Some("remove the comma; attributes are separated by newlines")
             }
             Some(TokenKind::Comma) if self.is_assignment(self.position + 1) => {
                 Some("start a new line instead of the comma")

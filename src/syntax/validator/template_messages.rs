@@ -30,7 +30,7 @@ impl<E: Events> SyntaxChecker<'_, E> {
                 span,
                 format!("missing line break after the closing `{marker}` of this heredoc"),
             )
-            .help("add a line break at the end of the file");
+            .help("add a newline at the end of the file");
         }
 
         let diagnostic = error(span, format!("heredoc `{marker}` is never closed")).about(span);
@@ -146,7 +146,7 @@ pub(super) fn stray_directive(
 
 pub(super) fn invalid_heredoc_marker(span: Span, marker: &str) -> Diagnostic {
     error(span, "invalid heredoc marker")
-        .help(format!("write `<<{marker}` without spaces or quotes, followed by a line break"))
+        .help(format!("write `<<{marker}` without spaces or quotes, followed by a newline"))
 }
 
 pub(super) fn line_break_in_string(span: Span) -> Diagnostic {

@@ -23,7 +23,7 @@ impl<E: Events> SyntaxChecker<'_, E> {
         let follows_equal = self.previous_kind() == Some(TokenKind::Equal);
         let help = match self.peek() {
             Some(TokenKind::Newline | TokenKind::LineComment) if follows_equal => {
-                Some("start the value on this line; `null` or `\"\"` stands for an empty one")
+                Some("start the value on this line; use `null` or `\"\"` for an empty value")
             }
             Some(TokenKind::Newline | TokenKind::LineComment) => {
                 let next_code = self.position_after(self.position, is_trivia);

@@ -31,13 +31,13 @@ fn mistakes_come_after_a_table_of_advice_and_unformatted_files() {
     assert_in_order(
         &dir.on_terminal("check"),
         &[
-            "counted only, with the first place of each lint:",
+            "not shown in full (count, lint, first location):",
             "    30  warning[legacy-index]    untidy0.hcl:1",
             "    30  error[unformatted-file]  untidy0.hcl:1",
             "run `rf lint --write-baseline`",
             "warning[constant-conditional]",
             "error[duplicate-attribute]",
-            "note: 60 diagnostics are only counted above; --show-all shows them",
+            "note: 60 diagnostics were collapsed; pass `--show-all` to see them",
             "checked 32 files: 1 error, 31 warnings, 30 not formatted, ",
         ],
     );

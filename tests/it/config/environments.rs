@@ -27,7 +27,7 @@ fn a_file_outside_of_the_repository_is_not_quoted() {
 
     let declared = dir.rf(&["lint", "--format", "json"]).status(0).out;
     assert!(
-        declared.contains("is not a file of the repository") && !declared.contains("marker77"),
+        declared.contains("is not in the repository") && !declared.contains("marker77"),
         "{declared}"
     );
 

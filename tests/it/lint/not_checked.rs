@@ -66,7 +66,7 @@ fn a_module_with_a_gap_gets_a_warning_for_a_typo_and_is_listed() {
         ),
         (
             ("m/terragrunt.hcl", GENERATE),
-            "`terragrunt.hcl` generates a file whose contents `rf` cannot compute",
+            "a `generate` block in `terragrunt.hcl` cannot be evaluated",
         ),
     ] {
         let files = [("m/main.tf", &*main), other];
@@ -175,7 +175,8 @@ fn parts_of_modules_are_listed() {
         not_checked(&files),
         [
             r#"names shared ["var.c"] Terragrunt copies these files into other modules, which may define these names"#,
-            "values u/terragrunt.hcl [] `rf` does not compute the values in the code of `generate` blocks; run `terragrunt plan` to check them"
+            "values u/terragrunt.hcl [] values in `generate` blocks are not evaluated; \
+             run `terragrunt plan` to check them"
         ]
     );
 }
@@ -310,10 +311,10 @@ fn the_summary_counts_what_the_json_output_lists() {
     let starts = [
         r#"module-call . ["module.a"] the module is not installed; run `terraform get`"#,
         r#"resources . ["acme_a.a","acme_a.b"] hashicorp/acme: no built-in schema for this provider"#,
-        r#"arguments . ["random_pet.a.colour"] not in the schema of hashicorp/random"#,
+        r#"arguments . ["random_pet.a.colour"] not found in hashicorp/random"#,
         "file a.hcl [] the file looks like HCL 1",
         r#"rules d ["acme_a"] acme/acme: no built-in schema for this provider"#,
-        "module-call u/terragrunt.hcl [] `.terragrunt-cache` does not have this version",
+        "module-call u/terragrunt.hcl [] this module version is not in `.terragrunt-cache`",
     ];
     assert_eq!(listed.len(), starts.len(), "{listed:#?}");
     assert!(listed.iter().zip(starts).all(|(line, start)| line.starts_with(start)), "{listed:#?}");
@@ -545,7 +546,7 @@ fn values_of_a_stack_are_checked_when_its_unit_changes_or_listed_as_not_checked(
     );
     for (path, is_listed) in [("live", false), ("remote", true)] {
         let out = dir.rf(&["lint", "--format", "json", path]).out;
-        assert_eq!(out.contains("the `source` in the stack is remote"), is_listed, "{out}");
+        assert_eq!(out.contains("the stack uses a remote `source`"), is_listed, "{out}");
     }
 }
 

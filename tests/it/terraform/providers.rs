@@ -251,7 +251,7 @@ fn exports_take_precedence() {
 #[test]
 fn an_export_that_replaces_rules_is_listed() {
     let listed = |main: &str| {
-        exported(main).rf(&["lint", "--format", "json"]).out.contains("an exported schema")
+        exported(main).rf(&["lint", "--format", "json"]).out.contains("exported schemas")
     };
     assert!(listed(PROBE));
     assert!(!listed("resource \"shop_item\" \"a\" {}\n"));
@@ -332,12 +332,12 @@ fn the_providers_in_use_are_listed() {
         provider "nomad" {}
         resource "null_resource" "a" {}
     "#});
-    dir.rf(&["providers"]).status(0).out(&with_newest_releases("\
-provider          version  modules  schema
-acme/shop         >= 1           1  in export.json
-hashicorp/google  ~> 3.0         1  none: no built-in schema for this version, only for 4.84.0, 5.42.0, 6.49.2, <google 7> and <google 8>
-hashicorp/nomad   any            1  none: no built-in schema for this provider
-hashicorp/null    any            1  <null 3>: mostly warnings, since the version in use can differ
+    dir.rf(&["providers"]).status(0).out(&with_newest_releases("provider          version  modules  schema
+acme/shop         >= 1           1  in \
+         export.json
+hashicorp/google  ~> 3.0         1  no built-in schema for this version, only for 4.84.0, 5.42.0, 6.49.2, <google 7> and <google 8>
+hashicorp/nomad   any            1  no built-in schema for this provider
+hashicorp/null    any            1  <null 3> (might not match your version, so most problems are only warnings)
 "));
     let rows: Value =
         serde_json::from_str(&dir.rf(&["providers", "--format", "json"]).out).unwrap();
@@ -348,7 +348,7 @@ hashicorp/null    any            1  <null 3>: mostly warnings, since the version
 fn a_variant_is_listed_with_the_provider_whose_schema_it_has() {
     let dir = TestDir::new(&[("main.tf", &requiring("hashicorp/google-beta", "7.33.0"))]);
     let out = dir.rf(&["providers"]).out;
-    assert!(out.contains("  hashicorp/google 7.33.0: "), "{out}");
+    assert!(out.contains("  hashicorp/google 7.33.0 ("), "{out}");
 }
 
 #[test]
@@ -373,4 +373,15 @@ fn messages_name_the_releases_that_they_are_based_on() {
     let versions: Vec<_> =
         out.lines().filter_map(|it| it.split("(hashicorp/aws ").nth(1)).collect();
     assert_eq!(versions, ["6.0.0 and 6.46.0)", "6.46.0)"], "{out}");
+}
+
+#[test]
+fn a_missing_lock_file_is_noted_once() {
+    let resources = "resource \"random_pet\" \"a\" {}\nresource \"time_static\" \"a\" {}\n";
+    let dir = TestDir::new(&[("dev/main.tf", resources), ("prod/main.tf", resources)]);
+
+    for (format, expected) in [("text", 1), ("json", 4)] {
+        let out = dir.rf(&["lint", "--format", format]).out;
+        assert_eq!(out.matches("has no locked version").count(), expected, "{out}");
+    }
 }

@@ -121,7 +121,7 @@ fn nothing_is_written_for_bad_input() {
     for (export, lock, message) in [
         (shop(), String::new(), "run `terraform init`"),
         (shop(), lock("example/other", "1.0.0"), "has no version of `example/shop`"),
-        (shop()[..40].to_owned(), lock("example/shop", "1.0.0"), "is not an export"),
+        (shop()[..40].to_owned(), lock("example/shop", "1.0.0"), "is not provider schema JSON"),
         (export(escaping, "a", &json!({})), lock(escaping, "1.0.0"), "cannot be a path"),
     ] {
         let dir = TestDir::new(&[(".terraform.lock.hcl", &lock), ("export.json", &export)]);

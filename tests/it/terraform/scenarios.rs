@@ -111,7 +111,7 @@ fn a_run_says_when_there_are_too_many_scenarios() {
         dir.write(&format!("env/{number}.tfvars"), format!("tier = \"{number}\"\n"));
     }
     let out = dir.rf(&["lint", "--format", "json"]).out;
-    assert!(out.contains("too many different sets of inputs"), "{out}");
+    assert!(out.contains("too many input combinations"), "{out}");
 }
 
 /// An input that was not evaluated could be `null`, for which `length` fails.

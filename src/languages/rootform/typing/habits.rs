@@ -233,7 +233,7 @@ impl ConditionPart {
             }
         }
 
-        let title = if if_true { "use the condition itself" } else { "negate the condition" };
+        let title = if if_true { "use the condition directly" } else { "negate the condition" };
         Some(Fix {
             message: title.to_owned(),
             safety,

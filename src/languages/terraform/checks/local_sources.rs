@@ -107,7 +107,7 @@ impl BuiltInChecks<'_> {
             || files.is_ignored_or_excluded(&absolute(&directory, path));
 
         let suggestion = similar_directory(missing_path, &listing);
-        let help = "correct the path, which is relative to the directory of this file";
+        let help = "check the path; it is relative to this file's directory";
         let diagnostic = invalid_source::missing(span, source, suggestion)
             .help_if_any((suggestion.is_none() && !may_be_created).then(|| help.to_owned()));
         Some(diagnostic.at_most(Severity::warning_if(may_be_created)))

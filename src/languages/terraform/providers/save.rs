@@ -36,8 +36,8 @@ impl SchemaFile {
         let locks = files.get::<LockedProviders>(directory);
         if locks.providers.is_empty() {
             return Err(format!(
-                "cannot read the versions in the lock file `{lock_file}`; run `terraform init`, or name the \
-                 directory in which it has run"
+                "cannot read the versions in the lock file `{lock_file}`; run `terraform init`, \
+                 or pass the directory where you ran it"
             ));
         }
 
@@ -46,7 +46,7 @@ impl SchemaFile {
         for (address, text) in export.into_iter().filter(|(address, _)| address != CORE) {
             let Some(lock) = locks.providers.iter().find(|lock| lock.address == address) else {
                 return Err(format!(
-                    "`{lock_file}` has no version of `{address}`; name the directory in which the export was made"
+                    "`{lock_file}` has no version of `{address}`; pass the directory where you exported the schemas"
                 ));
             };
             let Some(relative) = relative_path(&address, &lock.version) else {

@@ -265,7 +265,7 @@ fn diagnostic_in_unit(
             include.span = file.include.unwrap_or(include.span);
         }
         let is_input = text.lint == unknown_argument::NAME;
-        let label = if is_input { "this unit ignores it" } else { "it fails for this unit" };
+        let label = if is_input { "this unit ignores it" } else { "fails for this unit" };
         text.add_related(include, label);
         relative_path(&files.repository(parent(unit_file)), unit_file).with_slashes()
     };

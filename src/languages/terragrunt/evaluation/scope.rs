@@ -218,7 +218,7 @@ impl InferenceScope for ConfigScope<'_, '_> {
         let UnitConfig { evaluator, files, file, .. } = self.config;
         Some(AnswerSettings {
             causes: Arc::clone(evaluator.causes()?),
-            place: format!("`{}`", files.shown_name(file)),
+            place: Some(format!("`{}`", files.shown_name(file))),
             is_secret: self.template_variables.is_some()
                 || files.is_confidential_cached(file)
                 || !secret_spans(file, files).is_empty(),

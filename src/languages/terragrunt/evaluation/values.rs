@@ -57,7 +57,7 @@ impl ConfigScope<'_, '_> {
             return None;
         }
 
-        let help = "only the files in the directory of the unit can read them";
+        let help = "only files in the unit's directory can read them";
         let diagnostic = unknown_symbol::unavailable(span, "values", help);
         Some(TypeProblem { is_reported_in_try: false, ..TypeProblem::mistake(diagnostic) })
     }

@@ -675,7 +675,7 @@ release "5.0.0" {
   migration "firehose-s3" {
     blocks  = ["resource.aws_kinesis_firehose_delivery_stream"]
     from    = "s3_configuration"
-    by_hand = "move it into the block of the destination; replace the destination `s3` with `extended_s3`"
+    by_hand = "move it into the destination's block; replace the destination `s3` with `extended_s3`"
   }
 
   migration "ec2-platforms" {
@@ -908,14 +908,14 @@ release "5.100.0" {
     blocks  = ["resource.aws_iam_role"]
     from    = "inline_policy"
     to      = "aws_iam_role_policy"
-    by_hand = "also add `aws_iam_role_policies_exclusive`, or other policies are no longer removed"
+    by_hand = "to keep removing unmanaged inline policies, also add `aws_iam_role_policies_exclusive`"
   }
 
   migration "managed-policies" {
     blocks  = ["resource.aws_iam_role"]
     from    = "managed_policy_arns"
     to      = "aws_iam_role_policy_attachment"
-    by_hand = "also add `aws_iam_role_policy_attachments_exclusive`, or other policies are no longer detached"
+    by_hand = "to keep detaching unmanaged policies, also add `aws_iam_role_policy_attachments_exclusive`"
   }
 }
 
@@ -1257,7 +1257,7 @@ release "6.46.0" {
     blocks = ["resource.aws_flow_log"]
     from   = "log_group_name"
     to     = "log_destination"
-    help   = "the value must be the ARN of the log group, and older releases replace the flow log"
+    help   = "the value must be the log group's ARN, and older releases replace the flow log"
     reference {
       types = ["aws_cloudwatch_log_group"]
       from  = "name"

@@ -647,7 +647,7 @@ release "4.0.0" {
     blocks  = ["resource.azurerm_container_group"]
     from    = "network_profile_id"
     to      = "subnet_ids"
-    by_hand = "list the subnet of the profile, and check the plan for a replacement"
+    by_hand = "use the network profile's subnet, and check whether the plan replaces the resource"
   }
 
   migration "key-vault-secret-id" {
@@ -708,7 +708,7 @@ release "4.0.0" {
   migration "directory-share" {
     blocks  = ["resource.azurerm_storage_share_directory"]
     from    = ["share_name", "storage_account_name"]
-    by_hand = "set `storage_share_url` (before 4.54, `storage_share_id`) to the `url` of the share"
+    by_hand = "set `storage_share_url` (before 4.54, `storage_share_id`) to the share's `url`"
   }
 
   migration "storage-table-id" {
@@ -862,21 +862,21 @@ release "4.0.0" {
     blocks  = ["resource.azurerm_maps_account", "resource.azurerm_monitor_activity_log_alert"]
     from    = "location"
     default = "global"
-    help    = "`location` is now required, and another value replaces the object"
+    help    = "`location` is now required; use the current value to avoid replacing the object"
   }
 
   migration "default-contact-name" {
     blocks  = ["resource.azurerm_security_center_contact"]
     from    = "name"
     default = "default1"
-    help    = "`name` is now required, and another value replaces the contact"
+    help    = "`name` is now required; use the current value to avoid replacing the contact"
   }
 
   migration "default-storage-account-type" {
     blocks  = ["resource.azurerm_synapse_sql_pool"]
     from    = "storage_account_type"
     default = "GRS"
-    help    = "`storage_account_type` is now required, and another value replaces the pool"
+    help    = "`storage_account_type` is now required; use the current value to avoid replacing the pool"
   }
 
   migration "default-spark-version" {
@@ -899,7 +899,7 @@ release "4.0.0" {
     blocks  = ["resource.azurerm_synapse_*_vulnerability_assessment.*.recurring_scans"]
     from    = "email_subscription_admins_enabled"
     default = false
-    help    = "the new default `true` sends scan results to the administrators of the subscription"
+    help    = "the new default `true` sends scan results to the subscription's administrators"
   }
 
   migration "default-capacity" {
@@ -922,37 +922,37 @@ release "4.0.0" {
   migration "mssql-server" {
     blocks  = ["resource.azurerm_sql_server", "data.azurerm_sql_server"]
     to      = "azurerm_mssql_server"
-    by_hand = "a rename destroys a managed object: remove it from the state and import it as the new type"
+    by_hand = "renaming would destroy the resource; remove it from the state and import it as the new type"
   }
 
   migration "mssql-database" {
     blocks  = ["resource.azurerm_sql_database", "data.azurerm_sql_database"]
     to      = "azurerm_mssql_database"
-    by_hand = "a rename destroys a managed object: remove it from the state and import it as the new type"
+    by_hand = "renaming would destroy the resource; remove it from the state and import it as the new type"
   }
 
   migration "mssql-elasticpool" {
     blocks  = ["resource.azurerm_sql_elasticpool"]
     to      = "azurerm_mssql_elasticpool"
-    by_hand = "a rename destroys a managed object: remove it from the state and import it as the new type"
+    by_hand = "renaming would destroy the resource; remove it from the state and import it as the new type"
   }
 
   migration "mssql-failover-group" {
     blocks  = ["resource.azurerm_sql_failover_group"]
     to      = "azurerm_mssql_failover_group"
-    by_hand = "a rename destroys a managed object: remove it from the state and import it as the new type"
+    by_hand = "renaming would destroy the resource; remove it from the state and import it as the new type"
   }
 
   migration "mssql-firewall-rule" {
     blocks  = ["resource.azurerm_sql_firewall_rule"]
     to      = "azurerm_mssql_firewall_rule"
-    by_hand = "a rename destroys a managed object: remove it from the state and import it as the new type"
+    by_hand = "renaming would destroy the resource; remove it from the state and import it as the new type"
   }
 
   migration "mssql-virtual-network-rule" {
     blocks  = ["resource.azurerm_sql_virtual_network_rule"]
     to      = "azurerm_mssql_virtual_network_rule"
-    by_hand = "a rename destroys a managed object: remove it from the state and import it as the new type"
+    by_hand = "renaming would destroy the resource; remove it from the state and import it as the new type"
   }
 
   migration "sql-managed-types" {
@@ -1003,22 +1003,22 @@ release "4.0.0" {
   migration "service-plan" {
     blocks  = ["resource.azurerm_app_service_plan", "data.azurerm_app_service_plan"]
     to      = "azurerm_service_plan"
-    by_hand = "a rename destroys a managed object: remove it from the state and import it as the new type"
+    by_hand = "renaming would destroy the resource; remove it from the state and import it as the new type"
   }
 
   migration "app-service" {
     blocks  = ["resource.azurerm_app_service", "data.azurerm_app_service"]
-    by_hand = "use `azurerm_linux_web_app` or `azurerm_windows_web_app`, and import an existing app"
+    by_hand = "use `azurerm_linux_web_app` or `azurerm_windows_web_app`, then import the existing app"
   }
 
   migration "app-service-slot" {
     blocks  = ["resource.azurerm_app_service_slot"]
-    by_hand = "use `azurerm_linux_web_app_slot` or `azurerm_windows_web_app_slot`, and import an existing slot"
+    by_hand = "use `azurerm_linux_web_app_slot` or `azurerm_windows_web_app_slot`, then import the existing slot"
   }
 
   migration "function-app" {
     blocks  = ["resource.azurerm_function_app", "data.azurerm_function_app"]
-    by_hand = "use `azurerm_linux_function_app` or `azurerm_windows_function_app`, and import an existing app"
+    by_hand = "use `azurerm_linux_function_app` or `azurerm_windows_function_app`, then import the existing app"
   }
 
   migration "function-app-slot" {
@@ -1040,55 +1040,55 @@ release "4.0.0" {
   migration "portal-dashboard" {
     blocks  = ["resource.azurerm_dashboard"]
     to      = "azurerm_portal_dashboard"
-    by_hand = "a rename destroys a managed object: remove it from the state and import it as the new type"
+    by_hand = "renaming would destroy the resource; remove it from the state and import it as the new type"
   }
 
   migration "resource-group-template-deployment" {
     blocks  = ["resource.azurerm_template_deployment"]
     to      = "azurerm_resource_group_template_deployment"
-    by_hand = "a rename destroys a managed object: remove it from the state and import it as the new type"
+    by_hand = "renaming would destroy the resource; remove it from the state and import it as the new type"
   }
 
   migration "static-web-app" {
     blocks  = ["resource.azurerm_static_site"]
     to      = "azurerm_static_web_app"
-    by_hand = "a rename destroys a managed object: remove it from the state and import it as the new type"
+    by_hand = "renaming would destroy the resource; remove it from the state and import it as the new type"
   }
 
   migration "static-web-app-custom-domain" {
     blocks  = ["resource.azurerm_static_site_custom_domain"]
     to      = "azurerm_static_web_app_custom_domain"
-    by_hand = "a rename destroys a managed object: remove it from the state and import it as the new type"
+    by_hand = "renaming would destroy the resource; remove it from the state and import it as the new type"
   }
 
   migration "data-factory-integration-runtime-azure-ssis" {
     blocks  = ["resource.azurerm_data_factory_integration_runtime_managed"]
     to      = "azurerm_data_factory_integration_runtime_azure_ssis"
-    by_hand = "a rename destroys a managed object: remove it from the state and import it as the new type"
+    by_hand = "renaming would destroy the resource; remove it from the state and import it as the new type"
   }
 
   migration "databricks-workspace-root-dbfs-customer-managed-key" {
     blocks  = ["resource.azurerm_databricks_workspace_customer_managed_key"]
     to      = "azurerm_databricks_workspace_root_dbfs_customer_managed_key"
-    by_hand = "a rename destroys a managed object: remove it from the state and import it as the new type"
+    by_hand = "renaming would destroy the resource; remove it from the state and import it as the new type"
   }
 
   migration "monitor-alert-processing-rule-action-group" {
     blocks  = ["resource.azurerm_monitor_action_rule_action_group"]
     to      = "azurerm_monitor_alert_processing_rule_action_group"
-    by_hand = "a rename destroys a managed object: remove it from the state and import it as the new type"
+    by_hand = "renaming would destroy the resource; remove it from the state and import it as the new type"
   }
 
   migration "monitor-alert-processing-rule-suppression" {
     blocks  = ["resource.azurerm_monitor_action_rule_suppression"]
     to      = "azurerm_monitor_alert_processing_rule_suppression"
-    by_hand = "a rename destroys a managed object: remove it from the state and import it as the new type"
+    by_hand = "renaming would destroy the resource; remove it from the state and import it as the new type"
   }
 
   migration "monitor-diagnostic-setting" {
     blocks  = ["resource.azurerm_monitor_log_profile"]
     to      = "azurerm_monitor_diagnostic_setting"
-    by_hand = "set `target_resource_id` to the ID of the subscription"
+    by_hand = "set `target_resource_id` to the subscription's ID"
   }
 
   migration "scale-set" {
@@ -1142,7 +1142,7 @@ release "4.12.0" {
     blocks  = ["resource.azurerm_eventhub"]
     from    = ["namespace_name", "resource_group_name"]
     to      = "namespace_id"
-    by_hand = "replace both `namespace_name` and `resource_group_name` with the `id` of the namespace"
+    by_hand = "replace both `namespace_name` and `resource_group_name` with the namespace's `id`"
   }
 
   # 4.0.0 requires `retention_policy`. This release leaves a disabled one out of the state.
@@ -1180,7 +1180,7 @@ release "4.20.0" {
     from    = "storage_account_name"
     derived = ["id"]
     to      = "storage_account_id"
-    help    = "use the `id` of the account, which changes the `id` of this object from a URL to a resource ID"
+    help    = "set `storage_account_id` instead; this resource's own `id` will change from a URL to a resource ID"
     reference {
       types = ["azurerm_storage_account", "data.azurerm_storage_account"]
       from  = "name"
@@ -1223,7 +1223,7 @@ release "4.20.0" {
     blocks  = ["resource.azurerm_storage_account"]
     from    = "queue_properties"
     to      = "azurerm_storage_account_queue_properties"
-    by_hand = "leave out `enabled` in the metrics blocks, and the blocks in which it is false"
+    by_hand = "remove any disabled metrics blocks, and remove `enabled` from the rest"
   }
 
   migration "cluster-id" {
@@ -1333,7 +1333,7 @@ release "4.31.0" {
     from   = "metric"
     to     = "enabled_metric"
     keep   = ["category"]
-    help   = "write an `enabled_metric` block only for each category that is enabled, without `retention_policy`"
+    help   = "add an `enabled_metric` block for each enabled category, and drop `retention_policy`"
     item "enabled" {
       only = [true]
       to   = null
@@ -1389,7 +1389,7 @@ release "4.49.0" {
     from    = "storage_account_name"
     derived = ["id"]
     to      = "storage_account_id"
-    help    = "use the `id` of the account, which changes the `id` of this object from a URL to a resource ID"
+    help    = "set `storage_account_id` instead; this resource's own `id` will change from a URL to a resource ID"
     reference {
       types = ["azurerm_storage_account", "data.azurerm_storage_account"]
       from  = "name"
@@ -1419,7 +1419,7 @@ release "4.55.0" {
     from    = "storage_account_name"
     derived = ["id"]
     to      = "storage_account_id"
-    help    = "use the `id` of the account, which changes the `id` of this object from a URL to a resource ID"
+    help    = "set `storage_account_id` instead; this resource's own `id` will change from a URL to a resource ID"
     reference {
       types = ["azurerm_storage_account", "data.azurerm_storage_account"]
       from  = "name"
@@ -1431,7 +1431,7 @@ release "4.55.0" {
     blocks = ["resource.azurerm_storage_share_directory", "resource.azurerm_storage_share_file"]
     from   = "storage_share_id"
     to     = "storage_share_url"
-    help   = "use the `url` of the share: its `id` is not a URL if it has `storage_account_id`"
+    help   = "use the share's `url`: its `id` is not a URL if it has `storage_account_id`"
     reference {
       types = ["azurerm_storage_share"]
       from  = "id"
@@ -1495,7 +1495,7 @@ release "4.59.0" {
     blocks  = ["resource.azurerm_policy_set_definition"]
     from    = "management_group_id"
     to      = "azurerm_management_group_policy_set_definition"
-    by_hand = "a rename destroys a managed object: remove it from the state and import it as the new type"
+    by_hand = "renaming would destroy the resource; remove it from the state and import it as the new type"
   }
 
   migration "logic-app-public-access" {
@@ -1642,20 +1642,20 @@ release "4.74.0" {
     ]
     from    = "managed_hsm_key_id"
     to      = "key_vault_key_id"
-    by_hand = "keep the value, and check the plan for a replacement"
+    by_hand = "keep the value, and check whether the plan replaces the resource"
   }
 
   migration "storage-key" {
     blocks  = ["resource.azurerm_storage_account_customer_managed_key"]
     from    = ["key_name", "key_vault_id", "key_vault_uri", "key_version", "managed_hsm_key_id"]
     to      = "key_vault_key_id"
-    by_hand = "use the `id` of the key if `key_version` was set, and its `versionless_id` otherwise"
+    by_hand = "use the key's `id` if `key_version` was set, and its `versionless_id` otherwise"
   }
 
   migration "cognitive-account" {
     blocks  = ["resource.azurerm_ai_services"]
     to      = "azurerm_cognitive_account"
-    by_hand = "a rename destroys a managed object: remove it from the state and import it as the new type"
+    by_hand = "renaming would destroy the resource; remove it from the state and import it as the new type"
   }
 }
 
@@ -1776,7 +1776,7 @@ release "5.0.0" {
     blocks = ["resource.azurerm_hdinsight_*_cluster.*.storage_account"]
     from   = "storage_container_id"
     to     = "storage_container_url"
-    help   = "use the `url` of the container: its `id` is no longer a URL"
+    help   = "use the container's `url`: its `id` is no longer a URL"
     reference {
       types = ["azurerm_storage_container", "data.azurerm_storage_container"]
       from  = "id"
@@ -2005,7 +2005,7 @@ release "5.0.0" {
     ]
     from    = "resource_group_name"
     to      = "private_dns_zone_id"
-    by_hand = "replace it and the name of the zone with the `id` of the zone"
+    by_hand = "replace `resource_group_name` and the zone name with `private_dns_zone_id`"
   }
 
   migration "hub-namespace" {
@@ -2052,7 +2052,7 @@ release "5.0.0" {
     blocks  = ["resource.azurerm_storage_blob", "data.azurerm_storage_blob"]
     from    = "storage_account_name"
     to      = "storage_container_id"
-    by_hand = "replace it and `storage_container_name` with the `id` of the container"
+    by_hand = "replace it and `storage_container_name` with the container's `id`"
   }
 
   migration "table-account" {
@@ -2065,7 +2065,7 @@ release "5.0.0" {
     from    = "storage_account_name"
     to      = "storage_account_id"
     derived = ["id"]
-    help    = "use the `id` of the account, which changes the `id` of this object from a URL to a resource ID"
+    help    = "set `storage_account_id` instead; this resource's own `id` will change from a URL to a resource ID"
     reference {
       types = ["azurerm_storage_account", "data.azurerm_storage_account"]
       from  = "name"
@@ -2103,7 +2103,7 @@ release "5.0.0" {
     from   = "metric"
     to     = null
     keep   = ["category", "retention_policy"]
-    help   = "write an `enabled_metric` block only for each category that is enabled, without `retention_policy`"
+    help   = "add an `enabled_metric` block for each enabled category, and drop `retention_policy`"
     item "enabled" {
       required = true
       only     = [false]
@@ -2117,7 +2117,7 @@ release "5.0.0" {
     from   = "queue_properties"
     to     = ""
     keep   = ["cors_rule", "logging"]
-    help   = "leave out `enabled` in the metrics blocks, and the blocks in which it is false"
+    help   = "remove any disabled metrics blocks, and remove `enabled` from the rest"
     item "hour_metrics" {
       keep = ["include_apis", "retention_policy_days", "version"]
       item "enabled" {
@@ -2299,7 +2299,7 @@ release "5.0.0" {
       "target_subnet_name",
     ]
     to      = "ip_configuration"
-    by_hand = "move it into that block, whose `name` must be that of the IP configuration of the source"
+    by_hand = "move it into that block, whose `name` must match the source's IP configuration"
   }
 
   migration "rule-request-header" {
@@ -2327,7 +2327,7 @@ release "5.0.0" {
     blocks  = ["resource.azurerm_cdn_frontdoor_rule.*.actions"]
     from    = "url_redirect_action"
     to      = "url_redirect"
-    by_hand = "`destination_hostname` is now `destination_host_name`; leave out empty strings"
+    by_hand = "`destination_hostname` is now `destination_host_name`; omit empty strings"
   }
 
   migration "rule-rewrite" {
@@ -2431,25 +2431,25 @@ release "5.0.0" {
   migration "packet-capture" {
     blocks  = ["resource.azurerm_network_packet_capture"]
     to      = "azurerm_virtual_machine_packet_capture"
-    by_hand = "a rename destroys a managed object: remove it from the state and import it as the new type"
+    by_hand = "renaming would destroy the resource; remove it from the state and import it as the new type"
   }
 
   migration "restore-points" {
     blocks  = ["resource.azurerm_restore_point_collection"]
     to      = "azurerm_virtual_machine_restore_point_collection"
-    by_hand = "a rename destroys a managed object: remove it from the state and import it as the new type"
+    by_hand = "renaming would destroy the resource; remove it from the state and import it as the new type"
   }
 
   migration "source-control-token" {
     blocks  = ["resource.azurerm_app_service_source_control_token"]
     to      = "azurerm_source_control_token"
-    by_hand = "a rename destroys a managed object: remove it from the state and import it as the new type"
+    by_hand = "renaming would destroy the resource; remove it from the state and import it as the new type"
   }
 
   migration "custom-location" {
     blocks  = ["resource.azurerm_extended_custom_location"]
     to      = "azurerm_extended_location_custom_location"
-    by_hand = "a rename destroys a managed object: remove it from the state and import it as the new type"
+    by_hand = "renaming would destroy the resource; remove it from the state and import it as the new type"
   }
 
   migration "data-redis-enterprise" {
@@ -2469,7 +2469,7 @@ release "5.0.0" {
       "resource.azurerm_voice_services_*",
       "data.azurerm_batch_certificate",
     ]
-    by_hand = "the service is retired, and has no replacement; remove it from the code and from the state"
+    by_hand = "this service was retired without a replacement; remove it from your code and state"
   }
 
   migration "storage-tls" {

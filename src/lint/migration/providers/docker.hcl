@@ -5,7 +5,7 @@ release "4.0.0" {
     blocks = ["resource.docker_service.*.task_spec.networks_advanced"]
     from   = "name"
     to     = "id"
-    help   = "use the ID of the network: a name replaces the service on every apply"
+    help   = "use the network's ID: a name replaces the service on every apply"
     reference {
       types = ["docker_network"]
       from  = "id"

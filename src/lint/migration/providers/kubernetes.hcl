@@ -48,13 +48,13 @@ release "3.0.0" {
       "resource.kubernetes_validating_webhook_configuration",
     ]
     to      = "*_v1"
-    by_hand = "renaming the type destroys the object; use `removed` with `destroy = false`, and `import`"
+    by_hand = "renaming the type would destroy the resource; use a `removed` block with `destroy = false`, then import it"
   }
 
   migration "daemon-set" {
     blocks  = ["resource.kubernetes_daemonset"]
     to      = "kubernetes_daemon_set_v1"
-    by_hand = "renaming the type destroys the object; use `removed` with `destroy = false`, and `import`"
+    by_hand = "renaming the type would destroy the resource; use a `removed` block with `destroy = false`, then import it"
   }
 
   migration "beta-resources" {
@@ -79,7 +79,7 @@ release "3.0.0" {
 
   migration "pod-security-policy" {
     blocks  = ["resource.kubernetes_pod_security_policy", "resource.kubernetes_pod_security_policy_v1beta1"]
-    by_hand = "Kubernetes 1.25 removed this API; set the labels of Pod Security Admission on the namespace"
+    by_hand = "Kubernetes 1.25 removed this API; set Pod Security Admission labels on the namespace"
   }
 
   migration "default-secret" {

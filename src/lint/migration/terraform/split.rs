@@ -91,7 +91,7 @@ impl<'a> MigrationFixer<'a> {
 
         let mut edits = EditsByFile::new();
         self.add_edits(&mut edits, target.block.file, removal)?;
-        self.joint_patch("remove it, since this is the default".to_owned(), edits)
+        self.joint_patch("remove it; this is already the default".to_owned(), edits)
     }
 
     /// Returns the patch that removes the `moved` items, and writes the companion below the old resource.

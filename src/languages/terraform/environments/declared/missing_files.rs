@@ -48,7 +48,7 @@ fn missing_file_help(path: &Path, files: Files<'_>) -> String {
     match similar_file_name(path, files) {
         Some(name) => did_you_mean(&name),
         None => {
-            "paths start at this file; for a file of each module, start with `{module}/`".to_owned()
+            "paths are relative to this file; prefix per-module files with `{module}/`".to_owned()
         }
     }
 }

@@ -185,7 +185,7 @@ impl CauseFinder<'_> {
         }
 
         let span = self.entry_in_default(variable, steps).unwrap_or(variable.name);
-        note(declared_in, span, format!("`{name}` has its default"))
+        note(declared_in, span, format!("`{name}` uses its default"))
     }
 
     /// Checks whether a configuration file declares the environment. The command line has no location.

@@ -101,7 +101,8 @@ impl<'m> Planner<'m> {
                 self.evaluate(visit, |evaluator| evaluator.infer_without_reporting(attribute));
 
             let value = value.due_to(instances.first_cause());
-            let reason = || format!("the instances of {name} are invalid, or too many");
+            let reason =
+                || format!("{name} has too many instances or an invalid `count` or `for_each`");
             self.values.by_declaration[declaration.id] = Some(causes.explain(value, &reason));
         }
     }
@@ -144,12 +145,12 @@ impl<'m> Planner<'m> {
                 .to_owned();
         }
         if scenario.layers.is_empty() && scenario.unset == UnsetVariables::Unknown {
-            return "no known run sets it".to_owned();
+            return "no known environment sets it".to_owned();
         }
 
         match self.find_unknown_reason(variable, scenario) {
             Some(reason) => format!("{reason}; pass `--var`"),
-            None => "a part of it is a placeholder or invalid; pass `--var`".to_owned(),
+            None => "part of it is invalid or a placeholder; pass `--var`".to_owned(),
         }
     }
 
@@ -188,14 +189,14 @@ impl<'m> Planner<'m> {
             if ValueSource::File(path.clone()).may_set(variable.symbol.name(), files) {
                 let path = files.shown_name(path);
                 return Some(format!(
-                    "`{path}` sets {name}, but is in no environment; pass `--var-file`"
+                    "`{path}` sets {name}, but no environment uses that file; pass `--var-file`"
                 ));
             }
         }
 
         let default = self.typing.given_values.defaults.get(&variable.id)?;
         if default.is_empty && self.refined_value(variable.id).is_some() {
-            return Some(format!("{name} has its empty default, which CI may replace"));
+            return Some(format!("{name} uses its empty default, which CI might override"));
         }
         None
     }

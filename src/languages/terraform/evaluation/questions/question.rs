@@ -57,7 +57,9 @@ impl QuestionSubject {
 
         let module = files.get::<Module>(directory);
         if module.configuration_files().next().is_none() {
-            return Err("it has no Terraform module and no Terragrunt unit".to_owned());
+            return Err(
+                "no Terraform module or Terragrunt unit here; pass its directory".to_owned()
+            );
         }
         check_module(&module, files)?;
 
@@ -249,7 +251,7 @@ impl Question<'_> {
         if let Err(reason) = &run.scenario
             && !answer.notes.is_empty()
         {
-            answer.notes = vec![format!("the inputs are not known, since {reason}")];
+            answer.notes = vec![format!("the inputs are unknown because {reason}")];
         }
 
         answer.notes.extend(planner.describe_assumptions(run, scenario));
@@ -268,7 +270,7 @@ impl Question<'_> {
         let hides_files =
             self.files.option::<EvalRequest>().is_some_and(|request| !request.shows_files);
         if hides_files && answer.value.all_marks().has(Marks::FROM_FILE) {
-            answer.notes.push("pass `--show-files` to see the content of files".to_owned());
+            answer.notes.push("pass `--show-files` to see file contents".to_owned());
         }
         answer
     }

@@ -31,7 +31,7 @@ impl EvalRequest {
     pub(crate) fn qualify_address(address: &str, module: &Path, files: Files<'_>) -> String {
         match files.option::<Self>() {
             Some(request) if request.directory != module => {
-                format!("`{address}` of `{}`", files.shown_name(module))
+                format!("`{address}` in `{}`", files.shown_name(module))
             }
             _ => format!("`{address}`"),
         }

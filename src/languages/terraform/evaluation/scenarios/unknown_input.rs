@@ -8,26 +8,24 @@ use thiserror::Error;
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Error)]
 pub(crate) enum UnknownInputReason {
     // Something sets the variable, or may set it.
-    #[error("the value is invalid, computed, too large or a placeholder")]
+    #[error("set to a placeholder or a value that cannot be evaluated")]
     UnusableValue,
-    #[error(
-        "the file is a sample, is broken, mostly sets other names, or may be combined with another"
-    )]
+    #[error("the variable file might be incomplete or only a sample")]
     DoubtfulFile,
     #[error("`{path}` cannot be read")]
     UnreadableFile { path: PathBuf },
-    #[error("some keys of `inputs` are not known")]
+    #[error("`inputs` has keys that cannot be evaluated")]
     UnknownKeys,
 
     // Nothing sets the variable.
-    #[error("not set, and no default")]
+    #[error("required but not set")]
     NoDefault,
-    #[error("the default is null, empty or a placeholder")]
+    #[error("the default is null, empty, or a placeholder")]
     PlaceholderDefault,
-    #[error("a script may replace the default")]
+    #[error("a script might override the default")]
     PassedByScript,
 
-    #[error("not declared")]
+    #[error("no workspace is declared")]
     UndeclaredWorkspace,
 }
 

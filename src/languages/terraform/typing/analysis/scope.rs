@@ -128,17 +128,13 @@ impl InferenceScope for BlockEvaluator<'_> {
     fn answering(&self) -> Option<AnswerSettings> {
         let causes = self.values.causes.clone()?;
         let Some(owner) = self.owner else {
-            return Some(AnswerSettings {
-                causes,
-                place: "the expression".to_owned(),
-                is_secret: false,
-            });
+            return Some(AnswerSettings { causes, place: None, is_secret: false });
         };
 
         let is_secret = self.facts.confidential_files[owner.file]
             || self.facts.secrets.contains(&owner.id)
             || self.walk.is_at_secret();
-        Some(AnswerSettings { causes, place: self.facts.name_of(owner), is_secret })
+        Some(AnswerSettings { causes, place: Some(self.facts.name_of(owner)), is_secret })
     }
 
     fn observe(&mut self, span: Span, value: &Type) {

@@ -81,8 +81,11 @@ pub(crate) fn resolve_reference(
     }
 
     let reason = || {
+        if root == "output" {
+            return "outputs cannot be referenced; evaluate the expression in the output's `value` instead".to_owned();
+        }
         let address = address_text(reference, address_steps);
-        format!("`{address}` has no single definition in the module")
+        format!("`{address}` is undefined or defined more than once")
     };
     ResolvedSymbol::root(evaluator.explain(Type::UNKNOWN, &reason))
 }
@@ -194,12 +197,12 @@ fn describe_unknown_value(
     match kind {
         SymbolKind::Variable | SymbolKind::Local => format!("{name} refers to itself"),
         SymbolKind::Module if facts.called_interfaces[declaration.id].is_none() => {
-            format!("the module of {name} is not installed; run `terraform get`")
+            format!("{name} is not installed; run `terraform get`")
         }
         SymbolKind::Module => {
-            format!("the module of {name} is too large, or cannot be read completely")
+            format!("{name} is too large or could only be partially read")
         }
-        _ => format!("the attributes of {name} come from its provider"),
+        _ => format!("{name} has provider-computed attributes"),
     }
 }
 

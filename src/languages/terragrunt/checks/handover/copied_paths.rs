@@ -146,7 +146,8 @@ fn diagnose_absent(
         PathUsage::Module => invalid_source::missing(span, &path, None),
         PathUsage::FileOfModule | PathUsage::FileOfRoot => missing_file::missing(span, &path),
     };
-    let diagnostic = diagnostic.label("the path starts in this module, with the files of the unit");
+    let diagnostic = diagnostic
+        .label("the path is relative to this module, which also receives the unit's files");
     ConfigFailure::new(&file, diagnostic.related_at(place_of(needed, &file, files), "needed here"))
 }
 

@@ -197,10 +197,8 @@ impl FileCheck<'_> {
                 unknown_symbol::in_generated_file(span, symbol.kind.noun(), symbol.full_name());
 
             if symbol.kind == SymbolKind::Local {
-                diagnostic = diagnostic.help(format!(
-                    "for a local value of Terragrunt, write `${{{}}}`",
-                    symbol.address
-                ));
+                diagnostic = diagnostic
+                    .help(format!("to use a Terragrunt local, write `${{{}}}`", symbol.address));
             }
 
             // A secret without its quotes looks like a resource, but not like a name after `var.` or `local.`.
@@ -277,7 +275,7 @@ impl FileCheck<'_> {
 
         let line = parsed.text[..diagnostic.span.start as usize].matches('\n').count() + 1;
         let moved = Diagnostic::new(diagnostic.lint, *header, diagnostic.message)
-            .label(format!("in line {line} of its `contents`"));
+            .label(format!("on line {line} of its `contents`"));
         Diagnostic { help: diagnostic.help, ..moved }
     }
 }

@@ -156,7 +156,7 @@ fn diagnose(
         (_, None) => {
             let file_name = added.versions[0].name();
             duplicate_definition::added_by_unit(span, name, other)
-                .label(format!("`{file_name}` of the unit is copied into this module"))
+                .label(format!("`{file_name}` is copied from the unit into this module"))
         }
     };
     ConfigFailure::new(&config, diagnostic)

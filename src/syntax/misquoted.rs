@@ -203,7 +203,7 @@ fn length_before_next_item(text: &str) -> usize {
 /// Returns the offset of the quote that closes a string left open in the first line of `text`, if it ends a later line.
 pub(crate) fn end_of_multiline_string(text: &str) -> Option<usize> {
     let line = first_line(text);
-    if line.matches('"').count() % 2 == 0 {
+    if line.matches('"').count().is_multiple_of(2) {
         return None;
     }
 

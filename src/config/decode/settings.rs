@@ -215,7 +215,7 @@ pub(in crate::config) const TERRAFORM: &[Setting<InternalSettings, LoadedConfig>
         key: "source-map",
         schema: || string_map("Maps a remote module's source to its directory in your repository."),
         decode: |decoder, _, value, more| {
-            more.terraform.source_map.extend(decoder.source_map(value))
+            more.terraform.source_map.extend(decoder.source_map(value));
         },
         show: Some(|config| {
             let entries = config.more.terraform.source_map.iter();

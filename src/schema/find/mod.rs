@@ -59,7 +59,7 @@ impl Subject<'_> {
         omissions: &mut Omissions,
         refusals: &mut Vec<RefusedFix>,
     ) -> Checked {
-        if self.is_schema_document() {
+        if self.is_schema_document(document.text()) {
             return self.check_schema_document(document.text());
         }
 
@@ -81,7 +81,7 @@ impl Subject<'_> {
 
     /// Returns the absolute paths of the document's schemas and their imports. For a schema, these are its imports.
     pub(crate) fn schema_files(&self, document: Document<'_>) -> Vec<PathBuf> {
-        if self.is_schema_document() {
+        if self.is_schema_document(document.text()) {
             return self.with_imports(self.path).split_off(MAIN_DOCUMENT + 1);
         }
 
@@ -105,7 +105,7 @@ impl Subject<'_> {
         document: Document<'_>,
         read: impl FnOnce(&Schema, BodyId) -> T,
     ) -> Option<T> {
-        if self.is_schema_document() {
+        if self.is_schema_document(document.text()) {
             return Some(read(&LANGUAGE.schema, LANGUAGE.document));
         }
 
@@ -130,7 +130,7 @@ impl Subject<'_> {
     /// Returns the spans of possibly sensitive values in `text`, which has syntax errors, in order.
     /// These are all values if the schema of the file has sensitive attributes.
     pub fn secrets_of_unread(&self, text: &str) -> Vec<Span> {
-        let may_have_secrets = if self.is_schema_document() {
+        let may_have_secrets = if self.is_schema_document(text) {
             recover::may_declare_secrets(text)
         } else {
             self.schemas_of_invalid_file(text).iter().any(|path| self.declares_secrets(path))
@@ -139,12 +139,12 @@ impl Subject<'_> {
         if may_have_secrets { recover::values(text, self.file_type.is_json) } else { Vec::new() }
     }
 
-    fn is_schema_document(&self) -> bool {
+    fn is_schema_document(&self, text: &str) -> bool {
         // `--schema schema.hcl` and `files = ["*.hcl"]` also select the schema itself, whatever its name.
         let includes_file =
             |schema: &PathBuf| self.with_imports(schema).contains(&in_current_directory(self.path));
         self.file_type.semantics() == Semantics::Schema
-            || self.given_paths().iter().any(includes_file)
+            || (may_be_schema(self.file_type, text) && self.given_paths().iter().any(includes_file))
     }
 
     fn declares_secrets(&self, schema_path: &Path) -> bool {
@@ -197,6 +197,15 @@ impl Subject<'_> {
             checked.diagnostics.insert(0, partly_checked);
         }
         checked
+    }
+}
+
+/// Checks quickly whether a file could be a schema. One with a plain name, like `schema.hcl`, has to mention a `body`.
+pub(crate) fn may_be_schema(file_type: FileType, text: &str) -> bool {
+    match file_type.semantics() {
+        Semantics::Schema => true,
+        Semantics::Unknown => text.contains("body"),
+        Semantics::Rootform | Semantics::Terraform | Semantics::Terragrunt => false,
     }
 }
 

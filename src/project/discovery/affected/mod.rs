@@ -18,8 +18,8 @@ use crate::languages::terraform::example_calls::ExampleCalls;
 use crate::project::analyzers;
 use crate::project::file::{ChangeEffect, FilePurpose};
 use crate::project::graph::UnitGraph;
-use crate::schema::find::Subject;
-use crate::source::file_types::{FileType, Semantics};
+use crate::schema::find::{Subject, may_be_schema};
+use crate::source::file_types::FileType;
 use foldhash::HashSet;
 use settings::ChangedSettings;
 use std::collections::BTreeSet;
@@ -197,7 +197,8 @@ fn documents_with_examples(changed: &[&Path], files: Files<'_>) -> Vec<PathBuf> 
 
 /// Returns the files that are validated against the file at `path`, if that file is a schema.
 fn users_of_schema(path: &Path, files: Files<'_>) -> Vec<PathBuf> {
-    if FileType::of(path).semantics() != Semantics::Schema {
+    let Some(file_type) = FileType::recognize(path) else { return Vec::new() };
+    if !may_be_schema(file_type, &files.text(path).unwrap_or_default()) {
         return Vec::new();
     }
 

@@ -3,7 +3,7 @@
 use super::rewrite::{FROM_LOCAL, FROM_VALUES, IGNORED_VALUES};
 
 /// The kind of a variation, a lint, and the start of the names of the cases.
-const EXCEPTIONS: [(&str, &str, &str); 13] = [
+const EXCEPTIONS: [(&str, &str, &str); 14] = [
     // These lints are about how a literal is written for one argument. Elsewhere it is an ordinary value.
     (FROM_LOCAL, "lost-leading-zero", ""),
     (FROM_VALUES, "lost-leading-zero", ""),
@@ -28,6 +28,8 @@ const EXCEPTIONS: [(&str, &str, &str); 13] = [
         "",
         "terragrunt/added_code - An input for a variable with a generated validation",
     ),
+    // `rf eval` evaluates a template where it is. The lints wait for a stack to place it, and list it as not checked.
+    ("failed value", "", "terragrunt/stacks - A unit that no stack lists yet"),
 ];
 
 pub(super) fn covers(kind: &str, lint: &str, case: &str) -> bool {

@@ -204,7 +204,7 @@ def claim_of(diagnostic: Diagnostic, condition: Condition, expression: str) -> s
     # These calls can fail. The diagnostic only says that `can` accepts the values for which the test is false.
     if code.startswith("can(regexall("):
         return f"length{code.removeprefix('can')} > 0 || {code}"
-    if message.startswith("`can`") and "in place of" in diagnostic["help"]:
+    if message.startswith("`can`") and "instead of" in diagnostic["help"]:
         return f"{code.removeprefix('can')} || {code}"
     if message.startswith("`can`"):
         null_tests = [f"{variable} == null" for variable in re.findall(r"var\.\w+", code)]

@@ -252,7 +252,7 @@ fn configurations() {
         ),
         (format!("# {}\n", "x".repeat(5_000_000)), 0),
     ] {
-        let dir = TestDir::new(&[("rf-lint.toml", &text), ("a.rf.hcl", "")]);
+        let dir = TestDir::new(&[("rf-lint.toml", &text), ("a.hcl", "")]);
         let run = rf(&dir, &["lint"]).status(status);
         assert!(run.err.len() < 100_000, "{} bytes are said", run.err.len());
     }

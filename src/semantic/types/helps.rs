@@ -72,7 +72,7 @@ impl<'a> Inference<'a> {
         let name_span = self.problems[index].diagnostic.span;
         let whole = call.args.iter().fold(name_span, |span, argument| span.to(self.span(argument)));
         self.problems[index].diagnostic.text_mut().fix = None;
-        // `provider::text::unique(…)` is another function than the `unique` of other languages.
+        // `provider::text::unique(…)` is the provider's own function, not a borrowed name.
         let operation = call.name.namespace.is_empty().then(|| self.span(call));
         self.set_remedy(index, &remedy, whole, operation);
     }
@@ -135,14 +135,21 @@ impl<'a> Inference<'a> {
         let code = self.code_at(span)?;
         let depends_on_element = !self.problems[index].is_reported_in_try
             && self.loop_variables.iter().any(|(name, _)| find_word(code, name).is_some());
-        (!depends_on_element).then_some(code)
+        if depends_on_element {
+            return None;
+        }
+        Some(code)
     }
 
     /// Returns the code at a span in the file, unless the value is in JSON and has escapes.
     fn code_at(&self, span: Span) -> Option<&'a str> {
         let value = (self.span_in_file)(Span::new(0, self.text.len()));
+        if value.len() != self.text.len() {
+            return None;
+        }
+
         let start = span.start.checked_sub(value.start)? as usize;
-        self.text.get(start..start + span.len()).filter(|_| value.len() == self.text.len())
+        self.text.get(start..start + span.len())
     }
 
     /// Returns the span of a traversal up to the last of its first `steps`, if it's written the way helps write it.
@@ -182,7 +189,9 @@ impl<'a> Inference<'a> {
                     self.problems[start].diagnostic.text_mut().fix = None;
                     let operation = self.span_if_plain(traversal, traversal.steps);
                     return self.set_remedy(start, &remedy, traversal.span(), operation);
-                } else if is_in_splat {
+                }
+
+                if is_in_splat {
                     None
                 } else if value.marks().has(Marks::FROM_FILE) && value.fields().is_some() {
                     let has_help = self.problems[start].diagnostic.help.is_some();
@@ -230,7 +239,8 @@ impl<'a> Inference<'a> {
         let (corrected, is_certain) = match (before, rest) {
             // `var.servers[*].size`, where `servers` is a map
             ([map @ .., splat], _) if is_splat(splat.access) && parent.is_some() => {
-                let (map, rest) = (self.written_steps(map), self.written_steps(rest));
+                let map = self.written_steps(map);
+                let rest = self.written_steps(rest);
                 (format!("values({start}{map})[*]{rest}"), value.kind().is_some())
             }
             // `ingress.port` for `ingress.value.port`
@@ -251,7 +261,8 @@ impl<'a> Inference<'a> {
             (_, [_, next, ..]) if similar_name(name, &value.names()).is_none() => {
                 let StepAccess::Attribute(next) = next.access else { return None };
                 value.field(next)?;
-                let (before, rest) = (self.written_steps(before), self.written_steps(&rest[1..]));
+                let before = self.written_steps(before);
+                let rest = self.written_steps(&rest[1..]);
                 (format!("{start}{before}{rest}"), BUILT_IN_LEVELS.contains(&name))
             }
             _ => return None,
@@ -260,7 +271,7 @@ impl<'a> Inference<'a> {
         let has_rival = !is_certain || similar_name(name, &value.names()).is_some();
         Some(OperationRemedy {
             help: did_you_mean(&shorten(&corrected)),
-            replacement: (!has_rival).then_some(corrected),
+            replacement: if has_rival { None } else { Some(corrected) },
         })
     }
 

@@ -1,8 +1,9 @@
 //! Finds the symbols that are defined or used in files that a script may copy into a module, as with
 //! `cp ../shared/*.tf .`.
 
+use super::RepositoryScripts;
+use super::copy_sources::CopySources;
 use super::path_pattern::ScriptPathPattern;
-use super::{PathInScript, RepositoryScripts};
 use crate::db::{Derived, Files, ParsedFile, parent};
 use crate::languages::terraform::model::{FileDefinitions, FileReferences};
 use crate::source::file_types::{FileType, Semantics};
@@ -43,11 +44,15 @@ impl Derived for CopiedFiles {
     const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
 
     fn derive(root: &Path, files: Files<'_>) -> Self {
-        let scripts = RepositoryScripts::around(root, files);
+        let scripts = &RepositoryScripts::around(root, files).copying;
+        let paths_by_script = files.get_all::<CopySources>(scripts);
+
         let mut sources: BTreeMap<ScriptPathPattern<'_>, Arc<Path>> = BTreeMap::new();
-        for PathInScript { script, path } in &scripts.copy_sources {
-            let pattern = ScriptPathPattern::new(parent(script), path, files);
-            sources.entry(pattern).or_insert_with(|| script.as_path().into());
+        for (script, paths) in scripts.iter().zip(&paths_by_script) {
+            for path in &paths.0 {
+                let pattern = ScriptPathPattern::new(parent(script), path, files);
+                sources.entry(pattern).or_insert_with(|| script.as_path().into());
+            }
         }
         let may_copy_all = sources.len() > MAX_SOURCES;
 

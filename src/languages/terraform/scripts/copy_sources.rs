@@ -3,8 +3,10 @@
 
 use super::command::{CopyCommand, is_module_file, may_concern_module, program_name, split_words};
 use super::script::join_continued_lines;
+use crate::db::{Derived, Files};
 use memchr::memchr2_iter;
 use std::cell::LazyCell;
+use std::path::Path;
 
 /// The commands and the keys of workflows that are followed by a message for people, and not by code.
 const MESSAGE_COMMANDS: [&str; 4] = ["description:", "echo", "name:", "printf"];
@@ -15,6 +17,18 @@ const FILTER_KEYS: [&str; 7] =
 
 /// The ends of paths that stand for all files of a directory.
 const WHOLE_DIRECTORY_SUFFIXES: [&str; 4] = ["/", "/.", "/*", "/*.*"];
+
+/// The paths of the files that a script may copy, as it writes them. They can have wildcards and variables.
+#[derive(PartialEq, Eq)]
+pub(super) struct CopySources(pub(super) Vec<String>);
+
+impl Derived for CopySources {
+    const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
+
+    fn derive(path: &Path, files: Files<'_>) -> Self {
+        Self(files.script(path).map(|text| find_copy_sources(&text)).unwrap_or_default())
+    }
+}
 
 /// Returns the paths of the Terraform files that a script may copy. These are the paths in its copy commands. If such
 /// a command takes its source from elsewhere, as `cp $file .` does, all other paths count too.

@@ -40,8 +40,8 @@ pub(crate) struct RepositoryScripts {
     names_for_tests: ScriptNames,
     /// The variable files that scripts may pass to tests.
     files_for_tests: Vec<PathInScript>,
-    /// The paths that may be the sources of copies.
-    copy_sources: Vec<PathInScript>,
+    /// The scripts that may copy Terraform files.
+    copying: Vec<PathBuf>,
     /// The releases of Terraform or OpenTofu that scripts name, each with the path of its script.
     pub(crate) releases: Vec<(MinorRelease, PathBuf)>,
 }
@@ -81,7 +81,9 @@ impl RepositoryScripts {
         if facts.names != ScriptNames::default() {
             self.with_names.push((script.to_owned(), Arc::clone(facts)));
         }
-        self.copy_sources.extend(facts.copy_sources.iter().map(with_script));
+        if facts.may_copy {
+            self.copying.push(script.to_owned());
+        }
 
         if let Some(release) = facts.release {
             self.releases.push((release, script.to_owned()));

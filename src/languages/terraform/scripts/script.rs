@@ -1,6 +1,5 @@
-//! Searches one script for the variables that it sets, the files that it copies, and the release that it pins.
+//! Searches one script for the variables that it sets, signs that it copies files, and the release that it pins.
 
-use super::copy_sources::find_copy_sources;
 use super::test_inputs::{find_variable_files, runs_tests};
 use crate::db::{Derived, Files};
 use crate::version::MinorRelease;
@@ -124,8 +123,8 @@ fn assigned_names(text: &str) -> impl Iterator<Item = &str> {
 #[derive(Default, PartialEq, Eq)]
 pub(super) struct ScriptFacts {
     pub(super) names: ScriptNames,
-    /// The paths of the files that it may copy, as they are written. They can have wildcards and variables.
-    pub(super) copy_sources: Vec<String>,
+    /// Whether it may copy a Terraform file. Few runs need to know which one, so that search is left for later.
+    pub(super) may_copy: bool,
     pub(super) tests: ScriptTests,
     /// The oldest release of Terraform or OpenTofu that it names.
     pub(super) release: Option<MinorRelease>,
@@ -165,9 +164,7 @@ impl ScriptFacts {
         let addresses = ADDRESS.find_iter(text).map(|address| address.as_str().into());
         facts.names.addresses.extend(addresses);
 
-        if COPY_MARKER.is_match(text) {
-            facts.copy_sources = find_copy_sources(text);
-        }
+        facts.may_copy = COPY_MARKER.is_match(text);
         facts
     }
 }
@@ -190,6 +187,7 @@ pub(super) fn join_continued_lines(text: &str) -> Cow<'_, str> {
 
 #[cfg(test)]
 mod tests {
+    use super::super::copy_sources::find_copy_sources;
     use super::*;
 
     #[test]
@@ -257,7 +255,8 @@ mod tests {
             ("install -m 644 parts/a.tf stack", &["parts/a.tf"]),
             ("cd é && cp \\\n  'é/a.tf' \\\r\n  \"b.tf\" stack", &["é/a.tf", "b.tf"]),
         ] {
-            assert_eq!(ScriptFacts::search(text).copy_sources, expected, "{text}");
+            assert!(ScriptFacts::search(text).may_copy, "{text}");
+            assert_eq!(find_copy_sources(text), expected, "{text}");
         }
     }
 }

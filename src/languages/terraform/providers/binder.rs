@@ -276,6 +276,8 @@ impl<'m> SchemaBinder<'m> {
         }
 
         if let Some(diagnostic) = schema_fit.diagnose_deprecated_type(span, &member) {
+            let position = NamePosition::new(block.file, definition.name);
+            self.schema_bindings.deprecated_types.insert(position, Box::new(diagnostic.clone()));
             self.report(block.file, with_block_as_subject(diagnostic));
         } else if member.is(Flags::DEPRECATED) {
             self.record_unchecked_resource(definition, schema_fit.uncertain_deprecation_limit());

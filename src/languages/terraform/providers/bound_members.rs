@@ -4,6 +4,7 @@
 //! definition `aws_instance`.
 
 use super::SchemaFit;
+use crate::diagnostic::full::FullDiagnostic;
 use crate::id::FileId;
 use crate::languages::terraform::model::Declaration;
 use crate::providers::{DefinitionKind, SchemaMember};
@@ -21,6 +22,8 @@ pub(crate) struct SchemaBindings {
     schema_fits: Vec<SchemaFit>,
     /// The schemas that lack the type of a resource, by the position of the name of the resource.
     pub(super) unknown_types: HashMap<NamePosition, SchemaFit>,
+    /// The diagnostic of each resource whose type is deprecated, by the position of its name.
+    pub(super) deprecated_types: HashMap<NamePosition, Box<FullDiagnostic>>,
 }
 
 impl SchemaBindings {
@@ -55,6 +58,19 @@ impl SchemaBindings {
     /// Like [`Self::declaration_member`], but returns `None` for a `provider` block.
     pub(crate) fn resource_member(&self, resource: &Declaration) -> Option<BoundMember<'_>> {
         if resource.resource().is_some() { self.declaration_member(resource) } else { None }
+    }
+
+    /// Returns the diagnostic for a `reference` to a resource whose type is deprecated. It's superseded by the
+    /// diagnostic at the block.
+    pub(crate) fn type_deprecation(
+        &self,
+        resource: &Declaration,
+        reference: Span,
+    ) -> Option<FullDiagnostic> {
+        let position = NamePosition::new(resource.file, resource.name);
+        let mut diagnostic = FullDiagnostic::clone(self.deprecated_types.get(&position)?);
+        diagnostic.text_mut().span = reference;
+        Some(diagnostic.superseded())
     }
 
     /// Returns the definition of an argument at any depth of a resource or a `provider` block.

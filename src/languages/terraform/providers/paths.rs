@@ -19,6 +19,15 @@ use crate::span::Span;
 use hcl_edit::expr::Expression;
 use smallvec::{SmallVec, smallvec};
 
+/// The start of a reference to a resource, such as `aws_instance.web`.
+#[derive(Default)]
+pub(crate) struct PathStart {
+    /// Without a span, no fix wraps the reference in `tolist(…)`.
+    pub(crate) span: Option<Span>,
+    /// The diagnostic for a deprecated resource type, which takes the place of any for its members.
+    pub(crate) deprecation: Option<FullDiagnostic>,
+}
+
 /// The result of following a path.
 pub(crate) struct PathOutcome {
     pub(crate) end: PathEnd,
@@ -103,33 +112,26 @@ impl SchemaFit {
     /// Follows `steps` through the schema `definition` of a resource.
     ///
     /// If the resource has `count` or `for_each`, `instances` is the kind of collection that holds its instances.
-    ///
-    /// `address` is the span of `aws_instance.web` in the reference. Without it, a deprecated resource type is
-    /// not reported, and no fix wraps the reference in `tolist(…)`.
     pub(crate) fn follow_path(
         &self,
         resource: &Declaration,
         definition: &SchemaMember,
         instances: Option<CollectionKind>,
-        address: Option<Span>,
+        start: PathStart,
         steps: &[TraversalStep<'_>],
     ) -> PathOutcome {
-        // The diagnostic at the block of the resource supersedes the diagnostic at each reference.
-        let type_deprecation =
-            address.and_then(|span| self.diagnose_deprecated_type(|| span, definition));
-        let deprecation = type_deprecation.map(FullDiagnostic::superseded);
         let mut cursor = SchemaCursor {
             schema_fit: self,
             resource,
             member: definition,
             layers: instances.as_slice(),
             path: smallvec![&*definition.name],
-            span_so_far: address,
+            span_so_far: start.span,
             marks: Marks::NONE,
             is_in_legacy_splat: false,
             has_instance_key: false,
             has_computed_step: false,
-            deprecation,
+            deprecation: start.deprecation,
             unchecked: Vec::new(),
         };
 

@@ -9,7 +9,7 @@
 use crate::diagnostic::Severity;
 use crate::diagnostic::omission::OmissionKind;
 use crate::languages::terraform::model::Declaration;
-use crate::languages::terraform::providers::{BoundMember, PathOutcome};
+use crate::languages::terraform::providers::{BoundMember, PathOutcome, PathStart};
 use crate::languages::terraform::typing::analysis::evaluator::BlockEvaluator;
 use crate::messages::invalid_address;
 use crate::semantic::types::{
@@ -82,7 +82,8 @@ impl InferenceScope for ResourceScope<'_> {
         let steps = [&[first_step], reference.steps].concat();
 
         let BoundMember { schema_fit, member } = self.resource;
-        self.outcomes.push(schema_fit.follow_path(self.declaration, member, None, None, &steps));
+        let start = PathStart::default();
+        self.outcomes.push(schema_fit.follow_path(self.declaration, member, None, start, &steps));
         ResolvedSymbol::new(Type::UNKNOWN, reference.steps.len())
     }
 }

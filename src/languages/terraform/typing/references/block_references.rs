@@ -12,7 +12,7 @@ use super::instance_types::{mark_as_created, open_object};
 use super::resolution::report_invalid;
 use crate::diagnostic::omission::OmissionKind;
 use crate::languages::terraform::model::{Declaration, Repetition, SymbolKind};
-use crate::languages::terraform::providers::{BoundMember, PathEnd};
+use crate::languages::terraform::providers::{BoundMember, PathEnd, PathStart};
 use crate::languages::terraform::typing::analysis::evaluator::BlockEvaluator;
 use crate::languages::terraform::typing::analysis::facts::ModuleFacts;
 use crate::languages::terraform::typing::analysis::walk::WalkEvent;
@@ -143,7 +143,9 @@ pub(super) fn resolve_resource_instance(
     let collection = if is_self { None } else { resource.repetition.map(collection_of) };
     let steps = &reference.steps[address_steps..];
     let address = reference.span_to(address_steps);
-    let outcome = schema_fit.follow_path(resource, member, collection, Some(address), steps);
+    let deprecation = evaluator.facts.schemas.type_deprecation(resource, address);
+    let start = PathStart { span: Some(address), deprecation };
+    let outcome = schema_fit.follow_path(resource, member, collection, start, steps);
 
     if outcome.has_deprecated_members {
         evaluator.walk.on_event(WalkEvent::PassedResource(resource.id));

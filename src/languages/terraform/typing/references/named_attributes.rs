@@ -3,7 +3,7 @@
 
 use super::block_references::collection_of;
 use crate::languages::terraform::model::ReferencedAddress;
-use crate::languages::terraform::providers::BoundMember;
+use crate::languages::terraform::providers::{BoundMember, PathStart};
 use crate::languages::terraform::typing::analysis::evaluator::BlockEvaluator;
 use crate::languages::terraform::typing::blocks::bodies::add_dependencies;
 use crate::messages::unknown_attribute;
@@ -25,8 +25,9 @@ pub(crate) fn find_unknown_attribute(
     let BoundMember { schema_fit, member } = evaluator.facts.schemas.resource_member(resource)?;
     let collection = resource.repetition.map(collection_of);
     let steps = &reference.steps[address.step_count..];
-    let diagnostic =
-        schema_fit.follow_path(resource, member, collection, None, steps).into_mistake()?;
+    let diagnostic = schema_fit
+        .follow_path(resource, member, collection, PathStart::default(), steps)
+        .into_mistake()?;
     if diagnostic.lint != unknown_attribute::NAME {
         return None;
     }

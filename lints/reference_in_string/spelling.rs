@@ -48,7 +48,12 @@ pub(crate) fn spelled_addresses<'a>(context: &ModuleContext<'a>) -> HashSet<&'a 
         let Document::Native { text, tokens, .. } = document else { continue };
 
         for string in tokens.iter().filter(|token| token.kind == TokenKind::QuotedText) {
+            // Fast path: every address has a dot, and most strings have none.
             let string = string.text(text);
+            if memchr::memchr(b'.', string.as_bytes()).is_none() {
+                continue;
+            }
+
             let names = names_in_braces(string).map(|braced| braced.name).chain([string]);
             addresses.extend(
                 names.filter_map(|name| Some(&*spelled_symbol(module, name)?.symbol.address)),

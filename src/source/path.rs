@@ -114,8 +114,13 @@ fn push_without_dots(start: &mut PathBuf, path: &Path) -> usize {
 /// a dot.
 fn is_plain(path: &Path) -> bool {
     let bytes = path.as_os_str().as_encoded_bytes();
-    let has_unusual_directory =
-        memchr::memchr_iter(b'/', bytes).any(|slash| matches!(bytes[..slash], [.., b'.' | b'/']));
+    let Some(next_bytes) = bytes.get(1..) else { return false };
+
+    // Unlike `any`, `fold` has no early exit, so the compiler can test many bytes at once.
+    let has_unusual_directory = bytes
+        .iter()
+        .zip(next_bytes)
+        .fold(false, |found, pair| found | matches!(pair, (b'.' | b'/', b'/')));
 
     !has_unusual_directory && ends_with_plain_name(bytes)
 }

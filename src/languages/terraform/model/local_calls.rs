@@ -6,6 +6,7 @@
 use super::{CallingFiles, FileDefinitions, Module, ModuleDirectories};
 use crate::db::{Derived, Files};
 use crate::source::path::absolute;
+use indexmap::IndexSet;
 use std::borrow::Cow;
 use std::path::Path;
 
@@ -38,10 +39,10 @@ impl Derived for LocalCalls {
     }
 }
 
-/// Returns the sources of the calls in `directory` that are relative paths, and the computed sources
+/// Returns the distinct sources of the calls in `directory` that are relative paths, and the computed sources
 /// that may be relative paths.
 fn possibly_local_sources(directory: &Path, files: Files<'_>) -> Vec<String> {
-    let mut sources = Vec::new();
+    let mut sources = IndexSet::new();
 
     let CallingFiles(paths) = &*files.get::<CallingFiles>(directory);
     for path in paths {
@@ -61,7 +62,7 @@ fn possibly_local_sources(directory: &Path, files: Files<'_>) -> Vec<String> {
             }
         }
     }
-    sources
+    sources.into_iter().collect()
 }
 
 /// Checks whether a text may have a source that is computed, or that starts with a dot: `"./a"` or `"\u002e/a"`.

@@ -22,6 +22,7 @@ use crate::languages::terragrunt::stacks::StackIndex;
 use crate::languages::terragrunt::{ConfigReaders, TerragruntUnit};
 use crate::messages::unknown_argument;
 use crate::syntax::document::Document;
+use foldhash::HashSet;
 use shared_inputs::find_shared_typos;
 use std::path::Path;
 use unset_variables::{diagnose_unset, find_unset_variables};
@@ -73,7 +74,13 @@ fn check_names<'a>(
     let mut diagnostics = Vec::new();
     let mut unset_variables = find_unset_variables(unit, module, files);
 
-    for key in InputKeys::collect(document).literal_keys {
+    // Suggesting a name that is already set would lead to a duplicate key.
+    let keys = InputKeys::collect(document).literal_keys;
+    let written_names: HashSet<&str> = keys.iter().map(|key| key.name.as_str()).collect();
+    let variables = module.variables.iter().map(String::as_str);
+    let candidates: Vec<&str> = variables.filter(|name| !written_names.contains(name)).collect();
+
+    for key in &keys {
         let name = &key.name;
         if module.variables.contains(name) {
             continue;
@@ -84,8 +91,7 @@ fn check_names<'a>(
             continue;
         }
 
-        let candidates = module.variables.iter().map(String::as_str);
-        let suggestion = checker.similar_name_budget.similar_name(name, candidates);
+        let suggestion = checker.similar_name_budget.similar_name(name, candidates.iter().copied());
         let diagnostic = unknown_argument::ignored_input(key.span, name, suggestion);
         diagnostics.push(diagnostic.map(|text| text.label(unknown_argument::UNDECLARED)));
 

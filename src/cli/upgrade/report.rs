@@ -8,10 +8,10 @@ use crate::cli::problems::report_skipped;
 use crate::diagnostic::omission::{Omission, OmissionKind, OmissionReason, UncheckedUpgradeStep};
 use crate::project::Project;
 use crate::project::upgrade::{ConstraintPolicy, UpgradeOutcome};
-use crate::report::{Counts, FileReport, OutputFormat, Reporter, UncheckedParts, omissions};
+use crate::report::{Counts, FileReport, OutputFormat, Reporter, UncheckedParts, logs, omissions};
 use crate::sort;
 use crate::text::PathText;
-use crate::text::{counted, quoted};
+use crate::text::{counted, grouped};
 use indexmap::IndexMap;
 use std::path::PathBuf;
 
@@ -157,17 +157,24 @@ impl UpgradeReport<'_> {
     }
 
     fn advise_to_initialize(&self, remaining: Counts, output: &mut CommandOutput) {
-        let roots = self.upgraded.roots_to_initialize(self.project);
-        if roots.is_empty() {
-            return;
-        }
+        let mut opening = if remaining.errors > 0 { "next, fix the errors, then" } else { "next," };
 
-        let first_step = if remaining.errors > 0 { "fix the errors, then " } else { "" };
-        let roots: Vec<_> = roots.iter().map(|root| root.to_slash_lossy()).collect();
-        output.note(&format!(
-            "next, {first_step}run `terraform init -upgrade` and `terraform plan` in {}",
-            quoted(&roots)
-        ));
+        for (program, roots) in self.upgraded.roots_to_initialize(self.project) {
+            let roots: Vec<_> =
+                roots.iter().map(|root| format!("`{}`", root.to_slash_lossy())).collect();
+            let step = format!("{opening} run `{program} init -upgrade` and `{program} plan`");
+
+            // Each root needs this step, so none is left out of a long list.
+            if roots.len() <= MAX_NAMED {
+                output.note(&format!("{step} in {}", roots.join(", ")));
+            } else {
+                output.note(&format!("{step} in these {} directories:", grouped(roots.len())));
+                for root in roots {
+                    output.print_error(&format!("  {}\n", logs::line(&root)));
+                }
+            }
+            opening = "also";
+        }
     }
 }
 

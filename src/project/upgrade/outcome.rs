@@ -1,12 +1,14 @@
 //! The result of an upgrade: its fixes, and the facts that its summary needs.
 
 use super::leftovers::EarlierDiagnostics;
+use crate::db::Files;
+use crate::languages::terraform::deployment::orchestrator;
 use crate::languages::terraform::environments::overview::is_uncalled_library;
 use crate::languages::terraform::upgrade::UpgradeRun;
 use crate::project::{Fixes, Project};
 use crate::providers::ProviderUpgrade;
-use std::collections::BTreeSet;
-use std::path::PathBuf;
+use std::collections::{BTreeMap, BTreeSet};
+use std::path::{Path, PathBuf};
 
 /// The changes that an upgrade has made in memory, and the state of the project before these changes.
 pub(crate) struct UpgradeOutcome {
@@ -29,11 +31,14 @@ impl UpgradeOutcome {
         self.run.requested_roots(upgrade).any(|root| root.is_after(upgrade.first.major))
     }
 
-    /// Returns the upgraded roots that have no lock file with the new version yet.
-    pub(crate) fn roots_to_initialize(&self, project: &Project) -> BTreeSet<PathBuf> {
+    /// Returns the upgraded roots that have no lock file with the new version yet, by the program that runs them.
+    pub(crate) fn roots_to_initialize(
+        &self,
+        project: &Project,
+    ) -> BTreeMap<&'static str, BTreeSet<PathBuf>> {
         let files = project.workspace.files();
 
-        let mut directories = BTreeSet::new();
+        let mut directories: BTreeMap<_, BTreeSet<_>> = BTreeMap::new();
         for upgrade in &self.upgrades {
             for root in self.run.requested_roots(upgrade) {
                 let has_new_lock =
@@ -42,7 +47,11 @@ impl UpgradeOutcome {
                     && !has_new_lock
                     && !is_uncalled_library(&root.directory, files)
                 {
-                    directories.insert(files.shown_directory(&root.directory).to_owned());
+                    let shown = files.shown_directory(&root.directory).to_owned();
+                    directories
+                        .entry(program_for(&root.directory, files))
+                        .or_default()
+                        .insert(shown);
                 }
             }
         }
@@ -81,4 +90,10 @@ impl UpgradeOutcome {
         })?;
         if old_major == 0 { None } else { Some(old_major) }
     }
+}
+
+/// Returns the program that plans the root in `directory`.
+fn program_for(directory: &Path, files: Files<'_>) -> &'static str {
+    let is_unit = !orchestrator(files).deployment_in(directory, files).configs.is_empty();
+    if is_unit { "terragrunt" } else { "terraform" }
 }

@@ -107,9 +107,9 @@ fn print_table(providers: &[ProviderRow], output: &mut CommandOutput) {
 }
 
 fn table_cells(row: &ProviderRow) -> [String; 4] {
-    let ProviderSetup { provider, versions, schema, note } = &row.setup;
+    let ProviderSetup { provider, versions, schema_description, note, .. } = &row.setup;
 
-    let schema = match (schema, note) {
+    let schema = match (schema_description, note) {
         (Some(schema), Some(note)) => format!("{schema} ({note})"),
         (Some(text), None) | (None, Some(text)) => text.clone(),
         (None, None) => "none".to_owned(),

@@ -1,6 +1,6 @@
 //! The rows that `rf providers` prints.
 
-use crate::diagnostic::omission::SchemaLabel;
+use crate::diagnostic::omission::{SchemaLabel, SchemaSource};
 use crate::project::Project;
 use crate::providers::{CORE, ProviderSchema, UsedProvider, VersionFit};
 use crate::text::PathText;
@@ -26,6 +26,9 @@ pub(crate) struct ProviderSetup {
     pub(crate) schema: Option<String>,
     /// The limits of the schema, or the reason why there is none.
     pub(crate) note: Option<String>,
+    /// Like `schema`, but worded for people. Programs rely on the form of `schema`.
+    #[serde(skip)]
+    pub(crate) schema_description: Option<String>,
 }
 
 impl Project {
@@ -55,8 +58,14 @@ impl From<UsedProvider> for ProviderSetup {
             Ok(schema) => describe_limits(schema, &address).map(str::to_owned),
             Err(reason) => Some(reason.to_string()),
         };
-        let schema = schema.ok().map(|schema| name_schema(&schema.label, &address));
-        Self { provider: address, versions, schema, note }
+        let label = schema.as_ref().ok().map(|schema| &schema.label);
+        Self {
+            schema: label.map(|label| name_schema(label, &address)),
+            schema_description: label.map(|label| describe_schema(label, &address)),
+            provider: address,
+            versions,
+            note,
+        }
     }
 }
 
@@ -75,6 +84,16 @@ fn describe_limits(schema: &ProviderSchema, address: &str) -> Option<&'static st
 fn name_schema(label: &SchemaLabel, address: &str) -> String {
     // A variant has the schema of another provider, whose name remains.
     if label.address == address { label.source.to_string() } else { label.to_string() }
+}
+
+/// Like [`name_schema`], in a form such as "6.49.2, 7.46.1 from hashicorp/google".
+fn describe_schema(label: &SchemaLabel, address: &str) -> String {
+    let SchemaSource::Releases { versions } = &label.source else {
+        return name_schema(label, address);
+    };
+
+    let versions = versions.iter().map(ToString::to_string).collect::<Vec<_>>().join(", ");
+    if label.address == address { versions } else { format!("{versions} from {}", label.address) }
 }
 
 /// Formats a constraint without the lower bounds that its other clauses imply: `>= 4.0, ~> 5.1` becomes `~> 5.1`.

@@ -142,7 +142,7 @@ impl AnswerSettings {
     /// Appends the name of the evaluated code to `reason`.
     fn locate(&self, reason: &str) -> String {
         match &self.place {
-            Some(place) => format!("{reason}, in {place}"),
+            Some(place) => format!("{reason} (in {place})"),
             None => reason.to_owned(),
         }
     }

@@ -348,7 +348,7 @@ hashicorp/null    any            1  <null 3> (might not match your version, so m
 fn a_variant_is_listed_with_the_provider_whose_schema_it_has() {
     let dir = TestDir::new(&[("main.tf", &requiring("hashicorp/google-beta", "7.33.0"))]);
     let out = dir.rf(&["providers"]).out;
-    assert!(out.contains("  hashicorp/google 7.33.0 ("), "{out}");
+    assert!(out.contains("  7.33.0 from hashicorp/google ("), "{out}");
 }
 
 #[test]

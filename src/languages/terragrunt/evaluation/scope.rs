@@ -160,7 +160,9 @@ impl<'a, 'r> ConfigScope<'a, 'r> {
         causes.explain(Type::UNKNOWN, &|| {
             let name = step_name(reference, 0).unwrap_or_default();
             match reference.root {
-                "dependency" => format!("the outputs of `dependency.{name}` are in its state"),
+                "dependency" => format!(
+                    "the outputs of `dependency.{name}` come from its state, which `rf` does not read"
+                ),
                 root => format!("`{root}.{name}` is not known in `{}`", files.shown_name(file)),
             }
         })

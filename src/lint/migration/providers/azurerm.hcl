@@ -19,7 +19,7 @@ release "3.62.1" {
     from   = "log"
     to     = "enabled_log"
     keep   = ["category", "category_group", "retention_policy"]
-    help   = "write an `enabled_log` block only for each category that is enabled"
+    help   = "replace each enabled `log` block with an `enabled_log` block, and remove the disabled ones"
     item "enabled" {
       only = [true]
       to   = null
@@ -1151,7 +1151,7 @@ release "4.12.0" {
     from   = "log"
     to     = "enabled_log"
     keep   = ["category"]
-    help   = "write an `enabled_log` block only for each category that is enabled"
+    help   = "replace each enabled `log` block with an `enabled_log` block, and remove the disabled ones"
     item "enabled" {
       only = [true]
       to   = null

@@ -497,7 +497,7 @@ release "7.0.0" {
     from    = "disable_on_destroy"
     default = true
     by_hand = true
-    help    = "destroying the resource now leaves the service enabled; set `false` to accept this"
+    help    = "set `disable_on_destroy = true` to keep the old behavior, or `false` to leave the service enabled on destroy"
   }
 
   migration "alloydb-deletion" {

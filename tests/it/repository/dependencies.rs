@@ -20,6 +20,10 @@ fn cargo(args: &[&str]) -> String {
 }
 
 #[test]
+#[cfg_attr(
+    all(windows, target_env = "gnu"),
+    ignore = "this target is tested in Wine, which cannot run the host's cargo"
+)]
 fn the_tests_do_not_compile_the_library_again() {
     // A crate can be built twice, for the program and for a macro. Its depth tells the two apart.
     let crates_with_features = |edges| -> BTreeSet<String> {

@@ -188,9 +188,11 @@ fn respelled(path: &Path, text: &str, rng: &mut TestRng) -> String {
 
     let mut text = add_trivia(&add_parentheses(text, rng), rng);
     // Terragrunt allows one such block.
-    // A directory with only variables is not a module yet, and a local value would make it one.
+    // A directory with only variables or a backend is not a module yet, and a local value would make it one.
     let is_configuration = path.extension().is_some_and(|extension| extension != "tfvars")
-        && !body.blocks().all(|block| block.has_ident("variable"));
+        && !body
+            .blocks()
+            .all(|block| block.has_ident("variable") || block.body.has_blocks("backend"));
     if is_configuration && !text.contains("locals") && !path.to_string_lossy().contains("override")
     {
         let name = path

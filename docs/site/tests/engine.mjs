@@ -55,7 +55,8 @@ function assertSameAsProgram(name, files) {
   const sorted = (items) => items.map((item) => JSON.stringify(item)).sort();
   const problems = check(files).problems.map((problem) => ({
     ...problem,
-    help: withoutReason(problem.help),
+    // In the program's JSON, the title of a fix stands in for a missing help.
+    help: withoutReason(problem.help) ?? problem.fix?.title ?? null,
     hasPage: undefined,
   }));
   assert.deepEqual(sorted(problems), sorted(problemsOfProgram(files)), name);
@@ -102,7 +103,7 @@ test("the example of each lint shows that lint in its first file, and can be sha
 test("the help says why there is no fix", () => {
   const files = [{ name: "main.tf", text: 'data "example_image" "linux" {}\n' }];
   const { help } = check(files).problems.find(({ lint }) => lint === "unused-definition");
-  assert.match(help, /^use it or remove it; no automatic fix: the data source/);
+  assert.match(help, /^use it or remove it; no automatic fix: this data source/);
 });
 
 test("positions are right after a byte order mark, wide characters and CRLF", () => {

@@ -166,7 +166,7 @@ fn a_unit_is_checked_against_the_cache_until_its_ref_changes() {
         );
     };
     let lint = || unit.rf(&["lint", "--format", "json", "terragrunt.hcl"]).out;
-    let missing = "`.terragrunt-cache` does not have this version";
+    let missing = "this module version is not in `.terragrunt-cache`";
 
     write_unit("v2");
     assert!(lint().contains(missing), "{}", lint());

@@ -203,6 +203,11 @@ def local_values(text: str) -> Files:
     return {"main.tf": f"locals {{\n{text}}}\n"}
 
 
+def broken_line(item: str) -> Benchmark:
+    """Returns a benchmark with one long line of items, in a file whose secrets have to be guessed."""
+    return Benchmark(lambda n: local_values(f"  a = {{{n.text(item)}}}\n  @\n"))
+
+
 def fixable_items(item: str, brackets: str) -> Benchmark:
     """Returns a benchmark with one collection, in which each item has a fix."""
 
@@ -294,6 +299,8 @@ COUNTED = {
     "blocks-as-attributes": Benchmark(lambda n: local_values(n.text("m# {\n  a = 1\n}\n")), size=100),
     "container-fields": Benchmark(wrong_container_fields, size=100),
     "conditionals-in-heredoc": Benchmark(constant_conditionals, "lint --fix", size=100),
+    "broken-line-of-entries": broken_line("k# = 1, ")._replace(size=3000),
+    "broken-line-of-secrets": broken_line('k# = sensitive("a"), '),
 }
 
 TIMED = {

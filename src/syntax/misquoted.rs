@@ -87,10 +87,19 @@ pub(crate) fn with_attached_comment(text: &str, value: Span) -> Span {
     }
 }
 
-/// Extends a value in a `text` with syntax errors over everything that may belong to it.
-pub(crate) fn with_possible_rest(text: &str, value: Span) -> Span {
-    let length = revealing_length(&text[value.start as usize..]).unwrap_or(0);
-    Span { end: value.end.max(value.start + length as u32), ..value }
+/// Extends each of the sorted `values` in a `text` with syntax errors over everything that may belong to it.
+pub(crate) fn add_possible_rests(text: &str, values: &mut [Span]) {
+    let mut covered = 0;
+    for value in values {
+        // In a minified file, one value takes the rest of the line. Reading it again for each value would be quadratic.
+        if value.end as usize + MAX_LINE_LENGTH < covered {
+            continue;
+        }
+
+        let length = revealing_length(&text[value.start as usize..]).unwrap_or(0);
+        value.end = value.end.max(value.start + length as u32);
+        covered = covered.max(value.end as usize);
+    }
 }
 
 /// Returns everything that may be the value of a name that `is_wanted` accepts, in a `text` with syntax errors.
@@ -105,8 +114,8 @@ pub(crate) fn possible_values(text: &str, is_wanted: &dyn Fn(&str) -> bool) -> V
         offset = text.len() - after.len();
 
         if is_start_of_item(before)
-            && let Some(value) = strip_separator(after)
             && is_wanted(name)
+            && let Some(value) = strip_separator(after)
             && let Some(length) = revealing_length(value)
         {
             let start = text.len() - value.len();
@@ -135,7 +144,9 @@ fn strip_separator(after_name: &str) -> Option<&str> {
     }
 
     // `password "abc"` lacks its `=`, whereas `secret "name" {` is a block.
-    (rest.starts_with(QUOTES) && !first_line(rest).contains('{')).then_some(rest)
+    let opens_block =
+        || rest.chars().take(MAX_LINE_LENGTH).find(|c| matches!(c, '{' | '\n')) == Some('{');
+    (rest.starts_with(QUOTES) && !opens_block()).then_some(rest)
 }
 
 /// Returns the length of the value at the start of `text`, unless it can't reveal anything.
@@ -271,6 +282,24 @@ mod tests {
             "key =\nb = 1",
         ] {
             assert_eq!(values_of_key(text), [""; 0], "{text}");
+        }
+    }
+
+    #[test]
+    fn the_rests_of_all_values_in_a_long_line_are_covered() {
+        let text = "sensitive(abc,rest), ".repeat(2000);
+        let spans_of = |word| {
+            text.match_indices(word).map(|(start, word)| Span::new(start, start + word.len()))
+        };
+
+        let mut values: Vec<Span> = spans_of("abc").collect();
+        add_possible_rests(&text, &mut values);
+
+        for rest in spans_of("rest") {
+            assert!(
+                values.iter().any(|value| value.start <= rest.start && rest.end <= value.end),
+                "{rest:?}"
+            );
         }
     }
 }

@@ -33,7 +33,7 @@ use crate::source::file_types::is_version_file;
 use crate::source::is_outside;
 use crate::source::path::in_current_directory;
 use crate::span::{Span, merged};
-use crate::syntax::misquoted::{with_attached_comment, with_possible_rest};
+use crate::syntax::misquoted::{add_possible_rests, with_attached_comment};
 use crate::syntax::named_values::literal_arguments;
 use literals::revealing_parts;
 use std::path::Path;
@@ -92,13 +92,12 @@ impl SecretValues {
         match analyzers::analyzer_for(path, files) {
             Some(analyzer) => {
                 in_code = analyzer.secrets(path, files);
-                for argument in literal_arguments(&report.text, "sensitive") {
-                    in_code.push(if is_broken {
-                        with_possible_rest(&report.text, argument)
-                    } else {
-                        argument
-                    });
+
+                let mut arguments = literal_arguments(&report.text, "sensitive");
+                if is_broken {
+                    add_possible_rests(&report.text, &mut arguments);
                 }
+                in_code.extend(arguments);
             }
             None => hidden_whole.extend(secrets_in_other_file(path, files)),
         }

@@ -29,7 +29,10 @@ function runProgram(files, ...args) {
     mkdirSync(dirname(join(root, name)), { recursive: true });
     writeFileSync(join(root, name), text);
   }
-  const paths = check(files).sources.length > 1 ? ["."] : [];
+  // The playground treats a lone Rootform file as an excerpt, as the program does if the file is passed by name.
+  const { sources } = check(files);
+  const isExcerpt = sources.length === 1 && /\.rf(\.hcl|\.json)?$/.test(sources[0].name);
+  const paths = isExcerpt ? [sources[0].name] : ["."];
   const { stdout } = spawnSync(process.env.RF ?? "rf", [...args, ...paths], { cwd: root, encoding: "utf8", maxBuffer: Infinity });
   const after = files.map(({ name }) => ({ name, text: readFileSync(join(root, name), "utf8") }));
   rmSync(root, { recursive: true });

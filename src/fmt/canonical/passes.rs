@@ -12,7 +12,7 @@ use crate::syntax::escape::in_quotes;
 use crate::syntax::lexer::lex;
 use crate::syntax::literal::decimal;
 use crate::syntax::parse::unwrapped;
-use crate::syntax::token::{Token, TokenKind};
+use crate::syntax::unwrap::without_delimiters;
 use hcl_edit::expr::Expression;
 use hcl_edit::template::Element;
 use hcl_edit::visit::Visit;
@@ -34,18 +34,7 @@ pub(super) fn remove_wrapper<'e>(
     let Element::Interpolation(interpolation) = template.as_single_element()? else { return None };
 
     let wrapper = Span::from(template.span()?);
-    let tokens = lex(&value.text[wrapper.range()]);
-    let [_quote, _open, inside @ .., _close, _closing_quote] = &tokens[..] else { return None };
-
-    let is_kept = |token: &Token| token.kind != TokenKind::Newline;
-    let first = inside.iter().position(is_kept)?;
-    let mut last = inside.iter().rposition(is_kept)?;
-    // The line break after a heredoc belongs to the heredoc.
-    if inside[last].kind == TokenKind::CloseHeredoc {
-        last += 1;
-    }
-
-    let kept = inside[first].span.to(inside.get(last)?.span);
+    let kept = without_delimiters(&lex(&value.text[wrapper.range()]))?;
     delete_around(wrapper, kept.shifted(wrapper.start), edits);
     Some(&interpolation.expr)
 }

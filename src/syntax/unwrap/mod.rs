@@ -1,4 +1,9 @@
-//! The edits that remove the wrappers `"${` and `}"` around an expression, and keep the comments in them.
+//! Finds *wrappers*, which are the `"${` and `}"` around an expression, and removes them without losing a comment. Both
+//! the formatter and `interpolation-only` use this module.
+
+mod finder;
+
+pub(crate) use finder::{Wrapper, WrapperRole, find_wrappers};
 
 use super::literal::{breaks_line, span_of, wrapped};
 use super::token::{Token, TokenKind};
@@ -26,6 +31,30 @@ pub(crate) fn innermost(mut tokens: &[Token]) -> &[Token] {
         tokens = inner;
     }
     tokens
+}
+
+/// Returns the edits that turn the key in `{ "${var.key}" = 1 }` into `(var.key)`.
+pub(crate) fn parenthesize_key(wrapper: &[Token]) -> Option<[Edit; 2]> {
+    let [open_quote, opening, .., closing, close_quote] = wrapper else { return None };
+    Some([
+        Edit::replace(open_quote.span.to(opening.span), "("),
+        Edit::replace(closing.span.to(close_quote.span), ")"),
+    ])
+}
+
+/// Returns what is left of a wrapper without its outermost delimiters and the newlines next to them. This is all that
+/// `terraform fmt` removes, so the result may need parentheses.
+pub(crate) fn without_delimiters(wrapper: &[Token]) -> Option<Span> {
+    let [_quote, _open, inside @ .., _close, _closing_quote] = wrapper else { return None };
+
+    let is_kept = |token: &Token| token.kind != TokenKind::Newline;
+    let first = inside.iter().position(is_kept)?;
+    let mut last = inside.iter().rposition(is_kept)?;
+    // The line break after a heredoc belongs to the heredoc.
+    if inside[last].kind == TokenKind::CloseHeredoc {
+        last += 1;
+    }
+    Some(inside[first].span.to(inside.get(last)?.span))
 }
 
 /// Returns the edits that remove the wrappers and keep their comments in place, as the formatter

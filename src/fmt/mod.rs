@@ -1,29 +1,32 @@
 //! The formatter: canonical form, then layout, and checks that nothing was lost. The optional `full` style
 //! also adds line breaks.
+//!
+//! `pipeline` runs the steps, and `plan` says which of them apply to a file.
 
 pub mod canonical;
+mod checks;
 mod document;
 mod full;
 mod gap;
 pub mod json;
 pub mod layout;
 mod markdown;
+mod pipeline;
+mod plan;
 pub(crate) mod skip;
 
 use crate::config::FmtStyle;
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, apply};
 use crate::source::file_types::{FileType, Form};
-use crate::syntax::lexer::lex;
 use crate::syntax::native::Reader;
-use crate::syntax::token::Token;
-use canonical::{Options, Rejection, terraform};
+use canonical::{Options, Rejection};
+use checks::check_same_tokens;
 use document::TokenDocument;
-use full::KeptContents;
-use std::borrow::Cow;
+use plan::FormatPlan;
 
-/// Maximum number of steps that change a text.
-const MAX_ROUNDS: usize = 16;
+/// Maximum number of times that the steps change a text.
+const MAX_CHANGES: usize = 48;
 
 /// A formatter that reuses its buffers from one text to the next.
 #[derive(Default)]
@@ -100,92 +103,18 @@ impl Formatter {
 
     /// Formats a `text` without errors, which must be the last text that `self.reader` has read.
     fn format_valid(&mut self, text: &str, form: Form, style: FmtStyle) -> Formatted {
-        let result = match form {
-            Form::Rootform => {
-                canonical::format_in_style(text, &mut self.reader, style, &mut self.scratch)
-            }
-            Form::Terraform | Form::Layout if style.is_full => self.format_full(text, form, style),
-            Form::Terraform | Form::Layout => self.format_standard(text, form, style),
-        };
+        let plan = FormatPlan::new(form, style);
+        let result = pipeline::format(text, &mut self.reader, plan, &mut self.scratch);
         Formatted::from_result(result.map_err(|rejection| self.root_cause(text, rejection)))
-    }
-
-    /// Applies the standard style, and then the steps of the full style until none changes the text.
-    fn format_full(
-        &mut self,
-        text: &str,
-        form: Form,
-        style: FmtStyle,
-    ) -> Result<Option<String>, Rejection> {
-        let mut current = Cow::Borrowed(text);
-        for _ in 0..MAX_ROUNDS {
-            // The steps measure lines, so they need the layout.
-            if let Some(standard) = self.format_standard(&current, form, style)? {
-                read_result(&mut self.reader, &standard)?;
-                current = Cow::Owned(standard);
-            }
-
-            let doc = TokenDocument::new(&current, &self.reader);
-            let Some(next) = full::step(&doc, style.line_width) else {
-                return Ok(if current == text { None } else { Some(current.into_owned()) });
-            };
-
-            let contents = KeptContents::new(&current, &self.reader);
-            read_result(&mut self.reader, &next)?;
-            contents.check(&KeptContents::new(&next, &self.reader))?;
-            current = Cow::Owned(next);
-        }
-        Err(Rejection::Unstable)
-    }
-
-    /// Applies what `terraform fmt` does to files of this form, and then the settings for sorting.
-    fn format_standard(
-        &mut self,
-        text: &str,
-        form: Form,
-        style: FmtStyle,
-    ) -> Result<Option<String>, Rejection> {
-        let mut edited = None;
-        if form == Form::Terraform {
-            edited = terraform::format(text, &mut self.reader)?;
-
-            if style.terraform_order {
-                let current = edited.as_deref().unwrap_or(text);
-                edited = terraform::sort_items(current, &mut self.reader)?.or(edited);
-            }
-            if !style.sort_attributes.is_empty() {
-                let current = edited.as_deref().unwrap_or(text);
-                edited =
-                    terraform::sort_attributes(current, &mut self.reader, style.sort_attributes)?
-                        .or(edited);
-            }
-            if !style.sort_blocks.is_empty() {
-                let current = edited.as_deref().unwrap_or(text);
-                edited = terraform::sort_blocks(current, &mut self.reader, style.sort_blocks)?
-                    .or(edited);
-            }
-        }
-
-        let laid_out = self.lay_out(edited.as_deref().unwrap_or(text))?;
-        Ok(laid_out.or(edited))
-    }
-
-    /// Applies the layout to the last text that `self.reader` has read, and checks that no token has changed.
-    fn lay_out(&mut self, text: &str) -> Result<Option<String>, Rejection> {
-        let doc = TokenDocument::new(text, &self.reader);
-        let Some(laid_out) = skip::lay_out_unskipped(&doc, &mut self.scratch) else {
-            return Ok(None);
-        };
-
-        check_same_tokens(&doc, &laid_out)?;
-        Ok(Some(laid_out))
     }
 
     /// Returns the reason to report for a `rejection` of `text`. If the layout alone joins tokens of the text, the
     /// rejection is caused by the text, and not by a bug.
     fn root_cause(&mut self, text: &str, rejection: Rejection) -> Rejection {
         self.reader.read(text);
-        self.lay_out(text).err().unwrap_or(rejection)
+        let doc = TokenDocument::new(text, &self.reader);
+        let laid_out = skip::lay_out_unskipped(&doc, &mut self.scratch);
+        laid_out.and_then(|laid_out| check_same_tokens(&doc, &laid_out).err()).unwrap_or(rejection)
     }
 }
 
@@ -220,25 +149,4 @@ fn format_json(text: &str, file_type: FileType, style: FmtStyle) -> Formatted {
 /// Applies `edits` to `text`. Returns `None` if there are no edits, or if they overlap.
 fn apply_if_any(text: &str, edits: &[Edit]) -> Option<String> {
     if edits.is_empty() { None } else { apply(text, edits) }
-}
-
-/// Reads the result of a step, and rejects it if it has syntax errors.
-fn read_result(reader: &mut Reader, text: &str) -> Result<(), Rejection> {
-    if reader.read(text).is_empty() { Ok(()) } else { Err(Rejection::Syntax) }
-}
-
-/// Checks that `laid_out` has the same tokens as `original`. Removing spaces can join two tokens: `a.1 .5`.
-fn check_same_tokens(original: &TokenDocument, laid_out: &str) -> Result<(), Rejection> {
-    let new_tokens = lex(laid_out);
-    let is_same = |(old, new): &(&Token, &Token)| {
-        old.kind == new.kind && old.text(original.text) == new.text(laid_out)
-    };
-    let same_count = original.tokens.iter().zip(&new_tokens).take_while(is_same).count();
-
-    let difference = match original.tokens.get(same_count) {
-        Some(token) => token.span.start as usize,
-        None if same_count == new_tokens.len() => return Ok(()),
-        None => original.text.len(),
-    };
-    Err(Rejection::Tokens { line: original.text[..difference].matches('\n').count() + 1 })
 }

@@ -8,13 +8,13 @@ use crate::span::Span;
 use std::ops::Range;
 
 /// Adds the edits for all bodies of the file.
-pub(super) fn edit_file(doc: &TokenDocument, edits: &mut Vec<Edit>) {
+pub(in crate::fmt) fn edit_file(doc: &TokenDocument, edits: &mut Vec<Edit>) {
     edit_body(doc, BodyItems::of_file(doc), edits);
     edit_bodies_among(doc, 0..doc.outline.len(), edits);
 }
 
 /// Adds the edits for the inside of these top-level `blocks`.
-pub(super) fn edit_blocks(doc: &TokenDocument, blocks: &[usize], edits: &mut Vec<Edit>) {
+pub(in crate::fmt) fn edit_blocks(doc: &TokenDocument, blocks: &[usize], edits: &mut Vec<Edit>) {
     for &block in blocks {
         edit_bodies_among(doc, block..doc.outline.after(block), edits);
     }

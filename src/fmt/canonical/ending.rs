@@ -12,7 +12,7 @@ use std::ops::Range;
 /// Corrects the line breaks and the end of the text. Returns `None` if that changes nothing.
 ///
 /// Skipped lines keep their line breaks. So do heredocs, whose line breaks are a part of their value.
-pub(super) fn normalize(doc: &TokenDocument) -> Option<String> {
+pub(in crate::fmt) fn normalize(doc: &TokenDocument) -> Option<String> {
     let normalized = if has_bom(doc.text) || has_mixed_line_breaks(doc.text) {
         let converted = convert_line_breaks(doc);
         with_final_line_break(&converted, doc).unwrap_or(converted)

@@ -7,10 +7,12 @@ use super::{Rejection, verify};
 use crate::config::FmtStyle;
 use crate::diagnostic::edit::{Edit, apply};
 use crate::fmt::layout::Scratch;
-use crate::fmt::{MAX_ROUNDS, apply_if_any};
+use crate::fmt::plan::FormatPlan;
+use crate::fmt::{MAX_CHANGES, apply_if_any, pipeline};
 use crate::languages::rootform::bodies::{SourceBody, bodies};
 use crate::schema::{Body, Value};
 use crate::sort;
+use crate::source::file_types::Form;
 use crate::span::Span;
 use crate::syntax::document::{BodyRef, Document, ValueRef};
 use crate::syntax::json;
@@ -23,7 +25,7 @@ pub(in crate::fmt) fn format(text: &str, style: FmtStyle) -> Result<Option<Strin
     let parse = |text: &str| json::parse(text).map_err(|_| Rejection::Syntax);
 
     let mut current = text.to_owned();
-    for _ in 0..MAX_ROUNDS {
+    for _ in 0..=MAX_CHANGES {
         let tree = parse(&current)?;
         let document = Document::Json { text: &current, value: &tree.value };
         match next_step(document, style)? {
@@ -195,7 +197,8 @@ fn format_expression(
         return Ok(None);
     }
 
-    let formatted = super::format_in_style(&file, &mut reader, style, &mut Scratch::default())?;
+    let plan = FormatPlan::new(Form::Rootform, style);
+    let formatted = pipeline::format(&file, &mut reader, plan, &mut Scratch::default())?;
     let formatted = formatted.unwrap_or(file);
     let expression = formatted.strip_prefix(prefix).and_then(|rest| rest.strip_suffix(suffix));
     Ok(expression.map(str::to_owned))

@@ -7,8 +7,15 @@ use crate::syntax::literal::unescape;
 use crate::syntax::token::{Token, TokenKind};
 use std::ops::Range;
 
+/// Adds the edits that quote the labels of all blocks that aren't skipped.
+pub(super) fn quote_all(doc: &TokenDocument, edits: &mut Vec<Edit>) {
+    for item in doc.unskipped(0..doc.outline.len()) {
+        quote(doc, doc.outline.item(item).labels(), edits);
+    }
+}
+
 /// Adds the edits that quote `labels`, which are the tokens between the type of a block and its brace.
-pub(super) fn quote(doc: &TokenDocument, labels: Range<usize>, edits: &mut Vec<Edit>) {
+fn quote(doc: &TokenDocument, labels: Range<usize>, edits: &mut Vec<Edit>) {
     for label in doc.tokens[labels].iter().filter(|token| token.kind == TokenKind::Identifier) {
         edits.push(Edit::replace(label.span, format!("\"{}\"", label.text(doc.text))));
     }

@@ -15,7 +15,10 @@ use crate::syntax::literal::span_of;
 
 /// Returns the text of `after`, with the original text of each block in which a value has become too long. Returns
 /// `None` if there is no such block. Both documents must have the same items.
-pub(super) fn restore_long_values(before: &TokenDocument, after: &TokenDocument) -> Option<String> {
+pub(in crate::fmt) fn restore_long_values(
+    before: &TokenDocument,
+    after: &TokenDocument,
+) -> Option<String> {
     let has_long_value = (0..after.outline.len())
         .any(|item| !after.is_block(item) && span_of(after.value(item)).len() > MAX_BYTES);
     if !has_long_value {

@@ -2,11 +2,11 @@
 //! without fractions or exponents. The type of an attribute in the schema decides which of these
 //! apply.
 
+use super::label;
 use super::meaning::ParsedValue;
 use super::passes::{as_integer, remove_wrapper, write_as_literal, write_integers};
 use super::suppressed::SuppressedValues;
 use super::value::{AttributeValue, LineJoining};
-use crate::config::FmtStyle;
 use crate::diagnostic::edit::Edit;
 use crate::fmt::document::TokenDocument;
 use crate::languages::rootform::grammar::STRUCTURE;
@@ -15,11 +15,14 @@ use crate::syntax::literal::is_trivia;
 use crate::syntax::token::{Token, TokenKind};
 use hcl_edit::expr::Expression;
 
-/// Adds the edits for all values that the schema knows.
-pub(super) fn edit_values(doc: &TokenDocument, style: FmtStyle, edits: &mut Vec<Edit>) {
-    let suppressed = SuppressedValues::find(doc);
-    let passes = ValuePasses { doc, writes_literals: style.literals, suppressed };
-    passes.edit_body(None, STRUCTURE.file, edits);
+/// Returns the edits for all labels, and for all values that the schema knows.
+pub(in crate::fmt) fn edits(doc: &TokenDocument, writes_literals: bool) -> Vec<Edit> {
+    let mut edits = Vec::new();
+    label::quote_all(doc, &mut edits);
+
+    let passes = ValuePasses { doc, writes_literals, suppressed: SuppressedValues::find(doc) };
+    passes.edit_body(None, STRUCTURE.file, &mut edits);
+    edits
 }
 
 /// The passes over the values of one file.

@@ -3,94 +3,21 @@
 //! Labels are quoted, an interpolation that is the whole value of an attribute is unwrapped, and
 //! the types of variables are written as types. Sorting is a separate step, which is off by default.
 
+use super::label;
 use super::meaning::ParsedValue;
-use super::order::{self, TerraformOrder};
 use super::passes::remove_wrapper;
 use super::suppressed::SuppressedValues;
 use super::value::{AttributeValue, LineJoining, gets_parentheses_in_terraform, span_if_any};
-use super::{Rejection, label};
-use crate::config::SortedBlockTypes;
 use crate::diagnostic::edit::Edit;
 use crate::fmt::document::TokenDocument;
-use crate::fmt::{apply_if_any, read_result};
 use crate::schema::Value;
-use crate::source::text::strip_bom;
 use crate::syntax::lexer::lex;
-use crate::syntax::native::Reader;
 use crate::syntax::token::{Token, TokenKind};
 use hcl_edit::Span as _;
 use std::cell::LazyCell;
 
-/// Brings `text` into the canonical form, except for its layout. Returns `None` if that changes
-/// nothing.
-///
-/// `reader` must have read `text` last, without errors. Afterwards it has read the result.
-pub(crate) fn format(text: &str, reader: &mut Reader) -> Result<Option<String>, Rejection> {
-    let edits = canonical_edits(&TokenDocument::new(text, reader));
-    let Some(formatted) = apply_if_any(text, &edits) else { return Ok(None) };
-
-    read_result(reader, &formatted)?;
-    if !canonical_edits(&TokenDocument::new(&formatted, reader)).is_empty() {
-        return Err(Rejection::Unstable);
-    }
-    Ok(Some(formatted))
-}
-
-/// Like [`format()`], for the order of the items in blocks.
-pub(crate) fn sort_items(text: &str, reader: &mut Reader) -> Result<Option<String>, Rejection> {
-    sort_and_verify(text, reader, &|doc| order::sort_file(doc, TerraformOrder::TopLevel))
-}
-
-/// Like [`format()`], for the order of the top-level blocks of these `types`.
-pub(crate) fn sort_blocks(
-    text: &str,
-    reader: &mut Reader,
-    types: SortedBlockTypes,
-) -> Result<Option<String>, Rejection> {
-    sort_and_verify(text, reader, &|doc| order::sort_blocks(doc, types))
-}
-
-/// Like [`format()`], for the order of the attributes in the blocks of these `types`.
-pub(crate) fn sort_attributes(
-    text: &str,
-    reader: &mut Reader,
-    types: SortedBlockTypes,
-) -> Result<Option<String>, Rejection> {
-    sort_and_verify(text, reader, &|doc| order::sort_attributes(doc, types))
-}
-
-/// Applies `sort`, and checks that it has only moved lines, and that its result is stable.
-fn sort_and_verify(
-    text: &str,
-    reader: &mut Reader,
-    sort: &dyn Fn(&TokenDocument) -> String,
-) -> Result<Option<String>, Rejection> {
-    let sorted = sort(&TokenDocument::new(text, reader));
-    if sorted == text {
-        return Ok(None);
-    }
-
-    let item_count = reader.outline.len();
-    read_result(reader, &sorted)?;
-    if reader.outline.len() != item_count || sorted_lines(&sorted) != sorted_lines(text) {
-        return Err(Rejection::Meaning { item: String::new() });
-    }
-
-    if sort(&TokenDocument::new(&sorted, reader)) != sorted {
-        return Err(Rejection::Unstable);
-    }
-    Ok(Some(sorted))
-}
-
-/// Returns the lines that are not blank, which sorting only moves.
-fn sorted_lines(text: &str) -> Vec<&str> {
-    let mut lines: Vec<&str> =
-        strip_bom(text).lines().filter(|line| !line.trim().is_empty()).collect();
-    lines.sort_unstable();
-    lines
-}
-
-fn canonical_edits(doc: &TokenDocument) -> Vec<Edit> {
+/// Returns the edits that bring a file into the canonical form, except for its layout.
+pub(in crate::fmt) fn edits(doc: &TokenDocument) -> Vec<Edit> {
     let suppressed = LazyCell::new(|| SuppressedValues::find(doc));
 
     let mut edits = Vec::new();

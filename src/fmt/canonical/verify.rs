@@ -7,7 +7,10 @@ use crate::fmt::document::TokenDocument;
 use crate::syntax::document::Document;
 
 /// Checks that `after` has the same comments and meaning as `before`.
-pub(super) fn check(before: &TokenDocument, after: &TokenDocument) -> Result<(), Rejection> {
+pub(in crate::fmt) fn check(
+    before: &TokenDocument,
+    after: &TokenDocument,
+) -> Result<(), Rejection> {
     check_body(&native_shape(before), &native_shape(after), &[])
 }
 

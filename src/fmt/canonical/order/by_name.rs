@@ -43,20 +43,25 @@ struct NamedItem<'a> {
     has_trailing_comments: bool,
 }
 
-/// Returns the text with the blocks of these `types` sorted.
-pub(in crate::fmt::canonical) fn sort_blocks(
-    doc: &TokenDocument,
-    types: SortedBlockTypes,
-) -> String {
+/// Returns the text with the blocks of these `types` sorted, or `None` if none has to move.
+pub(in crate::fmt) fn sort_blocks(doc: &TokenDocument, types: SortedBlockTypes) -> Option<String> {
+    if types.is_empty() {
+        return None;
+    }
+
     let is_sorted = |item| doc.is_block(item) && types.contains(doc.name(item));
     sort_sections(doc, &movable_items(doc, BodyItems::of_file(doc), &is_sorted))
 }
 
-/// Returns the text with the attributes in the blocks of these `types` sorted.
-pub(in crate::fmt::canonical) fn sort_attributes(
+/// Returns the text with the attributes in the blocks of these `types` sorted, or `None` if none has to move.
+pub(in crate::fmt) fn sort_attributes(
     doc: &TokenDocument,
     types: SortedBlockTypes,
-) -> String {
+) -> Option<String> {
+    if types.is_empty() {
+        return None;
+    }
+
     let blocks_in = |parent| {
         doc.outline.body(parent).filter(|&item| doc.is_block(item) && !doc.is_skipped(item))
     };
@@ -81,8 +86,8 @@ pub(in crate::fmt::canonical) fn sort_attributes(
     sort_sections(doc, &attributes)
 }
 
-/// Returns the text with each section of the `items` sorted.
-fn sort_sections(doc: &TokenDocument, items: &[NamedItem]) -> String {
+/// Returns the text with each section of the `items` sorted, or `None` if none has to move.
+fn sort_sections(doc: &TokenDocument, items: &[NamedItem]) -> Option<String> {
     let mut out = String::with_capacity(doc.text.len());
     let mut copied_end = 0;
     for section in items.chunk_by(|above, below| are_in_one_section(doc, above, below)) {
@@ -106,7 +111,7 @@ fn sort_sections(doc: &TokenDocument, items: &[NamedItem]) -> String {
         }
     }
     out.push_str(&doc.text[copied_end..]);
-    out
+    (out != doc.text).then_some(out)
 }
 
 /// Returns the items of a body that `is_sorted` accepts, except for the items that have to stay where they are.

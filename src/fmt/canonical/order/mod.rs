@@ -10,16 +10,16 @@ mod rootform;
 mod terraform;
 mod writer;
 
-pub(super) use by_name::{sort_attributes, sort_blocks};
-pub(super) use rootform::{RankAssigner, RootformOrder};
-pub(super) use terraform::TerraformOrder;
-pub(super) use writer::sort_bodies;
+pub(in crate::fmt) use by_name::{sort_attributes, sort_blocks};
+pub(in crate::fmt) use rootform::{RankAssigner, RootformOrder};
+pub(in crate::fmt) use terraform::TerraformOrder;
+pub(in crate::fmt) use writer::sort_bodies;
 
 use crate::config::BlankLines;
 use crate::fmt::document::TokenDocument;
 
 /// The order of the items in one kind of body.
-pub(super) trait BodyOrder: Copy {
+pub(in crate::fmt) trait BodyOrder: Copy {
     /// Returns the order inside of a `block` of this body, or `None` if its items are not sorted.
     fn inside(self, doc: &TokenDocument, block: usize) -> Option<Self>;
 
@@ -29,7 +29,7 @@ pub(super) trait BodyOrder: Copy {
 
 /// The place of an item in its body. Items with the same key keep their order.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Default)]
-pub(super) struct SortKey {
+pub(in crate::fmt) struct SortKey {
     /// There is one blank line between two groups.
     group: usize,
     /// The place within the group.
@@ -38,20 +38,23 @@ pub(super) struct SortKey {
 
 /// A block whose items have an order.
 #[derive(Clone, Copy)]
-pub(super) struct OrderedBlock<O> {
+pub(in crate::fmt) struct OrderedBlock<O> {
     /// Its index in the outline.
-    pub(super) index: usize,
+    pub(in crate::fmt) index: usize,
     order: O,
 }
 
-/// Returns the text with all bodies sorted. `order` is the order of the top level.
-pub(super) fn sort_file(doc: &TokenDocument, order: impl BodyOrder) -> String {
+/// Returns the text with all bodies sorted, or `None` if that changes nothing. `order` is the order of the top level.
+pub(in crate::fmt) fn sort_file(doc: &TokenDocument, order: impl BodyOrder) -> Option<String> {
     let blocks: Vec<_> = ordered_blocks(doc, None, order).collect();
-    sort_bodies(doc, &blocks, BlankLines::Nowhere)
+    Some(sort_bodies(doc, &blocks, BlankLines::Nowhere)).filter(|sorted| sorted != doc.text)
 }
 
 /// Returns the top-level blocks in which an item has to move. `order` is the order of the top level.
-pub(super) fn unsorted_blocks<O: BodyOrder>(doc: &TokenDocument, order: O) -> Vec<OrderedBlock<O>> {
+pub(in crate::fmt) fn unsorted_blocks<O: BodyOrder>(
+    doc: &TokenDocument,
+    order: O,
+) -> Vec<OrderedBlock<O>> {
     ordered_blocks(doc, None, order).filter(|&block| !is_sorted(doc, block)).collect()
 }
 

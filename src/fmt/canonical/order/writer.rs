@@ -9,7 +9,7 @@ use std::ops::Range;
 
 /// Returns the text with these top-level `blocks` sorted, at any depth. `blank_lines` is the setting of the step
 /// that runs afterwards.
-pub(in crate::fmt::canonical) fn sort_bodies(
+pub(in crate::fmt) fn sort_bodies(
     doc: &TokenDocument,
     blocks: &[OrderedBlock<impl BodyOrder>],
     blank_lines: BlankLines,

@@ -1,0 +1,204 @@
+//! The steps that format a file in native syntax. Every language takes the same [`STEPS`], and its [`FormatPlan`] says
+//! what each of them does.
+//!
+//! After a step changes the text, the pipeline checks the result and starts over. It ends when no step has anything left
+//! to do, so formatting the result again changes nothing.
+
+use super::canonical::order::{self, RootformOrder, TerraformOrder};
+use super::canonical::{Rejection, blank, ending, length, rootform, terraform, verify};
+use super::checks::{check_same_lines, check_same_tokens};
+use super::document::TokenDocument;
+use super::full::{self, KeptContents};
+use super::plan::{FormatPlan, ItemOrder};
+use super::{MAX_CHANGES, apply_if_any, layout, skip};
+use crate::config::BlankLines;
+use crate::source::file_types::Form;
+use crate::syntax::native::Reader;
+use std::borrow::Cow;
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Step {
+    LineEndings,
+    /// The labels and values that the language itself has a form for.
+    LanguageForm,
+    Order,
+    AttributesByName,
+    BlocksByName,
+    BlankLines,
+    Layout,
+    /// This comes after the layout, because it measures lines.
+    FullStyle,
+}
+
+const STEPS: [Step; 8] = [
+    Step::LineEndings,
+    Step::LanguageForm,
+    Step::Order,
+    Step::AttributesByName,
+    Step::BlocksByName,
+    Step::BlankLines,
+    Step::Layout,
+    Step::FullStyle,
+];
+
+/// Formats `text`. Returns `None` if that changes nothing.
+///
+/// `reader` must have read `text` last, without errors.
+pub(super) fn format(
+    text: &str,
+    reader: &mut Reader,
+    plan: FormatPlan,
+    scratch: &mut layout::Scratch,
+) -> Result<Option<String>, Rejection> {
+    let pipeline = Pipeline { plan, scratch, sorted_blocks: Vec::new() };
+    let mut formatted = pipeline.run(text, reader)?;
+
+    if plan.form == Form::Rootform
+        && let Cow::Owned(changed) = formatted
+    {
+        formatted = verify_rootform(text, changed, reader)?.into();
+    }
+    Ok(match formatted {
+        Cow::Owned(changed) if changed != text => Some(changed),
+        _ => None,
+    })
+}
+
+/// The state of formatting one text.
+struct Pipeline<'a> {
+    plan: FormatPlan,
+    scratch: &'a mut layout::Scratch,
+    /// The top-level Rootform blocks in which an item has moved, by their indexes in the outline. No step changes these
+    /// indexes.
+    sorted_blocks: Vec<usize>,
+}
+
+impl Pipeline<'_> {
+    /// Applies steps until none changes the text.
+    fn run<'t>(mut self, text: &'t str, reader: &mut Reader) -> Result<Cow<'t, str>, Rejection> {
+        let mut current = Cow::Borrowed(text);
+
+        for _ in 0..=MAX_CHANGES {
+            let doc = TokenDocument::new(&current, reader);
+            let change = STEPS.into_iter().find_map(|step| Some((step, self.apply(step, &doc)?)));
+            let Some((step, next)) = change else { return Ok(current) };
+
+            if step == Step::Layout && !self.plan.continues_after_layout() {
+                check_same_tokens(&doc, &next)?;
+                return Ok(next.into());
+            }
+            self.read_and_check(step, &current, &next, reader)?;
+            current = next.into();
+        }
+        Err(Rejection::Unstable)
+    }
+
+    /// Returns the text after one step, or `None` if the step has nothing to change.
+    fn apply(&mut self, step: Step, doc: &TokenDocument) -> Option<String> {
+        let plan = self.plan;
+        match step {
+            Step::LineEndings if plan.form == Form::Rootform => ending::normalize(doc),
+            Step::LineEndings => None,
+            Step::LanguageForm => match plan.form {
+                Form::Layout => None,
+                Form::Rootform => {
+                    apply_if_any(doc.text, &rootform::edits(doc, plan.writes_literals))
+                }
+                Form::Terraform => apply_if_any(doc.text, &terraform::edits(doc)),
+            },
+            Step::Order => self.sort(doc),
+            Step::AttributesByName => order::sort_attributes(doc, plan.sort_attributes),
+            Step::BlocksByName => order::sort_blocks(doc, plan.sort_blocks),
+            Step::BlankLines => self.set_blank_lines(doc),
+            Step::Layout => skip::lay_out_unskipped(doc, self.scratch),
+            Step::FullStyle => full::step(doc, plan.full_style?),
+        }
+    }
+
+    fn sort(&mut self, doc: &TokenDocument) -> Option<String> {
+        match self.plan.order {
+            ItemOrder::AsWritten => None,
+            ItemOrder::Terraform => order::sort_file(doc, TerraformOrder::TopLevel),
+            ItemOrder::Rootform => {
+                let unsorted = order::unsorted_blocks(doc, RootformOrder::of_file());
+                if unsorted.is_empty() {
+                    return None;
+                }
+
+                self.sorted_blocks.extend(unsorted.iter().map(|block| block.index));
+                Some(order::sort_bodies(doc, &unsorted, self.plan.blank_lines))
+            }
+        }
+    }
+
+    fn set_blank_lines(&self, doc: &TokenDocument) -> Option<String> {
+        let mut edits = Vec::new();
+        match self.plan.blank_lines {
+            BlankLines::Nowhere => {}
+            BlankLines::InSortedBlocks => blank::edit_blocks(doc, &self.sorted_blocks, &mut edits),
+            BlankLines::Everywhere => blank::edit_file(doc, &mut edits),
+        }
+        apply_if_any(doc.text, &edits)
+    }
+
+    /// Reads the text `after` a step, and checks that the step has only done its job. `reader` must have read the text
+    /// `before` it last.
+    fn read_and_check(
+        &self,
+        step: Step,
+        before: &str,
+        after: &str,
+        reader: &mut Reader,
+    ) -> Result<(), Rejection> {
+        // A Rootform file is compared with the original as a whole, after the last step.
+        if self.plan.form == Form::Rootform {
+            return read_result(reader, after);
+        }
+
+        match step {
+            Step::LineEndings | Step::LanguageForm | Step::BlankLines => read_result(reader, after),
+            Step::Order | Step::AttributesByName | Step::BlocksByName => {
+                let item_count = reader.outline.len();
+                read_result(reader, after)?;
+                if reader.outline.len() != item_count {
+                    return Err(Rejection::Meaning { item: String::new() });
+                }
+                check_same_lines(before, after)
+            }
+            Step::Layout => {
+                check_same_tokens(&TokenDocument::new(before, reader), after)?;
+                read_result(reader, after)
+            }
+            Step::FullStyle => {
+                let contents = KeptContents::new(before, reader);
+                read_result(reader, after)?;
+                contents.check(&KeptContents::new(after, reader))
+            }
+        }
+    }
+}
+
+/// Compares a `formatted` Rootform file with its `original`, and restores the expressions that have become too long.
+///
+/// `reader` must have read `formatted` last.
+fn verify_rootform(
+    original: &str,
+    formatted: String,
+    reader: &mut Reader,
+) -> Result<String, Rejection> {
+    let mut original_reader = Reader::default();
+    original_reader.read(original);
+    let before = TokenDocument::new(original, &original_reader);
+    let after = TokenDocument::new(&formatted, reader);
+    verify::check(&before, &after)?;
+
+    let Some(restored) = length::restore_long_values(&before, &after) else { return Ok(formatted) };
+    read_result(reader, &restored)?;
+    verify::check(&before, &TokenDocument::new(&restored, reader))?;
+    Ok(restored)
+}
+
+/// Reads the result of a step, and rejects it if it has syntax errors.
+fn read_result(reader: &mut Reader, text: &str) -> Result<(), Rejection> {
+    if reader.read(text).is_empty() { Ok(()) } else { Err(Rejection::Syntax) }
+}

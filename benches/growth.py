@@ -282,7 +282,19 @@ def stack(n: Input, stage: str) -> Files:
     }
 
 
+def untidy_file(n: Input) -> Files:
+    """Returns a file that needs every rewrite of the canonical form, in the reverse of its schema's order."""
+    block = 'service s# {\ncheck {}\nkind = true ? "a#" : "b"\n}\n'
+    attributes = "".join(reversed(n.each('a# = "${env.A#}" // note\n')))
+    wrappers = n.text('"${var.v#}",\n')
+    return {
+        "app.schema.hcl": "body {\n" + n.text('attribute "a#" {}\n') + "}\n",
+        "app.hcl": f'__schema = "app.schema.hcl"\n{n.text(block)}{attributes}all = [\n{wrappers}]\n',
+    }
+
+
 COUNTED = {
+    "canonical-form": Benchmark(untidy_file, "fmt --canonical", size=300),
     "stack-instances": Benchmark(lambda n: stack(n, '"s#"'), size=100),
     "failing-instances": Benchmark(lambda n: stack(n, "[#]"), size=100),
     **{name: Benchmark(files, "check --format concise", size=60) for name, files in INPUTS.items()},

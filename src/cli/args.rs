@@ -28,6 +28,7 @@ const FMT_EXAMPLES: &str = "\
 Examples:
   rf fmt                           format all HCL files in this directory
   rf fmt --check                   list unformatted files, for CI
+  rf fmt --canonical               also unwrap, simplify, and sort
   rf fmt --diff modules/           show what would change
   rf fmt main.tf job.nomad         format two files
   rf fmt --stdin-filename x.tf -   format standard input
@@ -77,8 +78,12 @@ pub(super) struct Cli {
 pub(super) enum Command {
     /// Lint HCL files and check their formatting, or fix and format them with --fix
     #[command(after_help = STATUSES, after_long_help = format!("{CHECK_EXAMPLES}\n\n{STATUSES}"))]
-    Check(LintArgs),
+    Check(CheckArgs),
     /// Format HCL files
+    ///
+    /// By default, this matches `terraform fmt`, gives Rootform files their canonical form, and only
+    /// changes whitespace elsewhere. Pass --canonical to unwrap interpolations, write constant strings
+    /// as literals, and order attributes in every language.
     #[command(after_help = STATUSES, after_long_help = format!("{FMT_EXAMPLES}\n\n{STATUSES}"))]
     #[command(visible_alias = "format")]
     Fmt(FmtArgs),
@@ -206,6 +211,26 @@ pub(super) enum Color {
     Never,
 }
 
+/// The switch that `rf fmt` and `rf check` share.
+#[derive(Args, Debug)]
+pub(super) struct CanonicalFlag {
+    /// Unwrap `"${…}"`, write constant strings as literals, and order attributes in every language
+    ///
+    /// `"${var.name}"` becomes `var.name`, `true ? "a" : "b"` becomes `"a"`, and attributes move above
+    /// nested blocks. To make this permanent, set `canonical = true` under `[fmt]` in rf-lint.toml.
+    #[arg(long = "canonical", id = "canonical", help_heading = None)]
+    pub(super) is_set: bool,
+}
+
+#[derive(Args, Debug)]
+pub(super) struct CheckArgs {
+    #[command(flatten)]
+    pub(super) canonical: CanonicalFlag,
+
+    #[command(flatten)]
+    pub(super) lint: LintArgs,
+}
+
 #[derive(Args, Debug)]
 #[expect(clippy::struct_excessive_bools, reason = "each is a flag of the command line")]
 pub(super) struct FmtArgs {
@@ -216,6 +241,15 @@ pub(super) struct FmtArgs {
     /// Print a diff instead of writing files, and exit with 1 if it isn't empty
     #[arg(long)]
     pub(super) diff: bool,
+
+    #[command(flatten)]
+    pub(super) canonical: CanonicalFlag,
+
+    /// With --canonical, order the attributes of plain HCL files as this schema declares them
+    ///
+    /// By default, the schema comes from the configuration or the file itself.
+    #[arg(long, value_name = "FILE")]
+    pub(super) schema: Option<PathBuf>,
 
     /// Exit with 1 if any file was changed
     #[arg(long)]

@@ -9,7 +9,9 @@ use super::progress::with_progress;
 use super::status::Status;
 use super::terraform_flags::TerraformFlags;
 use crate::lint::Level;
-use crate::project::{FormatFailure, FormatMode, FormatResult, Project, SkippedFile};
+use crate::project::{
+    FormatFailure, FormatMode, FormatResult, Project, SchemaFailure, SkippedFile,
+};
 use crate::report::{FileReport, Format, Reporter, unformatted};
 use crate::source::raw_bytes::encode;
 use crate::text::PathText;
@@ -25,7 +27,10 @@ pub(super) fn run(args: &FmtArgs, terraform: TerraformFlags, arguments: &[OsStri
     let explains_failure =
         on_change.action == FmtAction::Check && !args.quiet && terraform.list != Some(false);
 
-    let options = files::options(&args.files);
+    let mut options = files::options(&args.files);
+    options.canonical = args.canonical.is_set;
+    options.overrides.schema.clone_from(&args.schema);
+
     let status = match files::open(&args.files, PathMeaning::Requested, options, &mut output) {
         Ok(CommandInput::Files(mut project)) => {
             for (path, reason) in project.hidden_directories() {
@@ -189,6 +194,10 @@ fn report_results(
                 warn_of_skipped(file, output);
                 Status::Success
             }
+            FormatResult::NotSorted(path, failure) => {
+                warn_of_unsorted(&path, &failure, output);
+                Status::Success
+            }
         };
         status = status.max(file_status);
     }
@@ -199,23 +208,26 @@ fn report_results(
 fn format_stdin(project: &Project, on_change: OnChange, output: &mut CommandOutput) -> Status {
     let path = project.paths().next().unwrap_or(Path::new(""));
 
-    match project.format_files(FormatMode::Diff).pop() {
-        Some(FormatResult::Diff(change)) => {
-            output.print_content(&encode(&change.after.text));
-            if on_change.status != Status::Success {
-                let path = path.with_slashes();
-                output.error(&format!(
-                    "`--exit-non-zero-on-format` is set, and `{path}` has changed"
-                ));
+    for result in project.format_files(FormatMode::Diff) {
+        match result {
+            FormatResult::Diff(change) => {
+                output.print_content(&encode(&change.after.text));
+                if on_change.status != Status::Success {
+                    let path = path.with_slashes();
+                    output.error(&format!(
+                        "`--exit-non-zero-on-format` is set, and `{path}` has changed"
+                    ));
+                }
+                return on_change.status;
             }
-            return on_change.status;
+            FormatResult::Failed(failure) => {
+                let mut reporter = Reporter::new(Format::Text, output.error_style());
+                return report_failure(failure, &mut reporter, output);
+            }
+            FormatResult::Skipped(file) => warn_of_skipped(file, output),
+            FormatResult::NotSorted(path, failure) => warn_of_unsorted(&path, &failure, output),
+            FormatResult::Changed(_) => {}
         }
-        Some(FormatResult::Failed(failure)) => {
-            let mut reporter = Reporter::new(Format::Text, output.error_style());
-            return report_failure(failure, &mut reporter, output);
-        }
-        Some(FormatResult::Skipped(file)) => warn_of_skipped(file, output),
-        Some(FormatResult::Changed(_)) | None => {}
     }
 
     // The text is skipped or formatted already, and is passed on as it is.
@@ -228,6 +240,11 @@ fn format_stdin(project: &Project, on_change: OnChange, output: &mut CommandOutp
 fn warn_of_skipped(mut file: SkippedFile, output: &mut CommandOutput) {
     file.skip.level = file.skip.level.min(Level::Warn);
     report_skipped(&file, output);
+}
+
+fn warn_of_unsorted(path: &Path, failure: &SchemaFailure, output: &mut CommandOutput) {
+    let path = path.with_slashes();
+    output.warning(&format!("cannot sort `{path}` without its schema: {failure}"));
 }
 
 /// Reports why a file could not be formatted, and returns the exit status for that.

@@ -68,7 +68,9 @@ pub fn run(arguments: impl IntoIterator<Item = OsString>) -> Status {
     match &cli.command {
         Command::Fmt(args) => fmt::run(args, terraform_flags, &arguments),
         Command::Lint(args) => lint::run(LintCommand::Lint, args, matches),
-        Command::Check(args) => lint::run(LintCommand::Check, args, matches),
+        Command::Check(args) => {
+            lint::run(LintCommand::Check { canonical: args.canonical.is_set }, &args.lint, matches)
+        }
         Command::Eval(args) => eval::run(args, matches),
         Command::Environments(args) => environments::run(args),
         Command::Explain(args) => explain::run(args),

@@ -11,7 +11,8 @@ use std::path::{Path, PathBuf};
 /// Replaces each wildcard in the positional paths of `command` with its matches.
 pub(super) fn expand_paths(command: &mut Command) {
     match command {
-        Command::Check(args) | Command::Lint(args) => expand_list(&mut args.files.paths),
+        Command::Check(args) => expand_list(&mut args.lint.files.paths),
+        Command::Lint(args) => expand_list(&mut args.files.paths),
         Command::Fmt(args) => expand_list(&mut args.files.paths),
         Command::Environments(args) => expand_list(&mut args.files.paths),
         Command::Providers(args) => expand_list(&mut args.files.paths),

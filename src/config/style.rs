@@ -23,15 +23,17 @@ pub(super) const SORTABLE_BODIES: [&str; 2] = ["locals", "required_providers"];
 #[derive(Clone, Copy)]
 #[expect(clippy::struct_excessive_bools, reason = "they are independent settings")]
 pub(crate) struct FmtStyle {
-    /// Whether the items in Rootform files are sorted.
+    /// Whether all files get the canonical form, and not only Rootform's.
+    pub(crate) canonical: bool,
+    /// Whether the canonical form sorts items.
     pub(crate) order: bool,
-    /// Whether constant strings and integers in Rootform files are converted to plain literals.
+    /// Whether the canonical form converts constant strings, and integers in Rootform, to plain literals.
     pub(crate) literals: bool,
     pub(crate) blank_lines: BlankLines,
-    /// Whether Rootform files in JSON get the canonical form, and not only a layout.
-    pub(crate) canonical_json: bool,
-    /// Whether the items in the blocks of Terraform are sorted.
-    pub(crate) terraform_order: bool,
+    /// See [`Self::has_canonical_json`].
+    canonical_json: bool,
+    /// See [`Self::has_terraform_order`].
+    terraform_order: bool,
     /// The types of the top-level blocks of Terraform that are sorted by name.
     pub(crate) sort_blocks: SortedBlockTypes,
     /// The types of the blocks of Terraform whose attributes are sorted by name.
@@ -40,6 +42,31 @@ pub(crate) struct FmtStyle {
     pub(crate) is_full: bool,
     /// The width above which the full style splits a line.
     pub(crate) line_width: usize,
+}
+
+impl FmtStyle {
+    /// Checks whether Rootform files in JSON get the canonical form, and not only a layout.
+    pub(crate) const fn has_canonical_json(self) -> bool {
+        self.canonical_json || self.canonical
+    }
+
+    /// Checks whether the items in Terraform blocks follow the style guide.
+    pub(crate) const fn has_terraform_order(self) -> bool {
+        self.terraform_order || self.has_canonical_order()
+    }
+
+    /// Checks whether attributes are sorted in every language.
+    pub(crate) const fn has_canonical_order(self) -> bool {
+        self.canonical && self.order
+    }
+
+    pub(crate) const fn with_canonical(self, canonical: bool) -> Self {
+        Self { canonical, ..self }
+    }
+
+    pub(crate) const fn with_blank_lines(self, blank_lines: BlankLines) -> Self {
+        Self { blank_lines, ..self }
+    }
 }
 
 /// The places in a Rootform file where the formatter sets the blank lines. It keeps all others.
@@ -104,6 +131,7 @@ impl From<FmtStyle> for FmtSettings {
 /// The keys that are set in `[fmt]`, or in the `fmt` of an override.
 #[derive(Clone, Copy, Default)]
 pub(super) struct FmtTable {
+    pub(super) canonical: Option<bool>,
     pub(super) is_full: Option<bool>,
     pub(super) line_width: Option<usize>,
     pub(super) order: Option<bool>,
@@ -126,6 +154,7 @@ impl FmtTable {
     /// Adds the keys of `base` that this table does not set.
     pub(super) fn or(self, base: Self) -> Self {
         Self {
+            canonical: self.canonical.or(base.canonical),
             is_full: self.is_full.or(base.is_full),
             line_width: self.line_width.or(base.line_width),
             order: self.order.or(base.order),
@@ -149,6 +178,7 @@ impl FmtTable {
         };
 
         FmtStyle {
+            canonical: self.canonical.unwrap_or(false),
             order: self.order.unwrap_or(default.order),
             literals: self.literals.unwrap_or(default.literals),
             blank_lines,

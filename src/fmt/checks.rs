@@ -22,6 +22,22 @@ pub(super) fn check_same_tokens(original: &TokenDocument, laid_out: &str) -> Res
     Err(Rejection::Tokens { line: original.text[..difference].matches('\n').count() + 1 })
 }
 
+/// Checks that `rewritten` has the comments of `original`, in the same order.
+pub(super) fn check_same_comments(
+    original: &str,
+    rewritten: &TokenDocument,
+) -> Result<(), Rejection> {
+    if comments(original, &lex(original)).eq(comments(rewritten.text, rewritten.tokens)) {
+        Ok(())
+    } else {
+        Err(Rejection::Comments { item: String::new() })
+    }
+}
+
+fn comments<'t>(text: &'t str, tokens: &[Token]) -> impl Iterator<Item = &'t str> {
+    tokens.iter().filter(|token| token.kind.is_comment()).map(|comment| comment.text(text))
+}
+
 /// Checks that sorting has only moved lines, apart from blank ones.
 pub(super) fn check_same_lines(original: &str, sorted: &str) -> Result<(), Rejection> {
     if lines_in_order(original) == lines_in_order(sorted) {

@@ -55,6 +55,15 @@ impl<'a> TokenDocument<'a> {
         self.tokens[self.outline.item(item).name].text(self.text)
     }
 
+    /// Returns the labels of a block as they are written, without their quotes.
+    pub(super) fn labels(&self, block: usize) -> impl Iterator<Item = &'a str> {
+        let text = self.text;
+        self.tokens[self.outline.item(block).labels()]
+            .iter()
+            .filter(|token| matches!(token.kind, TokenKind::Identifier | TokenKind::QuotedText))
+            .map(move |token| token.text(text))
+    }
+
     /// Returns the tokens of the value of an attribute, without the comments around it.
     pub(super) fn value(&self, attribute: usize) -> &'a [Token] {
         trimmed(&self.tokens[self.outline.item(attribute).inside(self.tokens)])
@@ -128,6 +137,15 @@ impl<'a> TokenDocument<'a> {
     /// Returns the comments among `tokens`.
     pub(super) fn comments(&self, tokens: Range<usize>) -> impl DoubleEndedIterator<Item = usize> {
         tokens.filter(|&token| self.tokens[token].kind.is_comment())
+    }
+
+    /// Checks whether the line above the one that starts with `token` ends with a comment.
+    pub(super) fn follows_comment_line(&self, token: usize) -> bool {
+        match &self.tokens[..token] {
+            [.., last] if last.kind == TokenKind::LineComment => true,
+            [.., comment, _newline] => comment.kind == TokenKind::BlockComment,
+            _ => false,
+        }
     }
 
     /// Returns the last token before `token` in its line that is not a comment.

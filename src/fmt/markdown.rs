@@ -1,7 +1,7 @@
 //! Formats the blocks of HCL in a Markdown file. Everything outside of them keeps its bytes.
 
 use super::canonical::Rejection;
-use super::{Formatted, Formatter};
+use super::{FormatContext, Formatted, Formatter};
 use crate::config::FmtStyle;
 use crate::source::file_types::{FileType, name_of_stdin};
 use crate::source::text::BOM;
@@ -19,8 +19,8 @@ pub(super) fn format(text: &str, style: FmtStyle, formatter: &mut Formatter) -> 
     for (block, is_skipped) in markdown.blocks.iter().zip(skipped) {
         // Examples have `...` and placeholders, so an invalid block is not an error.
         if !is_skipped
-            && let Formatted::Changed(code) =
-                formatter.format_in_style(&block.code, file_type(block), style)
+            && let Formatted::Changed(code) = formatter
+                .format_in_context(&block.code, &FormatContext::new(file_type(block), style))
         {
             out += &text[copied_end..block.lines.start as usize];
             write_lines(&code, block, text, &mut out);

@@ -15,7 +15,8 @@ mod pipeline;
 mod plan;
 pub(crate) mod skip;
 
-use crate::config::FmtStyle;
+pub(crate) use plan::{FileSchema, FormatContext};
+
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, apply};
 use crate::source::file_types::{FileType, Form};
@@ -51,21 +52,17 @@ pub enum Formatted {
 impl Formatter {
     /// Formats the `text` of a file of this type. The options apply to Rootform files.
     pub fn format(&mut self, text: &str, file_type: FileType, options: Options) -> Formatted {
-        self.format_in_style(text, file_type, options.into())
+        self.format_in_context(text, &FormatContext::new(file_type, options.into()))
     }
 
     /// Like [`Self::format`], with all settings.
-    pub(crate) fn format_in_style(
-        &mut self,
-        text: &str,
-        file_type: FileType,
-        style: FmtStyle,
-    ) -> Formatted {
+    pub(crate) fn format_in_context(&mut self, text: &str, context: &FormatContext) -> Formatted {
+        let file_type = context.file_type;
         if file_type == FileType::MARKDOWN {
-            return markdown::format(text, style, self);
+            return markdown::format(text, context.style, self);
         }
         if file_type.is_json {
-            return format_json(text, file_type, style);
+            return format_json(text, context);
         }
 
         let mut errors = self.reader.read(text);
@@ -73,15 +70,14 @@ impl Formatter {
             return Formatted::Unchanged;
         }
 
-        let form = file_type.language.form;
-        if errors.is_empty() && form != Form::Rootform {
+        if errors.is_empty() && file_type.language.form != Form::Rootform {
             errors = self.reader.duplicate_attributes(text);
         }
         if !errors.is_empty() {
             return Formatted::Invalid(errors);
         }
 
-        self.format_valid(text, form, style)
+        self.format_valid(text, context)
     }
 
     /// Formats a `text` without errors, and reuses the tokens of a `reader` that has read it already.
@@ -89,8 +85,7 @@ impl Formatter {
         &mut self,
         text: &str,
         reader: &Reader,
-        form: Form,
-        style: FmtStyle,
+        context: &FormatContext,
     ) -> Formatted {
         if skip::skips_file(text, &reader.tokens) {
             return Formatted::Unchanged;
@@ -98,12 +93,12 @@ impl Formatter {
 
         self.reader.tokens.clone_from(&reader.tokens);
         self.reader.outline = reader.outline.copy();
-        self.format_valid(text, form, style)
+        self.format_valid(text, context)
     }
 
     /// Formats a `text` without errors, which must be the last text that `self.reader` has read.
-    fn format_valid(&mut self, text: &str, form: Form, style: FmtStyle) -> Formatted {
-        let plan = FormatPlan::new(form, style);
+    fn format_valid(&mut self, text: &str, context: &FormatContext) -> Formatted {
+        let plan = FormatPlan::new(context);
         let result = pipeline::format(text, &mut self.reader, plan, &mut self.scratch);
         Formatted::from_result(result.map_err(|rejection| self.root_cause(text, rejection)))
     }
@@ -128,7 +123,8 @@ impl Formatted {
     }
 }
 
-fn format_json(text: &str, file_type: FileType, style: FmtStyle) -> Formatted {
+fn format_json(text: &str, context: &FormatContext) -> Formatted {
+    let FormatContext { file_type, style, .. } = *context;
     let language = file_type.language;
     if !language.formats_json {
         return Formatted::Unchanged;
@@ -138,7 +134,7 @@ fn format_json(text: &str, file_type: FileType, style: FmtStyle) -> Formatted {
         Ok(laid_out) => laid_out,
         Err(errors) => return Formatted::Invalid(errors),
     };
-    if !style.canonical_json || language.form != Form::Rootform {
+    if !style.has_canonical_json() || language.form != Form::Rootform {
         return Formatted::from_result(Ok(laid_out));
     }
 

@@ -5,8 +5,8 @@
 //! to do, so formatting the result again changes nothing.
 
 use super::canonical::order::{self, RootformOrder, TerraformOrder};
-use super::canonical::{Rejection, blank, ending, length, rootform, terraform, verify};
-use super::checks::{check_same_lines, check_same_tokens};
+use super::canonical::{Rejection, blank, ending, general, length, rootform, terraform, verify};
+use super::checks::{check_same_comments, check_same_lines, check_same_tokens};
 use super::document::TokenDocument;
 use super::full::{self, KeptContents};
 use super::plan::{FormatPlan, ItemOrder};
@@ -21,6 +21,8 @@ enum Step {
     LineEndings,
     /// The labels and values that the language itself has a form for.
     LanguageForm,
+    /// The labels and values that `canonical` adds to that form.
+    GeneralForm,
     Order,
     AttributesByName,
     BlocksByName,
@@ -30,9 +32,10 @@ enum Step {
     FullStyle,
 }
 
-const STEPS: [Step; 8] = [
+const STEPS: [Step; 9] = [
     Step::LineEndings,
     Step::LanguageForm,
+    Step::GeneralForm,
     Step::Order,
     Step::AttributesByName,
     Step::BlocksByName,
@@ -66,7 +69,7 @@ pub(super) fn format(
 
 /// The state of formatting one text.
 struct Pipeline<'a> {
-    plan: FormatPlan,
+    plan: FormatPlan<'a>,
     scratch: &'a mut layout::Scratch,
     /// The top-level Rootform blocks in which an item has moved, by their indexes in the outline. No step changes these
     /// indexes.
@@ -95,7 +98,7 @@ impl Pipeline<'_> {
 
     /// Returns the text after one step, or `None` if the step has nothing to change.
     fn apply(&mut self, step: Step, doc: &TokenDocument) -> Option<String> {
-        let plan = self.plan;
+        let plan = &self.plan;
         match step {
             Step::LineEndings if plan.form == Form::Rootform => ending::normalize(doc),
             Step::LineEndings => None,
@@ -106,6 +109,9 @@ impl Pipeline<'_> {
                 }
                 Form::Terraform => apply_if_any(doc.text, &terraform::edits(doc)),
             },
+            Step::GeneralForm => {
+                apply_if_any(doc.text, &general::edits(doc, plan.wrappers?, plan.writes_literals))
+            }
             Step::Order => self.sort(doc),
             Step::AttributesByName => order::sort_attributes(doc, plan.sort_attributes),
             Step::BlocksByName => order::sort_blocks(doc, plan.sort_blocks),
@@ -118,7 +124,8 @@ impl Pipeline<'_> {
     fn sort(&mut self, doc: &TokenDocument) -> Option<String> {
         match self.plan.order {
             ItemOrder::AsWritten => None,
-            ItemOrder::Terraform => order::sort_file(doc, TerraformOrder::TopLevel),
+            ItemOrder::StyleGuide => order::sort_file(doc, TerraformOrder::TopLevel),
+            ItemOrder::General(general) => order::sort_file(doc, general),
             ItemOrder::Rootform => {
                 let unsorted = order::unsorted_blocks(doc, RootformOrder::of_file());
                 if unsorted.is_empty() {
@@ -157,6 +164,10 @@ impl Pipeline<'_> {
 
         match step {
             Step::LineEndings | Step::LanguageForm | Step::BlankLines => read_result(reader, after),
+            Step::GeneralForm => {
+                read_result(reader, after)?;
+                check_same_comments(before, &TokenDocument::new(after, reader))
+            }
             Step::Order | Step::AttributesByName | Step::BlocksByName => {
                 let item_count = reader.outline.len();
                 read_result(reader, after)?;

@@ -1,22 +1,63 @@
 //! What the formatter does to a file, depending on its language and the settings.
 //!
-//! | Form | Always | With settings |
-//! | --- | --- | --- |
-//! | Rootform | line endings, labels, values, order, blank lines, layout | |
-//! | Terraform | labels and values as in `terraform fmt`, layout | order, sorting by name, the full style |
-//! | Layout | layout | the full style |
+//! | Form | Always | With `canonical` | With other settings |
+//! | --- | --- | --- | --- |
+//! | Rootform | line endings, labels, values, order, blank lines, layout | | |
+//! | Terraform | labels and values as in `terraform fmt`, layout | values, order | order, sorting by name, full style |
+//! | Layout | layout | labels, values, order | full style |
 
+use super::canonical::order::{GeneralOrder, TerraformOrder};
+use super::canonical::wrappers::WrapperRules;
 use crate::config::{BlankLines, FmtStyle, SortedBlockTypes};
-use crate::source::file_types::Form;
+use crate::schema::{BodyId, Schema};
+use crate::source::file_types::{FileType, Form};
+
+/// What the formatter knows about a text, apart from the text itself.
+#[derive(Clone, Copy)]
+pub(crate) struct FormatContext<'s> {
+    pub(crate) file_type: FileType,
+    pub(crate) style: FmtStyle,
+    pub(crate) schema: FileSchema<'s>,
+    /// Whether the file only assigns constants to variables, so that any reference in it is a placeholder.
+    pub(crate) is_variable_file: bool,
+    /// Whether the text is only some of the file's top-level items. They keep their order, because the text may lack
+    /// comments that have to move with them.
+    pub(crate) is_excerpt: bool,
+}
+
+/// The schema of a plain HCL file.
+#[derive(Clone, Copy)]
+pub(crate) enum FileSchema<'s> {
+    None,
+    /// The file has a schema, but its order is unknown.
+    Unusable,
+    /// The schema, and the body that describes the top level.
+    Loaded(&'s Schema, BodyId),
+}
+
+impl FormatContext<'_> {
+    /// Returns the context of a text that isn't part of a project.
+    pub(crate) const fn new(file_type: FileType, style: FmtStyle) -> Self {
+        Self {
+            file_type,
+            style,
+            schema: FileSchema::None,
+            is_variable_file: false,
+            is_excerpt: false,
+        }
+    }
+}
 
 /// The parts of the [pipeline](super::pipeline) that apply to one file.
 #[derive(Clone, Copy)]
-pub(super) struct FormatPlan {
+pub(super) struct FormatPlan<'s> {
     /// The form that the language always has.
     pub(super) form: Form,
+    /// The wrappers to remove, if `canonical` extends that form.
+    pub(super) wrappers: Option<WrapperRules>,
     /// Whether constant strings become literals.
     pub(super) writes_literals: bool,
-    pub(super) order: ItemOrder,
+    pub(super) order: ItemOrder<'s>,
     pub(super) sort_attributes: SortedBlockTypes,
     pub(super) sort_blocks: SortedBlockTypes,
     pub(super) blank_lines: BlankLines,
@@ -26,18 +67,24 @@ pub(super) struct FormatPlan {
 
 /// The order of the items in blocks.
 #[derive(Clone, Copy)]
-pub(super) enum ItemOrder {
+pub(super) enum ItemOrder<'s> {
     AsWritten,
     Rootform,
-    Terraform,
+    /// Only the blocks in Terraform's style guide are sorted.
+    StyleGuide,
+    General(GeneralOrder<'s>),
 }
 
-impl FormatPlan {
-    pub(super) fn new(form: Form, style: FmtStyle) -> Self {
-        let layout = Self {
+impl<'s> FormatPlan<'s> {
+    pub(super) fn new(context: &FormatContext<'s>) -> Self {
+        let FormatContext { file_type, style, .. } = *context;
+        let form = file_type.language.form;
+
+        let common = Self {
             form,
-            writes_literals: false,
-            order: ItemOrder::AsWritten,
+            wrappers: style.canonical.then(|| WrapperRules::of(context)),
+            writes_literals: style.literals,
+            order: ItemOrder::of(context),
             sort_attributes: SortedBlockTypes::default(),
             sort_blocks: SortedBlockTypes::default(),
             blank_lines: BlankLines::Nowhere,
@@ -45,30 +92,51 @@ impl FormatPlan {
         };
 
         match form {
-            Form::Layout => layout,
+            Form::Layout => common,
+            Form::Terraform if context.is_excerpt => {
+                Self { sort_attributes: style.sort_attributes, ..common }
+            }
             Form::Terraform => Self {
-                order: if style.terraform_order {
-                    ItemOrder::Terraform
-                } else {
-                    ItemOrder::AsWritten
-                },
                 sort_attributes: style.sort_attributes,
                 sort_blocks: style.sort_blocks,
-                ..layout
+                ..common
             },
             Form::Rootform => Self {
-                writes_literals: style.literals,
-                order: if style.order { ItemOrder::Rootform } else { ItemOrder::AsWritten },
+                wrappers: None,
                 blank_lines: style.blank_lines,
                 // Wrapping could push an expression over Rootform's size limit.
                 full_style: None,
-                ..layout
+                ..common
             },
         }
     }
 
     /// Checks whether any step or check depends on the result of the layout. If not, that result isn't read again.
     pub(super) fn continues_after_layout(&self) -> bool {
-        self.form == Form::Rootform || self.full_style.is_some()
+        self.form == Form::Rootform || self.wrappers.is_some() || self.full_style.is_some()
+    }
+}
+
+impl<'s> ItemOrder<'s> {
+    fn of(context: &FormatContext<'s>) -> Self {
+        let style = context.style;
+
+        match context.file_type.language.form {
+            Form::Rootform if style.order => Self::Rootform,
+            Form::Terraform if style.has_canonical_order() => {
+                Self::General(GeneralOrder::StyleGuide(TerraformOrder::TopLevel))
+            }
+            Form::Terraform if style.has_terraform_order() => Self::StyleGuide,
+            Form::Layout if style.has_canonical_order() => match context.schema {
+                FileSchema::None => Self::General(GeneralOrder::TopLevel),
+                FileSchema::Unusable => Self::AsWritten,
+                FileSchema::Loaded(schema, body) => Self::General(GeneralOrder::Declared {
+                    schema,
+                    body,
+                    sorts_top_level: !context.is_excerpt,
+                }),
+            },
+            Form::Rootform | Form::Terraform | Form::Layout => Self::AsWritten,
+        }
     }
 }

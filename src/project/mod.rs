@@ -40,6 +40,7 @@ mod threads;
 pub(crate) mod upgrade;
 
 pub use crate::lint::settings::LintOverrides;
+pub(crate) use crate::schema::find::SchemaFailure;
 pub(crate) use diagnostics::baseline::BaselineChanges;
 pub use discovery::error::Problem;
 pub use discovery::{discover, error as discovery_error};

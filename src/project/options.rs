@@ -37,6 +37,8 @@ pub(crate) struct RunOptions {
     pub(crate) source_map: Vec<SourceMapping>,
     /// Whether a check also reports the files that are not formatted.
     pub(crate) checks_format: bool,
+    /// Whether all files get the canonical form, whatever their configuration says.
+    pub(crate) canonical: bool,
 }
 
 impl From<Overrides> for RunOptions {

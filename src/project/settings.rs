@@ -6,6 +6,7 @@ use super::discovery::discover::{
 use super::discovery::go_vendor::is_vendored;
 use super::discovery::has_other_format;
 use super::file::CheckState;
+use super::format::style_of;
 use super::{Project, analyzers};
 use crate::config::LoadedConfig;
 use crate::config::shown::ShownSetting;
@@ -67,7 +68,7 @@ impl Project {
         let levels = self.lint_levels(path, language, &config);
         let skipped = self.why_not_found(path, &config).or_else(|| self.why_skipped(path));
 
-        let fmt = config.style_for(&self.workspace.key(path)).shown();
+        let fmt = style_of(&self.workspace.key(path), &config, self.workspace.files()).shown();
         let terraform = match language {
             "terraform" | "terragrunt" => config.shown_terraform_settings(),
             _ => Vec::new(),

@@ -16,12 +16,13 @@ pub(crate) const NAME: &str = "unformatted-file";
 /// The page that `rf explain` shows for [`NAME`].
 pub(super) const PAGE: &str = include_str!("unformatted.md");
 
-/// Returns the diagnostic for a `text` that differs from the `formatted` text.
-pub(crate) fn changed(text: &str, formatted: &str) -> FullDiagnostic {
+/// Returns the diagnostic for a `text` that differs from the `formatted` text. `flags` are those that the commands in
+/// the help need to get the same result, each after a space.
+pub(crate) fn changed(text: &str, formatted: &str, flags: &str) -> FullDiagnostic {
     let span = first_changed_line(text, formatted);
     let diagnostic = Diagnostic::new(NAME, span, "the file is not formatted")
         .label("first difference")
-        .help("run `rf check --fix` or `rf fmt`");
+        .help(format!("run `rf check --fix{flags}` or `rf fmt{flags}`"));
     FullDiagnostic::from(diagnostic).fixed_by_formatting()
 }
 

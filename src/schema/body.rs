@@ -205,19 +205,25 @@ impl Body {
 
     #[inline]
     pub(super) fn find(&self, kind: SchemaItemKind, name: &str) -> Option<&Item> {
+        Some(&self.items[self.position(kind, name)?])
+    }
+
+    /// Returns the index of an item in [`Self::items`].
+    #[inline]
+    pub(super) fn position(&self, kind: SchemaItemKind, name: &str) -> Option<usize> {
         if self.items.len() <= MAX_UNINDEXED_ITEMS {
-            return self.items.iter().find(|item| item.is(kind, name));
+            return self.items.iter().position(|item| item.is(kind, name));
         }
-        self.find_in_index(kind, name)
+        self.position_in_index(kind, name)
     }
 
     #[inline(never)]
-    fn find_in_index(&self, kind: SchemaItemKind, name: &str) -> Option<&Item> {
+    fn position_in_index(&self, kind: SchemaItemKind, name: &str) -> Option<usize> {
         let positions = match kind {
             SchemaItemKind::Attribute => &self.index.attributes,
             SchemaItemKind::Block => &self.index.blocks,
         };
-        positions.get(name).map(|&position| &self.items[position])
+        positions.get(name).copied()
     }
 
     pub(super) fn rebuild_index(&mut self) {

@@ -1,16 +1,14 @@
-//! What a schema declares for a body, for editors.
+//! What a schema declares for a body, for editors and the formatter.
 
-use super::{Block, BodyId, Item, Schema};
+use super::{Block, Body, BodyId, Item, Schema, SchemaItemKind};
+use std::iter;
 
 impl Schema {
     /// Returns all items that a body can contain, in canonical order. The items of all variants
     /// are included, since it is not known which variant is meant while a file is written.
     pub fn all_items(&self, body: BodyId) -> Vec<&Item> {
-        let body = self.body(body);
-        let variant_items = body.variants.iter().flat_map(|variant| &self.body(variant.body).items);
-
         let mut items: Vec<&Item> = Vec::new();
-        for item in body.items.iter().chain(variant_items) {
+        for item in self.with_variants(body).flat_map(|body| &body.items) {
             if !items.iter().any(|earlier| earlier.is(item.kind(), item.name())) {
                 items.push(item);
             }
@@ -28,11 +26,32 @@ impl Schema {
         let mut body = root;
         let mut innermost = None;
         for block_type in block_types {
-            let mut blocks = self.all_items(body).into_iter().filter_map(Item::as_block);
-            let block = blocks.find(|block| block.block_type == block_type)?;
+            let block = self.declared_block(body, block_type)?;
             body = block.body;
             innermost = Some(block);
         }
         innermost
+    }
+
+    /// Returns the first declaration of a block type in a body or its variants.
+    pub(crate) fn declared_block(&self, body: BodyId, block_type: &str) -> Option<&Block> {
+        self.with_variants(body).find_map(|body| body.block(block_type))
+    }
+
+    /// Returns the number of declarations before that of an attribute. A body's own come before those of its variants.
+    pub(crate) fn attribute_position(&self, body: BodyId, name: &str) -> Option<usize> {
+        let mut earlier_items = 0;
+        for body in self.with_variants(body) {
+            if let Some(position) = body.position(SchemaItemKind::Attribute, name) {
+                return Some(earlier_items + position);
+            }
+            earlier_items += body.items.len();
+        }
+        None
+    }
+
+    fn with_variants(&self, body: BodyId) -> impl Iterator<Item = &Body> {
+        let body = self.body(body);
+        iter::once(body).chain(body.variants.iter().map(|variant| self.body(variant.body)))
     }
 }

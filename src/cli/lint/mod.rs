@@ -27,7 +27,9 @@ use report::LintReport;
 pub(super) enum LintCommand {
     Lint,
     /// Also reports the files that are not formatted.
-    Check,
+    Check {
+        canonical: bool,
+    },
 }
 
 /// What to do with fixes.
@@ -78,7 +80,10 @@ fn try_run(
     output: &mut CommandOutput,
 ) -> Result<Status, Status> {
     let mut options = files::options(&args.files);
-    options.checks_format = command == LintCommand::Check;
+    if let LintCommand::Check { canonical } = command {
+        options.checks_format = true;
+        options.canonical = canonical;
+    }
     options.source_map.clone_from(&args.source_map);
     options.overrides.schema.clone_from(&args.schema);
     options.overrides.strict_schemas = args.strict_schemas;

@@ -71,6 +71,17 @@ pub(in crate::config) const FILES: &[Setting<Settings>] = &[
 
 pub(in crate::config) const FMT: &[Setting<FmtTable, FmtStyle>] = &[
     Setting {
+        key: "canonical",
+        schema: || {
+            boolean(
+                "In every language, unwrap `\"${…}\"`, write constant strings as literals, and put attributes in order.",
+                false,
+            )
+        },
+        decode: |decoder, key, value, table| table.canonical = decoder.boolean(key, value),
+        show: Some(|style| style.canonical.to_string()),
+    },
+    Setting {
         key: "style",
         schema: || {
             one_of(
@@ -96,7 +107,9 @@ pub(in crate::config) const FMT: &[Setting<FmtTable, FmtStyle>] = &[
     },
     Setting {
         key: "order",
-        schema: || boolean("In Rootform, put blocks and attributes in the language's order.", true),
+        schema: || {
+            boolean("In Rootform, and with `canonical`, put the items of a block in order.", true)
+        },
         decode: |decoder, key, value, table| table.order = decoder.boolean(key, value),
         show: Some(|style| style.order.to_string()),
     },
@@ -104,7 +117,8 @@ pub(in crate::config) const FMT: &[Setting<FmtTable, FmtStyle>] = &[
         key: "literals",
         schema: || {
             boolean(
-                "In Rootform, write constant strings as direct literals, and numbers like `2.0` as integers.",
+                "In Rootform, and with `canonical`, write constant strings as literals. In Rootform, this also turns \
+                 `2.0` into `2`.",
                 true,
             )
         },
@@ -125,15 +139,20 @@ pub(in crate::config) const FMT: &[Setting<FmtTable, FmtStyle>] = &[
     },
     Setting {
         key: "canonical-json",
-        schema: || boolean("Also write `*.rf.json` files in the canonical form.", false),
+        schema: || {
+            boolean(
+                "Write `*.rf.json` files in the canonical form, even without `canonical`.",
+                false,
+            )
+        },
         decode: |decoder, key, value, table| table.canonical_json = decoder.boolean(key, value),
-        show: Some(|style| style.canonical_json.to_string()),
+        show: Some(|style| style.has_canonical_json().to_string()),
     },
     Setting {
         key: "terraform-order",
-        schema: || boolean("Sort the items in Terraform blocks.", false),
+        schema: || boolean("Sort the items in Terraform blocks, even without `canonical`.", false),
         decode: |decoder, key, value, table| table.terraform_order = decoder.boolean(key, value),
-        show: Some(|style| style.terraform_order.to_string()),
+        show: Some(|style| style.has_terraform_order().to_string()),
     },
     Setting {
         key: "sort-blocks",

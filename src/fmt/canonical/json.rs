@@ -7,12 +7,12 @@ use super::{Rejection, verify};
 use crate::config::FmtStyle;
 use crate::diagnostic::edit::{Edit, apply};
 use crate::fmt::layout::Scratch;
-use crate::fmt::plan::FormatPlan;
+use crate::fmt::plan::{FormatContext, FormatPlan};
 use crate::fmt::{MAX_CHANGES, apply_if_any, pipeline};
 use crate::languages::rootform::bodies::{SourceBody, bodies};
 use crate::schema::{Body, Value};
 use crate::sort;
-use crate::source::file_types::Form;
+use crate::source::file_types::FileType;
 use crate::span::Span;
 use crate::syntax::document::{BodyRef, Document, ValueRef};
 use crate::syntax::json;
@@ -197,7 +197,7 @@ fn format_expression(
         return Ok(None);
     }
 
-    let plan = FormatPlan::new(Form::Rootform, style);
+    let plan = FormatPlan::new(&FormatContext::new(FileType::ROOTFORM, style));
     let formatted = pipeline::format(&file, &mut reader, plan, &mut Scratch::default())?;
     let formatted = formatted.unwrap_or(file);
     let expression = formatted.strip_prefix(prefix).and_then(|rest| rest.strip_suffix(suffix));

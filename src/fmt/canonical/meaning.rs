@@ -23,10 +23,37 @@ pub(super) enum ValueMeaning {
 impl ValueMeaning {
     /// Returns the meaning of `source` in an attribute of this `kind`, or `None` if hcl-edit rejects it.
     pub(super) fn parse(source: &str, kind: &Value) -> Option<Self> {
-        // Comments may come before the expression only in parentheses.
-        let parenthesized = format!("({source}\n)");
-        Some(ParsedValue::parse(&parenthesized)?.meaning(kind))
+        Some(ParsedValue::parse(&parenthesized(source))?.meaning(kind))
     }
+}
+
+/// The sense in which a rewritten value has to equal the original.
+#[derive(Clone, Copy)]
+pub(super) enum Equivalence<'a> {
+    /// Both have the same [`ValueMeaning`] in an attribute of this kind.
+    OfKind(&'a Value),
+    /// Both are the same expression, apart from wrappers and redundant parentheses at any depth.
+    ApartFromWrappers,
+}
+
+impl Equivalence<'_> {
+    pub(super) fn holds(self, original: &ParsedValue, rewritten: &str) -> bool {
+        match self {
+            Self::OfKind(kind) => {
+                ValueMeaning::parse(rewritten, kind) == Some(original.meaning(kind))
+            }
+            Self::ApartFromWrappers => {
+                expression(&parenthesized(rewritten)).is_some_and(|rewritten| {
+                    Fingerprint::of(&rewritten) == Fingerprint::of(&original.expr)
+                })
+            }
+        }
+    }
+}
+
+/// Puts `source` in parentheses, the only place where comments may come before an expression.
+fn parenthesized(source: &str) -> String {
+    format!("({source}\n)")
 }
 
 /// An expression and the text that its spans refer to.

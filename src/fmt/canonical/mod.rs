@@ -1,9 +1,10 @@
-//! The canonical form of Rootform and Terraform sources. `json` applies that of Rootform to its JSON syntax.
+//! The canonical form. `rootform` and `terraform` have the forms that those languages always get, and `general` has
+//! what the setting `canonical` adds outside Rootform. `json` applies Rootform's form to its JSON syntax.
 //!
 //! Passes (`passes`) change values, based on trees from hcl-edit. A pass adds edits for spans, and
 //! everything else stays unchanged. `value` runs passes on a value and drops their edits if they
-//! would change its meaning (`meaning`). The language decides which passes run: `rootform`,
-//! `terraform`. A value is only parsed if its tokens show that a pass may change it.
+//! would change its meaning (`meaning`). A value is only parsed if its tokens show that a pass may
+//! change it.
 //!
 //! Labels, order, blank lines and line breaks only need tokens and the outline: `label`, `order`,
 //! `blank` and `ending`.
@@ -13,6 +14,7 @@
 
 pub(super) mod blank;
 pub(super) mod ending;
+pub(super) mod general;
 pub(super) mod json;
 mod label;
 pub(super) mod length;
@@ -27,12 +29,13 @@ pub(super) mod terraform;
 mod tests;
 mod value;
 pub(super) mod verify;
+pub(super) mod wrappers;
 
 pub use crate::config::FmtSettings as Options;
 
-use super::plan::FormatPlan;
+use super::plan::{FormatContext, FormatPlan};
 use super::{layout, pipeline};
-use crate::source::file_types::Form;
+use crate::source::file_types::FileType;
 use crate::syntax::native::Reader;
 use std::fmt;
 
@@ -97,5 +100,6 @@ pub fn format(
     options: Options,
     scratch: &mut layout::Scratch,
 ) -> Result<Option<String>, Rejection> {
-    pipeline::format(text, reader, FormatPlan::new(Form::Rootform, options.into()), scratch)
+    let plan = FormatPlan::new(&FormatContext::new(FileType::ROOTFORM, options.into()));
+    pipeline::format(text, reader, plan, scratch)
 }

@@ -12,6 +12,7 @@ use crate::syntax::escape::in_quotes;
 use crate::syntax::lexer::lex;
 use crate::syntax::literal::decimal;
 use crate::syntax::parse::unwrapped;
+use crate::syntax::token::{Token, TokenKind};
 use crate::syntax::unwrap::without_delimiters;
 use hcl_edit::expr::Expression;
 use hcl_edit::template::Element;
@@ -20,6 +21,13 @@ use hcl_edit::{Formatted, Number, Span as _};
 
 /// Number of digits in the largest signed integer of 64 bits.
 const MAX_DIGITS: usize = 19;
+
+/// Checks whether a string in a value starts with `"${`.
+pub(super) fn may_have_wrapper(value: &[Token]) -> bool {
+    value.windows(2).any(|pair| {
+        pair[0].kind == TokenKind::OpenQuote && pair[1].kind == TokenKind::OpenInterpolation
+    })
+}
 
 /// Turns `"${a}"` into `a`, and returns the expression inside.
 ///

@@ -3,8 +3,10 @@
 //! apply.
 
 use super::label;
-use super::meaning::ParsedValue;
-use super::passes::{as_integer, remove_wrapper, write_as_literal, write_integers};
+use super::meaning::{Equivalence, ParsedValue};
+use super::passes::{
+    as_integer, may_have_wrapper, remove_wrapper, write_as_literal, write_integers,
+};
 use super::suppressed::SuppressedValues;
 use super::value::{AttributeValue, LineJoining};
 use crate::diagnostic::edit::Edit;
@@ -62,7 +64,8 @@ impl ValuePasses<'_> {
             return;
         }
 
-        let value = AttributeValue { doc, attribute, kind, joining: LineJoining::Minimal };
+        let equivalence = Equivalence::OfKind(kind);
+        let value = AttributeValue { doc, attribute, equivalence, joining: LineJoining::Minimal };
         value.rewrite(|parsed, edits| self.run(parsed, &parsed.expr, kind, edits), edits);
     }
 
@@ -116,13 +119,6 @@ impl ValuePasses<'_> {
             _ => {}
         }
     }
-}
-
-/// Checks whether a string in a value starts with `"${`.
-fn may_have_wrapper(value: &[Token]) -> bool {
-    value.windows(2).any(|pair| {
-        pair[0].kind == TokenKind::OpenQuote && pair[1].kind == TokenKind::OpenInterpolation
-    })
 }
 
 /// Checks whether a value is a direct literal, or a list of direct literals.

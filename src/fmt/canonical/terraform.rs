@@ -4,7 +4,7 @@
 //! the types of variables are written as types. Sorting is a separate step, which is off by default.
 
 use super::label;
-use super::meaning::ParsedValue;
+use super::meaning::{Equivalence, ParsedValue};
 use super::passes::remove_wrapper;
 use super::suppressed::SuppressedValues;
 use super::value::{AttributeValue, LineJoining, gets_parentheses_in_terraform, span_if_any};
@@ -33,7 +33,7 @@ pub(in crate::fmt) fn edits(doc: &TokenDocument) -> Vec<Edit> {
                 let value = AttributeValue {
                     doc,
                     attribute: item,
-                    kind: &Value::Reference,
+                    equivalence: Equivalence::OfKind(&Value::Reference),
                     joining: LineJoining::LikeTerraform,
                 };
                 value.rewrite(remove_all_wrappers, &mut edits);

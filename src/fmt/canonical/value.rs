@@ -2,11 +2,10 @@
 //!
 //! A value stays unchanged if one of its lines is skipped, if hcl-edit rejects it, or if its meaning would change.
 
-use super::meaning::{ParsedValue, ValueMeaning};
+use super::meaning::{Equivalence, ParsedValue};
 use crate::diagnostic::edit::Edit;
 use crate::fmt::apply_if_any;
 use crate::fmt::document::TokenDocument;
-use crate::schema::Value;
 use crate::span::Span;
 use crate::syntax::lexer::lex;
 use crate::syntax::literal::breaks_line;
@@ -17,8 +16,7 @@ pub(super) struct AttributeValue<'a> {
     pub(super) doc: &'a TokenDocument<'a>,
     /// The index of the attribute in the outline.
     pub(super) attribute: usize,
-    /// The type of the attribute in the schema.
-    pub(super) kind: &'a Value,
+    pub(super) equivalence: Equivalence<'a>,
     pub(super) joining: LineJoining,
 }
 
@@ -51,7 +49,7 @@ impl AttributeValue<'_> {
         let mut value_edits = Vec::new();
         pass(&value, &mut value_edits);
         let Some(rewritten) = apply_if_any(value.text, &value_edits) else { return };
-        if ValueMeaning::parse(&rewritten, self.kind) != Some(value.meaning(self.kind)) {
+        if !self.equivalence.holds(&value, &rewritten) {
             return;
         }
 

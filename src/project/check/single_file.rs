@@ -13,7 +13,7 @@ use crate::lint::migration;
 use crate::lint::settings::FileLintSettings;
 use crate::lint::{Directives, check_file};
 use crate::messages::interpolation_only;
-use crate::project::format::check_formatting;
+use crate::project::format::{check_formatting, style_of};
 use crate::project::{RunOptions, analyzers};
 use crate::schema::find::Subject;
 use crate::schema::{BodyId, Schema};
@@ -173,7 +173,7 @@ impl SingleFileChecker<'_> {
             return None;
         }
 
-        let style = self.config.style_for(self.path);
+        let style = style_of(self.path, self.config, self.files);
         check_formatting(self.path, self.parsed, style, omissions, self.files)
     }
 

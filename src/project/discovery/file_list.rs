@@ -6,6 +6,7 @@ use super::hidden::HiddenDirectory;
 use crate::config::FmtStyle;
 use crate::db::{RequestedFile, Workspace};
 use crate::project::file::{CheckState, FilePurpose, ProjectFile};
+use crate::project::format::{has_canonical_flag, style_of};
 use crate::source::path::SharedPath;
 use foldhash::HashMap;
 use std::collections::hash_map::Entry;
@@ -89,8 +90,10 @@ impl FileList {
         workspace.set_request(&key, Some(request));
 
         let style = match entry.config.path {
-            Some(_) => workspace.finder.loaded_for_file(&entry.path).style_for(&key),
-            None => FmtStyle::default(),
+            Some(_) => {
+                style_of(&key, &workspace.finder.loaded_for_file(&entry.path), workspace.files())
+            }
+            None => FmtStyle::default().with_canonical(has_canonical_flag(workspace.files())),
         };
 
         self.unchecked.push(index);

@@ -17,16 +17,17 @@ use super::file::{FileDiagnostics, FilePurpose, FullDiagnostics, ProjectFile, in
 use super::fix::fixer::ProjectFixer;
 use super::fix::{FixFormatting, FixSelection, FixSource, format_fixed};
 use super::{Project, analyzers};
-use crate::config::{FILE_NAME, FmtSettings, FmtStyle, SortedBlockTypes};
+use crate::config::{FILE_NAME, FmtSettings, FmtStyle};
 use crate::db::ParsedFile;
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, Safety, apply};
-use crate::fmt::{Formatted, Formatter};
+use crate::fmt::Formatted;
 use crate::languages::interface::Analyzer;
 use crate::languages::interface::editor::{BasicEditor, CursorBlock, EditorCursor, LanguageEditor};
 use crate::languages::terraform::copies::is_downloaded_module;
 use crate::lint::fix::apply_fixes;
 use crate::lint::{custom, is_syntax_error, suppress_any};
+use crate::project::format::{FileFormatter, style_of};
 use crate::schema::{BodyId, Schema};
 use crate::source::file_types::{FileType, is_template};
 use crate::span::Span;
@@ -137,24 +138,18 @@ impl Project {
     ) -> Option<String> {
         let file = self.file_at(path)?;
         let style = settings.map_or(file.style, FmtStyle::from);
-        self.formatted_in_style(file, text, style)
+        self.changed_text(file, text, FileFormatter { style, ..self.formatter(file) }.format(text))
     }
 
     /// Like [`Self::formatted_text`], for some top-level items of the file. They keep their order, since `text` may
     /// lack comments that have to move with them.
     pub(crate) fn formatted_items(&self, path: &Path, text: &str) -> Option<String> {
         let file = self.file_at(path)?;
-        let style = FmtStyle { sort_blocks: SortedBlockTypes::default(), ..file.style };
-        self.formatted_in_style(file, text, style)
+        self.changed_text(file, text, self.formatter(file).format_excerpt(text))
     }
 
-    fn formatted_in_style(
-        &self,
-        file: &ProjectFile,
-        text: &str,
-        style: FmtStyle,
-    ) -> Option<String> {
-        let result = Formatter::default().format_in_style(text, file.entry.file_type, style);
+    /// Returns the new text in the `result` of formatting `text`, unless the file has to be left alone.
+    fn changed_text(&self, file: &ProjectFile, text: &str, result: Formatted) -> Option<String> {
         if self.skip_cause(file, text, &result).is_some() {
             return None;
         }
@@ -171,21 +166,23 @@ impl Project {
         let text = file.text()?;
         let fixed = apply_fixes(text, [diagnostic], Safety::Unsafe)?;
         let formatting = FixFormatting::IfFormatted { original: text };
-        Some(format_fixed(file.entry.file_type, file.style, formatting, fixed.text))
+        Some(format_fixed(self.formatter(file), formatting, fixed.text))
     }
 
     /// Returns the `text` of the file at `path` after some edits. It is formatted if it was before.
     pub(crate) fn with_edits(&self, path: &Path, text: &str, edits: &[Edit]) -> Option<String> {
         // A rename also changes files outside of the folder that the editor has opened.
-        let (file_type, style) = if let Some(file) = self.file_at(path) {
-            (file.entry.file_type, file.style)
+        let key = self.workspace.key(path);
+        let formatter = if let Some(file) = self.file_at(path) {
+            self.formatter(file)
         } else {
-            let config = self.workspace.finder.loaded_for_file(path);
-            (FileType::of(path), config.style_for(&self.workspace.key(path)))
+            let files = self.workspace.files();
+            let style = style_of(&key, &self.workspace.finder.loaded_for_file(path), files);
+            FileFormatter { path: &key, file_type: FileType::of(path), style, files }
         };
 
         let formatting = FixFormatting::IfFormatted { original: text };
-        Some(format_fixed(file_type, style, formatting, apply(text, edits)?))
+        Some(format_fixed(formatter, formatting, apply(text, edits)?))
     }
 
     /// Returns the edit that suppresses `diagnostic`, which is one of the last check of the file at

@@ -71,6 +71,8 @@ pub(super) enum ChangeEffect {
     Dependent,
     /// A baseline or an ignore file may have hidden it before. Its format is checked too.
     Uncovered,
+    /// Its schema has changed, and with it the canonical order. Its format is checked too.
+    Reordered,
     /// Its configuration has changed, so everything is reported.
     Reconfigured,
 }
@@ -146,20 +148,14 @@ impl ProjectFile {
     }
 
     /// Checks whether the file is only checked because of a change that leaves its text and its settings as they are.
-    pub(super) const fn is_indirectly_affected(&self) -> bool {
-        matches!(
-            self.purpose,
-            FilePurpose::Affected(ChangeEffect::Dependent | ChangeEffect::Uncovered)
-        )
+    pub(super) fn is_indirectly_affected(&self) -> bool {
+        matches!(self.purpose, FilePurpose::Affected(effect) if effect != ChangeEffect::Reconfigured)
     }
 
     /// Checks whether the file gets a diagnostic if it is skipped or not formatted.
     pub(super) fn is_checked_as_a_whole(&self) -> bool {
         self.is_requested()
-            || matches!(
-                self.purpose,
-                FilePurpose::Affected(ChangeEffect::Uncovered | ChangeEffect::Reconfigured)
-            )
+            || matches!(self.purpose, FilePurpose::Affected(effect) if effect != ChangeEffect::Dependent)
     }
 
     /// Returns the file as the subject of a schema.

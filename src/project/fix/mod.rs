@@ -13,8 +13,9 @@ use crate::config::{BlankLines, FmtStyle};
 use crate::db::Files;
 use crate::diagnostic::edit::Safety;
 use crate::diagnostic::full::FullDiagnostic;
-use crate::fmt::{Formatted, Formatter};
+use crate::fmt::Formatted;
 use crate::languages::terraform::upgrade::is_about_upgrade;
+use crate::project::format::FileFormatter;
 use crate::source::atomic_write::ReplaceError;
 use crate::source::file_types::{FileType, Form};
 use crate::source::text::strip_bom;
@@ -165,17 +166,15 @@ pub(super) enum FixFormatting<'a> {
     },
 }
 
-/// Formats the `fixed` text of a file with this type and `style`, if `formatting` asks for that.
+/// Formats the `fixed` text of a file, if `formatting` asks for that.
 pub(super) fn format_fixed(
-    file_type: FileType,
-    style: FmtStyle,
+    formatter: FileFormatter<'_>,
     formatting: FixFormatting<'_>,
     fixed: String,
 ) -> String {
-    let mut formatter = Formatter::default();
-    let mut format = |text: &str, style| formatter.format_in_style(text, file_type, style);
+    let format = |text: &str, style| FileFormatter { style, ..formatter }.format(text);
 
-    for style in styles_to_keep(file_type, style) {
+    for style in styles_to_keep(formatter.file_type, formatter.style) {
         let Formatted::Changed(new_text) = format(&fixed, style) else { return fixed };
         let FixFormatting::IfFormatted { original } = formatting else { return new_text };
 
@@ -190,11 +189,16 @@ pub(super) fn format_fixed(
 /// Returns the styles that a file keeps through a fix if it had them before, starting with the strictest.
 fn styles_to_keep(file_type: FileType, style: FmtStyle) -> Vec<FmtStyle> {
     let is_rootform = file_type.language.form == Form::Rootform;
+
+    // A file that isn't in the canonical form yet should still pass `terraform fmt -check`.
+    if !is_rootform && style.canonical {
+        return vec![style, style.with_canonical(false)];
+    }
     if !is_rootform || style.blank_lines != BlankLines::InSortedBlocks {
         return vec![style];
     }
 
     // This style leaves most blank lines to the author. If the author has put them where the formatter would, the
     // formatter also arranges them after the fix.
-    vec![FmtStyle { blank_lines: BlankLines::Everywhere, ..style }, style]
+    vec![style.with_blank_lines(BlankLines::Everywhere), style]
 }

@@ -185,12 +185,8 @@ impl RoundBuilder<'_> {
             FixSource::LegacySyntax => FixFormatting::Always,
             _ => FixFormatting::IfFormatted { original: text },
         };
-        let after = format_fixed(
-            file.entry.file_type,
-            file.style,
-            formatting,
-            apply(text, &parts.concat())?,
-        );
+        let after =
+            format_fixed(self.project.formatter(file), formatting, apply(text, &parts.concat())?);
         if after == text {
             return None;
         }

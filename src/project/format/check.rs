@@ -1,5 +1,6 @@
 //! The format check of `rf check`, which reports the files that `rf fmt` would change.
 
+use super::file_formatter::{FileFormatter, has_canonical_flag};
 use super::skip_cause::find_skip_cause;
 use crate::config::FmtStyle;
 use crate::db::{Files, ParsedFile};
@@ -26,16 +27,21 @@ pub(crate) fn check_formatting(
 
     let file_type = FileType::of(path);
     let text = &*file.text;
-    let result = FORMATTER.with_borrow_mut(|formatter| match &file.native {
-        Some(native) if file.diagnostics.is_empty() => {
-            formatter.format_with_reader(text, native, file_type.language.form, style)
-        }
-        _ => formatter.format_in_style(text, file_type, style),
+    let result = FileFormatter { path, file_type, style, files }.format_with(|context| {
+        FORMATTER.with_borrow_mut(|formatter| match &file.native {
+            Some(native) if file.diagnostics.is_empty() => {
+                formatter.format_with_reader(text, native, &context)
+            }
+            _ => formatter.format_in_context(text, &context),
+        })
     });
 
     let diagnostic = match &result {
         Formatted::Unchanged | Formatted::Invalid(_) => return None,
-        Formatted::Changed(formatted) => unformatted::changed(text, formatted),
+        Formatted::Changed(formatted) => {
+            let flags = if has_canonical_flag(files) { " --canonical" } else { "" };
+            unformatted::changed(text, formatted, flags)
+        }
         Formatted::Rejected(reason) => unformatted::rejected(reason),
     };
 

@@ -2,9 +2,11 @@
 
 mod after_fixes;
 mod check;
+mod file_formatter;
 mod skip_cause;
 
 pub(super) use check::check_formatting;
+pub(super) use file_formatter::{FileFormatter, has_canonical_flag, style_of};
 
 use super::discovery::error::ProblemKind;
 use super::file::{CheckState, FilePurpose, ProjectFile};
@@ -20,6 +22,7 @@ use crate::fmt::canonical::Rejection;
 use crate::fmt::{Formatted, Formatter};
 use crate::languages::terraform::purpose::VariableFileTemplate;
 use crate::lint::{Directives, LintSet, Options, check_file};
+use crate::schema::find::SchemaFailure;
 use crate::source::Source;
 use crate::source::atomic_write::{ReplaceError, Replacer};
 use crate::span::Span;
@@ -73,6 +76,8 @@ pub(crate) enum FormatResult {
     /// It would change, with [`FormatMode::Diff`].
     Diff(Change),
     Skipped(SkippedFile),
+    /// It keeps its order, because its schema can't be used. The file can also have another result.
+    NotSorted(PathBuf, SchemaFailure),
     Failed(FormatFailure),
 }
 
@@ -97,8 +102,9 @@ impl From<FormatFailure> for FormatResult {
 }
 
 impl FormatResult {
-    fn into_public(self) -> FormatOutcome {
-        match self {
+    fn into_public(self) -> Option<FormatOutcome> {
+        Some(match self {
+            Self::NotSorted(..) => return None,
             Self::Changed(path) => FormatOutcome::Changed(path),
             Self::Diff(change) => FormatOutcome::Diff(change),
             Self::Skipped(file) => {
@@ -112,7 +118,7 @@ impl FormatResult {
                 FormatFailure::NotWritten(error) => FormatOutcome::NotWritten(error),
                 FormatFailure::NotRead(problem) => FormatOutcome::NotRead(problem),
             },
-        }
+        })
     }
 }
 
@@ -127,7 +133,7 @@ impl Project {
     /// Formats every requested file. Returns the files that were not formatted already and those
     /// with errors, in the order of their paths.
     pub fn format(&self, mode: FormatMode) -> Vec<FormatOutcome> {
-        self.format_files(mode).into_iter().map(FormatResult::into_public).collect()
+        self.format_files(mode).into_iter().filter_map(FormatResult::into_public).collect()
     }
 
     /// Like [`Project::format`], with the causes of skipped files.
@@ -139,13 +145,36 @@ impl Project {
         let results = self.threads.map_with(&files, |buffers, file| {
             self.threads.progress.fetch_add(1, Ordering::Relaxed);
 
-            let format = || self.format_file(file, buffers, mode, &replacer);
-            match Problem::catch(&file.entry.path, format) {
-                Ok(result) => result,
-                Err(panic) => Some(FormatFailure::NotRead(panic).into()),
-            }
+            let format = || {
+                let result = self.format_file(file, buffers, mode, &replacer);
+                self.not_sorted(file, result.as_ref()).into_iter().chain(result).collect()
+            };
+            Problem::catch(&file.entry.path, format)
+                .unwrap_or_else(|panic| vec![FormatFailure::NotRead(panic).into()])
         });
         results.into_iter().flatten().collect()
+    }
+
+    pub(super) fn formatter<'a>(&'a self, file: &'a ProjectFile) -> FileFormatter<'a> {
+        FileFormatter {
+            path: &file.key,
+            file_type: file.entry.file_type,
+            style: file.style,
+            files: self.workspace.files(),
+        }
+    }
+
+    /// Returns why a file with this `result` keeps its order, unless it wasn't formatted at all.
+    fn not_sorted(
+        &self,
+        file: &ProjectFile,
+        result: Option<&FormatResult>,
+    ) -> Option<FormatResult> {
+        if matches!(result, Some(FormatResult::Skipped(_) | FormatResult::Failed(_))) {
+            return None;
+        }
+        let failure = self.formatter(file).schema_failure()?;
+        Some(FormatResult::NotSorted(file.entry.path.clone(), failure))
     }
 
     /// Formats a file. Returns `None` if it is formatted already.
@@ -178,8 +207,9 @@ impl Project {
             }
         };
 
-        let result =
-            buffers.formatter.format_in_style(&source.text, file.entry.file_type, file.style);
+        let result = self
+            .formatter(file)
+            .format_with(|context| buffers.formatter.format_in_context(&source.text, &context));
         if let Some(cause) = self.skip_cause(file, &source.text, &result)
             && let Some(skipped_file) = self.try_skip(file, cause)
         {

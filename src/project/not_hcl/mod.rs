@@ -46,6 +46,17 @@ pub(super) const fn closest_format(cause: SkipCause) -> OtherFormat {
     }
 }
 
+/// Checks whether the file at `path` can be valid HCL 2 without being read as such: `templatefile` renders it, or it
+/// belongs to a module for Terraform 0.11.
+pub(super) fn needs_its_quotes(path: &Path, file_type: FileType, files: Files<'_>) -> bool {
+    rendered::is_rendered(path, files) || is_in_old_module(path, file_type, files)
+}
+
+fn is_in_old_module(path: &Path, file_type: FileType, files: Files<'_>) -> bool {
+    file_type.semantics() == Semantics::Terraform
+        && *files.get::<TerraformGeneration>(parent(path)) == TerraformGeneration::Old
+}
+
 /// A file that may have to be skipped.
 pub(crate) struct SkipCandidate<'a> {
     /// The absolute path.
@@ -138,9 +149,8 @@ impl SkipCandidate<'_> {
     /// Checks whether the file is in a module for Terraform 0.11, and HCL 1 explains its syntax errors.
     fn is_old_terraform(&self, files: Files<'_>) -> bool {
         let errors = self.syntax_error_spans();
-        self.file_type.semantics() == Semantics::Terraform
-            && (errors.is_empty() || hcl1::explains(self.text, &errors))
-            && *files.get::<TerraformGeneration>(parent(self.path)) == TerraformGeneration::Old
+        (errors.is_empty() || hcl1::explains(self.text, &errors))
+            && is_in_old_module(self.path, self.file_type, files)
     }
 
     /// Guesses from the errors whether the file is a template or HCL 1.

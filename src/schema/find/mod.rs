@@ -6,8 +6,10 @@
 mod cache;
 mod reference;
 mod selection;
+mod usable;
 
 pub use cache::Schemas;
+pub(crate) use usable::{SchemaFailure, UsableSchema};
 
 use super::load::Loaded;
 use super::meta_schema::LANGUAGE;

@@ -127,6 +127,9 @@ impl FileType {
     /// A Terraform file.
     pub const TERRAFORM: Self = Self { language: &terraform::TERRAFORM, is_json: false };
 
+    /// A Terragrunt configuration.
+    pub(crate) const TERRAGRUNT: Self = Self { language: &terragrunt::TERRAGRUNT, is_json: false };
+
     /// Markdown, which can contain blocks of HCL.
     pub(crate) const MARKDOWN: Self = Self { language: &hcl::MARKDOWN, is_json: false };
 

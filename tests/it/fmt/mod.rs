@@ -4,3 +4,4 @@ mod canonical;
 mod command;
 mod full;
 mod layout;
+mod same_values;

@@ -14,6 +14,7 @@ mod fix_style;
 mod fmt_canonical;
 mod fmt_canonical_json;
 mod fmt_full;
+mod fmt_general;
 mod fmt_hcl;
 mod fmt_markdown;
 mod fmt_schema;

@@ -141,6 +141,39 @@ fn blocks_in_a_range_are_not_sorted() {
 }
 
 #[test]
+fn a_range_gets_the_canonical_form_of_its_file() {
+    let schema = indoc! {r#"
+        body {
+          attribute "name" {}
+          attribute "zone" {}
+        }
+    "#};
+    let mut client =
+        Client::new(&[("rf-lint.toml", "fmt.canonical = true"), ("a.schema.hcl", schema)]);
+    let text = indoc! {r#"
+        # rf-lint: schema(a.schema.hcl)
+
+        zone = "${env.ZONE}"
+        name = ("web")
+    "#};
+    client.open("a.hcl", text);
+    let params = json!({
+        "textDocument": client.document("a.hcl"),
+        "range": {"start": {"line": 2, "character": 0}, "end": {"line": 3, "character": 1}},
+        "options": {"tabSize": 2, "insertSpaces": true},
+    });
+
+    // The link above the range shows that this is HCL 2, but top-level items only move with the whole file.
+    let edits = client.request("textDocument/rangeFormatting", params.clone());
+    client.apply("a.hcl", &edits);
+    assert!(client.texts["a.hcl"].ends_with("zone = env.ZONE\nname = \"web\"\n"));
+
+    let edits = client.request("textDocument/formatting", params);
+    client.apply("a.hcl", &edits);
+    assert!(client.texts["a.hcl"].ends_with("name = \"web\"\nzone = env.ZONE\n"));
+}
+
+#[test]
 fn the_outline_is_flat_unless_the_client_supports_trees() {
     let mut client = Client::new(&[]);
     client.open("a.hcl", TEXT);

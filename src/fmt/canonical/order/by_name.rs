@@ -165,11 +165,7 @@ fn names<'a>(doc: &'a TokenDocument<'a>, item: usize) -> Vec<Cow<'a, str>> {
         return vec![doc.name(item).into()];
     }
 
-    doc.tokens[doc.outline.item(item).labels()]
-        .iter()
-        .filter(|token| matches!(token.kind, TokenKind::Identifier | TokenKind::QuotedText))
-        .map(|token| unescape(token.text(doc.text)))
-        .collect()
+    doc.labels(item).map(unescape).collect()
 }
 
 /// Checks whether two attributes touch, or two blocks have the same type and only blank lines between them.

@@ -1,9 +1,11 @@
 //! Sorts the items of bodies. Comments and blank lines move with their item.
 //!
 //! The [`BodyOrder`] of a language gives each item a key. Skipped items stay where they are, and no other item
-//! moves past them. Top-level items only move in [`by_name`], which sorts items by their names.
+//! moves past them. Top-level items only move if a schema orders them, and in [`by_name`], which sorts items by
+//! their names.
 
 mod by_name;
+mod general;
 mod heading;
 mod markers;
 mod rootform;
@@ -11,11 +13,11 @@ mod terraform;
 mod writer;
 
 pub(in crate::fmt) use by_name::{sort_attributes, sort_blocks};
+pub(in crate::fmt) use general::GeneralOrder;
 pub(in crate::fmt) use rootform::{RankAssigner, RootformOrder};
 pub(in crate::fmt) use terraform::TerraformOrder;
-pub(in crate::fmt) use writer::sort_bodies;
+pub(in crate::fmt) use writer::{sort_bodies, sort_file};
 
-use crate::config::BlankLines;
 use crate::fmt::document::TokenDocument;
 
 /// The order of the items in one kind of body.
@@ -25,6 +27,12 @@ pub(in crate::fmt) trait BodyOrder: Copy {
 
     /// Returns a function that gives an item its key. It must be called for each item of one body, in turn.
     fn sort_keys(self, doc: &TokenDocument) -> impl FnMut(usize) -> SortKey;
+
+    /// Checks whether the body of `block` is written again, with its items in order and one blank line between their
+    /// groups. `None` stands for the file. The blocks inside are sorted either way.
+    fn rewrites(self, _: &TokenDocument, block: Option<usize>) -> bool {
+        block.is_some()
+    }
 }
 
 /// The place of an item in its body. Items with the same key keep their order.
@@ -42,12 +50,6 @@ pub(in crate::fmt) struct OrderedBlock<O> {
     /// Its index in the outline.
     pub(in crate::fmt) index: usize,
     order: O,
-}
-
-/// Returns the text with all bodies sorted, or `None` if that changes nothing. `order` is the order of the top level.
-pub(in crate::fmt) fn sort_file(doc: &TokenDocument, order: impl BodyOrder) -> Option<String> {
-    let blocks: Vec<_> = ordered_blocks(doc, None, order).collect();
-    Some(sort_bodies(doc, &blocks, BlankLines::Nowhere)).filter(|sorted| sorted != doc.text)
 }
 
 /// Returns the top-level blocks in which an item has to move. `order` is the order of the top level.
@@ -80,20 +82,20 @@ impl<O: BodyOrder> OrderedBlock<O> {
 
 /// Checks whether no item has to move in `block`, at any depth.
 fn is_sorted(doc: &TokenDocument, block: OrderedBlock<impl BodyOrder>) -> bool {
-    has_sorted_body(doc, block)
+    has_sorted_body(doc, Some(block.index), block.order)
         && ordered_blocks(doc, Some(block.index), block.order).all(|inner| is_sorted(doc, inner))
 }
 
-/// Checks whether no item that is directly in `block` has to move.
-fn has_sorted_body(doc: &TokenDocument, block: OrderedBlock<impl BodyOrder>) -> bool {
+/// Checks whether no item that is directly in `block` has to move. `None` stands for the file.
+fn has_sorted_body(doc: &TokenDocument, block: Option<usize>, order: impl BodyOrder) -> bool {
     // Skipped items only matter if the keys are not in order, so most bodies need no search for them.
-    if doc.outline.body(Some(block.index)).map(block.order.sort_keys(doc)).is_sorted() {
+    if doc.outline.body(block).map(order.sort_keys(doc)).is_sorted() {
         return true;
     }
 
-    let mut key_of = block.order.sort_keys(doc);
+    let mut key_of = order.sort_keys(doc);
     let mut previous = SortKey::default();
-    for item in doc.outline.body(Some(block.index)) {
+    for item in doc.outline.body(block) {
         let key = key_of(item);
         if doc.is_skipped(item) {
             // The items after a skipped item are sorted on their own.

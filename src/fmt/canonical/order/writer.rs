@@ -1,11 +1,19 @@
 //! Writes a text with the items of its blocks in their order.
 
-use super::{BodyOrder, OrderedBlock, SortKey};
+use super::heading::{ItemHeading, find_heading};
+use super::{BodyOrder, OrderedBlock, SortKey, ordered_blocks};
 use crate::config::BlankLines;
 use crate::fmt::document::TokenDocument;
 use crate::fmt::gap::{BodyItem, BodyItems, ItemGap};
 use crate::sort;
 use std::ops::Range;
+
+/// Returns the text with all bodies sorted, or `None` if that changes nothing. `order` is the order of the top level.
+pub(in crate::fmt) fn sort_file(doc: &TokenDocument, order: impl BodyOrder) -> Option<String> {
+    let mut writer = SortingWriter::new(doc, BlankLines::Nowhere);
+    writer.write_body(None, order);
+    Some(writer.finish()).filter(|sorted| sorted != doc.text)
+}
 
 /// Returns the text with these top-level `blocks` sorted, at any depth. `blank_lines` is the setting of the step
 /// that runs afterwards.
@@ -14,18 +22,11 @@ pub(in crate::fmt) fn sort_bodies(
     blocks: &[OrderedBlock<impl BodyOrder>],
     blank_lines: BlankLines,
 ) -> String {
-    let mut writer = SortingWriter {
-        doc,
-        are_blocks_spaced_later: blank_lines != BlankLines::Nowhere,
-        out: String::with_capacity(doc.text.len()),
-        offset: 0,
-    };
-
-    for &block in blocks {
-        writer.write_block(block);
+    let mut writer = SortingWriter::new(doc, blank_lines);
+    for block in blocks {
+        writer.write_body(Some(block.index), block.order);
     }
-    writer.copy_up_to(doc.text.len());
-    writer.out
+    writer.finish()
 }
 
 struct SortingWriter<'a> {
@@ -42,7 +43,7 @@ struct MovableItem {
     /// Its index in the outline.
     index: usize,
     key: SortKey,
-    /// Whether it is skipped, and so stays where it is.
+    /// Whether it stays where it is, because it's skipped or can't be separated from the file's header.
     is_pinned: bool,
     /// Its tokens, from the first comment that moves with it to the end of its last line or its last comment.
     tokens: Range<usize>,
@@ -52,39 +53,74 @@ struct MovableItem {
     has_trailing_comments: bool,
 }
 
-impl SortingWriter<'_> {
-    /// Writes the text up to the end of the last item in `block`.
-    fn write_block(&mut self, block: OrderedBlock<impl BodyOrder>) {
-        let doc = self.doc;
+impl<'a> SortingWriter<'a> {
+    fn new(doc: &'a TokenDocument<'a>, blank_lines: BlankLines) -> Self {
+        Self {
+            doc,
+            are_blocks_spaced_later: blank_lines != BlankLines::Nowhere,
+            out: String::with_capacity(doc.text.len()),
+            offset: 0,
+        }
+    }
 
+    fn finish(mut self) -> String {
+        self.copy_up_to(self.doc.text.len());
+        self.out
+    }
+
+    /// Writes the text up to the last change in the body of `block`. `None` stands for the file.
+    fn write_body(&mut self, block: Option<usize>, order: impl BodyOrder) {
+        let doc = self.doc;
+        if !order.rewrites(doc, block) {
+            for inner in ordered_blocks(doc, block, order) {
+                self.write_body(Some(inner.index), inner.order);
+            }
+            return;
+        }
+
+        let body = match block {
+            Some(block) => BodyItems::of_block(doc, block),
+            None => Some(BodyItems::of_file(doc)),
+        };
         // A block in one line has nothing to sort.
-        let Some(body) = BodyItems::of_block(doc, block.index) else { return };
-        let mut items = self.movable_items(body, block.order);
+        if let Some(body) = body {
+            self.write_in_order(self.movable_items(body, order), order);
+        }
+    }
+
+    fn write_in_order(&mut self, mut items: Vec<MovableItem>, order: impl BodyOrder) {
+        let doc = self.doc;
         let (Some(first), Some(last)) = (items.first(), items.last()) else { return };
-        let start = doc.line_start(first.tokens.start);
-        let end_token = last.tokens.end;
+        let (start_token, end_token) = (first.tokens.start, last.tokens.end);
+        let touches_header = is_first_in_file(first.index) && doc.follows_comment_line(start_token);
 
         for run in items.split_mut(|item| item.is_pinned) {
             sort::by_key(run, |item| item.key);
         }
 
-        self.copy_up_to(start);
+        self.copy_up_to(doc.line_start(start_token));
         let mut previous: Option<&MovableItem> = None;
         for item in &items {
             let blank_lines = match previous {
+                // The comments of an item that moves to the top must not run into the header.
+                None if touches_header && !is_first_in_file(item.index) => {
+                    usize::from(doc.tokens[item.tokens.start].kind.is_comment())
+                }
                 None => 0,
                 Some(above) if above.key.group != item.key.group => 1,
                 Some(above) if above.has_trailing_comments => item.blank_lines.max(1),
                 Some(_) => item.blank_lines,
             };
             self.out.push_str(&doc.line_break.repeat(blank_lines));
-            self.write_item(item, block.order);
+            self.write_item(item, order);
             previous = Some(item);
         }
 
         // The comments of the last item must not run into the comments at the end of the body.
         let ends_with_comments = previous.is_some_and(|last| last.has_trailing_comments);
-        if ends_with_comments && doc.tokens[end_token].kind.is_comment() {
+        if ends_with_comments
+            && doc.tokens.get(end_token).is_some_and(|next| next.kind.is_comment())
+        {
             self.out.push_str(doc.line_break);
         }
         self.offset = doc.line_start(end_token);
@@ -93,9 +129,14 @@ impl SortingWriter<'_> {
     fn write_item(&mut self, item: &MovableItem, parent_order: impl BodyOrder) {
         self.offset = self.doc.line_start(item.tokens.start);
         if let Some(block) = OrderedBlock::new(self.doc, item.index, parent_order) {
-            self.write_block(block);
+            self.write_body(Some(block.index), block.order);
         }
         self.copy_up_to(self.doc.line_start(item.tokens.end));
+
+        // The last line of a file may have no newline.
+        if !self.out.ends_with('\n') {
+            self.out.push_str(self.doc.line_break);
+        }
     }
 
     fn copy_up_to(&mut self, end: usize) {
@@ -111,7 +152,17 @@ impl SortingWriter<'_> {
         let mut follows_block = false;
         while let Some(BodyItem { index, gap, end }) = body.next() {
             let gap = gap.without_trailing_comments(doc);
-            let start = first_moved_token(doc, &gap);
+            let mut start = first_moved_token(doc, &gap);
+            let mut is_pinned = doc.is_skipped(index);
+
+            if is_first_in_file(index) {
+                match find_heading(doc, start..gap.tokens.end, index) {
+                    Some(ItemHeading::EndsBefore(token)) => start = token,
+                    Some(ItemHeading::Inseparable) => is_pinned = true,
+                    None => {}
+                }
+            }
+
             let above = gap.before(start);
 
             // A blank line after a block belongs to the block, unless a comment follows it: when
@@ -130,7 +181,7 @@ impl SortingWriter<'_> {
             items.push(MovableItem {
                 index,
                 key: key_of(index),
-                is_pinned: doc.is_skipped(index),
+                is_pinned,
                 tokens: start..trailing_end,
                 blank_lines,
                 has_trailing_comments: trailing_end > end,
@@ -139,6 +190,10 @@ impl SortingWriter<'_> {
         }
         items
     }
+}
+
+const fn is_first_in_file(item: usize) -> bool {
+    item == 0
 }
 
 /// Returns the first token of `gap` that moves with the item after it.

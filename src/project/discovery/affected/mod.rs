@@ -17,6 +17,7 @@ use crate::languages::interface::Analyzer;
 use crate::languages::terraform::example_calls::ExampleCalls;
 use crate::project::analyzers;
 use crate::project::file::{ChangeEffect, FilePurpose};
+use crate::project::format::style_of;
 use crate::project::graph::UnitGraph;
 use crate::schema::find::{Subject, may_be_schema};
 use crate::source::file_types::FileType;
@@ -27,9 +28,9 @@ use std::ffi::OsStr;
 use std::path::{Path, PathBuf};
 
 /// The result of searching the repositories for affected files.
-struct AffectedFiles {
-    /// The paths of the files that are neither ignored nor excluded, as they are shown.
-    shown_paths: Vec<PathBuf>,
+struct AffectedFiles<'a> {
+    /// The paths of the files that are neither ignored nor excluded.
+    paths: Vec<&'a PathBuf>,
     /// The problems of the search, with absolute paths.
     problems: Vec<Problem>,
 }
@@ -43,8 +44,14 @@ impl FileDiscovery<'_> {
             changed.extend(broken_links.iter().cloned());
         }
 
-        let mut affected = self.affected_paths();
-        affected.extend(broken_links.iter().cloned());
+        let files = self.workspace.files();
+        let changed = self.changed_paths();
+        let changed: Vec<&Path> = changed.iter().map(PathBuf::as_path).collect();
+        let schema_users: HashSet<PathBuf> =
+            changed.iter().flat_map(|path| users_of_schema(path, files)).collect();
+
+        let mut affected = files_affected_by(&changed, files);
+        affected.extend(schema_users.iter().chain(&broken_links).cloned());
 
         // A file keeps the purpose with which it is added first. Files with changed settings report more than
         // dependent files, so they come first.
@@ -53,9 +60,14 @@ impl FileDiscovery<'_> {
             return;
         }
 
-        let AffectedFiles { shown_paths, problems } = self.search_for(&affected);
-        for path in shown_paths {
-            self.add_found(path, FilePurpose::Affected(ChangeEffect::Dependent));
+        let AffectedFiles { paths, problems } = self.search_for(&affected);
+        for path in paths {
+            let files = self.workspace.files();
+            let is_reordered = schema_users.contains(path)
+                && style_of(path, &files.config(path), files).has_canonical_order();
+            let effect =
+                if is_reordered { ChangeEffect::Reordered } else { ChangeEffect::Dependent };
+            self.add_found(files.shown(path).to_owned(), FilePurpose::Affected(effect));
         }
 
         for Problem { path, kind } in problems {
@@ -112,20 +124,22 @@ impl FileDiscovery<'_> {
         broken
     }
 
-    /// Returns the paths of the files that the files of the project can break. Files that were given but are
-    /// removed, excluded or unreadable count as changed too.
-    fn affected_paths(&self) -> BTreeSet<PathBuf> {
-        let unreadable: Vec<_> =
-            self.files.problems.iter().map(|problem| self.workspace.key(&problem.path)).collect();
+    /// Returns the paths of the files of the project. Files that were given but are removed, excluded or unreadable
+    /// count as changed too.
+    fn changed_paths(&self) -> Vec<PathBuf> {
+        let mut changed: Vec<PathBuf> =
+            self.files.iter().map(|file| file.key.to_path_buf()).collect();
+        changed.extend_from_slice(self.scope.changed_files());
+        changed.extend(self.files.problems.iter().map(|problem| self.workspace.key(&problem.path)));
 
-        let mut changed: Vec<&Path> = self.files.iter().map(|file| &*file.key).collect();
-        changed.extend(self.scope.changed_files().iter().map(PathBuf::as_path));
-        changed.extend(unreadable.iter().map(PathBuf::as_path));
-        files_affected_by(&changed, self.workspace.files())
+        // Most files are both in the project and in the list of changes.
+        let mut seen = HashSet::default();
+        changed.retain(|path| seen.insert(path.clone()));
+        changed
     }
 
     /// Searches the repositories for the files at `paths`, so that ignore files and `exclude` apply to them.
-    fn search_for(&self, paths: &BTreeSet<PathBuf>) -> AffectedFiles {
+    fn search_for<'p>(&self, paths: &'p BTreeSet<PathBuf>) -> AffectedFiles<'p> {
         let files = self.workspace.files();
         let mut roots: Vec<_> = paths.iter().map(|path| files.repository(parent(path))).collect();
         roots.dedup();
@@ -138,12 +152,11 @@ impl FileDiscovery<'_> {
         let discovered_paths: HashSet<PathBuf> =
             discovered.files.into_iter().chain(duplicates).map(|entry| entry.path).collect();
 
-        let shown_paths = paths
+        let paths = paths
             .iter()
             .filter(|path| discovered_paths.contains(*path) || is_included_attachment(path, files))
-            .map(|path| files.shown(path).to_owned())
             .collect();
-        AffectedFiles { shown_paths, problems: discovered.problems }
+        AffectedFiles { paths, problems: discovered.problems }
     }
 }
 
@@ -172,8 +185,7 @@ fn files_affected_by(changed: &[&Path], files: Files<'_>) -> BTreeSet<PathBuf> {
     units.extend(graph.configurations_failing_for(&units, files));
 
     let members = units.into_iter().flat_map(|unit| unit.members.iter().cloned());
-    let schema_users = changed.iter().flat_map(|path| users_of_schema(path, files));
-    members.chain(schema_users).chain(documents_with_examples(changed, files)).collect()
+    members.chain(documents_with_examples(changed, files)).collect()
 }
 
 /// Returns the Markdown files with an example of a module that has one of the `changed` files.

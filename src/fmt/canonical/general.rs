@@ -1,0 +1,144 @@
+//! The labels and values that the setting `canonical` rewrites in every language other than Rootform.
+//!
+//! ```hcl
+//! service web {                   # service "web" {
+//!   kind = true ? "http" : "grpc" #   kind = "http"
+//!   tags = ["${local.team}"]      #   tags = [local.team]
+//! }
+//! ```
+
+use super::label;
+use super::meaning::{Equivalence, ParsedValue};
+use super::passes::{may_have_wrapper, write_as_literal};
+use super::suppressed::SuppressedValues;
+use super::value::{AttributeValue, LineJoining};
+use super::wrappers::{WrapperPass, WrapperRules};
+use crate::diagnostic::edit::Edit;
+use crate::fmt::document::TokenDocument;
+use crate::schema::Value;
+use crate::syntax::document::ValueTree;
+use crate::syntax::literal::{bare, group};
+use crate::syntax::reach::visit_parts;
+use crate::syntax::selections::selections;
+use crate::syntax::token::{Token, TokenKind};
+
+/// Returns the edits for all labels and values.
+pub(in crate::fmt) fn edits(
+    doc: &TokenDocument,
+    rules: WrapperRules,
+    writes_literals: bool,
+) -> Vec<Edit> {
+    let mut edits = Vec::new();
+    label::quote_all(doc, &mut edits);
+
+    let mut passes = ValuePasses {
+        doc,
+        writes_literals,
+        wrappers: WrapperPass::new(doc, rules),
+        suppressed: SuppressedValues::find(doc),
+        iterators: Vec::new(),
+    };
+    passes.edit_body(None, &mut edits);
+    edits
+}
+
+/// The passes over the values of one file.
+struct ValuePasses<'a> {
+    doc: &'a TokenDocument<'a>,
+    writes_literals: bool,
+    wrappers: WrapperPass<'a>,
+    suppressed: SuppressedValues,
+    /// The variables of the `dynamic` blocks around the current item.
+    iterators: Vec<&'a str>,
+}
+
+impl ValuePasses<'_> {
+    /// Adds the edits for the values in `block`, at any depth. `None` stands for the file.
+    fn edit_body(&mut self, block: Option<usize>, edits: &mut Vec<Edit>) {
+        let doc = self.doc;
+
+        for item in doc.outline.body(block).filter(|&item| !doc.is_skipped(item)) {
+            if doc.is_block(item) {
+                let outer_count = self.iterators.len();
+                self.iterators.extend(iterator_of(doc, item));
+                self.edit_body(Some(item), edits);
+                self.iterators.truncate(outer_count);
+            } else {
+                self.edit_attribute(item, edits);
+            }
+        }
+    }
+
+    fn edit_attribute(&self, attribute: usize, edits: &mut Vec<Edit>) {
+        let doc = self.doc;
+        let tokens = doc.value(attribute);
+        let tries_literal = self.writes_literals && may_become_literal(doc.text, tokens);
+        let tries_wrappers = may_have_wrapper(tokens);
+        if !(tries_literal || tries_wrappers) || self.suppressed.contains(doc, attribute) {
+            return;
+        }
+
+        let value = |equivalence| AttributeValue {
+            doc,
+            attribute,
+            equivalence,
+            joining: LineJoining::Minimal,
+        };
+        let earlier_edits = edits.len();
+
+        if tries_literal {
+            value(Equivalence::OfKind(&Value::Static)).rewrite(write_constant, edits);
+        }
+        if tries_wrappers && edits.len() == earlier_edits {
+            let unwrap = |parsed: &ParsedValue, edits: &mut Vec<Edit>| {
+                self.wrappers.run(attribute, parsed, &self.iterators, edits);
+            };
+            value(Equivalence::ApartFromWrappers).rewrite(unwrap, edits);
+        }
+    }
+}
+
+/// Returns the variable of a `dynamic` block, which is its `iterator` or else its label.
+fn iterator_of<'a>(doc: &TokenDocument<'a>, block: usize) -> Option<&'a str> {
+    if doc.name(block) != "dynamic" {
+        return None;
+    }
+
+    match doc.outline.body(Some(block)).find(|&item| doc.name(item) == "iterator") {
+        Some(iterator) => Some(bare(doc.value(iterator)).first()?.text(doc.text)),
+        None => doc.labels(block).next(),
+    }
+}
+
+/// Checks whether a value may be a constant string that isn't a literal yet. This only needs the tokens, so that most
+/// values are not parsed.
+fn may_become_literal(text: &str, value: &[Token]) -> bool {
+    let inner = bare(value);
+    let Some(first) = inner.first() else { return false };
+
+    match first.kind {
+        // Any other name is a reference or a call.
+        TokenKind::Identifier => {
+            inner.len() > 1 && matches!(first.text(text), "true" | "false" | "null")
+        }
+        // `("a")` and `"${"a"}"` have something to remove, but `"a"` doesn't.
+        TokenKind::OpenQuote if group(inner) == Some(inner.len()) => inner.len() < value.len(),
+        // A number, list, object, or heredoc needs an operator or a step to become a quoted string.
+        TokenKind::Number => inner.len() > 1,
+        _ => group(inner) != Some(inner.len()),
+    }
+}
+
+/// Writes a constant string as a literal, unless it has a reference or call. Even in the branch that isn't taken, those
+/// can matter: `true ? "a" : var.token` is sensitive in Terraform, and `"a"` is not.
+fn write_constant(value: &ParsedValue, edits: &mut Vec<Edit>) {
+    let mut has_call = false;
+    visit_parts(&value.expr, &mut |part, _| has_call |= part.is_func_call());
+
+    let chains = selections(&ValueTree::of_parsed(value.text, &value.expr));
+    let has_reference = chains.iter().any(|chain| chain.root.is_some());
+
+    if !has_call && !has_reference {
+        write_as_literal(value, &value.expr, edits);
+    }
+}

@@ -1,0 +1,130 @@
+//! Formats a text with everything that the project knows about its file.
+
+use crate::config::{FmtStyle, LoadedConfig};
+use crate::db::{Files, ParsedFile, Storage};
+use crate::fmt::{FileSchema, FormatContext, Formatted, Formatter};
+use crate::languages::interface::Analyzer;
+use crate::languages::terraform::purpose::has_variable_file_name;
+use crate::languages::terragrunt::Terragrunt;
+use crate::project::RunOptions;
+use crate::project::not_hcl::needs_its_quotes;
+use crate::schema::find::{SchemaFailure, Subject, UsableSchema};
+use crate::source::file_types::{FileType, Semantics};
+use std::path::Path;
+
+/// Returns the formatter's settings for the file at the absolute `path`. `--canonical` wins over the configuration.
+pub(in crate::project) fn style_of(
+    path: &Path,
+    config: &LoadedConfig,
+    files: Files<'_>,
+) -> FmtStyle {
+    let style = config.style_for(path);
+    style.with_canonical(style.canonical || has_canonical_flag(files))
+}
+
+pub(in crate::project) fn has_canonical_flag(files: Files<'_>) -> bool {
+    files.option::<RunOptions>().is_some_and(|options| options.canonical)
+}
+
+/// A file with its settings. Every command formats through it, so that they all agree.
+#[derive(Clone, Copy)]
+pub(in crate::project) struct FileFormatter<'a> {
+    /// The absolute path.
+    pub(in crate::project) path: &'a Path,
+    /// The type that its name implies.
+    pub(in crate::project) file_type: FileType,
+    pub(in crate::project) style: FmtStyle,
+    pub(in crate::project) files: Files<'a>,
+}
+
+impl FileFormatter<'_> {
+    /// Formats the whole `text` of the file.
+    pub(in crate::project) fn format(self, text: &str) -> Formatted {
+        let mut formatter = Formatter::default();
+        self.format_with(|context| formatter.format_in_context(text, &context))
+    }
+
+    /// Formats a `text` with some of the file's top-level items.
+    pub(in crate::project) fn format_excerpt(self, text: &str) -> Formatted {
+        let mut formatter = Formatter::default();
+        self.format_with(|context| {
+            formatter.format_in_context(text, &FormatContext { is_excerpt: true, ..context })
+        })
+    }
+
+    /// Lets `format` run a formatter in the file's context.
+    pub(super) fn format_with(
+        self,
+        mut format: impl FnMut(FormatContext<'_>) -> Formatted,
+    ) -> Formatted {
+        // Only the canonical form depends on more than the file's name.
+        if !self.style.canonical {
+            return format(FormatContext::new(self.file_type, self.style));
+        }
+
+        let schema = self.schema();
+        let result = format(FormatContext {
+            schema: match &schema {
+                Ok(None) => FileSchema::None,
+                Ok(Some(usable)) => FileSchema::Loaded(usable.schema(), usable.root),
+                Err(_) => FileSchema::Unusable,
+            },
+            // Unnamed standard input is only guessed to be a variable file, because it has no blocks.
+            is_variable_file: has_variable_file_name(self.path)
+                && self.files.storage() != Storage::Excerpt,
+            ..FormatContext::new(self.linted_type(), self.style)
+        });
+
+        // This may search the repository, so it's only asked of files that would change.
+        let is_changed = matches!(result, Formatted::Changed(_) | Formatted::Rejected(_));
+        if is_changed && needs_its_quotes(self.path, self.file_type, self.files) {
+            return format(FormatContext::new(self.file_type, self.style.with_canonical(false)));
+        }
+        result
+    }
+
+    /// Returns why the file isn't sorted, if that's due to its schema.
+    pub(super) fn schema_failure(self) -> Option<SchemaFailure> {
+        if self.style.has_canonical_order() { self.schema().err() } else { None }
+    }
+
+    /// Returns the type that the linter sees. A `web.hcl` can be a Nomad job, and an `env.hcl` can be Terragrunt.
+    fn linted_type(self) -> FileType {
+        if !self.file_type.is_uncertain() {
+            return self.file_type;
+        }
+
+        let file_type = self.files.file_type(self.path);
+        if Terragrunt.handles(self.path, file_type, self.files) {
+            FileType::TERRAGRUNT
+        } else if file_type.semantics() == Semantics::Terragrunt {
+            FileType::HCL
+        } else {
+            file_type
+        }
+    }
+
+    /// Returns the schema of a plain HCL file.
+    fn schema(self) -> Result<Option<UsableSchema>, SchemaFailure> {
+        let Self { path, files, .. } = self;
+
+        // A format with `job` or `target` blocks can look like Nomad or Bake, and still have its own schema.
+        let linted_type = self.linted_type();
+        let is_plain = linted_type == FileType::HCL
+            || (self.file_type == FileType::HCL && linted_type != FileType::TERRAGRUNT);
+        if !is_plain {
+            return Ok(None);
+        }
+
+        let file = files.get::<ParsedFile>(path);
+        let Some(document) = file.document() else { return Ok(None) };
+        let config = &files.config(path);
+        Subject {
+            schemas: files.schemas(),
+            path: files.shown(path),
+            file_type: file.file_type,
+            config,
+        }
+        .usable_schema(document)
+    }
+}

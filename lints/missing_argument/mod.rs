@@ -46,9 +46,10 @@ fn check(context: &ModuleContext<'_>) {
 }
 
 /// Returns the sorted names of the variables of `child_module` that have no default and that `call` does not set.
-fn unset_variables<'m>(call: &Declaration, child_module: &'m Module) -> Vec<&'m str> {
-    let arguments = call.call().into_iter().flat_map(|call| &call.arguments);
-    let set_names: HashSet<&str> = arguments.map(|argument| &*argument.name.name).collect();
+pub(super) fn unset_variables<'m>(call: &Declaration, child_module: &'m Module) -> Vec<&'m str> {
+    let Some(call) = call.call().filter(|call| !call.is_broken) else { return Vec::new() };
+    let set_names: HashSet<&str> =
+        call.arguments.iter().map(|argument| &*argument.name.name).collect();
 
     let mut unset_names = Vec::new();
     for declaration in child_module.symbols(SymbolKind::Variable) {

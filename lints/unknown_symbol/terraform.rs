@@ -137,6 +137,10 @@ fn check_outputs_of_calls(context: &ModuleContext<'_>, budget: &mut SuggestionBu
         if !is_local {
             continue;
         }
+        // A syntax error may hide `for_each`, which would make the name an instance key.
+        if call.call().is_some_and(|details| details.is_broken) {
+            continue;
+        }
         let Some(child_module) = context.child_module_of(call) else { continue };
 
         let output = output_use.output;

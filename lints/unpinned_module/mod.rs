@@ -121,7 +121,7 @@ fn missing_version(
     source: &ModuleSource,
     comments: &mut TflintLookup<'_>,
 ) -> Option<Diagnostic> {
-    if merged_call.call().is_some_and(|call| call.version.is_some()) {
+    if merged_call.call().is_some_and(|call| call.version.is_some() || call.is_broken) {
         return None;
     }
 

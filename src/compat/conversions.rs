@@ -182,6 +182,7 @@ fn definition_to_model(definition: &Definition) -> model::WrittenDefinition {
             })
         }
         Details::Call(call) => model::DefinitionDetails::Call(Box::new(model::CallDetails {
+            is_broken: false,
             source: call.source.clone().map(ModuleSource::new),
             version: call.has_version.then(VersionText::default),
             arguments: call.arguments.iter().map(argument_named).collect(),

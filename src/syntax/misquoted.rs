@@ -47,15 +47,22 @@ pub(crate) fn loop_variables<'t>(tokens: &[Token], text: &'t str) -> HashSet<&'t
 /// Returns the words in a value that aren't keywords, keys, loop variables, or part of a reference or call.
 pub(crate) fn lone_words(value: &[Token], text: &str) -> Vec<Token> {
     use TokenKind::{
-        Dot, DoubleColon, Equal, Identifier, OpenBracket, OpenInterpolation, OpenParen,
+        Dot, DoubleColon, Equal, Identifier, OpenBracket, OpenInterpolation, OpenParen, QuotedText,
     };
 
     let kind_at = |position: usize| value.get(position).map(|token| token.kind);
     let mut words = Vec::new();
     for (position, token) in value.iter().enumerate() {
         let previous = position.checked_sub(1).and_then(kind_at);
+
+        // `"${NAME}"` is a variable in some languages, whereas `"ab${cd}"` may be a password.
+        let is_wrapped = previous == Some(OpenInterpolation)
+            && position.checked_sub(2).and_then(kind_at) != Some(QuotedText)
+            && kind_at(position + 2) != Some(QuotedText);
+
         let is_alone = token.kind == Identifier
-            && !matches!(previous, Some(Dot | DoubleColon | OpenInterpolation))
+            && !is_wrapped
+            && !matches!(previous, Some(Dot | DoubleColon))
             && !matches!(
                 kind_at(position + 1),
                 Some(Dot | DoubleColon | Equal | OpenBracket | OpenParen)
@@ -143,10 +150,15 @@ fn strip_separator(after_name: &str) -> Option<&str> {
         return (!is_missing).then(|| value.trim_start());
     }
 
-    // `password "abc"` lacks its `=`, whereas `secret "name" {` is a block.
-    let opens_block =
-        || rest.chars().take(MAX_LINE_LENGTH).find(|c| matches!(c, '{' | '\n')) == Some('{');
-    (rest.starts_with(QUOTES) && !opens_block()).then_some(rest)
+    // `password "abc"` and `password abc` lack their `=`, whereas `secret "name" {` is a block.
+    let opens_block = || {
+        let mut line = rest.char_indices().take(MAX_LINE_LENGTH).take_while(|(_, c)| *c != '\n');
+        line.any(|(offset, c)| c == '{' && !rest[..offset].ends_with(['$', '%']))
+    };
+    let is_unquoted = after_name.starts_with(BLANKS)
+        && !rest.starts_with(['\r', '\n', ',', ')', ']', '}', '?'])
+        && !rest.starts_with("# ");
+    ((rest.starts_with(QUOTES) || is_unquoted) && !opens_block()).then_some(rest)
 }
 
 /// Returns the length of the value at the start of `text`, unless it can't reveal anything.

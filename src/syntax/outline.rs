@@ -9,6 +9,7 @@ use super::token::{Token, TokenKind};
 use super::validator::Events;
 use crate::span::Span;
 use hcl_edit::expr::Expression;
+use std::collections::BTreeSet;
 use std::iter;
 use std::ops::Range;
 use std::sync::{Arc, OnceLock};
@@ -19,6 +20,8 @@ pub struct Outline {
     items: Vec<Item>,
     /// The indexes of the items that are still open while the outline is built.
     open_items: Vec<usize>,
+    /// The indexes of the items that contain a syntax error.
+    broken_items: BTreeSet<usize>,
     /// The trees of the values that were needed so far, by the index of their attribute.
     trees: OnceLock<Box<[LazyTree]>>,
     /// See [`Self::words`].
@@ -101,13 +104,18 @@ impl Outline {
     pub fn clear(&mut self) {
         self.items.clear();
         self.open_items.clear();
+        self.broken_items.clear();
         self.trees.take();
         self.words.take();
     }
 
     /// Returns a copy of the items without spare capacity, and without the cached trees.
     pub(crate) fn copy(&self) -> Self {
-        Self { items: self.items.clone(), ..Self::default() }
+        Self {
+            items: self.items.clone(),
+            broken_items: self.broken_items.clone(),
+            ..Self::default()
+        }
     }
 
     /// Returns the number of items, including those inside others.
@@ -140,6 +148,11 @@ impl Outline {
             remaining.start = self.items[index].next;
             Some(index)
         })
+    }
+
+    /// Checks whether the item `index` contains a syntax error, so that the outline may lack some of its contents.
+    pub(crate) fn is_broken(&self, index: usize) -> bool {
+        self.broken_items.contains(&index)
     }
 
     /// Returns the index of the last item whose name is at or before a token.
@@ -288,8 +301,20 @@ impl Events for Outliner<'_> {
         if self.tokens.get(brace).is_some_and(|token| token.kind == TokenKind::CloseBrace) {
             self.outline.close(brace + 1);
         } else if let Some(&block) = self.outline.open_items.last() {
+            self.outline.broken_items.insert(block);
             self.outline.close(brace);
             self.shorten_unclosed_block(block);
+        }
+    }
+
+    fn syntax_error(&mut self) {
+        let Outline { broken_items, open_items, .. } = self.outline;
+
+        // The items around a broken one are marked already.
+        for &index in open_items.iter().rev() {
+            if !broken_items.insert(index) {
+                break;
+            }
         }
     }
 

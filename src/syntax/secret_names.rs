@@ -1,5 +1,6 @@
 //! Recognizes the names of arguments whose values are secret, where no schema says so.
 
+use super::document::Node;
 use super::named_values::revealing_values_in_broken;
 use crate::span::Span;
 use crate::suggest::similar_name;
@@ -31,6 +32,18 @@ const SECRET_NAMES: [&str; 9] = [
     "sse_customer_key",
 ];
 
+/// The items of a variable other than its default, in any language.
+const VARIABLE_SETTINGS: [&str; 8] = [
+    "const",
+    "deprecated",
+    "description",
+    "ephemeral",
+    "nullable",
+    "sensitive",
+    "type",
+    "validation",
+];
+
 /// Checks whether a name such as `admin_password` or `credentials` suggests a secret value.
 pub(crate) fn is_named_like_secret(name: &str) -> bool {
     if SECRET_NAMES.contains(&name) {
@@ -57,14 +70,28 @@ pub(crate) fn resembles_secret_name(name: &str) -> bool {
     is_named_like_secret(name) || SECRET_SUFFIXES.iter().chain(&SECRET_NAMES).any(is_similar)
 }
 
+/// Returns the attributes that may have the default of a `variable`, also under a misspelled or borrowed name.
+pub(crate) fn possible_defaults(variable: Node<'_>) -> impl Iterator<Item = Node<'_>> {
+    variable.items().iter().filter(|item| {
+        let name = item.name();
+        let is_setting = || {
+            VARIABLE_SETTINGS.contains(&&*name) || similar_name(&name, &VARIABLE_SETTINGS).is_some()
+        };
+        item.value().is_some() && (name == "default" || !is_setting())
+    })
+}
+
 /// Guesses the secret values in a file with syntax errors from their names.
 pub(crate) fn guess_secrets_from_names(text: &str) -> Vec<Span> {
     // Without a tree, there's no telling which block has `sensitive = true`, so every default is hidden. `expression`
     // is the value of a `local` block in Packer.
     let has_secret_block =
         ["sensitive", "ephemeral"].iter().any(|flag| find_word(text, flag).is_some());
-    let is_secret = |name: &str| {
-        is_named_like_secret(name) || (has_secret_block && matches!(name, "default" | "expression"))
+    let is_default = |name: &str| {
+        matches!(name, "default" | "expression" | "value")
+            || similar_name(name, &["default"]).is_some()
     };
+    let is_secret =
+        |name: &str| is_named_like_secret(name) || (has_secret_block && is_default(name));
     revealing_values_in_broken(text, &is_secret)
 }

@@ -8,7 +8,9 @@ use crate::syntax::document::Node;
 use crate::syntax::lexer::lex;
 use crate::syntax::misquoted::lone_words;
 use crate::syntax::named_values::{NamedValue, named_values, revealing_values_in_broken};
+use crate::syntax::secret_names::possible_defaults;
 use crate::syntax::secret_names::{guess_secrets_from_names, is_named_like_secret};
+use crate::text::is_name_part;
 use foldhash::HashSet;
 use std::cell::LazyCell;
 use std::path::Path;
@@ -72,9 +74,7 @@ fn sensitive_values(path: &Path, files: Files<'_>) -> Vec<Span> {
 
     // variable "token" { default = "…" }
     for block in sensitive_blocks(&file) {
-        if let Some(value) = block.attribute("default").or_else(|| block.attribute("expression")) {
-            spans.push(value.value_span());
-        }
+        spans.extend(possible_defaults(block).map(Node::value_span));
     }
 
     // token = "…"
@@ -95,6 +95,24 @@ fn sensitive_names(path: &Path, files: Files<'_>) -> HashSet<String> {
         let file = files.get::<ParsedFile>(member);
         let labels = sensitive_blocks(&file).into_iter().filter_map(Node::label);
         names.extend(labels.map(|label| label.text.into_owned()));
+        if file.valid_document().is_none() {
+            names.extend(unread_variables(&file));
+        }
+    }
+    names
+}
+
+/// Returns the names of the variables that a syntax error has hidden entirely, by searching the text.
+fn unread_variables(file: &ParsedFile) -> HashSet<String> {
+    let headers = file.text.lines().filter_map(|line| line.strip_prefix("variable"));
+    let words =
+        headers.filter_map(|rest| rest.split(|c| !is_name_part(c)).find(|word| !word.is_empty()));
+    let mut names: HashSet<String> = words.map(str::to_owned).collect();
+
+    let blocks =
+        file.document().into_iter().flat_map(|document| document.top_level().blocks("variable", 1));
+    for label in blocks.filter_map(Node::label) {
+        names.remove(&*label.text);
     }
     names
 }
@@ -105,7 +123,8 @@ fn sensitive_blocks(file: &ParsedFile) -> Vec<Node<'_>> {
     let items = document.top_level();
 
     let may_be_sensitive = |block: &Node<'_>| {
-        block.attribute("sensitive").is_some_and(|flag| constant_bool(flag) != Some(false))
+        block.is_broken()
+            || block.attribute("sensitive").is_some_and(|flag| constant_bool(flag) != Some(false))
     };
     items.blocks("variable", 1).chain(items.blocks("local", 1)).filter(may_be_sensitive).collect()
 }

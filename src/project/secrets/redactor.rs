@@ -4,6 +4,7 @@
 use super::{spans_to_hide, whole_text_spans, with_hidden};
 use crate::db::Files;
 use crate::diagnostic::full::FullDiagnostic;
+use crate::diagnostic::name_remedies::{ESCAPE_HELP, starts_interpolation};
 use crate::diagnostic::redact::{SecretSource, hide_related_labels};
 use crate::diagnostic::refusal::Refusal;
 use crate::diagnostic::{Diagnostic, QuotedCode, RelatedFile};
@@ -97,7 +98,9 @@ impl<'a> Redactor<'a> {
         let secret = text.get(overlapping(secrets, diagnostic.span).first()?.range())?;
 
         if !is_syntax_error(diagnostic) {
-            return self.is_at_lone_word(diagnostic).then_some(QUOTES_HELP);
+            let is_interpolated = starts_interpolation(text, diagnostic.span);
+            let help = if is_interpolated { ESCAPE_HELP } else { QUOTES_HELP };
+            return self.is_at_lone_word(diagnostic).then_some(help);
         }
         if secret.starts_with(['[', '{']) || secret.starts_with("<<") {
             let marked = text.get(diagnostic.span.range())?;
@@ -120,7 +123,7 @@ impl<'a> Redactor<'a> {
         let (before, after) =
             (&text[..diagnostic.span.start as usize], &text[diagnostic.span.end as usize..]);
 
-        !before.ends_with(['.', '{', '"'])
+        !before.ends_with(['.', '"'])
             && !after.trim_start().starts_with(['.', '(', '='])
             && matches!(lone_words(&lex(marked), marked)[..], [word] if word.span.len() == marked.len())
     }
@@ -159,7 +162,7 @@ impl<'a> Redactor<'a> {
     fn is_about_name(&self, diagnostic: &Diagnostic) -> bool {
         match diagnostic.lint {
             unknown_function::NAME => true,
-            // A lone word may be a string without its quotes.
+            // A lone word may be a string without its quotes, or a part of one with an unescaped `${`.
             unknown_symbol::NAME => {
                 self.source.secrets.is_empty() || !self.is_at_lone_word(diagnostic)
             }

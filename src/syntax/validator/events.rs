@@ -20,6 +20,9 @@ pub trait Events {
     /// with comments in between.
     fn close_attribute(&mut self, _end: usize) {}
 
+    /// Called at a syntax error, after which the check may skip any part of the open blocks.
+    fn syntax_error(&mut self) {}
+
     /// Called at the start of an object.
     fn open_object(&mut self) {}
 
@@ -59,6 +62,11 @@ impl<A: Events, B: Events> Events for (A, B) {
     fn close_attribute(&mut self, end: usize) {
         self.0.close_attribute(end);
         self.1.close_attribute(end);
+    }
+
+    fn syntax_error(&mut self) {
+        self.0.syntax_error();
+        self.1.syntax_error();
     }
 
     fn open_object(&mut self) {

@@ -17,6 +17,8 @@ impl<E: Events> SyntaxChecker<'_, E> {
         result: StepResult,
         first_error: usize,
     ) -> CheckerState {
+        self.events.syntax_error();
+
         // A comment that is not closed is the cause of the error, and includes the rest of the text.
         if result.is_err()
             && let Some(unclosed_comment) = self.find_unclosed_comment()

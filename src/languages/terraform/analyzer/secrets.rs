@@ -23,7 +23,9 @@ use crate::source::path::is_same_path;
 use crate::span::Span;
 use crate::syntax::document::{Document, Node};
 use crate::syntax::named_values::{named_values, revealing_values_in_broken};
-use crate::syntax::secret_names::{guess_secrets_from_names, is_named_like_secret};
+use crate::syntax::secret_names::{
+    guess_secrets_from_names, is_named_like_secret, possible_defaults,
+};
 use std::collections::BTreeSet;
 use std::path::Path;
 
@@ -177,6 +179,7 @@ fn find_values_for_names(path: &Path, names: &SecretNames<'_>, files: Files<'_>)
     }
 
     let mut spans: Vec<Span> = values.iter().map(|value| value.span).collect();
+    spans.extend(find_secret_blocks(path, names, files));
     for module in &names.modules {
         spans.extend(find_undeclared_values(path, module, files));
     }
@@ -195,8 +198,30 @@ fn find_undeclared_values(path: &Path, module: &TargetModule, files: Files<'_>) 
 
     let file = files.get::<ParsedFile>(path);
     let Some(document) = file.document() else { return Vec::new() };
-    let attributes = document.top_level().iter();
-    attributes.filter(|attribute| is_unknown(&attribute.name())).map(Node::value_span).collect()
+    let items = document.top_level().iter();
+    items.filter(|item| is_unknown(&item.name())).flat_map(values_in_item).collect()
+}
+
+/// Returns the value of an attribute, or all values in a block. Its type and labels explain the error about it.
+fn values_in_item(item: Node<'_>) -> Vec<Span> {
+    if item.value().is_some() {
+        return vec![item.value_span()];
+    }
+    item.items().iter().flat_map(values_in_item).collect()
+}
+
+/// Returns the labels and bodies of the blocks in a variable file whose types are secret `names`, as in
+/// `password "abc" {}`.
+fn find_secret_blocks(path: &Path, names: &SecretNames<'_>, files: Files<'_>) -> Vec<Span> {
+    let file = files.get::<ParsedFile>(path);
+    let items = file.document().into_iter().flat_map(|document| document.top_level().iter());
+
+    let mut spans = Vec::new();
+    for block in items.filter(|item| item.value().is_none() && names.contains(&item.name())) {
+        spans.extend(block.labels().iter().map(|label| label.span));
+        spans.extend(values_in_item(block));
+    }
+    spans
 }
 
 /// Returns the values of the secret variables that a test declares itself, and the secret values for its providers
@@ -209,7 +234,7 @@ fn find_secrets_in_test(path: &Path, files: Files<'_>) -> Vec<Span> {
     let mut secret_names = BTreeSet::new();
     for variable in secret_variables(document) {
         secret_names.extend(variable.label().map(|label| label.text));
-        spans.extend(variable.attribute("default").map(Node::value_span));
+        spans.extend(possible_defaults(variable).map(Node::value_span));
     }
 
     let values =

@@ -21,6 +21,8 @@ pub(crate) struct CallDetails {
     /// The arguments that set variables of the module.
     pub(crate) arguments: Vec<VariableArgument>,
     pub(crate) providers: Option<PassedProviders>,
+    /// Whether the block has a syntax error, which may hide some of its arguments.
+    pub(crate) is_broken: bool,
 }
 
 impl CallDetails {

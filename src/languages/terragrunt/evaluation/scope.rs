@@ -163,7 +163,11 @@ impl<'a, 'r> ConfigScope<'a, 'r> {
                 "dependency" => format!(
                     "the outputs of `dependency.{name}` come from its state, which `rf` does not read"
                 ),
-                root => format!("`{root}.{name}` is not known in `{}`", files.shown_name(file)),
+                root @ ("feature" | "include" | "local" | "values" | "var") => {
+                    format!("`{root}.{name}` is not known in `{}`", files.shown_name(file))
+                }
+                // Any other name may be a secret without its quotes.
+                _ => format!("`{}` refers to an undefined name", files.shown_name(file)),
             }
         })
     }

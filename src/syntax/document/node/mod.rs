@@ -275,6 +275,14 @@ impl<'t> Node<'t> {
         }
     }
 
+    /// Checks whether the item contains a syntax error. What a broken block seems to lack may just have been skipped.
+    pub(crate) fn is_broken(self) -> bool {
+        match self.syntax {
+            NodeSyntax::Native(node) => node.outline.is_broken(node.index),
+            NodeSyntax::Json(_) => false,
+        }
+    }
+
     /// Returns the blocks that this item defines. In native syntax, that is the block itself, whatever
     /// labels it has. A JSON property can define several blocks, and needs `label_count` to distinguish
     /// their labels from their bodies:

@@ -20,6 +20,16 @@ const META_ARGUMENTS: [&str; 6] =
 
 /// Reads a `variable` block.
 pub(super) fn read_variable(block: Node<'_>) -> Variable {
+    // A syntax error may hide any setting, so none is treated as missing.
+    if block.is_broken() {
+        return Variable {
+            has_type: true,
+            collection: None,
+            has_default: true,
+            has_description: true,
+        };
+    }
+
     let mut variable = Variable::default();
     for item in block.items().iter() {
         match &*item.name() {
@@ -74,7 +84,7 @@ pub(super) fn read_resource(block: Node<'_>, check_block: Option<Span>) -> Resou
 
 /// Reads a `module` block.
 pub(super) fn read_module_call(block: Node<'_>) -> CallDetails {
-    let mut call = CallDetails::default();
+    let mut call = CallDetails { is_broken: block.is_broken(), ..CallDetails::default() };
     for item in block.items().iter() {
         match &*item.name() {
             "source" => call.source = read_literal_source(item),
@@ -126,6 +136,12 @@ pub(super) fn read_provider_block(block: Node<'_>) -> Option<WrittenDefinition> 
         let unknown_alias = || Name { text: UNKNOWN_NAME.into(), span: alias.value_span() };
         alias.literal().or_else(|| alias.has_name_in_code(UNKNOWN_NAME).then(unknown_alias))
     });
+
+    // The syntax error may hide an alias.
+    if alias.is_none() && block.is_broken() {
+        return None;
+    }
+
     let symbol = match &alias {
         Some(alias) => Symbol::new(SymbolKind::Provider, &[&*label.text, &*alias.text]),
         None => Symbol::new(SymbolKind::Provider, &[&*label.text]),

@@ -172,7 +172,8 @@ impl FileDefinitions {
     fn add_output(&mut self, block: Node<'_>) {
         self.add_deprecation(block);
 
-        let has_description = block.attribute("description").is_some_and(is_non_empty_text);
+        let has_description =
+            block.is_broken() || block.attribute("description").is_some_and(is_non_empty_text);
         self.add_definition(
             SymbolKind::Output,
             block,

@@ -11,6 +11,7 @@ use crate::languages::terraform::typing::inputs::requirements::VariableInput;
 use crate::languages::terraform::typing::references::instance_types::open_object;
 use crate::providers::{SchemaMember, is_misspelled};
 use crate::semantic::types::{Marks, ObjectField, Type};
+use crate::text::find_word;
 use foldhash::HashSet;
 use std::path::Path;
 use std::sync::{Arc, OnceLock};
@@ -151,15 +152,21 @@ impl ModuleInterface {
     /// Checks whether the values for the variable `name` are secret.
     pub(crate) fn is_secret_variable(&self, name: &str) -> bool {
         let Some(first) = self.module.find_by_names(SymbolKind::Variable, &[name]) else {
-            return false;
+            // A syntax error can hide a whole declaration.
+            let files = self.module.configuration_files();
+            let mut broken_texts = files.filter_map(|(_, file)| file.broken_text.as_deref());
+            return broken_texts.any(|text| find_word(text, name).is_some());
         };
         self.is_secret(first.id) || first.alternatives.iter().any(|id| self.is_secret(*id))
     }
 
     /// Checks whether `name` is the name of a secret variable, or a misspelling of such a name.
     pub(crate) fn may_mean_secret_variable(&self, name: &str) -> bool {
+        if self.is_secret_variable(name) {
+            return true;
+        }
         if self.module.find_by_names(SymbolKind::Variable, &[name]).is_some() {
-            return self.is_secret_variable(name);
+            return false;
         }
 
         self.secrets

@@ -53,6 +53,8 @@ fn read_input(
     let ephemeral = FlagValue::read(items, "ephemeral");
     let nullable = FlagValue::read(items, "nullable");
 
+    let is_broken = evaluator.facts.sources.nodes(variable).any(Node::is_broken);
+
     let validations = items
         .iter()
         .filter(|item| item.is("validation"))
@@ -69,10 +71,10 @@ fn read_input(
         declared_at: (variable.file, variable.name),
         constraint,
         marks: Marks::SENSITIVE.when(is_sensitive) | Marks::EPHEMERAL.when(ephemeral.is_true()),
-        is_secret: is_sensitive || ephemeral.is_true(),
+        is_secret: is_sensitive || ephemeral.is_true() || is_broken,
         is_nullable: nullable != FlagValue::False,
-        has_default: item_named(items, "default").is_some(),
-        may_be_ephemeral: ephemeral.may_be_true(),
+        has_default: item_named(items, "default").is_some() || is_broken,
+        may_be_ephemeral: ephemeral.may_be_true() || is_broken,
         validations,
         forwards: Vec::new(),
     }

@@ -166,10 +166,11 @@ impl ModuleSecrets {
     }
 }
 
-/// Checks whether a block sets one of the [`SECRET_FLAGS`] to anything but `false`.
+/// Checks whether a block sets one of the [`SECRET_FLAGS`] to anything but `false`, or has a syntax error that may hide one.
 pub(crate) fn has_secret_flag(block: Node<'_>) -> bool {
     let is_flag = |item: &Node<'_>| SECRET_FLAGS.iter().any(|name| item.is(name));
-    block.items().iter().filter(is_flag).any(|flag| constant_bool(flag) != Some(false))
+    block.is_broken()
+        || block.items().iter().filter(is_flag).any(|flag| constant_bool(flag) != Some(false))
 }
 
 /// Adds the credentials in `terraform` blocks, such as the settings of backends and of encryption.

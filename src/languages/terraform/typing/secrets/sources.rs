@@ -7,6 +7,7 @@ use crate::languages::terraform::providers::{SecretArgument, SecretParts};
 use crate::semantic::types::{PassedReference, passed_references};
 use crate::syntax::document::{Node, ValueRef, ValueTree};
 use crate::syntax::parse::{is_call_of, unwrapped};
+use crate::syntax::secret_names::possible_defaults;
 use hcl_edit::expr::Expression;
 
 /// The functions that only change the notation of their argument, so their result reveals the argument.
@@ -86,14 +87,19 @@ pub(super) fn assigned_values<'m>(
     selected_attribute: Option<&str>,
     sources: &'m ModuleSources<'_>,
 ) -> Vec<SecretArgument<'m>> {
-    let is_local = declaration.symbol.kind == SymbolKind::Local;
-    let value_of = |block: Node<'m>| {
-        let attribute = if is_local { block } else { block.attribute("default")? };
-        let parts = match selected_attribute {
-            Some(name) => SecretParts::Only(name.to_owned()),
-            None => SecretParts::All,
-        };
-        Some(SecretArgument { attribute, block, parts })
+    let parts = || match selected_attribute {
+        Some(name) => SecretParts::Only(name.to_owned()),
+        None => SecretParts::All,
     };
-    sources.nodes(declaration).filter_map(value_of).collect()
+
+    let mut values = Vec::new();
+    for block in sources.nodes(declaration) {
+        let argument = |attribute| SecretArgument { attribute, block, parts: parts() };
+        if declaration.symbol.kind == SymbolKind::Local {
+            values.push(argument(block));
+        } else {
+            values.extend(possible_defaults(block).map(argument));
+        }
+    }
+    values
 }

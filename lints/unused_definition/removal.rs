@@ -17,6 +17,7 @@ use crate::languages::terraform::pass::ModuleContext;
 use crate::languages::terraform::purpose::ModuleExamples;
 use crate::languages::terraform::scripts::{RepositoryScripts, find_copying_script};
 use crate::languages::terraform::variable_setters::VariableSetters;
+use crate::lints::missing_argument::unset_variables;
 use crate::lints::reference_in_string::spelled_addresses;
 use crate::schema::removal::removal_with_comments;
 use crate::span::Span;
@@ -47,6 +48,8 @@ struct DefinitionRemover<'a> {
     spelled_addresses: OnceCell<HashSet<&'a str>>,
     scripts: OnceCell<Arc<RepositoryScripts>>,
     setters: OnceCell<VariableSetters<'a>>,
+    variable_reads: OnceCell<VariableReads<'a>>,
+    calls_by_missing_argument: OnceCell<HashMap<String, &'a Symbol>>,
     /// A refusal if other repositories may call the module.
     publication_check: OnceCell<OrRefusal<()>>,
 }
@@ -67,6 +70,8 @@ impl<'a> DefinitionRemover<'a> {
             spelled_addresses: OnceCell::new(),
             scripts: OnceCell::new(),
             setters: OnceCell::new(),
+            variable_reads: OnceCell::new(),
+            calls_by_missing_argument: OnceCell::new(),
             publication_check: OnceCell::new(),
         }
     }
@@ -85,7 +90,7 @@ impl<'a> DefinitionRemover<'a> {
 
         let symbol = &declaration.symbol;
         match symbol.kind {
-            SymbolKind::Local => refuse_if(may_fail(node, context), RemovalRefusal::ValueCanFail)?,
+            SymbolKind::Local => self.check_local(declaration, node)?,
             SymbolKind::Data => {
                 let has_effect = data_source_has_effect(declaration, node, context);
                 refuse_if(has_effect, RemovalRefusal::DataSourceHasEffect)?;
@@ -168,11 +173,49 @@ impl<'a> DefinitionRemover<'a> {
         Ok(())
     }
 
-    /// Refuses if the `block` of a variable validates an input, or if anything may set the variable.
+    /// Refuses if a local value may be an input check, or if other code was probably meant to use it.
+    fn check_local(&self, local: &Declaration, attribute: Node<'_>) -> OrRefusal<()> {
+        refuse_if(may_fail(attribute, self.context), RemovalRefusal::ValueCanFail)?;
+        self.check_missing_arguments(local.symbol.name())?;
+        refuse_if(self.is_bypassed(local), RemovalRefusal::VariableReadInstead)
+    }
+
+    /// Checks for `name = lower(var.name)` in a module whose other code reads `var.name` directly.
+    fn is_bypassed(&self, local: &Declaration) -> bool {
+        let name = local.symbol.name();
+        let Some(variable) = self.context.module.find_by_names(SymbolKind::Variable, &[name])
+        else {
+            return false;
+        };
+
+        let reads = self.variable_reads.get_or_init(|| variable_reads(self.context));
+        let reads = reads.get(name).map(Vec::as_slice).unwrap_or_default();
+        let is_in = |declaration: &Declaration, &(file, span): &(FileId, Span)| {
+            declaration.file == file && declaration.span.covers(span)
+        };
+        reads.iter().any(|read| is_in(local, read))
+            && reads.iter().any(|read| !is_in(local, read) && !is_in(variable, read))
+    }
+
+    /// Refuses if a module call lacks a required argument with this `name`, whose value the definition may be.
+    fn check_missing_arguments(&self, name: &str) -> OrRefusal<()> {
+        let calls =
+            self.calls_by_missing_argument.get_or_init(|| calls_by_missing_argument(self.context));
+        match calls.get(name) {
+            Some(call) => {
+                Err(RemovalRefusal::MissingInCall { call: call.address.to_string() }.into())
+            }
+            None => Ok(()),
+        }
+    }
+
+    /// Refuses if the `block` of a variable shows that it has a purpose, or if anything may set the variable.
     fn check_variable(&self, name: &str, block: Node<'_>) -> OrRefusal<()> {
         let directory = &self.context.module.directory;
         let files = self.context.files();
         refuse_if(block.items().find("validation").is_some(), RemovalRefusal::HasValidation)?;
+        refuse_if(block.attribute("deprecated").is_some(), RemovalRefusal::Deprecated)?;
+        self.check_missing_arguments(name)?;
 
         let setters = self.setters.get_or_init(|| VariableSetters::of(directory, files));
         if let Some(setter) = setters.find_setter(name) {
@@ -184,6 +227,31 @@ impl<'a> DefinitionRemover<'a> {
 
         self.publication_check.get_or_init(|| self.context.refuse_if_published()).clone()
     }
+}
+
+/// The references to each variable, by its name.
+type VariableReads<'a> = HashMap<&'a str, Vec<(FileId, Span)>>;
+
+fn variable_reads<'a>(context: &'a ModuleContext<'_>) -> VariableReads<'a> {
+    let mut reads = VariableReads::default();
+    for (file, reference) in context.references().all() {
+        if reference.symbol.kind == SymbolKind::Variable {
+            reads.entry(reference.symbol.name()).or_default().push((file, reference.span));
+        }
+    }
+    reads
+}
+
+/// Returns the first module call that lacks each required argument.
+fn calls_by_missing_argument<'a>(context: &ModuleContext<'a>) -> HashMap<String, &'a Symbol> {
+    let mut calls = HashMap::default();
+    for call in context.module.symbols(SymbolKind::Module) {
+        let Some(child_module) = context.child_module_of(call) else { continue };
+        for name in unset_variables(call, &child_module) {
+            calls.entry(name.to_owned()).or_insert(&call.symbol);
+        }
+    }
+    calls
 }
 
 fn modules_below(directory: &Path, files: Files<'_>) -> Vec<Arc<Module>> {

@@ -25,6 +25,12 @@ pub(crate) enum RemovalRefusal {
     NeededByState,
     #[error("this variable's `validation` might be a deliberate input check")]
     HasValidation,
+    #[error("this variable is `deprecated`, so callers elsewhere might still set it")]
+    Deprecated,
+    #[error("`{call}` lacks a required argument with this name, so it might need this value")]
+    MissingInCall { call: String },
+    #[error("other code reads the variable with the same name, and might mean this local instead")]
+    VariableReadInstead,
     #[error("{0} might still set this variable; remove it there first")]
     MayBeSet(VariableSetter),
     #[error("the example in `{path}` sets the variable; remove it there first")]

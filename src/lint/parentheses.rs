@@ -8,7 +8,7 @@
 //!
 //! The edits of a fix are applied twice: as they are, and with parentheses around the smallest expression that
 //! contains them. If the two results have different trees, the fix gets the parentheses. A lint therefore only has to
-//! show that its replacement has the right value.
+//! show that its replacement has the right value. Conversely, a fix that would leave `((a || b))` loses one pair.
 
 use super::LintDeclaration;
 use crate::diagnostic::edit::{Edit, apply};
@@ -19,6 +19,7 @@ use crate::span::Span;
 use crate::syntax::document::{Document, ValueTree};
 use crate::syntax::fingerprint::Fingerprint;
 use crate::syntax::native::Reader;
+use crate::syntax::parse::expression;
 use crate::syntax::reach::visit_for_template_expr;
 use hcl_edit::expr::{Expression, ObjectKey, ObjectValue};
 use hcl_edit::template::ForTemplateExpr;
@@ -75,7 +76,13 @@ impl ParenthesisCheck {
         }
 
         match FixContext::around(code, document).separate(&fix.edits, target.span) {
-            Separation::Unneeded => {}
+            Separation::Unneeded => {
+                if let Some(edit) = without_surplus_parentheses(text, target.span, &fix.edits)
+                    && let Some(fix) = &mut diagnostic.text_mut().fix
+                {
+                    fix.edits = vec![edit];
+                }
+            }
             Separation::Parenthesized(edits) => {
                 if let Some(fix) = &mut diagnostic.text_mut().fix {
                     fix.edits = edits;
@@ -101,8 +108,24 @@ fn is_plainly_separate(text: &str, extent: Span, edits: &[Edit]) -> bool {
     }
 
     edited(text, extent, edits).is_some_and(|code| {
-        !code.starts_with("for") && !code.contains(['\n', '#']) && !code.contains("//")
+        !code.starts_with("for")
+            && !code.starts_with('(')
+            && !code.contains(['\n', '#'])
+            && !code.contains("//")
     })
+}
+
+/// Returns an edit that replaces the `edits`, if they'd leave the expression at `target` in a second pair of parentheses.
+fn without_surplus_parentheses(text: &str, target: Span, edits: &[Edit]) -> Option<Edit> {
+    let (before, after) = (&text[..target.start as usize], &text[target.end as usize..]);
+    if !before.trim_end().ends_with('(') || !after.trim_start().starts_with(')') {
+        return None;
+    }
+
+    // `(a) || (b)` starts and ends with parentheses too.
+    let code = edited(text, target, edits)?;
+    let content = code.strip_prefix('(')?.strip_suffix(')')?;
+    expression(&code)?.is_parenthesis().then(|| Edit::replace(target, content))
 }
 
 /// Returns the source at `span` after the `edits`, which are all inside of it.

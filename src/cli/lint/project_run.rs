@@ -75,7 +75,7 @@ impl ProjectRun<'_, '_> {
     fn fix(&mut self) -> Status {
         let safety = if self.args.unsafe_fixes { Safety::Unsafe } else { Safety::Safe };
         let mut fixes = with_progress(self.project, |project| project.fix(safety));
-        let formatted_paths = self.project.format_after_fixes(&mut fixes);
+        let formatted_paths = self.project.format_after_fixes(&mut fixes, safety);
 
         let mut status = Status::Success;
         if self.mode == FixMode::Write {

@@ -2,35 +2,45 @@
 
 use crate::diagnostic::edit::Safety;
 use crate::diagnostic::redact::SecretSource;
-use crate::messages::unused_allow;
 use crate::project::discovery::discover::by_path;
 use crate::project::file::{FilePurpose, ProjectFile};
-use crate::project::fix::fixer::ProjectFixer;
-use crate::project::fix::{FixSelection, FixSource};
 use crate::project::secrets::carried_secrets;
 use crate::project::{Change, Fixes, Project, Text};
 use crate::sort;
 use foldhash::HashSet;
 use std::path::PathBuf;
 
+/// Maximum number of times that formatting and fixing alternate.
+const MAX_ALTERNATIONS: usize = 10;
+
 impl Project {
     /// Formats, in memory, the files that the last check has reported as unformatted, and adds the
     /// changes to `fixes`. Returns the paths of these files.
-    pub(crate) fn format_after_fixes(&mut self, fixes: &mut Fixes) -> HashSet<PathBuf> {
-        let changes = self.formatting_changes();
-        for change in &changes {
-            self.set_document(&change.path, Some(&change.after.text));
-        }
-        self.check();
+    pub(crate) fn format_after_fixes(
+        &mut self,
+        fixes: &mut Fixes,
+        allowed: Safety,
+    ) -> HashSet<PathBuf> {
+        let mut paths = HashSet::default();
+        for _ in 0..MAX_ALTERNATIONS {
+            let changes = self.formatting_changes();
+            if changes.is_empty() {
+                break;
+            }
 
-        let paths: HashSet<_> = changes.iter().map(|change| change.path.clone()).collect();
-        merge_changes(&mut fixes.changes, changes);
+            for change in &changes {
+                self.set_document(&change.path, Some(&change.after.text));
+                paths.insert(change.path.clone());
+            }
+            merge_changes(&mut fixes.changes, changes);
 
-        // Formatting can remove what a comment has suppressed, such as mixed line endings.
-        if !paths.is_empty() {
-            let source = FixSource::Lint(unused_allow::NAME);
-            let cleanup = ProjectFixer::run(self, FixSelection::in_all_files(source, Safety::Safe));
-            merge_changes(&mut fixes.changes, cleanup.changes);
+            // Formatting can make further fixes possible, for example by unquoting `type = "string"`, or by removing
+            // what a comment has suppressed.
+            let further = self.fix(allowed);
+            merge_changes(&mut fixes.changes, further.changes);
+            for (path, lints) in further.undone {
+                fixes.undone.entry(path).or_default().extend(lints);
+            }
         }
 
         // Formatting has moved the secrets, and the check has found their new spans.

@@ -8,6 +8,7 @@
 
 use super::guesses::UndefinedReference;
 use crate::languages::terraform::model::{Declaration, Role, SymbolKind, Usage};
+use crate::languages::terraform::variable_setters::VariableSetters;
 
 impl<'m> UndefinedReference<'_, 'm> {
     /// Returns the code that replaces the address in the reference.
@@ -22,7 +23,7 @@ impl<'m> UndefinedReference<'_, 'm> {
         let (target, code) = if let Some(target) = self.with_other_prefix() {
             (target, target.symbol.address.to_string())
         } else {
-            let target = self.named_by_first_word()?;
+            let target = self.named_by_first_word().filter(|_| !self.is_in_loop())?;
             (target, format!("{}.{}", target.symbol.address, self.symbol().name()))
         };
         (!self.may_close_cycle(target)).then_some(code)
@@ -51,17 +52,8 @@ impl<'m> UndefinedReference<'_, 'm> {
         let module = self.context.module;
         let symbol = self.symbol();
 
-        // If a variable file sets the variable, its declaration is what's missing.
-        let is_set = || {
-            module
-                .files
-                .iter()
-                .flat_map(|file| &file.values)
-                .any(|value| *value.name.name == *symbol.name())
-        };
-
         let (kind, name) = match (symbol.kind, symbol.type_name()) {
-            (SymbolKind::Variable, _) if !is_set() => (SymbolKind::Local, symbol.name()),
+            (SymbolKind::Variable, _) => (SymbolKind::Local, symbol.name()),
             (SymbolKind::Local, _)
             | (SymbolKind::Resource, Some("vars" | "variable" | "variables" | "Var")) => {
                 (SymbolKind::Variable, symbol.name())
@@ -74,11 +66,18 @@ impl<'m> UndefinedReference<'_, 'm> {
             (SymbolKind::Data, _) => (SymbolKind::Resource, symbol.full_name()),
             _ => return None,
         };
-        module.find_by_names(kind, &[name])
+        let target = module.find_by_names(kind, &[name])?;
+
+        // If anything sets the variable, its declaration is what's missing.
+        let is_set = symbol.kind == SymbolKind::Variable
+            && VariableSetters::of(&module.directory, self.context.files())
+                .find_setter(name)
+                .is_some();
+        (!is_set).then_some(target)
     }
 
     /// For `main.id`, returns the only declaration that's named `main`, if it has an `id`.
-    fn named_by_first_word(&self) -> Option<&'m Declaration> {
+    pub(super) fn named_by_first_word(&self) -> Option<&'m Declaration> {
         let symbol = self.symbol();
         if symbol.kind != SymbolKind::Resource || self.as_other_root().is_some() {
             return None;

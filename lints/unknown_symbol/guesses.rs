@@ -10,11 +10,12 @@ use super::suggestions::how_to_define;
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::name_remedies::{ESCAPE_HELP, name_remedy, starts_interpolation};
 use crate::id::FileId;
-use crate::languages::terraform::model::{Reference, Symbol, SymbolKind};
+use crate::languages::terraform::model::{Reference, Repetition, Symbol, SymbolKind};
 use crate::languages::terraform::pass::ModuleContext;
 use crate::span::Span;
 use crate::suggest::{did_you_mean, related_names, similar_name};
 use crate::syntax::document::Node;
+use crate::syntax::reach::visit_parts;
 use crate::text::{listed, spelled};
 
 /// The attributes that most resources have. Nobody gives a resource such a name.
@@ -57,7 +58,39 @@ impl UndefinedReference<'_, '_> {
         if symbol.kind != SymbolKind::Resource || !matches!(symbol.name(), "key" | "value") {
             return Vec::new();
         }
+        self.iterators()
+    }
+
+    fn iterators(&self) -> Vec<String> {
         iterators_around(self.context.sources().top_level(self.file).collect(), self.reference.span)
+    }
+
+    /// Checks whether the reference is in a `for` expression or directive, a `dynamic` block, or a block with
+    /// `for_each`. Its first name might then be meant for the current element.
+    pub(super) fn is_in_loop(&self) -> bool {
+        let span = self.reference.span;
+        let owner = self.context.declaration_at(self.file, span);
+        if owner.is_some_and(|owner| owner.repetition == Some(Repetition::ForEach))
+            || !self.iterators().is_empty()
+        {
+            return true;
+        }
+
+        let document = self.context.sources().valid_document(self.file);
+        let Some(tree) = document.and_then(|document| document.tree_around(span)) else {
+            return true;
+        };
+        let mut is_in_loop = false;
+        visit_parts(tree.expression(), &mut |part, reach| {
+            is_in_loop |= reach.is_in_loop && tree.span_of(part).covers(span);
+        });
+        is_in_loop
+    }
+
+    /// Returns the help for `user.name` in a loop, if a block is named `user` too.
+    pub(super) fn as_element_or_block(&self) -> Option<String> {
+        let block = self.named_by_first_word().filter(|_| self.is_in_loop())?;
+        Some(format!("did you mean the loop's current element, or `{}`?", block.symbol.address))
     }
 
     /// Returns the help for a reference whose block has a misspelled type, like `aws_vcp.main` for `aws_vpc.main`.

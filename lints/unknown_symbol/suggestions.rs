@@ -69,7 +69,8 @@ pub(super) fn unknown_with_suggestion(
     }
 
     let help = undefined
-        .as_incomplete_address()
+        .as_element_or_block()
+        .or_else(|| undefined.as_incomplete_address())
         .or_else(|| undefined.as_other_root())
         .or_else(|| Some(did_you_mean(&similar_address(module, symbol)?)))
         .or_else(|| undefined.in_child_module())

@@ -16,37 +16,27 @@ use crate::diagnostic::Diagnostic;
 use crate::diagnostic::full::FullDiagnostic;
 use crate::languages::terraform::feature_uses::{Feature, FeatureUse, find_feature_uses};
 use crate::languages::terraform::pass::{ModuleContext, ModulePass};
-use crate::languages::terraform::tool::features;
 use crate::lint::declare_lint;
-use releases::{is_unavailable, report_with_cause, unsupported_feature};
+use releases::{report_with_cause, unsupported_feature};
 
 declare_lint! {
     name: "unsupported-feature",
     group: Suspicious,
     summary: "feature unavailable in every allowed Terraform version",
     languages: [Terraform],
+    blocks_fixes: true,
     passes: [ModulePass(check)],
 }
 
 fn check(context: &ModuleContext<'_>) {
-    if !has_known_limit(context) || context.module.may_be_overridden() {
+    let toolchain = context.toolchain();
+    if !toolchain.has_known_limit() || context.module.may_be_overridden() {
         return;
     }
 
-    for feature_use in find_feature_uses(context, &|since| is_unavailable(since, context)) {
+    for feature_use in find_feature_uses(context, &|since| toolchain.lacks(since)) {
         report(&feature_use, context);
     }
-}
-
-/// Checks whether the module is known to run with one tool, or only with old releases of Terraform.
-fn has_known_limit(context: &ModuleContext<'_>) -> bool {
-    let toolchain = context.toolchain();
-    if toolchain.selected_pin().is_some() {
-        return true;
-    }
-
-    // If the module only seems to use OpenTofu, its version constraints may be meant for either tool.
-    is_unavailable(features::NEWEST_RELEASES, context) && !toolchain.is_opentofu()
 }
 
 fn report(feature_use: &FeatureUse, context: &ModuleContext<'_>) {

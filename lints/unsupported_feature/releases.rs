@@ -7,30 +7,8 @@ use crate::diagnostic::full::FullDiagnostic;
 use crate::id::FileId;
 use crate::languages::terraform::feature_uses::{Feature, is_read_by};
 use crate::languages::terraform::pass::ModuleContext;
-use crate::languages::terraform::tool::features::{self, FirstReleases};
+use crate::languages::terraform::tool::features::FirstReleases;
 use crate::span::Span;
-
-/// Checks whether no release that can run the module has a feature.
-pub(super) fn is_unavailable(since: FirstReleases, context: &ModuleContext<'_>) -> bool {
-    let toolchain = context.toolchain();
-    let Some(selected) = toolchain.selected_pin() else {
-        let assumed_tool = if since.suggests_opentofu {
-            TerraformTool::OpenTofu
-        } else {
-            TerraformTool::Terraform
-        };
-        return since.for_tool(assumed_tool).is_some_and(|release| toolchain.is_before(release));
-    };
-
-    if let Some(release) = since.for_tool(selected.tool) {
-        return toolchain.is_before(release);
-    }
-
-    // Only the other tool has the feature, unless it came in a release that is newer than the table.
-    features::NEWEST_RELEASES
-        .for_tool(selected.tool)
-        .is_some_and(|newest| !toolchain.is_at_least(newest.next()))
-}
 
 /// Creates the diagnostic for a `feature` that needs a newer release, or the other tool.
 pub(super) fn unsupported_feature(

@@ -35,6 +35,7 @@ macro_rules! declare_lint {
         $(reads_only_names: $reads_only_names:literal,)?
         $(reports_unknown_names: $reports_unknown_names:literal,)?
         $(checks_module_interface: $checks_module_interface:literal,)?
+        $(blocks_fixes: $blocks_fixes:literal,)?
         $(quotes_code_in_help: $quotes_code_in_help:literal,)?
         $(is_explained_by_tags: $is_explained_by_tags:literal,)?
         $(is_refined_by_languages: $is_refined_by_languages:literal,)?
@@ -61,6 +62,7 @@ macro_rules! declare_lint {
             $(reads_only_names: $reads_only_names,)?
             $(reports_unknown_names: $reports_unknown_names,)?
             $(checks_module_interface: $checks_module_interface,)?
+            $(blocks_fixes: $blocks_fixes,)?
             $(quotes_code_in_help: $quotes_code_in_help,)?
             $(is_explained_by_tags: $is_explained_by_tags,)?
             $(is_refined_by_languages: $is_refined_by_languages,)?
@@ -114,6 +116,8 @@ pub(crate) struct LintDeclaration {
     pub(crate) reports_unknown_names: bool,
     /// Whether it can report code that doesn't fit the variables or outputs of a module.
     pub(crate) checks_module_interface: bool,
+    /// Whether the code that it warns about fails to run, so that a fix must not write such code.
+    pub(crate) blocks_fixes: bool,
     /// Whether its help can repeat the code around the underlined span, which its message never quotes.
     pub(crate) quotes_code_in_help: bool,
     /// Whether any template tag, like `{{ name }}`, can explain its errors.
@@ -177,6 +181,7 @@ impl LintDeclaration {
         reads_only_names: false,
         reports_unknown_names: false,
         checks_module_interface: false,
+        blocks_fixes: false,
         quotes_code_in_help: false,
         is_explained_by_tags: false,
         is_refined_by_languages: false,
@@ -224,6 +229,11 @@ impl LintDeclaration {
     /// Checks whether its diagnostics mean that a file is invalid.
     pub(crate) fn finds_errors(&self) -> bool {
         matches!(self.group, Group::Correctness | Group::Schema)
+    }
+
+    /// Checks whether a fix is reverted if it causes one of its diagnostics.
+    pub(crate) fn is_guarded(&self) -> bool {
+        self.finds_errors() || self.blocks_fixes
     }
 
     /// Records why a diagnostic has no fix, unless it has a reason already. An `obstacle` prevents all fixes in

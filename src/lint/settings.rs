@@ -96,7 +96,7 @@ impl Derived for FileLintSettings {
         let reported = command_line.reported_lints(&levels);
         let unselected = command_line.unselected_lints(reported, &levels, &custom.lints);
         let running = reported.or(LintSet::matching(|lint| {
-            (counts_errors && lint.finds_errors()) || unselected.contains(&lint.name)
+            (counts_errors && lint.is_guarded()) || unselected.contains(&lint.name)
         }));
 
         let mut passes = running.passes(Options::of(&config, &path));

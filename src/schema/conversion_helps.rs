@@ -47,8 +47,13 @@ impl FailedConversion<'_> {
             Operand { value: &part_at(self.target, path), code: "" },
         ];
         let functions = self.functions;
-        let operation =
-            FailedOperation { name: &name, operands: &operands, functions, shows_literals: false };
+        let operation = FailedOperation {
+            name: &name,
+            operands: &operands,
+            functions,
+            is_too_new: &|_| false,
+            shows_literals: false,
+        };
         if let Some(remedy) = operation.remedy() {
             remedy.add_to(&mut diagnostic, span_at(path), operands[0].code);
         }

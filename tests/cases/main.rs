@@ -51,8 +51,13 @@ fn main() -> ExitCode {
         Trial::test(format!("secret with {name}"), || Ok(variations::misquoted::check(value)?))
     });
 
-    let conclusion =
-        libtest_mimic::run(&args, fixtures.chain(trials).chain(varied).chain(misquoted).collect());
+    let broken = variations::misquoted::BROKEN_DECLARATIONS.iter().map(|(name, text)| {
+        let check = || Ok(variations::misquoted::check_declaration(text)?);
+        Trial::test(format!("secret of a variable with {name}"), check)
+    });
+
+    let all_trials = fixtures.chain(trials).chain(varied).chain(misquoted).chain(broken);
+    let conclusion = libtest_mimic::run(&args, all_trials.collect());
     if runs_all_cases {
         variations::assert_counts(is_sample);
         if is_sample {

@@ -10,7 +10,8 @@ use super::round::PendingFile;
 use crate::db::Files;
 use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::{Assumptions, Severity};
-use crate::lint::{is_error, is_of_error_lint};
+use crate::lint::{LintDeclaration, is_error, is_syntax_error};
+use crate::messages::legacy_syntax;
 use crate::project::check::results::CheckedFile;
 use crate::project::file::ProjectFile;
 use crate::project::graph::UnitGraph;
@@ -55,9 +56,11 @@ struct UnitCounter {
 enum ErrorCounter {
     /// The errors that a file has on its own. A failed check or a skip of the file counts as one more error.
     File(PathBuf),
+    /// The errors of one lint that a file has on its own, so that a fix cannot trade one kind for another.
+    LintInFile(PathBuf, &'static str),
     /// The errors of one lint that depend on the whole unit.
     Errors(&'static str),
-    /// The warnings of one lint that usually reports errors. It only warns if the code fails with some inputs or versions.
+    /// The warnings of one lint that mean that the code fails with some inputs or versions.
     Warnings(&'static str),
 }
 
@@ -107,15 +110,37 @@ impl FixGuard {
     /// Compares the current errors with the errors before the round.
     pub(super) fn regressions(&self, project: &Project) -> RoundRegressions {
         let mut regressions = RoundRegressions::default();
-        for (key, after) in count_errors(&self.units, project) {
+        for (key, mut after) in count_errors(&self.units, project) {
+            // Some corrections take several rounds, as from `version = 5` over `"5"` to `"= 5.0.0"`.
+            if matches!(key.counter, ErrorCounter::LintInFile(..)) {
+                after.retain(|error| !error.has_fix());
+            }
+
             let before = self.errors_before.get(&key).map(Vec::as_slice).unwrap_or_default();
             let Some(new_error) = find_new_error(before, &after) else { continue };
+
+            if self.is_revealed(&key) {
+                continue;
+            }
 
             let UnitCounter { unit, counter } = key;
             let increased = IncreasedCounter { counter, new_error: new_error.describe(project) };
             regressions.by_unit.entry(unit).or_default().push(increased);
         }
         regressions
+    }
+
+    /// Checks whether a counter belongs to a file whose syntax was invalid or legacy before the round. Repairing that
+    /// brings other errors to light, so only their total has to stay the same.
+    fn is_revealed(&self, UnitCounter { unit, counter }: &UnitCounter) -> bool {
+        let ErrorCounter::LintInFile(path, _) = counter else { return false };
+
+        let total = UnitCounter { unit: unit.clone(), counter: ErrorCounter::File(path.clone()) };
+        self.errors_before.get(&total).into_iter().flatten().any(|error| {
+            error.diagnostic.as_ref().is_none_or(|diagnostic| {
+                is_syntax_error(diagnostic) || diagnostic.lint == legacy_syntax::NAME
+            })
+        })
     }
 
     /// Returns the units whose unsafe fixes may have caused regressions in other units.
@@ -135,7 +160,9 @@ impl RoundRegressions {
         let Some(counters) = self.by_unit.get(&pending.unit) else { return false };
 
         counters.iter().any(|increased| match &increased.counter {
-            ErrorCounter::File(path) => **path == *project.files[pending.file].key,
+            ErrorCounter::File(path) | ErrorCounter::LintInFile(path, _) => {
+                **path == *project.files[pending.file].key
+            }
             ErrorCounter::Errors(_) => true,
             // A safe fix can only reveal such a warning. An unsafe fix can cause it, as with a name of the wrong type.
             ErrorCounter::Warnings(_) => pending.has_unsafe_fix,
@@ -159,6 +186,10 @@ impl RoundRegressions {
 impl CountedError {
     fn message(&self) -> Option<&str> {
         Some(&self.diagnostic.as_ref()?.message)
+    }
+
+    fn has_fix(&self) -> bool {
+        self.diagnostic.as_ref().is_some_and(|diagnostic| diagnostic.fix.is_some())
     }
 
     /// Returns the message without secrets, and the file. There is no line, since the text is never written.
@@ -264,7 +295,10 @@ fn errors_in_file(path: &Path, project: &Project) -> Vec<(ErrorCounter, CountedE
     for diagnostic in own_diagnostics {
         let is_refuted = diagnostic.assumptions.meet(checked.refuted);
         if is_error(diagnostic) && (!is_refuted || is_reviewed(diagnostic.span)) {
-            errors.push((file_counter(), error(Some(diagnostic.clone().into()))));
+            let lint_counter = ErrorCounter::LintInFile(path.to_owned(), diagnostic.lint);
+            for counter in [file_counter(), lint_counter] {
+                errors.push((counter, error(Some(diagnostic.clone().into()))));
+            }
         }
     }
     if checked.skip_cause.is_some() {
@@ -273,12 +307,17 @@ fn errors_in_file(path: &Path, project: &Project) -> Vec<(ErrorCounter, CountedE
 
     // Rootform has no inputs. Its warnings are about dialects, which a fixed reference only makes known.
     let counts_warnings = checked.file_check.report.file_type.semantics() != Semantics::Rootform;
-    for diagnostic in checked.from_unit.iter().filter(|diagnostic| is_of_error_lint(diagnostic)) {
+    for diagnostic in &checked.from_unit {
+        let Some(lint) = LintDeclaration::named(diagnostic.lint) else { continue };
+        if !lint.is_guarded() {
+            continue;
+        }
+
         let counter = match diagnostic.severity() {
             _ if is_reviewed(diagnostic.span) => continue,
-            Severity::Error => ErrorCounter::Errors(diagnostic.lint),
-            Severity::Warning if counts_warnings => ErrorCounter::Warnings(diagnostic.lint),
-            Severity::Warning => continue,
+            Severity::Error if lint.finds_errors() => ErrorCounter::Errors(lint.name),
+            _ if counts_warnings => ErrorCounter::Warnings(lint.name),
+            _ => continue,
         };
         errors.push((counter, error(Some(diagnostic.clone()))));
     }

@@ -36,6 +36,12 @@ pub(crate) fn attribute_to_block(
         return None;
     }
 
+    // A one-line block can only contain an attribute.
+    let before = text[..attribute.name.span.start as usize].trim_end_matches([' ', '\t']);
+    if !before.is_empty() && !before.ends_with('\n') {
+        return None;
+    }
+
     // An object can have commas, colons, and quoted keys, which a block can't.
     let code = format!("block {}\n", &text[attribute.value.span().range()]);
     let mut reader = Reader::default();

@@ -87,8 +87,9 @@ impl<'a> Inference<'a> {
 
     fn look_up_remedy(&self, name: &str, operands: &[Operand<'_>]) -> Option<OperationRemedy> {
         let functions = self.scope.functions();
-        FailedOperation { name, operands, functions, shows_literals: self.shows_literals() }
-            .remedy()
+        let is_too_new = &|function: &str| self.scope.is_function_too_new(function);
+        let shows_literals = self.shows_literals();
+        FailedOperation { name, operands, functions, is_too_new, shows_literals }.remedy()
     }
 
     /// Checks whether the diagnostics stay at their code, where it is known which literals are secret. Those of
@@ -191,7 +192,8 @@ impl<'a> Inference<'a> {
                     return self.set_remedy(start, &remedy, traversal.span(), operation);
                 }
 
-                if is_in_splat {
+                // No function repairs a null value, whose type may well have the attribute.
+                if is_in_splat || value.is_null() {
                     None
                 } else if value.marks().has(Marks::FROM_FILE) && value.fields().is_some() {
                     let has_help = self.problems[start].diagnostic.help.is_some();

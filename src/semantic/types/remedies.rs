@@ -122,6 +122,8 @@ pub(crate) struct FailedOperation<'a> {
     pub(crate) operands: &'a [Operand<'a>],
     /// The functions that the code can call.
     pub(crate) functions: Option<&'static FunctionTable>,
+    /// Checks whether one of those functions is newer than the releases that run the code.
+    pub(crate) is_too_new: &'a dyn Fn(&str) -> bool,
     /// Whether the help may repeat literals. They can be secret, so the diagnostic then has to be
     /// [about](crate::diagnostic::Diagnostic::about) all operands.
     pub(crate) shows_literals: bool,
@@ -177,7 +179,7 @@ impl FailedOperation<'_> {
             match name.unwrap_or_default() {
                 // Parentheses, and the constructors of types.
                 "" | "list" | "map" | "optional" => true,
-                name => self.has_function(name),
+                name => self.has_function(name) && !(self.is_too_new)(name),
             }
         })
     }
@@ -375,8 +377,8 @@ fn is_literal(tree: &Expression) -> bool {
 fn has_literal(code: &str) -> bool {
     let tokens = lex(code);
 
-    // The words in `[a, b]` may be strings without their quotes.
-    if code.starts_with('[') && !lone_words(&tokens, code).is_empty() {
+    // `[a, b]` and `a/b` may be strings without their quotes.
+    if tokens.len() > 1 && !lone_words(&tokens, code).is_empty() {
         return true;
     }
 
@@ -473,8 +475,13 @@ mod tests {
     fn all_rows_use_known_kinds_placeholders_and_functions() {
         let operand = Operand { value: &Type::STRING, code: "a" };
         let functions = Some(&*STANDARD_FUNCTIONS);
-        let operation =
-            FailedOperation { name: "f", operands: &[operand; 3], functions, shows_literals: true };
+        let operation = FailedOperation {
+            name: "f",
+            operands: &[operand; 3],
+            functions,
+            is_too_new: &|_| false,
+            shows_literals: true,
+        };
 
         for RemedyRow { patterns, help, .. } in ROWS.values().flatten() {
             for kind in patterns.split([',', ' ', '|', '+', '.']).filter(|kind| !kind.is_empty()) {

@@ -89,6 +89,11 @@ pub(crate) trait InferenceScope {
         None
     }
 
+    /// Checks whether a function is newer than every release that can run the code, so that no help suggests it.
+    fn is_function_too_new(&self, _name: &str) -> bool {
+        false
+    }
+
     /// Returns the functions that a template file can call.
     fn template_functions(&self) -> Option<&'static FunctionTable> {
         self.functions()

@@ -1,4 +1,5 @@
-//! The secrecy property for broken code: no output shows a secret whose quotes are missing, wrong, or unbalanced.
+//! The secrecy property for broken code: no output shows a secret whose quotes are missing, wrong, or unbalanced, or
+//! whose variable has a syntax error.
 
 use super::secrets::{lint_in_all_formats, reports};
 use crate::helpers::program::{TestDir, run_with_summary};
@@ -33,6 +34,7 @@ pub(crate) const SPELLINGS: &[(&str, &str)] = &[
     ("no closing quote", "\"WORD"),
     ("a quote inside", "\"WORD\"WORD\""),
     ("an open interpolation", "\"WORD${WORD\""),
+    ("an unescaped interpolation", "\"WORD${WORD}\""),
     ("quotes around several lines", "\"WORD\nWORD\n//WORD+WORD\nWORD=\""),
     ("quotes around several settings", "\"host=WORD;\nport=1\nWORD=WORD;\npass=WORD\""),
     ("quotes around JSON", "\"{\n  \"id\": \"WORD\",\n  \"key\": \"WORD\"\n}\""),
@@ -41,6 +43,7 @@ pub(crate) const SPELLINGS: &[(&str, &str)] = &[
 
 const SENSITIVE: &str = "variable \"pin\" {\n  type      = string\n  sensitive = true\n}\n";
 const SENSITIVE_DEFAULT: &str = "variable \"pin\" {\n  default = VALUE\n  sensitive = true\n}\n";
+const SENSITIVE_LIST: &str = "variable \"pin\" {\n  type = list(string)\n  sensitive = true\n}\n";
 const PLAIN: &str = "variable \"pin\" {\n  type = list(string)\n}\n";
 const SCHEMA: &str =
     "body {\n  attribute \"pin\" {\n    type = string\n    sensitive = true\n  }\n}\n";
@@ -65,8 +68,13 @@ const PLACES: &[&[(&str, &str)]] = &[
         ("terraform.tfvars", "pin = [1 + VALUE]\n"),
         (".gitignore", "*.tfvars\n"),
     ],
+    &[("main.tf", SENSITIVE), ("terraform.tfvars", "pin VALUE\n")],
+    &[("main.tf", SENSITIVE_LIST), ("terraform.tfvars", ASSIGNMENT), (".gitignore", "*.tfvars\n")],
     // Terraform
     &[("main.tf", SENSITIVE_DEFAULT)],
+    &[("main.tf", "variable \"pin\" {\n  value = VALUE\n  sensitive = true\n}\n")],
+    &[("main.tf", "variable \"pin\" {\n  defualt = VALUE\n  sensitive = true\n}\n")],
+    &[("main.tf", "provider \"aws\" {\n  secret_key VALUE\n  region = \"eu-west-1\"\n}\n")],
     &[("main.tf", "provider \"aws\" {\n  secret_key = VALUE\n  region = \"eu-west-1\"\n}\n")],
     &[("main.tf.json", "{\"provider\": {\"aws\": {\n  \"secret_key\": VALUE\n}}}\n")],
     &[("main.tf", "resource \"ledger_user\" \"a\" {\n  login = { password = VALUE }\n}\n")],
@@ -108,39 +116,96 @@ const PLACES: &[&[(&str, &str)]] = &[
     &[("web.nomad.hcl", "job \"a\" {\n  vault_token = VALUE\n}\n")],
     &[("main.pkr.hcl", "source \"null\" \"a\" {\n  ssh_password = VALUE\n}\n")],
     &[("main.pkr.hcl", SENSITIVE_DEFAULT)],
+    &[("main.pkr.hcl", "variable \"pin\" {\n  value = VALUE\n  sensitive = true\n}\n")],
     &[("main.pkr.hcl", SENSITIVE), ("a.auto.pkrvars.hcl", ASSIGNMENT)],
     &[("docker-bake.hcl", "target \"a\" {\n  args = {\n    NPM_TOKEN = VALUE\n  }\n}\n")],
     // Schemas
     &[("app.schema.hcl", SCHEMA), ("app.hcl", "__schema = \"app.schema.hcl\"\npin = VALUE\n")],
 ];
 
+/// Declarations of a sensitive variable with a slip that can hide `sensitive = true`, or the whole block.
+pub(crate) const BROKEN_DECLARATIONS: &[(&str, &str)] = &[
+    ("an open quote", "variable \"pin\" {\n  description = \"A pin\n  sensitive = true\n}\n"),
+    ("an open bracket", "variable \"pin\" {\n  type = list(string\n  sensitive = true\n}\n"),
+    ("a surplus bracket", "variable \"pin\" {\n  type = list(string))\n  sensitive = true\n}\n"),
+    ("an open heredoc", "variable \"pin\" {\n  description = <<EOT\n  sensitive = true\n}\n"),
+    ("an open comment", "variable \"pin\" {\n  /* A pin\n  sensitive = true\n}\n"),
+    ("a missing newline", "variable \"pin\" {\n  type = string sensitive = true\n}\n"),
+    ("a missing equal sign", "variable \"pin\" {\n  sensitive true\n}\n"),
+    ("an open label", "variable \"pin {\n  sensitive = true\n}\n"),
+    (
+        "an open heredoc above it",
+        "variable \"a\" {\n  default = <<EOT\n}\n\nvariable \"pin\" {\n  sensitive = true\n}\n",
+    ),
+];
+
+/// The files of directories in which a valid file gives the variable of `DECLARATION` a value. They're unformatted, so
+/// that diffs show them.
+const PLACES_OF_INPUTS: &[&[(&str, &str)]] = &[
+    &[("main.tf", "DECLARATION"), ("terraform.tfvars", "pin   = VALUE\n")],
+    &[("main.tf", "DECLARATION"), ("env/prod.tfvars", "pin   = VALUE\n")],
+    &[
+        ("child/main.tf", "DECLARATION"),
+        ("main.tf", "module \"a\" {\n  source = \"./child\"\n  pin = VALUE\n}\n"),
+    ],
+    &[("main.tf", "DECLARATION"), ("main.tftest.hcl", "variables {\n  pin   = VALUE\n}\n")],
+    &[("main.tf", "DECLARATION"), ("terragrunt.hcl", "inputs = {\n  pin   = VALUE\n}\n")],
+    &[("main.pkr.hcl", "DECLARATION"), ("a.auto.pkrvars.hcl", "pin   = VALUE\n")],
+];
+
 /// Writes `value` in all places. The error has a line of output for each place whose secret is shown.
 pub(crate) fn check(value: &str) -> Result<(), String> {
+    check_places(PLACES, &|text| text.replace("VALUE", value))
+}
+
+/// Like [`check`], for well-formed values of a variable with a broken `declaration`.
+pub(crate) fn check_declaration(declaration: &str) -> Result<(), String> {
+    check_places(PLACES_OF_INPUTS, &|text| {
+        text.replace("DECLARATION", declaration).replace("VALUE", "\"WORD\"")
+    })
+}
+
+fn check_places(
+    places: &[&[(&str, &str)]],
+    fill_in: &dyn Fn(&str) -> String,
+) -> Result<(), String> {
     let dir = TestDir::new(&[(".git/HEAD", "")]);
     let word_of = |place: usize| format!("{MARK}{place:02}");
-    for (place, files) in PLACES.iter().enumerate() {
-        let value = value.replace("WORD", &word_of(place));
+
+    let mut commands = vec![lint_in_all_formats()];
+    commands
+        .extend(["check --diff --unsafe-fixes", "fmt --check", "environments"].map(str::to_owned));
+    for (place, files) in places.iter().enumerate() {
         for (name, text) in *files {
-            dir.write(&format!("place{place}/{name}"), text.replace("VALUE", &value));
+            dir.write(
+                &format!("place{place}/{name}"),
+                fill_in(text).replace("WORD", &word_of(place)),
+            );
+        }
+        if files.iter().any(|(name, _)| *name == "main.tf") {
+            commands.push(format!("eval var.pin place{place}"));
         }
     }
+    commands.push("lint --write-baseline".to_owned());
 
     let mut outputs = Vec::new();
-    for command in
-        [&lint_in_all_formats(), "check --diff --unsafe-fixes", "fmt --check", "environments"]
-    {
+    for command in commands {
         let run = run_with_summary(&dir.path(""), &command.split(' ').collect::<Vec<_>>());
         outputs.extend([run.out, run.err]);
     }
-    assert!(outputs[0].contains("(sensitive value)"), "no excerpt has a secret: {outputs:?}");
+    assert!(
+        outputs.iter().any(|output| output.contains("(sensitive value)")),
+        "no excerpt has a secret: {outputs:?}"
+    );
     outputs.extend(reports(&dir));
+    outputs.push(dir.read("rf-baseline.jsonl"));
 
     let leaks: Vec<&str> = outputs
         .iter()
         .flat_map(|output| output.lines())
         .filter(|line| line.contains(MARK))
         .collect();
-    let first_leaks: BTreeSet<&str> = (0..PLACES.len())
+    let first_leaks: BTreeSet<&str> = (0..places.len())
         .filter_map(|place| leaks.iter().copied().find(|line| line.contains(&word_of(place))))
         .collect();
     if leaks.is_empty() { Ok(()) } else { Err(Vec::from_iter(first_leaks).join("\n")) }

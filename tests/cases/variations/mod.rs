@@ -110,12 +110,12 @@ pub(crate) fn run(case: &Case) -> Result<(), String> {
 
         check.gates();
         check.failed_values();
+        check.fixes();
         if !variant.starts_with_plain_lint() {
             continue;
         }
         check.rewritten_files();
         check.parts_of_the_run();
-        check.fixes();
         check.secrets();
         check.used_files();
     }
@@ -245,13 +245,16 @@ impl Check<'_> {
         }
     }
 
-    /// Applies all fixes, and those of each lint. They must not add an error, and must be complete after one run.
+    /// Applies all fixes, and those of each lint. They must not add a failure, and must be complete after one run.
     fn fixes(&mut self) {
         let fixable = self.original.diagnostics.iter().filter(|found| found.fix.is_some());
         let lints: BTreeSet<&str> = fixable.map(|found| &*found.lint).collect();
         if lints.is_empty() {
             return;
         }
+
+        // Legacy syntax hides the errors in it until it's fixed.
+        let has_legacy_syntax = lints.contains("legacy-syntax");
 
         for lint in lints.into_iter().map(Some).chain([None]) {
             let mut args = vec!["lint", "--fix", "--unsafe-fixes"];
@@ -260,11 +263,11 @@ impl Check<'_> {
 
             let mut faults = Vec::new();
             let report = fixed.lint(&[]);
-            for error in report.errors() {
+            for error in report.failures() {
                 let count = |report: &Report| {
-                    report.errors().filter(|other| other.lint == error.lint).count()
+                    report.failures().filter(|other| other.lint == error.lint).count()
                 };
-                if count(&report) > count(self.original) {
+                if count(&report) > count(self.original) && !has_legacy_syntax {
                     faults.push((&*error.lint, format!("{args:?} causes {}", error.message)));
                 }
             }

@@ -156,6 +156,12 @@ impl Report {
         self.diagnostics.iter().filter(|found| found.level == "error")
     }
 
+    /// Returns the diagnostics for code that the tool rejects.
+    pub(super) fn failures(&self) -> impl Iterator<Item = &Diagnostic> {
+        let diagnostics = self.diagnostics.iter();
+        diagnostics.filter(|found| found.level == "error" || found.lint == "unsupported-feature")
+    }
+
     pub(super) fn unchecked_paths(&self) -> impl Iterator<Item = &str> {
         self.not_checked.iter().map(|omission| &*omission.path)
     }

@@ -6,6 +6,7 @@ use crate::helpers::program::{TestDir, run_with_summary};
 use gen_lsp_types::Uri;
 use lsp_server::{Connection, Message, Notification, Request};
 use serde_json::json;
+use std::fs;
 use std::path::Path;
 
 /// The formats besides the default one.
@@ -77,6 +78,8 @@ impl Secrecy {
                 .map(|name| format!("eval {name} {module}")),
         );
 
+        commands.push("lint --write-baseline".to_owned());
+
         let dir = self.apply_to(literal).write();
         let mut faults = Vec::new();
         let mut outputs = Vec::new();
@@ -89,6 +92,7 @@ impl Secrecy {
             outputs.extend([run.out, run.err]);
         }
         outputs.extend(reports(&dir));
+        outputs.extend(fs::read_to_string(dir.path("rf-baseline.jsonl")));
         outputs.push(inlay_hints(&dir, literal.path));
 
         // SARIF starts with the pages of all lints, whose examples can have the same string.

@@ -7,6 +7,8 @@ use super::GrammarRules;
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::name_remedies::word_remedy;
 use crate::messages::non_constant_value;
+use crate::schema::built_in::VisitedBody;
+use crate::schema::match_body::Fault;
 use crate::semantic::eval::{Constant, evaluate};
 use crate::span::Span;
 use crate::syntax::document::{Attribute, BodyRef, Document, Item, ValueRef};
@@ -109,6 +111,33 @@ impl<'t> GrammarRules<'_, 't> {
             &attribute.name.text,
             attribute.value,
         ));
+    }
+
+    /// Replaces the fix for a misnamed attribute of a variable or an output with a help, if the new name requires a
+    /// constant and the value isn't one.
+    pub(super) fn withhold_renames_to_constants(&mut self, body: &VisitedBody<'_, 't>) {
+        for fault in &body.contents.faults {
+            let Fault::UnknownAttribute(attribute) = fault else { continue };
+            let Some(diagnostic) = self
+                .diagnostics
+                .iter_mut()
+                .find(|diagnostic| diagnostic.span == attribute.name.span)
+            else {
+                continue;
+            };
+            let Some(fix) = &diagnostic.fix else { continue };
+
+            let new_name = fix.edits[0].text.trim_matches('"');
+            if !matches!(new_name, "type" | "value" | "depends_on")
+                && find_computed_part(self.document, attribute.value).is_some()
+            {
+                let help = format!(
+                    "`{new_name}` only accepts a constant; compute other values in a `locals` block"
+                );
+                diagnostic.fix = None;
+                diagnostic.set_help(&help);
+            }
+        }
     }
 
     /// Reports the attributes in a body that are not constant.

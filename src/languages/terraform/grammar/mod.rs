@@ -141,6 +141,7 @@ impl<'t> GrammarRules<'_, 't> {
     /// Applies the rule for a whole block, which depends on the blocks around it.
     fn check_block(&mut self, block: &Block<'t>, body: &VisitedBody<'_, 't>) {
         match body.path {
+            ["variable" | "output"] => self.withhold_renames_to_constants(body),
             ["locals"] | [.., "variables"] => self.check_only_attributes(block.body),
             [.., "required_providers"] => self.check_required_providers(block),
             [.., "provider_meta"] => self.check_constant_body(block.body),

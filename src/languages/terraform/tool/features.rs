@@ -43,6 +43,12 @@ pub(crate) static FEATURE_TABLE: LazyLock<Vec<FeatureRow>> = LazyLock::new(|| {
     table_rows(include_str!("features.txt")).map(|row| FeatureRow::parse(row).expect(row)).collect()
 });
 
+/// Returns the first releases with a function, unless all releases have it.
+pub(crate) fn function_releases(name: &str) -> Option<FirstReleases> {
+    let mut rows = FEATURE_TABLE.iter().filter(|row| row.kind == FeatureKind::Function);
+    Some(rows.find(|row| row.names.contains(&name))?.since)
+}
+
 /// The first release of each tool with a feature. `None` means that the tool has never had the feature.
 #[derive(Clone, Copy)]
 pub(crate) struct FirstReleases {

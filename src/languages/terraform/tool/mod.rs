@@ -17,6 +17,7 @@ use crate::languages::terraform::model::{
 };
 use crate::providers::CORE;
 use crate::version::{MinorRelease, VersionConstraint};
+use features::FirstReleases;
 use opentofu::EvidenceSearch;
 use std::cell::{OnceCell, RefCell};
 use std::collections::BTreeMap;
@@ -152,6 +153,37 @@ impl<'a> Toolchain<'a> {
     /// Checks whether only `release` and later ones are allowed.
     pub(crate) fn is_at_least(&self, release: MinorRelease) -> bool {
         self.allowed_versions_pass(|versions| versions.is_at_least(release))
+    }
+
+    /// Checks whether the module is known to run with one tool, or only with old releases of Terraform.
+    pub(crate) fn has_known_limit(&self) -> bool {
+        if self.selected_pin().is_some() {
+            return true;
+        }
+
+        // If the module only seems to use OpenTofu, its version constraints may be meant for either tool.
+        self.lacks(features::NEWEST_RELEASES) && !self.is_opentofu()
+    }
+
+    /// Checks whether no release that can run the module has a feature.
+    pub(crate) fn lacks(&self, since: FirstReleases) -> bool {
+        let Some(selected) = self.selected_pin() else {
+            let assumed_tool = if since.suggests_opentofu {
+                TerraformTool::OpenTofu
+            } else {
+                TerraformTool::Terraform
+            };
+            return since.for_tool(assumed_tool).is_some_and(|release| self.is_before(release));
+        };
+
+        if let Some(release) = since.for_tool(selected.tool) {
+            return self.is_before(release);
+        }
+
+        // Only the other tool has the feature, unless it came in a release that is newer than the table.
+        features::NEWEST_RELEASES
+            .for_tool(selected.tool)
+            .is_some_and(|newest| !self.is_at_least(newest.next()))
     }
 
     /// Checks whether only releases are allowed that the tables of the language do not describe yet.

@@ -12,6 +12,7 @@ use super::functions::{EXPERIMENTAL_FUNCTIONS, FUNCTIONS};
 use crate::diagnostic::omission::UncheckedValues;
 use crate::languages::terraform::providers::ModuleProviders;
 use crate::languages::terraform::tool::Toolchain;
+use crate::languages::terraform::tool::features::function_releases;
 use crate::languages::terraform::tool::features::{
     MARKED_CONDITIONALS, MARKED_KNOWN_CONDITIONALS, STRICT_JSON_KEYS,
 };
@@ -49,6 +50,12 @@ impl InferenceScope for BlockEvaluator<'_> {
         } else {
             &FUNCTIONS
         })
+    }
+
+    fn is_function_too_new(&self, name: &str) -> bool {
+        let Some(since) = function_releases(name) else { return false };
+        let toolchain = Toolchain::of(self.facts.module, self.facts.files);
+        toolchain.has_known_limit() && toolchain.lacks(since)
     }
 
     fn check_unknown_call(

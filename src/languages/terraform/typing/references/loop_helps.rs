@@ -7,9 +7,10 @@
 
 use crate::languages::terraform::typing::analysis::evaluator::BlockEvaluator;
 use crate::languages::terraform::typing::dependencies::cycles::ReferringPart;
-use crate::semantic::types::ValueReference;
+use crate::semantic::types::{Type, ValueReference};
 use crate::syntax::document::Node;
 use crate::syntax::parse::first_argument;
+use crate::syntax::reach::visit_parts;
 
 /// Returns the help for `each.key`, `each.value` or `count.index` where it is not defined. `name` is its last name.
 pub(super) fn instead_of_iterator(
@@ -20,9 +21,14 @@ pub(super) fn instead_of_iterator(
     let context = &evaluator.context;
     let is_element = name == "value";
 
-    if let Some((element, _)) = reference.loop_variables.last() {
-        return Some(if is_element {
+    if let Some((element, value)) = reference.loop_variables.last() {
+        let has_key = reference.loop_variables.len() > 1;
+        return Some(if is_element && (has_key || is_value(evaluator, reference, value)) {
             format!("write `{element}` instead of `each.value`")
+        } else if is_element {
+            format!(
+                "write `{element}` for the loop's element, or `…[{element}]` if that is a key or an index"
+            )
         } else {
             format!("name it in the loop, as in `for {name}, {element} in …`, and write `{name}`")
         });
@@ -79,12 +85,42 @@ pub(super) fn only_iterator(
     let items = || evaluator.facts.sources.items(owner);
 
     match (reference.loop_variables, &evaluator.context.iterators[..]) {
-        ([(element, _)], []) if name == "value" && !can_repeat => Some((*element).to_owned()),
+        ([(element, value)], []) if name == "value" && !can_repeat => {
+            is_value(evaluator, reference, value).then(|| (*element).to_owned())
+        }
         ([], [iterator]) if items().into_iter().all(has_each_only_as_iterator) => {
             Some(format!("{}.{name}", iterator.name))
         }
         _ => None,
     }
+}
+
+/// Checks whether the `element` of the loop around a reference is a value, as opposed to a key or an index.
+fn is_value(
+    evaluator: &BlockEvaluator<'_>,
+    reference: &ValueReference<'_>,
+    element: &Type,
+) -> bool {
+    if element.is_keyed() || element.is_sequence() {
+        return true;
+    }
+
+    let document = evaluator.facts.sources.valid_document(evaluator.current_file());
+    let Some(tree) = document.and_then(|document| document.tree_around(reference.span)) else {
+        return false;
+    };
+
+    // `for zone in var.zones`. A function or a local value might produce `keys(var.zones)` instead.
+    let mut is_direct = false;
+    visit_parts(tree.expression(), &mut |part, _| {
+        if let Some(for_expr) = part.as_for_expr()
+            && tree.span_of(part).covers(reference.span)
+            && let Some(collection) = for_expr.intro.collection_expr.as_traversal()
+        {
+            is_direct = collection.expr.as_variable().is_some_and(|root| root.as_str() != "local");
+        }
+    });
+    is_direct
 }
 
 /// Checks whether `each` only occurs in `dynamic` blocks that don't use their own iterator. Anywhere else, it suggests

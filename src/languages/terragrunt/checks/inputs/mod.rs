@@ -16,6 +16,7 @@ use crate::diagnostic::omission::{OmissionReason, UncheckedCall};
 use crate::languages::table_checker::{TableChecker, TableItem};
 use crate::languages::terraform::copies::ModuleLocation;
 use crate::languages::terragrunt::input_keys::InputKeys;
+use crate::languages::terragrunt::known_inputs::UnitInputs;
 use crate::languages::terragrunt::placement::{is_run, may_run_in_copy};
 use crate::languages::terragrunt::possible_names::names_read_from;
 use crate::languages::terragrunt::stacks::StackIndex;
@@ -92,7 +93,12 @@ fn check_names<'a>(
         }
 
         let suggestion = checker.similar_name_budget.similar_name(name, candidates.iter().copied());
-        let diagnostic = unknown_argument::ignored_input(key.span, name, suggestion);
+        let mut diagnostic = unknown_argument::ignored_input(key.span, name, suggestion);
+
+        // Renaming the key would replace the value from an include or a merged local.
+        if suggestion.is_some_and(|variable| is_input(variable, unit, files)) {
+            diagnostic.text_mut().fix_in_words();
+        }
         diagnostics.push(diagnostic.map(|text| text.label(unknown_argument::UNDECLARED)));
 
         // A misspelled input is reported in place of the variable that it leaves without a value.
@@ -112,6 +118,12 @@ fn check_names<'a>(
         diagnostics.push(diagnose_unset(item.key().span, &unset_variables, unit, files));
     }
     diagnostics
+}
+
+/// Checks whether any of the objects that a unit merges into its inputs has the key `name`.
+fn is_input(name: &str, unit: &TerragruntUnit, files: Files<'_>) -> bool {
+    let inputs = files.get::<UnitInputs>(&unit.directory);
+    inputs.objects.iter().flat_map(|object| &object.values).any(|input| *input.name == *name)
 }
 
 /// Checks whether another configuration may read the input `name` of the configuration at `path`.

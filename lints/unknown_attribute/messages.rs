@@ -7,6 +7,7 @@ use crate::diagnostic::name_remedies::name_remedy;
 use crate::span::{Name, Span};
 use crate::suggest::{did_you_mean, similar_name, suggest_related};
 use crate::text::{MAX_LISTED, in_body, listed, on_one_line, quoted};
+use crate::version::Version;
 
 const CODE: &str = "UNKNOWN_ATTRIBUTE";
 
@@ -18,6 +19,8 @@ pub(crate) enum UnknownNameHint<'a> {
     AlreadyUsed(&'a str),
     /// No name is similar. Use another name, or move the item to a body that defines it.
     Other(NameAlternatives<'a>),
+    /// Like [`Self::Other`], if the release in use may accept further names.
+    Incomplete(NameAlternatives<'a>),
 }
 
 /// The names that a body defines, and the other bodies that define the unknown name.
@@ -52,6 +55,15 @@ impl UnknownNameHint<'_> {
             Self::AlreadyUsed(suggestion) => {
                 diagnostic.help(format!("did you mean `{suggestion}`? it can only be used once"))
             }
+            Self::Incomplete(alternatives) => match alternatives.describe_destination() {
+                Some(destination) => {
+                    diagnostic.help(format!("move `{}` to {destination}", name.text))
+                }
+                None => Diagnostic {
+                    help: suggest_related(&name.text, &alternatives.names),
+                    ..diagnostic
+                },
+            },
             Self::Other(alternatives) => {
                 let allowed = alternatives.describe_allowed(item, body);
                 diagnostic.help(match alternatives.describe_destination() {
@@ -183,6 +195,18 @@ pub(crate) fn removed(
 
     let message = format!("{}: removed in {version}{advice}", unknown.message);
     Diagnostic { message, fix: None, ..unknown }.help("see the provider's upgrade guide")
+}
+
+/// Extends the help for an `unknown` name that a provider may have added since the `newest` known release.
+pub(crate) fn possibly_new(mut unknown: Diagnostic, newest: &Version) -> Diagnostic {
+    let lead = match unknown.help.take() {
+        Some(question) if question.ends_with('?') => format!("{question} "),
+        Some(help) => format!("{help}; "),
+        None => String::new(),
+    };
+    unknown.help(format!(
+        "{lead}if your release has it (`rf` knows {newest}), run `terraform providers schema -json | rf providers --save -`"
+    ))
 }
 
 /// Reports an access to an attribute of a value that is not an object. `noun` describes the value, such as

@@ -11,6 +11,7 @@
 //! ```
 
 mod releases;
+mod winrm;
 
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::full::FullDiagnostic;
@@ -37,6 +38,7 @@ fn check(context: &ModuleContext<'_>) {
     for feature_use in find_feature_uses(context, &|since| toolchain.lacks(since)) {
         report(&feature_use, context);
     }
+    winrm::check(context);
 }
 
 fn report(feature_use: &FeatureUse, context: &ModuleContext<'_>) {

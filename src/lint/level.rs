@@ -259,16 +259,16 @@ impl Levels {
     /// Returns the level of a diagnostic, which is usually the level of its lint. For a
     /// [warning](Diagnostic::warning) it is at most warn, unless the level of the lint or of `mistakes` was set.
     pub fn of(&self, diagnostic: &Diagnostic) -> Level {
-        let is_harmless = false;
-        self.level_of(diagnostic, is_harmless)
+        let may_be_mistake = true;
+        self.level_of(diagnostic, may_be_mistake)
     }
 
-    /// Like [`Self::of`], but knows that a harmless warning is not a likely mistake.
+    /// Like [`Self::of`], but knows that a harmless or unconfirmed warning is not a likely mistake.
     pub(crate) fn of_full(&self, diagnostic: &FullDiagnostic) -> Level {
-        self.level_of(diagnostic, diagnostic.is_harmless())
+        self.level_of(diagnostic, diagnostic.may_be_mistake())
     }
 
-    fn level_of(&self, diagnostic: &Diagnostic, is_harmless: bool) -> Level {
+    fn level_of(&self, diagnostic: &Diagnostic, may_be_mistake: bool) -> Level {
         let Some(position) = LintDeclaration::position(diagnostic.lint) else {
             return self.level(diagnostic.lint);
         };
@@ -276,7 +276,7 @@ impl Levels {
 
         match (diagnostic.severity(), levels.mistakes) {
             (Severity::Error, _) => levels.of_lint(lint),
-            (Severity::Warning, Some(mistakes)) if !is_harmless => mistakes,
+            (Severity::Warning, Some(mistakes)) if may_be_mistake => mistakes,
             (Severity::Warning, _) => levels.warnings,
         }
     }

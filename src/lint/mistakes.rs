@@ -33,6 +33,6 @@ impl WarningKind {
 pub(crate) fn is_likely_mistake(diagnostic: &FullDiagnostic) -> bool {
     let lint = LintDeclaration::named(diagnostic.lint);
     lint.is_some_and(|lint| WarningKind::of_lint(lint) == WarningKind::LikelyMistake)
-        && !diagnostic.is_harmless()
+        && diagnostic.may_be_mistake()
         && !is_error(diagnostic)
 }

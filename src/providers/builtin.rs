@@ -44,6 +44,16 @@ pub(super) static RELEASES: LazyLock<Vec<Arc<SchemaRelease>>> = LazyLock::new(||
     releases
 });
 
+/// Returns a definition of Terraform's own provider that has changed since the built-in export.
+///
+/// The file follows `internal/builtin/providers/terraform/resource_data.go` in Terraform 1.16.
+pub(super) fn newer_in_core(kind: DefinitionKind, name: &str) -> Option<Arc<SchemaMember>> {
+    static ADDITIONS: LazyLock<Vec<StoredRelease>> = LazyLock::new(|| {
+        StoredRelease::from_export(include_str!("core_additions.json")).expect("a valid export")
+    });
+    ADDITIONS.first()?.get(kind, name)
+}
+
 /// Checks whether `rf` has a schema for the provider with an [address](super::address).
 pub(crate) fn is_built_in(address: &str) -> bool {
     !releases(schema_address(address)).is_empty()

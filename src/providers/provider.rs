@@ -11,7 +11,7 @@ use super::definition_cache::DefinitionCache;
 use super::merge::{VersionGap, merge};
 use super::release::{ReleaseDefinitions, SchemaRelease};
 use super::saved::{Descriptions, SavedFiles};
-use super::{DefinitionKind, Flags, SchemaMember, builtin, is_misspelled, registry, replacements};
+use super::{DefinitionKind, SchemaMember, builtin, is_misspelled, registry, replacements};
 use crate::db::Files;
 use crate::diagnostic::omission::{SchemaLabel, SchemaSource};
 use crate::version::{Version, VersionConstraint};
@@ -30,8 +30,7 @@ pub(crate) enum VersionFit {
     Between,
     /// The version is of the same major version, but can be older than its first known release.
     Earlier,
-    /// The version can be newer, or of several major versions. Mistakes other than obvious typos are warnings, and
-    /// an unknown name is only reported if it [is misspelled](is_misspelled).
+    /// The version can be newer, or of several major versions. Mistakes other than obvious typos are warnings.
     Uncertain,
 }
 
@@ -128,24 +127,7 @@ impl ProviderSchema {
 
     /// Checks whether the schema is from bindings that would not show the name at `path` if the provider had it.
     pub(crate) fn may_omit(&self, kind: DefinitionKind, path: &[&str]) -> bool {
-        let newest = self.newest();
-        if !newest.is_from_bindings() {
-            return false;
-        }
-
-        match kind {
-            DefinitionKind::Function
-            | DefinitionKind::Action
-            | DefinitionKind::List
-            | DefinitionKind::Identity => true,
-            DefinitionKind::Ephemeral => newest.names(kind).is_empty(),
-            DefinitionKind::Resource | DefinitionKind::Data | DefinitionKind::Configuration => {
-                // The bindings lack the parts of an inherited block.
-                let mut parents =
-                    (1..path.len()).filter_map(|end| newest.member_at(kind, &path[..end]));
-                parents.any(|parent| parent.is(Flags::INHERITED))
-            }
-        }
+        self.newest().may_omit(kind, path)
     }
 
     /// Checks whether the schema is an export that replaces a built-in schema with rules.

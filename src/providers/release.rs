@@ -3,7 +3,7 @@
 use super::definition_cache::DefinitionCache;
 use super::saved::SavedDefinitions;
 use super::store::StoredRelease;
-use super::{DefinitionKind, SchemaMember, VersionFit, builtin};
+use super::{CORE, DefinitionKind, Flags, SchemaMember, VersionFit, builtin};
 use crate::version::Version;
 use std::sync::Arc;
 
@@ -70,6 +70,27 @@ impl SchemaRelease {
         }
     }
 
+    /// Checks whether it is from bindings that would not show the name at `path` if the provider had it.
+    pub(super) fn may_omit(&self, kind: DefinitionKind, path: &[&str]) -> bool {
+        if !self.is_from_bindings() {
+            return false;
+        }
+
+        match kind {
+            DefinitionKind::Function
+            | DefinitionKind::Action
+            | DefinitionKind::List
+            | DefinitionKind::Identity => true,
+            DefinitionKind::Ephemeral => self.names(kind).is_empty(),
+            DefinitionKind::Resource | DefinitionKind::Data | DefinitionKind::Configuration => {
+                // The bindings lack the parts of an inherited block.
+                let mut parents =
+                    (1..path.len()).filter_map(|end| self.member_at(kind, &path[..end]));
+                parents.any(|parent| parent.is(Flags::INHERITED))
+            }
+        }
+    }
+
     pub(super) fn names(&self, kind: DefinitionKind) -> Vec<&str> {
         match &self.definitions {
             ReleaseDefinitions::Stored(stored) => stored.names(kind).collect(),
@@ -79,6 +100,9 @@ impl SchemaRelease {
 
     pub(super) fn get(&self, kind: DefinitionKind, name: &str) -> Option<Arc<SchemaMember>> {
         self.cache.get_or_load(kind, name, &|| match &self.definitions {
+            ReleaseDefinitions::Stored(stored) if self.address == CORE => {
+                builtin::newer_in_core(kind, name).or_else(|| stored.get(kind, name))
+            }
             ReleaseDefinitions::Stored(stored) => stored.get(kind, name),
             ReleaseDefinitions::Saved(saved) => saved.get(kind, name),
         })

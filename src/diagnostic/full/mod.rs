@@ -33,14 +33,24 @@ pub(crate) struct FullDiagnostic {
     /// The address of the provider on whose version it depends.
     provider: Option<SmolStr>,
     precedence: DiagnosticPrecedence,
-    /// See [`Self::harmless`].
-    is_harmless: bool,
+    suspicion: Suspicion,
     /// How it is resolved, or why it has no fix.
     remedy: Remedy,
     /// The first release of a provider that accepts the result of its fix.
     fix_needs: Option<Arc<ProviderRelease>>,
     /// The lines to show, if it is about a file that is not formatted.
     format_preview: Option<Arc<FormatPreview>>,
+}
+
+/// How strongly a diagnostic suggests a mistake, from the weakest to the strongest.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+enum Suspicion {
+    /// See [`FullDiagnostic::harmless`].
+    Harmless,
+    /// See [`FullDiagnostic::unconfirmed`].
+    Unconfirmed,
+    /// As strongly as its lint usually does.
+    Full,
 }
 
 /// The inputs with which a diagnostic shows. All fields are empty if it does not depend on inputs.
@@ -107,14 +117,25 @@ impl FullDiagnostic {
 
     /// Checks whether it is [harmless](Self::harmless).
     pub(crate) const fn is_harmless(&self) -> bool {
-        self.is_harmless
+        matches!(self.suspicion, Suspicion::Harmless)
+    }
+
+    /// Checks whether it is neither [harmless](Self::harmless) nor [unconfirmed](Self::unconfirmed).
+    pub(crate) const fn may_be_mistake(&self) -> bool {
+        matches!(self.suspicion, Suspicion::Full)
+    }
+
+    /// Records that `rf` lacks the knowledge to call the code a likely mistake. A terminal still shows it in full.
+    #[must_use]
+    pub(crate) fn unconfirmed(self) -> Self {
+        Self { suspicion: Suspicion::Unconfirmed, ..self.warning() }
     }
 
     /// Records that the code probably does what its author meant, although the lint finds mistakes. A terminal
     /// treats such a warning like advice.
     #[must_use]
     pub(crate) fn harmless(self) -> Self {
-        Self { is_harmless: true, ..self.warning() }
+        Self { suspicion: Suspicion::Harmless, ..self.warning() }
     }
 
     /// Makes it [harmless](Self::harmless) if the condition holds.
@@ -156,7 +177,7 @@ impl FullDiagnostic {
     /// Adds the runs of `repeat`, which is another diagnostic about the same mistake.
     pub(crate) fn add_failing_runs(&mut self, repeat: &Self) {
         // It's a mistake if it does harm in any run.
-        self.is_harmless &= repeat.is_harmless;
+        self.suspicion = self.suspicion.max(repeat.suspicion);
 
         let FailingInputs { runs, further_failures, .. } = &mut self.inputs;
 
@@ -274,7 +295,7 @@ impl From<Diagnostic> for FullDiagnostic {
             inputs: FailingInputs::default(),
             provider: None,
             precedence: DiagnosticPrecedence::Only,
-            is_harmless: false,
+            suspicion: Suspicion::Full,
             remedy: Remedy::InText,
             fix_needs: None,
             format_preview: None,

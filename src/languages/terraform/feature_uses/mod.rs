@@ -81,6 +81,9 @@ pub(crate) fn find_feature_uses(
     }
 
     search.find_terraform_data();
+    if is_wanted(features::DESTROY_EVENTS) {
+        search.find_destroy_events();
+    }
     search.find_open_validations();
 
     for (file, _) in context.module.configuration_files().filter(|(_, file)| file.is_own()) {
@@ -143,6 +146,26 @@ impl FeatureSearch<'_> {
             for store in context.sources().items(resource).iter().filter(|item| item.is("store")) {
                 let feature = Feature::Named("`store` in `terraform_data`".to_owned());
                 self.add(feature, features::DATA_STORE, store.file, store.name_span());
+            }
+        }
+    }
+
+    /// Finds the events of an `action_trigger` that occur when a resource is destroyed.
+    fn find_destroy_events(&mut self) {
+        let context = self.context;
+        let resources = context.module.symbols(SymbolKind::Resource);
+        let triggers = resources
+            .flat_map(|resource| context.sources().nodes(resource))
+            .flat_map(|block| block.items().blocks("lifecycle", 0))
+            .flat_map(|lifecycle| lifecycle.items().blocks("action_trigger", 0));
+
+        for events in triggers.filter_map(|trigger| trigger.attribute("events")) {
+            for event in events.elements().unwrap_or_default() {
+                let name = events.text(event.span()).trim_matches('"');
+                if matches!(name, "before_destroy" | "after_destroy") {
+                    let feature = Feature::Named(format!("the event `{name}`"));
+                    self.add(feature, features::DESTROY_EVENTS, events.file, event.span());
+                }
             }
         }
     }

@@ -185,7 +185,7 @@ impl<'m> SchemaBinder<'m> {
             // schema has none, the type may still exist, so it is not reported.
             let span = block.document().without_quotes(label.span);
             let verdict = if schema_fit.provider.names(kind).is_empty() {
-                Verdict::Undecided(schema_fit.unknown_name_limit())
+                Verdict::Undecided(schema_fit.unknown_name_limit().into())
             } else {
                 self.judge_unknown_type(&schema_fit, &label.text, span)
             };
@@ -290,8 +290,11 @@ impl<'m> SchemaBinder<'m> {
         match verdict {
             Verdict::Passed => {}
             Verdict::Failed(diagnostic) => self.report(file, diagnostic),
-            Verdict::Undecided(reason) => {
-                self.omissions.add(OmissionKind::Resources, reason, [address.to_owned()]);
+            Verdict::Undecided(name) => {
+                self.omissions.add(OmissionKind::Resources, name.limit, [address.to_owned()]);
+                if let Some(warning) = name.warning {
+                    self.report(file, warning);
+                }
             }
         }
     }

@@ -161,7 +161,7 @@ impl<'a, 'm> BodyChecker<'a, 'm> {
         match verdict {
             Verdict::Passed => {}
             Verdict::Failed(diagnostic) => self.report(diagnostic),
-            Verdict::Undecided(reason) => self.record_unchecked(Some(name), reason),
+            Verdict::Undecided(unchecked) => self.record_unchecked(Some(name), unchecked.limit),
         }
     }
 

@@ -137,9 +137,10 @@ impl<'m> BodyChecker<'_, 'm> {
             let mut diagnostic = match self.judge_fault(fault, matched_body, &taken_names) {
                 Verdict::Passed => continue,
                 Verdict::Failed(diagnostic) => diagnostic,
-                Verdict::Undecided(reason) => {
-                    self.record_unchecked(rejected_name(fault), reason);
-                    continue;
+                Verdict::Undecided(name) => {
+                    self.record_unchecked(rejected_name(fault), name.limit);
+                    let Some(warning) = name.warning else { continue };
+                    warning
                 }
             };
 
@@ -185,7 +186,7 @@ impl<'m> BodyChecker<'_, 'm> {
                 if self.schema_fit.provider.is_of_variant =>
             {
                 let schema = self.schema_fit.provider.label.clone();
-                Verdict::Undecided(SchemaLimit::RequirementInVariant { schema })
+                Verdict::Undecided(SchemaLimit::RequirementInVariant { schema }.into())
             }
             // CDK bindings only show a limit of 1. Any other limit comes from an earlier release.
             Fault::TooManyBlocks { declared, .. }
@@ -347,12 +348,13 @@ impl<'m> BodyChecker<'_, 'm> {
         }
 
         let item = if is_block { UnknownItem::Block } else { UnknownItem::Attribute };
-        UnknownNameHint::Other(NameAlternatives { parents, at_top: false, names: allowed }).add_to(
-            diagnostic,
-            item,
-            name,
-            Some(matched_body.name),
-        )
+        let alternatives = NameAlternatives { parents, at_top: false, names: allowed };
+        let hint = if self.schema_fit.is_uncertain() {
+            UnknownNameHint::Incomplete(alternatives)
+        } else {
+            UnknownNameHint::Other(alternatives)
+        };
+        hint.add_to(diagnostic, item, name, Some(matched_body.name))
     }
 
     /// Returns the help for a name that Terraform or another tool has elsewhere, such as `count` in a nested `block`.

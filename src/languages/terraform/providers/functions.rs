@@ -36,9 +36,9 @@ pub(crate) fn check_provider_call(
         match judge_unknown_function(&schema_fit, name, span) {
             Verdict::Passed => {}
             Verdict::Failed(diagnostic) => problems.push(TypeProblem::mistake(diagnostic)),
-            Verdict::Undecided(reason) => {
+            Verdict::Undecided(unchecked) => {
                 let full_name = format!("provider::{}::{name}", local_name.as_str());
-                omissions.add(OmissionKind::Values, reason, [full_name]);
+                omissions.add(OmissionKind::Values, unchecked.limit, [full_name]);
             }
         }
         return None;

@@ -296,8 +296,8 @@ impl<'a> SchemaCursor<'a> {
         match self.schema_fit.judge_known_name(&self.path, unknown_attribute::NAME, || span) {
             Verdict::Passed => {}
             Verdict::Failed(mistake) => return StepOutcome::Mistake(mistake),
-            Verdict::Undecided(reason) => {
-                self.unchecked.push((self.format_reference(&self.path), reason));
+            Verdict::Undecided(unchecked) => {
+                self.unchecked.push((self.format_reference(&self.path), unchecked.limit));
             }
         }
         if member.is(Flags::DEPRECATED) && self.deprecation.is_none() {
@@ -320,8 +320,8 @@ impl<'a> SchemaCursor<'a> {
         match self.schema_fit.adjust_unknown_name(diagnostic, &path, &valid_names) {
             Verdict::Passed => StepOutcome::Undescribed,
             Verdict::Failed(mistake) => StepOutcome::Mistake(self.with_subject(&path, mistake)),
-            Verdict::Undecided(reason) => {
-                self.unchecked.push((self.format_reference(&path), reason));
+            Verdict::Undecided(unchecked) => {
+                self.unchecked.push((self.format_reference(&path), unchecked.limit));
                 StepOutcome::Unchecked
             }
         }

@@ -11,7 +11,7 @@ use crate::diagnostic::omission::{SchemaLabel, SchemaLimit};
 use crate::diagnostic::{Diagnostic, Severity};
 use crate::providers::{CORE, DefinitionKind, ProviderSchema, VersionFit};
 use crate::text::on_one_line;
-use crate::version::Version;
+use crate::version::{Version, VersionConstraint};
 use smol_str::SmolStr;
 use std::sync::Arc;
 
@@ -26,6 +26,8 @@ pub(crate) struct SchemaFit {
     /// The address of the provider in the module. The schema can have another address: `google-beta` has the
     /// schema of `google`.
     pub(crate) address: SmolStr,
+    /// The constraints that the schema was chosen for. There are none if an export or an upgrade has selected it.
+    pub(super) constraints: Arc<[VersionConstraint]>,
 }
 
 impl SchemaFit {

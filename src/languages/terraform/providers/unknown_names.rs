@@ -15,16 +15,27 @@ use crate::diagnostic::verdict::Verdict;
 use crate::diagnostic::{Assumptions, Diagnostic};
 use crate::messages::{unknown_attribute, unknown_block};
 use crate::providers::{
-    CORE, Flags, SchemaMember, VersionFit, is_in_any_release, is_misspelled, is_obvious_typo,
+    CORE, Flags, NameHistory, SchemaMember, VersionFit, is_in_any_release, is_misspelled,
+    is_obvious_typo,
 };
 use crate::span::{Name, Span};
 use std::sync::Arc;
 
-/// The paths of the members that Terraform added to its own provider after the built-in schema was made.
-const NEWER_IN_CORE: [&[&str]; 1] = [&["terraform_data", "store"]];
-
 /// The verdict of a schema on a name.
-pub(crate) type SchemaVerdict = Verdict<FullDiagnostic, SchemaLimit>;
+pub(crate) type SchemaVerdict = Verdict<FullDiagnostic, UncheckedName>;
+
+/// A name that the schema can't judge conclusively.
+pub(crate) struct UncheckedName {
+    pub(crate) limit: SchemaLimit,
+    /// The warning to report if the name is a type, an argument, or a block. Attribute reads and functions get none.
+    pub(crate) warning: Option<FullDiagnostic>,
+}
+
+impl From<SchemaLimit> for UncheckedName {
+    fn from(limit: SchemaLimit) -> Self {
+        Self { limit, warning: None }
+    }
+}
 
 /// The most likely reason why a schema lacks a name.
 enum UnknownNameCause {
@@ -90,11 +101,50 @@ impl SchemaFit {
             }
             // Only Terraform's own provider gets a warning for a name that may be new.
             UnknownNameCause::MaybeNew if is_core => self.with_newest_schema(diagnostic).warning(),
-            UnknownNameCause::MaybeNew
-            | UnknownNameCause::MaybeOmitted
-            | UnknownNameCause::AddedLater => return Verdict::Undecided(self.unknown_name_limit()),
+            UnknownNameCause::MaybeNew => {
+                let warning = self.warn_of_possibly_new_name(diagnostic, path);
+                return Verdict::Undecided(UncheckedName {
+                    limit: self.unknown_name_limit(),
+                    warning,
+                });
+            }
+            UnknownNameCause::MaybeOmitted | UnknownNameCause::AddedLater => {
+                return Verdict::Undecided(self.unknown_name_limit().into());
+            }
         };
         Verdict::Failed(adjusted)
+    }
+
+    /// Returns the warning for a name that only a release without a schema could have, unless such a release is in use.
+    fn warn_of_possibly_new_name(
+        &self,
+        mut diagnostic: Diagnostic,
+        path: &[&str],
+    ) -> Option<FullDiagnostic> {
+        diagnostic.fix_in_words();
+
+        Some(match self.provider.history_of(self.kind, path, &self.constraints) {
+            NameHistory::Unknown => return None,
+            NameHistory::Removed { major, member } => {
+                let replacement = self.replacement(path, Some(&member));
+                self.adjust_error(unknown_attribute::removed(
+                    diagnostic,
+                    Some(major),
+                    replacement.as_deref(),
+                ))
+            }
+            NameHistory::LackedByNextMajor => {
+                diagnostic.help.get_or_insert_with(|| {
+                    "remove it: the next major version lacks it too".to_owned()
+                });
+                self.adjust_error(diagnostic)
+            }
+            NameHistory::Open => {
+                let diagnostic =
+                    unknown_attribute::possibly_new(diagnostic, self.provider.newest_release());
+                self.adjust_error(diagnostic).unconfirmed()
+            }
+        })
     }
 
     /// Judges the last name in `path`, which the schema has, but which the version in use may be too old for.
@@ -115,9 +165,8 @@ impl SchemaFit {
         }
 
         let Some(release) = provider.release_in_use() else {
-            return Verdict::Undecided(SchemaLimit::MaybeTooNew {
-                schema: provider.newest_label(),
-            });
+            let schema = provider.newest_label();
+            return Verdict::Undecided(SchemaLimit::MaybeTooNew { schema }.into());
         };
         let diagnostic = unknown_attribute::too_new(lint, span(), name);
         Verdict::Failed(self.with_schema(diagnostic, &release))
@@ -137,7 +186,7 @@ impl SchemaFit {
 
         if !self.provider.has_no_blocks() {
             let schema = self.provider.label.clone();
-            return Verdict::Undecided(SchemaLimit::UncertainBlockSyntax { schema });
+            return Verdict::Undecided(SchemaLimit::UncertainBlockSyntax { schema }.into());
         }
         let example = format!("{} = [{{ … }}]", member.name);
         let diagnostic = unknown_block::not_an_attribute(name).help(format!("write `{example}`"));
@@ -191,9 +240,6 @@ impl SchemaFit {
 
     /// Checks whether a later version that may be in use is known to have the name at `path`.
     fn is_added_later(&self, path: &[&str]) -> bool {
-        if self.provider.address() == CORE {
-            return NEWER_IN_CORE.contains(&path);
-        }
         self.is_uncertain() && self.provider.is_in_next_major(self.kind, path)
     }
 

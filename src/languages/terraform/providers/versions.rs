@@ -49,6 +49,8 @@ struct ResolvedProvider {
     /// The version that `--provider-version` names.
     upgrade: Option<Arc<Version>>,
     address: SmolStr,
+    /// See [`SchemaFit::constraints`].
+    constraints: Arc<[VersionConstraint]>,
 }
 
 impl<'m> ModuleProviders<'m> {
@@ -86,12 +88,13 @@ impl<'m> ModuleProviders<'m> {
         name: &str,
         kind: DefinitionKind,
     ) -> Result<SchemaFit, NoSchema> {
-        let ResolvedProvider { schema, upgrade, address, .. } = self.resolve(name);
+        let ResolvedProvider { schema, upgrade, address, constraints, .. } = self.resolve(name);
         Ok(SchemaFit {
             provider: schema.clone()?,
             kind,
             upgrade: upgrade.clone(),
             address: address.clone(),
+            constraints: Arc::clone(constraints),
         })
     }
 
@@ -111,8 +114,10 @@ impl<'m> ModuleProviders<'m> {
 
     fn resolve_uncached(&mut self, name: &str) -> ResolvedProvider {
         let address = self.module.requirements.address(name);
-        let schema = match self.single_version {
-            Some(version) if version.address == address => Ok(Arc::clone(&version.schema)),
+        let (schema, constraints) = match self.single_version {
+            Some(version) if version.address == address => {
+                (Ok(Arc::clone(&version.schema)), vec![version.constraint.clone()])
+            }
             _ => self.choose_schema_for_all_runs(name, &address),
         };
 
@@ -125,7 +130,13 @@ impl<'m> ModuleProviders<'m> {
             None
         };
 
-        ResolvedProvider { schema, before_upgrade, upgrade, address: address.into() }
+        ResolvedProvider {
+            schema,
+            before_upgrade,
+            upgrade,
+            address: address.into(),
+            constraints: constraints.into(),
+        }
     }
 
     /// Returns a schema that accepts what any version in use does. Records the versions that accept less.
@@ -133,7 +144,7 @@ impl<'m> ModuleProviders<'m> {
         &mut self,
         name: &str,
         address: &str,
-    ) -> Result<Arc<ProviderSchema>, NoSchema> {
+    ) -> (Result<Arc<ProviderSchema>, NoSchema>, Vec<VersionConstraint>) {
         // Finding the constraints can search the repository, so it only happens if the catalog asks for them.
         let mut constraints = Vec::new();
         let common_schema = self.choose_schema(address, || {
@@ -143,9 +154,13 @@ impl<'m> ModuleProviders<'m> {
 
         // With a single constraint, the common schema is already as strict as possible.
         if constraints.len() > 1 {
-            self.record_stricter_versions(address, constraints, common_schema.as_ref().ok());
+            self.record_stricter_versions(
+                address,
+                constraints.clone(),
+                common_schema.as_ref().ok(),
+            );
         }
-        common_schema
+        (common_schema, constraints)
     }
 
     /// Records a [`SingleVersion`] for each constraint whose schema is neither the common schema nor recorded yet.

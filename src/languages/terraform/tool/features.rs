@@ -15,8 +15,14 @@ pub(crate) const NEWEST_RELEASES: FirstReleases =
 /// The resource type `terraform_data`.
 pub(crate) const TERRAFORM_DATA: FirstReleases =
     FirstReleases::both(MinorRelease::new(1, 4), MinorRelease::new(1, 6));
-/// The block `store` of `terraform_data`. Nothing is known about OpenTofu, so all its releases are accepted.
-pub(crate) const DATA_STORE: FirstReleases =
+/// The block `store` of `terraform_data`.
+pub(crate) const DATA_STORE: FirstReleases = FirstReleases {
+    terraform: Some(MinorRelease::new(1, 16)),
+    opentofu: None,
+    suggests_opentofu: false,
+};
+/// The events `before_destroy` and `after_destroy` of an `action_trigger`. The table has a row for OpenTofu's lack of actions.
+pub(crate) const DESTROY_EVENTS: FirstReleases =
     FirstReleases::both(MinorRelease::new(1, 16), ANY_RELEASE);
 /// Calls such as `provider::aws::arn_parse(…)`.
 pub(crate) const PROVIDER_FUNCTIONS: FirstReleases =
@@ -27,6 +33,9 @@ pub(crate) const OPEN_VALIDATIONS: FirstReleases =
 /// `&&` and `||` ignore a failure in one operand if the other decides the result.
 pub(crate) const SHORT_CIRCUIT: FirstReleases =
     FirstReleases::both(MinorRelease::new(1, 12), MinorRelease::new(1, 10));
+
+/// The first release of OpenTofu that rejects `winrm` connections: <https://github.com/opentofu/opentofu/pull/4012>.
+pub(crate) const WINRM_REMOVAL: MinorRelease = MinorRelease::new(1, 13);
 
 // The rules that early releases of Terraform 1 do not enforce. `tests/it/real_tools/releases.rs` looks for more such
 // rules. A *mark* is a property of a value, such as being sensitive.

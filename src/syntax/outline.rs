@@ -4,6 +4,7 @@
 //! to move, align or compare items.
 
 use super::literal::{is_trivia, span_of};
+use super::parse::{MAX_KEYS, has_large_object};
 use super::recent_trees;
 use super::token::{Token, TokenKind};
 use super::validator::Events;
@@ -179,6 +180,19 @@ impl Outline {
             recent_trees::expression(&text[span.range()])
         });
         tree.as_deref()
+    }
+
+    /// Returns the indexes of the attributes that aren't parsed, because an object in them has too many keys.
+    pub(crate) fn oversized_attributes(&self, text: &str, tokens: &[Token]) -> Vec<usize> {
+        // Fast path: each key takes several tokens.
+        if tokens.len() <= 3 * MAX_KEYS {
+            return Vec::new();
+        }
+
+        let is_oversized = |item: &Item| {
+            !item.is_block() && has_large_object(&text[item.value_span(tokens).range()])
+        };
+        (0..self.items.len()).filter(|&index| is_oversized(&self.items[index])).collect()
     }
 
     /// Returns the indexes of the *words*, which are the tokens that lints look for: the names of called

@@ -10,6 +10,8 @@ pub(crate) enum UncheckedValues {
     // Limits on sizes.
     #[error("a value is too large or too deeply nested")]
     TooLarge,
+    #[error("an object has more than {limit} keys")]
+    TooManyKeys { limit: usize },
     #[error("only the first {limit} instances of a block are evaluated")]
     TooManyInstances { limit: usize },
     #[error("only the first {limit} elements of a `dynamic` block are evaluated")]

@@ -4,7 +4,7 @@ use super::results::{FileCheck, SingleCheck};
 use crate::config::LoadedConfig;
 use crate::db::{Derived, Files, ParsedFile};
 use crate::diagnostic::full::FullDiagnostic;
-use crate::diagnostic::omission::Omissions;
+use crate::diagnostic::omission::{OmissionKind, Omissions, UncheckedValues};
 use crate::languages::interface::{Analyzer, FileReport};
 use crate::languages::lint_files::custom::{BlockSchema, CustomCheck, RecordedValues};
 use crate::languages::rootform::analyzer::check_file_name;
@@ -21,6 +21,7 @@ use crate::semantic::types::StepBudget;
 use crate::source::file_types::{FileType, Semantics};
 use crate::syntax::document::Document;
 use crate::syntax::generated::is_markdown_marked_as_generated;
+use crate::syntax::parse::MAX_KEYS;
 use std::mem;
 use std::path::Path;
 use std::sync::Arc;
@@ -89,6 +90,7 @@ impl SingleFileChecker<'_> {
         if !is_attachment {
             self.run_custom_lints(&subject, &mut report, &mut omissions);
             self.run_migrations(&mut report);
+            self.list_oversized_values(&mut omissions);
             unformatted = self.check_format(&mut omissions);
         }
 
@@ -105,6 +107,22 @@ impl SingleFileChecker<'_> {
             analyzer,
         };
         SingleCheck { file_check: Arc::new(file_check), summary }
+    }
+
+    /// Records the attributes whose values are too large to parse, and that no check can therefore read.
+    fn list_oversized_values(&self, omissions: &mut Omissions) {
+        let Some(Document::Native { text, tokens, outline }) = self.parsed.valid_document() else {
+            return;
+        };
+
+        for index in outline.oversized_attributes(text, tokens) {
+            let name = tokens[outline.item(index).name].text(text).to_owned();
+            omissions.add(
+                OmissionKind::Values,
+                UncheckedValues::TooManyKeys { limit: MAX_KEYS },
+                [name],
+            );
+        }
     }
 
     /// Runs the custom lints without evaluating expressions, so that only literal values are known.

@@ -6,11 +6,11 @@ use crate::text::contains_rare;
 use memchr::{memchr_iter, memchr2_iter};
 
 /// Maximum number of keys in a parsed object, since hcl-edit takes quadratic time for them.
-pub(super) const MAX_KEYS: usize = 2_000;
+pub(crate) const MAX_KEYS: usize = 2_000;
 
 /// Checks whether an object in `text` has more than [`MAX_KEYS`] keys.
 #[inline]
-pub(super) fn has_large_object(text: &str) -> bool {
+pub(crate) fn has_large_object(text: &str) -> bool {
     // Most texts are ruled out without lexing them. A key and its value take at least four bytes, one
     // of which separates them.
     if text.len() <= 4 * MAX_KEYS || memchr2_iter(b'=', b':', text.as_bytes()).count() <= MAX_KEYS {

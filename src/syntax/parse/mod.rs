@@ -20,7 +20,8 @@ pub(crate) use accessors::{
 
 use hcl_edit::expr::Expression;
 use hcl_edit::parser::{self, parse_expr};
-use limits::{has_large_object, has_misread_heredoc, may_have_bare_exponent};
+pub(crate) use limits::{MAX_KEYS, has_large_object};
+use limits::{has_misread_heredoc, may_have_bare_exponent};
 use simplify::simplify;
 
 /// Reason why hcl-edit rejects a valid expression.
@@ -74,7 +75,6 @@ pub fn parse(text: &str) -> Result<Expression, Refusal> {
 
 #[cfg(test)]
 mod tests {
-    use super::limits::MAX_KEYS;
     use super::*;
 
     #[test]

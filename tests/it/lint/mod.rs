@@ -7,6 +7,7 @@ mod fix;
 mod follow_on_errors;
 mod hidden_parts;
 mod large_repositories;
+mod large_values;
 mod mistakes;
 mod not_checked;
 mod project;

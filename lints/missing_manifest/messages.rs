@@ -9,7 +9,7 @@ pub(crate) fn missing(block_type: &str) -> Diagnostic {
     let message = format!("missing `{block_type}` block in this directory");
     Diagnostic::new(NAME, Span::at(0), message)
         .code(code(block_type))
-        .help(format!("add `{block_type} \"name\" {{ version = \"0.1.0\" }}` to one of the files; if this is only an excerpt, pass it by name or `exclude` it"))
+        .help(format!("add `{block_type} \"name\" {{ version = \"0.1.0\" }}` to one of the files; if this is only an excerpt, add it to `exclude`"))
 }
 
 /// Reports a `dialect` or `policy_pack` block in a file with the old extension `.rf`.

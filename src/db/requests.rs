@@ -18,6 +18,8 @@ pub(crate) struct GivenPaths {
     pub(crate) named_directories: Vec<PathBuf>,
     /// The excluded paths that the user has named, so that their values are not secret.
     pub(crate) named_exclusions: Vec<PathBuf>,
+    /// Whether the paths are those of a change, whose run has to fail whenever it breaks a run on the repository.
+    pub(crate) is_change: bool,
 }
 
 /// How a file was requested.
@@ -60,6 +62,12 @@ impl<'a> Files<'a> {
             .map(PathBuf::as_path)
             .filter(|directory| path.starts_with(directory))
             .max_by_key(|directory| directory.as_os_str().len())
+    }
+
+    /// Checks whether the run was given the paths of a change, as with `--affected`.
+    pub(crate) fn is_run_for_change(self) -> bool {
+        self.depend_on_requests();
+        self.workspace.given_paths.is_change
     }
 
     /// Makes the value that is being computed a reader of the requests.

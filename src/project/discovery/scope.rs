@@ -96,6 +96,7 @@ impl RunScope {
 
         workspace.given_paths.named_directories =
             self.searched_directories.iter().map(|directory| directory.real.clone()).collect();
+        workspace.given_paths.is_change = self.changed.is_some();
         self.record_named_exclusions(workspace);
 
         // The given paths are used, not the discovered files: an excluded file, such as vendored code,

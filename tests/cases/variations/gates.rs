@@ -178,20 +178,17 @@ pub(super) fn named_causes(repository: &Repository) -> Vec<Outcome> {
     outcomes
 }
 
-/// The run that the hook is compared with. The hook passes files by name, which then need no manifest.
-const FULL_CHECK: [&str; 3] = ["check", "-A", "missing-manifest"];
-
 /// Changes one file at a time. If that makes `rf check` fail, the hook must fail for that file.
 pub(super) fn hook(repository: &Repository) -> Vec<Outcome> {
     // Most cases are not formatted, and so would fail in any form.
     let Some(formatted) = repository.after_if_valid(&["fmt"]) else { return Vec::new() };
     let dir = formatted.write();
-    let passes_as_written = passes(&dir, &FULL_CHECK);
+    let passes_as_written = passes(&dir, &["check"]);
 
     let mut outcomes = Vec::new();
     for (path, text) in formatted.files.iter().filter(|(path, _)| !is_never_committed(path)) {
         dir.write(path, "");
-        let passes_if_empty = passes(&dir, &FULL_CHECK);
+        let passes_if_empty = passes(&dir, &["check"]);
         if passes_as_written && !passes_if_empty && !links_to_other_code(text) {
             outcomes.push(run_hook(&dir, path, "emptying"));
         }
@@ -205,7 +202,7 @@ pub(super) fn hook(repository: &Repository) -> Vec<Outcome> {
     if passes_as_written && !formatted.files.contains_key("rf-lint.toml") {
         for configuration in NEW_CONFIGURATIONS {
             dir.write("rf-lint.toml", configuration);
-            if !passes(&dir, &FULL_CHECK) {
+            if !passes(&dir, &["check"]) {
                 outcomes.push(run_hook(&dir, "rf-lint.toml", "adding"));
             }
         }

@@ -30,7 +30,7 @@ use crate::source::file_types::{FileType, Semantics};
 use crate::source::path::{file_name, is_hidden};
 use dialects::DialectSet;
 use lock_file::RootformLock;
-use roots::{EnclosingRoot, RootManifest, SourceRoot, is_rootform_path};
+use roots::{EnclosingRoot, RootManifest, SourceRoot, is_rootform_path, root_without_manifest};
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -75,8 +75,7 @@ impl Analyzer for Rootform {
         if is_hidden(path) {
             return None;
         }
-        EnclosingRoot::of_file(path, files)
-            .or_else(|| files.named_directory(path).map(Path::to_owned))
+        EnclosingRoot::of_file(path, files).or_else(|| root_without_manifest(path, files))
     }
 
     fn members(&self, unit: &Path, files: Files<'_>) -> Vec<PathBuf> {

@@ -51,7 +51,7 @@ impl Derived for SourceRoot {
         if has_manifest {
             remove_superseded_sources(&mut paths, files);
         } else {
-            paths.retain(|path| files.named_directory(path) == Some(directory));
+            paths.retain(|path| root_without_manifest(path, files).as_deref() == Some(directory));
         }
 
         let mut indexes = Vec::with_capacity(paths.len());
@@ -73,6 +73,24 @@ impl Derived for SourceRoot {
 
         Self { root: Arc::new(Root::new(indexes)), paths, has_manifest, unread }
     }
+}
+
+/// Returns the directory that lacks a manifest for the source at `path`, which is in no source root. Returns `None` for
+/// a file that is passed on the command line, since it may be an excerpt.
+pub(super) fn root_without_manifest(path: &Path, files: Files<'_>) -> Option<PathBuf> {
+    if let Some(directory) = files.named_directory(path) {
+        return Some(directory.to_owned());
+    }
+    if !files.is_run_for_change() {
+        return None;
+    }
+
+    // The run has to report what a search of the repository would.
+    let repository = files.repository(parent(path));
+    let is_skipped = path.ancestors().take_while(|inner| *inner != repository).any(is_hidden)
+        || files.is_excluded(path)
+        || files.is_ignored(path, EntryKind::File);
+    (!is_skipped).then_some(repository)
 }
 
 /// Removes the sources with the legacy extension, if a manifest has a current extension. Without such a manifest,

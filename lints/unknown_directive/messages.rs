@@ -34,6 +34,13 @@ pub(crate) fn unknown(
     }
 }
 
+/// Reports a comment that tries to suppress the lint `name` in another syntax than that of our `directive`.
+pub(crate) fn guessed(span: Span, directive: &str, name: &str) -> Diagnostic {
+    Diagnostic::new(NAME, span, format!("this comment does not suppress `{name}`"))
+        .help(format!("write `# rf-lint: {directive}({name})`"))
+        .warning()
+}
+
 /// Reports an unknown directive that is similar to `schema`. There is no fix, since the path may be
 /// wrong too.
 pub(crate) fn similar_to_schema(span: Span, directive: &str) -> Diagnostic {

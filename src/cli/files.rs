@@ -170,6 +170,11 @@ fn warn_of_ineffective_settings(project: &Project, output: &mut CommandOutput) {
         ));
     }
 
+    for path in project.configs_with_unused_line_width() {
+        let path = path.with_slashes();
+        output.note(&format!("`line-width` in `{path}` has no effect without `style = \"full\"`"));
+    }
+
     for exclude in project.misleading_excludes() {
         output.warning(&exclude.message());
         output.help(&exclude.help());

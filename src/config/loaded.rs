@@ -59,6 +59,21 @@ impl LoadedConfig {
         table.style()
     }
 
+    /// Checks whether a table sets a `line-width` other than the default, although the full style can't apply to any of
+    /// its files.
+    pub(crate) fn has_unused_line_width(&self) -> bool {
+        let base = self.more.fmt;
+        let overrides = || self.more.fmt_overrides.iter().map(|rule| rule.table);
+        let has_full_override = overrides().any(|table| table.is_full == Some(true));
+
+        let is_unused_in_base =
+            base.has_custom_line_width() && base.is_full != Some(true) && !has_full_override;
+        let may_be_full = base.is_full == Some(true) || has_full_override;
+        is_unused_in_base
+            || overrides()
+                .any(|table| table.has_custom_line_width() && !table.is_full.unwrap_or(may_be_full))
+    }
+
     /// Returns the `files` of each `[[schema]]` and `[[overrides]]`, with the name of its table.
     pub(crate) fn globs_of_tables(&self) -> impl Iterator<Item = (&'static str, &Globs)> {
         let schemas = self.settings.schemas.iter().map(|table| ("schema", &table.files));

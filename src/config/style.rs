@@ -167,6 +167,10 @@ impl FmtTable {
         }
     }
 
+    pub(super) fn has_custom_line_width(self) -> bool {
+        self.line_width.is_some_and(|width| width != DEFAULT_LINE_WIDTH)
+    }
+
     /// Returns the style with the defaults for all keys that are not set.
     pub(super) fn style(self) -> FmtStyle {
         let default = FmtSettings::default();

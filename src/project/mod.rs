@@ -66,6 +66,7 @@ use discovery::{FileDiscovery, FileList, RunScope};
 use file::CheckState;
 use fix::write::WriteGroups;
 use foldhash::HashMap;
+use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::sync::atomic::AtomicU64;
@@ -170,6 +171,20 @@ impl Project {
     /// Returns the files that look like a configuration, but have no effect because of their names.
     pub(crate) fn misnamed_configs(&self) -> Vec<PathBuf> {
         self.workspace.finder.misnamed()
+    }
+
+    /// Returns the configurations whose `line-width` has no effect.
+    pub(crate) fn configs_with_unused_line_width(&self) -> BTreeSet<PathBuf> {
+        let (unused, others): (Vec<_>, Vec<_>) = self
+            .workspace
+            .finder
+            .loaded_configs()
+            .into_iter()
+            .partition(|config| config.has_unused_line_width());
+
+        // A configuration can use the width of one that it extends.
+        let paths = unused.iter().filter_map(|config| config.path.clone());
+        paths.filter(|path| !others.iter().any(|config| config.extended.contains(path))).collect()
     }
 
     #[cfg(test)]

@@ -7,11 +7,12 @@
 //!
 //! `parse` parses a suppression, and `native`, `json` and `markdown` determine its cover. `apply` filters the
 //! diagnostics, and `unused` reports the suppressions that have filtered none. `format` checks the comments
-//! for the formatter.
+//! for the formatter, and `guessed` reports suppressions in the syntax of other tools.
 
 mod apply;
 mod cursor;
 mod format;
+mod guessed;
 mod insert;
 mod json;
 mod markdown;
@@ -122,11 +123,13 @@ impl Directives {
         outline: &Outline,
         custom_names: &[&'static str],
     ) -> Self {
-        if may_contain_directives(text) {
+        let mut directives = if may_contain_directives(text) {
             native::collect(text, tokens, outline, custom_names)
         } else {
             Self::default()
-        }
+        };
+        directives.errors.extend(guessed::check(text, tokens, custom_names));
+        directives
     }
 
     /// Collects the suppressions in the `"//"` properties of a JSON `text`.

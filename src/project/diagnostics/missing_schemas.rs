@@ -5,6 +5,7 @@ use crate::diagnostic::omission::{Omission, OmissionKind, OmissionReason};
 use crate::lint::custom::lint_file_grammar;
 use crate::project::Project;
 use crate::project::file::ProjectFile;
+use crate::schema::find::may_be_schema;
 use crate::source::file_types::{FileType, Semantics, is_backend_file};
 use crate::source::path::relative_path;
 use crate::text::PathText;
@@ -32,7 +33,16 @@ pub(super) fn find_missing_schemas(project: &Project) -> Vec<(PathBuf, Omission)
         return Vec::new();
     }
 
-    let unused = unused_schemas(project);
+    let (mut schemas, plain_files): (Vec<_>, Vec<_>) =
+        plain_files.into_iter().partition(|file| has_content_of_schema(file));
+    schemas.extend(
+        project
+            .files
+            .requested()
+            .filter(|file| file.entry.file_type.semantics() == Semantics::Schema),
+    );
+
+    let unused = unused_schemas(schemas, project);
     let mut omissions = Vec::new();
     for file in plain_files {
         let Some(schema) = nearest_to(file, &unused) else { break };
@@ -56,10 +66,33 @@ fn lacks_schema(file: &ProjectFile) -> bool {
         && lint_file_grammar(&file.key).is_none()
 }
 
-/// Returns the schemas in the run that no other file in it uses or imports.
-fn unused_schemas(project: &Project) -> Vec<&ProjectFile> {
-    let is_schema = |file: &&ProjectFile| file.entry.file_type.semantics() == Semantics::Schema;
-    let mut schemas: Vec<&ProjectFile> = project.files.requested().filter(is_schema).collect();
+/// Checks whether a plain file, like `schema.hcl`, has a top-level `body` that declares attributes or blocks.
+fn has_content_of_schema(file: &ProjectFile) -> bool {
+    let Some(report) = file.checked().map(|checked| &checked.file_check.report) else {
+        return false;
+    };
+    if !may_be_schema(report.file_type, &report.text) {
+        return false;
+    }
+
+    ParsedFile::read_once(Arc::clone(&report.text), report.file_type, |parsed| {
+        let bodies = parsed
+            .document()
+            .into_iter()
+            .flat_map(|document| document.top_level().blocks("body", 0));
+        bodies.filter(|body| body.labels().is_empty()).any(|body| {
+            ["attribute", "block_header"]
+                .iter()
+                .any(|kind| body.items().blocks(kind, 1).any(|item| item.label().is_some()))
+        })
+    })
+}
+
+/// Returns those of the `schemas` that no other file in the run uses or imports.
+fn unused_schemas<'p>(
+    mut schemas: Vec<&'p ProjectFile>,
+    project: &Project,
+) -> Vec<&'p ProjectFile> {
     if schemas.is_empty() {
         return schemas;
     }

@@ -5,10 +5,11 @@ use crate::db::{Files, ParsedFile};
 use crate::diagnostic::Diagnostic;
 use crate::messages::legacy_file_name;
 use crate::source::file_types::FileType;
-use crate::syntax::document::Node;
+use crate::syntax::document::{Node, ValueRef};
+use crate::syntax::token::TokenKind;
 use std::path::Path;
 
-/// Reports the manifest in such a file, or its first rule or policy if it's in a source root.
+/// Reports the manifest in such a file, or else its first rule or policy.
 pub(crate) fn check_file_name(
     path: &Path,
     file: &ParsedFile,
@@ -27,11 +28,13 @@ pub(crate) fn check_file_name(
         ));
     }
 
-    let block = items.iter().find(|block| is_rule_or_policy(*block))?;
+    let mut blocks = items.iter().filter(|block| is_rule_or_policy(*block)).peekable();
+    blocks.peek()?;
+
+    // Other programs have rules and policies too, so a file outside a source root needs more evidence.
     let is_in_root = EnclosingRoot::of_file(path, files).is_some();
-    if !is_in_root {
-        return None;
-    }
+    let block =
+        blocks.find(|block| is_in_root || (!has_schema && has_rootform_reference(*block)))?;
     Some(legacy_file_name::unread(block.header(), &block.name()))
 }
 
@@ -49,4 +52,24 @@ fn is_rule_or_policy(block: Node<'_>) -> bool {
         return false;
     };
     block.labels().len() == 1 && typical_items.iter().any(|name| block.items().find(name).is_some())
+}
+
+/// Checks whether a block has a reference that only Rootform has: `as = concept.queue`, `concept = aws.concept.queue`,
+/// `rules = [aws.rule.vpc]`, or `where = source.size > 2`.
+fn has_rootform_reference(block: Node<'_>) -> bool {
+    let selects = |attribute: Option<Node<'_>>, kind: &str| {
+        let Some(ValueRef::Native(tokens)) = attribute.and_then(Node::value) else { return false };
+        let text = block.document().text();
+        tokens.windows(2).any(|pair| {
+            pair[0].kind == TokenKind::Identifier
+                && pair[0].text(text) == kind
+                && pair[1].kind == TokenKind::Dot
+        })
+    };
+    let nested = |block_type, name| block.items().find(block_type)?.attribute(name);
+
+    selects(block.attribute("as"), "concept")
+        || selects(nested("target", "concept"), "concept")
+        || selects(nested("target", "rules"), "rule")
+        || (selects(nested("match", "where"), "source") && nested("match", "type").is_some())
 }

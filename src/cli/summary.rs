@@ -4,8 +4,9 @@ use super::output::{CommandOutput, MAX_LISTED_PATHS};
 use super::problems::suggest_exclusion;
 use crate::diagnostic::omission::{Omission, OmissionKind};
 use crate::lint::is_syntax_error;
+use crate::project::CopiedFileHint;
 use crate::report::{Counts, FileReport, UncheckedParts, logs, omissions};
-use crate::text::{counted, on_one_line};
+use crate::text::{counted, listed, on_one_line};
 use std::path::PathBuf;
 
 /// Maximum number of diagnostics of a run that is short enough to be read as a whole.
@@ -29,6 +30,7 @@ pub(super) struct RunSummary {
     pub(super) only_counted: usize,
     /// The number of files whose warnings `--affected` has left out.
     pub(super) files_with_unrelated_warnings: usize,
+    pub(super) copied_files: Option<CopiedFileHint>,
     pub(super) applied_fixes: usize,
     /// A line for each file that `--fix` wrote.
     pub(super) changed_files: Vec<String>,
@@ -88,6 +90,7 @@ impl RunSummary {
             output.error(&format!("{files} could not be checked; see the errors at the top"));
         }
         suggest_exclusion(self.unchecked.errors + self.files_with_syntax_errors, output);
+        self.note_copied_files(output);
         self.note_hidden_diagnostics(output);
         if passes && !self.style.is_quiet {
             self.note_likely_mistakes(output);
@@ -119,6 +122,19 @@ impl RunSummary {
             let others = counted(self.changed_files.len() - limit, "more file");
             output.print_sentence(&format!("fixed {others} (`--show-all` lists every file)"));
         }
+    }
+
+    fn note_copied_files(&self, output: &mut CommandOutput) {
+        let Some(CopiedFileHint { module_count, originals, globs }) = &self.copied_files else {
+            return;
+        };
+
+        let pronoun = if originals.len() == 1 { "it" } else { "them" };
+        output.note(&format!(
+            "{module_count} modules lack names from {}; if a script copies {pronoun} in, add this under `[terraform]` in `rf-lint.toml`:",
+            listed(originals, "and")
+        ));
+        output.print_error(&format!("{}\n", logs::line(&format!("generated-files = {globs:?}"))));
     }
 
     fn note_hidden_diagnostics(&self, output: &mut CommandOutput) {

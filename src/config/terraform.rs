@@ -87,6 +87,13 @@ pub(crate) struct GeneratedFileGlob {
     pub(crate) name_glob: Globs,
 }
 
+impl GeneratedFileGlob {
+    /// Checks whether the file at `path` has the listed name, whatever its directory.
+    pub(crate) fn matches_name_of(&self, path: &Path) -> bool {
+        path.file_name().is_some_and(|name| self.name_glob.matches(name.as_ref()))
+    }
+}
+
 /// One `[[terraform.environments]]`. Its texts still have their placeholders.
 pub(crate) struct EnvironmentTable {
     /// The configuration that contains it, with the values of `variables` hidden.

@@ -42,6 +42,7 @@ pub(crate) mod upgrade;
 pub use crate::lint::settings::LintOverrides;
 pub(crate) use crate::schema::find::SchemaFailure;
 pub(crate) use diagnostics::baseline::BaselineChanges;
+pub(crate) use diagnostics::copied_files::CopiedFileHint;
 pub use discovery::error::Problem;
 pub use discovery::{discover, error as discovery_error};
 pub use editor::FileOccurrences;

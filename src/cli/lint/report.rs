@@ -134,6 +134,8 @@ impl<'args> LintReport<'args> {
         self.summary.likely_mistakes =
             files.iter().map(|file| project.count_unaddressed_mistakes(file)).sum();
 
+        self.summary.copied_files = project.find_copied_files(&files);
+
         let paths: Vec<_> = files.iter().map(|file| file.path.to_slash_lossy()).collect();
         let reports = file_reports(files, &paths);
         for report in &reports {

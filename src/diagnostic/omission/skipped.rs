@@ -14,6 +14,9 @@ pub(crate) enum SkipCause {
     /// It has errors in the tags of a template engine.
     #[error("looks like a template")]
     Tags,
+    /// It is a Nomad job with a tag like `[[ replicas ]]`, which happens to be valid HCL.
+    #[error("is a template with `[[ … ]]` tags")]
+    BracketTags,
     /// Its name is that of a text template.
     #[error("looks like a template")]
     TemplateName,

@@ -10,7 +10,7 @@ use super::environments::declared::{DeclaredEnvironments, ValueSource, find_file
 use super::environments::guess::{EnvironmentGuess, files_of_module_above};
 use super::model::{
     ConstantScope, LocalCalls, Module, ModuleFile, ModuleSources, Role, has_finite_calls,
-    module_paths,
+    module_paths, originals_of_missing_files,
 };
 use super::purpose::is_deployed_in_place;
 use super::typing::ModuleInterface;
@@ -230,7 +230,7 @@ pub(crate) fn generated_file_edges(unit: &Deployment, files: Files<'_>) -> Vec<U
     edges
 }
 
-/// The paths in the expressions of a module.
+/// The paths in the expressions of a module, and the files that a script copies into it.
 pub(crate) struct ModulePaths(pub(crate) Vec<UnitEdge>);
 
 impl Derived for ModulePaths {
@@ -239,7 +239,10 @@ impl Derived for ModulePaths {
     }
 
     fn derive(directory: &Path, files: Files<'_>) -> Self {
-        Self(path_edges(&files.get(directory), files))
+        let mut edges = path_edges(&files.get(directory), files);
+        edges
+            .extend(UnitEdge::all(EdgeReason::Reads, originals_of_missing_files(directory, files)));
+        Self(edges)
     }
 }
 

@@ -2,6 +2,7 @@
 //! and without repetitions for files that have several paths.
 
 pub(super) mod baseline;
+pub(super) mod copied_files;
 pub(super) mod coverage;
 mod missing_schemas;
 mod omissions;

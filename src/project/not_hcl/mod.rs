@@ -2,8 +2,10 @@
 //! and Git LFS pointers.
 //!
 //! A tag is the markup of a template engine, such as `{{ .Name }}` or `{% if monitored %}`. Tags alone do not
-//! make a file a template: they have to explain one of its errors. Other errors are reported as typos.
+//! make a file a template: they have to explain one of its errors. Other errors are reported as typos. The exception is
+//! `[[ name ]]` in a Nomad job, which parses.
 
+mod bracket_tags;
 mod generators;
 mod old_terraform;
 mod rendered;
@@ -82,6 +84,12 @@ impl SkipCandidate<'_> {
         }
         if let Some(cause) = generators::detect_by_path(self.path, files) {
             return Some(cause);
+        }
+
+        if bracket_tags::is_job_with_tags(self.file_type, self.text)
+            && conflict::find(self.text).is_empty()
+        {
+            return Some(SkipCause::BracketTags);
         }
 
         // The remaining causes only matter if reading the file as HCL 2 leads to an error or a wrong change.

@@ -22,7 +22,7 @@ use super::deployment::deployed::with_added_files;
 use super::editor::owning_module;
 use super::grammar;
 use super::model::{
-    FileDefinitions, FileReferences, Module, ModuleFile, Role, is_hidden_code,
+    FileDefinitions, FileReferences, Module, ModuleFile, Role, changed_originals, is_hidden_code,
     is_lone_backend_file, local_calls, module_directory, module_paths,
 };
 use super::providers::{self, LOCK_FILE, LockedProviders};
@@ -30,6 +30,7 @@ use crate::db::Files;
 use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::omission::{OmissionKind, SchemaLimit};
 use crate::diagnostic::{Assumptions, Diagnostic};
+use crate::languages::interface::EdgeReason;
 use crate::languages::interface::editor::LanguageEditor;
 use crate::languages::interface::{
     Analyzer, FileReport, MemberReport, SingleFile, UnitEdge, UnitReport,
@@ -83,6 +84,10 @@ impl Analyzer for Terraform {
 
     fn edges(&self, unit: &Path, files: Files<'_>) -> Vec<UnitEdge> {
         super::edges::module_edges(unit, files)
+    }
+
+    fn former_edges(&self, unit: &Path, changed: &[&Path], files: Files<'_>) -> Vec<UnitEdge> {
+        UnitEdge::all(EdgeReason::Uses, changed_originals(unit, changed.iter().copied(), files))
     }
 
     fn secrets(&self, path: &Path, files: Files<'_>) -> Vec<Span> {

@@ -13,6 +13,7 @@ use crate::db::Files;
 use crate::id::DeclarationId;
 use crate::languages::terraform::evaluation::parse_value;
 use crate::languages::terraform::model::SymbolKind;
+use crate::languages::terraform::purpose::{EmptyValues, without_placeholders};
 use crate::languages::terraform::typing::inputs::CheckedValue;
 use crate::languages::terraform::typing::{ModuleInterface, ValueSite};
 use crate::semantic::types::{StepBudget, Type, TypeShape, convert, encode_json, may_equal};
@@ -60,6 +61,10 @@ impl ReceivedValue {
         if input.is_null() {
             return Self::Value(input.clone());
         }
+
+        // A pipeline replaces a token like `#{replicas}#` before Terragrunt runs.
+        let input =
+            &without_placeholders(input.clone(), EmptyValues::AreReal).marked(input.marks());
 
         let DeclaredType::Written(variable_type) = declared else {
             return Self::Value(text_of(input));

@@ -13,7 +13,8 @@ use std::sync::Arc;
 #[derive(Clone, Debug)]
 pub(crate) struct ModuleGap {
     pub(crate) reason: GapReason,
-    /// The text of the template or the broken file, if it can be read.
+    /// The text of the template or the broken file, if it can be read. For a generated file, the names that its
+    /// originals define.
     pub(super) text: Option<Arc<str>>,
     pub(super) extent: GapExtent,
     /// Whether it is a file that exists, but whose text is not known, such as an encrypted file.

@@ -10,6 +10,7 @@ mod call_graph;
 mod calling_files;
 mod calls;
 mod constants;
+mod copied_files;
 mod definition;
 mod directories;
 mod file_definitions;
@@ -41,6 +42,7 @@ pub(crate) use call_graph::{
 };
 pub(crate) use calling_files::CallingFiles;
 pub(crate) use constants::ConstantScope;
+pub(crate) use copied_files::{changed_originals, originals_of_missing_files};
 pub(crate) use definition::{
     DefinitionDetails, ProviderBlock, Repetition, ResourceDetails, VersionText, WrittenDefinition,
 };

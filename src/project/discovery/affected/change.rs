@@ -4,7 +4,9 @@ use crate::db::{Files, parent};
 use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::{Diagnostic, Severity};
 use crate::languages::terraform::editor::nearest_module;
-use crate::languages::terraform::model::{Role, callers, module_directory, reachable_directories};
+use crate::languages::terraform::model::{
+    Role, callers, changed_originals, module_directory, reachable_directories,
+};
 use crate::languages::terraform::reporter::ENOUGH_RELATED;
 use crate::lint::LintDeclaration;
 use crate::project::check::results::CheckedFile;
@@ -48,7 +50,10 @@ impl RunChange {
         // A value in a module can come from any of its files, and from the outputs of the modules that it calls.
         let is_terraform = FileType::of(path).semantics() == Semantics::Terraform;
         if is_terraform && Role::of_file(path) != Role::Values {
-            return self.modules.contains(module_directory(path, files));
+            let directory = module_directory(path, files);
+            let changed = self.paths.iter().map(PathBuf::as_path);
+            return self.modules.contains(directory)
+                || !changed_originals(directory, changed, files).is_empty();
         }
 
         // The inputs of a Terragrunt unit can come from the files that it reads.

@@ -7,12 +7,13 @@
 //! ```
 
 use super::places::constant_comparisons;
-use super::{NAME, always};
+use super::{NAME, always, messages};
 use crate::diagnostic::Diagnostic;
 use crate::languages::interface::UnitContext;
-use crate::semantic::condition::expr::{Kind, Operator};
+use crate::semantic::condition::expr::{Expr, Kind, Operator};
+use crate::semantic::condition::signs::{Parent, walk};
 use crate::semantic::condition::{
-    Observation, Term, is_boolean, is_independent, review, visit_conditions,
+    Observation, Term, is_boolean, is_independent, review, same, visit_conditions,
 };
 use crate::semantic::types::{FailureSearch, STANDARD_FUNCTIONS, UnknownTypes};
 use crate::span::Span;
@@ -33,6 +34,8 @@ pub(super) struct UselessTest {
 enum UselessTestKind {
     /// `length(x) >= 0`
     NegativeLength,
+    /// `length(x) >= 0 && length(x) <= 10`
+    StartOfRange { upper_bound: Span },
     /// `x != "a" || x != "b"`
     Inequalities,
     /// `x > 3 || x < 5`
@@ -46,6 +49,9 @@ impl UselessTest {
             UselessTestKind::NegativeLength => diagnostic
                 .label("a length is never negative")
                 .help("to test for elements, write `length(…) > 0`"),
+            UselessTestKind::StartOfRange { upper_bound } => {
+                messages::start_of_range(diagnostic, upper_bound)
+            }
             UselessTestKind::Inequalities => diagnostic
                 .label("a value cannot be equal to two different values")
                 .help("to exclude each of the values, write `&&` instead of `||`"),
@@ -67,11 +73,11 @@ pub(super) fn find(tree: &ValueTree<'_>) -> Vec<UselessTest> {
         }
 
         for (comparison, value) in constant_comparisons(condition) {
-            tests.push(UselessTest {
-                span: comparison.span,
-                value,
-                kind: UselessTestKind::NegativeLength,
-            });
+            let kind = match find_upper_bound(comparison, value, condition) {
+                Some(upper_bound) => UselessTestKind::StartOfRange { upper_bound },
+                None => UselessTestKind::NegativeLength,
+            };
+            tests.push(UselessTest { span: comparison.span, value, kind });
         }
 
         for observation in review(condition) {
@@ -85,6 +91,35 @@ pub(super) fn find(tree: &ValueTree<'_>) -> Vec<UselessTest> {
         }
     });
     tests
+}
+
+/// Returns the comparison in a `condition` that limits the length which a constant `test` compares with zero. It's
+/// joined by `&&` if the test always has the `value` true, and by `||` in `length(x) < 0 || length(x) > 10`.
+fn find_upper_bound(test: &Expr, value: bool, condition: &Expr) -> Option<Span> {
+    let (smaller, larger) = ordered_operands(test)?;
+    let length = if value { larger } else { smaller };
+    let junction = if value { Operator::And } else { Operator::Or };
+
+    let mut upper_bound = None;
+    walk(condition, Parent::None, &mut |part, parent| {
+        let Parent::Operator(chain) = parent else { return };
+        let bounded = ordered_operands(part.bare())
+            .map(|(smaller, larger)| if value { smaller } else { larger });
+        if chain.operator == junction && bounded.is_some_and(|operand| same(operand, length)) {
+            upper_bound = Some(part.span);
+        }
+    });
+    upper_bound
+}
+
+/// Returns `(a, b)` for `a < b`, `a <= b`, `b > a`, and `b >= a`.
+fn ordered_operands<'e, 't>(expr: &'e Expr<'t>) -> Option<(&'e Expr<'t>, &'e Expr<'t>)> {
+    let Kind::Binary(comparison) = &expr.kind else { return None };
+    match comparison.operator {
+        Operator::Less | Operator::LessEqual => Some((&comparison.left, &comparison.right)),
+        Operator::Greater | Operator::GreaterEqual => Some((&comparison.right, &comparison.left)),
+        _ => None,
+    }
 }
 
 fn is_inequality(term: &Term) -> bool {

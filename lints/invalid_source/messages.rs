@@ -41,6 +41,9 @@ pub(crate) fn not_found(span: Span, name: &str) -> Diagnostic {
     Diagnostic::new(NAME, span, format!("`{}` does not exist at this path", spelled(name)))
 }
 
+/// The help for a search for `terragrunt.hcl` below a `root.hcl`.
+pub(crate) const PASS_ROOT_NAME: &str = "write `find_in_parent_folders(\"root.hcl\")`";
+
 /// Reports a search in the parent directories that finds nothing.
 pub(crate) fn not_above(span: Span, name: &str) -> Diagnostic {
     let message = format!("no parent directory in the repository contains `{}`", spelled(name));

@@ -63,7 +63,10 @@ fn check(context: &ModuleContext<'_>) {
 }
 
 fn has_constraint(module: &Module) -> bool {
-    module.files.iter().any(|file| !file.required_versions.is_empty())
+    module
+        .files
+        .iter()
+        .any(|file| !file.required_versions.is_empty() || !file.opentofu_versions.is_empty())
 }
 
 /// Returns where to report the module, if it looks like a root module and no caller constrains the version for it.

@@ -13,12 +13,13 @@ use super::unknown_symbol::interface::check_interface_name;
 use crate::diagnostic::full::{FullDiagnostic, UnitDiagnostic};
 use crate::diagnostic::{Assumptions, Diagnostic};
 use crate::id::{FileId, Id};
-use crate::languages::terraform::model::{Module, Place, SymbolKind};
+use crate::languages::terraform::model::{Module, Place, Role, SymbolKind};
 use crate::languages::terraform::pass::{ModuleContext, ModulePass};
 use crate::languages::terraform::purpose::VariableFilePurpose;
 use crate::lint::declare_lint;
 use crate::semantic::types::{convert, infer_constant, is_known_to_fit};
 use crate::suggest::SuggestionBudget;
+use foldhash::HashSet;
 
 declare_lint! {
     name: "unknown-argument",
@@ -79,9 +80,12 @@ fn check_variable_files(context: &ModuleContext<'_>, budget: &mut SuggestionBudg
 
         // A shared file may set variables that only some of its modules have.
         let loading_modules = context.modules_that_load(file);
+        let query_variables = variables_of_queries(receiver);
         for value in &file.values {
             let name = &value.name.name;
-            if loading_modules.iter().any(|loading| may_have_variable(loading, name)) {
+            if query_variables.contains(&**name)
+                || loading_modules.iter().any(|loading| may_have_variable(loading, name))
+            {
                 continue;
             }
 
@@ -101,6 +105,15 @@ fn check_variable_files(context: &ModuleContext<'_>, budget: &mut SuggestionBudg
             context.report(file_id, warning.harmless_if(!is_typo));
         }
     }
+}
+
+/// Returns the variables that the query files of a module declare. `terraform query` loads the same variable files.
+fn variables_of_queries(module: &Module) -> HashSet<&str> {
+    let queries = module.files.iter().filter(|file| file.role == Role::Test && file.is_query());
+    let variables = queries
+        .flat_map(|file| &file.definitions)
+        .filter(|definition| definition.variable().is_some());
+    variables.map(|variable| variable.symbol.name()).collect()
 }
 
 fn has_only_variables(module: &Module) -> bool {

@@ -6,7 +6,7 @@ use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::omission::Omissions;
 use crate::diagnostic::refusal::RefusedFix;
 use crate::diagnostic::{Assumptions, Diagnostic, RelatedFile};
-use crate::messages::duplicate_object_key;
+use crate::messages::{constant_conditional, duplicate_object_key};
 use crate::source::file_types::FileType;
 use crate::span::Span;
 use crate::syntax::lexer::lex;
@@ -75,7 +75,8 @@ impl FileReport {
 
             // A key that's repeated with the same value loses nothing.
             let keys = duplicate_object_key::keys_of(diagnostic);
-            full.harmless_if(keys.is_some_and(|keys| have_same_value(keys, &tokens, &self.text)))
+            let is_repetition = keys.is_some_and(|keys| have_same_value(keys, &tokens, &self.text));
+            full.harmless_if(is_repetition || constant_conditional::is_start_of_range(diagnostic))
         };
         self.diagnostics.iter().map(complete).collect()
     }

@@ -10,12 +10,12 @@ use crate::source::file_types::{FileType, Semantics, is_backend_file};
 use crate::source::path::relative_path;
 use crate::text::PathText;
 use foldhash::HashSet;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 /// Returns an omission for each plain file, if it's standard input or the run has a schema that nothing uses.
 pub(super) fn find_missing_schemas(project: &Project) -> Vec<(PathBuf, Omission)> {
-    let plain_files: Vec<&ProjectFile> =
+    let mut plain_files: Vec<&ProjectFile> =
         project.files.requested().filter(|file| lacks_schema(file)).collect();
     let omission_for = |file: &ProjectFile, reason| {
         (file.entry.path.clone(), Omission::new(OmissionKind::Schema, reason))
@@ -33,14 +33,12 @@ pub(super) fn find_missing_schemas(project: &Project) -> Vec<(PathBuf, Omission)
         return Vec::new();
     }
 
-    let (mut schemas, plain_files): (Vec<_>, Vec<_>) =
-        plain_files.into_iter().partition(|file| has_content_of_schema(file));
-    schemas.extend(
-        project
-            .files
-            .requested()
-            .filter(|file| file.entry.file_type.semantics() == Semantics::Schema),
-    );
+    let is_schema = |file: &&ProjectFile| {
+        file.entry.file_type.semantics() == Semantics::Schema || has_content_of_schema(file)
+    };
+    let schemas: Vec<&ProjectFile> = project.files.requested().filter(is_schema).collect();
+    let schema_paths: HashSet<&Path> = schemas.iter().map(|schema| &*schema.key).collect();
+    plain_files.retain(|file| !schema_paths.contains(&*file.key));
 
     let unused = unused_schemas(schemas, project);
     let mut omissions = Vec::new();

@@ -26,7 +26,7 @@ use crate::source::path::in_current_directory;
 use crate::span::Span;
 use crate::syntax::document::Document;
 use crate::text::PathText;
-use reference::SchemaReference;
+use reference::{SchemaReference, names_draft};
 use selection::{SchemaSelection, SchemaSetter, SelectedSchema};
 use std::path::{Path, PathBuf};
 
@@ -145,7 +145,9 @@ impl Subject<'_> {
         // `--schema schema.hcl` and `files = ["*.hcl"]` also select the schema itself, whatever its name.
         let includes_file =
             |schema: &PathBuf| self.with_imports(schema).contains(&in_current_directory(self.path));
-        self.file_type.semantics() == Semantics::Schema
+        let semantics = self.file_type.semantics();
+        semantics == Semantics::Schema
+            || (semantics == Semantics::Unknown && names_draft(text, self.file_type.is_json))
             || (may_be_schema(self.file_type, text) && self.given_paths().iter().any(includes_file))
     }
 

@@ -20,6 +20,7 @@ use crate::syntax::document::{Document, ValueRef};
 use crate::syntax::json::Value as JsonValue;
 use crate::syntax::lexer::lex;
 use crate::syntax::token::Token;
+use crate::text::contains_rare;
 use std::ops::Range;
 
 const SCHEMA_ATTRIBUTE: &str = "__schema";
@@ -105,6 +106,19 @@ impl<'t> SchemaReference<'t> {
             _ => None,
         }
     }
+}
+
+/// Checks whether a `text` names the URL of one of hcl-schema's own drafts as its schema, which makes it a schema.
+pub(super) fn names_draft(text: &str, is_json: bool) -> bool {
+    const DRAFTS: [&str; 2] = ["/draft/2025-10/.schema.hcl", "/draft/2026-09/.schema.hcl"];
+
+    // Fast path: most files mention no draft.
+    if !contains_rare(text, "/draft/") {
+        return false;
+    }
+
+    let name = if is_json { name_in_invalid_json(text) } else { name_in_invalid_native(text) };
+    name.is_some_and(|url| url.contains("://") && DRAFTS.iter().any(|draft| url.ends_with(draft)))
 }
 
 /// Returns the schema that a native `text` with syntax errors seems to refer to.

@@ -95,7 +95,11 @@ impl BuiltInChecks<'_> {
 
             let opposing_site =
                 distinct_sites.iter().find(|earlier| earlier.demand.excludes(site.demand));
-            if let Some(&opposing_site) = opposing_site {
+            let toolchain = &self.queries.analysis().toolchain;
+            if let Some(&opposing_site) = opposing_site
+                && !toolchain.ignores(site.demand)
+                && !toolchain.ignores(opposing_site.demand)
+            {
                 let is_first_conflict = conflicting_providers.insert(&site.demand.address);
                 // If both sides come from the same call, the child module or a module below it reports the conflict.
                 if is_first_conflict && opposing_site.position != site.position {

@@ -27,6 +27,8 @@ pub(crate) struct ModuleRequirements {
     pub(crate) provider_addresses: BTreeMap<String, Option<String>>,
     /// The version constraints that are known and valid.
     pub(crate) demands: Vec<VersionDemand>,
+    /// The constraints in `compatible_with`, which only OpenTofu 1.12 and later read.
+    pub(crate) compatible_with: VersionConstraint,
     /// The local names in called modules to which a call passes a provider with a different name, such as
     /// `google` in `providers = { google = google-beta }`.
     pub(crate) remapped_names: Vec<String>,
@@ -49,6 +51,13 @@ pub(crate) struct VersionDemand {
 impl VersionDemand {
     pub(crate) fn is_for_known_provider(&self) -> bool {
         self.address != UNKNOWN_ADDRESS
+    }
+
+    /// Checks for a `required_version` in a `*.tf` file, which OpenTofu ignores since 1.12:
+    /// <https://github.com/opentofu/opentofu/issues/3871>.
+    pub(crate) fn is_only_for_terraform(&self) -> bool {
+        let name = self.path.file_name().unwrap_or_default().to_string_lossy();
+        self.address == CORE && !name.trim_end_matches(".json").ends_with(".tofu")
     }
 
     /// Checks whether it is compared with other constraints. The grammar reports one that contradicts itself.
@@ -181,6 +190,10 @@ impl ModuleRequirements {
         for file in files {
             requirements.add_provider_names(file);
             constraints.add_file(file);
+
+            for constraint in file.opentofu_versions.iter().filter_map(VersionText::constraint) {
+                requirements.compatible_with.clauses.extend(constraint.clauses);
+            }
         }
 
         // The address for a local name is only known after all files are read.
@@ -237,6 +250,19 @@ impl ModuleRequirements {
     pub(crate) fn required_version(&self) -> VersionConstraint {
         let mut versions = VersionConstraint::default();
         self.add_clauses_to(CORE, &mut versions);
+        versions
+    }
+
+    /// Like [`Self::required_version`], as OpenTofu 1.12 and later read it.
+    pub(crate) fn required_opentofu_version(&self) -> VersionConstraint {
+        let mut versions = self.compatible_with.clone();
+        for demand in self
+            .demands
+            .iter()
+            .filter(|demand| demand.address == CORE && !demand.is_only_for_terraform())
+        {
+            versions.clauses.extend_from_slice(&demand.constraint.clauses);
+        }
         versions
     }
 

@@ -194,7 +194,15 @@ impl<'m> SchemaBinder<'m> {
         };
 
         let schema_fit_index = self.schema_bindings.add_schema_fit(&schema_fit);
-        let mut checker = BodyChecker::new(self, block, &label.text, &schema_fit, schema_fit_index);
+        let override_role = if self.module.files[block.file].role == Role::Override {
+            OverrideRole::Overrides
+        } else {
+            OverrideRole::Unaffected
+        };
+        let mut checker = BodyChecker {
+            override_role,
+            ..BodyChecker::new(self, block, &label.text, &schema_fit, schema_fit_index)
+        };
         for config in block.items().blocks("config", 0) {
             checker.check_body(&config.to_block(), &label.text, &member);
             checker.binder.secrets.extend(find_secret_arguments(config, Some(&member)));

@@ -37,6 +37,9 @@ pub(crate) const SHORT_CIRCUIT: FirstReleases =
 /// The first release of OpenTofu that rejects `winrm` connections: <https://github.com/opentofu/opentofu/pull/4012>.
 pub(crate) const WINRM_REMOVAL: MinorRelease = MinorRelease::new(1, 13);
 
+/// The first release of OpenTofu that reads `compatible_with`, and ignores `required_version` in `*.tf` files.
+pub(crate) const OWN_CONSTRAINTS: MinorRelease = MinorRelease::new(1, 12);
+
 // The rules that early releases of Terraform 1 do not enforce. `tests/it/real_tools/releases.rs` looks for more such
 // rules. A *mark* is a property of a value, such as being sensitive.
 

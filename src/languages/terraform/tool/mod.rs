@@ -133,7 +133,7 @@ impl<'a> Toolchain<'a> {
         let module_and_callers =
             || reachable_directories(&self.module.directory, |child| callers(child, files));
         let excludes_release = |demand: &&VersionDemand| {
-            demand.address == CORE && demand.constraint.is_before(release)
+            demand.address == CORE && demand.constraint.is_before(release) && !self.ignores(demand)
         };
 
         // A `required_version` in the module or in one of its callers.
@@ -191,6 +191,30 @@ impl<'a> Toolchain<'a> {
         self.is_at_least(NEWEST_KNOWN_RELEASE.next())
     }
 
+    /// Checks whether the tool ignores a constraint.
+    pub(crate) fn ignores(&self, demand: &VersionDemand) -> bool {
+        demand.is_only_for_terraform() && self.has_own_constraints()
+    }
+
+    /// Checks whether the tool is a release of OpenTofu that no longer reads Terraform's version constraints.
+    fn has_own_constraints(&self) -> bool {
+        let has_compatible_with = !self.module.requirements.compatible_with.clauses.is_empty();
+        let Some(pin) = self.selected_pin() else { return has_compatible_with };
+
+        let is_recent = |version| MinorRelease::of(version) >= features::OWN_CONSTRAINTS;
+        pin.tool == TerraformTool::OpenTofu
+            && pin.version.as_ref().map_or(has_compatible_with, is_recent)
+    }
+
+    /// Returns the constraint that a module has for this tool.
+    fn required_version_of(&self, module: &Module) -> VersionConstraint {
+        if self.has_own_constraints() {
+            module.requirements.required_opentofu_version()
+        } else {
+            module.requirements.required_version()
+        }
+    }
+
     /// Checks whether the versions that may run the module pass a `test`.
     fn allowed_versions_pass(&self, test: impl Fn(&VersionConstraint) -> bool) -> bool {
         // A version in the configuration replaces all constraints.
@@ -199,7 +223,7 @@ impl<'a> Toolchain<'a> {
         }
 
         // The module itself can have the constraint, or else each of its roots needs it.
-        test(&self.module.requirements.required_version())
+        test(&self.required_version_of(self.module))
             || self.roots.holds_for_all(&|root| test(&self.possible_versions(root)))
     }
 
@@ -215,7 +239,7 @@ impl<'a> Toolchain<'a> {
     /// Returns the versions that may run a root module: its configured version, or else the version in its version
     /// file, or else all versions that it allows.
     fn possible_versions(&self, root: &Module) -> VersionConstraint {
-        let allowed_versions = root.requirements.required_version();
+        let allowed_versions = self.required_version_of(root);
         let pins = self.files.get::<ToolPins>(&root.directory);
         let Some(version) = pins.for_tool(self.tool()).and_then(|pin| pin.version.clone()) else {
             return allowed_versions;

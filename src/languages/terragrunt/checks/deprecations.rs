@@ -11,7 +11,7 @@
 //! }
 //! ```
 
-use crate::db::Files;
+use crate::db::{Files, parent};
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, Fix};
 use crate::languages::table_checker::{AttributeCall, TableChecker, TableItem};
@@ -19,6 +19,7 @@ use crate::languages::terragrunt::UNIT_FILE;
 use crate::languages::terragrunt::settings::required_version;
 use crate::messages::deprecated_attribute;
 use crate::version::MinorRelease;
+use std::path::Path;
 
 /// The first release that warns about a root configuration with the name of a unit file.
 const ROOT_NAME_DEPRECATION: MinorRelease = MinorRelease::new(0, 70);
@@ -37,7 +38,22 @@ pub(super) fn check_root_search(
     if required_version(call.attribute.path(), files).is_before(ROOT_NAME_DEPRECATION) {
         return None;
     }
+    // The search fails, and that error says to pass the new name.
+    if is_root_renamed(parent(call.attribute.path()), files) {
+        return None;
+    }
     Some(deprecated_attribute::root_configuration_name(call.span))
+}
+
+/// Checks whether a `root.hcl` is above `directory`, and no `terragrunt.hcl` is.
+pub(super) fn is_root_renamed(directory: &Path, files: Files<'_>) -> bool {
+    let is_above = |name: &str| {
+        files
+            .ancestors(directory)
+            .skip(1)
+            .any(|parent| files.locate(parent, name.as_ref()).is_some())
+    };
+    is_above("root.hcl") && !is_above(UNIT_FILE)
 }
 
 /// Reports the deprecated keys in the `config` of a `remote_state` block for S3.

@@ -1,5 +1,6 @@
 //! Reports calls that fail because a file does not exist, such as `find_in_parent_folders("root.hcl")`.
 
+use super::deprecations::is_root_renamed;
 use super::paths::{has_certain_root, is_missing};
 use super::{checked_unit, missing_part};
 use crate::db::{Files, parent};
@@ -167,5 +168,11 @@ fn check_find_in_parents(
         .any(|entry| entry.path.ends_with(name) && parent(&entry.path) != unit_directory);
 
     let severity = Severity::error_if(is_configuration && !exists_elsewhere);
-    Some(invalid_source::not_above(call.span, required_path.display_text()).at_most(severity))
+    let diagnostic = invalid_source::not_above(call.span, required_path.display_text());
+    let is_renamed = name == UNIT_FILE && is_root_renamed(unit_directory, files);
+    Some(
+        diagnostic
+            .help_if_any(is_renamed.then(|| invalid_source::PASS_ROOT_NAME.to_owned()))
+            .at_most(severity),
+    )
 }

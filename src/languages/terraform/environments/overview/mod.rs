@@ -123,18 +123,19 @@ pub(crate) fn summarize_environments(
 /// Returns the environments of a root module that is run without Terragrunt.
 fn environments_of_root(directory: &Path, files: Files<'_>) -> Vec<EnvironmentSummary> {
     let module = files.get::<Module>(directory);
-    let guess = match DeclaredEnvironments::of(&module, files) {
-        Some(_) => None,
-        None => Some(EnvironmentGuess::of(&module, files)),
-    };
+    let is_guessed = DeclaredEnvironments::of(&module, files).is_none();
+
+    // The checks fall back on a sample, but nobody deploys it.
+    let mut guess = EnvironmentGuess::of(&module, files);
+    guess.selected.retain(|environment| !environment.is_sample);
 
     let mut summaries = Vec::new();
-    for run in ModuleRun::of_root(&files.get(directory), files) {
+    for run in ModuleRun::of_root_with(&guess, &files.get(directory), files) {
         let mut summary = EnvironmentSummary::new(&run, directory, files);
-        if let Some(guess) = &guess {
+        if is_guessed {
             let scenario = run.scenario.as_ref().ok();
             let own_file = scenario.and_then(|scenario| scenario.environment_path.as_deref());
-            summary.add_variables(own_file, guess, &module, files);
+            summary.add_variables(own_file, &guess, &module, files);
         }
         summaries.push(summary);
     }

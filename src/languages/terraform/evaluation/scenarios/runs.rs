@@ -94,10 +94,18 @@ impl ModuleRun {
 
     /// Returns the environments of a root module. Other modules have none.
     pub(crate) fn of_root(typing: &Typing, files: Files<'_>) -> Vec<Self> {
+        Self::of_root_with(&EnvironmentGuess::of(&typing.interface.module, files), typing, files)
+    }
+
+    /// Like [`Self::of_root`], with this `guess` for a module that declares no environments.
+    pub(crate) fn of_root_with(
+        guess: &EnvironmentGuess,
+        typing: &Typing,
+        files: Files<'_>,
+    ) -> Vec<Self> {
         let module = &typing.interface.module;
-        let guess = EnvironmentGuess::of(module, files);
         let mut reader = ValueReader::new(typing, files);
-        let automatic_layers = reader.read_automatic_files(&guess);
+        let automatic_layers = reader.read_automatic_files(guess);
 
         if let Some(declared) = reader.declared.clone() {
             return Self::from_declared_environments(&declared, &automatic_layers, &mut reader);
@@ -107,7 +115,7 @@ impl ModuleRun {
         }
 
         let mut runs = Vec::new();
-        for scenario in reader.read_guessed_scenarios(&guess, &automatic_layers) {
+        for scenario in reader.read_guessed_scenarios(guess, &automatic_layers) {
             let name = guessed_name(&scenario, &module.directory);
             let scenario = with_flag_inputs(scenario, &mut reader);
             runs.push(Self::new(&name, EnvironmentOrigin::Guessed, Ok(scenario)));

@@ -40,6 +40,8 @@ pub(crate) struct FileDefinitions {
     /// The header of the first `required_providers` block, which can be empty.
     pub(crate) required_providers_header: Option<Span>,
     pub(crate) required_versions: Vec<VersionText>,
+    /// The constraints in the `compatible_with` blocks of OpenTofu.
+    pub(crate) opentofu_versions: Vec<VersionText>,
     /// The headers of the `terraform` blocks.
     pub(crate) terraform_headers: Vec<Span>,
     /// The header of the first block that only a root module has: `backend` or `cloud`.
@@ -128,6 +130,7 @@ impl FileDefinitions {
             "ephemeral" => self.add_resource(SymbolKind::Ephemeral, block, None),
             "provider" => self.definitions.extend(read_provider_block(block).map(Arc::new)),
             "terraform" => self.add_terraform_block(block),
+            "language" => self.add_language_block(block),
             "check" => self.add_check(block),
             _ => self.has_other_blocks = true,
         }
@@ -226,6 +229,14 @@ impl FileDefinitions {
                 _ => {}
             }
         }
+    }
+
+    fn add_language_block(&mut self, block: Node<'_>) {
+        self.has_other_blocks = true;
+
+        let settings = block.items().blocks("compatible_with", 0);
+        let versions = settings.filter_map(|setting| setting.attribute("opentofu"));
+        self.opentofu_versions.extend(versions.map(read_version));
     }
 
     /// Records a `backend` or `cloud` block, unless the file has an earlier such block.

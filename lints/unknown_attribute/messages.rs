@@ -7,7 +7,7 @@ use crate::diagnostic::name_remedies::name_remedy;
 use crate::span::{Name, Span};
 use crate::suggest::{did_you_mean, similar_name, suggest_related};
 use crate::text::{MAX_LISTED, in_body, listed, on_one_line, quoted};
-use crate::version::Version;
+use std::fmt::Display;
 
 const CODE: &str = "UNKNOWN_ATTRIBUTE";
 
@@ -198,7 +198,7 @@ pub(crate) fn removed(
 }
 
 /// Extends the help for an `unknown` name that a provider may have added since the `newest` known release.
-pub(crate) fn possibly_new(mut unknown: Diagnostic, newest: &Version) -> Diagnostic {
+pub(crate) fn possibly_new(mut unknown: Diagnostic, newest: impl Display) -> Diagnostic {
     let lead = match unknown.help.take() {
         Some(question) if question.ends_with('?') => format!("{question} "),
         Some(help) => format!("{help}; "),

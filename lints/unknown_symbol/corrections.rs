@@ -53,12 +53,13 @@ impl<'m> UndefinedReference<'_, 'm> {
         let symbol = self.symbol();
 
         let (kind, name) = match (symbol.kind, symbol.type_name()) {
-            (SymbolKind::Variable, _) => (SymbolKind::Local, symbol.name()),
+            (SymbolKind::Variable, _) | (SymbolKind::Resource, Some("locals" | "Local")) => {
+                (SymbolKind::Local, symbol.name())
+            }
             (SymbolKind::Local, _)
             | (SymbolKind::Resource, Some("vars" | "variable" | "variables" | "Var")) => {
                 (SymbolKind::Variable, symbol.name())
             }
-            (SymbolKind::Resource, Some("locals" | "Local")) => (SymbolKind::Local, symbol.name()),
             (SymbolKind::Resource, Some("modules" | "Module")) => {
                 (SymbolKind::Module, symbol.name())
             }

@@ -86,13 +86,15 @@ impl SkipCandidate<'_> {
             return Some(cause);
         }
 
-        if bracket_tags::is_job_with_tags(self.file_type, self.text)
-            && conflict::find(self.text).is_empty()
-        {
-            return Some(SkipCause::BracketTags);
-        }
+        self.explain_errors(files).or_else(|| {
+            let is_template = bracket_tags::is_job_with_tags(self.file_type, self.text)
+                && conflict::find(self.text).is_empty();
+            is_template.then_some(SkipCause::BracketTags)
+        })
+    }
 
-        // The remaining causes only matter if reading the file as HCL 2 leads to an error or a wrong change.
+    /// Returns a cause that only matters if reading the file as HCL 2 leads to an error or a wrong change.
+    fn explain_errors(&self, files: Files<'_>) -> Option<SkipCause> {
         let has_errors = !self.errors.is_empty();
         if !has_errors && !self.has_suspect_interpolations {
             return None;

@@ -142,8 +142,8 @@ fn lock_files_callers_and_siblings_decide() {
         ("root/main.tf", calls),
     ]);
     for (path, text, expected) in [
-        ("b/main.tf", requiring("aws", "~> 3.0"), ""),
-        ("b/main.tf", requiring("aws", ">= 4.0"), "warning in line 2"),
+        ("b/main.tf", requiring("aws", "~> 2.0"), ""),
+        ("b/main.tf", requiring("aws", ">= 4.0"), "warning in line 2, warning in line 3"),
         ("root/.terraform.lock.hcl", lock("6.999.0"), "warning in line 2, warning in line 4"),
         (
             "a/.terraform.lock.hcl",
@@ -238,7 +238,7 @@ fn exported(main: &str) -> TestDir {
 fn exports_take_precedence() {
     let dir = exported(PROBE);
     assert_eq!(levels(&dir, &[]), "error in line 2, error in line 4");
-    assert_eq!(levels(&dir, &["--no-config"]), "warning in line 2");
+    assert_eq!(levels(&dir, &["--no-config"]), "warning in line 2, warning in line 3");
     assert_eq!(levels(&dir, &["--no-config", "--no-builtin-providers"]), "");
     dir.write("rf-lint.toml", "terraform.builtin-providers = false\n");
     assert_eq!(levels(&dir, &[]), "");

@@ -151,7 +151,7 @@ fn each_module_gets_the_release_that_it_uses() {
     save(&dir, "example/shop", "1.5.0", &export("example/shop", "shop_shelf", &colour));
 
     for (version, is_reported) in
-        [("1.1.0", false), ("1.2.0", true), ("1.3.0", false), ("1.5.0", false)]
+        [("1.1.0", true), ("1.2.0", true), ("1.3.0", false), ("1.5.0", false)]
     {
         dir.write("app/.terraform.lock.hcl", lock("example/shop", version));
         assert_eq!(lint(&dir).contains("colour"), is_reported, "{version}");

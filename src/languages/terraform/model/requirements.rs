@@ -53,11 +53,11 @@ impl VersionDemand {
         self.address != UNKNOWN_ADDRESS
     }
 
-    /// Checks for a `required_version` in a `*.tf` file, which OpenTofu ignores since 1.12:
-    /// <https://github.com/opentofu/opentofu/issues/3871>.
+    /// Checks for a `required_version` in a `*.tf` file, which OpenTofu ignores since 1.12.
     pub(crate) fn is_only_for_terraform(&self) -> bool {
         let name = self.path.file_name().unwrap_or_default().to_string_lossy();
-        self.address == CORE && !name.trim_end_matches(".json").ends_with(".tofu")
+        let extension = name.trim_end_matches(".json").rsplit('.').next();
+        self.address == CORE && extension != Some("tofu")
     }
 
     /// Checks whether it is compared with other constraints. The grammar reports one that contradicts itself.

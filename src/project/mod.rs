@@ -69,8 +69,8 @@ use fix::write::WriteGroups;
 use foldhash::HashMap;
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
-use std::sync::Arc;
 use std::sync::atomic::AtomicU64;
+use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 use threads::{MAX_SEQUENTIAL_ITEMS, Threads};
 
@@ -80,6 +80,7 @@ pub struct Project {
     workspace: Workspace,
     files: FileList,
     baselines: Baselines,
+    change_index: OnceLock<discovery::affected::ChangeIndex>,
     write_groups: WriteGroups,
     /// For each unsaved text that was set through a symlink: maps the real path to the path that was given.
     opened_as: HashMap<PathBuf, PathBuf>,

@@ -18,7 +18,7 @@ use crate::source::spelling::PathSpeller;
 use crate::source::{Documents, Source};
 use foldhash::HashMap;
 use std::path::{Path, PathBuf};
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock};
 
 impl Project {
     /// Finds the files that `paths` refer to; without paths, searches the current directory.
@@ -241,6 +241,7 @@ impl Project {
             workspace,
             files: FileList::default(),
             baselines: Baselines::default(),
+            change_index: OnceLock::new(),
             write_groups: WriteGroups::default(),
             opened_as: HashMap::default(),
         }

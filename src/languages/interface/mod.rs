@@ -64,9 +64,19 @@ pub(crate) trait Analyzer: SymbolResolver + Any + Sync {
     /// Returns the edges to the units and files, of any language, whose changes can cause errors in a unit.
     fn edges(&self, unit: &Path, files: Files<'_>) -> Vec<UnitEdge>;
 
-    /// Returns edges to those of the `changed` files that a unit may have depended on before the change. Their old
+    /// Selects the candidates for [`Self::former_edges`] among the `changed` files, once for all units.
+    fn possible_former_dependencies<'p>(&self, _changed: &[&'p Path]) -> Vec<&'p Path> {
+        Vec::new()
+    }
+
+    /// Returns edges to those of the `candidates` that a unit may have depended on before the change. Their old
     /// text is not known, so [`Self::edges`] cannot find them.
-    fn former_edges(&self, _unit: &Path, _changed: &[&Path], _files: Files<'_>) -> Vec<UnitEdge> {
+    fn former_edges(
+        &self,
+        _unit: &Path,
+        _candidates: &[&Path],
+        _files: Files<'_>,
+    ) -> Vec<UnitEdge> {
         Vec::new()
     }
 

@@ -20,6 +20,7 @@ use crate::semantic::types::partial::UNKNOWN_TEXT;
 use crate::semantic::types::{NoScope, is_gap};
 use crate::source::path::absolute;
 use foldhash::HashSet;
+use indexmap::IndexSet;
 use std::path::{Path, PathBuf};
 
 /// Returns the edges that the check of the Terraform files in a directory needs.
@@ -43,11 +44,14 @@ pub(super) fn module_edges(directory: &Path, files: Files<'_>) -> Vec<UnitEdge> 
         edges.extend(UnitEdge::all(EdgeReason::Uses, find_file_users(variable_file, files).iter()));
     }
 
+    // The units of a module mostly include the same files.
+    let mut unit_edges = IndexSet::new();
     for unit in orchestrator(files).deployments_of(directory, files) {
         let unit_paths = unit.configs.iter().chain(&unit.templates).chain(unit.stack_files());
-        edges.extend(UnitEdge::all(EdgeReason::Uses, unit_paths));
-        edges.push(UnitEdge::new(EdgeReason::Uses, unit.home()));
+        unit_edges.extend(UnitEdge::all(EdgeReason::Uses, unit_paths));
+        unit_edges.insert(UnitEdge::new(EdgeReason::Uses, unit.home()));
     }
+    edges.extend(unit_edges);
     edges
 }
 

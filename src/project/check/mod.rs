@@ -86,6 +86,7 @@ impl Project {
             return;
         }
 
+        self.change_index.take();
         let outcomes = Scheduler::new(self).check(indexes);
         self.files.rechecked.extend(indexes);
         for report in self.store_outcomes(outcomes) {

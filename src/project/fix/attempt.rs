@@ -78,7 +78,7 @@ fn undo_harmful_fixes(
         }
 
         // The regressions that remain come from other units, whose fixes are then searched as one batch.
-        let dependencies = guard.fixed_dependencies(&regressions);
+        let dependencies = guard.fixed_dependencies(&regressions, project.workspace.files());
         let blamed =
             take_with_linked_files(&mut applied, |pending| dependencies.contains(&*pending.unit));
         if blamed.is_empty() {

@@ -28,18 +28,19 @@ use std::path::{Path, PathBuf};
 pub(super) struct FixGuard {
     units: WatchedUnits,
     errors_before: ErrorCounts,
+    /// `None` if all fixes are safe. A safe fix keeps the meaning, so it needs no search for dependent units.
+    unsafe_fixes: Option<UnsafeFixes>,
 }
 
-/// The units by their paths. A file without a unit stands for itself.
-type WatchedUnits = BTreeMap<PathBuf, WatchedUnit>;
-
-/// A unit whose errors are counted.
-#[derive(Default)]
-struct WatchedUnit {
-    members: HashSet<PathBuf>,
-    /// The other units whose unsafe fixes can break it, such as the modules that it calls.
-    fixed_dependencies: Vec<PathBuf>,
+/// The files with unsafe fixes, which can break other units too.
+struct UnsafeFixes {
+    /// Maps each file to its unit.
+    units_by_file: BTreeMap<PathBuf, PathBuf>,
+    graph: UnitGraph,
 }
+
+/// The members of the units whose errors are counted, by the paths of the units. A file without a unit stands for itself.
+type WatchedUnits = BTreeMap<PathBuf, HashSet<PathBuf>>;
 
 /// The errors of all watched units.
 type ErrorCounts = BTreeMap<UnitCounter, Vec<CountedError>>;
@@ -89,22 +90,20 @@ impl FixGuard {
         let files = project.workspace.files();
 
         let mut units = WatchedUnits::new();
-        let mut unsafe_files_by_unit: BTreeMap<&Path, Vec<&Path>> = BTreeMap::new();
+        let mut units_by_unsafe_file = BTreeMap::new();
         for pending in round {
             let file = &project.files[pending.file];
             watch_unit_of(file, &mut units, files);
             if pending.has_unsafe_fix {
-                unsafe_files_by_unit.entry(file.unit_or_self()).or_default().push(&file.key);
+                units_by_unsafe_file.insert(file.key.to_path_buf(), file.unit_or_self().to_owned());
             }
         }
 
-        // A safe fix keeps the meaning, so it needs no search for dependent units.
-        if !unsafe_files_by_unit.is_empty() {
-            watch_dependents(&unsafe_files_by_unit, &mut units, files);
-        }
+        let unsafe_fixes = (!units_by_unsafe_file.is_empty())
+            .then(|| watch_dependents(units_by_unsafe_file, &mut units, files));
 
         let errors_before = count_errors(&units, project);
-        Self { units, errors_before }
+        Self { units, errors_before, unsafe_fixes }
     }
 
     /// Compares the current errors with the errors before the round.
@@ -144,13 +143,18 @@ impl FixGuard {
     }
 
     /// Returns the units whose unsafe fixes may have caused regressions in other units.
-    pub(super) fn fixed_dependencies(&self, regressions: &RoundRegressions) -> HashSet<&Path> {
-        regressions
-            .by_unit
-            .keys()
-            .flat_map(|unit| &self.units[unit].fixed_dependencies)
-            .map(PathBuf::as_path)
-            .collect()
+    pub(super) fn fixed_dependencies(
+        &self,
+        regressions: &RoundRegressions,
+        files: Files<'_>,
+    ) -> HashSet<&Path> {
+        let Some(UnsafeFixes { units_by_file, graph }) = &self.unsafe_fixes else {
+            return HashSet::default();
+        };
+
+        let fixed_files = units_by_file.keys().map(PathBuf::as_path);
+        let suspects = graph.files_affecting(regressions.by_unit.keys(), fixed_files, files);
+        suspects.into_iter().map(|path| &*units_by_file[path]).collect()
     }
 }
 
@@ -209,37 +213,30 @@ impl CountedError {
 
 /// Adds the unit of a fixed file to the watched `units`.
 fn watch_unit_of(file: &ProjectFile, units: &mut WatchedUnits, files: Files<'_>) {
-    let watched = units.entry(file.unit_or_self().to_owned()).or_default();
+    let members = units.entry(file.unit_or_self().to_owned()).or_default();
 
-    let is_new = watched.members.insert(file.key.to_path_buf());
+    let is_new = members.insert(file.key.to_path_buf());
     if is_new
         && let Some(analyzer) = analyzers::analyzer_for(&file.key, files)
         && let Some(unit) = file.unit()
     {
-        watched.members.extend(analyzer.members(unit, files));
+        members.extend(analyzer.members(unit, files));
     }
 }
 
-/// Adds the units that unsafe fixes can break to the watched `units`. The fixed files are given by their units.
+/// Adds the units that the unsafe fixes of some files can break to the watched `units`.
 fn watch_dependents(
-    unsafe_files_by_unit: &BTreeMap<&Path, Vec<&Path>>,
+    units_by_file: BTreeMap<PathBuf, PathBuf>,
     units: &mut WatchedUnits,
     files: Files<'_>,
-) {
-    let fixed_files: Vec<&Path> = unsafe_files_by_unit.values().flatten().copied().collect();
+) -> UnsafeFixes {
+    let fixed_files: Vec<&Path> = units_by_file.keys().map(PathBuf::as_path).collect();
     let graph = UnitGraph::new(&fixed_files, files);
 
-    for (fixed_unit, paths) in unsafe_files_by_unit {
-        for unit in graph.units_affected_by(paths, files) {
-            let watched = units.entry(unit.path.clone()).or_default();
-            watched.fixed_dependencies.push(fixed_unit.to_path_buf());
-
-            // A unit can occur many times, and its members only have to be copied once.
-            if unit.members.first().is_some_and(|member| !watched.members.contains(member)) {
-                watched.members.extend(unit.members.iter().cloned());
-            }
-        }
+    for unit in graph.units_affected_by(&fixed_files, files) {
+        units.entry(unit.path.clone()).or_default().extend(unit.members.iter().cloned());
     }
+    UnsafeFixes { units_by_file, graph }
 }
 
 /// Returns an error that a counter has gained, if it has more errors `after` a round than `before`.
@@ -257,8 +254,8 @@ fn find_new_error<'a>(
 
 fn count_errors(units: &WatchedUnits, project: &Project) -> ErrorCounts {
     let mut members = Vec::new();
-    for (unit, watched) in units {
-        members.extend(watched.members.iter().map(|member| (unit, member)));
+    for (unit, paths) in units {
+        members.extend(paths.iter().map(|member| (unit, member)));
     }
     let errors_by_member =
         project.map_in_parallel(&members, |(_, member)| errors_in_file(member, project));

@@ -1,63 +1,105 @@
 //! The graph backwards: the units whose checks a changed file can break.
 
-use super::{modules_behind, modules_with_values_in};
+use super::modules_behind;
 use crate::config::FILE_NAME;
 use crate::db::{Files, parent};
 use crate::languages::interface::{Analyzer, EdgeReason, UnitEdge};
 use crate::languages::terraform::edges::receivers_of_outputs;
+use crate::languages::terraform::environments::declared::find_all_file_users;
 use crate::languages::terragrunt::files_with_failures_of;
 use crate::project::analyzers;
 use crate::project::check::results::CheckedFile;
 use crate::source::file_types::{FileType, Semantics};
 use foldhash::{HashMap, HashSet};
-use std::any::Any;
+use indexmap::IndexSet;
+use std::any::{Any, TypeId};
 use std::collections::BTreeSet;
 use std::ffi::OsString;
 use std::path::{Path, PathBuf};
-use std::ptr;
+
+/// Number of names above which checking all units is cheaper than searching their texts for each name.
+const MAX_SEARCHED_NAMES: usize = 64;
 
 /// A unit with its files and its dependencies.
 pub(crate) struct UnitNode {
     pub(crate) path: PathBuf,
     pub(crate) members: Vec<PathBuf>,
     edges: Vec<UnitEdge>,
+    /// The dialects whose rules are compared with its own.
+    overlapping_dialects: Vec<PathBuf>,
 }
 
 impl UnitNode {
+    fn new(path: PathBuf, members: Vec<PathBuf>, edges: Vec<UnitEdge>) -> Self {
+        let overlaps = edges.iter().filter(|edge| edge.reason == EdgeReason::Overlaps);
+        let overlapping_dialects = overlaps.map(|edge| edge.to.clone()).collect();
+        Self { path, members, edges, overlapping_dialects }
+    }
+
     /// Returns the paths of its members, its own path, and the paths of its dependencies.
     fn used_paths(&self) -> impl Iterator<Item = &PathBuf> {
         let dependencies = self.edges.iter().map(|edge| &edge.to);
         self.members.iter().chain([&self.path]).chain(dependencies)
     }
+}
 
-    /// Checks whether it is a dialect whose rules are compared with the rules of the dialect at `path`.
-    fn overlaps(&self, path: &Path) -> bool {
-        self.edges.iter().any(|edge| edge.reason == EdgeReason::Overlaps && edge.to == path)
+/// Maps paths to the indexes of units, without duplicates. A `PathBuf` is slower to hash than an `OsString`.
+#[derive(Default)]
+struct UnitsByPath(HashMap<OsString, Vec<usize>>);
+
+impl UnitsByPath {
+    /// Adds a unit. Units have to be added in the order of their indexes.
+    fn add(&mut self, path: &Path, index: usize) {
+        let indexes = self.0.entry(path.into()).or_default();
+        if indexes.last() != Some(&index) {
+            indexes.push(index);
+        }
+    }
+
+    fn get(&self, path: &Path) -> impl Iterator<Item = usize> + use<'_> {
+        self.0.get(path.as_os_str()).into_iter().flatten().copied()
     }
 }
 
 /// All units in the repositories that contain the changed files, with their dependencies.
+///
+/// One module can have thousands of users, and a change can list thousands of files. So each query takes all paths at
+/// once, and visits a unit only once.
 pub(crate) struct UnitGraph {
     units: Vec<UnitNode>,
-    /// Maps a path to the indexes of the units that [use](UnitNode::used_paths) it. A `PathBuf` is slower to hash.
-    users: HashMap<OsString, Vec<usize>>,
+    /// The units by their own paths. Units of different languages can share a directory.
+    by_own_path: UnitsByPath,
+    /// The units by the paths that they [use](UnitNode::used_paths).
+    users: UnitsByPath,
 }
 
 impl UnitGraph {
     pub(crate) fn new(changed: &[&Path], files: Files<'_>) -> Self {
-        let units = files.in_parallel(&find_units(changed, files), |(analyzer, path)| {
+        let found = find_units(changed, files);
+
+        let mut former_dependencies: HashMap<TypeId, Vec<&Path>> = HashMap::default();
+        for (analyzer, _) in &found {
+            former_dependencies
+                .entry(Any::type_id(*analyzer))
+                .or_insert_with(|| analyzer.possible_former_dependencies(changed));
+        }
+
+        let units = files.in_parallel(&found, |(analyzer, path)| {
+            let candidates = &former_dependencies[&Any::type_id(*analyzer)];
             let mut edges = analyzer.edges(path, files);
-            edges.extend(analyzer.former_edges(path, changed, files));
-            UnitNode { path: path.clone(), members: analyzer.members(path, files), edges }
+            edges.extend(analyzer.former_edges(path, candidates, files));
+            UnitNode::new(path.clone(), analyzer.members(path, files), edges)
         });
 
-        let mut users: HashMap<OsString, Vec<usize>> = HashMap::default();
+        let mut by_own_path = UnitsByPath::default();
+        let mut users = UnitsByPath::default();
         for (index, unit) in units.iter().enumerate() {
+            by_own_path.add(&unit.path, index);
             for path in unit.used_paths() {
-                users.entry(path.into()).or_default().push(index);
+                users.add(path, index);
             }
         }
-        Self { units, users }
+        Self { units, by_own_path, users }
     }
 
     /// Returns the units that have one of the `changed` files, depend on such a unit, or get their inputs from it.
@@ -66,6 +108,30 @@ impl UnitGraph {
         let mut units = self.changed_and_dependents(changed, files);
         units.extend(self.units_with_inputs_from(changed, files));
         units
+    }
+
+    /// Returns those of the `changed` files that affect a unit at one of the `paths`. This is the reverse of
+    /// [`Self::units_affected_by`].
+    pub(crate) fn files_affecting<'c>(
+        &self,
+        paths: impl IntoIterator<Item: AsRef<Path>>,
+        changed: impl Iterator<Item = &'c Path>,
+        files: Files<'_>,
+    ) -> Vec<&'c Path> {
+        let affected = self.indexes_at(paths);
+        let mut sources = self.with_senders(affected.clone());
+        sources.extend(self.with_dependencies(affected));
+
+        let is_source = |index| sources.contains(&index);
+        let is_used = |path: &PathBuf| self.users.get(path).any(is_source);
+        let has_source = |path: &PathBuf| self.by_own_path.get(path).any(is_source);
+        changed
+            .filter(|path| {
+                files.aliases(path).iter().any(is_used)
+                    || unit_of(path, files).iter().any(has_source)
+                    || find_all_file_users(path, files).iter().any(has_source)
+            })
+            .collect()
     }
 
     /// Returns the units that have one of the `changed` files, or depend on such a unit directly or indirectly.
@@ -85,25 +151,19 @@ impl UnitGraph {
         let sources: HashSet<&Path> = dependents.iter().map(|unit| &*unit.path).collect();
 
         let edges_by_unit = files.in_parallel(&dependents, |unit| {
-            let edges = receivers_of_outputs(&unit.path, &unit.edges, &sources, files);
-            modules_behind(edges, files)
+            receivers_of_outputs(&unit.path, &unit.edges, &sources, files)
         });
 
-        let receivers = edges_by_unit.into_iter().flatten().map(|edge| edge.to).collect();
-        self.units_at(&receivers)
+        let receivers = modules_behind(edges_by_unit.concat(), files);
+        self.units_at(receivers.iter().map(|edge| &edge.to))
     }
 
     /// Returns the configurations that a changed unit includes or reads, also through a changed file. They are checked
     /// in the context of that unit.
     pub(crate) fn configurations_included_by(&self, changed: &[&Path]) -> Vec<&UnitNode> {
-        let included = changed
-            .iter()
-            .flat_map(|path| self.users_of(path))
-            .flat_map(|user| &user.edges)
-            .filter(|edge| edge.reason == EdgeReason::Includes)
-            .map(|edge| edge.to.clone())
-            .collect();
-        self.units_at(&included)
+        let users: IndexSet<usize> = changed.iter().flat_map(|path| self.users.get(path)).collect();
+        let edges = self.nodes(users).flat_map(|user| &user.edges);
+        self.units_at(edges.filter(|edge| edge.reason == EdgeReason::Includes).map(|edge| &edge.to))
     }
 
     /// Returns the shared configurations that report the mistakes of the `affected` Terragrunt units. Other shared
@@ -113,108 +173,87 @@ impl UnitGraph {
         affected: &[&UnitNode],
         files: Files<'_>,
     ) -> Vec<&UnitNode> {
-        let paths = files.in_parallel(affected, |unit| files_with_failures_of(&unit.path, files));
-        self.units_at(&paths.into_iter().flatten().collect())
+        let units: IndexSet<&Path> = affected.iter().map(|unit| &*unit.path).collect();
+        let units = Vec::from_iter(units);
+        let paths = files.in_parallel(&units, |unit| files_with_failures_of(unit, files));
+        self.units_at(paths.iter().flatten())
     }
 
     /// Returns the paths of the units that read one of the `changed` files as data or as configuration.
     pub(crate) fn readers_of_any(&self, changed: &[&Path], files: Files<'_>) -> Vec<PathBuf> {
-        let mut paths = Vec::new();
+        let (configurations, mut data): (Vec<&Path>, Vec<&Path>) =
+            changed.iter().partition(|path| path.ends_with(FILE_NAME));
+        data.retain(|path| may_be_read_as_data(path, files));
 
-        for path in changed {
-            if path.ends_with(FILE_NAME) {
-                let configured =
-                    self.units.iter().filter(|unit| unit.path.starts_with(parent(path)));
-                paths.extend(configured.map(|unit| unit.path.clone()));
-            } else if may_be_read_as_data(path, files) {
-                paths.extend(self.readers(path, files));
-            }
-        }
+        let configured: HashSet<&Path> = configurations.into_iter().map(parent).collect();
+        let changed: HashSet<&Path> = changed.iter().copied().collect();
+        let is_reconfigured = |unit: &&UnitNode| {
+            // A configuration can extend a changed file, or take lints from it.
+            let has_changed_input = |member: &PathBuf| {
+                files.config(member).inputs.iter().any(|input| changed.contains(&**input))
+            };
+            unit.members.first().is_some_and(has_changed_input)
+                || unit.path.ancestors().any(|directory| configured.contains(directory))
+        };
 
-        // A configuration can extend a changed file, or take lints from it.
-        for unit in &self.units {
-            let Some(member) = unit.members.first() else { continue };
-            let config = files.config(member);
-            if config.inputs.iter().any(|input| changed.contains(&input.as_path())) {
-                paths.push(unit.path.clone());
-            }
-        }
-        paths
+        let readers = self.units.iter().filter(is_reconfigured).chain(self.readers(&data, files));
+        readers.map(|unit| unit.path.clone()).collect()
     }
 
     /// Returns the units that contain a `pending` path, or depend on such a path directly or indirectly.
     pub(crate) fn transitive_dependents(&self, mut pending: Vec<PathBuf>) -> Vec<&UnitNode> {
-        let mut seen = HashSet::default();
-        let mut units = Vec::new();
+        let mut seen_paths = HashSet::default();
+        let mut dependents = IndexSet::new();
+        let mut followed = HashSet::default();
+
         while let Some(path) = pending.pop() {
-            for &index in self.user_indexes(&path) {
-                let unit = &self.units[index];
+            if !seen_paths.insert(path.clone().into_os_string()) {
+                continue;
+            }
+
+            for index in self.users.get(&path) {
+                dependents.insert(index);
 
                 // An overlap is only reported in the dialect, so it changes nothing for the users of that dialect.
-                if unit.overlaps(&path) {
-                    units.push(unit);
-                } else if seen.insert(index) {
+                let unit = &self.units[index];
+                if !unit.overlapping_dialects.contains(&path) && followed.insert(index) {
                     pending.push(unit.path.clone());
-                    units.push(unit);
                 }
             }
         }
-        units
+        self.nodes(dependents).collect()
     }
 
     /// Returns the units that get values from the units which have or include one of the `changed` files.
     fn units_with_inputs_from(&self, changed: &[&Path], files: Files<'_>) -> Vec<&UnitNode> {
-        let mut recipients = HashSet::default();
-        let mut edges = Vec::new();
+        let aliases: Vec<PathBuf> = changed.iter().flat_map(|path| files.aliases(path)).collect();
+        let mut senders: IndexSet<usize> =
+            aliases.iter().flat_map(|path| self.users.get(path)).collect();
 
+        // A removed file is no longer a member of its unit.
+        senders.extend(self.indexes_at(changed.iter().filter_map(|path| unit_of(path, files))));
+
+        let sent = self.nodes(senders).flat_map(|sender| &sender.edges);
+        let mut edges: Vec<UnitEdge> = sent.filter(|edge| edge.passes_inputs()).cloned().collect();
+
+        // A declared variable file can have any name and place.
         for path in changed {
-            // A declared variable file can have any name and place.
-            recipients.extend(modules_with_values_in(path, files));
-
-            let mut senders = Vec::new();
-            for alias in files.aliases(path) {
-                senders.extend(self.users_of(&alias));
-            }
-
-            // A removed file is no longer a member of its unit.
-            if let Some(unit) = unit_of(path, files) {
-                senders.extend(self.users_of(&unit).filter(|user| user.path == unit));
-            }
-
-            for sender in senders {
-                edges.extend_from_slice(&sender.edges);
-            }
+            edges.extend(UnitEdge::all(EdgeReason::Runs, find_all_file_users(path, files).iter()));
         }
-
-        recipients.extend(modules_behind(edges, files).into_iter().map(|edge| edge.to));
-        self.units_at(&recipients)
+        self.units_at(modules_behind(edges, files).iter().map(|edge| &edge.to))
     }
 
-    /// Returns the units that have `path` as their own path, a member or a dependency.
-    fn users_of(&self, path: &Path) -> impl Iterator<Item = &UnitNode> + use<'_> {
-        self.user_indexes(path).iter().map(|index| &self.units[*index])
-    }
-
-    fn user_indexes(&self, path: &Path) -> &[usize] {
-        self.users.get(path.as_os_str()).map(Vec::as_slice).unwrap_or_default()
-    }
-
-    /// Returns the units whose own path is one of `paths`.
-    fn units_at(&self, paths: &HashSet<PathBuf>) -> Vec<&UnitNode> {
-        paths
-            .iter()
-            .flat_map(|path| self.users_of(path))
-            .filter(|unit| paths.contains(&unit.path))
-            .collect()
-    }
-
-    /// Returns the units whose check reads the file at `path`, or looks for it.
+    /// Returns the units whose check reads one of the `data` files, or looks for it.
     ///
     /// The only way to find out which files a check reads is to run it. To save time, this function only
     /// checks the [`Self::possible_readers`].
-    fn readers(&self, path: &Path, files: Files<'_>) -> Vec<PathBuf> {
-        let changed = with_removed_directories(path, files);
-        let candidates = self.possible_readers(path, &changed, files);
+    fn readers(&self, data: &[&Path], files: Files<'_>) -> Vec<&UnitNode> {
+        if data.is_empty() {
+            return Vec::new();
+        }
+
+        let changed = with_removed_directories(data.iter().copied(), files);
+        let mut candidates = self.possible_readers(data, &changed, files);
 
         // The results are not needed: the cache records what each check reads.
         for member in candidates.iter().flat_map(|unit| &unit.members) {
@@ -222,47 +261,85 @@ impl UnitGraph {
         }
 
         let readers = files.readers::<CheckedFile>(&changed);
-        let has_read =
-            |unit: &&UnitNode| unit.members.iter().any(|member| readers.contains(member));
-        candidates.into_iter().filter(has_read).map(|unit| unit.path.clone()).collect()
+        candidates.retain(|unit| unit.members.iter().any(|member| readers.contains(member)));
+        candidates
     }
 
-    /// Returns the units that may read `file`. `changed` are its path and the paths of its removed directories.
+    /// Returns the units that may read one of the `data` files. `changed` are their paths and the paths of their removed
+    /// directories.
     ///
     /// Any unit may read a data file, whose path is often computed. A unit only reads a source file if a member is
     /// in a directory above that file, or mentions the last component of a `changed` path, or if the unit is a
     /// dependency of such a unit.
-    fn possible_readers(&self, file: &Path, changed: &[&Path], files: Files<'_>) -> Vec<&UnitNode> {
-        if analyzers::analyzer_for(file, files).is_none() {
+    fn possible_readers(
+        &self,
+        data: &[&Path],
+        changed: &[&Path],
+        files: Files<'_>,
+    ) -> Vec<&UnitNode> {
+        let names: HashSet<&str> =
+            changed.iter().filter_map(|path| path.file_name()?.to_str()).collect();
+        let is_source = |path: &&Path| analyzers::analyzer_for(path, files).is_some();
+        if names.len() > MAX_SEARCHED_NAMES || !data.iter().all(is_source) {
             return self.units.iter().collect();
         }
 
-        let names: Vec<&str> =
-            changed.iter().filter_map(|path| path.file_name()?.to_str()).collect();
+        let directories_above: HashSet<&Path> =
+            data.iter().flat_map(|path| path.ancestors()).collect();
         let may_read = |member: &PathBuf| {
-            file.starts_with(parent(member))
+            directories_above.contains(parent(member))
                 || names.iter().any(|name| files.may_contain(member, name))
         };
 
-        let units = self.units.iter().filter(|unit| unit.members.iter().any(may_read)).collect();
-        self.with_dependencies(units)
+        let indexes = 0..self.units.len();
+        let readers = indexes.filter(|index| self.units[*index].members.iter().any(may_read));
+        self.nodes(self.with_dependencies(readers.collect())).collect()
     }
 
-    /// Returns the `pending` units, and the units that they depend on directly or indirectly.
-    fn with_dependencies<'a>(&'a self, mut pending: Vec<&'a UnitNode>) -> Vec<&'a UnitNode> {
-        let by_path: HashMap<&Path, &UnitNode> =
-            self.units.iter().map(|unit| (&*unit.path, unit)).collect();
+    /// Adds the units that the `units` depend on, directly or indirectly.
+    fn with_dependencies(&self, units: IndexSet<usize>) -> IndexSet<usize> {
+        closure(units, |index| {
+            self.units[index].edges.iter().flat_map(|edge| self.by_own_path.get(&edge.to))
+        })
+    }
 
-        let mut seen = HashSet::default();
-        let mut units = Vec::new();
-        while let Some(unit) = pending.pop() {
-            if seen.insert(ptr::from_ref(unit)) {
-                pending.extend(unit.edges.iter().filter_map(|edge| by_path.get(&*edge.to)));
-                units.push(unit);
+    /// Adds the units that pass inputs to the `units`, directly or indirectly.
+    fn with_senders(&self, units: IndexSet<usize>) -> IndexSet<usize> {
+        let mut senders = UnitsByPath::default();
+        for (index, unit) in self.units.iter().enumerate() {
+            for edge in unit.edges.iter().filter(|edge| edge.passes_inputs()) {
+                senders.add(&edge.to, index);
             }
         }
-        units
+        closure(units, |index| senders.get(&self.units[index].path))
     }
+
+    /// Returns the units whose own path is one of `paths`.
+    fn units_at(&self, paths: impl IntoIterator<Item: AsRef<Path>>) -> Vec<&UnitNode> {
+        self.nodes(self.indexes_at(paths)).collect()
+    }
+
+    fn indexes_at(&self, paths: impl IntoIterator<Item: AsRef<Path>>) -> IndexSet<usize> {
+        paths.into_iter().flat_map(|path| self.by_own_path.get(path.as_ref())).collect()
+    }
+
+    fn nodes(&self, indexes: IndexSet<usize>) -> impl Iterator<Item = &UnitNode> {
+        indexes.into_iter().map(|index| &self.units[index])
+    }
+}
+
+/// Adds all units that can be reached from the `units` through their `neighbors`.
+fn closure<I: Iterator<Item = usize>>(
+    mut units: IndexSet<usize>,
+    neighbors: impl Fn(usize) -> I,
+) -> IndexSet<usize> {
+    // The set grows while it is searched.
+    let mut next = 0;
+    while let Some(&index) = units.get_index(next) {
+        units.extend(neighbors(index));
+        next += 1;
+    }
+    units
 }
 
 /// Returns the analyzer and the path of each unit in the repositories of the `changed` files.
@@ -289,13 +366,19 @@ fn unit_of(path: &Path, files: Files<'_>) -> Option<PathBuf> {
     analyzers::analyzer_for(path, files)?.unit_of(path, files)
 }
 
-/// Returns `path`, and the directories that were removed together with that file: they have changed too.
-pub(crate) fn with_removed_directories<'p>(path: &'p Path, files: Files<'_>) -> Vec<&'p Path> {
+/// Returns the `paths`, and the directories that were removed together with these files: they have changed too.
+pub(crate) fn with_removed_directories<'p>(
+    paths: impl Iterator<Item = &'p Path>,
+    files: Files<'_>,
+) -> Vec<&'p Path> {
     let is_removed = |directory: &&Path| files.locate(parent(directory), directory).is_none();
 
-    let mut paths = vec![path];
-    paths.extend(path.ancestors().skip(1).take_while(is_removed));
-    paths
+    let mut changed = Vec::new();
+    for path in paths {
+        changed.push(path);
+        changed.extend(path.ancestors().skip(1).take_while(is_removed));
+    }
+    changed
 }
 
 /// Checks whether a file may be read by units that do not list it as a member or dependency. This is the case

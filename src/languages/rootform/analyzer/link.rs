@@ -3,7 +3,7 @@
 use super::dialects::DialectSet;
 use super::lock_file::RootformLock;
 use super::qualify::report_unqualified_references;
-use super::roots::{EnclosingRoot, SourceRoot, file_index, is_rootform_path};
+use super::roots::{EnclosingRoot, SourceRoot, file_index};
 use crate::db::Files;
 use crate::diagnostic::omission::{OmissionKind, OmissionReason, Omissions, UnknownDialect};
 use crate::diagnostic::{Assumptions, FileDiagnostic};
@@ -80,7 +80,7 @@ pub(super) fn link_pack(
     linked.refuted.and(Assumptions::UNKNOWN_OWNER)
 }
 
-/// Returns those of the `changed` files that may have declared a dialect which the pack in `unit` names.
+/// Returns those of the `changed` Rootform files that may have declared a dialect which the pack in `unit` names.
 pub(super) fn possible_former_manifests<'p>(
     unit: &Path,
     changed: &[&'p Path],
@@ -101,11 +101,7 @@ pub(super) fn possible_former_manifests<'p>(
         // The manifest may have been removed, and another dialect with its name may have taken its place.
         None => !names.is_empty(),
     };
-    changed
-        .iter()
-        .copied()
-        .filter(|path| is_rootform_path(path) && may_have_declared(path))
-        .collect()
+    changed.iter().copied().filter(|path| may_have_declared(path)).collect()
 }
 
 /// Records the references and the queries that the tables of the built-in dialects cannot answer.

@@ -104,8 +104,12 @@ impl Analyzer for Rootform {
         edges
     }
 
-    fn former_edges(&self, unit: &Path, changed: &[&Path], files: Files<'_>) -> Vec<UnitEdge> {
-        UnitEdge::all(EdgeReason::Uses, link::possible_former_manifests(unit, changed, files))
+    fn possible_former_dependencies<'p>(&self, changed: &[&'p Path]) -> Vec<&'p Path> {
+        changed.iter().copied().filter(|path| is_rootform_path(path)).collect()
+    }
+
+    fn former_edges(&self, unit: &Path, candidates: &[&Path], files: Files<'_>) -> Vec<UnitEdge> {
+        UnitEdge::all(EdgeReason::Uses, link::possible_former_manifests(unit, candidates, files))
     }
 
     fn grammar(&self, _: &Path, _: Files<'_>) -> Option<(&'static Schema, BodyId)> {

@@ -23,7 +23,7 @@ use super::editor::owning_module;
 use super::grammar;
 use super::model::{
     FileDefinitions, FileReferences, Module, ModuleFile, Role, changed_originals, is_hidden_code,
-    is_lone_backend_file, local_calls, module_directory, module_paths,
+    is_lone_backend_file, local_calls, module_directory, module_paths, possible_originals,
 };
 use super::providers::{self, LOCK_FILE, LockedProviders};
 use crate::db::Files;
@@ -86,8 +86,12 @@ impl Analyzer for Terraform {
         super::edges::module_edges(unit, files)
     }
 
-    fn former_edges(&self, unit: &Path, changed: &[&Path], files: Files<'_>) -> Vec<UnitEdge> {
-        UnitEdge::all(EdgeReason::Uses, changed_originals(unit, changed.iter().copied(), files))
+    fn possible_former_dependencies<'p>(&self, changed: &[&'p Path]) -> Vec<&'p Path> {
+        possible_originals(changed.iter().copied())
+    }
+
+    fn former_edges(&self, unit: &Path, candidates: &[&Path], files: Files<'_>) -> Vec<UnitEdge> {
+        UnitEdge::all(EdgeReason::Uses, changed_originals(unit, candidates.iter().copied(), files))
     }
 
     fn secrets(&self, path: &Path, files: Files<'_>) -> Vec<Span> {

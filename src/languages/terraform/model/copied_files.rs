@@ -7,7 +7,7 @@ use super::missing_files::missing_generated_files;
 use super::{FileDefinitions, Role};
 use crate::db::{Derived, Files};
 use crate::source::file_types::{FileType, Semantics};
-use foldhash::HashMap;
+use foldhash::{HashMap, HashSet};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
@@ -27,17 +27,13 @@ impl Derived for CopiedFiles {
     fn derive(directory: &Path, files: Files<'_>) -> Self {
         let config = files.config_in(directory);
         let tree = files.tree(directory);
-        let is_configuration = |path: &&PathBuf| {
-            FileType::of(path).semantics() == Semantics::Terraform
-                && Role::of_file(path).is_configuration()
-        };
 
         let mut by_name = HashMap::default();
         for glob in config.more.terraform.generated_files.iter().flatten() {
             by_name.entry(glob.name.clone()).or_insert_with(|| {
                 let paths = tree.files().map(|entry| &entry.path);
                 let matches =
-                    paths.filter(|path| glob.matches_name_of(path)).filter(is_configuration);
+                    paths.filter(|path| glob.matches_name_of(path) && is_configuration(path));
                 Originals::read(matches.cloned().collect(), files)
             });
         }
@@ -79,6 +75,12 @@ pub(crate) fn originals_of_missing_files(directory: &Path, files: Files<'_>) -> 
     paths
 }
 
+/// Returns one configuration file of each name among the `changed` paths, which is enough for [`changed_originals`].
+pub(crate) fn possible_originals<'p>(changed: impl Iterator<Item = &'p Path>) -> Vec<&'p Path> {
+    let mut names = HashSet::default();
+    changed.filter(|path| is_configuration(path) && names.insert(path.file_name())).collect()
+}
+
 /// Returns those of the `changed` paths that have the name of a generated file which the module in `directory` lacks.
 /// Unlike [`originals_of_missing_files`], this includes deleted files.
 pub(crate) fn changed_originals<'p>(
@@ -92,4 +94,8 @@ pub(crate) fn changed_originals<'p>(
         }
         _ => Vec::new(),
     }
+}
+
+fn is_configuration(path: &Path) -> bool {
+    FileType::of(path).semantics() == Semantics::Terraform && Role::of_file(path).is_configuration()
 }

@@ -42,7 +42,7 @@ pub(crate) use call_graph::{
 };
 pub(crate) use calling_files::CallingFiles;
 pub(crate) use constants::ConstantScope;
-pub(crate) use copied_files::{changed_originals, originals_of_missing_files};
+pub(crate) use copied_files::{changed_originals, originals_of_missing_files, possible_originals};
 pub(crate) use definition::{
     DefinitionDetails, ProviderBlock, Repetition, ResourceDetails, VersionText, WrittenDefinition,
 };

@@ -5,7 +5,7 @@ use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::{Diagnostic, Severity};
 use crate::languages::terraform::editor::nearest_module;
 use crate::languages::terraform::model::{
-    Role, callers, changed_originals, module_directory, reachable_directories,
+    Role, callers, changed_originals, module_directory, possible_originals, reachable_directories,
 };
 use crate::languages::terraform::reporter::ENOUGH_RELATED;
 use crate::lint::LintDeclaration;
@@ -24,6 +24,8 @@ pub(crate) struct RunChange {
     /// The directories of the Terraform modules whose configuration has changed, and of their direct and indirect
     /// callers.
     modules: HashSet<PathBuf>,
+    /// The files that a script may copy into modules.
+    possible_originals: Vec<PathBuf>,
 }
 
 impl RunChange {
@@ -38,7 +40,10 @@ impl RunChange {
             .iter()
             .flat_map(|module| reachable_directories(module, |called| callers(called, files)))
             .collect();
-        Self { paths, modules }
+
+        let originals = possible_originals(paths.iter().map(PathBuf::as_path));
+        let possible_originals = originals.into_iter().map(Path::to_owned).collect();
+        Self { paths, modules, possible_originals }
     }
 
     /// Checks whether the values that are written in the file at `path` may be different after the change.
@@ -51,7 +56,7 @@ impl RunChange {
         let is_terraform = FileType::of(path).semantics() == Semantics::Terraform;
         if is_terraform && Role::of_file(path) != Role::Values {
             let directory = module_directory(path, files);
-            let changed = self.paths.iter().map(PathBuf::as_path);
+            let changed = self.possible_originals.iter().map(PathBuf::as_path);
             return self.modules.contains(directory)
                 || !changed_originals(directory, changed, files).is_empty();
         }
@@ -69,6 +74,33 @@ fn changes_its_module(path: &Path) -> bool {
         // Without a variable file, the defaults apply, and no input is left that could point to the file.
         Role::Values => !path.exists(),
         role => role.is_configuration(),
+    }
+}
+
+/// What each diagnostic of an affected file is compared with. It is valid until the next check.
+pub(crate) struct ChangeIndex {
+    changed_files: HashSet<PathBuf>,
+    /// The directories of the requested files.
+    requested_directories: HashSet<PathBuf>,
+    /// The files whose checks have read a changed data file.
+    data_readers: HashSet<PathBuf>,
+}
+
+impl ChangeIndex {
+    fn of(project: &Project) -> &Self {
+        project.change_index.get_or_init(|| {
+            let files = project.workspace.files();
+            let changed = project.scope.changed_files();
+            let data = changed.iter().filter(|path| may_be_read_as_data(path, files));
+            let data = with_removed_directories(data.map(PathBuf::as_path), files);
+            let requested = project.files.requested();
+
+            Self {
+                changed_files: changed.iter().cloned().collect(),
+                requested_directories: requested.map(|file| parent(&file.key).to_owned()).collect(),
+                data_readers: files.readers::<CheckedFile>(&data),
+            }
+        })
     }
 }
 
@@ -98,7 +130,7 @@ fn has_cause_in_change(diagnostic: &Diagnostic, project: &Project) -> bool {
 
 /// Checks whether the file at `path` is changed or requested.
 fn is_changed_or_requested(path: &Path, project: &Project) -> bool {
-    project.scope.changed_files().iter().any(|changed| changed == path)
+    ChangeIndex::of(project).changed_files.contains(path)
         || project.position(path).is_some_and(|index| project.files[index].is_requested())
 }
 
@@ -152,30 +184,13 @@ fn is_about_changed_module(diagnostic: &Diagnostic, file: &ProjectFile, project:
     let Some(unit) = file.unit() else { return false };
     let Some(analyzer) = analyzers::analyzer_for(&file.key, files) else { return false };
 
-    let edges = analyzer.edges(unit, files);
-    project
-        .files
-        .requested()
-        .map(|requested| parent(&requested.key))
-        .filter(|directory| *directory != unit)
-        .any(|directory| edges.iter().any(|edge| edge.to == directory))
+    let requested = &ChangeIndex::of(project).requested_directories;
+    analyzer.edges(unit, files).iter().any(|edge| edge.to != unit && requested.contains(&edge.to))
 }
 
 /// Checks whether a diagnostic is a mistake in a unit that reads a changed data file. It is only a warning because it
 /// depends on the text of a file, and a value does not say from which file it comes.
 fn is_about_changed_data(diagnostic: &Diagnostic, file: &ProjectFile, project: &Project) -> bool {
-    if diagnostic.severity() == Severity::Error {
-        return false;
-    }
-
-    let files = project.workspace.files();
-    let changed_data: Vec<&Path> = project
-        .scope
-        .changed_files()
-        .iter()
-        .filter(|path| may_be_read_as_data(path, files))
-        .flat_map(|path| with_removed_directories(path, files))
-        .collect();
-
-    !changed_data.is_empty() && files.readers::<CheckedFile>(&changed_data).contains(&*file.key)
+    diagnostic.severity() != Severity::Error
+        && ChangeIndex::of(project).data_readers.contains(&*file.key)
 }

@@ -5,7 +5,7 @@
 mod change;
 mod settings;
 
-pub(crate) use change::{RunChange, is_due_to_change};
+pub(crate) use change::{ChangeIndex, RunChange, is_due_to_change};
 
 use super::FileDiscovery;
 use super::discover::SearchOutcome;
@@ -47,8 +47,7 @@ impl FileDiscovery<'_> {
         let files = self.workspace.files();
         let changed = self.changed_paths();
         let changed: Vec<&Path> = changed.iter().map(PathBuf::as_path).collect();
-        let schema_users: HashSet<PathBuf> =
-            changed.iter().flat_map(|path| users_of_schema(path, files)).collect();
+        let schema_users = users_of_schemas(&changed, files);
 
         let mut affected = files_affected_by(&changed, files);
         affected.extend(schema_users.iter().chain(&broken_links).cloned());
@@ -194,12 +193,15 @@ fn documents_with_examples(changed: &[&Path], files: Files<'_>) -> Vec<PathBuf> 
     let Some(changed_file) = changed.iter().find(|path| includes_markdown(path)) else {
         return Vec::new();
     };
-    let is_changed_module = |module: &Path| changed.iter().any(|path| parent(path) == module);
+    let changed_modules: HashSet<&Path> = changed.iter().map(|path| parent(path)).collect();
 
     let mut documents = Vec::new();
     for (path, _) in files.entries_below(&files.repository(parent(changed_file))) {
         if FileType::of(&path) == FileType::MARKDOWN
-            && ExampleCalls.edges(&path, files).iter().any(|edge| is_changed_module(&edge.to))
+            && ExampleCalls
+                .edges(&path, files)
+                .iter()
+                .any(|edge| changed_modules.contains(&*edge.to))
         {
             documents.push(path);
         }
@@ -207,23 +209,28 @@ fn documents_with_examples(changed: &[&Path], files: Files<'_>) -> Vec<PathBuf> 
     documents
 }
 
-/// Returns the files that are validated against the file at `path`, if that file is a schema.
-fn users_of_schema(path: &Path, files: Files<'_>) -> Vec<PathBuf> {
-    let Some(file_type) = FileType::recognize(path) else { return Vec::new() };
-    if !may_be_schema(file_type, &files.text(path).unwrap_or_default()) {
-        return Vec::new();
-    }
+/// Returns the files that are validated against a schema among the `changed` files.
+fn users_of_schemas(changed: &[&Path], files: Files<'_>) -> HashSet<PathBuf> {
+    let is_schema = |path: &&Path| {
+        FileType::recognize(path).is_some_and(|file_type| {
+            may_be_schema(file_type, &files.text(path).unwrap_or_default())
+        })
+    };
+    let schemas: HashSet<&Path> = changed.iter().copied().filter(is_schema).collect();
+    let repositories: BTreeSet<PathBuf> =
+        schemas.iter().map(|schema| files.repository(parent(schema))).collect();
 
-    files
-        .tree(parent(path))
-        .files()
-        .filter(|entry| uses_schema(&entry.path, path, files))
-        .map(|entry| entry.path.clone())
-        .collect()
+    let mut users = HashSet::default();
+    for root in repositories {
+        let tree = files.tree(&root);
+        let paths = tree.files().map(|entry| &entry.path);
+        users.extend(paths.filter(|path| uses_any_schema(path, &schemas, files)).cloned());
+    }
+    users
 }
 
-/// Checks whether the file at `path` is validated against the file at `schema`.
-fn uses_schema(path: &Path, schema: &Path, files: Files<'_>) -> bool {
+/// Checks whether the file at `path` is validated against one of the `schemas`.
+fn uses_any_schema(path: &Path, schemas: &HashSet<&Path>, files: Files<'_>) -> bool {
     let file = files.get::<ParsedFile>(path);
     let config = files.config(path);
     let subject = Subject {
@@ -232,6 +239,7 @@ fn uses_schema(path: &Path, schema: &Path, files: Files<'_>) -> bool {
         file_type: file.file_type,
         config: &config,
     };
-    file.valid_document()
-        .is_some_and(|document| subject.schema_files(document).iter().any(|used| used == schema))
+    file.valid_document().is_some_and(|document| {
+        subject.schema_files(document).iter().any(|used| schemas.contains(&**used))
+    })
 }

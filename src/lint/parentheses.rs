@@ -16,7 +16,7 @@ use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::refusal::Refusal;
 use crate::semantic::condition::exact_span;
 use crate::span::Span;
-use crate::syntax::document::{Document, ValueTree};
+use crate::syntax::document::{Document, Node, ValueTree};
 use crate::syntax::fingerprint::Fingerprint;
 use crate::syntax::native::Reader;
 use crate::syntax::parse::expression;
@@ -31,6 +31,8 @@ use std::iter;
 pub(crate) struct ParenthesisCheck {
     /// The value with the previous fix. It can have thousands of fixes, so it is only traversed once.
     value: ValueOutline,
+    /// The last attribute whose value hcl-edit has rejected. It isn't parsed again for its other fixes.
+    rejected: Option<Span>,
 }
 
 impl ParenthesisCheck {
@@ -52,6 +54,7 @@ impl ParenthesisCheck {
 
         if !LintDeclaration::named(diagnostic.lint).is_some_and(|lint| lint.rewrites_expressions)
             || diagnostic.has_migration()
+            || self.rejected.is_some_and(|attribute| attribute.covers(extent))
             || is_plainly_separate(text, extent, &fix.edits)
         {
             return;
@@ -60,7 +63,12 @@ impl ParenthesisCheck {
         // Without a tree, there is nothing to compare with.
         let Some(document) = parse() else { return };
         if !self.value.covers(extent) {
-            let Some(tree) = document.tree_around(extent) else { return };
+            let Some(tree) = document.tree_around(extent) else {
+                // In JSON, each string of an attribute has its own tree.
+                let attribute = document.attribute_at(extent).filter(|_| !document.is_json());
+                self.rejected = attribute.map(Node::extent);
+                return;
+            };
             self.value = ValueOutline::of(&tree);
         }
         let enclosing = self.value.enclosing(extent);

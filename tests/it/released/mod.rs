@@ -1,38 +1,60 @@
-//! Names that scripts and configurations depend on. Add to these lists after a release, and never
-//! remove from them. `.ci/api` checks the library.
+//! Names that scripts and configurations depend on. Add each new name to these lists, and never remove one.
+//! `.ci/api` checks the library.
+
+mod listing;
 
 use crate::helpers::program::TestDir;
 use indoc::{formatdoc, indoc};
 use serde_json::{Value, json};
+use std::collections::BTreeSet;
 
-#[test]
-fn commands_and_flags_exist() {
-    let dir = TestDir::new(&[]);
-    for line in include_str!("flags.txt").lines() {
-        let (command, flags) = line.split_once(": ").unwrap();
-        let args: Vec<&str> = command.split(' ').skip(1).chain(["--help"]).collect();
-        let help = dir.rf(&args).status(0).out;
-        let lines = help.lines().map(str::trim).filter(|line| line.starts_with('-'));
-        let found: Vec<&str> = lines.flat_map(|line| line.split([' ', ',']).take(3)).collect();
-        for flag in flags.split(' ') {
-            assert!(found.contains(&flag), "{command} {flag}");
-        }
+/// Checks that the program has exactly the names in the `list`, which is the text of a `file`.
+///
+/// A line is a name, like `unused-allow`, or a name with the names below it, like `rf fmt: --check --diff`.
+fn assert_names(found: &BTreeSet<String>, file: &str, list: &str) {
+    let mut released = BTreeSet::new();
+    for line in list.lines() {
+        let (name, parts) = line.split_once(':').unwrap_or((line, ""));
+        released.insert(name.to_owned());
+        released.extend(parts.split_whitespace().map(|part| format!("{name} {part}")));
     }
-    for format in ["text", "concise", "json", "sarif", "github", "gitlab", "junit"] {
-        dir.rf(&["lint", "--format", format]).status(0);
-    }
+
+    let removed: Vec<_> = released.difference(found).collect();
+    assert!(removed.is_empty(), "these names were released, and have to keep working: {removed:?}");
+    let unlisted: Vec<_> = found.difference(&released).collect();
+    assert!(unlisted.is_empty(), "add these names to `tests/it/released/{file}`: {unlisted:?}");
 }
 
 #[test]
-fn hooks_exist() {
-    let hooks = include_str!("../../../.pre-commit-hooks.yaml");
-    for id in ["rf-fmt", "rf-lint", "rf-check", "rf-check-all"] {
-        for suffix in ["", "-wheel"] {
-            assert!(
-                hooks.lines().any(|line| line == format!("- id: {id}{suffix}")),
-                "{id}{suffix}"
-            );
-        }
+fn commands_and_flags_are_the_listed_ones() {
+    assert_names(&listing::commands_and_flags(), "flags.txt", include_str!("flags.txt"));
+}
+
+#[test]
+fn lints_and_groups_are_the_listed_ones() {
+    assert_names(&listing::lints(), "lints.txt", include_str!("lints.txt"));
+}
+
+#[test]
+fn settings_are_the_listed_ones() {
+    assert_names(&listing::settings(), "settings.txt", include_str!("settings.txt"));
+}
+
+#[test]
+fn hooks_are_the_listed_ones() {
+    assert_names(&listing::hooks(), "hooks.txt", include_str!("hooks.txt"));
+}
+
+#[test]
+fn spellings_that_the_help_omits_are_accepted() {
+    let dir = TestDir::new(&[("a.hcl", "a = 1\n")]);
+    for command in [
+        "format --all",
+        "lint --quiet --output-format json",
+        "check -q --message-format json",
+        "migrate --provider-version aws=6 --help",
+    ] {
+        dir.rf(&command.split(' ').collect::<Vec<_>>()).status(0);
     }
 }
 
@@ -46,6 +68,7 @@ fn hooks_install_the_wheel_of_this_version() {
 fn lints_groups_and_configuration_keys_are_accepted() {
     let dir = TestDir::new(&[
         ("rf-lint.toml", include_str!("config.toml")),
+        ("base.toml", ""),
         ("a.conf", ""),
         ("legacy/a.hcl", ""),
         (

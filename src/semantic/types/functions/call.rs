@@ -42,7 +42,7 @@ impl<'a> Inference<'a> {
 
         // These functions take expressions instead of values.
         if !call.args.expand_final() {
-            match (signature.rule, call.args.get(0), call.args.get(1), call.args.get(2)) {
+            match (signature.rule_name, call.args.get(0), call.args.get(1), call.args.get(2)) {
                 ("try", Some(_), ..) => return self.infer_try(call, span),
                 ("can", Some(expr), None, _) => return self.infer_can(expr),
                 ("convert", Some(value), Some(target), None) => {
@@ -301,7 +301,7 @@ fn check_argument_count(
 /// Returns the result of a call such as `merge(var.maps...)`, whose number of arguments is unknown.
 fn result_for_unknown_arguments(signature: &FunctionSignature) -> Type {
     // The signature of `merge` only says `any`, but its result is always a map or an object.
-    if signature.rule == "merge" {
+    if signature.rule_name == "merge" {
         return Type::collection(CollectionKind::Mapping, Type::UNKNOWN).not_null();
     }
     signature.result.clone().marked(Marks::DEFERRED)

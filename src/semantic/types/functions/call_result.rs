@@ -12,7 +12,7 @@
 
 use super::patterns::CachedPattern;
 use super::regexes::pattern_to_match;
-use super::rule::{self, CallFailure, CallFailureKind};
+use super::rule::{CallFailure, CallFailureKind};
 use super::{FunctionProperty, FunctionSignature};
 use crate::diagnostic::omission::{FileProblem, UncheckedValues};
 use crate::messages::{invalid_call, wrong_type};
@@ -32,9 +32,9 @@ impl Inference<'_> {
         call: &FuncCall,
         arguments: &[Type],
     ) -> Type {
-        self.charge_for_call(signature.rule, arguments);
+        self.charge_for_call(signature.rule_name, arguments);
 
-        if let ("lookup", [map, key, default @ ..]) = (signature.rule, arguments)
+        if let ("lookup", [map, key, default @ ..]) = (signature.rule_name, arguments)
             && self.scope.is_after_apply()
             && let Some(element) = look_up_after_apply(map, key, default.first())
         {
@@ -47,7 +47,7 @@ impl Inference<'_> {
             return result;
         }
 
-        let result = match rule::apply(signature.rule, arguments, &signature.result) {
+        let result = match signature.apply_rule(arguments) {
             Ok(Some(result)) => result,
             Ok(None) => {
                 self.record_undecoded_file(signature, arguments);
@@ -82,7 +82,7 @@ impl Inference<'_> {
 
     /// Tells the scope if a function has not decoded a file, because `rf` only knows a part of its format.
     fn record_undecoded_file(&mut self, signature: &FunctionSignature, arguments: &[Type]) {
-        let problem = match signature.rule {
+        let problem = match signature.rule_name {
             "csvdecode" => FileProblem::UnsupportedCsv,
             "yamldecode" => FileProblem::UnsupportedYaml,
             _ => return,
@@ -265,7 +265,7 @@ impl ArgumentMarks {
 
     /// Returns the marks that make the result sensitive or ephemeral.
     fn confidential(self, signature: &FunctionSignature) -> Marks {
-        let sources = match signature.rule {
+        let sources = match signature.rule_name {
             "nonsensitive" => self.shallow.without(Marks::SENSITIVE),
             "ephemeralasnull" => self.shallow.without(Marks::EPHEMERAL),
             _ if signature.is(FunctionProperty::NotSecret) => Marks::NONE,
@@ -282,10 +282,10 @@ impl ArgumentMarks {
 
         let sources = if signature.is(FunctionProperty::Lazy) {
             self.first
-        } else if signature.rule == "issensitive" && self.first.has(Marks::SENSITIVE) {
+        } else if signature.rule_name == "issensitive" && self.first.has(Marks::SENSITIVE) {
             // The plan already has the mark.
             Marks::NONE
-        } else if signature.rule == "length" && arguments.iter().any(is_set) {
+        } else if signature.rule_name == "length" && arguments.iter().any(is_set) {
             // The tool knows that a set with an unknown element is not empty.
             Marks::NONE
         } else if signature.is(FunctionProperty::Deep) {

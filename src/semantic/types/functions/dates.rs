@@ -1,6 +1,6 @@
 //! Rules of the functions on timestamps and durations.
 
-use super::rule::{CallFailure, RuleResult, integer_constant, invalid_value};
+use super::rule::{CallFailure, Rule, RuleResult, RuleTable, integer_constant, invalid_value};
 use crate::semantic::types::Type;
 use time::format_description::well_known::Rfc3339;
 use time::{Duration, OffsetDateTime};
@@ -20,15 +20,12 @@ const UNITS: [(&str, i128); 8] = [
 /// Number of digits after the point that are read in a duration.
 const MAX_FRACTION_DIGITS: usize = 18;
 
-/// Applies the function named `rule`. Returns `Ok(None)` if its result is unknown, or it is not in this file.
-pub(super) fn apply(rule: &str, arguments: &[Type]) -> RuleResult {
-    match (rule, arguments) {
-        ("formatdate", [pattern, time]) => apply_format_date(pattern, time),
-        ("timecmp", [first, second]) => apply_time_compare(first, second),
-        ("timeadd", [time, duration]) => apply_time_add(time, duration),
-        _ => Ok(None),
-    }
-}
+/// The rules of the functions on times.
+pub(super) const RULES: &RuleTable = &[
+    ("formatdate", Rule::Binary(apply_format_date)),
+    ("timecmp", Rule::Binary(apply_time_compare)),
+    ("timeadd", Rule::Binary(apply_time_add)),
+];
 
 fn apply_format_date(pattern: &Type, time: &Type) -> RuleResult {
     let time = expect_time(1, time)?;

@@ -1,6 +1,6 @@
 //! Rules of the functions that encode and decode JSON, YAML, CSV, Base64 and URLs.
 
-use super::rule::{CallFailure, CallFailureKind, RuleResult, invalid_value};
+use super::rule::{CallFailure, CallFailureKind, Rule, RuleResult, RuleTable, invalid_value};
 use super::yaml::YamlRefusal;
 use super::{csv, encode_json, yaml, yaml_writer};
 use crate::semantic::types::json::{ConflictingKey, decode_json_value};
@@ -19,37 +19,37 @@ const ESCAPED_IN_QUERY: &AsciiSet =
 const BASE64: GeneralPurpose =
     GeneralPurpose::new(&base64::alphabet::STANDARD, PAD.with_decode_allow_trailing_bits(true));
 
-/// Applies the function named `rule`. Returns `Ok(None)` if its result is unknown, or it is not in this file.
-pub(super) fn apply(rule: &str, arguments: &[Type]) -> RuleResult {
-    let Some(value) = arguments.first() else { return Ok(None) };
+/// The rules of the functions that encode and decode.
+pub(super) const RULES: &RuleTable = &[
+    ("jsonencode", Rule::Unary(|value| Ok(encode_json(value).map(Type::string)))),
+    ("yamlencode", Rule::Unary(|value| Ok(yaml_writer::encode(value).map(Type::string)))),
+    ("jsondecode", Rule::Text(decode_json)),
+    ("yamldecode", Rule::Text(decode_yaml)),
+    ("csvdecode", Rule::Text(csv::decode)),
+    ("urlencode", Rule::Text(|text| Ok(Some(encode_url(text))))),
+    ("urldecode", Rule::Text(decode_url)),
+    ("base64decode", Rule::Text(apply_base64_decode)),
+    // The argument is only checked, and not decompressed.
+    ("base64gunzip", Rule::Text(|text| decode_base64(text).map(|_| None))),
+    ("textdecodebase64", Rule::Binary(apply_text_decode)),
+    ("textencodebase64", Rule::Binary(|text, encoding| Ok(encode_as_base64(text, encoding)))),
+];
 
-    match (rule, value.as_str()) {
-        ("jsonencode", _) => Ok(encode_json(value).map(Type::string)),
-        ("yamlencode", _) => Ok(yaml_writer::encode(value).map(Type::string)),
-        ("jsondecode", Some(text)) => decode_json(text),
-        ("yamldecode", Some(text)) => decode_yaml(text),
-        ("csvdecode", Some(text)) => csv::decode(text),
-        ("urlencode", Some(text)) => Ok(Some(encode_url(text))),
-        ("urldecode", Some(text)) => decode_url(text),
-        ("base64decode", Some(text)) => match String::from_utf8(decode_base64(text)?) {
-            Ok(decoded) => Ok(Some(Type::string(decoded))),
-            Err(_) => invalid_value(0, "the decoded bytes are not UTF-8"),
-        },
-        // The argument is only checked, and not decompressed.
-        ("base64gunzip", Some(text)) => {
-            decode_base64(text)?;
-            Ok(None)
-        }
-        ("textdecodebase64", Some(text)) => {
-            let decoded = decode_text(decode_base64(text)?, &charset(arguments));
-            Ok(decoded.map(Type::string))
-        }
-        ("textencodebase64", Some(text)) => {
-            let bytes = encode_text(text, &charset(arguments));
-            Ok(bytes.map(|bytes| Type::string(BASE64.encode(bytes))))
-        }
-        _ => Ok(None),
+fn apply_base64_decode(text: &str) -> RuleResult {
+    match String::from_utf8(decode_base64(text)?) {
+        Ok(decoded) => Ok(Some(Type::string(decoded))),
+        Err(_) => invalid_value(0, "the decoded bytes are not UTF-8"),
     }
+}
+
+fn apply_text_decode(text: &Type, encoding: &Type) -> RuleResult {
+    let Some(text) = text.as_str() else { return Ok(None) };
+    Ok(decode_text(decode_base64(text)?, &charset(encoding)).map(Type::string))
+}
+
+fn encode_as_base64(text: &Type, encoding: &Type) -> Option<Type> {
+    let bytes = encode_text(text.as_str()?, &charset(encoding))?;
+    Some(Type::string(BASE64.encode(bytes)))
 }
 
 fn decode_json(text: &str) -> RuleResult {
@@ -116,9 +116,9 @@ fn decode_base64(text: &str) -> Result<Vec<u8>, CallFailure> {
     }
 }
 
-/// Returns the name of the character set in the second argument, in upper case. It is empty if it is not known.
-fn charset(arguments: &[Type]) -> String {
-    arguments.get(1).and_then(Type::as_str).unwrap_or_default().to_uppercase()
+/// Returns the name of the character set in an argument, in upper case. It is empty if it is not known.
+fn charset(argument: &Type) -> String {
+    argument.as_str().unwrap_or_default().to_uppercase()
 }
 
 /// Returns the bytes of a text, or `None` if the character set is not supported or lacks a character.

@@ -74,7 +74,7 @@ impl Inference<'_> {
         call: &FuncCall,
         arguments: &[Type],
     ) -> Option<Type> {
-        match (signature.rule, arguments) {
+        match (signature.rule_name, arguments) {
             ("fileexists", [path]) => Some(self.infer_file_exists(path)),
             ("file", [path]) => self.infer_content(FileReader::named(signature.name), call, path),
             ("templatefile", [path, variables]) => {

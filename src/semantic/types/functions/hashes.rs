@@ -1,6 +1,6 @@
 //! Rules of the functions that compute hashes.
 
-use super::rule::{RuleResult, constant_texts, invalid_value};
+use super::rule::{Rule, RuleResult, RuleTable, invalid_value};
 use crate::semantic::types::Type;
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
@@ -11,14 +11,17 @@ use sha2::{Digest, Sha256, Sha512};
 /// The namespace `dns` of RFC 4122. The other predefined namespaces only differ in the first group.
 const DNS_NAMESPACE: u128 = 0x6ba7_b810_9dad_11d1_80b4_00c0_4fd4_30c8;
 
-/// Applies the function named `rule`. Returns `Ok(None)` if its result is unknown, or it is not in this file.
-pub(super) fn apply(rule: &str, arguments: &[Type]) -> RuleResult {
-    match (rule, constant_texts(arguments).as_deref()) {
-        ("uuidv5", Some([namespace, name])) => apply_uuid_v5(namespace, name),
-        (_, Some([text])) => Ok(digest(rule, text)),
-        _ => Ok(None),
-    }
-}
+/// The rules of the hash functions.
+pub(super) const RULES: &RuleTable = &[
+    ("uuidv5", Rule::TwoTexts(apply_uuid_v5)),
+    ("md5", Rule::Text(|text| Ok(digest("md5", text)))),
+    ("sha1", Rule::Text(|text| Ok(digest("sha1", text)))),
+    ("sha256", Rule::Text(|text| Ok(digest("sha256", text)))),
+    ("sha512", Rule::Text(|text| Ok(digest("sha512", text)))),
+    ("base64encode", Rule::Text(|text| Ok(digest("base64encode", text)))),
+    ("base64sha256", Rule::Text(|text| Ok(digest("base64sha256", text)))),
+    ("base64sha512", Rule::Text(|text| Ok(digest("base64sha512", text)))),
+];
 
 /// Applies a function such as `md5` or `base64sha256`. `base64encode` and `base64`, as in `filebase64`,
 /// encode the text itself.

@@ -4,7 +4,9 @@
 //! map share one type, whereas each attribute of an object has its own. So `values` returns a list for a map, and a
 //! tuple for an object.
 
-use super::rule::{CallFailure, RuleResult, expect_type, invalid_argument, invalid_value, list_of};
+use super::rule::{
+    CallFailure, Rule, RuleResult, RuleTable, expect_type, invalid_argument, invalid_value, list_of,
+};
 use super::sequences::lengths_differ;
 use crate::semantic::types::convert::convert;
 use crate::semantic::types::marks::Marks;
@@ -14,28 +16,38 @@ use std::collections::BTreeMap;
 
 const EXPECTED_MAP: &str = "a map or an object";
 
-/// Applies the function named `rule`. Returns `Ok(None)` if its result is unknown, or it is not in this file.
-pub(super) fn apply(rule: &str, arguments: &[Type]) -> RuleResult {
-    match (rule, arguments) {
-        ("keys", [map]) => {
-            expect_type(0, map, Type::is_keyed, EXPECTED_MAP)?;
-            let name = |field: &ObjectField| Type::string(field.name.clone());
-            Ok(Some(list_entries(map, || Type::STRING, name)))
-        }
-        ("values", [map]) => {
-            expect_type(0, map, Type::is_keyed, EXPECTED_MAP)?;
-            Ok(Some(list_entries(map, || map.element(), |field| field.value.clone())))
-        }
-        ("lookup", [map, key, default @ ..]) => apply_lookup(map, key, default.first()),
-        ("merge", _) => apply_merge(arguments),
-        ("transpose", [map]) => Ok(apply_transpose(map)),
-        ("zipmap", [keys, values]) => apply_zipmap(keys, values),
-        ("templatefile" | "templatestring", [_, variables]) => {
-            expect_type(1, variables, Type::is_keyed, EXPECTED_MAP)?;
-            Ok(None)
-        }
-        _ => Ok(None),
-    }
+/// The rules of the functions on maps and objects.
+pub(super) const RULES: &RuleTable = &[
+    ("keys", Rule::Unary(apply_keys)),
+    ("values", Rule::Unary(apply_values)),
+    (
+        "lookup",
+        Rule::Variadic(|arguments| match arguments {
+            [map, key, default @ ..] => apply_lookup(map, key, default.first()),
+            _ => Ok(None),
+        }),
+    ),
+    ("merge", Rule::Variadic(apply_merge)),
+    ("transpose", Rule::Unary(|map| Ok(apply_transpose(map)))),
+    ("zipmap", Rule::Binary(apply_zipmap)),
+    ("templatefile", Rule::Binary(check_template_variables)),
+    ("templatestring", Rule::Binary(check_template_variables)),
+];
+
+fn apply_keys(map: &Type) -> RuleResult {
+    expect_type(0, map, Type::is_keyed, EXPECTED_MAP)?;
+    let name = |field: &ObjectField| Type::string(field.name.clone());
+    Ok(Some(list_entries(map, || Type::STRING, name)))
+}
+
+fn apply_values(map: &Type) -> RuleResult {
+    expect_type(0, map, Type::is_keyed, EXPECTED_MAP)?;
+    Ok(Some(list_entries(map, || map.element(), |field| field.value.clone())))
+}
+
+fn check_template_variables(_template: &Type, variables: &Type) -> RuleResult {
+    expect_type(1, variables, Type::is_keyed, EXPECTED_MAP)?;
+    Ok(None)
 }
 
 /// Returns a list for a map and a tuple for an object, with one item for each entry.

@@ -7,7 +7,7 @@
 //! | `name(a: string, b: any?) -> number` | a signature; `?` allows `null` |
 //! | `name(a: string, [b]: any) -> any` | `b` is optional |
 //! | `name(a: string, b...: any) -> any` | `b` can be repeated or left out |
-//! | `name(a: any) -> any = other` | the rule of `other` applies; `= none` for no rule |
+//! | `name(a: any) -> any = other` | the rule named `other` applies; `= none` for no rule |
 //! | `name(a: any) -> any \| total not-null` | it has each [`FunctionProperty`] after the bar |
 //! | an indented line | the description of the function above it, for editors |
 //! | `name => other` | `name` does not exist, and `other` is probably meant |

@@ -1,22 +1,21 @@
 //! IP networks, and the rules of the functions on them.
 
-use super::rule::{CallFailure, RuleResult, expect_integer, invalid_value, list_of};
+use super::rule::{
+    CallFailure, Rule, RuleResult, RuleTable, expect_integer, invalid_value, list_of,
+};
 use crate::semantic::types::Type;
 use std::net::{Ipv4Addr, Ipv6Addr};
 
 const PREFIX_TOO_LONG: &str = "the prefix becomes longer than an address";
 
-/// Applies the function named `rule`. Returns `Ok(None)` if its result is unknown, or it is not in this file.
-pub(super) fn apply(rule: &str, arguments: &[Type]) -> RuleResult {
-    match (rule, arguments) {
-        ("cidrhost", [prefix, number]) => apply_host(prefix, number),
-        ("cidrsubnet", [prefix, new_bits, number]) => apply_subnet(prefix, new_bits, number),
-        ("cidrsubnets", [prefix, sizes @ ..]) => apply_subnets(prefix, sizes),
-        ("cidrnetmask", [prefix]) => apply_netmask(prefix),
-        ("cidrcontains", [prefix, inner]) => apply_contains(prefix, inner),
-        _ => Ok(None),
-    }
-}
+/// The rules of the functions on IP networks.
+pub(super) const RULES: &RuleTable = &[
+    ("cidrhost", Rule::Binary(apply_host)),
+    ("cidrsubnet", Rule::Ternary(apply_subnet)),
+    ("cidrsubnets", Rule::OneOrMore(apply_subnets)),
+    ("cidrnetmask", Rule::Unary(apply_netmask)),
+    ("cidrcontains", Rule::Binary(apply_contains)),
+];
 
 fn apply_host(prefix: &Type, number: &Type) -> RuleResult {
     let network = expect_network(prefix)?;

@@ -1,7 +1,8 @@
 //! Checks and evaluates calls of the functions on numbers, such as `min`, `parseint` and `range`.
 
 use super::rule::{
-    RuleResult, expect_integer, expect_type, integer_constant, invalid_value, list_of,
+    Rule, RuleResult, RuleTable, expect_integer, expect_type, integer_constant, invalid_value,
+    list_of,
 };
 use crate::semantic::eval::Number;
 use crate::semantic::types::constant::compare;
@@ -19,24 +20,30 @@ enum FloatFunction {
     Pow,
 }
 
-/// Applies the function named `rule`. Returns `Ok(None)` if its result is unknown, or it is not in this file.
-pub(super) fn apply(rule: &str, arguments: &[Type]) -> RuleResult {
-    let are_constant = || arguments.iter().all(Type::is_constant);
+/// The rules of the functions on numbers.
+pub(super) const RULES: &RuleTable = &[
+    (
+        "min",
+        Rule::Variadic(|numbers| Ok(if_constant(numbers).min_by(|a, b| compare(a, b)).cloned())),
+    ),
+    (
+        "max",
+        Rule::Variadic(|numbers| Ok(if_constant(numbers).max_by(|a, b| compare(a, b)).cloned())),
+    ),
+    ("abs", Rule::Unary(|value| Ok(apply_abs(value)))),
+    ("signum", Rule::Unary(apply_signum)),
+    ("floor", Rule::Unary(|value| Ok(apply_floor(value)))),
+    ("ceil", Rule::Unary(|value| Ok(apply_ceil(value)))),
+    ("sum", Rule::Unary(apply_sum)),
+    ("parseint", Rule::Binary(apply_parse_int)),
+    ("range", Rule::Variadic(apply_range)),
+    ("log", Rule::Binary(|number, base| apply_float_function(FloatFunction::Log, number, base))),
+    ("pow", Rule::Binary(|number, power| apply_float_function(FloatFunction::Pow, number, power))),
+];
 
-    match (rule, arguments) {
-        ("min", _) if are_constant() => Ok(arguments.iter().min_by(|a, b| compare(a, b)).cloned()),
-        ("max", _) if are_constant() => Ok(arguments.iter().max_by(|a, b| compare(a, b)).cloned()),
-        ("abs", [value]) => Ok(apply_abs(value)),
-        ("signum", [value]) => apply_signum(value),
-        ("floor", [value]) => Ok(apply_floor(value)),
-        ("ceil", [value]) => Ok(apply_ceil(value)),
-        ("sum", [items]) => apply_sum(items),
-        ("parseint", [text, base]) => apply_parse_int(text, base),
-        ("range", _) => apply_range(arguments),
-        ("log", [number, base]) => apply_float_function(FloatFunction::Log, number, base),
-        ("pow", [number, power]) => apply_float_function(FloatFunction::Pow, number, power),
-        _ => Ok(None),
-    }
+/// Returns the `numbers` if all of them are constant, and otherwise none.
+fn if_constant(numbers: &[Type]) -> impl Iterator<Item = &Type> {
+    if numbers.iter().all(Type::is_constant) { numbers.iter() } else { [].iter() }
 }
 
 fn apply_abs(value: &Type) -> Option<Type> {

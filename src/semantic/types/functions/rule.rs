@@ -1,66 +1,99 @@
-//! Selection of the rule for a function, and helpers for all rules.
+//! The rules of functions, and helpers for all of them.
 //!
 //! A rule checks the arguments of a call beyond the signature, and computes as much of the result as
-//! is known. The rules are grouped in files, whose `apply` returns `Ok(None)` for any other rule.
+//! is known. The rules are grouped in files, each with a [`RuleTable`]. A signature looks up its rule once, when its
+//! own table is read.
 //!
 //! The first parameter of [`invalid_value`], [`expect_type`] and [`expect_integer`] is the index of the argument at
 //! which a failure is reported.
 
-use super::{dates, encodings, format, hashes, maps, network, numbers, sequences, sets, strings};
+use super::{dates, encodings, hashes, maps, network, numbers, sequences, sets, strings};
 use crate::semantic::eval::Number;
 use crate::semantic::types::convert::{TypeMismatch, convert};
 use crate::semantic::types::marks::Marks;
 use crate::semantic::types::value::{CollectionKind, Type};
-use smallvec::SmallVec;
 
 /// Result of a call, or `None` if only the type in the signature is known.
 pub(super) type RuleResult = Result<Option<Type>, CallFailure>;
 
-/// The `apply` functions of the files with rules, in the order in which they are asked.
-const RULE_GROUPS: [fn(&str, &[Type]) -> RuleResult; 9] = [
-    maps::apply,
-    sequences::apply,
-    strings::apply,
-    numbers::apply,
-    network::apply,
-    encodings::apply,
-    sets::apply,
-    hashes::apply,
-    dates::apply,
-];
+/// Rules by their names.
+pub(super) type RuleTable = [(&'static str, Rule)];
 
-/// Applies a rule to arguments that match a signature with this `result_type`.
-pub(super) fn apply(rule: &str, arguments: &[Type], result_type: &Type) -> RuleResult {
-    match (rule, arguments) {
-        ("tobool" | "tonumber" | "tostring" | "tolist" | "toset" | "tomap", [value]) => {
-            apply_conversion(value, result_type)
-        }
-        ("sensitive", [value]) => Ok(Some(value.clone().marked(Marks::SENSITIVE))),
-        ("nonsensitive", [value]) if value.marks().has(Marks::SENSITIVE) => {
-            Ok(Some(value.hidden().unmarked(Marks::SENSITIVE)))
-        }
-        ("ephemeralasnull", [value]) if value.all_marks().has(Marks::EPHEMERAL) => {
-            Ok(Some(value.erased()))
-        }
-        ("nonsensitive" | "ephemeralasnull", [value]) => Ok(Some(value.clone())),
-        ("issensitive", [value]) => Ok(apply_is_sensitive(value)),
-        // `assumenotnull` and its relatives return their first argument.
-        (_, [value, ..]) if rule.starts_with("assume") => {
-            Ok(if value.is_constant() { Some(value.clone()) } else { None })
-        }
-        ("format", [text, values @ ..]) => format::apply_format(text, values),
-        ("formatlist", [text, values @ ..]) => format::apply_format_list(text, values),
-        _ => apply_from_groups(rule, arguments),
-    }
+/// The rule of a function, by the arguments that it takes.
+#[derive(Clone, Copy)]
+pub(super) enum Rule {
+    Unary(fn(&Type) -> RuleResult),
+    Binary(fn(&Type, &Type) -> RuleResult),
+    Ternary(fn(&Type, &Type, &Type) -> RuleResult),
+    OneOrMore(fn(&Type, &[Type]) -> RuleResult),
+    Variadic(fn(&[Type]) -> RuleResult),
+    /// A rule that only applies to a constant string.
+    Text(fn(&str) -> RuleResult),
+    /// A rule that only applies to two constant strings.
+    TwoTexts(fn(&str, &str) -> RuleResult),
+    /// Converts the argument to the result type of the signature.
+    Conversion,
+    /// The inference evaluates the call itself, since that takes expressions or files instead of values.
+    Intrinsic,
 }
 
-fn apply_from_groups(rule: &str, arguments: &[Type]) -> RuleResult {
-    for apply_group in RULE_GROUPS {
-        if let Some(result) = apply_group(rule, arguments)? {
-            return Ok(Some(result));
+const TABLES: [&RuleTable; 10] = [
+    GENERAL_RULES,
+    dates::RULES,
+    encodings::RULES,
+    hashes::RULES,
+    maps::RULES,
+    network::RULES,
+    numbers::RULES,
+    sequences::RULES,
+    sets::RULES,
+    strings::RULES,
+];
+
+/// The rules of the functions that take values of any type, or no plain values.
+const GENERAL_RULES: &RuleTable = &[
+    ("tobool", Rule::Conversion),
+    ("tonumber", Rule::Conversion),
+    ("tostring", Rule::Conversion),
+    ("tolist", Rule::Conversion),
+    ("toset", Rule::Conversion),
+    ("tomap", Rule::Conversion),
+    ("sensitive", Rule::Unary(|value| Ok(Some(value.clone().marked(Marks::SENSITIVE))))),
+    ("nonsensitive", Rule::Unary(|value| Ok(Some(apply_nonsensitive(value))))),
+    ("issensitive", Rule::Unary(|value| Ok(apply_is_sensitive(value)))),
+    ("ephemeralasnull", Rule::Unary(|value| Ok(Some(apply_ephemeral_as_null(value))))),
+    // `assumenotnull` and its relatives return their first argument.
+    ("assume", Rule::OneOrMore(|value, _| Ok(value.is_constant().then(|| value.clone())))),
+    ("try", Rule::Intrinsic),
+    ("can", Rule::Intrinsic),
+    ("convert", Rule::Intrinsic),
+    ("file", Rule::Intrinsic),
+    ("fileexists", Rule::Intrinsic),
+];
+
+impl Rule {
+    pub(super) fn named(name: &str) -> Option<Self> {
+        let mut rules = TABLES.into_iter().flatten();
+        rules.find(|(own_name, _)| *own_name == name).map(|(_, rule)| *rule)
+    }
+
+    /// Applies the rule to arguments that match a signature with this `result_type`.
+    pub(super) fn apply(self, arguments: &[Type], result_type: &Type) -> RuleResult {
+        match (self, arguments) {
+            (Self::Unary(rule), [value]) => rule(value),
+            (Self::Binary(rule), [first, second]) => rule(first, second),
+            (Self::Ternary(rule), [first, second, third]) => rule(first, second, third),
+            (Self::OneOrMore(rule), [first, others @ ..]) => rule(first, others),
+            (Self::Variadic(rule), _) => rule(arguments),
+            (Self::Text(rule), [text]) => text.as_str().map_or(Ok(None), rule),
+            (Self::TwoTexts(rule), [first, second]) => match (first.as_str(), second.as_str()) {
+                (Some(first), Some(second)) => rule(first, second),
+                _ => Ok(None),
+            },
+            (Self::Conversion, [value]) => apply_conversion(value, result_type),
+            _ => Ok(None),
         }
     }
-    Ok(None)
 }
 
 /// Applies a function such as `tolist`.
@@ -68,6 +101,18 @@ fn apply_conversion(value: &Type, target: &Type) -> RuleResult {
     let converted =
         convert(value, target).map_err(|mismatches| CallFailure::mismatch(0, mismatches))?;
     Ok(Some(if value.is_never_null() { converted.not_null() } else { converted }))
+}
+
+fn apply_nonsensitive(value: &Type) -> Type {
+    if value.marks().has(Marks::SENSITIVE) {
+        value.hidden().unmarked(Marks::SENSITIVE)
+    } else {
+        value.clone()
+    }
+}
+
+fn apply_ephemeral_as_null(value: &Type) -> Type {
+    if value.all_marks().has(Marks::EPHEMERAL) { value.erased() } else { value.clone() }
 }
 
 fn apply_is_sensitive(value: &Type) -> Option<Type> {
@@ -148,11 +193,6 @@ fn to_integer(number: &Number) -> Option<i64> {
     i64::try_from(number.as_index()?).ok()
 }
 
-/// Returns the texts of the arguments, if all are constant strings.
-pub(super) fn constant_texts(arguments: &[Type]) -> Option<SmallVec<[&str; 3]>> {
-    arguments.iter().map(Type::as_str).collect()
-}
-
 /// Returns the constant with this value.
 pub(super) fn integer_constant(value: i64) -> Type {
     let magnitude = Number::from(value.unsigned_abs());
@@ -162,4 +202,34 @@ pub(super) fn integer_constant(value: i64) -> Type {
 /// Returns a list of `items`, which have the type `element_type`.
 pub(super) fn list_of(element_type: Type, items: impl IntoIterator<Item = Type>) -> Type {
     Type::filled(CollectionKind::List, element_type, Type::tuple(items))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::super::{FunctionSignature, STANDARD_FUNCTIONS};
+    use super::*;
+    use std::collections::HashSet;
+
+    #[test]
+    fn each_rule_is_declared_once_and_belongs_to_a_standard_function() {
+        let used: HashSet<&str> =
+            STANDARD_FUNCTIONS.signatures().map(|signature| signature.rule_name).collect();
+
+        let mut declared = HashSet::new();
+        for (name, _) in TABLES.into_iter().flatten() {
+            assert!(used.contains(name), "no function has the rule `{name}`");
+            assert!(declared.insert(name), "the rule `{name}` is declared twice");
+        }
+    }
+
+    #[test]
+    fn a_signature_that_needs_a_missing_rule_is_rejected() {
+        let is_valid = |line| FunctionSignature::parse(line, None).is_some();
+
+        assert!(is_valid("flip(text: string) -> string = strrev | evaluated"));
+        assert!(is_valid("flip(text: string) -> string = none"));
+        assert!(is_valid("flip(text: string) -> string"));
+        assert!(!is_valid("flip(text: string) -> string = strerv"));
+        assert!(!is_valid("flip(text: string) -> string | evaluated"));
+    }
 }

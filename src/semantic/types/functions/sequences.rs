@@ -9,7 +9,8 @@
 //! ```
 
 use super::rule::{
-    CallFailure, RuleResult, expect_integer, expect_type, invalid_argument, invalid_value, list_of,
+    CallFailure, Rule, RuleResult, RuleTable, expect_integer, expect_type, invalid_argument,
+    invalid_value, list_of,
 };
 use super::search::{SortedConstants, apply_contains, apply_index};
 use super::strings::{characters, has_one_byte_per_character};
@@ -23,30 +24,30 @@ use crate::sort;
 
 pub(super) const EXPECTED_SEQUENCE: &str = "a list or a set";
 
-/// Applies the function named `rule`. Returns `Ok(None)` if its result is unknown, or it is not in this file.
-pub(super) fn apply(rule: &str, arguments: &[Type]) -> RuleResult {
-    match (rule, arguments) {
-        ("length", [value]) => apply_length(value),
-        ("element", [items, index]) => apply_element(items, index),
-        ("slice", [items, start, end]) => apply_slice(items, start, end),
-        ("concat", _) => apply_concat(arguments),
-        ("coalesce", _) => apply_coalesce(arguments),
-        ("coalescelist", _) => apply_coalesce_list(arguments),
-        ("contains", [items, value]) => apply_contains(items, value),
-        ("index", [items, value]) => apply_index(items, value),
-        ("flatten", [items]) => apply_flatten(items),
-        ("reverse", [items]) => apply_reverse(items),
-        ("one", [items]) => apply_one(items),
-        ("compact", [items]) => Ok(Some(with_selected_items(items, non_empty_strings(items)))),
-        ("sort", [items]) => Ok(Some(with_selected_items(items, sorted_items(items)))),
-        ("distinct", [items]) => Ok(Some(with_selected_items(items, distinct_items(items)))),
-        ("alltrue", [items]) => Ok(apply_all_true(items)),
-        ("anytrue", [items]) => Ok(apply_any_true(items)),
-        ("chunklist", [items, size]) => apply_chunk_list(items, size),
-        ("matchkeys", [values, keys, wanted]) => apply_match_keys(values, keys, wanted),
-        _ => Ok(None),
-    }
-}
+/// The rules of the functions on lists, tuples, and sets.
+pub(super) const RULES: &RuleTable = &[
+    ("length", Rule::Unary(apply_length)),
+    ("element", Rule::Binary(apply_element)),
+    ("slice", Rule::Ternary(apply_slice)),
+    ("concat", Rule::Variadic(apply_concat)),
+    ("coalesce", Rule::Variadic(apply_coalesce)),
+    ("coalescelist", Rule::Variadic(apply_coalesce_list)),
+    ("contains", Rule::Binary(apply_contains)),
+    ("index", Rule::Binary(apply_index)),
+    ("flatten", Rule::Unary(apply_flatten)),
+    ("reverse", Rule::Unary(apply_reverse)),
+    ("one", Rule::Unary(apply_one)),
+    (
+        "compact",
+        Rule::Unary(|items| Ok(Some(with_selected_items(items, non_empty_strings(items))))),
+    ),
+    ("sort", Rule::Unary(|items| Ok(Some(with_selected_items(items, sorted_items(items)))))),
+    ("distinct", Rule::Unary(|items| Ok(Some(with_selected_items(items, distinct_items(items)))))),
+    ("alltrue", Rule::Unary(|items| Ok(apply_all_true(items)))),
+    ("anytrue", Rule::Unary(|items| Ok(apply_any_true(items)))),
+    ("chunklist", Rule::Binary(apply_chunk_list)),
+    ("matchkeys", Rule::Ternary(apply_match_keys)),
+];
 
 fn apply_length(value: &Type) -> RuleResult {
     let has_length = |value: &Type| !value.is_primitive() || is_same(value, &Type::STRING);

@@ -1,6 +1,6 @@
 //! Rules of the functions that combine sets.
 
-use super::rule::{RuleResult, expect_type, list_of};
+use super::rule::{Rule, RuleResult, RuleTable, expect_type, list_of};
 use super::search::SortedConstants;
 use super::sequences::{EXPECTED_SEQUENCE, unify_arguments};
 use crate::semantic::types::convert::convert;
@@ -13,16 +13,16 @@ enum SetOperation {
     Difference,
 }
 
-/// Applies the function named `rule`. Returns `Ok(None)` if its result is unknown, or it is not in this file.
-pub(super) fn apply(rule: &str, arguments: &[Type]) -> RuleResult {
-    match rule {
-        "setunion" => apply_set_operation(SetOperation::Union, arguments),
-        "setintersection" => apply_set_operation(SetOperation::Intersection, arguments),
-        "setsubtract" => apply_set_operation(SetOperation::Difference, arguments),
-        "setproduct" => apply_set_product(arguments),
-        _ => Ok(None),
-    }
-}
+/// The rules of the functions on sets.
+pub(super) const RULES: &RuleTable = &[
+    ("setunion", Rule::Variadic(|sets| apply_set_operation(SetOperation::Union, sets))),
+    (
+        "setintersection",
+        Rule::Variadic(|sets| apply_set_operation(SetOperation::Intersection, sets)),
+    ),
+    ("setsubtract", Rule::Variadic(|sets| apply_set_operation(SetOperation::Difference, sets))),
+    ("setproduct", Rule::Variadic(apply_set_product)),
+];
 
 fn apply_set_operation(operation: SetOperation, sets: &[Type]) -> RuleResult {
     // An empty set with an unknown element type does not affect the type of the result.

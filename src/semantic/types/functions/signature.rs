@@ -1,6 +1,8 @@
 //! The signature of a function, as an entry of a [table](super) describes it.
 
 use super::FunctionProperty;
+use super::regexes::is_text_too_long;
+use super::rule::{Rule, RuleResult};
 use crate::semantic::types::constraint::read_constraint;
 use crate::semantic::types::value::Type;
 use crate::syntax::parse::expression;
@@ -14,8 +16,10 @@ pub(crate) struct FunctionSignature {
     pub(crate) description: Option<&'static str>,
     pub(crate) parameters: Vec<FunctionParameter>,
     pub(super) result: Type,
-    /// Name of the rule that checks and evaluates calls.
-    pub(super) rule: &'static str,
+    /// The rule that checks and evaluates calls.
+    rule: Option<Rule>,
+    /// The name of that rule, or else of the function.
+    pub(super) rule_name: &'static str,
     pub(crate) min_arguments: usize,
     /// Whether the last parameter can be repeated.
     is_variadic: bool,
@@ -24,10 +28,12 @@ pub(crate) struct FunctionSignature {
 
 impl FunctionSignature {
     /// Parses an entry such as `name(a: string, [b]: any) -> any = other | total`.
+    ///
+    /// An entry is invalid if it names a rule that does not exist, or is `evaluated` without having one.
     pub(super) fn parse(line: &'static str, description: Option<&'static str>) -> Option<Self> {
         let (declaration, properties) = line.split_once(" | ").unwrap_or((line, ""));
         let (name, _) = declaration.split_once('(')?;
-        let (label, rule) = declaration.split_once(" = ").unwrap_or((declaration, name));
+        let (label, rule_name) = declaration.split_once(" = ").unwrap_or((declaration, name));
         let (parameters, result) = label[name.len() + 1..].split_once(") -> ")?;
 
         let parameters: Vec<FunctionParameter> = parameters
@@ -39,20 +45,39 @@ impl FunctionSignature {
         let is_variadic =
             parameters.last().is_some_and(|last| last.arity == ParameterArity::Repeated);
 
+        let properties: SmallVec<_> = properties
+            .split_ascii_whitespace()
+            .map(FunctionProperty::named)
+            .collect::<Option<_>>()?;
+
+        let rule = Rule::named(rule_name);
+        let needs_rule = ![name, "none"].contains(&rule_name)
+            || properties.contains(&FunctionProperty::Evaluated);
+        if needs_rule && rule.is_none() {
+            return None;
+        }
+
         Some(Self {
             name,
             label,
             description,
             result: parse_type(result)?,
             rule,
+            rule_name,
             min_arguments: required.count(),
             is_variadic,
-            properties: properties
-                .split_ascii_whitespace()
-                .map(FunctionProperty::named)
-                .collect::<Option<_>>()?,
+            properties,
             parameters,
         })
+    }
+
+    /// Applies the rule of the function to `arguments` that match the signature.
+    pub(super) fn apply_rule(&self, arguments: &[Type]) -> RuleResult {
+        let Some(rule) = self.rule else { return Ok(None) };
+        if is_text_too_long(self.rule_name, arguments) {
+            return Ok(Some(Type::TOO_LARGE));
+        }
+        rule.apply(arguments, &self.result)
     }
 
     /// Checks whether the result of a call can be known.

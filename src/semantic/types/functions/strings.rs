@@ -1,10 +1,8 @@
 //! Rules of the functions on strings.
 
-use super::format::MAX_WIDTH;
-use super::regexes::{
-    apply_regex, apply_regex_all, is_text_too_long, replace_matches, search_pattern,
-};
-use super::rule::{RuleResult, constant_texts, expect_integer, invalid_value, list_of};
+use super::format::{MAX_WIDTH, apply_format, apply_format_list};
+use super::regexes::{apply_regex, apply_regex_all, replace_matches, search_pattern};
+use super::rule::{Rule, RuleResult, RuleTable, expect_integer, invalid_value, list_of};
 use crate::semantic::types::partial::{Concatenation, MAX_LENGTH, known_parts};
 use crate::semantic::types::value::Type;
 use foldhash::HashSet;
@@ -18,27 +16,45 @@ enum LetterCase {
     Title,
 }
 
-/// Applies the function named `rule`. Returns `Ok(None)` if its result is unknown, or it is not in this file.
-pub(super) fn apply(rule: &str, arguments: &[Type]) -> RuleResult {
-    if is_text_too_long(rule, arguments) {
-        return Ok(Some(Type::TOO_LARGE));
-    }
-
-    match (rule, arguments) {
-        ("regex", [pattern, text]) => apply_regex(pattern, text),
-        ("regexall", [pattern, text]) => apply_regex_all(pattern, text),
-        ("join", [separator, lists @ ..]) => apply_join(separator, lists),
-        ("substr", [text, offset, length]) => apply_substr(text, offset, length),
-        ("indent", [spaces, text]) => apply_indent(spaces, text),
-        ("replace", [text, search, replacement]) if search_pattern(search).is_some() => {
-            replace_matches(text, search, replacement)
-        }
-        (_, [text, others @ ..]) if text.as_partial().is_some() => {
-            Ok(evaluate_partial(rule, text, others))
-        }
-        _ => Ok(constant_texts(arguments).and_then(|texts| evaluate_constant(rule, &texts))),
-    }
-}
+/// The rules of the functions on strings.
+pub(super) const RULES: &RuleTable = &[
+    ("format", Rule::OneOrMore(apply_format)),
+    ("formatlist", Rule::OneOrMore(apply_format_list)),
+    ("regex", Rule::Binary(apply_regex)),
+    ("regexall", Rule::Binary(apply_regex_all)),
+    ("join", Rule::OneOrMore(apply_join)),
+    ("substr", Rule::Ternary(apply_substr)),
+    ("indent", Rule::Binary(apply_indent)),
+    ("replace", Rule::Ternary(apply_replace)),
+    ("lower", Rule::Unary(|text| Ok(with_case(text, LetterCase::Lower, str::to_ascii_lowercase)))),
+    ("upper", Rule::Unary(|text| Ok(with_case(text, LetterCase::Upper, str::to_ascii_uppercase)))),
+    ("title", Rule::Text(|text| Ok(change_case(text, LetterCase::Title)))),
+    (
+        "strrev",
+        Rule::Text(|text| Ok(Some(Type::string(characters(text).rev().collect::<String>())))),
+    ),
+    ("dirname", Rule::Text(|path| Ok(Some(Type::string(dirname(path)))))),
+    ("basename", Rule::Text(|path| Ok(Some(Type::string(basename(path)))))),
+    ("trimspace", Rule::Text(|text| Ok(Some(Type::string(text.trim()))))),
+    ("chomp", Rule::Text(|text| Ok(Some(Type::string(text.trim_end_matches(['\r', '\n'])))))),
+    ("trim", Rule::TwoTexts(|text, set| Ok(Some(trim(text, set))))),
+    (
+        "trimprefix",
+        Rule::TwoTexts(|text, part| {
+            Ok(Some(Type::string(text.strip_prefix(part).unwrap_or(text))))
+        }),
+    ),
+    (
+        "trimsuffix",
+        Rule::TwoTexts(|text, part| {
+            Ok(Some(Type::string(text.strip_suffix(part).unwrap_or(text))))
+        }),
+    ),
+    ("startswith", Rule::Binary(|text, part| Ok(starts_with(text, part).map(Type::bool)))),
+    ("endswith", Rule::Binary(|text, part| Ok(ends_with(text, part).map(Type::bool)))),
+    ("strcontains", Rule::Binary(|text, part| Ok(contains(text, part).map(Type::bool)))),
+    ("split", Rule::TwoTexts(|separator, text| Ok(Some(split(text, separator))))),
+];
 
 fn apply_join(separator: &Type, lists: &[Type]) -> RuleResult {
     if let Some(index) = lists.iter().position(|items| items.parts().any(Type::is_null)) {
@@ -95,59 +111,64 @@ fn apply_indent(spaces: &Type, text: &Type) -> RuleResult {
     Ok(Some(replace(text, "\n", &line_start)))
 }
 
-/// Evaluates a function whose arguments are all constant strings.
-fn evaluate_constant(rule: &str, texts: &[&str]) -> Option<Type> {
-    let result = match (rule, texts) {
-        ("lower", [text]) if text.is_ascii() => Type::string(text.to_ascii_lowercase()),
-        ("upper", [text]) if text.is_ascii() => Type::string(text.to_ascii_uppercase()),
-        ("lower", [text]) => change_case(text, LetterCase::Lower)?,
-        ("upper", [text]) => change_case(text, LetterCase::Upper)?,
-        ("title", [text]) => change_case(text, LetterCase::Title)?,
-        ("strrev", [text]) => Type::string(characters(text).rev().collect::<String>()),
-        ("dirname", [path]) => Type::string(dirname(path)),
-        ("basename", [path]) => Type::string(basename(path)),
-        ("trimspace", [text]) => Type::string(text.trim()),
-        ("chomp", [text]) => Type::string(text.trim_end_matches(['\r', '\n'])),
-        ("trim", [text, set]) => {
-            let characters: HashSet<char> = set.chars().collect();
-            Type::string(text.trim_matches(|character| characters.contains(&character)))
-        }
-        ("trimprefix", [text, part]) => Type::string(text.strip_prefix(part).unwrap_or(text)),
-        ("trimsuffix", [text, part]) => Type::string(text.strip_suffix(part).unwrap_or(text)),
-        ("startswith", [text, part]) => Type::bool(text.starts_with(part)),
-        ("endswith", [text, part]) => Type::bool(text.ends_with(part)),
-        ("strcontains", [text, part]) => Type::bool(text.contains(part)),
-        ("split", [separator, text]) => split(text, separator),
-        ("replace", [text, old, new]) => replace(text, old, new),
-        _ => return None,
+fn apply_replace(text: &Type, search: &Type, replacement: &Type) -> RuleResult {
+    if search_pattern(search).is_some() {
+        return replace_matches(text, search, replacement);
+    }
+
+    let (Some(text), Some(old), Some(new)) = (text.as_str(), search.as_str(), replacement.as_str())
+    else {
+        return Ok(None);
     };
-    Some(result)
+    Ok(Some(replace(text, old, new)))
 }
 
-/// Evaluates a function whose first argument is known in part, such as `"logs-${var.name}"`.
-fn evaluate_partial(rule: &str, text: &Type, others: &[Type]) -> Option<Type> {
-    let text = text.as_partial()?;
-    let mut parts = known_parts(text);
+fn trim(text: &str, set: &str) -> Type {
+    let characters: HashSet<char> = set.chars().collect();
+    Type::string(text.trim_matches(|character| characters.contains(&character)))
+}
 
-    match (rule, others.first().and_then(Type::as_str)) {
-        ("lower", _) if text.is_ascii() => Some(Type::partial(&text.to_ascii_lowercase())),
-        ("upper", _) if text.is_ascii() => Some(Type::partial(&text.to_ascii_uppercase())),
-        ("startswith", Some(wanted)) => match parts.next()? {
-            start if start.starts_with(wanted) => Some(Type::bool(true)),
-            // The unknown part that follows can contain the rest of the prefix.
-            start if wanted.starts_with(start) => None,
-            _ => Some(Type::bool(false)),
-        },
-        ("endswith", Some(wanted)) => match parts.next_back()? {
-            end if end.ends_with(wanted) => Some(Type::bool(true)),
-            end if wanted.ends_with(end) => None,
-            _ => Some(Type::bool(false)),
-        },
-        ("strcontains", Some(wanted)) if parts.any(|part| part.contains(wanted)) => {
-            Some(Type::bool(true))
-        }
-        _ => None,
+/// Evaluates `startswith`. Like its relatives below, it also takes a text that is known in part, such as
+/// `"logs-${var.name}"`.
+fn starts_with(text: &Type, prefix: &Type) -> Option<bool> {
+    let prefix = prefix.as_str()?;
+    let Some(partial) = text.as_partial() else { return Some(text.as_str()?.starts_with(prefix)) };
+
+    match known_parts(partial).next()? {
+        start if start.starts_with(prefix) => Some(true),
+        // The unknown part that follows can contain the rest of the prefix.
+        start if prefix.starts_with(start) => None,
+        _ => Some(false),
     }
+}
+
+fn ends_with(text: &Type, suffix: &Type) -> Option<bool> {
+    let suffix = suffix.as_str()?;
+    let Some(partial) = text.as_partial() else { return Some(text.as_str()?.ends_with(suffix)) };
+
+    match known_parts(partial).next_back()? {
+        end if end.ends_with(suffix) => Some(true),
+        end if suffix.ends_with(end) => None,
+        _ => Some(false),
+    }
+}
+
+fn contains(text: &Type, wanted: &Type) -> Option<bool> {
+    let wanted = wanted.as_str()?;
+    match text.as_partial() {
+        Some(partial) => known_parts(partial).any(|part| part.contains(wanted)).then_some(true),
+        None => Some(text.as_str()?.contains(wanted)),
+    }
+}
+
+/// Evaluates `lower` or `upper`. `change_ascii` does the same faster, and leaves the gaps of a partial text intact.
+fn with_case(text: &Type, case: LetterCase, change_ascii: fn(&str) -> String) -> Option<Type> {
+    if let Some(partial) = text.as_partial() {
+        return partial.is_ascii().then(|| Type::partial(&change_ascii(partial)));
+    }
+
+    let text = text.as_str()?;
+    if text.is_ascii() { Some(Type::string(change_ascii(text))) } else { change_case(text, case) }
 }
 
 /// Changes the case as Go does, one character at a time. Returns `None` for the rare characters that Rust turns

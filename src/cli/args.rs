@@ -1,5 +1,6 @@
 //! The arguments of every command, with their help.
 
+use super::config_flag::ConfigFlag;
 use super::lint::LintArgs;
 use super::{environments, eval, graph, migrate, providers, upgrade};
 use crate::config::{Globs, Located};
@@ -15,6 +16,12 @@ Exit codes:
   1  errors, or a failed check
   2  invalid arguments or configuration
   4  a file was unreadable or unwritable; other files were still processed";
+
+const EVERYDAY_COMMANDS: &str = "\
+Everyday commands:
+  rf fmt         format all HCL files in this directory
+  rf lint --fix  apply safe fixes, and report what's left
+  rf check       lint and check formatting without changing anything, for CI";
 
 const CHECK_EXAMPLES: &str = "\
 Examples:
@@ -49,6 +56,12 @@ Examples:
   rf lint --format json | jq .summary
   rf lint --report sarif=rf.sarif      also write a report for code scanning";
 
+const SKIP_COMMENT: &str = "\
+To leave an attribute or block as it is, write `# rf-fmt: skip` above it.";
+
+const ALLOW_COMMENT: &str = "\
+To silence a lint for one attribute or block, write `# rf-lint: allow(NAME)` above it.";
+
 const SCHEMA_EXAMPLES: &str = "\
 Examples:
   rf schema check service.schema.hcl                report errors in a schema
@@ -67,7 +80,8 @@ Initialization options:
 
 /// A formatter and linter for HCL.
 #[derive(Parser, Debug)]
-#[command(name = "rf", bin_name = "rf", version, after_help = STATUSES, max_term_width = 100)]
+#[command(name = "rf", bin_name = "rf", version, max_term_width = 100)]
+#[command(after_help = format!("{STATUSES}\n\n{EVERYDAY_COMMANDS}"))]
 pub(super) struct Cli {
     /// The command to run
     #[command(subcommand)]
@@ -84,11 +98,13 @@ pub(super) enum Command {
     /// By default, this matches `terraform fmt`, gives Rootform files their canonical form, and only
     /// changes whitespace elsewhere. Pass --canonical to unwrap interpolations, write constant strings
     /// as literals, and order attributes in every language.
-    #[command(after_help = STATUSES, after_long_help = format!("{FMT_EXAMPLES}\n\n{STATUSES}"))]
+    #[command(after_help = format!("{SKIP_COMMENT}\n\n{STATUSES}"))]
+    #[command(after_long_help = format!("{FMT_EXAMPLES}\n\n{SKIP_COMMENT}\n\n{STATUSES}"))]
     #[command(visible_alias = "format")]
     Fmt(FmtArgs),
     /// Lint HCL files, or fix them with --fix
-    #[command(after_help = STATUSES, after_long_help = format!("{LINT_EXAMPLES}\n\n{STATUSES}"))]
+    #[command(after_help = format!("{ALLOW_COMMENT}\n\n{STATUSES}"))]
+    #[command(after_long_help = format!("{LINT_EXAMPLES}\n\n{ALLOW_COMMENT}\n\n{STATUSES}"))]
     Lint(LintArgs),
     /// Explain a lint or a diagnostic code
     Explain(ExplainArgs),
@@ -179,9 +195,8 @@ pub(super) struct FileArgs {
     #[arg(long)]
     pub(super) force_exclude: bool,
 
-    /// Use this configuration for all files instead of the nearest `rf-lint.toml`
-    #[arg(long, value_name = "FILE", conflicts_with = "no_config")]
-    pub(super) config: Option<PathBuf>,
+    #[command(flatten)]
+    pub(super) config: ConfigFlag,
 
     /// Ignore all configuration files
     #[arg(long)]

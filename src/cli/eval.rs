@@ -1,18 +1,19 @@
 //! `rf eval`: prints the value of an expression in each environment.
 
 use super::args::{Color, TextOrJson};
+use super::config_flag::ConfigFlag;
 use super::environment_flags::EnvironmentFlags;
 use super::output::CommandOutput;
 use super::problems::report_config_errors;
 use super::status::Status;
-use crate::config::ConfigChoice;
+use crate::config::ConfigFlags;
 use crate::diagnostic::Diagnostic;
 use crate::lint::Level;
 use crate::project::environments::DeclaredEnvironment;
 use crate::project::evaluation::{
     EvalOptions, MAX_RUNS, ModuleEvaluator, RunResult, results_as_json,
 };
-use crate::project::{Overrides, Project};
+use crate::project::{Overrides, Project, RunOptions};
 use crate::report::{self, LabeledSpan, logs};
 use crate::text::PathText;
 use crate::text::on_one_line;
@@ -60,9 +61,8 @@ pub(super) struct EvalArgs {
     #[arg(long, value_name = "FORMAT", default_value = "text")]
     format: TextOrJson,
 
-    /// Use this configuration instead of the nearest `rf-lint.toml`
-    #[arg(long, value_name = "FILE")]
-    config: Option<PathBuf>,
+    #[command(flatten)]
+    config: ConfigFlag,
 
     /// When to use colors
     #[arg(long, value_name = "WHEN", default_value = "auto")]
@@ -123,11 +123,12 @@ fn open(args: &EvalArgs, output: &mut CommandOutput) -> Result<Project, Status> 
         return Err(output.usage_error(&message));
     }
 
-    let config = match &args.config {
-        Some(path) => ConfigChoice::File(path.clone()),
-        None => ConfigChoice::Nearest,
+    let options = RunOptions {
+        overrides: Overrides { config: args.config.choice(), ..Overrides::default() },
+        config_flags: ConfigFlags { settings: args.config.settings(), ..ConfigFlags::default() },
+        ..RunOptions::default()
     };
-    Project::open(slice::from_ref(&args.directory), Overrides { config, ..Overrides::default() })
+    Project::open_with(slice::from_ref(&args.directory), options)
         .map_err(|errors| report_config_errors(&errors, output))
 }
 

@@ -7,10 +7,11 @@ use super::problems::{
 };
 use super::progress::Progress;
 use super::status::Status;
-use crate::config::{ConfigChoice, FILE_NAME, Globs};
+use crate::config::{ConfigChoice, ConfigFlags, FILE_NAME, Globs};
 use crate::project::catalog::CustomLint;
 use crate::project::{OpenError, Overrides, Problem, Project, RunOptions, Stdin};
 use crate::source::file_types::FileType;
+use crate::source::is_url;
 use crate::text::PathText;
 use std::path::Path;
 use std::sync::Arc;
@@ -68,11 +69,7 @@ pub(super) fn options(args: &FileArgs) -> RunOptions {
         exclude.append(globs.clone());
     }
 
-    let config = match &args.config {
-        Some(path) => ConfigChoice::File(path.clone()),
-        None if args.no_config => ConfigChoice::None,
-        None => ConfigChoice::Nearest,
-    };
+    let config = if args.no_config { ConfigChoice::None } else { args.config.choice() };
     let overrides = Overrides {
         config,
         no_ignore: args.no_ignore,
@@ -80,7 +77,23 @@ pub(super) fn options(args: &FileArgs) -> RunOptions {
         threads: args.jobs,
         ..Overrides::default()
     };
-    RunOptions { overrides, exclude, ..RunOptions::default() }
+    let config_flags = ConfigFlags { exclude, settings: args.config.settings() };
+    RunOptions { overrides, config_flags, ..RunOptions::default() }
+}
+
+/// Rejects a `--schema` that names no file. Each checked file would otherwise be blamed for it.
+pub(super) fn check_schema_flag(
+    schema: Option<&Path>,
+    output: &mut CommandOutput,
+) -> Result<(), Status> {
+    let is_missing =
+        |path: &&Path| !is_url(&path.to_string_lossy()) && (path.is_dir() || !path.exists());
+    match schema.filter(is_missing) {
+        Some(path) => {
+            Err(output.usage_error(&format!("`--schema`: `{}` is not a file", path.with_slashes())))
+        }
+        None => Ok(()),
+    }
 }
 
 /// Opens the files or standard input. On failure, returns the exit status.
@@ -116,7 +129,7 @@ pub(super) fn open(
 
 /// Explains the errors that a configuration of `tflint` causes if it is passed to `--config`.
 fn note_tflint_config(args: &FileArgs, output: &mut CommandOutput) {
-    let Some(path) = &args.config else { return };
+    let Some(path) = args.config.file() else { return };
     if path.file_stem().is_some_and(|stem| stem == ".tflint") {
         output
             .note(&format!("`--config` takes an `{FILE_NAME}`, so {}", unused_tflint_config(path)));

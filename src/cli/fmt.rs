@@ -31,7 +31,9 @@ pub(super) fn run(args: &FmtArgs, terraform: TerraformFlags, arguments: &[OsStri
     options.canonical = args.canonical.is_set;
     options.overrides.schema.clone_from(&args.schema);
 
-    let status = match files::open(&args.files, PathMeaning::Requested, options, &mut output) {
+    let input = files::check_schema_flag(args.schema.as_deref(), &mut output)
+        .and_then(|()| files::open(&args.files, PathMeaning::Requested, options, &mut output));
+    let status = match input {
         Ok(CommandInput::Files(mut project)) => {
             for (path, reason) in project.hidden_directories() {
                 output.warning(&format!("skipped `{}`: {reason}", path.with_slashes()));

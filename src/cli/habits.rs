@@ -77,15 +77,26 @@ pub(super) fn suggest_spelling(error: &mut Error, arguments: &[OsString], progra
     let tip = command
         .and_then(|command| flag_with_one_dash(&unknown, arguments, command))
         .map(|name| format!("use `--{name}`, with two dashes"))
-        .or_else(|| tip_for(command.map(Command::get_name), &unknown).map(str::to_owned));
+        .or_else(|| tip_for(command.map(Command::get_name), &unknown).map(str::to_owned))
+        .or_else(|| command.is_none().then(|| tip_for_path(&unknown, program)).flatten());
     if let Some(tip) = tip {
         error.remove(ContextKind::SuggestedSubcommand);
-        error.remove(ContextKind::SuggestedArg);
+        // The usage line repeats the flag that clap would have suggested.
+        if error.remove(ContextKind::SuggestedArg).is_some() {
+            error.remove(ContextKind::Usage);
+        }
         error.insert(ContextKind::Suggested, ContextValue::StyledStrs(vec![tip.into()]));
     } else if command_like_cargo(arguments, program).is_some() && is_flag(&unknown.into()) {
         // Clap would advise to write it after the separator, where it is a flag too.
         error.remove(ContextKind::Suggested);
     }
+}
+
+/// Returns the tip for a path in the place of the command, as in `rustfmt FILE`.
+fn tip_for_path(unknown: &str, program: &Command) -> Option<String> {
+    let is_path = Path::new(unknown).exists() || unknown.contains(['.', '/']);
+    (is_path && program.find_subcommand(unknown).is_none())
+        .then(|| format!("run `rf fmt {unknown}` to format it, or `rf lint {unknown}` to lint it"))
 }
 
 /// Finds a long flag spelled Terraform's way, like `-var-file=x`. Clap reports its first letter as `unknown`.
@@ -105,7 +116,11 @@ fn flag_with_one_dash<'c>(
 /// Returns what to write instead of an `unknown` command or flag that another tool has, or about a missing flag.
 fn tip_for(command: Option<&str>, unknown: &str) -> Option<&'static str> {
     let tip = match (command, unknown) {
-        (None, "fix") => "run `rf lint --fix` to apply fixes, or `rf check --fix` to also format",
+        (None, "fix" | "--fix") => {
+            "run `rf lint --fix` to apply fixes, or `rf check --fix` to also format"
+        }
+        (None, "--check") => "run `rf fmt --check`, or `rf check` to also lint",
+        (None, "--diff") => "run `rf fmt --diff`",
         (None, "clippy") => "run `rf lint`",
         (None, "server") => "run `rf lsp` to start the language server",
         (Some("lint" | "check" | "upgrade"), "-v" | "--verbose") => "use `--show-all`",
@@ -124,6 +139,15 @@ fn tip_for(command: Option<&str>, unknown: &str) -> Option<&'static str> {
         }
         (Some("lint" | "check"), "--init") => {
             "omit this step: `rf` has no plugins to install; `rf init` converts `.tflint.hcl`"
+        }
+        (Some("lint" | "check"), "--check") => {
+            "omit this flag: files only change with `--fix`; `rf check` also checks their formatting"
+        }
+        (Some("lint" | "check"), "--exit-zero") => {
+            "append `|| true` to ignore the exit code, or accept the current errors with `--write-baseline`"
+        }
+        (Some("fmt" | "lint" | "check"), "--allow-dirty" | "--allow-staged" | "--allow-no-vcs") => {
+            "omit this flag: `rf` also changes files that are not committed"
         }
         (Some("lint" | "check"), "--only") => "use `--select NAME`",
         (Some("lint" | "check"), "--enable-rule") => "use `-W NAME`",

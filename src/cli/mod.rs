@@ -3,6 +3,7 @@
 
 mod args;
 mod checkout;
+mod config_flag;
 mod diff;
 mod environment_flags;
 mod environments;
@@ -92,6 +93,10 @@ fn parse(
     arguments: &[OsString],
 ) -> Result<(Cli, ArgMatches), clap::Error> {
     let matches = program.try_get_matches_from_mut(arguments)?;
+    if let Some((_, command_matches)) = matches.subcommand() {
+        config_flag::check_conflicts(command_matches)?;
+    }
+
     #[cfg_attr(not(windows), expect(unused_mut))]
     let mut cli = Cli::from_arg_matches(&matches)?;
 

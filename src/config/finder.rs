@@ -3,7 +3,7 @@
 //! are collected, so that a command can report all of them before it does anything else.
 
 use super::loader::{ConfigCheck, ConfigLoader};
-use super::{Config, ConfigError, FILE_NAME, Globs, LoadedConfig};
+use super::{Config, ConfigError, ConfigFlags, FILE_NAME, InlineSetting, LoadedConfig};
 use crate::source::path::{current_directory, strip_directory};
 use crate::source::{Documents, ReadError, ReadErrorKind, Source, absolute};
 use foldhash::{HashMap, HashSet};
@@ -37,8 +37,7 @@ pub struct ConfigFinder {
     /// The configuration of all files; `None` if each directory can have its own.
     fixed: Option<Arc<LoadedConfig>>,
     check: ConfigCheck,
-    /// Globs that every configuration also excludes. They are relative to the current directory.
-    exclude: Globs,
+    flags: ConfigFlags,
     /// The configuration of each directory that was searched so far.
     by_directory: RwLock<HashMap<OsString, Arc<LoadedConfig>>>,
     /// The errors of each configuration, by its absolute path.
@@ -55,20 +54,20 @@ impl ConfigFinder {
         documents: Arc<Documents>,
         check: fn(&Config) -> Vec<ConfigError>,
     ) -> Self {
-        Self::with_exclude(
+        Self::with_flags(
             choice,
             documents,
             Box::new(move |loaded| check(loaded)),
-            Globs::default(),
+            ConfigFlags::default(),
         )
     }
 
-    /// Like [`Self::new`], with a check of the whole [`LoadedConfig`], and globs from the command line to `exclude`.
-    pub(crate) fn with_exclude(
+    /// Like [`Self::new`], with a check of the whole [`LoadedConfig`], and the `flags` of the command line.
+    pub(crate) fn with_flags(
         choice: ConfigChoice,
         documents: Arc<Documents>,
         check: ConfigCheck,
-        exclude: Globs,
+        flags: ConfigFlags,
     ) -> Self {
         let mut finder = Self {
             // Without a current directory, only files with an absolute path have a configuration.
@@ -76,15 +75,15 @@ impl ConfigFinder {
             documents,
             fixed: None,
             check,
-            exclude,
+            flags,
             by_directory: RwLock::default(),
             errors: Mutex::default(),
         };
 
         finder.fixed = match choice {
             ConfigChoice::Nearest => None,
-            ConfigChoice::None => Some(finder.with_exclusions(LoadedConfig::default())),
-            ConfigChoice::File(path) => Some(finder.with_exclusions(finder.read_chosen(&path))),
+            ConfigChoice::None => Some(finder.apply_flags(finder.defaults_in(&finder.current))),
+            ConfigChoice::File(path) => Some(finder.apply_flags(finder.read_chosen(&path))),
         };
         finder
     }
@@ -128,7 +127,7 @@ impl ConfigFinder {
     /// Finds the configuration of a directory that was not searched yet.
     fn search(&self, directory: &Path) -> Arc<LoadedConfig> {
         if let Some(config) = self.read_if_exists(&directory.join(FILE_NAME)) {
-            return self.with_exclusions(config);
+            return self.apply_flags(config);
         }
 
         // The search ends at the root of the repository.
@@ -137,16 +136,38 @@ impl ConfigFinder {
         {
             return self.loaded(parent);
         }
-        self.with_exclusions(LoadedConfig::default())
+        self.apply_flags(self.defaults_in(directory))
     }
 
     fn searched_directories(&self) -> RwLockReadGuard<'_, HashMap<OsString, Arc<LoadedConfig>>> {
         self.by_directory.read().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// Adds the exclusions of the command line to a configuration.
-    fn with_exclusions(&self, config: LoadedConfig) -> Arc<LoadedConfig> {
-        Arc::new(config.excluding(&self.exclude, &self.current))
+    /// Returns the configuration of the files in and below `directory`, which has no configuration file.
+    fn defaults_in(&self, directory: &Path) -> LoadedConfig {
+        let mut defaults = LoadedConfig::default();
+
+        // What is derived from settings is cached by their directory, which plain defaults don't need.
+        if !self.flags.settings.is_empty() {
+            directory.clone_into(&mut Arc::make_mut(&mut defaults.config).directory);
+        }
+        defaults
+    }
+
+    /// Applies the settings and the exclusions of the command line to a configuration.
+    fn apply_flags(&self, mut config: LoadedConfig) -> Arc<LoadedConfig> {
+        for setting in &self.flags.settings {
+            if config.is_invalid {
+                break;
+            }
+
+            let origin = self.current.join(InlineSetting::ORIGIN);
+            let loader = ConfigLoader::new(&origin, &self.current, &self.documents, &self.check);
+            let (changed, errors) = loader.apply(setting, config);
+            self.record_errors(&origin, errors);
+            config = changed;
+        }
+        Arc::new(config.excluding(&self.flags.exclude, &self.current))
     }
 
     /// Returns the configurations that were read so far. A configuration can occur several times.
@@ -211,7 +232,7 @@ impl ConfigFinder {
             }
 
             // Without a configuration, only the command line can exclude a directory further up.
-            if config.path.is_none() && self.exclude.is_empty() {
+            if config.is_default() && self.flags.exclude.is_empty() {
                 return false;
             }
             entry = parent;
@@ -290,10 +311,14 @@ impl ConfigFinder {
             }
         };
 
+        self.record_errors(absolute_path, errors);
+        config
+    }
+
+    fn record_errors(&self, absolute_path: &Path, errors: Vec<ConfigError>) {
         if !errors.is_empty() {
             let mut errors_by_path = self.errors.lock().unwrap_or_else(PoisonError::into_inner);
             errors_by_path.insert(absolute_path.to_owned(), errors);
         }
-        config
     }
 }

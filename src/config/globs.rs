@@ -169,6 +169,11 @@ impl Globs {
         }
     }
 
+    /// Removes all patterns.
+    pub(super) fn clear(&mut self) {
+        self.groups.clear();
+    }
+
     pub(super) fn patterns(&self) -> impl Iterator<Item = &Located<String>> {
         self.groups.iter().flat_map(|group| &group.patterns)
     }

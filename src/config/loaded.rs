@@ -1,7 +1,7 @@
 //! A configuration with the files that it names: the configuration that it extends, and the files with custom lints.
 
 use super::decode::DecodedConfig;
-use super::{Config, FmtStyle, Globs, InternalSettings};
+use super::{Config, FmtStyle, Globs, InlineSetting, InternalSettings};
 use std::ops::Deref;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -20,6 +20,8 @@ pub(crate) struct LoadedConfig {
     pub(crate) inputs: Vec<PathBuf>,
     /// Whether it or one of these files has an error.
     pub(crate) is_invalid: bool,
+    /// The keys that the command line has set.
+    pub(super) inline_keys: Vec<String>,
 }
 
 /// A file with custom lints.
@@ -72,6 +74,12 @@ impl LoadedConfig {
         is_unused_in_base
             || overrides()
                 .any(|table| table.has_custom_line_width() && !table.is_full.unwrap_or(may_be_full))
+    }
+
+    /// Returns the place that has the last word on the setting `key`: the command line, or else the file.
+    pub(crate) fn origin_of(&self, key: &str) -> Option<PathBuf> {
+        let is_inline = self.inline_keys.iter().any(|inline| inline == key);
+        if is_inline { Some(InlineSetting::ORIGIN.into()) } else { self.path.clone() }
     }
 
     /// Returns the `files` of each `[[schema]]` and `[[overrides]]`, with the name of its table.

@@ -9,7 +9,9 @@
 //! a configuration for another release may have keys that this release rejects, and then for the settings.
 
 use super::decode::{DecodedConfig, decode, extended_path};
-use super::{Config, ConfigError, LintFile, LoadedConfig, Located, required_version};
+use super::{
+    Config, ConfigError, InlineSetting, LintFile, LoadedConfig, Located, required_version,
+};
 use crate::source::path::{canonical_path, is_same_path};
 use crate::source::{Documents, ReadError, Source, absolute, is_outside, repository_of};
 use std::panic::{RefUnwindSafe, UnwindSafe};
@@ -80,6 +82,53 @@ impl<'a> ConfigLoader<'a> {
         (LoadedConfig { inputs: self.inputs, is_invalid: !errors.is_empty(), ..loaded }, errors)
     }
 
+    /// Applies a `setting` of the command line to a `base` configuration. If the setting is invalid, it has no effect.
+    pub(super) fn apply(
+        mut self,
+        setting: &InlineSetting,
+        base: LoadedConfig,
+    ) -> (LoadedConfig, Vec<ConfigError>) {
+        let Some(layer) = self.load_inline(setting, &base).filter(|_| self.errors.is_empty())
+        else {
+            return (LoadedConfig { is_invalid: true, ..base }, self.errors);
+        };
+
+        // The result takes the place of the base, so its globs move back to that directory.
+        let DecodedConfig { settings, more, .. } = layer.inherited_in(&base.directory);
+        let config = Arc::new(Config { settings, ..Config::clone(&base.config) });
+        let mut loaded = LoadedConfig { config, more, lint_files: layer.lint_files, ..base };
+        loaded.inputs.append(&mut self.inputs);
+        loaded.inline_keys.push(setting.key.clone());
+        (loaded, Vec::new())
+    }
+
+    /// Loads a `setting` as if it were a file in the current directory that extends `base`.
+    fn load_inline(
+        &mut self,
+        setting: &InlineSetting,
+        base: &LoadedConfig,
+    ) -> Option<LoadedConfig> {
+        let config = Config {
+            path: Some(InlineSetting::ORIGIN.into()),
+            directory: self.current.to_owned(),
+            text: Arc::clone(&setting.text),
+            ..Config::default()
+        };
+        self.errors.extend(required_version::check(&config));
+
+        let mut inherited = base.inherited_in(self.current);
+        setting.clear_list(&mut inherited);
+        let decoded = self.decode(&config, inherited)?;
+        if let Some(extend) = &decoded.extend {
+            let error = config.error(extend.span, "`extend` can only be set in a file");
+            self.errors.push(error.help("to use that file, pass `--config FILE`"));
+        }
+
+        let lint_files =
+            if setting.key == "custom-lints" { Vec::new() } else { base.lint_files.clone() };
+        self.complete(config, decoded, LoadedConfig { lint_files, ..LoadedConfig::default() })
+    }
+
     /// Finds the first configuration in the chain that requires another release.
     fn find_version_mismatch(&self, source: &Source) -> Option<VersionMismatch> {
         let mut config = undecoded(self.path, source);
@@ -106,7 +155,7 @@ impl<'a> ConfigLoader<'a> {
     /// Loads one configuration of the chain. Returns `None` if it, or a file that it names, cannot be used.
     fn load_file(&mut self, path: &Path, source: &Source) -> Option<LoadedConfig> {
         self.chain.push(canonical_path(path));
-        let mut config = undecoded(path, source);
+        let config = undecoded(path, source);
         let mut decoded = self.decode(&config, DecodedConfig::default())?;
 
         // Only decoding shows which file it extends. It is then decoded again, on top of the settings of that file.
@@ -117,7 +166,16 @@ impl<'a> ConfigLoader<'a> {
             loaded.extended = base.path.iter().chain(&base.extended).cloned().collect();
             loaded.lint_files = base.lint_files;
         }
+        self.complete(config, decoded, loaded)
+    }
 
+    /// Reads the custom lints of a `decoded` configuration and checks the result. `loaded` has what it inherits.
+    fn complete(
+        &mut self,
+        mut config: Config,
+        decoded: DecodedConfig,
+        mut loaded: LoadedConfig,
+    ) -> Option<LoadedConfig> {
         for path in &decoded.custom_lints {
             let file = self.read_lint_file(&config, path)?;
             if !loaded.lint_files.iter().any(|other| is_same_path(&other.path, &file.path)) {

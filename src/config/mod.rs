@@ -6,6 +6,7 @@ mod decode;
 mod error;
 mod finder;
 mod globs;
+mod inline;
 mod json_schema;
 mod lints;
 mod loaded;
@@ -21,6 +22,7 @@ pub(crate) use decode::variable_values;
 pub use error::ConfigError;
 pub use finder::{ConfigChoice, ConfigFinder};
 pub use globs::{BadGlobs, Globs};
+pub(crate) use inline::{ConfigFlags, InlineSetting};
 pub use json_schema::{Leveled, json_schema};
 pub use lints::{LintOption, LintSetting, OptionDefault, OptionEntry, OptionKind, OptionValue};
 
@@ -210,6 +212,11 @@ impl Config {
         let inherited = decode::DecodedConfig::default();
         config.settings = decode::decode(path, directory, &config.text, inherited)?.settings;
         Ok(config)
+    }
+
+    /// Checks whether neither a file nor the command line has set anything.
+    pub(crate) fn is_default(&self) -> bool {
+        self.path.is_none() && self.directory.as_os_str().is_empty()
     }
 
     /// Checks whether the file at `below`, a path returned by [`Config::below`], is found in

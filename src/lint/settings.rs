@@ -46,7 +46,7 @@ impl FileLintSettings {
     /// Returns the settings of the file at `path`, whose configuration is `config`. Without
     /// overrides, all files of a configuration share them.
     pub(crate) fn of(path: &Path, config: &Config, files: Files<'_>) -> Arc<Self> {
-        if config.path.is_none() {
+        if config.is_default() {
             Self::without_config(files)
         } else if config.settings.overrides.is_empty() {
             files.get(&config.directory.join(FILE_NAME))

@@ -185,7 +185,7 @@ impl Project {
             .partition(|config| config.has_unused_line_width());
 
         // A configuration can use the width of one that it extends.
-        let paths = unused.iter().filter_map(|config| config.path.clone());
+        let paths = unused.iter().filter_map(|config| config.origin_of("fmt.line-width"));
         paths.filter(|path| !others.iter().any(|config| config.extended.contains(path))).collect()
     }
 

@@ -2,7 +2,7 @@
 
 use super::LintOverrides;
 use crate::config::terraform::SourceMapping;
-use crate::config::{ConfigChoice, ConfigFinder, Globs};
+use crate::config::{ConfigChoice, ConfigFinder, ConfigFlags};
 use crate::lint::settings::check_config;
 use crate::source::Documents;
 use std::path::PathBuf;
@@ -31,8 +31,7 @@ pub struct Overrides {
 #[derive(Clone, Default)]
 pub(crate) struct RunOptions {
     pub(crate) overrides: Overrides,
-    /// Further files to skip, relative to the current directory.
-    pub(crate) exclude: Globs,
+    pub(crate) config_flags: ConfigFlags,
     /// The entries of `--source-map`. Their directories are relative to the current directory.
     pub(crate) source_map: Vec<SourceMapping>,
     /// Whether a check also reports the files that are not formatted.
@@ -51,11 +50,11 @@ impl RunOptions {
     /// Creates a finder of configurations, which has not read any yet.
     pub(super) fn finder(&self, documents: &Arc<Documents>) -> ConfigFinder {
         let choice = self.overrides.config.clone();
-        ConfigFinder::with_exclude(
+        ConfigFinder::with_flags(
             choice,
             Arc::clone(documents),
             Box::new(check_config),
-            self.exclude.clone(),
+            self.config_flags.clone(),
         )
     }
 }

@@ -87,6 +87,7 @@ fn try_run(
     options.source_map.clone_from(&args.source_map);
     options.overrides.schema.clone_from(&args.schema);
     options.overrides.strict_schemas = args.strict_schemas;
+    files::check_schema_flag(args.schema.as_deref(), output)?;
 
     // A checkout that has failed in CI must not pass as a run without problems.
     if let Some(entry) = args.source_map.iter().find(|entry| !entry.directory.is_dir()) {
@@ -138,7 +139,7 @@ fn open(
     }
 
     // The note is for the first runs. A hook or a baseline shows that `rf` is set up already.
-    let uses_nearest_config = args.files.config.is_none() && !args.files.no_config;
+    let uses_nearest_config = args.files.config.file().is_none() && !args.files.no_config;
     if uses_nearest_config
         && !args.affected
         && let CommandInput::Files(project) = &input

@@ -3,6 +3,7 @@
 mod report;
 
 use super::args::{Color, FileArgs, TextOrJson, parse_exclude_glob};
+use super::config_flag::ConfigFlag;
 use super::files::{self, CommandInput, PathMeaning};
 use super::output::CommandOutput;
 use super::problems::{report_leftovers, report_problems};
@@ -63,9 +64,8 @@ pub(super) struct MigrationFlags {
     #[arg(long)]
     no_ignore: bool,
 
-    /// Use this configuration for all files instead of the nearest `rf-lint.toml`
-    #[arg(long, value_name = "FILE", conflicts_with = "no_config")]
-    config: Option<PathBuf>,
+    #[command(flatten)]
+    config: ConfigFlag,
 
     /// Ignore all configuration files
     #[arg(long)]

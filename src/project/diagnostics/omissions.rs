@@ -157,7 +157,7 @@ fn unchecked_inputs(file: &ProjectFile, project: &Project) -> Option<Omission> {
     }
 
     // Only a configuration or the command line can give such a file to a module.
-    let may_be_declared = file.entry.config.path.is_some() || project.scope.has_one_environment;
+    let may_be_declared = !file.entry.config.is_default() || project.scope.has_one_environment;
     if !may_be_declared {
         return None;
     }

@@ -89,11 +89,10 @@ impl FileList {
         let request = RequestedFile { shown: entry.path.clone(), is_named: entry.named };
         workspace.set_request(&key, Some(request));
 
-        let style = match entry.config.path {
-            Some(_) => {
-                style_of(&key, &workspace.finder.loaded_for_file(&entry.path), workspace.files())
-            }
-            None => FmtStyle::default().with_canonical(has_canonical_flag(workspace.files())),
+        let style = if entry.config.is_default() {
+            FmtStyle::default().with_canonical(has_canonical_flag(workspace.files()))
+        } else {
+            style_of(&key, &workspace.finder.loaded_for_file(&entry.path), workspace.files())
         };
 
         self.unchecked.push(index);

@@ -62,7 +62,7 @@ impl Project {
 
         // A set, because each configuration repeats the flags and the patterns of the file that it extends.
         let mut globs: BTreeSet<WrittenGlob<'_>> =
-            self.scope.options.exclude.as_written(&current_directory).collect();
+            self.scope.options.config_flags.exclude.as_written(&current_directory).collect();
         for config in &configs {
             globs.extend(config.settings.exclude.as_written(&config.directory));
         }

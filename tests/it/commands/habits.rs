@@ -105,3 +105,15 @@ fn a_terminal_gets_the_command_that_formats() {
         assert!(shown.trim_end().ends_with(end), "{shown}");
     }
 }
+
+#[test]
+fn the_help_shows_the_everyday_commands_and_the_comments() {
+    let dir = TestDir::new(&[]);
+    for flag in ["-h", "--help"] {
+        let help = dir.rf(&[flag]).status(0).out;
+        assert!(help.rsplit("\n\n").next().unwrap().starts_with("Everyday commands:"), "{help}");
+
+        assert!(dir.rf(&["lint", flag]).out.contains("`# rf-lint: allow(NAME)`"));
+        assert!(dir.rf(&["fmt", flag]).out.contains("`# rf-fmt: skip`"));
+    }
+}

@@ -92,10 +92,10 @@ impl ReportFiles {
     /// Writes the diagnostics of files to each report.
     pub(super) fn write(&mut self, reports: &[FileReport<'_>], output: &mut CommandOutput) {
         for file in &mut self.files {
-            let result = if file.format == OutputFormat::Text {
-                file.write(&order::for_log(reports.to_vec()))
-            } else {
-                file.write(reports)
+            let result = match file.format {
+                OutputFormat::Text => file.write(&order::for_log(reports.to_vec())),
+                OutputFormat::Github => file.write(&order::for_annotations(reports.to_vec())),
+                _ => file.write(reports),
             };
 
             if let Err(error) = result {

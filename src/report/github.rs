@@ -16,6 +16,9 @@ use std::fmt::Write as _;
 /// Maximum number of omissions that one annotation lists.
 const MAX_OMISSIONS: usize = 20;
 
+/// Maximum length of a message in UTF-16 code units. GitHub cuts a longer one without saying so.
+const MAX_MESSAGE_LENGTH: usize = 4096;
+
 /// Appends the diagnostics of `report`.
 pub(super) fn render(report: &FileReport<'_>, root: &Root, out: &mut String) {
     let index = LineIndex::new(report.text);
@@ -26,7 +29,7 @@ pub(super) fn render(report: &FileReport<'_>, root: &Root, out: &mut String) {
         let start = index.position(diagnostic.span.start);
         let end = index.position(diagnostic.span.end);
         let title = escape_property(diagnostic.lint);
-        let message = escape_message(&message(diagnostic, &path, start));
+        let message = escape_message(&shortened(message(diagnostic, &path, start)));
 
         // Writing to a string cannot fail.
         let _ = write!(out, "::{} file={file},line={}", level.word(), start.line);
@@ -79,8 +82,22 @@ fn annotation(kind: OmissionKind, notices: &[&OmissionNotice<'_>], root: &Root) 
 
     // The level depends only on the kind.
     let command = if notices[0].level == Level::Deny { "error" } else { "notice" };
-    let message = escape_message(&lines.join("\n"));
+    let message = escape_message(&shortened(lines.join("\n")));
     format!("::{command} title={}::{message}\n", escape_property(&title))
+}
+
+/// Ends a `message` with an ellipsis where GitHub would cut it.
+fn shortened(mut message: String) -> String {
+    if message.encode_utf16().count() <= MAX_MESSAGE_LENGTH {
+        return message;
+    }
+
+    let mut length = 0;
+    message.retain(|character| {
+        length += character.len_utf16();
+        length < MAX_MESSAGE_LENGTH
+    });
+    message + "…"
 }
 
 /// Escapes `text` for the message of a command.
@@ -96,6 +113,13 @@ fn escape_property(text: &str) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn only_a_message_that_github_would_cut_is_shortened() {
+        assert_eq!(shortened("é".repeat(4096)), "é".repeat(4096));
+        assert_eq!(shortened("é".repeat(4097)), "é".repeat(4095) + "…");
+        assert_eq!(shortened("🦀".repeat(3000)), "🦀".repeat(2047) + "…");
+    }
 
     #[test]
     fn special_characters_of_commands_are_escaped() {

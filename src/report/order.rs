@@ -1,4 +1,4 @@
-//! The order of the text format. What matters most comes last, next to the summary.
+//! The order of diagnostics. In the text format, what matters most comes last, next to the summary.
 
 use super::{FileReport, unformatted};
 use crate::diagnostic::full::FullDiagnostic;
@@ -21,6 +21,13 @@ pub(crate) fn for_terminal(reports: Vec<FileReport<'_>>) -> Vec<FileReport<'_>> 
             Importance::of(diagnostic)
         };
         (importance.is_mistake(), level, importance)
+    })
+}
+
+/// Sorts diagnostics for GitHub, which only keeps the first ten annotations of each level. Mistakes come first.
+pub(crate) fn for_annotations(reports: Vec<FileReport<'_>>) -> Vec<FileReport<'_>> {
+    sort_diagnostics(reports, |level, diagnostic| {
+        (is_advice(level, diagnostic), !Importance::of(diagnostic).is_mistake())
     })
 }
 

@@ -65,9 +65,15 @@ impl ProjectRun<'_, '_> {
             status = status.max(self.write_baselines());
         }
         self.summarize_hidden_results();
-        status = status.max(self.report_skipped_files());
 
-        self.report.add_diagnostics(self.project, self.output);
+        // Skipped files must not use up the few annotations that GitHub keeps.
+        if self.report.has_annotations() {
+            self.report.add_diagnostics(self.project, self.output);
+            status = status.max(self.report_skipped_files());
+        } else {
+            status = status.max(self.report_skipped_files());
+            self.report.add_diagnostics(self.project, self.output);
+        }
         if self.report.summary.counts.errors > 0 { status.max(Status::Diagnostics) } else { status }
     }
 

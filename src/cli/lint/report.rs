@@ -165,13 +165,12 @@ impl<'args> LintReport<'args> {
             self.summary.only_counted = advice.count();
             self.print(&advice.render(project.has_baseline()), output);
         }
-        if self.args.format == OutputFormat::Text {
-            reports = if output.is_terminal() {
-                order::for_terminal(reports)
-            } else {
-                order::for_log(reports)
-            };
-        }
+        let reports = match self.args.format {
+            OutputFormat::Text if output.is_terminal() => order::for_terminal(reports),
+            OutputFormat::Text => order::for_log(reports),
+            OutputFormat::Github => order::for_annotations(reports),
+            _ => reports,
+        };
 
         for batch in reports.chunks(BATCH_SIZE) {
             let forks: Vec<_> =
@@ -227,6 +226,12 @@ impl<'args> LintReport<'args> {
                 output,
             ))
             .max(report_denied_omissions(not_checked, output))
+    }
+
+    /// Checks whether any report consists of annotations for GitHub.
+    pub(super) fn has_annotations(&self) -> bool {
+        self.args.format == OutputFormat::Github
+            || self.report_files.has_format(OutputFormat::Github)
     }
 
     /// Checks whether advice is counted in a table, and not shown.

@@ -179,8 +179,8 @@ pub(super) struct ArtifactChange<'a> {
 #[serde(rename_all = "camelCase")]
 pub(super) struct SarifReplacement<'a> {
     pub(super) deleted_region: SarifRegion,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub(super) inserted_content: Option<SarifText<&'a str>>,
+    /// Empty for a deletion. SARIF allows omitting it, but reviewdog doesn't.
+    pub(super) inserted_content: SarifText<&'a str>,
 }
 
 /// The run of the program, with what it has not checked.

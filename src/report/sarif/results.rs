@@ -148,7 +148,7 @@ impl SarifFile<'_> {
         let text = edit.text.as_str();
         SarifReplacement {
             deleted_region: self.deleted_region(edit.span),
-            inserted_content: if text.is_empty() { None } else { Some(SarifText { text }) },
+            inserted_content: SarifText { text },
         }
     }
 

@@ -1,6 +1,7 @@
 //! Tests of the machine-readable formats: snapshots in `snapshots/`, and validation against the
 //! official schemas.
 
+use crate::helpers::program::TestDir;
 use crate::helpers::snapshot::assert_snapshot;
 use indoc::indoc;
 use rf_lint::diagnostic::{Diagnostic, Related, RelatedFile};
@@ -187,6 +188,21 @@ fn fingerprints_are_unique_and_independent_of_the_line() {
     assert_eq!(gitlab(&before), gitlab(&after));
     for prints in [sarif(&before), gitlab(&files())] {
         assert_eq!(prints.iter().collect::<BTreeSet<_>>().len(), prints.len());
+    }
+}
+
+#[test]
+fn github_gets_likely_mistakes_first() {
+    let dir = TestDir::new(&[
+        ("a.hcl", "port = ports.0\n"),
+        ("b.nomad", "job \"web\" {\n  priority = [[ priority ]]\n}\n"),
+        ("c.hcl", "port = true ? 80 : 443\n"),
+    ]);
+    let run = dir.rf(&["lint", "--format", "github", "--report", "github=report.txt"]).status(0);
+
+    for report in [run.out, dir.read("report.txt")] {
+        let titles = report.split(",title=").skip(1).filter_map(|rest| rest.split("::").next());
+        assert_eq!(Vec::from_iter(titles), ["constant-conditional", "legacy-index", "skipped-file"]);
     }
 }
 

@@ -23,6 +23,7 @@ use crate::languages::terraform::pass::{ModuleContext, ModulePass};
 use crate::lint::declare_lint;
 use crate::semantic::eval::Number;
 use crate::semantic::types::Marks;
+use crate::span::Span;
 use crate::syntax::document::Node;
 use uses::{InstanceUse, uses_in};
 
@@ -135,12 +136,23 @@ fn check_conditions(
     // The use needs the condition of the `count` too. This is only a warning, since the condition may be true for
     // all real inputs.
     let missing_condition = count_condition.without(guard)?;
+    let attribute = attribute_after(span, context.sources().text(file));
     let diagnostic = Diagnostic::new(NAME, span, format!("`{address}` may have no instance here"))
         .label(format!("`{address}[0]` may not exist"))
         .related_at(count_location, "`count` is set here")
         .help(format!(
             "guard this reference with `{missing_condition}`, \
-             or use `one({address}[*].ATTRIBUTE)` to get `null` instead"
+             or use `one({address}[*]{attribute})` to get `null` instead"
         ));
     Some(diagnostic.warning())
+}
+
+/// Returns the step like `.id` that follows the reference at `span`, or an empty text.
+fn attribute_after(span: Span, text: &str) -> &str {
+    let rest = &text[span.end as usize..];
+    let Some(name) = rest.strip_prefix('.') else { return "" };
+
+    let is_in_name = |c: char| c.is_alphanumeric() || matches!(c, '_' | '-');
+    let length = name.find(|c| !is_in_name(c)).unwrap_or(name.len());
+    if length == 0 { "" } else { &rest[..=length] }
 }

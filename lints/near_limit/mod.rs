@@ -46,7 +46,8 @@ fn check_terraform(context: &ModuleContext<'_>) {
     for size in &context.policies().sizes {
         let SizeLimit { max, unit, .. } = size.limit;
         if is_near(size.min_size, max, percent) {
-            let diagnostic = near_limit(size.name_span, "this value", size.min_size, max, unit);
+            let diagnostic = near_limit(size.name_span, "this value", size.min_size, max, unit)
+                .help("shorten or split it before it reaches the limit, which AWS enforces");
             context.report_in_instance(size.instance, size.file, diagnostic);
         }
     }

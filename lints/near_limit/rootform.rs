@@ -97,7 +97,12 @@ struct LimitChecker<'a> {
 
 impl LimitChecker<'_> {
     fn check_bytes(&mut self, span: Span, subject: &str, count: usize, limit: usize) {
-        self.check_count(span, subject, count, limit, "bytes");
+        if is_near(count, limit, self.percent) {
+            let diagnostic = near_limit(span, subject, count, limit, "bytes");
+            self.out.push(
+                diagnostic.help("shorten it before it reaches the limit, which Rootform enforces"),
+            );
+        }
     }
 
     /// Adds a diagnostic if `count` is close to `limit`. `subject` describes the value at `span`, such as "this list".

@@ -122,7 +122,16 @@ fn print_environment(environment: &EnvironmentSummary, output: &mut CommandOutpu
         names_by_reason.entry(&variable.reason).or_default().push(&variable.name);
     }
     for (reason, names) in names_by_reason {
-        print_line(format!("    unknown ({reason}): {}", names.join(", ")), output);
+        let heading = match (reason, names.len()) {
+            (UnknownInputReason::PlaceholderDefault, 1) => {
+                "not evaluated, because its default is null, empty, or a placeholder".to_owned()
+            }
+            (UnknownInputReason::PlaceholderDefault, _) => {
+                "not evaluated, because their defaults are null, empty, or placeholders".to_owned()
+            }
+            _ => format!("unknown ({reason})"),
+        };
+        print_line(format!("    {heading}: {}", names.join(", ")), output);
     }
 }
 

@@ -12,7 +12,7 @@ use crate::sort;
 use crate::text::{PathText, counted, quoted};
 use std::borrow::Cow;
 use std::cmp::Reverse;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
 const MAX_LINES: usize = 3;
@@ -75,6 +75,12 @@ impl OmissionGroup<'_> {
     fn describe(&self) -> Option<String> {
         let (kind, count) = self.main_kind()?;
         let mut phrase = kind.describe(count);
+
+        // A root module can skip several major versions.
+        if kind == OmissionKind::Upgrade {
+            let steps = self.members.iter().filter(|(_, omission)| omission.kind == kind);
+            phrase = kind.describe(steps.map(|(path, _)| path).collect::<BTreeSet<_>>().len());
+        }
 
         if WHOLE_PATHS.contains(&kind) {
             let more = if count > MAX_PATHS { ", …" } else { "" };

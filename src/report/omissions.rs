@@ -65,14 +65,18 @@ pub(crate) fn describe_omission(omission: &Omission) -> String {
         return on_one_line(format!("{amount}: {reason}"));
     }
 
-    // Very long lines are cut, and must not lose their reason.
+    let listed = names_that_fit(names);
+    let more = if listed.len() < names.len() { ", …" } else { "" };
+    on_one_line(format!("{amount} ({}{more}): {reason}", quoted(listed)))
+}
+
+/// Returns the first `names`. Very long lines are cut, and must not lose their reason.
+fn names_that_fit(names: &[String]) -> &[String] {
     let mut listed = &names[..names.len().min(MAX_NAMES)];
     while listed.len() > 1 && listed.iter().map(String::len).sum::<usize>() > MAX_NAMES_LENGTH {
         listed = &listed[..listed.len() - 1];
     }
-
-    let more = if listed.len() < names.len() { ", …" } else { "" };
-    on_one_line(format!("{amount} ({}{more}): {reason}", quoted(listed)))
+    listed
 }
 
 /// Like [`describe_omission`], with the `path` of the file or the unit.
@@ -80,15 +84,26 @@ pub(crate) fn describe_at(path: &str, omission: &Omission) -> String {
     format!("not checked in `{path}`: {}", describe_omission(omission))
 }
 
-/// Returns the lines about what was not checked: a summary, or one line for each omission if `lists_all` is set.
+/// Returns the lines about what was not checked: a summary, or each omission with all of its names if `lists_all`
+/// is set.
 pub(crate) fn footer(parts: UncheckedParts<'_>, lists_all: bool) -> String {
     if !lists_all {
         return summary(parts.omissions);
     }
 
-    // The omissions that make the run fail are printed as errors.
-    let listed = parts.omissions.iter().filter(|(_, omission)| !parts.is_denied(omission));
-    listed
-        .map(|(path, omission)| logs::line(&describe_at(&path.to_slash_lossy(), omission)) + "\n")
-        .collect()
+    let mut lines = Vec::new();
+    for (path, omission) in parts.omissions {
+        let Omission { kind, reason, names } = omission;
+        let path = path.to_slash_lossy();
+
+        if names_that_fit(names).len() < names.len() {
+            let (amount, reason) = (kind.describe(omission.count()), reason.with_remedy());
+            lines.push(format!("not checked in `{path}`: {amount}: {reason}"));
+            lines.extend(names.iter().map(|name| format!("  `{name}`")));
+        } else if !parts.is_denied(omission) {
+            // An omission that makes the run fail is printed as an error instead.
+            lines.push(describe_at(&path, omission));
+        }
+    }
+    lines.iter().map(|line| logs::line(line) + "\n").collect()
 }

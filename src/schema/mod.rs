@@ -175,9 +175,11 @@ impl Schema {
                 || self.reachable_from(block.body).any(|id| std::ptr::eq(self.body(id), body))
         };
 
-        // Unlike `id` or `name`, the type of a block rarely has several meanings.
+        // Unlike `id` or `name`, the type of a block rarely has several meanings. And in a body without attributes,
+        // an attribute can't be meant for that body.
         let mut block_types = self.parents_of_item(kind, name, body);
-        if kind == SchemaItemKind::Block && block_types.len() == 1 {
+        let is_misplaced = kind == SchemaItemKind::Block || body.names(kind).is_empty();
+        if is_misplaced && block_types.len() == 1 {
             return block_types;
         }
 

@@ -18,6 +18,9 @@ use std::path::PathBuf;
 /// Maximum number of directories or modules that a note names. `--show-all` lists them all as unchecked items.
 const MAX_NAMED: usize = 3;
 
+/// Maximum number of directories in the list of those to initialize, without `--show-all`.
+const MAX_DIRECTORIES: usize = 5;
+
 /// A finished upgrade, whose project has been checked again.
 pub(super) struct UpgradeReport<'a> {
     pub(super) request: &'a UpgradeRequest<'a>,
@@ -137,9 +140,14 @@ impl UpgradeReport<'_> {
         if self.project.upgrades().iter().all(|upgrade| unused.contains(&upgrade.address)) {
             return;
         }
+        let has_changes = !self.upgraded.fixes.changes.is_empty();
         match self.request.constraints {
+            _ if has_changes && self.request.flags.diff => {
+                output.note("to make these changes, run the command again without `--diff`");
+            }
             ConstraintPolicy::Keep => self.advise_to_raise_constraints(output),
-            ConstraintPolicy::Raise => self.advise_to_initialize(remaining, output),
+            ConstraintPolicy::Raise if has_changes => self.advise_to_initialize(remaining, output),
+            ConstraintPolicy::Raise => {}
         }
     }
 
@@ -164,16 +172,26 @@ impl UpgradeReport<'_> {
                 roots.iter().map(|root| format!("`{}`", root.to_slash_lossy())).collect();
             let step = format!("{opening} run `{program} init -upgrade` and `{program} plan`");
 
-            // Each root needs this step, so none is left out of a long list.
             if roots.len() <= MAX_NAMED {
                 output.note(&format!("{step} in {}", roots.join(", ")));
             } else {
                 output.note(&format!("{step} in these {} directories:", grouped(roots.len())));
-                for root in roots {
-                    output.print_error(&format!("  {}\n", logs::line(&root)));
-                }
+                self.print_directories(&roots, output);
             }
             opening = "also";
+        }
+    }
+
+    fn print_directories(&self, directories: &[String], output: &mut CommandOutput) {
+        let limit = if self.request.flags.show_all { usize::MAX } else { MAX_DIRECTORIES };
+        let (listed, others) = directories.split_at(directories.len().min(limit));
+
+        for directory in listed {
+            output.print_error(&format!("  {}\n", logs::line(directory)));
+        }
+        if !others.is_empty() {
+            let count = grouped(others.len());
+            output.print_error(&format!("  and {count} more; `--show-all` lists them\n"));
         }
     }
 }
@@ -209,7 +227,13 @@ fn note_unchecked_steps(omissions: &[(PathBuf, Omission)], output: &mut CommandO
     let mut steps = Vec::from_iter(roots_by_step);
     sort::by_key(&mut steps, |(step, _)| step.to_string());
     for (step, roots) in steps {
-        output.note(&format!("{step} (in {})", abbreviated_list(&roots)));
+        let roots = abbreviated_list(&roots);
+        output.note(&match step {
+            UncheckedUpgradeStep::NoMigrations { provider, major } => format!(
+                "`rf` has no migrations for {provider} {major}; check {roots} against the provider's upgrade guide"
+            ),
+            _ => format!("{step} (in {roots})"),
+        });
     }
 }
 

@@ -137,7 +137,7 @@ impl OmissionKind {
             Self::Setting => format!("{} with no effect", counted(count, "setting")),
             Self::Stack => counted(count, "Terraform Stacks file"),
             Self::Job => counted(count, "possible Nomad job"),
-            Self::Upgrade => counted(count, "upgrade step"),
+            Self::Upgrade => format!("breaking changes in {}", counted(count, "module")),
             Self::Format => format!("the format of {}", counted(count, "file")),
         }
     }

@@ -23,7 +23,7 @@ pub(crate) enum SchemaLimit {
     #[error("{provider}: exported schemas do not list allowed values")]
     ExportWithoutRules { provider: String },
     #[error(
-        "allowed values are only known for {provider} {first_major} and later; run `terraform validate`"
+        "`rf` only knows the rules for argument values of {provider} from version {first_major}; run `terraform validate`"
     )]
     MajorWithoutRules { provider: String, first_major: u64 },
 

@@ -5,7 +5,7 @@ use thiserror::Error;
 /// Reason why the step of a root module to a `major` version of a provider is not checked.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Error)]
 pub(crate) enum UncheckedUpgradeStep {
-    #[error("there are no migrations for {provider} {major}; read its upgrade guide")]
+    #[error("`rf` has no migrations for {provider} {major}; read the provider's upgrade guide")]
     NoMigrations { provider: String, major: u64 },
     #[error(
         "skipped the check for changed defaults: already locked at {provider} {major}, unlike other root modules"

@@ -181,7 +181,7 @@ pub(crate) enum UpgradeRefusal {
     CodeInString,
     #[error("the providers of tests are not changed")]
     ProviderOfTest,
-    #[error("`{root}` keeps its version while {reason}")]
+    #[error("cannot upgrade `{root}` while {reason}")]
     RootWaits { root: String, reason: WaitReason },
     #[error(
         "`{root}` also calls the module and would stay below version {needed}; pass its directory as well"
@@ -198,7 +198,7 @@ pub(crate) enum WaitReason {
     Unreadable { path: String },
     #[error("a computed source in `{module}` cannot be read")]
     ComputedSource { module: String },
-    #[error("the source of `{call}` cannot be read")]
+    #[error("the directory in the `source` of `{call}` is missing or unreadable")]
     MissingSource { call: String },
     #[error("`{path}` is not in the run")]
     NotInRun { path: String },

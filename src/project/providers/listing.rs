@@ -4,9 +4,9 @@ use crate::diagnostic::omission::{SchemaLabel, SchemaSource};
 use crate::project::Project;
 use crate::providers::{CORE, ProviderSchema, UsedProvider, VersionFit};
 use crate::text::PathText;
-use crate::version::{VersionClause, VersionConstraint, VersionOperator};
+use crate::version::{Version, VersionClause, VersionConstraint, VersionOperator};
 use serde::Serialize;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// The units that use a provider in the same way.
 #[derive(Serialize)]
@@ -50,9 +50,11 @@ impl Project {
 
 impl From<UsedProvider> for ProviderSetup {
     fn from(UsedProvider { address, versions, schema }: UsedProvider) -> Self {
-        let mut versions: Vec<String> = versions.iter().map(format_constraint).collect();
-        versions.sort();
-        versions.dedup();
+        let ordered_versions: BTreeSet<_> = versions
+            .iter()
+            .map(|allowed| (allowed.lowest_from(&Version::default()), format_constraint(allowed)))
+            .collect();
+        let versions = ordered_versions.into_iter().map(|(_, text)| text).collect();
 
         let note = match &schema {
             Ok(schema) => describe_limits(schema, &address).map(str::to_owned),

@@ -185,7 +185,13 @@ impl CauseFinder<'_> {
         }
 
         let span = self.entry_in_default(variable, steps).unwrap_or(variable.name);
-        note(declared_in, span, format!("`{name}` uses its default"))
+        let message = match self.scenario.quoted_environment(self.files) {
+            Some(environment) => {
+                format!("{environment} does not set `{name}`, so this default applies")
+            }
+            None => format!("`{name}` uses its default"),
+        };
+        self.note(declared_in, span, message, diagnostic_file)
     }
 
     /// Checks whether a configuration file declares the environment. The command line has no location.

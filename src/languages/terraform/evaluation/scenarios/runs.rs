@@ -184,10 +184,14 @@ impl ModuleRun {
         }
     }
 
-    /// Checks whether `name` is the name of its environment, or the path of its root module or unit.
+    /// Checks whether `name` is the name of its environment, or the path of its root module or unit. The environment
+    /// of `env/prod/terraform.tfvars` is also selected by its directory.
     pub(crate) fn is_selected_by(&self, name: &str) -> bool {
         let root = self.caller.as_ref().map(|caller| caller.root.as_str());
-        self.environment == name || root == Some(name.trim_end_matches('/'))
+        let directory = Some(name.trim_end_matches('/'));
+        self.environment == name
+            || root == directory
+            || self.environment.strip_suffix("/terraform") == directory
     }
 
     /// Returns what its Terragrunt unit has assumed for the symbol at an address.

@@ -1,4 +1,7 @@
-//! The declaration of `attribute-group`. The engine reports it with the functions in `messages.rs`.
+//! The declaration of `attribute-group`. Its texts are in `messages.rs`, and it is reported by:
+//!
+//! - `src/languages/terraform/typing/provider_rules/body_rules.rs`
+//! - `src/schema/validate/siblings.rs`
 
 pub(crate) mod messages;
 

@@ -1,4 +1,11 @@
-//! The declaration of `conflicting-attributes`. The engine reports it with the functions in `messages.rs`.
+//! The declaration of `conflicting-attributes`. Its texts are in `messages.rs`, and it is reported by:
+//!
+//! - `src/languages/packer/builds.rs`
+//! - `src/languages/packer/components.rs`
+//! - `src/languages/terraform/checks/calls.rs`
+//! - `src/languages/terraform/grammar/blocks.rs`
+//! - `src/languages/terraform/typing/provider_rules/body_rules.rs`
+//! - `src/schema/validate/siblings.rs`
 
 pub(crate) mod messages;
 

@@ -65,7 +65,7 @@ const CONDITION_WORDS: &[&str] =
 const MAX_FIXES_IN_TEMPLATE: usize = 100;
 
 fn check(expressions: Expressions<'_>, language: &Language, out: &mut Vec<Diagnostic>) {
-    // The pass for Rootform knows which parts of a source are expressions.document.
+    // The pass for Rootform knows which parts of a source are expressions.
     if language.semantics == Semantics::Rootform {
         return;
     }

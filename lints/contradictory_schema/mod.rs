@@ -1,4 +1,6 @@
-//! The declaration of `contradictory-schema`. The engine reports it with the functions in `messages.rs`.
+//! The declaration of `contradictory-schema`. Its texts are in `messages.rs`, and it is reported by:
+//!
+//! - `src/schema/load/contradictions.rs`
 
 pub(crate) mod messages;
 

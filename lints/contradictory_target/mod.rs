@@ -1,4 +1,6 @@
-//! The declaration of `contradictory-target`. The engine reports it with the functions in `messages.rs`.
+//! The declaration of `contradictory-target`. Its texts are in `messages.rs`, and it is reported by:
+//!
+//! - `src/languages/rootform/root/targets.rs`
 
 pub(crate) mod messages;
 

@@ -1,4 +1,10 @@
-//! The declaration of `duplicate-attribute`. The engine reports it with the functions in `messages.rs`.
+//! The declaration of `duplicate-attribute`. Its texts are in `messages.rs`, and it is reported by:
+//!
+//! - `src/languages/terraform/grammar/blocks.rs`
+//! - `src/languages/terraform/typing/inputs/variable_file.rs`
+//! - `src/schema/match_body/diagnostics.rs`
+//! - `src/syntax/duplicates.rs`
+//! - `src/syntax/json/duplicates.rs`
 
 pub(crate) mod messages;
 

@@ -1,4 +1,8 @@
-//! The declaration of `duplicate-block`. The engine reports it with the functions in `messages.rs`.
+//! The declaration of `duplicate-block`. Its texts are in `messages.rs`, and it is reported by:
+//!
+//! - `src/languages/nomad/mod.rs`
+//! - `src/languages/terraform/checks/repeated_settings.rs`
+//! - `src/schema/match_body/diagnostics.rs`
 
 pub(crate) mod messages;
 

@@ -1,4 +1,6 @@
-//! The declaration of `duplicate-labels`. The engine reports it with the functions in `messages.rs`.
+//! The declaration of `duplicate-labels`. Its texts are in `messages.rs`, and it is reported by:
+//!
+//! - `src/schema/validate/block.rs`
 
 pub(crate) mod messages;
 

@@ -1,4 +1,6 @@
-//! The declaration of `duplicate-manifest`. The engine reports it with the functions in `messages.rs`.
+//! The declaration of `duplicate-manifest`. Its texts are in `messages.rs`, and it is reported by:
+//!
+//! - `src/languages/rootform/root/manifests.rs`
 
 pub(crate) mod messages;
 

@@ -1,4 +1,7 @@
-//! The declaration of `duplicate-object-key`. The engine reports it with the functions in `messages.rs`.
+//! The declaration of `duplicate-object-key`. Its texts are in `messages.rs`, and it is reported by:
+//!
+//! - `src/syntax/duplicates.rs`
+//! - `src/syntax/json/duplicates.rs`
 
 pub(crate) mod messages;
 

@@ -1,4 +1,10 @@
-//! The declaration of `exposed-value`. The engine reports it with the functions in `messages.rs`.
+//! The declaration of `exposed-value`. Its texts are in `messages.rs`, and it is reported by:
+//!
+//! - `src/languages/terraform/typing/blocks/bodies/outputs.rs`
+//! - `src/languages/terraform/typing/blocks/calls.rs`
+//! - `src/languages/terraform/typing/blocks/repetition.rs`
+//! - `src/languages/terraform/typing/provider_rules/provider_schemas.rs`
+//! - `src/languages/terraform/typing/provider_rules/unknown_arguments.rs`
 
 pub(crate) mod messages;
 

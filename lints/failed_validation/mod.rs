@@ -1,4 +1,13 @@
-//! The declaration of `failed-validation`. The engine reports it with the functions in `messages.rs`.
+//! The declaration of `failed-validation`. Its texts are in `messages.rs`, and it is reported by:
+//!
+//! - `src/languages/table_checker/variables.rs`
+//! - `src/languages/terraform/checks/test_runs/expected_failures.rs`
+//! - `src/languages/terraform/evaluation/planning/bodies.rs`
+//! - `src/languages/terraform/evaluation/terraform_tests/assertions.rs`
+//! - `src/languages/terraform/typing/blocks/variables.rs`
+//! - `src/languages/terraform/typing/inputs/requirements.rs`
+//! - `src/languages/terraform/typing/inputs/validation_blocks.rs`
+//! - `src/schema/validate/limits.rs`
 
 pub(crate) mod messages;
 

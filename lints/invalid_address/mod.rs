@@ -1,4 +1,11 @@
-//! The declaration of `invalid-address`. The engine reports it with the functions in `messages.rs`.
+//! The declaration of `invalid-address`. Its texts are in `messages.rs`, and it is reported by:
+//!
+//! - `src/languages/terraform/checks/`
+//! - `src/languages/terraform/grammar/addresses.rs`
+//! - `src/languages/terraform/grammar/keywords.rs`
+//! - `src/languages/terraform/typing/blocks/bodies/imports.rs`
+//! - `src/languages/terraform/typing/blocks/bodies/mod.rs`
+//! - `src/languages/terraform/typing/blocks/ignored_changes.rs`
 
 pub(crate) mod messages;
 

@@ -1,4 +1,9 @@
-//! The declaration of `invalid-call`. The engine reports it with the functions in `messages.rs`.
+//! The declaration of `invalid-call`. Its texts are in `messages.rs`, and it is reported by:
+//!
+//! - `src/languages/bake/user_functions.rs`
+//! - `src/languages/terraform/providers/functions.rs`
+//! - `src/semantic/types/functions/`
+//! - `src/semantic/types/operators.rs`
 
 pub(crate) mod messages;
 

@@ -1,4 +1,7 @@
-//! The declaration of `invalid-composition`. The engine reports it with the functions in `messages.rs`.
+//! The declaration of `invalid-composition`. Its texts are in `messages.rs`, and it is reported by:
+//!
+//! - `src/languages/rootform/model/composition.rs`
+//! - `src/languages/rootform/model/member_order.rs`
 
 pub(crate) mod messages;
 

@@ -1,4 +1,6 @@
-//! The declaration of `invalid-definition`. The engine reports it with the functions in `messages.rs`.
+//! The declaration of `invalid-definition`. Its texts are in `messages.rs`, and it is reported by:
+//!
+//! - `src/languages/rootform/model/definition.rs`
 
 pub(crate) mod messages;
 

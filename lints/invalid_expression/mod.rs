@@ -1,4 +1,7 @@
-//! The declaration of `invalid-expression`. The engine reports it with the functions in `messages.rs`.
+//! The declaration of `invalid-expression`. Its texts are in `messages.rs`, and it is reported by:
+//!
+//! - `src/languages/rootform/typing/form.rs`
+//! - `src/languages/rootform/typing/predicate.rs`
 
 pub(crate) mod messages;
 

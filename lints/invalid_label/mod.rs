@@ -1,4 +1,14 @@
-//! The declaration of `invalid-label`. The engine reports it with the functions in `messages.rs`.
+//! The declaration of `invalid-label`. Its texts are in `messages.rs`, and it is reported by:
+//!
+//! - `src/languages/bake/targets.rs`
+//! - `src/languages/lint_files/migrations/reader.rs`
+//! - `src/languages/packer/components.rs`
+//! - `src/languages/rootform/model/labels.rs`
+//! - `src/languages/terraform/grammar/blocks.rs`
+//! - `src/languages/terraform/grammar/names.rs`
+//! - `src/lint/custom.rs`
+//! - `src/schema/match_body/diagnostics.rs`
+//! - `src/schema/validate/block.rs`
 
 pub(crate) mod messages;
 

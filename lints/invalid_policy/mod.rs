@@ -1,4 +1,7 @@
-//! The declaration of `invalid-policy`. The engine reports it with the functions in `messages.rs`.
+//! The declaration of `invalid-policy`. Its texts are in `messages.rs`, and it is reported by:
+//!
+//! - `src/languages/rootform/model/policy.rs`
+//! - `src/languages/rootform/typing/assertion.rs`
 
 pub(crate) mod messages;
 

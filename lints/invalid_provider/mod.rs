@@ -1,4 +1,6 @@
-//! The declaration of `invalid-provider`. The engine reports it with the functions in `messages.rs`.
+//! The declaration of `invalid-provider`. Its texts are in `messages.rs`, and it is reported by:
+//!
+//! - `src/languages/rootform/model/providers.rs`
 
 pub(crate) mod messages;
 

@@ -1,4 +1,12 @@
-//! The declaration of `invalid-reference`. The engine reports it with the functions in `messages.rs`.
+//! The declaration of `invalid-reference`. Its texts are in `messages/`, and it is reported by:
+//!
+//! - `src/languages/rootform/evidence/path_fixes.rs`
+//! - `src/languages/rootform/model/emission.rs`
+//! - `src/languages/rootform/root/references.rs`
+//! - `src/languages/rootform/typing/`
+//! - `src/languages/terraform/typing/blocks/bodies/mod.rs`
+//! - `src/languages/terraform/typing/blocks/test_files.rs`
+//! - `src/languages/terraform/typing/references/`
 
 pub(crate) mod messages;
 

@@ -1,4 +1,6 @@
-//! The declaration of `invalid-repetition`. The engine reports it with the functions in `messages.rs`.
+//! The declaration of `invalid-repetition`. Its texts are in `messages.rs`, and it is reported by:
+//!
+//! - `src/languages/terraform/typing/blocks/repetition.rs`
 
 pub(crate) mod messages;
 

@@ -1,4 +1,7 @@
-//! The declaration of `invalid-rule`. The engine reports it with the functions in `messages.rs`.
+//! The declaration of `invalid-rule`. Its texts are in `messages.rs`, and it is reported by:
+//!
+//! - `src/languages/rootform/model/matching.rs`
+//! - `src/languages/rootform/model/rule.rs`
 
 pub(crate) mod messages;
 

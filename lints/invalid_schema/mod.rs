@@ -1,4 +1,9 @@
-//! The declaration of `invalid-schema`. The engine reports it with the functions in `messages.rs`.
+//! The declaration of `invalid-schema`. Its texts are in `messages.rs`, and it is reported by:
+//!
+//! - `src/schema/find/mod.rs`
+//! - `src/schema/load/`
+//! - `src/schema/types/mod.rs`
+//! - `src/schema/validate/attribute.rs`
 
 pub(crate) mod messages;
 

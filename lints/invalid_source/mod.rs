@@ -1,4 +1,10 @@
-//! The declaration of `invalid-source`. The engine reports it with the functions in `messages.rs`.
+//! The declaration of `invalid-source`. Its texts are in `messages.rs`, and it is reported by:
+//!
+//! - `src/languages/terraform/checks/local_sources.rs`
+//! - `src/languages/terraform/grammar/requirements.rs`
+//! - `src/languages/terraform/providers/lock_file.rs`
+//! - `src/languages/terragrunt/checks/`
+//! - `src/languages/terragrunt/evaluation/missing_files.rs`
 
 pub(crate) mod messages;
 

@@ -1,4 +1,11 @@
-//! The declaration of `invalid-type`. The engine reports it with the functions in `messages.rs`.
+//! The declaration of `invalid-type`. Its texts are in `messages.rs`, and it is reported by:
+//!
+//! - `src/languages/nomad/mod.rs`
+//! - `src/languages/packer/requirements.rs`
+//! - `src/languages/terraform/typing/blocks/variables.rs`
+//! - `src/schema/load/attribute.rs`
+//! - `src/schema/types/mod.rs`
+//! - `src/semantic/types/constraint.rs`
 
 pub(crate) mod messages;
 

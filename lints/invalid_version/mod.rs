@@ -1,4 +1,13 @@
-//! The declaration of `invalid-version`. The engine reports it with the functions in `messages.rs`.
+//! The declaration of `invalid-version`. Its texts are in `messages.rs`, and it is reported by:
+//!
+//! - `src/languages/packer/requirements.rs`
+//! - `src/languages/table_checker/values.rs`
+//! - `src/languages/terraform/checks/versions.rs`
+//! - `src/languages/terraform/grammar/requirements.rs`
+//! - `src/languages/terraform/providers/lock_file.rs`
+//! - `src/languages/terraform/upgrade/constraints.rs`
+//! - `src/languages/terragrunt/checks/handover/generated_code.rs`
+//! - `src/project/upgrade/obstacles.rs`
 
 pub(crate) mod messages;
 

@@ -1,4 +1,7 @@
-//! The declaration of `late-repetition`. The engine reports it with the functions in `messages.rs`.
+//! The declaration of `late-repetition`. Its texts are in `messages.rs`, and it is reported by:
+//!
+//! - `src/languages/terraform/typing/blocks/bodies/imports.rs`
+//! - `src/languages/terraform/typing/blocks/repetition.rs`
 
 pub(crate) mod messages;
 

@@ -1,4 +1,10 @@
-//! The declaration of `legacy-syntax`. The engine reports it with the functions in `messages.rs`.
+//! The declaration of `legacy-syntax`. Its texts are in `messages.rs`, and it is reported by:
+//!
+//! - `src/languages/rootform/model/legacy.rs`
+//! - `src/languages/rootform/model/manifest.rs`
+//! - `src/languages/rootform/root/link.rs`
+//! - `src/languages/rootform/root/references.rs`
+//! - `src/languages/rootform/typing/reference.rs`
 
 pub(crate) mod messages;
 

@@ -1,4 +1,10 @@
-//! The declaration of `missing-file`. The engine reports it with the functions in `messages.rs`.
+//! The declaration of `missing-file`. Its texts are in `messages.rs`, and it is reported by:
+//!
+//! - `src/languages/terragrunt/checks/file_calls.rs`
+//! - `src/languages/terragrunt/checks/handover/copied_paths.rs`
+//! - `src/languages/terragrunt/checks/handover/generated_files.rs`
+//! - `src/languages/terragrunt/evaluation/missing_files.rs`
+//! - `src/semantic/types/functions/files.rs`
 
 pub(crate) mod messages;
 

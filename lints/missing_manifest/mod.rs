@@ -1,4 +1,7 @@
-//! The declaration of `missing-manifest`. The engine reports it with the functions in `messages.rs`.
+//! The declaration of `missing-manifest`. Its texts are in `messages.rs`, and it is reported by:
+//!
+//! - `src/languages/rootform/analyzer/check.rs`
+//! - `src/languages/rootform/root/manifests.rs`
 
 pub(crate) mod messages;
 

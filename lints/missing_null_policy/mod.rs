@@ -1,4 +1,6 @@
-//! The declaration of `missing-null-policy`. The engine reports it with the functions in `messages.rs`.
+//! The declaration of `missing-null-policy`. Its texts are in `messages.rs`, and it is reported by:
+//!
+//! - `src/languages/rootform/model/null_policies.rs`
 
 pub(crate) mod messages;
 

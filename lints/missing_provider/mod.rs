@@ -1,4 +1,6 @@
-//! The declaration of `missing-provider`. The engine reports it with the functions in `messages.rs`.
+//! The declaration of `missing-provider`. Its texts are in `messages.rs`, and it is reported by:
+//!
+//! - `src/languages/rootform/root/manifests.rs`
 
 pub(crate) mod messages;
 

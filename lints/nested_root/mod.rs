@@ -1,4 +1,6 @@
-//! The declaration of `nested-root`. The engine reports it with the functions in `messages.rs`.
+//! The declaration of `nested-root`. Its texts are in `messages.rs`, and it is reported by:
+//!
+//! - `src/languages/rootform/analyzer/check.rs`
 
 pub(crate) mod messages;
 

@@ -1,4 +1,8 @@
-//! The declaration of `nesting-too-deep`. The engine reports it with the functions in `messages.rs`.
+//! The declaration of `nesting-too-deep`. Its texts are in `messages.rs`, and it is reported by:
+//!
+//! - `src/schema/validate/mod.rs`
+//! - `src/syntax/json/tokens.rs`
+//! - `src/syntax/validator/mod.rs`
 
 pub(crate) mod messages;
 

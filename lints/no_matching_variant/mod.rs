@@ -1,4 +1,6 @@
-//! The declaration of `no-matching-variant`. The engine reports it with the functions in `messages.rs`.
+//! The declaration of `no-matching-variant`. Its texts are in `messages.rs`, and it is reported by:
+//!
+//! - `src/schema/validate/variants.rs`
 
 pub(crate) mod messages;
 

@@ -1,4 +1,10 @@
-//! The declaration of `non-constant-value`. The engine reports it with the functions in `messages.rs`.
+//! The declaration of `non-constant-value`. Its texts are in `messages.rs`, and it is reported by:
+//!
+//! - `src/languages/nomad/mod.rs`
+//! - `src/languages/packer/mod.rs`
+//! - `src/languages/table_checker/references.rs`
+//! - `src/languages/terraform/checks/computed_settings.rs`
+//! - `src/languages/terraform/grammar/constants.rs`
 
 pub(crate) mod messages;
 

@@ -1,4 +1,8 @@
-//! The declaration of `out-of-bounds`. The engine reports it with the functions in `messages.rs`.
+//! The declaration of `out-of-bounds`. Its texts are in `messages.rs`, and it is reported by:
+//!
+//! - `src/languages/terraform/typing/provider_rules/primitive_rules.rs`
+//! - `src/languages/terraform/typing/provider_rules/value_rules.rs`
+//! - `src/schema/validate/limits.rs`
 
 pub(crate) mod messages;
 

@@ -1,4 +1,7 @@
-//! The declaration of `pattern-mismatch`. The engine reports it with the functions in `messages.rs`.
+//! The declaration of `pattern-mismatch`. Its texts are in `messages.rs`, and it is reported by:
+//!
+//! - `src/languages/terraform/typing/provider_rules/primitive_rules.rs`
+//! - `src/schema/validate/limits.rs`
 
 pub(crate) mod messages;
 

@@ -1,4 +1,6 @@
-//! The declaration of `prefix-without-match`. The engine reports it with the functions in `messages.rs`.
+//! The declaration of `prefix-without-match`. Its texts are in `messages.rs`, and it is reported by:
+//!
+//! - `src/languages/rootform/model/emission.rs`
 
 pub(crate) mod messages;
 

@@ -1,4 +1,6 @@
-//! The declaration of `quoted-reference`. The engine reports it with the functions in `messages.rs`.
+//! The declaration of `quoted-reference`. Its texts are in `messages.rs`, and it is reported by:
+//!
+//! - `src/languages/terraform/grammar/addresses.rs`
 
 pub(crate) mod messages;
 

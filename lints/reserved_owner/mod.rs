@@ -1,4 +1,6 @@
-//! The declaration of `reserved-owner`. The engine reports it with the functions in `messages.rs`.
+//! The declaration of `reserved-owner`. Its texts are in `messages.rs`, and it is reported by:
+//!
+//! - `src/languages/rootform/model/manifest.rs`
 
 pub(crate) mod messages;
 

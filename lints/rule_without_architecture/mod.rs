@@ -1,4 +1,6 @@
-//! The declaration of `rule-without-architecture`. The engine reports it with the functions in `messages.rs`.
+//! The declaration of `rule-without-architecture`. Its texts are in `messages.rs`, and it is reported by:
+//!
+//! - `src/languages/rootform/model/rule.rs`
 
 pub(crate) mod messages;
 

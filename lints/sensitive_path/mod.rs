@@ -1,4 +1,6 @@
-//! The declaration of `sensitive-path`. The engine reports it with the functions in `messages.rs`.
+//! The declaration of `sensitive-path`. Its texts are in `messages.rs`, and it is reported by:
+//!
+//! - `src/languages/rootform/evidence/usage_check.rs`
 
 pub(crate) mod messages;
 

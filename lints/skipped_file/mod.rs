@@ -1,4 +1,8 @@
-//! The declaration of `skipped-file`. The engine reports it with the functions in `messages.rs`.
+//! The declaration of `skipped-file`. Its texts are in `messages.rs`, and it is reported by:
+//!
+//! - `src/project/file/mod.rs`
+//! - `src/project/skipped.rs`
+//! - `src/report/unchecked.rs`
 
 pub(crate) mod messages;
 

@@ -1,4 +1,13 @@
-//! The declaration of `syntax-error`. The engine reports it with the functions in `messages.rs`.
+//! The declaration of `syntax-error`. Its texts are in `messages.rs`, and it is reported by:
+//!
+//! - `src/languages/rootform/model/file.rs`
+//! - `src/languages/terraform/evaluation/questions/expression_file.rs`
+//! - `src/languages/terraform/grammar/mod.rs`
+//! - `src/lint/file.rs`
+//! - `src/project/upgrade/obstacles.rs`
+//! - `src/syntax/conflict.rs`
+//! - `src/syntax/json/error.rs`
+//! - `src/syntax/validator/`
 
 pub(crate) mod messages;
 

@@ -1,4 +1,8 @@
-//! The declaration of `too-many-blocks`. The engine reports it with the functions in `messages.rs`.
+//! The declaration of `too-many-blocks`. Its texts are in `messages.rs`, and it is reported by:
+//!
+//! - `src/languages/terraform/providers/faults.rs`
+//! - `src/languages/terraform/typing/provider_rules/body_rules.rs`
+//! - `src/schema/validate/block.rs`
 
 pub(crate) mod messages;
 

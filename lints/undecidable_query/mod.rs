@@ -1,4 +1,6 @@
-//! The declaration of `undecidable-query`. The engine reports it with the functions in `messages.rs`.
+//! The declaration of `undecidable-query`. Its texts are in `messages.rs`, and it is reported by:
+//!
+//! - `src/languages/rootform/root/undecidable_queries.rs`
 
 pub(crate) mod messages;
 

@@ -1,4 +1,6 @@
-//! The declaration of `undeclared-identity`. The engine reports it with the functions in `messages.rs`.
+//! The declaration of `undeclared-identity`. Its texts are in `messages.rs`, and it is reported by:
+//!
+//! - `src/languages/rootform/root/identities.rs`
 
 pub(crate) mod messages;
 

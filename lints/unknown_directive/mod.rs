@@ -1,4 +1,6 @@
-//! The declaration of `unknown-directive`. The engine reports it with the functions in `messages.rs`.
+//! The declaration of `unknown-directive`. Its texts are in `messages.rs`, and it is reported by:
+//!
+//! - `src/lint/suppression/`
 
 pub(crate) mod messages;
 

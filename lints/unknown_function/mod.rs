@@ -1,4 +1,11 @@
-//! The declaration of `unknown-function`. The engine reports it with the functions in `messages.rs`.
+//! The declaration of `unknown-function`. Its texts are in `messages.rs`, and it is reported by:
+//!
+//! - `src/languages/bake/user_functions.rs`
+//! - `src/languages/lint_files/custom/condition.rs`
+//! - `src/languages/packer/mod.rs`
+//! - `src/languages/terraform/checks/providers.rs`
+//! - `src/languages/terraform/providers/functions.rs`
+//! - `src/semantic/types/functions/call.rs`
 
 pub(crate) mod messages;
 

@@ -1,4 +1,6 @@
-//! The declaration of `unknown-match-kind`. The engine reports it with the functions in `messages.rs`.
+//! The declaration of `unknown-match-kind`. Its texts are in `messages.rs`, and it is reported by:
+//!
+//! - `src/languages/rootform/model/matching.rs`
 
 pub(crate) mod messages;
 

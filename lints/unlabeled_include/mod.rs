@@ -1,4 +1,6 @@
-//! The declaration of `unlabeled-include`. The engine reports it with the functions in `messages.rs`.
+//! The declaration of `unlabeled-include`. Its texts are in `messages.rs`, and it is reported by:
+//!
+//! - `src/languages/terragrunt/checks/leniency.rs`
 
 pub(crate) mod messages;
 

@@ -1,4 +1,7 @@
-//! The declaration of `unlinked-reference`. The engine reports it with the functions in `messages.rs`.
+//! The declaration of `unlinked-reference`. Its texts are in `messages.rs`, and it is reported by:
+//!
+//! - `src/languages/rootform/root/link.rs`
+//! - `src/languages/rootform/root/unknown_dialects.rs`
 
 pub(crate) mod messages;
 

@@ -1,4 +1,7 @@
-//! The declaration of `unqualified-reference`. The engine reports it with the functions in `messages.rs`.
+//! The declaration of `unqualified-reference`. Its texts are in `messages.rs`, and it is reported by:
+//!
+//! - `src/languages/rootform/analyzer/qualify.rs`
+//! - `src/languages/rootform/typing/reference_mistakes.rs`
 
 pub(crate) mod messages;
 

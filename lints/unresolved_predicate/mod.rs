@@ -1,4 +1,8 @@
-//! The declaration of `unresolved-predicate`. The engine reports it with the functions in `messages.rs`.
+//! The declaration of `unresolved-predicate`. Its texts are in `messages.rs`, and it is reported by:
+//!
+//! - `src/languages/rootform/evidence/path_fixes.rs`
+//! - `src/languages/rootform/typing/assertion.rs`
+//! - `src/languages/rootform/typing/predicate.rs`
 
 pub(crate) mod messages;
 

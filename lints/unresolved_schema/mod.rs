@@ -1,4 +1,9 @@
-//! The declaration of `unresolved-schema`. The engine reports it with the functions in `messages.rs`.
+//! The declaration of `unresolved-schema`. Its texts are in `messages.rs`, and it is reported by:
+//!
+//! - `src/languages/terraform/providers/binder.rs`
+//! - `src/schema/find/mod.rs`
+//! - `src/schema/find/selection.rs`
+//! - `src/schema/load/imports.rs`
 
 pub(crate) mod messages;
 

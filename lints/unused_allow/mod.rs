@@ -1,4 +1,6 @@
-//! The declaration of `unused-allow`. The engine reports it with the functions in `messages.rs`.
+//! The declaration of `unused-allow`. Its texts are in `messages.rs`, and it is reported by:
+//!
+//! - `src/lint/suppression/unused.rs`
 
 pub(crate) mod messages;
 

@@ -1,4 +1,8 @@
-//! The declaration of `value-not-permitted`. The engine reports it with the functions in `messages.rs`.
+//! The declaration of `value-not-permitted`. Its texts are in `messages.rs`, and it is reported by:
+//!
+//! - `src/languages/terraform/grammar/keywords.rs`
+//! - `src/languages/terraform/typing/provider_rules/value_rules.rs`
+//! - `src/schema/validate/limits.rs`
 
 pub(crate) mod messages;
 

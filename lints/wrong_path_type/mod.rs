@@ -1,4 +1,7 @@
-//! The declaration of `wrong-path-type`. The engine reports it with the functions in `messages.rs`.
+//! The declaration of `wrong-path-type`. Its texts are in `messages.rs`, and it is reported by:
+//!
+//! - `src/languages/rootform/evidence/path_check.rs`
+//! - `src/languages/rootform/evidence/usage_check.rs`
 
 pub(crate) mod messages;
 

@@ -193,10 +193,51 @@ fn names_of_lints_are_only_in_their_folders() {
 }
 
 #[test]
+fn a_lint_without_passes_lists_the_modules_that_report_it() {
+    let package = Path::new(env!("CARGO_MANIFEST_DIR"));
+    let call = Regex::new(r"\w+::new\(\s*(\w+)::NAME|\b(\w+)::([a-z{]\w*)").unwrap();
+
+    // Functions like `is_legacy` and `keys_of` only inspect a diagnostic.
+    let inspects = |function: &str| function.starts_with("is_") || function.ends_with("_of");
+    let mut users: BTreeMap<String, BTreeSet<PathBuf>> = BTreeMap::new();
+    for path in sources(&package.join("src")) {
+        for found in
+            call.captures_iter(&code(&path).replace("crate::", "").replace("messages::", ""))
+        {
+            if found.get(3).is_none_or(|function| !inspects(function.as_str())) {
+                let module = found.get(1).or(found.get(2)).unwrap().as_str();
+                let path = path.strip_prefix(package).unwrap();
+                users.entry(module.to_owned()).or_default().insert(path.to_owned());
+            }
+        }
+    }
+
+    for path in sources(&package.join("lints")) {
+        let text = code(&path);
+        if !text.contains("declare_lint! {") || text.contains("passes:") {
+            continue;
+        }
+
+        let lint = path.parent().unwrap().file_name().unwrap().to_str().unwrap();
+        let entries = text.lines().filter_map(|line| line.strip_prefix("//! - `"));
+        let listed: Vec<&str> = entries.map(|entry| entry.trim_end_matches('`')).collect();
+
+        for reporter in &users[lint] {
+            let is_listed = listed.iter().any(|entry| reporter.starts_with(entry));
+            assert!(is_listed, "add `{}` to the list in {}", reporter.display(), path.display());
+        }
+        for entry in listed {
+            let is_used = users[lint].iter().any(|reporter| reporter.starts_with(entry));
+            assert!(is_used, "remove `{entry}` from the list in {}", path.display());
+        }
+    }
+}
+
+#[test]
 fn messages_import_only_basic_modules() {
     let import = Regex::new(r"(?m)^use crate::(\w+)").unwrap();
     for path in sources(&Path::new(env!("CARGO_MANIFEST_DIR")).join("lints")) {
-        if path.file_name().is_some_and(|name| name == "messages.rs") {
+        if path.iter().any(|name| name == "messages.rs" || name == "messages") {
             for found in import.captures_iter(&code(&path)) {
                 let is_basic = matches!(
                     &found[1],

@@ -35,7 +35,7 @@ jobs:
       - run: npm ci --no-audit --no-fund
         working-directory: docs/site
       - run: micromamba run --name site docs/site/build
-      - uses: actions/upload-pages-artifact@v4
+      - uses: actions/upload-pages-artifact@v5
         with:
           path: target/site
 
@@ -50,4 +50,4 @@ jobs:
       url: ${{ steps.deploy.outputs.page_url }}
     steps:
       - id: deploy
-        uses: actions/deploy-pages@v4
+        uses: actions/deploy-pages@v5

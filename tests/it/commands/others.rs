@@ -142,8 +142,9 @@ fn manual_page_contains_every_command() {
 #[test]
 fn help_describes_every_option() {
     let dir = TestDir::new(&[]);
-    dir.rf(&["--version"]).status(0).out("rf 0.1.0\n").err("");
-    dir.rf(&["-V"]).status(0).out("rf 0.1.0\n").err("");
+    let version = concat!("rf ", env!("CARGO_PKG_VERSION"), "\n");
+    dir.rf(&["--version"]).status(0).out(version).err("");
+    dir.rf(&["-V"]).status(0).out(version).err("");
     for command in ["fmt", "lint"] {
         let help = dir.rf(&["help", command]).status(0).err("").out;
         assert_eq!(dir.rf(&[command, "--help"]).status(0).out, help);

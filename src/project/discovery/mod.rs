@@ -15,7 +15,7 @@ mod misleading_excludes;
 pub(super) mod scope;
 mod search;
 mod symlinks;
-mod unrelated;
+pub(super) mod unrelated;
 mod visited_directory;
 pub(super) mod walk;
 

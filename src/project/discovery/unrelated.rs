@@ -3,13 +3,15 @@
 
 use super::RunScope;
 use super::discover::{FileEntry, selected_type_with};
-use crate::db::{ParsedFile, Workspace};
+use crate::db::{Files, ParsedFile, Workspace};
 use crate::languages::rootform::analyzer::may_be_source;
 use crate::project::analyzers;
 use crate::schema::find::Subject;
 use crate::source::file_types::{self, FileType, Semantics};
 use crate::syntax::document::Document;
+use crate::syntax::lexer::lex;
 use crate::syntax::token::TokenKind;
+use std::path::Path;
 
 /// Checks whether a file that was given by name is something other than HCL, such as a script.
 pub(crate) fn is_unrelated(entry: &FileEntry, scope: &RunScope, workspace: &Workspace) -> bool {
@@ -32,7 +34,7 @@ pub(crate) fn is_unrelated(entry: &FileEntry, scope: &RunScope, workspace: &Work
         || config.takes(config.for_globs(&workspace.finder.absolute(path)));
     !is_asked_for
         && !entry.file_type.is_json
-        && !may_be_hcl(&workspace.files().get::<ParsedFile>(&workspace.key(path)))
+        && !may_be_hcl(&workspace.key(path), workspace.files())
 }
 
 /// Checks whether a changed file that isn't [unrelated](is_unrelated) gives too little evidence of being HCL. Shell
@@ -77,13 +79,14 @@ pub(crate) fn has_other_format(entry: &FileEntry, workspace: &Workspace) -> bool
         return false;
     }
 
-    let parsed = || workspace.files().get::<ParsedFile>(&workspace.key(path));
+    let files = workspace.files();
+    let parsed = || files.get::<ParsedFile>(&workspace.key(path));
     if file_types::is_template(path) || file_types::has_unrelated_name(path) {
         return !entry.file_type.is_json || !is_json_for_hcl(entry, &parsed(), workspace);
     }
 
     // The name does not show whether the file is HCL, so the content decides.
-    let text = &parsed().text;
+    let text = &files.text(&workspace.key(path)).unwrap_or_default();
     file_types::is_script(text)
         || file_types::is_ini(text)
         || (!file_types::has_hcl_name(path) && file_types::is_environment(text))
@@ -112,28 +115,33 @@ fn is_json_for_hcl(entry: &FileEntry, parsed: &ParsedFile, workspace: &Workspace
 }
 
 /// Checks whether a file is valid HCL with some code, or starts like HCL and is not in the style of nginx.
-fn may_be_hcl(file: &ParsedFile) -> bool {
-    match file.valid_document() {
-        Some(document) => document.top_level().iter().next().is_some(),
-        None => starts_like_hcl(file) && !is_like_nginx(&file.text),
+pub(crate) fn may_be_hcl(path: &Path, files: Files<'_>) -> bool {
+    let first_line = first_line_of_code(&files.text(path).unwrap_or_default());
+
+    // Finding all syntax errors in a large file of another format takes long, and its first line settles the question.
+    let may_start_item = first_line.first() == Some(&TokenKind::Identifier)
+        && first_line.iter().any(|kind| matches!(kind, TokenKind::Equal | TokenKind::OpenBrace));
+    if !may_start_item {
+        return false;
     }
+
+    let file = files.get::<ParsedFile>(path);
+    file.valid_document().is_some() || (starts_like_hcl(&first_line) && !is_like_nginx(&file.text))
 }
 
-/// Checks whether the first line with code is like `name = …` or `name "label" {`.
-fn starts_like_hcl(file: &ParsedFile) -> bool {
-    let Some(native) = &file.native else { return false };
-
-    let first_line: Vec<TokenKind> = native
-        .tokens
-        .iter()
-        .map(|token| token.kind)
+fn first_line_of_code(text: &str) -> Vec<TokenKind> {
+    let kinds = lex(text).into_iter().map(|token| token.kind);
+    kinds
         .filter(|kind| !kind.is_comment())
         .skip_while(|kind| *kind == TokenKind::Newline)
         .take_while(|kind| *kind != TokenKind::Newline)
-        .collect();
+        .collect()
+}
 
+/// Checks whether the first line with code is like `name = …` or `name "label" {`.
+fn starts_like_hcl(first_line: &[TokenKind]) -> bool {
     matches!(
-        first_line[..],
+        first_line,
         [TokenKind::Identifier, TokenKind::Equal, ..]
             | [TokenKind::Identifier, .., TokenKind::OpenBrace]
     )

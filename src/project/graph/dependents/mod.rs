@@ -1,24 +1,24 @@
 //! The graph backwards: the units whose checks a changed file can break.
 
+mod readers;
+
+pub(crate) use readers::{may_be_read_as_data, with_removed_directories};
+
 use super::modules_behind;
-use crate::config::FILE_NAME;
 use crate::db::{Files, parent};
 use crate::languages::interface::{Analyzer, EdgeReason, UnitEdge};
 use crate::languages::terraform::edges::receivers_of_outputs;
 use crate::languages::terraform::environments::declared::find_all_file_users;
 use crate::languages::terragrunt::files_with_failures_of;
 use crate::project::analyzers;
-use crate::project::check::results::CheckedFile;
-use crate::source::file_types::{FileType, Semantics};
+use crate::project::discovery::unrelated::may_be_hcl;
+use crate::source::file_types::{FileType, has_unrelated_name, is_template};
 use foldhash::{HashMap, HashSet};
 use indexmap::IndexSet;
 use std::any::{Any, TypeId};
 use std::collections::BTreeSet;
 use std::ffi::OsString;
 use std::path::{Path, PathBuf};
-
-/// Number of names above which checking all units is cheaper than searching their texts for each name.
-const MAX_SEARCHED_NAMES: usize = 64;
 
 /// A unit with its files and its dependencies.
 pub(crate) struct UnitNode {
@@ -137,7 +137,7 @@ impl UnitGraph {
     /// Returns the units that have one of the `changed` files, or depend on such a unit directly or indirectly.
     fn changed_and_dependents(&self, changed: &[&Path], files: Files<'_>) -> Vec<&UnitNode> {
         let mut paths: Vec<PathBuf> = changed.iter().flat_map(|path| files.aliases(path)).collect();
-        paths.extend(changed.iter().filter_map(|path| unit_of(path, files)));
+        paths.extend(paths_of_units(changed, files));
         self.transitive_dependents(paths)
     }
 
@@ -147,8 +147,12 @@ impl UnitGraph {
         changed: &[&Path],
         files: Files<'_>,
     ) -> Vec<&UnitNode> {
-        let dependents = self.changed_and_dependents(changed, files);
+        let mut dependents = self.changed_and_dependents(changed, files);
         let sources: HashSet<&Path> = dependents.iter().map(|unit| &*unit.path).collect();
+
+        // All modules behind a changed unit are affected anyway.
+        let changed_units = paths_of_units(changed, files);
+        dependents.retain(|unit| !changed_units.contains(&unit.path));
 
         let edges_by_unit = files.in_parallel(&dependents, |unit| {
             receivers_of_outputs(&unit.path, &unit.edges, &sources, files)
@@ -177,27 +181,6 @@ impl UnitGraph {
         let units = Vec::from_iter(units);
         let paths = files.in_parallel(&units, |unit| files_with_failures_of(unit, files));
         self.units_at(paths.iter().flatten())
-    }
-
-    /// Returns the paths of the units that read one of the `changed` files as data or as configuration.
-    pub(crate) fn readers_of_any(&self, changed: &[&Path], files: Files<'_>) -> Vec<PathBuf> {
-        let (configurations, mut data): (Vec<&Path>, Vec<&Path>) =
-            changed.iter().partition(|path| path.ends_with(FILE_NAME));
-        data.retain(|path| may_be_read_as_data(path, files));
-
-        let configured: HashSet<&Path> = configurations.into_iter().map(parent).collect();
-        let changed: HashSet<&Path> = changed.iter().copied().collect();
-        let is_reconfigured = |unit: &&UnitNode| {
-            // A configuration can extend a changed file, or take lints from it.
-            let has_changed_input = |member: &PathBuf| {
-                files.config(member).inputs.iter().any(|input| changed.contains(&**input))
-            };
-            unit.members.first().is_some_and(has_changed_input)
-                || unit.path.ancestors().any(|directory| configured.contains(directory))
-        };
-
-        let readers = self.units.iter().filter(is_reconfigured).chain(self.readers(&data, files));
-        readers.map(|unit| unit.path.clone()).collect()
     }
 
     /// Returns the units that contain a `pending` path, or depend on such a path directly or indirectly.
@@ -231,7 +214,7 @@ impl UnitGraph {
             aliases.iter().flat_map(|path| self.users.get(path)).collect();
 
         // A removed file is no longer a member of its unit.
-        senders.extend(self.indexes_at(changed.iter().filter_map(|path| unit_of(path, files))));
+        senders.extend(self.indexes_at(paths_of_units(changed, files)));
 
         let sent = self.nodes(senders).flat_map(|sender| &sender.edges);
         let mut edges: Vec<UnitEdge> = sent.filter(|edge| edge.passes_inputs()).cloned().collect();
@@ -241,59 +224,6 @@ impl UnitGraph {
             edges.extend(UnitEdge::all(EdgeReason::Runs, find_all_file_users(path, files).iter()));
         }
         self.units_at(modules_behind(edges, files).iter().map(|edge| &edge.to))
-    }
-
-    /// Returns the units whose check reads one of the `data` files, or looks for it.
-    ///
-    /// The only way to find out which files a check reads is to run it. To save time, this function only
-    /// checks the [`Self::possible_readers`].
-    fn readers(&self, data: &[&Path], files: Files<'_>) -> Vec<&UnitNode> {
-        if data.is_empty() {
-            return Vec::new();
-        }
-
-        let changed = with_removed_directories(data.iter().copied(), files);
-        let mut candidates = self.possible_readers(data, &changed, files);
-
-        // The results are not needed: the cache records what each check reads.
-        for member in candidates.iter().flat_map(|unit| &unit.members) {
-            files.get::<CheckedFile>(member);
-        }
-
-        let readers = files.readers::<CheckedFile>(&changed);
-        candidates.retain(|unit| unit.members.iter().any(|member| readers.contains(member)));
-        candidates
-    }
-
-    /// Returns the units that may read one of the `data` files. `changed` are their paths and the paths of their removed
-    /// directories.
-    ///
-    /// Any unit may read a data file, whose path is often computed. A unit only reads a source file if a member is
-    /// in a directory above that file, or mentions the last component of a `changed` path, or if the unit is a
-    /// dependency of such a unit.
-    fn possible_readers(
-        &self,
-        data: &[&Path],
-        changed: &[&Path],
-        files: Files<'_>,
-    ) -> Vec<&UnitNode> {
-        let names: HashSet<&str> =
-            changed.iter().filter_map(|path| path.file_name()?.to_str()).collect();
-        let is_source = |path: &&Path| analyzers::analyzer_for(path, files).is_some();
-        if names.len() > MAX_SEARCHED_NAMES || !data.iter().all(is_source) {
-            return self.units.iter().collect();
-        }
-
-        let directories_above: HashSet<&Path> =
-            data.iter().flat_map(|path| path.ancestors()).collect();
-        let may_read = |member: &PathBuf| {
-            directories_above.contains(parent(member))
-                || names.iter().any(|name| files.may_contain(member, name))
-        };
-
-        let indexes = 0..self.units.len();
-        let readers = indexes.filter(|index| self.units[*index].members.iter().any(may_read));
-        self.nodes(self.with_dependencies(readers.collect())).collect()
     }
 
     /// Adds the units that the `units` depend on, directly or indirectly.
@@ -352,7 +282,7 @@ fn find_units(changed: &[&Path], files: Files<'_>) -> Vec<(&'static dyn Analyzer
     let mut seen = HashSet::default();
     let mut units = Vec::new();
     for path in listed.chain(changed.iter().copied()) {
-        let Some(analyzer) = analyzers::analyzer_for(path, files) else { continue };
+        let Some(analyzer) = analyzer_of(path, files) else { continue };
         let Some(unit) = analyzer.unit_of(path, files) else { continue };
         if seen.insert((Any::type_id(analyzer), unit.clone().into_os_string())) {
             units.push((analyzer, unit));
@@ -361,28 +291,26 @@ fn find_units(changed: &[&Path], files: Files<'_>) -> Vec<(&'static dyn Analyzer
     units
 }
 
+/// Returns the analyzer of a file. A change can list large scripts and data files that clearly aren't HCL. Parsing them
+/// to make sure would take longer than checking all the code.
+fn analyzer_of(path: &Path, files: Files<'_>) -> Option<&'static dyn Analyzer> {
+    let is_included = || {
+        let config = files.config(path);
+        config.takes(config.for_globs(path))
+    };
+    let has_other_format = FileType::of(path) == FileType::HCL
+        && FileType::recognize(path).is_none()
+        && !is_included()
+        && (is_template(path) || has_unrelated_name(path) || !may_be_hcl(path, files));
+    if has_other_format { None } else { analyzers::analyzer_for(path, files) }
+}
+
+/// Returns the paths of the units that the `changed` files belong to.
+fn paths_of_units(changed: &[&Path], files: Files<'_>) -> HashSet<PathBuf> {
+    changed.iter().filter_map(|path| unit_of(path, files)).collect()
+}
+
 /// Returns the path of the unit that the file at `path` belongs to.
 fn unit_of(path: &Path, files: Files<'_>) -> Option<PathBuf> {
-    analyzers::analyzer_for(path, files)?.unit_of(path, files)
-}
-
-/// Returns the `paths`, and the directories that were removed together with these files: they have changed too.
-pub(crate) fn with_removed_directories<'p>(
-    paths: impl Iterator<Item = &'p Path>,
-    files: Files<'_>,
-) -> Vec<&'p Path> {
-    let is_removed = |directory: &&Path| files.locate(parent(directory), directory).is_none();
-
-    let mut changed = Vec::new();
-    for path in paths {
-        changed.push(path);
-        changed.extend(path.ancestors().skip(1).take_while(is_removed));
-    }
-    changed
-}
-
-/// Checks whether a file may be read by units that do not list it as a member or dependency. This is the case
-/// for a removed file, and for a file without a known language, such as a template or a lock file.
-pub(crate) fn may_be_read_as_data(path: &Path, files: Files<'_>) -> bool {
-    FileType::of(path).semantics() == Semantics::Unknown || files.file(parent(path), path).is_none()
+    analyzer_of(path, files)?.unit_of(path, files)
 }

@@ -8,6 +8,7 @@
 mod comments;
 mod effects;
 mod failures;
+mod fragments;
 pub(crate) mod messages;
 mod removal;
 mod rootform;

@@ -3,7 +3,7 @@
 use super::comments::with_own_comments;
 use super::effects::data_source_has_effect;
 use super::failures::may_fail;
-use crate::db::Files;
+use super::fragments::{modules_below, neighbor_lacking};
 use crate::diagnostic::edit::{Edit, Fix};
 use crate::diagnostic::full::UnitDiagnostic;
 use crate::diagnostic::refusal::{
@@ -27,7 +27,6 @@ use crate::syntax::token::{Token, TokenKind};
 use crate::text::PathText;
 use foldhash::{HashMap, HashSet};
 use std::cell::OnceCell;
-use std::path::Path;
 use std::sync::Arc;
 
 /// Adds a fix to each diagnostic whose definition has no effect, and is not used from outside of the module.
@@ -115,7 +114,8 @@ impl<'a> DefinitionRemover<'a> {
     }
 
     /// Refuses if a reference to an unknown name may be meant for a symbol. In the module itself, the reference may have
-    /// any name. A directory below it may have fragments that a build adds to the module.
+    /// any name. A directory below it may have fragments that a build adds to the module, or the module may be such a
+    /// fragment itself.
     fn check_unknown_names(&self, symbol: &Symbol) -> OrRefusal<()> {
         let module = self.context.module;
         let files = self.context.files();
@@ -123,6 +123,11 @@ impl<'a> DefinitionRemover<'a> {
         let mut unknown = self.context.references().undefined_references(module);
         let of_same_kind = unknown.find(|(_, reference)| reference.symbol.kind == symbol.kind);
         self.context.refuse_for_wrong_reference(of_same_kind.map(|(file, _)| file))?;
+
+        if let Some(neighbor) = neighbor_lacking(symbol, module, files) {
+            let directory = files.shown(&neighbor).with_slashes();
+            return Err(RemovalRefusal::UsedElsewhere { directory }.into());
+        }
 
         for nested in self.nested_modules.get_or_init(|| modules_below(&module.directory, files)) {
             // Fast path: most modules define the name themselves, or do not mention it.
@@ -138,7 +143,7 @@ impl<'a> DefinitionRemover<'a> {
             if unknown.any(|unknown| unknown.kind == symbol.kind && unknown.name() == symbol.name())
             {
                 let directory = files.shown(&nested.directory).with_slashes();
-                return Err(RemovalRefusal::UsedBelow { directory }.into());
+                return Err(RemovalRefusal::UsedElsewhere { directory }.into());
             }
         }
         Ok(())
@@ -252,10 +257,6 @@ fn calls_by_missing_argument<'a>(context: &ModuleContext<'a>) -> HashMap<String,
         }
     }
     calls
-}
-
-fn modules_below(directory: &Path, files: Files<'_>) -> Vec<Arc<Module>> {
-    files.tree(directory).directories_below(directory).map(|nested| files.get(nested)).collect()
 }
 
 /// Checks whether a single block or attribute defines a symbol, so that one edit removes all of it.

@@ -1,5 +1,6 @@
 //! Variables, local values, data sources and providers that a Terraform module never refers to.
 
+use super::fragments::is_listed_original;
 use super::{NAME, removal};
 use crate::diagnostic::Diagnostic;
 use crate::id::{FileId, Id};
@@ -41,6 +42,11 @@ pub(super) fn check(context: &ModuleContext<'_>) {
 
         // A part of the module that cannot be read may use it.
         if !matches!(module.absence(symbol.name()), NameAbsence::Certain | NameAbsence::Probable) {
+            continue;
+        }
+
+        // The modules that get a copy of the file may use it.
+        if is_listed_original(&module.files[file].path, context.files()) {
             continue;
         }
 

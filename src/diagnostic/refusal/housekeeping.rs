@@ -10,7 +10,7 @@ pub(crate) enum RemovalRefusal {
     #[error("this name appears in a string that might be missing its `${{…}}`")]
     SpelledInString,
     #[error("code in `{directory}` might need this definition")]
-    UsedBelow { directory: String },
+    UsedElsewhere { directory: String },
     #[error("the name is declared more than once, or in a test")]
     NotSingleDefinition,
     #[error("`{script}` mentions this name and might use it")]

@@ -162,7 +162,8 @@ fn guess_secret_inputs(path: &Path, files: Files<'_>) -> Vec<Span> {
     // After a syntax error, it is not certain where a value ends, or which name it has. So one secret name hides all
     // values of a variable file.
     let mut words = text.split(|c: char| !c.is_alphanumeric() && c != '_' && c != '-');
-    if Role::of_file(path) != Role::Test && words.any(|word| names.contains(word)) {
+    let is_secret = |word: &str| names.contains(word.strip_prefix("TF_VAR_").unwrap_or(word));
+    if Role::of_file(path) != Role::Test && words.any(is_secret) {
         return recover::values(&text, FileType::of(path).is_json);
     }
     find_values_for_names(path, &names, files)

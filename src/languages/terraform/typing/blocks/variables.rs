@@ -10,6 +10,7 @@ use crate::languages::terraform::typing::inputs::requirements::VariableInput;
 use crate::languages::terraform::typing::inputs::validation_blocks::{
     ConditionOutcome, ValidationBlock,
 };
+use crate::languages::terraform::typing::secrets::may_hide_secret_flag;
 use crate::messages::{failed_validation, invalid_type, wrong_type};
 use crate::semantic::types::{
     CollectionKind, FunctionTable, Marks, Type, declared_type, infer_constant,
@@ -54,6 +55,7 @@ fn read_input(
     let nullable = FlagValue::read(items, "nullable");
 
     let is_broken = evaluator.facts.sources.nodes(variable).any(Node::is_broken);
+    let may_hide_flag = evaluator.facts.sources.nodes(variable).any(may_hide_secret_flag);
 
     let validations = items
         .iter()
@@ -71,7 +73,7 @@ fn read_input(
         declared_at: (variable.file, variable.name),
         constraint,
         marks: Marks::SENSITIVE.when(is_sensitive) | Marks::EPHEMERAL.when(ephemeral.is_true()),
-        is_secret: is_sensitive || ephemeral.is_true() || is_broken,
+        is_secret: is_sensitive || ephemeral.is_true() || may_hide_flag,
         is_nullable: nullable != FlagValue::False,
         has_default: item_named(items, "default").is_some() || is_broken,
         may_be_ephemeral: ephemeral.may_be_true() || is_broken,

@@ -24,6 +24,7 @@ use crate::languages::terraform::providers::{SecretArgument, SecretParts, find_s
 use crate::languages::terraform::test_run::TestRun;
 use crate::semantic::types::{constant_bool, passed_references};
 use crate::span::Span;
+use crate::suggest::similar_name;
 use crate::syntax::document::{Node, ValueRef, ValueTree};
 use crate::syntax::named_values::may_reveal_value;
 use crate::syntax::parse::{is_call_of, unwrapped};
@@ -166,11 +167,22 @@ impl ModuleSecrets {
     }
 }
 
-/// Checks whether a block sets one of the [`SECRET_FLAGS`] to anything but `false`, or has a syntax error that may hide one.
+/// Checks whether a block sets one of the [`SECRET_FLAGS`] to anything but `false`, or [may be meant to](may_hide_secret_flag).
 pub(crate) fn has_secret_flag(block: Node<'_>) -> bool {
     let is_flag = |item: &Node<'_>| SECRET_FLAGS.iter().any(|name| item.is(name));
-    block.is_broken()
+    may_hide_secret_flag(block)
         || block.items().iter().filter(is_flag).any(|flag| constant_bool(flag) != Some(false))
+}
+
+/// Checks whether a block has a syntax error, or a misspelling of one of the [`SECRET_FLAGS`].
+pub(crate) fn may_hide_secret_flag(block: Node<'_>) -> bool {
+    // The first letter spares the usual arguments a comparison.
+    let is_misspelled_flag = |name: &str| {
+        name.starts_with(['s', 'S', 'e', 'E'])
+            && !SECRET_FLAGS.contains(&name)
+            && similar_name(name, &SECRET_FLAGS).is_some()
+    };
+    block.is_broken() || block.items().iter().any(|item| is_misspelled_flag(&item.name()))
 }
 
 /// Adds the credentials in `terraform` blocks, such as the settings of backends and of encryption.

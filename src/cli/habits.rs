@@ -124,7 +124,7 @@ fn tip_for(command: Option<&str>, unknown: &str) -> Option<&'static str> {
         (None, "clippy") => "run `rf lint`",
         (None, "server") => "run `rf lsp` to start the language server",
         (Some("lint" | "check" | "upgrade"), "-v" | "--verbose") => "use `--show-all`",
-        (_, "--explain") => "run `rf explain NAME` to explain a lint",
+        (_, "--explain") | (None, "rule") => "run `rf explain NAME` to explain a lint",
         (Some("fmt"), "--dry-run") => {
             "use `--check` to list the files, or `--diff` to see the changes"
         }
@@ -149,6 +149,9 @@ fn tip_for(command: Option<&str>, unknown: &str) -> Option<&'static str> {
         (Some("fmt" | "lint" | "check"), "--allow-dirty" | "--allow-staged" | "--allow-no-vcs") => {
             "omit this flag: `rf` also changes files that are not committed"
         }
+        (Some("lint" | "check"), "--add-noqa") => "use `--write-baseline`",
+        (Some("lint"), "--canonical") => "run `rf fmt --canonical` or `rf check --canonical`",
+        (Some("fmt"), "--emit") => "run `rf fmt - < FILE` to print the result, or use `--diff`",
         (Some("lint" | "check"), "--only") => "use `--select NAME`",
         (Some("lint" | "check"), "--enable-rule") => "use `-W NAME`",
         (Some("lint" | "check"), "--disable-rule") => "use `-A NAME`",

@@ -3,7 +3,6 @@
 use super::Globs;
 use super::decode::DecodedConfig;
 use std::sync::Arc;
-use toml::de::DeTable;
 
 /// What the command line changes in every configuration.
 #[derive(Clone, Default)]
@@ -30,13 +29,12 @@ impl InlineSetting {
     pub(crate) fn parse(argument: &str) -> Option<Self> {
         let (key, value) = argument.split_once('=')?;
 
-        // A shell removes the quotes from `fmt.style="full"`.
-        let is_bare_text = !value.contains(['"', '\'', '[', '{', '\n']);
-        let text = if is_bare_text && DeTable::parse(argument).is_err() {
-            format!("{key}='{}'", value.trim())
-        } else {
-            argument.to_owned()
-        };
+        // A shell removes the quotes from `fmt.style="full"` and `terraform.version="1.12"`.
+        let is_bare_text = !value.contains(['"', '\'', '[', '{', '\n'])
+            && value.trim().parse::<i64>().is_err()
+            && value.trim().parse::<bool>().is_err();
+        let text =
+            if is_bare_text { format!("{key}='{}'", value.trim()) } else { argument.to_owned() };
         Some(Self { key: key.replace([' ', '"', '\''], ""), text: text.into() })
     }
 

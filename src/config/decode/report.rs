@@ -2,7 +2,7 @@
 
 use super::settings::{FILES, FMT, LINK, TERRAFORM, keys};
 use super::{ConfigDecoder, TOP_LEVEL_VALUE_KEYS, TomlKey, TomlValue, lints, terraform};
-use crate::config::ConfigError;
+use crate::config::{ConfigError, InlineSetting};
 use crate::span::Span;
 use crate::suggest::{did_you_mean, is_plural_of, similar_name};
 use crate::text::{listed, with_article};
@@ -34,7 +34,10 @@ impl ConfigDecoder<'_> {
 
         // `lint` is as similar to `link` as to `lints`.
         let plural = valid_keys.iter().copied().find(|valid| is_plural_of(valid, name));
-        let help = if lints::is_level(value) {
+        let table = if lints::is_level(value) { Some("[lints]") } else { table_with(name) };
+        let help = if let Some(table) = table.filter(|_| self.is_inline()) {
+            format!("write the key as `{}.{name}`", table.trim_matches(['[', ']']))
+        } else if lints::is_level(value) {
             "move it to `[lints]`".to_owned()
         } else if name == "exclude" && valid_keys == keys(FMT) {
             "move it to `[files]` to skip both formatting and linting, or pass `rf fmt --exclude`"
@@ -84,12 +87,32 @@ impl ConfigDecoder<'_> {
     pub(super) fn report_wrong_type(&mut self, name: &str, expected: &str, value: &TomlValue<'_>) {
         let actual = with_article(value.get_ref().type_str());
         let message = format!("wrong type for `{name}`: expected {expected}, found {actual}");
-        self.report(value.span().into(), message);
+
+        match value.get_ref().as_str() {
+            Some(text) if self.is_inline() && expected.starts_with("an array of strings") => {
+                let help = format!("write `[\"{text}\"]`, and quote the argument for your shell");
+                self.report_with_help(value.span().into(), message, help);
+            }
+            _ => self.report(value.span().into(), message),
+        }
+    }
+
+    /// Checks whether the text is a setting on the command line, which has no tables to move a key to.
+    fn is_inline(&self) -> bool {
+        self.path.as_os_str() == InlineSetting::ORIGIN
     }
 }
 
 /// Returns the help for a key that belongs in another table, or `None` if no table has such a key.
 pub(super) fn where_to_move(key: &str) -> Option<String> {
+    if TOP_LEVEL_VALUE_KEYS.contains(&key) {
+        return Some("move it above the first table".to_owned());
+    }
+    Some(format!("move it to `{}`", table_with(key)?))
+}
+
+/// Returns the header of the table that has a `key`.
+fn table_with(key: &str) -> Option<&'static str> {
     let tables = [
         ("[files]", keys(FILES)),
         ("[fmt]", keys(FMT)),
@@ -97,10 +120,5 @@ pub(super) fn where_to_move(key: &str) -> Option<String> {
         ("[terraform]", keys(TERRAFORM)),
         ("[[terraform.environments]]", terraform::ENVIRONMENT_KEYS.to_vec()),
     ];
-
-    if TOP_LEVEL_VALUE_KEYS.contains(&key) {
-        return Some("move it above the first table".to_owned());
-    }
-    let (table, _) = tables.iter().find(|(_, keys)| keys.contains(&key))?;
-    Some(format!("move it to `{table}`"))
+    tables.iter().find(|(_, keys)| keys.contains(&key)).map(|(table, _)| *table)
 }

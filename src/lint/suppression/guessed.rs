@@ -19,7 +19,7 @@ const VERBS: [&str; 8] =
     ["allow", "disable", "expect", "ignore", "noqa", "nolint", "skip", "suppress"];
 
 /// The other words that can come before the name of the lint.
-const QUALIFIERS: [&str; 7] = ["file", "line", "lint", "next", "rf", "rflint", "rule"];
+const QUALIFIERS: [&str; 8] = ["clippy", "file", "line", "lint", "next", "rf", "rflint", "rule"];
 
 /// Returns a diagnostic for each comment among the `tokens` that has a guessed suppression.
 pub(super) fn check(

@@ -202,7 +202,10 @@ fn github_gets_likely_mistakes_first() {
 
     for report in [run.out, dir.read("report.txt")] {
         let titles = report.split(",title=").skip(1).filter_map(|rest| rest.split("::").next());
-        assert_eq!(Vec::from_iter(titles), ["constant-conditional", "legacy-index", "skipped-file"]);
+        assert_eq!(
+            titles.collect::<Vec<_>>(),
+            ["constant-conditional", "legacy-index", "skipped-file"]
+        );
     }
 }
 

@@ -2,7 +2,7 @@
 """Checks that ten times the input needs about ten times the instructions, and not a hundred times.
 
 Each list of `rf-lint.toml` has an input with its name, which also has the files that the entries select. A list without
-an input is an error. Needs valgrind, or GNU time for --time.
+an input is an error. Needs GNU time, and valgrind unless you pass --time.
 """
 
 import argparse
@@ -21,8 +21,14 @@ Files = dict[str, str]
 
 # Sorting, and comparisons that take a few instructions, may grow a little faster than the input.
 MAX_GROWTH = 15
+MAX_MEMORY = 300_000_000
 COUNTER = ["valgrind", "--tool=cachegrind", "--cache-sim=no", "--cachegrind-out-file=/dev/null"]
+# `getrusage` would include the memory of this script.
+MEMORY_METER = ["/usr/bin/time", "--format=%M"]
 TIMED_RUNS = 3
+
+HOOK = "check --affected --force-exclude"
+UNSAFE_FIXES = "lint --fix --unsafe-fixes"
 
 CONFIG = "rf-lint.toml"
 MODULE = 'variable "stage" { type = string }\noutput "name" { value = upper(var.stage) }\n'
@@ -70,16 +76,24 @@ class Input:
 class Benchmark(NamedTuple):
     """An input, the arguments of `rf` for it, and the smaller of its two sizes.
 
-    An argument with a `#` is repeated for each number. The instructions of the command `baseline` are subtracted.
+    An argument with a `#` is repeated for each number. An input that `has_fixes` must have more of them as it grows,
+    so that a cap on their number can't hide their cost.
     """
 
     files: Callable[[Input], Files]
     command: str = "lint"
     size: int = 1000
-    baseline: str | None = None
+    has_fixes: bool = False
+    max_growth: int = MAX_GROWTH
 
     def arguments(self, n: Input) -> list[str]:
         return [argument for word in self.command.split() for argument in (n.each(word) if "#" in word else [word])]
+
+
+class Measurement(NamedTuple):
+    instructions: int
+    memory: int
+    fixes: int
 
 
 def own_rules(rules: str, app: str) -> Files:
@@ -217,7 +231,7 @@ def fixable_items(item: str, brackets: str) -> Benchmark:
         return {"variables.tf": n.text(VARIABLE), "main.tf": output}
 
     # hcl-edit itself is quadratic in larger objects.
-    return Benchmark(files, size=100)
+    return Benchmark(files, size=100, has_fixes=True)
 
 
 def wrong_container_fields(n: Input) -> Files:
@@ -226,9 +240,9 @@ def wrong_container_fields(n: Input) -> Files:
     return {"main.tf": f'resource "aws_ecs_task_definition" "app" {{\nfamily = "app"\n{definitions}\n}}\n'}
 
 
-def constant_conditionals(n: Input) -> Files:
+def constant_conditionals(n: Input) -> str:
     lines = n.text('line ${true ? "a#" : "b"}\n')
-    return {"main.tf": f'output "o" {{\n  value = <<EOT\n{lines}EOT\n}}\n'}
+    return f'output "o" {{\n  value = <<EOT\n{lines}EOT\n}}\n'
 
 
 def copies(n: Input) -> Files:
@@ -293,24 +307,55 @@ def untidy_file(n: Input) -> Files:
     }
 
 
+def units_of_one_module(n: Input, input_name: str = "size") -> Files:
+    """Returns Terragrunt units that share a module, an include, and a dependency."""
+    source = 'terraform {\n  source = "../../module"\n}\n'
+    include = 'include "root" {\n  path = find_in_parent_folders("root.hcl")\n}\n'
+    dependency = 'dependency "network" {\n  config_path = "../network"\n}\n'
+    return {
+        "root.hcl": 'inputs = {\n  stage = "dev"\n}\n',
+        "module/main.tf": MODULE + 'variable "size" { default = 1 }\noutput "size" { value = var.size }\n',
+        "live/network/terragrunt.hcl": include + source,
+        **n.files("live/u#/terragrunt.hcl", f"{include}{source}{dependency}inputs = {{\n  {input_name} = #\n}}\n"),
+    }
+
+
+def modules_among_other_files(n: Input) -> Files:
+    module = 'variable "unused" {}\noutput "limits" { value = "${file("limits.json")}" }\n'
+    return {**n.files("m#/main.tf", module), **n.files("m#/limits.json", "{}\n"), **n.files("app/p#/main.go", "")}
+
+
 COUNTED = {
+    "changed-root": Benchmark(units_of_one_module, f"{HOOK} root.hcl", size=210),
+    "changed-units": Benchmark(units_of_one_module, f"{HOOK} root.hcl live/u#/terragrunt.hcl", size=210),
+    "changed-other-files": Benchmark(
+        modules_among_other_files, f"{HOOK} m#/main.tf m#/limits.json app/p#/main.go", size=210
+    ),
+    "fixed-units": Benchmark(lambda n: units_of_one_module(n, "szie"), UNSAFE_FIXES, size=210, has_fixes=True),
+    # The larger map has more keys than hcl-edit is given.
+    "large-map": fixable_items('k# = "${var.v#}" // note', "{}")._replace(size=210),
     "canonical-form": Benchmark(untidy_file, "fmt --canonical", size=300),
     "stack-instances": Benchmark(lambda n: stack(n, '"s#"'), size=100),
     "failing-instances": Benchmark(lambda n: stack(n, "[#]"), size=100),
     **{name: Benchmark(files, "check --format concise", size=60) for name, files in INPUTS.items()},
-    "migrated-calls": Benchmark(migrated_calls, "lint --fix --unsafe-fixes", size=60),
+    "migrated-calls": Benchmark(migrated_calls, UNSAFE_FIXES, size=60, has_fixes=True),
     "changed-files": Benchmark(roots_with_data, "environments --affected data/p#.json", size=300),
     "commented-entries": fixable_items('k# = "${var.v#}" // note', "{}"),
     "entries-with-colons": fixable_items('"k#" : "${var.v#}"', "{}"),
-    # hcl-edit compares each key with all earlier ones. For templates, that alone exceeds the limit.
-    "wrapped-keys": fixable_items('"${var.v#}" = 1', "{}")._replace(baseline="lint -A interpolation-only"),
+    # hcl-edit compares each key with all earlier ones. For templates, that alone exceeds the usual limit.
+    "wrapped-keys": fixable_items('"${var.v#}" = 1', "{}")._replace(max_growth=25),
     "commented-elements": fixable_items('"${var.v#}", // note', "[]"),
     "borrowed-functions": fixable_items("!isnull(var.v#), // note", "[]"),
-    "swapped-arguments": fixable_items('join([var.v#], ","),', "[]")._replace(command="lint --fix --unsafe-fixes"),
-    "wrong-prefixes": fixable_items("local.v#,", "[]"),
-    "blocks-as-attributes": Benchmark(lambda n: local_values(n.text("m# {\n  a = 1\n}\n")), size=100),
+    "swapped-arguments": fixable_items('join([var.v#], ","),', "[]")._replace(command=UNSAFE_FIXES),
+    # A module gets at most 100 suggestions.
+    "wrong-prefixes": fixable_items("local.v#,", "[]")._replace(size=9),
+    "blocks-as-attributes": Benchmark(lambda n: local_values(n.text("m# {\n  a = 1\n}\n")), size=100, has_fixes=True),
     "container-fields": Benchmark(wrong_container_fields, size=100),
-    "conditionals-in-heredoc": Benchmark(constant_conditionals, "lint --fix", size=100),
+    # Each fix parses its whole heredoc again, so a heredoc with more than 100 conditionals gets none.
+    "conditionals-in-heredoc": Benchmark(
+        lambda n: n.files("m#/main.tf", constant_conditionals(Input(10))), "lint --fix", size=10, has_fixes=True
+    ),
+    "too-many-conditionals": Benchmark(lambda n: {"main.tf": constant_conditionals(n)}, "lint --fix", size=100),
     "broken-line-of-entries": broken_line("k# = 1, ")._replace(size=3000),
     "broken-line-of-secrets": broken_line('k# = sensitive("a"), '),
 }
@@ -358,25 +403,45 @@ def write(files: Files, directory: str) -> None:
         path.write_text(text)
 
 
-def run(command: list[str], directory: str) -> str:
-    """Returns the standard error of a command, which has the results of valgrind and GNU time."""
-    done = subprocess.run(
-        command, cwd=directory, stdout=subprocess.DEVNULL, stderr=subprocess.PIPE, text=True, check=False
-    )
+def run(command: list[str], directory: str) -> subprocess.CompletedProcess[str]:
+    """Runs a command. Its standard error has the results of valgrind and GNU time."""
+    done = subprocess.run(command, cwd=directory, capture_output=True, text=True, check=False)
     if done.returncode not in (0, 1):
         sys.exit(f"`{' '.join(command)}` ended with {done.returncode}:\n{done.stderr}")
-    return done.stderr
+    return done
 
 
-def count(program: Path, benchmark: Benchmark, n: Input) -> int:
-    """Returns the instructions of a benchmark for one size."""
+def run_on(files: Files, command: list[str]) -> subprocess.CompletedProcess[str]:
+    """Runs a command in a new repository with the `files`."""
     with tempfile.TemporaryDirectory() as directory:
         Path(directory, ".git").mkdir()
-        write(benchmark.files(n), directory)
-        log = run([*COUNTER, str(program), *benchmark.arguments(n), "-j1"], directory)
+        write(files, directory)
+        return run(command, directory)
 
-    total = int(re.findall(r"I +refs: +([\d,]+)", log)[0].replace(",", ""))
-    return total - count(program, Benchmark(benchmark.files, benchmark.baseline), n) if benchmark.baseline else total
+
+def peak_memory(log: str) -> int:
+    """Returns the bytes that GNU time has printed."""
+    return int(log.splitlines()[-1]) * 1024
+
+
+def count_fixes(files: Files, command: list[str]) -> int:
+    """Returns the number of fixes that a command applies, or else the number that it offers."""
+    if "--fix" in command:
+        applied = re.search(r"([\d,]+) fixed", run_on(files, command).stderr)
+        return int(applied[1].replace(",", "")) if applied else 0
+
+    summary = json.loads(run_on(files, [*command, "--format=json"]).stdout)["summary"]
+    return int(summary["fixable"] + summary["unsafely_fixable"])
+
+
+def measure(program: Path, benchmark: Benchmark, n: Input) -> Measurement:
+    files, command = benchmark.files(n), [str(program), *benchmark.arguments(n), "-j1"]
+    counts = run_on(files, [*COUNTER, *command]).stderr
+    return Measurement(
+        instructions=int(re.findall(r"I +refs: +([\d,]+)", counts)[0].replace(",", "")),
+        memory=peak_memory(run_on(files, [*MEMORY_METER, *command]).stderr),
+        fixes=count_fixes(files, command) if benchmark.has_fixes else 0,
+    )
 
 
 def time_and_memory(program: Path, arguments: list[str], files: Files) -> tuple[float, int]:
@@ -388,10 +453,9 @@ def time_and_memory(program: Path, arguments: list[str], files: Files) -> tuple[
                 write(files, directory)
 
             start = time.perf_counter()
-            # `getrusage` would include the memory of this script.
-            log = run(["/usr/bin/time", "--format=%M", str(program), *arguments], directory)
+            log = run([*MEMORY_METER, str(program), *arguments], directory).stderr
             seconds.append(time.perf_counter() - start)
-            memory.append(int(log.splitlines()[-1]) * 1024)
+            memory.append(peak_memory(log))
     return min(seconds), max(memory)
 
 
@@ -412,22 +476,32 @@ def check_instructions(program: Path, benchmarks: dict[str, Benchmark]) -> None:
     if missing := sorted(set(lists_in(schema, schema)) - set(INPUTS)):
         sys.exit(f"these lists have no input: {', '.join(missing)}")
 
-    def measure(benchmark: Benchmark) -> list[int]:
+    def measure_sizes(benchmark: Benchmark) -> list[Measurement]:
         # The first size gives the fixed cost, which is subtracted.
-        sizes = (1, 1 + benchmark.size, 1 + 10 * benchmark.size)
-        fixed, *totals = (count(program, benchmark, Input(size)) for size in sizes)
-        return [total - fixed for total in totals]
+        fixed, *totals = (measure(program, benchmark, Input(1 + factor * benchmark.size)) for factor in (0, 1, 10))
+        return [Measurement(m.instructions - fixed.instructions, m.memory, m.fixes - fixed.fixes) for m in totals]
 
-    too_costly = []
-    print("| input | small | large | growth |\n| --- | ---: | ---: | ---: |")
+    failures = []
+    print("| input | small | large | growth | memory |\n| --- | ---: | ---: | ---: | ---: |")
     with ThreadPoolExecutor(2) as threads:
-        for name, (small, large) in zip(benchmarks, threads.map(measure, benchmarks.values())):
-            print(f"| `{name}` | {small / 1e6:,.0f} M | {large / 1e6:,.0f} M | {large / small:.1f} |")
-            if large > MAX_GROWTH * small:
-                too_costly.append(name)
+        for name, (small, large) in zip(benchmarks, threads.map(measure_sizes, benchmarks.values())):
+            print(
+                f"| `{name}` | {small.instructions / 1e6:,.0f} M | {large.instructions / 1e6:,.0f} M "
+                f"| {large.instructions / small.instructions:.1f} | {large.memory / 1e6:.0f} MB |"
+            )
+            failures += [f"`{name}` {failure}" for failure in find_failures(benchmarks[name], small, large)]
 
-    if too_costly:
-        sys.exit(f"these inputs grow by more than {MAX_GROWTH} times: {', '.join(too_costly)}")
+    if failures:
+        sys.exit("\n".join(failures))
+
+
+def find_failures(benchmark: Benchmark, small: Measurement, large: Measurement) -> Iterator[str]:
+    if large.instructions > benchmark.max_growth * small.instructions:
+        yield f"grows by more than {benchmark.max_growth} times"
+    if large.memory > MAX_MEMORY:
+        yield f"needs more than {MAX_MEMORY / 1e6:.0f} MB"
+    if benchmark.has_fixes and not 0 < 10 * small.fixes <= large.fixes:
+        yield f"should have ten times the fixes, but goes from {small.fixes} to {large.fixes}"
 
 
 def main() -> None:
@@ -444,8 +518,8 @@ def main() -> None:
         parser.error(f"unknown input `{unknown[0]}`: expected one of {', '.join(known)}")
 
     benchmarks = {name: known[name]._replace(size=args.size or known[name].size) for name in args.names or defaults}
-    measure = print_times if args.time else check_instructions
-    measure(args.program.resolve(), benchmarks)
+    report = print_times if args.time else check_instructions
+    report(args.program.resolve(), benchmarks)
 
 
 if __name__ == "__main__":

@@ -6,10 +6,12 @@ use crate::db::{Files, parent};
 use crate::project::check::results::CheckedFile;
 use crate::source::file_types::{FileType, Semantics};
 use foldhash::HashSet;
+use indexmap::IndexSet;
+use std::iter;
 use std::path::{Path, PathBuf};
 
-/// Number of names above which checking all units is cheaper than searching their texts for each name.
-const MAX_SEARCHED_NAMES: usize = 64;
+/// Number of source files above which checking all units is cheaper than searching their texts for each file.
+const MAX_SEARCHES: usize = 64;
 
 impl UnitGraph {
     /// Returns the paths of the units that read one of the `changed` files as data or as configuration. Units that
@@ -36,64 +38,76 @@ impl UnitGraph {
         units.map(|unit| unit.path.clone()).collect()
     }
 
-    /// Returns the units whose check reads one of the `data` files, or looks for it.
+    /// Returns the units whose check reads one of the `changed` files, or looks for it. The units at the `known` paths are
+    /// skipped.
     ///
-    /// The only way to find out which files a check reads is to run it. To save time, this function only
-    /// checks the [`Self::possible_readers`], and skips the units at the `known` paths.
+    /// The only way to find out which files a check reads is to run it. Any unit may read a data file, whose path is
+    /// often computed, but a source file has few [`Self::possible_readers`].
     fn readers(
         &self,
-        data: &[&Path],
+        changed: &[&Path],
         known: &HashSet<PathBuf>,
         files: Files<'_>,
     ) -> Vec<&UnitNode> {
-        if data.is_empty() {
-            return Vec::new();
+        let (mut sources, mut data): (Vec<&Path>, Vec<&Path>) =
+            changed.iter().partition(|path| analyzer_of(path, files).is_some());
+        if sources.len() > MAX_SEARCHES {
+            data.append(&mut sources);
         }
 
-        let changed = with_removed_directories(data.iter().copied(), files);
-        let mut candidates = self.possible_readers(data, &changed, files);
-        candidates.retain(|unit| !known.contains(&unit.path));
-
-        // The results are not needed: the cache records what each check reads.
-        for member in candidates.iter().flat_map(|unit| &unit.members) {
-            files.get::<CheckedFile>(member);
+        let mut readers = Vec::new();
+        if !data.is_empty() {
+            let paths = with_removed_directories(data.into_iter(), files);
+            readers.extend(readers_among(self.units.iter(), &paths, known, files));
         }
-
-        let readers = files.readers::<CheckedFile>(&changed);
-        candidates.retain(|unit| unit.members.iter().any(|member| readers.contains(member)));
-        candidates
+        for source in sources {
+            let paths = with_removed_directories(iter::once(source), files);
+            let candidates = self.possible_readers(source, &paths, files);
+            readers.extend(readers_among(self.nodes(candidates), &paths, known, files));
+        }
+        readers
     }
 
-    /// Returns the units that may read one of the `data` files. `changed` are their paths and the paths of their removed
-    /// directories.
+    /// Returns the units that may read a `source` file. `changed` are its path and the paths of its removed directories.
     ///
-    /// Any unit may read a data file, whose path is often computed. A unit only reads a source file if a member is
-    /// in a directory above that file, or mentions the last component of a `changed` path, or if the unit is a
-    /// dependency of such a unit.
+    /// A unit only reads it if a member is in a directory above that file, or mentions the last component of a `changed`
+    /// path, or if the unit is a dependency of such a unit.
     fn possible_readers(
         &self,
-        data: &[&Path],
+        source: &Path,
         changed: &[&Path],
         files: Files<'_>,
-    ) -> Vec<&UnitNode> {
-        let names: HashSet<&str> =
+    ) -> IndexSet<usize> {
+        let names: Vec<&str> =
             changed.iter().filter_map(|path| path.file_name()?.to_str()).collect();
-        let is_source = |path: &&Path| analyzer_of(path, files).is_some();
-        if names.len() > MAX_SEARCHED_NAMES || !data.iter().all(is_source) {
-            return self.units.iter().collect();
-        }
-
-        let directories_above: HashSet<&Path> =
-            data.iter().flat_map(|path| path.ancestors()).collect();
         let may_read = |member: &PathBuf| {
-            directories_above.contains(parent(member))
+            source.starts_with(parent(member))
                 || names.iter().any(|name| files.may_contain(member, name))
         };
 
         let indexes = 0..self.units.len();
         let readers = indexes.filter(|index| self.units[*index].members.iter().any(may_read));
-        self.nodes(self.with_dependencies(readers.collect())).collect()
+        self.with_dependencies(readers.collect())
     }
+}
+
+/// Checks the `candidates` that aren't `known`, and returns those that have read one of the `paths`.
+fn readers_among<'g>(
+    candidates: impl Iterator<Item = &'g UnitNode>,
+    paths: &[&Path],
+    known: &HashSet<PathBuf>,
+    files: Files<'_>,
+) -> Vec<&'g UnitNode> {
+    let mut units: Vec<&UnitNode> = candidates.filter(|unit| !known.contains(&unit.path)).collect();
+
+    // The results are not needed: the cache records what each check reads.
+    for member in units.iter().flat_map(|unit| &unit.members) {
+        files.get::<CheckedFile>(member);
+    }
+
+    let readers = files.readers::<CheckedFile>(paths);
+    units.retain(|unit| unit.members.iter().any(|member| readers.contains(member)));
+    units
 }
 
 /// Returns the `paths`, and the directories that were removed together with these files: they have changed too.

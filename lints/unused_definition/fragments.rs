@@ -7,6 +7,7 @@
 
 use crate::db::{Derived, Files, parent};
 use crate::languages::terraform::model::{Module, ModuleReferences, Symbol, SymbolKind};
+use crate::languages::terraform::purpose::{is_deployed_in_place, is_run_by_others};
 use foldhash::HashMap;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -18,7 +19,8 @@ pub(super) fn is_listed_original(path: &Path, files: Files<'_>) -> bool {
     globs.any(|glob| glob.matches_name_of(path) && !glob.directories.matches(parent(path)))
 }
 
-/// Returns a neighboring module that lacks a `symbol`, if the `module` that defines it does nothing on its own.
+/// Returns a neighboring module that lacks a `symbol`, if the `module` that defines it does nothing and is never run.
+/// These conditions are rare, which matters because the search reads all neighbors.
 pub(super) fn neighbor_lacking(
     symbol: &Symbol,
     module: &Module,
@@ -26,7 +28,11 @@ pub(super) fn neighbor_lacking(
 ) -> Option<PathBuf> {
     let effective_kinds = [SymbolKind::Resource, SymbolKind::Module, SymbolKind::Output];
     let has_effect = effective_kinds.into_iter().any(|kind| module.symbols(kind).next().is_some());
-    if has_effect || files.repository(&module.directory) == module.directory {
+    if has_effect
+        || files.repository(&module.directory) == module.directory
+        || is_deployed_in_place(&module.directory, files)
+        || is_run_by_others(module, files)
+    {
         return None;
     }
 

@@ -3,8 +3,8 @@
 //! The setting `generated-files` can list these files. Without the setting, they are guessed from templates such as
 //! `main.tf.j2`, from `.gitignore`, and from the layout of a Terraspace project.
 
-use super::copied_files::CopiedFiles;
 use super::ignored_files::find_ignored_files;
+use super::originals::OriginalsByName;
 use super::{ModuleGap, Role};
 use crate::config::terraform::GeneratedFileGlob;
 use crate::db::{AllEntries, Files, Listing, SMALL_FILE};
@@ -42,7 +42,8 @@ pub(super) fn find_missing_files(directory: &Path, files: Files<'_>) -> Vec<Modu
     let mut gaps = find_templates_and_encrypted_files(directory, &listing, search, files);
     if let Some(generated_files) = generated_files {
         for file in generated_files {
-            let defined_names = CopiedFiles::for_module(directory, files).defined_names(&file.name);
+            let defined_names =
+                OriginalsByName::for_module(directory, files).defined_names(&file.name);
             gaps.push(ModuleGap { text: defined_names, ..ModuleGap::generated(&file.name) });
         }
     } else {

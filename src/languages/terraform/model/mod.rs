@@ -10,7 +10,6 @@ mod call_graph;
 mod calling_files;
 mod calls;
 mod constants;
-mod copied_files;
 mod definition;
 mod directories;
 mod file_definitions;
@@ -22,6 +21,7 @@ mod local_calls;
 mod missing_files;
 mod module;
 mod module_source;
+mod originals;
 mod pinned;
 mod referenced_address;
 mod references;
@@ -42,7 +42,6 @@ pub(crate) use call_graph::{
 };
 pub(crate) use calling_files::CallingFiles;
 pub(crate) use constants::ConstantScope;
-pub(crate) use copied_files::{changed_originals, originals_of_missing_files, possible_originals};
 pub(crate) use definition::{
     DefinitionDetails, ProviderBlock, Repetition, ResourceDetails, VersionText, WrittenDefinition,
 };
@@ -56,6 +55,7 @@ pub(crate) use local_calls::{LocalCalls, local_calls};
 pub(crate) use missing_files::missing_generated_files;
 pub(crate) use module::{Declaration, Module, ToolFlavor};
 pub(crate) use module_source::{ModuleSource, SourceKind};
+pub(crate) use originals::{changed_originals, originals_of_missing_files, possible_originals};
 pub(crate) use pinned::{ToolPins, pinned_version};
 pub(crate) use referenced_address::{AddressForm, ReferenceRoot, ReferencedAddress};
 pub(crate) use references::{CallSelector, CallUse, FileReferences, ModuleReferences};

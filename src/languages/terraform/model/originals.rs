@@ -12,7 +12,7 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 /// The originals for each entry of `generated-files`, by its file name. The key is the configuration's directory.
-pub(super) struct CopiedFiles {
+pub(super) struct OriginalsByName {
     by_name: HashMap<String, Originals>,
 }
 
@@ -23,7 +23,7 @@ struct Originals {
     defined_names: Arc<str>,
 }
 
-impl Derived for CopiedFiles {
+impl Derived for OriginalsByName {
     fn derive(directory: &Path, files: Files<'_>) -> Self {
         let config = files.config_in(directory);
         let tree = files.tree(directory);
@@ -53,7 +53,7 @@ impl Originals {
     }
 }
 
-impl CopiedFiles {
+impl OriginalsByName {
     pub(super) fn for_module(directory: &Path, files: Files<'_>) -> Arc<Self> {
         files.get(&files.config_in(directory).directory)
     }
@@ -68,7 +68,9 @@ impl CopiedFiles {
 pub(crate) fn originals_of_missing_files(directory: &Path, files: Files<'_>) -> Vec<PathBuf> {
     let mut paths = Vec::new();
     for glob in missing_generated_files(directory, files).into_iter().flatten() {
-        if let Some(originals) = CopiedFiles::for_module(directory, files).by_name.get(&glob.name) {
+        if let Some(originals) =
+            OriginalsByName::for_module(directory, files).by_name.get(&glob.name)
+        {
             paths.extend_from_slice(&originals.paths);
         }
     }

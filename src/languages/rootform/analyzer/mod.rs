@@ -109,7 +109,14 @@ impl Analyzer for Rootform {
     }
 
     fn former_edges(&self, unit: &Path, candidates: &[&Path], files: Files<'_>) -> Vec<UnitEdge> {
-        UnitEdge::all(EdgeReason::Uses, link::possible_former_manifests(unit, candidates, files))
+        let mut manifests = link::possible_former_manifests(unit, candidates, files);
+
+        // Sources without a manifest may have just lost it. A manifest counts even if it is excluded, and so no member.
+        if !files.get::<SourceRoot>(unit).has_manifest {
+            let is_outside_roots = |path: &&Path| EnclosingRoot::of_file(path, files).is_none();
+            manifests.extend(candidates.iter().copied().filter(is_outside_roots));
+        }
+        UnitEdge::all(EdgeReason::Uses, manifests)
     }
 
     fn grammar(&self, _: &Path, _: Files<'_>) -> Option<(&'static Schema, BodyId)> {

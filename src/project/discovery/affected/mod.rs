@@ -20,7 +20,7 @@ use crate::project::file::{ChangeEffect, FilePurpose};
 use crate::project::format::style_of;
 use crate::project::graph::UnitGraph;
 use crate::schema::find::{Subject, may_be_schema};
-use crate::source::file_types::FileType;
+use crate::source::file_types::{FileType, Semantics};
 use foldhash::HashSet;
 use settings::ChangedSettings;
 use std::collections::BTreeSet;
@@ -213,7 +213,10 @@ fn documents_with_examples(changed: &[&Path], files: Files<'_>) -> Vec<PathBuf> 
 fn users_of_schemas(changed: &[&Path], files: Files<'_>) -> HashSet<PathBuf> {
     let is_schema = |path: &&Path| {
         FileType::recognize(path).is_some_and(|file_type| {
-            may_be_schema(file_type, &files.text(path).unwrap_or_default())
+            // Only its text tells a schema with a plain name, and the change may have removed that text.
+            let text = files.text(path).unwrap_or_default();
+            let is_gone = file_type.semantics() == Semantics::Unknown && text.trim().is_empty();
+            is_gone || may_be_schema(file_type, &text)
         })
     };
     let schemas: HashSet<&Path> = changed.iter().copied().filter(is_schema).collect();

@@ -8,6 +8,9 @@ use crate::suggest::{did_you_mean, is_plural_of, similar_name};
 use crate::text::{listed, with_article};
 use toml::de::DeValue;
 
+/// What ruff and rustfmt call `line-width`.
+const OTHER_NAMES_OF_WIDTH: [&str; 2] = ["line-length", "max_width"];
+
 impl ConfigDecoder<'_> {
     pub(super) fn report(&mut self, span: Span, message: impl Into<String>) {
         self.errors.push(ConfigError::new(self.path, self.text, span, message));
@@ -35,7 +38,10 @@ impl ConfigDecoder<'_> {
         // `lint` is as similar to `link` as to `lints`.
         let plural = valid_keys.iter().copied().find(|valid| is_plural_of(valid, name));
         let table = if lints::is_level(value) { Some("[lints]") } else { table_with(name) };
-        let help = if let Some(table) = table.filter(|_| self.is_inline()) {
+        let help = if OTHER_NAMES_OF_WIDTH.contains(&name) {
+            let key = if self.is_inline() { "`fmt.line-width`" } else { "`line-width` in `[fmt]`" };
+            format!("the setting is {key}")
+        } else if let Some(table) = table.filter(|_| self.is_inline()) {
             format!("write the key as `{}.{name}`", table.trim_matches(['[', ']']))
         } else if lints::is_level(value) {
             "move it to `[lints]`".to_owned()

@@ -3,7 +3,7 @@
 use super::rewrite::{FROM_LOCAL, FROM_VALUES, IGNORED_VALUES};
 
 /// The kind of a variation, a lint, and the start of the names of the cases.
-const EXCEPTIONS: [(&str, &str, &str); 14] = [
+const EXCEPTIONS: [(&str, &str, &str); 15] = [
     // These lints are about how a literal is written for one argument. Elsewhere it is an ordinary value.
     (FROM_LOCAL, "lost-leading-zero", ""),
     (FROM_VALUES, "lost-leading-zero", ""),
@@ -14,6 +14,7 @@ const EXCEPTIONS: [(&str, &str, &str); 14] = [
     (FROM_LOCAL, "reference-in-string", "terraform/provisioners"),
     // Provisioners only run in an apply, so scenarios do not evaluate them.
     (FROM_VALUES, "wrong-type", "terraform/provisioners"),
+    (FROM_VALUES, "unsupported-feature", "terraform/recent_releases - A winrm connection"),
     // A value from a file only counts for the instances that a plan certainly has, and these blocks have a `count`.
     (FROM_VALUES, "duplicate-resource", "cloud/conflicts"),
     (FROM_VALUES, "failed-validation", "terraform/module_calls"),

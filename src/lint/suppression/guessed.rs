@@ -28,7 +28,26 @@ pub(super) fn check(
     custom_names: &[&'static str],
 ) -> Vec<Diagnostic> {
     let comments = tokens.iter().filter(|token| token.kind.is_comment());
-    comments.filter_map(|comment| check_comment(comment, text, custom_names)).collect()
+    comments
+        .filter(|comment| starts_with_known_word(comment.text(text)))
+        .filter_map(|comment| check_comment(comment, text, custom_names))
+        .collect()
+}
+
+/// Checks whether the first letters of a `comment` are a verb or a qualifier. This rules out most comments cheaply.
+fn starts_with_known_word(comment: &str) -> bool {
+    let bytes = comment.as_bytes();
+    let Some(start) = bytes.iter().position(u8::is_ascii_alphabetic) else { return false };
+    let length = bytes[start..].iter().take_while(|byte| byte.is_ascii_alphabetic()).count();
+    is_known(&comment[start..start + length])
+}
+
+fn is_known(part: &str) -> bool {
+    is_among(&VERBS, part) || is_among(&QUALIFIERS, part)
+}
+
+fn is_among(words: &[&str], part: &str) -> bool {
+    words.iter().any(|known| known.eq_ignore_ascii_case(part))
 }
 
 fn check_comment(comment: &Token, text: &str, custom_names: &[&'static str]) -> Option<Diagnostic> {
@@ -38,9 +57,7 @@ fn check_comment(comment: &Token, text: &str, custom_names: &[&'static str]) -> 
 
     for word in source.split(|c| !is_name_part(c)).filter(|word| !word.is_empty()) {
         let parts = || word.split(['-', '_']);
-        let is_among =
-            |words: &[&str], part: &str| words.iter().any(|known| known.eq_ignore_ascii_case(part));
-        if parts().all(|part| is_among(&VERBS, part) || is_among(&QUALIFIERS, part)) {
+        if parts().all(is_known) {
             has_verb |= parts().any(|part| is_among(&VERBS, part));
             is_for_file |= parts().any(|part| part == "file");
             continue;

@@ -91,6 +91,22 @@ impl Subject<'_> {
         selected.iter().flat_map(|schema| self.with_imports(&schema.path)).collect()
     }
 
+    /// Checks whether the document or its schema has an import that can't be resolved. [`Self::schema_files`] doesn't
+    /// list such an import.
+    pub(crate) fn has_unresolved_import(&self, document: Document<'_>) -> bool {
+        let is_incomplete = |schema: &Path| {
+            self.schemas.get(schema, self.config).is_ok_and(|cached| {
+                cached.loaded.faults.iter().any(|(_, fault)| fault.lint == unresolved_schema::NAME)
+            })
+        };
+
+        if self.is_schema_document(document.text()) {
+            return is_incomplete(self.path);
+        }
+        let selected = self.select(&SchemaReference::of(document)).schemas;
+        selected.iter().any(|schema| is_incomplete(&schema.path))
+    }
+
     /// Returns the absolute path of a schema, followed by those of its imports if it can be read.
     fn with_imports(&self, schema: &Path) -> Vec<PathBuf> {
         let mut paths = vec![in_current_directory(schema)];

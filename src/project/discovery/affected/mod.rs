@@ -222,18 +222,26 @@ fn users_of_schemas(changed: &[&Path], files: Files<'_>) -> HashSet<PathBuf> {
     let schemas: HashSet<&Path> = changed.iter().copied().filter(is_schema).collect();
     let repositories: BTreeSet<PathBuf> =
         schemas.iter().map(|schema| files.repository(parent(schema))).collect();
+    let has_removed_schema = schemas.iter().any(|schema| files.text(schema).is_none());
 
     let mut users = HashSet::default();
     for root in repositories {
         let tree = files.tree(&root);
         let paths = tree.files().map(|entry| &entry.path);
-        users.extend(paths.filter(|path| uses_any_schema(path, &schemas, files)).cloned());
+        let is_user = |path: &&PathBuf| uses_any_schema(path, &schemas, has_removed_schema, files);
+        users.extend(paths.filter(is_user).cloned());
     }
     users
 }
 
-/// Checks whether the file at `path` is validated against one of the `schemas`.
-fn uses_any_schema(path: &Path, schemas: &HashSet<&Path>, files: Files<'_>) -> bool {
+/// Checks whether the file at `path` is validated against one of the `schemas`. If one of them was removed, any
+/// unresolved import may be that one.
+fn uses_any_schema(
+    path: &Path,
+    schemas: &HashSet<&Path>,
+    has_removed_schema: bool,
+    files: Files<'_>,
+) -> bool {
     let file = files.get::<ParsedFile>(path);
     let config = files.config(path);
     let subject = Subject {
@@ -243,6 +251,8 @@ fn uses_any_schema(path: &Path, schemas: &HashSet<&Path>, files: Files<'_>) -> b
         config: &config,
     };
     file.valid_document().is_some_and(|document| {
-        subject.schema_files(document).iter().any(|used| schemas.contains(&**used))
+        // The path of a missing file still has its `..`.
+        subject.schema_files(document).iter().any(|used| schemas.contains(&*files.absolute(used)))
+            || (has_removed_schema && subject.has_unresolved_import(document))
     })
 }

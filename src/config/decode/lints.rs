@@ -33,6 +33,13 @@ impl ConfigDecoder<'_> {
             match value.get_ref() {
                 DeValue::String(_) => lint.level = self.level(value),
                 DeValue::Table(table) => self.level_and_options(table, &mut lint),
+                DeValue::Array(_) if is_selection_of_ruff(key.get_ref()) => {
+                    let message = format!("unknown key `{}` among the lints", key.get_ref());
+                    let help =
+                        "give each lint or group a level, as in `lints.near-limit = \"allow\"`";
+                    self.report_with_help(key.span().into(), message, help);
+                    continue;
+                }
                 _ => self.report_wrong_type(key.get_ref(), "a level or a table", value),
             }
             lints.push(lint);
@@ -101,4 +108,9 @@ fn is_misplaced(key: &str, value: &TomlValue<'_>) -> bool {
 
     // A custom lint can have the name of a setting too.
     where_to_move(key).is_some() && !is_level(value) && !value.get_ref().is_table()
+}
+
+/// Checks for a key with which ruff lists the rules to turn on or off.
+fn is_selection_of_ruff(key: &str) -> bool {
+    matches!(key.trim_start_matches("extend-"), "select" | "ignore")
 }

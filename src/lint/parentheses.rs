@@ -115,9 +115,11 @@ fn is_plainly_separate(text: &str, extent: Span, edits: &[Edit]) -> bool {
         return false;
     }
 
+    let follows_parenthesis = text[..extent.start as usize].trim_end().ends_with('(');
     edited(text, extent, edits).is_some_and(|code| {
-        !code.starts_with("for")
-            && !code.starts_with('(')
+        let may_double_parentheses = follows_parenthesis && code.starts_with('(');
+        !may_double_parentheses
+            && !code.starts_with("for")
             && !code.contains(['\n', '#'])
             && !code.contains("//")
     })

@@ -35,8 +35,7 @@ impl ConfigDecoder<'_> {
                 DeValue::Table(table) => self.level_and_options(table, &mut lint),
                 DeValue::Array(_) if is_selection_of_ruff(key.get_ref()) => {
                     let message = format!("unknown key `{}` among the lints", key.get_ref());
-                    let help =
-                        "give each lint or group a level, as in `lints.near-limit = \"allow\"`";
+                    let help = "give each lint or group a level in `[lints]`, like `near-limit = \"allow\"`";
                     self.report_with_help(key.span().into(), message, help);
                     continue;
                 }

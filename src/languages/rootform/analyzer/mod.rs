@@ -111,7 +111,7 @@ impl Analyzer for Rootform {
     fn former_edges(&self, unit: &Path, candidates: &[&Path], files: Files<'_>) -> Vec<UnitEdge> {
         let mut manifests = link::possible_former_manifests(unit, candidates, files);
 
-        // Sources without a manifest may have just lost it. A manifest counts even if it is excluded, and so no member.
+        // Sources without a manifest may have just lost it. An excluded manifest counts, but is not a member.
         if !files.get::<SourceRoot>(unit).has_manifest {
             let is_outside_roots = |path: &&Path| EnclosingRoot::of_file(path, files).is_none();
             manifests.extend(candidates.iter().copied().filter(is_outside_roots));

@@ -213,7 +213,7 @@ fn documents_with_examples(changed: &[&Path], files: Files<'_>) -> Vec<PathBuf> 
 fn users_of_schemas(changed: &[&Path], files: Files<'_>) -> HashSet<PathBuf> {
     let is_schema = |path: &&Path| {
         FileType::recognize(path).is_some_and(|file_type| {
-            // Only its text tells a schema with a plain name, and the change may have removed that text.
+            // A schema with a plain name is recognized by its text, which the change may have removed.
             let text = files.text(path).unwrap_or_default();
             let is_gone = file_type.semantics() == Semantics::Unknown && text.trim().is_empty();
             is_gone || may_be_schema(file_type, &text)

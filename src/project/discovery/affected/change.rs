@@ -82,6 +82,8 @@ pub(crate) struct ChangeIndex {
     changed_files: HashSet<PathBuf>,
     /// The directories of the requested files.
     requested_directories: HashSet<PathBuf>,
+    /// The directories in which a file of Terraform configuration was changed or removed.
+    changed_modules: HashSet<PathBuf>,
     /// The files whose checks have read a changed data file.
     data_readers: HashSet<PathBuf>,
 }
@@ -94,10 +96,12 @@ impl ChangeIndex {
             let data = changed.iter().filter(|path| may_be_read_as_data(path, files));
             let data = with_removed_directories(data.map(PathBuf::as_path), files);
             let requested = project.files.requested();
+            let code = changed.iter().filter(|path| Role::of_file(path).is_configuration());
 
             Self {
                 changed_files: changed.iter().cloned().collect(),
                 requested_directories: requested.map(|file| parent(&file.key).to_owned()).collect(),
+                changed_modules: code.map(|path| parent(path).to_owned()).collect(),
                 data_readers: files.readers::<CheckedFile>(&data),
             }
         })
@@ -171,7 +175,7 @@ fn has_input_from_change(
 }
 
 /// Checks whether a diagnostic says that code does not fit the variables or outputs of a module, and `file` uses a
-/// module with a requested file. A removed variable has no place that the diagnostic could refer to.
+/// changed module. A removed variable has no place that the diagnostic could refer to.
 fn is_about_changed_module(diagnostic: &Diagnostic, file: &ProjectFile, project: &Project) -> bool {
     let is_about_call = LintDeclaration::named(diagnostic.lint)
         .is_some_and(|lint| lint.checks_module_interface)
@@ -184,8 +188,15 @@ fn is_about_changed_module(diagnostic: &Diagnostic, file: &ProjectFile, project:
     let Some(unit) = file.unit() else { return false };
     let Some(analyzer) = analyzers::analyzer_for(&file.key, files) else { return false };
 
-    let requested = &ChangeIndex::of(project).requested_directories;
-    analyzer.edges(unit, files).iter().any(|edge| edge.to != unit && requested.contains(&edge.to))
+    // Variable files and tests also use the module in their own directory, to which there is no edge.
+    let ChangeIndex { requested_directories, changed_modules, .. } = ChangeIndex::of(project);
+    if changed_modules.contains(unit) && !Role::of_file(&file.key).is_configuration() {
+        return true;
+    }
+
+    let is_changed =
+        |path: &Path| requested_directories.contains(path) || changed_modules.contains(path);
+    analyzer.edges(unit, files).iter().any(|edge| edge.to != unit && is_changed(&edge.to))
 }
 
 /// Checks whether a diagnostic is a mistake in a unit that reads a changed data file. It is only a warning because it

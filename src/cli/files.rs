@@ -116,7 +116,7 @@ pub(super) fn open(
 
     let project = opened.map_err(|errors| {
         let status = report_config_errors(&errors, output);
-        note_tflint_config(args, output);
+        note_misused_config_flag(args, output);
         status
     })?;
     report_problems(project.problems(), output);
@@ -127,12 +127,19 @@ pub(super) fn open(
     Ok(CommandInput::Files(Box::new(project)))
 }
 
-/// Explains the errors that a configuration of `tflint` causes if it is passed to `--config`.
-fn note_tflint_config(args: &FileArgs, output: &mut CommandOutput) {
+/// Explains the errors that result if `--config` is given a configuration of `tflint`, or a key without a value.
+fn note_misused_config_flag(args: &FileArgs, output: &mut CommandOutput) {
     let Some(path) = args.config.file() else { return };
+    let may_be_key = path.parent() == Some(Path::new(""))
+        && path.extension().is_none_or(|extension| extension != "toml")
+        && !path.exists();
+
     if path.file_stem().is_some_and(|stem| stem == ".tflint") {
         output
             .note(&format!("`--config` takes an `{FILE_NAME}`, so {}", unused_tflint_config(path)));
+    } else if may_be_key {
+        let key = path.with_slashes();
+        output.note(&format!("if this is a setting, give it a value: `--config {key}=VALUE`"));
     }
 }
 

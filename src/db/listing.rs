@@ -5,6 +5,7 @@ use super::{Derived, Files, Storage};
 use crate::sort;
 use crate::source::absolute;
 use crate::source::file_types::{FileType, may_lead_to_version_file, may_run_terraform};
+use crate::source::path::is_same_path;
 use std::fs;
 use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
@@ -132,7 +133,7 @@ impl Listing {
         sort::by(&mut self.entries, by_path);
         sort::by(&mut self.hidden, by_path);
         sort::by(&mut self.scripts, |a, b| a.as_os_str().cmp(b.as_os_str()));
-        self.scripts.dedup();
+        self.scripts.dedup_by(|a, b| is_same_path(a, b));
     }
 
     /// Returns the position of `path` in [`Self::entries`].

@@ -339,9 +339,10 @@ impl ModuleReporter {
     }
 
     pub(crate) fn into_diagnostics(self) -> Vec<UnitDiagnostic> {
+        // `into_values` would first rewrite each entry without its key, which is slow for large values.
         self.findings
-            .into_values()
-            .map(|ValueFinding { file, diagnostic, .. }| UnitDiagnostic { file, diagnostic })
+            .into_iter()
+            .map(|(_, ValueFinding { file, diagnostic, .. })| UnitDiagnostic { file, diagnostic })
             .collect()
     }
 }

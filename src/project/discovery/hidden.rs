@@ -7,7 +7,7 @@ use crate::db::parent;
 use crate::source::path::is_hidden;
 use crate::text::PathText;
 use std::ffi::OsStr;
-use std::path::{Path, PathBuf};
+use std::path::{Path, PathBuf, is_separator};
 
 /// The starts of the names of the directories in which programs keep copies or their own data.
 const CACHE_PREFIXES: [&str; 12] = [
@@ -53,8 +53,9 @@ pub(super) fn find_skipped_directory(
     root: &SearchRoot,
     finder: &ConfigFinder,
 ) -> Option<HiddenDirectory> {
-    // Fast path: a hidden directory has a dot in its name.
-    if !relative.as_os_str().as_encoded_bytes().contains(&b'.') {
+    // Fast path: splitting the text is much cheaper than parsing the ancestors.
+    let bytes = relative.as_os_str().as_encoded_bytes();
+    if !bytes.split(|&byte| is_separator(byte.into())).any(|name| name.starts_with(b".")) {
         return None;
     }
 

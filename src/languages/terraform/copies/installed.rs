@@ -209,6 +209,11 @@ fn find_enclosing_root(directory: &Path, files: Files<'_>) -> Option<PathBuf> {
         let suffix: PathBuf =
             data_path.components().skip_while(|part| part.as_os_str() == ".").collect();
 
+        // Fast path: few modules are in a data directory.
+        if suffix.file_name().is_some_and(|last| directory.iter().all(|name| name != last)) {
+            continue;
+        }
+
         if let Some(data_directory) =
             directory.ancestors().find(|ancestor| ancestor.ends_with(&suffix))
             && let Some(root) = data_directory.ancestors().nth(suffix.components().count())

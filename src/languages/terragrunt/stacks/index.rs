@@ -8,6 +8,7 @@ use crate::languages::terragrunt::placement::is_below_catalog;
 use crate::languages::terragrunt::unit::SourcePath;
 use crate::languages::terragrunt::{STACK_FILE, VALUES_FILE};
 use crate::source::absolute;
+use crate::source::path::is_named_any;
 use foldhash::{HashMap, HashSet};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -35,7 +36,7 @@ impl Derived for StackIndex {
         let stack_files: Vec<&Path> = tree
             .files()
             .map(|entry| &*entry.path)
-            .filter(|path| path.ends_with(STACK_FILE))
+            .filter(|path| is_named_any(path, &[STACK_FILE]))
             .collect();
 
         let mut index = Self::default();

@@ -104,6 +104,12 @@ def one_table(settings: str) -> Files:
     return {CONFIG: f'{ENVIRONMENTS}modules = ["."]\n{settings}'}
 
 
+def own_order(n: Input) -> str:
+    """Returns the settings for many block types, and a long list for one that every module has."""
+    others = n.text('fmt.attribute-order.b# = ["a"]\n')
+    return f"fmt.canonical = true\nfmt.attribute-order.output = {n.each('a#')}\n{others}"
+
+
 INPUTS: dict[str, Callable[[Input], Files]] = {
     "custom-lints": lambda n: {
         CONFIG: f"custom-lints = {n.each('l#.lint.hcl')}",
@@ -113,6 +119,11 @@ INPUTS: dict[str, Callable[[Input], Files]] = {
     "files.include": lambda n: {CONFIG: f"files.include = {n.each('a#/*.conf')}", **n.files("a#/a.conf", "a = 1\n")},
     "files.exclude": lambda n: {CONFIG: f"files.exclude = {n.each('a#/old/**')}", **n.apps()},
     "files.languages": lambda n: {CONFIG: f"files.languages = {n.each('terraform')}", **n.modules()},
+    "fmt.attribute-order": lambda n: {CONFIG: own_order(n), **n.modules()},
+    "overrides.fmt.attribute-order": lambda n: {
+        CONFIG: f'[[overrides]]\nfiles = ["**"]\n{own_order(n)}',
+        **n.modules(),
+    },
     "fmt.sort-attributes": lambda n: {CONFIG: f"fmt.sort-attributes = {n.each('locals')}", **n.modules()},
     "overrides.fmt.sort-attributes": lambda n: {
         CONFIG: f'[[overrides]]\nfiles = ["**"]\nfmt.sort-attributes = {n.each("locals")}',
@@ -307,6 +318,15 @@ def untidy_file(n: Input) -> Files:
     }
 
 
+def body_with_sections(n: Input) -> Files:
+    """Returns one block with many headings, markers, and lines of commented-out code, and an order for its names."""
+    section = '// --- Part # ---\nb# {}\n// old# = 1\na# = 1\n// [START s#]\nc# {}\nd# = 1 // tflint-ignore: all\n\n'
+    return {
+        CONFIG: f"fmt.attribute-order.app = {n.each('a#')}",
+        "app.hcl": "app {\n" + n.text(section) + n.text("// [END s#]\n") + "}\n",
+    }
+
+
 def units_of_one_module(n: Input, input_name: str = "size") -> Files:
     """Returns Terragrunt units that share a module, an include, and a dependency."""
     source = 'terraform {\n  source = "../../module"\n}\n'
@@ -335,6 +355,7 @@ COUNTED = {
     # The larger map has more keys than hcl-edit is given.
     "large-map": fixable_items('k# = "${var.v#}" // note', "{}")._replace(size=210),
     "canonical-form": Benchmark(untidy_file, "fmt --canonical", size=300),
+    "sorted-sections": Benchmark(body_with_sections, "fmt --canonical", size=200),
     "stack-instances": Benchmark(lambda n: stack(n, '"s#"'), size=100),
     "failing-instances": Benchmark(lambda n: stack(n, "[#]"), size=100),
     **{name: Benchmark(files, "check --format concise", size=60) for name, files in INPUTS.items()},

@@ -13,15 +13,18 @@ use crate::diagnostic::refusal::FixHazard;
 use crate::languages::interface::DocumentPass;
 use crate::languages::rootform::passes::SourcePass;
 use crate::lint::declare_lint;
-use crate::source::file_types::{Language, Semantics};
+use crate::schema::find::names_a_schema;
+use crate::source::file_types::{FileType, Language, Semantics};
 use crate::syntax::document::Document;
 use crate::syntax::literal::{group, span_of};
 use crate::syntax::precedence::needs_parentheses;
 use crate::syntax::token::{Token, TokenKind as T};
 use crate::syntax::unwrap::{
-    ValuePosition, Wrapper, WrapperRole, find_wrappers, parenthesize_key, remove_wrappers,
+    ValuePosition, Wrapper, WrapperRole, find_wrappers, is_evidently_hcl2, parenthesize_key,
+    remove_wrappers,
 };
-use safety::fix_safety;
+use safety::{fix_hazard, has_runtime_name};
+use std::cell::LazyCell;
 
 declare_lint! {
     name: "interpolation-only",
@@ -44,11 +47,13 @@ fn check(document: Document<'_>, language: &Language, out: &mut Vec<Diagnostic>)
         return;
     }
 
-    let Document::Native { text, tokens, .. } = document else { return };
+    let Document::Native { text, tokens, outline } = document else { return };
+    let is_hcl2 =
+        LazyCell::new(|| is_evidently_hcl2(text, tokens, outline) || names_a_schema(document));
 
     for wrapper in find_wrappers(text, tokens, document.words(T::OpenInterpolation)) {
         out.extend(match (wrapper.role, language.semantics) {
-            (WrapperRole::Value, _) => check_value(&wrapper, language),
+            (WrapperRole::Value, _) => check_value(&wrapper, language, || *is_hcl2),
             (WrapperRole::Key, Semantics::Terraform | Semantics::Terragrunt) => {
                 object_key_diagnostic(wrapper.tokens)
             }
@@ -60,14 +65,23 @@ fn check(document: Document<'_>, language: &Language, out: &mut Vec<Diagnostic>)
     }
 }
 
-fn check_value(wrapper: &Wrapper<'_>, language: &Language) -> Option<Diagnostic> {
+/// Reports a wrapper around a whole value. `is_hcl2` says whether the rest of the file shows that it's HCL 2.
+fn check_value(
+    wrapper: &Wrapper<'_>,
+    language: &Language,
+    is_hcl2: impl Fn() -> bool,
+) -> Option<Diagnostic> {
     let text = wrapper.around.text;
 
     // The quotes are needed if another program replaces the `${…}`, as Nomad does for `${attr.cpu.arch}`.
-    if (language.is_placeholder)(&text[span_of(wrapper.expression).range()]) {
+    if (language.is_placeholder)(&text[span_of(wrapper.expression).range()])
+        || (language == FileType::HCL.language && has_runtime_name(wrapper))
+    {
         return None;
     }
-    Some(diagnostic(text, wrapper.tokens, ValuePosition::Other, fix_safety(wrapper, language)))
+
+    let hazard = fix_hazard(wrapper, language, is_hcl2);
+    Some(diagnostic(text, wrapper.tokens, ValuePosition::Other, hazard))
 }
 
 /// Checks whether the expression is a single quoted string or heredoc.
@@ -89,7 +103,7 @@ fn operand_diagnostic(
         || document.tree_around(around.span).is_none();
     let position = if is_grouped { ValuePosition::Grouped } else { ValuePosition::Other };
 
-    diagnostic(around.text, wrapper.tokens, position, fix_safety(wrapper, language))
+    diagnostic(around.text, wrapper.tokens, position, fix_hazard(wrapper, language, || true))
 }
 
 /// Reports the key in `{ "${var.key}" = 1 }`, which the fix turns into `{ (var.key) = 1 }`.
@@ -103,18 +117,22 @@ fn object_key_diagnostic(wrapper: &[Token]) -> Option<Diagnostic> {
     Some(diagnostic)
 }
 
-/// Reports a wrapper, with the fix that removes it at this `position`.
+/// Reports a wrapper, with the fix that removes it at this `position`. A `hazard` makes that fix unsafe.
 fn diagnostic(
     text: &str,
     wrapper: &[Token],
     position: ValuePosition,
-    safety: Safety,
+    hazard: Option<FixHazard>,
 ) -> Diagnostic {
     let diagnostic = Diagnostic::new(NAME, span_of(wrapper), MESSAGE).quoting_no_secret();
     let Some(edits) = remove_wrappers(text, wrapper, position) else {
         return diagnostic
             .help("write the expression without quotes, in parentheses if it has several lines");
     };
-    let message = FixHazard::NeedsString.qualify("remove the quotes and `${…}`", safety);
-    diagnostic.fix(Fix { message, safety, edits })
+
+    let title = "remove the quotes and `${…}`";
+    diagnostic.fix(match hazard {
+        Some(hazard) => Fix::risky(hazard.qualify(title, Safety::Unsafe), edits),
+        None => Fix::safe(title, edits),
+    })
 }

@@ -10,7 +10,6 @@
 
 use super::{diagnostic, is_string};
 use crate::diagnostic::Diagnostic;
-use crate::diagnostic::edit::Safety;
 use crate::languages::rootform::passes::Source;
 use crate::schema::Value;
 use crate::syntax::document::{Document, ValueRef};
@@ -80,5 +79,5 @@ fn check_wrapper(
     } else {
         position
     };
-    Some(diagnostic(text, wrapper, position, Safety::Safe))
+    Some(diagnostic(text, wrapper, position, None))
 }

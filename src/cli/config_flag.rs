@@ -20,13 +20,14 @@ pub(super) struct ConfigFlag {
 #[derive(Clone, Debug)]
 enum ConfigArgument {
     File(PathBuf),
-    Setting(InlineSetting),
+    /// The setting, and the argument as it was given.
+    Setting(InlineSetting, PathBuf),
 }
 
 impl ConfigArgument {
     fn new(argument: PathBuf) -> Self {
         match argument.to_str().and_then(InlineSetting::parse) {
-            Some(setting) if !argument.is_file() => Self::Setting(setting),
+            Some(setting) if !argument.is_file() => Self::Setting(setting, argument),
             _ => Self::File(argument),
         }
     }
@@ -34,7 +35,18 @@ impl ConfigArgument {
     fn file(&self) -> Option<&Path> {
         match self {
             Self::File(path) => Some(path),
-            Self::Setting(_) => None,
+            Self::Setting(..) => None,
+        }
+    }
+
+    /// Returns the argument as it was given, unless it could contain a secret. Only a file or one line of `[fmt]` can't.
+    fn repeatable(&self) -> Option<&Path> {
+        match self {
+            Self::File(path) => Some(path),
+            Self::Setting(setting, argument) => {
+                let is_one_line = !argument.to_string_lossy().contains('\n');
+                (setting.table() == "fmt" && is_one_line).then_some(argument)
+            }
         }
     }
 }
@@ -51,9 +63,24 @@ impl ConfigFlag {
     pub(super) fn settings(&self) -> Vec<InlineSetting> {
         let settings = self.arguments.iter().filter_map(|argument| match argument {
             ConfigArgument::File(_) => None,
-            ConfigArgument::Setting(setting) => Some(setting.clone()),
+            ConfigArgument::Setting(setting, _) => Some(setting.clone()),
         });
         settings.collect()
+    }
+
+    /// Returns the arguments that a suggested command may repeat.
+    pub(super) fn repeatable_arguments(&self) -> impl Iterator<Item = &Path> {
+        self.arguments.iter().filter_map(ConfigArgument::repeatable)
+    }
+
+    /// Checks whether one of the other arguments can change which files are formatted, or how.
+    pub(super) fn has_unrepeatable_format_setting(&self) -> bool {
+        self.arguments.iter().any(|argument| match argument {
+            ConfigArgument::Setting(setting, _) if argument.repeatable().is_none() => {
+                ["files", "fmt", "overrides", "schema", "schema-map"].contains(&setting.table())
+            }
+            _ => false,
+        })
     }
 }
 

@@ -201,6 +201,13 @@ fn warn_of_ineffective_settings(project: &Project, output: &mut CommandOutput) {
     }
 }
 
+/// Points out an `attribute-order` without the canonical form. Only commands with `--canonical` can know that.
+pub(super) fn note_unused_attribute_order(input: &CommandInput, output: &mut CommandOutput) {
+    if input.project().is_some_and(Project::has_unused_attribute_order) {
+        output.note("`attribute-order` has no effect without `canonical = true` or `--canonical`");
+    }
+}
+
 /// Warns if the requested paths have no HCL files, and no error has explained that.
 fn warn_if_empty(project: &Project, args: &FileArgs, output: &mut CommandOutput) {
     if project.paths().next().is_some() || !project.problems().is_empty() {

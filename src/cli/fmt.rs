@@ -3,6 +3,7 @@
 use super::args::{Color, FmtArgs};
 use super::diff::print_diff;
 use super::files::{self, CommandInput, PathMeaning};
+use super::format_command;
 use super::output::CommandOutput;
 use super::problems::{report_problems, report_skipped, suggest_exclusion};
 use super::progress::with_progress;
@@ -32,7 +33,8 @@ pub(super) fn run(args: &FmtArgs, terraform: TerraformFlags, arguments: &[OsStri
     options.overrides.schema.clone_from(&args.schema);
 
     let input = files::check_schema_flag(args.schema.as_deref(), &mut output)
-        .and_then(|()| files::open(&args.files, PathMeaning::Requested, options, &mut output));
+        .and_then(|()| files::open(&args.files, PathMeaning::Requested, options, &mut output))
+        .inspect(|input| files::note_unused_attribute_order(input, &mut output));
     let status = match input {
         Ok(CommandInput::Files(mut project)) => {
             for (path, reason) in project.hidden_directories() {
@@ -46,7 +48,8 @@ pub(super) fn run(args: &FmtArgs, terraform: TerraformFlags, arguments: &[OsStri
             suggest_exclusion(broken_count, &mut output);
 
             if explains_failure && change_count > 0 {
-                output.error(&unformatted::summary(change_count, &command_that_formats(arguments)));
+                let arguments = format_command::arguments_of_fmt(&args.files, arguments);
+                output.error(&unformatted::summary(change_count, &arguments));
             }
             if project.problems().is_empty() { status } else { Status::Io }
         }
@@ -273,22 +276,4 @@ fn report_failure(
             Status::Diagnostics
         }
     }
-}
-
-/// Returns the command line without the flags that keep it from writing.
-fn command_that_formats(arguments: &[OsString]) -> String {
-    let mut words = vec!["rf".to_owned()];
-    for argument in arguments.iter().skip(1) {
-        if argument != "--check" && argument != "--diff" {
-            words.push(quote_for_shell(&argument.to_string_lossy()));
-        }
-    }
-
-    words.pop_if(|last| last == "--");
-    words.join(" ")
-}
-
-fn quote_for_shell(word: &str) -> String {
-    let is_plain = word.chars().all(|c| c.is_alphanumeric() || "-_./\\=:,".contains(c));
-    if is_plain { word.to_owned() } else { format!("'{}'", word.replace('\'', r"'\''")) }
 }

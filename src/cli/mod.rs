@@ -11,6 +11,7 @@ mod eval;
 mod explain;
 mod files;
 mod fmt;
+mod format_command;
 mod graph;
 mod habits;
 mod init;

@@ -38,6 +38,11 @@ impl InlineSetting {
         Some(Self { key: key.replace([' ', '"', '\''], ""), text: text.into() })
     }
 
+    /// Returns the table or top-level key that it sets, like `fmt`.
+    pub(crate) fn table(&self) -> &str {
+        self.key.split('.').next().unwrap_or_default()
+    }
+
     /// Empties the list that it sets, if any. Unlike a configuration that extends another, it replaces a list.
     pub(super) fn clear_list(&self, config: &mut DecodedConfig) {
         let DecodedConfig { settings, more, .. } = config;

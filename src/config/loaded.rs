@@ -1,7 +1,8 @@
 //! A configuration with the files that it names: the configuration that it extends, and the files with custom lints.
 
 use super::decode::DecodedConfig;
-use super::{Config, FmtStyle, Globs, InlineSetting, InternalSettings};
+use super::{Config, FmtStyle, FmtTable, Globs, InlineSetting, InternalSettings};
+use std::iter;
 use std::ops::Deref;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -52,10 +53,10 @@ impl LoadedConfig {
     pub(crate) fn style_for(&self, path: &Path) -> FmtStyle {
         let path = self.for_globs(path);
 
-        let mut table = self.more.fmt;
+        let mut table = self.more.fmt.clone();
         for rule in &self.more.fmt_overrides {
             if rule.files.matches(path) {
-                table = rule.table.or(table);
+                table = rule.table.or(&table);
             }
         }
         table.style()
@@ -64,8 +65,8 @@ impl LoadedConfig {
     /// Checks whether a table sets a `line-width` other than the default, although the full style can't apply to any of
     /// its files.
     pub(crate) fn has_unused_line_width(&self) -> bool {
-        let base = self.more.fmt;
-        let overrides = || self.more.fmt_overrides.iter().map(|rule| rule.table);
+        let base = &self.more.fmt;
+        let overrides = || self.more.fmt_overrides.iter().map(|rule| &rule.table);
         let has_full_override = overrides().any(|table| table.is_full == Some(true));
 
         let is_unused_in_base =
@@ -74,6 +75,20 @@ impl LoadedConfig {
         is_unused_in_base
             || overrides()
                 .any(|table| table.has_custom_line_width() && !table.is_full.unwrap_or(may_be_full))
+    }
+
+    /// Checks whether `[fmt]` or an override turns on the canonical form.
+    pub(crate) fn enables_canonical(&self) -> bool {
+        self.fmt_tables().any(|table| table.canonical == Some(true))
+    }
+
+    pub(crate) fn has_attribute_order(&self) -> bool {
+        self.fmt_tables().any(|table| !table.attribute_order.is_empty())
+    }
+
+    fn fmt_tables(&self) -> impl Iterator<Item = &FmtTable> {
+        let overrides = self.more.fmt_overrides.iter().map(|rule| &rule.table);
+        iter::once(&self.more.fmt).chain(overrides)
     }
 
     /// Returns the place that has the last word on the setting `key`: the command line, or else the file.

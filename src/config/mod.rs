@@ -2,6 +2,7 @@
 //! JSON Schema ([`json_schema()`]), and finding the configuration of a file ([`ConfigFinder`]).
 //! Levels and options of lints are applied by [`crate::lint`].
 
+mod attribute_order;
 mod decode;
 mod error;
 mod finder;
@@ -26,6 +27,7 @@ pub(crate) use inline::{ConfigFlags, InlineSetting};
 pub use json_schema::{Leveled, json_schema};
 pub use lints::{LintOption, LintSetting, OptionDefault, OptionEntry, OptionKind, OptionValue};
 
+pub(crate) use attribute_order::AttributeList;
 pub(crate) use globs::WrittenGlob;
 pub(crate) use lints::LintTable;
 pub(crate) use loaded::{LintFile, LoadedConfig};

@@ -1,6 +1,7 @@
 //! The settings of `[fmt]` and `[terraform]` that apply to a file, as `--show-settings` prints them.
 
 use super::LoadedConfig;
+use super::attribute_order::AttributeOrder;
 use super::decode::settings::{self, Setting};
 use super::style::{BlankLines, FmtStyle};
 use super::terraform::TerraformTool;
@@ -17,8 +18,17 @@ pub(crate) struct ShownSetting {
 }
 
 impl FmtStyle {
-    pub(crate) fn shown(self) -> Vec<ShownSetting> {
-        show_all(settings::FMT, &self)
+    pub(crate) fn shown(&self) -> Vec<ShownSetting> {
+        show_all(settings::FMT, self)
+    }
+}
+
+impl AttributeOrder {
+    pub(super) fn shown(&self) -> String {
+        list(self.iter().map(|(block_type, names)| {
+            let names: Vec<&str> = names.names(0..names.len()).collect();
+            format!("{block_type} = [{}]", names.join(", "))
+        }))
     }
 }
 

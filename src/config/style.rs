@@ -1,5 +1,6 @@
 //! The table `[fmt]`, and the [`FmtStyle`] that it results in for a file.
 
+use super::attribute_order::{AttributeList, AttributeOrder};
 use super::{FmtSettings, Globs};
 use std::ops::RangeInclusive;
 
@@ -20,7 +21,7 @@ pub(super) const SORTABLE_BLOCKS: [&str; 8] =
 pub(super) const SORTABLE_BODIES: [&str; 2] = ["locals", "required_providers"];
 
 /// All settings of the formatter, of which the public [`FmtSettings`] only have a part.
-#[derive(Clone, Copy)]
+#[derive(Clone)]
 #[expect(clippy::struct_excessive_bools, reason = "they are independent settings")]
 pub(crate) struct FmtStyle {
     /// Whether all files get the canonical form, and not only Rootform's.
@@ -32,12 +33,14 @@ pub(crate) struct FmtStyle {
     pub(crate) blank_lines: BlankLines,
     /// See [`Self::has_canonical_json`].
     canonical_json: bool,
-    /// See [`Self::has_terraform_order`].
-    terraform_order: bool,
+    /// Whether the items in Terraform blocks follow the style guide.
+    pub(crate) terraform_order: bool,
+    /// See [`Self::attribute_list`].
+    pub(super) attribute_order: AttributeOrder,
     /// The types of the top-level blocks of Terraform that are sorted by name.
     pub(crate) sort_blocks: SortedBlockTypes,
-    /// The types of the blocks of Terraform whose attributes are sorted by name.
-    pub(crate) sort_attributes: SortedBlockTypes,
+    /// See [`Self::sorted_attributes`].
+    pub(super) sort_attributes: SortedBlockTypes,
     /// Whether line breaks, commas and blank lines are formatted too.
     pub(crate) is_full: bool,
     /// The width above which the full style splits a line.
@@ -46,25 +49,38 @@ pub(crate) struct FmtStyle {
 
 impl FmtStyle {
     /// Checks whether Rootform files in JSON get the canonical form, and not only a layout.
-    pub(crate) const fn has_canonical_json(self) -> bool {
+    pub(crate) const fn has_canonical_json(&self) -> bool {
         self.canonical_json || self.canonical
     }
 
-    /// Checks whether the items in Terraform blocks follow the style guide.
-    pub(crate) const fn has_terraform_order(self) -> bool {
-        self.terraform_order || self.has_canonical_order()
-    }
-
     /// Checks whether attributes are sorted in every language.
-    pub(crate) const fn has_canonical_order(self) -> bool {
+    pub(crate) const fn has_canonical_order(&self) -> bool {
         self.canonical && self.order
     }
 
-    pub(crate) const fn with_canonical(self, canonical: bool) -> Self {
+    /// Returns the team's own order for a block type, if it has one and the canonical form sorts items.
+    pub(crate) fn attribute_list(&self, block_type: &str) -> Option<&AttributeList> {
+        self.attribute_order.get(block_type).filter(|_| self.has_canonical_order())
+    }
+
+    /// Returns the types of the Terraform blocks whose attributes are sorted by name.
+    pub(crate) fn sorted_attributes(&self) -> SortedBlockTypes {
+        if self.attribute_order.is_empty() {
+            return self.sort_attributes;
+        }
+
+        // Two overrides can still give a type both orders, which would undo each other.
+        let names = self.sort_attributes.names();
+        let unlisted: Vec<&str> =
+            names.filter(|name| self.attribute_list(name).is_none()).collect();
+        SortedBlockTypes::new(&unlisted)
+    }
+
+    pub(crate) fn with_canonical(self, canonical: bool) -> Self {
         Self { canonical, ..self }
     }
 
-    pub(crate) const fn with_blank_lines(self, blank_lines: BlankLines) -> Self {
+    pub(crate) fn with_blank_lines(self, blank_lines: BlankLines) -> Self {
         Self { blank_lines, ..self }
     }
 }
@@ -129,7 +145,7 @@ impl From<FmtStyle> for FmtSettings {
 }
 
 /// The keys that are set in `[fmt]`, or in the `fmt` of an override.
-#[derive(Clone, Copy, Default)]
+#[derive(Clone, Default)]
 pub(super) struct FmtTable {
     pub(super) canonical: Option<bool>,
     pub(super) is_full: Option<bool>,
@@ -139,6 +155,7 @@ pub(super) struct FmtTable {
     pub(super) blank_lines: Option<bool>,
     pub(super) canonical_json: Option<bool>,
     pub(super) terraform_order: Option<bool>,
+    pub(super) attribute_order: AttributeOrder,
     pub(super) sort_blocks: Option<SortedBlockTypes>,
     pub(super) sort_attributes: Option<SortedBlockTypes>,
 }
@@ -152,7 +169,7 @@ pub(super) struct FmtOverride {
 
 impl FmtTable {
     /// Adds the keys of `base` that this table does not set.
-    pub(super) fn or(self, base: Self) -> Self {
+    pub(super) fn or(&self, base: &Self) -> Self {
         Self {
             canonical: self.canonical.or(base.canonical),
             is_full: self.is_full.or(base.is_full),
@@ -162,17 +179,18 @@ impl FmtTable {
             blank_lines: self.blank_lines.or(base.blank_lines),
             canonical_json: self.canonical_json.or(base.canonical_json),
             terraform_order: self.terraform_order.or(base.terraform_order),
+            attribute_order: self.attribute_order.or(&base.attribute_order),
             sort_blocks: self.sort_blocks.or(base.sort_blocks),
             sort_attributes: self.sort_attributes.or(base.sort_attributes),
         }
     }
 
-    pub(super) fn has_custom_line_width(self) -> bool {
+    pub(super) fn has_custom_line_width(&self) -> bool {
         self.line_width.is_some_and(|width| width != DEFAULT_LINE_WIDTH)
     }
 
     /// Returns the style with the defaults for all keys that are not set.
-    pub(super) fn style(self) -> FmtStyle {
+    pub(super) fn style(&self) -> FmtStyle {
         let default = FmtSettings::default();
         let is_full = self.is_full.unwrap_or(false);
         let blank_lines = match self.blank_lines {
@@ -188,6 +206,7 @@ impl FmtTable {
             blank_lines,
             canonical_json: self.canonical_json.unwrap_or(false),
             terraform_order: self.terraform_order.unwrap_or(false),
+            attribute_order: self.attribute_order.clone(),
             sort_blocks: self.sort_blocks.unwrap_or_default(),
             sort_attributes: self.sort_attributes.unwrap_or_default(),
             is_full,

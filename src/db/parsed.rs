@@ -8,6 +8,7 @@ use crate::semantic::types::{CauseTable, TemplateFile};
 use crate::source::file_types::FileType;
 use crate::span::Span;
 use crate::syntax::document::Document;
+use crate::syntax::generated::is_markdown_marked_as_generated;
 use crate::syntax::named_values::named_values;
 use crate::syntax::native::Reader;
 use crate::syntax::{conflict, json};
@@ -139,6 +140,14 @@ impl ParsedFile {
     /// Checks whether its syntax errors are merge conflicts. It then contains two versions at once.
     pub(crate) fn has_conflict(&self) -> bool {
         self.has_errors() && !conflict::find(&self.text).is_empty()
+    }
+
+    /// Checks whether its first comments say that a program writes it.
+    pub(crate) fn is_marked_as_generated(&self) -> bool {
+        if self.file_type == FileType::MARKDOWN {
+            return is_markdown_marked_as_generated(&self.text);
+        }
+        self.document().is_some_and(Document::is_marked_as_generated)
     }
 
     /// Returns the spans of all values, in order. After a syntax error, it returns everything that may be a value.

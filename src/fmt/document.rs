@@ -1,12 +1,15 @@
 //! The input of a step of the formatter.
 
+use super::markers::MarkerExtents;
 use super::skip;
 use crate::source::text::{line_break, strip_bom};
+use crate::syntax::directives::applies_to_next_line;
 use crate::syntax::literal::{is_trivia, trimmed};
 use crate::syntax::native::Reader;
 use crate::syntax::outline::Outline;
 use crate::syntax::token::{Token, TokenKind};
 use std::cell::OnceCell;
+use std::mem;
 use std::ops::Range;
 
 /// A text with its tokens and its outline.
@@ -22,6 +25,8 @@ pub(super) struct TokenDocument<'a> {
     skipped_lines: OnceCell<Vec<Range<usize>>>,
     /// See [`Self::has_skip_comment`].
     skip_comments: OnceCell<Vec<usize>>,
+    /// See [`Self::marker_extents`].
+    marker_extents: OnceCell<Box<MarkerExtents>>,
 }
 
 impl<'a> TokenDocument<'a> {
@@ -34,6 +39,7 @@ impl<'a> TokenDocument<'a> {
             line_break: line_break(text),
             skipped_lines: OnceCell::new(),
             skip_comments: OnceCell::new(),
+            marker_extents: OnceCell::new(),
         }
     }
 
@@ -48,6 +54,16 @@ impl<'a> TokenDocument<'a> {
             Some(previous) => previous.span.end as usize,
             None => self.start(),
         }
+    }
+
+    pub(super) fn token_text(&self, token: usize) -> &'a str {
+        self.tokens[token].text(self.text)
+    }
+
+    /// Returns the number of characters before `token` in its line.
+    pub(super) fn column(&self, token: usize) -> usize {
+        let before = &self.text[self.start()..self.tokens[token].span.start as usize];
+        before.chars().rev().take_while(|character| *character != '\n').count()
     }
 
     /// Returns the name of an attribute, or the type of a block.
@@ -137,6 +153,28 @@ impl<'a> TokenDocument<'a> {
     /// Returns the comments among `tokens`.
     pub(super) fn comments(&self, tokens: Range<usize>) -> impl DoubleEndedIterator<Item = usize> {
         tokens.filter(|&token| self.tokens[token].kind.is_comment())
+    }
+
+    /// Returns the whole lines among `tokens` that aren't blank. `tokens` must only be comments and newlines.
+    pub(super) fn comment_lines(&self, tokens: Range<usize>) -> impl Iterator<Item = Range<usize>> {
+        let mut start = tokens.start;
+        let line_ends = tokens.filter(|&token| self.tokens[token].kind.ends_line());
+        line_ends
+            .map(move |last| mem::replace(&mut start, last + 1)..last + 1)
+            .filter(|line| self.tokens[line.start].kind.is_comment())
+    }
+
+    /// Returns where the markers of the file start and end, which is searched once.
+    pub(super) fn marker_extents(&self) -> &MarkerExtents {
+        self.marker_extents.get_or_init(|| Box::new(MarkerExtents::find(self)))
+    }
+
+    /// Checks whether the line above the one that starts with `token` has a directive that also covers the next line.
+    pub(super) fn follows_next_line_directive(&self, token: usize) -> bool {
+        let Some(last) = token.checked_sub(1) else { return false };
+        let start = self.tokens[..last].iter().rposition(|earlier| earlier.kind.ends_line());
+        self.comments(start.map_or(0, |line_end| line_end + 1)..token)
+            .any(|comment| applies_to_next_line(self.token_text(comment)))
     }
 
     /// Checks whether the line above the one that starts with `token` ends with a comment.

@@ -11,7 +11,7 @@
 //! ```
 
 use super::document::TokenDocument;
-use crate::syntax::directives::applies_to_next_item;
+use crate::syntax::directives::{applies_to_next_item, applies_to_next_line};
 use crate::syntax::token::TokenKind;
 use std::ops::Range;
 
@@ -118,6 +118,33 @@ impl ItemGap {
 
     pub(super) fn has_comment(&self, doc: &TokenDocument) -> bool {
         self.comments(doc).next().is_some()
+    }
+
+    /// Returns the end of its whole lines. Any comments after that share a line with the next item.
+    pub(super) fn lines_end(&self, doc: &TokenDocument) -> usize {
+        let last = self.tokens.clone().rfind(|&token| doc.tokens[token].kind.ends_line());
+        last.map_or(self.tokens.start, |last| last + 1)
+    }
+
+    /// Returns the end of the lines that continue the comment at the end of the line above. Without such lines, this is
+    /// the start of the gap.
+    ///
+    /// ```hcl
+    /// version = "2.1.0" # Pinned, because 2.2 drops
+    ///                   # the dead-letter queue.
+    /// ```
+    pub(super) fn continuation_end(&self, doc: &TokenDocument) -> usize {
+        let is_line_comment = |token: &usize| doc.tokens[*token].kind == TokenKind::LineComment;
+        let start = self.tokens.start;
+        let Some(first) = start.checked_sub(1).filter(is_line_comment) else { return start };
+
+        let continues = |comment: &usize| {
+            let text = doc.token_text(*comment);
+            doc.column(*comment) == doc.column(first)
+                && !applies_to_next_item(text)
+                && !applies_to_next_line(text)
+        };
+        start + self.tokens.clone().take_while(is_line_comment).take_while(continues).count()
     }
 
     /// Returns the token after the last blank line, where the comments start that are attached to the next item.

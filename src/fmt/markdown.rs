@@ -9,7 +9,7 @@ use crate::syntax::directives::{SkipScope, parse_skip};
 use crate::syntax::markdown::{CodeBlock, MarkdownFile};
 use std::path::Path;
 
-pub(super) fn format(text: &str, style: FmtStyle, formatter: &mut Formatter) -> Formatted {
+pub(super) fn format(text: &str, style: &FmtStyle, formatter: &mut Formatter) -> Formatted {
     let markdown = MarkdownFile::parse(text);
     let skipped = skipped_blocks(&markdown, text);
 

@@ -11,6 +11,7 @@ mod gap;
 pub mod json;
 pub mod layout;
 mod markdown;
+mod markers;
 mod pipeline;
 mod plan;
 pub(crate) mod skip;
@@ -52,7 +53,7 @@ pub enum Formatted {
 impl Formatter {
     /// Formats the `text` of a file of this type. The options apply to Rootform files.
     pub fn format(&mut self, text: &str, file_type: FileType, options: Options) -> Formatted {
-        self.format_in_context(text, &FormatContext::new(file_type, options.into()))
+        self.format_in_context(text, &FormatContext::new(file_type, &options.into()))
     }
 
     /// Like [`Self::format`], with all settings.

@@ -4,7 +4,7 @@
 //! After a step changes the text, the pipeline checks the result and starts over. It ends when no step has anything left
 //! to do, so formatting the result again changes nothing.
 
-use super::canonical::order::{self, RootformOrder, TerraformOrder};
+use super::canonical::order::{self, RootformOrder};
 use super::canonical::{Rejection, blank, ending, general, length, rootform, terraform, verify};
 use super::checks::{check_same_comments, check_same_lines, check_same_tokens};
 use super::document::TokenDocument;
@@ -19,12 +19,16 @@ use std::borrow::Cow;
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Step {
     LineEndings,
+    /// The order outside Rootform. This and the next two steps come before the values change, because they recognize
+    /// a continued comment by its column.
+    GeneralOrder,
+    GroupSpacing,
+    AttributesByName,
     /// The labels and values that the language itself has a form for.
     LanguageForm,
     /// The labels and values that `canonical` adds to that form.
     GeneralForm,
-    Order,
-    AttributesByName,
+    RootformOrder,
     BlocksByName,
     BlankLines,
     Layout,
@@ -32,12 +36,14 @@ enum Step {
     FullStyle,
 }
 
-const STEPS: [Step; 9] = [
+const STEPS: [Step; 11] = [
     Step::LineEndings,
+    Step::GeneralOrder,
+    Step::GroupSpacing,
+    Step::AttributesByName,
     Step::LanguageForm,
     Step::GeneralForm,
-    Step::Order,
-    Step::AttributesByName,
+    Step::RootformOrder,
     Step::BlocksByName,
     Step::BlankLines,
     Step::Layout,
@@ -101,7 +107,12 @@ impl Pipeline<'_> {
         let plan = &self.plan;
         match step {
             Step::LineEndings if plan.form == Form::Rootform => ending::normalize(doc),
-            Step::LineEndings => None,
+            Step::GeneralOrder => order::sort_file(doc, plan.general_order()?),
+            Step::GroupSpacing if plan.spaces_groups => {
+                apply_if_any(doc.text, &order::space_groups(doc, plan.general_order()?))
+            }
+            Step::LineEndings | Step::GroupSpacing => None,
+            Step::AttributesByName => order::sort_attributes(doc, plan.sort_attributes),
             Step::LanguageForm => match plan.form {
                 Form::Layout => None,
                 Form::Rootform => {
@@ -112,8 +123,7 @@ impl Pipeline<'_> {
             Step::GeneralForm => {
                 apply_if_any(doc.text, &general::edits(doc, plan.wrappers?, plan.writes_literals))
             }
-            Step::Order => self.sort(doc),
-            Step::AttributesByName => order::sort_attributes(doc, plan.sort_attributes),
+            Step::RootformOrder => self.sort_rootform(doc),
             Step::BlocksByName => order::sort_blocks(doc, plan.sort_blocks),
             Step::BlankLines => self.set_blank_lines(doc),
             Step::Layout => skip::lay_out_unskipped(doc, self.scratch),
@@ -121,21 +131,15 @@ impl Pipeline<'_> {
         }
     }
 
-    fn sort(&mut self, doc: &TokenDocument) -> Option<String> {
-        match self.plan.order {
-            ItemOrder::AsWritten => None,
-            ItemOrder::StyleGuide => order::sort_file(doc, TerraformOrder::TopLevel),
-            ItemOrder::General(general) => order::sort_file(doc, general),
-            ItemOrder::Rootform => {
-                let unsorted = order::unsorted_blocks(doc, RootformOrder::of_file());
-                if unsorted.is_empty() {
-                    return None;
-                }
-
-                self.sorted_blocks.extend(unsorted.iter().map(|block| block.index));
-                Some(order::sort_bodies(doc, &unsorted, self.plan.blank_lines))
-            }
+    fn sort_rootform(&mut self, doc: &TokenDocument) -> Option<String> {
+        let ItemOrder::Rootform = self.plan.order else { return None };
+        let unsorted = RootformOrder::unsorted_blocks(doc, self.plan.blank_lines);
+        if unsorted.is_empty() {
+            return None;
         }
+
+        self.sorted_blocks.extend(unsorted.iter().map(|block| block.index));
+        Some(order::sort_bodies(doc, &unsorted))
     }
 
     fn set_blank_lines(&self, doc: &TokenDocument) -> Option<String> {
@@ -168,7 +172,11 @@ impl Pipeline<'_> {
                 read_result(reader, after)?;
                 check_same_comments(before, &TokenDocument::new(after, reader))
             }
-            Step::Order | Step::AttributesByName | Step::BlocksByName => {
+            Step::GeneralOrder
+            | Step::GroupSpacing
+            | Step::RootformOrder
+            | Step::AttributesByName
+            | Step::BlocksByName => {
                 let item_count = reader.outline.len();
                 read_result(reader, after)?;
                 if reader.outline.len() != item_count {

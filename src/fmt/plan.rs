@@ -6,7 +6,7 @@
 //! | Terraform | labels and values as in `terraform fmt`, layout | values, order | order, sorting by name, full style |
 //! | Layout | layout | labels, values, order | full style |
 
-use super::canonical::order::{GeneralOrder, TerraformOrder};
+use super::canonical::order::GeneralOrder;
 use super::canonical::wrappers::WrapperRules;
 use crate::config::{BlankLines, FmtStyle, SortedBlockTypes};
 use crate::schema::{BodyId, Schema};
@@ -16,7 +16,7 @@ use crate::source::file_types::{FileType, Form};
 #[derive(Clone, Copy)]
 pub(crate) struct FormatContext<'s> {
     pub(crate) file_type: FileType,
-    pub(crate) style: FmtStyle,
+    pub(crate) style: &'s FmtStyle,
     pub(crate) schema: FileSchema<'s>,
     /// Whether the file only assigns constants to variables, so that any reference in it is a placeholder.
     pub(crate) is_variable_file: bool,
@@ -35,9 +35,9 @@ pub(crate) enum FileSchema<'s> {
     Loaded(&'s Schema, BodyId),
 }
 
-impl FormatContext<'_> {
+impl<'s> FormatContext<'s> {
     /// Returns the context of a text that isn't part of a project.
-    pub(crate) const fn new(file_type: FileType, style: FmtStyle) -> Self {
+    pub(crate) const fn new(file_type: FileType, style: &'s FmtStyle) -> Self {
         Self {
             file_type,
             style,
@@ -58,6 +58,8 @@ pub(super) struct FormatPlan<'s> {
     /// Whether constant strings become literals.
     pub(super) writes_literals: bool,
     pub(super) order: ItemOrder<'s>,
+    /// Whether blank lines separate the groups of Terraform's style guide.
+    pub(super) spaces_groups: bool,
     pub(super) sort_attributes: SortedBlockTypes,
     pub(super) sort_blocks: SortedBlockTypes,
     pub(super) blank_lines: BlankLines,
@@ -70,8 +72,6 @@ pub(super) struct FormatPlan<'s> {
 pub(super) enum ItemOrder<'s> {
     AsWritten,
     Rootform,
-    /// Only the blocks in Terraform's style guide are sorted.
-    StyleGuide,
     General(GeneralOrder<'s>),
 }
 
@@ -85,6 +85,7 @@ impl<'s> FormatPlan<'s> {
             wrappers: style.canonical.then(|| WrapperRules::of(context)),
             writes_literals: style.literals,
             order: ItemOrder::of(context),
+            spaces_groups: form == Form::Terraform && style.terraform_order,
             sort_attributes: SortedBlockTypes::default(),
             sort_blocks: SortedBlockTypes::default(),
             blank_lines: BlankLines::Nowhere,
@@ -94,10 +95,10 @@ impl<'s> FormatPlan<'s> {
         match form {
             Form::Layout => common,
             Form::Terraform if context.is_excerpt => {
-                Self { sort_attributes: style.sort_attributes, ..common }
+                Self { sort_attributes: style.sorted_attributes(), ..common }
             }
             Form::Terraform => Self {
-                sort_attributes: style.sort_attributes,
+                sort_attributes: style.sorted_attributes(),
                 sort_blocks: style.sort_blocks,
                 ..common
             },
@@ -111,9 +112,19 @@ impl<'s> FormatPlan<'s> {
         }
     }
 
+    pub(super) const fn general_order(&self) -> Option<GeneralOrder<'s>> {
+        match self.order {
+            ItemOrder::General(order) => Some(order),
+            ItemOrder::AsWritten | ItemOrder::Rootform => None,
+        }
+    }
+
     /// Checks whether any step or check depends on the result of the layout. If not, that result isn't read again.
     pub(super) fn continues_after_layout(&self) -> bool {
-        self.form == Form::Rootform || self.wrappers.is_some() || self.full_style.is_some()
+        self.form == Form::Rootform
+            || self.wrappers.is_some()
+            || self.general_order().is_some()
+            || self.full_style.is_some()
     }
 }
 
@@ -123,18 +134,15 @@ impl<'s> ItemOrder<'s> {
 
         match context.file_type.language.form {
             Form::Rootform if style.order => Self::Rootform,
-            Form::Terraform if style.has_canonical_order() => {
-                Self::General(GeneralOrder::StyleGuide(TerraformOrder::TopLevel))
+            Form::Terraform if style.has_canonical_order() || style.terraform_order => {
+                Self::General(GeneralOrder::of_terraform(style))
             }
-            Form::Terraform if style.has_terraform_order() => Self::StyleGuide,
             Form::Layout if style.has_canonical_order() => match context.schema {
-                FileSchema::None => Self::General(GeneralOrder::TopLevel),
+                FileSchema::None => Self::General(GeneralOrder::of_other_file(style)),
                 FileSchema::Unusable => Self::AsWritten,
-                FileSchema::Loaded(schema, body) => Self::General(GeneralOrder::Declared {
-                    schema,
-                    body,
-                    sorts_top_level: !context.is_excerpt,
-                }),
+                FileSchema::Loaded(schema, body) => {
+                    Self::General(GeneralOrder::of_schema(style, schema, body, !context.is_excerpt))
+                }
             },
             Form::Rootform | Form::Terraform | Form::Layout => Self::AsWritten,
         }

@@ -189,6 +189,14 @@ impl Project {
         paths.filter(|path| !others.iter().any(|config| config.extended.contains(path))).collect()
     }
 
+    /// Checks whether a configuration has an `attribute-order`, although nothing turns on the canonical form.
+    pub(crate) fn has_unused_attribute_order(&self) -> bool {
+        let configs = self.workspace.finder.loaded_configs();
+        configs.iter().any(|config| config.has_attribute_order())
+            && !configs.iter().any(|config| config.enables_canonical())
+            && !self.scope.options.canonical
+    }
+
     #[cfg(test)]
     pub(crate) fn workspace(&self) -> &Workspace {
         &self.workspace

@@ -4,6 +4,7 @@ use super::LintOverrides;
 use crate::config::terraform::SourceMapping;
 use crate::config::{ConfigChoice, ConfigFinder, ConfigFlags};
 use crate::lint::settings::check_config;
+use crate::report::unformatted::RepeatedArguments;
 use crate::source::Documents;
 use std::path::PathBuf;
 use std::sync::Arc;
@@ -38,6 +39,8 @@ pub(crate) struct RunOptions {
     pub(crate) checks_format: bool,
     /// Whether all files get the canonical form, whatever their configuration says.
     pub(crate) canonical: bool,
+    /// The flags that the help for an unformatted file repeats.
+    pub(crate) format_flags: RepeatedArguments,
 }
 
 impl From<Overrides> for RunOptions {

@@ -9,6 +9,7 @@ mod report;
 pub(super) use args::LintArgs;
 
 use super::files::{self, CommandInput, PathMeaning};
+use super::format_command::flags_of_check;
 use super::output::CommandOutput;
 use super::problems::{unreadable_entry, unused_tflint_config};
 use super::settings;
@@ -83,6 +84,7 @@ fn try_run(
     if let LintCommand::Check { canonical } = command {
         options.checks_format = true;
         options.canonical = canonical;
+        options.format_flags = flags_of_check(&args.files, canonical, args.schema.as_deref());
     }
     options.source_map.clone_from(&args.source_map);
     options.overrides.schema.clone_from(&args.schema);
@@ -109,6 +111,9 @@ fn try_run(
     let environment =
         args.environment.to_environment(matches).map_err(|error| output.usage_error(&error))?;
     let mut input = open(args, options, output)?;
+    if command != LintCommand::Lint {
+        files::note_unused_attribute_order(&input, output);
+    }
     if let Some(environment) = environment
         && let Some(project) = input.project_mut()
     {

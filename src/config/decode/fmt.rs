@@ -1,11 +1,17 @@
 //! Decodes the settings of the formatter.
 
 use super::settings::FMT;
+use super::values::located;
 use super::{ConfigDecoder, TomlValue};
+use crate::config::attribute_order::{AttributeList, AttributeOrder, WILDCARD};
 use crate::config::style::{
-    DEFAULT_LINE_WIDTH, FmtTable, LINE_WIDTHS, STYLE_NAMES, SortedBlockTypes,
+    DEFAULT_LINE_WIDTH, FmtTable, LINE_WIDTHS, SORTABLE_BODIES, STYLE_NAMES, SortedBlockTypes,
 };
-use crate::text::listed;
+use crate::config::{InternalSettings, Located};
+use crate::text::{is_name_part, listed};
+use indexmap::IndexSet;
+use std::collections::BTreeMap;
+use std::sync::Arc;
 use toml::de::DeValue;
 
 impl ConfigDecoder<'_> {
@@ -46,7 +52,62 @@ impl ConfigDecoder<'_> {
                 self.report_with_help(name.span, message, help);
             }
         }
-        SortedBlockTypes::new(&names)
+        let types = SortedBlockTypes::new(&names);
+
+        self.ordered_types.extend(strings);
+        types
+    }
+
+    pub(super) fn attribute_order(&mut self, key: &str, table: &TomlValue<'_>) -> AttributeOrder {
+        let mut lists = BTreeMap::new();
+        for (block_type, value) in self.table(key, table) {
+            let block_type = located(block_type.get_ref().to_string(), block_type);
+            if !is_name(&block_type.value) {
+                let message = format!("invalid block type `{}` in `{key}`", block_type.value);
+                let help = "write the type without labels or wildcards, like `resource`";
+                self.report_with_help(block_type.span, message, help);
+            }
+
+            let list = self.attribute_list(&format!("{key}.{}", block_type.value), value);
+            lists.insert(block_type.value.clone(), Arc::new(list));
+            self.ordered_types.push(block_type);
+        }
+        AttributeOrder::new(lists)
+    }
+
+    fn attribute_list(&mut self, key: &str, value: &TomlValue<'_>) -> AttributeList {
+        let mut names = IndexSet::new();
+        for Located { value: name, span } in self.strings(key, value) {
+            if names.contains(&name) {
+                self.report(span, format!("`{name}` is already listed in `{key}`"));
+            } else if name != WILDCARD && !is_name(&name) {
+                let message = format!("invalid attribute name `{name}` in `{key}`");
+                let help = format!("write a whole name, or `\"{WILDCARD}\"` for all other items");
+                self.report_with_help(span, message, help);
+            }
+            names.insert(name);
+        }
+        AttributeList(names)
+    }
+
+    /// Reports the block types that would be sorted both by name and by a list, in `[fmt]` or in an override.
+    pub(super) fn report_conflicting_orders(&mut self, more: &InternalSettings) {
+        for block_type in SORTABLE_BODIES {
+            // A conflict among inherited settings was reported in their own file.
+            let mention = self.ordered_types.iter().rfind(|named| named.value == block_type);
+            let Some(&Located { span, .. }) = mention else { continue };
+
+            let has_conflict = |table: &FmtTable| {
+                table.attribute_order.get(block_type).is_some()
+                    && table.sort_attributes.is_some_and(|types| types.contains(block_type))
+            };
+            let mut overrides = more.fmt_overrides.iter().map(|rule| rule.table.or(&more.fmt));
+            if has_conflict(&more.fmt) || overrides.any(|table| has_conflict(&table)) {
+                let message =
+                    format!("`{block_type}` is in both `attribute-order` and `sort-attributes`");
+                self.report_with_help(span, message, "remove it from one of them");
+            }
+        }
     }
 
     pub(super) fn line_width(&mut self, value: &TomlValue<'_>) -> Option<usize> {
@@ -67,4 +128,8 @@ impl ConfigDecoder<'_> {
         self.report_with_help(value.span().into(), message, help);
         None
     }
+}
+
+fn is_name(text: &str) -> bool {
+    !text.is_empty() && text.chars().all(is_name_part)
 }

@@ -88,8 +88,15 @@ pub(super) fn decode(
 
     let awaits_extended = document.contains_key("extend") && !inherited.is_inherited;
     let source = Arc::new(RelatedFile::new(path, &**text));
-    let mut decoder =
-        ConfigDecoder { path, directory, text, source, awaits_extended, errors: Vec::new() };
+    let mut decoder = ConfigDecoder {
+        path,
+        directory,
+        text,
+        source,
+        awaits_extended,
+        ordered_types: Vec::new(),
+        errors: Vec::new(),
+    };
     let config = decoder.document(&document, inherited);
 
     let mut errors = decoder.errors;
@@ -119,6 +126,8 @@ struct ConfigDecoder<'a> {
     source: Arc<RelatedFile>,
     /// Whether the file will be decoded again, with the settings of the configuration that it extends.
     awaits_extended: bool,
+    /// The block types that the file names in `attribute-order`, `sort-attributes`, and `sort-blocks`.
+    ordered_types: Vec<Located<String>>,
     errors: Vec<ConfigError>,
 }
 
@@ -140,7 +149,7 @@ impl ConfigDecoder<'_> {
                 }
                 "files" => self.settings(name, value, "in `[files]`", FILES, settings),
                 "fmt" => {
-                    more.fmt = self.fmt(value, "in `[fmt]`").or(more.fmt);
+                    more.fmt = self.fmt(value, "in `[fmt]`").or(&more.fmt);
                     settings.fmt = more.fmt.style().into();
                 }
                 "lints" => settings.lints.extend(self.lints(value, more)),
@@ -160,6 +169,8 @@ impl ConfigDecoder<'_> {
                 _ => self.report_unknown_key(key, value, "at the top level", &TOP_LEVEL_KEYS),
             }
         }
+
+        self.report_conflicting_orders(more);
         decoded
     }
 

@@ -43,6 +43,11 @@ pub(crate) fn variable_values(text: &str) -> Option<Vec<Span>> {
 
         let Some(table) = container.as_table() else { continue };
         for (key, value) in table {
+            // Here, `variable` is a block type, and its list only has names.
+            if key.get_ref() == "attribute-order" {
+                continue;
+            }
+
             if !resembles_variables(key.get_ref()) {
                 pending.push(value.get_ref());
             } else if let Some(variables) = value.get_ref().as_table() {

@@ -150,9 +150,25 @@ pub(in crate::config) const FMT: &[Setting<FmtTable, FmtStyle>] = &[
     },
     Setting {
         key: "terraform-order",
-        schema: || boolean("Sort the items in Terraform blocks, even without `canonical`.", false),
+        schema: || {
+            boolean("Sort the items in Terraform blocks as in HashiCorp's style guide.", false)
+        },
         decode: |decoder, key, value, table| table.terraform_order = decoder.boolean(key, value),
-        show: Some(|style| style.has_terraform_order().to_string()),
+        show: Some(|style| style.terraform_order.to_string()),
+    },
+    Setting {
+        key: "attribute-order",
+        schema: || {
+            described(
+                "With `canonical`, the order of the attributes in each block type. `\"*\"` stands for all other \
+                 attributes and the nested blocks.",
+                json!({"type": "object", "additionalProperties": {"type": "array", "items": {"type": "string"}, "uniqueItems": true}}),
+            )
+        },
+        decode: |decoder, key, value, table| {
+            table.attribute_order = decoder.attribute_order(key, value);
+        },
+        show: Some(|style| style.attribute_order.shown()),
     },
     Setting {
         key: "sort-blocks",

@@ -10,6 +10,8 @@ pub(crate) enum FixHazard {
     Null,
     #[error("you rely on the conversion to a string")]
     NeedsString,
+    #[error("the file is a template or is read as HCL 1")]
+    NeedsQuotes,
     #[error("`try` or `can` relies on `lookup` failing")]
     CaughtError,
     #[error("the key is sensitive or the value is not a map or object")]

@@ -86,7 +86,7 @@ impl ValuePasses<'_> {
         };
         let earlier_edits = edits.len();
 
-        if tries_literal {
+        if tries_literal && !(tries_wrappers && self.wrappers.has_ignored_wrapper(attribute)) {
             value(Equivalence::OfKind(&Value::Static)).rewrite(write_constant, edits);
         }
         if tries_wrappers && edits.len() == earlier_edits {

@@ -21,7 +21,7 @@ use crate::syntax::template::JsonTemplate;
 use crate::syntax::token::{Token, TokenKind};
 
 /// Formats a valid `text` that has the layout of JSON, which no edit changes. Returns `None` if it is canonical.
-pub(in crate::fmt) fn format(text: &str, style: FmtStyle) -> Result<Option<String>, Rejection> {
+pub(in crate::fmt) fn format(text: &str, style: &FmtStyle) -> Result<Option<String>, Rejection> {
     let parse = |text: &str| json::parse(text).map_err(|_| Rejection::Syntax);
 
     let mut current = text.to_owned();
@@ -42,7 +42,7 @@ pub(in crate::fmt) fn format(text: &str, style: FmtStyle) -> Result<Option<Strin
 }
 
 /// Returns the text after the first step that changes it.
-fn next_step(document: Document<'_>, style: FmtStyle) -> Result<Option<String>, Rejection> {
+fn next_step(document: Document<'_>, style: &FmtStyle) -> Result<Option<String>, Rejection> {
     let text = document.text();
     let bodies = bodies(document, &[]);
 
@@ -162,7 +162,7 @@ fn format_value(
     text: &str,
     value: &json::Value,
     kind: &Value,
-    style: FmtStyle,
+    style: &FmtStyle,
 ) -> Result<Option<Edit>, Rejection> {
     let Some(source) = expression_in(text, value, kind) else { return Ok(None) };
     let Some(expression) = format_expression(&source, kind, style)? else { return Ok(None) };
@@ -185,7 +185,7 @@ fn format_value(
 fn format_expression(
     source: &str,
     kind: &Value,
-    style: FmtStyle,
+    style: &FmtStyle,
 ) -> Result<Option<String>, Rejection> {
     let prefix =
         if is_condition(kind) { "policy \"p\" {\n  assert = " } else { "rule \"r\" {\n  as = " };

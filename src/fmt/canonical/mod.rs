@@ -100,6 +100,7 @@ pub fn format(
     options: Options,
     scratch: &mut layout::Scratch,
 ) -> Result<Option<String>, Rejection> {
-    let plan = FormatPlan::new(&FormatContext::new(FileType::ROOTFORM, options.into()));
+    let style = options.into();
+    let plan = FormatPlan::new(&FormatContext::new(FileType::ROOTFORM, &style));
     pipeline::format(text, reader, plan, scratch)
 }

@@ -5,14 +5,17 @@
 //! name = "${var.name}" # rf-lint: allow(interpolation-only)
 //! ```
 
-use crate::diagnostic::lint_aliases::current_lint_name;
+use crate::diagnostic::lint_aliases::{TFLINT_RULES, current_lint_name};
 use crate::fmt::document::TokenDocument;
 use crate::messages::{constant_conditional, interpolation_only, redundant_parentheses};
-use crate::syntax::comments::{comment_text, with_comments};
-use crate::syntax::directives::{self, CommentDirective, CommentPosition, MARK};
+use crate::syntax::comments::{comment_text, strip_delimiters, with_comments};
+use crate::syntax::directives::{
+    self, CommentDirective, CommentPosition, MARK, TFLINT_MARK, TflintIgnore,
+};
 use crate::syntax::literal::is_trivia;
 use crate::syntax::token::Token;
-use crate::text::contains_rare;
+use crate::syntax::unwrap::Wrapper;
+use crate::text::{contains_rare, file_contains};
 use std::ops::Range;
 
 /// The lints that report what the canonical form replaces.
@@ -45,6 +48,52 @@ impl SuppressedValues {
     pub(super) fn contains(&self, doc: &TokenDocument, attribute: usize) -> bool {
         self.0.iter().any(|tokens| tokens.contains(&doc.outline.item(attribute).name))
     }
+}
+
+/// The byte ranges in which a `tflint-ignore` silences `interpolation-only`, in the order of the text.
+///
+/// They only keep the wrappers that `canonical` would remove, because `terraform fmt` doesn't read these comments.
+pub(super) struct IgnoredWrappers(Vec<Range<usize>>);
+
+impl IgnoredWrappers {
+    pub(super) fn find(doc: &TokenDocument) -> Self {
+        let mut ranges = Vec::new();
+        if !file_contains(doc.text, TFLINT_MARK) {
+            return Self(ranges);
+        }
+
+        for comment in doc.comments(0..doc.tokens.len()) {
+            let (_, content) = strip_delimiters(doc.token_text(comment));
+            let Some(ignore) = TflintIgnore::parse(content).filter(silences_lint) else { continue };
+
+            if !ignore.is_for_file {
+                ranges.push(line_and_next(doc.text, doc.tokens[comment].span.start as usize));
+            } else if comment < doc.outline.item(0).name {
+                let whole_file = 0..doc.text.len();
+                return Self(vec![whole_file]);
+            }
+        }
+        Self(ranges)
+    }
+
+    pub(super) fn contains(&self, wrapper: &Wrapper<'_>) -> bool {
+        let start = wrapper.around.span.start as usize;
+        let first = self.0.partition_point(|range| range.end <= start);
+        self.0.get(first).is_some_and(|range| range.contains(&start))
+    }
+}
+
+fn silences_lint(ignore: &TflintIgnore<'_>) -> bool {
+    TFLINT_RULES
+        .iter()
+        .any(|(rule, lint)| *lint == interpolation_only::NAME && ignore.ignores(rule))
+}
+
+/// Returns the bytes of the line that contains `offset`, and of the next line.
+fn line_and_next(text: &str, offset: usize) -> Range<usize> {
+    let start = text[..offset].rfind('\n').map_or(0, |newline| newline + 1);
+    let length: usize = text[start..].split_inclusive('\n').take(2).map(str::len).sum();
+    start..start + length
 }
 
 /// Checks the comments before the first item for an `allow-file`.

@@ -11,6 +11,7 @@
 //! ```
 
 use super::meaning::ParsedValue;
+use super::suppressed::IgnoredWrappers;
 use crate::diagnostic::edit::Edit;
 use crate::fmt::document::TokenDocument;
 use crate::fmt::plan::{FileSchema, FormatContext};
@@ -24,17 +25,12 @@ use crate::syntax::reach::visit_parts;
 use crate::syntax::selections::selections;
 use crate::syntax::token::{Token, TokenKind};
 use crate::syntax::unwrap::{
-    ValuePosition, Wrapper, WrapperRole, find_wrappers, parenthesize_key, remove_wrappers,
+    EVALUATED_ROOTS, RUNTIME_ROOTS, ValuePosition, Wrapper, WrapperRole, find_wrappers,
+    is_evidently_hcl2, parenthesize_key, remove_wrappers,
 };
 use foldhash::{HashMap, HashSet};
 use hcl_edit::Span as _;
 use std::cell::OnceCell;
-
-/// The roots that only make sense if HCL 2 evaluates them.
-const EVALUATED_ROOTS: [&str; 2] = ["var", "local"];
-
-/// The roots that Nomad fills in at runtime. They also appear in parts of a job that don't look like Nomad.
-const RUNTIME_ROOTS: [&str; 3] = ["attr", "meta", "node"];
 
 /// What is known about the program that reads a file.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -88,11 +84,27 @@ pub(super) struct WrapperPass<'a> {
     is_evidently_hcl2: OnceCell<bool>,
     /// See [`bake_variables`].
     bake_variables: OnceCell<HashSet<&'a str>>,
+    ignored: OnceCell<IgnoredWrappers>,
 }
 
 impl<'a> WrapperPass<'a> {
-    pub(super) const fn new(doc: &'a TokenDocument<'a>, rules: WrapperRules) -> Self {
-        Self { doc, rules, is_evidently_hcl2: OnceCell::new(), bake_variables: OnceCell::new() }
+    pub(super) fn new(doc: &'a TokenDocument<'a>, rules: WrapperRules) -> Self {
+        Self {
+            doc,
+            rules,
+            is_evidently_hcl2: OnceCell::new(),
+            bake_variables: OnceCell::new(),
+            ignored: OnceCell::new(),
+        }
+    }
+
+    /// Checks whether a `tflint-ignore` keeps a wrapper in the value of an `attribute`.
+    pub(super) fn has_ignored_wrapper(&self, attribute: usize) -> bool {
+        wrappers_in(self.doc, attribute).any(|wrapper| self.is_ignored(&wrapper))
+    }
+
+    fn is_ignored(&self, wrapper: &Wrapper<'_>) -> bool {
+        self.ignored.get_or_init(|| IgnoredWrappers::find(self.doc)).contains(wrapper)
     }
 
     /// Adds the edits for the `value` of an `attribute`, in which the `iterators` of `dynamic` blocks are defined.
@@ -111,14 +123,13 @@ impl<'a> WrapperPass<'a> {
         let names = free_names(value, iterators);
         let object_parts = roles_in_objects(value);
 
-        let tokens = &doc.tokens[doc.outline.item(attribute).tokens()];
-        let interpolations =
-            (0..tokens.len()).filter(|&index| tokens[index].kind == TokenKind::OpenInterpolation);
-
-        for wrapper in find_wrappers(doc.text, tokens, interpolations) {
+        for wrapper in wrappers_in(doc, attribute) {
             let span = in_value(wrapper.around.span);
             let role = object_parts.get(&span).copied().unwrap_or(wrapper.role);
-            if !self.rules.covers(role) || wrapper.may_disambiguate_key() {
+            if !self.rules.covers(role)
+                || wrapper.may_disambiguate_key()
+                || self.is_ignored(&wrapper)
+            {
                 continue;
             }
 
@@ -145,8 +156,9 @@ impl<'a> WrapperPass<'a> {
             names.iter().all(|name| EVALUATED_ROOTS.contains(&&*name.text));
         let has_runtime_name = names.iter().any(|name| RUNTIME_ROOTS.contains(&&*name.text));
         let is_hcl2 = || {
+            let TokenDocument { text, tokens, outline, .. } = *self.doc;
             (has_only_evaluated_names && !names.is_empty())
-                || *self.is_evidently_hcl2.get_or_init(|| is_evidently_hcl2(self.doc))
+                || *self.is_evidently_hcl2.get_or_init(|| is_evidently_hcl2(text, tokens, outline))
         };
 
         match self.rules {
@@ -158,6 +170,13 @@ impl<'a> WrapperPass<'a> {
             WrapperRules::Nomad => has_only_evaluated_names && !is_object(expression) && is_hcl2(),
         }
     }
+}
+
+fn wrappers_in<'a>(doc: &TokenDocument<'a>, attribute: usize) -> impl Iterator<Item = Wrapper<'a>> {
+    let tokens = &doc.tokens[doc.outline.item(attribute).tokens()];
+    let interpolations =
+        (0..tokens.len()).filter(|&index| tokens[index].kind == TokenKind::OpenInterpolation);
+    find_wrappers(doc.text, tokens, interpolations)
 }
 
 /// Returns the names that the references in a value start with, apart from loop variables, in the order of the source.
@@ -208,40 +227,4 @@ fn bake_variables<'a>(doc: &TokenDocument<'a>) -> HashSet<&'a str> {
         _ => None,
     };
     doc.outline.body(None).filter_map(defined_name).collect()
-}
-
-/// Checks whether a file has a reference or call outside quotes, which HCL 1 would reject, or a Nomad job. Unlike jobs,
-/// the configuration of Nomad's agent is HCL 1.
-fn is_evidently_hcl2(doc: &TokenDocument) -> bool {
-    let is_job = |item| doc.is_block(item) && doc.name(item) == "job";
-    let mut attributes = (0..doc.outline.len()).filter(|&item| !doc.is_block(item));
-
-    doc.outline.body(None).any(is_job)
-        || attributes.any(|attribute| has_unquoted_name(doc.text, doc.value(attribute)))
-}
-
-/// Checks whether a value has a name outside quotes that is neither a keyword nor an object key.
-fn has_unquoted_name(text: &str, mut tokens: &[Token]) -> bool {
-    while let [token, rest @ ..] = tokens {
-        if matches!(token.kind, TokenKind::OpenQuote | TokenKind::OpenHeredoc) {
-            tokens = &tokens[group(tokens).unwrap_or(tokens.len())..];
-            continue;
-        }
-
-        if token.kind == TokenKind::Identifier
-            && !matches!(token.text(text), "true" | "false" | "null")
-        {
-            // In HCL 1, a key can have dots: `{ driver.raw_exec = 1 }`.
-            let is_part_of_key = |kind| {
-                matches!(kind, TokenKind::Dot | TokenKind::Identifier)
-                    || kind == TokenKind::BlockComment
-            };
-            let next = rest.iter().map(|token| token.kind).find(|kind| !is_part_of_key(*kind));
-            if !matches!(next, Some(TokenKind::Equal | TokenKind::Colon)) {
-                return true;
-            }
-        }
-        tokens = rest;
-    }
-    false
 }

@@ -271,8 +271,9 @@ fn removal_of(
 /// Checks whether `text` contains the prefix of any directive, so that other texts can be skipped.
 /// A JSON string with escapes in the prefix is not a directive.
 fn may_contain_directives(text: &str) -> bool {
-    static PREFIXES: LazyLock<[Finder; 3]> =
-        LazyLock::new(|| [directives::MARK, directives::FMT_MARK, tflint::MARK].map(Finder::new));
+    static PREFIXES: LazyLock<[Finder; 3]> = LazyLock::new(|| {
+        [directives::MARK, directives::FMT_MARK, directives::TFLINT_MARK].map(Finder::new)
+    });
 
     PREFIXES.iter().any(|prefix| prefix.find(text.as_bytes()).is_some())
 }

@@ -22,12 +22,10 @@ use crate::id::FileId;
 use crate::lints::tflint::rules;
 use crate::source::file_types::FileType;
 use crate::span::Span;
+use crate::syntax::directives::{TFLINT_MARK, TflintIgnore};
 use crate::syntax::document::Document;
 use std::collections::HashMap;
 use std::sync::Arc;
-
-/// Prefix of the comments.
-pub(super) const MARK: &str = "tflint-ignore";
 
 /// A `tflint-ignore:` or `tflint-ignore-file:` comment.
 #[derive(PartialEq, Eq, Debug)]
@@ -39,29 +37,11 @@ pub(super) struct TflintComment {
 
 /// Parses the text of a comment, in which the prefix can be at any position.
 pub(super) fn parse(text: &str) -> Option<TflintComment> {
-    let (scope, rest) = split_at_prefix(text)?;
+    let ignore = TflintIgnore::parse(text)?;
+    let scope = if ignore.is_for_file { AllowScope::File } else { AllowScope::Item };
 
-    // The list ends where a reason begins, as in `# tflint-ignore: RULE # reason`.
-    let list = rest.split(['#', '/', '*']).next().unwrap_or_default();
-    let names: Vec<&str> = list.split([',', '\n']).map(str::trim).collect();
-
-    let is_for_all = names.contains(&"all");
-    let ignored = rules().filter(|(rule, _)| is_for_all || names.contains(rule));
+    let ignored = rules().filter(|(rule, _)| ignore.ignores(rule));
     Some(TflintComment { scope, lints: ignored.map(|(_, lint)| lint.name).collect() })
-}
-
-/// Returns the scope of the first complete prefix in `text`, and the text after that prefix.
-fn split_at_prefix(text: &str) -> Option<(AllowScope, &str)> {
-    for (start, _) in text.match_indices(MARK) {
-        let after_mark = &text[start + MARK.len()..];
-        if let Some(rest) = after_mark.strip_prefix("-file: ") {
-            return Some((AllowScope::File, rest));
-        }
-        if let Some(rest) = after_mark.strip_prefix(": ") {
-            return Some((AllowScope::Item, rest));
-        }
-    }
-    None
 }
 
 /// The span in which a comment for `tflint` suppresses one lint.
@@ -99,7 +79,7 @@ impl CoversByLint {
     /// Parses a file, and returns its covers. A file that cannot be parsed has none.
     fn read(source: &RelatedFile) -> Self {
         // The search of the text only saves the time to parse it.
-        if !source.text.contains(MARK) {
+        if !source.text.contains(TFLINT_MARK) {
             return Self::default();
         }
 

@@ -18,9 +18,8 @@ use crate::project::{RunOptions, analyzers};
 use crate::schema::find::Subject;
 use crate::schema::{BodyId, Schema};
 use crate::semantic::types::StepBudget;
-use crate::source::file_types::{FileType, Semantics};
+use crate::source::file_types::Semantics;
 use crate::syntax::document::Document;
-use crate::syntax::generated::is_markdown_marked_as_generated;
 use crate::syntax::parse::MAX_KEYS;
 use std::mem;
 use std::path::Path;
@@ -102,7 +101,7 @@ impl SingleFileChecker<'_> {
             directives: directives.into_shared(),
             settings: self.settings,
             has_conflict: parsed.has_conflict(),
-            is_generated: is_marked_as_generated(parsed),
+            is_generated: parsed.is_marked_as_generated(),
             template,
             analyzer,
         };
@@ -192,18 +191,18 @@ impl SingleFileChecker<'_> {
         }
 
         let style = style_of(self.path, self.config, self.files);
-        check_formatting(self.path, self.parsed, style, omissions, self.files)
+        check_formatting(
+            self.path,
+            self.parsed,
+            &style,
+            &options.format_flags,
+            omissions,
+            self.files,
+        )
     }
 
     /// Returns the built-in grammar of the language of the file.
     fn grammar(&self) -> Option<(&'static Schema, BodyId)> {
         self.analyzer?.grammar(self.path, self.files)
     }
-}
-
-fn is_marked_as_generated(file: &ParsedFile) -> bool {
-    if file.file_type == FileType::MARKDOWN {
-        return is_markdown_marked_as_generated(&file.text);
-    }
-    file.document().is_some_and(Document::is_marked_as_generated)
 }

@@ -137,7 +137,7 @@ impl Project {
         settings: Option<FmtSettings>,
     ) -> Option<String> {
         let file = self.file_at(path)?;
-        let style = settings.map_or(file.style, FmtStyle::from);
+        let style = &settings.map_or_else(|| file.style.clone(), FmtStyle::from);
         self.changed_text(file, text, FileFormatter { style, ..self.formatter(file) }.format(text))
     }
 
@@ -173,12 +173,13 @@ impl Project {
     pub(crate) fn with_edits(&self, path: &Path, text: &str, edits: &[Edit]) -> Option<String> {
         // A rename also changes files outside of the folder that the editor has opened.
         let key = self.workspace.key(path);
+        let style;
         let formatter = if let Some(file) = self.file_at(path) {
             self.formatter(file)
         } else {
             let files = self.workspace.files();
-            let style = style_of(&key, &self.workspace.finder.loaded_for_file(path), files);
-            FileFormatter { path: &key, file_type: FileType::of(path), style, files }
+            style = style_of(&key, &self.workspace.finder.loaded_for_file(path), files);
+            FileFormatter { path: &key, file_type: FileType::of(path), style: &style, files }
         };
 
         let formatting = FixFormatting::IfFormatted { original: text };

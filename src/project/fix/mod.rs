@@ -172,13 +172,12 @@ pub(super) fn format_fixed(
     formatting: FixFormatting<'_>,
     fixed: String,
 ) -> String {
-    let format = |text: &str, style| FileFormatter { style, ..formatter }.format(text);
-
-    for style in styles_to_keep(formatter.file_type, formatter.style) {
-        let Formatted::Changed(new_text) = format(&fixed, style) else { return fixed };
+    for style in &styles_to_keep(formatter.file_type, formatter.style.clone()) {
+        let formatter = FileFormatter { style, ..formatter };
+        let Formatted::Changed(new_text) = formatter.format(&fixed) else { return fixed };
         let FixFormatting::IfFormatted { original } = formatting else { return new_text };
 
-        let had_style = format(strip_bom(original), style) == Formatted::Unchanged;
+        let had_style = formatter.format(strip_bom(original)) == Formatted::Unchanged;
         if had_style {
             return new_text;
         }
@@ -192,7 +191,7 @@ fn styles_to_keep(file_type: FileType, style: FmtStyle) -> Vec<FmtStyle> {
 
     // A file that isn't in the canonical form yet should still pass `terraform fmt -check`.
     if !is_rootform && style.canonical {
-        return vec![style, style.with_canonical(false)];
+        return vec![style.clone(), style.with_canonical(false)];
     }
     if !is_rootform || style.blank_lines != BlankLines::InSortedBlocks {
         return vec![style];
@@ -200,5 +199,5 @@ fn styles_to_keep(file_type: FileType, style: FmtStyle) -> Vec<FmtStyle> {
 
     // This style leaves most blank lines to the author. If the author has put them where the formatter would, the
     // formatter also arranges them after the fix.
-    vec![style.with_blank_lines(BlankLines::Everywhere), style]
+    vec![style.clone().with_blank_lines(BlankLines::Everywhere), style]
 }

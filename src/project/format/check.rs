@@ -1,6 +1,6 @@
 //! The format check of `rf check`, which reports the files that `rf fmt` would change.
 
-use super::file_formatter::{FileFormatter, has_canonical_flag};
+use super::file_formatter::FileFormatter;
 use super::skip_cause::find_skip_cause;
 use crate::config::FmtStyle;
 use crate::db::{Files, ParsedFile};
@@ -8,16 +8,18 @@ use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::omission::{OmissionKind, OmissionReason, Omissions, SkipCause};
 use crate::fmt::{Formatted, Formatter};
 use crate::languages::terraform::purpose::VariableFileTemplate;
-use crate::report::unformatted;
+use crate::report::unformatted::{self, RepeatedArguments};
 use crate::source::file_types::FileType;
 use std::cell::RefCell;
 use std::path::Path;
 
-/// Returns the diagnostic for a file that `rf fmt` would change, or could not format although it is valid.
+/// Returns the diagnostic for a file that `rf fmt` would change, or could not format although it is valid. Its
+/// help repeats the `flags`.
 pub(crate) fn check_formatting(
     path: &Path,
     file: &ParsedFile,
-    style: FmtStyle,
+    style: &FmtStyle,
+    flags: &RepeatedArguments,
     omissions: &mut Omissions,
     files: Files<'_>,
 ) -> Option<Box<FullDiagnostic>> {
@@ -38,10 +40,7 @@ pub(crate) fn check_formatting(
 
     let diagnostic = match &result {
         Formatted::Unchanged | Formatted::Invalid(_) => return None,
-        Formatted::Changed(formatted) => {
-            let flags = if has_canonical_flag(files) { " --canonical" } else { "" };
-            unformatted::changed(text, formatted, flags)
-        }
+        Formatted::Changed(formatted) => unformatted::changed(text, formatted, flags),
         Formatted::Rejected(reason) => unformatted::rejected(reason),
     };
 

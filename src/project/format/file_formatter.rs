@@ -19,7 +19,7 @@ pub(in crate::project) fn style_of(
     files: Files<'_>,
 ) -> FmtStyle {
     let style = config.style_for(path);
-    style.with_canonical(style.canonical || has_canonical_flag(files))
+    if has_canonical_flag(files) { style.with_canonical(true) } else { style }
 }
 
 pub(in crate::project) fn has_canonical_flag(files: Files<'_>) -> bool {
@@ -33,7 +33,7 @@ pub(in crate::project) struct FileFormatter<'a> {
     pub(in crate::project) path: &'a Path,
     /// The type that its name implies.
     pub(in crate::project) file_type: FileType,
-    pub(in crate::project) style: FmtStyle,
+    pub(in crate::project) style: &'a FmtStyle,
     pub(in crate::project) files: Files<'a>,
 }
 
@@ -77,15 +77,26 @@ impl FileFormatter<'_> {
 
         // This may search the repository, so it's only asked of files that would change.
         let is_changed = matches!(result, Formatted::Changed(_) | Formatted::Rejected(_));
-        if is_changed && needs_its_quotes(self.path, self.file_type, self.files) {
-            return format(FormatContext::new(self.file_type, self.style.with_canonical(false)));
+        if is_changed && self.is_exempt_from_canonical() {
+            let style = self.style.clone().with_canonical(false);
+            return format(FormatContext::new(self.file_type, &style));
         }
         result
     }
 
+    /// Checks whether the canonical form could break the file, or its generator would undo the change.
+    fn is_exempt_from_canonical(self) -> bool {
+        let Self { path, file_type, files, .. } = self;
+        files.get::<ParsedFile>(path).is_marked_as_generated()
+            || needs_its_quotes(path, file_type, files)
+    }
+
     /// Returns why the file isn't sorted, if that's due to its schema.
     pub(super) fn schema_failure(self) -> Option<SchemaFailure> {
-        if self.style.has_canonical_order() { self.schema().err() } else { None }
+        if !self.style.has_canonical_order() {
+            return None;
+        }
+        self.schema().err().filter(|_| !self.is_exempt_from_canonical())
     }
 
     /// Returns the type that the linter sees. A `web.hcl` can be a Nomad job, and an `env.hcl` can be Terragrunt.

@@ -159,7 +159,7 @@ impl Project {
         FileFormatter {
             path: &file.key,
             file_type: file.entry.file_type,
-            style: file.style,
+            style: &file.style,
             files: self.workspace.files(),
         }
     }

@@ -11,9 +11,11 @@
 
 mod call;
 mod skip;
+mod tflint;
 
 pub(crate) use call::{DirectiveCall, word_after};
 pub(crate) use skip::{FMT_MARK, SkipScope, parse_skip};
+pub(crate) use tflint::{TFLINT_MARK, TflintIgnore};
 
 use super::comments::{SIGNS, comment_text, looks_like_code};
 use super::native::Reader;
@@ -37,7 +39,7 @@ const OTHER_PREFIXES: [&str; 11] = [
     "pragma:",
     "prettier-ignore",
     FMT_MARK,
-    "tflint-ignore",
+    TFLINT_MARK,
 ];
 
 /// The verbs that follow the name of a tool, as in `trivy:ignore` and `checkov:skip`.

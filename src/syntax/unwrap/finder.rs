@@ -8,7 +8,7 @@
 
 use super::innermost;
 use crate::syntax::literal::{group, is_trivia, span_of, wrapped};
-use crate::syntax::precedence::Surroundings;
+use crate::syntax::precedence::{Surroundings, needs_parentheses};
 use crate::syntax::token::{Token, TokenKind as T};
 
 /// A quoted template that only consists of one interpolation.
@@ -25,7 +25,7 @@ pub(crate) struct Wrapper<'t> {
 /// The part that a wrapper plays in the code around it.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum WrapperRole {
-    /// The whole value of an attribute, an argument, or an item.
+    /// The whole value of an attribute, an argument, or an item, or one result of a conditional.
     Value,
     /// The key in `{ "${var.key}" = 1 }`.
     Key,
@@ -70,7 +70,7 @@ impl<'t> Wrapper<'t> {
         let expression = innermost(wrapped(tokens)?);
         let around = Surroundings { text, span: span_of(tokens), before, after };
 
-        let role = if is_whole_value(expression, around) {
+        let role = if is_whole_value(expression, around) || is_whole_result(expression, around) {
             WrapperRole::Value
         } else if around.next().is_some_and(|token| token.kind == T::Equal) {
             WrapperRole::Key
@@ -94,6 +94,46 @@ impl<'t> Wrapper<'t> {
 fn is_whole_value(expression: &[Token], around: Surroundings<'_>) -> bool {
     let Some(previous) = around.previous() else { return false };
     starts_value(around.text, previous.kind, expression) && ends_value(previous.kind, around.after)
+}
+
+/// Checks whether the wrapper of an `expression` is one result of a conditional, as in `a ? "${b}" : "${c}"`, or the value
+/// in `{ a : "${b}" }`. [`is_whole_value`] already covers those that a comma or a closing bracket follows.
+fn is_whole_result(expression: &[Token], around: Surroundings<'_>) -> bool {
+    let (Some(previous), Some(next)) = (around.previous(), around.next()) else { return false };
+
+    let is_whole = match (previous.kind, next.kind) {
+        (T::Question, next) => next == T::Colon,
+        // [for a in b : c ? d : "${e}" if f]
+        (T::Colon, T::Identifier) if next.text(around.text) == "if" => {
+            ends_with_colon_of_conditional(around.before)
+        }
+        (T::Colon, next) => {
+            // None of these can continue an expression.
+            let starts_item =
+                matches!(next, T::Identifier | T::OpenQuote | T::OpenParen | T::Number);
+            starts_item || matches!(next, T::Colon | T::CloseSequence)
+        }
+        _ => false,
+    };
+    is_whole && !needs_parentheses(expression, around)
+}
+
+/// Checks whether a `?` matches the last colon in `tokens`, which could also belong to a `for` expression.
+fn ends_with_colon_of_conditional(tokens: &[Token]) -> bool {
+    let mut depth = 0;
+    let mut unmatched_colons = 0;
+
+    for kind in tokens.iter().rev().map(|token| token.kind) {
+        depth -= kind.nesting();
+        match kind {
+            _ if depth < 0 => break,
+            T::Colon if depth == 0 => unmatched_colons += 1,
+            T::Question if depth == 0 && unmatched_colons == 1 => return true,
+            T::Question if depth == 0 => unmatched_colons -= 1,
+            _ => {}
+        }
+    }
+    false
 }
 
 /// Checks whether an `expression` can start a value after a token of the kind `previous`.

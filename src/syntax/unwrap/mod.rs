@@ -2,8 +2,10 @@
 //! the formatter and `interpolation-only` use this module.
 
 mod finder;
+mod readers;
 
 pub(crate) use finder::{Wrapper, WrapperRole, find_wrappers};
+pub(crate) use readers::{EVALUATED_ROOTS, RUNTIME_ROOTS, is_evidently_hcl2};
 
 use super::literal::{breaks_line, span_of, wrapped};
 use super::token::{Token, TokenKind};

@@ -1,6 +1,6 @@
 //! Tests of the command line of `rf fmt`: written files, output and exit statuses.
 
-use crate::helpers::program::{TestDir, finish};
+use crate::helpers::program::{TestDir, finish, run_with_summary};
 use indoc::{formatdoc, indoc};
 
 /// Text with the same result as a Rootform source and as plain HCL.
@@ -259,5 +259,70 @@ fn expressions_stay_as_they_are_if_formatting_would_make_them_too_long() {
                 assert_eq!(text.contains(&value), length == 4096, "{form}");
             }
         }
+    }
+}
+
+/// Returns the first command that a failed run suggests, without the name of the program.
+fn suggested_command(output: &str) -> &str {
+    let mut commands = output.split('`').filter_map(|code| code.strip_prefix("rf "));
+    commands.find(|command| !command.starts_with("explain")).expect(output)
+}
+
+#[cfg(unix)]
+#[test]
+fn the_suggested_command_makes_the_check_pass() {
+    let secret =
+        r#"terraform.environments=[{names=["a"],modules=["."],variables={pw="plum-4471"}}]"#;
+    let order = r#"fmt.attribute-order.app=["zone", "*"]"#;
+    let schema = indoc! {r#"
+        body {
+          block_header "app" {
+            body {
+              attribute "zone" {}
+              attribute "name" {}
+            }
+          }
+        }
+    "#};
+    let flag_sets: [&[&str]; 4] = [
+        &["--config", "fmt.canonical=true", "--config", order, "--config", secret],
+        &["--canonical", "--no-config", "--schema", "it's.schema.hcl"],
+        &["--config", "team rules.toml", &format!("--config={secret}")],
+        &["--config=fmt.style=full", "--config", "fmt.line-width=10"],
+    ];
+
+    for command in [&["check"][..], &["fmt", "--check"]] {
+        for flags in flag_sets {
+            let dir = TestDir::new(&[
+                ("app.hcl", "app {\n  name = [1, 2]\n  zone = 2\n}\n"),
+                ("rf-lint.toml", "fmt.order = true\n"),
+                ("team rules.toml", "fmt = { canonical = true, attribute-order.app = ['zone'] }\n"),
+                ("it's.schema.hcl", schema),
+            ]);
+            let arguments = [command, flags].concat();
+            let run = run_with_summary(&dir.path(""), &arguments).status(1);
+            let output = run.out + &run.err;
+            assert!(!output.contains("plum"), "{output}");
+
+            let line = format!("\"$0\" {}", suggested_command(&output));
+            let mut shell = crate::helpers::program::clean_command("sh");
+            shell.args(["-c", &line, env!("CARGO_BIN_EXE_rf")]).current_dir(dir.path(""));
+            assert!(shell.output().unwrap().status.success(), "{line}");
+
+            dir.rf(&[&["fmt", "--check"], flags].concat()).status(0);
+        }
+    }
+}
+
+#[test]
+fn a_suggested_command_says_if_it_omits_a_setting_that_it_needs() {
+    let dir = TestDir::new(&[("a.hcl", UNTIDY), ("b.hcl", UNTIDY)]);
+    let two_settings = "fmt.order=true\nlints.style='allow'";
+
+    for setting in ["files.exclude=['b.hcl']", two_settings] {
+        let run =
+            run_with_summary(&dir.path(""), &["fmt", "--check", "--config", setting]).status(1);
+        assert_eq!(suggested_command(&run.err), "fmt");
+        run.err_contains(&["run `rf fmt` with your other settings"]);
     }
 }

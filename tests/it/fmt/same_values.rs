@@ -2,7 +2,7 @@
 
 use crate::helpers::program::TestDir;
 use crate::real_tools::{TERRAFORM, Tool};
-use indoc::formatdoc;
+use indoc::{formatdoc, indoc};
 use proptest::prelude::*;
 use proptest::test_runner::{RngAlgorithm, TestRng};
 use std::fmt::Write as _;
@@ -73,7 +73,18 @@ impl ValueGenerator {
     }
 }
 
-/// Checks that the output of `read` is the same after the file `name` gets the canonical form.
+/// A team's order for a block of each tool, which differs from both the files and the usual order.
+const OWN_ORDER: &str = indoc! {r#"
+    [fmt.attribute-order]
+    resource = ["triggers_replace", "lifecycle", "*", "count"]
+    before_hook = ["execute", "commands"]
+    task = ["*", "driver"]
+    build = ["name", "*", "sources"]
+    target = ["args", "tags"]
+"#};
+
+/// Checks that the output of `read` is the same after the file `name` gets the canonical form, and again after it gets
+/// [`OWN_ORDER`].
 fn check_same_values(name: &str, text: &str, read: impl Fn(&TestDir) -> String) {
     let dir = TestDir::new(&[(name, text)]);
     let expected = read(&dir);
@@ -83,6 +94,10 @@ fn check_same_values(name: &str, text: &str, read: impl Fn(&TestDir) -> String) 
     let wrapper_count = |text: &str| text.matches("\"${").count();
     assert!(wrapper_count(&dir.read(name)) < wrapper_count(text) * 2 / 3);
 
+    assert_eq!(read(&dir), expected);
+
+    dir.write("rf-lint.toml", OWN_ORDER);
+    dir.rf(&["fmt", "--canonical"]).status(0).out(&format!("{name}\n")).err("");
     assert_eq!(read(&dir), expected);
 }
 
@@ -110,6 +125,13 @@ fn terraform_plans_the_same() {
           input = {{
           {attributes}}}
           count = "${{2}}"
+
+          # --- Replacement ---
+          provisioner local-exec {{
+            command = "true"
+          }}
+          # triggers_replace = []
+          triggers_replace = [var.name]
         }}
     "#};
 
@@ -177,6 +199,7 @@ fn nomad_submits_the_same_job() {
               env {{
               {attributes}}}
             }}
+            # [START placement]
             dynamic constraint {{
               content {{
                 attribute = "${{meta.rack}}"
@@ -185,6 +208,8 @@ fn nomad_submits_the_same_job() {
               for_each = ["a", "b"]
             }}
             count = "${{length(var.name == "" ? [] : [1])}}"
+            # [END placement]
+            shutdown_delay = "5s"
           }}
         }}
     "#};
@@ -213,6 +238,7 @@ fn packer_inspects_the_same() {
         build {{
           provisioner breakpoint {{}}
           sources = ["source.null.web"]
+          ### Local steps
           provisioner shell-local {{
             inline = ["${{var.name}}"]
           }}

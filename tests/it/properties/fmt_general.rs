@@ -17,21 +17,21 @@ const FILE_NAMES: [&str; 6] =
 const SETTINGS: [&str; 3] = ["", "style = 'full'\nline-width = 30", "sort-blocks = ['output']"];
 
 /// The attributes of each body in [`SCHEMA`], in their order.
-const ATTRIBUTES: [&str; 4] = ["name", "zone", "area", "tags"];
+const ATTRIBUTES: [&str; 4] = ["name", "zone", "area", "size"];
 
 const SCHEMA: &str = r#"
 body {
   attribute "name" {}
   attribute "zone" {}
   attribute "area" {}
-  attribute "tags" {}
+  attribute "size" {}
 
   block_header "route" {
     body {
       attribute "name" {}
       attribute "zone" {}
       attribute "area" {}
-      attribute "tags" {}
+      attribute "size" {}
     }
   }
 }
@@ -130,7 +130,11 @@ fn formatted(name: &str, text: &str, settings: &str) -> String {
 }
 
 /// Returns the canonical form of `text`, and checks what holds for any text.
-fn checked_canonical(name: &str, text: &str, settings: &str) -> Result<String, TestCaseError> {
+pub(super) fn checked_canonical(
+    name: &str,
+    text: &str,
+    settings: &str,
+) -> Result<String, TestCaseError> {
     let with_switch = format!("canonical = true\n{settings}");
     let canonical = formatted(name, text, &with_switch);
 

@@ -18,6 +18,7 @@ mod fmt_general;
 mod fmt_hcl;
 mod fmt_markdown;
 mod fmt_schema;
+mod fmt_sections;
 mod hcl_edit_spans;
 mod json;
 mod regrouping;

@@ -19,10 +19,10 @@
 //! one wins in an override file. Among attributes, a blank line ends a section too.
 
 use super::heading::{ItemHeading, ends_by_itself, find_heading, is_section_boundary};
-use super::markers::is_paired_marker;
 use crate::config::SortedBlockTypes;
 use crate::fmt::document::TokenDocument;
-use crate::fmt::gap::{BodyItem, BodyItems};
+use crate::fmt::gap::{BodyItem, BodyItems, ItemGap};
+use crate::fmt::markers::is_paired_marker;
 use crate::sort;
 use crate::syntax::literal::unescape;
 use crate::syntax::token::TokenKind;
@@ -134,7 +134,12 @@ fn movable_items<'a>(
             continue;
         }
 
-        let comments = gap.bound_start(doc)..gap.tokens.end;
+        // Only attributes keep a comment that continues below their line.
+        let continuation_end = |gap: &ItemGap| {
+            if doc.is_block(index) { gap.tokens.start } else { gap.continuation_end(doc) }
+        };
+
+        let comments = gap.bound_start(doc).max(continuation_end(&gap))..gap.tokens.end;
         let heading = find_heading(doc, comments.clone(), index);
         let start = match heading {
             None => comments.start,
@@ -143,7 +148,9 @@ fn movable_items<'a>(
         };
 
         // A heading or a marker stays where it is, even if it touches the item above it.
-        let below = end..body.next_gap().trailing_end(doc);
+        let next_gap = body.next_gap();
+        let end = continuation_end(&next_gap);
+        let below = end..next_gap.trailing_end(doc).max(end);
         let has_boundary =
             doc.comments(below.clone()).any(|comment| is_section_boundary(doc, comment));
         let trailing_end = if has_boundary { end } else { below.end };

@@ -1,86 +1,124 @@
-//! The order that the setting `canonical` gives every language other than Rootform: attributes come before blocks.
+//! Chooses the order of each body in every language other than Rootform.
 //!
-//! HCL gives the order of attributes no meaning, but programs do see the order of blocks. Outside Terraform's style
-//! guide, blocks therefore never pass each other.
+//! The first of these that covers a block applies:
+//!
+//! | Order | Requires |
+//! | --- | --- |
+//! | The team's list for its type | `canonical` and `[fmt.attribute-order]` |
+//! | Terraform's style guide | `terraform-order` |
+//! | The declarations in its schema | `canonical` and a schema |
+//! | The usual order | `canonical` |
 
-use super::{BodyOrder, SortKey, TerraformOrder, has_sorted_body};
+use super::tables::{OrderRules, OrderTable, OwnNames};
+use super::{BodyOrder, SortedSection, sections};
+use crate::config::FmtStyle;
 use crate::fmt::document::TokenDocument;
-use crate::schema::validate::OWN_ATTRIBUTES;
 use crate::schema::{BodyId, Schema};
-use foldhash::HashSet;
 
-/// The attributes that people write below the nested blocks.
-const MAY_FOLLOW_BLOCKS: [&str; 2] = ["depends_on", "expect_failures"];
-
-/// The key of an attribute without a declared position.
-const ATTRIBUTE: SortKey = SortKey { group: 0, rank: usize::MAX };
-
-const BLOCK: SortKey = SortKey { group: 1, rank: 0 };
+/// The order of one body, and what the bodies inside it depend on.
+#[derive(Clone, Copy)]
+pub(crate) struct GeneralOrder<'s> {
+    style: &'s FmtStyle,
+    kind: BodyKind<'s>,
+    /// `None` if its items stay where they are. At the top level, that lets Terragrunt's `inputs` be last.
+    rules: Option<OrderRules<'s>>,
+    is_in_style_guide: bool,
+}
 
 #[derive(Clone, Copy)]
-pub(crate) enum GeneralOrder<'s> {
-    /// The items stay where they are, so that Terragrunt's `inputs` can be last.
-    TopLevel,
-    /// Terraform's top level, or a block that its style guide covers.
-    StyleGuide(TerraformOrder),
-    /// The attributes as written, and then the blocks.
-    AttributesFirst,
-    /// The attributes in the order of their declarations in `body`, and then the blocks.
-    Declared { schema: &'s Schema, body: BodyId, sorts_top_level: bool },
+enum BodyKind<'s> {
+    /// A body that contains resources and module calls.
+    TerraformTopLevel,
+    Declared(&'s Schema, BodyId),
+    Other,
+}
+
+impl<'s> GeneralOrder<'s> {
+    pub(in crate::fmt) const fn of_terraform(style: &'s FmtStyle) -> Self {
+        Self { kind: BodyKind::TerraformTopLevel, ..Self::of_other_file(style) }
+    }
+
+    pub(in crate::fmt) const fn of_other_file(style: &'s FmtStyle) -> Self {
+        Self { style, kind: BodyKind::Other, rules: None, is_in_style_guide: false }
+    }
+
+    /// Returns the order of a file whose top level a schema declares in `body`.
+    pub(in crate::fmt) fn of_schema(
+        style: &'s FmtStyle,
+        schema: &'s Schema,
+        body: BodyId,
+        sorts_top_level: bool,
+    ) -> Self {
+        Self {
+            kind: BodyKind::Declared(schema, body),
+            rules: sorts_top_level.then_some(OrderRules {
+                table: &OrderTable::DECLARED,
+                own_names: OwnNames::Declared(schema, body),
+                moves_lifecycle: false,
+            }),
+            ..Self::of_other_file(style)
+        }
+    }
+
+    /// Returns the rules of this body if they are the style guide's.
+    pub(super) fn style_guide_rules(self) -> Option<OrderRules<'s>> {
+        self.rules.filter(|_| self.is_in_style_guide)
+    }
+
+    pub(super) const fn is_terraform_top_level(self) -> bool {
+        matches!(self.kind, BodyKind::TerraformTopLevel)
+    }
+
+    fn kind_inside(self, block_type: &str) -> BodyKind<'s> {
+        let BodyKind::Declared(schema, body) = self.kind else { return BodyKind::Other };
+        match schema.declared_block(body, block_type) {
+            Some(declared) => BodyKind::Declared(schema, declared.body),
+            None => BodyKind::Other,
+        }
+    }
 }
 
 impl BodyOrder for GeneralOrder<'_> {
     fn inside(self, doc: &TokenDocument, block: usize) -> Option<Self> {
-        let known_order = match self {
-            Self::TopLevel | Self::AttributesFirst => None,
-            Self::StyleGuide(order) => order.inside(doc, block).map(Self::StyleGuide),
-            Self::Declared { schema, body, sorts_top_level } => schema
-                .declared_block(body, doc.name(block))
-                .map(|declared| Self::Declared { schema, body: declared.body, sorts_top_level }),
+        let Self { style, .. } = self;
+        let block_type = doc.name(block);
+        let is_in_terraform = self.is_terraform_top_level();
+
+        // A `check` block can contain a data source.
+        if is_in_terraform && block_type == "check" {
+            return Some(self);
+        }
+
+        let kind = self.kind_inside(block_type);
+        let order = |table, own_names| {
+            let rules = OrderRules { table, own_names, moves_lifecycle: is_in_terraform };
+            Self { style, kind, rules: Some(rules), is_in_style_guide: false }
         };
-        known_order.or(Some(Self::AttributesFirst))
-    }
+        let usual = if is_in_terraform {
+            OrderTable::usual_in_terraform(block_type)
+        } else {
+            &OrderTable::USUAL
+        };
 
-    fn sort_keys(self, doc: &TokenDocument) -> impl FnMut(usize) -> SortKey {
-        let mut follows_block = false;
+        if let Some(list) = style.attribute_list(block_type) {
+            return Some(order(usual, OwnNames::Listed(list)));
+        }
+        if is_in_terraform
+            && style.terraform_order
+            && let Some(table) = OrderTable::in_style_guide(block_type)
+        {
+            return Some(Self { is_in_style_guide: true, ..order(table, OwnNames::None) });
+        }
 
-        move |item| {
-            let name = doc.name(item);
-            follows_block |= doc.is_block(item);
-
-            match self {
-                Self::TopLevel => SortKey::default(),
-                Self::StyleGuide(order) => order.sort_keys(doc)(item),
-                _ if doc.is_block(item) => BLOCK,
-                Self::AttributesFirst if follows_block && MAY_FOLLOW_BLOCKS.contains(&name) => {
-                    BLOCK
-                }
-                Self::AttributesFirst => ATTRIBUTE,
-                Self::Declared { schema, body, .. } => declared_key(schema, body, name),
+        style.has_canonical_order().then(|| match kind {
+            BodyKind::Declared(schema, body) => {
+                order(&OrderTable::DECLARED, OwnNames::Declared(schema, body))
             }
-        }
+            BodyKind::TerraformTopLevel | BodyKind::Other => order(usual, OwnNames::None),
+        })
     }
 
-    fn rewrites(self, doc: &TokenDocument, block: Option<usize>) -> bool {
-        match self {
-            Self::StyleGuide(order) => order.rewrites(doc, block),
-            Self::Declared { sorts_top_level: false, .. } if block.is_none() => false,
-            _ => !has_sorted_body(doc, block, self) && !has_shared_name(doc, block),
-        }
+    fn arrange(self, doc: &TokenDocument, block: Option<usize>) -> Option<Vec<SortedSection>> {
+        sections::arrange(doc, block, self.rules?)
     }
-}
-
-/// Returns the key of an attribute in a body with a schema. `__schema` and its relatives come first.
-fn declared_key(schema: &Schema, body: BodyId, name: &str) -> SortKey {
-    let own_rank = OWN_ATTRIBUTES.iter().position(|own| *own == name);
-    let declared_rank = || Some(OWN_ATTRIBUTES.len() + schema.attribute_position(body, name)?);
-    own_rank.or_else(declared_rank).map_or(ATTRIBUTE, |rank| SortKey { rank, ..ATTRIBUTE })
-}
-
-/// Checks whether an attribute and a block in one body share a name. HCL 1 readers merge them in order.
-fn has_shared_name(doc: &TokenDocument, block: Option<usize>) -> bool {
-    let items = || doc.outline.body(block);
-    let block_types: HashSet<&str> =
-        items().filter(|&item| doc.is_block(item)).map(|item| doc.name(item)).collect();
-    items().any(|item| !doc.is_block(item) && block_types.contains(doc.name(item)))
 }

@@ -1,5 +1,5 @@
 //! Finds the *heading* among the comments that touch an item: the header of the file, the title or banner of a
-//! section, or a [marker](super::markers). A heading stays where it is when the item moves.
+//! section, or a [marker](crate::fmt::markers). A heading stays where it is when the item moves.
 //!
 //! ```hcl
 //! # Copyright 2024 Acme
@@ -14,9 +14,9 @@
 //! variable "subnet" {}
 //! ```
 
-use super::markers::is_paired_marker;
 use crate::fmt::document::TokenDocument;
 use crate::fmt::gap::line_end;
+use crate::fmt::markers::is_paired_marker;
 use crate::syntax::comments::{
     FILE_HEADER_WORDS, has_only_signs, is_ruler, looks_like_code, strip_delimiters,
 };

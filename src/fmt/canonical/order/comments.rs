@@ -1,0 +1,258 @@
+//! Decides which comments move with an item outside Rootform, and where its section ends.
+//!
+//! The gap between two items has up to three parts:
+//!
+//! ```hcl
+//! ami = var.ami # The item above keeps a comment
+//!               # that continues like this,
+//! # monitoring = true
+//!
+//! # --- A heading or a marker stays where it is. ---
+//!
+//! # The remaining comments lead the item below.
+//! count = 1
+//! ```
+
+use super::disabled_code::DisabledCode;
+use super::heading::{ItemHeading, find_heading, is_section_boundary};
+use crate::fmt::document::TokenDocument;
+use crate::fmt::gap::{BodyItem, BodyItems, ItemGap};
+use crate::fmt::markers::has_unbalanced_markers;
+use crate::syntax::directives::{applies_to_next_item, belongs_to_item};
+use crate::syntax::token::TokenKind;
+use std::ops::Range;
+
+/// An item with the comments that move with it.
+pub(super) struct CommentedItem {
+    /// Its index in the outline.
+    pub(super) index: usize,
+    /// The number of items above it in its body.
+    pub(super) position: usize,
+    /// Its lines, including those comments.
+    pub(super) tokens: Range<usize>,
+    /// The number of blank lines above `tokens`, unless it starts a section.
+    pub(super) blank_lines: usize,
+    /// The number of items up to this one that have a blank line above them.
+    pub(super) paragraph: usize,
+    pub(super) starts_section: bool,
+    /// Whether it has to stay directly below what is above it now, because a comment is about both.
+    pub(super) is_tied: bool,
+    /// Whether its last comment would be about the next item without a blank line below.
+    pub(super) needs_blank_line: bool,
+}
+
+/// Returns the items of a body, in the order of the source.
+pub(super) fn commented_items(doc: &TokenDocument, mut body: BodyItems) -> Vec<CommentedItem> {
+    let mut items: Vec<CommentedItem> = Vec::new();
+    let mut follows_pinned_item = false;
+    let mut paragraph = 0;
+
+    for (position, BodyItem { index, gap, end }) in body.by_ref().enumerate() {
+        let parts = GapParts::above_item(doc, &gap, index);
+        if let Some(above) = items.last_mut() {
+            above.take_trailing_comments(doc, parts.trailing_end);
+        }
+
+        let is_pinned = doc.is_skipped(index)
+            || has_unbalanced_markers(doc, gap.lines_end(doc)..end)
+            || is_pinned_by_header(doc, &gap, index);
+        let starts_section = parts.starts_section || is_pinned || follows_pinned_item;
+        follows_pinned_item = is_pinned;
+
+        let blank_lines = if starts_section { 0 } else { parts.leading_start - parts.trailing_end };
+        paragraph += usize::from(blank_lines > 0);
+        items.push(CommentedItem {
+            index,
+            position,
+            tokens: parts.leading_start..end,
+            blank_lines,
+            paragraph,
+            starts_section,
+            is_tied: parts.is_tied,
+            needs_blank_line: false,
+        });
+    }
+
+    if let Some(last) = items.last_mut() {
+        let gap = body.last_gap();
+        let mut lines = doc.comment_lines(gap.tokens.clone());
+        let limit =
+            lines.find(|line| is_boundary(doc, line)).map_or(gap.tokens.end, |line| line.start);
+        last.take_trailing_comments(doc, trailing_end_of_section(doc, &gap, limit));
+    }
+    items
+}
+
+impl CommentedItem {
+    /// Adds the lines below it, up to the token `end`.
+    fn take_trailing_comments(&mut self, doc: &TokenDocument, end: usize) {
+        let ends_paragraph = doc.tokens.get(end).is_none_or(|next| next.kind == TokenKind::Newline);
+        self.needs_blank_line =
+            (end > self.tokens.end && ends_paragraph) || doc.follows_next_line_directive(end);
+        self.tokens.end = end;
+    }
+}
+
+/// The owners of the lines in a gap.
+struct GapParts {
+    /// The end of the lines that belong to the item above.
+    trailing_end: usize,
+    /// The start of the lines that belong to the item below.
+    leading_start: usize,
+    /// Whether the lines between these two stay where they are. Otherwise, they are all blank.
+    starts_section: bool,
+    /// See [`CommentedItem::is_tied`].
+    is_tied: bool,
+}
+
+impl GapParts {
+    fn above_item(doc: &TokenDocument, gap: &ItemGap, item: usize) -> Self {
+        let start = gap.continuation_end(doc);
+        let lines = start..gap.lines_end(doc);
+        let code = DisabledCode::find(doc, lines.clone(), Some(doc.name(item)));
+        let boundary = SectionBoundary::find(doc, gap, lines.clone(), &code, item);
+        let starts_section = gap.starts_body || boundary.is_some();
+
+        let mut parts = if starts_section {
+            let fixed = boundary.as_ref().map_or(start..start, |boundary| boundary.lines.clone());
+            let leading_start = (gap.bound_start(doc).max(fixed.end))
+                .max(code.unrelated_end(doc, gap).unwrap_or(start))
+                .max(header_end(doc, gap));
+            Self {
+                trailing_end: trailing_end_of_section(doc, gap, fixed.start),
+                leading_start: skip_blank_lines(doc, leading_start),
+                starts_section,
+                is_tied: boundary.is_some_and(|boundary| boundary.may_be_about_item),
+            }
+        } else {
+            let trailing_end =
+                gap.trailing_end(doc).max(code.unrelated_end(doc, gap).unwrap_or(start));
+            let leading_start = skip_blank_lines(doc, trailing_end);
+            Self { trailing_end, leading_start, starts_section, is_tied: false }
+        };
+
+        // resource "aws_instance" "web" { # tflint-ignore: aws_instance_invalid_type
+        //   instance_type = "t9.huge"
+        let is_covered =
+            doc.follows_next_line_directive(gap.tokens.start) && !gap.starts_with_blank_line(doc);
+        parts.is_tied |= is_covered
+            || code.has_related_above_unrelated()
+            || has_directive_for_item(doc, gap, start..parts.leading_start);
+        parts
+    }
+}
+
+/// The lines of a gap from its first heading or marker to its last.
+struct SectionBoundary {
+    lines: Range<usize>,
+    /// Whether the heading might only be a part of a comment about the next item.
+    may_be_about_item: bool,
+}
+
+impl SectionBoundary {
+    /// Searches the `lines` of the `gap` above `item`, which contain this disabled `code`.
+    fn find(
+        doc: &TokenDocument,
+        gap: &ItemGap,
+        lines: Range<usize>,
+        code: &DisabledCode,
+        item: usize,
+    ) -> Option<Self> {
+        let mut found: Option<Range<usize>> = code.fragments.clone();
+        let mut include = |more: Range<usize>| {
+            found = Some(match found.take() {
+                Some(found) => found.start.min(more.start)..found.end.max(more.end),
+                None => more,
+            });
+        };
+
+        let mut may_be_about_item = false;
+        for paragraph in paragraphs(doc, lines) {
+            let mut has_boundary = false;
+            for line in doc.comment_lines(paragraph.clone()).filter(|line| is_boundary(doc, line)) {
+                has_boundary = true;
+                include(line);
+            }
+
+            // A banner also has lines that are no boundary by themselves.
+            match find_heading(doc, paragraph.clone(), item) {
+                Some(ItemHeading::EndsBefore(end)) => include(paragraph.start..end),
+                Some(ItemHeading::Inseparable) => {
+                    may_be_about_item |= has_boundary && paragraph.end == gap.lines_end(doc);
+                }
+                None => {}
+            }
+        }
+        Some(Self { lines: found?, may_be_about_item })
+    }
+}
+
+/// Returns the runs of comment lines among `lines`, which blank lines separate.
+fn paragraphs(doc: &TokenDocument, lines: Range<usize>) -> Vec<Range<usize>> {
+    let mut paragraphs: Vec<Range<usize>> = Vec::new();
+    for line in doc.comment_lines(lines) {
+        match paragraphs.last_mut() {
+            Some(last) if last.end == line.start => last.end = line.end,
+            _ => paragraphs.push(line),
+        }
+    }
+    paragraphs
+}
+
+fn is_boundary(doc: &TokenDocument, line: &Range<usize>) -> bool {
+    doc.comments(line.clone()).any(|comment| is_section_boundary(doc, comment))
+}
+
+/// Returns the end of the lines in `gap` that belong to the last item of a section, which ends at the token `limit`.
+/// They are the comments that would belong to any item above them, and disabled code that touches it.
+fn trailing_end_of_section(doc: &TokenDocument, gap: &ItemGap, limit: usize) -> usize {
+    let start = gap.continuation_end(doc);
+    let paragraph_end = gap.blank_lines(doc).next().unwrap_or(gap.lines_end(doc));
+    let touching = start..paragraph_end.min(limit).max(start);
+
+    if gap.trailing_end(doc) == touching.end {
+        return touching.end;
+    }
+    if doc.comments(touching.clone()).any(|comment| belongs_to_item(doc.token_text(comment))) {
+        return start;
+    }
+    DisabledCode::find(doc, touching, None).last_unrelated_end().unwrap_or(start)
+}
+
+/// Checks whether the `lines` of a gap have a directive that covers the item below the gap.
+fn has_directive_for_item(doc: &TokenDocument, gap: &ItemGap, lines: Range<usize>) -> bool {
+    let attached_start = gap.attached_start(doc);
+    doc.comments(lines).any(|comment| {
+        let text = doc.token_text(comment);
+        if comment < attached_start { applies_to_next_item(text) } else { belongs_to_item(text) }
+    })
+}
+
+/// Returns the end of the comments that start on the file's first line, or zero if `gap` doesn't have them.
+fn header_end(doc: &TokenDocument, gap: &ItemGap) -> usize {
+    if gap.tokens.start > 0 {
+        return 0;
+    }
+    gap.blank_lines(doc).next().unwrap_or(gap.lines_end(doc))
+}
+
+/// Checks whether `item` is the first in its file, and can't be separated from the comments at the top.
+fn is_pinned_by_header(doc: &TokenDocument, gap: &ItemGap, item: usize) -> bool {
+    if item > 0 {
+        return false;
+    }
+
+    // /* Settings */ zone = "b"
+    let shares_first_line = gap.lines_end(doc) == 0 && gap.has_comment(doc);
+    let heading = find_heading(doc, gap.bound_start(doc)..gap.tokens.end, item);
+
+    shares_first_line
+        || matches!(heading, Some(ItemHeading::Inseparable))
+        || has_directive_for_item(doc, gap, 0..header_end(doc, gap))
+}
+
+/// Returns the first token from `line_start` on that isn't a blank line.
+fn skip_blank_lines(doc: &TokenDocument, line_start: usize) -> usize {
+    let blank_lines = doc.tokens[line_start..].iter();
+    line_start + blank_lines.take_while(|token| token.kind == TokenKind::Newline).count()
+}

@@ -87,7 +87,11 @@ impl FileFormatter<'_> {
     /// Checks whether the canonical form could break the file, or its generator would undo the change.
     fn is_exempt_from_canonical(self) -> bool {
         let Self { path, file_type, files, .. } = self;
-        files.get::<ParsedFile>(path).is_marked_as_generated()
+
+        // Fast path: most files start with a name, and so have no header to parse.
+        let may_have_header =
+            files.text(path).is_some_and(|text| !text.starts_with(char::is_alphabetic));
+        (may_have_header && files.get::<ParsedFile>(path).is_marked_as_generated())
             || needs_its_quotes(path, file_type, files)
     }
 

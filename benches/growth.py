@@ -327,6 +327,11 @@ def body_with_sections(n: Input) -> Files:
     }
 
 
+def unused_copies(n: Input) -> Files:
+    """Returns a module that only has local values. Nothing uses them, so each gets a fix that removes it."""
+    return {"main.tf": "locals {\nbase = { a = 1 }\n" + n.text("u# = merge(local.base, { z = # })\n") + "}\n"}
+
+
 def units_of_one_module(n: Input, input_name: str = "size") -> Files:
     """Returns Terragrunt units that share a module, an include, and a dependency."""
     source = 'terraform {\n  source = "../../module"\n}\n'
@@ -356,6 +361,7 @@ COUNTED = {
     "large-map": fixable_items('k# = "${var.v#}" // note', "{}")._replace(size=210),
     "canonical-form": Benchmark(untidy_file, "fmt --canonical", size=300),
     "sorted-sections": Benchmark(body_with_sections, "fmt --canonical", size=200),
+    "unused-locals": Benchmark(unused_copies, "lint --format concise", size=600),
     "stack-instances": Benchmark(lambda n: stack(n, '"s#"'), size=100),
     "failing-instances": Benchmark(lambda n: stack(n, "[#]"), size=100),
     **{name: Benchmark(files, "check --format concise", size=60) for name, files in INPUTS.items()},

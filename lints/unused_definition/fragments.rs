@@ -19,13 +19,12 @@ pub(super) fn is_listed_original(path: &Path, files: Files<'_>) -> bool {
     globs.any(|glob| glob.matches_name_of(path) && !glob.directories.matches(parent(path)))
 }
 
-/// Returns a neighboring module that lacks a `symbol`, if the `module` that defines it does nothing and is never run.
-/// These conditions are rare, which matters because the search reads all neighbors.
-pub(super) fn neighbor_lacking(
-    symbol: &Symbol,
+/// Returns the symbols that the neighbors of a `module` lack, if it does nothing and is never run. These conditions are
+/// rare, which matters because the search reads all neighbors.
+pub(super) fn lacking_in_neighbors(
     module: &Module,
     files: Files<'_>,
-) -> Option<PathBuf> {
+) -> Option<Arc<UndefinedSymbols>> {
     let effective_kinds = [SymbolKind::Resource, SymbolKind::Module, SymbolKind::Output];
     let has_effect = effective_kinds.into_iter().any(|kind| module.symbols(kind).next().is_some());
     if has_effect
@@ -36,13 +35,13 @@ pub(super) fn neighbor_lacking(
         return None;
     }
 
-    files.get::<UndefinedSymbols>(parent(&module.directory)).users.get(symbol).cloned()
+    Some(files.get(parent(&module.directory)))
 }
 
 /// The symbols that the modules below a directory refer to without defining them.
-struct UndefinedSymbols {
+pub(super) struct UndefinedSymbols {
     /// The directory of the first such module for each symbol.
-    users: HashMap<Symbol, PathBuf>,
+    pub(super) users: HashMap<Symbol, PathBuf>,
 }
 
 impl Derived for UndefinedSymbols {

@@ -3,7 +3,7 @@
 use super::comments::with_own_comments;
 use super::effects::data_source_has_effect;
 use super::failures::may_fail;
-use super::fragments::{modules_below, neighbor_lacking};
+use super::fragments::{UndefinedSymbols, lacking_in_neighbors, modules_below};
 use crate::diagnostic::edit::{Edit, Fix};
 use crate::diagnostic::full::UnitDiagnostic;
 use crate::diagnostic::refusal::{
@@ -42,6 +42,9 @@ struct DefinitionRemover<'a> {
     /// The symbols that are defined once, by the file and the span of their header.
     by_header: HashMap<(FileId, Span), &'a Declaration>,
     file_with_invalid_reference: OnceCell<Option<FileId>>,
+    /// The first file that refers to an undefined symbol of each kind.
+    files_with_unknown_name: OnceCell<HashMap<SymbolKind, FileId>>,
+    lacking_in_neighbors: OnceCell<Option<Arc<UndefinedSymbols>>>,
     /// The modules in the directories below the module.
     nested_modules: OnceCell<Vec<Arc<Module>>>,
     spelled_addresses: OnceCell<HashSet<&'a str>>,
@@ -65,6 +68,8 @@ impl<'a> DefinitionRemover<'a> {
             context,
             by_header,
             file_with_invalid_reference: OnceCell::new(),
+            files_with_unknown_name: OnceCell::new(),
+            lacking_in_neighbors: OnceCell::new(),
             nested_modules: OnceCell::new(),
             spelled_addresses: OnceCell::new(),
             scripts: OnceCell::new(),
@@ -120,12 +125,13 @@ impl<'a> DefinitionRemover<'a> {
         let module = self.context.module;
         let files = self.context.files();
 
-        let mut unknown = self.context.references().undefined_references(module);
-        let of_same_kind = unknown.find(|(_, reference)| reference.symbol.kind == symbol.kind);
-        self.context.refuse_for_wrong_reference(of_same_kind.map(|(file, _)| file))?;
+        let by_kind =
+            self.files_with_unknown_name.get_or_init(|| files_with_unknown_name(self.context));
+        self.context.refuse_for_wrong_reference(by_kind.get(&symbol.kind).copied())?;
 
-        if let Some(neighbor) = neighbor_lacking(symbol, module, files) {
-            let directory = files.shown(&neighbor).with_slashes();
+        let lacking = self.lacking_in_neighbors.get_or_init(|| lacking_in_neighbors(module, files));
+        if let Some(neighbor) = lacking.as_ref().and_then(|lacking| lacking.users.get(symbol)) {
+            let directory = files.shown(neighbor).with_slashes();
             return Err(RemovalRefusal::UsedElsewhere { directory }.into());
         }
 
@@ -232,6 +238,14 @@ impl<'a> DefinitionRemover<'a> {
 
         self.publication_check.get_or_init(|| self.context.refuse_if_published()).clone()
     }
+}
+
+fn files_with_unknown_name(context: &ModuleContext<'_>) -> HashMap<SymbolKind, FileId> {
+    let mut files = HashMap::default();
+    for (file, reference) in context.references().undefined_references(context.module) {
+        files.entry(reference.symbol.kind).or_insert(file);
+    }
+    files
 }
 
 /// The references to each variable, by its name.

@@ -1,6 +1,7 @@
 //! `--config`, which takes a configuration file or a single setting, as in ruff.
 
 use crate::config::{ConfigChoice, InlineSetting};
+use crate::lint::is_group;
 use clap::builder::{PathBufValueParser, TypedValueParser};
 use clap::error::ErrorKind;
 use clap::{ArgMatches, Args};
@@ -26,7 +27,7 @@ enum ConfigArgument {
 
 impl ConfigArgument {
     fn new(argument: PathBuf) -> Self {
-        match argument.to_str().and_then(InlineSetting::parse) {
+        match argument.to_str().and_then(|text| InlineSetting::parse(text, is_group)) {
             Some(setting) if !argument.is_file() => Self::Setting(setting, argument),
             _ => Self::File(argument),
         }

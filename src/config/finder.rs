@@ -156,16 +156,25 @@ impl ConfigFinder {
 
     /// Applies the settings and the exclusions of the command line to a configuration.
     fn apply_flags(&self, mut config: LoadedConfig) -> Arc<LoadedConfig> {
-        for setting in &self.flags.settings {
+        let (versions, others): (Vec<_>, Vec<_>) =
+            self.flags.settings.iter().partition(|setting| setting.needs_tool());
+
+        for setting in others.into_iter().chain(versions) {
             if config.is_invalid {
                 break;
             }
 
             let origin = self.current.join(InlineSetting::ORIGIN);
             let loader = ConfigLoader::new(&origin, &self.current, &self.documents, &self.check);
+            let lacks_tool = setting.needs_tool() && config.more.terraform.tool.is_none();
             let (changed, errors) = loader.apply(setting, config);
-            self.record_errors(&origin, errors);
-            config = changed;
+
+            if lacks_tool {
+                config = LoadedConfig { is_invalid: false, version_errors: errors, ..changed };
+            } else {
+                self.record_errors(&origin, errors);
+                config = changed;
+            }
         }
         Arc::new(config.excluding(&self.flags.exclude, &self.current))
     }

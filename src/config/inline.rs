@@ -1,7 +1,7 @@
 //! The settings that `--config KEY=VALUE` gives on the command line.
 
-use super::Globs;
 use super::decode::DecodedConfig;
+use super::{Globs, LintSetting};
 use std::sync::Arc;
 
 /// What the command line changes in every configuration.
@@ -19,6 +19,8 @@ pub(crate) struct InlineSetting {
     pub(super) key: String,
     /// The setting as a line of TOML.
     pub(super) text: Arc<str>,
+    /// Checks whether a name in `[lints]` is a group.
+    is_group: fn(&str) -> bool,
 }
 
 impl InlineSetting {
@@ -26,7 +28,7 @@ impl InlineSetting {
     pub(crate) const ORIGIN: &str = "--config";
 
     /// Reads an `argument` of the form `KEY=VALUE`. The decoder reports an invalid key or value later.
-    pub(crate) fn parse(argument: &str) -> Option<Self> {
+    pub(crate) fn parse(argument: &str, is_group: fn(&str) -> bool) -> Option<Self> {
         let (key, value) = argument.split_once('=')?;
 
         // A shell removes the quotes from `fmt.style="full"` and `terraform.version="1.12"`.
@@ -35,12 +37,39 @@ impl InlineSetting {
             && value.trim().parse::<bool>().is_err();
         let text =
             if is_bare_text { format!("{key}='{}'", value.trim()) } else { argument.to_owned() };
-        Some(Self { key: key.replace([' ', '"', '\''], ""), text: text.into() })
+        Some(Self { key: key.replace([' ', '"', '\''], ""), text: text.into(), is_group })
     }
 
     /// Returns the table or top-level key that it sets, like `fmt`.
     pub(crate) fn table(&self) -> &str {
         self.key.split('.').next().unwrap_or_default()
+    }
+
+    /// Checks whether it's only valid together with `terraform.tool`.
+    pub(super) fn needs_tool(&self) -> bool {
+        self.key == "terraform.version"
+    }
+
+    /// Moves each group that it has added to `lints`, after the first `inherited_count` entries, to the line that has
+    /// that group already. At the end, it would cancel the later lines for single lints.
+    pub(super) fn move_groups_into_place(
+        &self,
+        lints: &mut Vec<LintSetting>,
+        inherited_count: usize,
+    ) {
+        for added in lints.split_off(inherited_count) {
+            let existing = lints.iter().rposition(|entry| entry.name == added.name);
+            let Some(position) = existing.filter(|_| (self.is_group)(&added.name.value)) else {
+                lints.push(added);
+                continue;
+            };
+
+            // The old entry stays for its other options. `warnings = "warn"` wouldn't undo its level.
+            if added.level.is_some() {
+                lints[position].level = None;
+            }
+            lints.insert(position + 1, added);
+        }
     }
 
     /// Empties the list that it sets, if any. Unlike a configuration that extends another, it replaces a list.

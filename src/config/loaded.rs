@@ -1,7 +1,7 @@
 //! A configuration with the files that it names: the configuration that it extends, and the files with custom lints.
 
 use super::decode::DecodedConfig;
-use super::{Config, FmtStyle, FmtTable, Globs, InlineSetting, InternalSettings};
+use super::{Config, ConfigError, FmtStyle, FmtTable, Globs, InlineSetting, InternalSettings};
 use std::iter;
 use std::ops::Deref;
 use std::path::{Path, PathBuf};
@@ -21,6 +21,9 @@ pub(crate) struct LoadedConfig {
     pub(crate) inputs: Vec<PathBuf>,
     /// Whether it or one of these files has an error.
     pub(crate) is_invalid: bool,
+    /// The errors of a `--config terraform.version` without a tool. They only matter if its files are checked, since
+    /// the directories above those are searched too.
+    pub(crate) version_errors: Vec<ConfigError>,
     /// The keys that the command line has set.
     pub(super) inline_keys: Vec<String>,
 }

@@ -94,7 +94,9 @@ impl<'a> ConfigLoader<'a> {
         };
 
         // The result takes the place of the base, so its globs move back to that directory.
-        let DecodedConfig { settings, more, .. } = layer.inherited_in(&base.directory);
+        let DecodedConfig { mut settings, more, .. } = layer.inherited_in(&base.directory);
+        setting.move_groups_into_place(&mut settings.lints, base.settings.lints.len());
+
         let config = Arc::new(Config { settings, ..Config::clone(&base.config) });
         let mut loaded = LoadedConfig { config, more, lint_files: layer.lint_files, ..base };
         loaded.inputs.append(&mut self.inputs);

@@ -32,6 +32,11 @@ pub(super) fn is_reserved(name: &str) -> bool {
     name != MISTAKES && known_names().any(|built_in| built_in == name)
 }
 
+/// Checks whether `name` refers to a group of lints, including `all`, `warnings`, and `mistakes`.
+pub(crate) fn is_group(name: &str) -> bool {
+    Group::from_name(name).is_some() || SPECIAL_GROUPS.contains(&name) || name == CustomLint::GROUP
+}
+
 /// Checks whether an entry called `setting` in the configuration applies to the lint or group `name`. Entries for
 /// `warnings` and `mistakes` do not count, since they only apply to some diagnostics.
 pub(super) fn refers_to(setting: &str, name: &str) -> bool {
@@ -88,17 +93,20 @@ struct BuiltInLevels {
     warnings: Level,
     /// The level of its likely mistakes, which takes precedence over the other two. It is `None` if it has none.
     mistakes: Option<Level>,
+    /// The level of the exceptional likely mistakes of a lint that normally reports [cautions](WarningKind::Caution).
+    exceptional_mistakes: Option<Level>,
 }
 
 impl BuiltInLevels {
     fn default_for(lint: &LintDeclaration) -> Self {
         let level = lint.group.default_level();
-        let has_mistakes =
-            WarningKind::of_lint(lint) == WarningKind::LikelyMistake && !lint.fixed_level;
+        let kind = WarningKind::of_lint(lint);
+        let has_mistakes = kind == WarningKind::LikelyMistake && !lint.fixed_level;
         Self {
             errors: level,
             warnings: level.min(Level::Warn),
             mistakes: has_mistakes.then_some(Level::Warn),
+            exceptional_mistakes: (kind == WarningKind::Caution).then_some(level),
         }
     }
 
@@ -114,10 +122,10 @@ impl BuiltInLevels {
 
     /// Sets the level of its likely mistakes, unless they are off because the lint was allowed.
     fn set_mistakes(&mut self, level: Level) {
-        if let Some(current) = &mut self.mistakes
-            && (*current != Level::Allow || self.warnings != Level::Allow)
-        {
-            *current = level;
+        for current in self.mistakes.iter_mut().chain(&mut self.exceptional_mistakes) {
+            if *current != Level::Allow || self.warnings != Level::Allow {
+                *current = level;
+            }
         }
     }
 }
@@ -199,9 +207,7 @@ impl Levels {
     fn is_known(&self, name: &str) -> bool {
         LintDeclaration::named(name).is_some()
             || self.custom_level(name).is_some()
-            || Group::from_name(name).is_some()
-            || SPECIAL_GROUPS.contains(&name)
-            || name == CustomLint::GROUP
+            || is_group(name)
     }
 
     /// Sets the level of the built-in lints that `name` refers to.
@@ -212,8 +218,10 @@ impl Levels {
         };
 
         for (lint, levels) in lints::CATALOG.iter().zip(&mut self.built_in) {
-            let BuiltInLevels { errors, warnings, mistakes } = levels;
-            for current in [errors, warnings].into_iter().chain(mistakes) {
+            let BuiltInLevels { errors, warnings, mistakes, exceptional_mistakes } = levels;
+            for current in
+                [errors, warnings].into_iter().chain(mistakes).chain(exceptional_mistakes)
+            {
                 let is_named = match name {
                     ALL_LINTS => true,
                     WARNINGS => *current == Level::Warn,
@@ -249,6 +257,12 @@ impl Levels {
             Some(position) => self.built_in[position].of_lint(lints::CATALOG[position]),
             None => self.custom_level(name).unwrap_or(Level::Deny),
         }
+    }
+
+    /// Returns the level of a likely mistake that the lint `name` reports, although most of its warnings are none.
+    pub(crate) fn of_mistake_in(&self, name: &str) -> Level {
+        let levels = LintDeclaration::position(name).map(|position| self.built_in[position]);
+        levels.and_then(|levels| levels.exceptional_mistakes).unwrap_or_else(|| self.level(name))
     }
 
     /// Checks whether the level of the lint `name` is above allow.

@@ -31,6 +31,7 @@ pub use expressions::{Visitor, visit_expressions};
 pub(crate) use file::check_file;
 pub(crate) use filter::{ReportFilter, add_from_unit};
 pub use group::Group;
+pub(crate) use level::is_group;
 pub use level::{LevelError, Levels, known_names};
 pub(crate) use mistakes::{MISTAKES, WarningKind, is_likely_mistake};
 pub use options::check_options;

@@ -13,7 +13,7 @@ use crate::languages::terraform::copies::{SourceMap, SourceMapFlags};
 use crate::languages::terraform::environments::declared::{all_tables, missing_file_errors};
 use crate::schema::find::Schemas;
 use crate::sort;
-use crate::source::file_types::{PLAIN_STDIN, UNNAMED, is_template, name_of_stdin};
+use crate::source::file_types::{PLAIN_STDIN, Semantics, UNNAMED, is_template, name_of_stdin};
 use crate::source::spelling::PathSpeller;
 use crate::source::{Documents, Source};
 use foldhash::HashMap;
@@ -249,7 +249,28 @@ impl Project {
 
     /// Returns the errors in all configurations that were read.
     pub(crate) fn config_errors(&self) -> Vec<ConfigError> {
-        config_errors(&self.workspace)
+        let mut errors = config_errors(&self.workspace);
+        errors.extend(self.version_errors());
+        errors
+    }
+
+    /// Returns the errors of a `--config terraform.version` if a Terraform file has no tool, or no configuration does.
+    fn version_errors(&self) -> Vec<ConfigError> {
+        if self.scope.options.config_flags.settings.is_empty() {
+            return Vec::new();
+        }
+
+        let finder = &self.workspace.finder;
+        let mut configs = finder.loaded_configs();
+        if configs.iter().any(|config| config.version_errors.is_empty()) {
+            let entries = self.files.iter().map(|file| &file.entry);
+            let modules =
+                entries.filter(|entry| entry.file_type.semantics() == Semantics::Terraform);
+            configs = modules.map(|entry| finder.loaded_for_file(&entry.path)).collect();
+        }
+
+        let without_tool = configs.iter().find(|config| !config.version_errors.is_empty());
+        without_tool.map(|config| config.version_errors.clone()).unwrap_or_default()
     }
 
     /// Fails if a configuration that was read has errors.

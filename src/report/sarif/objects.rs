@@ -81,7 +81,7 @@ pub(super) struct SarifResult<'a> {
     pub(super) related_locations: Vec<SarifLocation>,
     pub(super) partial_fingerprints: PartialFingerprints,
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    pub(super) fixes: Vec<SarifFix<'a>>,
+    pub(super) fixes: Vec<SarifFix>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(super) properties: Option<ResultProperties<'a>>,
 }
@@ -156,9 +156,9 @@ pub(super) struct BinaryRegion {
 
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
-pub(super) struct SarifFix<'a> {
+pub(super) struct SarifFix {
     pub(super) description: SarifMessage,
-    pub(super) artifact_changes: [ArtifactChange<'a>; 1],
+    pub(super) artifact_changes: [ArtifactChange; 1],
     pub(super) properties: FixProperties,
 }
 
@@ -170,17 +170,17 @@ pub(super) struct FixProperties {
 /// The edits of a fix in one file.
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
-pub(super) struct ArtifactChange<'a> {
+pub(super) struct ArtifactChange {
     pub(super) artifact_location: ArtifactLocation,
-    pub(super) replacements: Vec<SarifReplacement<'a>>,
+    pub(super) replacements: [SarifReplacement; 1],
 }
 
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
-pub(super) struct SarifReplacement<'a> {
+pub(super) struct SarifReplacement {
     pub(super) deleted_region: SarifRegion,
     /// Empty for a deletion. SARIF allows omitting it, but reviewdog doesn't.
-    pub(super) inserted_content: SarifText<&'a str>,
+    pub(super) inserted_content: SarifText<String>,
 }
 
 /// The run of the program, with what it has not checked.

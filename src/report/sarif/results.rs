@@ -34,6 +34,7 @@ pub(in crate::report) fn render(
     let builder = ResultBuilder {
         file: SarifFile { index: &index, location: artifact_location(root, report.path) },
         related_lines: RelatedLines::new(report),
+        hidden: &report.hidden,
         root,
     };
 
@@ -54,6 +55,8 @@ pub(in crate::report) fn render(
 struct ResultBuilder<'a> {
     file: SarifFile<'a>,
     related_lines: RelatedLines<'a>,
+    /// The spans of the secrets in the file, in order.
+    hidden: &'a [Span],
     root: &'a Root,
 }
 
@@ -79,10 +82,8 @@ impl ResultBuilder<'_> {
         }
 
         // A fix is left out if it also edits other files.
-        let fixes = match &diagnostic.fix {
-            Some(fix) if diagnostic.other_edits().is_empty() => vec![self.file.fix(fix)],
-            _ => Vec::new(),
-        };
+        let fix = diagnostic.fix.as_ref().filter(|_| diagnostic.other_edits().is_empty());
+        let fixes = Vec::from_iter(fix.and_then(|fix| self.file.fix(fix, self.hidden)));
 
         SarifResult {
             rule_id: diagnostic.lint,
@@ -128,28 +129,37 @@ impl SarifFile<'_> {
         }
     }
 
-    fn fix<'f>(&self, fix: &'f Fix) -> SarifFix<'f> {
+    /// Returns a fix as one replacement, because reviewdog offers each replacement separately. Returns `None` if that
+    /// would copy one of the `hidden` spans.
+    fn fix(&self, fix: &Fix, hidden: &[Span]) -> Option<SarifFix> {
         // Edits at the same position keep their order.
         let mut edits: Vec<&Edit> = fix.edits.iter().collect();
         sort::by_key(&mut edits, |edit| (edit.span.start, edit.span.end));
+        let span = edits.first()?.span.to(edits.last()?.span);
 
-        let change = ArtifactChange {
-            artifact_location: self.location.clone(),
-            replacements: edits.into_iter().map(|edit| self.replacement(edit)).collect(),
-        };
-        SarifFix {
-            description: SarifMessage::new(&fix.message),
-            artifact_changes: [change],
-            properties: FixProperties { safety: safety_name(fix.safety) },
+        let next_hidden = hidden.get(hidden.partition_point(|secret| secret.end <= span.start));
+        if edits.len() > 1 && next_hidden.is_some_and(|secret| secret.start < span.end) {
+            return None;
         }
-    }
 
-    fn replacement<'e>(&self, edit: &'e Edit) -> SarifReplacement<'e> {
-        let text = edit.text.as_str();
-        SarifReplacement {
-            deleted_region: self.deleted_region(edit.span),
+        let mut text = edits[0].text.clone();
+        for pair in edits.windows(2) {
+            let between = Span { start: pair[0].span.end, end: pair[1].span.start };
+            text.extend([self.index.text().get(between.range())?, &pair[1].text]);
+        }
+
+        let replacement = SarifReplacement {
+            deleted_region: self.deleted_region(span),
             inserted_content: SarifText { text },
-        }
+        };
+        Some(SarifFix {
+            description: SarifMessage::new(&fix.message),
+            artifact_changes: [ArtifactChange {
+                artifact_location: self.location.clone(),
+                replacements: [replacement],
+            }],
+            properties: FixProperties { safety: safety_name(fix.safety) },
+        })
     }
 
     /// Returns the region that an edit replaces: as bytes, which are exact, and as lines for tools that work on text.

@@ -2,10 +2,10 @@
 
 pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
+use crate::diagnostic::omission::SkipCause;
 use crate::span::Span;
-use std::fmt::Display;
 
-/// Reports a file that is not checked. `cause` completes a sentence about the file.
-pub(crate) fn skipped(cause: &dyn Display) -> Diagnostic {
-    Diagnostic::new(NAME, Span::default(), format!("skipped: {cause}"))
+/// Reports a file that is not checked.
+pub(crate) fn skipped(cause: SkipCause) -> Diagnostic {
+    Diagnostic::new(NAME, Span::default(), format!("skipped: {cause}")).help_if_any(cause.help())
 }

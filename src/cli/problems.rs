@@ -88,9 +88,12 @@ pub(super) fn unreadable_entry(problem: &Problem, level: Level) -> UncheckedFile
 pub(super) fn report_skipped(file: &SkippedFile, output: &mut CommandOutput) {
     let message = format!("skipped `{}`: it {}", file.path.with_slashes(), file.skip.cause);
     match file.skip.level {
-        Level::Allow => {}
+        Level::Allow => return,
         Level::Warn => output.warning(&message),
         Level::Deny => output.error(&message),
+    }
+    if let Some(help) = file.skip.cause.help() {
+        output.help(&help);
     }
 }
 

@@ -1,7 +1,7 @@
 //! Formats the blocks of HCL in a Markdown file. Everything outside of them keeps its bytes.
 
 use super::canonical::Rejection;
-use super::{FormatContext, Formatted, Formatter};
+use super::{FormatContext, Formatted, Formatter, VariableFile};
 use crate::config::FmtStyle;
 use crate::source::file_types::{FileType, name_of_stdin};
 use crate::source::text::BOM;
@@ -19,8 +19,8 @@ pub(super) fn format(text: &str, style: &FmtStyle, formatter: &mut Formatter) ->
     for (block, is_skipped) in markdown.blocks.iter().zip(skipped) {
         // Examples have `...` and placeholders, so an invalid block is not an error.
         if !is_skipped
-            && let Formatted::Changed(code) = formatter
-                .format_in_context(&block.code, &FormatContext::new(file_type(block), style))
+            && let Formatted::Changed(code) =
+                formatter.format_in_context(&block.code, &context_of(block, style))
         {
             out += &text[copied_end..block.lines.start as usize];
             write_lines(&code, block, text, &mut out);
@@ -43,14 +43,16 @@ pub(super) fn format(text: &str, style: &FmtStyle, formatter: &mut Formatter) ->
     Formatted::Changed(out)
 }
 
-fn file_type(block: &CodeBlock) -> FileType {
+fn context_of<'s>(block: &CodeBlock, style: &'s FmtStyle) -> FormatContext<'s> {
     let file_name = match block.language {
         "hcl" => name_of_stdin(&block.code),
         "rf" => "example.rf.hcl",
         "tfvars" => "example.tfvars",
         _ => "example.tf",
     };
-    FileType::of(Path::new(file_name))
+    let variable_file =
+        if file_name.ends_with(".tfvars") { VariableFile::Guessed } else { VariableFile::No };
+    FormatContext { variable_file, ..FormatContext::new(FileType::of(Path::new(file_name)), style) }
 }
 
 /// Returns for each block whether a comment skips it, or terraform-docs writes it and would undo a change.

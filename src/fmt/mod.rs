@@ -16,7 +16,7 @@ mod pipeline;
 mod plan;
 pub(crate) mod skip;
 
-pub(crate) use plan::{FileSchema, FormatContext};
+pub(crate) use plan::{FileSchema, FormatContext, VariableFile};
 
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, apply};

@@ -118,7 +118,9 @@ impl Pipeline<'_> {
                 Form::Rootform => {
                     apply_if_any(doc.text, &rootform::edits(doc, plan.writes_literals))
                 }
-                Form::Terraform => apply_if_any(doc.text, &terraform::edits(doc)),
+                Form::Terraform => {
+                    apply_if_any(doc.text, &terraform::edits(doc, plan.keeps_bare_names))
+                }
             },
             Step::GeneralForm => {
                 apply_if_any(doc.text, &general::edits(doc, plan.wrappers?, plan.writes_literals))

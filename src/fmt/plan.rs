@@ -18,11 +18,19 @@ pub(crate) struct FormatContext<'s> {
     pub(crate) file_type: FileType,
     pub(crate) style: &'s FmtStyle,
     pub(crate) schema: FileSchema<'s>,
-    /// Whether the file only assigns constants to variables, so that any reference in it is a placeholder.
-    pub(crate) is_variable_file: bool,
+    pub(crate) variable_file: VariableFile,
     /// Whether the text is only some of the file's top-level items. They keep their order, because the text may lack
     /// comments that have to move with them.
     pub(crate) is_excerpt: bool,
+}
+
+/// Whether a text only assigns constants to variables, so that any reference in it is a placeholder.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum VariableFile {
+    No,
+    /// The text has no name and no blocks. It may also be a part of a module, so only a bare name is a placeholder.
+    Guessed,
+    ByName,
 }
 
 /// The schema of a plain HCL file.
@@ -42,7 +50,7 @@ impl<'s> FormatContext<'s> {
             file_type,
             style,
             schema: FileSchema::None,
-            is_variable_file: false,
+            variable_file: VariableFile::No,
             is_excerpt: false,
         }
     }
@@ -53,6 +61,8 @@ impl<'s> FormatContext<'s> {
 pub(super) struct FormatPlan<'s> {
     /// The form that the language always has.
     pub(super) form: Form,
+    /// Whether a value like `"${PROJECT}"` keeps the quotes that Terraform's form would remove.
+    pub(super) keeps_bare_names: bool,
     /// The wrappers to remove, if `canonical` extends that form.
     pub(super) wrappers: Option<WrapperRules>,
     /// Whether constant strings become literals.
@@ -82,6 +92,7 @@ impl<'s> FormatPlan<'s> {
 
         let common = Self {
             form,
+            keeps_bare_names: context.variable_file == VariableFile::Guessed,
             wrappers: style.canonical.then(|| WrapperRules::of(context)),
             writes_literals: style.literals,
             order: ItemOrder::of(context),

@@ -43,17 +43,39 @@ impl FileSkip {
         }
 
         let settings = FileLintSettings::of(&file.key, &file.entry.config, workspace.files());
-        let (remaining, _) = directives.suppress(vec![skipped_file::skipped(&cause)], |_| false);
+        let (remaining, _) = directives.suppress(vec![skipped_file::skipped(cause)], |_| false);
         let is_suppressed = remaining.is_empty();
 
         let is_reported = settings.reported.has(skipped_file::NAME) && !is_suppressed;
-        let level =
-            if is_reported { settings.levels.level(skipped_file::NAME) } else { Level::Allow };
+        let level = if !is_reported {
+            Level::Allow
+        } else if cause.is_likely_mistake() {
+            settings.levels.of_mistake_in(skipped_file::NAME)
+        } else {
+            settings.levels.level(skipped_file::NAME)
+        };
         Some(Self { cause, level })
     }
 }
 
 impl Project {
+    /// Counts the skipped files that are likely mistakes, unless the user has chosen a level for those.
+    pub(crate) fn count_unaddressed_slips(&self) -> usize {
+        let is_unaddressed = |skipped: &SkippedFile| {
+            self.file_at(&skipped.path).is_some_and(|file| {
+                let files = self.workspace.files();
+                FileLintSettings::of(&file.key, &file.entry.config, files)
+                    .levels
+                    .lacks_level_for_mistakes()
+            })
+        };
+
+        self.skipped_files()
+            .filter(|file| file.skip.cause.is_likely_mistake() && file.skip.level == Level::Warn)
+            .filter(is_unaddressed)
+            .count()
+    }
+
     /// Returns the diagnostics of the last check, without the skipped files.
     pub(crate) fn diagnostics_of_checked_files(&self) -> Vec<FullDiagnostics<'_>> {
         self.full_diagnostics().filter(|file| !is_skipped(file)).collect()

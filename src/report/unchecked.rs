@@ -3,11 +3,11 @@
 
 use super::FileReport;
 use crate::diagnostic::Diagnostic;
+use crate::diagnostic::omission::SkipCause;
 use crate::lint::Level;
 use crate::messages::skipped_file;
 use crate::span::Span;
 use crate::text::PathText;
-use std::fmt::Display;
 use std::path::Path;
 
 /// Name for a file or directory that could not be checked.
@@ -36,7 +36,7 @@ impl UncheckedFile {
     }
 
     /// Creates the entry for a file in another format.
-    pub(crate) fn skipped(path: &Path, level: Level, cause: &dyn Display) -> Self {
+    pub(crate) fn skipped(path: &Path, level: Level, cause: SkipCause) -> Self {
         Self { path: path.with_slashes(), level, diagnostic: skipped_file::skipped(cause) }
     }
 

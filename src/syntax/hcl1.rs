@@ -20,6 +20,36 @@ pub(crate) fn explains(text: &str, errors: &[Span]) -> bool {
     !errors.is_empty() && check_document(text, errors).is_ok()
 }
 
+/// Checks whether an `error` in HCL 2 is a slip that HCL 1 happens to accept: a stray comma, two attributes in a line,
+/// or a `{` or a value in the line below its name. Several items in a one-line block are usual in HCL 1.
+pub(crate) fn is_typical_slip(text: &str, error: Span) -> bool {
+    use TokenKind::{Comma, Equal, Identifier, OpenBrace};
+
+    let tokens = lex(text);
+    let (before, rest) =
+        tokens.split_at(tokens.partition_point(|token| token.span.end <= error.start));
+    let is_slip = match rest {
+        [Token { kind: Comma | OpenBrace, .. }, ..]
+        | [Token { kind: Identifier, .. }, Token { kind: Equal, .. }, ..] => true,
+        [next, ..] => next.kind.ends_line() && before.last().is_some_and(|last| last.kind == Equal),
+        [] => false,
+    };
+    is_slip && !is_in_one_line_block(&tokens, before.len())
+}
+
+/// Checks whether code follows the innermost `{` around a token in its line.
+fn is_in_one_line_block(tokens: &[Token], position: usize) -> bool {
+    let mut depth = 0;
+    let brace = tokens[..position].iter().rposition(|token| {
+        depth += token.kind.nesting();
+        depth > 0
+    });
+
+    let Some(brace) = brace else { return false };
+    let next = tokens[brace + 1..].iter().find(|token| token.kind != TokenKind::BlockComment);
+    next.is_some_and(|next| !next.kind.ends_line())
+}
+
 /// Checks whether `text` is valid HCL 1.
 pub(crate) fn is_valid(text: &str) -> bool {
     check_document(text, &[]).is_ok()

@@ -100,7 +100,7 @@ impl<'args> LintReport<'args> {
         report_skipped(file, output);
 
         self.skipped_files.push(file.path.clone());
-        let entry = UncheckedFile::skipped(&file.path, file.skip.level, &file.skip.cause);
+        let entry = UncheckedFile::skipped(&file.path, file.skip.level, file.skip.cause);
         self.add_unchecked(&entry, output);
     }
 
@@ -131,8 +131,8 @@ impl<'args> LintReport<'args> {
         if has_shifted_lines {
             output.note("the line numbers below are those after the patch is applied");
         }
-        self.summary.likely_mistakes =
-            files.iter().map(|file| project.count_unaddressed_mistakes(file)).sum();
+        let mistakes = files.iter().map(|file| project.count_unaddressed_mistakes(file));
+        self.summary.likely_mistakes = mistakes.sum::<usize>() + project.count_unaddressed_slips();
 
         self.summary.copied_files = project.find_copied_files(&files);
 

@@ -6,8 +6,13 @@ use thiserror::Error;
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Error)]
 pub(crate) enum SkipCause {
     /// It is valid HCL 1.
-    #[error("looks like HCL 1")]
-    Hcl1,
+    #[error("looks like HCL 1, because line {line} is not valid HCL 2")]
+    Hcl1 {
+        /// The line of its first syntax error, from 1.
+        line: u32,
+        /// Whether that is its only error, and a typical slip like a stray comma.
+        is_slip: bool,
+    },
     /// Its module is for a version of Terraform that reads HCL 1, where fixes and formatting break it.
     #[error("is HCL 1 for Terraform 0.11 or older")]
     OldTerraform,
@@ -29,7 +34,7 @@ pub(crate) enum SkipCause {
     /// It is a schema whose text a hash pins. Only the formatter skips it.
     #[error("is pinned by its hash, which formatting would change")]
     Pinned,
-    /// It is a variable file with references, which a program has to replace. `rf fmt` does not skip it.
+    /// It is a variable file with references, which a program has to replace.
     #[error("has placeholders in `${{…}}`")]
     Placeholders,
     /// Its name or its first line shows a format that has nothing to do with HCL.
@@ -46,6 +51,18 @@ impl SkipCause {
     /// Checks whether the cause is guessed from the syntax alone. The file is then still checked if the user
     /// passes it by name.
     pub(crate) const fn is_guess(self) -> bool {
-        matches!(self, Self::Hcl1 | Self::Tags)
+        matches!(self, Self::Hcl1 { .. } | Self::Tags)
+    }
+
+    /// Checks whether the file is probably HCL 2 with a typo.
+    pub(crate) const fn is_likely_mistake(self) -> bool {
+        matches!(self, Self::Hcl1 { is_slip: true, .. })
+    }
+
+    pub(crate) fn help(self) -> Option<String> {
+        let Self::Hcl1 { line, is_slip: true } = self else { return None };
+        Some(format!(
+            "correct line {line}, or add the file to `exclude` in `rf-lint.toml` if it is meant to be HCL 1"
+        ))
     }
 }

@@ -13,11 +13,12 @@ use crate::fmt::document::TokenDocument;
 use crate::schema::Value;
 use crate::syntax::lexer::lex;
 use crate::syntax::token::{Token, TokenKind};
+use crate::syntax::unwrap::innermost;
 use hcl_edit::Span as _;
 use std::cell::LazyCell;
 
 /// Returns the edits that bring a file into the canonical form, except for its layout.
-pub(in crate::fmt) fn edits(doc: &TokenDocument) -> Vec<Edit> {
+pub(in crate::fmt) fn edits(doc: &TokenDocument, keeps_bare_names: bool) -> Vec<Edit> {
     let suppressed = LazyCell::new(|| SuppressedValues::find(doc));
 
     let mut edits = Vec::new();
@@ -29,7 +30,10 @@ pub(in crate::fmt) fn edits(doc: &TokenDocument) -> Vec<Edit> {
                 label::quote_and_decode(doc, doc.outline.item(item).labels(), &mut edits);
             } else if variable_type == Some(item) {
                 edits.extend(modernize_type(doc, doc.value(item)));
-            } else if may_be_wrapper(doc, item) && !suppressed.contains(doc, item) {
+            } else if may_be_wrapper(doc, item)
+                && !(keeps_bare_names && wraps_bare_name(doc, item))
+                && !suppressed.contains(doc, item)
+            {
                 let value = AttributeValue {
                     doc,
                     attribute: item,
@@ -67,6 +71,12 @@ fn may_be_wrapper(doc: &TokenDocument, attribute: usize) -> bool {
 
     // `terraform fmt` keeps a wrapper that contains a heredoc with an interpolation, for example.
     !has_sequence_outside_of_quotes(inside)
+}
+
+/// Checks for a value like `"${PROJECT}"`.
+fn wraps_bare_name(doc: &TokenDocument, attribute: usize) -> bool {
+    let [name] = innermost(doc.value(attribute)) else { return false };
+    name.kind == TokenKind::Identifier && !matches!(name.text(doc.text), "true" | "false" | "null")
 }
 
 /// Checks whether a `${` or `%{` in `tokens` is not in a quoted string.

@@ -14,7 +14,7 @@ use super::meaning::ParsedValue;
 use super::suppressed::IgnoredWrappers;
 use crate::diagnostic::edit::Edit;
 use crate::fmt::document::TokenDocument;
-use crate::fmt::plan::{FileSchema, FormatContext};
+use crate::fmt::plan::{FileSchema, FormatContext, VariableFile};
 use crate::sort;
 use crate::source::file_types::{Form, Semantics};
 use crate::span::{Name, Span};
@@ -54,7 +54,7 @@ impl WrapperRules {
         let has_schema = !matches!(context.schema, FileSchema::None);
 
         match language.name {
-            _ if context.is_variable_file => Self::VariableFile,
+            _ if context.variable_file == VariableFile::ByName => Self::VariableFile,
             _ if language.form == Form::Terraform => Self::Terraform,
             "terragrunt" => Self::Terragrunt,
             "packer" => Self::Packer,

@@ -327,7 +327,7 @@ impl ProjectFile {
         Some(FileDiagnostics {
             path: &self.entry.path,
             text: "",
-            diagnostics: vec![(level, skipped_file::skipped(&cause).into())],
+            diagnostics: vec![(level, skipped_file::skipped(cause).into())],
             sensitive: &[],
         })
     }

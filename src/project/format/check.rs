@@ -7,7 +7,6 @@ use crate::db::{Files, ParsedFile};
 use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::omission::{OmissionKind, OmissionReason, Omissions, SkipCause};
 use crate::fmt::{Formatted, Formatter};
-use crate::languages::terraform::purpose::VariableFileTemplate;
 use crate::report::unformatted::{self, RepeatedArguments};
 use crate::source::file_types::FileType;
 use std::cell::RefCell;
@@ -49,10 +48,8 @@ pub(crate) fn check_formatting(
         return None;
     }
 
-    // Nor is a file that `rf fmt` would skip, or a variable file with placeholders.
-    let find_placeholders =
-        || VariableFileTemplate::of(path, file, files).map(|_| SkipCause::Placeholders);
-    match find_skip_cause(path, file_type, text, &result, files).or_else(find_placeholders) {
+    // Nor is a file that `rf fmt` would skip.
+    match find_skip_cause(path, file_type, text, &result, files) {
         None => Some(Box::new(diagnostic)),
         // The lints still check this file, so nothing else says that its format is not checked.
         Some(cause @ (SkipCause::Pinned | SkipCause::Placeholders)) => {

@@ -2,7 +2,7 @@
 
 use crate::config::{FmtStyle, LoadedConfig};
 use crate::db::{Files, ParsedFile, Storage};
-use crate::fmt::{FileSchema, FormatContext, Formatted, Formatter};
+use crate::fmt::{FileSchema, FormatContext, Formatted, Formatter, VariableFile};
 use crate::languages::interface::Analyzer;
 use crate::languages::terraform::purpose::has_variable_file_name;
 use crate::languages::terragrunt::Terragrunt;
@@ -24,6 +24,16 @@ pub(in crate::project) fn style_of(
 
 pub(in crate::project) fn has_canonical_flag(files: Files<'_>) -> bool {
     files.option::<RunOptions>().is_some_and(|options| options.canonical)
+}
+
+/// Returns what the name of the file at `path` says about its being a variable file.
+pub(super) fn variable_file_at(path: &Path, files: Files<'_>) -> VariableFile {
+    if !has_variable_file_name(path) {
+        return VariableFile::No;
+    }
+
+    // Standard input only gets such a name because it has no blocks.
+    if files.storage() == Storage::Excerpt { VariableFile::Guessed } else { VariableFile::ByName }
 }
 
 /// A file with its settings. Every command formats through it, so that they all agree.
@@ -57,9 +67,14 @@ impl FileFormatter<'_> {
         self,
         mut format: impl FnMut(FormatContext<'_>) -> Formatted,
     ) -> Formatted {
+        let by_name = FormatContext {
+            variable_file: variable_file_at(self.path, self.files),
+            ..FormatContext::new(self.file_type, self.style)
+        };
+
         // Only the canonical form depends on more than the file's name.
         if !self.style.canonical {
-            return format(FormatContext::new(self.file_type, self.style));
+            return format(by_name);
         }
 
         let schema = self.schema();
@@ -69,17 +84,15 @@ impl FileFormatter<'_> {
                 Ok(Some(usable)) => FileSchema::Loaded(usable.schema(), usable.root),
                 Err(_) => FileSchema::Unusable,
             },
-            // Unnamed standard input is only guessed to be a variable file, because it has no blocks.
-            is_variable_file: has_variable_file_name(self.path)
-                && self.files.storage() != Storage::Excerpt,
-            ..FormatContext::new(self.linted_type(), self.style)
+            file_type: self.linted_type(),
+            ..by_name
         });
 
         // This may search the repository, so it's only asked of files that would change.
         let is_changed = matches!(result, Formatted::Changed(_) | Formatted::Rejected(_));
         if is_changed && self.is_exempt_from_canonical() {
             let style = self.style.clone().with_canonical(false);
-            return format(FormatContext::new(self.file_type, &style));
+            return format(FormatContext { style: &style, ..by_name });
         }
         result
     }

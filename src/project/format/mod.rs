@@ -20,7 +20,6 @@ use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::omission::SkipCause;
 use crate::fmt::canonical::Rejection;
 use crate::fmt::{Formatted, Formatter};
-use crate::languages::terraform::purpose::VariableFileTemplate;
 use crate::lint::{Directives, LintSet, Options, check_file};
 use crate::schema::find::SchemaFailure;
 use crate::source::Source;
@@ -244,19 +243,7 @@ impl Project {
         text: &str,
         result: &Formatted,
     ) -> Option<SkipCause> {
-        let files = self.workspace.files();
-        if let Some(cause) = find_skip_cause(&file.key, file.entry.file_type, text, result, files) {
-            return Some(cause);
-        }
-
-        // Like `terraform fmt`, `rf fmt` unwraps `"${PROJECT}"` in a variable file. A hook must not rewrite a file
-        // that `rf check` accepts.
-        if self.scope.is_list_of_changes() && matches!(result, Formatted::Changed(_)) {
-            let parsed = files.get::<ParsedFile>(&file.key);
-            return VariableFileTemplate::of(&file.key, &parsed, files)
-                .map(|_| SkipCause::Placeholders);
-        }
-        None
+        find_skip_cause(&file.key, file.entry.file_type, text, result, self.workspace.files())
     }
 
     /// Writes the new `text` of a file, or only describes the change, depending on `mode`.

@@ -1,9 +1,11 @@
 //! Recognizes the files that the formatter has to leave alone, such as templates and pinned schemas.
 
-use crate::db::Files;
+use super::file_formatter::variable_file_at;
+use crate::db::{Files, ParsedFile};
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::omission::SkipCause;
-use crate::fmt::Formatted;
+use crate::fmt::{Formatted, VariableFile};
+use crate::languages::terraform::purpose::VariableFileTemplate;
 use crate::project::not_hcl::SkipCandidate;
 use crate::project::pinned::is_pinned;
 use crate::source::file_types::{FileType, Form};
@@ -27,7 +29,9 @@ pub(super) fn find_skip_cause(
             // `type = string`. This would break a template or a module for Terraform 0.11.
             candidate.has_suspect_interpolations = file_type.language.form == Form::Terraform
                 && differs_beyond_layout(formatted, text);
-            candidate.skip_cause(files)
+            candidate
+                .skip_cause(files)
+                .or_else(|| has_placeholders(path, files).then_some(SkipCause::Placeholders))
         }
         Formatted::Invalid(errors) => {
             let errors: Vec<&Diagnostic> = errors.iter().collect();
@@ -35,6 +39,12 @@ pub(super) fn find_skip_cause(
         }
         Formatted::Unchanged | Formatted::Rejected(_) => candidate.skip_cause(files),
     }
+}
+
+/// Checks for a variable file with a value like `"${PROJECT}"`, which `terraform fmt` would unwrap.
+fn has_placeholders(path: &Path, files: Files<'_>) -> bool {
+    variable_file_at(path, files) == VariableFile::ByName
+        && VariableFileTemplate::of(path, &files.get::<ParsedFile>(path), files).is_some()
 }
 
 /// Checks whether two texts differ in more than whitespace.

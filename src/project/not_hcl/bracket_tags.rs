@@ -2,6 +2,7 @@
 //!
 //! ```hcl
 //! count = [[ replicas ]]  # a tag, which formatting would turn into `[[replicas]]`
+//! count = [[ app.size ]]  # another tag
 //! zones = [[ var.zone ]]  # a nested list
 //! ```
 
@@ -9,6 +10,7 @@ use crate::source::file_types::{Family, FileType};
 use crate::syntax::lexer::lex;
 use crate::syntax::misquoted::loop_variables;
 use crate::syntax::token::{Token, TokenKind};
+use crate::syntax::unwrap::RUNTIME_ROOTS;
 use crate::text::contains_rare;
 use foldhash::HashSet;
 use std::cell::LazyCell;
@@ -16,7 +18,7 @@ use std::cell::LazyCell;
 /// The names that every job can use on their own.
 const PREDEFINED_NAMES: [&str; 5] = ["true", "false", "null", "var", "local"];
 
-/// Checks whether a file is a Nomad job in which doubled brackets hold a lone name that nothing defines.
+/// Checks whether a file is a Nomad job in which doubled brackets start with a name that nothing defines.
 pub(super) fn is_job_with_tags(file_type: FileType, text: &str) -> bool {
     let may_be_job = file_type == FileType::HCL || is_nomad(file_type);
     if !may_be_job || !contains_rare(text, "[[") {
@@ -35,7 +37,8 @@ fn is_nomad(file_type: FileType) -> bool {
     Family::Nomad.includes(file_type.language.name) && !file_type.is_json
 }
 
-/// Returns the name in each `[[ name ]]` outside strings and heredocs.
+/// Returns the first name in each `[[ name ]]`, `[[ name.key ]]`, `[[ name[0] ]]`, and `[[ name | filter ]]` outside
+/// strings and heredocs. Nomad's runtime names are omitted.
 fn names_in_doubled_brackets<'t>(tokens: &[Token], text: &'t str) -> impl Iterator<Item = &'t str> {
     use TokenKind::{CloseHeredoc, CloseQuote, Identifier, OpenHeredoc, OpenQuote};
 
@@ -49,10 +52,15 @@ fn names_in_doubled_brackets<'t>(tokens: &[Token], text: &'t str) -> impl Iterat
         }
 
         let spell = |left: &Token, right: &Token| &text[left.span.to(right.span).range()];
-        let is_tag = open_strings == 0
-            && name.kind == Identifier
-            && spell(first, second) == "[["
-            && spell(third, fourth) == "]]";
+        if open_strings > 0 || name.kind != Identifier || spell(first, second) != "[[" {
+            return None;
+        }
+
+        let is_tag = match third.text(text) {
+            "|" => true,
+            "." | "[" => !RUNTIME_ROOTS.contains(&name.text(text)),
+            _ => spell(third, fourth) == "]]",
+        };
         is_tag.then(|| name.text(text))
     })
 }

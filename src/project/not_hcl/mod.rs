@@ -20,6 +20,7 @@ use crate::languages::terragrunt::ConfigReaders;
 use crate::messages::syntax_error;
 use crate::schema::find::Subject;
 use crate::source::file_types::{FileType, Semantics, is_template};
+use crate::source::text::LineIndex;
 use crate::span::Span;
 use crate::syntax::comments::without_comments;
 use crate::syntax::other_format::OtherFormat;
@@ -43,7 +44,7 @@ const SOPS_VALUE: &str = "ENC[AES256_GCM,";
 /// Returns the variant of the public [`OtherFormat`] that is closest to a cause.
 pub(super) const fn closest_format(cause: SkipCause) -> OtherFormat {
     match cause {
-        SkipCause::Hcl1 | SkipCause::OldTerraform => OtherFormat::Hcl1,
+        SkipCause::Hcl1 { .. } | SkipCause::OldTerraform => OtherFormat::Hcl1,
         _ => OtherFormat::Template,
     }
 }
@@ -178,7 +179,11 @@ impl SkipCandidate<'_> {
         let cause = if tags::are_hcl_sequences(self.text, &errors) {
             SkipCause::Tags
         } else if hcl1::explains(self.text, &errors) {
-            SkipCause::Hcl1
+            let first = *errors.first()?;
+            SkipCause::Hcl1 {
+                line: LineIndex::new(self.text).position(first.start).line,
+                is_slip: errors.len() == 1 && hcl1::is_typical_slip(self.text, first),
+            }
         } else {
             return None;
         };

@@ -44,7 +44,7 @@ fn other_formats_are_skipped_in_a_walk() {
     "#};
     let dir = TestDir::new(&[("a.hcl", hcl1), ("b.hcl", "url = ${url}\n")]);
     let skipped = indoc! {"
-        warning: skipped `a.hcl`: it looks like HCL 1
+        warning: skipped `a.hcl`: it looks like HCL 1, because line 2 is not valid HCL 2
         warning: skipped `b.hcl`: it looks like a template
     "};
     dir.rf(&["fmt"]).status(0).out("").err(skipped);

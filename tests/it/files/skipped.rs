@@ -327,7 +327,7 @@ fn typos_that_resemble_other_formats_stay_errors() {
 
 #[test]
 fn hcl_1_is_only_assumed_without_a_reader_of_hcl_2() {
-    for text in [
+    let texts = [
         indoc! {r#"
             a = {
               b "c" {
@@ -349,8 +349,10 @@ fn hcl_1_is_only_assumed_without_a_reader_of_hcl_2() {
               b = "${c("d")}"
             }
         "#},
-    ] {
-        assert_skipped(&[("agent.hcl", text)], "looks like HCL 1");
+    ];
+    for (text, line) in texts.into_iter().zip([2, 1, 1, 2]) {
+        let cause = format!("looks like HCL 1, because line {line} is not valid HCL 2");
+        assert_skipped(&[("agent.hcl", text)], &cause);
     }
     let file = (
         "env.hcl",

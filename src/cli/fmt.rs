@@ -15,7 +15,7 @@ use crate::project::{
 };
 use crate::report::{FileReport, Format, Reporter, unformatted};
 use crate::source::raw_bytes::encode;
-use crate::text::PathText;
+use crate::text::{PathText, counted};
 use std::ffi::OsString;
 use std::path::Path;
 
@@ -27,6 +27,7 @@ pub(super) fn run(args: &FmtArgs, terraform: TerraformFlags, arguments: &[OsStri
 
     let explains_failure =
         on_change.action == FmtAction::Check && !args.quiet && terraform.list != Some(false);
+    let diff_hint = if on_change.shows_diff { "" } else { "; pass `--diff` to see the changes" };
 
     let mut options = files::options(&args.files);
     options.canonical = args.canonical.is_set;
@@ -49,7 +50,10 @@ pub(super) fn run(args: &FmtArgs, terraform: TerraformFlags, arguments: &[OsStri
 
             if explains_failure && change_count > 0 {
                 let arguments = format_command::arguments_of_fmt(&args.files, arguments);
-                output.error(&unformatted::summary(change_count, &arguments));
+                output.error(&(unformatted::summary(change_count, &arguments) + diff_hint));
+            }
+            if on_change.action == FmtAction::Write && output.is_terminal() && !args.quiet {
+                output.print_sentence(&format!("reformatted {}", counted(change_count, "file")));
             }
             if project.problems().is_empty() { status } else { Status::Io }
         }
@@ -62,7 +66,7 @@ pub(super) fn run(args: &FmtArgs, terraform: TerraformFlags, arguments: &[OsStri
             let status = report_results(results, on_change, &mut output);
 
             if explains_failure && is_unformatted {
-                output.error("standard input is not formatted");
+                output.error(&format!("standard input is not formatted{diff_hint}"));
             }
             status
         }

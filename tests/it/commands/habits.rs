@@ -94,15 +94,18 @@ fn errors_name_the_right_spelling() {
 
 #[test]
 #[ignore = "needs script of util-linux"]
-fn a_terminal_gets_the_command_that_formats() {
+fn a_terminal_gets_the_next_step_or_a_summary() {
     let dir = TestDir::new(&[("a.hcl", UNTIDY), ("my files/b.hcl", UNTIDY)]);
     for (line, end) in [
-        ("fmt -- --check", "2 files are not formatted; run `rf fmt`"),
-        ("fmt -check 'my files'", "1 file is not formatted; run `rf fmt 'my files'`"),
-        ("fmt", "b.hcl"),
+        ("fmt -- --check", "run `rf fmt`; pass `--diff` to see the changes"),
+        ("fmt -check 'my files'", "run `rf fmt 'my files'`; pass `--diff` to see the changes"),
+        ("fmt --quiet a.hcl", ""),
+        ("fmt", "reformatted 1 file"),
+        ("fmt", "reformatted 0 files"),
     ] {
         let shown = dir.on_terminal(line);
         assert!(shown.trim_end().ends_with(end), "{shown}");
+        assert_eq!(shown.contains("reformatted"), line == "fmt", "{shown}");
     }
 }
 

@@ -85,13 +85,24 @@ fn standard_input_is_formatted_to_standard_output() {
     dir.pipe(&["fmt", "--check", "-"], UNTIDY)
         .status(1)
         .out("stdin.rf.hcl\n")
-        .err("error: standard input is not formatted\n");
+        .err("error: standard input is not formatted; pass `--diff` to see the changes\n");
     dir.pipe(&["fmt", "--check", "-"], TIDY).status(0).out("").err("");
     let diff = formatdoc! {"
         --- x.hcl
         +++ x.hcl
         {DIFF}"};
     dir.pipe(&["fmt", "--diff", "--stdin-filename", "x.hcl", "-"], UNTIDY).status(1).out(&diff);
+}
+
+#[test]
+fn placeholders_in_standard_input_keep_their_quotes() {
+    let dir = TestDir::new(&[]);
+    let untidy = "project=\"${PROJECT}\"\nname=\"${var.name}\"\n";
+    dir.pipe(&["fmt", "-"], untidy).status(0).out("project = \"${PROJECT}\"\nname    = var.name\n");
+    dir.pipe(&["fmt", "--stdin-filename", "prod.tfvars", "-"], untidy)
+        .status(0)
+        .out(untidy)
+        .err_contains(&["it has placeholders"]);
 }
 
 #[test]

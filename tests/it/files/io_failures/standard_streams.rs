@@ -89,5 +89,8 @@ fn empty_environment_is_supported() {
     let dir = TestDir::new(&[("a.rf.hcl", UNTIDY)]);
     let run = script(&dir, "env -i \"$RF\" fmt --check; env -i HOME=/nowhere \"$RF\" fmt");
     assert_eq!((run.status, run.out.as_str()), (Some(0), "a.rf.hcl\na.rf.hcl\n"), "{run:?}");
-    assert_eq!(run.err, "error: 1 file is not formatted; run `rf fmt`\n");
+    assert_eq!(
+        run.err,
+        "error: 1 file is not formatted; run `rf fmt`; pass `--diff` to see the changes\n"
+    );
 }

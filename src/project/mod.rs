@@ -64,7 +64,7 @@ use crate::db::{STACK_SIZE, Workspace};
 use crate::syntax::other_format::OtherFormat;
 use diagnostics::baseline::Baselines;
 use discovery::{FileDiscovery, FileList, RunScope};
-use file::CheckState;
+use file::{CheckState, FilePurpose, ProjectFile};
 use fix::write::WriteGroups;
 use foldhash::HashMap;
 use std::collections::BTreeSet;
@@ -147,6 +147,14 @@ impl Project {
     /// Returns the paths of the requested files.
     pub fn paths(&self) -> impl Iterator<Item = &Path> {
         self.files.requested().map(|file| &*file.entry.path)
+    }
+
+    /// Like [`Self::paths`], but includes the files that a change affects, unless they are skipped.
+    pub(crate) fn checked_paths(&self) -> impl Iterator<Item = &Path> {
+        let is_affected = |file: &&ProjectFile| {
+            matches!(file.purpose, FilePurpose::Affected(_)) && file.checked().is_some()
+        };
+        self.paths().chain(self.files.iter().filter(is_affected).map(|file| &*file.entry.path))
     }
 
     /// Returns the requested files and directories that could not be read.

@@ -160,7 +160,7 @@ impl ProjectRun<'_, '_> {
 
         unchecked.extend(project.other_formats().map(|(path, _)| path));
         self.report.summary.checked_files =
-            project.paths().filter(|path| !unchecked.contains(path)).count();
+            project.checked_paths().filter(|path| !unchecked.contains(path)).count();
 
         if project.problems().is_empty() { Status::Success } else { Status::Io }
     }

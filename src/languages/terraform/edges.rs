@@ -13,6 +13,7 @@ use super::model::{
     module_paths, originals_of_missing_files,
 };
 use super::purpose::is_deployed_in_place;
+use super::test_run::helper_sources;
 use super::typing::ModuleInterface;
 use crate::db::{Derived, EntryKind, Files, ParsedFile};
 use crate::languages::interface::{EdgeReason, PathCollector, UnitEdge};
@@ -42,6 +43,13 @@ pub(super) fn module_edges(directory: &Path, files: Files<'_>) -> Vec<UnitEdge> 
 
     for variable_file in paths.iter().filter(|path| Role::of_file(path) == Role::Values) {
         edges.extend(UnitEdge::all(EdgeReason::Uses, find_file_users(variable_file, files).iter()));
+    }
+
+    // A `Calls` edge would make a test's helper a child module.
+    for test in paths.iter().filter(|path| Role::of_file(path) == Role::Test) {
+        for source in helper_sources(&files.get(test)) {
+            edges.extend(source_edges(EdgeReason::Uses, directory, &source, files));
+        }
     }
 
     // The units of a module mostly include the same files.

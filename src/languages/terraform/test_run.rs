@@ -4,7 +4,7 @@ use super::address::ObjectAddress;
 use super::environments::declared::ValueSource;
 use super::model::{Module, ModuleSources, Role};
 use super::scripts::may_pass_to_tests;
-use crate::db::{AllEntries, Files, parent};
+use crate::db::{AllEntries, Files, ParsedFile, parent};
 use crate::span::Span;
 use crate::syntax::document::{BodyItems, Node};
 use foldhash::HashSet;
@@ -107,12 +107,19 @@ impl<'a> TestRun<'a> {
 /// Like [`TestRun::directory`], for a `run` block.
 pub(super) fn directory_of_run(run: Node<'_>, owner: &Module, files: Files<'_>) -> Option<PathBuf> {
     let Some(module) = run.items().find("module") else { return Some(owner.directory.clone()) };
+    files.directory(&owner.directory, &local_source(module)?)
+}
 
+/// Returns the local sources of the modules that a `test` file runs instead of its own module.
+pub(super) fn helper_sources(test: &ParsedFile) -> Vec<String> {
+    let runs =
+        test.document().into_iter().flat_map(|document| document.top_level().blocks("run", 1));
+    runs.filter_map(|run| local_source(run.items().find("module")?)).collect()
+}
+
+fn local_source(module: Node<'_>) -> Option<String> {
     let source = module.attribute("source")?.literal()?.text;
-    if !source.starts_with('.') {
-        return None;
-    }
-    files.directory(&owner.directory, &*source)
+    source.starts_with('.').then(|| source.into_owned())
 }
 
 /// Checks whether a variable file in `directory` may set a variable.

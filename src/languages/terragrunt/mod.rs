@@ -38,7 +38,7 @@ use stacks::StackIndex;
 use unit::{TerragruntUnit, UnitIndex};
 
 /// The name of a unit file in native syntax.
-const UNIT_FILE: &str = "terragrunt.hcl";
+pub(crate) const UNIT_FILE: &str = "terragrunt.hcl";
 
 /// The file that lists the units and the nested stacks of a stack.
 const STACK_FILE: &str = "terragrunt.stack.hcl";

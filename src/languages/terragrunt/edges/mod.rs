@@ -5,13 +5,14 @@ mod plan;
 pub(crate) use plan::unit_plan_edges;
 
 use super::arguments::value_sources;
-use super::evaluation::UnitEvaluator;
+use super::evaluation::{UNKNOWN, UnitEvaluator};
 use super::reads::UnitReads;
-use super::unit::{UnitDependencies, UnitPlace};
-use super::{TerragruntUnit, VALUES_FILE};
+use super::unit::{SourcePath, UnitDependencies, UnitPlace};
+use super::{STACK_FILE, TerragruntUnit, UNIT_FILE, VALUES_FILE};
 use crate::db::{Files, parent};
 use crate::languages::interface::{EdgeReason, UnitEdge};
-use crate::languages::terragrunt::stacks::StackIndex;
+use crate::languages::terragrunt::stacks::{StackExpansion, StackIndex};
+use crate::source::absolute;
 use indexmap::IndexSet;
 use std::iter::once;
 use std::path::{Path, PathBuf};
@@ -22,9 +23,26 @@ pub(super) fn config_edges(path: &Path, files: Files<'_>) -> Vec<UnitEdge> {
     let instances = stacks.instances_of(path).iter().chain(stacks.generated_by(path));
     let directories = once(parent(path)).chain(instances.map(|instance| &*instance.directory));
 
-    let edges: IndexSet<UnitEdge> =
+    let mut edges: IndexSet<UnitEdge> =
         directories.flat_map(|directory| edges_in(directory, files)).collect();
+    if path.ends_with(STACK_FILE) {
+        edges.extend(UnitEdge::all(EdgeReason::Uses, missing_configs(&files.get(parent(path)))));
+    }
     edges.into_iter().collect()
+}
+
+/// Returns the configurations that the local sources of a `stack` should have, but lack. A change may have removed them.
+fn missing_configs(stack: &StackExpansion) -> Vec<PathBuf> {
+    let mut paths = Vec::new();
+    for block in stack.unexpanded.iter().filter(|block| block.config.is_none()) {
+        for source in block.sources.iter().filter(|source| !source.contains(UNKNOWN)) {
+            if let Some(SourcePath::Local(source)) = SourcePath::parse(source) {
+                let directory = absolute(parent(&block.stack_file), source.as_ref());
+                paths.extend([UNIT_FILE, STACK_FILE].map(|name| directory.join(name)));
+            }
+        }
+    }
+    paths
 }
 
 /// Returns the edges of the unit or the stack that runs in a directory.

@@ -224,14 +224,19 @@ fn users_of_schemas(changed: &[&Path], files: Files<'_>) -> HashSet<PathBuf> {
         schemas.iter().map(|schema| files.repository(parent(schema))).collect();
     let has_removed_schema = schemas.iter().any(|schema| files.text(schema).is_none());
 
-    let mut users = HashSet::default();
-    for root in repositories {
-        let tree = files.tree(&root);
-        let paths = tree.files().map(|entry| &entry.path);
-        let is_user = |path: &&PathBuf| uses_any_schema(path, &schemas, has_removed_schema, files);
-        users.extend(paths.filter(is_user).cloned());
-    }
-    users
+    // A glob can give a schema to a file with any name.
+    let is_checked = |path: &Path| {
+        let config = files.config(path);
+        FileType::recognize(path).is_some() || config.takes(config.for_globs(path))
+    };
+
+    let entries = repositories.iter().flat_map(|root| files.entries_below(root));
+    entries
+        .map(|(path, _)| path)
+        .filter(|path| {
+            is_checked(path) && uses_any_schema(path, &schemas, has_removed_schema, files)
+        })
+        .collect()
 }
 
 /// Checks whether the file at `path` is validated against one of the `schemas`. If one of them was removed, any

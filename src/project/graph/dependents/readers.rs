@@ -3,8 +3,9 @@
 use super::{UnitGraph, UnitNode, analyzer_of, paths_of_units};
 use crate::config::FILE_NAME;
 use crate::db::{Files, parent};
+use crate::languages::terragrunt::UNIT_FILE;
 use crate::project::check::results::CheckedFile;
-use crate::source::file_types::{FileType, Semantics};
+use crate::source::file_types::{FileType, Semantics, is_version_file};
 use foldhash::HashSet;
 use indexmap::IndexSet;
 use std::iter;
@@ -23,7 +24,9 @@ impl UnitGraph {
 
         let readers = self.readers(&data, &paths_of_units(changed, files), files);
 
-        let configured: HashSet<&Path> = configurations.into_iter().map(parent).collect();
+        let removed = data.into_iter().filter(|path| was_inherited(path, files));
+        let configured: HashSet<&Path> =
+            configurations.into_iter().chain(removed).map(parent).collect();
         let changed: HashSet<&Path> = changed.iter().copied().collect();
         let is_reconfigured = |unit: &&UnitNode| {
             // A configuration can extend a changed file, or take lints from it.
@@ -89,6 +92,11 @@ impl UnitGraph {
         let readers = indexes.filter(|index| self.units[*index].members.iter().any(may_read));
         self.with_dependencies(readers.collect())
     }
+}
+
+/// Checks for a removed file that the units in and below its directory found without naming it.
+fn was_inherited(path: &Path, files: Files<'_>) -> bool {
+    (is_version_file(path) || path.ends_with(UNIT_FILE)) && files.file(parent(path), path).is_none()
 }
 
 /// Checks the `candidates` that aren't `known`, and returns those that have read one of the `paths`.

@@ -3,7 +3,7 @@
 use super::rewrite::{FROM_LOCAL, FROM_VALUES, IGNORED_VALUES};
 
 /// The kind of a variation, a lint, and the start of the names of the cases.
-const EXCEPTIONS: [(&str, &str, &str); 15] = [
+const EXCEPTIONS: [(&str, &str, &str); 19] = [
     // These lints are about how a literal is written for one argument. Elsewhere it is an ordinary value.
     (FROM_LOCAL, "lost-leading-zero", ""),
     (FROM_VALUES, "lost-leading-zero", ""),
@@ -31,6 +31,11 @@ const EXCEPTIONS: [(&str, &str, &str); 15] = [
     ),
     // `rf eval` evaluates a template where it is. The lints wait for a stack to place it, and list it as not checked.
     ("failed value", "", "terragrunt/stacks - A unit that no stack lists yet"),
+    // Only the removed file's name or contents tied it to the others, and `--affected` doesn't know the old state.
+    ("hook", "", "files/exclusions - The vendor directory of a Go module"),
+    ("hook", "", "files/languages - A variable of Bake from another directory"),
+    ("hook", "", "terraform/unknown_parts - Template sibling defines names"),
+    ("hook", "", "terragrunt/added_code - Code that is copied into a child module"),
 ];
 
 pub(super) fn covers(kind: &str, lint: &str, case: &str) -> bool {

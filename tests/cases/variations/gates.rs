@@ -7,6 +7,7 @@ use rf_lint::languages::FileType;
 use rf_lint::syntax::native::Reader;
 use rf_lint::syntax::token::Token;
 use std::collections::BTreeSet;
+use std::fs;
 use std::path::Path;
 use std::sync::LazyLock;
 
@@ -191,6 +192,13 @@ pub(super) fn hook(repository: &Repository) -> Vec<Outcome> {
         let passes_if_empty = passes(&dir, &["check"]);
         if passes_as_written && !passes_if_empty && !links_to_other_code(text) {
             outcomes.push(run_hook(&dir, path, "emptying"));
+        }
+
+        if passes_as_written && !links_to_other_code(text) {
+            fs::remove_file(dir.path(path)).expect("the file was just written");
+            if !passes(&dir, &["check"]) {
+                outcomes.push(run_hook(&dir, path, "deleting"));
+            }
         }
 
         dir.write(path, text);

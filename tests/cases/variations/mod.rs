@@ -25,6 +25,8 @@ const SAMPLE: u64 = 64;
 /// The start of the names of the cases that are in each sample. Together, they have all kinds of variations.
 const ALWAYS_VARIED: &str = "variations/all_kinds";
 
+const LEGACY_SYNTAX: &str = "legacy-syntax";
+
 /// The kinds of variations, each with the least number that the cases outside of the sample must have. With fewer, a
 /// pattern no longer matches the cases.
 const KINDS: [(&str, usize); 24] = [
@@ -253,10 +255,11 @@ impl Check<'_> {
             return;
         }
 
-        // Legacy syntax hides the errors in it until it's fixed.
-        let has_legacy_syntax = lints.contains("legacy-syntax");
+        for lint in lints.iter().copied().map(Some).chain([None]) {
+            // Legacy syntax hides the errors in it until it's fixed.
+            let fixes_legacy_syntax =
+                lint.map_or(lints.contains(LEGACY_SYNTAX), |lint| lint == LEGACY_SYNTAX);
 
-        for lint in lints.into_iter().map(Some).chain([None]) {
             let mut args = vec!["lint", "--fix", "--unsafe-fixes"];
             args.extend(lint.into_iter().flat_map(|lint| ["--select", lint]));
             let fixed = self.repository.after(&args);
@@ -267,7 +270,7 @@ impl Check<'_> {
                 let count = |report: &Report| {
                     report.failures().filter(|other| other.lint == error.lint).count()
                 };
-                if count(&report) > count(self.original) && !has_legacy_syntax {
+                if count(&report) > count(self.original) && !fixes_legacy_syntax {
                     faults.push((&*error.lint, format!("{args:?} causes {}", error.message)));
                 }
             }

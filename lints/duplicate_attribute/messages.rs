@@ -1,8 +1,8 @@
 //! Messages of `duplicate-attribute`.
 
 pub(crate) use super::NAME;
-use crate::diagnostic::Diagnostic;
-use crate::span::Span;
+use crate::diagnostic::{Diagnostic, Location};
+use crate::span::{Name, Span};
 
 /// Reports an attribute at `span` that is already set at `first`.
 pub(crate) fn duplicate(name: &str, first: Span, span: Span) -> Diagnostic {
@@ -10,4 +10,11 @@ pub(crate) fn duplicate(name: &str, first: Span, span: Span) -> Diagnostic {
         .code("HCL_PARSE")
         .related(first, "first set here")
         .help("remove one of them")
+}
+
+/// Reports an argument in a Packer build that the definition of its source sets at `first`.
+pub(crate) fn set_in_source(name: &Name<'_>, first: Location) -> Diagnostic {
+    Diagnostic::new(NAME, name.span, format!("attribute `{}` is already set", name.text))
+        .related_at(first, "first set here")
+        .help("a build cannot override its source; remove it from the source, and set it in each build")
 }

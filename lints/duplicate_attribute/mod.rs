@@ -1,5 +1,6 @@
 //! The declaration of `duplicate-attribute`. Its texts are in `messages.rs`, and it is reported by:
 //!
+//! - `src/languages/packer/builds.rs`
 //! - `src/languages/terraform/grammar/blocks.rs`
 //! - `src/languages/terraform/typing/inputs/variable_file.rs`
 //! - `src/schema/match_body/diagnostics.rs`

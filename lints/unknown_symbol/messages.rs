@@ -127,6 +127,17 @@ pub(crate) fn unavailable(span: Span, name: &str, help: &str) -> Diagnostic {
     Diagnostic::new(NAME, span, format!("`{name}` is not available here")).help(help)
 }
 
+/// Reports a Packer source in `only` or `except` that has `new_names` in all builds. Packer ignores such an entry.
+pub(crate) fn renamed_source(span: Span, name: &str, new_names: &[&str]) -> Diagnostic {
+    let mut new_names = new_names.to_vec();
+    new_names.sort_unstable();
+    new_names.dedup();
+
+    Diagnostic::new(NAME, span, format!("no build has a source named `{name}`"))
+        .help(format!("use the name that it gets in the build: {}", listed(&new_names, "or")))
+        .warning()
+}
+
 /// Reports a provider that a `run` block passes to its module, but that its file does not define.
 pub(crate) fn provider_of_test(span: Span, name: &str) -> Diagnostic {
     Diagnostic::new(NAME, span, format!("unknown provider configuration `{name}`"))

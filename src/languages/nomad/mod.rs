@@ -1,6 +1,7 @@
 //! Job specifications of Nomad. A mistake that only a server rejects is a warning.
 
 mod groups;
+mod runtime_names;
 
 use crate::db::ParsedFile;
 use crate::diagnostic::Severity;
@@ -106,7 +107,10 @@ impl ToolRules for NomadRules {
         match reference.root {
             "var" | "local" => None,
             // Other names, such as `${NOMAD_PORT_http}`, stay in the job as text.
-            _ => Some(ResolvedSymbol::UNKNOWN),
+            _ => {
+                problems.extend(runtime_names::check_as_number(attribute, reference).map(failure));
+                Some(ResolvedSymbol::UNKNOWN)
+            }
         }
     }
 

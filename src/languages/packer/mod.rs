@@ -153,7 +153,7 @@ impl ToolRules for PackerRules {
 
     fn check(&self, checker: &mut TableChecker<'_>) {
         let unit = checker.unit;
-        let builds = unit.select("build");
+        let mut builds = unit.select("build");
         let files_with_builds: HashSet<_> = builds.iter().map(|build| build.file).collect();
 
         // Several templates in a directory can be run one by one.
@@ -162,9 +162,8 @@ impl ToolRules for PackerRules {
         checker.check_duplicates(scope);
         checker.require_sentences(Severity::Error);
 
-        for build in builds.into_iter().filter(|build| build.is_block) {
-            builds::check(checker, build);
-        }
+        builds.retain(|build| build.is_block);
+        builds::check(checker, &builds);
         for block in unit.top_level().filter(|item| matches!(item.name(), "data" | "source")) {
             components::check(checker, block);
         }

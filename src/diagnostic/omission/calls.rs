@@ -86,6 +86,8 @@ pub(crate) enum UncheckedCall {
     UnitInJson,
     #[error("the unit is a template, and no stack in the repository uses it")]
     CopiedUnit,
+    #[error("a stack may copy this template, but `rf` cannot follow that stack")]
+    CopiedByUnfollowedStack,
 }
 
 /// Reason why a `module` block in Markdown is not checked.

@@ -1,4 +1,5 @@
-//! Checks references such as `dependency.vpc.outputs.id` against the outputs and the mocks of the dependency.
+//! Checks references such as `dependency.vpc.outputs.id` against the outputs and the mocks of the dependency, and
+//! that the label is unambiguous.
 
 use super::inputs::reason_for_unknown_module;
 use super::references::fitting_names;
@@ -15,10 +16,11 @@ use crate::languages::terragrunt::evaluation::step_name;
 use crate::languages::terragrunt::placement::is_run;
 use crate::languages::terragrunt::settings::required_version;
 use crate::languages::terragrunt::unit::{UnitDependencies, UnitDependency};
-use crate::messages::{unknown_attribute, unknown_symbol};
+use crate::messages::{duplicate_definition, unknown_attribute, unknown_symbol};
 use crate::semantic::types::{Marks, ResolvedSymbol, Type, TypeProblem, ValueReference};
 use crate::suggest::SuggestionBudget;
 use crate::version::MinorRelease;
+use foldhash::HashMap;
 use std::path::Path;
 use std::sync::Arc;
 
@@ -83,6 +85,21 @@ pub(super) fn check<'a>(
     }
 }
 
+/// Warns about `dependency` blocks with the same label in one file. Terragrunt accepts them, and uses either.
+pub(super) fn check_labels(checker: &mut TableChecker<'_>) {
+    let mut first_spans = HashMap::default();
+    for block in checker.unit.select("dependency") {
+        let Some(label) = block.labels().first() else { continue };
+
+        let first = *first_spans.entry(&label.text).or_insert(label.span);
+        if first != label.span {
+            let diagnostic =
+                duplicate_definition::duplicate(label.span, "dependency", &label.text, first);
+            checker.report(block, diagnostic.label("Terragrunt uses either of the two").warning());
+        }
+    }
+}
+
 /// Compares a reference in the file at `path` with the merged `dependency` that it names.
 pub(crate) fn check_reference(
     reference: &ValueReference<'_>,
@@ -94,6 +111,16 @@ pub(crate) fn check_reference(
     if let Some(diagnostic) = check_section(reference, dependency.is_repeated, path, files) {
         return ReferenceVerdict::Mistake(suggest_outputs(
             diagnostic, reference, dependency, files,
+        ));
+    }
+    if let Some(section) = named_step(reference, 1).filter(|section| section.name == "outputs")
+        && dependency.has_no_outputs()
+    {
+        let help = "the dependency sets `skip_outputs`; remove that, or add `mock_outputs`";
+        return ReferenceVerdict::Mistake(unknown_symbol::unavailable(
+            section.span,
+            "outputs",
+            help,
         ));
     }
     let (Some("outputs"), Some(output)) = (step_name(reference, 1), named_step(reference, 2))

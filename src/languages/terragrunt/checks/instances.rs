@@ -56,7 +56,8 @@ pub(crate) fn report_expansion(path: &Path, report: &mut UnitReport, files: File
     // The stack that uses a template lists what is not checked in it.
     if index.is_template(path) {
         if index.instances_of(path).is_empty() {
-            omissions.add(OmissionKind::Unit, UncheckedCall::UnusedTemplate, None);
+            let reason = index.why_without_instance(path, UncheckedCall::UnusedTemplate);
+            omissions.add(OmissionKind::Unit, reason, None);
         }
         return;
     }

@@ -215,6 +215,7 @@ impl ToolRules for TerragruntRules {
             stack::check(checker);
         }
         paths::check(checker);
+        dependency_references::check_labels(checker);
 
         if let Some(unit) = unit
             && checker.unit.is_complete

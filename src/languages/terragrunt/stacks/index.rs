@@ -2,6 +2,7 @@
 
 use super::{ReadValues, StackExpansion};
 use crate::db::{Derived, Files, parent};
+use crate::diagnostic::omission::UncheckedCall;
 use crate::languages::terraform::deployment::stack_instance::StackInstance;
 use crate::languages::terragrunt::evaluation::UNKNOWN;
 use crate::languages::terragrunt::placement::is_below_catalog;
@@ -123,6 +124,19 @@ impl StackIndex {
     /// Checks whether a stack may copy the directory to another place.
     pub(crate) fn may_copy(&self, directory: &Path) -> bool {
         self.copies(directory) || self.sources.iter().any(|source| source.contains(directory))
+    }
+
+    /// Returns why the template at `config` has no instance. That is `if_unused` if no stack names it.
+    pub(crate) fn why_without_instance(
+        &self,
+        config: &Path,
+        if_unused: UncheckedCall,
+    ) -> UncheckedCall {
+        if self.may_copy(parent(config)) {
+            UncheckedCall::CopiedByUnfollowedStack
+        } else {
+            if_unused
+        }
     }
 }
 

@@ -50,6 +50,13 @@ pub(crate) struct UnitDependency {
     pub(crate) has_unknown_merge: bool,
 }
 
+impl UnitDependency {
+    /// Checks whether its state is definitely never read, and no mocks replace it.
+    pub(crate) const fn has_no_outputs(&self) -> bool {
+        self.mocks.skips_real_outputs && self.mocks.outputs.is_none() && !self.has_unknown_merge
+    }
+}
+
 impl Derived for UnitDependencies {
     const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
 

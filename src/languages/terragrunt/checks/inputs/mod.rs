@@ -139,7 +139,8 @@ fn may_be_read(path: &Path, name: &str, files: Files<'_>) -> bool {
 /// Returns `None` if they are checked, if the file is not run as a unit, or if stacks answer for its instances.
 pub(crate) fn reason_for_unchecked_inputs(path: &Path, files: Files<'_>) -> Option<OmissionReason> {
     let unit = files.get::<TerragruntUnit>(parent(path));
-    if !StackIndex::around(path, files).instances_of(path).is_empty() {
+    let stacks = StackIndex::around(path, files);
+    if !stacks.instances_of(path).is_empty() {
         return None;
     }
 
@@ -147,7 +148,7 @@ pub(crate) fn reason_for_unchecked_inputs(path: &Path, files: Files<'_>) -> Opti
         UncheckedCall::UnitInJson.into()
     } else if may_run_in_copy(path, files) {
         // This comes first, since no copy of its module would get such a unit checked.
-        UncheckedCall::CopiedUnit.into()
+        stacks.why_without_instance(path, UncheckedCall::CopiedUnit).into()
     } else {
         reason_for_unknown_module(&unit, files)?
     };

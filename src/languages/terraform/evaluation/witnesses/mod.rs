@@ -48,7 +48,7 @@ pub(crate) struct VariableAssignment {
 /// constants in each of them.
 pub(super) fn report_mistakes<'s>(
     guards: GuardContext<'_>,
-    mut scenarios: impl Iterator<Item = &'s Scenario>,
+    scenarios: impl Iterator<Item = &'s Scenario>,
     covered_inputs: &[Vec<VariableAssignment>],
     results: &mut ScenarioResults,
     files: Files<'_>,
@@ -63,9 +63,10 @@ pub(super) fn report_mistakes<'s>(
     }
 
     // A caller can test an optional attribute in its `count` or `for_each`, so that the module never runs without it.
-    if !scenarios.any(Scenario::has_repeated_call) {
+    let scenarios: Vec<&Scenario> = scenarios.collect();
+    if !scenarios.iter().any(|scenario| scenario.has_repeated_call()) {
         for variable in module.symbols(SymbolKind::Variable) {
-            search.check_optional_attributes(variable);
+            search.check_optional_attributes(variable, &scenarios);
         }
     }
 

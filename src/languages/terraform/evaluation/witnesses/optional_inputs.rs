@@ -15,6 +15,7 @@
 
 use super::{VariableAssignment, WitnessSearch};
 use crate::id::DeclarationId;
+use crate::languages::terraform::evaluation::scenarios::scenario::Scenario;
 use crate::languages::terraform::guards::{Guard, GuardContext};
 use crate::languages::terraform::model::Declaration;
 use crate::languages::terraform::reporter::ValueFinding;
@@ -26,8 +27,12 @@ use crate::text::find_word;
 use std::collections::BTreeSet;
 
 impl WitnessSearch<'_> {
-    /// Leaves out each `optional` attribute of a variable that has no default.
-    pub(super) fn check_optional_attributes(&mut self, variable: &Declaration) {
+    /// Leaves out each `optional` attribute of a variable that has no default. `scenarios` are the real ones.
+    pub(super) fn check_optional_attributes(
+        &mut self,
+        variable: &Declaration,
+        scenarios: &[&Scenario],
+    ) {
         let Some(input) = self.guards.typing.interface.input(variable.id) else { return };
         let names = optional_names(&input.constraint);
         if names.is_empty() {
@@ -49,13 +54,18 @@ impl WitnessSearch<'_> {
         let items = self.guards.sources.items(variable);
         for name in names {
             if !items.iter().any(|item| is_validation_about(*item, name)) {
-                self.check_optional_attribute(&subject, name);
+                self.check_optional_attribute(&subject, name, scenarios);
             }
         }
     }
 
     /// Reports the code that fails if an attribute is left out, and does not fail if the attribute is set.
-    fn check_optional_attribute(&mut self, subject: &ObjectVariable<'_>, name: &str) {
+    fn check_optional_attribute(
+        &mut self,
+        subject: &ObjectVariable<'_>,
+        name: &str,
+        scenarios: &[&Scenario],
+    ) {
         let mut findings = self.evaluate_users(subject, &[name], AttributeState::LeftOut);
         if findings.is_empty() {
             return;
@@ -67,6 +77,13 @@ impl WitnessSearch<'_> {
                 .iter()
                 .any(|other| other.overlaps(finding.file, finding.diagnostic.span))
         });
+
+        // Only a new environment or caller could fail then.
+        if is_always_set(subject, name, scenarios) {
+            for finding in &mut findings {
+                finding.diagnostic = finding.diagnostic.clone().harmless();
+            }
+        }
         self.report(findings);
     }
 
@@ -122,6 +139,52 @@ enum AttributeState {
     LeftOut,
     /// Any value of its type.
     Unknown,
+}
+
+/// What a value shows about an optional attribute. A value with several parts shows the greatest of their answers.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum AttributeUse {
+    /// It has no object that could have the attribute, like an empty list.
+    NoObject,
+    Set,
+    MayBeLeftOut,
+}
+
+/// Checks whether the `scenarios` set the attribute `name`, and none of them leaves it out.
+fn is_always_set(subject: &ObjectVariable<'_>, name: &str, scenarios: &[&Scenario]) -> bool {
+    let uses = scenarios.iter().map(|scenario| match scenario.input(subject.variable.id) {
+        Some(input) => attribute_use(&input.given.value, subject.constraint, name),
+        None => AttributeUse::MayBeLeftOut,
+    });
+    uses.max() == Some(AttributeUse::Set)
+}
+
+fn attribute_use(value: &Type, constraint: &Type, name: &str) -> AttributeUse {
+    if value.is_null() || !optional_names(constraint).contains(&name) {
+        return AttributeUse::NoObject;
+    }
+    if !value.is_present() || value.length().is_none() {
+        return AttributeUse::MayBeLeftOut;
+    }
+
+    if let TypeShape::Collection(_, elements) = constraint.shape() {
+        let uses =
+            value.parts().map(|element| attribute_use(element, &elements.element_type, name));
+        return uses.max().unwrap_or(AttributeUse::NoObject);
+    }
+
+    let uses = constraint.fields().unwrap_or_default().iter().map(|field| {
+        let given = value.field(&field.name).filter(|given| !given.is_null());
+        if field.name == name && is_null_by_default(field) {
+            return if given.is_some() { AttributeUse::Set } else { AttributeUse::MayBeLeftOut };
+        }
+
+        match given.or(field.default.as_deref()) {
+            Some(inner) => attribute_use(inner, &field.value, name),
+            None => AttributeUse::NoObject,
+        }
+    });
+    uses.max().unwrap_or(AttributeUse::NoObject)
 }
 
 /// Checks for a `validation` block that may require an attribute. Its error message counts too, since a condition

@@ -6,6 +6,7 @@
 
 use super::frame::{FrameKind, LineBreaks};
 use super::{CheckerState, Events, StepResult, SyntaxChecker};
+use crate::syntax::literal::is_trivia;
 use crate::syntax::token::TokenKind;
 
 impl<E: Events> SyntaxChecker<'_, E> {
@@ -80,6 +81,13 @@ impl<E: Events> SyntaxChecker<'_, E> {
 
     /// Continues with the next item or key, if one can start after this line break.
     fn resume_at_line_break(&mut self) -> Option<CheckerState> {
+        // The next line only continues the expression that has the error.
+        let next_code = self.position_after(self.position, is_trivia);
+        if self.is_inside_expression(next_code) {
+            self.position = next_code - 1;
+            return None;
+        }
+
         match self.enclosing_kind() {
             None | Some(FrameKind::Block) => Some(CheckerState::Item),
             Some(object @ (FrameKind::ObjectKey | FrameKind::ObjectValue)) => {
@@ -99,6 +107,29 @@ impl<E: Events> SyntaxChecker<'_, E> {
             }
             Some(_) => None,
         }
+    }
+
+    /// Checks whether an operator or `=` joins the code before this line break and the token at `next_code`.
+    fn is_inside_expression(&self, next_code: usize) -> bool {
+        let is_operator = |kind: TokenKind| {
+            kind.is_binary_operator() || matches!(kind, TokenKind::Question | TokenKind::Colon)
+        };
+        let Some(next) = self.kind_at(next_code) else { return false };
+        if is_operator(next) {
+            return true;
+        }
+
+        let previous = self.tokens[..self.position].iter().rfind(|token| !is_trivia(token.kind));
+        let needs_value =
+            previous.is_some_and(|last| is_operator(last.kind) || last.kind == TokenKind::Equal);
+        if !needs_value || next == TokenKind::CloseBrace {
+            return false;
+        }
+
+        // name = …   or   block "label" {
+        let after_names = self.position_after(next_code, TokenKind::is_in_label);
+        after_names == next_code
+            || !matches!(self.kind_at(after_names), Some(TokenKind::Equal | TokenKind::OpenBrace))
     }
 
     /// Continues after the open construct that the next token closes, if there is one.

@@ -4,6 +4,7 @@ use super::places::{ConstantCondition, DecidedConditional, ExpressionPosition};
 use super::template_edits;
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::Safety;
+use crate::diagnostic::refusal::FixHazard;
 use crate::semantic::condition::{ConditionText, ConstantCause, exact_span, quote};
 use crate::semantic::eval::{Constant, Type, Value, evaluate};
 use crate::span::Span;
@@ -28,13 +29,16 @@ impl ConditionFixer<'_> {
         diagnostic: Diagnostic,
         decided: &DecidedConditional<'_>,
     ) -> Diagnostic {
-        let title = replacement_title(&quote(
+        let mut title = replacement_title(&quote(
             self.document,
             self.tree.span_in_file(self.span(decided.taken)),
         ));
         let safety = if self.is_equivalent_to_branch(decided) {
             self.safety_without_condition()
         } else {
+            if let Some(hazard) = self.lost_conversion(decided) {
+                title = hazard.qualify(&title, Safety::Unsafe);
+            }
             Safety::Unsafe
         };
 
@@ -173,6 +177,25 @@ impl ConditionFixer<'_> {
                 branch_value.is_some() && branch_value == self.value_of(decided.enclosed)
             }
         }
+    }
+
+    /// Returns the conversion that the conditional applies to the branch that is taken, if it may change its type.
+    fn lost_conversion(&self, decided: &DecidedConditional<'_>) -> Option<FixHazard> {
+        // A template converts the value either way.
+        if is_string(decided.taken)
+            || matches!(decided.position, ExpressionPosition::Interpolated { .. })
+        {
+            return None;
+        }
+
+        // true ? 8080 : "auto"
+        if is_string(decided.skipped) {
+            return Some(FixHazard::NeedsString);
+        }
+
+        // true ? [1] : ["a", "b"]
+        (self.value_of(decided.taken)? != self.value_of(decided.enclosed)?)
+            .then_some(FixHazard::NeedsCommonType)
     }
 
     /// Returns the safety of removing the condition. `false && var.enabled` still depends on the variable.

@@ -10,6 +10,8 @@ pub(crate) enum FixHazard {
     Null,
     #[error("you rely on the conversion to a string")]
     NeedsString,
+    #[error("you rely on the conversion to the type of the other result")]
+    NeedsCommonType,
     #[error("the file is a template or is read as HCL 1")]
     NeedsQuotes,
     #[error("`try` or `can` relies on `lookup` failing")]

@@ -93,6 +93,10 @@ pub(crate) enum Refusal {
     OlderReleaseAllowed { release: String },
     #[error("`{name}` is already set")]
     ReplacementIsSet { name: String },
+    #[error("there would be too many `{name}` blocks; the schema allows {max}")]
+    TooManyReplacements { name: String, max: usize },
+    #[error("another `{name}` block would have the same labels")]
+    ReplacementHasLabels { name: String },
     #[error("`{name}` has to move with it, and is not in this block")]
     CompanionIsElsewhere { name: String },
 

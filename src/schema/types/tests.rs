@@ -77,7 +77,7 @@ fn values_are_converted_as_in_hcl() {
 #[test]
 fn type_error_contains_the_path() {
     for (type_text, value, fault) in [
-        ("number", "\"x\"", ": expected a number, found `x`"),
+        ("number", "\"x\"", ": expected a number, found `\"x\"`"),
         ("bool", "1", ": expected a boolean, found a number"),
         ("list(number)", "[1, [2]]", "[1]: expected a number, found a list"),
         ("map(list(bool))", "{ a = [{}] }", ".a[0]: expected a boolean, found an object"),

@@ -13,7 +13,7 @@ use super::units::suggest_different_units;
 use super::{BodyPosition, SchemaValidator};
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, Fix};
-use crate::diagnostic::refusal::{Refusal, RefusedFix};
+use crate::diagnostic::refusal::{OrRefusal, Refusal, RefusedFix, refuse_if};
 use crate::messages::{deprecated_attribute, deprecated_block};
 use crate::schema::body::with_replacement;
 use crate::schema::match_body::{BodyContents, Fault};
@@ -85,16 +85,13 @@ impl<'t, 's> SchemaValidator<'t, 's> {
 
         if let Some(successor) = mentioned_block(declared, contents.declared) {
             // The trial runs even if there will be no fix, so that sensitive values are hidden.
-            let is_valid = self.try_block_rename(block, successor, contents, position);
+            let trial = self.try_block_rename(block, successor, contents, position);
 
             if states_replacement(&message.value, &successor.block_type) {
-                if is_valid {
-                    diagnostic
-                        .set_fix(self.rename_fix(block.block_type.span, &successor.block_type));
-                } else {
-                    let name = successor.block_type.to_string();
-                    let refusal = Refusal::InvalidAsReplacement { name };
-                    self.refusals.push(RefusedFix::new(&diagnostic, refusal));
+                match trial {
+                    Ok(()) => diagnostic
+                        .set_fix(self.rename_fix(block.block_type.span, &successor.block_type)),
+                    Err(refusal) => self.refusals.push(RefusedFix::new(&diagnostic, refusal)),
                 }
             }
         }
@@ -130,15 +127,15 @@ impl<'t, 's> SchemaValidator<'t, 's> {
         diagnostics.is_empty()
     }
 
-    /// Runs the trial of all blocks that the rename of `block` affects, and returns whether they pass. In
-    /// JSON, one property can contain several blocks.
+    /// Runs the trial of all blocks that the rename of `block` affects. In JSON, one property can contain several
+    /// blocks.
     fn try_block_rename(
         &mut self,
         block: &Block<'t>,
         successor: &BlockSchema,
         contents: &BodyContents<'t, 's>,
         position: BodyPosition<'_>,
-    ) -> bool {
+    ) -> OrRefusal<()> {
         if !self.document.is_json() {
             return self.try_single_block(block, successor, contents, position);
         }
@@ -147,25 +144,27 @@ impl<'t, 's> SchemaValidator<'t, 's> {
             name_span: block.block_type.span,
             successor: std::ptr::from_ref(successor).addr(),
         };
-        if let Some(&is_valid) = self.checked_renames.get(&rename) {
-            return is_valid;
+        if let Some(result) = self.checked_renames.get(&rename) {
+            return result.clone();
         }
 
-        let is_valid = self.try_property_rename(block, successor, contents, position);
-        self.checked_renames.insert(rename, is_valid);
-        is_valid
+        let result = self.try_property_rename(block, successor, contents, position);
+        self.checked_renames.insert(rename, result.clone());
+        result
     }
 
-    /// Runs the trial of each block in the JSON property of `block`, and returns whether all pass.
+    /// Runs the trial of each block in the JSON property of `block`, and returns the first failure.
     fn try_property_rename(
         &mut self,
         block: &Block<'t>,
         successor: &BlockSchema,
         contents: &BodyContents<'t, 's>,
         position: BodyPosition<'_>,
-    ) -> bool {
+    ) -> OrRefusal<()> {
         // The rename must not create a second property with the name of the successor.
-        let mut is_valid = contents.blocks(&successor.block_type).next().is_none();
+        let name = successor.block_type.to_string();
+        let is_taken = contents.blocks(&name).next().is_some();
+        let mut result = refuse_if(is_taken, Refusal::ReplacementIsSet { name });
 
         let blocks_in_property = contents
             .blocks(&block.block_type.text)
@@ -174,57 +173,36 @@ impl<'t, 's> SchemaValidator<'t, 's> {
 
         // Check all blocks even after a failure, to find their sensitive values.
         for block in blocks_in_property {
-            if !self.try_single_block(block, successor, contents, position) {
-                is_valid = false;
-            }
+            result = result.and(self.try_single_block(block, successor, contents, position));
             if has_unique_labels(successor) && !seen_labels.insert(label_texts(block).collect()) {
-                is_valid = false;
+                result = result.and(Err(repeated_labels(successor)));
             }
         }
-        is_valid
+        result
     }
 
-    /// Runs the trial of `block` as a block of type `successor`, and returns whether it passes.
+    /// Runs the trial of `block` as a block of type `successor`.
     fn try_single_block(
         &mut self,
         block: &Block<'t>,
         successor: &BlockSchema,
         contents: &BodyContents<'t, 's>,
         position: BodyPosition<'_>,
-    ) -> bool {
+    ) -> OrRefusal<()> {
         let checkpoint = self.notes.checkpoint();
         let diagnostics =
             self.check_body(block.body, successor.body, position.nested(successor, block));
         self.notes.forget_undecided_since(checkpoint);
 
-        diagnostics.is_empty() && self.is_valid_header(block, successor, contents)
-    }
+        check_room_for(block, successor, contents)?;
 
-    /// Checks whether the labels of `block`, and the number of blocks, would be valid for `successor`.
-    fn is_valid_header(
-        &self,
-        block: &Block<'t>,
-        successor: &BlockSchema,
-        contents: &BodyContents<'t, 's>,
-    ) -> bool {
-        let has_valid_labels = successor.labels.accepts(block.labels.len())
+        let is_valid = diagnostics.is_empty()
+            && successor.labels.accepts(block.labels.len())
             && self.check_labels(successor, block).is_empty();
-        if !has_valid_labels {
-            return false;
-        }
-
-        // All blocks of the old type are renamed, so they are counted together.
-        let count_after_rename = contents.blocks(&successor.block_type).count()
-            + contents.blocks(&block.block_type.text).count();
-        if successor.max.is_some_and(|max| count_after_rename > max) {
-            return false;
-        }
-
-        let repeats_labels = has_unique_labels(successor)
-            && contents
-                .blocks(&successor.block_type)
-                .any(|other| label_texts(other).eq(label_texts(block)));
-        !repeats_labels
+        refuse_if(
+            !is_valid,
+            Refusal::InvalidAsReplacement { name: successor.block_type.to_string() },
+        )
     }
 
     /// Returns the fix that replaces the name at `span` with `successor`.
@@ -233,6 +211,38 @@ impl<'t, 's> SchemaValidator<'t, 's> {
             if self.document.is_json() { format!("\"{successor}\"") } else { successor.to_owned() };
         deprecated_attribute::replacement(successor, Edit::replace(span, name))
     }
+}
+
+/// Refuses if the other blocks in the `contents` leave no room for `block` as a `successor`.
+fn check_room_for(
+    block: &Block<'_>,
+    successor: &BlockSchema,
+    contents: &BodyContents<'_, '_>,
+) -> OrRefusal<()> {
+    let name = || successor.block_type.to_string();
+    let existing = || contents.blocks(&successor.block_type);
+
+    // All blocks of the old type are renamed, so they are counted together.
+    if let Some(max) = successor.max
+        && existing().count() + contents.blocks(&block.block_type.text).count() > max
+    {
+        return Err(if max == 1 && existing().next().is_some() {
+            Refusal::ReplacementIsSet { name: name() }
+        } else {
+            Refusal::TooManyReplacements { name: name(), max }
+        });
+    }
+
+    if has_unique_labels(successor)
+        && existing().any(|other| label_texts(other).eq(label_texts(block)))
+    {
+        return Err(repeated_labels(successor));
+    }
+    Ok(())
+}
+
+fn repeated_labels(successor: &BlockSchema) -> Refusal {
+    Refusal::ReplacementHasLabels { name: successor.block_type.to_string() }
 }
 
 fn has_unique_labels(declared: &BlockSchema) -> bool {

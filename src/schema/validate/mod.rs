@@ -31,7 +31,7 @@ use super::match_body::{self, BodyContents};
 use super::{Block as BlockSchema, BodyId, Schema};
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::omission::{OmissionKind, Omissions, UncheckedValues};
-use crate::diagnostic::refusal::RefusedFix;
+use crate::diagnostic::refusal::{OrRefusal, RefusedFix};
 use crate::messages::nesting_too_deep;
 use crate::span::Span;
 use crate::syntax::document::{Block, BodyRef, Document};
@@ -134,7 +134,7 @@ struct SchemaValidator<'t, 's> {
     /// Results for the bodies inside of variants, since several variants can check the same body.
     checked_bodies: HashMap<BodyCheckKey, BodyCheckResult>,
     /// Whether each rename that has been tried gives valid blocks.
-    checked_renames: HashMap<PropertyRename, bool>,
+    checked_renames: HashMap<PropertyRename, OrRefusal<()>>,
     /// The reasons why deprecated blocks are not renamed.
     refusals: Vec<RefusedFix>,
 }

@@ -41,7 +41,7 @@ impl Value {
             Self::Null(_) => Ok(Self::Null(Type::Number)),
             Self::String(text) => Number::parse(&text)
                 .map(Self::Number)
-                .ok_or_else(|| format!("expected a number, found `{}`", spelled(&text))),
+                .ok_or_else(|| format!("expected a number, found `\"{}\"`", spelled(&text))),
             other => Err(format!("expected a number, found {}", other.noun())),
         }
     }
@@ -56,7 +56,7 @@ impl Value {
             Self::String(text) => match text.as_str() {
                 "true" | "1" => Ok(Self::Bool(true)),
                 "false" | "0" => Ok(Self::Bool(false)),
-                _ => Err(format!("expected a boolean, found `{}`", spelled(&text))),
+                _ => Err(format!("expected a boolean, found `\"{}\"`", spelled(&text))),
             },
             other => Err(format!("expected a boolean, found {}", other.noun())),
         }

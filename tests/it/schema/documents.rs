@@ -33,7 +33,7 @@ fn contradictory_types_and_rules_are_schema_errors() {
         ),
         ("type = string\nmax = -1".to_owned(), "`max` excludes every value"),
         ("type = tuple([string])\nmin = 2".to_owned(), "`min` excludes every value"),
-        (validation("number", "self > \"a\""), "expected a number, found `a`"),
+        (validation("number", "self > \"a\""), "expected a number, found `\"a\"`"),
         (validation("list(number)", "self > 1"), "`self` is a list"),
         (validation("number", "!self"), "`self` is a number"),
         (validation("number", "(self + true) > 1"), "expected a number, found a boolean"),

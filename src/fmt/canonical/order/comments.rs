@@ -14,12 +14,13 @@
 //! ```
 
 use super::disabled_code::DisabledCode;
-use super::heading::{ItemHeading, find_heading, is_section_boundary};
+use super::heading::{ItemHeading, find_heading, is_plain_title, is_section_boundary};
 use crate::fmt::document::TokenDocument;
 use crate::fmt::gap::{BodyItem, BodyItems, ItemGap};
 use crate::fmt::markers::has_unbalanced_markers;
 use crate::syntax::directives::{applies_to_next_item, belongs_to_item};
 use crate::syntax::token::TokenKind;
+use std::iter::zip;
 use std::ops::Range;
 
 /// An item with the comments that move with it.
@@ -47,8 +48,10 @@ pub(super) fn commented_items(doc: &TokenDocument, mut body: BodyItems) -> Vec<C
     let mut follows_pinned_item = false;
     let mut paragraph = 0;
 
-    for (position, BodyItem { index, gap, end }) in body.by_ref().enumerate() {
-        let parts = GapParts::above_item(doc, &gap, index);
+    let body_items: Vec<BodyItem> = body.by_ref().collect();
+    let titles = plain_titles(doc, &body_items);
+    for (position, (BodyItem { index, gap, end }, title)) in zip(body_items, titles).enumerate() {
+        let parts = GapParts::above_item(doc, &gap, index, title);
         if let Some(above) = items.last_mut() {
             above.take_trailing_comments(doc, parts.trailing_end);
         }
@@ -83,6 +86,34 @@ pub(super) fn commented_items(doc: &TokenDocument, mut body: BodyItems) -> Vec<C
     items
 }
 
+/// Returns the line of the plain title above each of the `items`, if such titles divide their body. It takes two of
+/// them to be sure, and one that is directly above several items.
+///
+/// ```hcl
+/// # Hardware
+/// cpus = 2
+/// disk {}
+///
+/// # Boot settings
+/// boot_wait = "5s"
+/// ```
+fn plain_titles(doc: &TokenDocument, items: &[BodyItem]) -> Vec<Option<Range<usize>>> {
+    let title_above = |BodyItem { index, gap, .. }: &BodyItem| {
+        let line = gap.attached_start(doc)..gap.lines_end(doc);
+        let [comment] = doc.comments(line.clone()).collect::<Vec<_>>()[..] else { return None };
+        let starts_paragraph = gap.starts_body || gap.has_blank_line(doc);
+        (starts_paragraph && is_plain_title(doc, comment, *index)).then_some(line)
+    };
+    let mut titles: Vec<_> = items.iter().map(title_above).collect();
+
+    let is_above_several = zip(&titles, items.iter().skip(1))
+        .any(|(title, next_item)| title.is_some() && !next_item.gap.has_blank_line(doc));
+    if !is_above_several || titles.iter().flatten().count() < 2 {
+        titles.fill(None);
+    }
+    titles
+}
+
 impl CommentedItem {
     /// Adds the lines below it, up to the token `end`.
     fn take_trailing_comments(&mut self, doc: &TokenDocument, end: usize) {
@@ -106,11 +137,17 @@ struct GapParts {
 }
 
 impl GapParts {
-    fn above_item(doc: &TokenDocument, gap: &ItemGap, item: usize) -> Self {
+    fn above_item(
+        doc: &TokenDocument,
+        gap: &ItemGap,
+        item: usize,
+        plain_title: Option<Range<usize>>,
+    ) -> Self {
         let start = gap.continuation_end(doc);
         let lines = start..gap.lines_end(doc);
         let code = DisabledCode::find(doc, lines.clone(), Some(doc.name(item)));
-        let boundary = SectionBoundary::find(doc, gap, lines.clone(), &code, item);
+        let boundary = SectionBoundary::find(doc, gap, lines.clone(), &code, item)
+            .or(plain_title.map(|lines| SectionBoundary { lines, may_be_about_item: true }));
         let starts_section = gap.starts_body || boundary.is_some();
 
         let mut parts = if starts_section {

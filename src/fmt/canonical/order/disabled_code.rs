@@ -108,7 +108,8 @@ impl<'a> OpenItem<'a> {
         let name = first.text(line);
         let is_name =
             first.kind == TokenKind::Identifier && !matches!(name, "true" | "false" | "null");
-        let is_attribute = rest.first().is_some_and(|next| next.kind == TokenKind::Equal);
+        let is_attribute =
+            rest.first().is_some_and(|next| next.kind == TokenKind::Equal) && !ends_in_prose(rest);
 
         (is_name && (is_attribute || continues_block_header(rest))).then_some(Self {
             name,
@@ -134,6 +135,15 @@ impl<'a> OpenItem<'a> {
     const fn is_open(&self) -> bool {
         self.open_brackets > 0 || self.heredoc.is_some()
     }
+}
+
+/// Checks for two words in a row outside brackets, as in `size = 0 would stop the service`. No value has them.
+fn ends_in_prose(tokens: &[Token]) -> bool {
+    let mut depth = 0;
+    tokens.windows(2).any(|pair| {
+        depth += pair[0].kind.nesting();
+        depth == 0 && pair.iter().all(|token| token.kind == TokenKind::Identifier)
+    })
 }
 
 /// Checks whether the tokens after a name are labels and the start of a body, unlike in `use the {default} size`.

@@ -251,10 +251,19 @@ fn may_be_title(doc: &TokenDocument, comment: usize, item: usize) -> bool {
         return true;
     }
 
-    // `# Network` shares no word with `variable "cidr"`, so it may be a heading for several blocks.
+    doc.is_block(item) && names_another_topic(doc, comment, item)
+}
+
+/// Checks for a `comment` such as `# Boot settings` or `# Storage`, which is a heading if its body has more like it.
+pub(super) fn is_plain_title(doc: &TokenDocument, comment: usize, item: usize) -> bool {
+    may_be_title(doc, comment, item) || names_another_topic(doc, comment, item)
+}
+
+/// Checks for a `comment` of one or two words that the `item` doesn't have, like `# Network` above `variable "cidr"`.
+fn names_another_topic(doc: &TokenDocument, comment: usize, item: usize) -> bool {
+    let Some(words) = words_of_title(doc.tokens[comment].text(doc.text)) else { return false };
     let header = &doc.text[doc.outline.item(item).header(doc.tokens).range()];
-    doc.is_block(item)
-        && words.len() <= 2
+    words.len() <= 2
         && starts_with_capital(&words)
         && words.iter().all(|word| !header.contains(&word.to_lowercase()))
 }

@@ -23,6 +23,9 @@ pub(super) fn flags_of_check(
     if files.no_config {
         words.push("--no-config".as_ref());
     }
+    if files.no_ignore {
+        words.push("--no-ignore".as_ref());
+    }
     for argument in files.config.repeatable_arguments() {
         words.extend(["--config".as_ref(), argument.as_os_str()]);
     }

@@ -19,6 +19,7 @@ use crate::languages::terraform::evaluation::scenarios::scenario::Scenario;
 use crate::languages::terraform::guards::{Guard, GuardContext};
 use crate::languages::terraform::model::Declaration;
 use crate::languages::terraform::reporter::ValueFinding;
+use crate::languages::terraform::typing::inputs::GivenValue;
 use crate::semantic::types::partial::UNKNOWN_TEXT;
 use crate::semantic::types::{ObjectField, Type, TypeShape, convert};
 use crate::syntax::comments::without_comments;
@@ -147,16 +148,33 @@ enum AttributeUse {
     /// It has no object that could have the attribute, like an empty list.
     NoObject,
     Set,
+    /// The attribute has a value that may be `null`.
+    SetToUnknown,
     MayBeLeftOut,
 }
 
 /// Checks whether the `scenarios` set the attribute `name`, and none of them leaves it out.
 fn is_always_set(subject: &ObjectVariable<'_>, name: &str, scenarios: &[&Scenario]) -> bool {
-    let uses = scenarios.iter().map(|scenario| match scenario.input(subject.variable.id) {
-        Some(input) => attribute_use(&input.given.value, subject.constraint, name),
-        None => AttributeUse::MayBeLeftOut,
+    let uses = scenarios.iter().map(|scenario| {
+        let Some(input) = scenario.input(subject.variable.id) else {
+            return AttributeUse::MayBeLeftOut;
+        };
+        match attribute_use(&input.given.value, subject.constraint, name) {
+            AttributeUse::SetToUnknown if may_use_default(scenario, input.given) => {
+                AttributeUse::MayBeLeftOut
+            }
+            other => other,
+        }
     });
-    uses.max() == Some(AttributeUse::Set)
+    matches!(uses.max(), Some(AttributeUse::Set | AttributeUse::SetToUnknown))
+}
+
+/// Checks whether a caller computes an `argument` from one of its own optional variables, which is often `null`.
+fn may_use_default(scenario: &Scenario, argument: &GivenValue) -> bool {
+    let Some(call) = scenario.call_site() else { return false };
+    let block = call.block();
+    let variables = call.caller.variables_at(block, block.file, argument.value_span);
+    variables.iter().filter_map(|variable| variable.variable()).any(|variable| variable.has_default)
 }
 
 fn attribute_use(value: &Type, constraint: &Type, name: &str) -> AttributeUse {
@@ -176,7 +194,11 @@ fn attribute_use(value: &Type, constraint: &Type, name: &str) -> AttributeUse {
     let uses = constraint.fields().unwrap_or_default().iter().map(|field| {
         let given = value.field(&field.name).filter(|given| !given.is_null());
         if field.name == name && is_null_by_default(field) {
-            return if given.is_some() { AttributeUse::Set } else { AttributeUse::MayBeLeftOut };
+            return match given {
+                Some(given) if given.is_never_null() => AttributeUse::Set,
+                Some(_) => AttributeUse::SetToUnknown,
+                None => AttributeUse::MayBeLeftOut,
+            };
         }
 
         match given.or(field.default.as_deref()) {

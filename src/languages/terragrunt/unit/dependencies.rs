@@ -84,8 +84,10 @@ impl UnitDependencies {
 
                 match merged.iter_mut().find(|known| label.is_some() && known.label == label) {
                     Some(known) if file.strategy.may_be_deep() => known.parts.push(part),
-                    Some(_) => {}
-                    None => merged.push(MergedBlock { label, parts: vec![part] }),
+                    Some(known) => known.is_ambiguous |= known.parts[0].config.file == config.file,
+                    None => {
+                        merged.push(MergedBlock { label, parts: vec![part], is_ambiguous: false })
+                    }
                 }
             }
         }
@@ -106,6 +108,8 @@ impl UnitDependencies {
 pub(super) struct MergedBlock<'a> {
     label: Option<String>,
     pub(super) parts: Vec<BlockPart<'a>>,
+    /// Whether its file repeats the label, so that Terragrunt may use the other block.
+    is_ambiguous: bool,
 }
 
 /// A block in one file.
@@ -156,7 +160,8 @@ impl MergedBlock<'_> {
             convert(&enabled, &Type::BOOL).is_ok_and(|enabled| enabled.as_bool() == Some(true))
         });
         let is_included = !unit.is_configured_by(self.parts[0].config.file);
-        let has_unknown_merge = self.parts.iter().any(|part| !part.strategy.is_evaluated())
+        let has_unknown_merge = self.is_ambiguous
+            || self.parts.iter().any(|part| !part.strategy.is_evaluated())
             || (unit.has_unknown_include && (is_included || unit.may_merge_deeply));
 
         let entry = |path: Option<(CertainText, Span)>| UnitDependency {

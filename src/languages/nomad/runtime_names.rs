@@ -12,11 +12,11 @@ use crate::schema::types::Type as SchemaType;
 use crate::semantic::types::ValueReference;
 use crate::span::Span;
 use crate::syntax::document::ValueRef;
-use crate::syntax::literal::{bare, group, span_of};
+use crate::syntax::literal::bare;
 use crate::syntax::token::{Token, TokenKind};
 use crate::syntax::unwrap::RUNTIME_ROOTS;
 
-/// Reports a `reference` to a runtime name that makes up the text of a numeric `attribute`, or a part of it.
+/// Reports a `reference` to a runtime name that a numeric `attribute` is computed from.
 pub(super) fn check_as_number(
     attribute: TableItem<'_>,
     reference: &ValueReference<'_>,
@@ -29,7 +29,7 @@ pub(super) fn check_as_number(
 
     let ValueRef::Native(value) = attribute.value()? else { return None };
     let span = reference.span_to(reference.steps.len());
-    if span_of(bare(value)) != span && !is_interpolated_in(bare(value), span) {
+    if !is_used_directly(bare(value), span) {
         return None;
     }
 
@@ -38,23 +38,21 @@ pub(super) fn check_as_number(
     Some(diagnostic.help("write the number, or use a `variable`"))
 }
 
-/// Checks whether a `value` is a quoted template, and one of its own interpolations only contains the code at `span`.
-fn is_interpolated_in(value: &[Token], span: Span) -> bool {
-    let [quote, parts @ .., _] = value else { return false };
-    if quote.kind != TokenKind::OpenQuote || group(value) != Some(value.len()) {
-        return false;
-    }
+/// Checks whether a `value` only interpolates the code at `span`, or calculates with it. A function, a condition, or an
+/// index could turn the text into a number.
+fn is_used_directly(value: &[Token], span: Span) -> bool {
+    use TokenKind::{
+        CloseParen, CloseQuote, CloseSequence, Dot, Identifier, Minus, Number, OpenInterpolation,
+        OpenParen, OpenQuote, Percent, Plus, QuotedText, Slash, Star,
+    };
 
-    let mut rest = parts;
-    while let Some(first) = rest.first() {
-        let length = if first.kind.opens() { group(rest).unwrap_or(rest.len()) } else { 1 };
-        if let [_open, inside @ .., _close] = &rest[..length]
-            && first.kind == TokenKind::OpenInterpolation
-            && span_of(inside) == span
-        {
-            return true;
-        }
-        rest = &rest[length..];
-    }
-    false
+    let has_call =
+        value.windows(2).any(|pair| [pair[0].kind, pair[1].kind] == [Identifier, OpenParen]);
+    let mut others = value.iter().filter(|token| !span.covers(token.span)).map(|token| token.kind);
+    !has_call
+        && others.all(|kind| {
+            matches!(kind, OpenQuote | QuotedText | OpenInterpolation | CloseSequence | CloseQuote)
+                || matches!(kind, Plus | Minus | Star | Slash | Percent | OpenParen | CloseParen)
+                || matches!(kind, Number | Identifier | Dot)
+        })
 }

@@ -109,13 +109,13 @@ impl<E: Events> SyntaxChecker<'_, E> {
         }
     }
 
-    /// Checks whether an operator or `=` joins the code before this line break and the token at `next_code`.
+    /// Checks whether an operator, a dot, or `=` joins the code before this line break and the token at `next_code`.
     fn is_inside_expression(&self, next_code: usize) -> bool {
         let is_operator = |kind: TokenKind| {
             kind.is_binary_operator() || matches!(kind, TokenKind::Question | TokenKind::Colon)
         };
         let Some(next) = self.kind_at(next_code) else { return false };
-        if is_operator(next) {
+        if is_operator(next) || next == TokenKind::Dot {
             return true;
         }
 

@@ -42,7 +42,8 @@ fn check_argument(
     if position == 0 {
         context.report(argument.file, diagnostic);
     } else {
-        context.report_value(&values[position], diagnostic.into_public());
+        // Without its provider and subject, `rf upgrade` doesn't list it and no migration applies.
+        context.report_value(&values[position], diagnostic.into_text());
     }
 }
 

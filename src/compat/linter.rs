@@ -129,7 +129,7 @@ fn lint_parsed_file(
     };
     let passes = wanted.passes(options.clone());
     let (report, directives) = lint::check_file(file, subject, analyzer, &passes);
-    let mut found = report.full_diagnostics();
+    let mut found = report.diagnostics;
 
     // The passes for units see a Terraform file as a unit of its own.
     if semantics == Semantics::Terraform

@@ -3,10 +3,13 @@
 use super::{Directives, custom, is_syntax_error};
 use crate::db::ParsedFile;
 use crate::diagnostic::Diagnostic;
+use crate::diagnostic::full::FullDiagnostic;
 use crate::languages::interface::{
     Analyzer, DocumentPass, EnabledPasses, ExpressionPass, FileReport, SingleFile, TextPass,
 };
-use crate::messages::{duplicate_attribute, duplicate_object_key, syntax_error};
+use crate::messages::{
+    constant_conditional, duplicate_attribute, duplicate_object_key, syntax_error,
+};
 use crate::schema::find::Subject;
 use crate::source::file_types::FileType;
 use crate::source::text::BOM;
@@ -14,9 +17,12 @@ use crate::span::Span;
 use crate::syntax::document::PlainText;
 use crate::syntax::document::{Document, is_bodies};
 use crate::syntax::json;
+use crate::syntax::lexer::lex;
+use crate::syntax::named_values::have_same_value;
 use crate::syntax::native::Reader;
 use crate::text::contains_rare;
 use foldhash::HashSet;
+use std::cell::LazyCell;
 use std::path::Path;
 
 /// Checks a file, also against the schema of `subject`. Returns the result and the suppressions in it.
@@ -30,28 +36,27 @@ pub(crate) fn check_file(
     passes: &EnabledPasses,
 ) -> (FileReport, Directives) {
     let mut report = FileReport::without_checks(file);
-    report.diagnostics.clone_from(&file.diagnostics);
-
     let mut directives = collect_directives(file, &passes.custom_names);
     if file.file_type == FileType::MARKDOWN {
-        report.diagnostics = directives.take_faults();
+        report.add_all(directives.take_faults());
         return (report, directives);
     }
 
+    report.add_all(file.diagnostics.iter().cloned());
     if let Some(tree) = &file.json {
-        check_json(file, tree, &mut report.diagnostics);
+        report.add_all(check_json(file, tree));
     }
     DocumentChecker { subject, analyzer, passes }.check(file, &mut report);
-    run_text_passes(file, passes, &mut report.diagnostics);
-    report.diagnostics.extend(directives.take_faults());
+    report.add_all(run_text_passes(file, passes));
+    report.add_all(directives.take_faults());
 
     // A file with a merge conflict contains two versions at once, so only its syntax errors are kept.
     if file.has_conflict() {
-        report.diagnostics = file.errors().cloned().collect();
+        report.diagnostics = file.errors().cloned().map(FullDiagnostic::from).collect();
     }
 
-    if report.diagnostics.iter().any(is_syntax_error) {
-        report.diagnostics.iter_mut().for_each(Diagnostic::fix_in_words);
+    if report.diagnostics.iter().any(|diagnostic| is_syntax_error(diagnostic)) {
+        report.diagnostics.iter_mut().for_each(|diagnostic| diagnostic.text_mut().fix_in_words());
     }
 
     // This comes last, so that the fix for the mark stays.
@@ -60,9 +65,24 @@ pub(crate) fn check_file(
         && rejects_byte_order_mark(subject.path)
     {
         let mark = Span::new(0, BOM.len_utf8());
-        report.diagnostics.push(syntax_error::byte_order_mark(mark, "the HCL library"));
+        report.add_all([syntax_error::byte_order_mark(mark, "the HCL library")]);
     }
+
+    report.diagnostics = mark_harmless(report.diagnostics, &file.text);
     (report, directives)
+}
+
+/// Marks the harmless diagnostics among those of the public checks, whose type has no room for that.
+fn mark_harmless(diagnostics: Vec<FullDiagnostic>, text: &str) -> Vec<FullDiagnostic> {
+    let tokens = LazyCell::new(|| lex(text));
+    let mark = |diagnostic: FullDiagnostic| {
+        // A key that's repeated with the same value loses nothing.
+        let keys = duplicate_object_key::keys_of(&diagnostic);
+        let is_harmless = keys.is_some_and(|keys| have_same_value(keys, &tokens, text))
+            || constant_conditional::is_start_of_range(&diagnostic);
+        diagnostic.harmless_if(is_harmless)
+    };
+    diagnostics.into_iter().map(mark).collect()
 }
 
 /// Collects the suppressions of a file in any syntax. `custom_names` are the names of the custom lints.
@@ -78,16 +98,18 @@ fn collect_directives(file: &ParsedFile, custom_names: &[&'static str]) -> Direc
     }
 }
 
-fn run_text_passes(file: &ParsedFile, passes: &EnabledPasses, diagnostics: &mut Vec<Diagnostic>) {
+fn run_text_passes(file: &ParsedFile, passes: &EnabledPasses) -> Vec<Diagnostic> {
     // The search of the text only saves a walk over the tokens.
     let heredocs = match &file.native {
         Some(reader) if contains_rare(&file.text, "<<") => reader.heredoc_texts(),
         _ => Vec::new(),
     };
 
+    let mut diagnostics = Vec::new();
     for (_, TextPass(check)) in passes.of_type() {
-        check(&file.text, &heredocs, diagnostics);
+        check(&file.text, &heredocs, &mut diagnostics);
     }
+    diagnostics
 }
 
 /// Checks whether the HCL library reads the file at `path` as JSON, which must not start with a byte order mark.
@@ -98,9 +120,9 @@ fn rejects_byte_order_mark(path: &Path) -> bool {
 }
 
 /// Reports duplicate properties, and a text that is not an object or an array of objects.
-fn check_json(file: &ParsedFile, tree: &json::Document, diagnostics: &mut Vec<Diagnostic>) {
+fn check_json(file: &ParsedFile, tree: &json::Document) -> Vec<Diagnostic> {
     let dialect = file.file_type.json_dialect();
-    diagnostics.extend(json::duplicates(&file.text, tree, dialect));
+    let mut diagnostics = json::duplicates(&file.text, tree, dialect);
 
     if dialect == json::Dialect::Hcl && !is_bodies(&tree.value) {
         // In an array, point at the first element that is not an object.
@@ -108,6 +130,7 @@ fn check_json(file: &ParsedFile, tree: &json::Document, diagnostics: &mut Vec<Di
         let value = elements.find(|element| element.as_object().is_none()).unwrap_or(&tree.value);
         diagnostics.push(syntax_error::not_a_body(value.span, value.noun()));
     }
+    diagnostics
 }
 
 /// The checks that read the document of a file, and not only its text.
@@ -123,6 +146,7 @@ impl DocumentChecker<'_> {
         let syntax_errors: Vec<Diagnostic> = report
             .diagnostics
             .iter()
+            .map(FullDiagnostic::text)
             .filter(|diagnostic| is_syntax_error(diagnostic))
             .cloned()
             .collect();
@@ -158,8 +182,9 @@ impl DocumentChecker<'_> {
 
     fn run_passes(&self, document: Document<'_>, report: &mut FileReport) {
         let language = report.file_type.language;
+        let mut diagnostics = Vec::new();
         for (_, DocumentPass(check)) in self.passes.of_type() {
-            check(document, language, &mut report.diagnostics);
+            check(document, language, &mut diagnostics);
         }
 
         let expressions = match self.subject {
@@ -167,8 +192,9 @@ impl DocumentChecker<'_> {
             None => document.expressions(PlainText::None),
         };
         for (_, ExpressionPass(check)) in self.passes.of_type() {
-            check(expressions, language, &mut report.diagnostics);
+            check(expressions, language, &mut diagnostics);
         }
+        report.add_all(diagnostics);
     }
 }
 
@@ -179,8 +205,7 @@ fn check_schema<'a>(
     document: Document<'_>,
     report: &mut FileReport,
 ) -> Option<&'a Path> {
-    let checked =
-        subject.check_with_omissions(document, &mut report.omissions, &mut report.refusals);
+    let checked = subject.check_with_omissions(document, &mut report.omissions);
     report.sensitive = checked.sensitive;
     report.has_schema = checked.has_schema || !checked.diagnostics.is_empty();
     add_schema_diagnostics(&mut report.diagnostics, checked.diagnostics);
@@ -189,15 +214,15 @@ fn check_schema<'a>(
     }
 
     if custom::lint_file_grammar(subject.path).is_some() {
-        report.diagnostics.extend(custom::check_lint_file(document));
+        report.add_all(custom::check_lint_file(document));
     }
     Some(subject.path)
 }
 
 /// Adds the diagnostics of a schema. It detects duplicate attributes more precisely than the syntax
 /// check, so its diagnostic about a duplicate replaces the earlier diagnostic at that span.
-fn add_schema_diagnostics(diagnostics: &mut Vec<Diagnostic>, from_schema: Vec<Diagnostic>) {
-    let is_duplicate = |diagnostic: &Diagnostic| diagnostic.lint == duplicate_attribute::NAME;
+fn add_schema_diagnostics(diagnostics: &mut Vec<FullDiagnostic>, from_schema: Vec<FullDiagnostic>) {
+    let is_duplicate = |diagnostic: &FullDiagnostic| diagnostic.lint == duplicate_attribute::NAME;
     let (mut duplicates, others): (Vec<_>, Vec<_>) =
         from_schema.into_iter().partition(is_duplicate);
 

@@ -93,7 +93,13 @@ impl FullDiagnostic {
         &mut self.text
     }
 
-    /// Converts it to the public type. That type has no notes, so the help also says why there is no fix.
+    /// Returns the text as it is, and drops everything else.
+    pub(crate) fn into_text(self) -> Diagnostic {
+        self.text
+    }
+
+    /// Converts it to the public type as it leaves the engine. That type has no notes, so the help also says why there
+    /// is no fix.
     pub(crate) fn into_public(mut self) -> Diagnostic {
         self.describe_fix_in_other_files();
         if let Some(note) = self.missing_fix_note() {

@@ -6,7 +6,6 @@
 mod hazard;
 mod housekeeping;
 mod migration;
-mod refused_fix;
 
 pub(crate) use hazard::FixHazard;
 pub(crate) use housekeeping::{
@@ -15,7 +14,6 @@ pub(crate) use housekeeping::{
 pub(crate) use migration::{
     ItemProblem, MigrationRefusal, NewForm, TestProblem, UpgradeRefusal, WaitReason,
 };
-pub(crate) use refused_fix::RefusedFix;
 
 use crate::diagnostic::omission::GapReason;
 use thiserror::Error;

@@ -4,16 +4,11 @@ use super::Analyzer;
 use crate::db::{Derived, Files, ParsedFile};
 use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::omission::Omissions;
-use crate::diagnostic::refusal::RefusedFix;
 use crate::diagnostic::{Assumptions, Diagnostic, RelatedFile};
-use crate::messages::{constant_conditional, duplicate_object_key};
 use crate::source::file_types::FileType;
 use crate::span::Span;
-use crate::syntax::lexer::lex;
-use crate::syntax::named_values::have_same_value;
 use foldhash::HashMap;
 use std::any::Any;
-use std::cell::LazyCell;
 use std::ffi::OsString;
 use std::marker::PhantomData;
 use std::path::{Path, PathBuf};
@@ -26,9 +21,7 @@ pub(crate) struct FileReport {
     /// The text; empty if the file cannot be read.
     pub(crate) text: Arc<str>,
     /// The diagnostics of all levels, before suppressions are applied.
-    pub(crate) diagnostics: Vec<Diagnostic>,
-    /// The reasons why some of the diagnostics have no fix. The public [`Diagnostic`] has no room for them.
-    pub(crate) refusals: Vec<RefusedFix>,
+    pub(crate) diagnostics: Vec<FullDiagnostic>,
     /// Whether the file is a schema, or has one that isn't built in. That schema may be unreadable.
     pub(crate) has_schema: bool,
     /// What the check against its schema has left out.
@@ -50,7 +43,6 @@ impl FileReport {
             file_type: file.file_type,
             text: Arc::clone(&file.text),
             diagnostics: Vec::new(),
-            refusals: Vec::new(),
             has_schema: false,
             omissions: Omissions::default(),
             sensitive: Vec::new(),
@@ -58,27 +50,9 @@ impl FileReport {
         }
     }
 
-    /// Returns the diagnostics with what the public type has no room for.
-    pub(crate) fn full_diagnostics(&self) -> Vec<FullDiagnostic> {
-        let refusals: HashMap<_, _> = self
-            .refusals
-            .iter()
-            .map(|refused| ((refused.lint, refused.span), &refused.refusal))
-            .collect();
-
-        let tokens = LazyCell::new(|| lex(&self.text));
-        let complete = |diagnostic: &Diagnostic| {
-            let mut full = FullDiagnostic::from(diagnostic.clone());
-            if let Some(&refusal) = refusals.get(&(diagnostic.lint, diagnostic.span)) {
-                full.refuse_fix(refusal.clone());
-            }
-
-            // A key that's repeated with the same value loses nothing.
-            let keys = duplicate_object_key::keys_of(diagnostic);
-            let is_repetition = keys.is_some_and(|keys| have_same_value(keys, &tokens, &self.text));
-            full.harmless_if(is_repetition || constant_conditional::is_start_of_range(diagnostic))
-        };
-        self.diagnostics.iter().map(complete).collect()
+    /// Adds the diagnostics of checks that only return their text, as the public passes do.
+    pub(crate) fn add_all(&mut self, diagnostics: impl IntoIterator<Item = Diagnostic>) {
+        self.diagnostics.extend(diagnostics.into_iter().map(FullDiagnostic::from));
     }
 }
 

@@ -180,14 +180,13 @@ impl<'a> TableChecker<'a> {
             }
 
             let item = self.unit.item_around(file, diagnostic.span);
-            let is_harmless = diagnostic.is_harmless();
-            let Some(diagnostic) = filter(item, diagnostic.into_public()) else { continue };
+            let Some(diagnostic) = filter(item, diagnostic) else { continue };
 
             // The body of a loop is visited for each element, which repeats its diagnostics.
             if seen.insert(DuplicateKey::new(file, &diagnostic)) {
-                let text = mark_release_dependent(Diagnostic { code: None, ..diagnostic });
-                let full = FullDiagnostic::from(text);
-                reported.push(UnitDiagnostic::new(file, full.harmless_if(is_harmless)));
+                let diagnostic = diagnostic
+                    .map(|text| mark_release_dependent(Diagnostic { code: None, ..text }));
+                reported.push(UnitDiagnostic { file, diagnostic });
             }
         }
         reported

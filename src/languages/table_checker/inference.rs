@@ -155,8 +155,7 @@ impl<'a> TableChecker<'a> {
         for problem in problems {
             // These tools evaluate each value with all inputs.
             let is_evaluated = true;
-            let diagnostic = problem.into_diagnostic(is_evaluated).into_public();
-            self.report(attribute, diagnostic.at_most(severity));
+            self.report(attribute, problem.into_diagnostic(is_evaluated).at_most(severity));
         }
     }
 

@@ -360,7 +360,7 @@ fn merge_repeat(first: &mut FullDiagnostic, repeat: FullDiagnostic) {
     first.add_inputs(repeat.environments(), repeat.input_files());
     first.add_superseders(&repeat);
     first.add_failing_runs(&repeat);
-    add_related(first.text_mut(), repeat.into_public().related);
+    add_related(first.text_mut(), repeat.into_text().related);
 }
 
 /// Adds the environment, the files and the places of the inputs that cause a mistake.

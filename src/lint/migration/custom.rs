@@ -15,10 +15,9 @@ use super::in_place::fix_title;
 use super::item::name_span;
 use super::matching::{MatchFinder, MatchedSettings, MigrationMatch};
 use super::rewriter::{ItemRewriter, ItemRule};
-use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Fix, are_disjoint};
 use crate::diagnostic::full::{FullDiagnostic, UnitDiagnostic};
-use crate::diagnostic::refusal::{MigrationRefusal, Refusal, RefusedFix};
+use crate::diagnostic::refusal::{MigrationRefusal, Refusal};
 use crate::languages::interface::FileReport;
 use crate::languages::lint_files::custom::BlockSchema;
 use crate::languages::lint_files::migrations::Migration;
@@ -76,7 +75,7 @@ pub(crate) fn check_file(
             Err(MigrationError::new(Refusal::NotWrittenByHand))
         };
 
-        deprecations.extend(matched.deprecations_with_fix(&fix, &mut report.refusals));
+        deprecations.extend(matched.deprecations_with_fix(&fix));
     }
 
     // If a schema deprecates the same name, the diagnostic of the migration replaces its diagnostic.
@@ -124,27 +123,21 @@ impl MigrationMatch<'_> {
         })
     }
 
-    /// Returns the diagnostics of the setting with their common `fix`. Adds the reason to `refusals` for each
-    /// diagnostic that gets no fix.
-    fn deprecations_with_fix(
-        &self,
-        fix: &MigrationResult<Fix>,
-        refusals: &mut Vec<RefusedFix>,
-    ) -> Vec<Diagnostic> {
-        let mut diagnostics: Vec<_> =
-            self.deprecations().map(FullDiagnostic::into_public).collect();
+    /// Returns the diagnostics of the setting, each with their common `fix` or the reason why it has none.
+    fn deprecations_with_fix(&self, fix: &MigrationResult<Fix>) -> Vec<FullDiagnostic> {
+        let mut diagnostics: Vec<_> = self.deprecations().collect();
 
         for (index, diagnostic) in diagnostics.iter_mut().enumerate() {
+            // Only Terraform's migrations look for a subject, and this diagnostic gets its fix here.
+            diagnostic.remove_subject();
+
             match fix {
-                Ok(fix) if index < MAX_FIX_COPIES => diagnostic.set_fix(fix.clone()),
-                Ok(_) => {
-                    let refusal = MigrationRefusal::FixedByEarlierDiagnostic.into();
-                    refusals.push(RefusedFix::new(diagnostic, refusal));
-                }
+                Ok(fix) if index < MAX_FIX_COPIES => diagnostic.text_mut().set_fix(fix.clone()),
+                Ok(_) => diagnostic.refuse_fix(MigrationRefusal::FixedByEarlierDiagnostic),
                 Err(error) => {
                     // Only one file is checked, so the obstacle is in the file of the diagnostic.
-                    error.add_place(diagnostic, self.block.file, |_file, span| span.into());
-                    refusals.push(RefusedFix::new(diagnostic, error.refusal()));
+                    error.add_place(diagnostic.text_mut(), self.block.file, |_, span| span.into());
+                    diagnostic.refuse_fix(error.refusal());
                 }
             }
         }

@@ -175,7 +175,7 @@ fn all_diagnostics<'a>(
     file_check: &'a FileCheck,
     from_unit: &'a [FullDiagnostic],
 ) -> impl Iterator<Item = &'a Diagnostic> {
-    file_check.report.diagnostics.iter().chain(from_unit.iter().map(FullDiagnostic::text))
+    file_check.report.diagnostics.iter().chain(from_unit).map(FullDiagnostic::text)
 }
 
 fn has_fix(file_check: &FileCheck, from_unit: &[FullDiagnostic]) -> bool {

@@ -76,7 +76,7 @@ impl SingleFileChecker<'_> {
         } else {
             check_file(parsed, Some(&subject), analyzer, &self.settings.passes)
         };
-        report.diagnostics.extend(check_file_name(path, parsed, report.has_schema, files));
+        report.add_all(check_file_name(path, parsed, report.has_schema, files));
 
         // The quotes around a placeholder belong to the value that replaces it.
         let template = VariableFileTemplate::of(path, parsed, files);
@@ -160,8 +160,7 @@ impl SingleFileChecker<'_> {
             .with_schema(document, |schema, body| check_with(Some((schema, body))))
             .unwrap_or_else(|| check_with(grammar));
 
-        let diagnostics = findings.into_iter().map(|finding| finding.diagnostic.into_public());
-        report.diagnostics.extend(diagnostics);
+        report.diagnostics.extend(findings.into_iter().map(|finding| finding.diagnostic));
         omissions.extend(&undecided);
         custom.add_omission(omissions);
     }

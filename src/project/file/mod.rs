@@ -93,7 +93,7 @@ impl CheckState {
     pub(super) fn is_broken(&self) -> bool {
         match self {
             Self::Checked(checked) => {
-                checked.file_check.report.diagnostics.iter().any(is_syntax_error)
+                checked.file_check.report.diagnostics.iter().any(|found| is_syntax_error(found))
             }
             Self::Skipped(skip) => {
                 matches!(skip.cause, SkipCause::Encrypted { .. } | SkipCause::LfsPointer)
@@ -250,7 +250,7 @@ impl ProjectFile {
 
     /// Returns the diagnostics that the checks of the file and of its unit have found, and those of an upgrade.
     fn collect_diagnostics(&self, checked: &CheckedFile, project: &Project) -> Vec<FullDiagnostic> {
-        let mut diagnostics = checked.file_check.report.full_diagnostics();
+        let mut diagnostics = checked.file_check.report.diagnostics.clone();
         add_from_unit(&mut diagnostics, &checked.from_unit);
         superseded::restore_outside_of_run(&mut diagnostics, project);
         diagnostics.extend_from_slice(&self.obstacles);

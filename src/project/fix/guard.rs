@@ -294,7 +294,7 @@ fn errors_in_file(path: &Path, project: &Project) -> Vec<(ErrorCounter, CountedE
         if is_error(diagnostic) && (!is_refuted || is_reviewed(diagnostic.span)) {
             let lint_counter = ErrorCounter::LintInFile(path.to_owned(), diagnostic.lint);
             for counter in [file_counter(), lint_counter] {
-                errors.push((counter, error(Some(diagnostic.clone().into()))));
+                errors.push((counter, error(Some(diagnostic.clone()))));
             }
         }
     }

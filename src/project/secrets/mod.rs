@@ -54,7 +54,7 @@ impl Derived for FileSecrets {
         let text = &report.text;
 
         // A link can lead to any file, and a syntax error would quote it.
-        let is_broken = report.diagnostics.iter().any(is_syntax_error);
+        let is_broken = report.diagnostics.iter().any(|found| is_syntax_error(found));
         if is_broken && is_outside(path, &files.repository(parent(path))) {
             return Self { values: whole_text_spans(text), hidden: whole_text_spans(text) };
         }

@@ -222,19 +222,18 @@ impl ObstacleSearch<'_> {
         &self,
         generated: &GeneratedSource,
         directory: &Path,
-    ) -> Vec<Diagnostic> {
-        let (module, diagnostics) = check_generated(generated, directory, self.files);
-        let mut diagnostics: Vec<Diagnostic> =
-            diagnostics.into_iter().map(FullDiagnostic::into_public).collect();
+    ) -> Vec<FullDiagnostic> {
+        let (module, mut diagnostics) = check_generated(generated, directory, self.files);
 
         if self.run.raises_constraints {
             for (demand, upgrade) in excluding_constraints(&module, self.files) {
-                diagnostics.push(invalid_version::excludes_upgrade(
+                let diagnostic = invalid_version::excludes_upgrade(
                     generated.header,
                     &demand.constraint,
                     &upgrade.address,
                     &upgrade.first,
-                ));
+                );
+                diagnostics.push(diagnostic.into());
             }
         }
 
@@ -245,7 +244,7 @@ impl ObstacleSearch<'_> {
             let message = format!(
                 "the text mentions `{name}`, but has parts that are not known; check it by hand"
             );
-            diagnostics.push(Diagnostic::new(syntax_error::NAME, generated.header, message));
+            diagnostics.push(Diagnostic::new(syntax_error::NAME, generated.header, message).into());
         }
         diagnostics
     }

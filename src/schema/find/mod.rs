@@ -14,12 +14,12 @@ pub(crate) use usable::{SchemaFailure, UsableSchema};
 use super::load::Loaded;
 use super::meta_schema::LANGUAGE;
 use super::rules::Origin;
-use super::validate::{Checked, check_with_omissions};
+use super::validate::{Checked, SchemaReport, check_with_omissions};
 use super::{BodyId, Schema, recover};
 use crate::config::Config;
 use crate::diagnostic::Diagnostic;
+use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::omission::Omissions;
-use crate::diagnostic::refusal::RefusedFix;
 use crate::messages::{invalid_schema, unresolved_schema};
 use crate::source::file_types::{FileType, Semantics};
 use crate::source::path::in_current_directory;
@@ -50,17 +50,15 @@ impl Subject<'_> {
     /// Checks a document without syntax errors against the schema that applies to it, if there is
     /// one. Schema documents are checked against the schema language.
     pub fn check(&self, document: Document<'_>) -> Checked {
-        self.check_with_omissions(document, &mut Omissions::default(), &mut Vec::new())
+        self.check_with_omissions(document, &mut Omissions::default()).into_public()
     }
 
-    /// Like [`Self::check`], and records the attributes whose rules could not be applied, and the fixes that
-    /// are withheld.
+    /// Like [`Self::check`], and records the attributes whose rules could not be applied.
     pub(crate) fn check_with_omissions(
         &self,
         document: Document<'_>,
         omissions: &mut Omissions,
-        refusals: &mut Vec<RefusedFix>,
-    ) -> Checked {
+    ) -> SchemaReport {
         if self.is_schema_document(document.text()) {
             return self.check_schema_document(document.text());
         }
@@ -68,13 +66,13 @@ impl Subject<'_> {
         let reference = SchemaReference::of(document);
         let SchemaSelection { schemas, unresolved } = self.select(&reference);
 
-        let mut result = Checked {
-            diagnostics: unresolved,
+        let mut result = SchemaReport {
+            diagnostics: unresolved.into_iter().map(FullDiagnostic::from).collect(),
             sensitive: Vec::new(),
             has_schema: !schemas.is_empty(),
         };
         for schema in &schemas {
-            let checked = self.check_against(schema, &reference, omissions, refusals);
+            let checked = self.check_against(schema, &reference, omissions);
             result.diagnostics.extend(checked.diagnostics);
             result.sensitive.extend(checked.sensitive);
         }
@@ -172,7 +170,7 @@ impl Subject<'_> {
         cached.is_ok_and(|cached| cached.loaded.schema.has_secrets())
     }
 
-    fn check_schema_document(&self, text: &str) -> Checked {
+    fn check_schema_document(&self, text: &str) -> SchemaReport {
         let cached = self.schemas.get_or_load(self.path, self.config, || Ok(text.to_owned()));
         if let Ok(cached) = cached
             && cached.loaded.text() == Some(text)
@@ -190,31 +188,31 @@ impl Subject<'_> {
         selected: &SelectedSchema,
         reference: &SchemaReference<'_>,
         omissions: &mut Omissions,
-        refusals: &mut Vec<RefusedFix>,
-    ) -> Checked {
+    ) -> SchemaReport {
         let cached = match self.schemas.get(&selected.path, self.config) {
             Ok(cached) => cached,
             Err(reason) => {
                 let unreadable = unresolved_schema::unreadable(selected.span, &reason);
-                return Checked { diagnostics: vec![unreadable], ..Checked::default() };
+                return SchemaReport {
+                    diagnostics: vec![unreadable.into()],
+                    ..SchemaReport::default()
+                };
             }
         };
         let loaded = &cached.loaded;
 
         // The check also runs for a schema that cannot be used, so that sensitive values are hidden.
         let mut checked = match loaded.root {
-            Some(root) => {
-                check_with_omissions(reference.document, &loaded.schema, root, omissions, refusals)
-            }
-            None => Checked::default(),
+            Some(root) => check_with_omissions(reference.document, &loaded.schema, root, omissions),
+            None => SchemaReport::default(),
         };
 
         if let Some(wrong_digest) = selected.check_digest(reference, &cached.digest) {
-            checked.diagnostics = vec![wrong_digest];
+            checked.diagnostics = vec![wrong_digest.into()];
         } else if let Some(not_checked) = selected.check_validity(loaded) {
-            checked.diagnostics = vec![not_checked];
+            checked.diagnostics = vec![not_checked.into()];
         } else if let Some(partly_checked) = selected.check_completeness(loaded) {
-            checked.diagnostics.insert(0, partly_checked);
+            checked.diagnostics.insert(0, partly_checked.into());
         }
         checked
     }
@@ -283,10 +281,10 @@ fn with_cause(
 }
 
 /// Returns the diagnostics about a schema document itself, without the diagnostics in its imports.
-fn results_for_main_document(loaded: &Loaded) -> Checked {
+fn results_for_main_document(loaded: &Loaded) -> SchemaReport {
     let faults = loaded.faults.iter().filter(|(file, _)| *file == MAIN_DOCUMENT);
-    Checked {
-        diagnostics: faults.map(|(_, diagnostic)| diagnostic.clone()).collect(),
+    SchemaReport {
+        diagnostics: faults.map(|(_, diagnostic)| diagnostic.clone().into()).collect(),
         sensitive: loaded.secrets().to_vec(),
         has_schema: true,
     }

@@ -13,7 +13,7 @@ use super::units::suggest_different_units;
 use super::{BodyPosition, SchemaValidator};
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, Fix};
-use crate::diagnostic::refusal::{OrRefusal, Refusal, RefusedFix, refuse_if};
+use crate::diagnostic::refusal::{OrRefusal, Refusal, refuse_if};
 use crate::messages::{deprecated_attribute, deprecated_block};
 use crate::schema::body::with_replacement;
 use crate::schema::match_body::{BodyContents, Fault};
@@ -58,7 +58,7 @@ impl<'t, 's> SchemaValidator<'t, 's> {
         {
             if suggest_different_units(&declared.name, &successor.name) {
                 let refusal = Refusal::DifferentUnit { name: successor.name.to_string() };
-                self.refusals.push(RefusedFix::new(&diagnostic, refusal));
+                self.refusals.insert((diagnostic.lint, diagnostic.span), refusal);
             } else {
                 diagnostic.set_fix(self.rename_fix(span, &successor.name));
             }
@@ -91,7 +91,9 @@ impl<'t, 's> SchemaValidator<'t, 's> {
                 match trial {
                     Ok(()) => diagnostic
                         .set_fix(self.rename_fix(block.block_type.span, &successor.block_type)),
-                    Err(refusal) => self.refusals.push(RefusedFix::new(&diagnostic, refusal)),
+                    Err(refusal) => {
+                        self.refusals.insert((diagnostic.lint, diagnostic.span), refusal);
+                    }
                 }
             }
         }

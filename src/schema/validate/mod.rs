@@ -30,8 +30,9 @@ use super::built_in::{BodyCallback, VisitedBody};
 use super::match_body::{self, BodyContents};
 use super::{Block as BlockSchema, BodyId, Schema};
 use crate::diagnostic::Diagnostic;
+use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::omission::{OmissionKind, Omissions, UncheckedValues};
-use crate::diagnostic::refusal::{OrRefusal, RefusedFix};
+use crate::diagnostic::refusal::{OrRefusal, Refusal};
 use crate::messages::nesting_too_deep;
 use crate::span::Span;
 use crate::syntax::document::{Block, BodyRef, Document};
@@ -58,20 +59,34 @@ pub struct Checked {
     pub has_schema: bool,
 }
 
-/// Checks `document` against the body `root` of `schema`.
-pub fn check_document(document: Document<'_>, schema: &Schema, root: BodyId) -> Checked {
-    check_with_omissions(document, schema, root, &mut Omissions::default(), &mut Vec::new())
+/// The result of a check as the engine keeps it. [`Checked`] is its public view.
+#[derive(Default)]
+pub(crate) struct SchemaReport {
+    pub(crate) diagnostics: Vec<FullDiagnostic>,
+    pub(crate) sensitive: Vec<Span>,
+    pub(crate) has_schema: bool,
 }
 
-/// Like [`check_document`], and records the attributes whose rules could not be applied, and the fixes that
-/// are withheld.
+impl SchemaReport {
+    pub(super) fn into_public(self) -> Checked {
+        let Self { diagnostics, sensitive, has_schema } = self;
+        let diagnostics = diagnostics.into_iter().map(FullDiagnostic::into_text).collect();
+        Checked { diagnostics, sensitive, has_schema }
+    }
+}
+
+/// Checks `document` against the body `root` of `schema`.
+pub fn check_document(document: Document<'_>, schema: &Schema, root: BodyId) -> Checked {
+    check_with_omissions(document, schema, root, &mut Omissions::default()).into_public()
+}
+
+/// Like [`check_document`], and records the attributes whose rules could not be applied.
 pub(super) fn check_with_omissions(
     document: Document<'_>,
     schema: &Schema,
     root: BodyId,
     omissions: &mut Omissions,
-    refusals: &mut Vec<RefusedFix>,
-) -> Checked {
+) -> SchemaReport {
     let mut validator = SchemaValidator::new(document, schema, SchemaRole::User);
     let diagnostics =
         validator.check_body(document.root(), root, BodyPosition::top_level(document));
@@ -80,13 +95,20 @@ pub(super) fn check_with_omissions(
         omissions.add(OmissionKind::Values, UncheckedValues::UnknownToSchema, [name]);
     }
 
-    refusals.append(&mut validator.refusals);
+    let with_refusal = |diagnostic: Diagnostic| {
+        let mut diagnostic = FullDiagnostic::from(diagnostic);
+        if let Some(refusal) = validator.refusals.get(&(diagnostic.lint, diagnostic.span)) {
+            diagnostic.refuse_fix(refusal.clone());
+        }
+        diagnostic
+    };
+    let diagnostics = Rc::unwrap_or_clone(diagnostics).into_iter().map(with_refusal).collect();
 
     let mut sensitive = validator.notes.sensitive;
     sensitive.sort_unstable();
     sensitive.dedup();
 
-    Checked { diagnostics: Rc::unwrap_or_clone(diagnostics), sensitive, has_schema: true }
+    SchemaReport { diagnostics, sensitive, has_schema: true }
 }
 
 /// Checks a whole document against the body `root` of a built-in schema, and calls `callback` for
@@ -135,8 +157,8 @@ struct SchemaValidator<'t, 's> {
     checked_bodies: HashMap<BodyCheckKey, BodyCheckResult>,
     /// Whether each rename that has been tried gives valid blocks.
     checked_renames: HashMap<PropertyRename, OrRefusal<()>>,
-    /// The reasons why deprecated blocks are not renamed.
-    refusals: Vec<RefusedFix>,
+    /// The reasons why deprecated items are not renamed, by the lint and the span of their diagnostics.
+    refusals: HashMap<(&'static str, Span), Refusal>,
 }
 
 /// What the schema of a check describes.
@@ -240,7 +262,7 @@ impl<'t, 's> SchemaValidator<'t, 's> {
             variant_depth: 0,
             checked_bodies: HashMap::default(),
             checked_renames: HashMap::default(),
-            refusals: Vec::new(),
+            refusals: HashMap::default(),
         }
     }
 

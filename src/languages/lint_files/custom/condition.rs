@@ -101,7 +101,7 @@ impl BlockCondition {
         // A problem that only some inputs would cause is not a violation.
         let mut problems = problems.into_iter();
         if let Some(problem) = problems.find(|problem| problem.certainty > Certainty::Possible) {
-            return Verdict::Failed(Violation::Fails(problem.diagnostic.into_public().message));
+            return Verdict::Failed(Violation::Fails(problem.diagnostic.into_text().message));
         }
 
         let result = match convert(&result, &Type::BOOL) {

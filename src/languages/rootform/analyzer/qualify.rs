@@ -29,8 +29,8 @@ pub(super) fn report_unqualified_references(
                 continue;
             }
 
-            let mut diagnostic =
-                check_reference(original.span, path, files).unwrap_or_else(|| original.clone());
+            let mut diagnostic = check_reference(original.span, path, files)
+                .unwrap_or_else(|| original.text().clone());
             diagnostic.assumptions = Assumptions::NONE;
             out.push(FileDiagnostic { file, diagnostic });
         }

@@ -2,9 +2,9 @@
 //!
 //! An assertion that is always true has a wrong operator or bound. Such a fix would erase what it was meant to test.
 
-use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, apply};
-use crate::diagnostic::refusal::{Refusal, RefusedFix};
+use crate::diagnostic::full::FullDiagnostic;
+use crate::diagnostic::refusal::Refusal;
 use crate::languages::rootform::condition::constant;
 use crate::languages::rootform::expression::{Expr, Kind, parse_native};
 use crate::languages::rootform::model::{Field, File};
@@ -13,13 +13,12 @@ use crate::syntax::lexer::lex;
 use crate::syntax::literal::is_trivia;
 use crate::syntax::token::TokenKind;
 
-/// Removes such fixes from the diagnostics of a file, and returns their refusals.
+/// Removes such fixes from the diagnostics of a file.
 pub(super) fn withhold_erasing_fixes(
     text: &str,
     file: &File<'_>,
-    diagnostics: &mut [Diagnostic],
-) -> Vec<RefusedFix> {
-    let mut refusals = Vec::new();
+    diagnostics: &mut [FullDiagnostic],
+) {
     for diagnostic in diagnostics {
         let Some(fix) = &diagnostic.fix else { continue };
 
@@ -28,12 +27,10 @@ pub(super) fn withhold_erasing_fixes(
             is_erased(&parsed.expr, &fix.edits, text)
         });
         if erases_assertion {
-            diagnostic.fix = None;
-            diagnostic.help = Some("correct the assertion".to_owned());
-            refusals.push(RefusedFix::new(diagnostic, Refusal::PolicyNeverFails));
+            diagnostic.withhold_fix(Refusal::PolicyNeverFails);
+            diagnostic.text_mut().help = Some("correct the assertion".to_owned());
         }
     }
-    refusals
 }
 
 /// Checks whether `edits` are in an assertion that is more than a literal, and leave it always true.

@@ -27,27 +27,25 @@ pub(super) fn remove_in_refused_blocks(
     diagnostics.append(&mut new_diagnostics);
 }
 
-/// Removes the diagnostics in `diagnostics[start..]` whose assumptions the file itself refutes, and adds the
+/// Removes the diagnostics whose assumptions the file itself refutes, and adds the
 /// assumptions of the enclosing block to the other diagnostics.
 pub(super) fn apply_assumptions(
     file: &File,
-    start: usize,
     passes: &EnabledPasses,
     diagnostics: &mut Vec<Diagnostic>,
 ) {
-    if diagnostics.len() == start {
+    if diagnostics.is_empty() {
         return;
     }
-    let mut new_diagnostics = diagnostics.split_off(start);
 
     // With `dialect "rf" {}`, the owner `rf` in a reference may not mean the built-in symbols.
     if file.dialects.iter().any(|dialect| dialect.is_reserved) {
-        new_diagnostics.retain(|diagnostic| !diagnostic.assumptions.meet(Assumptions::BUILT_IN));
+        diagnostics.retain(|diagnostic| !diagnostic.assumptions.meet(Assumptions::BUILT_IN));
     }
 
     let assumptions_by_span = block_assumptions(file);
     let blocks = Areas::of(assumptions_by_span.keys().copied().collect());
-    for diagnostic in &mut new_diagnostics {
+    for diagnostic in diagnostics {
         // Lints that check any HCL do not depend on whether the block is allowed.
         if !(passes.is_for_all_languages)(diagnostic.lint)
             && let Some(block) = blocks.around(diagnostic.span)
@@ -55,7 +53,6 @@ pub(super) fn apply_assumptions(
             diagnostic.assumptions = diagnostic.assumptions.and(assumptions_by_span[&block]);
         }
     }
-    diagnostics.append(&mut new_diagnostics);
 }
 
 /// Returns the assumptions of the top-level blocks, by the spans of the blocks and of their headers.

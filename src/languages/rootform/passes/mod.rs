@@ -119,11 +119,10 @@ impl<'t> Source<'_, 't> {
 
 /// Decodes a source, and runs the passes for its model. Returns its index.
 pub(crate) fn check_source(input: &SingleFile<'_>, report: &mut FileReport) -> FileIndex {
-    let out = &mut report.diagnostics;
     let SingleFile { document, file_type, syntax_errors, passes, .. } = *input;
 
-    let decoding_start = out.len();
-    let (file, keywords) = decode_with_keywords(document, syntax_errors, out);
+    let mut out = Vec::new();
+    let (file, keywords) = decode_with_keywords(document, syntax_errors, &mut out);
 
     let passes_start = out.len();
     let source = Source {
@@ -135,14 +134,17 @@ pub(crate) fn check_source(input: &SingleFile<'_>, report: &mut FileReport) -> F
         bodies: OnceCell::new(),
     };
     for (_, SourcePass(check)) in passes.of_type() {
-        check(&source, out);
+        check(&source, &mut out);
     }
 
-    assumptions::remove_in_refused_blocks(&file.refused, passes_start, passes, out);
-    assumptions::apply_assumptions(&file, decoding_start, passes, out);
-    report.refusals.extend(assertions::withhold_erasing_fixes(document.text(), &file, out));
+    assumptions::remove_in_refused_blocks(&file.refused, passes_start, passes, &mut out);
+    assumptions::apply_assumptions(&file, passes, &mut out);
+    report.add_all(out);
+
+    // These also apply to the fixes of the lints for all languages, which have already run.
+    assertions::withhold_erasing_fixes(document.text(), &file, &mut report.diagnostics);
     if let Document::Native { text, tokens, outline } = document {
-        one_line::mark_unsafe_fixes(text, tokens, outline, out);
+        one_line::mark_unsafe_fixes(text, tokens, outline, &mut report.diagnostics);
     }
 
     let mut index = FileIndex::with_keywords(&file, &keywords);

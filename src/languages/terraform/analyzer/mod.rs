@@ -63,7 +63,7 @@ impl Analyzer for Terraform {
     fn check_file(&self, file: &SingleFile<'_>, report: &mut FileReport) {
         if let Some(path) = file.grammar_path {
             let check = || grammar::check_blocks(file.document, path);
-            report.diagnostics.extend_from_slice(file.grammar_errors.get_or_init(check));
+            report.add_all(file.grammar_errors.get_or_init(check).iter().cloned());
         }
     }
 
@@ -190,7 +190,12 @@ fn assumes_terraform_1_7(
 
     // A test can also get such a diagnostic from the check of the single file.
     file.role == Role::Test
-        && files.engine().file_report(&file.path, files).diagnostics.iter().any(assumes_release)
+        && files
+            .engine()
+            .file_report(&file.path, files)
+            .diagnostics
+            .iter()
+            .any(|found| assumes_release(found))
 }
 
 /// Checks whether a release before Terraform 1.7 runs the module of a file.

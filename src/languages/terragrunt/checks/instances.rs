@@ -31,11 +31,9 @@ impl Derived for InstanceMistakes {
         let Some(instance) = &unit.instance else { return Self::default() };
 
         let diagnostics = TableAnalyzer::further_mistakes_in(directory, &instance.config, files);
-        let in_config = diagnostics.into_iter().map(|diagnostic| ConfigFailure {
-            is_harmless: diagnostic.is_harmless(),
-            ..ConfigFailure::new(&instance.config, diagnostic.into_public())
-        });
-
+        let in_config = diagnostics
+            .into_iter()
+            .map(|diagnostic| ConfigFailure::new(&instance.config, diagnostic));
         Self { in_config: in_config.collect() }
     }
 }

@@ -49,13 +49,12 @@ pub(crate) fn report_unit_failures(path: &Path, report: &mut UnitReport, files: 
 
         for failure in failures_of(unit, &result, files) {
             // If the failure supersedes a diagnostic of the unit, that one is shown when the run lacks the other file.
-            let has_fallback = matches!(failure.precedence, DiagnosticPrecedence::Supersedes(_));
+            let has_fallback =
+                matches!(failure.diagnostic.precedence(), DiagnosticPrecedence::Supersedes(_));
 
             if failure.file == path {
-                let mut in_unit = diagnostic_in_unit(&failure, unit, &result, files)
-                    .harmless_if(failure.is_harmless);
+                let mut in_unit = diagnostic_in_unit(&failure, unit, &result, files);
                 in_unit.add_inputs(&[], &files_of_units(&failure.involved_units, files));
-                in_unit.set_precedence(failure.precedence.clone());
 
                 match diagnostics.entry(MistakeKey::of(&failure)) {
                     Entry::Vacant(entry) => {
@@ -70,10 +69,7 @@ pub(crate) fn report_unit_failures(path: &Path, report: &mut UnitReport, files: 
             } else if is_entry_file && !has_fallback {
                 in_other_files
                     .entry((failure.file.clone(), MistakeKey::of(&failure)))
-                    .or_insert_with(|| {
-                        diagnostic_at_unit(&failure, unit, &result, files)
-                            .harmless_if(failure.is_harmless)
-                    });
+                    .or_insert_with(|| diagnostic_at_unit(&failure, unit, &result, files));
             }
         }
     }
@@ -141,10 +137,10 @@ fn failures_of(
             || TableAnalyzer::has_mistake_at(&failure.file, span, files)
             || (failure.lacks_value
                 && instance.is_some_and(|instance| has_reported_values(instance, files)));
-        if !is_known || failure.is_superseded() {
+        if !is_known || failure.diagnostic.is_superseded() {
             // It is a warning and has no fix, like a mistake that only shows with some inputs of a module.
             let mut failure = failure.clone();
-            failure.diagnostic.doubt();
+            failure.diagnostic.text_mut().doubt();
             failures.push(failure);
         }
     }
@@ -189,7 +185,7 @@ impl MistakeKey {
             span: diagnostic.span,
             generated: generated_subject.clone().map(|subject| (diagnostic.lint, subject)),
             reason: is_rejected_call.then(|| diagnostic.message.clone()),
-            is_superseded: failure.is_superseded(),
+            is_superseded: failure.diagnostic.is_superseded(),
         }
     }
 }
@@ -238,7 +234,8 @@ fn diagnostic_in_unit(
     files: Files<'_>,
 ) -> FullDiagnostic {
     let unit_file = unit.evaluated_files().next().unwrap_or(&failure.file);
-    let mut text = failure.diagnostic.clone();
+    let mut diagnostic = failure.diagnostic.clone();
+    let text = diagnostic.text_mut();
 
     if let Some(lacking_file) = &failure.lacking_file {
         let place = place_in(lacking_file, "locals", files);
@@ -247,7 +244,6 @@ fn diagnostic_in_unit(
 
     // A diagnostic in a unit file needs no note on its unit.
     if failure.file == *unit_file && unit.instance.is_none() {
-        let mut diagnostic = FullDiagnostic::from(text);
         diagnostic.add_inputs(&[], &result.input_files);
         return diagnostic;
     }
@@ -270,7 +266,6 @@ fn diagnostic_in_unit(
         relative_path(&files.repository(parent(unit_file)), unit_file).with_slashes()
     };
 
-    let mut diagnostic = FullDiagnostic::from(text);
     diagnostic.set_failing_runs(RunNames::of_root(&name));
     diagnostic.add_inputs(&[name], &result.input_files);
     diagnostic
@@ -283,7 +278,7 @@ fn add_unit(diagnostic: &mut FullDiagnostic, repeat: FullDiagnostic) {
     diagnostic.add_superseded_places(&repeat);
 
     let notes = &mut diagnostic.text_mut().related;
-    for note in repeat.into_public().related {
+    for note in repeat.into_text().related {
         if notes.len() < ENOUGH_RELATED && !notes.contains(&note) {
             notes.push(note);
         }
@@ -306,7 +301,7 @@ fn diagnostic_at_unit(
     let text = Diagnostic::new(failure.lint, unit_span, failure.message.clone())
         .related_at(Location { file: Some(files.get(file)), span }, "this fails for the unit");
 
-    let mut diagnostic = FullDiagnostic::from(text.warning());
+    let mut diagnostic = FullDiagnostic::from(text.warning()).harmless_if(failure.is_harmless());
     diagnostic.add_inputs(&[], &result.input_files);
     diagnostic.set_precedence(DiagnosticPrecedence::Superseded { by: vec![(file.clone(), span)] });
     diagnostic

@@ -12,7 +12,7 @@ use super::scope::{ConfigScope, EvaluationState};
 use super::{EvaluationGoal, SecretValues, UnitEvaluator, local_attributes};
 use crate::db::{Derived, Files, ParsedFile};
 use crate::diagnostic::Diagnostic;
-use crate::diagnostic::full::DiagnosticPrecedence;
+use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::omission::{OmissionReason, UncheckedValues};
 use crate::languages::table_checker::TableAnalyzer;
 use crate::languages::terragrunt::TerragruntUnit;
@@ -31,9 +31,7 @@ use std::path::{Path, PathBuf};
 pub(crate) struct ConfigFailure {
     /// The configuration with the expression.
     pub(crate) file: PathBuf,
-    pub(crate) diagnostic: Diagnostic,
-    /// See [`FullDiagnostic::harmless`](crate::diagnostic::full::FullDiagnostic::harmless).
-    pub(crate) is_harmless: bool,
+    pub(crate) diagnostic: FullDiagnostic,
     /// The configuration whose `locals` lack the name that the expression selects, if that is the cause.
     pub(crate) lacking_file: Option<PathBuf>,
     /// Whether the cause is a name that `values` lacks.
@@ -42,30 +40,22 @@ pub(crate) struct ConfigFailure {
     pub(crate) generated_subject: Option<String>,
     /// The directories of the units whose files or modules are a part of the cause.
     pub(crate) involved_units: Vec<PathBuf>,
-    /// How it relates to another diagnostic about the same mistake.
-    pub(crate) precedence: DiagnosticPrecedence,
 }
 
 impl ConfigFailure {
-    pub(crate) fn new(file: &Path, diagnostic: Diagnostic) -> Self {
+    pub(crate) fn new(file: &Path, diagnostic: impl Into<FullDiagnostic>) -> Self {
         Self {
             file: file.to_owned(),
-            diagnostic,
-            is_harmless: false,
+            diagnostic: diagnostic.into(),
             lacking_file: None,
             lacks_value: false,
             generated_subject: None,
             involved_units: Vec::new(),
-            precedence: DiagnosticPrecedence::Only,
         }
     }
 
     pub(crate) fn involving(self, units: Vec<PathBuf>) -> Self {
         Self { involved_units: units, ..self }
-    }
-
-    pub(crate) const fn is_superseded(&self) -> bool {
-        matches!(self.precedence, DiagnosticPrecedence::Superseded { .. })
     }
 }
 
@@ -242,7 +232,7 @@ impl ConfigScope<'_, '_> {
                 lacking_file: object.and_then(|object| evaluator.file_with_locals(object)),
                 lacks_value: object.is_some() && object == self.values().as_ref(),
                 involved_units: self.trace.dependencies.clone(),
-                ..ConfigFailure::new(self.config.file, problem.diagnostic.into_public())
+                ..ConfigFailure::new(self.config.file, problem.diagnostic)
             });
         }
     }

@@ -51,7 +51,7 @@ pub(super) fn resolve_block(
         // Terraform checks references to resources before it evaluates anything, so even `try` does
         // not hide the mistake.
         if problem.certainty == Certainty::Always && !is_call {
-            return report_invalid(evaluator, problem.diagnostic.into_public());
+            return report_invalid(evaluator, problem.diagnostic);
         }
         problems.push(problem);
         return Type::UNKNOWN;

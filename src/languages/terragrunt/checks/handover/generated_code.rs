@@ -152,12 +152,11 @@ impl FileCheck<'_> {
             let is_schema_known = diagnostic.provider().is_none() || code.has_known_requirements();
             let is_certain =
                 is_tool_known() && is_schema_known && code.is_evaluated(version, diagnostic.span);
-            mistakes.push(CodeMistake::in_item(
-                diagnostic.into_public(),
-                is_certain,
-                version,
-                files,
-            ));
+
+            // The diagnostic moves to the `generate` block, where its provider, subject, and fix don't apply. So only
+            // its text is kept, with the reason for a missing fix in its help.
+            let text = diagnostic.into_public();
+            mistakes.push(CodeMistake::in_item(text, is_certain, version, files));
         }
 
         for mistake in &mut mistakes {

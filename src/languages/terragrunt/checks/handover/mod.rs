@@ -53,8 +53,8 @@ impl Derived for HandoverMistakes {
             return Self::default();
         }
         for failure in &mut mistakes.failures {
-            failure.diagnostic =
-                files.get::<UnitModule>(directory).qualify(failure.diagnostic.clone());
+            let module = files.get::<UnitModule>(directory);
+            failure.diagnostic = failure.diagnostic.clone().map(|text| module.qualify(text));
             failure.involved_units = vec![directory.to_owned()];
         }
         mistakes

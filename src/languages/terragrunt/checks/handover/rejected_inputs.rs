@@ -2,7 +2,7 @@
 
 use super::HandoverMistakes;
 use crate::db::{Files, ParsedFile};
-use crate::diagnostic::Diagnostic;
+use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::omission::UncheckedValues;
 use crate::languages::terraform::deployment::unit_files::UnitFiles;
 use crate::languages::terraform::deployment::unit_inputs::{DeclaredType, check_input};
@@ -103,9 +103,10 @@ fn find_rejected_inputs<'a>(
     failures
 }
 
-fn find_unparsable_text(input: &InputEntry, declared: &DeclaredType) -> Option<Diagnostic> {
+fn find_unparsable_text(input: &InputEntry, declared: &DeclaredType) -> Option<FullDiagnostic> {
     declared.cannot_parse(&input.value).then(|| {
         wrong_type::unparsable_input(input.value_span, &input.name, input.value.is_primitive())
+            .into()
     })
 }
 
@@ -114,7 +115,7 @@ fn find_wrong_type(
     input: &InputEntry,
     value: &Type,
     declared: &DeclaredType,
-) -> Option<Diagnostic> {
+) -> Option<FullDiagnostic> {
     let DeclaredType::Written(constraint) = declared else { return None };
     let site = ValueSite { name: Cow::Borrowed(&input.name), span: input.value_span, syntax: None };
 
@@ -133,9 +134,9 @@ fn is_type_checked_here(object: &InputsObject, unit: &TerragruntUnit) -> bool {
     !object.needs_type_check && !unit.may_merge_deeply
 }
 
-pub(crate) fn first_failure(checked: CheckedValue) -> Option<Diagnostic> {
+pub(crate) fn first_failure(checked: CheckedValue) -> Option<FullDiagnostic> {
     let failure = checked.problems.into_iter().find(|problem| !problem.is_reported_in_try)?;
-    Some(failure.diagnostic.into_public())
+    Some(failure.diagnostic)
 }
 
 /// Returns the diagnostic for a typo in the `values` of an instance that passes all of them on, as with
@@ -145,7 +146,7 @@ fn find_misspelled_value(
     unit: &TerragruntUnit,
     objects: &[InputsObject],
     files: Files<'_>,
-) -> Option<Diagnostic> {
+) -> Option<FullDiagnostic> {
     let instance = unit.instance.as_ref()?;
     instance.values.field(&input.name)?;
 
@@ -162,7 +163,7 @@ fn find_misspelled_value(
     let unset_variables: Vec<&str> =
         module.variables.iter().map(String::as_str).filter(|name| !is_set(name)).collect();
     let suggestion = similar_name(&input.name, &unset_variables)?;
-    Some(unknown_argument::ignored(input.name_span, &input.name, Some(suggestion)))
+    Some(unknown_argument::ignored(input.name_span, &input.name, Some(suggestion)).into())
 }
 
 /// Checks whether the code in a file may have a name or a string that equals `name`, as `values.size` and

@@ -5,7 +5,8 @@
 
 use super::input_override::InputOverride;
 use crate::db::Files;
-use crate::diagnostic::{Diagnostic, Severity};
+use crate::diagnostic::Severity;
+use crate::diagnostic::full::FullDiagnostic;
 use crate::languages::table_checker::{TableChecker, TableItem};
 use crate::languages::terraform::deployment::unit_files::UnitFiles;
 use crate::languages::terraform::deployment::unit_inputs::received_value;
@@ -24,7 +25,7 @@ pub(super) fn check<'a>(
     inputs: TableItem<'a>,
     unit: &TerragruntUnit,
     module_directory: &Path,
-) -> Vec<Diagnostic> {
+) -> Vec<FullDiagnostic> {
     let files = checker.files;
     let interface = ModuleInterface::of(module_directory, files);
     let module = files.get::<UnitModule>(&unit.directory);
@@ -65,7 +66,7 @@ pub(super) fn check<'a>(
             let severity =
                 Severity::warning_if(may_be_replaced(name, unit, module_directory, files));
             let is_evaluated = true;
-            diagnostics.push(problem.into_diagnostic(is_evaluated).into_public().at_most(severity));
+            diagnostics.push(problem.into_diagnostic(is_evaluated).at_most(severity));
         }
     }
     diagnostics

@@ -48,8 +48,7 @@ pub(super) fn check(checker: &mut TableChecker<'_>, unit: &TerragruntUnit) {
     if let Some(inputs) = inputs
         && !unit.may_merge_deeply
     {
-        let wrong_types = input_types::check(checker, inputs, unit, module_directory);
-        diagnostics.extend(wrong_types.into_iter().map(FullDiagnostic::from));
+        diagnostics.extend(input_types::check(checker, inputs, unit, module_directory));
     }
 
     // An included or copied file runs with other files around it, so the diagnostics may not hold there.

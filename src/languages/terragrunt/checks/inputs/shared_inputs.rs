@@ -47,7 +47,9 @@ pub(crate) fn check(unit: &TerragruntUnit, files: Files<'_>) -> Vec<ConfigFailur
     let mut places = Vec::new();
     for SharedTypo { mut failure, variable } in typos {
         if missing.contains(&variable.as_str()) {
-            failure.precedence = DiagnosticPrecedence::Supersedes(vec![inputs.clone()]);
+            failure
+                .diagnostic
+                .set_precedence(DiagnosticPrecedence::Supersedes(vec![inputs.clone()]));
             places.push((failure.file.clone(), failure.diagnostic.span));
         }
         failures.push(failure.involving(vec![unit.directory.clone()]));
@@ -55,11 +57,13 @@ pub(crate) fn check(unit: &TerragruntUnit, files: Files<'_>) -> Vec<ConfigFailur
 
     // The superseded warning keeps the suppressions and the baseline entries of the unit working.
     if !places.is_empty() {
-        let diagnostic =
-            module.qualify(diagnose_unset(inputs.span, &missing, unit, files).into_public());
+        // Only the text is kept: after a typo, a missing input is never harmless, even a sensitive one.
+        let text = diagnose_unset(inputs.span, &missing, unit, files).into_text();
+        let mut failure = ConfigFailure::new(unit_file, module.qualify(text));
+
         let by = if is_only_cause { places } else { Vec::new() };
-        let precedence = DiagnosticPrecedence::Superseded { by };
-        failures.push(ConfigFailure { precedence, ..ConfigFailure::new(unit_file, diagnostic) });
+        failure.diagnostic.set_precedence(DiagnosticPrecedence::Superseded { by });
+        failures.push(failure);
     }
     failures
 }

@@ -16,7 +16,7 @@ use crate::diagnostic::Diagnostic;
 use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::refusal::MigrationRefusal;
 use crate::languages::lint_files::migrations::{Migration, provider_migrations};
-use crate::languages::terraform::ignore_changes::may_cover;
+use crate::languages::terraform::constructs::ignore_changes::may_cover;
 use crate::languages::terraform::model::Declaration;
 use crate::languages::terraform::origins::ValueOrigin;
 use crate::languages::terraform::pass::{ModuleContext, ModulePass};

@@ -14,8 +14,8 @@
 use super::NAME;
 use super::table::{EntryCondition, INLINE_LISTS, InlineList};
 use crate::diagnostic::Diagnostic;
-use crate::languages::terraform::identifiers::reference_names;
-use crate::languages::terraform::ignore_changes::may_cover;
+use crate::languages::terraform::constructs::identifiers::reference_names;
+use crate::languages::terraform::constructs::ignore_changes::may_cover;
 use crate::languages::terraform::model::{Declaration, SymbolKind};
 use crate::languages::terraform::pass::{ArgumentKey, ModuleContext, ScenarioInstance};
 use crate::syntax::document::Node;

@@ -14,7 +14,7 @@
 
 use super::passed_resources::{DeprecatedAttribute, PassedResources};
 use crate::diagnostic::omission::OmissionKind;
-use crate::languages::terraform::nested_blocks::attributes_in;
+use crate::languages::terraform::constructs::nested_blocks::attributes_in;
 use crate::languages::terraform::origins::{ValueOrigin, origins_of_selection};
 use crate::languages::terraform::pass::ModuleContext;
 use crate::span::Span;

@@ -18,10 +18,9 @@ mod modules;
 mod passed_resources;
 
 use crate::diagnostic::full::UnitDiagnostic;
+use crate::languages::terraform::pass::deprecations::{check_backends, check_remote_states};
 use crate::languages::terraform::pass::{ModuleContext, ModulePass};
-use crate::languages::terraform::tool::deprecations::{check_backends, check_remote_states};
-use crate::lint::declare_lint;
-use crate::lint::migration;
+use crate::lint::{declare_lint, migration};
 use foldhash::HashSet;
 
 declare_lint! {

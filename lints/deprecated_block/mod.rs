@@ -12,10 +12,9 @@ pub(crate) mod messages;
 mod archived;
 
 use crate::diagnostic::full::UnitDiagnostic;
+use crate::languages::terraform::pass::deprecations::check_backends;
 use crate::languages::terraform::pass::{ModuleContext, ModulePass};
-use crate::languages::terraform::tool::deprecations::check_backends;
-use crate::lint::declare_lint;
-use crate::lint::migration;
+use crate::lint::{declare_lint, migration};
 
 declare_lint! {
     name: "deprecated-block",

@@ -10,7 +10,7 @@
 
 pub(crate) mod messages;
 
-use crate::languages::terraform::identifiers::plain_reference;
+use crate::languages::terraform::constructs::identifiers::plain_reference;
 use crate::languages::terraform::model::{Declaration, Symbol, SymbolKind};
 use crate::languages::terraform::pass::{ModuleContext, ModulePass};
 use crate::languages::terraform::typing::inputs::find_dropped_attributes;

@@ -11,7 +11,7 @@
 
 use super::identity::ResourceIdentity;
 use crate::db::{Derived, Files};
-use crate::languages::terraform::identifiers::plain_reference;
+use crate::languages::terraform::constructs::identifiers::plain_reference;
 use crate::languages::terraform::model::{Declaration, Module, ModuleSources, SymbolKind};
 use crate::languages::terraform::pass::{
     ArgumentKey, ModuleContext, ScenarioInstance, may_be_random,

@@ -6,7 +6,9 @@
 
 use super::is_out_of_scope;
 use crate::languages::terraform::pass::ModuleContext;
-use crate::languages::terraform::policies::{ActionScope, IamPolicy, PolicyPart, PolicyValue};
+use crate::languages::terraform::pass::policies::{
+    ActionScope, IamPolicy, PolicyPart, PolicyValue,
+};
 use std::ptr;
 
 /// The keys that decide who a statement applies to, when, and with what result.

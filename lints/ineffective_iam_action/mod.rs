@@ -16,10 +16,10 @@ mod suggestions;
 
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::full::FullDiagnostic;
-use crate::languages::terraform::pass::{ModuleContext, ModulePass};
-use crate::languages::terraform::policies::{
+use crate::languages::terraform::pass::policies::{
     ANY, ActionScope, IamPolicy, IamService, PolicyPart, PolicyPlace,
 };
+use crate::languages::terraform::pass::{ModuleContext, ModulePass};
 use crate::lint::declare_lint;
 use crate::suggest::did_you_mean;
 use coverage::StatementCoverage;

@@ -1,6 +1,6 @@
 //! Finds the action that was probably meant by an action that IAM does not have.
 
-use crate::languages::terraform::policies::IamService;
+use crate::languages::terraform::pass::policies::IamService;
 use crate::providers::is_misspelled;
 
 /// Maximum edit distance between an unknown action and the action that is suggested for it.

@@ -2,7 +2,7 @@
 //!
 //! Parts of an ARN can be unknown: [`ANY`] stands for any text, and [`FIELD`] for a text without `:`.
 
-use crate::languages::terraform::policies::{ANY, FIELD, IamService, KeyRule, PolicyKind};
+use crate::languages::terraform::pass::policies::{ANY, FIELD, IamService, KeyRule, PolicyKind};
 
 const FORM_HELP: &str =
     "write `arn:PARTITION:SERVICE:REGION:ACCOUNT:RESOURCE`, of which some fields can be empty";

@@ -7,7 +7,7 @@
 //! ```
 
 use super::{PolicyChecker, typo_help};
-use crate::languages::terraform::policies::PolicyPart;
+use crate::languages::terraform::pass::policies::PolicyPart;
 
 /// The operators of conditions, without a prefix such as `ForAllValues:` and without the suffix `IfExists`.
 const OPERATORS: [&str; 27] = [

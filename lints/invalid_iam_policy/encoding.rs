@@ -6,10 +6,10 @@
 
 use super::NAME;
 use crate::diagnostic::Diagnostic;
-use crate::languages::terraform::encoded_json::EncodedJson;
 use crate::languages::terraform::model::{Declaration, SymbolKind};
 use crate::languages::terraform::pass::ModuleContext;
-use crate::languages::terraform::policies::PolicyArgument;
+use crate::languages::terraform::pass::encoded_json::EncodedJson;
+use crate::languages::terraform::pass::policies::PolicyArgument;
 use crate::semantic::types::{Type, TypeShape, is_gap};
 use crate::syntax::document::Node;
 

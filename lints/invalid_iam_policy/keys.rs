@@ -1,7 +1,7 @@
 //! Checks which keys a statement has. An identity policy needs `Resource`, for example, and forbids `Principal`.
 
 use super::PolicyChecker;
-use crate::languages::terraform::policies::{KeyRule, PolicyKind, PolicyPart, PolicyValue};
+use crate::languages::terraform::pass::policies::{KeyRule, PolicyKind, PolicyPart, PolicyValue};
 
 pub(super) const STATEMENT_KEYS: [&str; 9] = [
     "Sid",

@@ -17,10 +17,10 @@ mod encoding;
 mod keys;
 
 use crate::diagnostic::Diagnostic;
-use crate::languages::terraform::pass::{ModuleContext, ModulePass};
-use crate::languages::terraform::policies::{
+use crate::languages::terraform::pass::policies::{
     IamPolicy, PolicyKind, PolicyPart, PolicyPlace, PolicyValue,
 };
+use crate::languages::terraform::pass::{ModuleContext, ModulePass};
 use crate::lint::declare_lint;
 use crate::suggest::{did_you_mean, similar_name};
 use crate::text::listed;

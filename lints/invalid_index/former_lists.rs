@@ -17,7 +17,7 @@ use super::messages::{index_on_former_list, lookup_of_removed};
 use crate::db::Files;
 use crate::diagnostic::edit::{Edit, Fix};
 use crate::diagnostic::full::FullDiagnostic;
-use crate::languages::terraform::nested_blocks::attributes_in;
+use crate::languages::terraform::constructs::nested_blocks::attributes_in;
 use crate::languages::terraform::origins::{ValueOrigin, origins_of_part};
 use crate::languages::terraform::pass::ModuleContext;
 use crate::languages::terraform::providers::SchemaFit;

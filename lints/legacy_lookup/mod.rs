@@ -12,7 +12,7 @@ use crate::diagnostic::edit::{Fix, Safety};
 use crate::diagnostic::refusal::FixHazard;
 use crate::id::FileId;
 use crate::languages::interface::{UnitContext, UnitPass};
-use crate::languages::terraform::identifiers::plain_reference;
+use crate::languages::terraform::constructs::identifiers::plain_reference;
 use crate::languages::terraform::model::ReferenceRoot;
 use crate::lint::declare_lint;
 use crate::semantic::types::{CollectionKind, Marks};

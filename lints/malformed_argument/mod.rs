@@ -12,9 +12,9 @@ mod schedules;
 mod table;
 
 use crate::diagnostic::Diagnostic;
-use crate::languages::terraform::nested_blocks::attributes_at;
+use crate::languages::terraform::constructs::nested_blocks::attributes_at;
+use crate::languages::terraform::environments::placeholders::is_placeholder;
 use crate::languages::terraform::pass::{ModuleContext, ModulePass};
-use crate::languages::terraform::purpose::is_placeholder;
 use crate::lint::declare_lint;
 use crate::semantic::types::Type;
 use crate::syntax::document::Node;

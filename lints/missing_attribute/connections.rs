@@ -10,11 +10,11 @@
 
 use super::messages;
 use crate::diagnostic::Severity;
-use crate::languages::terraform::grammar::is_connection_setting;
-use crate::languages::terraform::pass::ModuleContext;
-use crate::languages::terraform::provisioners::{
+use crate::languages::terraform::constructs::provisioners::{
     ProvisionedResource, connections_of, host_example,
 };
+use crate::languages::terraform::grammar::is_connection_setting;
+use crate::languages::terraform::pass::ModuleContext;
 use crate::suggest::similar_name;
 use crate::syntax::document::Node;
 

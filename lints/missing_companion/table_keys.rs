@@ -13,7 +13,7 @@
 
 use super::NAME;
 use crate::diagnostic::Diagnostic;
-use crate::languages::terraform::ignore_changes::may_cover;
+use crate::languages::terraform::constructs::ignore_changes::may_cover;
 use crate::languages::terraform::pass::{InstanceValue, ModuleContext, ScenarioInstance};
 use crate::suggest::{did_you_mean, similar_name};
 use crate::syntax::document::Node;

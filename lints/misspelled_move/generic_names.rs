@@ -10,7 +10,7 @@
 //! An old move to a deleted resource is fine, so the names have to suggest that both are the same object.
 
 use super::{UndefinedObject, address_in, path_to};
-use crate::languages::terraform::address::{AddressStep, ObjectAddress};
+use crate::languages::terraform::constructs::address::{AddressStep, ObjectAddress};
 use crate::languages::terraform::model::{
     Declaration, Module, ModuleFile, ModuleSources, Repetition, SymbolKind,
 };

@@ -14,7 +14,7 @@
 use super::{NAME, address_in, from_addresses};
 use crate::db::Files;
 use crate::diagnostic::Diagnostic;
-use crate::languages::terraform::address::{AddressStep, ObjectAddress};
+use crate::languages::terraform::constructs::address::{AddressStep, ObjectAddress};
 use crate::languages::terraform::evaluation::ScenarioValues;
 use crate::languages::terraform::model::{Declaration, ModuleFile, ModuleSources, Repetition};
 use crate::languages::terraform::pass::ModuleContext;

@@ -14,7 +14,7 @@ mod keys;
 
 use crate::db::Files;
 use crate::diagnostic::Diagnostic;
-use crate::languages::terraform::address::{AddressedObject, ObjectAddress};
+use crate::languages::terraform::constructs::address::{AddressedObject, ObjectAddress};
 use crate::languages::terraform::model::{Module, ModuleFile, ModuleSources};
 use crate::languages::terraform::pass::{ModuleContext, ModulePass};
 use crate::lint::declare_lint;

@@ -9,7 +9,7 @@
 //! ```
 
 use crate::diagnostic::Diagnostic;
-use crate::languages::terraform::ignore_changes::whole_item_name;
+use crate::languages::terraform::constructs::ignore_changes::whole_item_name;
 use crate::languages::terraform::model::SymbolKind;
 use crate::languages::terraform::pass::{ModuleContext, ModulePass};
 use crate::lint::declare_lint;

@@ -13,7 +13,7 @@
 use super::messages;
 use crate::id::DeclarationId;
 use crate::languages::interface::cycles::find_cycles;
-use crate::languages::terraform::identifiers::reference_names;
+use crate::languages::terraform::constructs::identifiers::reference_names;
 use crate::languages::terraform::model::{Declaration, SymbolKind};
 use crate::languages::terraform::pass::ModuleContext;
 

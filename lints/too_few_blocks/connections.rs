@@ -10,8 +10,8 @@
 
 use super::NAME;
 use crate::diagnostic::Diagnostic;
+use crate::languages::terraform::constructs::provisioners::{ProvisionedResource, host_example};
 use crate::languages::terraform::pass::ModuleContext;
-use crate::languages::terraform::provisioners::{ProvisionedResource, host_example};
 use crate::syntax::document::Node;
 
 const REMOTE_PROVISIONERS: [&str; 2] = ["file", "remote-exec"];

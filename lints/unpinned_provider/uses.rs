@@ -2,9 +2,9 @@
 
 use crate::db::ParsedFile;
 use crate::id::FileId;
+use crate::languages::terraform::constructs::provider_functions::provider_calls;
 use crate::languages::terraform::model::{Reference, SymbolKind};
 use crate::languages::terraform::pass::ModuleContext;
-use crate::languages::terraform::provider_functions::provider_calls;
 use crate::source::file_types::FileType;
 use crate::span::Span;
 use crate::syntax::document::PlainText;

@@ -3,8 +3,8 @@
 use super::NAME;
 use crate::config::terraform::TerraformTool;
 use crate::diagnostic::Diagnostic;
+use crate::languages::terraform::constructs::provisioners::{ProvisionedResource, connections_of};
 use crate::languages::terraform::pass::ModuleContext;
-use crate::languages::terraform::provisioners::{ProvisionedResource, connections_of};
 use crate::languages::terraform::tool::features::WINRM_REMOVAL;
 
 pub(super) fn check(context: &ModuleContext<'_>) {

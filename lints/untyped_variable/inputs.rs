@@ -6,12 +6,11 @@
 use super::usage::{PrimitiveType, SimpleType};
 use crate::diagnostic::omission::OmissionReason;
 use crate::diagnostic::refusal::{OrRefusal, TypeRefusal, VariableSetter};
-use crate::languages::terraform::evaluation::KnownInputs;
-use crate::languages::terraform::evaluation::known_inputs;
+use crate::languages::terraform::environments::variable_setters::VariableSetters;
+use crate::languages::terraform::evaluation::{KnownInputs, known_inputs};
 use crate::languages::terraform::model::Declaration;
 use crate::languages::terraform::pass::ModuleContext;
 use crate::languages::terraform::purpose::ModuleExamples;
-use crate::languages::terraform::variable_setters::VariableSetters;
 use crate::semantic::types::{Type, convert};
 use std::cell::OnceCell;
 

@@ -4,8 +4,8 @@
 //! source is assumed to have an effect unless it is known to be harmless.
 
 use super::failures::may_fail;
+use crate::languages::terraform::constructs::nested_blocks::attributes_in;
 use crate::languages::terraform::model::Declaration;
-use crate::languages::terraform::nested_blocks::attributes_in;
 use crate::languages::terraform::pass::ModuleContext;
 use crate::syntax::document::Node;
 

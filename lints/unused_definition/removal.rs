@@ -10,13 +10,13 @@ use crate::diagnostic::refusal::{
     HiddenCode, OrRefusal, Refusal, RemovalRefusal, refuse_for_gap, refuse_if,
 };
 use crate::id::FileId;
+use crate::languages::terraform::environments::variable_setters::VariableSetters;
 use crate::languages::terraform::model::{
     Declaration, Module, ModuleReferences, Symbol, SymbolKind,
 };
 use crate::languages::terraform::pass::ModuleContext;
 use crate::languages::terraform::purpose::ModuleExamples;
 use crate::languages::terraform::scripts::{RepositoryScripts, find_copying_script};
-use crate::languages::terraform::variable_setters::VariableSetters;
 use crate::lints::missing_argument::unset_variables;
 use crate::lints::reference_in_string::spelled_addresses;
 use crate::schema::removal::removal_with_comments;

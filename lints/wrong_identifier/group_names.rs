@@ -11,7 +11,7 @@
 use super::NAME;
 use super::identifiers::AwsIdentifier;
 use crate::diagnostic::Diagnostic;
-use crate::languages::terraform::ignore_changes::may_cover;
+use crate::languages::terraform::constructs::ignore_changes::may_cover;
 use crate::languages::terraform::model::Declaration;
 use crate::languages::terraform::origins::ValueOrigin;
 use crate::languages::terraform::pass::ModuleContext;

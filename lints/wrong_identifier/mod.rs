@@ -14,10 +14,10 @@ mod references;
 
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::Fix;
+use crate::languages::terraform::constructs::nested_blocks::attributes_in;
+use crate::languages::terraform::environments::placeholders::is_placeholder;
 use crate::languages::terraform::model::Declaration;
-use crate::languages::terraform::nested_blocks::attributes_in;
 use crate::languages::terraform::pass::{ModuleContext, ModulePass};
-use crate::languages::terraform::purpose::is_placeholder;
 use crate::lint::declare_lint;
 use crate::providers::{SchemaMember, StringFormat};
 use crate::semantic::types::{Type, known_parts};

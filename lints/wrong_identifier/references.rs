@@ -5,7 +5,7 @@
 //! subnet_ids = [aws_subnet.a.id, data.aws_subnet.b.id]
 //! ```
 
-use crate::languages::terraform::identifiers::reference_names;
+use crate::languages::terraform::constructs::identifiers::reference_names;
 use crate::languages::terraform::model::ReferencedAddress;
 use crate::languages::terraform::pass::ModuleContext;
 use crate::span::Span;

@@ -10,8 +10,8 @@
 use super::container_fields::{CONTAINER_DEFINITIONS, JsonType};
 use super::messages;
 use crate::diagnostic::Severity;
-use crate::languages::terraform::abbreviation::abbreviate;
-use crate::languages::terraform::encoded_json::EncodedJson;
+use crate::languages::terraform::constructs::abbreviation::abbreviate;
+use crate::languages::terraform::pass::encoded_json::EncodedJson;
 use crate::languages::terraform::pass::{InstanceId, ModuleContext};
 use crate::semantic::eval::Number;
 use crate::semantic::types::{Marks, PathKey, Type, TypeShape, convert};

@@ -4,9 +4,9 @@ pub(crate) use super::graph::affected_roots::AffectedRoots;
 pub(crate) use crate::languages::terraform::environments::declared::{
     DeclaredEnvironment, ValueSource,
 };
-pub(crate) use crate::languages::terraform::environments::listing::EnvironmentOverview;
-pub(crate) use crate::languages::terraform::environments::overview::EnvironmentSummary;
 pub(crate) use crate::languages::terraform::evaluation::UnknownInputReason;
+pub(crate) use crate::languages::terraform::overview::EnvironmentSummary;
+pub(crate) use crate::languages::terraform::overview::listing::EnvironmentOverview;
 
 use super::Project;
 use crate::config::terraform::InlineVariable;

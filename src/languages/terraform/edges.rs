@@ -3,17 +3,17 @@
 //! An edge says that a change of its target can affect the module. A path can be known in part: it then has a
 //! *gap*, a control character, in place of each unknown part.
 
-use super::copies::has_source_map;
 use super::deployment::{Deployment, UNKNOWN_NAME, orchestrator};
 use super::editor::owning_module;
 use super::environments::declared::{DeclaredEnvironments, ValueSource, find_file_users};
 use super::environments::guess::{EnvironmentGuess, files_of_module_above};
+use super::environments::test_run::helper_sources;
+use super::model::copies::has_source_map;
 use super::model::{
     ConstantScope, LocalCalls, Module, ModuleFile, ModuleSources, Role, has_finite_calls,
     module_paths, originals_of_missing_files,
 };
 use super::purpose::is_deployed_in_place;
-use super::test_run::helper_sources;
 use super::typing::ModuleInterface;
 use crate::db::{Derived, EntryKind, Files, ParsedFile};
 use crate::languages::interface::{EdgeReason, PathCollector, UnitEdge};

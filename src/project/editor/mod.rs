@@ -24,7 +24,7 @@ use crate::diagnostic::edit::{Edit, Safety, apply};
 use crate::fmt::Formatted;
 use crate::languages::interface::Analyzer;
 use crate::languages::interface::editor::{BasicEditor, CursorBlock, EditorCursor, LanguageEditor};
-use crate::languages::terraform::copies::is_downloaded_module;
+use crate::languages::terraform::model::copies::is_downloaded_module;
 use crate::lint::fix::apply_fixes;
 use crate::lint::{custom, is_syntax_error, suppress_any};
 use crate::project::format::{FileFormatter, style_of};

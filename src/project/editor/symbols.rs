@@ -2,11 +2,11 @@
 
 use crate::db::ParsedFile;
 use crate::diagnostic::edit::Edit;
-use crate::languages::interface::symbols::{Occurrence, RenameError, Role, Symbol};
 use crate::languages::interface::symbols::{
-    SymbolRename, SymbolUses, home, occurrences, unit_members,
+    Occurrence, RenameError, Role, Symbol, SymbolRename, SymbolUses, home, occurrences,
+    unit_members,
 };
-use crate::languages::terraform::copies::is_downloaded_module;
+use crate::languages::terraform::model::copies::is_downloaded_module;
 use crate::project::{Project, analyzers};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;

@@ -11,13 +11,12 @@ use super::Project;
 use crate::db::Files;
 use crate::diagnostic::Diagnostic;
 use crate::languages::terraform::environments::declared::{DeclaredEnvironment, FlagEnvironment};
+use crate::languages::terraform::environments::request::EvalRequest;
 use crate::languages::terraform::evaluation::questions::question::{
     QuestionSubject, RunAnswer, answer_question,
 };
-use crate::languages::terraform::evaluation::questions::request::EvalRequest;
 use crate::languages::terraform::evaluation::scenarios::runs::ModuleRun;
-use crate::text::PathText;
-use crate::text::quoted;
+use crate::text::{PathText, quoted};
 use indexmap::IndexSet;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;

@@ -12,11 +12,9 @@ use super::removed_roots::{find_removed_roots, has_code};
 use super::roots::{ReachedRoots, RootIndex};
 use crate::db::{Files, parent};
 use crate::languages::terraform::editor::nearest_module;
-use crate::languages::terraform::environments::listing::{
-    AffectingFile, EnvironmentOverview, FileUse,
-};
-use crate::languages::terraform::environments::overview::is_uncalled_library;
 use crate::languages::terraform::model::{Module, Role, SymbolKind};
+use crate::languages::terraform::overview::is_uncalled_library;
+use crate::languages::terraform::overview::listing::{AffectingFile, EnvironmentOverview, FileUse};
 use crate::project::discover::belongs_to_tool;
 use serde::Serialize;
 use std::collections::{BTreeMap, BTreeSet};

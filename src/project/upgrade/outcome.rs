@@ -3,7 +3,7 @@
 use super::leftovers::EarlierDiagnostics;
 use crate::db::Files;
 use crate::languages::terraform::deployment::orchestrator;
-use crate::languages::terraform::environments::overview::is_uncalled_library;
+use crate::languages::terraform::overview::is_uncalled_library;
 use crate::languages::terraform::upgrade::UpgradeRun;
 use crate::project::{Fixes, Project};
 use crate::providers::ProviderUpgrade;

@@ -6,15 +6,11 @@ mod input_dependence;
 mod module_check;
 mod omissions;
 mod queries;
-mod roots;
-mod secret_names;
 mod secrets;
 mod shared_files;
 mod unknown_code;
 
 pub(crate) use input_dependence::spans_depending_on_inputs;
-pub(super) use roots::RootModules;
-pub(crate) use secret_names::SecretNames;
 pub(crate) use secrets::{secrets_in_other_file, secrets_in_shared_file};
 pub(crate) use unknown_code::{may_concern_other_units, may_lack_values};
 
@@ -30,10 +26,9 @@ use crate::db::Files;
 use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::omission::{OmissionKind, SchemaLimit};
 use crate::diagnostic::{Assumptions, Diagnostic};
-use crate::languages::interface::EdgeReason;
 use crate::languages::interface::editor::LanguageEditor;
 use crate::languages::interface::{
-    Analyzer, FileReport, MemberReport, SingleFile, UnitEdge, UnitReport,
+    Analyzer, EdgeReason, FileReport, MemberReport, SingleFile, UnitEdge, UnitReport,
 };
 use crate::languages::terraform::tool::Toolchain;
 use crate::providers::UsedProvider;

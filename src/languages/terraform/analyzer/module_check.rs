@@ -15,7 +15,7 @@ use crate::languages::terraform::pass::{
     ModuleAnalysis, ModuleContext, ModuleFixer, ModulePass, ModuleQueries,
 };
 use crate::languages::terraform::purpose::is_run_by_others;
-use crate::languages::terraform::reporter::ModuleReporter;
+use crate::languages::terraform::typing::reporter::ModuleReporter;
 use crate::languages::terraform::{checks, upgrade};
 use crate::messages::{invalid_index, unknown_attribute, unknown_symbol};
 use crate::semantic::types::StepBudget;

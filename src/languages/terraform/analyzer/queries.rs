@@ -1,6 +1,5 @@
 //! Answers the queries of lints about a module. Each answer is computed when it is first needed.
 
-use super::RootModules;
 use crate::db::Files;
 use crate::diagnostic::{RelatedFile, Severity};
 use crate::id::{DeclarationId, FileId};
@@ -10,6 +9,7 @@ use crate::languages::terraform::model::{
     Declaration, Module, ModuleFile, ModuleReferences, ModuleSources, callers,
 };
 use crate::languages::terraform::pass::{ModuleAnalysis, ModuleQueries};
+use crate::languages::terraform::purpose::analyzer_roots::RootModules;
 use crate::semantic::types::{Marks, Type};
 use crate::span::Span;
 use crate::syntax::fingerprint::Fingerprint;

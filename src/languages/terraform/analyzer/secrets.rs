@@ -4,11 +4,10 @@
 //! file with syntax errors, the name of a value decides: see [`SecretNames`].
 
 use super::CheckedModule;
-use super::secret_names::{SecretNames, TargetModule, secret_variables};
 use crate::db::{Derived, Files, ParsedFile, parent};
 use crate::languages::terraform::editor::{nearest_module, owning_module};
 use crate::languages::terraform::environments::declared::{FlagEnvironment, find_file_users};
-use crate::languages::terraform::evaluation::questions::request::EvalRequest;
+use crate::languages::terraform::environments::request::EvalRequest;
 use crate::languages::terraform::grammar::is_backend_setting;
 use crate::languages::terraform::model::{FileDefinitions, Module, Role, module_directory};
 use crate::languages::terraform::providers::{
@@ -16,6 +15,9 @@ use crate::languages::terraform::providers::{
 };
 use crate::languages::terraform::purpose::has_backend_settings;
 use crate::languages::terraform::typing::Typing;
+use crate::languages::terraform::typing::secrets::names::{
+    SecretNames, TargetModule, secret_variables,
+};
 use crate::providers::DefinitionKind;
 use crate::schema::recover;
 use crate::source::file_types::{FileType, is_backend_file};

@@ -10,7 +10,7 @@
 use super::BuiltInChecks;
 use super::refactoring::AddressArgument;
 use crate::diagnostic::Diagnostic;
-use crate::languages::terraform::address::{AddressStep, is_string_key};
+use crate::languages::terraform::constructs::address::{AddressStep, is_string_key};
 use crate::languages::terraform::model::{Module, Repetition, SymbolKind, has_callers};
 use crate::messages::{invalid_address, unknown_block};
 use crate::version::MinorRelease;

@@ -2,7 +2,7 @@
 
 use super::{BuiltInChecks, ModuleSpan};
 use crate::diagnostic::Location;
-use crate::languages::terraform::address::{
+use crate::languages::terraform::constructs::address::{
     AddressStep, AddressedObject, ObjectAddress, lacks_key,
 };
 use crate::languages::terraform::model::{Declaration, Module};

@@ -60,7 +60,7 @@ pub(crate) fn with_added_files(module: &Module, files: Files<'_>) -> Option<Modu
 }
 
 /// Returns the children of a `module` in which one of the `units` adds or replaces code.
-pub(super) fn changed_children(
+pub(crate) fn changed_children(
     module: &Path,
     units: &[&Deployment],
     files: Files<'_>,

@@ -4,11 +4,10 @@
 //! [`Orchestrator`].
 
 pub(super) mod deployed;
-pub(crate) mod generated_code;
+pub(super) mod evaluation_purpose;
 pub(crate) mod overlay;
 pub(crate) mod stack_instance;
 pub(crate) mod unit_files;
-pub(crate) mod unit_inputs;
 
 use super::editor::UseSearch;
 use super::environments::declared::DeclaredEnvironment;

@@ -8,12 +8,12 @@ use super::schema_hover::word_at;
 use crate::db::Files;
 use crate::languages::interface::editor::{EditorCursor, EditorTarget};
 use crate::languages::interface::symbols::Symbol;
-use crate::languages::terraform::analyzer::RootModules;
+use crate::languages::terraform::constructs::needed_paths::{PathUsage, read_path};
 use crate::languages::terraform::model::{
     ConstantScope, Declaration, FileDefinitions, FileReferences, Module, ModuleSources, Role,
     SymbolKind, module_paths,
 };
-use crate::languages::terraform::needed_paths::{PathUsage, read_path};
+use crate::languages::terraform::purpose::analyzer_roots::RootModules;
 use crate::semantic::types::READING_FUNCTIONS;
 use crate::span::Span;
 use std::path::{Path, PathBuf};

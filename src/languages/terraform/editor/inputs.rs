@@ -1,7 +1,7 @@
 //! Describes the variables of a module as attributes of a schema, so that editors can offer them.
 
 use crate::db::Files;
-use crate::languages::terraform::identifiers::plain_reference;
+use crate::languages::terraform::constructs::identifiers::plain_reference;
 use crate::languages::terraform::model::{Declaration, Module, ModuleSources, SymbolKind};
 use crate::schema::rules::{AttributeRules, Located};
 use crate::schema::{self, Attribute, Value};

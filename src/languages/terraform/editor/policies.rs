@@ -1,7 +1,7 @@
 //! Completion in IAM policies.
 
 use crate::languages::interface::editor::EditorCursor;
-use crate::languages::terraform::policies::IamService;
+use crate::languages::terraform::pass::policies::IamService;
 
 /// Returns the completions, in quotes, if the cursor is in the string of an action.
 ///

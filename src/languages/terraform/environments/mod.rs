@@ -3,10 +3,13 @@
 //! Users [declare](declared) environments, or else `rf` [guesses](guess) them from the [variable files](value_files).
 //! This directory only decides which inputs belong together. [`super::evaluation`] runs the module with them.
 
+mod assignments;
 mod candidates;
 pub(crate) mod declared;
 pub(crate) mod guess;
-pub(crate) mod listing;
 pub(crate) mod origin;
-pub(crate) mod overview;
+pub(crate) mod placeholders;
+pub(crate) mod request;
+pub(crate) mod test_run;
 pub(crate) mod value_files;
+pub(crate) mod variable_setters;

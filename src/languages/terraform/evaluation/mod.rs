@@ -39,9 +39,9 @@ pub(crate) mod scenarios;
 mod terraform_tests;
 mod witnesses;
 
+pub(crate) use super::deployment::evaluation_purpose::EvaluationPurpose;
 pub(crate) use causes::MistakeCause;
 pub(crate) use planning::minimal_call::failures_with_defaults;
-pub(crate) use planning::purpose::EvaluationPurpose;
 pub(crate) use questions::answers::{AnswerValues, values_in_scenarios};
 pub(crate) use results::declaration_values::DeclarationValues;
 pub(crate) use results::scenario_results::ScenarioResults;

@@ -6,16 +6,15 @@ mod examples;
 mod gaps;
 mod sources;
 
+use super::environments::placeholders::{EmptyValues, without_placeholders};
 use super::model::SymbolKind;
-use super::purpose::{EmptyValues, without_placeholders};
 use super::typing::inputs::find_dropped_attributes;
 use super::typing::{ModuleInterface, ValueSite};
 use crate::db::{Files, ParsedFile};
 use crate::diagnostic::Severity;
 use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::refusal::Refusal;
-use crate::languages::interface::symbols::SymbolResolver;
-use crate::languages::interface::symbols::{Occurrence, Symbol};
+use crate::languages::interface::symbols::{Occurrence, Symbol, SymbolResolver};
 use crate::languages::interface::{Analyzer, EdgeReason, UnitEdge, UnitReport};
 use crate::messages::{failed_validation, unknown_argument, unknown_attribute, wrong_type};
 use crate::semantic::types::{StepBudget, Type, infer_constant};

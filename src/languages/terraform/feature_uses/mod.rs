@@ -10,15 +10,14 @@ mod items;
 mod null_guards;
 mod null_reference;
 
+use super::constructs::provider_functions::provider_calls;
 use super::model::{ModuleFile, SymbolKind};
 use super::pass::ModuleContext;
-use super::provider_functions::provider_calls;
 use super::tool::features::{self, FeatureKind, FirstReleases};
 use crate::config::terraform::TerraformTool;
 use crate::id::{DeclarationId, FileId};
 use crate::span::Span;
-use crate::syntax::document::Expressions;
-use crate::syntax::document::Node;
+use crate::syntax::document::{Expressions, Node};
 use crate::syntax::parse::builtin_name;
 use crate::syntax::reach::visit_parts;
 use foldhash::HashMap;

@@ -8,7 +8,7 @@
 //! shows that the call of `length` fails.
 
 use crate::id::FileId;
-use crate::languages::terraform::identifiers::plain_reference;
+use crate::languages::terraform::constructs::identifiers::plain_reference;
 use crate::languages::terraform::pass::ModuleContext;
 use crate::languages::terraform::typing::OLDER_FUNCTIONS;
 use crate::semantic::types::{

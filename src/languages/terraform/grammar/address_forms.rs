@@ -1,7 +1,7 @@
 //! The forms of addresses that attributes accept. For example, `depends_on` accepts `aws_vpc.main`, but not
 //! `aws_vpc.main.id`.
 
-use crate::languages::terraform::address::{AddressStep, ObjectAddress};
+use crate::languages::terraform::constructs::address::{AddressStep, ObjectAddress};
 use crate::languages::terraform::model::SymbolKind;
 use std::borrow::Cow;
 

@@ -4,7 +4,7 @@
 
 use super::GrammarRules;
 use super::address_forms::{AddressForm, QuotedAddress, VALUE_ROOTS, has_value_root};
-use crate::languages::terraform::address::ObjectAddress;
+use crate::languages::terraform::constructs::address::ObjectAddress;
 use crate::languages::terraform::model::{Role, SymbolKind};
 use crate::messages::{invalid_address, invalid_value, quoted_reference, unknown_attribute};
 use crate::schema::match_body::BodyContents;

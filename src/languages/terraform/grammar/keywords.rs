@@ -2,7 +2,7 @@
 
 use super::GrammarRules;
 use super::address_forms::QuotedAddress;
-use crate::languages::terraform::address::ObjectAddress;
+use crate::languages::terraform::constructs::address::ObjectAddress;
 use crate::languages::terraform::model::Role;
 use crate::messages::value_not_permitted::{self, AcceptedValues};
 use crate::messages::{invalid_address, invalid_value};

@@ -5,6 +5,7 @@
 
 mod address_forms;
 mod addresses;
+pub(crate) mod backend_settings;
 mod blocks;
 mod constants;
 mod keywords;

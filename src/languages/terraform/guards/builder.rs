@@ -6,7 +6,7 @@
 use super::operand::{GuardOperand, GuardTerm};
 use super::{Guard, GuardContext, GuardSource};
 use crate::id::FileId;
-use crate::languages::terraform::identifiers::reference_names;
+use crate::languages::terraform::constructs::identifiers::reference_names;
 use crate::languages::terraform::model::SymbolKind;
 use crate::semantic::types::Type;
 use crate::syntax::document::ValueTree;

@@ -2,7 +2,7 @@
 
 use super::{Guard, GuardSource};
 use crate::id::FileId;
-use crate::languages::terraform::identifiers::plain_reference;
+use crate::languages::terraform::constructs::identifiers::plain_reference;
 use crate::languages::terraform::typing::Typing;
 use crate::semantic::types::Type;
 use crate::span::Span;

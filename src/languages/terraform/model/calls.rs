@@ -1,5 +1,6 @@
 //! The `module` blocks of a module, and the directories that they run.
 
+use super::copies::{ModuleLocation, RemoteUser, find_copy, has_source_map};
 use super::{
     CallDetails, ConstantScope, Declaration, Module, ModuleSource, ModuleSources, SymbolKind,
     VersionText,
@@ -7,7 +8,6 @@ use super::{
 use crate::db::Files;
 use crate::diagnostic::omission::UnknownTarget;
 use crate::id::FileId;
-use crate::languages::terraform::copies::{ModuleLocation, RemoteUser, find_copy, has_source_map};
 use crate::semantic::types::partial::{MODULE_GAP, ROOT_GAP, UNKNOWN_GAP, UNKNOWN_TEXT};
 use crate::version::VersionConstraint;
 use std::cell::LazyCell;

@@ -10,6 +10,7 @@ mod call_graph;
 mod calling_files;
 mod calls;
 mod constants;
+pub(crate) mod copies;
 mod definition;
 mod directories;
 mod file_definitions;

@@ -1,5 +1,6 @@
 //! The costly facts about a module, which are only computed if a lint or a check asks for them.
 
+use super::policies::ModulePolicies;
 use crate::db::Files;
 use crate::diagnostic::full::FullDiagnostic;
 use crate::id::{DeclarationId, FileId, Id};
@@ -11,10 +12,9 @@ use crate::languages::terraform::evaluation::{
 use crate::languages::terraform::model::{
     Declaration, Module, ModuleFile, ModuleReferences, ModuleSources,
 };
-use crate::languages::terraform::policies::ModulePolicies;
-use crate::languages::terraform::reporter::InstanceId;
 use crate::languages::terraform::tool::Toolchain;
 use crate::languages::terraform::typing::Typing;
+use crate::languages::terraform::typing::reporter::InstanceId;
 use crate::semantic::types::{StepBudget, Type};
 use crate::sort;
 use crate::span::Span;

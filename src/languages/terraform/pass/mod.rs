@@ -3,13 +3,16 @@
 //! Each answer is computed when a lint first needs it, and is then shared with the other lints.
 
 mod analysis;
+pub(crate) mod deprecations;
+pub(crate) mod encoded_json;
 mod equal_blocks;
 mod fixes;
+pub(crate) mod policies;
 mod scenario_mistakes;
 mod settings;
 mod values;
 
-pub(crate) use super::reporter::InstanceId;
+pub(crate) use super::typing::reporter::InstanceId;
 pub(crate) use analysis::ModuleAnalysis;
 pub(crate) use equal_blocks::{ArgumentKey, EqualPair, may_be_random};
 pub(crate) use fixes::is_written_by_hand;
@@ -18,9 +21,8 @@ pub(crate) use values::{InstanceValue, ScenarioInstance};
 use super::evaluation::ScenarioResults;
 use super::model::{Declaration, Module, ModuleReferences, ModuleSources, SymbolKind};
 use super::origins::{ValueOrigin, origins};
-use super::policies::ModulePolicies;
-use super::reporter::ModuleReporter;
 use super::typing::analysis::legacy;
+use super::typing::reporter::ModuleReporter;
 use super::typing::{ModuleInterface, Typing};
 use crate::db::Files;
 use crate::diagnostic::full::{FullDiagnostic, UnitDiagnostic};
@@ -38,6 +40,7 @@ use crate::span::Span;
 use crate::syntax::document::Node;
 use crate::syntax::parse::first_argument;
 use crate::syntax::reach::visit_parts;
+use policies::ModulePolicies;
 use std::cell::{Cell, RefCell};
 use std::ops::Deref;
 use std::sync::Arc;

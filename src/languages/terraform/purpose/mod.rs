@@ -1,16 +1,15 @@
 //! What a module or a file is for: to be deployed, to be called from elsewhere, or to be copied and filled in.
 //! Checks and fixes use these functions, so that they all agree on the purpose.
 
+pub(crate) mod analyzer_roots;
 mod example_files;
 mod examples;
 mod input_lists;
-mod placeholders;
 mod roots;
 mod shown_calls;
 mod values;
 
 pub(crate) use examples::ModuleExamples;
-pub(crate) use placeholders::{EmptyValues, is_placeholder, without_placeholders};
 pub(crate) use roots::{
     has_state, is_certain_root, is_deployed_in_place, is_initialized_root, is_root,
     is_root_without_terragrunt, is_run_by_others, may_be_root, may_be_run_by_unit,

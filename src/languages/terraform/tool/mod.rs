@@ -3,12 +3,11 @@
 //! A *pin* selects a tool and possibly its version, in the configuration of `rf` or in a version file such as
 //! `.terraform-version`. The *roots* of a module are the root modules that run it.
 
-pub(crate) mod deprecations;
 pub(crate) mod features;
 mod opentofu;
 
-use super::analyzer::RootModules;
 use super::model::{Module, ToolPins};
+use super::purpose::analyzer_roots::RootModules;
 use crate::config::terraform::{TerraformTool, ToolPin};
 use crate::db::Files;
 use crate::diagnostic::Location;

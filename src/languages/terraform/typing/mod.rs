@@ -28,10 +28,13 @@ pub(super) mod analysis;
 pub(super) mod blocks;
 pub(super) mod dependencies;
 pub(super) mod file_access;
+pub(crate) mod generated_code;
 pub(crate) mod inputs;
 pub(super) mod provider_rules;
 pub(super) mod references;
-pub(super) mod secrets;
+pub(crate) mod reporter;
+pub(crate) mod secrets;
+pub(crate) mod unit_inputs;
 
 pub(crate) use analysis::functions::{FUNCTIONS, OLDER_FUNCTIONS};
 pub(super) use analysis::inference::infer_for_run;
@@ -42,7 +45,6 @@ pub(crate) use provider_rules::value_rules::find_broken_rules;
 
 use super::model::{Declaration, Module, ModuleFile, ModuleSources};
 use super::providers::SchemaBindings;
-use super::reporter::ValueFinding;
 use crate::db::{Derived, Files};
 use crate::diagnostic::Severity;
 use crate::diagnostic::omission::Omissions;
@@ -56,6 +58,7 @@ use crate::syntax::document::Node;
 use analysis::facts::ModuleFacts;
 use analysis::validation::GivenValues;
 use foldhash::{HashMap, HashSet};
+use reporter::ValueFinding;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 

@@ -13,7 +13,7 @@ use crate::languages::interface::UnitReport;
 use crate::languages::table_checker::TableAnalyzer;
 use crate::languages::terraform::deployment::stack_instance::StackInstance;
 use crate::languages::terraform::model::module_paths;
-use crate::languages::terraform::reporter::ENOUGH_RELATED;
+use crate::languages::terraform::typing::reporter::ENOUGH_RELATED;
 use crate::languages::terragrunt::evaluation::{ConfigFailure, UnitFailures};
 use crate::languages::terragrunt::stacks::StackIndex;
 use crate::languages::terragrunt::unit::unit_configured_by;

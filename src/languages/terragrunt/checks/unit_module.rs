@@ -5,15 +5,15 @@
 use crate::db::{Derived, Files};
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::omission::GapReason;
-use crate::languages::terraform::copies::ModuleLocation;
 use crate::languages::terraform::deployment::unit_files::UnitFiles;
-use crate::languages::terraform::deployment::unit_inputs::DeclaredType;
 use crate::languages::terraform::deployment::{GeneratedSource, UNKNOWN_NAME};
 use crate::languages::terraform::environments::value_files::hidden_value_files;
+use crate::languages::terraform::model::copies::ModuleLocation;
 use crate::languages::terraform::model::{
     Declaration, FileDefinitions, Module, ModuleFile, ModuleSources, Symbol, SymbolKind,
 };
 use crate::languages::terraform::typing::ModuleInterface;
+use crate::languages::terraform::typing::unit_inputs::DeclaredType;
 use crate::languages::terragrunt::TerragruntUnit;
 use crate::semantic::types::{ObjectField, Type, UNKNOWN_GAP, declared_type};
 use crate::syntax::comments::without_comments;

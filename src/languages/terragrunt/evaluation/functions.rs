@@ -4,7 +4,7 @@ use super::directories::path_value;
 use super::scope::{ConfigScope, EvaluationState};
 use super::{EnvVariables, UnitConfig};
 use crate::db::{Derived, Files, ParsedFile};
-use crate::languages::terraform::evaluation::questions::request::EvalRequest;
+use crate::languages::terraform::environments::request::EvalRequest;
 use crate::languages::terragrunt::UNIT_FILE;
 use crate::languages::terragrunt::reads::READ_CONFIG;
 use crate::semantic::types::{

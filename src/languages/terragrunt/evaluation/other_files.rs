@@ -1,16 +1,14 @@
 //! Evaluates the configurations that a file includes or reads, as in `include.root.locals.region` and
 //! `read_terragrunt_config("env.hcl")`.
 
-use super::ConfigFailure;
 use super::scope::{ConfigScope, EvaluationState, step_name};
-use super::{EnvVariables, UnitConfig, native_tree};
+use super::{ConfigFailure, EnvVariables, UnitConfig, native_tree};
 use crate::db::ParsedFile;
-use crate::languages::terraform::deployment::unit_inputs::through_json;
+use crate::languages::terraform::typing::unit_inputs::through_json;
 use crate::languages::terragrunt::unit::UnitPlace;
 use crate::languages::terragrunt::{STACK_FILE, VALUES_FILE};
 use crate::semantic::types::{ObjectField, ResolvedSymbol, Type, ValueReference};
-use crate::syntax::document::Document;
-use crate::syntax::document::Node;
+use crate::syntax::document::{Document, Node};
 use std::borrow::Cow;
 use std::path::{Path, PathBuf};
 

@@ -4,7 +4,7 @@ use super::scope::ConfigScope;
 use super::{UnitConfig, native_tree};
 use crate::db::{Files, ParsedFile, parent};
 use crate::languages::terraform::deployment::stack_instance::StackInstance;
-use crate::languages::terraform::deployment::unit_inputs::through_json;
+use crate::languages::terraform::typing::unit_inputs::through_json;
 use crate::languages::terragrunt::objects::{has_only_literal_keys, merged_parts};
 use crate::languages::terragrunt::secrets::secret_spans;
 use crate::languages::terragrunt::unit::UnitPlace;

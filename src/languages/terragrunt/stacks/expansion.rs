@@ -4,10 +4,10 @@ use super::written_values::written_values;
 use super::{GENERATED_DIRECTORY, StackComponent, is_generated};
 use crate::db::{Derived, EntryKind, Files, ParsedFile, parent};
 use crate::diagnostic::omission::{OmissionReason, UncheckedCall};
-use crate::languages::terraform::copies::find_mapped_directory;
 use crate::languages::terraform::deployment::stack_instance::StackInstance;
-use crate::languages::terraform::deployment::unit_inputs::through_json;
+use crate::languages::terraform::model::copies::find_mapped_directory;
 use crate::languages::terraform::model::module_paths;
+use crate::languages::terraform::typing::unit_inputs::through_json;
 use crate::languages::terragrunt::evaluation::{
     AttributeEvaluator, CertainText, PossibleTexts, UnitEvaluator, values_in_file,
 };

@@ -8,8 +8,8 @@
 
 use super::StackComponent;
 use super::read_values::is_all_values;
+use crate::languages::terraform::constructs::identifiers::plain_reference;
 use crate::languages::terraform::deployment::stack_instance::{StackInstance, WrittenValue};
-use crate::languages::terraform::identifiers::plain_reference;
 use crate::languages::terragrunt::evaluation::native_tree;
 use crate::languages::terragrunt::objects::{has_only_literal_keys, merged_parts};
 use crate::syntax::parse::{first_argument, keys, unwrapped};

@@ -17,7 +17,7 @@ use super::test_files::{MockFile, find_mock_files};
 use super::use_index::{attribute_names, selected_resource};
 use crate::diagnostic::edit::Edit;
 use crate::diagnostic::refusal::TestProblem;
-use crate::languages::terraform::identifiers::reference_names;
+use crate::languages::terraform::constructs::identifiers::reference_names;
 use crate::languages::terraform::model::{Declaration, SymbolKind, module_directory};
 use crate::lint::migration::error::MigrationResult;
 use crate::syntax::document::{BodyItems, Document, Node};

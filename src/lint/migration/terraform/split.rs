@@ -18,7 +18,7 @@ use crate::id::Id;
 use crate::languages::lint_files::migrations::{
     CompanionResource, ItemDestination, Migration, provider_migrations,
 };
-use crate::languages::terraform::ignore_changes::may_cover;
+use crate::languages::terraform::constructs::ignore_changes::may_cover;
 use crate::languages::terraform::model::{Declaration, Repetition, SymbolKind};
 use crate::lint::migration::body_edits::remove_items;
 use crate::lint::migration::error::{MigrationError, MigrationResult, OrUnusualForm};

@@ -7,7 +7,7 @@ use crate::languages::terraform::editor::nearest_module;
 use crate::languages::terraform::model::{
     Role, callers, changed_originals, module_directory, possible_originals, reachable_directories,
 };
-use crate::languages::terraform::reporter::ENOUGH_RELATED;
+use crate::languages::terraform::typing::reporter::ENOUGH_RELATED;
 use crate::lint::LintDeclaration;
 use crate::project::check::results::CheckedFile;
 use crate::project::file::ProjectFile;

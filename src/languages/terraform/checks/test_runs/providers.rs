@@ -11,8 +11,8 @@
 //! ```
 
 use crate::diagnostic::Diagnostic;
-use crate::languages::terraform::address::ObjectAddress;
-use crate::languages::terraform::test_run::TestRun;
+use crate::languages::terraform::constructs::address::ObjectAddress;
+use crate::languages::terraform::environments::test_run::TestRun;
 use crate::messages::unknown_symbol;
 use crate::syntax::document::Node;
 

@@ -2,7 +2,7 @@
 
 use super::RunChecker;
 use crate::diagnostic::full::FullDiagnostic;
-use crate::languages::terraform::test_run::runs_own_module;
+use crate::languages::terraform::environments::test_run::runs_own_module;
 use crate::languages::terraform::typing::ValueSite;
 use crate::messages::failed_validation;
 use crate::span::Span;

@@ -60,7 +60,7 @@ pub(crate) struct GuessedEnvironment {
     /// Whether it mostly sets names that the module lacks: it is stale, or meant for another module.
     pub(crate) is_doubtful: bool,
     /// The variables that the file sets.
-    pub(super) variables: BTreeSet<DeclarationId>,
+    pub(crate) variables: BTreeSet<DeclarationId>,
 }
 
 impl EnvironmentGuess {
@@ -199,7 +199,7 @@ impl EnvironmentGuess {
     }
 
     /// Checks whether the module has a file with real inputs.
-    pub(super) fn has_inputs(&self) -> bool {
+    pub(crate) fn has_inputs(&self) -> bool {
         !self.automatic.is_empty()
             || !self.shared.is_empty()
             || self.selected.iter().any(|environment| !environment.is_sample)

@@ -13,7 +13,7 @@
 use super::instances::BlockInstances;
 use super::planner::Planner;
 use super::visit::DeclarationVisit;
-use crate::languages::terraform::evaluation::questions::request::may_read_workspace;
+use crate::languages::terraform::environments::request::may_read_workspace;
 use crate::languages::terraform::evaluation::results::declaration_values::InstanceValues;
 use crate::languages::terraform::evaluation::scenarios::layers::{CallSite, InputLayer};
 use crate::languages::terraform::evaluation::scenarios::scenario::{Scenario, UnsetVariables};

@@ -16,8 +16,8 @@ use super::planner::Planner;
 use super::visit::DeclarationVisit;
 use crate::languages::terraform::evaluation::EvaluationPurpose;
 use crate::languages::terraform::model::ModuleFile;
-use crate::languages::terraform::reporter::ValueFinding;
 use crate::languages::terraform::typing::blocks::bodies::ImportedInstance;
+use crate::languages::terraform::typing::reporter::ValueFinding;
 use crate::semantic::types::Type;
 
 impl Planner<'_> {

@@ -12,7 +12,6 @@ pub(super) mod instances;
 pub(super) mod minimal_call;
 mod outputs;
 pub(crate) mod planner;
-pub(super) mod purpose;
 pub(super) mod used_outputs;
 pub(super) mod variables;
 pub(super) mod visit;

@@ -11,17 +11,17 @@ use super::bodies::plan_conditions;
 use super::planner::Planner;
 use super::visit::DeclarationVisit;
 use crate::id::DeclarationId;
+use crate::languages::terraform::environments::placeholders::is_placeholder;
 use crate::languages::terraform::evaluation::scenarios::scenario::{Scenario, UnsetVariables};
 use crate::languages::terraform::evaluation::witnesses::VariableAssignment;
 use crate::languages::terraform::evaluation::{EvaluationPurpose, UnknownInputReason};
 use crate::languages::terraform::model::{Declaration, SymbolKind};
-use crate::languages::terraform::purpose::is_placeholder;
-use crate::languages::terraform::reporter::ValueFinding;
 use crate::languages::terraform::scripts::RepositoryScripts;
 use crate::languages::terraform::typing::ModuleInterface;
 use crate::languages::terraform::typing::blocks::variables::DefaultValue;
 use crate::languages::terraform::typing::inputs::GivenValue;
 use crate::languages::terraform::typing::inputs::requirements::VariableInput;
+use crate::languages::terraform::typing::reporter::ValueFinding;
 use crate::semantic::types::{Marks, Type};
 
 /// The value of a variable in a scenario.

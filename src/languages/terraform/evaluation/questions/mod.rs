@@ -4,5 +4,4 @@ pub(super) mod answers;
 mod explanations;
 mod expression_file;
 pub(crate) mod question;
-pub(crate) mod request;
 mod terragrunt_unit;

@@ -4,13 +4,13 @@
 //! and `16`.
 
 use super::expression_file::ExpressionFile;
-use super::request::EvalRequest;
 use super::terragrunt_unit::values_of_unit;
 use crate::db::Files;
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::omission::{OmissionReason, Omissions, UncheckedValues};
 use crate::languages::terraform::deployment::{Deployment, orchestrator};
 use crate::languages::terraform::environments::origin::EnvironmentOrigin;
+use crate::languages::terraform::environments::request::EvalRequest;
 use crate::languages::terraform::evaluation::EvaluationPurpose;
 use crate::languages::terraform::evaluation::planning::arguments::{
     ArgumentConverter, ResourceView,

@@ -1,12 +1,12 @@
 //! The local values and the inputs of a Terragrunt unit, for a question that is asked in the directory of the unit.
 
-use super::request::EvalRequest;
 use crate::db::{Files, ParsedFile};
-use crate::languages::terraform::analyzer::SecretNames;
 use crate::languages::terraform::deployment::{InputsObject, UnitValues};
 use crate::languages::terraform::environments::declared::ValueSource;
+use crate::languages::terraform::environments::request::EvalRequest;
 use crate::languages::terraform::evaluation::scenarios::runs::ModuleRun;
 use crate::languages::terraform::model::{Module, Reference, Symbol, SymbolKind};
+use crate::languages::terraform::typing::secrets::names::SecretNames;
 use crate::semantic::types::{CauseTable, Type, TypeShape, infer_constant};
 use foldhash::HashMap;
 use std::path::Path;

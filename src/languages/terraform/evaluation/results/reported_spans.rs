@@ -2,7 +2,7 @@
 //! probably the same mistake in a different scenario, and is dropped.
 
 use crate::id::FileId;
-use crate::languages::terraform::reporter::{FindingSite, ValueFinding};
+use crate::languages::terraform::typing::reporter::{FindingSite, ValueFinding};
 use crate::span::{Span, merged};
 use std::collections::BTreeMap;
 

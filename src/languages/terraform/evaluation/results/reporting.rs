@@ -17,8 +17,8 @@ use crate::languages::terraform::evaluation::scenarios::distinct::DistinctScenar
 use crate::languages::terraform::evaluation::scenarios::layers::InputLayer;
 use crate::languages::terraform::evaluation::scenarios::scenario::{Scenario, ScenarioOrigin};
 use crate::languages::terraform::evaluation::{MAX_EVALUATIONS, ScenarioResults};
-use crate::languages::terraform::reporter::{FindingOrigin, ModuleReporter, ValueFinding};
 use crate::languages::terraform::typing::Typing;
+use crate::languages::terraform::typing::reporter::{FindingOrigin, ModuleReporter, ValueFinding};
 use crate::messages::late_repetition;
 use crate::semantic::types::Type;
 use crate::sort;

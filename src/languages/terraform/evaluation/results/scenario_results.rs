@@ -10,7 +10,7 @@ use crate::languages::terraform::evaluation::planning::calls::CallScenario;
 use crate::languages::terraform::evaluation::planning::instances::InstancePresence;
 use crate::languages::terraform::evaluation::scenarios::variable_files::CheckedFiles;
 use crate::languages::terraform::model::{Declaration, Module};
-use crate::languages::terraform::reporter::ValueFinding;
+use crate::languages::terraform::typing::reporter::ValueFinding;
 use crate::span::Span;
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};

@@ -15,7 +15,7 @@ use crate::id::DeclarationId;
 use crate::languages::terraform::environments::declared::{
     DeclaredEnvironment, DeclaredEnvironments, ValueSource,
 };
-use crate::languages::terraform::evaluation::questions::request::may_read_workspace;
+use crate::languages::terraform::environments::request::may_read_workspace;
 use crate::languages::terraform::grammar::find_non_constant;
 use crate::languages::terraform::model::{FileDefinitions, ModuleSources, SymbolKind};
 use crate::languages::terraform::typing::ValueSite;

@@ -15,8 +15,8 @@ use crate::languages::terraform::deployment::{Deployment, UnitValues, orchestrat
 use crate::languages::terraform::environments::declared::DeclaredEnvironments;
 use crate::languages::terraform::environments::guess::EnvironmentGuess;
 use crate::languages::terraform::environments::origin::EnvironmentOrigin;
+use crate::languages::terraform::environments::request::EvalRequest;
 use crate::languages::terraform::evaluation::EvaluationPurpose;
-use crate::languages::terraform::evaluation::questions::request::EvalRequest;
 use crate::languages::terraform::model::Module;
 use crate::languages::terraform::typing::Typing;
 use crate::text::PathText;

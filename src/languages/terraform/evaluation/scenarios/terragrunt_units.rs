@@ -6,11 +6,11 @@ use super::variable_files::{FileAssociation, ValueReader};
 use crate::db::Files;
 use crate::languages::terraform::deployment::overlay::FileOverlay;
 use crate::languages::terraform::deployment::unit_files::UnitFiles;
-use crate::languages::terraform::deployment::unit_inputs::check_input;
 use crate::languages::terraform::deployment::{Deployment, InputsObject, UnitValues};
 use crate::languages::terraform::environments::guess::EnvironmentGuess;
 use crate::languages::terraform::model::SymbolKind;
 use crate::languages::terraform::typing::inputs::{GivenValue, load_order};
+use crate::languages::terraform::typing::unit_inputs::check_input;
 use crate::sort;
 use std::path::PathBuf;
 

@@ -20,16 +20,16 @@ use crate::diagnostic::omission::{OmissionKind, UncheckedValues, UndecidedCondit
 use crate::diagnostic::verdict::Verdict;
 use crate::id::DeclarationId;
 use crate::languages::terraform::environments::guess::EnvironmentGuess;
+use crate::languages::terraform::environments::test_run::TestRun;
 use crate::languages::terraform::evaluation::ScenarioResults;
 use crate::languages::terraform::evaluation::planning::expression_walk::ExpressionWalk;
 use crate::languages::terraform::evaluation::planning::planner::{ANSWER_STEPS, Planner};
 use crate::languages::terraform::evaluation::scenarios::layers::InputLayer;
 use crate::languages::terraform::evaluation::scenarios::variable_files::ValueReader;
 use crate::languages::terraform::model::{Module, ModuleSources, SymbolKind};
-use crate::languages::terraform::reporter::ValueFinding;
-use crate::languages::terraform::test_run::TestRun;
 use crate::languages::terraform::typing::Typing;
 use crate::languages::terraform::typing::analysis::evaluator::BlockEvaluator;
+use crate::languages::terraform::typing::reporter::ValueFinding;
 use crate::messages::{failed_validation, invalid_call, invalid_index, missing_instance};
 use crate::semantic::types::{
     Certainty, InferredValue, Marks, StepBudget, Type, TypeProblem, UnknownCause, convert, infer,

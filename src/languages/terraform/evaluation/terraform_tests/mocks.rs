@@ -11,10 +11,10 @@
 //! }
 //! ```
 
-use crate::languages::terraform::address::ObjectAddress;
+use crate::languages::terraform::constructs::address::ObjectAddress;
+use crate::languages::terraform::environments::test_run::TestRun;
 use crate::languages::terraform::evaluation::planning::planner::Planner;
 use crate::languages::terraform::model::{Declaration, ModuleSources, SymbolKind};
-use crate::languages::terraform::test_run::TestRun;
 use crate::languages::terraform::typing::Typing;
 use crate::semantic::types::Type;
 use crate::syntax::document::Node;

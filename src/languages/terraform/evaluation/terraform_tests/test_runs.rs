@@ -1,13 +1,13 @@
 //! The scenarios that the `run` blocks of tests give to their own module.
 
 use crate::db::Files;
+use crate::languages::terraform::environments::test_run::{TestRun, variable_file_may_set};
 use crate::languages::terraform::evaluation::MAX_EVALUATIONS;
 use crate::languages::terraform::evaluation::scenarios::layers::InputLayer;
 use crate::languages::terraform::evaluation::scenarios::scenario::{
     Scenario, ScenarioOrigin, UnsetVariables,
 };
 use crate::languages::terraform::model::{ModuleSources, Role, SymbolKind};
-use crate::languages::terraform::test_run::{TestRun, variable_file_may_set};
 use crate::languages::terraform::typing::inputs::GivenValue;
 use crate::languages::terraform::typing::{Typing, ValueSite};
 use crate::semantic::types::StepBudget;

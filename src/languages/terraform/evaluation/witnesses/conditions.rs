@@ -16,13 +16,13 @@ use super::indexes::IndexScanner;
 use super::suspects::SuspectFinder;
 use super::{VariableAssignment, WitnessSearch, may_have_conditional};
 use crate::id::{DeclarationId, FileId};
+use crate::languages::terraform::constructs::nested_blocks::attributes_in;
 use crate::languages::terraform::evaluation::ScenarioResults;
 use crate::languages::terraform::evaluation::planning::instances::InstancePresence;
 use crate::languages::terraform::evaluation::planning::variables::has_validations;
 use crate::languages::terraform::guards::{Guard, GuardSource};
 use crate::languages::terraform::model::Declaration;
-use crate::languages::terraform::nested_blocks::attributes_in;
-use crate::languages::terraform::reporter::ValueFinding;
+use crate::languages::terraform::typing::reporter::ValueFinding;
 use crate::messages::{
     conflicting_attributes, invalid_value, missing_instance, out_of_bounds, pattern_mismatch,
     value_not_permitted,

@@ -9,7 +9,7 @@
 
 use super::{WitnessSearch, may_have_conditional};
 use crate::id::{DeclarationId, FileId};
-use crate::languages::terraform::nested_blocks::attributes_in;
+use crate::languages::terraform::constructs::nested_blocks::attributes_in;
 use crate::semantic::types::is_assertion;
 use crate::span::Span;
 use crate::syntax::document::Node;

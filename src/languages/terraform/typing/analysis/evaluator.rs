@@ -21,7 +21,7 @@ use crate::diagnostic::omission::{OmissionKind, Omissions, SchemaLimit, Unchecke
 use crate::diagnostic::{Diagnostic, QuotedCode};
 use crate::id::FileId;
 use crate::languages::terraform::model::{Declaration, ReferencedAddress, SymbolKind};
-use crate::languages::terraform::reporter::ValueFinding;
+use crate::languages::terraform::typing::reporter::ValueFinding;
 use crate::messages::wrong_type;
 use crate::schema::conversion_helps::FailedConversion;
 use crate::semantic::types::{

@@ -3,7 +3,7 @@
 use crate::db::Files;
 use crate::id::{DeclarationId, FileId};
 use crate::languages::terraform::deployment::overlay::FileOverlay;
-use crate::languages::terraform::evaluation::questions::request::EvalRequest;
+use crate::languages::terraform::environments::request::EvalRequest;
 use crate::languages::terraform::model::{
     Declaration, Module, ModuleSources, SymbolKind, ToolFlavor, has_callers,
 };

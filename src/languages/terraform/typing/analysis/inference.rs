@@ -14,10 +14,10 @@ use crate::languages::terraform::model::{Module, ModuleSources};
 use crate::languages::terraform::providers::{
     ModuleProviders, RootRun, SchemaBinder, SingleVersion,
 };
-use crate::languages::terraform::reporter::ValueFinding;
 use crate::languages::terraform::typing::blocks::calls::{CalledModules, find_called_modules};
 use crate::languages::terraform::typing::dependencies::cycles::DeclarationGraph;
 use crate::languages::terraform::typing::inputs::check_own_files;
+use crate::languages::terraform::typing::reporter::ValueFinding;
 use crate::languages::terraform::typing::secrets::ModuleSecrets;
 use crate::languages::terraform::typing::secrets::confidential_files::find_confidential_files;
 use crate::languages::terraform::typing::{ModuleInterface, PassedResource, Typing};

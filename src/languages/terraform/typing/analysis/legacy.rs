@@ -4,7 +4,7 @@ use crate::db::Files;
 use crate::languages::terraform::model::{
     Module, ModuleRequirements, callers, pinned_version, reachable_directories,
 };
-use crate::languages::terraform::reporter::ValueFinding;
+use crate::languages::terraform::typing::reporter::ValueFinding;
 use crate::messages::unknown_function;
 use crate::version::{Version, VersionClause, VersionOperator};
 

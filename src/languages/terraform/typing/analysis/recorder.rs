@@ -4,7 +4,7 @@ use super::facts::ModuleFacts;
 use super::validation::{ValidatedModule, validate};
 use super::walk::{ModuleWalk, WalkEvent};
 use crate::id::{DeclarationId, FileId};
-use crate::languages::terraform::identifiers::plain_reference;
+use crate::languages::terraform::constructs::identifiers::plain_reference;
 use crate::languages::terraform::model::SymbolKind;
 use crate::languages::terraform::typing::dependencies::cycles::{DependencyEdge, WorkspaceUses};
 use crate::languages::terraform::typing::inputs::requirements::ForwardTarget;

@@ -10,17 +10,17 @@ use super::context::BlockSection;
 use super::evaluator::BlockEvaluator;
 use super::functions::{EXPERIMENTAL_FUNCTIONS, FUNCTIONS};
 use crate::diagnostic::omission::UncheckedValues;
+use crate::languages::terraform::constructs::identifiers;
+use crate::languages::terraform::providers;
 use crate::languages::terraform::providers::ModuleProviders;
 use crate::languages::terraform::tool::Toolchain;
-use crate::languages::terraform::tool::features::function_releases;
 use crate::languages::terraform::tool::features::{
-    MARKED_CONDITIONALS, MARKED_KNOWN_CONDITIONALS, STRICT_JSON_KEYS,
+    MARKED_CONDITIONALS, MARKED_KNOWN_CONDITIONALS, STRICT_JSON_KEYS, function_releases,
 };
 use crate::languages::terraform::typing::file_access::directories::absolute_path;
 use crate::languages::terraform::typing::file_access::fileset::evaluate_fileset;
 use crate::languages::terraform::typing::file_access::read_files::find_file;
 use crate::languages::terraform::typing::references::resolution::resolve_reference;
-use crate::languages::terraform::{identifiers, providers};
 use crate::semantic::types::{
     AnswerSettings, FileLookup, FileRequest, FunctionTable, InferenceScope, ResolvedSymbol,
     StepBudget, TraversalStep, Type, TypeProblem, ValueReference, Witness,

@@ -4,8 +4,8 @@
 use super::bodies::check_item;
 use crate::diagnostic::Diagnostic;
 use crate::id::FileId;
+use crate::languages::terraform::environments::test_run::{directory_of_run, runs_own_module};
 use crate::languages::terraform::model::{Module, ReferencedAddress, Symbol, SymbolKind};
-use crate::languages::terraform::test_run::{directory_of_run, runs_own_module};
 use crate::languages::terraform::typing::analysis::context::{
     BlockSection, Occasions, TestedModule,
 };

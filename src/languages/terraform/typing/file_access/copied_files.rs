@@ -7,11 +7,11 @@
 use super::read_files::find_replacement;
 use crate::db::{Derived, Files};
 use crate::diagnostic::omission::UncheckedValues;
-use crate::languages::terraform::copies::is_downloaded_module;
+use crate::languages::terraform::constructs::needed_paths::NeededPaths;
 use crate::languages::terraform::deployment::unit_files::CopiedEntry;
 use crate::languages::terraform::deployment::{CopySettings, orchestrator};
+use crate::languages::terraform::model::copies::is_downloaded_module;
 use crate::languages::terraform::model::{callers, reachable_directories};
-use crate::languages::terraform::needed_paths::NeededPaths;
 use crate::languages::terraform::typing::analysis::evaluator::BlockEvaluator;
 use crate::languages::terraform::typing::analysis::facts::ModuleFacts;
 use crate::languages::terraform::typing::analysis::walk::WalkEvent;

@@ -8,12 +8,12 @@ use crate::diagnostic::omission::{FileProblem, UncheckedValues};
 use crate::languages::terraform::deployment::overlay::{
     FileOverlay, Replacement, Replacements, may_exist_in_copy,
 };
-use crate::languages::terraform::evaluation::questions::request::EvalRequest;
+use crate::languages::terraform::environments::request::EvalRequest;
+use crate::languages::terraform::environments::test_run::TestRun;
 use crate::languages::terraform::model::{
     Module, ModuleSources, SymbolKind, callers, reachable_directories,
 };
 use crate::languages::terraform::purpose::is_root;
-use crate::languages::terraform::test_run::TestRun;
 use crate::languages::terraform::typing::analysis::context::BlockSection;
 use crate::languages::terraform::typing::analysis::evaluator::BlockEvaluator;
 use crate::languages::terraform::typing::analysis::facts::ModuleFacts;

@@ -16,16 +16,15 @@ use crate::diagnostic::Diagnostic;
 use crate::diagnostic::full::FullDiagnostic;
 use crate::id::{DeclarationId, FileId, Id};
 use crate::languages::terraform::environments::declared::DeclaredEnvironments;
+use crate::languages::terraform::environments::placeholders::{EmptyValues, without_placeholders};
 use crate::languages::terraform::environments::value_files::is_loaded_automatically;
 use crate::languages::terraform::grammar::find_non_constant;
 use crate::languages::terraform::model::{Role, SymbolKind};
-use crate::languages::terraform::purpose::{
-    EmptyValues, VariableFilePurpose, without_placeholders,
-};
-use crate::languages::terraform::reporter::ValueFinding;
+use crate::languages::terraform::purpose::VariableFilePurpose;
 use crate::languages::terraform::typing::ModuleInterface;
 use crate::languages::terraform::typing::analysis::context::Occasions;
 use crate::languages::terraform::typing::analysis::facts::ModuleFacts;
+use crate::languages::terraform::typing::reporter::ValueFinding;
 use crate::messages::duplicate_attribute;
 use crate::semantic::types::{StepBudget, Type, TypeProblem, infer_constant};
 use crate::syntax::document::Node;

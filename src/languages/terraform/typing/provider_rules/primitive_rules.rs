@@ -5,7 +5,7 @@
 //! for the diagnostics that it reports.
 
 use crate::diagnostic::Diagnostic;
-use crate::languages::terraform::policies::USER_DATA;
+use crate::languages::terraform::pass::policies::USER_DATA;
 use crate::messages::{invalid_value, out_of_bounds, pattern_mismatch};
 use crate::providers::MemberRules;
 use crate::semantic::types::{known_parts, may_equal};

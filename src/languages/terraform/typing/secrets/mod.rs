@@ -15,13 +15,14 @@
 //! [`Marks::HIDDEN`](crate::semantic::types::Marks::HIDDEN), so all commands hide the same values.
 
 pub(super) mod confidential_files;
+pub(crate) mod names;
 mod sources;
 
 use super::ModuleInterface;
 use crate::id::{DeclarationId, FileId};
+use crate::languages::terraform::environments::test_run::TestRun;
 use crate::languages::terraform::model::{ModuleSources, SymbolKind};
 use crate::languages::terraform::providers::{SecretArgument, SecretParts, find_secret_arguments};
-use crate::languages::terraform::test_run::TestRun;
 use crate::semantic::types::{constant_bool, passed_references};
 use crate::span::Span;
 use crate::suggest::similar_name;

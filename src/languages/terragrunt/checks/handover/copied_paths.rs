@@ -14,15 +14,15 @@ use super::{HandoverMistakes, place_of_source};
 use crate::db::Files;
 use crate::diagnostic::Location;
 use crate::diagnostic::omission::UncheckedValues;
-use crate::languages::terraform::copies::is_downloaded_module;
+use crate::languages::terraform::constructs::needed_paths::{
+    NeededPath, NeededPaths, PathUsage, may_read_files,
+};
 use crate::languages::terraform::deployment::unit_files::{
     CopiedEntry, LeftOut, UnitFiles, is_hidden,
 };
 use crate::languages::terraform::environments::declared::ValueSource;
+use crate::languages::terraform::model::copies::is_downloaded_module;
 use crate::languages::terraform::model::{ModuleFile, Role};
-use crate::languages::terraform::needed_paths::{
-    NeededPath, NeededPaths, PathUsage, may_read_files,
-};
 use crate::languages::terragrunt::TerragruntUnit;
 use crate::languages::terragrunt::arguments::ExtraValues;
 use crate::languages::terragrunt::evaluation::{ConfigFailure, UnitEvaluator};

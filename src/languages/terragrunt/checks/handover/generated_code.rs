@@ -17,12 +17,12 @@ use crate::db::Files;
 use crate::diagnostic::omission::UncheckedValues;
 use crate::diagnostic::redact::SecretSource;
 use crate::diagnostic::{Assumptions, Diagnostic};
-use crate::languages::terraform::deployment::generated_code::CodeContext;
 use crate::languages::terraform::deployment::{FileGenerator, UNKNOWN_NAME};
 use crate::languages::terraform::model::{
     ModuleFile, ModuleRequirements, Reference, Role, SymbolKind,
 };
 use crate::languages::terraform::tool::Toolchain;
+use crate::languages::terraform::typing::generated_code::CodeContext;
 use crate::languages::terragrunt::evaluation::ConfigFailure;
 use crate::messages::{invalid_template, invalid_version, unknown_symbol};
 use crate::providers::CORE;

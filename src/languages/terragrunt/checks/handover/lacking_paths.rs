@@ -1,10 +1,10 @@
 //! Follows the calls of the module of a unit, and looks for each needed path in the copy.
 
 use crate::db::{EntryKind, parent};
-use crate::languages::terraform::copies::is_downloaded_module;
+use crate::languages::terraform::constructs::needed_paths::{NeededPath, NeededPaths, PathUsage};
 use crate::languages::terraform::deployment::overlay::Replacements;
 use crate::languages::terraform::deployment::unit_files::{CopiedEntry, UnitFiles};
-use crate::languages::terraform::needed_paths::{NeededPath, NeededPaths, PathUsage};
+use crate::languages::terraform::model::copies::is_downloaded_module;
 use crate::source::absolute;
 use crate::source::path::relative_path;
 use foldhash::HashSet;

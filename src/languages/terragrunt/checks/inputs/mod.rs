@@ -14,7 +14,7 @@ use crate::db::{Files, parent};
 use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::omission::{OmissionReason, UncheckedCall};
 use crate::languages::table_checker::{TableChecker, TableItem};
-use crate::languages::terraform::copies::ModuleLocation;
+use crate::languages::terraform::model::copies::ModuleLocation;
 use crate::languages::terragrunt::input_keys::InputKeys;
 use crate::languages::terragrunt::known_inputs::UnitInputs;
 use crate::languages::terragrunt::placement::{is_run, may_run_in_copy};

@@ -10,7 +10,7 @@
 use super::check_items_except;
 use crate::diagnostic::{Assumptions, Diagnostic};
 use crate::id::{DeclarationId, FileId};
-use crate::languages::terraform::address::{AddressStep, ObjectAddress, lacks_key};
+use crate::languages::terraform::constructs::address::{AddressStep, ObjectAddress, lacks_key};
 use crate::languages::terraform::model::Module;
 use crate::languages::terraform::providers::BoundMember;
 use crate::languages::terraform::purpose::has_state;

@@ -9,9 +9,9 @@
 //! The types are not in the grammar, because Terraform does not evaluate a `connection` that no provisioner uses.
 
 use super::check_item;
-use crate::languages::terraform::abbreviation::abbreviate;
+use crate::languages::terraform::constructs::abbreviation::abbreviate;
+use crate::languages::terraform::constructs::provisioners::ProvisionedResource;
 use crate::languages::terraform::grammar::is_connection_setting;
-use crate::languages::terraform::provisioners::ProvisionedResource;
 use crate::languages::terraform::typing::analysis::context::{BlockSection, Occasions};
 use crate::languages::terraform::typing::analysis::evaluator::BlockEvaluator;
 use crate::languages::terraform::typing::inputs::ValueSite;

@@ -1,0 +1,220 @@
+//! The policies of AWS IAM in a module, and other values whose size AWS limits.
+//!
+//! A policy can be written with `jsonencode`, as a string, or as an `aws_iam_policy_document`. All forms are read into
+//! the same tree, a [`PolicyPart`], so that lints only check that tree.
+
+mod actions;
+mod arguments;
+mod json;
+mod origin;
+mod part;
+mod reader;
+mod size;
+mod statement_blocks;
+
+pub(crate) use crate::semantic::types::partial::FIELD_GAP as FIELD;
+pub(crate) use actions::{ActionScope, IamService};
+pub(crate) use arguments::PolicyArgument;
+pub(crate) use part::{ANY, PolicyPart, PolicyPlace, PolicyValue};
+
+use super::{InstanceId, ModuleContext, ScenarioInstance};
+use crate::id::FileId;
+use crate::languages::terraform::model::{Declaration, SymbolKind};
+use crate::semantic::types::known_parts;
+use crate::span::Span;
+use crate::syntax::document::Node;
+use reader::{POLICY_DOCUMENT, PolicyReader, defining_declaration};
+
+/// What a policy is attached to, which decides what its statements need.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum PolicyKind {
+    /// A policy that gives permissions to a user, a group or a role.
+    Identity,
+    /// A policy that says who may assume a role.
+    Trust,
+    /// A policy of a resource such as a bucket or a queue, with the rule for `Resource` in its statements.
+    Resource(KeyRule),
+    /// A policy that limits the permissions in the accounts of an organization.
+    ServiceControl,
+}
+
+/// Whether a statement needs a key such as `Resource`.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum KeyRule {
+    Required,
+    Optional,
+    Forbidden,
+}
+
+/// A limit for the size of a value.
+#[derive(Clone, Copy)]
+pub(crate) struct SizeLimit {
+    /// The name of the limited value in messages, such as "a managed policy".
+    pub(crate) subject: &'static str,
+    pub(crate) unit: &'static str,
+    pub(crate) max: usize,
+    /// Whether it is a hard limit, as opposed to a quota that AWS raises on request.
+    pub(crate) is_hard_limit: bool,
+}
+
+/// The limit for the `user_data` of an instance.
+pub(crate) const USER_DATA: SizeLimit =
+    SizeLimit { subject: "user data", unit: "bytes", max: 16_384, is_hard_limit: true };
+
+/// The types of resources with a `user_data` argument.
+const TYPES_WITH_USER_DATA: [&str; 3] =
+    ["aws_instance", "aws_launch_configuration", "aws_spot_instance_request"];
+
+/// A policy in an argument, or an `aws_iam_policy_document` on its own, in one instance.
+pub(crate) struct IamPolicy {
+    pub(crate) document: PolicyPart,
+    /// `None` for an `aws_iam_policy_document` on its own. If an argument uses that document, it is listed a
+    /// second time, with the kind of the argument.
+    pub(crate) kind: Option<PolicyKind>,
+    pub(crate) instance: InstanceId,
+}
+
+/// The minimum size that a value with a limit has in one instance.
+pub(crate) struct LimitedSize {
+    pub(crate) file: FileId,
+    /// The span of the name of its argument.
+    pub(crate) name_span: Span,
+    /// The size of the parts that are known, in the unit of the limit.
+    pub(crate) min_size: usize,
+    pub(crate) limit: SizeLimit,
+    pub(crate) instance: InstanceId,
+}
+
+/// The policies and sizes in a module.
+///
+/// Each is listed once with what is known for all inputs. It is listed again for each instance in each scenario (a set
+/// of inputs such as `prod.tfvars`) in which more is known.
+#[derive(Default)]
+pub(crate) struct ModulePolicies {
+    pub(crate) documents: Vec<IamPolicy>,
+    pub(crate) sizes: Vec<LimitedSize>,
+}
+
+impl ModulePolicies {
+    /// Reads the policies and the user data of all resources and data sources in a module.
+    pub(super) fn of(context: &ModuleContext<'_>) -> Self {
+        let module = context.module;
+        let mut policies = Self::default();
+
+        for declaration in &module.declarations {
+            if !module.is_reliable(declaration) {
+                continue;
+            }
+
+            match (declaration.symbol.kind, declaration.symbol.type_name()) {
+                (SymbolKind::Data, Some(POLICY_DOCUMENT)) => {
+                    policies.add_document(declaration, context);
+                }
+                (SymbolKind::Resource, Some(type_name))
+                    if TYPES_WITH_USER_DATA.contains(&type_name) =>
+                {
+                    policies.add_user_data(declaration, context);
+                }
+                (SymbolKind::Resource, Some(type_name)) => {
+                    policies.add_resource_policy(type_name, declaration, context);
+                }
+                _ => {}
+            }
+        }
+        policies
+    }
+
+    fn add_document<'a>(&mut self, data_source: &'a Declaration, context: &ModuleContext<'a>) {
+        for instance in context.instances(data_source) {
+            let document = PolicyReader { context, instance }.read_document();
+            self.documents.push(IamPolicy { document, kind: None, instance: instance.id });
+        }
+    }
+
+    fn add_user_data<'a>(&mut self, resource: &'a Declaration, context: &ModuleContext<'a>) {
+        let Some(argument) = context.argument(resource, "user_data") else { return };
+        for instance in context.instances(resource) {
+            if let Some(text) = instance.value_of(argument).text() {
+                let min_size = known_parts(text).map(str::len).sum();
+                self.add_size(argument, min_size, USER_DATA, instance.id);
+            }
+        }
+    }
+
+    /// Adds the policy of a resource whose type has a [`PolicyArgument`].
+    fn add_resource_policy<'a>(
+        &mut self,
+        type_name: &str,
+        resource: &'a Declaration,
+        context: &ModuleContext<'a>,
+    ) {
+        let Some(&PolicyArgument { name, kind, limit, .. }) = PolicyArgument::of(type_name) else {
+            return;
+        };
+        let Some(argument) = context.argument(resource, name) else { return };
+
+        for instance in instances_with_policy(resource, argument, context) {
+            // `aws_organizations_policy` also takes other types of policies, such as tag policies.
+            if kind == PolicyKind::ServiceControl
+                && let Some(policy_type) = context.argument(resource, "type")
+                && instance.value_of(policy_type).as_str() != Some("SERVICE_CONTROL_POLICY")
+            {
+                continue;
+            }
+
+            let document = PolicyReader { context, instance }.read_policy(argument);
+            if let Some(limit) = limit {
+                self.add_size(argument, document.min_size(), limit, instance.id);
+            }
+            self.documents.push(IamPolicy { document, kind: Some(kind), instance: instance.id });
+        }
+    }
+
+    fn add_size(
+        &mut self,
+        argument: Node<'_>,
+        min_size: usize,
+        limit: SizeLimit,
+        instance: InstanceId,
+    ) {
+        self.sizes.push(LimitedSize {
+            file: argument.file,
+            name_span: argument.name_span(),
+            min_size,
+            limit,
+            instance,
+        });
+    }
+}
+
+/// Returns `resource` as it is for all inputs, followed by the instances in which its `argument` can have a
+/// different policy.
+fn instances_with_policy<'a>(
+    resource: &'a Declaration,
+    argument: Node<'_>,
+    context: &ModuleContext<'a>,
+) -> Vec<ScenarioInstance<'a>> {
+    let mut instances = vec![context.for_all_inputs(resource)];
+
+    // In `policy = data.aws_iam_policy_document.a.json`, the string usually stays unknown when a scenario
+    // changes the document. So the scenarios are taken from the document or local value, not from the resource.
+    if let Some(definition) = defining_declaration(argument, context.module) {
+        let scenarios = context
+            .scenarios_of(definition)
+            .filter(|&scenario| context.exists_in(resource, scenario));
+        instances
+            .extend(scenarios.map(|scenario| context.single_instance_in(resource, Some(scenario))));
+    } else {
+        let candidates = context.instances(resource).into_iter();
+        instances.extend(candidates.filter(|instance| instance.may_change(argument)));
+    }
+    instances
+}
+
+impl IamPolicy {
+    /// Returns the statements whose keys are known.
+    pub(crate) fn statements(&self) -> impl Iterator<Item = &PolicyPart> {
+        let statements = self.document.get("Statement").into_iter().flat_map(PolicyPart::elements);
+        statements.filter(|statement| matches!(statement.value, PolicyValue::Object(_)))
+    }
+}

@@ -10,8 +10,9 @@
 pub(crate) mod messages;
 
 use crate::diagnostic::{Diagnostic, Severity};
-use crate::languages::terraform::pass::policies::{LimitedSize, SizeLimit};
+use crate::languages::terraform::pass::policies::LimitedSize;
 use crate::languages::terraform::pass::{ModuleContext, ModulePass};
+use crate::languages::terraform::typing::provider_rules::SizeLimit;
 use crate::lint::declare_lint;
 use crate::text::grouped;
 

@@ -66,7 +66,7 @@ fn check_variable_files(context: &ModuleContext<'_>, budget: &mut SuggestionBudg
         }
 
         // The settings for `-backend-config` are not variables.
-        if module.purpose_of(file) == VariableFilePurpose::BackendSettings {
+        if VariableFilePurpose::of_file(file, module) == VariableFilePurpose::BackendSettings {
             continue;
         }
 

@@ -1,8 +1,7 @@
 //! `--var-file`, `--var` and `--workspace`, which describe one environment.
 
-use crate::project::environments::{
-    DeclaredEnvironment, ValueSource, check_variable_file, parse_variable,
-};
+use crate::languages::terraform::deployment::{DeclaredEnvironment, ValueSource};
+use crate::project::environments::{check_variable_file, parse_variable};
 use crate::source::spelling::PathSpeller;
 use clap::builder::NonEmptyStringValueParser;
 use clap::{ArgMatches, Args};

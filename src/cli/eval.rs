@@ -8,15 +8,14 @@ use super::problems::report_config_errors;
 use super::status::Status;
 use crate::config::ConfigFlags;
 use crate::diagnostic::Diagnostic;
+use crate::languages::terraform::deployment::DeclaredEnvironment;
 use crate::lint::Level;
-use crate::project::environments::DeclaredEnvironment;
 use crate::project::evaluation::{
     EvalOptions, MAX_RUNS, ModuleEvaluator, RunResult, results_as_json,
 };
 use crate::project::{Overrides, Project, RunOptions};
 use crate::report::{self, LabeledSpan, logs};
-use crate::text::PathText;
-use crate::text::on_one_line;
+use crate::text::{PathText, on_one_line};
 use clap::{ArgMatches, Args};
 use indexmap::IndexMap;
 use std::path::PathBuf;

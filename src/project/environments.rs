@@ -1,9 +1,6 @@
 //! The environments of root modules: listing them, and replacing them with the inputs on the command line.
 
 pub(crate) use super::graph::affected_roots::AffectedRoots;
-pub(crate) use crate::languages::terraform::environments::declared::{
-    DeclaredEnvironment, ValueSource,
-};
 pub(crate) use crate::languages::terraform::evaluation::UnknownInputReason;
 pub(crate) use crate::languages::terraform::overview::EnvironmentSummary;
 pub(crate) use crate::languages::terraform::overview::listing::EnvironmentOverview;
@@ -11,6 +8,7 @@ pub(crate) use crate::languages::terraform::overview::listing::EnvironmentOvervi
 use super::Project;
 use crate::config::terraform::InlineVariable;
 use crate::db::{ParsedFile, parent};
+use crate::languages::terraform::deployment::DeclaredEnvironment;
 use crate::languages::terraform::environments::declared::FlagEnvironment;
 use crate::source::file_types::FileType;
 use crate::source::text::LineIndex;

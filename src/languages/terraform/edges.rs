@@ -3,15 +3,15 @@
 //! An edge says that a change of its target can affect the module. A path can be known in part: it then has a
 //! *gap*, a control character, in place of each unknown part.
 
-use super::deployment::{Deployment, UNKNOWN_NAME, orchestrator};
-use super::editor::owning_module;
-use super::environments::declared::{DeclaredEnvironments, ValueSource, find_file_users};
+use super::deployment::{Deployment, ValueSource, orchestrator};
+use super::environments::declared::{DeclaredEnvironments, find_file_users};
 use super::environments::guess::{EnvironmentGuess, files_of_module_above};
+use super::environments::owner::owning_module;
 use super::environments::test_run::helper_sources;
 use super::model::copies::has_source_map;
 use super::model::{
-    ConstantScope, LocalCalls, Module, ModuleFile, ModuleSources, Role, has_finite_calls,
-    module_paths, originals_of_missing_files,
+    ConstantScope, LocalCalls, Module, ModuleFile, ModuleSources, Role, UNKNOWN_NAME,
+    has_finite_calls, module_paths, originals_of_missing_files,
 };
 use super::purpose::is_deployed_in_place;
 use super::typing::ModuleInterface;

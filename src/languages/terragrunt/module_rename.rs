@@ -4,9 +4,8 @@
 use super::symbols::find_interface_uses;
 use super::unit::mentions_directory;
 use super::{TerragruntUnit, UnitIndex};
-use crate::languages::terraform::deployment::GeneratedSource;
 use crate::languages::terraform::editor::{RenameVerdict, UseSearch};
-use crate::languages::terraform::model::{Role, SymbolKind, module_paths};
+use crate::languages::terraform::model::{GeneratedSource, Role, SymbolKind, module_paths};
 use crate::source::file_types::{FileType, Semantics};
 use crate::span::Span;
 use crate::text::find_word;

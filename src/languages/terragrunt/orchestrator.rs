@@ -8,6 +8,7 @@ use super::unit_values::unit_values;
 use super::{STACK_FILE, Terragrunt, TerragruntUnit, UNIT_FILE, UnitIndex, module_rename};
 use crate::db::{Files, parent};
 use crate::diagnostic::omission::UnknownUnitInputs;
+use crate::languages::interface::symbols::SymbolRename;
 use crate::languages::terraform::deployment::{Deployment, Orchestrator, UnitValues};
 use crate::languages::terraform::editor::{RenameVerdict, UseSearch};
 use crate::languages::terraform::evaluation::EvaluationPurpose;
@@ -103,7 +104,12 @@ impl Orchestrator for Terragrunt {
         unit_values(&files.get(&deployment.directory), purpose, files)
     }
 
-    fn check_rename(&self, search: &UseSearch<'_>) -> RenameVerdict {
-        module_rename::check(search)
+    fn check_rename(
+        &self,
+        rename: &SymbolRename<'_>,
+        module: &Path,
+        files: Files<'_>,
+    ) -> RenameVerdict {
+        module_rename::check(&UseSearch { rename, home: module, files })
     }
 }

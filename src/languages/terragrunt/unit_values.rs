@@ -8,10 +8,9 @@ use super::placement::may_run_in_copy;
 use crate::db::Files;
 use crate::diagnostic::omission::UnknownUnitInputs;
 use crate::languages::terraform::deployment::unit_files::UnitFiles;
-use crate::languages::terraform::deployment::{GeneratedSource, InputsObject, UnitValues};
-use crate::languages::terraform::environments::declared::DeclaredEnvironment;
+use crate::languages::terraform::deployment::{DeclaredEnvironment, InputsObject, UnitValues};
 use crate::languages::terraform::evaluation::EvaluationPurpose;
-use crate::languages::terraform::model::{ModuleFile, Role};
+use crate::languages::terraform::model::{GeneratedSource, ModuleFile, Role};
 use crate::languages::terragrunt::unit::UnitPlace;
 use std::sync::Arc;
 

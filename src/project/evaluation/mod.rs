@@ -10,7 +10,8 @@ pub(crate) use json::results_as_json;
 use super::Project;
 use crate::db::Files;
 use crate::diagnostic::Diagnostic;
-use crate::languages::terraform::environments::declared::{DeclaredEnvironment, FlagEnvironment};
+use crate::languages::terraform::deployment::DeclaredEnvironment;
+use crate::languages::terraform::environments::declared::FlagEnvironment;
 use crate::languages::terraform::environments::request::EvalRequest;
 use crate::languages::terraform::evaluation::questions::question::{
     QuestionSubject, RunAnswer, answer_question,

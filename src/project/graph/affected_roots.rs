@@ -11,7 +11,7 @@ use super::changed_file::{ChangedFile, ChangedFiles, FileCategory};
 use super::removed_roots::{find_removed_roots, has_code};
 use super::roots::{ReachedRoots, RootIndex};
 use crate::db::{Files, parent};
-use crate::languages::terraform::editor::nearest_module;
+use crate::languages::terraform::deployment::deployed::nearest_module;
 use crate::languages::terraform::model::{Module, Role, SymbolKind};
 use crate::languages::terraform::overview::is_uncalled_library;
 use crate::languages::terraform::overview::listing::{AffectingFile, EnvironmentOverview, FileUse};

@@ -7,10 +7,10 @@ use crate::diagnostic::refusal::UpgradeRefusal;
 use crate::diagnostic::{Diagnostic, Location};
 use crate::languages::interface::Analyzer;
 use crate::languages::terraform::analyzer::Terraform;
-use crate::languages::terraform::deployment::{GeneratedSource, orchestrator};
+use crate::languages::terraform::deployment::orchestrator;
 use crate::languages::terraform::model::{
-    Declaration, Module, ModuleSources, Role, SymbolKind, VersionDemand, child_directories,
-    reachable_directories,
+    Declaration, GeneratedSource, Module, ModuleSources, Role, SymbolKind, VersionDemand,
+    child_directories, reachable_directories,
 };
 use crate::languages::terraform::upgrade::{
     UpgradeRun, check_generated, excludes_new_version, is_about_upgrade, upgrades,
@@ -21,8 +21,7 @@ use crate::project::Project;
 use crate::providers::ProviderUpgrade;
 use crate::span::Span;
 use crate::syntax::document::Node;
-use crate::text::PathText;
-use crate::text::{counted, find_word};
+use crate::text::{PathText, counted, find_word};
 use foldhash::HashSet;
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};

@@ -11,17 +11,18 @@ mod shared_files;
 mod unknown_code;
 
 pub(crate) use input_dependence::spans_depending_on_inputs;
-pub(crate) use secrets::{secrets_in_other_file, secrets_in_shared_file};
+pub(crate) use secrets::secrets_in_other_file;
 pub(crate) use unknown_code::{may_concern_other_units, may_lack_values};
 
 use super::deployment::deployed::with_added_files;
-use super::editor::owning_module;
-use super::grammar;
+use super::environments::owner::owning_module;
 use super::model::{
-    FileDefinitions, FileReferences, Module, ModuleFile, Role, changed_originals, is_hidden_code,
-    is_lone_backend_file, local_calls, module_directory, module_paths, possible_originals,
+    FileDefinitions, FileReferences, LOCK_FILE, Module, ModuleFile, Role, changed_originals,
+    is_hidden_code, is_lone_backend_file, local_calls, module_directory, module_paths,
+    possible_originals,
 };
-use super::providers::{self, LOCK_FILE, LockedProviders};
+use super::providers::LockedProviders;
+use super::{grammar, providers};
 use crate::db::Files;
 use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::omission::{OmissionKind, SchemaLimit};

@@ -210,7 +210,7 @@ impl<'a> ModuleCheck<'a> {
             let Span { start, end } = diagnostic.span;
             unknown_outputs.range((file, start)..(file, end)).next().is_none()
         };
-        self.reporter.report_type_errors(typing, &scenarios, module, files, is_wanted);
+        self.reporter.report_type_errors(typing, &scenarios.findings, module, files, is_wanted);
     }
 
     /// Adds the diagnostics of custom lints.

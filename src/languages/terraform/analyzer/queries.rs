@@ -9,7 +9,7 @@ use crate::languages::terraform::model::{
     Declaration, Module, ModuleFile, ModuleReferences, ModuleSources, callers,
 };
 use crate::languages::terraform::pass::{ModuleAnalysis, ModuleQueries};
-use crate::languages::terraform::purpose::analyzer_roots::RootModules;
+use crate::languages::terraform::purpose::running_roots::RootModules;
 use crate::semantic::types::{Marks, Type};
 use crate::span::Span;
 use crate::syntax::fingerprint::Fingerprint;

@@ -7,9 +7,8 @@ use super::BuiltInChecks;
 use crate::db::{Files, ParsedFile};
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::full::FullDiagnostic;
-use crate::languages::terraform::environments::declared::{
-    DeclaredEnvironment, DeclaredEnvironments, ValueSource,
-};
+use crate::languages::terraform::deployment::{DeclaredEnvironment, ValueSource};
+use crate::languages::terraform::environments::declared::DeclaredEnvironments;
 use crate::languages::terraform::environments::guess::EnvironmentGuess;
 use crate::languages::terraform::model::{Declaration, SymbolKind};
 use crate::languages::terraform::scripts::RepositoryScripts;

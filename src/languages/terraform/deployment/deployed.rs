@@ -6,10 +6,11 @@
 use super::unit_files::UnitFiles;
 use crate::db::Files;
 use crate::diagnostic::omission::GapReason;
-use crate::languages::terraform::deployment::{Deployment, UNKNOWN_NAME, orchestrator};
-use crate::languages::terraform::model::local_calls;
-use crate::languages::terraform::model::{Module, ModuleFile, ModuleGap};
-use crate::languages::terraform::model::{Symbol, SymbolKind};
+use crate::languages::terraform::deployment::{Deployment, orchestrator};
+use crate::languages::terraform::model::{
+    Module, ModuleFile, ModuleGap, Role, Symbol, SymbolKind, UNKNOWN_NAME, has_configuration,
+    local_calls, module_directory,
+};
 use foldhash::HashSet;
 use std::path::{Path, PathBuf};
 use std::slice;
@@ -146,4 +147,22 @@ impl UnitAdditions {
         added_files.retain(|file| file.role.is_configuration());
         Self { added_files, gaps }
     }
+}
+
+/// Returns the directory of the nearest module at or above the file at `path`.
+pub(crate) fn nearest_module(path: &Path, files: Files<'_>) -> Option<PathBuf> {
+    let start = module_directory(path, files);
+    if Role::of_file(path).is_configuration() {
+        return Some(start.to_owned());
+    }
+
+    for directory in files.ancestors(start) {
+        // The files in a Terragrunt unit belong to the module that it deploys.
+        let deployment = orchestrator(files).deployment_in(directory, files);
+        let module = deployment.modules.first().map_or(directory, PathBuf::as_path);
+        if has_configuration(module, files) {
+            return Some(module.to_owned());
+        }
+    }
+    None
 }

@@ -3,18 +3,20 @@
 //! The code for Terraform must not import the code for Terragrunt, so the engine passes Terragrunt in as an
 //! [`Orchestrator`].
 
-pub(super) mod deployed;
+mod declared_environment;
+pub(crate) mod deployed;
 pub(super) mod evaluation_purpose;
 pub(crate) mod overlay;
 pub(crate) mod stack_instance;
 pub(crate) mod unit_files;
 
-use super::editor::UseSearch;
-use super::environments::declared::DeclaredEnvironment;
+pub(crate) use declared_environment::{DeclaredEnvironment, ValueSource};
+
 use super::evaluation::EvaluationPurpose;
+use super::model::GeneratedSource;
 use crate::db::Files;
 use crate::diagnostic::omission::UnknownUnitInputs;
-use crate::languages::interface::symbols::RenameError;
+use crate::languages::interface::symbols::{RenameError, SymbolRename};
 use crate::semantic::types::{ObjectField, Type};
 use crate::span::Span;
 use foldhash::HashMap;
@@ -22,14 +24,6 @@ use smol_str::SmolStr;
 use stack_instance::StackInstance;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
-
-/// The identifier that replaces unknown parts of generated files.
-pub(crate) const UNKNOWN_NAME: &str = "__unknown__";
-
-/// Returns the spans of the unknown parts in the text of a generated file.
-pub(super) fn unknown_parts(text: &str) -> impl Iterator<Item = Span> {
-    text.match_indices(UNKNOWN_NAME).map(|(start, name)| Span::new(start, start + name.len()))
-}
 
 /// A directory from which a module is run with further files: a unit of Terragrunt.
 #[derive(Default, PartialEq)]
@@ -147,18 +141,6 @@ impl GeneratorAction {
     }
 }
 
-/// A Terraform file that a deployment generates.
-#[derive(PartialEq, Eq, Hash)]
-pub(crate) struct GeneratedSource {
-    /// The configuration with the `generate` block.
-    pub(crate) origin: PathBuf,
-    /// The span of the header of the `generate` block.
-    pub(crate) header: Span,
-    /// The name of the generated file.
-    pub(crate) name: PathBuf,
-    pub(crate) text: Arc<str>,
-}
-
 /// The inputs and other values of a Terragrunt unit.
 #[derive(Default)]
 pub(crate) struct UnitValues {
@@ -261,8 +243,13 @@ pub(crate) trait Orchestrator: Sync {
         files: Files<'_>,
     ) -> Result<UnitValues, UnknownUnitInputs>;
 
-    /// Refuses a rename if a deployment may use the symbol in a way that cannot be changed.
-    fn check_rename(&self, search: &UseSearch<'_>) -> Result<(), RenameError>;
+    /// Refuses a rename if a deployment may use the symbol of a `module` in a way that cannot be changed.
+    fn check_rename(
+        &self,
+        rename: &SymbolRename<'_>,
+        module: &Path,
+        files: Files<'_>,
+    ) -> Result<(), RenameError>;
 }
 
 /// Returns the orchestrator that the engine has passed to the workspace.

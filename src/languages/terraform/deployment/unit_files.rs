@@ -6,13 +6,12 @@
 //! 2. It copies the directory of the unit over the module.
 //! 3. It writes the files of the `generate` blocks, and then that of `remote_state`.
 
-use super::{CopyGlob, CopySettings, Deployment, FileGenerator, GeneratedSource, GeneratorAction};
+use super::{CopyGlob, CopySettings, Deployment, FileGenerator, GeneratorAction};
 use crate::db::{EntryKind, Files, Listing, parent};
 use crate::diagnostic::omission::GapReason;
 use crate::languages::terraform::model::{
-    Module, ModuleFile, ModuleGap, Role, is_hidden_code, module_paths,
+    GeneratedSource, LOCK_FILE, Module, ModuleFile, ModuleGap, Role, is_hidden_code, module_paths,
 };
-use crate::languages::terraform::providers::LOCK_FILE;
 use crate::semantic::types::is_gap;
 use crate::source::absolute;
 use globset::{Glob, GlobBuilder};

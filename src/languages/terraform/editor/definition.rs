@@ -13,7 +13,7 @@ use crate::languages::terraform::model::{
     ConstantScope, Declaration, FileDefinitions, FileReferences, Module, ModuleSources, Role,
     SymbolKind, module_paths,
 };
-use crate::languages::terraform::purpose::analyzer_roots::RootModules;
+use crate::languages::terraform::purpose::running_roots::RootModules;
 use crate::semantic::types::READING_FUNCTIONS;
 use crate::span::Span;
 use std::path::{Path, PathBuf};

@@ -6,7 +6,6 @@ mod inputs;
 mod module_symbol;
 mod moved;
 mod occurrences;
-mod owners;
 mod policies;
 mod providers;
 mod rename;
@@ -17,11 +16,11 @@ mod test_files;
 mod value_list;
 mod values;
 
+use super::environments::owner::owning_module;
 pub(crate) use definition::{definition_in_module, start_of_module};
 pub(crate) use inputs::variables_as_attributes;
 pub(crate) use module_symbol::kind_of;
 pub(crate) use occurrences::occurrences;
-pub(crate) use owners::{follow_module_step, nearest_module, owning_module};
 pub(crate) use rename::{RenameVerdict, UseSearch};
 pub(crate) use value_list::ValueList;
 

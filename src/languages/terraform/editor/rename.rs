@@ -12,17 +12,17 @@
 //! The *home* of a symbol is the module that defines it. The *owner* of a file is the module that the file belongs to.
 
 use super::module_symbol::kind_of;
-use super::owners::{follow_module_step, owning_module};
 use crate::db::{Files, ParsedFile};
 use crate::languages::interface::symbols::{RenameError, SymbolRename};
-use crate::languages::terraform::deployment::orchestrator;
+use crate::languages::terraform::deployment::{ValueSource, orchestrator};
 use crate::languages::terraform::environments::declared::{
-    DeclaredEnvironments, ValueSource, find_all_file_users,
+    DeclaredEnvironments, find_all_file_users,
 };
+use crate::languages::terraform::environments::owner::owning_module;
 use crate::languages::terraform::environments::value_files::hidden_value_files;
 use crate::languages::terraform::model::{
     CallSelector, FileDefinitions, FileReferences, Module, ModuleReferences, Role, SymbolKind,
-    callers, has_callers, module_directory, module_paths,
+    callers, follow_module_step, has_callers, module_directory, module_paths,
 };
 use crate::languages::terraform::purpose::{is_initialized_root, may_be_root, may_be_run_by_unit};
 use crate::languages::terraform::scripts::find_passing_script;
@@ -121,7 +121,7 @@ impl UseSearch<'_> {
     /// Refuses the rename if the module, a Terragrunt unit, a caller or any other file may hide a use.
     fn check(&self) -> RenameVerdict {
         self.check_module_is_readable(self.home)?;
-        orchestrator(self.files).check_rename(self)?;
+        orchestrator(self.files).check_rename(self.rename, self.home, self.files)?;
 
         // Nothing outside of its module can refer to a local value.
         if self.renames_kind(SymbolKind::Local) {

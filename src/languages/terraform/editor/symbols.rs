@@ -1,15 +1,17 @@
 //! Finds the symbols of Terraform modules, for navigation and renames.
 
 use super::module_symbol::{ModuleSymbol, kind_of};
-use super::owners::{follow_module_step, owning_module};
 use super::{module_with_added_files, moved, occurrences, rename};
 use crate::db::{Files, ParsedFile};
-use crate::languages::interface::symbols::{Occurrence, RenameError, Symbol};
-use crate::languages::interface::symbols::{SymbolRename, SymbolResolver, check_identifier};
+use crate::languages::interface::symbols::{
+    Occurrence, RenameError, Symbol, SymbolRename, SymbolResolver, check_identifier,
+};
 use crate::languages::terraform::analyzer::Terraform;
+use crate::languages::terraform::environments::owner::owning_module;
 use crate::languages::terraform::grammar::RESERVED_VARIABLE_NAMES;
 use crate::languages::terraform::model::{
-    FileDefinitions, FileReferences, Module, ModuleFile, Role, SymbolKind, module_directory,
+    FileDefinitions, FileReferences, Module, ModuleFile, Role, SymbolKind, follow_module_step,
+    module_directory,
 };
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};

@@ -1,9 +1,9 @@
 //! Completion in test files, whose references lead into the module that a `run` block runs.
 
-use super::owners::owning_module;
 use crate::db::ParsedFile;
 use crate::id::FileId;
 use crate::languages::interface::editor::EditorCursor;
+use crate::languages::terraform::environments::owner::owning_module;
 use crate::languages::terraform::environments::test_run::directory_of_run;
 use crate::languages::terraform::model::{Module, SymbolKind};
 use crate::languages::terraform::typing::{self, ModulePosition};

@@ -4,8 +4,9 @@ use super::value_list::ValueList;
 use crate::id::{FileId, Id, ScenarioId};
 use crate::languages::interface::editor::{EditorCursor, EditorHint};
 use crate::languages::terraform::constructs::nested_blocks::attributes_in;
+use crate::languages::terraform::environments::MAX_EVALUATIONS;
 use crate::languages::terraform::evaluation::{
-    AnswerValues, DeclarationValues, MAX_EVALUATIONS, ScenarioValues, values_in_scenarios,
+    AnswerValues, DeclarationValues, ScenarioValues, values_in_scenarios,
 };
 use crate::languages::terraform::model::{
     Declaration, FileDefinitions, FileReferences, ModuleSources, Role, module_directory,

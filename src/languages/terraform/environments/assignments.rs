@@ -2,10 +2,11 @@
 //!
 //! It covers variable files, tests, and the calls whose `source` is not an existing local directory.
 
+use super::owner::owning_module;
 use crate::db::{Derived, Files, Listing};
-use crate::languages::terraform::editor::{follow_module_step, owning_module};
 use crate::languages::terraform::model::{
     CallDetails, CallingFiles, FileDefinitions, FileReferences, Role, SymbolKind, VariableArgument,
+    follow_module_step,
 };
 use crate::source::file_types::{FileType, Semantics};
 use foldhash::HashMap;

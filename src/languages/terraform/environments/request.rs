@@ -1,8 +1,8 @@
 //! What the command line of `rf eval` asks for, besides its expression.
 
-use super::declared::{DeclaredEnvironment, find_all_file_users};
+use super::declared::find_all_file_users;
 use crate::db::Files;
-use crate::languages::terraform::typing::ModuleInterface;
+use crate::languages::terraform::deployment::DeclaredEnvironment;
 use crate::semantic::types::Marks;
 use crate::source::file_types::FileType;
 use std::path::{Path, PathBuf};
@@ -54,10 +54,4 @@ fn may_have_secrets(path: &Path, files: Files<'_>) -> bool {
         || files.may_contain(path, "PRIVATE KEY")
         || FileType::recognize(path).is_some()
         || !find_all_file_users(path, files).is_empty()
-}
-
-/// Checks whether the workspace can matter for the values of a module. The expression of `rf eval` can read the
-/// workspace even if the module does not.
-pub(crate) fn may_read_workspace(interface: &ModuleInterface, files: Files<'_>) -> bool {
-    interface.graph.needs_workspace || files.option::<EvalRequest>().is_some()
 }

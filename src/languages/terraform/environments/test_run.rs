@@ -1,8 +1,8 @@
 //! The `run` blocks of test files such as `main.tftest.hcl`.
 
-use super::declared::ValueSource;
 use crate::db::{AllEntries, Files, ParsedFile, parent};
 use crate::languages::terraform::constructs::address::ObjectAddress;
+use crate::languages::terraform::deployment::ValueSource;
 use crate::languages::terraform::model::{Module, ModuleSources, Role};
 use crate::languages::terraform::scripts::may_pass_to_tests;
 use crate::span::Span;

@@ -1,21 +1,13 @@
 //! Finds the `*.tfvars` files in and below the directory of a module.
 
 use crate::db::{EntryKind, Files, Listing};
-use crate::languages::terraform::model::Role;
+use crate::languages::terraform::model::{Role, is_loaded_automatically};
 use crate::source::file_types::FileType;
 use crate::source::path::is_named_any;
 use std::path::{Path, PathBuf};
 
 /// The directories that are not searched, since their files can be invalid on purpose.
 const TEST_DIRECTORIES: [&str; 3] = ["tests", "testdata", "fixtures"];
-
-/// Checks whether Terraform loads a variable file without `-var-file`, if the file is next to the module.
-/// Such a file is called `terraform.tfvars` or `*.auto.tfvars`.
-pub(crate) fn is_loaded_automatically(path: &Path) -> bool {
-    let (role, stem) = Role::of(path);
-    role == Role::Values
-        && (stem == "terraform" || stem.rsplit_once('.').is_some_and(|(_, last)| last == "auto"))
-}
 
 /// Returns the files such as `.local.auto.tfvars` in `directory`. Terraform loads them, but they are not
 /// checked, and so are not files of the [module](crate::languages::terraform::model::Module).

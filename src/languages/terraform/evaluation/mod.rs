@@ -40,18 +40,13 @@ mod terraform_tests;
 mod witnesses;
 
 pub(crate) use super::deployment::evaluation_purpose::EvaluationPurpose;
-pub(crate) use causes::MistakeCause;
 pub(crate) use planning::minimal_call::failures_with_defaults;
 pub(crate) use questions::answers::{AnswerValues, values_in_scenarios};
 pub(crate) use results::declaration_values::DeclarationValues;
 pub(crate) use results::scenario_results::ScenarioResults;
 pub(crate) use results::scenario_values::{CauseSearch, ScenarioValues};
 pub(crate) use scenarios::callers::evaluated_callers;
-pub(crate) use scenarios::declared_environments::{add_declared_omissions, parse_value};
+pub(crate) use scenarios::declared_environments::add_declared_omissions;
 pub(crate) use scenarios::known_inputs::{KnownInputs, known_inputs};
 pub(crate) use scenarios::terragrunt_units::copied_variable_files;
 pub(crate) use scenarios::unknown_input::UnknownInputReason;
-
-/// Maximum number of scenarios of a module, and of instances of a block, that are evaluated. It bounds their memory;
-/// the budget of steps bounds the time.
-pub(crate) const MAX_EVALUATIONS: usize = 2048;

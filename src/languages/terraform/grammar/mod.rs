@@ -12,20 +12,17 @@ mod keywords;
 mod names;
 mod requirements;
 
-use super::model::Role;
+use super::model::{BACKENDS, Role};
 use crate::diagnostic::Diagnostic;
 use crate::messages::{missing_attribute, syntax_error, unknown_block};
-use crate::schema::Item;
 use crate::schema::built_in::{BuiltIn, VisitedBody, mark_release_dependent};
 use crate::source::path::file_name;
 use crate::span::Span;
 use crate::syntax::document::{Attribute, Block, Document};
 use address_forms::AddressForm;
 use blocks::{RESERVED_IN_PROVIDER, RESERVED_IN_RESOURCE};
-use foldhash::HashSet;
 use requirements::VersionSyntax;
 use std::path::Path;
-use std::sync::LazyLock;
 
 pub(crate) use constants::{find_non_constant, find_unavailable_reference};
 pub(crate) use keywords::keywords;
@@ -35,7 +32,6 @@ pub(super) use names::is_provider_name;
 static MODULE: BuiltIn = BuiltIn::new(include_str!("module.schema.hcl"));
 static TEST: BuiltIn = BuiltIn::new(include_str!("test.schema.hcl"));
 static QUERY: BuiltIn = BuiltIn::new(include_str!("query.schema.hcl"));
-static BACKENDS: BuiltIn = BuiltIn::new(include_str!("backends.schema.hcl"));
 static PROVISIONERS: BuiltIn = BuiltIn::new(include_str!("provisioners.schema.hcl"));
 
 const BYTE_ORDER_MARK: char = '\u{feff}';
@@ -90,17 +86,6 @@ pub(crate) fn schemas_by_label(block_type: &str) -> Option<&'static BuiltIn> {
         "provisioner" => Some(&PROVISIONERS),
         _ => None,
     }
-}
-
-/// Checks whether any backend has a setting with this name.
-pub(crate) fn is_backend_setting(name: &str) -> bool {
-    static NAMES: LazyLock<HashSet<&str>> = LazyLock::new(|| {
-        let backends =
-            BACKENDS.block_types().into_iter().filter_map(|backend| BACKENDS.block_body(backend));
-        let settings = backends.flat_map(|(schema, body)| &schema.body(body).items);
-        settings.map(Item::key).map(|(_is_block, name)| &**name).collect()
-    });
-    NAMES.contains(name)
 }
 
 /// Checks whether a `connection` block has an argument with this name.

@@ -7,9 +7,9 @@
 //! network/tests/setup/main.tf      # a module of its own
 //! ```
 
+use super::backends::is_backend_setting;
 use super::{FileDefinitions, FileReferences, Role};
 use crate::db::{Derived, EntryKind, Files, Listing, ListingEntry, ParsedFile, parent};
-use crate::languages::terraform::grammar::is_backend_setting;
 use crate::source::file_types::{FileType, Semantics};
 use crate::source::path::{is_hidden, is_same_path};
 use std::iter;

@@ -1,10 +1,9 @@
 //! The files of a module. They are in its directory, or Terragrunt copies or generates them.
 
-use super::generated_files::ParsedGeneratedFile;
+use super::generated_files::{GeneratedSource, ParsedGeneratedFile};
 use super::{FileDefinitions, FileReferences, ModuleGap, Role, Symbol};
 use crate::db::{Files, ParsedFile};
 use crate::diagnostic::omission::GapReason;
-use crate::languages::terraform::deployment::GeneratedSource;
 use crate::span::Span;
 use foldhash::HashSet;
 use std::ops::Deref;

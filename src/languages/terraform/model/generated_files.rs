@@ -3,7 +3,6 @@
 
 use super::{FileDefinitions, FileReferences};
 use crate::db::{Derived, Files, ParsedFile};
-use crate::languages::terraform::deployment::{GeneratedSource, UNKNOWN_NAME, unknown_parts};
 use crate::source::file_types::FileType;
 use crate::span::Span;
 use crate::syntax::document::Document;
@@ -112,4 +111,24 @@ impl Derived for GeneratedFileCache {
     fn derive(_: &Path, _: Files<'_>) -> Self {
         Self::default()
     }
+}
+
+/// The identifier that replaces unknown parts of generated files.
+pub(crate) const UNKNOWN_NAME: &str = "__unknown__";
+
+/// Returns the spans of the unknown parts in the text of a generated file.
+pub(crate) fn unknown_parts(text: &str) -> impl Iterator<Item = Span> {
+    text.match_indices(UNKNOWN_NAME).map(|(start, name)| Span::new(start, start + name.len()))
+}
+
+/// A Terraform file that a deployment generates.
+#[derive(PartialEq, Eq, Hash)]
+pub(crate) struct GeneratedSource {
+    /// The configuration with the `generate` block.
+    pub(crate) origin: PathBuf,
+    /// The span of the header of the `generate` block.
+    pub(crate) header: Span,
+    /// The name of the generated file.
+    pub(crate) name: PathBuf,
+    pub(crate) text: Arc<str>,
 }

@@ -3,12 +3,12 @@
 //! The call graph needs this for every directory of a repository, so only the files that may have such a call are
 //! parsed.
 
-use super::{CallingFiles, FileDefinitions, Module, ModuleDirectories};
+use super::{CallingFiles, FileDefinitions, Module, ModuleDirectories, SymbolKind};
 use crate::db::{Derived, Files};
 use crate::source::path::absolute;
 use indexmap::IndexSet;
 use std::borrow::Cow;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 /// Returns the local modules that the module in `directory` calls.
 pub(crate) fn local_calls(directory: &Path, files: Files<'_>) -> ModuleDirectories {
@@ -79,4 +79,21 @@ fn assigns_computed_value(after_name: &str) -> bool {
     };
     let first_line = value.trim_start().lines().next();
     first_line.is_some_and(|line| !line.starts_with('"') || line.contains('{'))
+}
+
+/// Returns the directory of the local module that `step` leads to from `directory`. A step is a relative
+/// source such as `./db`, or the name of a call.
+pub(crate) fn follow_module_step(
+    directory: &Path,
+    step: &str,
+    files: Files<'_>,
+) -> Option<PathBuf> {
+    if step.starts_with('.') {
+        return files.directory(directory, step);
+    }
+
+    let module = files.get::<Module>(directory);
+    let call = module.find_by_names(SymbolKind::Module, &[step])?;
+    let source = call.source()?.local_path()?;
+    files.directory(directory, &*source)
 }

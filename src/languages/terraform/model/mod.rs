@@ -5,6 +5,7 @@
 //! freed after the module is checked.
 
 mod absence;
+mod backends;
 mod call_details;
 mod call_graph;
 mod calling_files;
@@ -36,6 +37,7 @@ mod unique_setting;
 mod version_files;
 
 pub(crate) use absence::NameAbsence;
+pub(crate) use backends::{BACKENDS, is_backend_setting};
 pub(crate) use call_details::{CallDetails, PassedProviders, VariableArgument};
 pub(crate) use call_graph::{
     ModuleDirectories, callers, calls_directory, child_directories, has_callers, has_finite_calls,
@@ -52,7 +54,8 @@ pub(crate) use directories::{
 pub(crate) use file_definitions::{FileDefinitions, RequiredProvider, label_count};
 pub(crate) use files::{FileAudience, ModuleFile};
 pub(crate) use gaps::ModuleGap;
-pub(crate) use local_calls::{LocalCalls, local_calls};
+pub(crate) use generated_files::{GeneratedSource, UNKNOWN_NAME, unknown_parts};
+pub(crate) use local_calls::{LocalCalls, follow_module_step, local_calls};
 pub(crate) use missing_files::missing_generated_files;
 pub(crate) use module::{Declaration, Module, ToolFlavor};
 pub(crate) use module_source::{ModuleSource, SourceKind};
@@ -62,6 +65,7 @@ pub(crate) use referenced_address::{AddressForm, ReferenceRoot, ReferencedAddres
 pub(crate) use references::{CallSelector, CallUse, FileReferences, ModuleReferences};
 pub(crate) use requirements::{ModuleRequirements, VersionDemand};
 pub use role::Role;
+pub(crate) use role::{LOCK_FILE, is_loaded_automatically, load_order};
 pub(crate) use source_parts::SourceParts;
 pub(crate) use sources::ModuleSources;
 pub use symbol::{Place, Reference, Symbol, SymbolKind, Usage, Variable};

@@ -1,6 +1,7 @@
 //! The role of a file in its module, such as configuration or test. Its name determines it.
 
 use crate::source::path::file_name;
+use std::ffi::OsStr;
 use std::path::Path;
 
 /// Role of a file in its module.
@@ -59,6 +60,24 @@ impl Role {
             (role, stem)
         }
     }
+}
+
+/// The name of the file with the versions of providers.
+pub(crate) const LOCK_FILE: &str = ".terraform.lock.hcl";
+
+/// Checks whether Terraform loads a variable file without `-var-file`, if the file is next to the module.
+/// Such a file is called `terraform.tfvars` or `*.auto.tfvars`.
+pub(crate) fn is_loaded_automatically(path: &Path) -> bool {
+    let (role, stem) = Role::of(path);
+    role == Role::Values
+        && (stem == "terraform" || stem.rsplit_once('.').is_some_and(|(_, last)| last == "auto"))
+}
+
+/// Returns a sort key for the order in which Terraform loads the automatic `*.tfvars` files:
+/// `terraform.tfvars` is first, and the other files follow by name.
+pub(crate) fn load_order(path: &Path) -> (bool, &OsStr) {
+    let (_, stem) = Role::of(path);
+    (stem != "terraform", path.file_name().unwrap_or_default())
 }
 
 #[cfg(test)]

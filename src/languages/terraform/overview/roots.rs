@@ -6,8 +6,7 @@ use crate::languages::terraform::environments::declared::DeclaredEnvironments;
 use crate::languages::terraform::environments::guess::EnvironmentGuess;
 use crate::languages::terraform::environments::variable_setters::VariableSetters;
 use crate::languages::terraform::evaluation::scenarios::sources::only_shares_variables;
-use crate::languages::terraform::model::Module;
-use crate::languages::terraform::providers::LOCK_FILE;
+use crate::languages::terraform::model::{LOCK_FILE, Module};
 use crate::languages::terraform::purpose::{is_library, may_be_run_by_unit};
 use std::path::Path;
 

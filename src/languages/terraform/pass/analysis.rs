@@ -4,17 +4,17 @@ use super::policies::ModulePolicies;
 use crate::db::Files;
 use crate::diagnostic::full::FullDiagnostic;
 use crate::id::{DeclarationId, FileId, Id};
-use crate::languages::terraform::editor::nearest_module;
+use crate::languages::terraform::deployment::deployed::nearest_module;
 use crate::languages::terraform::environments::declared::find_file_users;
 use crate::languages::terraform::evaluation::{
-    CauseSearch, EvaluationPurpose, MistakeCause, ScenarioResults, ScenarioValues,
+    CauseSearch, EvaluationPurpose, ScenarioResults, ScenarioValues,
 };
 use crate::languages::terraform::model::{
     Declaration, Module, ModuleFile, ModuleReferences, ModuleSources,
 };
 use crate::languages::terraform::tool::Toolchain;
 use crate::languages::terraform::typing::Typing;
-use crate::languages::terraform::typing::reporter::InstanceId;
+use crate::languages::terraform::typing::reporter::{InstanceId, MistakeCause};
 use crate::semantic::types::{StepBudget, Type};
 use crate::sort;
 use crate::span::Span;

@@ -4,7 +4,7 @@ use super::{InstanceId, InstanceValue, ModuleContext};
 use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::{Diagnostic, QuotedCode};
 use crate::id::FileId;
-use crate::languages::terraform::evaluation::MistakeCause;
+use crate::languages::terraform::typing::reporter::MistakeCause;
 use crate::span::Span;
 
 impl ModuleContext<'_> {

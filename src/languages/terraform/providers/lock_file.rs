@@ -10,6 +10,7 @@
 
 use crate::db::{Derived, Files, ParsedFile};
 use crate::diagnostic::{Diagnostic, Severity};
+use crate::languages::terraform::model::LOCK_FILE;
 use crate::messages::{duplicate_attribute, invalid_source, invalid_value, invalid_version};
 use crate::providers::address;
 use crate::schema::built_in::BuiltIn;
@@ -17,9 +18,6 @@ use crate::sort;
 use crate::syntax::document::{Node, ValueRef};
 use crate::version::{Version, VersionClause, VersionConstraint, VersionOperator};
 use std::path::Path;
-
-/// The name of the file.
-pub(crate) const LOCK_FILE: &str = ".terraform.lock.hcl";
 
 static LOCK_GRAMMAR: BuiltIn = BuiltIn::new(include_str!("../grammar/lock.schema.hcl"));
 

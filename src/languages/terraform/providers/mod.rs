@@ -33,7 +33,7 @@ pub(crate) use bound_members::BoundMember;
 pub(super) use bound_members::SchemaBindings;
 pub(crate) use configuration_use::{ConfigurationUse, find_configuration_use};
 pub(super) use functions::check_provider_call;
-pub(crate) use lock_file::{LOCK_FILE, LockedProviders, ProviderLock};
+pub(crate) use lock_file::{LockedProviders, ProviderLock};
 pub(crate) use paths::{PathEnd, PathOutcome, PathStart};
 pub(crate) use root_version::RootVersion;
 pub(crate) use runs::RootRun;

@@ -3,7 +3,7 @@
 use super::runs::RootRuns;
 use crate::db::Files;
 use crate::languages::terraform::model::{callers, reachable_directories};
-use crate::languages::terraform::purpose::analyzer_roots::RootModules;
+use crate::languages::terraform::purpose::running_roots::RootModules;
 use crate::version::{Version, VersionConstraint};
 use std::path::{Path, PathBuf};
 

@@ -1,11 +1,11 @@
 //! What a module or a file is for: to be deployed, to be called from elsewhere, or to be copied and filled in.
 //! Checks and fixes use these functions, so that they all agree on the purpose.
 
-pub(crate) mod analyzer_roots;
 mod example_files;
 mod examples;
 mod input_lists;
 mod roots;
+pub(crate) mod running_roots;
 mod shown_calls;
 mod values;
 

@@ -1,10 +1,11 @@
 //! The purpose of a variable file: to be used as it is, to be copied and filled in, or to configure a backend.
 
 use crate::db::{Files, ParsedFile, parent};
-use crate::languages::terraform::editor::nearest_module;
-use crate::languages::terraform::environments::value_files::is_loaded_automatically;
-use crate::languages::terraform::grammar::{find_non_constant, is_backend_setting};
-use crate::languages::terraform::model::{FileDefinitions, Module, SymbolKind};
+use crate::languages::terraform::deployment::deployed::nearest_module;
+use crate::languages::terraform::grammar::find_non_constant;
+use crate::languages::terraform::model::{
+    FileDefinitions, Module, ModuleFile, SymbolKind, is_backend_setting, is_loaded_automatically,
+};
 use crate::source::path::{file_name, strip_directory};
 use crate::syntax::document::{Node, ValueRef};
 use crate::syntax::token::TokenKind;
@@ -38,6 +39,12 @@ pub(crate) enum VariableFilePurpose {
 }
 
 impl VariableFilePurpose {
+    /// Returns the purpose of a variable `file` of a `module`.
+    pub(crate) fn of_file(file: &ModuleFile, module: &Module) -> Self {
+        let names: Vec<&str> = file.values.iter().map(|value| &*value.name.name).collect();
+        Self::of(&file.path, &names, module)
+    }
+
     /// Returns the purpose of the file at `path`, which is in or below the directory of `module` and sets
     /// these `names`.
     pub(crate) fn of(path: &Path, names: &[&str], module: &Module) -> Self {

@@ -7,7 +7,7 @@ pub(crate) mod features;
 mod opentofu;
 
 use super::model::{Module, ToolPins};
-use super::purpose::analyzer_roots::RootModules;
+use super::purpose::running_roots::RootModules;
 use crate::config::terraform::{TerraformTool, ToolPin};
 use crate::db::Files;
 use crate::diagnostic::Location;

@@ -4,9 +4,9 @@ use crate::config::terraform::TerraformTool;
 use crate::db::{Derived, Files, ParsedFile, SMALL_FILE};
 use crate::languages::terraform::deployment::orchestrator;
 use crate::languages::terraform::model::{
-    Module, Role, VersionFiles, callers, label_count, module_paths, reachable_directories,
+    LOCK_FILE, Module, Role, VersionFiles, callers, label_count, module_paths,
+    reachable_directories,
 };
-use crate::languages::terraform::providers::LOCK_FILE;
 use crate::syntax::document::Node;
 use std::path::{Path, PathBuf};
 

@@ -17,9 +17,8 @@ use crate::diagnostic::omission::{OmissionKind, OmissionReason, UncheckedValues}
 use crate::id::FileId;
 use crate::languages::terraform::deployment::deployed::changed_children;
 use crate::languages::terraform::deployment::unit_files::UnitFiles;
-use crate::languages::terraform::deployment::{UNKNOWN_NAME, unknown_parts};
 use crate::languages::terraform::grammar::check_blocks;
-use crate::languages::terraform::model::{Module, ModuleFile, Symbol};
+use crate::languages::terraform::model::{Module, ModuleFile, Symbol, UNKNOWN_NAME, unknown_parts};
 use crate::languages::terraform::providers::RootRun;
 use crate::messages::{
     deprecated_attribute, deprecated_block, duplicate_attribute, missing_attribute, missing_file,

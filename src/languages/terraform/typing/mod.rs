@@ -30,7 +30,7 @@ pub(super) mod dependencies;
 pub(super) mod file_access;
 pub(crate) mod generated_code;
 pub(crate) mod inputs;
-pub(super) mod provider_rules;
+pub(crate) mod provider_rules;
 pub(super) mod references;
 pub(crate) mod reporter;
 pub(crate) mod secrets;

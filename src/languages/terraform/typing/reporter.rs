@@ -19,7 +19,6 @@ use crate::db::Files;
 use crate::diagnostic::full::{FullDiagnostic, UnitDiagnostic};
 use crate::diagnostic::{Diagnostic, QuotedCode, Related, RelatedFile, Severity};
 use crate::id::{DeclarationId, FileId, ScenarioId};
-use crate::languages::terraform::evaluation::{MistakeCause, ScenarioResults};
 use crate::languages::terraform::model::{Module, has_callers};
 use crate::languages::terraform::purpose::{is_certain_root, is_library};
 use crate::messages::exposed_value;
@@ -29,6 +28,8 @@ use foldhash::HashMap;
 use indexmap::IndexMap;
 use indexmap::map::Entry;
 use std::cell::LazyCell;
+use std::collections::BTreeSet;
+use std::path::PathBuf;
 use std::sync::Arc;
 
 /// A diagnostic with this many related places gets no further places.
@@ -250,7 +251,7 @@ impl ModuleReporter {
     pub(crate) fn report_type_errors(
         &mut self,
         typing: &Typing,
-        scenarios: &ScenarioResults,
+        scenario_findings: &[ValueFinding],
         module: &Module,
         files: Files<'_>,
         is_wanted: impl Fn(FileId, &Diagnostic) -> bool,
@@ -265,7 +266,7 @@ impl ModuleReporter {
         // The lints have run before, so all findings up to here are theirs.
         let lint_finding_count = self.findings.len();
 
-        for finding in typing.findings.iter().chain(&scenarios.findings) {
+        for finding in typing.findings.iter().chain(scenario_findings) {
             let file = &module.files[finding.file];
             if !file.is_own() || file.is_broken() {
                 continue;
@@ -392,4 +393,15 @@ fn add_related(diagnostic: &mut Diagnostic, places: Vec<Related>) {
             diagnostic.related.push(place);
         }
     }
+}
+
+/// The inputs that cause a mistake in one scenario.
+#[derive(Clone, Default)]
+pub(crate) struct MistakeCause {
+    /// The notes that point at the inputs.
+    pub(crate) related_notes: Vec<Related>,
+    /// The name of the environment, if it gives one of the inputs.
+    pub(crate) environment: Option<String>,
+    /// See [`Scenario::input_files`].
+    pub(crate) input_files: BTreeSet<PathBuf>,
 }

@@ -10,13 +10,16 @@
 
 use super::inputs::CheckedValue;
 use super::{ModuleInterface, ValueSite};
-use crate::db::Files;
+use crate::db::{Files, ParsedFile};
 use crate::id::DeclarationId;
 use crate::languages::terraform::deployment::{InputEntry, InputsObject};
 use crate::languages::terraform::environments::placeholders::{EmptyValues, without_placeholders};
-use crate::languages::terraform::evaluation::parse_value;
+use crate::languages::terraform::grammar::find_non_constant;
 use crate::languages::terraform::model::SymbolKind;
-use crate::semantic::types::{StepBudget, Type, TypeShape, convert, encode_json, may_equal};
+use crate::semantic::types::{
+    StepBudget, Type, TypeShape, convert, encode_json, infer_constant, may_equal,
+};
+use crate::source::file_types::FileType;
 use std::borrow::Cow;
 use std::rc::Rc;
 
@@ -203,4 +206,15 @@ pub(crate) fn through_json(value: &Type) -> Type {
         _ => Type::UNKNOWN.due_to(value.first_cause()),
     };
     converted.marked(value.marks())
+}
+
+/// Returns the value of a text, if it is a constant expression.
+pub(crate) fn parse_value(text: &str) -> Option<Type> {
+    ParsedFile::read_once(format!("value = (\n{text}\n)\n").into(), FileType::HCL, |file| {
+        let attribute = file.valid_document()?.top_level().find("value")?;
+        if find_non_constant(attribute.document(), "value", attribute.value()?).is_some() {
+            return None;
+        }
+        Some(infer_constant(attribute).value)
+    })
 }

@@ -10,8 +10,7 @@ mod raised_constraint;
 
 pub(crate) use constraints::excludes_new_version;
 
-use super::deployment::GeneratedSource;
-use super::model::{Module, ModuleFile, ModuleSources};
+use super::model::{GeneratedSource, Module, ModuleFile, ModuleSources};
 use super::pass::ModuleContext;
 use super::providers::{ModuleProviders, RootVersion, SchemaBinder};
 use crate::db::Files;

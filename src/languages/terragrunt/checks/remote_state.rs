@@ -16,10 +16,10 @@ use crate::db::{Files, ParsedFile};
 use crate::diagnostic::Severity;
 use crate::diagnostic::omission::{OmissionKind, UncheckedValues};
 use crate::languages::table_checker::{TableChecker, TableItem};
+use crate::languages::terraform::deployment::FileGenerator;
 use crate::languages::terraform::deployment::unit_files::UnitFiles;
-use crate::languages::terraform::deployment::{FileGenerator, UNKNOWN_NAME};
 use crate::languages::terraform::grammar::backend_settings::BackendSchema;
-use crate::languages::terraform::model::{Module, Role, ToolPins};
+use crate::languages::terraform::model::{Module, Role, ToolPins, UNKNOWN_NAME};
 use crate::languages::terraform::tool::Toolchain;
 use crate::languages::terragrunt::evaluation::{
     ConfigFailure, UnitEvaluator, last_name, native_tree,

@@ -6,11 +6,11 @@ use crate::db::{Derived, Files};
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::omission::GapReason;
 use crate::languages::terraform::deployment::unit_files::UnitFiles;
-use crate::languages::terraform::deployment::{GeneratedSource, UNKNOWN_NAME};
 use crate::languages::terraform::environments::value_files::hidden_value_files;
 use crate::languages::terraform::model::copies::ModuleLocation;
 use crate::languages::terraform::model::{
-    Declaration, FileDefinitions, Module, ModuleFile, ModuleSources, Symbol, SymbolKind,
+    Declaration, FileDefinitions, GeneratedSource, Module, ModuleFile, ModuleSources, Symbol,
+    SymbolKind, UNKNOWN_NAME,
 };
 use crate::languages::terraform::typing::ModuleInterface;
 use crate::languages::terraform::typing::unit_inputs::DeclaredType;

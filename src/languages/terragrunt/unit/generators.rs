@@ -9,8 +9,9 @@
 //! ```
 
 use crate::languages::terraform::deployment::{
-    Deployment, FileGenerator, GeneratedSource, GeneratorAction, GeneratorFlaw, UNKNOWN_NAME,
+    Deployment, FileGenerator, GeneratorAction, GeneratorFlaw,
 };
+use crate::languages::terraform::model::{GeneratedSource, UNKNOWN_NAME};
 use crate::languages::terragrunt::evaluation::{
     PossibleTexts, UNKNOWN, UnitConfig, native_tree, texts_of_values, unknown_texts,
 };

@@ -3,7 +3,7 @@
 use crate::db::{Files, parent};
 use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::{Diagnostic, Severity};
-use crate::languages::terraform::editor::nearest_module;
+use crate::languages::terraform::deployment::deployed::nearest_module;
 use crate::languages::terraform::model::{
     Role, callers, changed_originals, module_directory, possible_originals, reachable_directories,
 };

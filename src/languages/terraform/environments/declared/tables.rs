@@ -2,7 +2,7 @@
 //!
 //! The paths in a table can have placeholders, as in `{module}/common.tfvars`. They decide what a missing file means.
 
-use super::{DeclaredEnvironment, DeclaredEnvironments, ValueSource};
+use super::DeclaredEnvironments;
 use crate::config::terraform::{
     EnvironmentTable, InlineVariable, NAME_PLACEHOLDER, has_placeholder,
 };
@@ -10,6 +10,7 @@ use crate::config::{LoadedConfig, Located};
 use crate::db::{Derived, EntryKind, Files, parent};
 use crate::diagnostic::Location;
 use crate::diagnostic::omission::FileUnavailability;
+use crate::languages::terraform::deployment::{DeclaredEnvironment, ValueSource};
 use crate::languages::terraform::model::{Role, missing_generated_files};
 use crate::source::{absolute, is_outside};
 use indexmap::IndexMap;

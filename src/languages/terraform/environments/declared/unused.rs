@@ -4,11 +4,12 @@
 
 use super::missing_files::similar_file_name;
 use super::tables::all_tables;
-use super::{DeclaredEnvironments, FlagEnvironment, ValueSource};
+use super::{DeclaredEnvironments, FlagEnvironment};
 use crate::config::terraform::{EnvironmentTable, InlineVariable};
 use crate::config::{LoadedConfig, Located};
 use crate::db::Files;
 use crate::diagnostic::omission::{OmissionReason, UnusedSetting, VariableSetting};
+use crate::languages::terraform::deployment::ValueSource;
 use crate::languages::terraform::model::{Module, SymbolKind, has_configuration};
 use crate::providers::is_misspelled;
 use crate::suggest::similar_name;

@@ -1,7 +1,8 @@
 //! Finds the *users* of a variable file: the modules whose declared environments load it.
 
-use super::{DeclaredEnvironments, FlagEnvironment, ValueSource, has_declarations};
+use super::{DeclaredEnvironments, FlagEnvironment, has_declarations};
 use crate::db::{Derived, Files, parent};
+use crate::languages::terraform::deployment::ValueSource;
 use crate::languages::terraform::model::{Module, Role, module_paths};
 use foldhash::HashMap;
 use std::collections::BTreeSet;

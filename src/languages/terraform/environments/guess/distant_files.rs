@@ -2,7 +2,7 @@
 
 use super::EnvironmentGuess;
 use crate::db::Files;
-use crate::languages::terraform::editor::nearest_module;
+use crate::languages::terraform::deployment::deployed::nearest_module;
 use crate::languages::terraform::environments::candidates::CandidateFile;
 use crate::languages::terraform::environments::declared::find_all_file_users;
 use crate::languages::terraform::model::{Module, Role, has_configuration};

@@ -12,16 +12,17 @@ mod distant_files;
 
 pub(crate) use distant_files::{files_of_module_above, find_stray_files};
 
+use super::MAX_EVALUATIONS;
 use super::candidates::CandidateFile;
-use super::value_files::{collect_files_below, hidden_value_files, is_loaded_automatically};
+use super::value_files::{collect_files_below, hidden_value_files};
 use crate::db::{Files, parent};
 use crate::diagnostic::omission::{OmissionKind, Omissions};
 use crate::id::DeclarationId;
 use crate::languages::terraform::deployment::{Deployment, orchestrator};
-use crate::languages::terraform::evaluation::MAX_EVALUATIONS;
-use crate::languages::terraform::model::{Declaration, FileDefinitions, Module, Role};
+use crate::languages::terraform::model::{
+    Declaration, FileDefinitions, Module, Role, is_loaded_automatically, load_order,
+};
 use crate::languages::terraform::purpose::{is_initialized_root, is_root_without_terragrunt};
-use crate::languages::terraform::typing::inputs::load_order;
 use crate::sort;
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};

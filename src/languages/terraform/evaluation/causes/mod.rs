@@ -6,30 +6,17 @@ mod references;
 
 use super::scenarios::scenario::Scenario;
 use crate::db::Files;
-use crate::diagnostic::Related;
 use crate::id::{DeclarationId, FileId};
 use crate::languages::terraform::model::{Declaration, ModuleSources, SymbolKind};
 use crate::languages::terraform::typing::dependencies::cycles::DeclarationGraph;
+use crate::languages::terraform::typing::reporter::MistakeCause;
 use crate::semantic::types::{StepBudget, Type};
 use crate::sort;
 use crate::span::Span;
 use foldhash::HashSet;
-use std::collections::BTreeSet;
-use std::path::PathBuf;
 
 /// Maximum number of variables that are shown for one mistake.
 const MAX_CAUSES: usize = 2;
-
-/// The inputs that cause a mistake in one scenario.
-#[derive(Clone, Default)]
-pub(crate) struct MistakeCause {
-    /// The notes that point at the inputs.
-    pub(crate) related_notes: Vec<Related>,
-    /// The name of the environment, if it gives one of the inputs.
-    pub(crate) environment: Option<String>,
-    /// See [`Scenario::input_files`].
-    pub(crate) input_files: BTreeSet<PathBuf>,
-}
 
 /// The search for the causes of mistakes in one instance of a block.
 pub(super) struct CauseFinder<'a> {

@@ -2,7 +2,7 @@
 
 use super::instances::element_objects;
 use crate::diagnostic::omission::UncheckedValues;
-use crate::languages::terraform::evaluation::MAX_EVALUATIONS;
+use crate::languages::terraform::environments::MAX_EVALUATIONS;
 use crate::languages::terraform::typing::analysis::context::BlockIterator;
 use crate::languages::terraform::typing::analysis::evaluator::BlockEvaluator;
 use crate::languages::terraform::typing::blocks::bodies::check_argument_or_enter;

@@ -13,13 +13,14 @@
 use super::instances::BlockInstances;
 use super::planner::Planner;
 use super::visit::DeclarationVisit;
-use crate::languages::terraform::environments::request::may_read_workspace;
+use crate::languages::terraform::environments::MAX_EVALUATIONS;
+use crate::languages::terraform::evaluation::EvaluationPurpose;
 use crate::languages::terraform::evaluation::results::declaration_values::InstanceValues;
 use crate::languages::terraform::evaluation::scenarios::layers::{CallSite, InputLayer};
 use crate::languages::terraform::evaluation::scenarios::scenario::{Scenario, UnsetVariables};
-use crate::languages::terraform::evaluation::{EvaluationPurpose, MAX_EVALUATIONS};
 use crate::languages::terraform::guards::GuardContext;
 use crate::languages::terraform::model::Declaration;
+use crate::languages::terraform::typing::analysis::interface::may_read_workspace;
 use crate::languages::terraform::typing::blocks::calls::check_arguments;
 use crate::languages::terraform::typing::file_access::directories::value_for_callee;
 use crate::languages::terraform::typing::inputs::GivenValue;

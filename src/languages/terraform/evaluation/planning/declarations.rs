@@ -20,9 +20,10 @@ use super::instances::{
 };
 use super::planner::Planner;
 use super::visit::DeclarationVisit;
+use crate::languages::terraform::environments::MAX_EVALUATIONS;
+use crate::languages::terraform::evaluation::EvaluationPurpose;
 use crate::languages::terraform::evaluation::results::declaration_values::InstanceValues;
 use crate::languages::terraform::evaluation::scenarios::scenario::Scenario;
-use crate::languages::terraform::evaluation::{EvaluationPurpose, MAX_EVALUATIONS};
 use crate::languages::terraform::model::{Declaration, SymbolKind};
 use crate::languages::terraform::typing::analysis::evaluator::BlockEvaluator;
 use crate::languages::terraform::typing::blocks::bodies::{OutputValue, infer_output_value};

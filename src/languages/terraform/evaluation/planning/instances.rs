@@ -1,6 +1,6 @@
 //! Decides which instances a block has in a scenario, from its `count`, `for_each` or `enabled`.
 
-use crate::languages::terraform::evaluation::MAX_EVALUATIONS;
+use crate::languages::terraform::environments::MAX_EVALUATIONS;
 use crate::languages::terraform::model::Repetition;
 use crate::languages::terraform::typing::analysis::context::ValueContext;
 use crate::languages::terraform::typing::analysis::evaluator::{BlockEvaluator, item_named};

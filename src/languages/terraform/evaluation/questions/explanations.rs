@@ -4,7 +4,7 @@
 
 use crate::db::Files;
 use crate::id::DeclarationId;
-use crate::languages::terraform::environments::declared::ValueSource;
+use crate::languages::terraform::deployment::ValueSource;
 use crate::languages::terraform::environments::guess::find_stray_files;
 use crate::languages::terraform::environments::origin::EnvironmentOrigin;
 use crate::languages::terraform::evaluation::planning::planner::Planner;

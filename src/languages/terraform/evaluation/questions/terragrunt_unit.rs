@@ -1,8 +1,7 @@
 //! The local values and the inputs of a Terragrunt unit, for a question that is asked in the directory of the unit.
 
 use crate::db::{Files, ParsedFile};
-use crate::languages::terraform::deployment::{InputsObject, UnitValues};
-use crate::languages::terraform::environments::declared::ValueSource;
+use crate::languages::terraform::deployment::{InputsObject, UnitValues, ValueSource};
 use crate::languages::terraform::environments::request::EvalRequest;
 use crate::languages::terraform::evaluation::scenarios::runs::ModuleRun;
 use crate::languages::terraform::model::{Module, Reference, Symbol, SymbolKind};

@@ -8,7 +8,9 @@ use super::reported_spans::ReportedPlaces;
 use crate::diagnostic::Severity;
 use crate::diagnostic::omission::{OmissionKind, Omissions, UncheckedValues};
 use crate::id::{DeclarationId, FileId};
-use crate::languages::terraform::evaluation::causes::{CauseFinder, MistakeCause};
+use crate::languages::terraform::environments::MAX_EVALUATIONS;
+use crate::languages::terraform::evaluation::ScenarioResults;
+use crate::languages::terraform::evaluation::causes::CauseFinder;
 use crate::languages::terraform::evaluation::planning::calls::CallScenario;
 use crate::languages::terraform::evaluation::planning::focus::Focus;
 use crate::languages::terraform::evaluation::planning::planner::Planner;
@@ -16,9 +18,10 @@ use crate::languages::terraform::evaluation::planning::visit::DeclarationVisit;
 use crate::languages::terraform::evaluation::scenarios::distinct::DistinctScenarios;
 use crate::languages::terraform::evaluation::scenarios::layers::InputLayer;
 use crate::languages::terraform::evaluation::scenarios::scenario::{Scenario, ScenarioOrigin};
-use crate::languages::terraform::evaluation::{MAX_EVALUATIONS, ScenarioResults};
 use crate::languages::terraform::typing::Typing;
-use crate::languages::terraform::typing::reporter::{FindingOrigin, ModuleReporter, ValueFinding};
+use crate::languages::terraform::typing::reporter::{
+    FindingOrigin, MistakeCause, ModuleReporter, ValueFinding,
+};
 use crate::messages::late_repetition;
 use crate::semantic::types::Type;
 use crate::sort;

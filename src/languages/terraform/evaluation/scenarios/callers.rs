@@ -3,10 +3,9 @@
 use super::sources::ModuleScenarios;
 use crate::db::{Derived, Files};
 use crate::diagnostic::omission::{OmissionKind, OmissionReason, UncheckedInputs};
+use crate::languages::terraform::environments::MAX_EVALUATIONS;
 use crate::languages::terraform::environments::declared::takes_inputs;
-use crate::languages::terraform::evaluation::{
-    EvaluationPurpose, MAX_EVALUATIONS, ScenarioResults, ScenarioValues,
-};
+use crate::languages::terraform::evaluation::{EvaluationPurpose, ScenarioResults, ScenarioValues};
 use crate::languages::terraform::model::{Module, callers, calls_directory, has_finite_calls};
 use crate::languages::terraform::typing::Typing;
 use crate::source::path::is_same_path;

@@ -7,23 +7,21 @@ use super::names::from_repository;
 use super::scenario::{Scenario, UnsetVariables};
 use super::variable_files::{FileAssociation, ValueReader};
 use crate::config::terraform::InlineVariable;
-use crate::db::{Files, ParsedFile};
+use crate::db::Files;
 use crate::diagnostic::omission::{
     FileUnavailability, OmissionKind, Omissions, UncheckedEnvironment,
 };
 use crate::id::DeclarationId;
-use crate::languages::terraform::environments::declared::{
-    DeclaredEnvironment, DeclaredEnvironments, ValueSource,
-};
-use crate::languages::terraform::environments::request::may_read_workspace;
-use crate::languages::terraform::grammar::find_non_constant;
+use crate::languages::terraform::deployment::{DeclaredEnvironment, ValueSource};
+use crate::languages::terraform::environments::declared::DeclaredEnvironments;
 use crate::languages::terraform::model::{FileDefinitions, ModuleSources, SymbolKind};
 use crate::languages::terraform::typing::ValueSite;
 use crate::languages::terraform::typing::analysis::evaluator::item_named;
+use crate::languages::terraform::typing::analysis::interface::may_read_workspace;
 use crate::languages::terraform::typing::inputs::GivenValue;
+use crate::languages::terraform::typing::unit_inputs::parse_value;
 use crate::messages::invalid_value;
-use crate::semantic::types::{Type, infer_constant};
-use crate::source::file_types::FileType;
+use crate::semantic::types::Type;
 use std::sync::Arc;
 
 impl ValueReader<'_> {
@@ -139,17 +137,6 @@ impl InlineValue {
         }
         parse_value(&inline.text).map_or(Self::InvalidExpression, Self::Expression)
     }
-}
-
-/// Returns the value of a text, if it is a constant expression.
-pub(crate) fn parse_value(text: &str) -> Option<Type> {
-    ParsedFile::read_once(format!("value = (\n{text}\n)\n").into(), FileType::HCL, |file| {
-        let attribute = file.valid_document()?.top_level().find("value")?;
-        if find_non_constant(attribute.document(), "value", attribute.value()?).is_some() {
-            return None;
-        }
-        Some(infer_constant(attribute).value)
-    })
 }
 
 /// Records the environments and the files that cannot be evaluated.

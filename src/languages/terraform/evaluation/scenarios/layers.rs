@@ -2,10 +2,10 @@
 
 use crate::db::Files;
 use crate::id::DeclarationId;
-use crate::languages::terraform::analyzer::secrets_in_shared_file;
 use crate::languages::terraform::model::Declaration;
 use crate::languages::terraform::typing::ModuleInterface;
 use crate::languages::terraform::typing::inputs::GivenValue;
+use crate::languages::terraform::typing::secrets::secrets_in_shared_file;
 use crate::semantic::types::Type;
 use crate::sort;
 use std::path::PathBuf;

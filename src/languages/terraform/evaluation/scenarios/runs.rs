@@ -25,7 +25,7 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 /// Maximum number of runs of a module.
-pub(crate) const MAX_RUNS: usize = crate::languages::terraform::evaluation::MAX_EVALUATIONS;
+pub(crate) const MAX_RUNS: usize = crate::languages::terraform::environments::MAX_EVALUATIONS;
 
 /// One way in which a module is run.
 #[derive(Clone)]

@@ -23,12 +23,13 @@ use crate::db::Files;
 use crate::diagnostic::omission::{OmissionKind, OmissionReason, Omissions, UncheckedInputs};
 use crate::diagnostic::run_names::RunNames;
 use crate::languages::terraform::deployment::{Deployment, orchestrator};
+use crate::languages::terraform::environments::MAX_EVALUATIONS;
 use crate::languages::terraform::environments::declared::{
     DeclaredEnvironments, FlagEnvironment, takes_inputs,
 };
 use crate::languages::terraform::environments::guess::{EnvironmentGuess, MAX_ENVIRONMENTS};
+use crate::languages::terraform::evaluation::EvaluationPurpose;
 use crate::languages::terraform::evaluation::terraform_tests::test_runs::test_scenarios;
-use crate::languages::terraform::evaluation::{EvaluationPurpose, MAX_EVALUATIONS};
 use crate::languages::terraform::model::{Declaration, Module, SymbolKind};
 use crate::languages::terraform::typing::Typing;
 use crate::text::PathText;

@@ -15,8 +15,9 @@ use crate::db::{Files, ParsedFile, parent};
 use crate::diagnostic::full::FullDiagnostic;
 use crate::languages::terraform::environments::declared::{DeclaredEnvironments, find_file_users};
 use crate::languages::terraform::environments::guess::{EnvironmentGuess, GuessedEnvironment};
-use crate::languages::terraform::environments::value_files::is_loaded_automatically;
-use crate::languages::terraform::model::{Role, SymbolKind, missing_generated_files};
+use crate::languages::terraform::model::{
+    Role, SymbolKind, is_loaded_automatically, missing_generated_files,
+};
 use crate::languages::terraform::typing::Typing;
 use crate::languages::terraform::typing::inputs::{GivenValue, MistakePlacement, VariableFile};
 use crate::messages::invalid_value;

@@ -1,8 +1,8 @@
 //! The scenarios that the `run` blocks of tests give to their own module.
 
 use crate::db::Files;
+use crate::languages::terraform::environments::MAX_EVALUATIONS;
 use crate::languages::terraform::environments::test_run::{TestRun, variable_file_may_set};
-use crate::languages::terraform::evaluation::MAX_EVALUATIONS;
 use crate::languages::terraform::evaluation::scenarios::layers::InputLayer;
 use crate::languages::terraform::evaluation::scenarios::scenario::{
     Scenario, ScenarioOrigin, UnsetVariables,

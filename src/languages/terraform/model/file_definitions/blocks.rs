@@ -1,7 +1,7 @@
 //! Reads the details of single blocks and attributes, such as the `source` of a `module` block.
 
-use crate::languages::terraform::deployment::UNKNOWN_NAME;
 use crate::languages::terraform::model::call_details::PassedProvider;
+use crate::languages::terraform::model::generated_files::UNKNOWN_NAME;
 use crate::languages::terraform::model::{
     CallDetails, DefinitionDetails, ModuleSource, PassedProviders, Place, ProviderBlock,
     Repetition, ResourceDetails, Symbol, SymbolKind, Variable, VariableArgument, VersionText,

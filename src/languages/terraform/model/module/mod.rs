@@ -11,7 +11,6 @@ use super::{
 };
 use crate::db::Files;
 use crate::id::{DeclarationId, FileId, Id};
-use crate::languages::terraform::purpose::VariableFilePurpose;
 use foldhash::{HashMap, HashSet};
 use std::borrow::Borrow;
 use std::collections::BTreeMap;
@@ -119,12 +118,6 @@ impl Module {
             && files().all(|file| {
                 !file.has_other_blocks && file.check_block_labels.is_empty() && !file.is_broken()
             })
-    }
-
-    /// Returns what a variable file of the module is for.
-    pub(crate) fn purpose_of(&self, file: &ModuleFile) -> VariableFilePurpose {
-        let names: Vec<&str> = file.values.iter().map(|value| &*value.name.name).collect();
-        VariableFilePurpose::of(&file.path, &names, self)
     }
 
     /// Checks whether the module has a `backend` or `cloud` block, which only a root module has.

@@ -7,7 +7,7 @@ pub(crate) use changed_files::{AffectingFile, FileUse};
 use super::{EnvironmentSummary, is_uncalled_library, summarize_environments};
 use crate::config::LoadedConfig;
 use crate::db::{Files, parent};
-use crate::languages::terraform::editor::nearest_module;
+use crate::languages::terraform::deployment::deployed::nearest_module;
 use crate::languages::terraform::environments::declared::{all_tables, find_all_file_users};
 use crate::languages::terraform::model::{Module, Role};
 use crate::languages::terraform::purpose::has_backend_settings;

@@ -1,6 +1,7 @@
 //! The arguments of resources that take a policy, with the limits for their sizes.
 
-use super::{KeyRule, PolicyKind, SizeLimit};
+use super::{KeyRule, PolicyKind};
+use crate::languages::terraform::typing::provider_rules::SizeLimit;
 
 /// The unit in which the size of a policy is limited.
 const SIZE_UNIT: &str = "characters without white space";

@@ -20,6 +20,7 @@ pub(crate) use part::{ANY, PolicyPart, PolicyPlace, PolicyValue};
 use super::{InstanceId, ModuleContext, ScenarioInstance};
 use crate::id::FileId;
 use crate::languages::terraform::model::{Declaration, SymbolKind};
+use crate::languages::terraform::typing::provider_rules::{SizeLimit, USER_DATA};
 use crate::semantic::types::known_parts;
 use crate::span::Span;
 use crate::syntax::document::Node;
@@ -45,21 +46,6 @@ pub(crate) enum KeyRule {
     Optional,
     Forbidden,
 }
-
-/// A limit for the size of a value.
-#[derive(Clone, Copy)]
-pub(crate) struct SizeLimit {
-    /// The name of the limited value in messages, such as "a managed policy".
-    pub(crate) subject: &'static str,
-    pub(crate) unit: &'static str,
-    pub(crate) max: usize,
-    /// Whether it is a hard limit, as opposed to a quota that AWS raises on request.
-    pub(crate) is_hard_limit: bool,
-}
-
-/// The limit for the `user_data` of an instance.
-pub(crate) const USER_DATA: SizeLimit =
-    SizeLimit { subject: "user data", unit: "bytes", max: 16_384, is_hard_limit: true };
 
 /// The types of resources with a `user_data` argument.
 const TYPES_WITH_USER_DATA: [&str; 3] =

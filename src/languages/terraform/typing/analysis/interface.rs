@@ -3,6 +3,7 @@
 
 use crate::db::{Derived, Files};
 use crate::id::DeclarationId;
+use crate::languages::terraform::environments::request::EvalRequest;
 use crate::languages::terraform::model::{Declaration, Module, SymbolKind, ToolFlavor};
 use crate::languages::terraform::providers::{BoundMember, SchemaBindings, SchemaFit};
 use crate::languages::terraform::typing::Typing;
@@ -223,4 +224,10 @@ impl ModuleInterface {
         // erased here, so the output must not count as late.
         if value.has_known_prefix() { erased.unmarked(Marks::LATE) } else { erased }
     }
+}
+
+/// Checks whether the workspace can matter for the values of a module. The expression of `rf eval` can read the
+/// workspace even if the module does not.
+pub(crate) fn may_read_workspace(interface: &ModuleInterface, files: Files<'_>) -> bool {
+    interface.graph.needs_workspace || files.option::<EvalRequest>().is_some()
 }

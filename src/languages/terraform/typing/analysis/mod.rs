@@ -5,7 +5,7 @@ pub(crate) mod evaluator;
 pub(crate) mod facts;
 pub(super) mod functions;
 pub(super) mod inference;
-pub(super) mod interface;
+pub(crate) mod interface;
 pub(crate) mod legacy;
 pub(super) mod query;
 mod recorder;

@@ -2,12 +2,11 @@
 //! an earlier file.
 
 use crate::db::Files;
-use crate::languages::terraform::environments::value_files::{
-    hidden_value_files, is_loaded_automatically,
+use crate::languages::terraform::environments::value_files::hidden_value_files;
+use crate::languages::terraform::model::{
+    FileDefinitions, Module, is_loaded_automatically, load_order,
 };
-use crate::languages::terraform::model::{FileDefinitions, Module, Role};
 use foldhash::HashSet;
-use std::ffi::OsStr;
 use std::path::Path;
 
 /// Returns the names of the variables in the files that Terraform loads automatically after `path`.
@@ -27,11 +26,4 @@ pub(super) fn variables_set_after(
         }
     }
     names
-}
-
-/// Returns a sort key for the order in which Terraform loads the automatic `*.tfvars` files:
-/// `terraform.tfvars` is first, and the other files follow by name.
-pub(crate) fn load_order(path: &Path) -> (bool, &OsStr) {
-    let (_, stem) = Role::of(path);
-    (stem != "terraform", path.file_name().unwrap_or_default())
 }

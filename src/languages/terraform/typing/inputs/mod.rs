@@ -28,7 +28,6 @@ use std::sync::Arc;
 
 pub(crate) use conversion::ValueSite;
 pub(crate) use dropped::find_dropped_attributes;
-pub(crate) use load_order::load_order;
 pub(crate) use variable_file::{MistakePlacement, VariableFile, check_own_files};
 
 /// Maximum number of variables that a value is followed to, when modules pass it on unchanged.

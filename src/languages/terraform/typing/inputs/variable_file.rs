@@ -17,9 +17,8 @@ use crate::diagnostic::full::FullDiagnostic;
 use crate::id::{DeclarationId, FileId, Id};
 use crate::languages::terraform::environments::declared::DeclaredEnvironments;
 use crate::languages::terraform::environments::placeholders::{EmptyValues, without_placeholders};
-use crate::languages::terraform::environments::value_files::is_loaded_automatically;
 use crate::languages::terraform::grammar::find_non_constant;
-use crate::languages::terraform::model::{Role, SymbolKind};
+use crate::languages::terraform::model::{Role, SymbolKind, is_loaded_automatically};
 use crate::languages::terraform::purpose::VariableFilePurpose;
 use crate::languages::terraform::typing::ModuleInterface;
 use crate::languages::terraform::typing::analysis::context::Occasions;
@@ -268,7 +267,7 @@ pub(crate) fn check_own_files(
         }
 
         // The values in a sample or in backend settings are not meant to fit the variables.
-        if facts.module.purpose_of(file) != VariableFilePurpose::Inputs {
+        if VariableFilePurpose::of_file(file, facts.module) != VariableFilePurpose::Inputs {
             continue;
         }
 

@@ -4,8 +4,8 @@
 //! The diagnostics have `Span::default()`. Finding the real span is slow, so [`super::value_rules`] only does so
 //! for the diagnostics that it reports.
 
+use super::size_limit::USER_DATA;
 use crate::diagnostic::Diagnostic;
-use crate::languages::terraform::pass::policies::USER_DATA;
 use crate::messages::{invalid_value, out_of_bounds, pattern_mismatch};
 use crate::providers::MemberRules;
 use crate::semantic::types::{known_parts, may_equal};

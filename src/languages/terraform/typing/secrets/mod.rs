@@ -17,6 +17,11 @@
 pub(super) mod confidential_files;
 pub(crate) mod names;
 mod sources;
+mod variable_files;
+
+pub(crate) use variable_files::{
+    find_secret_inputs, find_values_for_names, secrets_in_shared_file,
+};
 
 use super::ModuleInterface;
 use crate::id::{DeclarationId, FileId};

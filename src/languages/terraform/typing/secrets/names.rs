@@ -2,8 +2,8 @@
 
 use super::{SECRET_FLAGS, has_secret_flag};
 use crate::db::{Derived, Files, ParsedFile, parent};
-use crate::languages::terraform::editor::owning_module;
 use crate::languages::terraform::environments::declared::find_file_users;
+use crate::languages::terraform::environments::owner::owning_module;
 use crate::languages::terraform::model::{Module, NameAbsence, SymbolKind};
 use crate::languages::terraform::typing::ModuleInterface;
 use crate::providers::is_misspelled;

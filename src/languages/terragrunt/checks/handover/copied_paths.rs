@@ -17,10 +17,10 @@ use crate::diagnostic::omission::UncheckedValues;
 use crate::languages::terraform::constructs::needed_paths::{
     NeededPath, NeededPaths, PathUsage, may_read_files,
 };
+use crate::languages::terraform::deployment::ValueSource;
 use crate::languages::terraform::deployment::unit_files::{
     CopiedEntry, LeftOut, UnitFiles, is_hidden,
 };
-use crate::languages::terraform::environments::declared::ValueSource;
 use crate::languages::terraform::model::copies::is_downloaded_module;
 use crate::languages::terraform::model::{ModuleFile, Role};
 use crate::languages::terragrunt::TerragruntUnit;

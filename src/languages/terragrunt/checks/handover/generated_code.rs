@@ -17,9 +17,9 @@ use crate::db::Files;
 use crate::diagnostic::omission::UncheckedValues;
 use crate::diagnostic::redact::SecretSource;
 use crate::diagnostic::{Assumptions, Diagnostic};
-use crate::languages::terraform::deployment::{FileGenerator, UNKNOWN_NAME};
+use crate::languages::terraform::deployment::FileGenerator;
 use crate::languages::terraform::model::{
-    ModuleFile, ModuleRequirements, Reference, Role, SymbolKind,
+    ModuleFile, ModuleRequirements, Reference, Role, SymbolKind, UNKNOWN_NAME,
 };
 use crate::languages::terraform::tool::Toolchain;
 use crate::languages::terraform::typing::generated_code::CodeContext;

@@ -9,9 +9,8 @@
 
 use crate::db::Files;
 use crate::diagnostic::omission::UncheckedValues;
-use crate::languages::terraform::deployment::UNKNOWN_NAME;
 use crate::languages::terraform::grammar::find_non_constant;
-use crate::languages::terraform::model::{ModuleFile, Reference, SymbolKind};
+use crate::languages::terraform::model::{ModuleFile, Reference, SymbolKind, UNKNOWN_NAME};
 use crate::span::Span;
 use crate::syntax::document::{Document, Node};
 use crate::syntax::reach::visit_parts;

@@ -1,10 +1,10 @@
 //! The code that Terraform loads for a unit: the remaining files of its module, and the files that it adds.
 
 use crate::db::{EntryKind, Files};
+use crate::languages::terraform::deployment::FileGenerator;
 use crate::languages::terraform::deployment::unit_files::{CopiedEntry, UnitFiles};
-use crate::languages::terraform::deployment::{FileGenerator, GeneratedSource, UNKNOWN_NAME};
 use crate::languages::terraform::model::{
-    Module, ModuleFile, Reference, Role, Symbol, SymbolKind, Usage,
+    GeneratedSource, Module, ModuleFile, Reference, Role, Symbol, SymbolKind, UNKNOWN_NAME, Usage,
 };
 use crate::languages::terraform::providers::{RootRun, is_provider_used};
 use crate::span::Span;

@@ -1,12 +1,10 @@
 //! Decides whether another value takes precedence over an input. Terraform only converts the value that wins.
 
+use crate::languages::terraform::deployment::ValueSource;
 use crate::languages::terraform::deployment::unit_files::UnitFiles;
-use crate::languages::terraform::environments::declared::ValueSource;
-use crate::languages::terraform::environments::value_files::{
-    hidden_value_files, is_loaded_automatically,
-};
+use crate::languages::terraform::environments::value_files::hidden_value_files;
 use crate::languages::terraform::evaluation::copied_variable_files;
-use crate::languages::terraform::model::{Module, ModuleFile};
+use crate::languages::terraform::model::{Module, ModuleFile, is_loaded_automatically};
 use crate::languages::terragrunt::TerragruntUnit;
 use crate::languages::terragrunt::arguments::ExtraValues;
 use crate::languages::terragrunt::evaluation::UnitEvaluator;

@@ -15,7 +15,7 @@ use crate::languages::table_checker::{
 use crate::messages::{unknown_attribute, unknown_block, unknown_symbol};
 use crate::schema::built_in::BuiltIn;
 use crate::schema::match_body::names;
-use crate::semantic::types::{ResolvedSymbol, Type, TypeProblem, ValueReference};
+use crate::semantic::types::{FunctionTable, ResolvedSymbol, Type, TypeProblem, ValueReference};
 use crate::source::file_types::Family;
 use foldhash::HashSet;
 use matrix::MatrixLookup;
@@ -27,12 +27,15 @@ pub(crate) static BAKE: ToolLanguage = ToolLanguage {
     language: "bake",
     family: Family::Bake,
     schema: BuiltIn::new(include_str!("bake.schema.hcl")),
-    functions: LazyLock::new(|| functions(&[COMMON_FUNCTIONS, include_str!("functions.txt")])),
+    functions: &FUNCTIONS,
     kinds: &[&VARIABLE, &TARGET, &FUNCTION],
     durations: &[],
     reads_directory: true,
     rules: &BakeRules,
 };
+
+static FUNCTIONS: LazyLock<FunctionTable> =
+    LazyLock::new(|| functions(&[COMMON_FUNCTIONS, include_str!("functions.txt")]));
 
 /// Variables, which references name without a root. An attribute at the top level defines one too.
 const VARIABLE: ToolNameKind = ToolNameKind {

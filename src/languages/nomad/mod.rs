@@ -12,7 +12,9 @@ use crate::languages::table_checker::{
 };
 use crate::messages::{duplicate_block, invalid_type, non_constant_value};
 use crate::schema::built_in::BuiltIn;
-use crate::semantic::types::{CollectionKind, ResolvedSymbol, Type, TypeProblem, ValueReference};
+use crate::semantic::types::{
+    CollectionKind, FunctionTable, ResolvedSymbol, Type, TypeProblem, ValueReference,
+};
 use crate::source::file_types::{Family, FileType};
 use crate::suggest::similar_name;
 use crate::syntax::document::Node;
@@ -23,7 +25,7 @@ pub(crate) static NOMAD: ToolLanguage = ToolLanguage {
     language: "nomad",
     family: Family::Nomad,
     schema: BuiltIn::new(include_str!("nomad.schema.hcl")),
-    functions: LazyLock::new(|| functions(&[COMMON_FUNCTIONS, include_str!("functions.txt")])),
+    functions: &FUNCTIONS,
     kinds: &[&VARIABLE, &LOCAL],
     durations: &[
         "connect_timeout",
@@ -52,6 +54,9 @@ pub(crate) static NOMAD: ToolLanguage = ToolLanguage {
     reads_directory: false,
     rules: &NomadRules,
 };
+
+static FUNCTIONS: LazyLock<FunctionTable> =
+    LazyLock::new(|| functions(&[COMMON_FUNCTIONS, include_str!("functions.txt")]));
 
 /// The usual types of blocks in a file with a job, or with a part of a job.
 const JOB_BLOCKS: [&str; 5] = ["job", "group", "task", "variable", "locals"];

@@ -18,7 +18,7 @@ use crate::messages::{
 };
 use crate::schema::Body;
 use crate::schema::built_in::BuiltIn;
-use crate::semantic::types::{ResolvedSymbol, Type, TypeProblem, ValueReference};
+use crate::semantic::types::{FunctionTable, ResolvedSymbol, Type, TypeProblem, ValueReference};
 use crate::source::file_types::Family;
 use crate::span::Span;
 use crate::version::{MinorRelease, VersionConstraint};
@@ -30,12 +30,15 @@ pub(crate) static PACKER: ToolLanguage = ToolLanguage {
     language: "packer",
     family: Family::Packer,
     schema: BuiltIn::new(include_str!("packer.schema.hcl")),
-    functions: LazyLock::new(|| functions(&[COMMON_FUNCTIONS, include_str!("functions.txt")])),
+    functions: &FUNCTIONS,
     kinds: &[&VARIABLE, &LOCAL, &DATA, &SOURCE],
     durations: &["pause_before", "timeout"],
     reads_directory: true,
     rules: &PackerRules,
 };
+
+static FUNCTIONS: LazyLock<FunctionTable> =
+    LazyLock::new(|| functions(&[COMMON_FUNCTIONS, include_str!("functions.txt")]));
 
 /// The release that the tables describe.
 const NEWEST: MinorRelease = MinorRelease::new(1, 16);

@@ -54,7 +54,7 @@ impl LanguageEditor for TableAnalyzer {
     }
 
     fn functions(&self, cursor: &EditorCursor<'_>) -> Option<&'static FunctionTable> {
-        Some(&tool_of(&cursor.path, cursor.files).functions)
+        Some(tool_of(&cursor.path, cursor.files).functions)
     }
 
     fn type_at(&self, cursor: &EditorCursor<'_>) -> Option<(Span, Type)> {

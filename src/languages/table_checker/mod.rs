@@ -57,7 +57,7 @@ pub(crate) struct ToolLanguage {
     pub(crate) language: &'static str,
     pub(crate) family: Family,
     pub(crate) schema: BuiltIn,
-    pub(crate) functions: LazyLock<FunctionTable>,
+    pub(crate) functions: &'static LazyLock<FunctionTable>,
     pub(crate) kinds: &'static [&'static ToolNameKind],
     /// Attributes of the schema whose strings are durations.
     pub(crate) durations: &'static [&'static str],

@@ -55,7 +55,7 @@ impl InferenceScope for CheckerScope<'_, '_> {
     }
 
     fn functions(&self) -> Option<&'static FunctionTable> {
-        Some(&self.checker.tool.functions)
+        Some(self.checker.tool.functions)
     }
 
     fn intercept_call(

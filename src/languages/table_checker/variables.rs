@@ -61,7 +61,7 @@ impl<'a> TableChecker<'a> {
             root: variable_kind.and_then(ToolNameKind::root),
             name,
             value,
-            functions: &self.tool.functions,
+            functions: self.tool.functions,
             budget: &self.inference.step_budget,
         };
 

@@ -1,9 +1,8 @@
 //! The analyzer of Terragrunt. Each configuration file is checked on its own, so a `unit` in this file is
 //! the path of a configuration. Generated files are checked as a part of their Terraform module.
 
-use super::checks::reason_for_unchecked_inputs;
-use super::checks::report_unit_failures;
-use super::stacks::find_stack_file;
+use super::checks::{reason_for_unchecked_inputs, report_unit_failures};
+use super::model::stacks::find_stack_file;
 use super::{ConfigReaders, TERRAGRUNT, TerragruntUnit};
 use crate::db::{Files, ParsedFile, parent};
 use crate::diagnostic::omission::OmissionKind;
@@ -54,7 +53,7 @@ impl Analyzer for Terragrunt {
     }
 
     fn secrets(&self, path: &Path, files: Files<'_>) -> Vec<Span> {
-        super::secrets::secret_spans(path, files).to_vec()
+        super::model::secrets::secret_spans(path, files).to_vec()
     }
 
     fn grammar(&self, path: &Path, files: Files<'_>) -> Option<(&'static Schema, BodyId)> {

@@ -10,8 +10,9 @@
 //! }
 //! ```
 
-use super::evaluation::{UNKNOWN, UnitConfig, UnitEvaluator};
-use super::merge_strategy::{MergeStrategy, MergedFile};
+use super::model::evaluation::{UNKNOWN, UnitConfig, UnitEvaluator};
+use super::model::merge_strategy::{MergeStrategy, MergedFile};
+use super::model::unit::UnitPlace;
 use super::{TerragruntUnit, UnitIndex};
 use crate::config::terraform::InlineVariable;
 use crate::db::{Derived, Files, ParsedFile};
@@ -21,7 +22,6 @@ use crate::languages::terraform::deployment::stack_instance::StackInstance;
 use crate::languages::terraform::deployment::unit_files::{CopiedEntry, UnitFiles};
 use crate::languages::terraform::evaluation::copied_variable_files;
 use crate::languages::terraform::model::UNKNOWN_NAME;
-use crate::languages::terragrunt::unit::UnitPlace;
 use crate::semantic::types::{Marks, Type};
 use crate::source::absolute;
 use crate::syntax::document::{Document, Node};

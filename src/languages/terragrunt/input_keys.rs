@@ -7,9 +7,9 @@
 //! )
 //! ```
 
-use super::evaluation::native_tree;
-use super::objects::{has_only_literal_keys, merged_parts};
-use super::possible_names::PossibleNames;
+use super::model::evaluation::native_tree;
+use super::model::objects::{has_only_literal_keys, merged_parts};
+use super::model::possible_names::PossibleNames;
 use crate::db::{Derived, Files, ParsedFile};
 use crate::span::Span;
 use crate::syntax::document::{Document, ValueTree};

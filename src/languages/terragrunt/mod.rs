@@ -11,31 +11,21 @@ mod checks;
 
 pub(crate) mod edges;
 mod editor;
-mod evaluation;
 mod input_keys;
 mod known_inputs;
-mod merge_strategy;
+pub(crate) mod model;
 mod module_rename;
-mod objects;
 mod orchestrator;
-mod placement;
 mod planning;
-mod possible_names;
-mod readers;
-mod reads;
 mod rename;
-mod secrets;
-mod settings;
-mod stacks;
 mod symbols;
-mod unit;
 mod unit_values;
 
 pub(crate) use analyzer::Terragrunt;
 pub(crate) use checks::{STACK, TERRAGRUNT, files_with_failures_of, tool_of};
-pub(crate) use readers::ConfigReaders;
-use stacks::StackIndex;
-use unit::{TerragruntUnit, UnitIndex};
+pub(crate) use model::readers::ConfigReaders;
+use model::stacks::StackIndex;
+use model::unit::{TerragruntUnit, UnitIndex};
 
 /// The name of a unit file in native syntax.
 pub(crate) const UNIT_FILE: &str = "terragrunt.hcl";

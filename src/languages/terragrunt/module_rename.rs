@@ -1,8 +1,8 @@
 //! Refuses to rename a symbol of a Terraform module if a unit may use it in a place that the rename cannot
 //! change. The symbols of configurations are checked in [`super::rename`].
 
+use super::model::unit::mentions_directory;
 use super::symbols::find_interface_uses;
-use super::unit::mentions_directory;
 use super::{TerragruntUnit, UnitIndex};
 use crate::languages::terraform::editor::{RenameVerdict, UseSearch};
 use crate::languages::terraform::model::{GeneratedSource, Role, SymbolKind, module_paths};

@@ -2,8 +2,9 @@
 
 use super::arguments::{UsedVariableFiles, may_pass_variable};
 use super::input_keys::PossibleInputs;
+use super::model::stacks::{StackExpansion, StackIndex, doubt_about_stack};
+use super::model::unit::{find_unit_file, mentions_directory};
 use super::planning::is_planned_in;
-use super::unit::{find_unit_file, mentions_directory};
 use super::unit_values::unit_values;
 use super::{STACK_FILE, Terragrunt, TerragruntUnit, UNIT_FILE, UnitIndex, module_rename};
 use crate::db::{Files, parent};
@@ -12,7 +13,6 @@ use crate::languages::interface::symbols::SymbolRename;
 use crate::languages::terraform::deployment::{Deployment, Orchestrator, UnitValues};
 use crate::languages::terraform::editor::{RenameVerdict, UseSearch};
 use crate::languages::terraform::evaluation::EvaluationPurpose;
-use crate::languages::terragrunt::stacks::{StackExpansion, StackIndex, doubt_about_stack};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 

@@ -2,8 +2,8 @@
 //!
 //! Some configurations only exist to be included by other units, or to be copied by stacks.
 
-use super::placement::is_below_catalog;
-use super::stacks::ReadValues;
+use super::model::placement::is_below_catalog;
+use super::model::stacks::ReadValues;
 use super::{ConfigReaders, STACK_FILE, StackIndex, TerragruntUnit, VALUES_FILE};
 use crate::db::{Files, parent};
 use crate::languages::terraform::model::{Declaration, Module};

@@ -2,13 +2,13 @@
 //! `mock_outputs`, and `dependency.NAME.outputs.X`.
 
 use super::TerragruntUnit;
-use super::evaluation::{UnitEvaluator, native_tree};
 use super::input_keys::InputKeys;
+use super::model::evaluation::{UnitEvaluator, native_tree};
+use super::model::unit::{UnitPlace, resolve_unit};
 use crate::db::{Files, ParsedFile};
 use crate::languages::interface::symbols::{Occurrence, Role, Symbol};
 use crate::languages::terraform::editor::kind_of;
 use crate::languages::terraform::model::SymbolKind;
-use crate::languages::terragrunt::unit::{UnitPlace, resolve_unit};
 use crate::sort;
 use crate::span::Span;
 use crate::syntax::document::{Document, Node};

@@ -2,16 +2,16 @@
 
 use super::TerragruntUnit;
 use super::arguments::ExtraValues;
-use super::evaluation::{EnvVariables, UnitEvaluator};
 use super::known_inputs::{UnitInputs, read_inputs};
-use super::placement::may_run_in_copy;
+use super::model::evaluation::{EnvVariables, UnitEvaluator};
+use super::model::placement::may_run_in_copy;
+use super::model::unit::UnitPlace;
 use crate::db::Files;
 use crate::diagnostic::omission::UnknownUnitInputs;
 use crate::languages::terraform::deployment::unit_files::UnitFiles;
 use crate::languages::terraform::deployment::{DeclaredEnvironment, InputsObject, UnitValues};
 use crate::languages::terraform::evaluation::EvaluationPurpose;
 use crate::languages::terraform::model::{GeneratedSource, ModuleFile, Role};
-use crate::languages::terragrunt::unit::UnitPlace;
 use std::sync::Arc;
 
 /// Returns the values of a unit, or the reason why something else may replace any of its inputs.

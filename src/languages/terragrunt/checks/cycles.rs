@@ -11,9 +11,9 @@ use crate::languages::interface::cycles::{
     GraphCycle, TooManyVertices, components, shortest_cycle,
 };
 use crate::languages::table_checker::TableChecker;
-use crate::languages::terragrunt::evaluation::ConfigFailure;
-use crate::languages::terragrunt::placement::is_run;
-use crate::languages::terragrunt::unit::{UnitDependencies, UnitDependency};
+use crate::languages::terragrunt::model::evaluation::ConfigFailure;
+use crate::languages::terragrunt::model::placement::is_run;
+use crate::languages::terragrunt::model::unit::{UnitDependencies, UnitDependency};
 use crate::languages::terragrunt::{TerragruntUnit, UnitIndex};
 use crate::messages::reference_cycle;
 use crate::source::path::relative_path;

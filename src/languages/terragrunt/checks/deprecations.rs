@@ -16,7 +16,7 @@ use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, Fix};
 use crate::languages::table_checker::{AttributeCall, TableChecker, TableItem};
 use crate::languages::terragrunt::UNIT_FILE;
-use crate::languages::terragrunt::settings::required_version;
+use crate::languages::terragrunt::model::settings::required_version;
 use crate::messages::deprecated_attribute;
 use crate::version::MinorRelease;
 use std::path::Path;

@@ -1,8 +1,8 @@
 //! Finds the local values of a file that other files may use, so that they are not reported as unused.
 
 use crate::db::{Derived, Files};
-use crate::languages::terragrunt::possible_names::{PossibleNames, names_read_from};
-use crate::languages::terragrunt::unit::unit_configured_by;
+use crate::languages::terragrunt::model::possible_names::{PossibleNames, names_read_from};
+use crate::languages::terragrunt::model::unit::unit_configured_by;
 use crate::languages::terragrunt::{ConfigReaders, STACK_FILE};
 use foldhash::HashSet;
 use std::path::Path;

@@ -1,16 +1,18 @@
 //! Reports calls that fail because a file does not exist, such as `find_in_parent_folders("root.hcl")`.
 
+use super::checked_unit;
 use super::deprecations::is_root_renamed;
-use super::paths::{has_certain_root, is_missing};
-use super::{checked_unit, missing_part};
 use crate::db::{Files, parent};
 use crate::diagnostic::{Diagnostic, Severity};
 use crate::languages::table_checker::{AttributeCall, TableChecker};
 use crate::languages::terragrunt::UNIT_FILE;
-use crate::languages::terragrunt::evaluation::{CertainText, native_tree};
-use crate::languages::terragrunt::placement::is_run;
-use crate::languages::terragrunt::reads::READ_CONFIG;
-use crate::languages::terragrunt::unit::UnitPlace;
+use crate::languages::terragrunt::model::evaluation::{CertainText, native_tree};
+use crate::languages::terragrunt::model::missing_paths::{
+    has_certain_root, is_missing, missing_part,
+};
+use crate::languages::terragrunt::model::placement::is_run;
+use crate::languages::terragrunt::model::reads::READ_CONFIG;
+use crate::languages::terragrunt::model::unit::UnitPlace;
 use crate::messages::{invalid_source, missing_file};
 use crate::source::absolute;
 use std::path::Path;

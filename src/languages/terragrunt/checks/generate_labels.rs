@@ -11,7 +11,7 @@ use crate::db::ParsedFile;
 use crate::diagnostic::{Location, RelatedFile};
 use crate::languages::table_checker::TableChecker;
 use crate::languages::terragrunt::TerragruntUnit;
-use crate::languages::terragrunt::merge_strategy::{MergeStrategy, MergedFile};
+use crate::languages::terragrunt::model::merge_strategy::{MergeStrategy, MergedFile};
 use crate::messages::duplicate_definition;
 use crate::span::Span;
 use crate::syntax::document::Node;

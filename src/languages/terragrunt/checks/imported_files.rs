@@ -1,10 +1,10 @@
 //! Finds the files whose values a unit file can refer to, and the names that these files define.
 
 use crate::db::{Derived, Files, ParsedFile};
-use crate::languages::terragrunt::evaluation::{CertainText, local_attributes, native_tree};
-use crate::languages::terragrunt::placement::is_run;
-use crate::languages::terragrunt::reads::{READ_CONFIG, read_config_path};
-use crate::languages::terragrunt::unit::{UnitPlace, unit_configured_by};
+use crate::languages::terragrunt::model::evaluation::{CertainText, local_attributes, native_tree};
+use crate::languages::terragrunt::model::placement::is_run;
+use crate::languages::terragrunt::model::reads::{READ_CONFIG, read_config_path};
+use crate::languages::terragrunt::model::unit::{UnitPlace, unit_configured_by};
 use crate::languages::terragrunt::{TerragruntUnit, VALUES_FILE};
 use crate::semantic::types::{Marks, ObjectField, Type, infer_constant};
 use crate::syntax::document::ValueTree;

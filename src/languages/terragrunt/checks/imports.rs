@@ -8,12 +8,12 @@
 //! ```
 
 use super::imported_files::{ImportKind, resolve_import};
-use super::references::fitting_names;
 use super::{INCLUDE, checked_unit};
 use crate::languages::table_checker::{
     LOCAL, NameMention, TableChecker, TableItem, failure, named_step, unknown_name,
 };
-use crate::languages::terragrunt::placement::is_run;
+use crate::languages::terragrunt::model::placement::is_run;
+use crate::languages::terragrunt::model::possible_names::fitting_names;
 use crate::messages::unknown_symbol;
 use crate::semantic::types::{ResolvedSymbol, Type, TypeProblem, ValueReference};
 use crate::text::PathText;

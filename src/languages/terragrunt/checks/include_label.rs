@@ -4,10 +4,9 @@
 
 use crate::diagnostic::edit::{Edit, Fix};
 use crate::languages::table_checker::TableItem;
-use crate::languages::terragrunt::evaluation::takes_include_label;
+use crate::languages::terragrunt::model::evaluation::takes_include_label;
 use crate::span::Span;
-use crate::syntax::document::PlainText;
-use crate::syntax::document::{Document, Node};
+use crate::syntax::document::{Document, Node, PlainText};
 use crate::syntax::parse::unwrapped;
 use crate::syntax::reach::visit_parts;
 use hcl_edit::Span as _;

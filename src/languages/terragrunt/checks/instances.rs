@@ -1,6 +1,5 @@
 //! The mistakes that only show in an instance of a stack, and what the run says about blocks without an instance.
 
-use super::inputs::reason_for_unknown_module;
 use crate::db::{Derived, Files, parent};
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::omission::{OmissionKind, UncheckedCall};
@@ -8,10 +7,11 @@ use crate::languages::interface::UnitReport;
 use crate::languages::table_checker::TableAnalyzer;
 use crate::languages::terraform::deployment::stack_instance::StackInstance;
 use crate::languages::terragrunt::TerragruntUnit;
-use crate::languages::terragrunt::evaluation::ConfigFailure;
-use crate::languages::terragrunt::stacks::{
+use crate::languages::terragrunt::model::evaluation::ConfigFailure;
+use crate::languages::terragrunt::model::stacks::{
     ExpansionFault, MAX_INSTANCES, StackExpansion, StackIndex, doubt_about_stack,
 };
+use crate::languages::terragrunt::model::unit_module::reason_for_unknown_module;
 use crate::messages::{limit_exceeded, reference_cycle};
 use crate::source::path::relative_path;
 use crate::text::PathText;

@@ -9,7 +9,7 @@ use crate::diagnostic::Diagnostic;
 use crate::diagnostic::full::FullDiagnostic;
 use crate::languages::table_checker::TableItem;
 use crate::languages::terragrunt::ConfigReaders;
-use crate::languages::terragrunt::settings::required_version;
+use crate::languages::terragrunt::model::settings::required_version;
 use crate::messages::{
     deprecated_attribute, invalid_label, missing_attribute, unknown_attribute, unlabeled_include,
 };

@@ -10,7 +10,7 @@ use crate::db::{Files, ParsedFile};
 use crate::diagnostic::edit::{Edit, Fix};
 use crate::languages::table_checker::TableItem;
 use crate::languages::terragrunt::ConfigReaders;
-use crate::languages::terragrunt::settings::required_version;
+use crate::languages::terragrunt::model::settings::required_version;
 use crate::schema::tool_deprecation::AffectedReleases;
 use crate::semantic::types::constant_bool;
 use std::path::Path;

@@ -5,9 +5,9 @@ use super::inputs::{passed_outputs, shared_inputs};
 use super::paths::find_missing_dependency;
 use crate::db::{Derived, Files};
 use crate::languages::terragrunt::TerragruntUnit;
-use crate::languages::terragrunt::evaluation::{ConfigFailure, UnitEvaluator};
-use crate::languages::terragrunt::placement::is_run;
-use crate::languages::terragrunt::unit::UnitDependencies;
+use crate::languages::terragrunt::model::evaluation::{ConfigFailure, UnitEvaluator};
+use crate::languages::terragrunt::model::placement::is_run;
+use crate::languages::terragrunt::model::unit::UnitDependencies;
 use std::path::Path;
 
 /// The mistakes of the unit in a directory.

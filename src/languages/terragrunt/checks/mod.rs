@@ -1,6 +1,6 @@
 //! The checks of Terragrunt configurations and stacks.
 //!
-//! [`crate::languages::table_checker`] checks them against the schemas and the table of functions in this directory.
+//! [`crate::languages::table_checker`] checks them against the schemas in this directory and the table of functions.
 //! [`TerragruntRules`] resolves their references, and runs the checks that tables cannot express.
 
 mod cycles;
@@ -24,33 +24,26 @@ mod references;
 mod remote_state;
 mod stack;
 mod stack_values;
-mod template_functions;
 mod top_level;
 mod unit_failures;
-mod unit_module;
 
-pub(super) use dependency_references::{
-    OUTPUT_STEPS, ReferenceVerdict, check_reference, dependency_module,
-};
 pub(super) use imported_files::{ImportKind, resolve_import};
 pub(super) use inputs::reason_for_unchecked_inputs;
 pub(super) use instances::report_expansion;
-pub(super) use merged_blocks::may_define;
-pub(super) use paths::{has_certain_root, is_missing, missing_part};
-pub(super) use template_functions::{depends_on_release, template_functions};
 pub(crate) use unit_failures::files_with_failures_of;
 pub(super) use unit_failures::report_unit_failures;
 
-use super::evaluation::native_tree;
-use super::settings::required_version;
+use super::model::evaluation::native_tree;
+use super::model::functions::FUNCTIONS;
+use super::model::settings::required_version;
+use super::model::unit::unit_evaluating;
 use super::{STACK_FILE, TerragruntUnit, VALUES_FILE};
 use crate::db::{Files, ParsedFile};
 use crate::id::FileId;
 use crate::languages::table_checker::{
     AttributeCall, DiagnosticFilter, LOCAL, NameDefiner, TableChecker, TableItem, ToolLanguage,
-    ToolNameKind, ToolRules, failure, functions,
+    ToolNameKind, ToolRules, failure,
 };
-use crate::languages::terragrunt::unit::unit_evaluating;
 use crate::messages::invalid_label;
 use crate::schema::built_in::BuiltIn;
 use crate::semantic::types::{ResolvedSymbol, TypeProblem, ValueReference, is_assertion};
@@ -59,8 +52,7 @@ use crate::syntax::parse::{calls_any, unwrapped};
 use crate::version::{MinorRelease, VersionConstraint};
 use exported_locals::ExportedLocals;
 use std::path::{Path, PathBuf};
-use std::sync::{Arc, LazyLock};
-use template_functions::{OF_OPENTOFU, OF_TERRAFORM};
+use std::sync::Arc;
 
 /// The tables and rules for all configurations except stacks.
 pub(crate) static TERRAGRUNT: ToolLanguage = tool(
@@ -108,9 +100,7 @@ const fn tool(
         language,
         family: Family::Terragrunt,
         schema: BuiltIn::new(schema),
-        functions: LazyLock::new(|| {
-            functions(&[OF_TERRAFORM, OF_OPENTOFU, include_str!("functions.txt")])
-        }),
+        functions: &FUNCTIONS,
         kinds,
         durations: &[],
         reads_directory: false,

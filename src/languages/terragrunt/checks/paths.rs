@@ -1,18 +1,19 @@
 //! Reports paths to configurations and modules that do not exist.
 
 use super::{CHECKED_FILE, checked_unit};
-use crate::db::{Files, parent};
+use crate::db::Files;
 use crate::diagnostic::{Diagnostic, Severity};
 use crate::languages::table_checker::{TableChecker, TableItem};
-use crate::languages::terragrunt::evaluation::{CertainText, native_tree};
-use crate::languages::terragrunt::placement::{is_run, may_run_in_copy};
-use crate::languages::terragrunt::stacks::{is_generated, may_create};
-use crate::languages::terragrunt::unit::{
+use crate::languages::terragrunt::model::evaluation::{CertainText, native_tree};
+use crate::languages::terragrunt::model::missing_paths::{
+    has_certain_root, is_missing, missing_part,
+};
+use crate::languages::terragrunt::model::placement::{is_run, may_run_in_copy};
+use crate::languages::terragrunt::model::unit::{
     UnitDependencies, UnitDependency, UnitPlace, unit_configured_by,
 };
 use crate::languages::terragrunt::{ConfigReaders, TerragruntUnit};
 use crate::messages::invalid_source;
-use crate::source::absolute;
 use crate::span::Span;
 use crate::suggest::did_you_mean;
 use crate::text::PathText;
@@ -143,37 +144,4 @@ fn diagnose_missing_path(
 /// Checks whether a `source` is neither a remote address nor a path with a query, such as `../m?ref=v1`.
 fn is_plain_path(source: &str) -> bool {
     (source.starts_with('.') || Path::new(source).has_root()) && !source.contains('?')
-}
-
-/// Checks whether nothing is at `path`, which starts at `directory`, and nothing suggests that the path
-/// is created later.
-pub(crate) fn is_missing(directory: &Path, path: &str, files: Files<'_>) -> bool {
-    let absolute_path = absolute(directory, path.as_ref());
-    if is_generated(&absolute_path) {
-        return !may_create(&absolute_path, files);
-    }
-    if files.locate(directory, &absolute_path).is_some() {
-        return false;
-    }
-
-    let may_exist_later = files.is_ignored_or_excluded(&absolute_path)
-        || may_create(&absolute_path, files)
-        || files.is_in_missing_submodule(directory, &absolute_path);
-    !may_exist_later
-}
-
-/// Returns a missing `path` from its first name that does not exist: `vendored/vpc` for `../vendored/vpc`.
-pub(crate) fn missing_part(directory: &Path, path: &str, files: Files<'_>) -> String {
-    let path = absolute(directory, path.as_ref());
-    let existing_part = path
-        .ancestors()
-        .skip(1)
-        .find(|part| !is_missing(directory, &part.to_string_lossy(), files));
-    existing_part.and_then(|part| path.strip_prefix(part).ok()).unwrap_or(&path).with_slashes()
-}
-
-/// Checks whether the file at `path` is in a Git repository. Outside Git, the project root is guessed, so a
-/// missing path is at most a warning.
-pub(crate) fn has_certain_root(path: &Path, files: Files<'_>) -> bool {
-    files.is_git_root(&files.repository(parent(path)))
 }

@@ -4,9 +4,7 @@
 use super::imported_files::{ImportKind, read_values_file};
 use super::{DEPENDENCY, FEATURE, dependency_references, imports};
 use crate::diagnostic::Severity;
-use crate::languages::table_checker::{
-    LOCAL, TableChecker, TableItem, failure, fits_step, uniform_object,
-};
+use crate::languages::table_checker::{LOCAL, TableChecker, TableItem, failure, uniform_object};
 use crate::languages::terragrunt::{ConfigReaders, STACK_FILE};
 use crate::messages::unknown_symbol;
 use crate::semantic::types::{ResolvedSymbol, Type, TypeProblem, ValueReference};
@@ -114,21 +112,4 @@ fn reject_dependency_in_locals<'a>(
     let reason = "local values are evaluated before dependencies";
     let unavailable = unknown_symbol::unavailable(reference.span, "dependency", reason);
     problems.push(failure(unavailable.at_most(severity)));
-}
-
-/// Returns the attributes of `object` that can be suggested for a misspelled name in `reference`.
-///
-/// `next_step` is the index of the step after the name. An attribute is left out if it cannot take that
-/// step. For example, a string is not suggested for `tagz` in `include.root.locals.tagz.team`.
-pub(super) fn fitting_names<'t>(
-    object: &'t Type,
-    reference: &ValueReference<'_>,
-    next_step: usize,
-) -> impl Iterator<Item = &'t str> {
-    object
-        .fields()
-        .unwrap_or_default()
-        .iter()
-        .filter(move |field| fits_step(&field.value, reference, next_step))
-        .map(|field| &*field.name)
 }

@@ -21,12 +21,12 @@ use crate::languages::terraform::deployment::unit_files::UnitFiles;
 use crate::languages::terraform::grammar::backend_settings::BackendSchema;
 use crate::languages::terraform::model::{Module, Role, ToolPins, UNKNOWN_NAME};
 use crate::languages::terraform::tool::Toolchain;
-use crate::languages::terragrunt::evaluation::{
+use crate::languages::terragrunt::model::evaluation::{
     ConfigFailure, UnitEvaluator, last_name, native_tree,
 };
-use crate::languages::terragrunt::objects::merged_parts;
-use crate::languages::terragrunt::settings::literal_setting;
-use crate::languages::terragrunt::unit::UnitPlace;
+use crate::languages::terragrunt::model::objects::merged_parts;
+use crate::languages::terragrunt::model::settings::literal_setting;
+use crate::languages::terragrunt::model::unit::UnitPlace;
 use crate::languages::terragrunt::{ConfigReaders, TerragruntUnit};
 use crate::messages::missing_attribute;
 use crate::schema::tool_deprecation::ToolDeprecation;

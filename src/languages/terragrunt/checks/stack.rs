@@ -1,15 +1,17 @@
 //! Checks the `source`, `path` and `values` of the `unit` and `stack` blocks of a stack.
 
-use super::paths::{has_certain_root, is_missing};
-use super::{missing_part, stack_values};
+use super::stack_values;
 use crate::db::{Files, parent};
 use crate::diagnostic::Severity;
 use crate::languages::table_checker::{TableChecker, TableItem};
 use crate::languages::terragrunt::TerragruntUnit;
-use crate::languages::terragrunt::placement::may_run_in_copy;
-use crate::languages::terragrunt::settings::may_be_true;
-use crate::languages::terragrunt::stacks::StackComponent;
-use crate::languages::terragrunt::unit::UnitPlace;
+use crate::languages::terragrunt::model::missing_paths::{
+    has_certain_root, is_missing, missing_part,
+};
+use crate::languages::terragrunt::model::placement::may_run_in_copy;
+use crate::languages::terragrunt::model::settings::may_be_true;
+use crate::languages::terragrunt::model::stacks::StackComponent;
+use crate::languages::terragrunt::model::unit::UnitPlace;
 use crate::messages::{duplicate_definition, invalid_source, invalid_value};
 use crate::semantic::types::Type;
 use crate::source::absolute;

@@ -12,7 +12,7 @@ use crate::db::{Files, parent};
 use crate::diagnostic::Severity;
 use crate::languages::table_checker::{TableChecker, TableItem};
 use crate::languages::terragrunt::VALUES_FILE;
-use crate::languages::terragrunt::stacks::{ReadValues, StackIndex};
+use crate::languages::terragrunt::model::stacks::{ReadValues, StackIndex};
 use crate::messages::{missing_argument, unknown_argument};
 use crate::semantic::types::Type;
 use std::path::Path;

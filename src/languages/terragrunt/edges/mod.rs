@@ -5,13 +5,13 @@ mod plan;
 pub(crate) use plan::unit_plan_edges;
 
 use super::arguments::value_sources;
-use super::evaluation::{UNKNOWN, UnitEvaluator};
-use super::reads::UnitReads;
-use super::unit::{SourcePath, UnitDependencies, UnitPlace};
+use super::model::evaluation::{UNKNOWN, UnitEvaluator};
+use super::model::reads::UnitReads;
+use super::model::stacks::{StackExpansion, StackIndex};
+use super::model::unit::{SourcePath, UnitDependencies, UnitPlace};
 use super::{STACK_FILE, TerragruntUnit, UNIT_FILE, VALUES_FILE};
 use crate::db::{Files, parent};
 use crate::languages::interface::{EdgeReason, UnitEdge};
-use crate::languages::terragrunt::stacks::{StackExpansion, StackIndex};
 use crate::source::absolute;
 use indexmap::IndexSet;
 use std::iter::once;

@@ -3,10 +3,11 @@
 use crate::db::{Files, ParsedFile, parent};
 use crate::languages::interface::{EdgeReason, UnitEdge};
 use crate::languages::terraform::edges::{generated_file_edges, source_edges};
-use crate::languages::terragrunt::evaluation::{UNKNOWN, UnitConfig, UnitEvaluator};
-use crate::languages::terragrunt::stacks::{MAX_INSTANCES, StackExpansion};
-use crate::languages::terragrunt::stacks::{instance_at, nearest_root_config};
-use crate::languages::terragrunt::unit::{SourcePath, UnitPlace, evaluate_source};
+use crate::languages::terragrunt::model::evaluation::{UNKNOWN, UnitConfig, UnitEvaluator};
+use crate::languages::terragrunt::model::stacks::{
+    MAX_INSTANCES, StackExpansion, instance_at, nearest_root_config,
+};
+use crate::languages::terragrunt::model::unit::{SourcePath, UnitPlace, evaluate_source};
 use crate::languages::terragrunt::{STACK_FILE, TerragruntUnit, UNIT_FILE};
 use crate::source::path::absolute;
 use crate::syntax::document::Node;

@@ -4,19 +4,19 @@
 mod paths;
 mod stack_values;
 
-use super::checks::{ImportKind, dependency_module, resolve_import};
-use super::stacks::{ReadValues, StackComponent};
+use super::checks::{ImportKind, resolve_import};
+use super::model::dependency_outputs::dependency_module;
+use super::model::stacks::{ReadValues, StackComponent, StackIndex};
+use super::model::unit::{UnitPlace, find_unit_file, unit_evaluating};
 use super::symbols::{find_interface_uses, find_uses_with_copies};
-use super::unit::{UnitPlace, find_unit_file};
 use super::{STACK, STACK_FILE, TERRAGRUNT, Terragrunt, TerragruntUnit, rename};
 use crate::db::{Files, ParsedFile, parent};
 use crate::languages::interface::editor::{EditorCursor, EditorTarget, LanguageEditor};
-use crate::languages::interface::symbols::{Occurrence, RenameError, Symbol};
-use crate::languages::interface::symbols::{SymbolRename, SymbolResolver};
+use crate::languages::interface::symbols::{
+    Occurrence, RenameError, Symbol, SymbolRename, SymbolResolver,
+};
 use crate::languages::table_checker::{TableAnalyzer, uniform_object};
 use crate::languages::terraform;
-use crate::languages::terragrunt::stacks::StackIndex;
-use crate::languages::terragrunt::unit::unit_evaluating;
 use crate::schema::types::Field;
 use crate::schema::{self, Item};
 use crate::semantic::types::{FunctionTable, Type};

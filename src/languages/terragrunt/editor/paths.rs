@@ -2,9 +2,9 @@
 
 use crate::db::{ParsedFile, parent};
 use crate::languages::interface::editor::EditorCursor;
-use crate::languages::terragrunt::evaluation::{UnitConfig, UnitEvaluator, native_tree};
-use crate::languages::terragrunt::reads::READ_CONFIG;
-use crate::languages::terragrunt::unit::UnitPlace;
+use crate::languages::terragrunt::model::evaluation::{UnitConfig, UnitEvaluator, native_tree};
+use crate::languages::terragrunt::model::reads::READ_CONFIG;
+use crate::languages::terragrunt::model::unit::UnitPlace;
 use crate::languages::terragrunt::{ConfigReaders, TerragruntUnit};
 use crate::semantic::types::READING_FUNCTIONS;
 use crate::source::absolute;

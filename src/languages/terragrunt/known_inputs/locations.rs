@@ -1,7 +1,7 @@
 //! Finds where the inputs in an evaluated object are written, so that diagnostics can point at them.
 
 use crate::db::{Files, ParsedFile};
-use crate::languages::terragrunt::evaluation::{UnitConfig, local_attributes};
+use crate::languages::terragrunt::model::evaluation::{UnitConfig, local_attributes};
 use crate::semantic::types::Type;
 use crate::span::Span;
 use crate::syntax::document::ValueTree;

@@ -1,23 +1,20 @@
 //! The values of the `inputs` of a unit, merged with the `inputs` of the files that it includes.
 
-mod deep_merge;
 mod locations;
 
-pub(super) use deep_merge::merge_deeply;
-
 use super::TerragruntUnit;
-use super::evaluation::{UnitConfig, UnitEvaluator, native_tree};
-use super::merge_strategy::{MergeStrategy, MergedFile};
-use super::objects::merged_parts;
-use super::secrets::secret_spans;
+use super::model::deep_merge::merge_included_values;
+use super::model::evaluation::{UnitConfig, UnitEvaluator, native_tree};
+use super::model::merge_strategy::{MergeStrategy, MergedFile};
+use super::model::objects::merged_parts;
+use super::model::secrets::secret_spans;
+use super::model::stacks::forwarded_values;
+use super::model::unit::UnitPlace;
 use crate::db::{Derived, Files, ParsedFile};
 use crate::languages::terraform::deployment::stack_instance::WrittenValue;
 use crate::languages::terraform::deployment::{InputEntry, InputsObject};
-use crate::languages::terragrunt::stacks::forwarded_values;
-use crate::languages::terragrunt::unit::UnitPlace;
 use crate::semantic::types::Type;
 use crate::syntax::document::ValueTree;
-use deep_merge::merge_included_values;
 use hcl_edit::expr::Expression;
 use locations::{InputSpans, KeyLocations};
 use std::collections::BTreeMap;

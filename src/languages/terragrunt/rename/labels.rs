@@ -6,7 +6,7 @@ use crate::db::{Files, ParsedFile};
 use crate::languages::interface::symbols::{RenameError, SymbolRename};
 use crate::languages::table_checker::find_word;
 use crate::languages::terragrunt::ConfigReaders;
-use crate::languages::terragrunt::evaluation::takes_include_label;
+use crate::languages::terragrunt::model::evaluation::takes_include_label;
 use crate::span::Span;
 use crate::syntax::document::PlainText;
 use crate::syntax::reach::visit_parts;

@@ -5,11 +5,10 @@
 
 use super::RenamedKind;
 use crate::db::{Files, ParsedFile};
-use crate::languages::interface::symbols::Occurrence;
-use crate::languages::interface::symbols::SymbolRename;
+use crate::languages::interface::symbols::{Occurrence, SymbolRename};
 use crate::languages::terragrunt::ConfigReaders;
-use crate::languages::terragrunt::evaluation::local_attributes;
-use crate::languages::terragrunt::reads::READ_CONFIG;
+use crate::languages::terragrunt::model::evaluation::local_attributes;
+use crate::languages::terragrunt::model::reads::READ_CONFIG;
 use crate::span::Span;
 use crate::syntax::document::Document;
 use crate::syntax::parse::builtin_call;

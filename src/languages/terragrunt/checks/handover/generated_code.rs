@@ -23,7 +23,7 @@ use crate::languages::terraform::model::{
 };
 use crate::languages::terraform::tool::Toolchain;
 use crate::languages::terraform::typing::generated_code::CodeContext;
-use crate::languages::terragrunt::evaluation::ConfigFailure;
+use crate::languages::terragrunt::model::evaluation::ConfigFailure;
 use crate::messages::{invalid_template, invalid_version, unknown_symbol};
 use crate::providers::CORE;
 use crate::source::path::relative_path;

@@ -8,7 +8,7 @@ use crate::diagnostic::omission::UncheckedValues;
 use crate::languages::terraform::deployment::unit_files::{CopiedEntry, UnitFiles, is_signed};
 use crate::languages::terraform::deployment::{FileGenerator, GeneratorAction, GeneratorFlaw};
 use crate::languages::terraform::model::{Role, is_loaded_automatically};
-use crate::languages::terragrunt::evaluation::{ConfigFailure, UNKNOWN};
+use crate::languages::terragrunt::model::evaluation::{ConfigFailure, UNKNOWN};
 use crate::messages::{duplicate_definition, invalid_template, missing_file};
 use crate::source::path::relative_path;
 use crate::text::PathText;

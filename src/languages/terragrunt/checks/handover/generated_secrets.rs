@@ -6,8 +6,8 @@
 
 use crate::db::ParsedFile;
 use crate::languages::terraform::deployment::unit_files::UnitFiles;
-use crate::languages::terragrunt::evaluation::{UnitEvaluator, native_tree};
-use crate::languages::terragrunt::unit::UnitPlace;
+use crate::languages::terragrunt::model::evaluation::{UnitEvaluator, native_tree};
+use crate::languages::terragrunt::model::unit::UnitPlace;
 use crate::semantic::types::Marks;
 use crate::span::Span;
 use crate::text::PathText;

@@ -12,7 +12,7 @@ use crate::diagnostic::Location;
 use crate::diagnostic::omission::UncheckedValues;
 use crate::languages::terraform::model::{Module, Reference};
 use crate::languages::terragrunt::TerragruntUnit;
-use crate::languages::terragrunt::evaluation::ConfigFailure;
+use crate::languages::terragrunt::model::evaluation::ConfigFailure;
 use crate::messages::unknown_symbol;
 
 /// Reports the references of the module to definitions in the files that the unit replaces or leaves out.

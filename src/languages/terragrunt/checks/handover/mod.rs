@@ -14,14 +14,14 @@ mod unit_code;
 
 use super::remote_state;
 use super::unit_failures::place_in;
-use super::unit_module::UnitModule;
 use crate::db::{Derived, Files};
 use crate::diagnostic::omission::UncheckedValues;
 use crate::languages::terraform::deployment::unit_files::UnitFiles;
 use crate::languages::terraform::model::copies::is_downloaded_module;
 use crate::languages::terragrunt::TerragruntUnit;
-use crate::languages::terragrunt::evaluation::ConfigFailure;
-use crate::languages::terragrunt::placement::is_run;
+use crate::languages::terragrunt::model::evaluation::ConfigFailure;
+use crate::languages::terragrunt::model::placement::is_run;
+use crate::languages::terragrunt::model::unit_module::UnitModule;
 use crate::span::Span;
 use std::path::{Path, PathBuf};
 use unit_code::UnitCode;

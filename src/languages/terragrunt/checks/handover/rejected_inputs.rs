@@ -11,9 +11,9 @@ use crate::languages::terraform::typing::unit_inputs::{DeclaredType, check_input
 use crate::languages::terraform::typing::{ModuleInterface, ValueSite};
 use crate::languages::terragrunt::TerragruntUnit;
 use crate::languages::terragrunt::checks::inputs::input_override::InputOverride;
-use crate::languages::terragrunt::checks::unit_module::UnitModule;
-use crate::languages::terragrunt::evaluation::{ConfigFailure, UnitEvaluator};
 use crate::languages::terragrunt::known_inputs::{UnitInputs, read_inputs};
+use crate::languages::terragrunt::model::evaluation::{ConfigFailure, UnitEvaluator};
+use crate::languages::terragrunt::model::unit_module::UnitModule;
 use crate::messages::{unknown_argument, wrong_type};
 use crate::semantic::types::{Certainty, StepBudget, Type};
 use crate::suggest::similar_name;

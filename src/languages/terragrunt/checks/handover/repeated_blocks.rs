@@ -14,7 +14,7 @@ use crate::db::Files;
 use crate::diagnostic::{Diagnostic, Location};
 use crate::languages::terraform::model::{ModuleFile, Role, UNKNOWN_NAME, UniqueSetting};
 use crate::languages::terragrunt::TerragruntUnit;
-use crate::languages::terragrunt::evaluation::ConfigFailure;
+use crate::languages::terragrunt::model::evaluation::ConfigFailure;
 use crate::messages::duplicate_definition;
 use crate::span::Span;
 use foldhash::HashSet;

@@ -7,7 +7,7 @@ use crate::languages::terraform::evaluation::copied_variable_files;
 use crate::languages::terraform::model::{Module, ModuleFile, is_loaded_automatically};
 use crate::languages::terragrunt::TerragruntUnit;
 use crate::languages::terragrunt::arguments::ExtraValues;
-use crate::languages::terragrunt::evaluation::UnitEvaluator;
+use crate::languages::terragrunt::model::evaluation::UnitEvaluator;
 
 /// The runs in which an input of a unit is overridden.
 #[derive(Clone, Copy)]

@@ -14,7 +14,7 @@ use crate::languages::terraform::typing::unit_inputs::received_value;
 use crate::languages::terraform::typing::{ModuleInterface, ValueSite};
 use crate::languages::terragrunt::TerragruntUnit;
 use crate::languages::terragrunt::arguments::may_pass_variable;
-use crate::languages::terragrunt::checks::unit_module::UnitModule;
+use crate::languages::terragrunt::model::unit_module::UnitModule;
 use foldhash::HashMap;
 use std::borrow::Cow;
 use std::path::Path;

@@ -9,7 +9,6 @@ pub(super) mod shared_inputs;
 mod unset_variables;
 
 use super::CHECKED_FILE;
-use super::unit_module::UnitModule;
 use crate::db::{Files, parent};
 use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::omission::{OmissionReason, UncheckedCall};
@@ -17,9 +16,10 @@ use crate::languages::table_checker::{TableChecker, TableItem};
 use crate::languages::terraform::model::copies::ModuleLocation;
 use crate::languages::terragrunt::input_keys::InputKeys;
 use crate::languages::terragrunt::known_inputs::UnitInputs;
-use crate::languages::terragrunt::placement::{is_run, may_run_in_copy};
-use crate::languages::terragrunt::possible_names::names_read_from;
-use crate::languages::terragrunt::stacks::StackIndex;
+use crate::languages::terragrunt::model::placement::{is_run, may_run_in_copy};
+use crate::languages::terragrunt::model::possible_names::names_read_from;
+use crate::languages::terragrunt::model::stacks::StackIndex;
+use crate::languages::terragrunt::model::unit_module::{UnitModule, reason_for_unknown_module};
 use crate::languages::terragrunt::{ConfigReaders, TerragruntUnit};
 use crate::messages::unknown_argument;
 use crate::syntax::document::Document;
@@ -154,16 +154,4 @@ pub(crate) fn reason_for_unchecked_inputs(path: &Path, files: Files<'_>) -> Opti
 
     // A file that other files include is not a unit.
     if ConfigReaders::around(path, files).is_included(path) { None } else { Some(reason) }
-}
-
-/// Returns the reason why the variables of the module of a unit are not known.
-pub(super) fn reason_for_unknown_module(
-    unit: &TerragruntUnit,
-    files: Files<'_>,
-) -> Option<OmissionReason> {
-    if let Err(reason) = unit.locate_module(files) {
-        return Some(reason);
-    }
-    let gap = files.get::<UnitModule>(&unit.directory).gap.clone()?;
-    Some(UncheckedCall::IncompleteModuleOfUnit { gap }.into())
 }

@@ -8,10 +8,10 @@ use super::unset_variables::{diagnose_unset, find_unset_variables, retain_unset}
 use crate::db::{Derived, Files, ParsedFile};
 use crate::diagnostic::full::DiagnosticPrecedence;
 use crate::languages::terragrunt::checks::unit_failures::place_in;
-use crate::languages::terragrunt::checks::unit_module::UnitModule;
-use crate::languages::terragrunt::evaluation::ConfigFailure;
 use crate::languages::terragrunt::input_keys::InputKeys;
 use crate::languages::terragrunt::known_inputs::UnitInputs;
+use crate::languages::terragrunt::model::evaluation::ConfigFailure;
+use crate::languages::terragrunt::model::unit_module::UnitModule;
 use crate::languages::terragrunt::{ConfigReaders, STACK_FILE, TerragruntUnit};
 use crate::messages::unknown_argument;
 use crate::span::Span;

@@ -1,0 +1,201 @@
+//! Reads the files that a unit generates.
+//!
+//! ```hcl
+//! generate "provider" {
+//!   path      = "provider.tf"
+//!   if_exists = "overwrite_terragrunt"
+//!   contents  = "provider \"aws\" {}"
+//! }
+//! ```
+
+use crate::languages::terraform::deployment::{
+    Deployment, FileGenerator, GeneratorAction, GeneratorFlaw,
+};
+use crate::languages::terraform::model::{GeneratedSource, UNKNOWN_NAME};
+use crate::languages::terragrunt::model::evaluation::{
+    PossibleTexts, UNKNOWN, UnitConfig, native_tree, texts_of_values, unknown_texts,
+};
+use crate::languages::terragrunt::model::objects::has_only_literal_keys;
+use crate::semantic::types::{Marks, Type};
+use crate::span::Span;
+use crate::syntax::document::{BodyItems, Node};
+use crate::syntax::parse::{keys, unwrapped};
+use foldhash::HashSet;
+use std::path::{Path, PathBuf};
+
+/// Adds the generators of the configurations of one unit, starting with the one that takes precedence.
+pub(super) struct GeneratorReader<'d> {
+    pub(super) unit: &'d mut Deployment,
+    /// The labels of the blocks so far. A block replaces an included block with the same label.
+    pub(super) labels: HashSet<String>,
+}
+
+/// Returns the possible values of a setting of a generator. There are none if it is not set.
+type Settings<'a> = &'a dyn Fn(&str) -> Vec<Type>;
+
+impl GeneratorReader<'_> {
+    /// Adds the `generate` blocks among the top-level `items` of a configuration.
+    pub(super) fn add_blocks(&mut self, items: BodyItems<'_>, config: UnitConfig<'_>) {
+        for block in items.blocks("generate", 1) {
+            let settings = |name: &str| match block.attribute(name).map(native_tree) {
+                Some(Some(tree)) => config.alternatives(&tree, tree.expression()),
+                Some(None) => vec![Type::UNKNOWN],
+                None => Vec::new(),
+            };
+            if block.label().is_none_or(|label| self.labels.insert(label.text.into_owned())) {
+                self.add(config.file, block.header(), &settings);
+            }
+        }
+
+        // generate = { provider = { path = …, contents = … } }
+        let Some(tree) = items.attribute("generate").and_then(native_tree) else { return };
+        let object = unwrapped(tree.expression());
+
+        // An entry with a computed key is not read, and may generate any file.
+        self.unit.may_generate_more |= !has_only_literal_keys(object);
+        for key in keys(object) {
+            if self.labels.insert(key.name.to_owned()) {
+                let objects = config.alternatives(&tree, key.value);
+                self.add(config.file, tree.span_in_file(key.span), &|name| {
+                    fields_of(&objects, name)
+                });
+            }
+        }
+    }
+
+    /// Adds the file that a `remote_state` block generates.
+    pub(super) fn add_backend(&mut self, remote_state: Node<'_>, config: UnitConfig<'_>) {
+        let Some(attribute) = remote_state.attribute("generate") else { return };
+        let object = [config.evaluate_attribute(attribute)];
+        if object[0].is_null() {
+            return;
+        }
+
+        let path = object[0].field("path").and_then(Type::as_str);
+        let action = action(&|name| fields_of(&object, name)).unwrap_or(GeneratorAction::Unknown);
+
+        self.unit.generators.push(FileGenerator {
+            origin: config.file.to_owned(),
+            header: attribute.name_span(),
+            path: path.map_or_else(|| format!("{UNKNOWN_NAME}.tf").into(), path_in_module),
+            action,
+            is_certain: path.is_some() && action != GeneratorAction::Unknown,
+            writes_backend: true,
+            flaw: path.and_then(|path| flaw_in_signature(path, &|_| Vec::new())),
+        });
+    }
+
+    /// Adds a file for each combination of a path and its contents. Only Terraform files keep their contents.
+    fn add(&mut self, origin: &Path, header: Span, settings: Settings<'_>) {
+        let Some(action) = action(settings) else { return };
+        let is_action_known =
+            action != GeneratorAction::Unknown && flag(settings, "disable").is_some();
+
+        let [paths, contents] = ["path", "contents"].map(settings);
+        let is_sensitive =
+            paths.iter().chain(&contents).any(|value| value.marks().has(Marks::SENSITIVE));
+        let paths = required_texts(paths);
+        let contents = if action.removes() { Vec::new() } else { required_texts(contents) };
+
+        for text in &paths {
+            // With an unknown extension, it may be a Terraform file.
+            self.unit.may_generate_more |= text.ends_with(UNKNOWN);
+
+            // Two blocks with one path run in no fixed order.
+            let path = path_in_module(text);
+            let mut is_certain = is_action_known && paths.len() == 1 && !text.contains(UNKNOWN);
+            for rival in self.unit.generators.iter_mut().filter(|rival| rival.path == path) {
+                rival.is_certain = false;
+                is_certain = false;
+            }
+
+            if is_terraform_file(text) {
+                self.unit.generated.extend(contents.iter().map(|text| GeneratedSource {
+                    origin: origin.to_owned(),
+                    header,
+                    name: path.clone(),
+                    text: text.replace(UNKNOWN, UNKNOWN_NAME).into(),
+                }));
+            }
+
+            self.unit.generators.push(FileGenerator {
+                origin: origin.to_owned(),
+                header,
+                path,
+                action,
+                is_certain,
+                writes_backend: false,
+                flaw: if is_sensitive {
+                    Some(GeneratorFlaw::SensitiveSetting)
+                } else {
+                    flaw_in_signature(text, settings)
+                },
+            });
+        }
+    }
+}
+
+/// Returns what a generator does or may do, or `None` if it certainly does nothing.
+fn action(settings: Settings<'_>) -> Option<GeneratorAction> {
+    if flag(settings, "disable") == Some(true) {
+        return match only_value(&settings("if_disabled"))?.as_str()? {
+            "remove" => Some(GeneratorAction::Remove),
+            "remove_terragrunt" => Some(GeneratorAction::RemoveSigned),
+            _ => None,
+        };
+    }
+
+    Some(match only_value(&settings("if_exists")).and_then(Type::as_str) {
+        Some("overwrite") => GeneratorAction::Overwrite,
+        Some("overwrite_terragrunt") => GeneratorAction::OverwriteSigned,
+        Some("skip") => GeneratorAction::Skip,
+        Some("error") => GeneratorAction::Stop,
+        _ => GeneratorAction::Unknown,
+    })
+}
+
+/// Returns why Terraform cannot parse the line with which Terragrunt signs the file at `path`.
+fn flaw_in_signature(path: &str, settings: Settings<'_>) -> Option<GeneratorFlaw> {
+    if !is_terraform_file(path) || flag(settings, "disable_signature")? {
+        return None;
+    }
+    if Path::new(path).extension().is_some_and(|extension| extension == "json") {
+        return Some(GeneratorFlaw::SignedJson);
+    }
+
+    let prefixes = settings("comment_prefix");
+    let prefix = only_value(&prefixes)?.as_str()?;
+    let starts_comment = ["#", "//", "/*"].iter().any(|sign| prefix.contains(sign));
+    (!starts_comment).then_some(GeneratorFlaw::WrongCommentPrefix)
+}
+
+/// Returns the value of a setting that is `false` by default, if it is known.
+fn flag(settings: Settings<'_>, name: &str) -> Option<bool> {
+    let values = settings(name);
+    if values.is_empty() { Some(false) } else { only_value(&values)?.as_bool() }
+}
+
+const fn only_value(values: &[Type]) -> Option<&Type> {
+    if let [value] = values { Some(value) } else { None }
+}
+
+/// Returns the values that the attribute `name` has in the alternatives of an object.
+fn fields_of(objects: &[Type], name: &str) -> Vec<Type> {
+    let field = |object: &Type| {
+        if object.fields().is_some() { object.field(name).cloned() } else { Some(Type::UNKNOWN) }
+    };
+    objects.iter().filter_map(field).collect()
+}
+
+fn required_texts(values: Vec<Type>) -> PossibleTexts {
+    if values.is_empty() { unknown_texts() } else { texts_of_values(values) }
+}
+
+fn path_in_module(path: &str) -> PathBuf {
+    path.trim_start_matches("./").into()
+}
+
+fn is_terraform_file(name: &str) -> bool {
+    let native_name = name.trim_end_matches(".json");
+    [".tf", ".tofu", ".tfvars"].iter().any(|extension| native_name.ends_with(extension))
+}

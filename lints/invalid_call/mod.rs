@@ -3,7 +3,7 @@
 //! - `src/languages/bake/user_functions.rs`
 //! - `src/languages/terraform/providers/functions.rs`
 //! - `src/semantic/types/functions/`
-//! - `src/semantic/types/operators.rs`
+//! - `src/semantic/types/infer/operators.rs`
 
 pub(crate) mod messages;
 

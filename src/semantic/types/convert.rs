@@ -10,10 +10,10 @@
 //! the current part and of all values around it. They decide whether a mismatch is certain, and whether its reason
 //! may quote the value.
 
-use super::marks::Marks;
-use super::partial::may_equal;
-use super::set_order::set_elements;
 use super::unify::{is_alike, is_same, unify};
+use super::value::marks::Marks;
+use super::value::partial::may_equal;
+use super::value::set_order::set_elements;
 use super::value::{CollectionKind, ObjectField, Type, TypeShape};
 use crate::text::counted;
 use smol_str::SmolStr;

@@ -6,44 +6,29 @@
 //!
 //! This module knows no language. Names, functions and files come from an [`InferenceScope`]. "The tool" is
 //! the program that evaluates the configuration, such as Terraform.
+//!
+//! [`value`] represents types, [`mod@infer`] computes them for each kind of expression, and [`functions`] does so for
+//! calls. These are groups and not layers, since inference and functions call each other.
 
-mod alternatives;
 mod assertion;
 mod budget;
 mod causes;
-mod conditional;
-mod constant;
 mod constraint;
 mod convert;
-mod display;
 mod failures;
 mod functions;
-mod helps;
-mod index;
 mod infer;
-mod iteration;
 mod json;
-mod literals;
-mod loops;
-mod marks;
 mod misspellings;
-mod operators;
-pub(crate) mod partial;
 mod passed;
-mod problems;
 mod remedies;
 mod scope;
-mod set_order;
 mod source;
-mod splat;
 mod table;
-mod template;
 mod template_file;
-mod traversal;
 mod unify;
 mod validation;
 mod value;
-mod work;
 
 pub(crate) use assertion::is_assertion;
 pub(crate) use budget::StepBudget;
@@ -56,9 +41,7 @@ pub(crate) use functions::{
     STANDARD_FUNCTIONS, STANDARD_TABLE, TemplateSpans, check_template_file, decode_yaml,
     encode_json, is_data_file, lines_of_plain_scalars, may_be_key_file, unchecked_file,
 };
-pub(crate) use marks::Marks;
 pub(crate) use misspellings::misspelled_attributes;
-pub(crate) use partial::{UNKNOWN_GAP, is_gap, known_parts, may_equal};
 pub(crate) use passed::{PassedReference, passed_references};
 pub(crate) use remedies::{FailedOperation, Operand};
 pub(crate) use scope::{
@@ -72,4 +55,6 @@ pub(crate) use table::TypeTable;
 pub(crate) use template_file::TemplateFile;
 pub(crate) use unify::common as common_type;
 pub(crate) use validation::ValidationScope;
+pub(crate) use value::marks::Marks;
+pub(crate) use value::partial::{self, UNKNOWN_GAP, is_gap, known_parts, may_equal};
 pub(crate) use value::{CollectionKind, ObjectField, Type, TypeShape};

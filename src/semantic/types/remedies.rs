@@ -22,7 +22,7 @@
 //! | `NAME=`, `[]=`, or `=` for any | the value of an attribute or a list element, and the type that it needs |
 
 use super::functions::FunctionTable;
-use super::marks::Marks;
+use super::value::marks::Marks;
 use super::value::{CollectionKind, Type, TypeShape};
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, Fix};

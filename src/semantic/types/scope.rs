@@ -5,12 +5,11 @@
 //! [resolve](InferenceScope::resolve) `var.zones`. Inference applies `[0]` and `lower` itself. A scope only has to
 //! resolve names: all other methods have defaults.
 
-use super::AnswerSettings;
-use super::StepBudget;
 use super::functions::FunctionTable;
-use super::marks::Marks;
 use super::template_file::TemplateFile;
 use super::value::Type;
+use super::value::marks::Marks;
+use super::{AnswerSettings, StepBudget};
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::omission::UncheckedValues;
@@ -154,7 +153,7 @@ pub(crate) trait InferenceScope {
     }
 
     /// Returns the form that an unknown expression in a template certainly has, as a text with
-    /// [gaps](super::partial) for the unknown parts. For example, the ARN of a bucket starts with `arn:`.
+    /// [gaps](super::value::partial) for the unknown parts. For example, the ARN of a bucket starts with `arn:`.
     fn known_string_pattern(&self, _expression: &Expression) -> Option<&'static str> {
         None
     }

@@ -2,11 +2,11 @@
 
 use super::causes::TraceStart;
 use super::convert::convert;
+use super::infer::work::ValueCost;
 use super::infer::{Inference, SpanMapper};
 use super::json::infer_json;
 use super::scope::{InferenceScope, NoScope, StepAccess, TraversalStep, TypeProblem};
 use super::value::Type;
-use super::work::ValueCost;
 use crate::semantic::eval::Number;
 use crate::syntax::document::{Node, ValueRef, ValueTree};
 use crate::syntax::literal::{quoted, span_of, trimmed};

@@ -10,7 +10,7 @@
 //! A type is *open* if a part of it is unknown. It is *keyed* if it is an object or a map.
 
 use super::convert::convert;
-use super::marks::Marks;
+use super::value::marks::Marks;
 use super::value::{CollectionKind, ObjectField, Type, TypeShape};
 use crate::sort;
 use std::mem::discriminant;

@@ -18,9 +18,9 @@ use crate::diagnostic::omission::{FileProblem, UncheckedValues};
 use crate::messages::{invalid_call, wrong_type};
 use crate::semantic::types::convert::convert;
 use crate::semantic::types::infer::Inference;
-use crate::semantic::types::marks::Marks;
-use crate::semantic::types::operators::with_operand_marks;
+use crate::semantic::types::infer::operators::with_operand_marks;
 use crate::semantic::types::scope::Certainty;
+use crate::semantic::types::value::marks::Marks;
 use crate::semantic::types::value::{CollectionKind, Type};
 use hcl_edit::expr::FuncCall;
 

@@ -11,10 +11,10 @@ use super::templates::TemplateSpans;
 use crate::diagnostic::omission::{FileProblem, UncheckedValues};
 use crate::messages::{invalid_call, missing_file};
 use crate::semantic::types::infer::Inference;
-use crate::semantic::types::marks::Marks;
 use crate::semantic::types::scope::{Certainty, FileLookup, FileRequest};
 use crate::semantic::types::template_file::TemplateFile;
 use crate::semantic::types::value::Type;
+use crate::semantic::types::value::marks::Marks;
 use hcl_edit::expr::FuncCall;
 use std::sync::Arc;
 

@@ -9,8 +9,8 @@ use super::rule::{
 };
 use super::sequences::lengths_differ;
 use crate::semantic::types::convert::convert;
-use crate::semantic::types::marks::Marks;
 use crate::semantic::types::unify::{common, is_same};
+use crate::semantic::types::value::marks::Marks;
 use crate::semantic::types::value::{CollectionKind, ObjectField, Type};
 use std::collections::BTreeMap;
 

@@ -5,9 +5,9 @@ use super::rule::{
     list_of,
 };
 use crate::semantic::eval::Number;
-use crate::semantic::types::constant::compare;
 use crate::semantic::types::convert::convert;
 use crate::semantic::types::unify::is_same;
+use crate::semantic::types::value::constant::compare;
 use crate::semantic::types::value::{CollectionKind, Type};
 
 /// Maximum length of the result of `range` in HCL.

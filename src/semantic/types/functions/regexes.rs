@@ -2,7 +2,7 @@
 
 use super::patterns::{CachedPattern, GroupNames};
 use super::rule::{CallFailure, RuleResult, invalid_argument, invalid_value, list_of};
-use crate::semantic::types::partial::MAX_LENGTH;
+use crate::semantic::types::value::partial::MAX_LENGTH;
 use crate::semantic::types::value::{CollectionKind, ObjectField, Type};
 use regex::Captures;
 

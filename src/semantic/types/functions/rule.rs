@@ -10,7 +10,7 @@
 use super::{dates, encodings, hashes, maps, network, numbers, sequences, sets, strings};
 use crate::semantic::eval::Number;
 use crate::semantic::types::convert::{TypeMismatch, convert};
-use crate::semantic::types::marks::Marks;
+use crate::semantic::types::value::marks::Marks;
 use crate::semantic::types::value::{CollectionKind, Type};
 
 /// Result of a call, or `None` if only the type in the signature is known.

@@ -2,8 +2,8 @@
 
 use super::rule::{RuleResult, invalid_value};
 use super::sequences::EXPECTED_SEQUENCE;
-use crate::semantic::types::constant::{compare, equals};
 use crate::semantic::types::value::Type;
+use crate::semantic::types::value::constant::{compare, equals};
 use crate::sort;
 
 pub(super) fn apply_contains(items: &Type, value: &Type) -> RuleResult {

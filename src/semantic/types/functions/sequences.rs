@@ -14,11 +14,11 @@ use super::rule::{
 };
 use super::search::{SortedConstants, apply_contains, apply_index};
 use super::strings::{characters, has_one_byte_per_character};
-use crate::semantic::types::constant::compare;
 use crate::semantic::types::convert::convert;
-use crate::semantic::types::marks::Marks;
-use crate::semantic::types::partial::known_parts;
 use crate::semantic::types::unify::{common, is_same, unify};
+use crate::semantic::types::value::constant::compare;
+use crate::semantic::types::value::marks::Marks;
+use crate::semantic::types::value::partial::known_parts;
 use crate::semantic::types::value::{CollectionKind, Type};
 use crate::sort;
 

@@ -3,8 +3,8 @@
 use super::format::{MAX_WIDTH, apply_format, apply_format_list};
 use super::regexes::{apply_regex, apply_regex_all, replace_matches, search_pattern};
 use super::rule::{Rule, RuleResult, RuleTable, expect_integer, invalid_value, list_of};
-use crate::semantic::types::partial::{Concatenation, MAX_LENGTH, known_parts};
 use crate::semantic::types::value::Type;
+use crate::semantic::types::value::partial::{Concatenation, MAX_LENGTH, known_parts};
 use foldhash::HashSet;
 use unicode_segmentation::UnicodeSegmentation;
 

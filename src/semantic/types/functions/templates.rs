@@ -7,12 +7,12 @@ use super::files::{display_name, file_name, unchecked_file};
 use crate::diagnostic::omission::FileProblem;
 use crate::messages::{invalid_template, unknown_function};
 use crate::semantic::types::infer::Inference;
-use crate::semantic::types::marks::Marks;
 use crate::semantic::types::scope::{
     Certainty, FileLookup, FileRequest, InferenceScope, TypeProblem, ValueReference,
 };
 use crate::semantic::types::template_file::TemplateFile;
 use crate::semantic::types::value::Type;
+use crate::semantic::types::value::marks::Marks;
 use crate::semantic::types::{AnswerSettings, ResolvedSymbol, StepBudget};
 use crate::span::Span;
 use std::rc::Rc;

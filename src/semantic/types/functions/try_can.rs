@@ -2,12 +2,12 @@
 
 use crate::messages::invalid_call;
 use crate::semantic::types::infer::Inference;
-use crate::semantic::types::marks::Marks;
-use crate::semantic::types::operators::with_operand_marks;
-use crate::semantic::types::problems::Reachability;
+use crate::semantic::types::infer::operators::with_operand_marks;
+use crate::semantic::types::infer::problems::Reachability;
 use crate::semantic::types::scope::Certainty;
 use crate::semantic::types::unify::common;
 use crate::semantic::types::value::Type;
+use crate::semantic::types::value::marks::Marks;
 use crate::span::Span;
 use hcl_edit::expr::{Expression, FuncCall};
 

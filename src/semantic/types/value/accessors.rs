@@ -11,10 +11,10 @@
 //! | `"logs-${var.name}"`         |              |           | yes          |               |
 //! | `"logs"`                     |              |           | yes          | yes           |
 
+use super::marks::Marks;
 use super::{CollectionKind, Knowledge, ObjectField, Type, TypeShape};
 use crate::semantic::eval::Number;
 use crate::semantic::types::known_parts;
-use crate::semantic::types::marks::Marks;
 use crate::semantic::types::unify::common;
 use crate::text::compare_names;
 

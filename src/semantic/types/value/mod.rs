@@ -12,8 +12,14 @@
 //! The *parts* of a value are its elements or attributes. Its [`Marks`] are flags such as "sensitive".
 
 mod accessors;
+pub(crate) mod alternatives;
+pub(crate) mod constant;
+mod display;
 mod knowledge;
 mod marking;
+pub(crate) mod marks;
+pub(crate) mod partial;
+pub(crate) mod set_order;
 
 use super::Marks;
 use super::causes::CauseId;
@@ -110,7 +116,7 @@ impl ObjectField {
 /// Structure of a type. A primitive type contains its value if that is known.
 ///
 /// If the value is only known in part, a number contains its lower bound, and a string contains its text
-/// with [gaps](super::partial): placeholders for the unknown parts, such as the end of `"logs-${var.name}"`.
+/// with [gaps](partial): placeholders for the unknown parts, such as the end of `"logs-${var.name}"`.
 #[derive(Clone, Debug)]
 pub(crate) enum TypeShape {
     /// Any type.
@@ -213,17 +219,14 @@ impl Type {
 
         // `{ for x in [var.a] : x => 1 }` can result in an object whose key is a placeholder for any text.
         // That key is not a constant when it is read back.
-        let knowledge = if value == super::partial::UNKNOWN_TEXT {
-            Knowledge::Partial
-        } else {
-            Knowledge::Constant
-        };
+        let knowledge =
+            if value == partial::UNKNOWN_TEXT { Knowledge::Partial } else { Knowledge::Constant };
 
         let weight = 1 + (value.len() / BYTES_PER_PART) as u32;
         Self { weight, ..Self::leaf(TypeShape::String(Some(value)), knowledge) }
     }
 
-    /// Returns a string that is known in part: `text` has [gaps](super::partial).
+    /// Returns a string that is known in part: `text` has [gaps](partial).
     pub(crate) fn partial(text: &str) -> Self {
         Self { knowledge: Knowledge::Partial, ..Self::string(text) }
     }

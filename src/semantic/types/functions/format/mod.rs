@@ -5,8 +5,8 @@ mod verb;
 
 use super::rule::{CallFailure, RuleResult, expect_integer, invalid_value, list_of};
 use crate::semantic::types::convert::convert;
-use crate::semantic::types::partial::Concatenation;
 use crate::semantic::types::value::Type;
+use crate::semantic::types::value::partial::Concatenation;
 use crate::text::counted;
 use verb::FormatVerb;
 

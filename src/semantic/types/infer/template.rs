@@ -1,17 +1,17 @@
 //! Inference of templates.
 //!
-//! The resulting text has a [gap](super::partial), which is a placeholder for any text, for each unknown
+//! The resulting text has a [gap](crate::semantic::types::value::partial), which is a placeholder for any text, for each unknown
 //! interpolation or directive. For `"logs-${var.name}"`, it is `logs-` followed by a gap.
 
+use super::Inference;
 use super::conditional::BranchValues;
-use super::infer::Inference;
 use super::iteration::IterationVariables;
-use super::marks::Marks;
 use super::operators::with_operand_marks;
-use super::partial::Concatenation;
 use super::problems::Reachability;
-use super::scope::Certainty;
-use super::value::Type;
+use crate::semantic::types::scope::Certainty;
+use crate::semantic::types::value::Type;
+use crate::semantic::types::value::marks::Marks;
+use crate::semantic::types::value::partial::Concatenation;
 use crate::syntax::template_parts::{TemplatePart, heredoc_parts, quoted_parts};
 use hcl_edit::expr::Expression;
 use hcl_edit::template::{Element, ForDirective, HeredocTemplate, IfDirective, Strip, Template};
@@ -61,7 +61,7 @@ impl<'a> Inference<'a> {
     }
 
     /// Infers the text of a template from its literals, interpolations and directives.
-    pub(super) fn render(&mut self, parts: &[TemplatePart<'a>]) -> Type {
+    pub(crate) fn render(&mut self, parts: &[TemplatePart<'a>]) -> Type {
         let mut rendered = RenderedText::default();
         for part in parts {
             match part {

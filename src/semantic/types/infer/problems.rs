@@ -10,15 +10,15 @@
 //! d = try(lenght([]), 0)          # a mistake: still reported
 //! ```
 
-use super::infer::Inference;
-use super::marks::Marks;
-use super::scope::{Certainty, TypeProblem};
-use super::value::Type;
+use super::Inference;
 use crate::diagnostic::Diagnostic;
+use crate::semantic::types::scope::{Certainty, TypeProblem};
+use crate::semantic::types::value::Type;
+use crate::semantic::types::value::marks::Marks;
 
 /// Whether a part of an expression is evaluated.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Reachability {
+pub(crate) enum Reachability {
     Always,
     /// For some inputs.
     Sometimes,
@@ -52,19 +52,19 @@ impl Reachability {
 
 impl Inference<'_> {
     /// Records that an expression fails, and returns the unknown type as its result.
-    pub(super) fn fail(&mut self, certainty: Certainty, diagnostic: Diagnostic) -> Type {
+    pub(crate) fn fail(&mut self, certainty: Certainty, diagnostic: Diagnostic) -> Type {
         self.problems.push(TypeProblem::failure(certainty, diagnostic));
         Type::UNKNOWN
     }
 
     /// Records a mistake, which is reported even where failures are intended, such as in `try`.
-    pub(super) fn report_mistake(&mut self, certainty: Certainty, diagnostic: Diagnostic) {
+    pub(crate) fn report_mistake(&mut self, certainty: Certainty, diagnostic: Diagnostic) {
         self.problems.push(TypeProblem { certainty, ..TypeProblem::mistake(diagnostic) });
     }
 
     /// Downgrades the problems from index `start` on, unless their code is always evaluated. They
     /// become [`Certainty::Possible`]. Guarded code only keeps problems with [`TypeProblem::is_reported_in_try`].
-    pub(super) fn downgrade_problems(&mut self, start: usize, reach: Reachability) {
+    pub(crate) fn downgrade_problems(&mut self, start: usize, reach: Reachability) {
         if reach == Reachability::Always || self.problems.len() <= start {
             return;
         }
@@ -84,7 +84,7 @@ impl Inference<'_> {
     }
 
     /// Runs `visit`, and downgrades the problems that it finds according to `reach`.
-    pub(super) fn with_reach<T>(
+    pub(crate) fn with_reach<T>(
         &mut self,
         reach: Reachability,
         visit: impl FnOnce(&mut Self) -> T,

@@ -3,11 +3,11 @@
 //! The *budget* is shared by all values of a unit. Once it is exhausted, every value is unknown. The *fuel* belongs
 //! to one value. Once it is used up, loops are no longer evaluated element by element.
 
-use super::StepBudget;
-use super::infer::Inference;
-use super::marks::Marks;
-use super::value::Type;
+use super::Inference;
 use crate::diagnostic::omission::UncheckedValues;
+use crate::semantic::types::StepBudget;
+use crate::semantic::types::value::Type;
+use crate::semantic::types::value::marks::Marks;
 use std::rc::Rc;
 
 /// The fuel of a value without a budget, in steps.
@@ -18,7 +18,7 @@ const SHARING_DISCOUNT: usize = 16;
 
 /// How an expression gets its value, which decides the cost of the value.
 #[derive(Clone, Copy)]
-pub(super) enum ValueCost {
+pub(crate) enum ValueCost {
     /// The expression builds the value.
     Built,
     /// The expression refers to an existing value, and shares its parts.
@@ -37,9 +37,9 @@ impl ValueCost {
 }
 
 /// The work that is left for the inference of one value.
-pub(super) struct WorkAllowance {
+pub(crate) struct WorkAllowance {
     fuel: usize,
-    pub(super) budget: Option<Rc<StepBudget>>,
+    pub(crate) budget: Option<Rc<StepBudget>>,
 }
 
 impl WorkAllowance {
@@ -49,12 +49,12 @@ impl WorkAllowance {
         Self { fuel, budget }
     }
 
-    pub(super) const fn has_fuel(&self) -> bool {
+    pub(crate) const fn has_fuel(&self) -> bool {
         self.fuel > 0
     }
 
     /// Deducts `steps` from the fuel, but not from the budget.
-    pub(super) const fn burn_fuel(&mut self, steps: usize) {
+    pub(crate) const fn burn_fuel(&mut self, steps: usize) {
         self.fuel = self.fuel.saturating_sub(steps);
     }
 }
@@ -63,7 +63,7 @@ impl Inference<'_> {
     /// Deducts the size of a value from the fuel and the budget. Returns the value, or the unknown
     /// type if it exceeds a limit.
     #[inline]
-    pub(super) fn charge(&mut self, value: Type, cost: ValueCost) -> Type {
+    pub(crate) fn charge(&mut self, value: Type, cost: ValueCost) -> Type {
         let steps = cost.steps(&value);
         self.work.burn_fuel(steps);
 

@@ -9,15 +9,17 @@
 //!
 //! The step `.size` is *inside* the splat `[*]`: it is applied to each disk.
 
+use super::Inference;
 use super::helps::WrittenTraversal;
-use super::infer::Inference;
-use super::marks::Marks;
-use super::remedies::code_of;
-use super::scope::{Certainty, ResolvedSymbol, StepAccess, TraversalStep, ValueReference};
 use super::splat::steps_inside_splat;
-use super::value::{ObjectField, Type};
 use crate::diagnostic::Diagnostic;
 use crate::messages::unknown_attribute;
+use crate::semantic::types::remedies::code_of;
+use crate::semantic::types::scope::{
+    Certainty, ResolvedSymbol, StepAccess, TraversalStep, ValueReference,
+};
+use crate::semantic::types::value::marks::Marks;
+use crate::semantic::types::value::{ObjectField, Type};
 use crate::span::Span;
 use crate::syntax::parse::unwrapped;
 use hcl_edit::Decorated;
@@ -112,7 +114,7 @@ impl<'a> Inference<'a> {
     }
 
     /// Infers a name with the steps after it. The variables of loops shadow the names of the scope.
-    pub(super) fn infer_reference(
+    pub(crate) fn infer_reference(
         &mut self,
         root: &str,
         span: Span,

@@ -7,13 +7,13 @@
 //! [for port in var.ports : port + 1] # runs with an unknown element of `var.ports`
 //! ```
 
-use super::infer::Inference;
-use super::marks::Marks;
+use super::Inference;
 use super::problems::Reachability;
-use super::scope::Certainty;
-use super::unify::is_same;
-use super::value::{CollectionKind, Type};
 use crate::messages::wrong_type;
+use crate::semantic::types::scope::Certainty;
+use crate::semantic::types::unify::is_same;
+use crate::semantic::types::value::marks::Marks;
+use crate::semantic::types::value::{CollectionKind, Type};
 use hcl_edit::expr::Expression;
 use hcl_edit::{Decorated, Ident};
 

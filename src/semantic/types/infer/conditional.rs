@@ -11,16 +11,16 @@
 //! The result also gets [`Marks`] from both branches. A value is *late* if it is only known after the apply, like
 //! the `id` of a new resource. It is *deferred* if the tool needs all inputs to know its type.
 
-use super::alternatives::{MergedObjects, any_of};
-use super::assertion::is_assertion;
-use super::convert::convert;
-use super::infer::Inference;
-use super::marks::Marks;
+use super::Inference;
 use super::problems::Reachability;
-use super::scope::{Certainty, Witness};
-use super::unify::{is_same, unify};
-use super::value::{CollectionKind, Type, TypeShape};
 use crate::messages::wrong_type;
+use crate::semantic::types::assertion::is_assertion;
+use crate::semantic::types::convert::convert;
+use crate::semantic::types::scope::{Certainty, Witness};
+use crate::semantic::types::unify::{is_same, unify};
+use crate::semantic::types::value::alternatives::{MergedObjects, any_of};
+use crate::semantic::types::value::marks::Marks;
+use crate::semantic::types::value::{CollectionKind, Type, TypeShape};
 use crate::syntax::fingerprint::Fingerprint;
 use crate::syntax::parse::unwrapped;
 use hcl_edit::expr::{Conditional, Expression};
@@ -93,8 +93,8 @@ impl<'a> Inference<'a> {
     }
 
     /// Like [`Self::infer_condition`], but lets the scope decide an unknown condition. A scope can
-    /// [assume](super::InferenceScope::witness) that `var.on` is true in order to check the code behind it, or
-    /// [choose](super::InferenceScope::choose) each branch in turn.
+    /// [assume](crate::semantic::types::InferenceScope::witness) that `var.on` is true in order to check the code behind it, or
+    /// [choose](crate::semantic::types::InferenceScope::choose) each branch in turn.
     pub(super) fn infer_or_choose_condition(&mut self, expr: &'a Expression) -> Type {
         let condition = self.infer_condition(expr);
 
@@ -236,7 +236,7 @@ impl<'a> Inference<'a> {
     }
 
     /// Adjusts the `marks` of a conditional to the release of the tool. If an
-    /// [older release](super::InferenceScope::marks_conditionals) does not make the result sensitive, it is hidden instead.
+    /// [older release](crate::semantic::types::InferenceScope::marks_conditionals) does not make the result sensitive, it is hidden instead.
     pub(super) fn marks_in_release(
         &self,
         marks: Marks,

@@ -4,8 +4,8 @@
 //! computes their hashes. So `{ p = 8080 }` comes before `{ p = 80 }`, since `<8080;>` is less than `<80;>`.
 
 use super::constant::compare;
-use super::convert::convert;
-use super::value::{CollectionKind, Type, TypeShape};
+use super::{CollectionKind, Type, TypeShape};
+use crate::semantic::types::convert::convert;
 use crate::sort;
 
 /// Maximum number of digits of a number whose text for the hash is its usual decimal form.
@@ -16,7 +16,7 @@ struct UnknownSpelling;
 
 /// Sorts constants of the same type in the order of a set, and removes duplicates. Returns `None`
 /// if that order is not known.
-pub(super) fn set_elements(mut elements: Vec<Type>) -> Option<Vec<Type>> {
+pub(crate) fn set_elements(mut elements: Vec<Type>) -> Option<Vec<Type>> {
     sort::by(&mut elements, compare);
     elements.dedup_by(|a, b| compare(a, b).is_eq());
     if elements.len() < 2 || elements[0].is_primitive() {

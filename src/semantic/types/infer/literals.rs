@@ -1,12 +1,12 @@
 //! Inference of number literals, and of object literals such as `{ name = "web", (var.key) = 1 }`.
 
-use super::infer::Inference;
-use super::marks::Marks;
-use super::scope::Certainty;
-use super::unify::common;
-use super::value::{CollectionKind, ObjectField, Type};
+use super::Inference;
 use crate::messages::invalid_index;
 use crate::semantic::eval::number_literal;
+use crate::semantic::types::scope::Certainty;
+use crate::semantic::types::unify::common;
+use crate::semantic::types::value::marks::Marks;
+use crate::semantic::types::value::{CollectionKind, ObjectField, Type};
 use hcl_edit::expr::{Expression, Object, ObjectKey, TraversalOperator};
 
 impl<'a> Inference<'a> {

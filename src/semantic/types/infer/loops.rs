@@ -8,15 +8,15 @@
 //! [for port in [80, 443] : port if var.on]    # a sequence of numbers
 //! ```
 
-use super::infer::Inference;
+use super::Inference;
 use super::iteration::{IterationVariables, Iterations};
-use super::marks::Marks;
-use super::partial::UNKNOWN_TEXT;
 use super::problems::Reachability;
-use super::scope::{Certainty, Witness};
-use super::unify::common;
-use super::value::{CollectionKind, ObjectField, Type};
 use crate::messages::invalid_index;
+use crate::semantic::types::scope::{Certainty, Witness};
+use crate::semantic::types::unify::common;
+use crate::semantic::types::value::marks::Marks;
+use crate::semantic::types::value::partial::UNKNOWN_TEXT;
+use crate::semantic::types::value::{CollectionKind, ObjectField, Type};
 use hcl_edit::expr::{Expression, ForExpr};
 use std::collections::BTreeMap;
 

@@ -1,10 +1,10 @@
 //! Inference of splats, such as `var.subnets[*].id`.
 
-use super::infer::Inference;
-use super::marks::Marks;
-use super::scope::{StepAccess, TraversalStep};
+use super::Inference;
 use super::traversal::StepChain;
-use super::value::{CollectionKind, Type};
+use crate::semantic::types::scope::{StepAccess, TraversalStep};
+use crate::semantic::types::value::marks::Marks;
+use crate::semantic::types::value::{CollectionKind, Type};
 use crate::span::Span;
 
 /// Returns how many of the `next` steps a splat applies to each element: all for `[*]`, and only

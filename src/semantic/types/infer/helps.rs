@@ -1,12 +1,12 @@
 //! Gives the problems of an operation or a traversal step a help, once inference has found them.
 
-use super::infer::Inference;
-use super::marks::Marks;
-use super::remedies::{FailedOperation, Operand, OperationRemedy, code_of};
-use super::scope::{StepAccess, TraversalStep};
-use super::value::Type;
+use super::Inference;
 use crate::diagnostic::QuotedCode;
 use crate::messages::invalid_index;
+use crate::semantic::types::remedies::{FailedOperation, Operand, OperationRemedy, code_of};
+use crate::semantic::types::scope::{StepAccess, TraversalStep};
+use crate::semantic::types::value::Type;
+use crate::semantic::types::value::marks::Marks;
 use crate::span::Span;
 use crate::suggest::{did_you_mean, similar_name};
 use crate::text::{find_word, shorten};
@@ -61,7 +61,7 @@ impl<'a> Inference<'a> {
 
     /// Like [`Self::add_remedy`], for the problem at `index` in a call with these `arguments`. A remedy also
     /// replaces the suggestion of a similar name, such as `pow` for `now`.
-    pub(super) fn add_call_remedy(&mut self, index: usize, call: &FuncCall, arguments: &[Type]) {
+    pub(crate) fn add_call_remedy(&mut self, index: usize, call: &FuncCall, arguments: &[Type]) {
         if self.problems.len() <= index || call.args.expand_final() {
             return;
         }

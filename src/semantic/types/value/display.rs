@@ -1,10 +1,10 @@
 //! Formatting of types and values for messages and editors.
 
-use super::convert::convert;
 use super::marks::Marks;
 use super::partial::known_parts;
-use super::value::{CollectionKind, ObjectField, Type, TypeShape};
+use super::{CollectionKind, ObjectField, Type, TypeShape};
 use crate::diagnostic::HIDDEN;
+use crate::semantic::types::convert::convert;
 use crate::syntax::escape::in_quotes;
 use std::fmt;
 

@@ -3,10 +3,10 @@
 //! Their text has a *gap* in place of each unknown part: a control character that stands for any text. The
 //! text of the example is `logs-\0`.
 
-use super::value::Type;
+use super::Type;
 
 /// Maximum length in bytes of a computed string.
-pub(super) const MAX_LENGTH: usize = 16 * Type::MAX_WEIGHT;
+pub(crate) const MAX_LENGTH: usize = 16 * Type::MAX_WEIGHT;
 
 /// The gap for a part of which nothing is known.
 pub(crate) const UNKNOWN_GAP: char = '\0';
@@ -42,7 +42,7 @@ pub(crate) const fn is_gap(character: char) -> bool {
 }
 
 /// A builder for a string whose parts can be unknown.
-pub(super) struct Concatenation {
+pub(crate) struct Concatenation {
     text: String,
     has_gaps: bool,
     /// Whether the text has reached [`MAX_LENGTH`].
@@ -57,12 +57,12 @@ impl Default for Concatenation {
 }
 
 impl Concatenation {
-    pub(super) const fn is_full(&self) -> bool {
+    pub(crate) const fn is_full(&self) -> bool {
         self.is_full
     }
 
     /// Adds known text.
-    pub(super) fn push_str(&mut self, part: &str) {
+    pub(crate) fn push_str(&mut self, part: &str) {
         self.is_full |= self.text.len() + part.len() > MAX_LENGTH;
         if !self.is_full {
             self.text.push_str(part);
@@ -70,7 +70,7 @@ impl Concatenation {
     }
 
     /// Adds a string value, or a gap if its text is unknown.
-    pub(super) fn push(&mut self, part: &Type) {
+    pub(crate) fn push(&mut self, part: &Type) {
         self.has_gaps |= part.as_str().is_none();
         match part.text() {
             Some(text) => self.push_str(text),
@@ -79,7 +79,7 @@ impl Concatenation {
     }
 
     /// Returns the string: constant, known in part, or unknown if it consists only of unknown gaps.
-    pub(super) fn finish(self) -> Type {
+    pub(crate) fn finish(self) -> Type {
         if self.is_full {
             Type::TOO_LARGE
         } else if !self.has_gaps {
@@ -104,7 +104,7 @@ impl Type {
     }
 
     /// Returns the text of a string that is known in part, with its gaps.
-    pub(super) fn as_partial(&self) -> Option<&str> {
+    pub(crate) fn as_partial(&self) -> Option<&str> {
         if self.is_constant() { None } else { self.text() }
     }
 

@@ -6,16 +6,16 @@
 //! The result gets the [`Marks`] of the operands. It is *late* if it is only known after the apply, *deferred* if the
 //! tool needs all inputs to know it, and a *guard* if it depends on a test such as `can(…)`.
 
-use super::constant::equals;
-use super::convert::convert;
-use super::infer::Inference;
-use super::marks::Marks;
+use super::Inference;
 use super::problems::Reachability;
-use super::scope::Certainty;
-use super::value::Type;
 use crate::diagnostic::QuotedCode;
 use crate::messages::invalid_call;
 use crate::semantic::eval::Number;
+use crate::semantic::types::convert::convert;
+use crate::semantic::types::scope::Certainty;
+use crate::semantic::types::value::Type;
+use crate::semantic::types::value::constant::equals;
+use crate::semantic::types::value::marks::Marks;
 use hcl_edit::expr::{BinaryOp, BinaryOperator as Op, Expression, UnaryOp, UnaryOperator};
 
 impl<'a> Inference<'a> {
@@ -172,7 +172,7 @@ impl<'a> Inference<'a> {
 
 /// Returns `result` with the `marks` of its operands, for an operation whose result has a fixed
 /// type. Since that type does not depend on the operands, an unknown result is not deferred.
-pub(super) fn with_operand_marks(result: Type, marks: Marks) -> Type {
+pub(crate) fn with_operand_marks(result: Type, marks: Marks) -> Type {
     let dropped = Marks::DEFERRED.when(!result.is_present());
     result.marked(marks.without(dropped))
 }

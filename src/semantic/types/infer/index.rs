@@ -1,13 +1,13 @@
 //! Inference of indexes, such as `var.zones[0]` and `var.ports["http"]`.
 
-use super::infer::Inference;
-use super::marks::Marks;
-use super::partial::may_equal;
+use super::Inference;
 use super::problems::Reachability;
-use super::scope::Certainty;
-use super::value::{CollectionKind, Type};
 use crate::diagnostic::Diagnostic;
 use crate::messages::invalid_index;
+use crate::semantic::types::scope::Certainty;
+use crate::semantic::types::value::marks::Marks;
+use crate::semantic::types::value::partial::may_equal;
+use crate::semantic::types::value::{CollectionKind, Type};
 use crate::span::Span;
 
 impl Inference<'_> {

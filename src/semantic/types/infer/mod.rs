@@ -1,19 +1,32 @@
 //! The state of the inference of one value, and the steps that all kinds of expressions share.
 //!
 //! [`Inference::infer_expression`] visits `"${var.name}-${1 + 2}"` from the inside to the outside. It computes the
-//! [`Type`] of each expression, charges the [work](super::work) for that type, and shows the type to the scope.
-//! What is wrong on the way is collected as [problems](super::problems).
+//! [`Type`] of each expression, charges the [work] for that type, and shows the type to the scope.
+//! What is wrong on the way is collected as [problems].
+
+mod conditional;
+mod helps;
+mod index;
+mod iteration;
+mod literals;
+mod loops;
+pub(crate) mod operators;
+pub(crate) mod problems;
+mod splat;
+mod template;
+mod traversal;
+pub(crate) mod work;
 
 use super::causes::{AnswerSettings, OperandCause};
 use super::convert::{PathKey, convert};
-use super::marks::Marks;
 use super::scope::{Certainty, InferenceScope, TypeProblem};
 use super::value::Type;
-use super::work::{ValueCost, WorkAllowance};
+use super::value::marks::Marks;
 use crate::messages::wrong_type;
 use crate::span::Span;
 use hcl_edit::expr::Expression;
 use std::fmt::Display;
+use work::{ValueCost, WorkAllowance};
 
 /// Function that converts a span in the parsed text to a span in the file.
 pub(crate) type SpanMapper<'a> = &'a dyn Fn(Span) -> Span;

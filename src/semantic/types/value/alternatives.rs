@@ -5,14 +5,14 @@
 //! and `b`. An access is then only reported if it fails for every element.
 
 use super::marks::Marks;
-use super::unify::{common, is_alike, is_same};
-use super::value::{CollectionKind, ObjectField, Type, TypeShape};
+use super::{CollectionKind, ObjectField, Type, TypeShape};
+use crate::semantic::types::unify::{common, is_alike, is_same};
 use smol_str::SmolStr;
 use std::collections::BTreeMap;
 
 /// The objects that [`any_of`] combines attribute by attribute.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum MergedObjects {
+pub(crate) enum MergedObjects {
     /// Only objects with the same attributes.
     Alike,
     /// Objects with any attributes, as in a data file.
@@ -20,7 +20,7 @@ pub(super) enum MergedObjects {
 }
 
 /// Returns the type of a value that can be any one of `values`.
-pub(super) fn any_of(values: &[&Type], merged: MergedObjects) -> Type {
+pub(crate) fn any_of(values: &[&Type], merged: MergedObjects) -> Type {
     if let [first, rest @ ..] = values
         && rest.iter().all(|other| other == first)
     {
@@ -77,13 +77,13 @@ fn any_map_of(maps: &[&Type], merged: MergedObjects) -> Type {
 
 impl Type {
     /// Checks whether an index with an unknown key results in [`Self::any_element`].
-    pub(super) fn has_alternatives(&self) -> bool {
+    pub(crate) fn has_alternatives(&self) -> bool {
         (self.is_constant() || self.marks().has(Marks::FROM_FILE))
             && self.length().is_some_and(|length| length > 0)
     }
 
     /// Returns the type of a value that can be any one of the known elements.
-    pub(super) fn any_element(&self) -> Self {
+    pub(crate) fn any_element(&self) -> Self {
         let is_from_file = self.marks().has(Marks::FROM_FILE);
         let merged = if is_from_file { MergedObjects::All } else { MergedObjects::Alike };
 
@@ -100,7 +100,7 @@ impl Type {
 
     /// Replaces a merged element by an object with unknown attributes. A merged element lists the
     /// attributes of all elements, which is wrong wherever the object is used as a whole.
-    pub(super) fn without_alternatives(self) -> Self {
+    pub(crate) fn without_alternatives(self) -> Self {
         if self.is_merged_element() {
             return Self::collection(CollectionKind::Mapping, Self::UNKNOWN).marked(self.marks());
         }

@@ -1,13 +1,13 @@
 //! Order and equality of constants, and their conversion to and from the values of [`crate::semantic::eval`].
 
 use super::partial::may_equal;
-use super::unify::is_same;
-use super::value::{CollectionKind, ObjectField, Type, TypeShape};
+use super::{CollectionKind, ObjectField, Type, TypeShape};
 use crate::semantic::eval::{self, Value};
+use crate::semantic::types::unify::is_same;
 use std::cmp::Ordering;
 
 /// Compares two constants of the same type, with `null` last. Sets of primitive values have this order.
-pub(super) fn compare(a: &Type, b: &Type) -> Ordering {
+pub(crate) fn compare(a: &Type, b: &Type) -> Ordering {
     if a.is_null() || b.is_null() {
         return a.is_null().cmp(&b.is_null());
     }
@@ -36,7 +36,7 @@ fn compare_parts(a: &Type, b: &Type) -> Ordering {
 }
 
 /// Returns the result of `a == b`, if it is known.
-pub(super) fn equals(a: &Type, b: &Type) -> Option<bool> {
+pub(crate) fn equals(a: &Type, b: &Type) -> Option<bool> {
     if a.is_null() || b.is_null() {
         return Some(is_equal_to_null(a)? == is_equal_to_null(b)?);
     }

@@ -4,7 +4,7 @@
 //! - `src/languages/terraform/grammar/requirements.rs`
 //! - `src/languages/terraform/providers/lock_file.rs`
 //! - `src/languages/terragrunt/checks/`
-//! - `src/languages/terragrunt/evaluation/missing_files.rs`
+//! - `src/languages/terragrunt/model/evaluation/missing_files.rs`
 
 pub(crate) mod messages;
 

@@ -7,7 +7,7 @@
 //! - `src/languages/terraform/providers/lock_file.rs`
 //! - `src/languages/terraform/upgrade/constraints.rs`
 //! - `src/languages/terragrunt/checks/handover/generated_code.rs`
-//! - `src/project/upgrade/obstacles.rs`
+//! - `src/project/terraform/upgrade/obstacles.rs`
 
 pub(crate) mod messages;
 

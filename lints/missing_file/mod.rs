@@ -3,7 +3,7 @@
 //! - `src/languages/terragrunt/checks/file_calls.rs`
 //! - `src/languages/terragrunt/checks/handover/copied_paths.rs`
 //! - `src/languages/terragrunt/checks/handover/generated_files.rs`
-//! - `src/languages/terragrunt/evaluation/missing_files.rs`
+//! - `src/languages/terragrunt/model/evaluation/missing_files.rs`
 //! - `src/semantic/types/functions/files.rs`
 
 pub(crate) mod messages;

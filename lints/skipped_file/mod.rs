@@ -1,7 +1,7 @@
 //! The declaration of `skipped-file`. Its texts are in `messages.rs`, and it is reported by:
 //!
-//! - `src/project/file/mod.rs`
-//! - `src/project/skipped.rs`
+//! - `src/project/diagnostics/of_file.rs`
+//! - `src/project/file/skip.rs`
 //! - `src/report/unchecked.rs`
 
 pub(crate) mod messages;

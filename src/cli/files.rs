@@ -2,10 +2,10 @@
 
 use super::args::FileArgs;
 use super::output::CommandOutput;
-use super::problems::{
+use super::output::problems::{
     report_config_errors, report_open_error, report_problems, unused_tflint_config,
 };
-use super::progress::Progress;
+use super::output::progress::Progress;
 use super::status::Status;
 use crate::config::{ConfigChoice, ConfigFlags, FILE_NAME, Globs};
 use crate::project::catalog::CustomLint;

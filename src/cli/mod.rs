@@ -1,50 +1,26 @@
-//! The command line: arguments, terminal output, and one module per command. The work of a command is done by
-//! [`crate::project`].
+//! The command line. It parses the arguments (`args`) and runs one of the `commands`, which builds its own text and prints
+//! it with the streams, tables, and diffs in `output`.
+//!
+//! The work of a command is done by [`crate::project`]. The command line never imports a language or a provider.
 
 mod args;
-mod checkout;
-mod config_flag;
-mod diff;
-mod environment_flags;
-mod environments;
-mod eval;
-mod explain;
+mod commands;
 mod files;
-mod fmt;
-mod format_command;
-mod graph;
-mod habits;
-mod init;
-mod lint;
-mod lints;
-mod lsp;
-mod migrate;
 mod output;
-mod packaging;
-mod problems;
-mod progress;
-mod providers;
-mod report_files;
-mod save_schemas;
-mod schema;
-mod settings;
-mod statistics;
 mod status;
-mod summary;
-mod table;
-mod terraform_flags;
-mod upgrade;
-#[cfg(windows)]
-mod wildcards;
 
 pub use status::Status;
 
-use args::{Cli, Color, Command};
+use args::terraform_flags::TerraformFlags;
+use args::{Cli, Color, Command, config_flag, habits};
 use clap::{ArgMatches, CommandFactory, FromArgMatches};
-use lint::LintCommand;
+use commands::lint::LintCommand;
+use commands::{
+    environments, eval, explain, fmt, graph, init, lint, lints, lsp, migrate, packaging, providers,
+    schema, upgrade,
+};
 use output::CommandOutput;
 use std::ffi::OsString;
-use terraform_flags::TerraformFlags;
 
 /// Runs the program with these arguments. The first is the name of the program.
 pub fn run(arguments: impl IntoIterator<Item = OsString>) -> Status {
@@ -102,7 +78,7 @@ fn parse(
     let mut cli = Cli::from_arg_matches(&matches)?;
 
     #[cfg(windows)]
-    wildcards::expand_paths(&mut cli.command);
+    args::wildcards::expand_paths(&mut cli.command);
     Ok((cli, matches))
 }
 

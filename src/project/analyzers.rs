@@ -1,20 +1,17 @@
 //! The list of analyzers, which selects one for each file.
 
-use super::engine::ProjectEngine;
-use crate::db::{Files, Workspace};
+use crate::db::Files;
 use crate::languages::bake::BAKE;
-use crate::languages::interface::{Analyzer, Engine};
+use crate::languages::interface::Analyzer;
 use crate::languages::nomad::NOMAD;
 use crate::languages::packer::PACKER;
 use crate::languages::rootform::analyzer::Rootform;
-use crate::languages::table_checker::{TableAnalyzer, ToolLanguage, ToolRegistry};
+use crate::languages::table_checker::{TableAnalyzer, ToolLanguage};
 use crate::languages::terraform::analyzer::Terraform;
 use crate::languages::terraform::analyzer::backend_files::BackendFiles;
-use crate::languages::terraform::deployment::Orchestrator;
 use crate::languages::terraform::example_calls::ExampleCalls;
 use crate::languages::terraform::grammar;
-use crate::languages::terraform::model::copies::DataDirectory;
-use crate::languages::terragrunt::{self, STACK, TERRAGRUNT, Terragrunt};
+use crate::languages::terragrunt::{STACK, TERRAGRUNT, Terragrunt};
 use crate::schema::built_in::BuiltIn;
 use crate::source::file_types::FileType;
 use std::path::{Path, PathBuf};
@@ -24,20 +21,7 @@ pub(super) static ALL: &[&dyn Analyzer] =
     &[&Rootform, &Terraform, &BackendFiles, &TableAnalyzer, &Terragrunt, &ExampleCalls];
 
 /// The languages that only consist of tables and rules. A new one only needs an entry here.
-static TOOLS: &[&ToolLanguage] = &[&NOMAD, &PACKER, &BAKE];
-
-/// Connects the languages with each other and with the lints.
-pub(super) fn install(workspace: &mut Workspace) {
-    workspace.set_option::<&dyn Engine>(&ProjectEngine);
-    workspace.set_option::<&dyn Orchestrator>(&Terragrunt);
-    workspace.set_option(ToolRegistry { standalone: TOOLS, of_other_file: terragrunt::tool_of });
-
-    if let Some(directory) = std::env::var_os("TF_DATA_DIR")
-        && !directory.is_empty()
-    {
-        workspace.set_option(DataDirectory(directory.into()));
-    }
-}
+pub(crate) static TOOLS: &[&ToolLanguage] = &[&NOMAD, &PACKER, &BAKE];
 
 /// Returns the built-in grammars with their names. A name is the name of a language, with a suffix after a
 /// `-` if the grammar is for a special kind of file, as in `terraform-test`.

@@ -1,10 +1,15 @@
 //! The [`Engine`] that analyzers call back for the results and the settings of other files.
 
-use super::analyzers::analyzer_for;
-use super::check::results::SingleCheck;
-use super::discovery::affected::RunChange;
-use crate::db::Files;
+use super::affected::RunChange;
+use super::analyzers::{TOOLS, analyzer_for};
+use super::results::checked_file::SingleCheck;
+use crate::db::{Files, Workspace};
 use crate::languages::interface::{Analyzer, EnabledPasses, Engine, FileReport, UnitFileSummary};
+use crate::languages::table_checker::ToolRegistry;
+use crate::languages::terraform::deployment::Orchestrator;
+use crate::languages::terraform::model::copies::DataDirectory;
+use crate::languages::terragrunt;
+use crate::languages::terragrunt::Terragrunt;
 use crate::lint::settings::FileLintSettings;
 use std::path::Path;
 use std::sync::Arc;
@@ -58,5 +63,18 @@ impl Engine for ProjectEngine {
 
     fn summary(&self, path: &Path, files: Files<'_>) -> Option<UnitFileSummary> {
         files.get::<SingleCheck>(path).summary.clone()
+    }
+}
+
+/// Connects the languages with each other and with the lints.
+pub(super) fn install(workspace: &mut Workspace) {
+    workspace.set_option::<&dyn Engine>(&ProjectEngine);
+    workspace.set_option::<&dyn Orchestrator>(&Terragrunt);
+    workspace.set_option(ToolRegistry { standalone: TOOLS, of_other_file: terragrunt::tool_of });
+
+    if let Some(directory) = std::env::var_os("TF_DATA_DIR")
+        && !directory.is_empty()
+    {
+        workspace.set_option(DataDirectory(directory.into()));
     }
 }

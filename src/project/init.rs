@@ -1,6 +1,7 @@
 //! The engine of `rf init`: the text of a new `rf-lint.toml`, and the JSON Schema of that file.
 
-use super::tflint::{self, ConvertedSettings, TflintError};
+use super::terraform::tflint;
+use super::terraform::tflint::{ConvertedSettings, TflintError};
 use crate::config::{EXAMPLE, FILE_NAME, Leveled, json_schema};
 use crate::diagnostic::lint_aliases;
 use crate::lint::{Group, LintDeclaration, MISTAKES, known_names};

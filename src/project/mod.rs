@@ -5,22 +5,55 @@
 //!
 //! A unit is a set of files that are checked together, such as a Terraform module or a Rootform source root.
 
+// The layers, from bottom to top. They are private, so this is not a doc comment.
+//
+// Of its siblings, a module may only import those listed before it. `docs/architecture.md` says what it may import from
+// the rest of the crate, and a test enforces both.
+// Only `init` and this file may import `terraform` and `rootform`, which keeps their commands out of the core.
+//
+// | Layer | Job |
+// | --- | --- |
+// | `options` | Holds the options of a whole run |
+// | `threads` | Does work in parallel, and counts the progress |
+// | `pinned` | Recognizes the schemas that must not change, because a checksum pins them |
+// | `not_hcl` | Recognizes the files to skip, such as HCL 1, templates, and encrypted text (`source::decode` recognizes binary formats) |
+// | `analyzers` | Lists the languages, and picks the analyzer of a file |
+// | `discovery` | Searches directories, and applies `exclude` and ignore files |
+// | `secrets` | Finds the text of a file that no output may show |
+// | `formatter` | Formats one text |
+// | `results` | Computes and caches the results of one file |
+// | `graph` | Follows the dependencies between units and files |
+// | `mod.rs` | Defines `Project`, which the layers before it don't see; those after it add methods to it |
+// | `file` | Keeps the files of a run, and the state of each |
+// | `affected` | Adds the files that a change can break |
+// | `engine` | Answers the analyzers' questions about other files |
+// | `check` | Schedules the checks of all files |
+// | `format` | Formats all files, for `rf fmt` |
+// | `diagnostics` | Decides what is reported: applies suppressions and levels, reads and writes the baseline, and lists what wasn't checked |
+// | `fix` | Applies fixes, makes sure that they cause no errors, and writes the files |
+// | `open` | Opens a project from paths, texts, or standard input |
+// | `editor` | Answers the language server |
+// | `catalog` | Lists the built-in and custom lints, for `rf lints` |
+// | `manual` | Provides the pages of `rf explain` |
+// | `schemas` | Does the work of `rf schema` |
+// | `settings` | Describes the settings of a file, for `--show-settings` |
+// | `terraform` | Does the work of `rf environments`, `rf eval`, `rf providers`, and `rf upgrade`, and converts tflint's configuration |
+// | `rootform` | Does the work of `rf graph` and `rf migrate` |
+// | `init` | Does the work of `rf init` |
+
+mod affected;
 mod analyzers;
 pub(crate) mod catalog;
 mod check;
 mod diagnostics;
-pub(crate) mod dialect_graph;
 mod discovery;
 mod editor;
-mod emptied_files;
 mod engine;
-pub(crate) mod environments;
-pub(crate) mod evaluation;
 mod file;
 mod fix;
 mod format;
-mod format_preview;
-pub(crate) mod graph;
+mod formatter;
+mod graph;
 pub(crate) mod init;
 pub(crate) mod manual;
 #[cfg(test)]
@@ -30,14 +63,13 @@ mod not_hcl;
 mod open;
 mod options;
 mod pinned;
-pub(crate) mod providers;
+mod results;
+pub(crate) mod rootform;
 pub mod schemas;
 mod secrets;
 mod settings;
-mod skipped;
-mod tflint;
+pub(crate) mod terraform;
 mod threads;
-pub(crate) mod upgrade;
 
 pub use crate::lint::settings::LintOverrides;
 pub(crate) use crate::schema::find::SchemaFailure;
@@ -48,23 +80,25 @@ pub use discovery::{discover, error as discovery_error};
 pub use editor::FileOccurrences;
 pub(crate) use editor::{CausedDiagnostic, FileEdits};
 pub use file::FileDiagnostics;
-pub(crate) use file::FullDiagnostics;
-pub use fix::migrate::{Conflict, Migrated, Migration};
-pub use fix::{Change, Fixes, Text};
+pub use file::change::{Change, Text};
+pub(crate) use file::{FullDiagnostics, SkippedFile};
+pub use fix::Fixes;
 pub(crate) use format::{FormatFailure, FormatResult};
 pub use format::{FormatMode, FormatOutcome};
 pub use options::Overrides;
 pub(crate) use options::RunOptions;
+pub use rootform::migrate::{Conflict, Migrated, Migration};
 pub(crate) use secrets::secrets_in_configuration;
 pub(crate) use settings::FileSettings;
-pub(crate) use skipped::SkippedFile;
 
 use crate::config::ConfigError;
-use crate::db::{STACK_SIZE, Workspace};
+use crate::db::{STACK_SIZE, Storage, Workspace};
 use crate::syntax::other_format::OtherFormat;
+use affected::ChangeIndex;
 use diagnostics::baseline::Baselines;
-use discovery::{FileDiscovery, FileList, RunScope};
-use file::{CheckState, FilePurpose, ProjectFile};
+use discovery::RunScope;
+use file::list::FileList;
+use file::{CheckState, FileDiscovery, FilePurpose, ProjectFile};
 use fix::write::WriteGroups;
 use foldhash::HashMap;
 use std::collections::BTreeSet;
@@ -80,7 +114,7 @@ pub struct Project {
     workspace: Workspace,
     files: FileList,
     baselines: Baselines,
-    change_index: OnceLock<discovery::affected::ChangeIndex>,
+    change_index: OnceLock<ChangeIndex>,
     write_groups: WriteGroups,
     /// For each unsaved text that was set through a symlink: maps the real path to the path that was given.
     opened_as: HashMap<PathBuf, PathBuf>,
@@ -128,6 +162,20 @@ impl Project {
     /// Returns the index of the file at `path`.
     fn position(&self, path: &Path) -> Option<usize> {
         self.files.position(&self.workspace.key(path))
+    }
+
+    /// Returns the file at `path`, if it is a part of the project.
+    fn file_at(&self, path: &Path) -> Option<&ProjectFile> {
+        Some(&self.files[self.position(path)?])
+    }
+
+    /// Checks whether the other files of the units are known, unlike for standard input without a path.
+    fn has_whole_units(&self) -> bool {
+        self.workspace.storage != Storage::Excerpt
+    }
+
+    fn is_on_disk(&self) -> bool {
+        self.workspace.storage == Storage::Disk
     }
 
     /// Returns the parts of the project that are needed to add and remove files.

@@ -1,15 +1,16 @@
 //! Opening a project from paths, texts or standard input.
 
+use super::affected::RunChange;
 use super::diagnostics::baseline::Baselines;
-use super::discovery::affected::RunChange;
 use super::discovery::go_vendor::is_vendored;
-use super::discovery::{FileList, RunScope, discover, is_unrelated};
+use super::discovery::{RunScope, discover, is_unrelated};
+use super::file::config_errors;
+use super::file::list::FileList;
 use super::fix::write::WriteGroups;
 use super::threads::Threads;
 use super::{OpenError, Overrides, Problem, Project, RunOptions, Stdin};
 use crate::config::{self, ConfigChoice, ConfigError, ConfigFinder};
 use crate::db::{Storage, Workspace, parent};
-use crate::languages::terraform::environments::declared::{all_tables, missing_file_errors};
 use crate::languages::terraform::model::copies::{SourceMap, SourceMapFlags};
 use crate::schema::find::Schemas;
 use crate::sort;
@@ -233,7 +234,7 @@ impl Project {
         workspace.set_option(overrides.lints.clone());
         workspace.set_option(options.clone());
         workspace.set_option(super::secrets::CarriedSecrets::default());
-        super::analyzers::install(&mut workspace);
+        super::engine::install(&mut workspace);
 
         Self {
             threads: Threads::new(overrides.threads),
@@ -278,16 +279,6 @@ impl Project {
         let errors = self.config_errors();
         if errors.is_empty() { Ok(()) } else { Err(errors) }
     }
-}
-
-/// Returns the errors in all configurations that were read, and an error for each missing variable file that they name.
-pub(super) fn config_errors(workspace: &Workspace) -> Vec<ConfigError> {
-    let configs = workspace.finder.loaded_configs();
-    let mut errors = workspace.finder.errors();
-    for (table, directory) in all_tables(&configs) {
-        errors.extend(missing_file_errors(table, directory, workspace.files()));
-    }
-    errors
 }
 
 /// Returns the directories that are treated as the root for files that are not in a repository: the current

@@ -6,7 +6,7 @@ use super::discovery::discover::{
 use super::discovery::go_vendor::is_vendored;
 use super::discovery::has_other_format;
 use super::file::CheckState;
-use super::format::style_of;
+use super::formatter::file_formatter::style_of;
 use super::{Project, analyzers};
 use crate::config::LoadedConfig;
 use crate::config::shown::ShownSetting;

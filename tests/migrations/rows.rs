@@ -305,7 +305,7 @@ fn upgraded(
         .load_providers(CatalogOptions { upgrades: vec![new.clone()], ..CatalogOptions::default() })
         .unwrap();
     project
-        .upgrade(crate::project::upgrade::ConstraintPolicy::Keep)
+        .upgrade(crate::project::terraform::upgrade::ConstraintPolicy::Keep)
         .fixes
         .changes
         .pop()

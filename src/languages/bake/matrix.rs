@@ -151,7 +151,7 @@ impl InferenceScope for MatrixCombination<'_> {
     }
 
     fn functions(&self) -> Option<&'static FunctionTable> {
-        Some(&BAKE.functions)
+        Some(BAKE.functions)
     }
 }
 

@@ -1,4 +1,4 @@
-//! The edges of the [graph](crate::project::graph) of a repository, as each language states them.
+//! The edges of the graph of a repository (`project/graph`), as each language states them.
 
 use crate::semantic::types::{is_gap, may_equal};
 use std::path::{Path, PathBuf};

@@ -3,19 +3,15 @@
 //! A unit is a set of files that are checked together, such as a Terraform module.
 
 mod batches;
-pub(super) mod results;
 mod schedule;
-mod single_file;
 mod unit_files;
 
 use super::Project;
 use super::file::CheckState;
-use crate::db::Storage;
+use super::results::checked_file::CheckedFile;
 use crate::languages::interface::UnitReport;
-use crate::languages::rootform::root::Root;
-use results::CheckedFile;
 use schedule::{FileOutcome, Scheduler};
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::sync::Arc;
 
 /// Number of files whose check a user of an editor does not notice.
@@ -126,19 +122,5 @@ impl Project {
                 self.files.unchecked.push(index);
             }
         }
-    }
-
-    /// Returns the dialects that contain requested files, with their directories.
-    pub fn dialect_roots(&self) -> Vec<(PathBuf, Arc<Root>)> {
-        crate::languages::rootform::analyzer::dialects(self.workspace.files())
-    }
-
-    /// Checks whether the other files of the units are known, unlike for standard input without a path.
-    pub(super) fn has_whole_units(&self) -> bool {
-        self.workspace.storage != Storage::Excerpt
-    }
-
-    pub(super) fn is_on_disk(&self) -> bool {
-        self.workspace.storage == Storage::Disk
     }
 }

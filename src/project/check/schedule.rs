@@ -7,12 +7,11 @@
 use super::batches::{
     UnitBatch, UnitToCheck, group_by_unit, in_dependency_order, set_prerequisites,
 };
-use super::results::{CheckedFile, SingleCheck};
 use crate::db::{FileText, Workspace};
 use crate::languages::terraform;
 use crate::project::discovery::RunScope;
-use crate::project::file::{CheckState, ProjectFile};
-use crate::project::skipped::FileSkip;
+use crate::project::file::{CheckState, FileSkip, ProjectFile};
+use crate::project::results::checked_file::{CheckedFile, SingleCheck};
 use crate::project::threads::{MAX_SEQUENTIAL_ITEMS, Threads};
 use crate::project::{Problem, Project, analyzers};
 use crate::sort;

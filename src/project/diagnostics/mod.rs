@@ -4,20 +4,24 @@
 pub(super) mod baseline;
 pub(super) mod copied_files;
 pub(super) mod coverage;
+mod fix_limits;
+mod format_preview;
+mod misleading_excludes;
 mod missing_schemas;
+mod of_file;
 mod omissions;
+mod skipped;
 pub(super) mod superseded;
 mod unmatched_patterns;
 mod unused_settings;
 
-use super::Project;
-use super::discovery::affected;
 use super::discovery::discover::by_path;
 use super::discovery::hidden::HiddenDirectory;
-use super::file::{CheckState, FileDiagnostics, FullDiagnostics, ProjectFile, into_public};
-use super::format_preview;
+use super::file::{
+    CheckState, FileDiagnostics, FullDiagnostics, ProjectFile, SkippedFile, into_public,
+};
 use super::secrets::Redactor;
-use super::skipped::SkippedFile;
+use super::{Project, affected};
 use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::omission::{Omission, OmissionReason};
 use crate::lint::{Level, is_likely_mistake};

@@ -12,8 +12,8 @@
 use crate::diagnostic::Location;
 use crate::diagnostic::full::{DiagnosticPrecedence, FullDiagnostic};
 use crate::project::Project;
-use crate::project::check::results::CheckedFile;
 use crate::project::file::ProjectFile;
+use crate::project::results::checked_file::CheckedFile;
 use crate::span::Span;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;

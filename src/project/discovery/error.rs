@@ -89,7 +89,7 @@ impl Problem {
 
     /// Checks whether the problem is normal in a list of changed paths: a removed file, or a broken
     /// symlink that is not named like HCL.
-    pub(super) fn is_expected_in_change(&self) -> bool {
+    pub(crate) fn is_expected_in_change(&self) -> bool {
         match self.kind {
             ProblemKind::NotFound => true,
             ProblemKind::Dangling => !has_hcl_name(&self.path),

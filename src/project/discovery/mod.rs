@@ -1,17 +1,13 @@
 //! Decides which files are part of a project.
 //!
-//! The [`RunScope`] is what a run was asked to cover. [`discover`] searches it, and a [`FileDiscovery`] puts the results into
-//! the [`FileList`].
+//! The [`RunScope`] is what a run was asked to cover. [`discover`] searches it, and [`super::file`] keeps the results.
 
-pub(super) mod affected;
 pub mod discover;
 mod duplicates;
 pub mod error;
-mod file_list;
 pub(super) mod go_vendor;
 pub(crate) mod hidden;
 mod ignore_files;
-mod misleading_excludes;
 pub(super) mod scope;
 mod search;
 mod symlinks;
@@ -19,156 +15,13 @@ pub(super) mod unrelated;
 mod visited_directory;
 pub(super) mod walk;
 
-pub(super) use file_list::FileList;
 pub(super) use scope::RunScope;
 pub(super) use unrelated::{has_other_format, is_unrelated};
 
-use super::file::{CheckState, FilePurpose};
-use super::open::config_errors;
-use super::skipped::FileSkip;
 use crate::db::Workspace;
-use crate::diagnostic::omission::SkipCause;
-use crate::lint::{Directives, Level};
 use crate::source::file_types::FileType;
-use discover::{Discovered, FileEntry, SearchOutcome};
+use discover::FileEntry;
 use std::path::PathBuf;
-use unrelated::is_lookalike;
-
-/// Changes the list of the files of a project.
-pub(super) struct FileDiscovery<'p> {
-    pub(super) scope: &'p mut RunScope,
-    pub(super) workspace: &'p mut Workspace,
-    pub(super) files: &'p mut FileList,
-}
-
-impl FileDiscovery<'_> {
-    /// Replaces the files of the project with the files that its paths refer to.
-    pub(super) fn search_paths(&mut self) {
-        self.scope.prepare(self.workspace);
-
-        let SearchOutcome { discovered, duplicates, hidden } =
-            self.scope.discover(&self.scope.paths, self.workspace);
-        let Discovered { mut files, mut problems, .. } = discovered;
-
-        // Opening a file in an editor doesn't override `exclude` the way naming it on the command line does.
-        // `Project::open_file` decides whether to add it.
-        if self.workspace.is_in_editor() {
-            files.retain(|entry| !entry.named);
-        }
-        if self.scope.changed.is_some() {
-            problems.retain(|problem| !problem.is_expected_in_change());
-        }
-
-        // The files of an earlier search are discarded.
-        self.files.take(self.workspace);
-        self.add_discovered(files);
-        for entry in duplicates {
-            let is_skipped = entry.named
-                && (is_unrelated(&entry, self.scope, self.workspace)
-                    || is_lookalike(&entry, self.scope, self.workspace));
-            if !is_skipped && !entry.has_invalid_config(self.workspace) {
-                self.add(entry, FilePurpose::Link);
-            }
-        }
-
-        self.files.problems = problems;
-        self.files.root_problems = Vec::new();
-        self.files.hidden_directories = hidden;
-    }
-
-    /// Adds a file, unless it is already part of the project.
-    pub(super) fn add(&mut self, entry: FileEntry, purpose: FilePurpose) {
-        self.files.add(&self.workspace.key(&entry.path), entry, purpose, self.workspace);
-    }
-
-    /// Adds a file as if it was given by name.
-    pub(super) fn add_named(&mut self, path: PathBuf) {
-        self.add(FileEntry::by_name(path, self.workspace), FilePurpose::Requested);
-    }
-
-    /// Adds a file as if a search had found it.
-    pub(super) fn add_found(&mut self, path: PathBuf, purpose: FilePurpose) {
-        self.add(FileEntry { named: false, ..FileEntry::by_name(path, self.workspace) }, purpose);
-    }
-
-    /// Adds the results of a search, except for files whose configuration has errors.
-    fn add_discovered(&mut self, entries: Vec<FileEntry>) {
-        self.files.reserve(entries.len());
-        self.workspace.reserve(entries.len());
-
-        let has_config_errors = !config_errors(self.workspace).is_empty();
-        let roots = &self.scope.searched_directories;
-        let roots_have_no_symlinks =
-            roots.iter().all(|root| self.workspace.finder.absolute(&root.given) == root.real);
-        let writable_roots: Vec<PathBuf> =
-            roots.iter().filter_map(|root| root.given.canonicalize().ok()).collect();
-
-        for entry in entries {
-            if has_config_errors && entry.has_invalid_config(self.workspace) {
-                continue;
-            }
-            if unrelated::is_foreign_json(&entry, self.scope, self.workspace) {
-                continue;
-            }
-
-            if entry.named {
-                self.add_argument(entry);
-            } else if let Some(target) = &entry.target {
-                // A symlink that leads out of all searched directories is checked, but not written.
-                let is_writable = writable_roots.iter().any(|root| target.starts_with(root));
-                self.add(
-                    entry,
-                    if is_writable { FilePurpose::Requested } else { FilePurpose::ReadOnly },
-                );
-            } else if roots_have_no_symlinks {
-                // There is no symlink to resolve, so the absolute path is the key.
-                let key = self.workspace.finder.absolute(&entry.path);
-                self.files.add(&key, entry, FilePurpose::Requested, self.workspace);
-            } else {
-                self.add(entry, FilePurpose::Requested);
-            }
-        }
-    }
-
-    /// Adds a file that is itself one of the given paths. It is skipped if it has nothing to do with HCL.
-    fn add_argument(&mut self, entry: FileEntry) {
-        if !is_unrelated(&entry, self.scope, self.workspace) {
-            let is_lookalike = is_lookalike(&entry, self.scope, self.workspace);
-            self.add(entry, FilePurpose::Requested);
-
-            // It's only listed as not checked, because a full run wouldn't warn about it either.
-            if is_lookalike && let Some(index) = self.files.unchecked.pop() {
-                let skip = FileSkip { cause: SkipCause::Lookalike, level: Level::Allow };
-                self.files[index].state = CheckState::Skipped(skip);
-            }
-            return;
-        }
-
-        // In a list of changes, unrelated files are expected, so they are left out silently.
-        if !self.scope.is_list_of_changes() {
-            self.add(entry, FilePurpose::Requested);
-            self.skip_last_as_unrelated();
-        }
-    }
-
-    /// Skips the file that was added last, which is not checked yet.
-    pub(super) fn skip_last_as_unrelated(&mut self) {
-        let Some(index) = self.files.unchecked.pop() else { return };
-        let file = &mut self.files[index];
-
-        let directives = Directives::default();
-        let skip = FileSkip::for_cause(
-            file,
-            SkipCause::Unrelated,
-            &directives,
-            self.scope,
-            self.workspace,
-        );
-        if let Some(skip) = skip {
-            file.state = CheckState::Skipped(skip);
-        }
-    }
-}
 
 impl FileEntry {
     /// Creates the entry of the file at `path`, as if it was given by name.
@@ -182,3 +35,6 @@ impl FileEntry {
         workspace.finder.loaded_for_file(&self.path).is_invalid
     }
 }
+
+/// The name of the baseline, which is in the root of a repository.
+pub(crate) const BASELINE_FILE: &str = "rf-baseline.jsonl";

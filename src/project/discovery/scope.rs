@@ -34,7 +34,7 @@ pub(crate) struct SearchedDirectory {
 
 /// The subdirectories that a search enters.
 #[derive(Clone, Copy)]
-pub(super) enum Subdirectories<'a> {
+pub(crate) enum Subdirectories<'a> {
     All,
     Only(&'a HashSet<&'a OsStr>),
 }
@@ -84,7 +84,7 @@ impl RunScope {
     }
 
     /// Sorts the paths into directories and changed files, before a search.
-    pub(super) fn prepare(&mut self, workspace: &mut Workspace) {
+    pub(crate) fn prepare(&mut self, workspace: &mut Workspace) {
         let mut searched = Vec::new();
         for path in self.paths_or_current() {
             if path.is_dir() {
@@ -132,7 +132,7 @@ impl RunScope {
     }
 
     /// Like [`Self::discover`], but only searches the given `subdirectories`.
-    pub(super) fn discover_in(
+    pub(crate) fn discover_in(
         &self,
         paths: &[PathBuf],
         subdirectories: Subdirectories<'_>,

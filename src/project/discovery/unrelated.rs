@@ -39,7 +39,7 @@ pub(crate) fn is_unrelated(entry: &FileEntry, scope: &RunScope, workspace: &Work
 
 /// Checks whether a changed file that isn't [unrelated](is_unrelated) gives too little evidence of being HCL. Shell
 /// settings like `A=1` are valid HCL, but formatting would break them.
-pub(super) fn is_lookalike(entry: &FileEntry, scope: &RunScope, workspace: &Workspace) -> bool {
+pub(crate) fn is_lookalike(entry: &FileEntry, scope: &RunScope, workspace: &Workspace) -> bool {
     let FileEntry { path, file_type, config, .. } = entry;
     if scope.changed.is_none()
         || !scope.options.overrides.force_exclude
@@ -93,7 +93,7 @@ pub(crate) fn has_other_format(entry: &FileEntry, workspace: &Workspace) -> bool
 }
 
 /// Checks for a `*.rf.json` file of another program, unless the user has named it.
-pub(super) fn is_foreign_json(entry: &FileEntry, scope: &RunScope, workspace: &Workspace) -> bool {
+pub(crate) fn is_foreign_json(entry: &FileEntry, scope: &RunScope, workspace: &Workspace) -> bool {
     entry.file_type.is_json
         && entry.file_type.semantics() == Semantics::Rootform
         && (!entry.named || scope.is_list_of_changes())

@@ -1,5 +1,5 @@
 //! Operations on single files that editors need: opening a file while the project is open, and getting its
-//! diagnostics, fixes, formatted text and schema.
+//! diagnostics, fixes and schema.
 
 mod causes;
 mod symbols;
@@ -13,21 +13,20 @@ use super::diagnostics::FixTexts;
 use super::discovery::discover::FileEntry;
 use super::discovery::go_vendor::is_vendored;
 use super::discovery::has_other_format;
-use super::file::{FileDiagnostics, FilePurpose, FullDiagnostics, ProjectFile, into_public};
+use super::file::{FileDiagnostics, FilePurpose, FullDiagnostics, into_public};
 use super::fix::fixer::ProjectFixer;
 use super::fix::{FixFormatting, FixSelection, FixSource, format_fixed};
+use super::formatter::file_formatter::{FileFormatter, style_of};
 use super::{Project, analyzers};
-use crate::config::{FILE_NAME, FmtSettings, FmtStyle};
+use crate::config::FILE_NAME;
 use crate::db::ParsedFile;
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, Safety, apply};
-use crate::fmt::Formatted;
 use crate::languages::interface::Analyzer;
 use crate::languages::interface::editor::{BasicEditor, CursorBlock, EditorCursor, LanguageEditor};
 use crate::languages::terraform::model::copies::is_downloaded_module;
 use crate::lint::fix::apply_fixes;
 use crate::lint::{custom, is_syntax_error, suppress_any};
-use crate::project::format::{FileFormatter, style_of};
 use crate::schema::{BodyId, Schema};
 use crate::source::file_types::{FileType, is_template};
 use crate::span::Span;
@@ -91,11 +90,6 @@ impl Project {
         !has_language && !is_included
     }
 
-    /// Returns the file at `path`, if it is a part of the project.
-    pub(super) fn file_at(&self, path: &Path) -> Option<&ProjectFile> {
-        Some(&self.files[self.position(path)?])
-    }
-
     /// Returns the paths of the files that were checked since the last call.
     pub(crate) fn take_rechecked_paths(&mut self) -> Vec<PathBuf> {
         mem::take(&mut self.files.rechecked)
@@ -125,38 +119,6 @@ impl Project {
     pub(crate) fn items_if_valid(&self, path: &Path) -> Option<Vec<Span>> {
         let file = self.workspace.files().get::<ParsedFile>(&self.workspace.key(path));
         Some(file.valid_document()?.top_level().iter().map(Node::extent).collect())
-    }
-
-    /// Returns the formatted `text`, which is all or a part of the text of the file at `path`.
-    /// `settings` replace those of the configuration. Returns `None` if it is formatted already or
-    /// has syntax errors.
-    pub fn formatted_text(
-        &self,
-        path: &Path,
-        text: &str,
-        settings: Option<FmtSettings>,
-    ) -> Option<String> {
-        let file = self.file_at(path)?;
-        let style = &settings.map_or_else(|| file.style.clone(), FmtStyle::from);
-        self.changed_text(file, text, FileFormatter { style, ..self.formatter(file) }.format(text))
-    }
-
-    /// Like [`Self::formatted_text`], for some top-level items of the file. They keep their order, since `text` may
-    /// lack comments that have to move with them.
-    pub(crate) fn formatted_items(&self, path: &Path, text: &str) -> Option<String> {
-        let file = self.file_at(path)?;
-        self.changed_text(file, text, self.formatter(file).format_excerpt(text))
-    }
-
-    /// Returns the new text in the `result` of formatting `text`, unless the file has to be left alone.
-    fn changed_text(&self, file: &ProjectFile, text: &str, result: Formatted) -> Option<String> {
-        if self.skip_cause(file, text, &result).is_some() {
-            return None;
-        }
-        match result {
-            Formatted::Changed(text) => Some(text),
-            _ => None,
-        }
     }
 
     /// Returns the text of the file at `path` with the fix of `diagnostic`, which is one of the

@@ -1,31 +1,29 @@
-//! A requested file, with the results of its checks.
+//! The files of a run: why each is a part of it, and how far its check has come.
 
-mod fix_limits;
+pub(crate) mod change;
+mod discovery;
+mod fix_id;
+pub(crate) mod list;
+mod secrets;
+pub(crate) mod skip;
 
-use super::Project;
-use super::check::results::{CheckedFile, FileCheck};
-use super::diagnostics::coverage::LintCoverage;
-use super::diagnostics::superseded;
+pub(crate) use change::Change;
+pub(crate) use discovery::{FileDiscovery, config_errors};
+pub(crate) use fix_id::FixId;
+pub(crate) use skip::{FileSkip, SkippedFile};
+
 use super::discovery::RunScope;
 use super::discovery::discover::FileEntry;
-use super::fix::bisection::FixId;
-use super::skipped::FileSkip;
+use super::results::checked_file::CheckedFile;
 use crate::config::FmtStyle;
-use crate::db::ParsedFile;
+use crate::diagnostic::Diagnostic;
 use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::omission::SkipCause;
-use crate::diagnostic::refusal::Refusal;
-use crate::diagnostic::{Assumptions, Diagnostic};
-use crate::lint::{
-    Level, LintDeclaration, ParenthesisCheck, ReportFilter, add_from_unit, is_error,
-    is_syntax_error,
-};
-use crate::messages::skipped_file;
+use crate::lint::{Level, is_error, is_syntax_error};
 use crate::schema::find::{Schemas, Subject};
 use crate::source::file_types::is_backend_file;
 use crate::source::path::SharedPath;
 use crate::span::Span;
-use std::cell::LazyCell;
 use std::collections::BTreeMap;
 use std::panic::AssertUnwindSafe;
 use std::path::Path;
@@ -128,20 +126,6 @@ pub(super) fn into_public(file: FullDiagnostics<'_>) -> FileDiagnostics<'_> {
     FileDiagnostics { path, text, diagnostics, sensitive }
 }
 
-/// Adjusts a diagnostic in a file that requires a newer release of its tool than our tables describe.
-fn for_newer_tool(mut diagnostic: FullDiagnostic) -> FullDiagnostic {
-    if !diagnostic.assumptions.meet(Assumptions::KNOWN_RELEASE) {
-        return diagnostic;
-    }
-    diagnostic.text_mut().doubt();
-
-    // A name that resembles no known one was probably added in that release.
-    let is_about_name =
-        LintDeclaration::named(diagnostic.lint).is_some_and(|lint| lint.reports_unknown_names);
-    let is_typo = diagnostic.assumptions.meet(Assumptions::TYPO);
-    diagnostic.harmless_if(is_about_name && !is_typo)
-}
-
 impl ProjectFile {
     pub(super) fn is_requested(&self) -> bool {
         matches!(self.purpose, FilePurpose::Requested | FilePurpose::ReadOnly)
@@ -218,118 +202,6 @@ impl ProjectFile {
             CheckState::Skipped(_) => true,
             CheckState::Unchecked | CheckState::Failed => false,
         }
-    }
-
-    /// Returns the diagnostics, if there may be any. Secrets are not redacted yet, so the result must not
-    /// be shown to the user.
-    pub(super) fn diagnostics(&self, project: &Project) -> Option<FullDiagnostics<'_>> {
-        if let CheckState::Skipped(skip) = self.state {
-            return self.skip_diagnostic(skip);
-        }
-        if !self.may_have_diagnostics() {
-            return None;
-        }
-        let checked = self.checked()?;
-        let FileCheck { report, settings, .. } = &*checked.file_check;
-
-        let candidates = self.collect_diagnostics(checked, project);
-        let mut diagnostics: Vec<_> = self
-            .remove_unreported(candidates, checked, project)
-            .into_iter()
-            .map(|diagnostic| (settings.levels.of_full(&diagnostic), diagnostic))
-            .collect();
-        self.settle_fixes(&mut diagnostics, checked, project);
-
-        Some(FileDiagnostics {
-            path: &self.entry.path,
-            text: &report.text,
-            diagnostics,
-            sensitive: &checked.secrets.hidden,
-        })
-    }
-
-    /// Returns the diagnostics that the checks of the file and of its unit have found, and those of an upgrade.
-    fn collect_diagnostics(&self, checked: &CheckedFile, project: &Project) -> Vec<FullDiagnostic> {
-        let mut diagnostics = checked.file_check.report.diagnostics.clone();
-        add_from_unit(&mut diagnostics, &checked.from_unit);
-        superseded::restore_outside_of_run(&mut diagnostics, project);
-        diagnostics.extend_from_slice(&self.obstacles);
-
-        // A newer release of the tool may accept what our tables reject.
-        if checked.needs_newer_tool {
-            diagnostics = diagnostics.into_iter().map(for_newer_tool).collect();
-        }
-        diagnostics
-    }
-
-    /// Applies the suppressions of the file and the selection of lints.
-    fn remove_unreported(
-        &self,
-        diagnostics: Vec<FullDiagnostic>,
-        checked: &CheckedFile,
-        project: &Project,
-    ) -> Vec<FullDiagnostic> {
-        let FileCheck { directives, settings, .. } = &*checked.file_check;
-        let coverage = LintCoverage::of(self, project);
-        let filter = ReportFilter {
-            directives,
-            is_wanted: &|name| settings.reports(name) || settings.unselected.contains(&name),
-            is_conclusive: &|name| coverage.is_conclusive(name),
-            depends_on_inputs: &|name, span| coverage.depends_on_inputs(name, span),
-            refuted: checked.refuted,
-        };
-        let is_suppressed_elsewhere = |diagnostic: &FullDiagnostic| {
-            superseded::superseded_place(diagnostic, self, project)
-                .is_some_and(|other| other.is_suppressed())
-        };
-
-        let mut diagnostics = filter.apply(diagnostics);
-        diagnostics.retain(|diagnostic| {
-            !settings.unselected.contains(&diagnostic.lint) && !is_suppressed_elsewhere(diagnostic)
-        });
-        diagnostics
-    }
-
-    /// Withholds the fixes that must not be applied, and explains each missing fix.
-    fn settle_fixes(
-        &self,
-        diagnostics: &mut [(Level, FullDiagnostic)],
-        checked: &CheckedFile,
-        project: &Project,
-    ) {
-        let file_refusal = if self.state.is_broken() { Some(Refusal::SyntaxErrors) } else { None };
-
-        // The syntax was freed after the check, and few fixes need it again.
-        let report = &checked.file_check.report;
-        let parsed = LazyCell::new(|| ParsedFile::new(Arc::clone(&report.text), report.file_type));
-
-        let mut parentheses = ParenthesisCheck::default();
-        for (level, diagnostic) in diagnostics {
-            parentheses.run(diagnostic, &report.text, || parsed.valid_document());
-            if !checked.file_check.settings.allows_fix(diagnostic, *level) {
-                diagnostic.withhold_fix(Refusal::TurnedOff);
-            }
-            self.limit_fix(diagnostic, checked, project);
-
-            if diagnostic.fix.is_none()
-                && let Some(lint) = LintDeclaration::named(diagnostic.lint)
-            {
-                lint.explain_missing_fix(diagnostic, file_refusal.clone());
-            }
-        }
-    }
-
-    /// Returns the `skipped-file` diagnostic, if it is reported.
-    fn skip_diagnostic(&self, FileSkip { cause, level }: FileSkip) -> Option<FullDiagnostics<'_>> {
-        if !self.is_checked_as_a_whole() || level == Level::Allow {
-            return None;
-        }
-        Some(FileDiagnostics {
-            path: &self.entry.path,
-            text: "",
-            diagnostics: vec![(level, skipped_file::skipped(cause).into())],
-            sensitive: &[],
-        })
     }
 
     /// Returns the errors that the check of its unit has found in this file.

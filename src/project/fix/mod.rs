@@ -1,27 +1,30 @@
 //! Fixing the files of a project. Fixes are applied in memory until none remains, and then written.
 
+mod after_fixes;
 mod attempt;
 pub(super) mod bisection;
+mod emptied_files;
 pub(super) mod fixer;
 mod guard;
-pub(super) mod migrate;
 mod round;
 pub(super) mod write;
 
 use super::Project;
+use super::file::Change;
+use super::formatter::file_formatter::FileFormatter;
 use crate::config::{BlankLines, FmtStyle};
 use crate::db::Files;
+use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::Safety;
 use crate::diagnostic::full::FullDiagnostic;
 use crate::fmt::Formatted;
+use crate::languages::rootform::value::is_plain_reference;
 use crate::languages::terraform::upgrade::is_about_upgrade;
-use crate::project::format::FileFormatter;
+use crate::messages::legacy_syntax;
 use crate::source::atomic_write::ReplaceError;
 use crate::source::file_types::{FileType, Form};
 use crate::source::text::strip_bom;
-use crate::span::Span;
 use fixer::ProjectFixer;
-use migrate::{Migrated, Migration};
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
@@ -32,28 +35,6 @@ pub struct Fixes {
     pub changes: Vec<Change>,
     /// Lints whose fixes caused errors and were undone, by file.
     pub undone: BTreeMap<PathBuf, BTreeSet<&'static str>>,
-}
-
-/// A changed file.
-#[derive(Debug)]
-pub struct Change {
-    /// The path, as it is shown.
-    pub path: PathBuf,
-    /// The number of applied fixes.
-    pub fixes: usize,
-    /// The text before.
-    pub before: Text,
-    /// The text after.
-    pub after: Text,
-}
-
-/// A text with the spans of its sensitive values.
-#[derive(Clone, Debug)]
-pub struct Text {
-    /// The text.
-    pub text: String,
-    /// The spans, in order.
-    pub sensitive: Vec<Span>,
 }
 
 /// The fixes to apply.
@@ -93,7 +74,7 @@ impl<'a> FixSelection<'a> {
         let is_selected = match self.source {
             FixSource::All => true,
             FixSource::Lint(lint) => diagnostic.lint == lint,
-            FixSource::LegacySyntax => migrate::is_old_syntax(diagnostic, text),
+            FixSource::LegacySyntax => is_old_syntax(diagnostic, text),
             FixSource::Upgrade => is_about_upgrade(diagnostic, files) && diagnostic.has_migration(),
         };
         if !is_selected {
@@ -144,16 +125,6 @@ impl Project {
         }
         errors
     }
-
-    /// Updates the requested Rootform sources in memory. Other files are removed from the project.
-    pub fn migrate(&mut self) -> Migration {
-        migrate::update_sources(self)
-    }
-
-    /// Writes and renames a file of a migration.
-    pub fn write_migrated(&self, file: &Migrated) -> Result<(), ReplaceError> {
-        file.write()
-    }
 }
 
 /// The condition under which a file is formatted after a fix.
@@ -200,4 +171,16 @@ fn styles_to_keep(file_type: FileType, style: FmtStyle) -> Vec<FmtStyle> {
     // This style leaves most blank lines to the author. If the author has put them where the formatter would, the
     // formatter also arranges them after the fix.
     vec![style.clone().with_blank_lines(BlankLines::Everywhere), style]
+}
+
+/// Checks whether a diagnostic in a file with this `text` is about code for an early version of the language.
+pub(super) fn is_old_syntax(diagnostic: &Diagnostic, text: &str) -> bool {
+    if diagnostic.lint == legacy_syntax::NAME {
+        return true;
+    }
+
+    // In JSON, early versions wrote `"concept.subnet"` for `"${concept.subnet}"`.
+    let Some(fix) = &diagnostic.fix else { return false };
+    let wraps_in_interpolation = fix.edits.iter().any(|edit| edit.text.starts_with("\"${"));
+    wraps_in_interpolation && is_plain_reference(&text[diagnostic.span.range()])
 }

@@ -1,12 +1,13 @@
 //! Computes one round of fixes: selects the fixes that do not conflict, and applies them to the current texts.
 
-use super::bisection::{FixBatch, FixId, FixInFile};
+use super::bisection::{FixBatch, FixInFile};
 use super::{FixFormatting, FixSelection, FixSource, format_fixed};
 use crate::diagnostic::edit::{Edit, Safety, apply};
 use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::redact::SecretSource;
 use crate::lint::fix::{FixCandidate, choose_compatible};
 use crate::lint::{Level, is_of_error_lint};
+use crate::project::file::FixId;
 use crate::project::secrets::carried_secrets;
 use crate::project::{Problem, Project, Text};
 use crate::span::Span;

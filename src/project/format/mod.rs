@@ -1,18 +1,14 @@
 //! Formatting the files of a project.
 
-mod after_fixes;
-mod check;
-mod file_formatter;
-mod skip_cause;
+mod text;
 
-pub(super) use check::check_formatting;
-pub(super) use file_formatter::{FileFormatter, has_canonical_flag, style_of};
+use super::formatter::file_formatter::FileFormatter;
 
 use super::discovery::error::ProblemKind;
-use super::file::{CheckState, FilePurpose, ProjectFile};
+use super::file::{CheckState, FilePurpose, FileSkip, ProjectFile, SkippedFile};
+use super::formatter::skip_cause::find_skip_cause;
 use super::not_hcl::closest_format;
 use super::secrets::Redactor;
-use super::skipped::{FileSkip, SkippedFile};
 use super::{Change, Problem, Project, Text};
 use crate::db::ParsedFile;
 use crate::diagnostic::Diagnostic;
@@ -26,7 +22,6 @@ use crate::source::Source;
 use crate::source::atomic_write::{ReplaceError, Replacer};
 use crate::span::Span;
 use crate::syntax::other_format::OtherFormat;
-use skip_cause::find_skip_cause;
 use std::mem;
 use std::path::PathBuf;
 use std::sync::atomic::Ordering;

@@ -3,14 +3,9 @@
 //!
 //! Each language states the [`UnitEdge`]s of a node when it is asked. `rf lint --affected` and the guard of fixes follow
 //! them [backwards](UnitGraph). `rf upgrade` follows them [forwards](modules_behind), and so does
-//! [`rf environments --affected`](affected_roots), which alone pays for the paths in all expressions.
+//! `rf environments --affected`, which alone pays for the paths in all expressions.
 
-pub(crate) mod affected_roots;
-mod changed_file;
 mod dependents;
-mod plan_edges;
-mod removed_roots;
-mod roots;
 
 pub(super) use dependents::{UnitGraph, may_be_read_as_data, with_removed_directories};
 

@@ -12,15 +12,14 @@
 //! A value that inference carries to another place has [`Marks::HIDDEN`](crate::semantic::types::Marks::HIDDEN).
 
 mod configuration;
-mod literals;
+pub(crate) mod literals;
 mod redactor;
 
 pub(crate) use configuration::secrets_in_configuration;
 pub(super) use literals::{CarriedSecrets, carried_secrets};
 pub(super) use redactor::Redactor;
 
-use super::file::ProjectFile;
-use super::{Project, analyzers};
+use super::analyzers;
 use crate::db::{Derived, Files, ParsedFile, parent};
 use crate::diagnostic::redact::hide_related_labels;
 use crate::diagnostic::{Diagnostic, RelatedFile};
@@ -115,30 +114,14 @@ impl SecretValues {
     }
 }
 
-impl Project {
-    /// Returns the spans of the secrets in the current text of a file, in order.
-    pub(super) fn secrets(&self, file: &ProjectFile) -> Vec<Span> {
-        self.workspace.files().get::<FileSecrets>(&file.key).hidden.clone()
-    }
-
-    /// Records the secrets that a change has carried into a `text`. Call it before the text is set.
-    pub(super) fn carry_secrets(&self, text: &str, spans: &[Span]) {
-        if let Some(carried) = self.workspace.files().option::<CarriedSecrets>() {
-            carried.insert(text, spans);
-        }
-    }
-
-    /// Returns the spans of the secrets in `text`, the content of the file at `path`, for quoting it in
-    /// output about the file at `subject`.
-    pub(crate) fn secrets_seen_from(&self, subject: &Path, path: &Path, text: &str) -> Vec<Span> {
-        let Self { workspace, .. } = self;
-        spans_to_hide(&workspace.key(subject), &workspace.key(path), text, workspace.files())
-    }
-}
-
 /// Returns the spans to hide when an output about the file at `subject` quotes the file at `path`, whose
 /// content is `text`.
-fn spans_to_hide(subject: &Path, path: &Path, text: &str, files: Files<'_>) -> Vec<Span> {
+pub(crate) fn spans_to_hide(
+    subject: &Path,
+    path: &Path,
+    text: &str,
+    files: Files<'_>,
+) -> Vec<Span> {
     if path == subject {
         return files.get::<FileSecrets>(path).hidden.clone();
     }

@@ -1,4 +1,4 @@
-//! TODO
+//! Reads single constructs of the language, such as an address or a provisioner, for the checks that share them.
 
 pub(crate) mod abbreviation;
 pub(crate) mod address;

@@ -174,7 +174,7 @@ impl ModuleReporter {
         self.report(first.file, first.diagnostic);
     }
 
-    /// Reports a mistake of a lint that only shows in a scenario. See [`Self::report_failure`].
+    /// Reports a mistake of a lint that only shows in a scenario.
     pub(crate) fn report_in_instance(
         &mut self,
         instance: InstanceId,
@@ -402,6 +402,6 @@ pub(crate) struct MistakeCause {
     pub(crate) related_notes: Vec<Related>,
     /// The name of the environment, if it gives one of the inputs.
     pub(crate) environment: Option<String>,
-    /// See [`Scenario::input_files`].
+    /// See `Scenario::input_files`.
     pub(crate) input_files: BTreeSet<PathBuf>,
 }

@@ -9,7 +9,7 @@ use crate::db::{Files, ParsedFile};
 use crate::diagnostic::omission::{OmissionReason, UncheckedValues};
 use crate::diagnostic::{Diagnostic, Severity};
 use crate::languages::table_checker::{NamedStep, named_step, unknown_name_in};
-use crate::lints::messages::{unknown_attribute, unknown_symbol};
+use crate::messages::{unknown_attribute, unknown_symbol};
 use crate::semantic::types::{Type, ValueReference};
 use crate::suggest::SuggestionBudget;
 use crate::version::MinorRelease;

@@ -14,13 +14,13 @@ use crate::db::{Files, parent};
 use crate::diagnostic::full::FullDiagnostic;
 use crate::project::Project;
 use crate::project::diagnostics::baseline::stored::{
-    Baseline, BaselineKey, BaselineStatus, FILE_NAME, pair_entries,
+    Baseline, BaselineKey, BaselineStatus, pair_entries,
 };
+use crate::project::discovery::BASELINE_FILE;
 use crate::project::file::{FullDiagnostics, ProjectFile};
 use crate::project::secrets::Redactor;
 use crate::source::Source;
-use crate::text::PathText;
-use crate::text::listed;
+use crate::text::{PathText, listed};
 use keys::{compute_keys, match_entries, superseded_keys};
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
@@ -95,7 +95,7 @@ impl Baselines {
 
         let mut baselines = Self::default();
         for root in repositories(project) {
-            let path = root.join(FILE_NAME);
+            let path = root.join(BASELINE_FILE);
             files.watch(&path);
 
             let parsed = match path.symlink_metadata() {

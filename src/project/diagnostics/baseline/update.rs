@@ -7,9 +7,10 @@ use crate::diagnostic::Level;
 use crate::project::Project;
 use crate::project::diagnostics::FixTexts;
 use crate::project::diagnostics::baseline::stored::{
-    Baseline, BaselineKey, BaselineStatus, EntryPairing, FILE_NAME, pair_entries,
+    Baseline, BaselineKey, BaselineStatus, EntryPairing, pair_entries,
 };
 use crate::project::diagnostics::coverage::LintCoverage;
+use crate::project::discovery::BASELINE_FILE;
 use crate::project::file::{CheckState, FilePurpose, ProjectFile};
 use crate::source::describe_io_error;
 use crate::source::temp_file::write_whole;
@@ -175,7 +176,7 @@ fn could_find(lint: &str, file: &ProjectFile, project: &Project) -> bool {
 
 /// Writes the baseline of the repository at `root`. Returns its path as it is shown, or the message of the error.
 fn write_baseline(baseline: Baseline, root: &Path, files: Files<'_>) -> Result<PathBuf, String> {
-    let path = root.join(FILE_NAME);
+    let path = root.join(BASELINE_FILE);
     let shown_path = files.shown(&path);
     let text = baseline.into_text();
 

@@ -17,9 +17,6 @@ use crate::source::text::strip_bom;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
-/// Name of the file, which is in the root of a repository.
-pub(crate) const FILE_NAME: &str = "rf-baseline.jsonl";
-
 const VERSION: u64 = 1;
 
 /// The known diagnostics of a repository.

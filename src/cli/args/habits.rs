@@ -1,0 +1,181 @@
+//! The spellings that users know from rustfmt, clippy, ruff and tflint. Some work, and for the others an error names ours.
+
+use crate::lint::known_names;
+use clap::error::{ContextKind, ContextValue};
+use clap::{Arg, Command, Error};
+use std::ffi::OsString;
+use std::path::Path;
+
+const SEPARATOR: &str = "--";
+
+/// The commands that take flags after the separator, like `cargo fmt` and `cargo clippy`.
+const LIKE_CARGO: [&str; 3] = ["fmt", "lint", "check"];
+
+/// Words for the things that our lints call a definition or a symbol.
+const NAMED_THINGS: [&str; 8] =
+    ["data", "declaration", "local", "name", "output", "resource", "var", "variable"];
+
+/// Moves the flags after `--` in front of it. Otherwise `rf fmt . -- --check` would rewrite the files.
+pub(crate) fn move_flags_before_separator(arguments: &mut Vec<OsString>, program: &Command) {
+    let Some(command) = command_like_cargo(arguments, program) else { return };
+    let Some(separator) = arguments.iter().position(|argument| argument == SEPARATOR) else {
+        return;
+    };
+    // The paths of a change can be those of removed files, with any name.
+    if arguments[..separator].iter().any(|argument| argument == "--affected") {
+        return;
+    }
+
+    let mut paths = vec![SEPARATOR.into()];
+    let mut rest = arguments.split_off(separator).into_iter().skip(1);
+    while let Some(argument) = rest.next() {
+        if !is_flag(&argument) {
+            paths.push(argument);
+        } else if argument != SEPARATOR {
+            let needs_value = needs_value(&argument.to_string_lossy(), command);
+            arguments.push(argument);
+            if needs_value {
+                arguments.extend(rest.next());
+            }
+        }
+    }
+    arguments.append(&mut paths);
+}
+
+/// Returns the command in the `arguments`, if it takes flags after the separator.
+fn command_like_cargo<'c>(arguments: &[OsString], program: &'c Command) -> Option<&'c Command> {
+    let command = program.find_subcommand(arguments.get(1)?)?;
+    LIKE_CARGO.contains(&command.get_name()).then_some(command)
+}
+
+/// Checks whether an argument starts with a dash, and is not the name of a file.
+fn is_flag(argument: &OsString) -> bool {
+    let has_dash = matches!(argument.as_encoded_bytes(), [b'-', _, ..]);
+    has_dash && Path::new(argument).symlink_metadata().is_err()
+}
+
+/// Checks whether the next argument is the value of `flag`: it is for `-D`, but not for `-Dwarnings`.
+fn needs_value(flag: &str, command: &Command) -> bool {
+    let options = || command.get_arguments().filter(|option| option.get_action().takes_values());
+
+    if let Some(name) = flag.strip_prefix("--") {
+        let has_alias = |option: &Arg| option.get_all_aliases().unwrap_or_default().contains(&name);
+        return options().any(|option| option.get_long() == Some(name) || has_alias(option));
+    }
+
+    // Short flags can be combined. The rest of the argument after the first option is its value.
+    let is_option = |letter| options().any(|option| option.get_short() == Some(letter));
+    flag.split_once(is_option).is_some_and(|(_, value)| value.is_empty())
+}
+
+/// Adds the right spelling to an error about a command or a flag of another tool.
+pub(crate) fn suggest_spelling(error: &mut Error, arguments: &[OsString], program: &Command) {
+    let context = error.get(ContextKind::InvalidSubcommand).or(error.get(ContextKind::InvalidArg));
+    let Some(unknown) = context.map(ToString::to_string) else { return };
+    let command = arguments.get(1).and_then(|name| program.find_subcommand(name));
+
+    let tip = command
+        .and_then(|command| flag_with_one_dash(&unknown, arguments, command))
+        .map(|name| format!("use `--{name}`, with two dashes"))
+        .or_else(|| tip_for(command.map(Command::get_name), &unknown).map(str::to_owned))
+        .or_else(|| command.is_none().then(|| tip_for_path(&unknown, program)).flatten());
+    if let Some(tip) = tip {
+        error.remove(ContextKind::SuggestedSubcommand);
+        // The usage line repeats the flag that clap would have suggested.
+        if error.remove(ContextKind::SuggestedArg).is_some() {
+            error.remove(ContextKind::Usage);
+        }
+        error.insert(ContextKind::Suggested, ContextValue::StyledStrs(vec![tip.into()]));
+    } else if command_like_cargo(arguments, program).is_some() && is_flag(&unknown.into()) {
+        // Clap would advise to write it after the separator, where it is a flag too.
+        error.remove(ContextKind::Suggested);
+    }
+}
+
+/// Returns the tip for a path in the place of the command, as in `rustfmt FILE`.
+fn tip_for_path(unknown: &str, program: &Command) -> Option<String> {
+    let is_path = Path::new(unknown).exists() || unknown.contains(['.', '/']);
+    (is_path && program.find_subcommand(unknown).is_none())
+        .then(|| format!("run `rf fmt {unknown}` to format it, or `rf lint {unknown}` to lint it"))
+}
+
+/// Finds a long flag spelled Terraform's way, like `-var-file=x`. Clap reports its first letter as `unknown`.
+fn flag_with_one_dash<'c>(
+    unknown: &str,
+    arguments: &[OsString],
+    command: &'c Command,
+) -> Option<&'c str> {
+    let argument = arguments
+        .iter()
+        .filter_map(|argument| argument.to_str())
+        .find(|argument| argument.starts_with(unknown))?;
+    let name = argument.strip_prefix('-')?.split('=').next()?;
+    command.get_arguments().filter_map(Arg::get_long).find(|long| *long == name)
+}
+
+/// Returns what to write instead of an `unknown` command or flag that another tool has, or about a missing flag.
+fn tip_for(command: Option<&str>, unknown: &str) -> Option<&'static str> {
+    let tip = match (command, unknown) {
+        (None, "fix" | "--fix") => {
+            "run `rf lint --fix` to apply fixes, or `rf check --fix` to also format"
+        }
+        (None, "--check") => "run `rf fmt --check`, or `rf check` to also lint",
+        (None, "--diff") => "run `rf fmt --diff`",
+        (None, "clippy") => "run `rf lint`",
+        (None, "server") => "run `rf lsp` to start the language server",
+        (Some("lint" | "check" | "upgrade"), "-v" | "--verbose") => "use `--show-all`",
+        (_, "--explain") | (None, "rule") => "run `rf explain NAME` to explain a lint",
+        (Some("fmt"), "--dry-run") => {
+            "use `--check` to list the files, or `--diff` to see the changes"
+        }
+        (None | Some("lint" | "check" | "upgrade" | "migrate"), "--dry-run") => {
+            "use `--diff` to see the changes without writing them"
+        }
+        (Some("lint" | "check"), "--recursive" | "-r") => {
+            "omit this flag: `rf` always checks subdirectories"
+        }
+        (None | Some("fmt" | "lint" | "check"), "--chdir") => {
+            "pass the directory as an argument, as in `rf lint envs/prod`"
+        }
+        (Some("lint" | "check"), "--init") => {
+            "omit this step: `rf` has no plugins to install; `rf init` converts `.tflint.hcl`"
+        }
+        (Some("lint" | "check"), "--check") => {
+            "omit this flag: files only change with `--fix`; `rf check` also checks their formatting"
+        }
+        (Some("lint" | "check"), "--exit-zero") => {
+            "append `|| true` to ignore the exit code, or accept the current errors with `--write-baseline`"
+        }
+        (Some("fmt" | "lint" | "check"), "--allow-dirty" | "--allow-staged" | "--allow-no-vcs") => {
+            "omit this flag: `rf` also changes files that are not committed"
+        }
+        (Some("lint" | "check"), "--add-noqa") => "use `--write-baseline`",
+        (Some("lint"), "--canonical") => "run `rf fmt --canonical` or `rf check --canonical`",
+        (Some("fmt"), "--emit") => "run `rf fmt - < FILE` to print the result, or use `--diff`",
+        (Some("lint" | "check"), "--only") => "use `--select NAME`",
+        (Some("lint" | "check"), "--enable-rule") => "use `-W NAME`",
+        (Some("lint" | "check"), "--disable-rule") => "use `-A NAME`",
+        // Clap names the group of flags that `--unsafe-fixes` requires.
+        (Some("lint" | "check"), "<--fix|--diff>") => {
+            "add `--fix` to apply the unsafe fixes, or `--diff` to preview them"
+        }
+        (Some("fmt"), "--output-format" | "--message-format") => {
+            "run `rf check --format FORMAT` to report unformatted files in another format"
+        }
+        _ => return None,
+    };
+    Some(tip)
+}
+
+/// Returns the lint that other linters would call `name`, such as `unused-definition` for `unused-variable`.
+pub(crate) fn lint_for_foreign_name(name: &str) -> Option<&'static str> {
+    let (adjective, noun) = name.split_once(['-', '_'])?;
+    if !NAMED_THINGS.iter().any(|thing| noun.starts_with(thing)) {
+        return None;
+    }
+
+    let adjective =
+        if matches!(adjective, "undeclared" | "undefined") { "unknown" } else { adjective };
+    let candidates = [format!("{adjective}-definition"), format!("{adjective}-symbol")];
+    known_names().find(|known| candidates.iter().any(|candidate| candidate == known))
+}

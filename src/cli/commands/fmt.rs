@@ -1,0 +1,284 @@
+//! `rf fmt`: formats files, or shows what would change.
+
+use super::format_command;
+use crate::cli::args::terraform_flags::TerraformFlags;
+use crate::cli::args::{Color, FmtArgs};
+use crate::cli::files;
+use crate::cli::files::{CommandInput, PathMeaning};
+use crate::cli::output::CommandOutput;
+use crate::cli::output::diff::print_diff;
+use crate::cli::output::problems::{report_problems, report_skipped, suggest_exclusion};
+use crate::cli::output::progress::with_progress;
+use crate::cli::status::Status;
+use crate::lint::Level;
+use crate::project::{
+    FormatFailure, FormatMode, FormatResult, Project, SchemaFailure, SkippedFile,
+};
+use crate::report::{FileReport, Format, Reporter, unformatted};
+use crate::source::raw_bytes::encode;
+use crate::text::{PathText, counted};
+use std::ffi::OsString;
+use std::path::Path;
+
+/// Runs the command. `arguments` is the command line without the flags of Terraform.
+pub(crate) fn run(args: &FmtArgs, terraform: TerraformFlags, arguments: &[OsString]) -> Status {
+    let color = if terraform.no_color == Some(true) { Color::Never } else { args.files.color };
+    let mut output = CommandOutput::new(color);
+    let on_change = OnChange::new(args, terraform);
+
+    let explains_failure =
+        on_change.action == FmtAction::Check && !args.quiet && terraform.list != Some(false);
+    let diff_hint = if on_change.shows_diff { "" } else { "; pass `--diff` to see the changes" };
+
+    let mut options = files::options(&args.files);
+    options.canonical = args.canonical.is_set;
+    options.overrides.schema.clone_from(&args.schema);
+
+    let input = files::check_schema_flag(args.schema.as_deref(), &mut output)
+        .and_then(|()| files::open(&args.files, PathMeaning::Requested, options, &mut output))
+        .inspect(|input| files::note_unused_attribute_order(input, &mut output));
+    let status = match input {
+        Ok(CommandInput::Files(mut project)) => {
+            for (path, reason) in project.hidden_directories() {
+                output.warning(&format!("skipped `{}`: {reason}", path.with_slashes()));
+            }
+
+            let results = format_files(&mut project, on_change);
+            let change_count = count_changes(&results);
+            let broken_count = count_broken_files(&results) + project.problems().len();
+            let status = report_results(results, on_change, &mut output);
+            suggest_exclusion(broken_count, &mut output);
+
+            if explains_failure && change_count > 0 {
+                let arguments = format_command::arguments_of_fmt(&args.files, arguments);
+                output.error(&(unformatted::summary(change_count, &arguments) + diff_hint));
+            }
+            if on_change.action == FmtAction::Write && output.is_terminal() && !args.quiet {
+                output.print_sentence(&format!("reformatted {}", counted(change_count, "file")));
+            }
+            if project.problems().is_empty() { status } else { Status::Io }
+        }
+        Ok(CommandInput::Stdin(project)) if on_change.prints_text() => {
+            format_stdin(&project, on_change, &mut output)
+        }
+        Ok(CommandInput::Stdin(project)) => {
+            let results = project.format_files(on_change.mode());
+            let is_unformatted = count_changes(&results) > 0;
+            let status = report_results(results, on_change, &mut output);
+
+            if explains_failure && is_unformatted {
+                output.error(&format!("standard input is not formatted{diff_hint}"));
+            }
+            status
+        }
+        Ok(CommandInput::Excluded(bytes)) => {
+            if on_change.prints_text() {
+                output.print_content(&bytes);
+            }
+            Status::Success
+        }
+        Ok(CommandInput::Unreadable(_)) => Status::Io,
+        Err(status) => status,
+    };
+    output.finish(status)
+}
+
+/// What happens to a file that is not formatted.
+#[derive(Clone, Copy)]
+struct OnChange {
+    shows_name: bool,
+    shows_diff: bool,
+    action: FmtAction,
+    /// The exit status if there is such a file.
+    status: Status,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum FmtAction {
+    /// Report the file, as with `--check` and `--diff`.
+    Check,
+    Write,
+    /// Leave the file as it is, as with the `-write=false` of Terraform.
+    Keep,
+}
+
+impl OnChange {
+    /// Combines the flags of `rf fmt` with those of `terraform fmt`.
+    fn new(args: &FmtArgs, terraform: TerraformFlags) -> Self {
+        let has_check_flag = args.check || terraform.check == Some(true);
+
+        // Unlike `--diff`, the `-diff` of Terraform also writes the files.
+        let action = if has_check_flag || args.diff {
+            FmtAction::Check
+        } else if terraform.write == Some(false) {
+            FmtAction::Keep
+        } else {
+            FmtAction::Write
+        };
+        let fails = action == FmtAction::Check || args.exit_non_zero_on_format;
+
+        Self {
+            shows_name: !args.quiet && terraform.list.unwrap_or(has_check_flag || !args.diff),
+            shows_diff: args.diff || terraform.diff == Some(true),
+            action,
+            status: if fails { Status::Diagnostics } else { Status::Success },
+        }
+    }
+
+    fn mode(self) -> FormatMode {
+        if self.shows_diff {
+            FormatMode::Diff
+        } else if self.action == FmtAction::Write {
+            FormatMode::Write
+        } else {
+            FormatMode::Check
+        }
+    }
+
+    /// Checks whether the output for standard input is its formatted text, and not a report.
+    fn prints_text(self) -> bool {
+        !self.shows_diff && self.action != FmtAction::Check
+    }
+}
+
+/// Formats or checks the files, and returns what has to be reported.
+fn format_files(project: &mut Project, on_change: OnChange) -> Vec<FormatResult> {
+    let mut results = with_progress(project, |project| project.format_files(on_change.mode()));
+
+    // The `-diff` of Terraform needs a second pass, which writes the files. Each file is reported once: changes by the
+    // first pass, and failures by the second.
+    if on_change.shows_diff && on_change.action == FmtAction::Write {
+        results.retain(|result| matches!(result, FormatResult::Diff(_)));
+
+        let mut failures = project.format_files(FormatMode::Write);
+        failures.retain(|result| !matches!(result, FormatResult::Changed(_)));
+        results.extend(failures);
+    }
+    results
+}
+
+fn count_changes(results: &[FormatResult]) -> usize {
+    results
+        .iter()
+        .filter(|result| matches!(result, FormatResult::Changed(_) | FormatResult::Diff(_)))
+        .count()
+}
+
+/// Counts the files that cannot be read or parsed.
+fn count_broken_files(results: &[FormatResult]) -> usize {
+    let is_broken = |result: &&FormatResult| {
+        matches!(
+            result,
+            FormatResult::Failed(FormatFailure::NotRead(_) | FormatFailure::Invalid { .. })
+        )
+    };
+    results.iter().filter(is_broken).count()
+}
+
+/// Prints the changed files as `on_change` says, and reports the skipped files and the failures.
+fn report_results(
+    results: Vec<FormatResult>,
+    on_change: OnChange,
+    output: &mut CommandOutput,
+) -> Status {
+    let mut reporter = Reporter::new(Format::Text, output.error_style());
+    let mut status = Status::Success;
+
+    for result in results {
+        let file_status = match result {
+            FormatResult::Changed(path) => {
+                if on_change.shows_name {
+                    output.print_path(&path);
+                }
+                on_change.status
+            }
+            FormatResult::Diff(change) => {
+                if on_change.shows_name {
+                    output.print_path(&change.path);
+                }
+                print_diff(&change, output);
+                on_change.status
+            }
+            FormatResult::Failed(failure) => report_failure(failure, &mut reporter, output),
+            FormatResult::Skipped(file) => {
+                warn_of_skipped(file, output);
+                Status::Success
+            }
+            FormatResult::NotSorted(path, failure) => {
+                warn_of_unsorted(&path, &failure, output);
+                Status::Success
+            }
+        };
+        status = status.max(file_status);
+    }
+    status
+}
+
+/// Writes the formatted text of standard input, which is the only file of the project, to standard output.
+fn format_stdin(project: &Project, on_change: OnChange, output: &mut CommandOutput) -> Status {
+    let path = project.paths().next().unwrap_or(Path::new(""));
+
+    for result in project.format_files(FormatMode::Diff) {
+        match result {
+            FormatResult::Diff(change) => {
+                output.print_content(&encode(&change.after.text));
+                if on_change.status != Status::Success {
+                    let path = path.with_slashes();
+                    output.error(&format!(
+                        "`--exit-non-zero-on-format` is set, and `{path}` has changed"
+                    ));
+                }
+                return on_change.status;
+            }
+            FormatResult::Failed(failure) => {
+                let mut reporter = Reporter::new(Format::Text, output.error_style());
+                return report_failure(failure, &mut reporter, output);
+            }
+            FormatResult::Skipped(file) => warn_of_skipped(file, output),
+            FormatResult::NotSorted(path, failure) => warn_of_unsorted(&path, &failure, output),
+            FormatResult::Changed(_) => {}
+        }
+    }
+
+    // The text is skipped or formatted already, and is passed on as it is.
+    let text = project.text(path);
+    output.print_content(&encode(text.as_deref().unwrap_or_default()));
+    Status::Success
+}
+
+/// Reports a skipped file. Only `rf lint` can fail on it.
+fn warn_of_skipped(mut file: SkippedFile, output: &mut CommandOutput) {
+    file.skip.level = file.skip.level.min(Level::Warn);
+    report_skipped(&file, output);
+}
+
+fn warn_of_unsorted(path: &Path, failure: &SchemaFailure, output: &mut CommandOutput) {
+    let path = path.with_slashes();
+    output.warning(&format!("cannot sort `{path}` without its schema: {failure}"));
+}
+
+/// Reports why a file could not be formatted, and returns the exit status for that.
+fn report_failure(
+    failure: FormatFailure,
+    reporter: &mut Reporter,
+    output: &mut CommandOutput,
+) -> Status {
+    match failure {
+        FormatFailure::NotRead(problem) => report_problems(&[problem], output),
+        FormatFailure::NotWritten(error) => {
+            output.error(&error.to_string());
+            Status::Io
+        }
+        FormatFailure::Rejected(path, failure) => {
+            output.error(&format!("cannot format `{}`: {failure}", path.with_slashes()));
+            Status::Diagnostics
+        }
+        FormatFailure::Invalid { path, text, errors } => {
+            let path = path.with_slashes();
+            let errors = errors.into_iter().map(|error| (Level::Deny, error)).collect();
+            let report = FileReport::new(&path, &text.text, errors).hiding(&text.sensitive);
+            output.print_error(&reporter.file(&report));
+            Status::Diagnostics
+        }
+    }
+}

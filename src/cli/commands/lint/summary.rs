@@ -1,0 +1,215 @@
+//! The last lines of `rf lint` and `rf check`.
+
+use crate::cli::output::problems::suggest_exclusion;
+use crate::cli::output::{CommandOutput, MAX_LISTED_PATHS};
+use crate::diagnostic::omission::{Omission, OmissionKind};
+use crate::lint::is_syntax_error;
+use crate::project::CopiedFileHint;
+use crate::report::{Counts, FileReport, UncheckedParts, logs, omissions};
+use crate::text::{counted, listed, on_one_line};
+use std::path::PathBuf;
+
+/// Maximum number of diagnostics of a run that is short enough to be read as a whole.
+const FEW_DIAGNOSTICS: usize = 10;
+
+/// What a run has found and done.
+#[derive(Default)]
+pub(super) struct RunSummary {
+    pub(super) style: SummaryStyle,
+    /// The numbers of the diagnostics in the checked files.
+    pub(super) counts: Counts,
+    /// The number of errors in `counts` that only mean that a file is not formatted.
+    pub(super) unformatted_files: usize,
+    pub(super) files_with_syntax_errors: usize,
+    /// The number of warnings that `-D mistakes` would raise, in files that have no level for `mistakes`.
+    pub(super) likely_mistakes: usize,
+    /// The entries for files that were not checked, which `--max-warnings` does not count.
+    pub(super) unchecked: Counts,
+    pub(super) omissions: Vec<(PathBuf, Omission)>,
+    /// The number of diagnostics that a terminal has counted in a table.
+    pub(super) only_counted: usize,
+    /// The number of files whose warnings `--affected` has left out.
+    pub(super) files_with_unrelated_warnings: usize,
+    pub(super) copied_files: Option<CopiedFileHint>,
+    pub(super) applied_fixes: usize,
+    /// A line for each file that `--fix` wrote.
+    pub(super) changed_files: Vec<String>,
+    /// The number of files that were formatted after the fixes.
+    pub(super) formatted_files: usize,
+    /// The number of diagnostics with an entry in the baseline.
+    pub(super) hidden_by_baseline: usize,
+    /// The number of entries of the baseline whose diagnostic no longer exists.
+    pub(super) fixed_in_baseline: usize,
+    pub(super) checked_files: usize,
+    /// Whether there were files and all of them could be read.
+    pub(super) has_read_all_files: bool,
+}
+
+/// How the summary is worded, and which parts it has.
+#[derive(Default)]
+pub(super) struct SummaryStyle {
+    /// Whether the changes were only shown.
+    pub(super) is_dry_run: bool,
+    /// Whether all changed files and unchecked items are listed, and not only counted.
+    pub(super) shows_all: bool,
+    /// Whether the line with the counts is left out. What was not checked is still named.
+    pub(super) is_quiet: bool,
+}
+
+impl RunSummary {
+    /// Counts the diagnostics of a checked file.
+    pub(super) fn add(&mut self, report: &FileReport<'_>) {
+        let diagnostics = || report.full_diagnostics().iter().map(|(_, diagnostic)| diagnostic);
+
+        self.counts += report.counts();
+        self.unformatted_files +=
+            diagnostics().filter(|found| found.is_fixed_by_formatting()).count();
+        self.files_with_syntax_errors +=
+            usize::from(diagnostics().any(|found| is_syntax_error(found)));
+    }
+
+    /// Checks whether the run has so many diagnostics that the first ones are easy to miss.
+    pub(super) const fn is_long(&self) -> bool {
+        self.counts.errors + self.counts.warnings > FEW_DIAGNOSTICS
+    }
+
+    /// Prints the notes, what was not checked, and the counts. `passes` tells whether the run will succeed.
+    pub(super) fn print(
+        &self,
+        not_checked: UncheckedParts<'_>,
+        passes: bool,
+        output: &mut CommandOutput,
+    ) {
+        if !self.style.is_quiet {
+            self.list_changed_files(output);
+        }
+
+        // These errors were printed before all diagnostics.
+        if self.is_long() && self.unchecked.errors > 0 {
+            let files = counted(self.unchecked.errors, "file");
+            output.error(&format!("{files} could not be checked; see the errors at the top"));
+        }
+        suggest_exclusion(self.unchecked.errors + self.files_with_syntax_errors, output);
+        self.note_copied_files(output);
+        self.note_hidden_diagnostics(output);
+        if passes && !self.style.is_quiet {
+            self.note_likely_mistakes(output);
+        }
+
+        for setting in self.unused_settings() {
+            output.warning(&on_one_line(setting.reason.to_string()));
+        }
+
+        for line in omissions::footer(not_checked, self.style.shows_all).lines() {
+            output.print_sentence(line);
+        }
+
+        if !self.style.is_quiet
+            && let Some(line) = self.last_line()
+        {
+            output.print_sentence(&line);
+        }
+    }
+
+    fn list_changed_files(&self, output: &mut CommandOutput) {
+        let is_shortened = output.is_terminal() && !self.style.shows_all;
+        let limit = if is_shortened { MAX_LISTED_PATHS } else { usize::MAX };
+        for line in self.changed_files.iter().take(limit) {
+            output.print_sentence(&logs::line(line));
+        }
+
+        if self.changed_files.len() > limit {
+            let others = counted(self.changed_files.len() - limit, "more file");
+            output.print_sentence(&format!("fixed {others} (`--show-all` lists every file)"));
+        }
+    }
+
+    fn note_copied_files(&self, output: &mut CommandOutput) {
+        let Some(CopiedFileHint { module_count, originals, globs }) = &self.copied_files else {
+            return;
+        };
+
+        let pronoun = if originals.len() == 1 { "it" } else { "them" };
+        output.note(&format!(
+            "{module_count} modules lack names from {}; if a script copies {pronoun} in, add this under `[terraform]` in `rf-lint.toml`:",
+            listed(originals, "and")
+        ));
+        output.print_error(&format!("{}\n", logs::line(&format!("generated-files = {globs:?}"))));
+    }
+
+    fn note_hidden_diagnostics(&self, output: &mut CommandOutput) {
+        match self.only_counted {
+            0 => {}
+            1 => output.note("1 diagnostic was collapsed; pass `--show-all` to see it"),
+            count => output.note(&format!(
+                "{} were collapsed; pass `--show-all` to see them",
+                counted(count, "diagnostic")
+            )),
+        }
+        if self.files_with_unrelated_warnings > 0 {
+            let files = counted(self.files_with_unrelated_warnings, "other file");
+            output.note(&format!(
+                "warnings in {files} are unrelated to this change; run `rf lint` to see them"
+            ));
+        }
+    }
+
+    fn note_likely_mistakes(&self, output: &mut CommandOutput) {
+        match self.likely_mistakes {
+            0 => {}
+            1 => output.note("1 warning is a likely mistake; pass `-D mistakes` to fail on it"),
+            count => output.note(&format!(
+                "{} are likely mistakes; pass `-D mistakes` to fail on them",
+                counted(count, "warning")
+            )),
+        }
+    }
+
+    fn unused_settings(&self) -> impl Iterator<Item = &Omission> {
+        self.omissions
+            .iter()
+            .map(|(_, omission)| omission)
+            .filter(|omission| omission.kind == OmissionKind::Setting)
+    }
+
+    /// Returns a line such as `checked 3 files: 1 fixed, 2 warnings`, unless there is no result to state.
+    fn last_line(&self) -> Option<String> {
+        let tense = if self.style.is_dry_run { "would be " } else { "" };
+        let mut results = Vec::new();
+        if self.applied_fixes > 0 {
+            results.push(format!("{} {tense}fixed", self.applied_fixes));
+        }
+        if self.formatted_files > 0 {
+            results.push(format!("{} {tense}formatted", counted(self.formatted_files, "file")));
+        }
+
+        // Empty counts read "no problems found", which is only true if all files were read.
+        let warnings = self.counts.warnings + self.unused_settings().count();
+        let counts = Counts { warnings, ..self.counts };
+        if counts != Counts::default() || (results.is_empty() && self.has_read_all_files) {
+            results.push(counts.summary(self.unformatted_files));
+        }
+        if results.is_empty() {
+            return None;
+        }
+
+        let files = counted(self.checked_files, "file");
+        Some(format!("checked {files}: {}{}", results.join(", "), self.baseline_suffix()))
+    }
+
+    fn baseline_suffix(&self) -> String {
+        match (self.hidden_by_baseline, self.fixed_in_baseline) {
+            (0, 0) => String::new(),
+            (hidden, 0) => format!("; baseline: {hidden} hidden"),
+            // An update would also hide whatever this run reports.
+            (hidden, fixed) if self.counts != Counts::default() => {
+                format!("; baseline: {hidden} hidden, {fixed} fixed")
+            }
+            (hidden, fixed) => {
+                format!(
+                    "; baseline: {hidden} hidden, {fixed} fixed (update it with --write-baseline)"
+                )
+            }
+        }
+    }
+}

@@ -1,0 +1,176 @@
+//! `rf migrate`: updates Rootform sources from before language 0.1.0.
+
+use super::upgrade::{MigrationFlags, UpgradeRequest};
+use crate::cli::args::TextOrJson;
+use crate::cli::output::CommandOutput;
+use crate::cli::output::diff::{listed_name, print_diff, renamed};
+use crate::cli::output::problems::{report_config_errors, report_problems};
+use crate::cli::output::progress::with_progress;
+use crate::cli::status::Status;
+use crate::lint::Level;
+use crate::project::terraform::providers::ProviderUpgrade;
+use crate::project::terraform::upgrade::ConstraintPolicy;
+use crate::project::{Conflict, Migrated, Overrides, Project};
+use crate::report::{Counts, FileReport, Format, Reporter};
+use crate::source::file_types::{FileType, Semantics};
+use crate::text::{PathText, counted};
+use clap::{Arg, Args};
+use std::path::PathBuf;
+
+pub(crate) const EXAMPLES: &str = "\
+Examples:
+  rf migrate --diff dialects/  show what would change
+  rf migrate dialects/         update Rootform sources";
+
+/// The flags that only apply with `--provider-version`.
+const FOR_PROVIDERS: [&str; 4] = ["exclude", "no_ignore", "config", "no_config"];
+
+#[derive(Args, Debug)]
+#[command(mut_args = tie_to_provider_version)]
+pub(crate) struct MigrateArgs {
+    /// Files and directories [default: the current directory]
+    ///
+    /// Files named `*.rf` are renamed to `*.rf.hcl`, and syntax that Rootform no longer accepts is
+    /// replaced or removed (see `rf explain legacy-syntax`). Comments are preserved. Remaining errors
+    /// are reported.
+    #[arg(value_name = "PATH")]
+    pub(super) paths: Vec<PathBuf>,
+
+    /// The former spelling of `rf upgrade --keep-constraints`
+    #[arg(long, value_name = "NAME=VERSION", value_delimiter = ',', value_parser = ProviderUpgrade::parse, hide = true)]
+    provider_version: Vec<ProviderUpgrade>,
+
+    #[command(flatten)]
+    flags: MigrationFlags,
+}
+
+/// Hides a flag that only applies with `--provider-version`, and rejects it without that flag.
+fn tie_to_provider_version(flag: Arg) -> Arg {
+    if FOR_PROVIDERS.contains(&flag.get_id().as_str()) {
+        flag.requires("provider_version").hide(true)
+    } else {
+        flag
+    }
+}
+
+/// Runs the command.
+pub(crate) fn run(args: &MigrateArgs) -> Status {
+    let mut output = CommandOutput::new(args.flags.color);
+    let status = if args.provider_version.is_empty() {
+        migrate_rootform(args, &mut output)
+    } else {
+        let request = UpgradeRequest {
+            upgrades: args.provider_version.clone(),
+            paths: args.paths.clone(),
+            constraints: ConstraintPolicy::Keep,
+            format: TextOrJson::Text,
+            flags: &args.flags,
+        };
+        request.run(&mut output)
+    };
+    output.finish(status)
+}
+
+fn migrate_rootform(args: &MigrateArgs, output: &mut CommandOutput) -> Status {
+    // Rootform also reads files that git ignores.
+    let overrides = Overrides { no_ignore: true, ..Overrides::default() };
+    let mut project = match Project::open(&args.paths, overrides) {
+        Ok(project) => project,
+        Err(errors) => return report_config_errors(&errors, output),
+    };
+    note_if_only_terraform(&project, output);
+
+    let migration = with_progress(&mut project, Project::migrate);
+    let mut status = report_problems(project.problems(), output);
+
+    let summary = if migration.files.is_empty() {
+        "no files to migrate".to_owned()
+    } else if args.flags.diff {
+        print_diffs(&migration.files, output);
+        status = status.max(Status::Diagnostics);
+        format!("{} would change", counted(migration.files.len(), "file"))
+    } else {
+        let written_count = write_files(&mut project, &migration.files, output);
+        if written_count < migration.files.len() {
+            status = Status::Io;
+        }
+        format!("migrated {}", counted(written_count, "file"))
+    };
+
+    for conflict in &migration.conflicts {
+        report_conflict(conflict, output);
+        status = status.max(Status::Diagnostics);
+    }
+
+    let error_count = report_remaining_errors(&mut project, output);
+    if error_count == 0 {
+        output.print_error(&format!("{summary}\n"));
+        return status;
+    }
+    output.print_error(&format!("{summary}; {} to fix by hand\n", counted(error_count, "error")));
+    status.max(Status::Diagnostics)
+}
+
+/// Points a user who only has Terraform files to the command that migrates these.
+fn note_if_only_terraform(project: &Project, output: &mut CommandOutput) {
+    let has_files_of =
+        |semantics| project.paths().any(|path| FileType::of(path).semantics() == semantics);
+    if has_files_of(Semantics::Terraform) && !has_files_of(Semantics::Rootform) {
+        output.note(
+            "this only updates Rootform sources; for a new version of a provider, run `rf upgrade`",
+        );
+    }
+}
+
+fn print_diffs(files: &[Migrated], output: &mut CommandOutput) {
+    for Migrated { renamed_from, change } in files {
+        match renamed_from {
+            Some(from) => output.print(renamed(from, change, output.diff_style())),
+            None => print_diff(change, output),
+        }
+    }
+}
+
+/// Writes the migrated files and prints their names. Returns the number of files that could be written.
+fn write_files(project: &mut Project, files: &[Migrated], output: &mut CommandOutput) -> usize {
+    let mut written_count = 0;
+    for file in files {
+        if let Err(error) = project.write_migrated(file) {
+            output.error(&error.to_string());
+            continue;
+        }
+        written_count += 1;
+
+        if let Some(from) = &file.renamed_from {
+            output.print(listed_name(from));
+            output.print(" -> ");
+        }
+        output.print_path(&file.change.path);
+    }
+    written_count
+}
+
+fn report_conflict(Conflict { from, existing }: &Conflict, output: &mut CommandOutput) {
+    let reason = match existing {
+        Some(existing) => format!("`{}` exists; merge the two files", existing.with_slashes()),
+        None => "a symlink refers to it; rename both by hand".to_owned(),
+    };
+    output.error(&format!("cannot rename `{}`: {reason}", from.with_slashes()));
+}
+
+/// Reports the errors that remain, and counts them.
+fn report_remaining_errors(project: &mut Project, output: &mut CommandOutput) -> usize {
+    project.check();
+
+    let mut reporter = Reporter::new(Format::Text, output.error_style());
+    let mut counts = Counts::default();
+    for mut file in project.full_diagnostics() {
+        file.diagnostics.retain(|(level, _)| *level == Level::Deny);
+        let path = file.path.with_slashes();
+        let report = FileReport::from_full_diagnostics(&path, file.text, file.diagnostics)
+            .hiding(file.sensitive);
+        counts += report.counts();
+        output.print_error(&reporter.file(&report));
+    }
+    counts.errors
+}

@@ -1,9 +1,0 @@
-//! `rf lsp`: the language server.
-
-use super::status::Status;
-use crate::server::serve_stdio;
-
-/// Runs the command. Fails if the client ends without asking for it.
-pub(super) fn run() -> Status {
-    if serve_stdio() { Status::Success } else { Status::Diagnostics }
-}

@@ -1,0 +1,151 @@
+//! Withholds the fixes that may do harm in a file, or that would change a file which the run must not write.
+
+use crate::db::parent;
+use crate::diagnostic::full::FullDiagnostic;
+use crate::diagnostic::refusal::Refusal;
+use crate::diagnostic::{Assumptions, Diagnostic};
+use crate::messages::{unknown_argument, unknown_attribute, unknown_symbol};
+use crate::project::Project;
+use crate::project::file::{FilePurpose, FixId, ProjectFile};
+use crate::project::results::checked_file::CheckedFile;
+use crate::suggest::{are_siblings, is_plural_of};
+use crate::syntax::lexer::lex;
+use crate::syntax::token::TokenKind;
+use crate::text::PathText;
+use std::path::Path;
+
+impl ProjectFile {
+    /// Makes the fix of a diagnostic unsafe, or withholds it, if it may do harm.
+    pub(super) fn limit_fix(
+        &self,
+        diagnostic: &mut FullDiagnostic,
+        checked: &CheckedFile,
+        project: &Project,
+    ) {
+        if diagnostic.fix.is_none() {
+            return;
+        }
+        if checked.fix_hazards.may_be_for_old_terraform {
+            diagnostic.mark_unsafe_for_old_terraform();
+        }
+
+        // A quiet refusal keeps the title of the fix as the help, which needs no further explanation.
+        if suggests_different_thing(diagnostic, &checked.file_check.report.text) {
+            diagnostic.refuse_fix_quietly(Refusal::DoubtfulSuggestion);
+        } else if matches!(self.purpose, FilePurpose::Link | FilePurpose::Affected(_)) {
+            diagnostic.refuse_fix_quietly(Refusal::PathNotRequested);
+        } else if let Some(refusal) = self.why_not_fixed(diagnostic, checked, project) {
+            diagnostic.withhold_fix(refusal);
+        }
+    }
+
+    /// Returns the reason why the fix of a diagnostic must not be applied, if there is one.
+    fn why_not_fixed(
+        &self,
+        diagnostic: &FullDiagnostic,
+        checked: &CheckedFile,
+        project: &Project,
+    ) -> Option<Refusal> {
+        if let Some(refusal) = self.why_not_writable(checked, project) {
+            return Some(refusal);
+        }
+
+        for edits in diagnostic.other_edits() {
+            let path = &*edits.file.path;
+            if !is_writable(path, project) {
+                return Some(Refusal::OtherFileNotRequested { path: path.with_slashes() });
+            }
+        }
+
+        // The id of a fix is costly, and fixes are rarely rejected.
+        if self.rejected_fixes.is_empty() {
+            return None;
+        }
+        let id = FixId::of(diagnostic, &checked.file_check.report.text);
+        let error = self.rejected_fixes.get(&id)?;
+        Some(Refusal::CausesError { error: error.clone() })
+    }
+
+    /// Returns the reason why no fix may change this file, if there is one.
+    fn why_not_writable(&self, checked: &CheckedFile, project: &Project) -> Option<Refusal> {
+        if self.purpose == FilePurpose::ReadOnly {
+            Some(Refusal::SymlinkToOutside)
+        } else if self.purpose == FilePurpose::Dependency {
+            Some(self.why_not_requested(project))
+        } else if self.is_generated() {
+            Some(Refusal::MarkedAsGenerated)
+        } else if checked.fix_hazards.is_pinned {
+            Some(Refusal::PinnedByHash)
+        } else if checked.file_check.template.is_some() {
+            Some(Refusal::Placeholders)
+        } else {
+            None
+        }
+    }
+
+    /// Returns why this file is only a dependency: it is excluded, or its whole directory is not in the run.
+    fn why_not_requested(&self, project: &Project) -> Refusal {
+        let directory = parent(&self.key);
+        if project.files.requested().any(|file| parent(&file.key) == directory) {
+            return Refusal::ExcludedFile;
+        }
+
+        let shown = project.workspace.files().shown_directory(directory);
+        Refusal::DirectoryNotRequested { directory: shown.with_slashes() }
+    }
+
+    fn is_generated(&self) -> bool {
+        self.checked().is_some_and(|checked| checked.file_check.is_generated)
+    }
+}
+
+/// Checks whether the fix of a diagnostic in another file may edit the file at `path`.
+fn is_writable(path: &Path, project: &Project) -> bool {
+    let Some(position) = project.position(path) else { return false };
+    let file = &project.files[position];
+    file.purpose == FilePurpose::Requested && !file.is_generated()
+}
+
+/// Checks whether the fix for a supposed typo writes a name that probably means something else. That would turn a
+/// visible error into valid code that is wrong.
+fn suggests_different_thing(diagnostic: &Diagnostic, text: &str) -> bool {
+    let Some(fix) = &diagnostic.fix else { return false };
+    let [edit] = &fix.edits[..] else { return false };
+    if !diagnostic.assumptions.meet(Assumptions::TYPO) {
+        return false;
+    }
+
+    let name = text[edit.span.range()].trim_matches('"');
+    let suggestion = edit.text.trim_matches('"');
+
+    // `var.zone_a` becomes `var.zone_b`.
+    if are_siblings(name, suggestion) {
+        return true;
+    }
+
+    // `zones = …` becomes `zone = …`.
+    if diagnostic.lint == unknown_argument::NAME && is_plural_of(name, suggestion) {
+        return true;
+    }
+
+    // `var.zone` becomes `var.zones`. In `var.zone[0]`, the index shows that a collection is meant.
+    is_about_name_of_value(diagnostic)
+        && is_plural_of(suggestion, name)
+        && !starts_with_index(&text[edit.span.end as usize..])
+}
+
+fn is_about_name_of_value(diagnostic: &Diagnostic) -> bool {
+    match diagnostic.lint {
+        unknown_argument::NAME | unknown_attribute::NAME => true,
+        // The symbols of Rootform, whose diagnostics have codes, have no values.
+        unknown_symbol::NAME => diagnostic.code.is_none(),
+        _ => false,
+    }
+}
+
+/// Checks whether the code after a name continues with `[`, apart from spaces and comments in the same line.
+fn starts_with_index(code: &str) -> bool {
+    let line = code.lines().next().unwrap_or_default();
+    let next = lex(line).into_iter().find(|token| token.kind != TokenKind::BlockComment);
+    next.is_some_and(|token| token.kind == TokenKind::OpenBracket)
+}

@@ -1,0 +1,144 @@
+//! Selects the diagnostics of one file that are reported, and decides which of their fixes are offered.
+
+use super::coverage::LintCoverage;
+use super::superseded;
+use crate::db::ParsedFile;
+use crate::diagnostic::Assumptions;
+use crate::diagnostic::full::FullDiagnostic;
+use crate::diagnostic::refusal::Refusal;
+use crate::lint::{Level, LintDeclaration, ParenthesisCheck, ReportFilter, add_from_unit};
+use crate::messages::skipped_file;
+use crate::project::Project;
+use crate::project::file::skip::FileSkip;
+use crate::project::file::{CheckState, FileDiagnostics, FullDiagnostics, ProjectFile};
+use crate::project::results::checked_file::{CheckedFile, FileCheck};
+use std::cell::LazyCell;
+use std::sync::Arc;
+
+impl ProjectFile {
+    /// Returns the diagnostics, if there may be any. Secrets are not redacted yet, so the result must not
+    /// be shown to the user.
+    pub(crate) fn diagnostics(&self, project: &Project) -> Option<FullDiagnostics<'_>> {
+        if let CheckState::Skipped(skip) = self.state {
+            return self.skip_diagnostic(skip);
+        }
+        if !self.may_have_diagnostics() {
+            return None;
+        }
+        let checked = self.checked()?;
+        let FileCheck { report, settings, .. } = &*checked.file_check;
+
+        let candidates = self.collect_diagnostics(checked, project);
+        let mut diagnostics: Vec<_> = self
+            .remove_unreported(candidates, checked, project)
+            .into_iter()
+            .map(|diagnostic| (settings.levels.of_full(&diagnostic), diagnostic))
+            .collect();
+        self.settle_fixes(&mut diagnostics, checked, project);
+
+        Some(FileDiagnostics {
+            path: &self.entry.path,
+            text: &report.text,
+            diagnostics,
+            sensitive: &checked.secrets.hidden,
+        })
+    }
+
+    /// Returns the diagnostics that the checks of the file and of its unit have found, and those of an upgrade.
+    fn collect_diagnostics(&self, checked: &CheckedFile, project: &Project) -> Vec<FullDiagnostic> {
+        let mut diagnostics = checked.file_check.report.diagnostics.clone();
+        add_from_unit(&mut diagnostics, &checked.from_unit);
+        superseded::restore_outside_of_run(&mut diagnostics, project);
+        diagnostics.extend_from_slice(&self.obstacles);
+
+        // A newer release of the tool may accept what our tables reject.
+        if checked.needs_newer_tool {
+            diagnostics = diagnostics.into_iter().map(for_newer_tool).collect();
+        }
+        diagnostics
+    }
+
+    /// Applies the suppressions of the file and the selection of lints.
+    fn remove_unreported(
+        &self,
+        diagnostics: Vec<FullDiagnostic>,
+        checked: &CheckedFile,
+        project: &Project,
+    ) -> Vec<FullDiagnostic> {
+        let FileCheck { directives, settings, .. } = &*checked.file_check;
+        let coverage = LintCoverage::of(self, project);
+        let filter = ReportFilter {
+            directives,
+            is_wanted: &|name| settings.reports(name) || settings.unselected.contains(&name),
+            is_conclusive: &|name| coverage.is_conclusive(name),
+            depends_on_inputs: &|name, span| coverage.depends_on_inputs(name, span),
+            refuted: checked.refuted,
+        };
+        let is_suppressed_elsewhere = |diagnostic: &FullDiagnostic| {
+            superseded::superseded_place(diagnostic, self, project)
+                .is_some_and(|other| other.is_suppressed())
+        };
+
+        let mut diagnostics = filter.apply(diagnostics);
+        diagnostics.retain(|diagnostic| {
+            !settings.unselected.contains(&diagnostic.lint) && !is_suppressed_elsewhere(diagnostic)
+        });
+        diagnostics
+    }
+
+    /// Withholds the fixes that must not be applied, and explains each missing fix.
+    fn settle_fixes(
+        &self,
+        diagnostics: &mut [(Level, FullDiagnostic)],
+        checked: &CheckedFile,
+        project: &Project,
+    ) {
+        let file_refusal = if self.state.is_broken() { Some(Refusal::SyntaxErrors) } else { None };
+
+        // The syntax was freed after the check, and few fixes need it again.
+        let report = &checked.file_check.report;
+        let parsed = LazyCell::new(|| ParsedFile::new(Arc::clone(&report.text), report.file_type));
+
+        let mut parentheses = ParenthesisCheck::default();
+        for (level, diagnostic) in diagnostics {
+            parentheses.run(diagnostic, &report.text, || parsed.valid_document());
+            if !checked.file_check.settings.allows_fix(diagnostic, *level) {
+                diagnostic.withhold_fix(Refusal::TurnedOff);
+            }
+            self.limit_fix(diagnostic, checked, project);
+
+            if diagnostic.fix.is_none()
+                && let Some(lint) = LintDeclaration::named(diagnostic.lint)
+            {
+                lint.explain_missing_fix(diagnostic, file_refusal.clone());
+            }
+        }
+    }
+
+    /// Returns the `skipped-file` diagnostic, if it is reported.
+    fn skip_diagnostic(&self, FileSkip { cause, level }: FileSkip) -> Option<FullDiagnostics<'_>> {
+        if !self.is_checked_as_a_whole() || level == Level::Allow {
+            return None;
+        }
+        Some(FileDiagnostics {
+            path: &self.entry.path,
+            text: "",
+            diagnostics: vec![(level, skipped_file::skipped(cause).into())],
+            sensitive: &[],
+        })
+    }
+}
+
+/// Adjusts a diagnostic in a file that requires a newer release of its tool than our tables describe.
+fn for_newer_tool(mut diagnostic: FullDiagnostic) -> FullDiagnostic {
+    if !diagnostic.assumptions.meet(Assumptions::KNOWN_RELEASE) {
+        return diagnostic;
+    }
+    diagnostic.text_mut().doubt();
+
+    // A name that resembles no known one was probably added in that release.
+    let is_about_name =
+        LintDeclaration::named(diagnostic.lint).is_some_and(|lint| lint.reports_unknown_names);
+    let is_typo = diagnostic.assumptions.meet(Assumptions::TYPO);
+    diagnostic.harmless_if(is_about_name && !is_typo)
+}

@@ -1,0 +1,26 @@
+//! A file before and after it was formatted or fixed.
+
+use crate::span::Span;
+use std::path::PathBuf;
+
+/// A changed file.
+#[derive(Debug)]
+pub struct Change {
+    /// The path, as it is shown.
+    pub path: PathBuf,
+    /// The number of applied fixes.
+    pub fixes: usize,
+    /// The text before.
+    pub before: Text,
+    /// The text after.
+    pub after: Text,
+}
+
+/// A text with the spans of its sensitive values.
+#[derive(Clone, Debug)]
+pub struct Text {
+    /// The text.
+    pub text: String,
+    /// The spans, in order.
+    pub sensitive: Vec<Span>,
+}

@@ -1,0 +1,158 @@
+//! Formats a text with everything that the project knows about its file.
+
+use crate::config::{FmtStyle, LoadedConfig};
+use crate::db::{Files, ParsedFile, Storage};
+use crate::fmt::{FileSchema, FormatContext, Formatted, Formatter, VariableFile};
+use crate::languages::interface::Analyzer;
+use crate::languages::terraform::purpose::has_variable_file_name;
+use crate::languages::terragrunt::Terragrunt;
+use crate::project::RunOptions;
+use crate::project::not_hcl::needs_its_quotes;
+use crate::schema::find::{SchemaFailure, Subject, UsableSchema};
+use crate::source::file_types::{FileType, Semantics};
+use std::path::Path;
+
+/// Returns the formatter's settings for the file at the absolute `path`. `--canonical` wins over the configuration.
+pub(in crate::project) fn style_of(
+    path: &Path,
+    config: &LoadedConfig,
+    files: Files<'_>,
+) -> FmtStyle {
+    let style = config.style_for(path);
+    if has_canonical_flag(files) { style.with_canonical(true) } else { style }
+}
+
+pub(in crate::project) fn has_canonical_flag(files: Files<'_>) -> bool {
+    files.option::<RunOptions>().is_some_and(|options| options.canonical)
+}
+
+/// Returns what the name of the file at `path` says about its being a variable file.
+pub(super) fn variable_file_at(path: &Path, files: Files<'_>) -> VariableFile {
+    if !has_variable_file_name(path) {
+        return VariableFile::No;
+    }
+
+    // Standard input only gets such a name because it has no blocks.
+    if files.storage() == Storage::Excerpt { VariableFile::Guessed } else { VariableFile::ByName }
+}
+
+/// A file with its settings. Every command formats through it, so that they all agree.
+#[derive(Clone, Copy)]
+pub(in crate::project) struct FileFormatter<'a> {
+    /// The absolute path.
+    pub(in crate::project) path: &'a Path,
+    /// The type that its name implies.
+    pub(in crate::project) file_type: FileType,
+    pub(in crate::project) style: &'a FmtStyle,
+    pub(in crate::project) files: Files<'a>,
+}
+
+impl FileFormatter<'_> {
+    /// Formats the whole `text` of the file.
+    pub(in crate::project) fn format(self, text: &str) -> Formatted {
+        let mut formatter = Formatter::default();
+        self.format_with(|context| formatter.format_in_context(text, &context))
+    }
+
+    /// Formats a `text` with some of the file's top-level items.
+    pub(in crate::project) fn format_excerpt(self, text: &str) -> Formatted {
+        let mut formatter = Formatter::default();
+        self.format_with(|context| {
+            formatter.format_in_context(text, &FormatContext { is_excerpt: true, ..context })
+        })
+    }
+
+    /// Lets `format` run a formatter in the file's context.
+    pub(crate) fn format_with(
+        self,
+        mut format: impl FnMut(FormatContext<'_>) -> Formatted,
+    ) -> Formatted {
+        let by_name = FormatContext {
+            variable_file: variable_file_at(self.path, self.files),
+            ..FormatContext::new(self.file_type, self.style)
+        };
+
+        // Only the canonical form depends on more than the file's name.
+        if !self.style.canonical {
+            return format(by_name);
+        }
+
+        let schema = self.schema();
+        let result = format(FormatContext {
+            schema: match &schema {
+                Ok(None) => FileSchema::None,
+                Ok(Some(usable)) => FileSchema::Loaded(usable.schema(), usable.root),
+                Err(_) => FileSchema::Unusable,
+            },
+            file_type: self.linted_type(),
+            ..by_name
+        });
+
+        // This may search the repository, so it's only asked of files that would change.
+        let is_changed = matches!(result, Formatted::Changed(_) | Formatted::Rejected(_));
+        if is_changed && self.is_exempt_from_canonical() {
+            let style = self.style.clone().with_canonical(false);
+            return format(FormatContext { style: &style, ..by_name });
+        }
+        result
+    }
+
+    /// Checks whether the canonical form could break the file, or its generator would undo the change.
+    fn is_exempt_from_canonical(self) -> bool {
+        let Self { path, file_type, files, .. } = self;
+
+        // Fast path: most files start with a name, and so have no header to parse.
+        let may_have_header =
+            files.text(path).is_some_and(|text| !text.starts_with(char::is_alphabetic));
+        (may_have_header && files.get::<ParsedFile>(path).is_marked_as_generated())
+            || needs_its_quotes(path, file_type, files)
+    }
+
+    /// Returns why the file isn't sorted, if that's due to its schema.
+    pub(crate) fn schema_failure(self) -> Option<SchemaFailure> {
+        if !self.style.has_canonical_order() {
+            return None;
+        }
+        self.schema().err().filter(|_| !self.is_exempt_from_canonical())
+    }
+
+    /// Returns the type that the linter sees. A `web.hcl` can be a Nomad job, and an `env.hcl` can be Terragrunt.
+    fn linted_type(self) -> FileType {
+        if !self.file_type.is_uncertain() {
+            return self.file_type;
+        }
+
+        let file_type = self.files.file_type(self.path);
+        if Terragrunt.handles(self.path, file_type, self.files) {
+            FileType::TERRAGRUNT
+        } else if file_type.semantics() == Semantics::Terragrunt {
+            FileType::HCL
+        } else {
+            file_type
+        }
+    }
+
+    /// Returns the schema of a plain HCL file.
+    fn schema(self) -> Result<Option<UsableSchema>, SchemaFailure> {
+        let Self { path, files, .. } = self;
+
+        // A format with `job` or `target` blocks can look like Nomad or Bake, and still have its own schema.
+        let linted_type = self.linted_type();
+        let is_plain = linted_type == FileType::HCL
+            || (self.file_type == FileType::HCL && linted_type != FileType::TERRAGRUNT);
+        if !is_plain {
+            return Ok(None);
+        }
+
+        let file = files.get::<ParsedFile>(path);
+        let Some(document) = file.document() else { return Ok(None) };
+        let config = &files.config(path);
+        Subject {
+            schemas: files.schemas(),
+            path: files.shown(path),
+            file_type: file.file_type,
+            config,
+        }
+        .usable_schema(document)
+    }
+}

@@ -1,0 +1,55 @@
+//! Recognizes the files that the formatter has to leave alone, such as templates and pinned schemas.
+
+use super::file_formatter::variable_file_at;
+use crate::db::{Files, ParsedFile};
+use crate::diagnostic::Diagnostic;
+use crate::diagnostic::omission::SkipCause;
+use crate::fmt::{Formatted, VariableFile};
+use crate::languages::terraform::purpose::VariableFileTemplate;
+use crate::project::not_hcl::SkipCandidate;
+use crate::project::pinned::is_pinned;
+use crate::source::file_types::{FileType, Form};
+use std::path::Path;
+
+/// Returns why a file with `text` should be left alone, given the `result` of formatting it.
+pub(crate) fn find_skip_cause(
+    path: &Path,
+    file_type: FileType,
+    text: &str,
+    result: &Formatted,
+    files: Files<'_>,
+) -> Option<SkipCause> {
+    let mut candidate =
+        SkipCandidate { path, file_type, text, errors: &[], has_suspect_interpolations: false };
+
+    match result {
+        Formatted::Changed(_) if is_pinned(path, text, files) => Some(SkipCause::Pinned),
+        Formatted::Changed(formatted) => {
+            // For Terraform, the formatter turns `"${var.a}"` into `var.a` and `type = "string"` into
+            // `type = string`. This would break a template or a module for Terraform 0.11.
+            candidate.has_suspect_interpolations = file_type.language.form == Form::Terraform
+                && differs_beyond_layout(formatted, text);
+            candidate
+                .skip_cause(files)
+                .or_else(|| has_placeholders(path, files).then_some(SkipCause::Placeholders))
+        }
+        Formatted::Invalid(errors) => {
+            let errors: Vec<&Diagnostic> = errors.iter().collect();
+            SkipCandidate { errors: &errors, ..candidate }.skip_cause(files)
+        }
+        Formatted::Unchanged | Formatted::Rejected(_) => candidate.skip_cause(files),
+    }
+}
+
+/// Checks for a variable file with a value like `"${PROJECT}"`, which `terraform fmt` would unwrap.
+fn has_placeholders(path: &Path, files: Files<'_>) -> bool {
+    variable_file_at(path, files) == VariableFile::ByName
+        && VariableFileTemplate::of(path, &files.get::<ParsedFile>(path), files).is_some()
+}
+
+/// Checks whether two texts differ in more than whitespace.
+fn differs_beyond_layout(left: &str, right: &str) -> bool {
+    // The search of `str::bytes` is not always inlined, which costs a call for each byte.
+    let is_visible = |byte: &&u8| !byte.is_ascii_whitespace();
+    left.as_bytes().iter().filter(is_visible).ne(right.as_bytes().iter().filter(is_visible))
+}

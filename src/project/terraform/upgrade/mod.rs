@@ -1,0 +1,237 @@
+//! The engine of `rf upgrade`: migrates the requested modules to new versions of providers, and finds what is left.
+//!
+//! A root is a module that is deployed by itself. Its constraints and its lock file decide which version of a provider
+//! its child modules get.
+//!
+//! For `rf upgrade aws=6` and a root with `version = "~> 5.0"`, the phases are:
+//!
+//! 1. Check the code with version 5, to tell later which diagnostics are due to the upgrade ([`leftovers`]).
+//! 2. Find the releases that the code already needs ([`needs`]), and the roots that have to keep `~> 5.0` for now
+//!    ([`readiness`]).
+//! 3. Apply the fixes of each major version on the way ([`steps`]). Raising `~> 5.0` to `~> 6.0` is one of the fixes.
+//! 4. Report the code that no fix can change ([`obstacles`]).
+//!
+//! The checks learn the results of the first two phases from an [`UpgradeRun`], of which each check gets a copy.
+
+mod leftovers;
+mod needs;
+mod obstacles;
+mod omissions;
+mod outcome;
+mod readiness;
+mod steps;
+mod write_groups;
+
+pub(crate) use outcome::UpgradeOutcome;
+
+use crate::db::{Files, parent};
+use crate::diagnostic::edit::Safety;
+use crate::languages::interface::{EdgeReason, UnitEdge};
+use crate::languages::terraform::deployment::orchestrator;
+use crate::languages::terraform::model::{Module, module_paths};
+use crate::languages::terraform::providers::RootVersion;
+use crate::languages::terraform::upgrade::{ModuleProvider, UpgradeRun};
+use crate::lints::changed_default;
+use crate::project::file::FilePurpose;
+use crate::project::fix::fixer::ProjectFixer;
+use crate::project::fix::{FixSelection, FixSource};
+use crate::project::graph::modules_behind;
+use crate::project::{Fixes, Project};
+use crate::providers::{CatalogOptions, ProviderUpgrade};
+use foldhash::{HashMap, HashSet};
+use leftovers::EarlierDiagnostics;
+use needs::ModuleNeed;
+use std::collections::BTreeSet;
+use std::path::PathBuf;
+use steps::UpgradeStep;
+
+/// The groups of the lints that can report something about a new version. These lints run whatever their levels are.
+pub(crate) const UPGRADE_LINT_GROUPS: [&str; 4] =
+    ["correctness", "schema", "suspicious", "deprecated"];
+
+/// Makes a check use the versions that the project has now.
+const NO_UPGRADES: &[ProviderUpgrade] = &[];
+
+/// What an upgrade does with the version constraints that exclude a new version.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum ConstraintPolicy {
+    Raise,
+    Keep,
+}
+
+/// The result of all steps of an upgrade.
+struct AppliedSteps {
+    fixes: Fixes,
+    /// See [`UpgradeOutcome::default_notes`].
+    default_notes: BTreeSet<String>,
+}
+
+/// What the fixes of a step show, but the fixed code no longer does.
+struct StepPreview {
+    needs: Vec<ModuleNeed>,
+    /// The advice on each old default that a fix writes.
+    default_notes: Vec<String>,
+}
+
+impl Project {
+    /// Migrates the code, in memory, to the versions that were passed to [`Self::load_providers`].
+    pub(crate) fn upgrade(&mut self, constraints: ConstraintPolicy) -> UpgradeOutcome {
+        let upgrades = self.upgrades().to_vec();
+        let directories = self.files.requested().map(|file| parent(&file.key).to_owned()).collect();
+        let modules = self.add_dependencies(&directories);
+
+        let mut run = UpgradeRun {
+            directories,
+            raises_constraints: constraints == ConstraintPolicy::Raise,
+            roots_before: find_root_versions(&modules, &upgrades, self.workspace.files()),
+            ..UpgradeRun::default()
+        };
+        run.providers_with_old_lock = find_providers_with_old_lock(&upgrades, &run);
+
+        self.check_with(NO_UPGRADES, &run);
+        let earlier_diagnostics = EarlierDiagnostics::from_last_check(self);
+        let steps = steps::plan_steps(&upgrades, &run, self);
+
+        if run.raises_constraints {
+            let rejected_by_old_versions = needs::find_rejected_code(self);
+            needs::record_newer_code(rejected_by_old_versions, &steps, &mut run, self);
+            needs::record_migrated_code(&upgrades, &mut run, self.workspace.files());
+
+            self.check_with(&upgrades, &run);
+            run.waiting_roots = readiness::find_waiting_roots(&modules, &run, self);
+        }
+
+        let AppliedSteps { fixes, default_notes } = self.apply_steps(&steps, &mut run);
+        if run.raises_constraints {
+            self.write_groups.upgraded_files = write_groups::group_by_calls(&fixes.changes, self);
+        }
+
+        obstacles::add_obstacles(self, &run);
+        UpgradeOutcome { fixes, default_notes, upgrades, run, earlier_diagnostics }
+    }
+
+    /// Applies the fixes of each step in turn, and adds the releases that they need to `run`.
+    fn apply_steps(&mut self, steps: &[UpgradeStep], run: &mut UpgradeRun) -> AppliedSteps {
+        let selection = FixSelection::in_all_files(FixSource::Upgrade, Safety::Unsafe);
+        let mut fixer = ProjectFixer::new(self, selection);
+        let mut default_notes = BTreeSet::new();
+
+        for step in steps {
+            let preview = fixer.project.preview_step(step, run);
+            default_notes.extend(preview.default_notes);
+            needs::record(&preview.needs, run, fixer.project.workspace.files());
+
+            // With the new needs in `run`, the fixes of the constraints raise them far enough.
+            fixer.project.check_with(&step.upgrades, run);
+            fixer.apply_rounds();
+        }
+        AppliedSteps { fixes: fixer.finish(), default_notes }
+    }
+
+    /// Checks the project for a step, and reads the offered fixes without applying them.
+    fn preview_step(&mut self, step: &UpgradeStep, run: &UpgradeRun) -> StepPreview {
+        self.check_with(&step.upgrades, run);
+        StepPreview {
+            needs: needs::find_needs_of_fixes(&step.upgrades, self),
+            default_notes: notes_on_old_defaults(self),
+        }
+    }
+
+    /// Adds the files of the local modules and the Terragrunt configurations that the `requested` directories need.
+    /// Returns the directories of all modules.
+    fn add_dependencies(&mut self, requested: &HashSet<PathBuf>) -> BTreeSet<PathBuf> {
+        let files = self.workspace.files();
+        let mut modules = BTreeSet::new();
+        let mut paths = BTreeSet::new();
+
+        for directory in requested {
+            let deployment = orchestrator(files).deployment_in(directory, files);
+            paths.extend(deployment.generated.iter().map(|generated| generated.origin.clone()));
+
+            let roots =
+                UnitEdge::all(EdgeReason::Runs, deployment.modules.iter().chain([directory]));
+            for edge in modules_behind(roots, files) {
+                if edge.is_certain {
+                    modules.extend(files.directory(directory, edge.to));
+                }
+            }
+        }
+        paths.extend(modules.iter().flat_map(|module| module_paths(module, files)));
+
+        let shown_paths: Vec<_> = paths.iter().map(|path| files.shown(path).to_owned()).collect();
+        for path in shown_paths {
+            self.discovery().add_found(path, FilePurpose::Dependency);
+        }
+        modules
+    }
+
+    /// Discards all results, and checks all files with the versions in `upgrades` and a copy of `run`.
+    fn check_with(&mut self, upgrades: &[ProviderUpgrade], run: &UpgradeRun) {
+        self.workspace.set_option(CatalogOptions {
+            upgrades: upgrades.to_vec(),
+            ..CatalogOptions::default()
+        });
+        self.workspace.set_option(run.clone());
+        self.workspace.outdate_all();
+        self.check();
+    }
+}
+
+/// Returns the versions that the roots of the `modules` have now. Raising the constraints changes them.
+fn find_root_versions(
+    modules: &BTreeSet<PathBuf>,
+    upgrades: &[ProviderUpgrade],
+    files: Files<'_>,
+) -> HashMap<ModuleProvider, Vec<RootVersion>> {
+    let mut versions = HashMap::default();
+    for ProviderUpgrade { address, .. } in upgrades {
+        for directory in modules {
+            if uses_provider(&files.get(directory), address) {
+                let roots = RootVersion::in_all_roots(directory, address, files);
+                versions.insert((directory.clone(), address.clone()), roots);
+            }
+        }
+    }
+    versions
+}
+
+/// Returns the providers that a requested root still locks at the old version: for `aws=5..6`, at version 5 or earlier.
+fn find_providers_with_old_lock(upgrades: &[ProviderUpgrade], run: &UpgradeRun) -> HashSet<String> {
+    let mut addresses = HashSet::default();
+    for upgrade in upgrades {
+        let Some(old_major) = upgrade.old_major else { continue };
+
+        let mut roots = run.requested_roots(upgrade);
+        if roots.any(|root| root.locked.is_some() && root.is_before(old_major + 1)) {
+            addresses.insert(upgrade.address.clone());
+        }
+    }
+    addresses
+}
+
+/// Checks whether a module declares or uses the provider with an address.
+fn uses_provider(module: &Module, address: &str) -> bool {
+    let used_names =
+        module.declarations.iter().filter_map(|declaration| declaration.provider_name());
+    let declared_names = module.requirements.provider_addresses.keys().map(String::as_str);
+    used_names.chain(declared_names).any(|name| module.requirements.address(name) == address)
+}
+
+/// Returns the advice on each old default that a fix of the last check writes.
+fn notes_on_old_defaults(project: &Project) -> Vec<String> {
+    let mut notes = Vec::new();
+    for file in project.full_diagnostics() {
+        for (_, diagnostic) in &file.diagnostics {
+            if diagnostic.lint == changed_default::NAME
+                && let Some(fix) = &diagnostic.fix
+                && let Some(advice) = &diagnostic.help
+            {
+                notes.push(format!(
+                    "to keep the current behavior, the fixes {} ({advice})",
+                    fix.message
+                ));
+            }
+        }
+    }
+    notes
+}

@@ -454,7 +454,7 @@ def peak_memory(log: str) -> int:
 def count_fixes(files: Files, command: list[str]) -> int:
     """Returns the number of fixes that a command applies, or else the number that it offers."""
     if "--fix" in command:
-        applied = re.search(r"([\d,]+) fixed", run_on(files, command).stderr)
+        applied = re.search(r"([\d,]+) problems? fixed", run_on(files, command).stderr)
         return int(applied[1].replace(",", "")) if applied else 0
 
     summary = json.loads(run_on(files, [*command, "--format=json"]).stdout)["summary"]

@@ -75,6 +75,12 @@ pub(crate) fn unknown_lint(span: Span, name: &str, suggestion: Option<&str>) -> 
     }
 }
 
+/// Reports `allow(mistakes)`, which only flags and the configuration accept.
+pub(crate) fn mistakes_in_comment(span: Span) -> Diagnostic {
+    Diagnostic::new(NAME, span, "`mistakes` cannot be used in a comment")
+        .help("name the lint instead, such as `constant-conditional`")
+}
+
 /// Reports a lint that cannot be suppressed.
 pub(crate) fn not_allowable(span: Span, name: &str) -> Diagnostic {
     Diagnostic::new(NAME, span, format!("`{name}` cannot be allowed"))

@@ -22,6 +22,12 @@ pub(crate) fn unreadable(span: Span, error: &str) -> Diagnostic {
     Diagnostic::new(NAME, span, error).help("paths are relative to the file that contains them")
 }
 
+/// Like [`unreadable`], for a schema that the file doesn't name itself.
+pub(crate) fn unreadable_in_configuration(span: Span, error: &str) -> Diagnostic {
+    Diagnostic::new(NAME, span, error)
+        .help("correct the `path` of this file's `[[schema]]` in `rf-lint.toml`; it is relative to that file")
+}
+
 /// Reports an expected digest that differs from the `actual` digest of the schema `name`.
 pub(crate) fn wrong_digest(span: Span, name: &str, actual: &str) -> Diagnostic {
     Diagnostic::new(NAME, span, format!("the SHA-256 digest does not match `{name}`"))

@@ -221,11 +221,14 @@ fn warn_if_empty(project: &Project, args: &FileArgs, output: &mut CommandOutput)
         return;
     }
 
-    match &args.paths[..] {
-        [] => output.warning("no HCL files found in the current directory"),
-        [path] => output.warning(&format!("no HCL files found in `{}`", path.with_slashes())),
-        _ => output.warning("no HCL files found"),
-    }
+    let location = match &args.paths[..] {
+        [] => " in the current directory".to_owned(),
+        [path] => format!(" in `{}`", path.with_slashes()),
+        _ => String::new(),
+    };
+    // An excluded directory isn't searched, so it may have no HCL files either.
+    let exception = if project.has_excluded_paths() { ", apart from excluded paths" } else { "" };
+    output.warning(&format!("no HCL files found{location}{exception}"));
 }
 
 /// Returns the custom lints of the current directory. On failure, returns the exit status.

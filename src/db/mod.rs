@@ -43,7 +43,7 @@ pub(crate) use watch::FileStamps;
 use crate::config::{ConfigFinder, LoadedConfig};
 use crate::schema::find::Schemas;
 use crate::source::Documents;
-use crate::source::path::{SharedPath, split_plain};
+use crate::source::path::{SharedPath, relative_path, split_plain};
 use crate::text::PathText;
 use cache::{CacheNode, ComputedValues};
 use foldhash::HashMap;
@@ -203,6 +203,19 @@ impl<'a> Files<'a> {
     {
         let shown = self.shown(path);
         if shown.as_os_str().is_empty() { Path::new(".") } else { shown }
+    }
+
+    /// Like [`Self::shown_directory`], but leads from a subdirectory to the rest of its repository with `..`.
+    pub(crate) fn shown_with_dots(self, path: &Path) -> PathBuf {
+        let shown = self.shown_directory(path);
+        let relative = shown.is_absolute().then(|| self.path_from_current_directory(path));
+        relative.flatten().unwrap_or_else(|| shown.to_owned())
+    }
+
+    /// Returns the way from the current directory to `path`, if both are in the same repository.
+    pub(crate) fn path_from_current_directory(self, path: &Path) -> Option<PathBuf> {
+        let current = self.absolute(Path::new("."));
+        current.starts_with(self.repository(parent(path))).then(|| relative_path(&current, path))
     }
 
     /// Returns [`Self::shown_directory`] as a text, for a file or a directory.

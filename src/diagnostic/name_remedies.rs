@@ -57,6 +57,10 @@ impl NameRemedy {
 /// The help for `"${HOME}"`, which is meant for another program.
 pub(crate) const ESCAPE_HELP: &str = "write `$${` for a literal `${`";
 
+/// The help for `"${PROJECT}"` where no reference is allowed, as in a variable file.
+pub(crate) const PLACEHOLDER_HELP: &str =
+    "if a script fills this in, add the file to `exclude`; for a literal `${`, write `$${`";
+
 /// Returns the help for `name` in a `context`.
 pub(crate) fn name_remedy(context: &str, name: &str) -> Option<String> {
     Some(find(&|candidate| candidate == context, name)?.help(name))

@@ -248,9 +248,18 @@ impl Project {
     /// Checks whether a configuration has an `attribute-order`, although nothing turns on the canonical form.
     pub(crate) fn has_unused_attribute_order(&self) -> bool {
         let configs = self.workspace.finder.loaded_configs();
-        configs.iter().any(|config| config.has_attribute_order())
-            && !configs.iter().any(|config| config.enables_canonical())
-            && !self.scope.options.canonical
+        configs.iter().any(|config| config.has_attribute_order()) && !self.may_be_canonical()
+    }
+
+    /// Checks whether the flag or any configuration turns on the canonical form.
+    pub(crate) fn may_be_canonical(&self) -> bool {
+        let configs = self.workspace.finder.loaded_configs();
+        self.scope.options.canonical || configs.iter().any(|config| config.enables_canonical())
+    }
+
+    /// Checks whether `exclude` made the search skip a file or a directory.
+    pub(crate) const fn has_excluded_paths(&self) -> bool {
+        self.files.has_excluded_paths
     }
 
     #[cfg(test)]

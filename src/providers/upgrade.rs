@@ -91,7 +91,7 @@ impl ProviderUpgrade {
         match choose(&self.address, &candidates, &[VersionConstraint::exactly(&self.version)]) {
             Ok(_) => Ok(()),
             Err(reason) => Err(format!(
-                "cannot use `{}={}`: {reason}; `rf providers --save` adds one",
+                "cannot use `{}={}`: {reason}; to add one, run `terraform providers schema -json | rf providers --save -`",
                 self.written_name, self.written_version
             )),
         }

@@ -1,6 +1,7 @@
 //! The concise format, with one line per diagnostic: `path:line:col: level[name] message (CODE)`.
 
 use super::{FileReport, Style, code_for_people, escape, logs, with_code};
+use crate::diagnostic::full::PathBase;
 use crate::lint::Level;
 use crate::source::text::{LineIndex, Position};
 use std::fmt::Write as _;
@@ -19,7 +20,9 @@ pub(super) fn render(report: &FileReport<'_>, style: Style, out: &mut String) {
 
     for (level, diagnostic) in report.full_diagnostics() {
         let Position { line, column } = index.position(diagnostic.span.start);
-        let message = escape::line(&diagnostic.message_with_environments().replace('\n', " "));
+        let message = escape::line(
+            &diagnostic.message_with_environments(PathBase::CurrentDirectory).replace('\n', " "),
+        );
         let message = with_code(message, code_for_people(diagnostic, report.path));
         let (color, reset) = match level {
             _ if !style.color => ("", ""),

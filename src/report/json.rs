@@ -99,7 +99,7 @@ impl<'a> JsonFile<'a> {
             path: self.path,
             span: JsonSpan::new(diagnostic.span, &self.index),
             related: diagnostic.related.iter().map(|related| self.related(related)).collect(),
-            environments: diagnostic.environments(),
+            environments: diagnostic.environments().iter().map(|found| &*found.name).collect(),
             help: diagnostic.help.as_deref().or_else(|| Some(&diagnostic.fix.as_ref()?.message)),
             fix: self.fix(diagnostic),
             no_fix: diagnostic.refusal().map(|refusal| on_one_line(refusal.to_string())),
@@ -144,7 +144,7 @@ struct JsonDiagnostic<'a> {
     path: &'a str,
     span: JsonSpan,
     related: Vec<JsonRelated<'a>>,
-    environments: &'a [String],
+    environments: Vec<&'a str>,
     help: Option<&'a str>,
     fix: Option<JsonFix<'a>>,
     /// The reason why a fix is withheld.

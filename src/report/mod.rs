@@ -48,7 +48,7 @@ pub use summary::Counts;
 
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::Safety;
-use crate::diagnostic::full::FullDiagnostic;
+use crate::diagnostic::full::{FullDiagnostic, PathBase};
 use crate::languages::lint_files::custom::CustomLint;
 use crate::lint::{Group, LintDeclaration};
 use crate::source::file_types::{FileType, Semantics};
@@ -94,7 +94,7 @@ fn group_of(name: &str) -> &'static str {
 
 /// Returns the message with the environments and the code, for a format that does not show related places.
 fn headline(diagnostic: &FullDiagnostic) -> String {
-    with_code(diagnostic.message_with_environments(), diagnostic.code)
+    with_code(diagnostic.message_with_environments(PathBase::Repository), diagnostic.code)
 }
 
 fn with_code(message: String, code: Option<&str>) -> String {

@@ -28,7 +28,10 @@ const WHOLE_PATHS: [OmissionKind; 3] =
 pub(super) fn summary(omissions: &[(PathBuf, Omission)]) -> String {
     let mut by_advice: BTreeMap<Cow<'_, str>, OmissionGroup<'_>> = BTreeMap::new();
     let mut rest = OmissionGroup::default();
-    for (path, omission) in omissions {
+
+    // A setting with no effect already has a warning of its own.
+    let listed = omissions.iter().filter(|(_, omission)| omission.kind != OmissionKind::Setting);
+    for (path, omission) in listed {
         let group = match omission.reason.summary() {
             Some(advice) => by_advice.entry(advice).or_default(),
             None => &mut rest,
@@ -37,7 +40,7 @@ pub(super) fn summary(omissions: &[(PathBuf, Omission)]) -> String {
     }
 
     let mut groups = Vec::from_iter(by_advice);
-    sort::by_key(&mut groups, |(_, group)| group.main_kind().map(importance));
+    sort::by_key(&mut groups, |(_, group)| group.kinds().first().copied().map(importance));
     if groups.len() + usize::from(!rest.members.is_empty()) > MAX_LINES {
         rest.members.extend(groups.drain(MAX_LINES - 1..).flat_map(|(_, group)| group.members));
     }
@@ -62,18 +65,32 @@ struct OmissionGroup<'a> {
 }
 
 impl OmissionGroup<'_> {
-    /// Returns the most important kind and its number of items, unless the group is empty.
-    fn main_kind(&self) -> Option<(OmissionKind, usize)> {
+    /// Returns the kinds with their numbers of items, starting with the most important.
+    fn kinds(&self) -> Vec<(OmissionKind, usize)> {
         let mut counts = BTreeMap::new();
         for (_, omission) in &self.members {
             *counts.entry(omission.kind).or_default() += omission.count();
         }
-        counts.into_iter().min_by_key(|entry| importance(*entry))
+
+        let mut kinds = Vec::from_iter(counts);
+        sort::by_key(&mut kinds, |entry| importance(*entry));
+        kinds
     }
 
-    /// Returns a phrase like "40 resources and 20 other items".
+    /// Returns a phrase like "40 resources and 20 other items", unless the group is empty.
     fn describe(&self) -> Option<String> {
-        let (kind, count) = self.main_kind()?;
+        let kinds = self.kinds();
+        let (main, others) = kinds.split_first()?;
+
+        let rest = match others {
+            [] => return Some(self.describe_kind(*main)),
+            [second] => self.describe_kind(*second),
+            _ => counted(others.iter().map(|(_, count)| count).sum(), "other item"),
+        };
+        Some(format!("{} and {rest}", self.describe_kind(*main)))
+    }
+
+    fn describe_kind(&self, (kind, count): (OmissionKind, usize)) -> String {
         let mut phrase = kind.describe(count);
 
         // A root module can skip several major versions.
@@ -82,17 +99,11 @@ impl OmissionGroup<'_> {
             phrase = kind.describe(steps.map(|(path, _)| path).collect::<BTreeSet<_>>().len());
         }
 
-        if WHOLE_PATHS.contains(&kind) {
+        if WHOLE_PATHS.contains(&kind) || kind == OmissionKind::Format {
             let more = if count > MAX_PATHS { ", …" } else { "" };
             phrase = format!("{phrase} ({}{more})", quoted(&self.first_paths(kind)));
         }
-
-        let total: usize = self.members.iter().map(|(_, omission)| omission.count()).sum();
-        Some(if total > count {
-            format!("{phrase} and {}", counted(total - count, "other item"))
-        } else {
-            phrase
-        })
+        phrase
     }
 
     fn first_paths(&self, kind: OmissionKind) -> Vec<String> {

@@ -3,6 +3,7 @@
 use crate::diagnostic::Level;
 use crate::diagnostic::edit::Safety;
 use crate::diagnostic::full::FullDiagnostic;
+use crate::text::counted;
 use std::fmt;
 use std::ops::AddAssign;
 
@@ -34,32 +35,35 @@ impl Counts {
 
     /// Returns the summary line. `unformatted_files` of the errors are counted apart from the others.
     pub(crate) fn summary(self, unformatted_files: usize) -> String {
-        let mut parts = Vec::new();
-        for (count, noun) in
-            [(self.errors - unformatted_files, "error"), (self.warnings, "warning")]
-        {
-            match count {
-                0 => {}
-                1 => parts.push(format!("1 {noun}")),
-                _ => parts.push(format!("{count} {noun}s")),
-            }
-        }
-        if unformatted_files > 0 {
-            parts.push(format!("{unformatted_files} not formatted"));
-        }
+        let counts = [
+            (self.errors - unformatted_files, "error"),
+            (self.warnings, "warning"),
+            (unformatted_files, "unformatted file"),
+        ];
+        let found = counts.into_iter().filter(|(count, _)| *count > 0);
+        let parts: Vec<String> = found.map(|(count, noun)| counted(count, noun)).collect();
         if parts.is_empty() {
             return "no problems found".to_owned();
         }
 
-        match (self.fixable, self.unsafely_fixable) {
-            (0, 0) => {}
-            (0, count) => parts.push(format!("{count} fixable with --fix --unsafe-fixes")),
-            (count, 0) => parts.push(format!("{count} fixable with --fix")),
+        let fixes = match (self.fixable, self.unsafely_fixable) {
+            (0, 0) => String::new(),
+            (0, count) => format!("; --fix --unsafe-fixes would fix {}", self.share(count)),
+            (count, 0) => format!("; --fix would fix {}", self.share(count)),
             (count, more) => {
-                parts.push(format!("{count} fixable with --fix, {more} more with --unsafe-fixes"));
+                format!("; --fix would fix {}, and --unsafe-fixes {more} more", self.share(count))
             }
+        };
+        parts.join(", ") + &fixes
+    }
+
+    /// Refers to `count` of the diagnostics.
+    fn share(self, count: usize) -> String {
+        match self.errors + self.warnings {
+            1 => "it".to_owned(),
+            total if total == count => "all of them".to_owned(),
+            _ => format!("{count} of these"),
         }
-        parts.join(", ")
     }
 }
 
@@ -73,7 +77,7 @@ impl AddAssign for Counts {
 }
 
 impl fmt::Display for Counts {
-    /// Formats the summary line, such as `2 errors, 5 warnings, 3 fixable with --fix`. Numbers that
+    /// Formats the summary line, such as `2 errors, 5 warnings; --fix would fix 3 of these`. Numbers that
     /// are 0 are omitted; if all are, it is `no problems found`. There is no line break.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(&self.summary(0))
@@ -90,14 +94,16 @@ mod tests {
 
     #[test]
     fn summary_contains_only_existing_counts() {
-        assert_eq!(counts(2, 5, 3, 0), "2 errors, 5 warnings, 3 fixable with --fix");
+        assert_eq!(counts(2, 5, 3, 0), "2 errors, 5 warnings; --fix would fix 3 of these");
         assert_eq!(
             counts(2, 5, 3, 1),
-            "2 errors, 5 warnings, 3 fixable with --fix, 1 more with --unsafe-fixes"
+            "2 errors, 5 warnings; --fix would fix 3 of these, and --unsafe-fixes 1 more"
         );
-        assert_eq!(counts(1, 1, 1, 0), "1 error, 1 warning, 1 fixable with --fix");
+        assert_eq!(counts(1, 1, 1, 0), "1 error, 1 warning; --fix would fix 1 of these");
         assert_eq!(counts(0, 1, 0, 0), "1 warning");
-        assert_eq!(counts(21, 0, 0, 2), "21 errors, 2 fixable with --fix --unsafe-fixes");
+        assert_eq!(counts(0, 1, 1, 0), "1 warning; --fix would fix it");
+        assert_eq!(counts(2, 0, 2, 0), "2 errors; --fix would fix all of them");
+        assert_eq!(counts(21, 0, 0, 2), "21 errors; --fix --unsafe-fixes would fix 2 of these");
         assert_eq!(counts(0, 0, 0, 0), "no problems found");
     }
 }

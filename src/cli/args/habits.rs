@@ -122,6 +122,9 @@ fn tip_for(command: Option<&str>, unknown: &str) -> Option<&'static str> {
         (None, "--check") => "run `rf fmt --check`, or `rf check` to also lint",
         (None, "--diff") => "run `rf fmt --diff`",
         (None, "clippy") => "run `rf lint`",
+        (None, "validate") => {
+            "run `rf lint` to check the code, or `rf check` to check its formatting too"
+        }
         (None, "server") => "run `rf lsp` to start the language server",
         (Some("lint" | "check" | "upgrade"), "-v" | "--verbose") => "use `--show-all`",
         (_, "--explain") | (None, "rule") => "run `rf explain NAME` to explain a lint",
@@ -140,8 +143,12 @@ fn tip_for(command: Option<&str>, unknown: &str) -> Option<&'static str> {
         (Some("lint" | "check"), "--init") => {
             "omit this step: `rf` has no plugins to install; `rf init` converts `.tflint.hcl`"
         }
-        (Some("lint" | "check"), "--check") => {
-            "omit this flag: files only change with `--fix`; `rf check` also checks their formatting"
+        (Some("check"), "--check") => "omit this flag: `rf check` only changes files with `--fix`",
+        (Some("lint"), "--check") => {
+            "omit this flag: `rf lint` only changes files with `--fix`; to check their formatting too, run `rf check`"
+        }
+        (Some("fmt"), "--fix") => {
+            "`rf fmt` writes files by default; `rf check --fix` also applies lint fixes"
         }
         (Some("lint" | "check"), "--exit-zero") => {
             "append `|| true` to ignore the exit code, or accept the current errors with `--write-baseline`"
@@ -158,6 +165,9 @@ fn tip_for(command: Option<&str>, unknown: &str) -> Option<&'static str> {
         // Clap names the group of flags that `--unsafe-fixes` requires.
         (Some("lint" | "check"), "<--fix|--diff>") => {
             "add `--fix` to apply the unsafe fixes, or `--diff` to preview them"
+        }
+        (Some("upgrade"), "<NAME=[OLD..]NEW|PATH>...") => {
+            "name a provider and its new version, as in `rf upgrade aws=6`"
         }
         (Some("fmt"), "--output-format" | "--message-format") => {
             "run `rf check --format FORMAT` to report unformatted files in another format"

@@ -143,7 +143,7 @@ pub(super) enum Command {
     /// Start the language server for editors
     ///
     /// The server speaks LSP over stdin and stdout, and is normally started by your editor.
-    /// See docs/editors.md for setup instructions.
+    /// See "Editors" in the manual for setup instructions.
     #[command(after_long_help = LSP_OPTIONS)]
     Lsp {
         /// Communicate over stdin and stdout (the default)
@@ -220,6 +220,7 @@ pub(super) struct FileArgs {
         short = 'j',
         long = "jobs",
         value_name = "N",
+        value_parser = parse_count,
         default_value_t = 0,
         hide_default_value = true
     )]
@@ -390,4 +391,8 @@ pub(super) enum TableFormat {
 pub(super) fn parse_exclude_glob(pattern: &str) -> Result<Globs, String> {
     let located = Located { value: pattern.to_owned(), span: Span::default() };
     Globs::for_exclusion_flag(vec![located]).map_err(|mut faults| faults.swap_remove(0).value)
+}
+
+pub(super) fn parse_count(text: &str) -> Result<usize, &'static str> {
+    text.parse().map_err(|_| "expected a whole number")
 }

@@ -15,6 +15,7 @@ use crate::project::{
     FormatFailure, FormatMode, FormatResult, Project, SchemaFailure, SkippedFile,
 };
 use crate::report::{FileReport, Format, Reporter, unformatted};
+use crate::source::file_types::FileType;
 use crate::source::raw_bytes::encode;
 use crate::text::{PathText, counted};
 use std::ffi::OsString;
@@ -36,7 +37,8 @@ pub(crate) fn run(args: &FmtArgs, terraform: TerraformFlags, arguments: &[OsStri
 
     let input = files::check_schema_flag(args.schema.as_deref(), &mut output)
         .and_then(|()| files::open(&args.files, PathMeaning::Requested, options, &mut output))
-        .inspect(|input| files::note_unused_attribute_order(input, &mut output));
+        .inspect(|input| files::note_unused_attribute_order(input, &mut output))
+        .inspect(|input| note_unused_schema(args, input, &mut output));
     let status = match input {
         Ok(CommandInput::Files(mut project)) => {
             for (path, reason) in project.hidden_directories() {
@@ -64,6 +66,13 @@ pub(crate) fn run(args: &FmtArgs, terraform: TerraformFlags, arguments: &[OsStri
         Ok(CommandInput::Stdin(project)) => {
             let results = project.format_files(on_change.mode());
             let is_unformatted = count_changes(&results) > 0;
+
+            // The name that `rf` made up for the text would mean nothing to the user.
+            let mut on_change = on_change;
+            if is_unformatted && on_change.shows_name && args.files.stdin_filename.is_none() {
+                output.print(format!("standard input (read as {})\n", guessed_kind(&project)));
+                on_change.shows_name = false;
+            }
             let status = report_results(results, on_change, &mut output);
 
             if explains_failure && is_unformatted {
@@ -81,6 +90,21 @@ pub(crate) fn run(args: &FmtArgs, terraform: TerraformFlags, arguments: &[OsStri
         Err(status) => status,
     };
     output.finish(status)
+}
+
+fn note_unused_schema(args: &FmtArgs, input: &CommandInput, output: &mut CommandOutput) {
+    if args.schema.is_some() && input.project().is_some_and(|project| !project.may_be_canonical()) {
+        output.note("`--schema` has no effect without `--canonical`");
+    }
+}
+
+/// Describes the kind of file that unnamed standard input is taken for.
+fn guessed_kind(project: &Project) -> String {
+    let path = project.paths().next().unwrap_or(Path::new(""));
+    if path.extension().is_some_and(|extension| extension == "tfvars") {
+        return "a variable file".to_owned();
+    }
+    format!("`{}`", FileType::of(path).language.name)
 }
 
 /// What happens to a file that is not formatted.
@@ -254,7 +278,9 @@ fn warn_of_skipped(mut file: SkippedFile, output: &mut CommandOutput) {
 
 fn warn_of_unsorted(path: &Path, failure: &SchemaFailure, output: &mut CommandOutput) {
     let path = path.with_slashes();
-    output.warning(&format!("cannot sort `{path}` without its schema: {failure}"));
+    output.warning(&format!(
+        "`{path}` is formatted without sorting, because its schema is unusable: {failure}"
+    ));
 }
 
 /// Reports why a file could not be formatted, and returns the exit status for that.

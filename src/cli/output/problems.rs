@@ -3,10 +3,12 @@
 use super::CommandOutput;
 use crate::cli::status::Status;
 use crate::config::ConfigError;
+use crate::diagnostic::omission::SkipCause;
 use crate::lint::Level;
 use crate::project::{Fixes, OpenError, Problem, Project, SkippedFile, secrets_in_configuration};
 use crate::report::unchecked::UncheckedFile;
 use crate::report::{self, LabeledSpan};
+use crate::source::file_types::FileType;
 use crate::text::{PathText, counted, quoted};
 use std::path::Path;
 
@@ -85,13 +87,20 @@ pub(crate) fn unreadable_entry(problem: &Problem, level: Level) -> UncheckedFile
 
 /// Reports a file that was skipped because it is not HCL 2, at the level of `skipped-file`.
 pub(crate) fn report_skipped(file: &SkippedFile, output: &mut CommandOutput) {
-    let message = format!("skipped `{}`: it {}", file.path.with_slashes(), file.skip.cause);
+    let (path, cause) = (file.path.with_slashes(), file.skip.cause);
+    let is_markdown = FileType::of(&file.path) == FileType::MARKDOWN;
+    let message = if cause == SkipCause::Unrelated && is_markdown {
+        format!("skipped `{path}`: to include its examples, set `markdown = true` under `[files]`")
+    } else {
+        format!("skipped `{path}`: it {cause}")
+    };
+
     match file.skip.level {
         Level::Allow => return,
         Level::Warn => output.warning(&message),
         Level::Deny => output.error(&message),
     }
-    if let Some(help) = file.skip.cause.help() {
+    if let Some(help) = cause.help() {
         output.help(&help);
     }
 }

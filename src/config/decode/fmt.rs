@@ -48,7 +48,10 @@ impl ConfigDecoder<'_> {
                 names.push(name.value.as_str());
             } else {
                 let message = format!("`{key}` cannot sort `{}` blocks", name.value);
-                let help = format!("use {}", listed(sortable, "or"));
+                let mut help = format!("use {}", listed(sortable, "or"));
+                if key == "sort-blocks" && name.value == "locals" {
+                    help += "; to sort local values, use `sort-attributes = [\"locals\"]`";
+                }
                 self.report_with_help(name.span, message, help);
             }
         }

@@ -219,6 +219,7 @@ impl ConfigDecoder<'_> {
             }
 
             let help = match similar_name(&name, &language_names) {
+                _ if name.ends_with("tofu") => "`terraform` includes OpenTofu".to_owned(),
                 Some(similar) => did_you_mean(similar),
                 None => format!("expected {}", listed(&language_names, "or")),
             };

@@ -99,6 +99,10 @@ impl ConfigDecoder<'_> {
                 let help = format!("write `[\"{text}\"]`, and quote the argument for your shell");
                 self.report_with_help(value.span().into(), message, help);
             }
+            _ if expected.starts_with("a level") => {
+                let help = r#"use `"allow"`, `"warn"` or `"deny"`"#;
+                self.report_with_help(value.span().into(), message, help);
+            }
             _ => self.report(value.span().into(), message),
         }
     }

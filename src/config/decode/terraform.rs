@@ -52,7 +52,11 @@ impl ConfigDecoder<'_> {
             // The extended configuration may still set `tool`.
             if version.is_some() && !self.awaits_extended {
                 let help = r#"add `tool = "terraform"` or `tool = "opentofu"`"#;
-                self.report_with_help(text.span, "`version` needs `tool`", help);
+                self.report_with_help(
+                    text.span,
+                    "`terraform.version` also needs `terraform.tool`",
+                    help,
+                );
             }
             return None;
         };

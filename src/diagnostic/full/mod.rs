@@ -4,9 +4,11 @@
 //! as `env/prod.tfvars`. A *run* is an environment with the calls that lead to a module, such as
 //! `envs/prod: module.disk`.
 
+mod environment;
 mod precedence;
 mod remedy;
 
+pub(crate) use environment::{FailingEnvironment, PathBase};
 pub(crate) use precedence::DiagnosticPrecedence;
 pub(crate) use remedy::{FormatPreview, OtherFileEdits, ProviderRelease};
 
@@ -14,7 +16,6 @@ use crate::diagnostic::run_names::RunNames;
 use crate::diagnostic::{Diagnostic, FileDiagnostic, Severity};
 use crate::id::{FileId, Id};
 use crate::span::Span;
-use crate::text::listed;
 use remedy::Remedy;
 use smol_str::SmolStr;
 use std::borrow::Borrow;
@@ -56,8 +57,7 @@ enum Suspicion {
 /// The inputs with which a diagnostic shows. All fields are empty if it does not depend on inputs.
 #[derive(Clone, Default, PartialEq, Eq, Debug)]
 struct FailingInputs {
-    /// The names of the environments, such as `prod` or `env/prod.tfvars`.
-    environments: Vec<String>,
+    environments: Vec<FailingEnvironment>,
     /// The files that set the inputs.
     files: BTreeSet<PathBuf>,
     /// The runs whose failure the text of the diagnostic describes.
@@ -150,7 +150,7 @@ impl FullDiagnostic {
         if condition { self.harmless() } else { self }
     }
 
-    pub(crate) fn environments(&self) -> &[String] {
+    pub(crate) fn environments(&self) -> &[FailingEnvironment] {
         &self.inputs.environments
     }
 
@@ -159,9 +159,13 @@ impl FullDiagnostic {
     }
 
     /// Adds the environments and the files with whose inputs it shows.
-    pub(crate) fn add_inputs(&mut self, environments: &[String], files: &BTreeSet<PathBuf>) {
+    pub(crate) fn add_inputs(
+        &mut self,
+        environments: &[FailingEnvironment],
+        files: &BTreeSet<PathBuf>,
+    ) {
         for environment in environments {
-            if !self.inputs.environments.contains(environment) {
+            if self.inputs.environments.iter().all(|known| known.name != environment.name) {
                 self.inputs.environments.push(environment.clone());
             }
         }
@@ -232,11 +236,11 @@ impl FullDiagnostic {
     }
 
     /// Returns the message for a format that has no room for related places.
-    pub(crate) fn message_with_environments(&self) -> String {
-        if self.inputs.environments.is_empty() {
-            return self.message.clone();
+    pub(crate) fn message_with_environments(&self, base: PathBase) -> String {
+        match environment::describe(&self.inputs.environments, base) {
+            Some(phrase) => format!("{} ({phrase})", self.message),
+            None => self.message.clone(),
         }
-        format!("{} (fails with {})", self.message, listed(&self.inputs.environments, "and"))
     }
 
     /// Changes the text with one of the methods of [`Diagnostic`].

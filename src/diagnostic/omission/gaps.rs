@@ -82,6 +82,12 @@ impl BrokenFile {
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(crate) struct GapReasons(pub(crate) BTreeSet<GapReason>);
 
+impl GapReasons {
+    pub(super) fn are_syntax_errors(&self) -> bool {
+        self.0.iter().all(|gap| matches!(gap, GapReason::BrokenFile(BrokenFile::Invalid { .. })))
+    }
+}
+
 impl fmt::Display for GapReasons {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let mut sentences = Vec::new();

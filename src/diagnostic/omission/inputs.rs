@@ -17,7 +17,7 @@ pub(crate) enum UncheckedInputs {
     LinkedVariables,
 
     // The module is not in the run.
-    #[error("the values are passed to modules outside the checked paths")]
+    #[error("only modules in the given paths are evaluated")]
     RecipientsOutsideRun,
     #[error("the values are only checked with their module, `./{module}`")]
     ModuleOutsideRun { module: PathBuf },
@@ -33,7 +33,7 @@ impl UncheckedInputs {
     pub(super) const fn remedy(&self) -> Option<&'static str> {
         match self {
             Self::LinkedVariables => Some("declare the environments in `rf-lint.toml`"),
-            Self::RecipientsOutsideRun => Some("pass `--affected`"),
+            Self::RecipientsOutsideRun => Some("pass `--affected` to check them too"),
             Self::ModuleOutsideRun { .. } => Some("also pass the module's directory"),
             _ => None,
         }

@@ -66,6 +66,9 @@ pub(crate) enum OmissionKind {
     BuiltInDialect,
     /// Values whose types were not inferred.
     Values,
+    /// The inputs to a module that isn't in the run. Programs know this kind as `values`.
+    #[value(skip)]
+    Inputs,
     /// A variable file that no module is known to use. Programs know this kind as `values`.
     #[value(skip)]
     VariableFile,
@@ -101,7 +104,7 @@ impl OmissionKind {
             Self::Rules => "rules",
             Self::Dialect => "dialect",
             Self::BuiltInDialect => "built-in-dialect",
-            Self::Values | Self::VariableFile => "values",
+            Self::Values | Self::Inputs | Self::VariableFile => "values",
             Self::Condition => "condition",
             Self::CustomLint => "custom-lint",
             Self::Setting => "setting",
@@ -133,13 +136,14 @@ impl OmissionKind {
             Self::Dialect => counted(count, "missing dialect"),
             Self::BuiltInDialect => format!("{} to built-in dialects", counted(count, "reference")),
             Self::Values => counted(count, "value"),
+            Self::Inputs => format!("the inputs to {} outside this run", counted(count, "module")),
             Self::Condition => counted(count, "undecided condition"),
             Self::CustomLint => counted(count, "custom lint"),
             Self::Setting => format!("{} with no effect", counted(count, "setting")),
             Self::Stack => counted(count, "Terraform Stacks file"),
             Self::Job => counted(count, "possible Nomad job"),
             Self::Upgrade => format!("breaking changes in {}", counted(count, "module")),
-            Self::Format => format!("the format of {}", counted(count, "file")),
+            Self::Format => format!("the formatting of {}", counted(count, "file")),
         }
     }
 }

@@ -143,6 +143,12 @@ impl OmissionReason {
             Self::UnlinkedSchema { .. } | Self::PlainStdin | Self::NoManifest => {
                 Some(self.to_string().into())
             }
+            Self::SkippedFile { cause: SkipCause::Placeholders } => {
+                Some("variable files with `${…}` placeholders are left alone".into())
+            }
+            Self::IncompleteModule { gaps } if gaps.are_syntax_errors() => {
+                Some("fix the syntax errors first".into())
+            }
             _ => self.remedy().map(Cow::from),
         }
     }

@@ -14,7 +14,7 @@ pub(crate) enum SkipCause {
         is_slip: bool,
     },
     /// Its module is for a version of Terraform that reads HCL 1, where fixes and formatting break it.
-    #[error("is HCL 1 for Terraform 0.11 or older")]
+    #[error("is in a module whose `required_version` or pinned version is Terraform 0.11 or older")]
     OldTerraform,
     /// It has errors in the tags of a template engine.
     #[error("looks like a template")]

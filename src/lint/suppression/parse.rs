@@ -5,7 +5,7 @@
 
 use super::target::AllowTarget;
 use crate::diagnostic::Diagnostic;
-use crate::lint::{Group, LintDeclaration};
+use crate::lint::{Group, LintDeclaration, MISTAKES};
 use crate::lints;
 use crate::messages::unknown_directive;
 use crate::span::Span;
@@ -237,6 +237,11 @@ impl DirectiveParser<'_> {
         }
         if let Some((rule, _)) = lints::tflint::rules().find(|(rule, _)| *rule == name) {
             return Some(AllowTarget::TflintRule(rule));
+        }
+
+        if name == MISTAKES {
+            self.report(unknown_directive::mistakes_in_comment(span));
+            return None;
         }
 
         let Some(lint) = LintDeclaration::named(name) else {

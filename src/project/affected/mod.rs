@@ -65,12 +65,12 @@ impl FileDiscovery<'_> {
                 && style_of(path, &files.config(path), files).has_canonical_order();
             let effect =
                 if is_reordered { ChangeEffect::Reordered } else { ChangeEffect::Dependent };
-            self.add_found(files.shown(path).to_owned(), FilePurpose::Affected(effect));
+            self.add_found(files.shown_with_dots(path), FilePurpose::Affected(effect));
         }
 
         for Problem { path, kind } in problems {
             if broken_links.contains(&path) {
-                let path = self.workspace.files().shown(&path).to_owned();
+                let path = self.workspace.files().shown_with_dots(&path);
                 self.files.add_problem_once(Problem { path, kind });
             }
         }
@@ -91,7 +91,7 @@ impl FileDiscovery<'_> {
             if let Some(effect) = settings.effect_on(&entry.path, files)
                 && !is_foreign_json(&entry, self.scope, self.workspace)
             {
-                governed.push((files.shown(&entry.path).to_owned(), effect));
+                governed.push((files.shown_with_dots(&entry.path), effect));
             }
         }
 

@@ -126,7 +126,7 @@ fn unchecked_recipients(file: &ProjectFile, project: &Project) -> Option<Omissio
     let names: BTreeSet<String> = modules_behind(edges, files)
         .into_iter()
         .filter(|edge| edge.is_certain && is_unchecked_recipient(&edge.to, project))
-        .map(|edge| files.shown_directory(&edge.to).with_slashes())
+        .map(|edge| files.shown_with_dots(&edge.to).with_slashes())
         .collect();
     if names.is_empty() {
         return None;
@@ -134,7 +134,7 @@ fn unchecked_recipients(file: &ProjectFile, project: &Project) -> Option<Omissio
 
     Some(Omission {
         names: Arc::new(Vec::from_iter(names)),
-        ..Omission::new(OmissionKind::Values, UncheckedInputs::RecipientsOutsideRun)
+        ..Omission::new(OmissionKind::Inputs, UncheckedInputs::RecipientsOutsideRun)
     })
 }
 

@@ -22,6 +22,7 @@ use crate::config::FILE_NAME;
 use crate::db::ParsedFile;
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, Safety, apply};
+use crate::diagnostic::full::PathBase;
 use crate::languages::interface::Analyzer;
 use crate::languages::interface::editor::{BasicEditor, CursorBlock, EditorCursor, LanguageEditor};
 use crate::languages::terraform::model::copies::is_downloaded_module;
@@ -109,7 +110,8 @@ impl Project {
         let file = self.file_at(path)?;
         let mut results = self.reported_diagnostics(file, FixTexts::Exact)?;
         for (_, diagnostic) in &mut results.diagnostics {
-            diagnostic.text_mut().message = diagnostic.message_with_environments();
+            diagnostic.text_mut().message =
+                diagnostic.message_with_environments(PathBase::Repository);
             diagnostic.describe_fix_in_other_files();
         }
         Some(results)

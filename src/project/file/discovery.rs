@@ -27,7 +27,7 @@ impl FileDiscovery<'_> {
 
         let SearchOutcome { discovered, duplicates, hidden } =
             self.scope.discover(&self.scope.paths, self.workspace);
-        let Discovered { mut files, mut problems, .. } = discovered;
+        let Discovered { mut files, mut problems, excluded } = discovered;
 
         // Opening a file in an editor doesn't override `exclude` the way naming it on the command line does.
         // `Project::open_file` decides whether to add it.
@@ -53,6 +53,7 @@ impl FileDiscovery<'_> {
         self.files.problems = problems;
         self.files.root_problems = Vec::new();
         self.files.hidden_directories = hidden;
+        self.files.has_excluded_paths = excluded;
     }
 
     /// Adds a file, unless it is already part of the project.

@@ -37,6 +37,8 @@ pub(crate) struct FileList {
     pub(crate) root_problems: Vec<Problem>,
     /// The hidden directories with HCL files that the search has skipped.
     pub(crate) hidden_directories: Vec<HiddenDirectory>,
+    /// Whether `exclude` made the search skip anything.
+    pub(crate) has_excluded_paths: bool,
 }
 
 impl Deref for FileList {

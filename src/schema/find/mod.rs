@@ -192,7 +192,13 @@ impl Subject<'_> {
         let cached = match self.schemas.get(&selected.path, self.config) {
             Ok(cached) => cached,
             Err(reason) => {
-                let unreadable = unresolved_schema::unreadable(selected.span, &reason);
+                let is_configured =
+                    selected.setter == SchemaSetter::Run && self.schemas.given.is_none();
+                let unreadable = if is_configured {
+                    unresolved_schema::unreadable_in_configuration(selected.span, &reason)
+                } else {
+                    unresolved_schema::unreadable(selected.span, &reason)
+                };
                 return SchemaReport {
                     diagnostics: vec![unreadable.into()],
                     ..SchemaReport::default()

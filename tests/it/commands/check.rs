@@ -31,7 +31,7 @@ fn fixes_are_followed_by_formatting() {
     assert_eq!(dir.read("a.hcl"), UNTIDY);
     dir.rf(&["check", "--fix"])
         .status(0)
-        .err("fixed `a.hcl`: legacy-index (1), formatting\n1 fixed, 1 file formatted\n");
+        .err("fixed `a.hcl`: legacy-index (1), formatting\n1 problem fixed, 1 file formatted\n");
     assert_eq!(dir.read("a.hcl"), fixed);
     dir.rf(&["format", "--check"]).status(0);
 }

@@ -9,4 +9,5 @@ mod hooks;
 mod others;
 #[cfg(unix)]
 mod pre_commit;
+mod subdirectory;
 mod terminal;

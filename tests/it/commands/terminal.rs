@@ -38,7 +38,7 @@ fn mistakes_come_after_a_table_of_advice_and_unformatted_files() {
             "warning[constant-conditional]",
             "error[duplicate-attribute]",
             "note: 60 diagnostics were collapsed; pass `--show-all` to see them",
-            "checked 32 files: 1 error, 31 warnings, 30 not formatted, ",
+            "checked 32 files: 1 error, 31 warnings, 30 unformatted files, ",
         ],
     );
 }

@@ -23,7 +23,7 @@ fn assert_skipped(files: &[(&str, &str)], cause: &str) {
     for args in [&["."][..], &["--force-exclude", path], &["--affected", path]] {
         let mut found = diagnostics(&dir, args);
         found.retain(|line| line.starts_with(path));
-        assert_eq!(found, [format!("{path} warning[skipped-file] skipped: {cause}")], "{text}");
+        assert_eq!(found, [format!("{path} warning[skipped-file] the file {cause}")], "{text}");
     }
     dir.rf(&["fmt"]).status(0);
     dir.rf(&["lint", "--fix", "--unsafe-fixes"]).status(0);
@@ -388,7 +388,8 @@ fn hcl_1_is_only_assumed_without_a_reader_of_hcl_2() {
             }}
         "#}
     };
-    let cause = "is HCL 1 for Terraform 0.11 or older";
+    let cause =
+        "is in a module whose `required_version` or pinned version is Terraform 0.11 or older";
     assert_skipped(&[file, ("versions.tf", &versions("~> 0.11.14"))], cause);
     // This is valid in both, but only HCL 2 has the result of the fix.
     let wrapped = (

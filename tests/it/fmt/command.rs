@@ -84,7 +84,7 @@ fn standard_input_is_formatted_to_standard_output() {
     dir.pipe(&["fmt", "-q", "-"], UNTIDY).status(0).out(TIDY).err("");
     dir.pipe(&["fmt", "--check", "-"], UNTIDY)
         .status(1)
-        .out("stdin.rf.hcl\n")
+        .out("standard input (read as `rootform`)\n")
         .err("error: standard input is not formatted; pass `--diff` to see the changes\n");
     dir.pipe(&["fmt", "--check", "-"], TIDY).status(0).out("").err("");
     let diff = formatdoc! {"

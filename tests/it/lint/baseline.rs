@@ -97,7 +97,7 @@ fn only_fixed_entries_are_removed() {
     std::fs::remove_file(dir.path("c.hcl")).unwrap();
     dir.rf(&["lint", "--write-baseline", "d"]).status(0);
     assert_eq!(dir.read(FILE), all);
-    lint(&dir).status(0).err_contains(&["1 hidden, 2 fixed"]);
+    lint(&dir).status(0).err_contains(&["1 hidden, 2 no longer needed"]);
     dir.rf(WRITE).status(0);
     assert_eq!(dir.read(FILE), VERSION_1);
 }

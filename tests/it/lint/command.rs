@@ -38,7 +38,7 @@ fn diagnostics_are_shown_in_order_and_counted() {
         b/text.hcl:1:1: warning[byte-order-mark] the file starts with a byte-order mark (U+FEFF)
         b/text.hcl:2:6: warning[mixed-line-endings] mixed line endings: 1 CRLF and 2 LF
     "});
-    run.err("1 error, 3 warnings, 2 fixable with --fix\n");
+    run.err("1 error, 3 warnings; --fix would fix 2 of these\n");
 }
 
 #[test]
@@ -60,12 +60,12 @@ fn warnings_do_not_make_the_run_fail() {
     let dir = TestDir::with_plain(&[("a.hcl", TWICE_IN_OBJECT), ("b.hcl", MARK)]);
     let passed = indoc! {"
         note: 1 warning is a likely mistake; pass `-D mistakes` to fail on it
-        2 warnings, 1 fixable with --fix
+        2 warnings; --fix would fix 1 of these
     "};
     dir.rf(&["lint"]).status(0).err(passed);
     dir.rf(&["lint", "--max-warnings", "2"]).status(0).err(passed);
     dir.rf(&["lint", "--max-warnings=1"]).status(1).err(indoc! {"
-        2 warnings, 1 fixable with --fix
+        2 warnings; --fix would fix 1 of these
         error: found 2 warnings, but `--max-warnings` allows only 1
     "});
     dir.rf(&["lint", "--max-warnings", "0", "-A", "all"]).status(0).out("").err("");
@@ -163,7 +163,7 @@ fn standard_input_is_checked_under_its_name() {
 #[test]
 fn json_output_is_one_object() {
     let run = dir().rf(&["lint", "--format", "json"]).status(1);
-    let run = run.err("1 error, 3 warnings, 2 fixable with --fix\n");
+    let run = run.err("1 error, 3 warnings; --fix would fix 2 of these\n");
     let value: Value = serde_json::from_str(&run.out).expect("it is one JSON value");
     assert_eq!(value["version"], 1);
     assert_eq!(value["summary"]["errors"], 1);
@@ -269,7 +269,7 @@ fn output_does_not_depend_on_the_number_of_threads() {
     }
     for format in ["text", "concise", "json"] {
         let one = dir.rf(&["lint", "--format", format, "-j", "1"]).status(1);
-        let one = one.err_contains(&["600 errors, 300 warnings, 300 fixable with --fix\n"]);
+        let one = one.err_contains(&["600 errors, 300 warnings; --fix would fix 300 of these\n"]);
         assert!(dir.rf(&["lint", "--format", format, "-j", "8"]) == one, "{format} differs");
     }
 }
@@ -287,4 +287,14 @@ fn standard_input_with_unknown_blocks_is_plain_hcl() {
 
     let run = dir.pipe(&["lint", "-"], "resorce \"a\" \"b\" {}\n").status(1);
     assert!(run.out.contains("did you mean `resource`?"), "{}", run.out);
+}
+
+#[test]
+fn kinds_after_deny_unchecked_need_an_equals_sign() {
+    let dir = TestDir::new(&[("a.hcl", "")]);
+    dir.rf(&["lint", "--deny-unchecked", "module-call,resources"])
+        .status(4)
+        .err_contains(&["help: write `--deny-unchecked=module-call,resources`, with `=`"]);
+
+    assert!(!dir.rf(&["lint", "--deny-unchecked", "missing.hcl"]).err.contains("help:"));
 }

@@ -40,7 +40,7 @@ fn fix_writes_files_and_reports_what_remains() {
     let (status, out, err) = rf(dir.path(), &["lint", "--fix", "a.hcl", "c.hcl"], "");
     assert_eq!(
         (status, out.as_str(), err.as_str()),
-        (0, "", "fixed `a.hcl`: byte-order-mark (1)\n1 fixed\n")
+        (0, "", "fixed `a.hcl`: byte-order-mark (1)\n1 problem fixed\n")
     );
     assert_eq!(text(&dir, "a.hcl"), "a = 1\n");
     let concise = ["lint", "--fix", "--format", "concise", "b.hcl"];
@@ -49,7 +49,7 @@ fn fix_writes_files_and_reports_what_remains() {
                     attribute `a` is already set\n";
     assert_eq!(
         (status, out.as_str(), err.as_str()),
-        (1, expected, "fixed `b.hcl`: byte-order-mark (1)\n1 fixed, 1 error\n")
+        (1, expected, "fixed `b.hcl`: byte-order-mark (1)\n1 problem fixed, 1 error\n")
     );
     assert_eq!(text(&dir, "b.hcl"), "a = 1\na = 2\n");
 }
@@ -58,7 +58,7 @@ fn fix_writes_files_and_reports_what_remains() {
 fn files_are_not_changed_without_fix() {
     let dir = files(&[("a.hcl", MARKED)]);
     let (status, _, err) = rf(dir.path(), &["lint", "a.hcl"], "");
-    assert_eq!((status, err.as_str()), (0, "1 warning, 1 fixable with --fix\n"));
+    assert_eq!((status, err.as_str()), (0, "1 warning; --fix would fix it\n"));
     assert_eq!(text(&dir, "a.hcl"), MARKED);
 }
 
@@ -66,11 +66,14 @@ fn files_are_not_changed_without_fix() {
 fn unsafe_fixes_are_only_applied_on_request() {
     let dir = files(&[("a.hcl", MISSPELLED)]);
     let (status, _, err) = rf(dir.path(), &["lint", "--fix", "-A", "style", "a.hcl"], "");
-    assert_eq!((status, err.as_str()), (1, "1 error, 1 fixable with --fix --unsafe-fixes\n"));
+    assert_eq!((status, err.as_str()), (1, "1 error; --fix --unsafe-fixes would fix it\n"));
     assert_eq!(text(&dir, "a.hcl"), MISSPELLED);
     let (status, _, err) =
         rf(dir.path(), &["lint", "--fix", "--unsafe-fixes", "-A", "style", "a.hcl"], "");
-    assert_eq!((status, err.as_str()), (0, "fixed `a.hcl`: unknown-directive (1)\n1 fixed\n"));
+    assert_eq!(
+        (status, err.as_str()),
+        (0, "fixed `a.hcl`: unknown-directive (1)\n1 problem fixed\n")
+    );
     assert_eq!(text(&dir, "a.hcl"), MISSPELLED.replace("stile", "style"));
     let (status, _, err) = rf(dir.path(), &["lint", "--unsafe-fixes", "a.hcl"], "");
     assert_eq!(status, 2);
@@ -82,7 +85,7 @@ fn diff_shows_fixes_and_does_not_write() {
     let dir = files(&[("a.hcl", MARKED), ("b.hcl", "a = 1\n"), ("c.hcl", "a = 1\na = 2\n")]);
     let (status, out, err) = rf(dir.path(), &["lint", "--diff", "--fix", "a.hcl", "b.hcl"], "");
     let diff = "--- a.hcl\n+++ a.hcl\n@@ -1 +1 @@\n-\u{feff}a = 1\n+a = 1\n";
-    assert_eq!((status, out.as_str(), err.as_str()), (1, diff, "1 would be fixed\n"));
+    assert_eq!((status, out.as_str(), err.as_str()), (1, diff, "1 problem would be fixed\n"));
     assert_eq!(text(&dir, "a.hcl"), MARKED);
     assert_eq!(rf(dir.path(), &["lint", "--diff", "b.hcl"], ""), (0, String::new(), String::new()));
     let (status, out, err) = rf(dir.path(), &["lint", "--diff", "c.hcl"], "");
@@ -191,7 +194,7 @@ fn standard_input_is_fixed_on_standard_output() {
     let (status, out, err) = rf(dir.path(), &fix, TWICE);
     assert_eq!((status, out.as_str()), (1, "a = 1\na = 2\n"));
     assert!(err.starts_with("x.hcl:2:1: error[duplicate-attribute]"), "{err}");
-    assert!(err.ends_with("\n1 fixed, 1 error\n"), "{err}");
+    assert!(err.ends_with("\n1 problem fixed, 1 error\n"), "{err}");
     for text in ["a = 1\n", "a = [\n", "# rf-lint: allow(x)\n", "", "a = {b = 1, b = 2}\n"] {
         assert_eq!(rf(dir.path(), &fix, text).1, text, "what cannot be fixed comes out as it was");
     }
@@ -207,7 +210,7 @@ fn json_summary_counts_remaining_diagnostics() {
     let json: serde_json::Value = serde_json::from_str(&out).unwrap();
     assert_eq!(json["summary"]["errors"], 1);
     assert_eq!(json["summary"]["warnings"], 0);
-    assert_eq!(err, "fixed `a.hcl`: byte-order-mark (1)\n1 fixed, 1 error\n");
+    assert_eq!(err, "fixed `a.hcl`: byte-order-mark (1)\n1 problem fixed, 1 error\n");
 }
 
 #[test]
@@ -220,7 +223,7 @@ fn diagnostics_of_a_file_that_cannot_be_written_remain() {
     assert_eq!(status, 4);
     assert!(out.starts_with("a.hcl:1:1: warning[byte-order-mark]"), "{out}");
     assert!(err.starts_with("error: cannot write `a.hcl`"), "{err}");
-    assert!(err.ends_with("1 fixed, 1 warning, 1 fixable with --fix\n"), "{err}");
+    assert!(err.ends_with("1 problem fixed, 1 warning; --fix would fix it\n"), "{err}");
     assert_eq!((text(&dir, "a.hcl").as_str(), text(&dir, "c.hcl").as_str()), (MARKED, "a = 1\n"));
 }
 
@@ -289,10 +292,10 @@ fn statistics_are_sorted_by_count() {
         byte-order-mark           1        1       0  warning
     "};
     assert_eq!((status, out.as_str()), (0, table));
-    assert_eq!(err.lines().last(), Some("3 warnings, 1 fixable with --fix"));
+    assert_eq!(err.lines().last(), Some("3 warnings; --fix would fix 1 of these"));
     let (_, out, err) = rf(dir.path(), &["lint", "--statistics", "--fix", "a.hcl", "b.hcl"], "");
     assert_eq!(out.lines().count(), 2, "{out}");
-    assert_eq!(err.lines().last(), Some("1 fixed, 2 warnings"));
+    assert_eq!(err.lines().last(), Some("1 problem fixed, 2 warnings"));
 }
 
 #[test]
@@ -353,7 +356,7 @@ fn fix_may_leave_a_skip_comment_without_effect() {
     let dir = files(&[("a.rf.hcl", rule)]);
     let arguments = ["lint", "--fix", "--unsafe-fixes", "--format", "concise", "a.rf.hcl"];
     let (status, out, err) = rf(dir.path(), &arguments, "");
-    assert_eq!((status, err.lines().last()), (0, Some("1 fixed, 1 warning")));
+    assert_eq!((status, err.lines().last()), (0, Some("1 problem fixed, 1 warning")));
     assert!(out.starts_with("a.rf.hcl:4:7: warning[unknown-directive]"), "{out}");
     assert_eq!(text(&dir, "a.rf.hcl"), rule.replace("    where = true\n", ""));
 }

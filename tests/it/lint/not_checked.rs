@@ -212,7 +212,7 @@ fn a_definition_in_a_template_is_not_a_duplicate() {
         {% endif %}
     "#};
     let found = diagnostics(&[("a.tf", template), ("b.tf", "variable \"a\" {}\n")], &[]);
-    assert_eq!(found, ["a.tf warning skipped: looks like a template"]);
+    assert_eq!(found, ["a.tf warning the file looks like a template"]);
 }
 
 #[test]
@@ -322,7 +322,7 @@ fn the_summary_counts_what_the_json_output_lists() {
     let stderr = |files| {
         String::from_utf8(TestDir::new(files).command(&["lint"]).output().unwrap().stderr).unwrap()
     };
-    let summary = "not checked: 2 resources and 1 other item; run `rf providers` to see which schemas to add\n\
+    let summary = "not checked: 2 resources and 1 provider type or path; run `rf providers` to see which schemas to add\n\
                    not checked: 1 module call; run `terraform get` in each root module\n\
                    not checked: 1 skipped file and 2 other items; pass `--show-all` for details\n\
                    checked 3 files: ";

@@ -252,7 +252,7 @@ fn lint_reports_every_error_of_a_file_with_its_position() {
         let dir = TestDir::new(&[(name, &text)]);
         let run = dir.rf(&["lint", "--format", "json", name]).status(1);
         assert_eq!(found(&run.out), marks, "{name}");
-        assert!(run.err.starts_with("7 errors, "), "{}", run.err);
+        assert!(run.err.starts_with("7 errors; "), "{}", run.err);
         let piped = ["lint", "--format", "json", "--stdin-filename", name, "-"];
         assert_eq!(dir.pipe(&piped, &text).status(1), run, "standard input is a file by itself");
         assert_eq!(dir.read(name), text, "nothing is written");

@@ -120,9 +120,10 @@ fn fix_may_cause_new_warnings_at_any_level() {
           as = concept.subnet
         }
     "#};
-    for (args, summary) in
-        [(&[][..], "1 fixed, 1 warning\n"), (&["-D", "warnings"], "1 fixed, 1 error\n")]
-    {
+    for (args, summary) in [
+        (&[][..], "1 problem fixed, 1 warning\n"),
+        (&["-D", "warnings"], "1 problem fixed, 1 error\n"),
+    ] {
         let dir = dir();
         dir.write("acme/net/rules.rf.hcl", rules);
         dir.rf(&[&["lint", "--fix", "acme"], args].concat()).err_contains(&[summary]);

@@ -1,8 +1,8 @@
 //! The arguments of `rf lint` and `rf check`, with their help.
 
 use super::report_files::ReportRequest;
-use crate::cli::args::FileArgs;
 use crate::cli::args::environment_flags::EnvironmentFlags;
+use crate::cli::args::{FileArgs, parse_count};
 use crate::cli::commands::providers::ProviderFlags;
 use crate::config::terraform::SourceMapping;
 use crate::diagnostic::omission::OmissionKind;
@@ -62,7 +62,7 @@ pub(crate) struct LintArgs {
     pub(super) deny: Vec<String>,
 
     /// Exit with 1 if there are more than N warnings
-    #[arg(help_heading = "Lints", long, value_name = "N")]
+    #[arg(help_heading = "Lints", long, value_name = "N", value_parser = parse_count)]
     pub(super) max_warnings: Option<usize>,
 
     /// Exit with 1 if anything wasn't checked

@@ -19,12 +19,13 @@ use crate::cli::files::{CommandInput, PathMeaning};
 use crate::cli::output::CommandOutput;
 use crate::cli::output::problems::{unreadable_entry, unused_tflint_config};
 use crate::cli::status::Status;
+use crate::diagnostic::omission::OmissionKind;
 use crate::lint::{Level, MISTAKES, Selection, known_names};
 use crate::project::{LintOverrides, Project, RunOptions};
 use crate::suggest::{did_you_mean, similar_name};
 use crate::text::PathText;
 use args::levels_in_order;
-use clap::ArgMatches;
+use clap::{ArgMatches, ValueEnum};
 use project_run::ProjectRun;
 use report::LintReport;
 
@@ -116,6 +117,7 @@ fn try_run(
     let environment =
         args.environment.to_environment(matches).map_err(|error| output.usage_error(&error))?;
     let mut input = open(args, options, output)?;
+    suggest_equals_sign(args, output);
     if command != LintCommand::Lint {
         files::note_unused_attribute_order(&input, output);
     }
@@ -247,4 +249,19 @@ fn lint(
         project.close();
     }
     Ok(status)
+}
+
+/// Explains why the kinds in `--deny-unchecked module-call` were reported as a missing path.
+fn suggest_equals_sign(args: &LintArgs, output: &mut CommandOutput) {
+    if !matches!(args.deny_unchecked.as_deref(), Some([])) {
+        return;
+    }
+
+    let missing_paths = args.files.paths.iter().filter(|path| !path.exists());
+    let is_kind = |name| OmissionKind::from_str(name, false).is_ok();
+    for kinds in missing_paths.filter_map(|path| path.to_str()) {
+        if kinds.split(',').all(is_kind) {
+            output.help(&format!("write `--deny-unchecked={kinds}`, with `=`"));
+        }
+    }
 }

@@ -172,12 +172,12 @@ impl RunSummary {
             .filter(|omission| omission.kind == OmissionKind::Setting)
     }
 
-    /// Returns a line such as `checked 3 files: 1 fixed, 2 warnings`, unless there is no result to state.
+    /// Returns a line such as `checked 3 files: 1 problem fixed, 2 warnings`, unless there is no result to state.
     fn last_line(&self) -> Option<String> {
         let tense = if self.style.is_dry_run { "would be " } else { "" };
         let mut results = Vec::new();
         if self.applied_fixes > 0 {
-            results.push(format!("{} {tense}fixed", self.applied_fixes));
+            results.push(format!("{} {tense}fixed", counted(self.applied_fixes, "problem")));
         }
         if self.formatted_files > 0 {
             results.push(format!("{} {tense}formatted", counted(self.formatted_files, "file")));
@@ -186,8 +186,13 @@ impl RunSummary {
         // Empty counts read "no problems found", which is only true if all files were read.
         let warnings = self.counts.warnings + self.unused_settings().count();
         let counts = Counts { warnings, ..self.counts };
-        if counts != Counts::default() || (results.is_empty() && self.has_read_all_files) {
-            results.push(counts.summary(self.unformatted_files));
+        let is_clean = counts == Counts::default();
+        if !is_clean || (results.is_empty() && self.has_read_all_files) {
+            results.push(if is_clean && self.hidden_by_baseline > 0 {
+                "no new problems".to_owned()
+            } else {
+                counts.summary(self.unformatted_files)
+            });
         }
         if results.is_empty() {
             return None;
@@ -203,11 +208,11 @@ impl RunSummary {
             (hidden, 0) => format!("; baseline: {hidden} hidden"),
             // An update would also hide whatever this run reports.
             (hidden, fixed) if self.counts != Counts::default() => {
-                format!("; baseline: {hidden} hidden, {fixed} fixed")
+                format!("; baseline: {hidden} hidden, {fixed} no longer needed")
             }
             (hidden, fixed) => {
                 format!(
-                    "; baseline: {hidden} hidden, {fixed} fixed (update it with --write-baseline)"
+                    "; baseline: {hidden} hidden, {fixed} no longer needed (run `rf lint --write-baseline`)"
                 )
             }
         }

@@ -121,7 +121,7 @@ impl UpgradeReport<'_> {
     /// Prints the numbers of changed files and of `remaining` diagnostics, and the next steps.
     pub(super) fn print_summary(&self, remaining: Counts, output: &mut CommandOutput) {
         let files = match self.upgraded.fixes.changes.len() {
-            0 => "no files to migrate".to_owned(),
+            0 => "no files to upgrade".to_owned(),
             count if self.request.flags.diff => format!("{} would change", counted(count, "file")),
             count => format!("migrated {}", counted(count, "file")),
         };

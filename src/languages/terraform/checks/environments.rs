@@ -6,7 +6,7 @@
 use super::BuiltInChecks;
 use crate::db::{Files, ParsedFile};
 use crate::diagnostic::Diagnostic;
-use crate::diagnostic::full::FullDiagnostic;
+use crate::diagnostic::full::{FailingEnvironment, FullDiagnostic};
 use crate::languages::terraform::deployment::{DeclaredEnvironment, ValueSource};
 use crate::languages::terraform::environments::declared::DeclaredEnvironments;
 use crate::languages::terraform::environments::guess::EnvironmentGuess;
@@ -15,7 +15,6 @@ use crate::languages::terraform::scripts::RepositoryScripts;
 use crate::messages::missing_argument;
 use foldhash::HashSet;
 use std::collections::BTreeSet;
-use std::slice;
 
 /// An environment whose sources of values can all be read.
 struct ReadableEnvironment<'a> {
@@ -100,7 +99,8 @@ fn missing_variable_diagnostic(
         .warning();
 
     let mut diagnostic = FullDiagnostic::from(warning);
-    diagnostic.add_inputs(slice::from_ref(&environment.name), &BTreeSet::new());
+    let failing = FailingEnvironment::named(environment.name.clone());
+    diagnostic.add_inputs(&[failing], &BTreeSet::new());
     diagnostic
 }
 

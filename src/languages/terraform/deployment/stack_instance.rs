@@ -78,9 +78,12 @@ impl StackInstance {
 
     /// Returns a name such as `live/terragrunt.stack.hcl (east.db)`. Baselines store it, so it must not change.
     pub(crate) fn name(&self, files: Files<'_>) -> String {
-        let stack_file = &self.outermost().stack_file;
-        let path = relative_path(&files.repository(parent(stack_file)), stack_file);
-        format!("{} ({})", path.with_slashes(), self.labels)
+        self.spell_name(&|path| relative_path(&files.repository(parent(path)), path))
+    }
+
+    /// Like [`Self::name`], but lets `shorten` make the path of the stack relative.
+    pub(crate) fn spell_name(&self, shorten: &dyn Fn(&Path) -> PathBuf) -> String {
+        format!("{} ({})", shorten(&self.outermost().stack_file).with_slashes(), self.labels)
     }
 
     /// Returns the path in its source that is copied to `path`, if `path` is in its directory.

@@ -5,7 +5,7 @@
 
 use super::GrammarRules;
 use crate::diagnostic::Diagnostic;
-use crate::diagnostic::name_remedies::word_remedy;
+use crate::diagnostic::name_remedies::{PLACEHOLDER_HELP, starts_interpolation, word_remedy};
 use crate::messages::non_constant_value;
 use crate::schema::built_in::VisitedBody;
 use crate::schema::match_body::Fault;
@@ -41,6 +41,8 @@ pub(crate) fn find_non_constant(
             let (word, rest) = document.text()[span.start as usize..].split_at(span.len());
             if word.contains(['.', '[']) || rest.starts_with(['.', '[']) {
                 diagnostic
+            } else if starts_interpolation(document.text(), span) {
+                diagnostic.help(PLACEHOLDER_HELP)
             } else {
                 diagnostic.help(word_remedy(word, document.text(), span))
             }

@@ -16,7 +16,7 @@ use super::Typing;
 use super::analysis::context::Occasions;
 use super::analysis::legacy;
 use crate::db::Files;
-use crate::diagnostic::full::{FullDiagnostic, UnitDiagnostic};
+use crate::diagnostic::full::{FailingEnvironment, FullDiagnostic, UnitDiagnostic};
 use crate::diagnostic::{Diagnostic, QuotedCode, Related, RelatedFile, Severity};
 use crate::id::{DeclarationId, FileId, ScenarioId};
 use crate::languages::terraform::model::{Module, has_callers};
@@ -400,8 +400,8 @@ fn add_related(diagnostic: &mut Diagnostic, places: Vec<Related>) {
 pub(crate) struct MistakeCause {
     /// The notes that point at the inputs.
     pub(crate) related_notes: Vec<Related>,
-    /// The name of the environment, if it gives one of the inputs.
-    pub(crate) environment: Option<String>,
+    /// The environment, if it gives one of the inputs.
+    pub(crate) environment: Option<FailingEnvironment>,
     /// See `Scenario::input_files`.
     pub(crate) input_files: BTreeSet<PathBuf>,
 }

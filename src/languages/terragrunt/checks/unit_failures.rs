@@ -4,7 +4,7 @@ use super::handover::HandoverMistakes;
 use super::instances::{InstanceMistakes, has_reported_values};
 use super::merged_files::MergeMistakes;
 use crate::db::{Files, ParsedFile, parent};
-use crate::diagnostic::full::{DiagnosticPrecedence, FullDiagnostic};
+use crate::diagnostic::full::{DiagnosticPrecedence, FailingEnvironment, FullDiagnostic};
 use crate::diagnostic::omission::OmissionKind;
 use crate::diagnostic::run_names::RunNames;
 use crate::diagnostic::{Diagnostic, Location};
@@ -247,14 +247,13 @@ fn diagnostic_in_unit(
         diagnostic.add_inputs(&[], &result.input_files);
         return diagnostic;
     }
-    let name = if let Some(instance) = &unit.instance {
+    if let Some(instance) = &unit.instance {
         let StackInstance { stack_file, header, .. } = instance.outermost();
         let file = (*stack_file != failure.file).then(|| files.get(stack_file));
         text.add_related(
             Location { file, span: *header },
             &format!("it fails for `{}`", instance.labels),
         );
-        instance.name(files)
     } else {
         let mut include = place_in(unit_file, "include", files);
         if let Some(file) = unit.merged.iter().find(|file| file.path == failure.file) {
@@ -263,12 +262,34 @@ fn diagnostic_in_unit(
         let is_input = text.lint == unknown_argument::NAME;
         let label = if is_input { "this unit ignores it" } else { "fails for this unit" };
         text.add_related(include, label);
-        relative_path(&files.repository(parent(unit_file)), unit_file).with_slashes()
+    }
+
+    let environment = failing_environment(unit, unit_file, files);
+    diagnostic.set_failing_runs(RunNames::of_root(&environment.name));
+    diagnostic.add_inputs(&[environment], &result.input_files);
+    diagnostic
+}
+
+/// Names a unit after its file, or after its block if a stack generates it.
+fn failing_environment(
+    unit: &TerragruntUnit,
+    unit_file: &Path,
+    files: Files<'_>,
+) -> FailingEnvironment {
+    let spell = |shorten: &dyn Fn(&Path) -> PathBuf| match &unit.instance {
+        Some(instance) => instance.spell_name(shorten),
+        None => shorten(unit_file).with_slashes(),
+    };
+    let from_repository = |path: &Path| relative_path(&files.repository(parent(path)), path);
+    let from_here = |path: &Path| {
+        files.path_from_current_directory(path).unwrap_or_else(|| from_repository(path))
     };
 
-    diagnostic.set_failing_runs(RunNames::of_root(&name));
-    diagnostic.add_inputs(&[name], &result.input_files);
-    diagnostic
+    FailingEnvironment {
+        name: spell(&from_repository),
+        name_from_here: spell(&from_here),
+        is_caller: false,
+    }
 }
 
 /// Adds a further unit to a diagnostic. `repeat` is the diagnostic for that unit alone.

@@ -71,8 +71,11 @@ impl CauseFinder<'_> {
             || reads_overlay
             || variables.iter().any(|variable| self.scenario.sets(variable.id))
             || (self.scenario.declared_environment.is_some() && !dependencies.is_empty());
-        let environment =
-            if depends_on_environment { self.scenario.environment_name(self.files) } else { None };
+        let environment = if depends_on_environment {
+            self.scenario.failing_environment(self.files)
+        } else {
+            None
+        };
 
         MistakeCause {
             related_notes: notes,

@@ -2,33 +2,53 @@
 
 use super::scenario::Scenario;
 use crate::db::{Files, parent};
+use crate::diagnostic::full::FailingEnvironment;
 use crate::text::PathText;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 impl Scenario {
     /// Returns the declared name of its environment, or the path of its variable file or Terragrunt unit. If the
     /// root module has none of these, a child module uses the directory of the root module.
     pub(crate) fn environment_name(&self, files: Files<'_>) -> Option<String> {
+        let name = self.spell_environment(&|path| from_repository(path, files).to_owned())?;
+        (!name.is_empty()).then_some(name)
+    }
+
+    /// Returns its environment for a diagnostic.
+    pub(crate) fn failing_environment(&self, files: Files<'_>) -> Option<FailingEnvironment> {
+        let from_here = |path: &Path| {
+            files
+                .path_from_current_directory(path)
+                .unwrap_or_else(|| from_repository(path, files).to_owned())
+        };
+
+        Some(FailingEnvironment {
+            name: self.environment_name(files)?,
+            name_from_here: self.spell_environment(&from_here)?,
+            is_caller: self.declared_environment.is_none()
+                && self.instance.is_none()
+                && self.environment_path.is_none(),
+        })
+    }
+
+    /// Returns the name of its environment. `shorten` makes a path in the name relative.
+    fn spell_environment(&self, shorten: &dyn Fn(&Path) -> PathBuf) -> Option<String> {
         if let Some(declared) = &self.declared_environment {
             // The command line has no name, but usually a file.
             if declared.location.is_none()
                 && let Some(path) = declared.sources.iter().rev().find_map(|source| source.path())
             {
-                return Some(from_repository(path, files).with_slashes());
+                return Some(shorten(path).with_slashes());
             }
             return Some(declared.name.clone());
         }
 
         if let Some(instance) = &self.instance {
-            return Some(instance.name(files));
+            return Some(instance.spell_name(shorten));
         }
 
         let path = self.environment_path.as_ref().or(self.callers.first())?;
-        let relative_path = from_repository(path, files);
-        if relative_path.as_os_str().is_empty() {
-            return None;
-        }
-        Some(relative_path.with_slashes())
+        Some(shorten(path).with_slashes())
     }
 
     /// Returns the name of this run of the root module in `directory`. Baselines store it, so it must not change.

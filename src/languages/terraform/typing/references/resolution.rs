@@ -181,7 +181,12 @@ fn resolve_symbol(
         resolve_block(evaluator, declaration, reference, address_steps, problems)
     };
 
-    let reason = || describe_unknown_value(kind, declaration, evaluator.facts);
+    let reason = || {
+        let names: Vec<&str> = (address_steps..reference.steps.len())
+            .filter_map(|step| reference.name(step))
+            .collect();
+        describe_unknown_value(kind, declaration, &names.join("."), evaluator.facts)
+    };
     Some(match &evaluator.values.causes {
         Some(causes) if declaration.resource().is_some() => {
             causes.explain_by_provider(value, &reason)
@@ -191,10 +196,11 @@ fn resolve_symbol(
 }
 
 /// Describes why the value of a declaration is unknown. The text is only used for the parts of the value that
-/// have no reason yet.
+/// have no reason yet. `attribute` is empty if the reference selects none.
 fn describe_unknown_value(
     kind: SymbolKind,
     declaration: &Declaration,
+    attribute: &str,
     facts: &ModuleFacts<'_>,
 ) -> String {
     let name = facts.name_of(declaration);
@@ -206,7 +212,19 @@ fn describe_unknown_value(
         SymbolKind::Module => {
             format!("{name} is too large or could only be partially read")
         }
-        _ => format!("{name} has provider-computed attributes"),
+        _ => {
+            // A data source is usually read during the plan, and a resource only has its values afterwards.
+            let step = if kind == SymbolKind::Resource { "apply" } else { "it is read" };
+            if attribute.is_empty() {
+                format!(
+                    "the provider sets some attributes of {name}, so they are only known after {step}"
+                )
+            } else {
+                format!(
+                    "the provider sets `{attribute}` of {name}, so it is only known after {step}"
+                )
+            }
+        }
     }
 }
 

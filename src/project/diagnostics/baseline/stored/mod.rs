@@ -49,8 +49,9 @@ impl Baseline {
             strip_bom(text).lines().zip(1_usize..).filter(|(line, _)| !line.trim().is_empty());
 
         let (line, number) = lines.next().unwrap_or(("", 1));
-        let VersionLine { version } =
-            serde_json::from_str(line).map_err(|_| invalid_line(line, number, "a `version`"))?;
+        let VersionLine { version } = serde_json::from_str(line).map_err(|_| {
+            invalid_line(line, number, "has no `version`; restore or delete the file")
+        })?;
         if version != VERSION {
             return Err(format!("expected version {VERSION}, found {version}; update `rf`"));
         }
@@ -58,7 +59,13 @@ impl Baseline {
         let mut baseline = Self::default();
         for (line, number) in lines {
             let EntryLine::<String> { path, mut key } =
-                serde_json::from_str(line).map_err(|_| invalid_line(line, number, "an entry"))?;
+                serde_json::from_str(line).map_err(|_| {
+                    invalid_line(
+                        line,
+                        number,
+                        "is not an entry; remove that line, or restore the file",
+                    )
+                })?;
             key.update_lint_name();
             baseline.files.entry(path).or_default().push(key);
         }
@@ -79,12 +86,12 @@ impl Baseline {
     }
 }
 
-/// Returns the message for a `line` that is not the `expected` JSON.
-fn invalid_line(line: &str, number: usize, expected: &str) -> String {
+/// Returns the message for an invalid `line`: the `complaint`, unless the line is left from a merge.
+fn invalid_line(line: &str, number: usize, complaint: &str) -> String {
     let is_conflict_marker = line.starts_with(['<', '=', '>', '|']);
     if is_conflict_marker {
         format!("merge conflict in line {number}; keep the entries of both sides")
     } else {
-        format!("expected {expected} in line {number}; restore or delete the file")
+        format!("line {number} {complaint}")
     }
 }

@@ -1,49 +1,91 @@
 #!/usr/bin/env python3
-"""Prints the tables of docs/settings.md, from the JSON Schema of `rf-lint.toml` on standard input."""
+"""Prints the sections of docs/settings.md, from the JSON Schema of `rf-lint.toml` on standard input."""
 
 import json
+import re
 import sys
 from typing import Any
 
 Schema = dict[str, Any]
-TYPES = {"array": "a list", "boolean": "`true` or `false`", "integer": "a number", "object": "a table"}
+TYPES = {"array": "a list of strings", "boolean": "`true` or `false`", "integer": "a number", "object": "a table"}
+
+# The keys that need another key of their table, which their example shows too.
+COMPANIONS = {
+    "fmt.attribute-order": "canonical",
+    "fmt.line-width": "style",
+    "overrides.files": "lints",
+    "terraform.version": "tool",
+}
 
 
 def values(setting: Schema) -> str:
     if "enum" in setting:
-        return ", ".join(f"`{json.dumps(value)}`" for value in setting["enum"])
+        return "one of " + ", ".join(f"`{json.dumps(value)}`" for value in setting["enum"])
     if "enum" in setting.get("items", {}):
-        return f"a list of {values(setting['items'])}"
+        return f"a list of {values(setting['items']).removeprefix('one of ')}"
     if "minimum" in setting:
-        return f"{setting['minimum']} to {setting['maximum']}"
+        return f"a number from {setting['minimum']} to {setting['maximum']}"
     if "allOf" in setting:
         return "a list of globs" if setting["allOf"][0]["$ref"].endswith("globs") else "a table of lints"
     return TYPES.get(setting.get("type", "array"), "a string")
 
 
-def print_table(settings: dict[str, Schema]) -> None:
-    print("\n| Key | Description | Value | Default |\n| --- | --- | --- | --- |")
-    for name, setting in settings.items():
-        default = f"`{json.dumps(setting['default'])}`" if "default" in setting else ""
-        meaning = setting["description"]
-        print(f"| `{name}` | {meaning[0].upper()}{meaning[1:].removesuffix('.')}. | {values(setting)} | {default} |")
+def toml(value: object) -> str:
+    if isinstance(value, dict):
+        return "{ " + ", ".join(assignment(key, item) for key, item in value.items()) + " }"
+    return json.dumps(value)
 
 
-def keys_of(setting: Schema) -> dict[str, Schema]:
+def assignment(key: str, value: object) -> str:
+    return f"{key if re.fullmatch(r'[a-z-]+', key) else json.dumps(key)} = {toml(value)}"
+
+
+def header(path: list[str], table: Schema) -> str:
+    name = ".".join(path)
+    return f"[[{name}]]" if table["type"] == "array" else f"[{name}]"
+
+
+def keys_of(table: Schema) -> dict[str, Schema]:
     """Returns the keys of a table or of an array of tables."""
-    return dict(setting.get("items", setting).get("properties", {}))
+    return dict(table.get("items", table).get("properties", {}))
+
+
+def required_keys(table: Schema) -> list[str]:
+    return list(table.get("items", table).get("required", []))
+
+
+def example(path: list[str], table: Schema, key: str) -> str:
+    """Returns a whole configuration that sets `key`."""
+    examples = {name: setting["examples"][0] for name, setting in keys_of(table).items() if "examples" in setting}
+    if not path and isinstance(examples[key], dict):
+        return "\n".join([f"[{key}]", *(assignment(*entry) for entry in examples[key].items())])
+
+    companion = COMPANIONS.get(".".join([*path, key]))
+    names = dict.fromkeys([*required_keys(table), *([companion] if companion else []), key])
+    lines = [assignment(name, examples[name]) for name in names]
+    return "\n".join([header(path, table), *lines] if path else lines)
+
+
+def print_key(path: list[str], table: Schema, key: str) -> None:
+    setting = keys_of(table)[key]
+    meaning = setting["description"]
+    default = f"`{json.dumps(setting['default'])}`" if "default" in setting else "none"
+
+    print(f"\n### `{'.'.join([*path, key])}`")
+    print(f"\n{meaning[0].upper()}{meaning[1:].removesuffix('.')}.")
+    print(f"\n- Type: {values(setting)}")
+    print("- Required" if key in required_keys(table) else f"- Default: {default}")
+    print(f"\n```toml\n{example(path, table, key)}\n```")
 
 
 def print_section(path: list[str], table: Schema) -> None:
-    name = ".".join(path)
-    title = "Top level" if not path else f"`[[{name}]]`" if table["type"] == "array" else f"`[{name}]`"
-    print(f"\n## {title}")
-    if path:
-        print(f"\n{table['description']}")
+    print(f"\n## `{header(path, table)}`\n\n{table['description']}" if path else "\n## Top level")
 
     # The `fmt` of an override has the same keys as `[fmt]`.
     nested = {key: value for key, value in keys_of(table).items() if keys_of(value) and path != ["overrides"]}
-    print_table({key: value for key, value in keys_of(table).items() if key not in nested})
+    for key in keys_of(table):
+        if key not in nested:
+            print_key(path, table, key)
     for key, value in nested.items():
         print_section([*path, key], value)
 
@@ -52,13 +94,15 @@ def main() -> None:
     schema = json.load(sys.stdin)
     print_section([], schema)
 
-    print('\n## Lint options\n\nSet options alongside the level: `near-limit = { level = "warn", percent = 90 }`. Every lint and group also accepts [`fix`](linting.md#limiting-fixes).')
+    print("\n## Lint options\n")
+    print('You can also set options alongside the level: `near-limit = { level = "warn", percent = 90 }`.')
+    print("Every lint and group accepts [`fix`](fixes.md#limiting-fixes) too.")
     for name, lint in schema["definitions"]["lints"]["properties"].items():
-        options = {key: value for key, value in keys_of(lint["anyOf"][1]).items() if key not in ("level", "fix")}
+        table = lint["anyOf"][1]
         is_tflint_alias = "_" in name
-        if options and not is_tflint_alias:
-            print(f"\n### `{name}`")
-            print_table(options)
+        for key in keys_of(table):
+            if key not in ("level", "fix") and not is_tflint_alias:
+                print_key(["lints", name], table, key)
     print()
 
 

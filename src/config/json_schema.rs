@@ -26,7 +26,7 @@ pub struct Leveled<'a> {
 pub fn json_schema(leveled: &[Leveled<'_>]) -> Value {
     let built_in = json!({"lints": {"$ref": "#/definitions/built-in"}});
 
-    json!({
+    let mut schema = json!({
         "$schema": "http://json-schema.org/draft-07/schema#",
         "title": super::FILE_NAME,
         "description": "Settings for `rf`.",
@@ -54,6 +54,28 @@ pub fn json_schema(leveled: &[Leveled<'_>]) -> Value {
             {"properties": {"overrides": {"items": {"properties": built_in}}}},
         ]},
         "definitions": definitions(leveled),
+    });
+
+    let examples: Map<String, Value> =
+        serde_json::from_str(include_str!("examples.json")).expect("the examples are valid JSON");
+    for (key, example) in examples {
+        if let Some(setting) = find_setting(&mut schema, &key) {
+            setting["examples"] = json!([example]);
+        }
+    }
+    schema
+}
+
+/// Returns the part of the `schema` for a dotted `key`, such as `fmt.style` or `lints.near-limit.percent`.
+fn find_setting<'s>(schema: &'s mut Value, key: &str) -> Option<&'s mut Value> {
+    if let Some((lint, option)) = key.strip_prefix("lints.").and_then(|rest| rest.split_once('.')) {
+        let pointer = format!("/definitions/lints/properties/{lint}/anyOf/1/properties/{option}");
+        return schema.pointer_mut(&pointer);
+    }
+
+    key.split('.').try_fold(schema, |parent, name| {
+        let table = if parent["type"] == "array" { parent.get_mut("items")? } else { parent };
+        table.get_mut("properties")?.get_mut(name)
     })
 }
 

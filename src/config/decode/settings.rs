@@ -61,7 +61,12 @@ pub(in crate::config) const FILES: &[Setting<Settings>] = &[
     },
     Setting {
         key: "markdown",
-        schema: || boolean("Also check and format the HCL code blocks in Markdown files.", false),
+        schema: || {
+            boolean(
+                "Also format the HCL code blocks in Markdown files, and check their module calls.",
+                false,
+            )
+        },
         decode: |decoder, key, value, settings| {
             settings.include.has_markdown = decoder.boolean(key, value).unwrap_or_default();
         },
@@ -129,8 +134,8 @@ pub(in crate::config) const FMT: &[Setting<FmtTable, FmtStyle>] = &[
         key: "blank-lines",
         schema: || {
             described(
-                "In Rootform, put blank lines around blocks. If this is not set, `rf` only does so in the blocks that \
-                 it reorders.",
+                "In Rootform, put blank lines around blocks. If this is not set, `rf` does so in the blocks that it \
+                 reorders, or in all blocks with `style = \"full\"`.",
                 json!({"type": "boolean"}),
             )
         },
@@ -228,7 +233,7 @@ pub(in crate::config) const TERRAFORM: &[Setting<InternalSettings, LoadedConfig>
     },
     Setting {
         key: "version",
-        schema: || string("The tool's version, like `1.12`."),
+        schema: || string("The tool's version, like `1.12`. It requires `tool`."),
         decode: |_, _, _, _| {},
         show: Some(|config| {
             or_guessed(config.more.terraform.tool.as_ref().and_then(|pin| pin.version.as_ref()))

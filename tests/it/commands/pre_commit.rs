@@ -4,7 +4,6 @@ use crate::helpers::program::{TestDir, clean_command};
 use std::path::Path;
 use std::process::Output;
 
-const README: &str = include_str!("../../../README.md");
 const GUIDE: &str = include_str!("../../../docs/getting-started.md");
 const HOOKS: &str = include_str!("../../../docs/hooks.md");
 
@@ -52,10 +51,10 @@ fn file_in<'p>(page: &'p str, name: &'p str) -> (&'p str, &'p str) {
     (name, rest.split_once("```").expect("the block ends").0)
 }
 
-/// Creates a repository that is set up as the README says.
+/// Creates a repository that is set up as the manual says.
 fn repository() -> TestDir {
     let dir = repository_without_commit();
-    let (name, settings) = file_in(README, ".pre-commit-config.yaml");
+    let (name, settings) = file_in(HOOKS, ".pre-commit-config.yaml");
     dir.write(name, settings);
     run(&dir, "pre-commit install && git add --all && git commit --message start");
     dir

@@ -27,7 +27,7 @@ fn named(dir: &TestDir, args: &[&str]) -> Vec<String> {
 
 #[test]
 fn the_documentation_lists_the_files_of_all_languages() {
-    let page = include_str!("../../../docs/configuration.md");
+    let page = include_str!("../../../docs/files.md");
     for language in rf_lint::languages::ALL {
         for name in language.files {
             assert!(page.contains(&format!("`{name}`")), "{name}");
@@ -110,9 +110,9 @@ fn command_line_levels_override_the_configuration() {
     let run = |args: &[&str], status| {
         dir.rf(&[&["lint", "--format", "concise"], args].concat()).status(status).err
     };
-    assert_eq!(run(&[], 1), "1 error, 1 fixable with --fix\n");
-    assert_eq!(run(&["--no-config"], 0), "2 warnings, 2 fixable with --fix\n");
-    assert_eq!(run(&["-W", "style"], 0), "2 warnings, 2 fixable with --fix\n");
+    assert_eq!(run(&[], 1), "1 error; --fix would fix it\n");
+    assert_eq!(run(&["--no-config"], 0), "2 warnings; --fix would fix all of them\n");
+    assert_eq!(run(&["-W", "style"], 0), "2 warnings; --fix would fix all of them\n");
     assert_eq!(run(&["-A", "byte-order-mark"], 0), "");
 }
 

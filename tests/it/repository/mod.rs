@@ -2,6 +2,7 @@
 
 mod dependencies;
 mod layers;
+mod links;
 mod manual;
 mod mdtest;
 mod module_tree;

@@ -1,4 +1,4 @@
-//! Reads the Rust files of the project.
+//! Reads the source files of the project.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -12,7 +12,7 @@ pub(super) fn files_with_suffix(directory: &Path, suffix: &str) -> Vec<PathBuf> 
     let mut found = Vec::new();
     for entry in fs::read_dir(directory).expect("a directory") {
         let path = entry.expect("an entry").path();
-        if path.file_stem().is_some_and(|name| name == "tests") {
+        if path.file_stem().is_some_and(|name| name == "tests" || name == "node_modules") {
             continue;
         }
         if path.is_dir() {

@@ -123,6 +123,14 @@ pub(super) fn open(
     warn_of_ineffective_settings(&project, output);
     if meaning == PathMeaning::Requested {
         warn_if_empty(&project, args, output);
+    } else if let Some(path) =
+        args.paths.iter().find(|path| project.starts_at_repository_root(path))
+    {
+        let path = path.with_slashes();
+        output.warning(&format!(
+            "`{path}` is treated as deleted, since it only exists from the repository root"
+        ));
+        output.help("run `rf` in the repository root, or pass `--relative` to `git diff`");
     }
     Ok(CommandInput::Files(Box::new(project)))
 }

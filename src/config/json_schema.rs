@@ -55,15 +55,18 @@ pub fn json_schema(leveled: &[Leveled<'_>]) -> Value {
         ]},
         "definitions": definitions(leveled),
     });
+    add_examples(&mut schema);
+    schema
+}
 
+fn add_examples(schema: &mut Value) {
     let examples: Map<String, Value> =
         serde_json::from_str(include_str!("examples.json")).expect("the examples are valid JSON");
     for (key, example) in examples {
-        if let Some(setting) = find_setting(&mut schema, &key) {
+        if let Some(setting) = find_setting(schema, &key) {
             setting["examples"] = json!([example]);
         }
     }
-    schema
 }
 
 /// Returns the part of the `schema` for a dotted `key`, such as `fmt.style` or `lints.near-limit.percent`.

@@ -92,7 +92,7 @@ pub(crate) use secrets::secrets_in_configuration;
 pub(crate) use settings::FileSettings;
 
 use crate::config::ConfigError;
-use crate::db::{STACK_SIZE, Storage, Workspace};
+use crate::db::{STACK_SIZE, Storage, Workspace, parent};
 use crate::syntax::other_format::OtherFormat;
 use affected::ChangeIndex;
 use diagnostics::baseline::Baselines;
@@ -255,6 +255,14 @@ impl Project {
     pub(crate) fn may_be_canonical(&self) -> bool {
         let configs = self.workspace.finder.loaded_configs();
         self.scope.options.canonical || configs.iter().any(|config| config.enables_canonical())
+    }
+
+    /// Checks whether a changed `path` only makes sense from the root of the repository. Even in a subdirectory, Git
+    /// lists paths from there.
+    pub(crate) fn starts_at_repository_root(&self, path: &Path) -> bool {
+        let current = self.workspace.key(Path::new("."));
+        !parent(&current.join(path)).exists()
+            && self.workspace.files().repository(&current).join(path).exists()
     }
 
     /// Checks whether `exclude` made the search skip a file or a directory.

@@ -7,7 +7,7 @@ pub(crate) use crate::languages::terraform::overview::EnvironmentSummary;
 pub(crate) use crate::languages::terraform::overview::listing::EnvironmentOverview;
 
 use crate::config::terraform::InlineVariable;
-use crate::db::{ParsedFile, parent};
+use crate::db::ParsedFile;
 use crate::languages::terraform::environments::declared::FlagEnvironment;
 use crate::project::Project;
 use crate::source::file_types::FileType;
@@ -33,11 +33,9 @@ impl Project {
         let current = self.workspace.key(Path::new("."));
         let repository = files.repository(&current);
 
-        // Even in a subdirectory, Git lists paths from the top of the repository.
         let to_key = |path: &PathBuf| {
             let from_top = repository.join(path);
-            let is_from_top = !parent(&current.join(path)).exists() && from_top.exists();
-            self.workspace.key(if is_from_top { &from_top } else { path })
+            self.workspace.key(if self.starts_at_repository_root(path) { &from_top } else { path })
         };
         AffectedRoots::for_changed_files(changed.iter().map(to_key).collect(), &repository, files)
     }

@@ -45,3 +45,21 @@ fn only_the_concise_format_names_an_environment_from_the_current_directory() {
     assert!(lint("github").contains("(fails with `disk/prod.tfvars`)"));
     assert!(lint("json").contains(r#""disk/prod.tfvars""#));
 }
+
+#[test]
+fn a_changed_path_from_the_repository_root_does_not_pass_silently() {
+    let dir = TestDir::new(&[(".git/HEAD", ""), ("main.tf", ""), ("disk/outputs.tf", "")]);
+    let lint = |path| run_in(&dir.path("disk"), &["lint", "--affected", path], b"");
+
+    lint("disk/outputs.tf")
+        .err_contains(&["`disk/outputs.tf` is treated as deleted", "--relative"]);
+    // This one may really have been deleted from `disk`.
+    assert!(!lint("main.tf").err.contains("treated as deleted"));
+}
+
+#[test]
+fn the_baseline_has_a_relative_path() {
+    let dir = TestDir::new(&[(".git/HEAD", ""), ("disk/main.tf", MODULE)]);
+    run_in(&dir.path("disk"), &["lint", "--write-baseline"], b"")
+        .err_contains(&["wrote `../rf-baseline.jsonl`"]);
+}

@@ -149,7 +149,7 @@ impl RunSummary {
         if self.files_with_unrelated_warnings > 0 {
             let files = counted(self.files_with_unrelated_warnings, "other file");
             output.note(&format!(
-                "warnings in {files} are unrelated to this change; run `rf lint` to see them"
+                "warnings in {files} are unrelated to this change; run `rf lint` in the repository root to see them"
             ));
         }
     }

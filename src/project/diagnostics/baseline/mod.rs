@@ -99,7 +99,7 @@ impl Baselines {
             files.watch(&path);
 
             let parsed = match path.symlink_metadata() {
-                Ok(metadata) if metadata.is_file() => Source::read(files.shown(&path))
+                Ok(metadata) if metadata.is_file() => Source::read(files.shown_with_dots(&path))
                     .map_err(|error| error.to_string())
                     .and_then(|source| Baseline::parse(&source.text)),
                 Ok(_) => Err("expected a regular file".to_owned()),
@@ -112,7 +112,7 @@ impl Baselines {
                     baselines.by_root.insert(root, baseline);
                 }
                 Err(reason) => {
-                    let path = files.shown(&path).with_slashes();
+                    let path = files.shown_with_dots(&path).with_slashes();
                     baselines.errors.push(format!("invalid baseline `{path}`: {reason}"));
                 }
             }

@@ -177,12 +177,12 @@ fn could_find(lint: &str, file: &ProjectFile, project: &Project) -> bool {
 /// Writes the baseline of the repository at `root`. Returns its path as it is shown, or the message of the error.
 fn write_baseline(baseline: Baseline, root: &Path, files: Files<'_>) -> Result<PathBuf, String> {
     let path = root.join(BASELINE_FILE);
-    let shown_path = files.shown(&path);
+    let shown_path = files.shown_with_dots(&path);
     let text = baseline.into_text();
 
     let overwrite = true;
     match write_whole(&path, overwrite, |file| file.write_all(text.as_bytes())) {
-        Ok(()) => Ok(shown_path.to_owned()),
+        Ok(()) => Ok(shown_path),
         Err(error) => Err(format!(
             "cannot write `{}`: {}",
             shown_path.with_slashes(),

@@ -17,7 +17,7 @@ from typing import NamedTuple
 
 from compare import WORKERS, run
 
-MANUAL = Path(__file__).resolve().parents[2] / "docs" / "ci.md"
+MANUAL = Path(__file__).resolve().parents[2] / "docs" / "planning.md"
 
 # Each file has this text in a value, and a change replaces it.
 MARKER = "before"
@@ -154,8 +154,7 @@ def real_result(root: Path, variable_files: list[str]) -> str:
 
 def listed_jobs(program: Path, directory: Path, base: str) -> set[Job] | None:
     """Runs the recipe as GitHub does. Returns `None` if it fails."""
-    section = MANUAL.read_text().split("## Planning only what changed")[1]
-    script = textwrap.dedent(section.split("run: |\n")[1].split("\n  plan:")[0])
+    script = textwrap.dedent(MANUAL.read_text().split("run: |\n")[1].split("\n  plan:")[0])
     with tempfile.TemporaryDirectory() as scratch:
         output = Path(scratch, "output")
         Path(scratch, "rf").symlink_to(program)

@@ -27,7 +27,7 @@ pub(crate) struct EnvironmentsArgs {
     affected: bool,
 
     #[command(flatten)]
-    pub(super) files: FileArgs,
+    pub(in crate::cli) files: FileArgs,
 }
 
 /// Runs the command.

@@ -41,7 +41,7 @@ pub(crate) struct EvalArgs {
 
     /// A Terraform module or a Terragrunt unit
     #[arg(default_value = ".")]
-    pub(super) directory: PathBuf,
+    pub(in crate::cli) directory: PathBuf,
 
     /// Evaluate only this environment, or only calls from the root module at this path
     ///

@@ -26,7 +26,7 @@ pub(crate) struct GraphArgs {
     /// relations, contexts (dashed) and contributions (bold). Concepts without a rule and arrows that
     /// never reach their target are red.
     #[arg(value_name = "PATH")]
-    pub(super) paths: Vec<PathBuf>,
+    pub(in crate::cli) paths: Vec<PathBuf>,
 
     /// Only draw this rule and its neighbors
     #[arg(long, value_name = "NAME")]

@@ -34,7 +34,7 @@ pub(crate) struct MigrateArgs {
     /// replaced or removed (see `rf explain legacy-syntax`). Comments are preserved. Remaining errors
     /// are reported.
     #[arg(value_name = "PATH")]
-    pub(super) paths: Vec<PathBuf>,
+    pub(in crate::cli) paths: Vec<PathBuf>,
 
     /// The former spelling of `rf upgrade --keep-constraints`
     #[arg(long, value_name = "NAME=VERSION", value_delimiter = ',', value_parser = ProviderUpgrade::parse, hide = true)]

@@ -65,7 +65,7 @@ pub(crate) struct ProvidersArgs {
     options: ProviderFlags,
 
     #[command(flatten)]
-    pub(super) files: FileArgs,
+    pub(in crate::cli) files: FileArgs,
 }
 
 /// Runs the command.

@@ -31,7 +31,7 @@ pub(crate) struct UpgradeArgs {
     ///
     /// Only these paths are modified, but remaining work in their child modules is also reported.
     #[arg(value_name = "NAME=[OLD..]NEW|PATH", required = true)]
-    pub(super) arguments: Vec<PathBuf>,
+    pub(in crate::cli) arguments: Vec<PathBuf>,
 
     /// Leave version constraints unchanged; the exit code assumes that you'll raise them
     #[arg(long)]

@@ -99,7 +99,7 @@ fn a_terminal_gets_the_next_step_or_a_summary() {
     for (line, end) in [
         ("fmt -- --check", "run `rf fmt`; pass `--diff` to see the changes"),
         ("fmt -check 'my files'", "run `rf fmt 'my files'`; pass `--diff` to see the changes"),
-        ("fmt --quiet a.hcl", ""),
+        ("fmt --quiet a.hcl && echo done", "done"),
         ("fmt", "reformatted 1 file"),
         ("fmt", "reformatted 0 files"),
     ] {

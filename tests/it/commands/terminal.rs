@@ -38,7 +38,7 @@ fn mistakes_come_after_a_table_of_advice_and_unformatted_files() {
             "warning[constant-conditional]",
             "error[duplicate-attribute]",
             "note: 60 diagnostics were collapsed; pass `--show-all` to see them",
-            "checked 32 files: 1 error, 31 warnings, 30 unformatted files, ",
+            "checked 32 files: 1 error, 31 warnings, 30 unformatted files; ",
         ],
     );
 }
@@ -134,11 +134,14 @@ fn the_summary_wraps_between_words() {
 
     let shown = dir.on_terminal("check");
     let (_, summary) = shown.split_once("checked 102 files").unwrap();
-    assert!(summary.ends_with(" --unsafe-fixes\r\n") && summary.contains("\r\n  "), "{shown}");
+    assert!(
+        summary.ends_with(" --unsafe-fixes 1 more\r\n") && summary.contains("\r\n  "),
+        "{shown}"
+    );
     assert!(shown.lines().all(|line| line.chars().count() <= 100), "{shown}");
 
     let logged = dir.rf(&["check"]).err;
-    assert!(logged.ends_with(" --unsafe-fixes\n") && !logged.contains("\n  "), "{logged}");
+    assert!(logged.ends_with(" --unsafe-fixes 1 more\n") && !logged.contains("\n  "), "{logged}");
 }
 
 #[test]

@@ -7,5 +7,5 @@ use crate::span::Span;
 
 /// Reports a file that is not checked.
 pub(crate) fn skipped(cause: SkipCause) -> Diagnostic {
-    Diagnostic::new(NAME, Span::default(), format!("the file {cause}")).help_if_any(cause.help())
+    Diagnostic::new(NAME, Span::default(), format!("the file {cause}"))
 }

@@ -32,3 +32,20 @@ pub(crate) fn merge_conflict(marker: Span) -> Diagnostic {
     plain_error(marker, "unresolved merge conflict")
         .help("keep one version and remove the conflict markers")
 }
+
+/// Extends the `help` of the first error in a file whose errors are all slips that HCL 1 accepts.
+pub(crate) fn with_hcl1_note(help: Option<&str>) -> String {
+    let note = "the file is valid HCL 1, so add it to `exclude` in `rf-lint.toml` if its program reads HCL 1";
+    match help {
+        Some(help) => format!("{help}; {note}"),
+        None => note.to_owned(),
+    }
+}
+
+/// Returns the help for a file that only contains the path of a `target`.
+pub(crate) fn link_stub_help(target: &str) -> String {
+    format!(
+        "this looks like a symlink to `{target}` that Git checked out as a plain file; \
+         run `git config core.symlinks true` and check it out again"
+    )
+}

@@ -93,8 +93,6 @@ struct BuiltInLevels {
     warnings: Level,
     /// The level of its likely mistakes, which takes precedence over the other two. It is `None` if it has none.
     mistakes: Option<Level>,
-    /// The level of the exceptional likely mistakes of a lint that normally reports [cautions](WarningKind::Caution).
-    exceptional_mistakes: Option<Level>,
 }
 
 impl BuiltInLevels {
@@ -106,7 +104,6 @@ impl BuiltInLevels {
             errors: level,
             warnings: level.min(Level::Warn),
             mistakes: has_mistakes.then_some(Level::Warn),
-            exceptional_mistakes: (kind == WarningKind::Caution).then_some(level),
         }
     }
 
@@ -122,10 +119,10 @@ impl BuiltInLevels {
 
     /// Sets the level of its likely mistakes, unless they are off because the lint was allowed.
     fn set_mistakes(&mut self, level: Level) {
-        for current in self.mistakes.iter_mut().chain(&mut self.exceptional_mistakes) {
-            if *current != Level::Allow || self.warnings != Level::Allow {
-                *current = level;
-            }
+        if let Some(current) = &mut self.mistakes
+            && (*current != Level::Allow || self.warnings != Level::Allow)
+        {
+            *current = level;
         }
     }
 }
@@ -218,9 +215,9 @@ impl Levels {
         };
 
         for (lint, levels) in lints::CATALOG.iter().zip(&mut self.built_in) {
-            let BuiltInLevels { errors, warnings, mistakes, exceptional_mistakes } = levels;
+            let BuiltInLevels { errors, warnings, mistakes } = levels;
             for current in
-                [errors, warnings].into_iter().chain(mistakes).chain(exceptional_mistakes)
+                [errors, warnings].into_iter().chain(mistakes)
             {
                 let is_named = match name {
                     ALL_LINTS => true,
@@ -257,12 +254,6 @@ impl Levels {
             Some(position) => self.built_in[position].of_lint(lints::CATALOG[position]),
             None => self.custom_level(name).unwrap_or(Level::Deny),
         }
-    }
-
-    /// Returns the level of a likely mistake that the lint `name` reports, although most of its warnings are none.
-    pub(crate) fn of_mistake_in(&self, name: &str) -> Level {
-        let levels = LintDeclaration::position(name).map(|position| self.built_in[position]);
-        levels.and_then(|levels| levels.exceptional_mistakes).unwrap_or_else(|| self.level(name))
     }
 
     /// Checks whether the level of the lint `name` is above allow.

@@ -103,6 +103,11 @@ impl LintOverrides {
         built_in_names.chain(custom_names).filter(|name| levels.is_enabled(name)).collect()
     }
 
+    /// Checks whether `--ignore` names the built-in lint, or its group.
+    pub(super) fn ignores(&self, name: &str) -> bool {
+        Selection::ignoring_unknown(&[], &self.ignore).is_ok_and(|rest| !rest.lints().has(name))
+    }
+
     /// Checks whether `--select` and `--ignore` let the custom lint with this name run.
     pub(super) fn selects_custom(&self, name: &str) -> bool {
         let is_named_in = |names: &[String]| names.iter().any(|argument| argument == name);

@@ -65,6 +65,12 @@ impl FileLintSettings {
         self.reported.has(name) || self.reports_custom(name)
     }
 
+    /// Checks whether the user has turned off a built-in lint. Selecting other lints doesn't count.
+    pub(crate) fn is_turned_off(&self, name: &str, files: Files<'_>) -> bool {
+        !self.levels.is_enabled(name)
+            || files.option::<LintOverrides>().is_some_and(|flags| flags.ignores(name))
+    }
+
     fn reports_custom(&self, name: &str) -> bool {
         self.passes.custom.iter().any(|lint| lint.name == name)
             && !self.unselected.contains(&name)

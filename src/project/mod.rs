@@ -19,6 +19,7 @@
 // | `not_hcl` | Recognizes the files to skip, such as HCL 1, templates, and encrypted text (`source::decode` recognizes binary formats) |
 // | `analyzers` | Lists the languages, and picks the analyzer of a file |
 // | `discovery` | Searches directories, and applies `exclude` and ignore files |
+// | `stored_baseline` | Defines the format of `rf-baseline.jsonl`, and the keys of its entries |
 // | `secrets` | Finds the text of a file that no output may show |
 // | `formatter` | Formats one text |
 // | `results` | Computes and caches the results of one file |
@@ -68,6 +69,7 @@ pub(crate) mod rootform;
 pub mod schemas;
 mod secrets;
 mod settings;
+mod stored_baseline;
 pub(crate) mod terraform;
 mod threads;
 

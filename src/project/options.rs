@@ -37,6 +37,8 @@ pub(crate) struct RunOptions {
     pub(crate) source_map: Vec<SourceMapping>,
     /// Whether a check also reports the files that are not formatted.
     pub(crate) checks_format: bool,
+    /// Whether the baseline has no effect.
+    pub(crate) ignores_baseline: bool,
     /// Whether all files get the canonical form, whatever their configuration says.
     pub(crate) canonical: bool,
     /// The flags that the help for an unformatted file repeats.

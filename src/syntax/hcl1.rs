@@ -15,95 +15,132 @@ use crate::span::Span;
 /// Maximum nesting depth of a text that is recognized.
 const MAX_DEPTH: usize = 64;
 
-/// Checks whether `text` is valid HCL 1, and that explains the `errors` that it has as HCL 2.
+/// An attribute or a block. HCL 1 makes no difference between `a { … }` and `a = { … }`.
+pub(crate) struct Item<'a> {
+    /// The name without quotes.
+    pub(crate) name: &'a str,
+    pub(crate) has_labels: bool,
+    /// The content of its value, if that is a quoted string.
+    pub(crate) string: Option<&'a str>,
+    /// The items in its braces. For a list, these are the items of all its objects.
+    pub(crate) children: Vec<Self>,
+}
+
+/// Returns the top-level items if `text` is valid HCL 1, and that explains the `errors` that it has as HCL 2.
+pub(crate) fn parse<'a>(text: &'a str, hcl2_errors: &[Span]) -> Option<Vec<Item<'a>>> {
+    let mut tokens = lex(text);
+    tokens.retain(|token| !is_trivia(token.kind));
+
+    let mut error_starts: Vec<u32> = hcl2_errors.iter().map(|error| error.start).collect();
+    error_starts.sort_unstable();
+
+    let mut parser = Hcl1Parser { text, error_starts, rest: &tokens, depth: 0 };
+    let items = parser.parse_items().ok()?;
+    parser.rest.is_empty().then_some(items)
+}
+
+/// Checks whether `text` has `errors` as HCL 2, and HCL 1 explains them.
 pub(crate) fn explains(text: &str, errors: &[Span]) -> bool {
-    !errors.is_empty() && check_document(text, errors).is_ok()
-}
-
-/// Checks whether an `error` in HCL 2 is a slip that HCL 1 happens to accept: a stray comma, two attributes in a line,
-/// or a `{` or a value in the line below its name. Several items in a one-line block are usual in HCL 1.
-pub(crate) fn is_typical_slip(text: &str, error: Span) -> bool {
-    use TokenKind::{Comma, Equal, Identifier, OpenBrace};
-
-    let tokens = lex(text);
-    let (before, rest) =
-        tokens.split_at(tokens.partition_point(|token| token.span.end <= error.start));
-    let is_slip = match rest {
-        [Token { kind: Comma | OpenBrace, .. }, ..]
-        | [Token { kind: Identifier, .. }, Token { kind: Equal, .. }, ..] => true,
-        [next, ..] => next.kind.ends_line() && before.last().is_some_and(|last| last.kind == Equal),
-        [] => false,
-    };
-    is_slip && !is_in_one_line_block(&tokens, before.len())
-}
-
-/// Checks whether code follows the innermost `{` around a token in its line.
-fn is_in_one_line_block(tokens: &[Token], position: usize) -> bool {
-    let mut depth = 0;
-    let brace = tokens[..position].iter().rposition(|token| {
-        depth += token.kind.nesting();
-        depth > 0
-    });
-
-    let Some(brace) = brace else { return false };
-    let next = tokens[brace + 1..].iter().find(|token| token.kind != TokenKind::BlockComment);
-    next.is_some_and(|next| !next.kind.ends_line())
+    !errors.is_empty() && parse(text, errors).is_some()
 }
 
 /// Checks whether `text` is valid HCL 1.
 pub(crate) fn is_valid(text: &str) -> bool {
-    check_document(text, &[]).is_ok()
+    parse(text, &[]).is_some()
 }
 
-fn check_document(text: &str, hcl2_errors: &[Span]) -> Result<(), NotHcl1> {
+/// Checks whether all `errors` in HCL 2 are slips that HCL 1 happens to accept: a stray comma, two attributes on a
+/// line, or a `{` or a value on the line below its name. Several items in a one-line block are usual in HCL 1.
+pub(crate) fn are_typical_slips(text: &str, errors: &[Span]) -> bool {
     let mut tokens = lex(text);
-    tokens.retain(|token| !is_trivia(token.kind));
+    tokens.retain(|token| token.kind != TokenKind::BlockComment);
+    let is_in_one_line_block = mark_one_line_blocks(&tokens);
 
-    let mut checker = Hcl1Checker { text, hcl2_errors, rest: &tokens, depth: 0 };
-    checker.check_items()?;
-    if checker.rest.is_empty() { Ok(()) } else { Err(NotHcl1) }
+    errors.iter().all(|error| {
+        let position = tokens.partition_point(|token| token.span.end <= error.start);
+        is_slip_at(&tokens, position) && !is_in_one_line_block[position]
+    })
+}
+
+fn is_slip_at(tokens: &[Token], position: usize) -> bool {
+    use TokenKind::{Comma, Equal, Identifier, OpenBrace};
+
+    let previous = tokens[..position].last().map(|token| token.kind);
+    match &tokens[position..] {
+        [Token { kind: Comma, .. }, ..]
+        | [Token { kind: Identifier, .. }, Token { kind: Equal, .. }, ..] => true,
+        // On the line of its name, a rejected `{` starts a block inside an object.
+        [Token { kind: OpenBrace, .. }, ..] => previous.is_some_and(TokenKind::ends_line),
+        [next, ..] => next.kind.ends_line() && previous == Some(Equal),
+        [] => false,
+    }
+}
+
+/// Returns for each token whether the innermost bracket around it has code after it on the same line.
+fn mark_one_line_blocks(tokens: &[Token]) -> Vec<bool> {
+    let mut open_brackets = Vec::new();
+    let mut marks = Vec::with_capacity(tokens.len());
+    for (index, token) in tokens.iter().enumerate() {
+        marks.push(open_brackets.last() == Some(&true));
+
+        if token.kind.opens() {
+            open_brackets.push(tokens.get(index + 1).is_some_and(|next| !next.kind.ends_line()));
+        } else if token.kind.closes() {
+            open_brackets.pop();
+        }
+    }
+    marks
 }
 
 /// The error for a text that is not recognized as HCL 1.
 struct NotHcl1;
 
-/// A recursive descent parser that builds no tree.
-struct Hcl1Checker<'a> {
+/// A recursive descent parser that only keeps the names of items, and their strings.
+struct Hcl1Parser<'a, 't> {
     text: &'a str,
-    /// The spans of the syntax errors that the text has as HCL 2.
-    hcl2_errors: &'a [Span],
+    /// The sorted offsets of the syntax errors that the text has as HCL 2.
+    error_starts: Vec<u32>,
     /// The tokens that have not been read yet, without comments and line breaks.
-    rest: &'a [Token],
+    rest: &'t [Token],
     /// The number of open braces and brackets.
     depth: usize,
 }
 
-impl Hcl1Checker<'_> {
-    /// Checks the items of the document, of a block or of an object.
-    fn check_items(&mut self) -> Result<(), NotHcl1> {
+impl<'a> Hcl1Parser<'a, '_> {
+    /// Parses the items of the document, of a block or of an object.
+    fn parse_items(&mut self) -> Result<Vec<Item<'a>>, NotHcl1> {
+        let mut items = Vec::new();
         while !matches!(self.peek(), None | Some(TokenKind::CloseBrace)) {
-            self.check_item()?;
+            items.push(self.parse_item()?);
             self.eat(TokenKind::Comma);
         }
-        Ok(())
+        Ok(items)
     }
 
-    /// Checks `name = value` or `name "label" { … }`.
-    fn check_item(&mut self) -> Result<(), NotHcl1> {
-        let mut header = self.check_name()?;
-        if self.eat(TokenKind::Equal) {
-            return self.check_value();
-        }
+    /// Parses `name = value` or `name "label" { … }`.
+    fn parse_item(&mut self) -> Result<Item<'a>, NotHcl1> {
+        let name = self.check_name()?;
 
-        while self.peek() != Some(TokenKind::OpenBrace) {
-            header = header.to(self.check_name()?);
+        let mut header = name;
+        if !self.eat(TokenKind::Equal) {
+            while self.peek() != Some(TokenKind::OpenBrace) {
+                header = header.to(self.check_name()?);
+            }
         }
 
         // An attribute without its `=` would otherwise count as a part of the next block.
         if self.spans_lines(header) {
             return Err(NotHcl1);
         }
-        self.check_value()
+
+        let mut item = Item {
+            name: self.unquoted(name),
+            has_labels: header != name,
+            string: None,
+            children: Vec::new(),
+        };
+        self.parse_value(&mut item)?;
+        Ok(item)
     }
 
     /// Checks `"name"` or `dotted.name`, and returns its span.
@@ -119,22 +156,24 @@ impl Hcl1Checker<'_> {
         Ok(name)
     }
 
-    fn check_value(&mut self) -> Result<(), NotHcl1> {
+    /// Parses the value of an `item`, or an element of that value.
+    fn parse_value(&mut self, item: &mut Item<'a>) -> Result<(), NotHcl1> {
         match self.peek().ok_or(NotHcl1)? {
             TokenKind::OpenQuote => {
-                self.check_quoted_string()?;
+                let string = self.check_quoted_string()?;
+                item.string = Some(self.unquoted(string));
             }
             TokenKind::OpenHeredoc => {
                 self.check_template(TokenKind::OpenHeredoc, TokenKind::CloseHeredoc)?;
             }
             TokenKind::OpenBrace => {
                 self.open_bracket()?;
-                self.check_items()?;
+                item.children.extend(self.parse_items()?);
                 self.close_bracket(TokenKind::CloseBrace)?;
             }
             TokenKind::OpenBracket => {
                 self.open_bracket()?;
-                self.check_elements()?;
+                self.parse_elements(item)?;
                 self.close_bracket(TokenKind::CloseBracket)?;
             }
             TokenKind::Identifier => {
@@ -143,22 +182,34 @@ impl Hcl1Checker<'_> {
                     return Err(NotHcl1);
                 }
             }
-            _ => {
-                self.eat(TokenKind::Minus);
-                self.expect(TokenKind::Number)?;
-            }
+            _ => self.check_number()?,
         }
         Ok(())
     }
 
-    fn check_elements(&mut self) -> Result<(), NotHcl1> {
+    fn parse_elements(&mut self, item: &mut Item<'a>) -> Result<(), NotHcl1> {
         while self.peek() != Some(TokenKind::CloseBracket) {
-            self.check_value()?;
+            self.parse_value(item)?;
             if !self.eat(TokenKind::Comma) {
                 break;
             }
         }
+        item.string = None;
         Ok(())
+    }
+
+    /// Checks a number. HCL 2 lacks `.25` and `0x1F`, so each of these has two tokens.
+    fn check_number(&mut self) -> Result<(), NotHcl1> {
+        if let [first, second, rest @ ..] = self.rest
+            && matches!(first.kind, TokenKind::Dot | TokenKind::Number)
+            && is_number_of_hcl1(&self.text[first.span.to(second.span).range()])
+        {
+            self.rest = rest;
+            return Ok(());
+        }
+
+        self.eat(TokenKind::Minus);
+        self.expect(TokenKind::Number).map(drop)
     }
 
     fn check_quoted_string(&mut self) -> Result<Span, NotHcl1> {
@@ -181,8 +232,8 @@ impl Hcl1Checker<'_> {
         }
 
         // HCL 1 does not read interpolations, so it would accept any typo in them.
-        let has_error =
-            self.hcl2_errors.iter().any(|error| span.start < error.start && error.start < span.end);
+        let next_error = self.error_starts.partition_point(|start| *start <= span.start);
+        let has_error = self.error_starts.get(next_error).is_some_and(|start| *start < span.end);
         if has_error { Err(NotHcl1) } else { Ok(span) }
     }
 
@@ -196,6 +247,10 @@ impl Hcl1Checker<'_> {
         self.expect(close)?;
         self.depth -= 1;
         Ok(())
+    }
+
+    fn unquoted(&self, span: Span) -> &'a str {
+        self.text[span.range()].trim_matches('"')
     }
 
     fn spans_lines(&self, span: Span) -> bool {
@@ -222,4 +277,12 @@ impl Hcl1Checker<'_> {
     fn eat(&mut self, kind: TokenKind) -> bool {
         self.expect(kind).is_ok()
     }
+}
+
+/// Checks for a number like `.25` or `0x1F`.
+fn is_number_of_hcl1(word: &str) -> bool {
+    if let Some(digits) = word.strip_prefix("0x").or_else(|| word.strip_prefix("0X")) {
+        return !digits.is_empty() && digits.bytes().all(|digit| digit.is_ascii_hexdigit());
+    }
+    word.starts_with('.') && word.parse::<f64>().is_ok()
 }

@@ -96,12 +96,9 @@ pub(crate) fn report_skipped(file: &SkippedFile, output: &mut CommandOutput) {
     };
 
     match file.skip.level {
-        Level::Allow => return,
+        Level::Allow => {}
         Level::Warn => output.warning(&message),
         Level::Deny => output.error(&message),
-    }
-    if let Some(help) = cause.help() {
-        output.help(&help);
     }
 }
 

@@ -10,9 +10,11 @@ pub(crate) enum SkipCause {
     Hcl1 {
         /// The line of its first syntax error, from 1.
         line: u32,
-        /// Whether that is its only error, and a typical slip like a stray comma.
-        is_slip: bool,
     },
+    /// It is valid HCL 1, but more likely HCL 2 with typical slips, like stray commas. It is only skipped if the user
+    /// has accepted that.
+    #[error("looks like HCL 1, because line {line} is not valid HCL 2")]
+    Slips { line: u32 },
     /// Its module is for a version of Terraform that reads HCL 1, where fixes and formatting break it.
     #[error("is in a module whose `required_version` or pinned version is Terraform 0.11 or older")]
     OldTerraform,
@@ -51,18 +53,6 @@ impl SkipCause {
     /// Checks whether the cause is guessed from the syntax alone. The file is then still checked if the user
     /// passes it by name.
     pub(crate) const fn is_guess(self) -> bool {
-        matches!(self, Self::Hcl1 { .. } | Self::Tags)
-    }
-
-    /// Checks whether the file is probably HCL 2 with a typo.
-    pub(crate) const fn is_likely_mistake(self) -> bool {
-        matches!(self, Self::Hcl1 { is_slip: true, .. })
-    }
-
-    pub(crate) fn help(self) -> Option<String> {
-        let Self::Hcl1 { line, is_slip: true } = self else { return None };
-        Some(format!(
-            "correct line {line}, or add the file to `exclude` in `rf-lint.toml` if it is meant to be HCL 1"
-        ))
+        matches!(self, Self::Hcl1 { .. } | Self::Slips { .. } | Self::Tags)
     }
 }

@@ -24,7 +24,7 @@ use super::secrets::Redactor;
 use super::{Project, affected};
 use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::omission::{Omission, OmissionReason};
-use crate::lint::{Level, is_likely_mistake};
+use crate::lint::{Level, is_likely_mistake, is_syntax_error};
 use crate::sort;
 use crate::span::Span;
 use foldhash::HashSet;
@@ -194,6 +194,13 @@ impl Project {
         redactor.keeps_fixes = fixes == FixTexts::Exact;
         for (_, diagnostic) in &mut results.diagnostics {
             redactor.redact(diagnostic);
+        }
+
+        // This comes after the redaction, which can drop a help. It quotes no value.
+        let mut diagnostics = results.diagnostics.iter_mut().map(|(_, diagnostic)| diagnostic.text_mut());
+        if let Some(first) = diagnostics.find(|found| is_syntax_error(found)) {
+            let overruled = file.checked().and_then(|checked| checked.skip_cause);
+            file.explain_first_syntax_error(first, results.text, overruled, self);
         }
         Some(results)
     }

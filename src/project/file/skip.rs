@@ -5,7 +5,12 @@ use crate::db::Workspace;
 use crate::diagnostic::omission::SkipCause;
 use crate::lint::settings::FileLintSettings;
 use crate::lint::{Directives, Level};
-use crate::messages::skipped_file;
+use crate::diagnostic::Diagnostic;
+use crate::messages::{skipped_file, syntax_error};
+use crate::project::Project;
+use crate::project::not_hcl::target_of_link_stub;
+use crate::project::results::checked_file::{FileCheck, SingleCheck};
+use crate::project::stored_baseline::is_recorded_as_skipped;
 use crate::project::discovery::RunScope;
 use std::path::PathBuf;
 
@@ -28,8 +33,7 @@ pub(crate) struct SkippedFile {
 impl FileSkip {
     /// Returns how a file is skipped for `cause`. `directives` are the suppressions in it.
     ///
-    /// Returns `None` if the file has to be checked anyway. That is the case if the cause is only guessed
-    /// from the syntax, and the user has named the file.
+    /// Returns `None` if the cause is only a guess, and the file has to be checked anyway.
     pub(crate) fn for_cause(
         file: &ProjectFile,
         cause: SkipCause,
@@ -37,22 +41,61 @@ impl FileSkip {
         scope: &RunScope,
         workspace: &Workspace,
     ) -> Option<Self> {
-        if cause.is_guess() && file.entry.named && !scope.is_list_of_changes() {
+        if cause.is_guess() && file.is_named_by_user(scope, workspace) {
+            return None;
+        }
+        if matches!(cause, SkipCause::Slips { .. }) && !is_accepted(file, cause, scope, workspace) {
             return None;
         }
 
         let settings = FileLintSettings::of(&file.key, &file.entry.config, workspace.files());
-        let (remaining, _) = directives.suppress(vec![skipped_file::skipped(cause)], |_| false);
-        let is_suppressed = remaining.is_empty();
-
-        let is_reported = settings.reported.has(skipped_file::NAME) && !is_suppressed;
-        let level = if !is_reported {
-            Level::Allow
-        } else if cause.is_likely_mistake() {
-            settings.levels.of_mistake_in(skipped_file::NAME)
-        } else {
-            settings.levels.level(skipped_file::NAME)
-        };
+        let is_reported =
+            settings.reported.has(skipped_file::NAME) && !is_suppressed(cause, directives);
+        let level = if is_reported { settings.levels.level(skipped_file::NAME) } else { Level::Allow };
         Some(Self { cause, level })
+    }
+}
+
+/// Checks whether the user has accepted that a file is skipped: by allowing the lint, or through the baseline.
+fn is_accepted(file: &ProjectFile, cause: SkipCause, scope: &RunScope, workspace: &Workspace) -> bool {
+    let files = workspace.files();
+    let FileCheck { settings, directives, .. } = &*files.get::<SingleCheck>(&file.key).file_check;
+
+    settings.is_turned_off(skipped_file::NAME, files)
+        || is_suppressed(cause, directives)
+        || (!scope.options.ignores_baseline && is_recorded_as_skipped(&file.key, files))
+}
+
+fn is_suppressed(cause: SkipCause, directives: &Directives) -> bool {
+    let (remaining, _) = directives.suppress(vec![skipped_file::skipped(cause)], |_| false);
+    remaining.is_empty()
+}
+
+impl ProjectFile {
+    /// Checks whether the user has typed the file's name. Hooks and editors pass on whatever file they get.
+    fn is_named_by_user(&self, scope: &RunScope, workspace: &Workspace) -> bool {
+        self.entry.named && !scope.is_list_of_changes() && !workspace.is_in_editor()
+    }
+
+    /// Improves the help of the `first` syntax error in the file's `text` with what is known about the file as a whole.
+    /// `overruled` is the cause for skipping it, which was only a guess.
+    pub(in crate::project) fn explain_first_syntax_error(
+        &self,
+        first: &mut Diagnostic,
+        text: &str,
+        overruled: Option<SkipCause>,
+        project: &Project,
+    ) {
+        if let Some(target) = target_of_link_stub(&self.key, text, project.workspace.files()) {
+            first.help = Some(syntax_error::link_stub_help(target));
+            return;
+        }
+
+        // Excluding a file has no effect on a run that names it.
+        if matches!(overruled, Some(SkipCause::Slips { .. }))
+            && !self.is_named_by_user(&project.scope, &project.workspace)
+        {
+            first.help = Some(syntax_error::with_hcl1_note(first.help.as_deref()));
+        }
     }
 }

@@ -204,7 +204,8 @@ impl Project {
         let result = self
             .formatter(file)
             .format_with(|context| buffers.formatter.format_in_context(&source.text, &context));
-        if let Some(cause) = self.skip_cause(file, &source.text, &result)
+        let skip_cause = self.skip_cause(file, &source.text, &result);
+        if let Some(cause) = skip_cause
             && let Some(skipped_file) = self.try_skip(file, cause)
         {
             return Some(FormatResult::Skipped(skipped_file));
@@ -218,7 +219,7 @@ impl Project {
             Formatted::Rejected(reason) => {
                 Some(FormatFailure::Rejected(file.entry.path.clone(), reason).into())
             }
-            Formatted::Invalid(errors) => Some(self.invalid_outcome(file, &source, errors)),
+            Formatted::Invalid(errors) => Some(self.invalid_outcome(file, &source, errors, skip_cause)),
         };
         buffers.text = source.text;
         outcome
@@ -280,6 +281,7 @@ impl Project {
         file: &ProjectFile,
         source: &Source,
         errors: Vec<Diagnostic>,
+        overruled: Option<SkipCause>,
     ) -> FormatResult {
         let text = Text { text: source.text.clone(), sensitive: self.secrets(file) };
         let files = self.workspace.files();
@@ -289,7 +291,11 @@ impl Project {
             redactor.redact(&mut error);
             error.into_public()
         };
-        let errors = errors.into_iter().map(redact).collect();
+        let mut errors: Vec<Diagnostic> = errors.into_iter().map(redact).collect();
+
+        if let Some(first) = errors.first_mut() {
+            file.explain_first_syntax_error(first, &text.text, overruled, self);
+        }
         FormatFailure::Invalid { path: file.entry.path.clone(), text, errors }.into()
     }
 

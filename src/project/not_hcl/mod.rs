@@ -7,10 +7,13 @@
 
 mod bracket_tags;
 mod generators;
+mod hcl1_programs;
+mod link_stub;
 mod old_terraform;
 mod rendered;
 mod tag_errors;
 
+pub(crate) use link_stub::target_of_link_stub;
 pub(crate) use old_terraform::may_be_for_0_11;
 
 use crate::db::{Files, ParsedFile, parent};
@@ -44,7 +47,7 @@ const SOPS_VALUE: &str = "ENC[AES256_GCM,";
 /// Returns the variant of the public [`OtherFormat`] that is closest to a cause.
 pub(super) const fn closest_format(cause: SkipCause) -> OtherFormat {
     match cause {
-        SkipCause::Hcl1 { .. } | SkipCause::OldTerraform => OtherFormat::Hcl1,
+        SkipCause::Hcl1 { .. } | SkipCause::Slips { .. } | SkipCause::OldTerraform => OtherFormat::Hcl1,
         _ => OtherFormat::Template,
     }
 }
@@ -178,16 +181,22 @@ impl SkipCandidate<'_> {
         let errors = self.syntax_error_spans();
         let cause = if tags::are_hcl_sequences(self.text, &errors) {
             SkipCause::Tags
-        } else if hcl1::explains(self.text, &errors) {
-            let first = *errors.first()?;
-            SkipCause::Hcl1 {
-                line: LineIndex::new(self.text).position(first.start).line,
-                is_slip: errors.len() == 1 && hcl1::is_typical_slip(self.text, first),
-            }
         } else {
-            return None;
+            self.guess_hcl1(&errors)?
         };
         if self.has_known_reader(files) { None } else { Some(cause) }
+    }
+
+    /// Tells HCL 1 from HCL 2 with typos. Returns `None` unless HCL 1 explains the syntax `errors`.
+    fn guess_hcl1(&self, errors: &[Span]) -> Option<SkipCause> {
+        let first = errors.first()?;
+        let items = hcl1::parse(self.text, errors)?;
+        let line = LineIndex::new(self.text).position(first.start).line;
+
+        if !hcl1_programs::has_signature(&items) && hcl1::are_typical_slips(self.text, errors) {
+            return Some(SkipCause::Slips { line });
+        }
+        Some(SkipCause::Hcl1 { line })
     }
 
     /// Checks whether a file without a language is known to be read as HCL 2: it has a schema or

@@ -92,6 +92,7 @@ fn try_run(
         options.canonical = canonical;
         options.format_flags = flags_of_check(&args.files, canonical, args.schema.as_deref());
     }
+    options.ignores_baseline = args.no_baseline;
     options.source_map.clone_from(&args.source_map);
     options.overrides.schema.clone_from(&args.schema);
     options.overrides.strict_schemas = args.strict_schemas;

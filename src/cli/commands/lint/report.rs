@@ -132,7 +132,7 @@ impl<'args> LintReport<'args> {
             output.note("the line numbers below are those after the patch is applied");
         }
         let mistakes = files.iter().map(|file| project.count_unaddressed_mistakes(file));
-        self.summary.likely_mistakes = mistakes.sum::<usize>() + project.count_unaddressed_slips();
+        self.summary.likely_mistakes = mistakes.sum();
 
         self.summary.copied_files = project.find_copied_files(&files);
 

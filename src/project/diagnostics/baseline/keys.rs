@@ -4,7 +4,7 @@ use crate::db::ParsedFile;
 use crate::diagnostic::full::FullDiagnostic;
 use crate::languages::interface::FileReport;
 use crate::lint::Level;
-use crate::project::diagnostics::baseline::stored::{
+use crate::project::stored_baseline::{
     BaselineKey, BaselineStatus, EntryPairing, pair_entries,
 };
 use crate::project::file::{FileDiagnostics, FullDiagnostics, ProjectFile};

@@ -4,7 +4,6 @@
 //! diagnostic by its lint, its enclosing blocks, and hashes of its source and message.
 
 mod keys;
-pub(crate) mod stored;
 mod update;
 
 pub(crate) use update::BaselineChanges;
@@ -13,7 +12,7 @@ use super::superseded::OtherPlace;
 use crate::db::{Files, parent};
 use crate::diagnostic::full::FullDiagnostic;
 use crate::project::Project;
-use crate::project::diagnostics::baseline::stored::{
+use crate::project::stored_baseline::{
     Baseline, BaselineKey, BaselineStatus, pair_entries,
 };
 use crate::project::discovery::BASELINE_FILE;

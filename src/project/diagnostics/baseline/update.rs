@@ -6,7 +6,7 @@ use crate::db::Files;
 use crate::diagnostic::Level;
 use crate::project::Project;
 use crate::project::diagnostics::FixTexts;
-use crate::project::diagnostics::baseline::stored::{
+use crate::project::stored_baseline::{
     Baseline, BaselineKey, BaselineStatus, EntryPairing, pair_entries,
 };
 use crate::project::diagnostics::coverage::LintCoverage;

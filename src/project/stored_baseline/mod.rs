@@ -9,9 +9,11 @@
 
 mod key;
 mod pairing;
+mod skipped_files;
 
 pub(crate) use key::BaselineKey;
 pub(crate) use pairing::{BaselineStatus, EntryPairing, pair_entries};
+pub(crate) use skipped_files::is_recorded_as_skipped;
 
 use crate::source::text::strip_bom;
 use serde::{Deserialize, Serialize};

@@ -1,0 +1,74 @@
+//! Recognizes the files of programs that read HCL 1, by a top-level item that only they have.
+//!
+//! Only add a signature if no HCL 2 format is likely to have it, because it hides the typos in every file that matches.
+//! That rules out `data_dir`, `bind_addr`, `listener "tcp"`, and file names.
+
+use crate::syntax::hcl1::Item;
+
+/// A top-level block or attribute.
+struct Signature {
+    names: &'static [&'static str],
+    condition: Condition,
+}
+
+/// What an item needs besides its name.
+enum Condition {
+    None,
+    /// It directly contains an item with one of these names.
+    Contains(&'static [&'static str]),
+    /// Like `Contains`, for an item without a label.
+    UnlabeledContains(&'static [&'static str]),
+    /// Its value is a string with this prefix.
+    StartsWith(&'static str),
+}
+
+const SIGNATURES: [Signature; 11] = [
+    // Policies of Vault, OpenBao, Consul, and Nomad
+    Signature {
+        names: &["path", "namespace", "key_prefix", "node_prefix", "service_prefix"],
+        condition: Condition::Contains(&["capabilities", "policy"]),
+    },
+    // Servers and agents of Vault, OpenBao, and Boundary
+    Signature {
+        names: &["listener"],
+        condition: Condition::Contains(&["tls_disable", "tls_cert_file"]),
+    },
+    Signature { names: &["seal", "auto_auth", "disable_mlock"], condition: Condition::None },
+    // Consul agents
+    Signature {
+        names: &["bootstrap_expect", "client_addr", "retry_join"],
+        condition: Condition::None,
+    },
+    // Consul services
+    Signature { names: &["service", "services"], condition: Condition::UnlabeledContains(&["name"]) },
+    // Consul config entries
+    Signature { names: &["Kind"], condition: Condition::None },
+    Signature { names: &["kind"], condition: Condition::StartsWith("service-") },
+    // Nomad agents and volumes
+    Signature { names: &["client"], condition: Condition::Contains(&["enabled"]) },
+    Signature { names: &["server"], condition: Condition::Contains(&["bootstrap_expect"]) },
+    Signature { names: &["plugin_id"], condition: Condition::None },
+    // consul-template
+    Signature { names: &["template"], condition: Condition::UnlabeledContains(&["destination"]) },
+];
+
+/// Checks whether the top-level `items` of a file show that its program reads HCL 1.
+pub(super) fn has_signature(items: &[Item<'_>]) -> bool {
+    items.iter().any(|item| SIGNATURES.iter().any(|signature| signature.matches(item)))
+}
+
+impl Signature {
+    fn matches(&self, item: &Item<'_>) -> bool {
+        if !self.names.contains(&item.name) {
+            return false;
+        }
+
+        let contains = |names: &[&str]| item.children.iter().any(|child| names.contains(&child.name));
+        match self.condition {
+            Condition::None => true,
+            Condition::Contains(names) => contains(names),
+            Condition::UnlabeledContains(names) => !item.has_labels && contains(names),
+            Condition::StartsWith(prefix) => item.string.is_some_and(|text| text.starts_with(prefix)),
+        }
+    }
+}

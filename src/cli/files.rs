@@ -9,10 +9,10 @@ use super::output::progress::Progress;
 use super::status::Status;
 use crate::config::{ConfigChoice, ConfigFlags, FILE_NAME, Globs};
 use crate::project::catalog::CustomLint;
-use crate::project::{OpenError, Overrides, Problem, Project, RunOptions, Stdin};
+use crate::project::{OpenError, Overrides, Problem, Project, RunOptions, Stdin, UncheckedReason};
 use crate::source::file_types::FileType;
 use crate::source::is_url;
-use crate::text::PathText;
+use crate::text::{PathText, listed};
 use std::path::Path;
 use std::sync::Arc;
 
@@ -123,14 +123,8 @@ pub(super) fn open(
     warn_of_ineffective_settings(&project, output);
     if meaning == PathMeaning::Requested {
         warn_if_empty(&project, args, output);
-    } else if let Some(path) =
-        args.paths.iter().find(|path| project.starts_at_repository_root(path))
-    {
-        let path = path.with_slashes();
-        output.warning(&format!(
-            "`{path}` is treated as deleted, since it only exists from the repository root"
-        ));
-        output.help("run `rf` in the repository root, or pass `--relative` to `git diff`");
+    } else {
+        warn_of_mistaken_deletions(&project, args, output);
     }
     Ok(CommandInput::Files(Box::new(project)))
 }
@@ -234,9 +228,57 @@ fn warn_if_empty(project: &Project, args: &FileArgs, output: &mut CommandOutput)
         [path] => format!(" in `{}`", path.with_slashes()),
         _ => String::new(),
     };
+
     // An excluded directory isn't searched, so it may have no HCL files either.
-    let exception = if project.has_excluded_paths() { ", apart from excluded paths" } else { "" };
+    let reasons = Vec::from_iter(project.why_empty());
+    let describe = |reason: &UncheckedReason| match reason {
+        UncheckedReason::DisabledLanguage => "files whose language is not in `languages`",
+        UncheckedReason::Ignored => "files that `.gitignore` or another ignore file matches",
+        _ => "excluded paths",
+    };
+    let exception = match Vec::from_iter(reasons.iter().map(describe)).as_slice() {
+        [] => String::new(),
+        exceptions => format!(", apart from {}", exceptions.join(" and ")),
+    };
+
     output.warning(&format!("no HCL files found{location}{exception}"));
+    if reasons.contains(&UncheckedReason::Ignored) {
+        output.help("pass `--no-ignore` to include the ignored files");
+    }
+}
+
+/// Warns about changed paths that are treated as deleted, although they were probably just passed the wrong way.
+fn warn_of_mistaken_deletions(project: &Project, args: &FileArgs, output: &mut CommandOutput) {
+    if let Some(path) = args.paths.iter().find(|path| project.starts_at_repository_root(path)) {
+        let path = path.with_slashes();
+        output.warning(&format!(
+            "`{path}` is treated as deleted, since it only exists from the repository root"
+        ));
+        output.help("run `rf` in the repository root, or pass `--relative` to `git diff`");
+    }
+
+    if let Some(parts) = args.paths.iter().find_map(|path| split_joined_paths(path)) {
+        output.warning(&format!(
+            "the argument that contains {} is treated as a single deleted file",
+            listed(&parts, "and")
+        ));
+        output.help("pass each path as its own argument, without quotes around `$(git diff …)`");
+    }
+}
+
+/// Returns the paths in an argument like `"$(git diff --name-only)"`, unless it's a single path.
+fn split_joined_paths(argument: &Path) -> Option<Vec<&str>> {
+    let text = argument.to_str()?;
+    let has_lines = text.contains('\n');
+    let separators: &[char] = if has_lines { &['\n', '\r'] } else { &[' ', ','] };
+    if !text.contains(separators) || argument.exists() {
+        return None;
+    }
+
+    // The list can include deleted files. One existing part is too little, though: `copy of main.tf` has one.
+    let parts: Vec<&str> = text.split(separators).filter(|part| !part.is_empty()).collect();
+    let existing = parts.iter().filter(|part| Path::new(part).exists()).count();
+    (!parts.is_empty() && (has_lines || existing >= parts.len().min(2))).then_some(parts)
 }
 
 /// Returns the custom lints of the current directory. On failure, returns the exit status.

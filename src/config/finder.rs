@@ -234,14 +234,15 @@ impl ConfigFinder {
                 return false;
             }
 
-            let config = self.for_directory(parent);
+            let config = self.loaded(parent);
             if !config.settings.exclude.is_empty() && config.excludes_entry(config.for_globs(entry))
             {
                 return true;
             }
 
-            // Without a configuration, only the command line can exclude a directory further up.
-            if config.is_default() && self.flags.exclude.is_empty() {
+            // Without a configuration, only the command line can exclude a directory further up. An invalid
+            // one also has the defaults, but the configuration above it may exclude it.
+            if config.is_default() && !config.is_invalid && self.flags.exclude.is_empty() {
                 return false;
             }
             entry = parent;
@@ -252,7 +253,17 @@ impl ConfigFinder {
     /// Returns the errors of all configurations that were read so far, sorted by file and position.
     /// A command should report them and stop.
     pub fn errors(&self) -> Vec<ConfigError> {
-        let errors = self.errors.lock().unwrap_or_else(PoisonError::into_inner);
+        self.errors_where(|_| true)
+    }
+
+    /// Like [`Self::errors`], but omits an `rf-lint.toml` that was found in a directory that `is_relevant` rejects.
+    pub(crate) fn errors_where(&self, is_relevant: impl Fn(&Path) -> bool) -> Vec<ConfigError> {
+        // `is_relevant` may load further configurations, which takes the lock.
+        let mut errors = self.errors.lock().unwrap_or_else(PoisonError::into_inner).clone();
+        errors.retain(|path, _| {
+            let was_found = self.fixed.is_none() && path.ends_with(FILE_NAME);
+            !was_found || path.parent().is_none_or(&is_relevant)
+        });
 
         // Several configurations can name one broken file.
         let mut seen = HashSet::default();
@@ -269,6 +280,14 @@ impl ConfigFinder {
     /// configuration of the directory in which the user sees it.
     pub fn absolute(&self, path: &Path) -> PathBuf {
         absolute(&self.current, path)
+    }
+
+    pub(crate) fn current_directory(&self) -> &Path {
+        &self.current
+    }
+
+    pub(crate) fn documents(&self) -> &Documents {
+        &self.documents
     }
 
     /// Returns the absolute `path` relative to the current directory, if it is inside of it.

@@ -37,7 +37,7 @@ pub(crate) use listing::{EntryKind, Listing, ListingEntry};
 pub(crate) use parallel::STACK_SIZE;
 pub(crate) use parsed::ParsedFile;
 pub(crate) use requests::RequestedFile;
-pub(crate) use tree::{RepositoryTree, TOOL_DIRECTORIES};
+pub(crate) use tree::RepositoryTree;
 pub(crate) use watch::FileStamps;
 
 use crate::config::{ConfigFinder, LoadedConfig};

@@ -5,17 +5,14 @@ use super::{
 };
 use crate::sort;
 use crate::source::file_types::FileType;
-use crate::source::path::{by_path, is_hidden, is_named_any, is_within};
+use crate::source::path::{by_path, is_hidden, is_within};
+use crate::source::tool_directories::DirectoryTrait;
 use crate::source::{Source, absolute};
 use foldhash::HashMap;
 use ignore::WalkBuilder;
 use std::mem;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
-
-/// The directories whose files belong to other projects.
-pub(crate) const TOOL_DIRECTORIES: [&str; 5] =
-    [".git", ".terraform", ".terragrunt-cache", ".terragrunt-stack", "node_modules"];
 
 /// The directories of a repository that contain HCL files.
 pub(crate) struct RepositoryTree {
@@ -31,7 +28,7 @@ impl Derived for RepositoryTree {
     fn derive(root: &Path, files: Files<'_>) -> Self {
         let is_searched = |directory: &Path| {
             if !is_hidden(directory) {
-                return !is_named_any(directory, &["node_modules"]);
+                return !DirectoryTrait::Packages.matches(directory);
             }
             let config = files.config(directory);
             config.settings.include.names_skipped_directory(config.for_globs(directory))
@@ -89,7 +86,7 @@ impl Files<'_> {
     /// Returns the [scripts](Listing::scripts) of the repository that contains `directory`. Unlike
     /// [`Self::tree`], this also searches hidden directories, such as `.github`.
     pub(crate) fn scripts(self, directory: &Path) -> Vec<PathBuf> {
-        let is_searched = |path: &Path| !is_named_any(path, &TOOL_DIRECTORIES);
+        let is_searched = |path: &Path| !DirectoryTrait::Foreign.matches(path);
         let listings = self.listings_below(&self.repository(directory), &is_searched);
         listings.iter().flat_map(|(_, listing)| listing.scripts.clone()).collect()
     }
@@ -117,7 +114,7 @@ impl Files<'_> {
     /// Returns the files of all types and the symlinks below `root`, except in the directories of tools.
     pub(crate) fn entries_below(self, root: &Path) -> Vec<(PathBuf, EntryKind)> {
         let is_searched =
-            |path: &Path| !is_named_any(path, &[".git", ".terraform", "node_modules"]);
+            |path: &Path| !DirectoryTrait::Opaque.matches(path);
 
         let mut entries = Vec::new();
         for (directory, _) in self.listings_below(root, &is_searched) {

@@ -77,6 +77,7 @@ pub use crate::lint::settings::LintOverrides;
 pub(crate) use crate::schema::find::SchemaFailure;
 pub(crate) use diagnostics::baseline::BaselineChanges;
 pub(crate) use diagnostics::copied_files::CopiedFileHint;
+pub(crate) use discovery::UncheckedReason;
 pub use discovery::error::Problem;
 pub use discovery::{discover, error as discovery_error};
 pub use editor::FileOccurrences;
@@ -267,9 +268,16 @@ impl Project {
             && self.workspace.files().repository(&current).join(path).exists()
     }
 
-    /// Checks whether `exclude` made the search skip a file or a directory.
-    pub(crate) const fn has_excluded_paths(&self) -> bool {
-        self.files.has_excluded_paths
+    /// Returns what has hidden files from a search that found none. This searches again, without the ignore files.
+    pub(crate) fn why_empty(&self) -> impl Iterator<Item = UncheckedReason> {
+        let has_ignored_files =
+            !self.scope.options.overrides.no_ignore && self.scope.has_files_with_ignored(&self.workspace);
+        let reasons = [
+            self.files.has_excluded_paths.then_some(UncheckedReason::Excluded),
+            self.files.has_disabled_language.then_some(UncheckedReason::DisabledLanguage),
+            has_ignored_files.then_some(UncheckedReason::Ignored),
+        ];
+        reasons.into_iter().flatten()
     }
 
     #[cfg(test)]

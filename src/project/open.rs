@@ -2,8 +2,7 @@
 
 use super::affected::RunChange;
 use super::diagnostics::baseline::Baselines;
-use super::discovery::go_vendor::is_vendored;
-use super::discovery::{RunScope, discover, is_unrelated};
+use super::discovery::{PathFilter, RunScope, UncheckedReason, discover, is_unrelated};
 use super::file::config_errors;
 use super::file::list::FileList;
 use super::fix::write::WriteGroups;
@@ -103,7 +102,8 @@ impl Project {
             let is_source = is_included
                 || discover::selected_type_with(path, &config, || Some((*text).to_owned()))
                     .is_some();
-            if is_source && !is_hidden && !finder.excludes(&absolute) {
+            let is_left_out = PathFilter::here(finder).why_left_out(&absolute).is_some();
+            if is_source && !is_hidden && !is_left_out {
                 project.discovery().add_found(path.clone(), super::file::FilePurpose::Requested);
             }
         }
@@ -132,8 +132,7 @@ impl Project {
         let name = &*project.scope.paths[0].clone();
         let path = path.and(Some(name));
 
-        let applies_exclusions = project.scope.options.overrides.force_exclude;
-        if is_template(name) || (applies_exclusions && project.excludes_stdin(path)) {
+        if is_template(name) || project.leaves_out_stdin(path) {
             project.check_config()?;
             let bytes = Source::read_stdin_bytes(name).map_err(Problem::from)?;
             return Ok(Stdin::Excluded(bytes));
@@ -156,15 +155,18 @@ impl Project {
         Ok(Stdin::Project(Box::new(project)))
     }
 
-    /// Checks whether a search would leave out the file at the `path` that was given for standard input.
-    fn excludes_stdin(&self, path: Option<&Path>) -> bool {
+    /// Checks whether `--force-exclude` leaves out the `path` that was given for standard input.
+    fn leaves_out_stdin(&self, path: Option<&Path>) -> bool {
+        if !self.scope.options.overrides.force_exclude {
+            return false;
+        }
+
+        // The name that stands in for a missing path says nothing about the language.
         let finder = &self.workspace.finder;
         let absolute = finder.absolute(path.unwrap_or(Path::new(UNNAMED)));
-
-        finder.excludes(&absolute)
-            || discover::belongs_to_tool(finder.relative(&absolute))
-            || is_vendored(&absolute, finder)
-            || path.is_some_and(|path| discover::is_skipped(path, &finder.for_file(path)))
+        PathFilter::here(finder)
+            .why_left_out(&absolute)
+            .is_some_and(|reason| path.is_some() || reason != UncheckedReason::DisabledLanguage)
     }
 
     /// Checks whether standard input, the only file of the project, has nothing to do with HCL.
@@ -250,7 +252,7 @@ impl Project {
 
     /// Returns the errors in all configurations that were read.
     pub(crate) fn config_errors(&self) -> Vec<ConfigError> {
-        let mut errors = config_errors(&self.workspace);
+        let mut errors = config_errors(&self.scope, &self.workspace);
         errors.extend(self.version_errors());
         errors
     }

@@ -1,23 +1,18 @@
 //! The effective settings of a file, for `rf lint --show-settings`.
 
-use super::discovery::discover::{
-    self, FileEntry, LeavesOut, SearchBounds, belongs_to_tool, is_skipped,
-};
-use super::discovery::go_vendor::is_vendored;
-use super::discovery::has_other_format;
+use super::discovery::discover::{self, FileEntry, LeavesOut, SearchBounds};
+use super::discovery::{PathFilter, UncheckedReason, has_other_format};
 use super::file::CheckState;
 use super::formatter::file_formatter::style_of;
 use super::{Project, analyzers};
 use crate::config::LoadedConfig;
 use crate::config::shown::ShownSetting;
 use crate::db::parent;
-use crate::diagnostic::omission::SkipCause;
 use crate::lint::Level;
 use crate::lint::settings::FileLintSettings;
 use crate::lints::CATALOG;
-use crate::source::file_types::{Family, FileType, is_template};
+use crate::source::file_types::Family;
 use std::path::{Path, PathBuf};
-use thiserror::Error;
 
 /// The effective settings of a file.
 pub(crate) struct FileSettings {
@@ -30,32 +25,6 @@ pub(crate) struct FileSettings {
     pub(crate) terraform: Vec<ShownSetting>,
     /// The lints for its language with their levels, sorted by name.
     pub(crate) levels: Vec<(&'static str, Level)>,
-}
-
-/// Reason why a run on a directory does not check one of its files.
-#[derive(Debug, Error)]
-pub(crate) enum UncheckedReason {
-    #[error("`exclude` matches it or one of its directories")]
-    Excluded,
-    #[error("it is in a directory that a tool manages")]
-    ManagedByTool,
-    #[error("it is in the `vendor` directory of a Go module; `include` can add that directory")]
-    Vendored,
-    #[error("it is hidden, or in a hidden directory")]
-    Hidden,
-    #[error("it has the name of a template")]
-    Template,
-    #[error("`.gitignore` or another ignore file matches it; `--no-ignore` includes it")]
-    Ignored,
-    #[error("`languages` does not list its language")]
-    DisabledLanguage,
-    #[error("no language has files with this name; `include` can add it")]
-    UnknownName,
-    #[error("it has another format, so only a glob that ends in its name or extension adds it")]
-    OtherFormat,
-    /// The search finds the file, but the check skips it.
-    #[error("it {0}")]
-    Skipped(SkipCause),
 }
 
 impl Project {
@@ -136,16 +105,10 @@ impl Project {
             return None;
         }
 
-        let reason = if finder.excludes(&absolute) {
-            UncheckedReason::Excluded
-        } else if belongs_to_tool(relative) {
-            UncheckedReason::ManagedByTool
-        } else if is_vendored(&absolute, finder) {
-            UncheckedReason::Vendored
+        let reason = if let Some(reason) = PathFilter::here(finder).why_left_out(&absolute) {
+            reason
         } else if absolute.strip_prefix(&start).is_ok_and(is_hidden) {
             UncheckedReason::Hidden
-        } else if is_template(path) {
-            UncheckedReason::Template
         } else if config.takes(config.for_globs(&absolute))
             && has_other_format(
                 &FileEntry::by_name(path.to_owned(), &self.workspace),
@@ -155,8 +118,6 @@ impl Project {
             UncheckedReason::OtherFormat
         } else if self.search_finds_with_ignored(&start, &absolute) {
             UncheckedReason::Ignored
-        } else if FileType::recognize(path).is_some() && is_skipped(path, config) {
-            UncheckedReason::DisabledLanguage
         } else {
             UncheckedReason::UnknownName
         };

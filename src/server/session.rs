@@ -77,7 +77,8 @@ impl Session {
     /// Opens a project for each workspace folder that is new.
     pub(super) fn add_folders(&mut self, folders: &[WorkspaceFolder]) {
         for path in folders.iter().filter_map(|folder| file_path(&folder.uri)) {
-            if self.folders.iter().any(|folder| folder.path == path) {
+            // A missing folder would be taken for a file, and the directory around it would be searched.
+            if !path.exists() || self.folders.iter().any(|folder| folder.path == path) {
                 continue;
             }
 
@@ -105,15 +106,15 @@ impl Session {
     /// Adds an open document to the project of its folder, and its text to all projects. A document
     /// outside of all folders gets its own project.
     pub(super) fn add_to_project(&mut self, path: &Path) {
-        if let Some(index) = self.folder_index(path) {
-            self.folders[index].project.open_file(path);
-        } else {
+        let index = self.folder_index(path).unwrap_or_else(|| {
             let config = ConfigChoice::Nearest;
-            let mut folder = ProjectFolder::open(path.to_owned(), FolderKind::SingleFile, config);
-            folder.project.open_file(path);
-            self.folders.push(folder);
-        }
+            self.folders.push(ProjectFolder::open(path.to_owned(), FolderKind::SingleFile, config));
+            self.folders.len() - 1
+        });
+
+        // The text comes first, because it can show that the file has another format.
         self.sync_text(path);
+        self.folders[index].project.open_file(path);
     }
 
     /// Passes the text of a document to all projects, or tells them that the document was closed.

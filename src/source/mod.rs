@@ -17,6 +17,7 @@ mod signals;
 pub(crate) mod spelling;
 pub(crate) mod temp_file;
 pub mod text;
+pub(crate) mod tool_directories;
 
 pub(crate) use boundary::{is_outside, repository_of};
 pub use documents::Documents;

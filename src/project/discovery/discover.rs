@@ -9,19 +9,9 @@ use super::hidden::HiddenDirectory;
 use super::search::FileSearch;
 use crate::config::{Config, ConfigFinder};
 use crate::source::Source;
-use crate::source::file_types::{FileType, is_backend_file, is_template, needs_content};
+use crate::source::file_types::{FileType, is_backend_file, needs_content};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
-
-/// Directories whose content a tool has downloaded or generated. Some tools refuse changes of it.
-const TOOL_DIRECTORIES: [&str; 6] = [
-    ".external_modules",
-    ".rootform",
-    ".terraform",
-    ".terragrunt-cache",
-    ".terragrunt-stack",
-    ".terraspace-cache",
-];
 
 /// Files that are skipped in directories, in addition to hidden files.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -87,6 +77,8 @@ pub(crate) struct SearchOutcome {
     pub(crate) duplicates: Vec<FileEntry>,
     /// The hidden directories with HCL files that were skipped, in order.
     pub(crate) hidden: Vec<HiddenDirectory>,
+    /// Whether `languages` made the search skip a file.
+    pub(crate) has_disabled_language: bool,
 }
 
 impl SearchOutcome {
@@ -142,28 +134,6 @@ impl SearchBounds<'_> {
 
     /// Enters all subdirectories, and follows symlinks to any place.
     pub(crate) const UNLIMITED: Self = Self { may_leave: &|_, _| true, is_entered: &|_| true };
-}
-
-/// Checks whether a path is in one of the [`TOOL_DIRECTORIES`].
-pub(crate) fn belongs_to_tool(path: &Path) -> bool {
-    path.iter().any(|name| TOOL_DIRECTORIES.iter().any(|directory| name == *directory))
-}
-
-/// Checks whether a search skips the file at `path` although it is named like HCL: it is a template, or its
-/// language is not selected and the configuration does not include the file explicitly.
-pub(crate) fn is_skipped(path: &Path, config: &Config) -> bool {
-    if is_template(path) {
-        return true;
-    }
-
-    let has_known_name = FileType::recognize(path).is_some() || needs_content(path);
-    if !has_known_name || selected_type(path, config).is_some() {
-        return false;
-    }
-
-    let is_included =
-        std::path::absolute(path).is_ok_and(|path| config.takes(config.for_globs(&path)));
-    !is_included
 }
 
 /// Returns the type of the file at `path`, if it has a language that the configuration selects.

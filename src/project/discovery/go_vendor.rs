@@ -14,10 +14,3 @@ pub(super) fn is_skipped_vendor_directory(path: &Path, finder: &ConfigFinder) ->
     let config = finder.for_directory(parent(path));
     !config.settings.include.names_skipped_directory(config.for_globs(path))
 }
-
-/// Checks whether the absolute `path` is in a skipped `vendor` directory. If the path is below the current directory,
-/// only the part after it is considered.
-pub(crate) fn is_vendored(path: &Path, finder: &ConfigFinder) -> bool {
-    let depth = finder.relative(path).components().count();
-    path.ancestors().take(depth).any(|directory| is_skipped_vendor_directory(directory, finder))
-}

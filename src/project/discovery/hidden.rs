@@ -5,25 +5,10 @@ use super::walk::{SearchRoot, without_leading_dot};
 use crate::config::ConfigFinder;
 use crate::db::parent;
 use crate::source::path::is_hidden;
+use crate::source::tool_directories::DirectoryTrait;
 use crate::text::PathText;
 use std::ffi::OsStr;
 use std::path::{Path, PathBuf, is_separator};
-
-/// The starts of the names of the directories in which programs keep copies or their own data.
-const CACHE_PREFIXES: [&str; 12] = [
-    ".bzr",
-    ".devbox",
-    ".direnv",
-    ".external_modules",
-    ".hg",
-    ".history",
-    ".infracost",
-    ".jj",
-    ".svn",
-    ".terra",
-    ".tflint.d",
-    ".tofu",
-];
 
 /// The entries that mark a directory as a cache, a Python environment or another repository.
 const CACHE_MARKERS: [&str; 3] = ["CACHEDIR.TAG", "pyvenv.cfg", ".git"];
@@ -39,11 +24,8 @@ pub(crate) struct HiddenDirectory {
 
 /// Checks whether a directory that is hidden, or is in a hidden directory, has no files of the user.
 pub(super) fn is_cache(path: &Path, name: &OsStr) -> bool {
-    let name = name.to_string_lossy();
-    let has_cache_name = name == ".git"
-        || name == "node_modules"
-        || (name.starts_with('.') && name.contains("cache"))
-        || CACHE_PREFIXES.iter().any(|prefix| name.starts_with(prefix));
+    let has_cache_name = DirectoryTrait::Cache.matches_name(name)
+        || (is_hidden(name) && name.to_string_lossy().contains("cache"));
     has_cache_name || CACHE_MARKERS.iter().any(|marker| path.join(marker).exists())
 }
 

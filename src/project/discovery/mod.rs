@@ -5,9 +5,10 @@
 pub mod discover;
 mod duplicates;
 pub mod error;
-pub(super) mod go_vendor;
+mod go_vendor;
 pub(crate) mod hidden;
 mod ignore_files;
+mod left_out;
 pub(super) mod scope;
 mod search;
 mod symlinks;
@@ -15,6 +16,8 @@ pub(super) mod unrelated;
 mod visited_directory;
 pub(super) mod walk;
 
+pub(crate) use left_out::UncheckedReason;
+pub(super) use left_out::PathFilter;
 pub(super) use scope::RunScope;
 pub(super) use unrelated::{has_other_format, is_unrelated};
 

@@ -148,8 +148,8 @@ impl RunScope {
             may_leave: &|path, file_type| may_follow_symlink(path, file_type, workspace),
             is_entered: &|directory| subdirectories.contains(directory),
         };
-        let SearchOutcome { mut discovered, mut duplicates, hidden } =
-            discover_with(paths, &self.search_options(leaves_out, workspace), bounds);
+        let mut outcome = discover_with(paths, &self.search_options(leaves_out, workspace), bounds);
+        let SearchOutcome { discovered, duplicates, .. } = &mut outcome;
 
         // Only a glob that ends in `*` can have matched a file of another format.
         let is_wanted = |entry: &FileEntry| {
@@ -164,7 +164,13 @@ impl RunScope {
         if leaves_out == LeavesOut::IgnoredAndExcluded {
             self.apply_configured_excludes(&mut discovered.files, workspace);
         }
-        SearchOutcome { discovered, duplicates, hidden }
+        outcome
+    }
+
+    /// Checks whether the paths have any file, if ignore files don't apply.
+    pub(crate) fn has_files_with_ignored(&self, workspace: &Workspace) -> bool {
+        let options = self.search_options(LeavesOut::Excluded, workspace);
+        !discover::discover(&self.paths, &options).files.is_empty()
     }
 
     /// Removes the files that the `core.excludesFile` of a repository ignores. A search does not read that file.

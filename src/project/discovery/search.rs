@@ -1,13 +1,10 @@
 //! The steps of [`discover`](super::discover::discover): the given paths are sorted into files and directories, the
 //! directories are walked, and the results are merged.
 
-use super::discover::{
-    Discovered, FileEntry, Options, SearchBounds, SearchOutcome, belongs_to_tool, by_path,
-    is_skipped,
-};
+use super::discover::{Discovered, FileEntry, Options, SearchBounds, SearchOutcome, by_path};
 use super::duplicates::{ResolvedFile, deduplicate};
 use super::error::{Problem, ProblemKind};
-use super::go_vendor::is_vendored;
+use super::left_out::{PathFilter, UncheckedReason};
 use super::walk::{FoundFile, OutsideFile, SearchRoot, walk};
 use crate::sort;
 use crate::source::file_types::FileType;
@@ -25,8 +22,8 @@ pub(super) struct FileSearch<'a> {
     problems: Vec<Problem>,
     /// The canonical paths of the directories of the `named_files`.
     canonical_directories: HashMap<PathBuf, PathBuf>,
-    /// Whether one of the given paths is excluded.
-    excluded: bool,
+    /// The reason for each of the given paths that is left out.
+    left_out: Vec<UncheckedReason>,
 }
 
 /// An existing path in the list of paths.
@@ -47,7 +44,7 @@ impl<'a> FileSearch<'a> {
             named_files: Vec::new(),
             problems: Vec::new(),
             canonical_directories: HashMap::new(),
-            excluded: false,
+            left_out: Vec::new(),
         }
     }
 
@@ -61,7 +58,7 @@ impl<'a> FileSearch<'a> {
 
     /// Walks the roots, and merges their files with the named files.
     pub(super) fn finish(self, bounds: SearchBounds<'_>) -> SearchOutcome {
-        let Self { options, roots, named_files, mut problems, excluded, .. } = self;
+        let Self { options, roots, named_files, mut problems, left_out, .. } = self;
         let walked = walk(&roots, options, bounds);
 
         problems.extend(walked.problems);
@@ -94,8 +91,12 @@ impl<'a> FileSearch<'a> {
         hidden.sort();
         hidden.dedup();
 
-        let discovered = Discovered { files, problems, excluded: excluded || walked.excluded };
-        SearchOutcome { discovered, duplicates, hidden }
+        let is_disabled = |reason: &UncheckedReason| *reason == UncheckedReason::DisabledLanguage;
+        let excluded = walked.excluded || !left_out.iter().all(is_disabled);
+        let has_disabled_language = walked.has_disabled_language || left_out.iter().any(is_disabled);
+
+        let discovered = Discovered { files, problems, excluded };
+        SearchOutcome { discovered, duplicates, hidden, has_disabled_language }
     }
 
     /// Records a path as a root or a named file. `path` is the [cleaned](clean_path) form of `given`.
@@ -114,8 +115,10 @@ impl<'a> FileSearch<'a> {
         let absolute = self.options.finder.absolute(path);
         let argument = PathArgument { index, path, absolute, is_symlink };
 
-        if self.options.force_exclude && self.is_excluded(&argument, &metadata) {
-            self.excluded = true;
+        if self.options.force_exclude
+            && let Some(reason) = PathFilter::here(self.options.finder).why_left_out(&argument.absolute)
+        {
+            self.left_out.push(reason);
             Ok(())
         } else if metadata.is_dir() {
             self.add_root(argument)
@@ -124,17 +127,6 @@ impl<'a> FileSearch<'a> {
         } else {
             Err(ProblemKind::NotRegular)
         }
-    }
-
-    /// Checks whether [`Options::force_exclude`] applies to a given path.
-    fn is_excluded(&self, argument: &PathArgument<'_>, metadata: &fs::Metadata) -> bool {
-        let PathArgument { path, absolute, .. } = argument;
-        let finder = self.options.finder;
-
-        finder.excludes(absolute)
-            || belongs_to_tool(finder.relative(absolute))
-            || is_vendored(absolute, finder)
-            || (metadata.is_file() && is_skipped(path, &finder.for_file(path)))
     }
 
     fn add_root(&mut self, argument: PathArgument<'_>) -> Result<(), ProblemKind> {

@@ -37,14 +37,15 @@ pub(crate) fn is_unrelated(entry: &FileEntry, scope: &RunScope, workspace: &Work
         && !may_be_hcl(&workspace.key(path), workspace.files())
 }
 
-/// Checks whether a changed file that isn't [unrelated](is_unrelated) gives too little evidence of being HCL. Shell
+/// Checks whether a file from a hook that isn't [unrelated](is_unrelated) gives too little evidence of being HCL. Shell
 /// settings like `A=1` are valid HCL, but formatting would break them.
 pub(crate) fn is_lookalike(entry: &FileEntry, scope: &RunScope, workspace: &Workspace) -> bool {
     let FileEntry { path, file_type, config, .. } = entry;
-    if scope.changed.is_none()
-        || !scope.options.overrides.force_exclude
-        || FileType::recognize(path).is_some()
-    {
+    if !scope.options.overrides.force_exclude || FileType::recognize(path).is_some() {
+        return false;
+    }
+    // A list of changes has every kind of file, including backups like `main.tf.orig`.
+    if scope.changed.is_none() && has_inner_hcl_extension(path) {
         return false;
     }
 
@@ -60,6 +61,15 @@ pub(crate) fn is_lookalike(entry: &FileEntry, scope: &RunScope, workspace: &Work
     let has_schema = subject.has_given_schema()
         || parsed.document().is_some_and(|document| subject.schema_link(document).is_some());
     !has_schema && !has_labeled_block(&parsed)
+}
+
+/// Checks for a name like `prod.tfvars.example`.
+fn has_inner_hcl_extension(path: &Path) -> bool {
+    let name = path.file_name().unwrap_or_default().to_string_lossy();
+    name.match_indices('.').any(|(dot, _)| {
+        let start = Path::new(&name[..dot]);
+        FileType::recognize(start).is_some() || file_types::is_backend_file(start)
+    })
 }
 
 /// Checks whether a file is valid HCL with a block like `listener "tcp" { … }`, at any depth.
@@ -114,8 +124,21 @@ fn is_json_for_hcl(entry: &FileEntry, parsed: &ParsedFile, workspace: &Workspace
         || analyzers::analyzer_for(&workspace.key(path), workspace.files()).is_some()
 }
 
+/// Like [`is_unrelated`], for a changed file at the absolute `path` that need not be part of the run.
+pub(crate) fn is_unrelated_change(path: &Path, files: Files<'_>) -> bool {
+    if FileType::of(path) != FileType::HCL || FileType::recognize(path).is_some() {
+        return false;
+    }
+
+    let config = files.config(path);
+    !config.takes(config.for_globs(path))
+        && (file_types::is_template(path)
+            || file_types::has_unrelated_name(path)
+            || !may_be_hcl(path, files))
+}
+
 /// Checks whether a file is valid HCL with some code, or starts like HCL and is not in the style of nginx.
-pub(crate) fn may_be_hcl(path: &Path, files: Files<'_>) -> bool {
+fn may_be_hcl(path: &Path, files: Files<'_>) -> bool {
     let first_line = first_line_of_code(&files.text(path).unwrap_or_default());
 
     // Finding all syntax errors in a large file of another format takes long, and its first line settles the question.

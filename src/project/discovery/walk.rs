@@ -9,6 +9,7 @@ use super::error::{Problem, ProblemKind};
 use super::go_vendor::is_skipped_vendor_directory;
 use super::hidden::{HiddenDirectory, is_cache};
 use super::ignore_files::IgnoreFiles;
+use super::left_out::PathFilter;
 use super::symlinks::{DirectoryLinks, SymlinkedFile};
 use super::visited_directory::VisitedDirectory;
 use crate::config::Config;
@@ -56,6 +57,8 @@ pub(super) struct WalkResult {
     pub(super) hidden: Vec<HiddenDirectory>,
     /// Whether the configuration excluded anything.
     pub(super) excluded: bool,
+    /// Whether there is a file in a language that the configuration doesn't select.
+    pub(super) has_disabled_language: bool,
 }
 
 impl WalkResult {
@@ -65,6 +68,7 @@ impl WalkResult {
         self.outside.extend(other.outside);
         self.hidden.extend(other.hidden);
         self.excluded |= other.excluded;
+        self.has_disabled_language |= other.has_disabled_language;
     }
 }
 
@@ -282,7 +286,14 @@ impl WalkThread<'_, '_> {
         }
 
         let name = path.file_name()?;
-        if directory.includes(name) { Some(FileType::of(path)) } else { None }
+        if directory.includes(name) {
+            return Some(FileType::of(path));
+        }
+
+        if directory.config.settings.languages.is_some() {
+            self.result.has_disabled_language |= FileType::recognize(path).is_some();
+        }
+        None
     }
 
     /// Records a source, or why it is skipped.
@@ -298,12 +309,29 @@ impl WalkThread<'_, '_> {
             Some(symlinked) if self.is_out_of_bounds(root, &path, file_type, &symlinked) => {
                 return self.add_outside_file(root, entry, path, symlinked);
             }
+            Some(symlinked) if self.is_left_out(root, &symlinked.target) => {
+                self.result.excluded = true;
+                return;
+            }
             Some(symlinked) => Some(symlinked.target),
             None => None,
         };
 
         let config = Arc::clone(&self.directory_of(root, entry.path()).config);
         self.result.files.push(FoundFile { path, file_type, config, root, target });
+    }
+
+    /// Checks whether the `target` of a symlink is left out, and so must not be changed under another name.
+    fn is_left_out(&self, root: usize, target: &Path) -> bool {
+        let Options { leaves_out, finder, .. } = *self.shared.options;
+        if leaves_out == LeavesOut::Nothing {
+            return false;
+        }
+
+        // A user who names an excluded directory also asks for the targets of its symlinks.
+        let filter = PathFilter::here(finder);
+        filter.why_left_out_as(target).is_some()
+            && filter.why_left_out_as(&self.shared.roots[root].canonical).is_none()
     }
 
     /// Checks whether a symlink leads out of the root, to a source that the bounds of the search do not allow.

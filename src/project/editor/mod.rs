@@ -11,8 +11,7 @@ pub use symbols::FileOccurrences;
 
 use super::diagnostics::FixTexts;
 use super::discovery::discover::FileEntry;
-use super::discovery::go_vendor::is_vendored;
-use super::discovery::has_other_format;
+use super::discovery::{PathFilter, UncheckedReason, has_other_format};
 use super::file::{FileDiagnostics, FilePurpose, FullDiagnostics, into_public};
 use super::fix::fixer::ProjectFixer;
 use super::fix::{FixFormatting, FixSelection, FixSource, format_fixed};
@@ -25,11 +24,10 @@ use crate::diagnostic::edit::{Edit, Safety, apply};
 use crate::diagnostic::full::PathBase;
 use crate::languages::interface::Analyzer;
 use crate::languages::interface::editor::{BasicEditor, CursorBlock, EditorCursor, LanguageEditor};
-use crate::languages::terraform::model::copies::is_downloaded_module;
 use crate::lint::fix::apply_fixes;
 use crate::lint::{custom, is_syntax_error, suppress_any};
 use crate::schema::{BodyId, Schema};
-use crate::source::file_types::{FileType, is_template};
+use crate::source::file_types::FileType;
 use crate::span::Span;
 use crate::syntax::document::{Document, Node};
 use std::mem;
@@ -37,17 +35,11 @@ use std::path::{Path, PathBuf};
 
 impl Project {
     /// Checks the file at `path` from now on as if it was requested, even if its name is not that
-    /// of an HCL file or if it is ignored. Returns `false` if the configuration excludes it, if it is in
-    /// a downloaded module or in vendored Go code, or if it is JSON without an extension of HCL.
+    /// of an HCL file or if it is ignored. Returns `false` if it is left out, as with `--force-exclude`, or if it
+    /// has another format.
     pub fn open_file(&mut self, path: &Path) -> bool {
         let path = self.workspace.finder.absolute(path);
-
-        // `rf-lint.toml` and templates are not HCL.
-        if path.ends_with(FILE_NAME) || is_template(&path) {
-            return false;
-        }
-        let finder = &self.workspace.finder;
-        if finder.excludes(&path) || is_downloaded_module(&path) || is_vendored(&path, finder) {
+        if path.ends_with(FILE_NAME) || self.why_left_out(&path).is_some() {
             return false;
         }
 
@@ -61,31 +53,30 @@ impl Project {
             return false;
         }
 
-        // A symlink can lead into a repository below the directory that has its configuration.
-        if self.is_excluded_behind_symlink(&entry.path) {
-            return false;
-        }
-
         self.discovery().add(entry, FilePurpose::Requested);
         self.mark_outdated_files();
         true
     }
 
-    fn is_excluded_behind_symlink(&self, path: &Path) -> bool {
-        // On Windows, `canonicalize` respells every path, which would load each configuration a second time.
-        path.ancestors().any(Path::is_symlink)
-            && path.canonicalize().is_ok_and(|target| self.workspace.finder.excludes(&target))
+    /// Returns why an editor must leave the file at the absolute `path` alone.
+    fn why_left_out(&self, path: &Path) -> Option<UncheckedReason> {
+        // The current directory of a server is arbitrary. It's the folder that the user has chosen.
+        let finder = &self.workspace.finder;
+        let folder = self.scope.searched_directories.first();
+        let start = folder.map(|folder| finder.absolute(&folder.given)).unwrap_or_default();
+        PathFilter::new(finder, &start).why_left_out(path)
     }
 
-    /// Checks for a JSON or Markdown file that no language claims, and that the configuration does not include.
+    /// Checks for a file in another format. Any other name is taken for HCL, since the user has told the editor so.
     fn is_unrelated_document(&self, entry: &FileEntry) -> bool {
         let FileEntry { path, file_type, config, .. } = entry;
-        if !file_type.is_json && *file_type != FileType::MARKDOWN {
-            return false;
+        if !file_type.is_json || FileType::recognize(path).is_some() {
+            return has_other_format(entry, &self.workspace);
         }
 
-        let has_language = FileType::recognize(path).is_some()
-            || analyzers::analyzer_for(&self.workspace.key(path), self.workspace.files()).is_some();
+        // An editor can pass on all JSON files, so one needs a language or has to be included.
+        let has_language =
+            analyzers::analyzer_for(&self.workspace.key(path), self.workspace.files()).is_some();
         let is_included =
             config.takes(config.for_globs(path)) && !has_other_format(entry, &self.workspace);
         !has_language && !is_included

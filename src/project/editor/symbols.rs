@@ -92,6 +92,13 @@ impl Project {
             if is_downloaded_module(&path) {
                 return Err(RenameError::Downloaded(symbol.name.clone()));
             }
+            if let Some(reason) = self.why_left_out(&path) {
+                return Err(RenameError::LeftOut {
+                    name: symbol.name.clone(),
+                    path: files.shown_name(&path),
+                    reason: reason.to_string(),
+                });
+            }
 
             let text = files.text(&path).unwrap_or_default();
             edited_files.push(FileEdits { path: self.display_path(&path), text, edits });

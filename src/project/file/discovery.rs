@@ -11,7 +11,7 @@ use crate::project::discovery::discover::{Discovered, FileEntry, SearchOutcome};
 use crate::project::discovery::scope::RunScope;
 use crate::project::discovery::unrelated;
 use crate::project::discovery::unrelated::{is_lookalike, is_unrelated};
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 /// Changes the list of the files of a project.
 pub(crate) struct FileDiscovery<'p> {
@@ -25,7 +25,7 @@ impl FileDiscovery<'_> {
     pub(crate) fn search_paths(&mut self) {
         self.scope.prepare(self.workspace);
 
-        let SearchOutcome { discovered, duplicates, hidden } =
+        let SearchOutcome { discovered, duplicates, hidden, has_disabled_language } =
             self.scope.discover(&self.scope.paths, self.workspace);
         let Discovered { mut files, mut problems, excluded } = discovered;
 
@@ -54,6 +54,7 @@ impl FileDiscovery<'_> {
         self.files.root_problems = Vec::new();
         self.files.hidden_directories = hidden;
         self.files.has_excluded_paths = excluded;
+        self.files.has_disabled_language = has_disabled_language;
     }
 
     /// Adds a file, unless it is already part of the project.
@@ -76,7 +77,7 @@ impl FileDiscovery<'_> {
         self.files.reserve(entries.len());
         self.workspace.reserve(entries.len());
 
-        let has_config_errors = !config_errors(self.workspace).is_empty();
+        let has_config_errors = !config_errors(self.scope, self.workspace).is_empty();
         let roots = &self.scope.searched_directories;
         let roots_have_no_symlinks =
             roots.iter().all(|root| self.workspace.finder.absolute(&root.given) == root.real);
@@ -151,9 +152,16 @@ impl FileDiscovery<'_> {
 }
 
 /// Returns the errors in all configurations that were read, and an error for each missing variable file that they name.
-pub(crate) fn config_errors(workspace: &Workspace) -> Vec<ConfigError> {
-    let configs = workspace.finder.loaded_configs();
-    let mut errors = workspace.finder.errors();
+pub(crate) fn config_errors(scope: &RunScope, workspace: &Workspace) -> Vec<ConfigError> {
+    // A walk never reads the configuration in an excluded directory. A hook has to, to find out that it is excluded.
+    let is_relevant = |directory: &Path| {
+        !scope.options.overrides.force_exclude || !workspace.finder.excludes(directory)
+    };
+
+    let mut configs = workspace.finder.loaded_configs();
+    configs.retain(|config| is_relevant(&config.directory));
+
+    let mut errors = workspace.finder.errors_where(is_relevant);
     for (table, directory) in all_tables(&configs) {
         errors.extend(missing_file_errors(table, directory, workspace.files()));
     }

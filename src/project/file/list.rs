@@ -39,6 +39,8 @@ pub(crate) struct FileList {
     pub(crate) hidden_directories: Vec<HiddenDirectory>,
     /// Whether `exclude` made the search skip anything.
     pub(crate) has_excluded_paths: bool,
+    /// Whether `languages` did.
+    pub(crate) has_disabled_language: bool,
 }
 
 impl Deref for FileList {

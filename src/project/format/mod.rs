@@ -16,7 +16,7 @@ use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::omission::SkipCause;
 use crate::fmt::canonical::Rejection;
 use crate::fmt::{Formatted, Formatter};
-use crate::lint::{Directives, LintSet, Options, check_file};
+use crate::lint::{Directives, Level, LintSet, Options, check_file};
 use crate::schema::find::SchemaFailure;
 use crate::source::Source;
 use crate::source::atomic_write::{ReplaceError, Replacer};
@@ -180,12 +180,14 @@ impl Project {
         replacer: &Replacer,
     ) -> Option<FormatResult> {
         // A file that has nothing to do with HCL, such as a script, was marked when the project was opened.
-        if let CheckState::Skipped(skip @ FileSkip { cause: SkipCause::Unrelated, .. }) = file.state
+        if let CheckState::Skipped(mut skip) = file.state
+            && matches!(skip.cause, SkipCause::Unrelated | SkipCause::Lookalike)
         {
-            return Some(FormatResult::Skipped(SkippedFile {
-                path: file.entry.path.clone(),
-                skip,
-            }));
+            // Unlike the linter, the formatter has no list of unchecked files that would name a lookalike.
+            if skip.cause == SkipCause::Lookalike {
+                skip.level = Level::Warn;
+            }
+            return Some(FormatResult::Skipped(SkippedFile { path: file.entry.path.clone(), skip }));
         }
 
         let buffer = mem::take(&mut buffers.text);

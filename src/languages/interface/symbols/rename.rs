@@ -32,6 +32,8 @@ pub(crate) enum RenameError {
     SyntaxError(String),
     #[error("cannot rename `{0}`: it is in a downloaded module")]
     Downloaded(String),
+    #[error("cannot rename `{name}`: `{path}` would have to change, but {reason}")]
+    LeftOut { name: String, path: String, reason: String },
     #[error("cannot rename `{0}`: `variables` in the configuration sets it")]
     SetInConfig(String),
     #[error("cannot rename `{name}`: {reason} at `{path}:{line}`")]

@@ -11,8 +11,7 @@ use crate::languages::terraform::edges::receivers_of_outputs;
 use crate::languages::terraform::environments::declared::find_all_file_users;
 use crate::languages::terragrunt::files_with_failures_of;
 use crate::project::analyzers;
-use crate::project::discovery::unrelated::may_be_hcl;
-use crate::source::file_types::{FileType, has_unrelated_name, is_template};
+use crate::project::discovery::unrelated::is_unrelated_change;
 use foldhash::{HashMap, HashSet};
 use indexmap::IndexSet;
 use std::any::{Any, TypeId};
@@ -294,15 +293,7 @@ fn find_units(changed: &[&Path], files: Files<'_>) -> Vec<(&'static dyn Analyzer
 /// Returns the analyzer of a file. A change can list large scripts and data files that clearly aren't HCL. Parsing them
 /// to make sure would take longer than checking all the code.
 fn analyzer_of(path: &Path, files: Files<'_>) -> Option<&'static dyn Analyzer> {
-    let is_included = || {
-        let config = files.config(path);
-        config.takes(config.for_globs(path))
-    };
-    let has_other_format = FileType::of(path) == FileType::HCL
-        && FileType::recognize(path).is_none()
-        && !is_included()
-        && (is_template(path) || has_unrelated_name(path) || !may_be_hcl(path, files));
-    if has_other_format { None } else { analyzers::analyzer_for(path, files) }
+    if is_unrelated_change(path, files) { None } else { analyzers::analyzer_for(path, files) }
 }
 
 /// Returns the paths of the units that the `changed` files belong to.

@@ -17,7 +17,7 @@ use crate::languages::terraform::deployment::deployed::nearest_module;
 use crate::languages::terraform::model::{Module, Role, SymbolKind};
 use crate::languages::terraform::overview::is_uncalled_library;
 use crate::languages::terraform::overview::listing::{AffectingFile, EnvironmentOverview, FileUse};
-use crate::project::discover::belongs_to_tool;
+use crate::source::tool_directories::DirectoryTrait;
 use changed_file::{ChangedFile, ChangedFiles, FileCategory};
 use removed_roots::{find_removed_roots, has_code};
 use roots::{ReachedRoots, RootIndex};
@@ -144,7 +144,7 @@ impl<'r> RootSearch<'_, 'r> {
         let ChangedFile { ref path, category, .. } = *self.change;
 
         // A tool has downloaded or generated the file, as in `.terraform`.
-        if belongs_to_tool(self.files.shown(path)) {
+        if DirectoryTrait::Managed.covers(self.files.shown(path)) {
             return FileOwner::Known;
         }
 

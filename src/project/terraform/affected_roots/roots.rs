@@ -7,7 +7,7 @@ use crate::languages::interface::{EdgeReason, UnitEdge};
 use crate::languages::terraform::model::Module;
 use crate::languages::terraform::overview::listing::{AffectingFile, FileUse};
 use crate::languages::terraform::overview::{can_be_planned, missing_variables};
-use crate::project::discover::belongs_to_tool;
+use crate::source::tool_directories::DirectoryTrait;
 use crate::source::path::is_hidden;
 use foldhash::HashMap;
 use std::collections::{BTreeMap, BTreeSet};
@@ -108,7 +108,7 @@ impl<'a> RootIndex<'a> {
 fn is_root(directory: &Path, repository: &Path, files: Files<'_>) -> bool {
     let Ok(relative) = directory.strip_prefix(repository) else { return false };
 
-    let is_cache = belongs_to_tool(relative)
+    let is_cache = DirectoryTrait::Managed.covers(relative)
         || (relative.iter().any(is_hidden) && files.is_ignored_or_excluded(directory));
     !is_cache && can_be_planned(directory, files)
 }

@@ -21,6 +21,7 @@ use crate::db::Files;
 use crate::diagnostic::omission::UnknownTarget;
 use crate::version::VersionConstraint;
 use installed::RemoteCall;
+use crate::source::tool_directories::DirectoryTrait;
 use std::path::{Path, PathBuf};
 
 /// The directory of the module that a call or a unit runs.
@@ -86,7 +87,5 @@ pub(crate) fn find_mapped_directory(
 
 /// Checks whether a path is in a copy that Terraform or Terragrunt has made. The next download would undo a change.
 pub(crate) fn is_downloaded_module(path: &Path) -> bool {
-    path.iter().any(|name| {
-        name == installed::DEFAULT_DATA_DIRECTORY || name == terragrunt_cache::CACHE_DIRECTORY
-    })
+    DirectoryTrait::Download.covers(path)
 }

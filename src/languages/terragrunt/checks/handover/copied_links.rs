@@ -1,6 +1,7 @@
 //! Finds the symlinks that Terragrunt has to copy, and that `rf` cannot follow. A broken one stops the run.
 
-use crate::db::{AllEntries, Derived, EntryKind, Files, TOOL_DIRECTORIES};
+use crate::db::{AllEntries, Derived, EntryKind, Files};
+use crate::source::tool_directories::DirectoryTrait;
 use crate::languages::terraform::deployment::unit_files::UnitFiles;
 use crate::source::path::relative_path;
 use std::path::{Path, PathBuf};
@@ -38,7 +39,7 @@ impl Derived for UnreadableLinks {
                     // An ignored directory, such as `build`, differs from machine to machine.
                     EntryKind::Directory => {
                         let path = directory.join(name);
-                        let is_of_tool = TOOL_DIRECTORIES.iter().any(|tool| name == tool);
+                        let is_of_tool = DirectoryTrait::Foreign.matches_name(name);
                         if !is_of_tool && !files.is_ignored(&path, kind) {
                             pending.push(path);
                         }

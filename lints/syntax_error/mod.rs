@@ -4,6 +4,7 @@
 //! - `src/languages/terraform/evaluation/questions/expression_file.rs`
 //! - `src/languages/terraform/grammar/mod.rs`
 //! - `src/lint/file.rs`
+//! - `src/project/file/skip.rs`
 //! - `src/project/terraform/upgrade/obstacles.rs`
 //! - `src/syntax/conflict.rs`
 //! - `src/syntax/json/error.rs`

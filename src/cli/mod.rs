@@ -44,7 +44,7 @@ pub fn run(arguments: impl IntoIterator<Item = OsString>) -> Status {
     };
 
     match &cli.command {
-        Command::Fmt(args) => fmt::run(args, terraform_flags, &arguments),
+        Command::Fmt(args) => fmt::run(args, terraform_flags),
         Command::Lint(args) => lint::run(LintCommand::Lint, args, matches),
         Command::Check(args) => {
             lint::run(LintCommand::Check { canonical: args.canonical.is_set }, &args.lint, matches)

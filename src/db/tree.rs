@@ -113,8 +113,7 @@ impl Files<'_> {
 
     /// Returns the files of all types and the symlinks below `root`, except in the directories of tools.
     pub(crate) fn entries_below(self, root: &Path) -> Vec<(PathBuf, EntryKind)> {
-        let is_searched =
-            |path: &Path| !DirectoryTrait::Opaque.matches(path);
+        let is_searched = |path: &Path| !DirectoryTrait::Opaque.matches(path);
 
         let mut entries = Vec::new();
         for (directory, _) in self.listings_below(root, &is_searched) {

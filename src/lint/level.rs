@@ -216,9 +216,7 @@ impl Levels {
 
         for (lint, levels) in lints::CATALOG.iter().zip(&mut self.built_in) {
             let BuiltInLevels { errors, warnings, mistakes } = levels;
-            for current in
-                [errors, warnings].into_iter().chain(mistakes)
-            {
+            for current in [errors, warnings].into_iter().chain(mistakes) {
                 let is_named = match name {
                     ALL_LINTS => true,
                     WARNINGS => *current == Level::Warn,

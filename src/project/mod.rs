@@ -217,7 +217,7 @@ impl Project {
     /// are detected by [`Project::check`].
     pub fn other_formats(&self) -> impl Iterator<Item = (&Path, OtherFormat)> {
         self.files.requested().filter_map(|file| match file.state {
-            CheckState::Skipped(skip) => {
+            CheckState::Skipped(skip, _) => {
                 Some((&*file.entry.path, not_hcl::closest_format(skip.cause)))
             }
             _ => None,
@@ -270,8 +270,8 @@ impl Project {
 
     /// Returns what has hidden files from a search that found none. This searches again, without the ignore files.
     pub(crate) fn why_empty(&self) -> impl Iterator<Item = UncheckedReason> {
-        let has_ignored_files =
-            !self.scope.options.overrides.no_ignore && self.scope.has_files_with_ignored(&self.workspace);
+        let has_ignored_files = !self.scope.options.overrides.no_ignore
+            && self.scope.has_files_with_ignored(&self.workspace);
         let reasons = [
             self.files.has_excluded_paths.then_some(UncheckedReason::Excluded),
             self.files.has_disabled_language.then_some(UncheckedReason::DisabledLanguage),

@@ -4,7 +4,7 @@ use super::LintOverrides;
 use crate::config::terraform::SourceMapping;
 use crate::config::{ConfigChoice, ConfigFinder, ConfigFlags};
 use crate::lint::settings::check_config;
-use crate::report::unformatted::RepeatedArguments;
+use crate::report::format_advice::FormatAdvice;
 use crate::source::Documents;
 use std::path::PathBuf;
 use std::sync::Arc;
@@ -41,8 +41,8 @@ pub(crate) struct RunOptions {
     pub(crate) ignores_baseline: bool,
     /// Whether all files get the canonical form, whatever their configuration says.
     pub(crate) canonical: bool,
-    /// The flags that the help for an unformatted file repeats.
-    pub(crate) format_flags: RepeatedArguments,
+    /// What the help for an unformatted file suggests.
+    pub(crate) format_advice: FormatAdvice,
 }
 
 impl From<Overrides> for RunOptions {

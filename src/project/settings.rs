@@ -83,7 +83,7 @@ impl Project {
     /// Returns why the last check has skipped the file at `path`, if it has.
     fn why_skipped(&self, path: &Path) -> Option<UncheckedReason> {
         match self.files[self.position(path)?].state {
-            CheckState::Skipped(skip) => Some(UncheckedReason::Skipped(skip.cause)),
+            CheckState::Skipped(skip, _) => Some(UncheckedReason::Skipped(skip.cause)),
             _ => None,
         }
     }

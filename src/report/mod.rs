@@ -10,6 +10,7 @@ mod excerpt;
 mod file_report;
 mod fingerprint;
 mod format;
+pub(crate) mod format_advice;
 mod github;
 mod gitlab;
 mod json;

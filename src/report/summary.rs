@@ -24,7 +24,7 @@ impl Counts {
     /// Counts one diagnostic.
     pub(crate) fn for_diagnostic(level: Level, diagnostic: &FullDiagnostic) -> Self {
         let safety = diagnostic.fix.as_ref().map(|fix| fix.safety);
-        let is_fixable = safety == Some(Safety::Safe) || diagnostic.is_fixed_by_formatting();
+        let is_fixable = safety == Some(Safety::Safe) || diagnostic.is_formatted_by_fix();
         Self {
             errors: usize::from(level == Level::Deny),
             warnings: usize::from(level == Level::Warn),

@@ -6,7 +6,6 @@ use crate::diagnostic::Diagnostic;
 use crate::diagnostic::full::{FormatPreview, FullDiagnostic};
 use crate::fmt::canonical::Rejection;
 use crate::span::Span;
-use crate::text::counted;
 use std::fmt::Write as _;
 use unicode_width::UnicodeWidthChar;
 
@@ -16,32 +15,11 @@ pub(crate) const NAME: &str = "unformatted-file";
 /// The page that `rf explain` shows for [`NAME`].
 pub(super) const PAGE: &str = include_str!("unformatted.md");
 
-/// The arguments that a suggested command needs to format files as this run would.
-#[derive(Clone, Default)]
-pub(crate) struct RepeatedArguments {
-    /// Each is quoted for the shell.
-    pub(crate) words: Vec<String>,
-    /// Whether the command also needs a setting that can't be shown.
-    pub(crate) omits_settings: bool,
-}
-
-impl RepeatedArguments {
-    /// Returns a phrase like "run `rf fmt --canonical`", which offers each of the `commands`.
-    fn suggest(&self, commands: &[&str]) -> String {
-        let words: String = self.words.iter().flat_map(|word| [" ", word]).collect();
-        let commands: Vec<String> =
-            commands.iter().map(|command| format!("`{command}{words}`")).collect();
-        let rest = if self.omits_settings { " with your other settings" } else { "" };
-        format!("run {}{rest}", commands.join(" or "))
-    }
-}
-
 /// Returns the diagnostic for a `text` that differs from the `formatted` text.
-pub(crate) fn changed(text: &str, formatted: &str, flags: &RepeatedArguments) -> FullDiagnostic {
+pub(crate) fn changed(text: &str, formatted: &str) -> FullDiagnostic {
     let span = first_changed_line(text, formatted);
-    let diagnostic = Diagnostic::new(NAME, span, "the file is not formatted")
-        .label("first difference")
-        .help(flags.suggest(&["rf check --fix", "rf fmt"]));
+    let diagnostic =
+        Diagnostic::new(NAME, span, "the file is not formatted").label("first difference");
     FullDiagnostic::from(diagnostic).fixed_by_formatting()
 }
 
@@ -111,10 +89,4 @@ fn cut_to_width(line: &str, width: usize) -> String {
         }
     }
     line.to_owned()
-}
-
-/// Returns a sentence such as "2 files are not formatted; run `rf fmt`".
-pub(crate) fn summary(count: usize, arguments: &RepeatedArguments) -> String {
-    let verb = if count == 1 { "is" } else { "are" };
-    format!("{} {verb} not formatted; {}", counted(count, "file"), arguments.suggest(&["rf fmt"]))
 }

@@ -1,6 +1,6 @@
 //! `rf fmt`: formats files, or shows what would change.
 
-use super::format_command;
+use super::format_command::format_advice;
 use crate::cli::args::terraform_flags::TerraformFlags;
 use crate::cli::args::{Color, FmtArgs};
 use crate::cli::files;
@@ -12,17 +12,19 @@ use crate::cli::output::progress::with_progress;
 use crate::cli::status::Status;
 use crate::lint::Level;
 use crate::project::{
-    FormatFailure, FormatMode, FormatResult, Project, SchemaFailure, SkippedFile,
+    Change, FormatFailure, FormatMode, FormatResult, Project, SchemaFailure, SkippedFile,
 };
-use crate::report::{FileReport, Format, Reporter, unformatted};
+use crate::report::{FileReport, Format, Reporter};
 use crate::source::file_types::FileType;
 use crate::source::raw_bytes::encode;
-use crate::text::{PathText, counted};
-use std::ffi::OsString;
-use std::path::Path;
+use crate::text::{PathText, counted, listed, quoted};
+use std::path::{Path, PathBuf};
 
-/// Runs the command. `arguments` is the command line without the flags of Terraform.
-pub(crate) fn run(args: &FmtArgs, terraform: TerraformFlags, arguments: &[OsString]) -> Status {
+/// Maximum number of files that the note about generated files names.
+const MAX_NAMED_GENERATED_FILES: usize = 3;
+
+/// Runs the command.
+pub(crate) fn run(args: &FmtArgs, terraform: TerraformFlags) -> Status {
     let color = if terraform.no_color == Some(true) { Color::Never } else { args.files.color };
     let mut output = CommandOutput::new(color);
     let on_change = OnChange::new(args, terraform);
@@ -46,17 +48,18 @@ pub(crate) fn run(args: &FmtArgs, terraform: TerraformFlags, arguments: &[OsStri
             }
 
             let results = format_files(&mut project, on_change);
-            let change_count = count_changes(&results);
+            let changed = changed_paths(&results);
             let broken_count = count_broken_files(&results) + project.problems().len();
             let status = report_results(results, on_change, &mut output);
             suggest_exclusion(broken_count, &mut output);
 
-            if explains_failure && change_count > 0 {
-                let arguments = format_command::arguments_of_fmt(&args.files, arguments);
-                output.error(&(unformatted::summary(change_count, &arguments) + diff_hint));
+            if explains_failure {
+                for sentence in explain_failed_check(&changed, args, terraform, &project) {
+                    output.error(&(sentence + diff_hint));
+                }
             }
             if on_change.action == FmtAction::Write && output.is_terminal() && !args.quiet {
-                output.print_sentence(&format!("reformatted {}", counted(change_count, "file")));
+                output.print_sentence(&format!("reformatted {}", counted(changed.len(), "file")));
             }
             if project.problems().is_empty() { status } else { Status::Io }
         }
@@ -65,7 +68,7 @@ pub(crate) fn run(args: &FmtArgs, terraform: TerraformFlags, arguments: &[OsStri
         }
         Ok(CommandInput::Stdin(project)) => {
             let results = project.format_files(on_change.mode());
-            let is_unformatted = count_changes(&results) > 0;
+            let is_unformatted = !changed_paths(&results).is_empty();
 
             // The name that `rf` made up for the text would mean nothing to the user.
             let mut on_change = on_change;
@@ -181,11 +184,49 @@ fn format_files(project: &mut Project, on_change: OnChange) -> Vec<FormatResult>
     results
 }
 
-fn count_changes(results: &[FormatResult]) -> usize {
-    results
-        .iter()
-        .filter(|result| matches!(result, FormatResult::Changed(_) | FormatResult::Diff(_)))
-        .count()
+fn changed_paths(results: &[FormatResult]) -> Vec<PathBuf> {
+    let path_of = |result: &FormatResult| match result {
+        FormatResult::Changed(path) | FormatResult::Diff(Change { path, .. }) => Some(path.clone()),
+        _ => None,
+    };
+    results.iter().filter_map(path_of).collect()
+}
+
+/// Returns the sentences that count the `unformatted` files, and say how to format them.
+fn explain_failed_check(
+    unformatted: &[PathBuf],
+    args: &FmtArgs,
+    terraform: TerraformFlags,
+    project: &Project,
+) -> Vec<String> {
+    let check_flags = [
+        ("--check", args.check),
+        ("-check", terraform.check == Some(true)),
+        ("--diff", args.diff),
+        ("-write=false", terraform.write == Some(false)),
+    ];
+    let given =
+        Vec::from_iter(check_flags.iter().filter(|(_, is_given)| *is_given).map(|(flag, _)| flag));
+    let change = format!("without {}", listed(&given, "and"));
+    let advice = format_advice(&args.files, args.canonical.is_set, args.schema.as_deref(), &change);
+
+    let mut paths = Vec::new();
+    let mut targets = Vec::new();
+    for path in unformatted {
+        match project.target_outside_run(path) {
+            Some(target) => targets.push(target),
+            None => paths.push(path.with_slashes()),
+        }
+    }
+
+    let mut sentences = Vec::new();
+    if !paths.is_empty() {
+        sentences.push(advice.summary(&paths));
+    }
+    if !targets.is_empty() {
+        sentences.push(advice.summary_of_symlinks(&targets));
+    }
+    sentences
 }
 
 /// Counts the files that cannot be read or parsed.
@@ -207,6 +248,7 @@ fn report_results(
 ) -> Status {
     let mut reporter = Reporter::new(Format::Text, output.error_style());
     let mut status = Status::Success;
+    let mut generated = Vec::new();
 
     for result in results {
         let file_status = match result {
@@ -232,9 +274,15 @@ fn report_results(
                 warn_of_unsorted(&path, &failure, output);
                 Status::Success
             }
+            FormatResult::TakenForGenerated(path) => {
+                generated.push(path);
+                Status::Success
+            }
         };
         status = status.max(file_status);
     }
+
+    note_generated_files(&generated, output);
     status
 }
 
@@ -260,6 +308,7 @@ fn format_stdin(project: &Project, on_change: OnChange, output: &mut CommandOutp
             }
             FormatResult::Skipped(file) => warn_of_skipped(file, output),
             FormatResult::NotSorted(path, failure) => warn_of_unsorted(&path, &failure, output),
+            FormatResult::TakenForGenerated(path) => note_generated_files(&[path], output),
             FormatResult::Changed(_) => {}
         }
     }
@@ -274,6 +323,26 @@ fn format_stdin(project: &Project, on_change: OnChange, output: &mut CommandOutp
 fn warn_of_skipped(mut file: SkippedFile, output: &mut CommandOutput) {
     file.skip.level = file.skip.level.min(Level::Warn);
     report_skipped(&file, output);
+}
+
+/// Names the files whose header has exempted them from the canonical form. People maintain some of them by hand.
+fn note_generated_files(paths: &[PathBuf], output: &mut CommandOutput) {
+    let names = Vec::from_iter(
+        paths.iter().take(MAX_NAMED_GENERATED_FILES).map(|path| path.with_slashes()),
+    );
+    let files = match paths.len() - names.len() {
+        0 => listed(&names, "and"),
+        others => format!("{} and {}", quoted(&names), counted(others, "other file")),
+    };
+
+    match paths.len() {
+        0 => {}
+        1 => output
+            .note(&format!("the canonical form skips {files}, whose header marks it as generated")),
+        _ => output.note(&format!(
+            "the canonical form skips {files}, whose headers mark them as generated"
+        )),
+    }
 }
 
 fn warn_of_unsorted(path: &Path, failure: &SchemaFailure, output: &mut CommandOutput) {

@@ -1,76 +1,69 @@
-//! The command that a failed format check suggests. It has to give the same result as the check.
+//! Collects the arguments that the [command suggested](FormatAdvice) by a failed format check has to repeat.
 //!
 //! A `--config KEY=VALUE` outside `[fmt]` is never repeated, because its value can be a secret.
 
 use crate::cli::args::FileArgs;
-use crate::report::unformatted::RepeatedArguments;
-use std::ffi::{OsStr, OsString};
-use std::path::{MAIN_SEPARATOR, Path};
+use crate::report::format_advice::{FormatAdvice, MAX_REPEATED_PATHS, SuggestedFiles, as_argument};
+use crate::text::PathText;
+use std::path::Path;
 
-/// Returns the flags of `rf check` that `rf fmt` and `rf check --fix` need to format the same way.
-pub(super) fn flags_of_check(
+/// Returns the advice for a run on `files`. With many paths, it says to run the command again with a `change`.
+pub(super) fn format_advice(
     files: &FileArgs,
     canonical: bool,
     schema: Option<&Path>,
-) -> RepeatedArguments {
-    let mut words: Vec<&OsStr> = Vec::new();
+    change: &str,
+) -> FormatAdvice {
+    let mut flags = Vec::new();
     if canonical {
-        words.push("--canonical".as_ref());
+        flags.push("--canonical".to_owned());
     }
     if let Some(schema) = schema {
-        words.extend(["--schema".as_ref(), schema.as_os_str()]);
+        push_option(&mut flags, "--schema", &schema.to_string_lossy());
     }
     if files.no_config {
-        words.push("--no-config".as_ref());
-    }
-    if files.no_ignore {
-        words.push("--no-ignore".as_ref());
+        flags.push("--no-config".to_owned());
     }
     for argument in files.config.repeatable_arguments() {
-        words.extend(["--config".as_ref(), argument.as_os_str()]);
+        push_option(&mut flags, "--config", &argument.to_string_lossy());
     }
-    repeated(&words, files)
-}
 
-/// Returns the `arguments` of `rf fmt` after the command, without the flags that keep it from writing.
-pub(super) fn arguments_of_fmt(files: &FileArgs, arguments: &[OsString]) -> RepeatedArguments {
-    let is_repeatable = |value: &[u8]| {
-        files
-            .config
-            .repeatable_arguments()
-            .any(|known| known.as_os_str().as_encoded_bytes() == value)
+    let reads_stdin = files.stdin_filename.is_some() || files.paths == [Path::new("-")];
+    let suggested_files = if reads_stdin || files.paths.len() > MAX_REPEATED_PATHS {
+        SuggestedFiles::Described(format!("run this command again {change}"))
+    } else {
+        SuggestedFiles::Arguments(file_arguments(files))
     };
 
-    let mut words: Vec<&OsStr> = Vec::new();
-    for argument in arguments.iter().skip(2) {
-        let bytes = argument.as_encoded_bytes();
-        if words.last().is_some_and(|flag| *flag == "--config") && !is_repeatable(bytes) {
-            words.pop();
-            continue;
-        }
-
-        let is_private =
-            bytes.strip_prefix(b"--config=").is_some_and(|value| !is_repeatable(value));
-        if !is_private && argument != "--check" && argument != "--diff" {
-            words.push(argument);
-        }
-    }
-
-    words.pop_if(|last| *last == "--");
-    repeated(&words, files)
-}
-
-fn repeated(words: &[&OsStr], files: &FileArgs) -> RepeatedArguments {
-    RepeatedArguments {
-        words: words.iter().map(|word| quote_for_shell(&word.to_string_lossy())).collect(),
+    FormatAdvice {
+        flags,
         omits_settings: files.config.has_unrepeatable_format_setting(),
+        files: suggested_files,
+        has_lint_flags: false,
     }
 }
 
-fn quote_for_shell(word: &str) -> String {
-    let is_plain = |c: char| c.is_alphanumeric() || "-_./=:,".contains(c) || c == MAIN_SEPARATOR;
-    if !word.is_empty() && word.chars().all(is_plain) {
-        return word.to_owned();
+/// Returns the arguments that select the files of a run.
+fn file_arguments(files: &FileArgs) -> Vec<String> {
+    let mut words = Vec::new();
+    if files.no_ignore {
+        words.push("--no-ignore".to_owned());
     }
-    format!("'{}'", word.replace('\'', r"'\''"))
+    if files.force_exclude {
+        words.push("--force-exclude".to_owned());
+    }
+    for glob in files.exclude.iter().flat_map(|globs| globs.as_written(Path::new(""))) {
+        push_option(&mut words, "--exclude", glob.pattern);
+    }
+
+    words.extend(files.paths.iter().map(|path| as_argument(&path.with_slashes())));
+    words
+}
+
+fn push_option(words: &mut Vec<String>, flag: &str, value: &str) {
+    if value.starts_with('-') {
+        words.push(format!("{flag}={value}"));
+    } else {
+        words.extend([flag.to_owned(), value.to_owned()]);
+    }
 }

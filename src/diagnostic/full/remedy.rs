@@ -27,6 +27,8 @@ pub(super) enum Remedy {
     UnsafeForOldTerraform,
     /// The formatter resolves the diagnostic.
     Formatting,
+    /// Like `Formatting`, in a file that this run must not write.
+    FormattingElsewhere,
     /// There is no fix, and a note says why.
     Refused(Arc<Refusal>),
     /// There is no fix, and only the JSON output says why.
@@ -183,7 +185,18 @@ impl FullDiagnostic {
         Self { remedy: Remedy::Formatting, ..self }
     }
 
+    /// Records that formatting the file resolves it, but only in a run on other paths.
+    #[must_use]
+    pub(crate) fn fixed_by_formatting_elsewhere(self) -> Self {
+        Self { remedy: Remedy::FormattingElsewhere, ..self }
+    }
+
     pub(crate) const fn is_fixed_by_formatting(&self) -> bool {
+        matches!(self.remedy, Remedy::Formatting | Remedy::FormattingElsewhere)
+    }
+
+    /// Checks whether `--fix` would resolve it by formatting its file.
+    pub(crate) const fn is_formatted_by_fix(&self) -> bool {
         matches!(self.remedy, Remedy::Formatting)
     }
 

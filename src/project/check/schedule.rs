@@ -184,7 +184,9 @@ impl<'p> Scheduler<'p> {
                 self.workspace,
             )
         {
-            return (CheckState::Skipped(skip), None);
+            let is_unformatted = checked.file_check.unformatted.is_some();
+            let kept = is_unformatted.then_some(AssertUnwindSafe(checked));
+            return (CheckState::Skipped(skip, kept), None);
         }
 
         // A file that cannot be read is checked as an empty text.

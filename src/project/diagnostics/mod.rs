@@ -12,14 +12,13 @@ mod of_file;
 mod omissions;
 mod skipped;
 pub(super) mod superseded;
+mod unformatted;
 mod unmatched_patterns;
 mod unused_settings;
 
 use super::discovery::discover::by_path;
 use super::discovery::hidden::HiddenDirectory;
-use super::file::{
-    CheckState, FileDiagnostics, FullDiagnostics, ProjectFile, SkippedFile, into_public,
-};
+use super::file::{FileDiagnostics, FullDiagnostics, ProjectFile, into_public};
 use super::secrets::Redactor;
 use super::{Project, affected};
 use crate::diagnostic::full::FullDiagnostic;
@@ -116,20 +115,6 @@ impl Project {
         warnings.filter(|(_, diagnostic)| is_likely_mistake(diagnostic)).count()
     }
 
-    /// Returns the files that the last check has skipped.
-    pub(crate) fn skipped_files(&self) -> impl Iterator<Item = SkippedFile> {
-        self.files.iter().filter(|file| file.is_checked_as_a_whole()).filter_map(|file| {
-            let CheckState::Skipped(mut skip) = file.state else { return None };
-
-            // The skip is not reported if a baseline hides its `skipped-file` diagnostic.
-            let results = self.reported_diagnostics(file, FixTexts::WithoutSecrets);
-            if results.is_none_or(|results| results.diagnostics.is_empty()) {
-                skip.level = Level::Allow;
-            }
-            Some(SkippedFile { path: file.entry.path.clone(), skip })
-        })
-    }
-
     /// Returns the checks that could not run, with the paths of their files or units as they are shown, in order.
     pub(crate) fn omissions(&self) -> Vec<(PathBuf, Omission)> {
         omissions::collect_omissions(self)
@@ -160,18 +145,8 @@ impl Project {
             !other_place.is_some_and(|place| self.baselines.has_entry_for(place))
         });
 
-        if let Some(unformatted) = file.unformatted(&self.scope) {
-            let FileDiagnostics { text, sensitive, .. } = results;
-            let diagnostic = match self.formatted_text(&file.entry.path, text, None) {
-                Some(formatted) if formatted != text => format_preview::with_first_change(
-                    unformatted.clone(),
-                    text,
-                    sensitive,
-                    &formatted,
-                ),
-                _ => unformatted.clone(),
-            };
-            results.diagnostics.push((Level::Deny, diagnostic));
+        if let Some(unformatted) = self.unformatted_diagnostic(file, &results) {
+            results.diagnostics.push((Level::Deny, unformatted));
         }
         Some(results)
     }
@@ -197,7 +172,8 @@ impl Project {
         }
 
         // This comes after the redaction, which can drop a help. It quotes no value.
-        let mut diagnostics = results.diagnostics.iter_mut().map(|(_, diagnostic)| diagnostic.text_mut());
+        let mut diagnostics =
+            results.diagnostics.iter_mut().map(|(_, diagnostic)| diagnostic.text_mut());
         if let Some(first) = diagnostics.find(|found| is_syntax_error(found)) {
             let overruled = file.checked().and_then(|checked| checked.skip_cause);
             file.explain_first_syntax_error(first, results.text, overruled, self);

@@ -19,7 +19,7 @@ impl ProjectFile {
     /// Returns the diagnostics, if there may be any. Secrets are not redacted yet, so the result must not
     /// be shown to the user.
     pub(crate) fn diagnostics(&self, project: &Project) -> Option<FullDiagnostics<'_>> {
-        if let CheckState::Skipped(skip) = self.state {
+        if let CheckState::Skipped(skip, _) = self.state {
             return self.skip_diagnostic(skip);
         }
         if !self.may_have_diagnostics() {
@@ -115,16 +115,19 @@ impl ProjectFile {
         }
     }
 
-    /// Returns the `skipped-file` diagnostic, if it is reported.
+    /// Returns the `skipped-file` diagnostic, if it is reported. An unformatted file has a result in any case.
     fn skip_diagnostic(&self, FileSkip { cause, level }: FileSkip) -> Option<FullDiagnostics<'_>> {
-        if !self.is_checked_as_a_whole() || level == Level::Allow {
+        let unformatted = self.checked_for_format();
+        if !self.is_checked_as_a_whole() || (level == Level::Allow && unformatted.is_none()) {
             return None;
         }
+
+        let skipped = (level != Level::Allow).then(|| (level, skipped_file::skipped(cause).into()));
         Some(FileDiagnostics {
             path: &self.entry.path,
-            text: "",
-            diagnostics: vec![(level, skipped_file::skipped(cause).into())],
-            sensitive: &[],
+            text: unformatted.map_or("", |checked| &checked.file_check.report.text),
+            diagnostics: Vec::from_iter(skipped),
+            sensitive: unformatted.map_or(&[], |checked| &checked.secrets.hidden),
         })
     }
 }

@@ -67,7 +67,7 @@ fn in_terms_of(file: &ProjectFile, mut omission: Omission) -> Omission {
 fn file_omissions(file: &ProjectFile, project: &Project) -> Vec<Omission> {
     let checked = match &file.state {
         CheckState::Checked(checked) => checked,
-        CheckState::Skipped(skip) => {
+        CheckState::Skipped(skip, _) => {
             let reason = OmissionReason::SkippedFile { cause: skip.cause };
             return vec![Omission::new(OmissionKind::File, reason)];
         }

@@ -95,7 +95,8 @@ impl<'a> PathFilter<'a> {
 
         let config = self.finder.for_file(path);
         let read = || Some(self.finder.documents().read(path).ok()?.text);
-        if selected_type_with(path, &config, read).is_some() || config.takes(config.for_globs(path)) {
+        if selected_type_with(path, &config, read).is_some() || config.takes(config.for_globs(path))
+        {
             return None;
         }
 

@@ -16,8 +16,8 @@ pub(super) mod unrelated;
 mod visited_directory;
 pub(super) mod walk;
 
-pub(crate) use left_out::UncheckedReason;
 pub(super) use left_out::PathFilter;
+pub(crate) use left_out::UncheckedReason;
 pub(super) use scope::RunScope;
 pub(super) use unrelated::{has_other_format, is_unrelated};
 

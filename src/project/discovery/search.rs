@@ -93,7 +93,8 @@ impl<'a> FileSearch<'a> {
 
         let is_disabled = |reason: &UncheckedReason| *reason == UncheckedReason::DisabledLanguage;
         let excluded = walked.excluded || !left_out.iter().all(is_disabled);
-        let has_disabled_language = walked.has_disabled_language || left_out.iter().any(is_disabled);
+        let has_disabled_language =
+            walked.has_disabled_language || left_out.iter().any(is_disabled);
 
         let discovered = Discovered { files, problems, excluded };
         SearchOutcome { discovered, duplicates, hidden, has_disabled_language }
@@ -116,7 +117,8 @@ impl<'a> FileSearch<'a> {
         let argument = PathArgument { index, path, absolute, is_symlink };
 
         if self.options.force_exclude
-            && let Some(reason) = PathFilter::here(self.options.finder).why_left_out(&argument.absolute)
+            && let Some(reason) =
+                PathFilter::here(self.options.finder).why_left_out(&argument.absolute)
         {
             self.left_out.push(reason);
             Ok(())

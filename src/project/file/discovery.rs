@@ -120,7 +120,7 @@ impl FileDiscovery<'_> {
             // It's only listed as not checked, because a full run wouldn't warn about it either.
             if is_lookalike && let Some(index) = self.files.unchecked.pop() {
                 let skip = FileSkip { cause: SkipCause::Lookalike, level: Level::Allow };
-                self.files[index].state = CheckState::Skipped(skip);
+                self.files[index].state = CheckState::Skipped(skip, None);
             }
             return;
         }
@@ -146,7 +146,7 @@ impl FileDiscovery<'_> {
             self.workspace,
         );
         if let Some(skip) = skip {
-            file.state = CheckState::Skipped(skip);
+            file.state = CheckState::Skipped(skip, None);
         }
     }
 }

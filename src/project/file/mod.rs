@@ -80,8 +80,8 @@ pub(super) enum CheckState {
     /// It was not checked yet, or the result is outdated.
     Unchecked,
     Checked(AssertUnwindSafe<Arc<CheckedFile>>),
-    /// It is not HCL 2.
-    Skipped(FileSkip),
+    /// It is not HCL 2, so it isn't linted. The result is kept if the formatter can still read it, and would change it.
+    Skipped(FileSkip, Option<AssertUnwindSafe<Arc<CheckedFile>>>),
     /// The check has panicked.
     Failed,
 }
@@ -93,7 +93,7 @@ impl CheckState {
             Self::Checked(checked) => {
                 checked.file_check.report.diagnostics.iter().any(|found| is_syntax_error(found))
             }
-            Self::Skipped(skip) => {
+            Self::Skipped(skip, _) => {
                 matches!(skip.cause, SkipCause::Encrypted { .. } | SkipCause::LfsPointer)
             }
             Self::Unchecked | Self::Failed => true,
@@ -156,6 +156,14 @@ impl ProjectFile {
         }
     }
 
+    /// Like [`Self::checked`], but includes a skipped file that is not formatted.
+    pub(super) fn checked_for_format(&self) -> Option<&CheckedFile> {
+        match &self.state {
+            CheckState::Skipped(_, Some(checked)) => Some(checked),
+            _ => self.checked(),
+        }
+    }
+
     /// Returns the text of the last check.
     pub(super) fn text(&self) -> Option<&str> {
         Some(&self.checked()?.file_check.report.text)
@@ -193,13 +201,13 @@ impl ProjectFile {
         if !self.is_checked_as_a_whole() || self.is_only_linted(scope) {
             return None;
         }
-        self.checked()?.file_check.unformatted.as_deref()
+        self.checked_for_format()?.file_check.unformatted.as_deref()
     }
 
     pub(super) fn may_have_diagnostics(&self) -> bool {
         match &self.state {
             CheckState::Checked(checked) => checked.may_be_reported,
-            CheckState::Skipped(_) => true,
+            CheckState::Skipped(..) => true,
             CheckState::Unchecked | CheckState::Failed => false,
         }
     }

@@ -2,16 +2,16 @@
 
 use super::ProjectFile;
 use crate::db::Workspace;
+use crate::diagnostic::Diagnostic;
 use crate::diagnostic::omission::SkipCause;
 use crate::lint::settings::FileLintSettings;
 use crate::lint::{Directives, Level};
-use crate::diagnostic::Diagnostic;
 use crate::messages::{skipped_file, syntax_error};
 use crate::project::Project;
+use crate::project::discovery::RunScope;
 use crate::project::not_hcl::target_of_link_stub;
 use crate::project::results::checked_file::{FileCheck, SingleCheck};
 use crate::project::stored_baseline::is_recorded_as_skipped;
-use crate::project::discovery::RunScope;
 use std::path::PathBuf;
 
 /// The reason for skipping a file, and the level at which that is reported.
@@ -51,13 +51,19 @@ impl FileSkip {
         let settings = FileLintSettings::of(&file.key, &file.entry.config, workspace.files());
         let is_reported =
             settings.reported.has(skipped_file::NAME) && !is_suppressed(cause, directives);
-        let level = if is_reported { settings.levels.level(skipped_file::NAME) } else { Level::Allow };
+        let level =
+            if is_reported { settings.levels.level(skipped_file::NAME) } else { Level::Allow };
         Some(Self { cause, level })
     }
 }
 
 /// Checks whether the user has accepted that a file is skipped: by allowing the lint, or through the baseline.
-fn is_accepted(file: &ProjectFile, cause: SkipCause, scope: &RunScope, workspace: &Workspace) -> bool {
+fn is_accepted(
+    file: &ProjectFile,
+    cause: SkipCause,
+    scope: &RunScope,
+    workspace: &Workspace,
+) -> bool {
     let files = workspace.files();
     let FileCheck { settings, directives, .. } = &*files.get::<SingleCheck>(&file.key).file_check;
 

@@ -69,7 +69,7 @@ impl Project {
 
     /// Returns the change that formats a file. The spans of the secrets in its new text are still missing.
     fn formatting_change(&self, file: &ProjectFile) -> Option<Change> {
-        let text = file.text()?;
+        let text = &*file.checked_for_format()?.file_check.report.text;
         let formatted = self.formatted_text(&file.entry.path, text, None)?;
 
         let secrets = self.secrets(file);

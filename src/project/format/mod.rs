@@ -2,11 +2,11 @@
 
 mod text;
 
-use super::formatter::file_formatter::FileFormatter;
+use super::formatter::file_formatter::{CanonicalExemption, FileFormatter};
 
 use super::discovery::error::ProblemKind;
 use super::file::{CheckState, FilePurpose, FileSkip, ProjectFile, SkippedFile};
-use super::formatter::skip_cause::find_skip_cause;
+use super::formatter::skip_cause::why_not_formatted;
 use super::not_hcl::closest_format;
 use super::secrets::Redactor;
 use super::{Change, Problem, Project, Text};
@@ -22,8 +22,9 @@ use crate::source::Source;
 use crate::source::atomic_write::{ReplaceError, Replacer};
 use crate::span::Span;
 use crate::syntax::other_format::OtherFormat;
+use crate::text::PathText;
 use std::mem;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::sync::atomic::Ordering;
 
 /// The action for files that are not formatted.
@@ -72,6 +73,8 @@ pub(crate) enum FormatResult {
     Skipped(SkippedFile),
     /// It keeps its order, because its schema can't be used. The file can also have another result.
     NotSorted(PathBuf, SchemaFailure),
+    /// It lacks the canonical form, because its header says that it's generated. It can also have another result.
+    TakenForGenerated(PathBuf),
     Failed(FormatFailure),
 }
 
@@ -98,7 +101,7 @@ impl From<FormatFailure> for FormatResult {
 impl FormatResult {
     fn into_public(self) -> Option<FormatOutcome> {
         Some(match self {
-            Self::NotSorted(..) => return None,
+            Self::NotSorted(..) | Self::TakenForGenerated(_) => return None,
             Self::Changed(path) => FormatOutcome::Changed(path),
             Self::Diff(change) => FormatOutcome::Diff(change),
             Self::Skipped(file) => {
@@ -140,8 +143,11 @@ impl Project {
             self.threads.progress.fetch_add(1, Ordering::Relaxed);
 
             let format = || {
-                let result = self.format_file(file, buffers, mode, &replacer);
-                self.not_sorted(file, result.as_ref()).into_iter().chain(result).collect()
+                let mut notes = Vec::new();
+                let result = self.format_file(file, buffers, mode, &replacer, &mut notes);
+                notes.extend(self.not_sorted(file, result.as_ref()));
+                notes.extend(result);
+                notes
             };
             Problem::catch(&file.entry.path, format)
                 .unwrap_or_else(|panic| vec![FormatFailure::NotRead(panic).into()])
@@ -158,6 +164,13 @@ impl Project {
         }
     }
 
+    /// Returns the target of the symlink at `path` as it is shown, if that is outside the searched directories.
+    pub(crate) fn target_outside_run(&self, path: &Path) -> Option<String> {
+        let file = self.file_at(path).filter(|file| file.purpose == FilePurpose::ReadOnly)?;
+        let files = self.workspace.files();
+        Some(files.shown_with_dots(&files.real_path(&file.key)).with_slashes())
+    }
+
     /// Returns why a file with this `result` keeps its order, unless it wasn't formatted at all.
     fn not_sorted(
         &self,
@@ -171,23 +184,27 @@ impl Project {
         Some(FormatResult::NotSorted(file.entry.path.clone(), failure))
     }
 
-    /// Formats a file. Returns `None` if it is formatted already.
+    /// Formats a file. Returns `None` if it is formatted already. Further results are added to `notes`.
     fn format_file(
         &self,
         file: &ProjectFile,
         buffers: &mut FormatBuffers,
         mode: FormatMode,
         replacer: &Replacer,
+        notes: &mut Vec<FormatResult>,
     ) -> Option<FormatResult> {
         // A file that has nothing to do with HCL, such as a script, was marked when the project was opened.
-        if let CheckState::Skipped(mut skip) = file.state
+        if let CheckState::Skipped(mut skip, _) = file.state
             && matches!(skip.cause, SkipCause::Unrelated | SkipCause::Lookalike)
         {
             // Unlike the linter, the formatter has no list of unchecked files that would name a lookalike.
             if skip.cause == SkipCause::Lookalike {
                 skip.level = Level::Warn;
             }
-            return Some(FormatResult::Skipped(SkippedFile { path: file.entry.path.clone(), skip }));
+            return Some(FormatResult::Skipped(SkippedFile {
+                path: file.entry.path.clone(),
+                skip,
+            }));
         }
 
         let buffer = mem::take(&mut buffers.text);
@@ -203,9 +220,9 @@ impl Project {
             }
         };
 
-        let result = self
-            .formatter(file)
-            .format_with(|context| buffers.formatter.format_in_context(&source.text, &context));
+        let (result, exemption) = self.formatter(file).format_and_explain(|context| {
+            buffers.formatter.format_in_context(&source.text, &context)
+        });
         let skip_cause = self.skip_cause(file, &source.text, &result);
         if let Some(cause) = skip_cause
             && let Some(skipped_file) = self.try_skip(file, cause)
@@ -213,6 +230,9 @@ impl Project {
             return Some(FormatResult::Skipped(skipped_file));
         }
 
+        if exemption == Some(CanonicalExemption::Generated) {
+            notes.push(FormatResult::TakenForGenerated(file.entry.path.clone()));
+        }
         let outcome = match result {
             Formatted::Unchanged => None,
             Formatted::Changed(text) => {
@@ -221,7 +241,9 @@ impl Project {
             Formatted::Rejected(reason) => {
                 Some(FormatFailure::Rejected(file.entry.path.clone(), reason).into())
             }
-            Formatted::Invalid(errors) => Some(self.invalid_outcome(file, &source, errors, skip_cause)),
+            Formatted::Invalid(errors) => {
+                Some(self.invalid_outcome(file, &source, errors, skip_cause))
+            }
         };
         buffers.text = source.text;
         outcome
@@ -241,7 +263,7 @@ impl Project {
         text: &str,
         result: &Formatted,
     ) -> Option<SkipCause> {
-        find_skip_cause(&file.key, file.entry.file_type, text, result, self.workspace.files())
+        why_not_formatted(&file.key, file.entry.file_type, text, result, self.workspace.files())
     }
 
     /// Writes the new `text` of a file, or only describes the change, depending on `mode`.

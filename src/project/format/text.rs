@@ -1,6 +1,7 @@
 //! Formats a text in memory, for an editor or after fixes.
 
 use crate::config::{FmtSettings, FmtStyle};
+use crate::db::ParsedFile;
 use crate::fmt::Formatted;
 use crate::project::Project;
 use crate::project::file::ProjectFile;
@@ -35,8 +36,20 @@ impl Project {
             return None;
         }
         match result {
-            Formatted::Changed(text) => Some(text),
+            Formatted::Changed(text) if !self.has_errors_of_other_format(file) => Some(text),
             _ => None,
         }
+    }
+
+    /// Checks whether the syntax errors of a file make the formatter skip it. A part of it can still be valid.
+    fn has_errors_of_other_format(&self, file: &ProjectFile) -> bool {
+        let parsed = self.workspace.files().get::<ParsedFile>(&file.key);
+        let errors: Vec<_> = parsed.errors().cloned().collect();
+        if errors.is_empty() {
+            return false;
+        }
+
+        let cause = self.skip_cause(file, &parsed.text, &Formatted::Invalid(errors));
+        cause.is_some_and(|cause| self.try_skip(file, cause).is_some())
     }
 }

@@ -1,24 +1,22 @@
 //! The format check of `rf check`, which reports the files that `rf fmt` would change.
 
 use super::file_formatter::FileFormatter;
-use super::skip_cause::find_skip_cause;
+use super::skip_cause::why_not_formatted;
 use crate::config::FmtStyle;
 use crate::db::{Files, ParsedFile};
 use crate::diagnostic::full::FullDiagnostic;
-use crate::diagnostic::omission::{OmissionKind, OmissionReason, Omissions, SkipCause};
+use crate::diagnostic::omission::{OmissionKind, OmissionReason, Omissions};
 use crate::fmt::{Formatted, Formatter};
-use crate::report::unformatted::{self, RepeatedArguments};
+use crate::report::unformatted;
 use crate::source::file_types::FileType;
 use std::cell::RefCell;
 use std::path::Path;
 
-/// Returns the diagnostic for a file that `rf fmt` would change, or could not format although it is valid. Its
-/// help repeats the `flags`.
+/// Returns the diagnostic for a file that `rf fmt` would change, or could not format although it is valid.
 pub(crate) fn check_formatting(
     path: &Path,
     file: &ParsedFile,
     style: &FmtStyle,
-    flags: &RepeatedArguments,
     omissions: &mut Omissions,
     files: Files<'_>,
 ) -> Option<Box<FullDiagnostic>> {
@@ -39,7 +37,7 @@ pub(crate) fn check_formatting(
 
     let diagnostic = match &result {
         Formatted::Unchanged | Formatted::Invalid(_) => return None,
-        Formatted::Changed(formatted) => unformatted::changed(text, formatted, flags),
+        Formatted::Changed(formatted) => unformatted::changed(text, formatted),
         Formatted::Rejected(reason) => unformatted::rejected(reason),
     };
 
@@ -48,14 +46,10 @@ pub(crate) fn check_formatting(
         return None;
     }
 
-    // Nor is a file that `rf fmt` would skip.
-    match find_skip_cause(path, file_type, text, &result, files) {
-        None => Some(Box::new(diagnostic)),
-        // The lints still check this file, so nothing else says that its format is not checked.
-        Some(cause @ (SkipCause::Pinned | SkipCause::Placeholders)) => {
-            omissions.add(OmissionKind::Format, OmissionReason::SkippedFile { cause }, None);
-            None
-        }
-        Some(_) => None,
+    // Nor is a file that `rf fmt` would skip. The lints may still check it, so nothing else might mention it.
+    if let Some(cause) = why_not_formatted(path, file_type, text, &result, files) {
+        omissions.add(OmissionKind::Format, OmissionReason::SkippedFile { cause }, None);
+        return None;
     }
+    Some(Box::new(diagnostic))
 }

@@ -36,6 +36,15 @@ pub(super) fn variable_file_at(path: &Path, files: Files<'_>) -> VariableFile {
     if files.storage() == Storage::Excerpt { VariableFile::Guessed } else { VariableFile::ByName }
 }
 
+/// Why a file doesn't get the canonical form.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(in crate::project) enum CanonicalExemption {
+    /// Its generator would undo the change.
+    Generated,
+    /// The form could break it.
+    NeedsItsQuotes,
+}
+
 /// A file with its settings. Every command formats through it, so that they all agree.
 #[derive(Clone, Copy)]
 pub(in crate::project) struct FileFormatter<'a> {
@@ -65,8 +74,16 @@ impl FileFormatter<'_> {
     /// Lets `format` run a formatter in the file's context.
     pub(crate) fn format_with(
         self,
-        mut format: impl FnMut(FormatContext<'_>) -> Formatted,
+        format: impl FnMut(FormatContext<'_>) -> Formatted,
     ) -> Formatted {
+        self.format_and_explain(format).0
+    }
+
+    /// Like [`Self::format_with`], but also returns why the result lacks changes of the canonical form.
+    pub(in crate::project) fn format_and_explain(
+        self,
+        mut format: impl FnMut(FormatContext<'_>) -> Formatted,
+    ) -> (Formatted, Option<CanonicalExemption>) {
         let by_name = FormatContext {
             variable_file: variable_file_at(self.path, self.files),
             ..FormatContext::new(self.file_type, self.style)
@@ -74,7 +91,7 @@ impl FileFormatter<'_> {
 
         // Only the canonical form depends on more than the file's name.
         if !self.style.canonical {
-            return format(by_name);
+            return (format(by_name), None);
         }
 
         let schema = self.schema();
@@ -90,22 +107,25 @@ impl FileFormatter<'_> {
 
         // This may search the repository, so it's only asked of files that would change.
         let is_changed = matches!(result, Formatted::Changed(_) | Formatted::Rejected(_));
-        if is_changed && self.is_exempt_from_canonical() {
+        if is_changed && let Some(exemption) = self.canonical_exemption() {
             let style = self.style.clone().with_canonical(false);
-            return format(FormatContext { style: &style, ..by_name });
+            let plain = format(FormatContext { style: &style, ..by_name });
+            let makes_difference = plain != result;
+            return (plain, makes_difference.then_some(exemption));
         }
-        result
+        (result, None)
     }
 
-    /// Checks whether the canonical form could break the file, or its generator would undo the change.
-    fn is_exempt_from_canonical(self) -> bool {
+    fn canonical_exemption(self) -> Option<CanonicalExemption> {
         let Self { path, file_type, files, .. } = self;
 
         // Fast path: most files start with a name, and so have no header to parse.
         let may_have_header =
             files.text(path).is_some_and(|text| !text.starts_with(char::is_alphabetic));
-        (may_have_header && files.get::<ParsedFile>(path).is_marked_as_generated())
-            || needs_its_quotes(path, file_type, files)
+        if may_have_header && files.get::<ParsedFile>(path).is_marked_as_generated() {
+            return Some(CanonicalExemption::Generated);
+        }
+        needs_its_quotes(path, file_type, files).then_some(CanonicalExemption::NeedsItsQuotes)
     }
 
     /// Returns why the file isn't sorted, if that's due to its schema.
@@ -113,7 +133,7 @@ impl FileFormatter<'_> {
         if !self.style.has_canonical_order() {
             return None;
         }
-        self.schema().err().filter(|_| !self.is_exempt_from_canonical())
+        self.schema().err().filter(|_| self.canonical_exemption().is_none())
     }
 
     /// Returns the type that the linter sees. A `web.hcl` can be a Nomad job, and an `env.hcl` can be Terragrunt.

@@ -12,7 +12,7 @@ use crate::source::file_types::{FileType, Form};
 use std::path::Path;
 
 /// Returns why a file with `text` should be left alone, given the `result` of formatting it.
-pub(crate) fn find_skip_cause(
+pub(crate) fn why_not_formatted(
     path: &Path,
     file_type: FileType,
     text: &str,
@@ -26,9 +26,9 @@ pub(crate) fn find_skip_cause(
         Formatted::Changed(_) if is_pinned(path, text, files) => Some(SkipCause::Pinned),
         Formatted::Changed(formatted) => {
             // For Terraform, the formatter turns `"${var.a}"` into `var.a` and `type = "string"` into
-            // `type = string`. This would break a template or a module for Terraform 0.11.
-            candidate.has_suspect_interpolations = file_type.language.form == Form::Terraform
-                && differs_beyond_layout(formatted, text);
+            // `type = string`. This would break a template or a module for Terraform 0.11. It unwraps in Rootform too.
+            candidate.has_suspect_interpolations =
+                file_type.language.form != Form::Layout && differs_beyond_layout(formatted, text);
             candidate
                 .skip_cause(files)
                 .or_else(|| has_placeholders(path, files).then_some(SkipCause::Placeholders))

@@ -40,7 +40,10 @@ const SIGNATURES: [Signature; 11] = [
         condition: Condition::None,
     },
     // Consul services
-    Signature { names: &["service", "services"], condition: Condition::UnlabeledContains(&["name"]) },
+    Signature {
+        names: &["service", "services"],
+        condition: Condition::UnlabeledContains(&["name"]),
+    },
     // Consul config entries
     Signature { names: &["Kind"], condition: Condition::None },
     Signature { names: &["kind"], condition: Condition::StartsWith("service-") },
@@ -63,12 +66,15 @@ impl Signature {
             return false;
         }
 
-        let contains = |names: &[&str]| item.children.iter().any(|child| names.contains(&child.name));
+        let contains =
+            |names: &[&str]| item.children.iter().any(|child| names.contains(&child.name));
         match self.condition {
             Condition::None => true,
             Condition::Contains(names) => contains(names),
             Condition::UnlabeledContains(names) => !item.has_labels && contains(names),
-            Condition::StartsWith(prefix) => item.string.is_some_and(|text| text.starts_with(prefix)),
+            Condition::StartsWith(prefix) => {
+                item.string.is_some_and(|text| text.starts_with(prefix))
+            }
         }
     }
 }

@@ -47,7 +47,9 @@ const SOPS_VALUE: &str = "ENC[AES256_GCM,";
 /// Returns the variant of the public [`OtherFormat`] that is closest to a cause.
 pub(super) const fn closest_format(cause: SkipCause) -> OtherFormat {
     match cause {
-        SkipCause::Hcl1 { .. } | SkipCause::Slips { .. } | SkipCause::OldTerraform => OtherFormat::Hcl1,
+        SkipCause::Hcl1 { .. } | SkipCause::Slips { .. } | SkipCause::OldTerraform => {
+            OtherFormat::Hcl1
+        }
         _ => OtherFormat::Template,
     }
 }

@@ -144,7 +144,7 @@ impl Derived for CheckedFile {
         };
 
         let is_shared = unit.is_some() && has_suppressions && files.aliases(path).len() > 1;
-        let skip_cause = find_skip_cause(path, &file_check, &from_unit, files);
+        let skip_cause = why_not_linted(path, &file_check, &from_unit, files);
         let needs_newer_tool = needs_newer_tool(path, &file_check, &from_unit, files);
         let fix_hazards = FixHazards::find(path, &file_check, &from_unit, files);
 
@@ -196,8 +196,8 @@ fn needs_newer_tool(
         && file_check.analyzer.is_some_and(|analyzer| analyzer.needs_newer_tool(path, files))
 }
 
-/// Returns why a file should be skipped, given all of its diagnostics.
-fn find_skip_cause(
+/// Returns why the diagnostics of a file are dropped. The formatter decides for itself, since it doesn't run the lints.
+fn why_not_linted(
     path: &Path,
     file_check: &FileCheck,
     from_unit: &[FullDiagnostic],
@@ -215,11 +215,9 @@ fn find_skip_cause(
     let has_suspect_interpolations = match file_type.semantics() {
         // References are not checked here, so a template may have only warnings.
         Semantics::Unknown => all_diagnostics(file_check, from_unit).next().is_some(),
-        // The variables of a template cause errors here. But a module for Terraform 0.11 may have only
-        // warnings, whose fixes would break it.
-        Semantics::Terraform => has_fix(file_check, from_unit),
-        // Files of the other languages need an error.
-        _ => false,
+        // Most variables of a template cause errors here. But one like `values` is valid in Terragrunt, and a module
+        // for Terraform 0.11 may have only warnings too. Their fixes would break the file.
+        _ => has_fix(file_check, from_unit),
     };
 
     let candidate = SkipCandidate {

@@ -190,14 +190,7 @@ impl SingleFileChecker<'_> {
         }
 
         let style = style_of(self.path, self.config, self.files);
-        check_formatting(
-            self.path,
-            self.parsed,
-            &style,
-            &options.format_flags,
-            omissions,
-            self.files,
-        )
+        check_formatting(self.path, self.parsed, &style, omissions, self.files)
     }
 
     /// Returns the built-in grammar of the language of the file.

@@ -25,7 +25,8 @@ impl Derived for RecordedSkips {
 pub(crate) fn is_recorded_as_skipped(path: &Path, files: Files<'_>) -> bool {
     // A run in an outer repository also records the files of its submodules.
     let repository = files.repository(parent(path));
-    let mut roots = repository.ancestors().filter(|root| *root == repository || files.is_git_root(root));
+    let mut roots =
+        repository.ancestors().filter(|root| *root == repository || files.is_git_root(root));
 
     roots.any(|root| {
         let Ok(relative) = path.strip_prefix(root) else { return false };

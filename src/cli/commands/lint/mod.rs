@@ -13,7 +13,7 @@ mod summary;
 
 pub(crate) use args::LintArgs;
 
-use super::format_command::flags_of_check;
+use super::format_command::format_advice;
 use crate::cli::files;
 use crate::cli::files::{CommandInput, PathMeaning};
 use crate::cli::output::CommandOutput;
@@ -22,12 +22,14 @@ use crate::cli::status::Status;
 use crate::diagnostic::omission::OmissionKind;
 use crate::lint::{Level, MISTAKES, Selection, known_names};
 use crate::project::{LintOverrides, Project, RunOptions};
+use crate::report::format_advice::{FormatAdvice, SuggestedFiles};
 use crate::suggest::{did_you_mean, similar_name};
 use crate::text::PathText;
 use args::levels_in_order;
 use clap::{ArgMatches, ValueEnum};
 use project_run::ProjectRun;
 use report::LintReport;
+use std::path::Path;
 
 /// The commands that take [`LintArgs`].
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -90,7 +92,7 @@ fn try_run(
     if let LintCommand::Check { canonical } = command {
         options.checks_format = true;
         options.canonical = canonical;
-        options.format_flags = flags_of_check(&args.files, canonical, args.schema.as_deref());
+        options.format_advice = advice_of_check(args, canonical);
     }
     options.ignores_baseline = args.no_baseline;
     options.source_map.clone_from(&args.source_map);
@@ -129,6 +131,25 @@ fn try_run(
     }
 
     lint(args, input, output)
+}
+
+/// Returns what `rf check` suggests for an unformatted file.
+fn advice_of_check(args: &LintArgs, canonical: bool) -> FormatAdvice {
+    let mut advice = format_advice(&args.files, canonical, args.schema.as_deref(), "with `--fix`");
+    advice.has_lint_flags =
+        [&args.select, &args.ignore, &args.allow].iter().any(|names| !names.is_empty());
+
+    if args.fix && !args.diff {
+        advice.files = SuggestedFiles::None;
+    } else if args.affected {
+        advice.files = SuggestedFiles::OneByOne;
+    } else if let SuggestedFiles::Arguments(arguments) = &mut advice.files
+        && args.files.paths == [Path::new(".")]
+    {
+        // This is the default, so both spellings get the same report.
+        arguments.pop();
+    }
+    advice
 }
 
 /// Opens the input, with the schemas of its providers and its baselines.

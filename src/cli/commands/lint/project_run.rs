@@ -87,6 +87,7 @@ impl ProjectRun<'_, '_> {
         if self.mode == FixMode::Write {
             for error in self.project.write(&mut fixes) {
                 self.output.error(&error.to_string());
+                self.report.summary.has_unwritten_fixes = true;
                 status = Status::Io;
             }
         }

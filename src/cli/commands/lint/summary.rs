@@ -32,6 +32,8 @@ pub(super) struct RunSummary {
     pub(super) files_with_unrelated_warnings: usize,
     pub(super) copied_files: Option<CopiedFileHint>,
     pub(super) applied_fixes: usize,
+    /// Whether `--fix` failed to write a file, so that suggesting it again would not help.
+    pub(super) has_unwritten_fixes: bool,
     /// A line for each file that `--fix` wrote.
     pub(super) changed_files: Vec<String>,
     /// The number of files that were formatted after the fixes.
@@ -185,7 +187,8 @@ impl RunSummary {
 
         // Empty counts read "no problems found", which is only true if all files were read.
         let warnings = self.counts.warnings + self.unused_settings().count();
-        let counts = Counts { warnings, ..self.counts };
+        let fixable = if self.has_unwritten_fixes { 0 } else { self.counts.fixable };
+        let counts = Counts { warnings, fixable, ..self.counts };
         let is_clean = counts == Counts::default();
         if !is_clean || (results.is_empty() && self.has_read_all_files) {
             results.push(if is_clean && self.hidden_by_baseline > 0 {

@@ -100,9 +100,10 @@ impl ModuleContext<'_> {
     }
 }
 
-/// Checks for a name such as `providers.gen.tf` or `generated_backend.tf`.
+/// Checks for a name such as `providers.gen.tf` or `generated_backend.tf`. In `pdf-gen.tf`, `gen` means a generator.
 fn has_generated_name(file: &ModuleFile) -> bool {
-    file.stem.split(['.', '_', '-']).any(|word| matches!(word, "gen" | "generated"))
+    file.stem.split('.').skip(1).any(|extension| extension == "gen")
+        || file.stem.split(['.', '_', '-']).any(|word| word == "generated")
 }
 
 /// Checks whether a document is in native syntax, and its first comments do not mark it as generated.

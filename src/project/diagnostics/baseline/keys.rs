@@ -4,11 +4,9 @@ use crate::db::ParsedFile;
 use crate::diagnostic::full::FullDiagnostic;
 use crate::languages::interface::FileReport;
 use crate::lint::Level;
-use crate::project::stored_baseline::{
-    BaselineKey, BaselineStatus, EntryPairing, pair_entries,
-};
 use crate::project::file::{FileDiagnostics, FullDiagnostics, ProjectFile};
 use crate::project::results::checked_file::CheckedFile;
+use crate::project::stored_baseline::{BaselineKey, BaselineStatus, EntryPairing, pair_entries};
 use crate::span::Span;
 use crate::syntax::document::Document;
 use std::path::Path;

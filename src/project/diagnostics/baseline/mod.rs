@@ -12,12 +12,10 @@ use super::superseded::OtherPlace;
 use crate::db::{Files, parent};
 use crate::diagnostic::full::FullDiagnostic;
 use crate::project::Project;
-use crate::project::stored_baseline::{
-    Baseline, BaselineKey, BaselineStatus, pair_entries,
-};
 use crate::project::discovery::BASELINE_FILE;
 use crate::project::file::{FullDiagnostics, ProjectFile};
 use crate::project::secrets::Redactor;
+use crate::project::stored_baseline::{Baseline, BaselineKey, BaselineStatus, pair_entries};
 use crate::source::Source;
 use crate::text::{PathText, listed};
 use keys::{compute_keys, match_entries, superseded_keys};

@@ -6,12 +6,12 @@ use crate::db::Files;
 use crate::diagnostic::Level;
 use crate::project::Project;
 use crate::project::diagnostics::FixTexts;
-use crate::project::stored_baseline::{
-    Baseline, BaselineKey, BaselineStatus, EntryPairing, pair_entries,
-};
 use crate::project::diagnostics::coverage::LintCoverage;
 use crate::project::discovery::BASELINE_FILE;
 use crate::project::file::{CheckState, FilePurpose, ProjectFile};
+use crate::project::stored_baseline::{
+    Baseline, BaselineKey, BaselineStatus, EntryPairing, pair_entries,
+};
 use crate::source::describe_io_error;
 use crate::source::temp_file::write_whole;
 use crate::text::PathText;

@@ -19,9 +19,9 @@ pub(crate) use source_map::{SourceMap, SourceMapFlags, has_source_map};
 use super::{Module, ModuleSource};
 use crate::db::Files;
 use crate::diagnostic::omission::UnknownTarget;
+use crate::source::tool_directories::DirectoryTrait;
 use crate::version::VersionConstraint;
 use installed::RemoteCall;
-use crate::source::tool_directories::DirectoryTrait;
 use std::path::{Path, PathBuf};
 
 /// The directory of the module that a call or a unit runs.

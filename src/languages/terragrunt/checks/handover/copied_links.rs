@@ -1,9 +1,9 @@
 //! Finds the symlinks that Terragrunt has to copy, and that `rf` cannot follow. A broken one stops the run.
 
 use crate::db::{AllEntries, Derived, EntryKind, Files};
-use crate::source::tool_directories::DirectoryTrait;
 use crate::languages::terraform::deployment::unit_files::UnitFiles;
 use crate::source::path::relative_path;
+use crate::source::tool_directories::DirectoryTrait;
 use std::path::{Path, PathBuf};
 
 /// Checks whether the source or the unit has such a symlink, at any depth.

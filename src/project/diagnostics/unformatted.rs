@@ -1,0 +1,42 @@
+//! Completes the diagnostic for an unformatted file with its first change, and with a command that formats it.
+
+use super::format_preview::with_first_change;
+use crate::diagnostic::full::FullDiagnostic;
+use crate::project::Project;
+use crate::project::file::{FilePurpose, FullDiagnostics, ProjectFile};
+use crate::report::format_advice::UnformattedFile;
+use crate::text::PathText;
+
+impl Project {
+    /// Returns the diagnostic for a file that is not formatted, if the run checks that. `results` are its other ones.
+    pub(super) fn unformatted_diagnostic(
+        &self,
+        file: &ProjectFile,
+        results: &FullDiagnostics<'_>,
+    ) -> Option<FullDiagnostic> {
+        let mut diagnostic = file.unformatted(&self.scope)?.clone();
+        if !diagnostic.is_fixed_by_formatting() {
+            return Some(diagnostic);
+        }
+
+        let path = file.entry.path.with_slashes();
+        let target = self.target_outside_run(&file.entry.path);
+        let unformatted = match &target {
+            Some(target) => UnformattedFile::Symlink { target },
+            None if file.purpose == FilePurpose::Requested => UnformattedFile::Requested(&path),
+            None => UnformattedFile::Affected(&path),
+        };
+        diagnostic.text_mut().help = self.scope.options.format_advice.help(unformatted);
+        if file.purpose != FilePurpose::Requested {
+            diagnostic = diagnostic.fixed_by_formatting_elsewhere();
+        }
+
+        let FullDiagnostics { text, sensitive, .. } = *results;
+        Some(match self.formatted_text(&file.entry.path, text, None) {
+            Some(formatted) if formatted != text => {
+                with_first_change(diagnostic, text, sensitive, &formatted)
+            }
+            _ => diagnostic,
+        })
+    }
+}

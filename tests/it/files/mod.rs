@@ -5,6 +5,7 @@ mod atomic_write;
 #[cfg(unix)]
 mod discovery;
 mod encodings;
+mod entry_points;
 #[cfg(target_os = "linux")]
 mod io_failures;
 mod selection;

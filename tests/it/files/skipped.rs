@@ -346,7 +346,7 @@ fn hcl_1_is_only_assumed_without_a_reader_of_hcl_2() {
         indoc! {r#"
             path "a"
             {
-              b = "${c("d")}"
+              policy = "${c("d")}"
             }
         "#},
     ];
@@ -641,7 +641,13 @@ fn named_files_of_other_formats_are_not_changed() {
     ] {
         let dir =
             TestDir::new(&[(name, untidy), ("rf-lint.toml", "[files]\ninclude = [\"*.txt\"]\n")]);
+
+        // A hook needs more evidence than an attribute, unless the name or the configuration shows HCL.
         dir.rf(&["fmt", "--force-exclude", name]).status(0);
+        let is_known = [".hcl", ".tfvars", ".txt"].iter().any(|extension| name.contains(extension));
+        assert_eq!(dir.read(name), if is_known { tidy } else { untidy }, "{name}");
+
+        dir.rf(&["fmt", name]).status(0);
         assert_eq!(dir.read(name), tidy, "{name}");
     }
 }
@@ -673,4 +679,18 @@ fn a_list_of_changes_can_contain_anything() {
     dir.rf(&[&["lint", "--affected", "-D", "warnings"][..], &paths].concat()).status(0).out("");
     dir.write("Settings", "# a\nb = [\n");
     dir.rf(&["lint", "--affected", "Settings"]).status(1);
+}
+
+#[test]
+fn changed_paths_in_one_argument_get_a_warning() {
+    let dir = TestDir::new(&[("README.md", ""), ("shop/main.tf", "")]);
+    for command in ["check", "environments"] {
+        for joined in ["removed.tf\nshop/main.tf", "README.md shop/main.tf", "shop/main.tf "] {
+            dir.rf(&[command, "--affected", joined])
+                .err_contains(&["`shop/main.tf` is treated as a single deleted file"]);
+        }
+
+        let run = dir.rf(&[command, "--affected", "copy of README.md"]);
+        assert!(!run.err.contains("warning"), "{run:#?}");
+    }
 }

@@ -80,7 +80,7 @@ fn hooks_skip_what_a_search_skips() {
             indoc! {r#"
                 path "a"
                 {
-                  b = 1
+                  policy = "read"
                 }
             "#},
         ),

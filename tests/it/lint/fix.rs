@@ -223,7 +223,7 @@ fn diagnostics_of_a_file_that_cannot_be_written_remain() {
     assert_eq!(status, 4);
     assert!(out.starts_with("a.hcl:1:1: warning[byte-order-mark]"), "{out}");
     assert!(err.starts_with("error: cannot write `a.hcl`"), "{err}");
-    assert!(err.ends_with("1 problem fixed, 1 warning; --fix would fix it\n"), "{err}");
+    assert!(err.ends_with("1 problem fixed, 1 warning\n"), "{err}");
     assert_eq!((text(&dir, "a.hcl").as_str(), text(&dir, "c.hcl").as_str()), (MARKED, "a = 1\n"));
 }
 

@@ -495,3 +495,17 @@ fn a_variable_that_a_script_sets_is_not_renamed() {
     assert_renamed("", &[VARIABLE, call, script], |_| ());
     assert_renamed("", &[VARIABLE, ("deploy.sh", "export TF_VAR_older=1\n")], |_| ());
 }
+
+#[test]
+fn a_rename_does_not_edit_a_file_that_is_left_out() {
+    let files = [
+        ("network/main.tf", "variable \"OLD\" {}\n"),
+        ("upstream/main.tf", "module \"a\" {\n  source = \"../network\"\n  OLD = 1\n}\n"),
+        ("rf-lint.toml", "files.exclude = ['upstream']\n"),
+    ];
+    let error = rename(&files, "new", |_| {}).err().expect("the rename is rejected");
+    assert!(
+        error.contains("upstream/main.tf` would have to change, but `exclude` matches it"),
+        "{error}"
+    );
+}

@@ -179,3 +179,18 @@ fn a_large_workspace_is_checked_in_steps_between_requests() {
     assert_eq!(client.lints("m0/main.tf"), ["unknown-symbol"]);
     assert_eq!(client.lints("m99/main.tf"), [""; 0]);
 }
+
+#[test]
+fn a_missing_folder_is_ignored() {
+    let files = [("live/main.tf", MAIN), ("other/main.tf", "broken = \n")];
+    let mut client = Client::new(&files);
+    let folder = |name: &str| json!({"uri": client.uri(name), "name": name});
+    let event = json!({"removed": [folder("")], "added": [folder("live"), folder("gone")]});
+    client.notify("workspace/didChangeWorkspaceFolders", json!({"event": event}));
+
+    // A file that is created there later is checked on its own.
+    client.dir.write("gone/main.tf", MAIN);
+    client.open_file("gone/main.tf");
+    assert_eq!(client.lints("gone/main.tf"), ["unknown-symbol"]);
+    assert_eq!(client.lints("other/main.tf"), [""; 0]);
+}

@@ -10,6 +10,7 @@
 use super::lexer::lex;
 use super::literal::is_trivia;
 use super::token::{Token, TokenKind};
+use super::validator::MAX_ERRORS;
 use crate::span::Span;
 
 /// Maximum nesting depth of a text that is recognized.
@@ -56,7 +57,8 @@ pub(crate) fn are_typical_slips(text: &str, errors: &[Span]) -> bool {
     tokens.retain(|token| token.kind != TokenKind::BlockComment);
     let is_in_one_line_block = mark_one_line_blocks(&tokens);
 
-    errors.iter().all(|error| {
+    // An error beyond the limit only says that there are too many.
+    errors.iter().take(MAX_ERRORS).all(|error| {
         let position = tokens.partition_point(|token| token.span.end <= error.start);
         is_slip_at(&tokens, position) && !is_in_one_line_block[position]
     })

@@ -694,3 +694,11 @@ fn changed_paths_in_one_argument_get_a_warning() {
         assert!(!run.err.contains("warning"), "{run:#?}");
     }
 }
+
+#[test]
+fn any_number_of_slips_fails_the_formatter() {
+    let text: String =
+        (0..2000).flat_map(|index| ["a".to_owned(), format!("{index} = 1,\n")]).collect();
+    let dir = TestDir::new(&[("app.hcl", &text)]);
+    dir.rf(&["fmt", "--check"]).status(1).err_contains(&["too many errors", "valid HCL 1"]);
+}

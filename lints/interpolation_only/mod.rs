@@ -13,15 +13,14 @@ use crate::diagnostic::refusal::FixHazard;
 use crate::languages::interface::DocumentPass;
 use crate::languages::rootform::passes::SourcePass;
 use crate::lint::declare_lint;
-use crate::schema::find::names_a_schema;
 use crate::source::file_types::{FileType, Language, Semantics};
 use crate::syntax::document::Document;
+use crate::syntax::hcl1;
 use crate::syntax::literal::{group, span_of};
 use crate::syntax::precedence::needs_parentheses;
 use crate::syntax::token::{Token, TokenKind as T};
 use crate::syntax::unwrap::{
-    ValuePosition, Wrapper, WrapperRole, find_wrappers, is_evidently_hcl2, parenthesize_key,
-    remove_wrappers,
+    ValuePosition, Wrapper, WrapperRole, find_wrappers, parenthesize_key, remove_wrappers,
 };
 use safety::{fix_hazard, has_runtime_name};
 use std::cell::LazyCell;
@@ -47,13 +46,13 @@ fn check(document: Document<'_>, language: &Language, out: &mut Vec<Diagnostic>)
         return;
     }
 
-    let Document::Native { text, tokens, outline } = document else { return };
-    let is_hcl2 =
-        LazyCell::new(|| is_evidently_hcl2(text, tokens, outline) || names_a_schema(document));
+    let Document::Native { text, tokens, .. } = document else { return };
+    let is_for_hcl1 =
+        LazyCell::new(|| hcl1::parse(text, &[]).is_some_and(|items| hcl1::has_signature(&items)));
 
     for wrapper in find_wrappers(text, tokens, document.words(T::OpenInterpolation)) {
         out.extend(match (wrapper.role, language.semantics) {
-            (WrapperRole::Value, _) => check_value(&wrapper, language, || *is_hcl2),
+            (WrapperRole::Value, _) => check_value(&wrapper, language, || *is_for_hcl1),
             (WrapperRole::Key, Semantics::Terraform | Semantics::Terragrunt) => {
                 object_key_diagnostic(wrapper.tokens)
             }
@@ -65,11 +64,11 @@ fn check(document: Document<'_>, language: &Language, out: &mut Vec<Diagnostic>)
     }
 }
 
-/// Reports a wrapper around a whole value. `is_hcl2` says whether the rest of the file shows that it's HCL 2.
+/// Reports a wrapper around a whole value. `is_for_hcl1` says whether the file's program reads HCL 1.
 fn check_value(
     wrapper: &Wrapper<'_>,
     language: &Language,
-    is_hcl2: impl Fn() -> bool,
+    is_for_hcl1: impl Fn() -> bool,
 ) -> Option<Diagnostic> {
     let text = wrapper.around.text;
 
@@ -80,7 +79,7 @@ fn check_value(
         return None;
     }
 
-    let hazard = fix_hazard(wrapper, language, is_hcl2);
+    let hazard = fix_hazard(wrapper, language, is_for_hcl1);
     Some(diagnostic(text, wrapper.tokens, ValuePosition::Other, hazard))
 }
 
@@ -103,7 +102,7 @@ fn operand_diagnostic(
         || document.tree_around(around.span).is_none();
     let position = if is_grouped { ValuePosition::Grouped } else { ValuePosition::Other };
 
-    diagnostic(around.text, wrapper.tokens, position, fix_hazard(wrapper, language, || true))
+    diagnostic(around.text, wrapper.tokens, position, fix_hazard(wrapper, language, || false))
 }
 
 /// Reports the key in `{ "${var.key}" = 1 }`, which the fix turns into `{ (var.key) = 1 }`.

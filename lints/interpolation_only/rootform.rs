@@ -11,9 +11,10 @@
 use super::{diagnostic, is_string};
 use crate::diagnostic::Diagnostic;
 use crate::languages::rootform::passes::Source;
+use crate::languages::rootform::typing::refers_to_name;
 use crate::schema::Value;
 use crate::syntax::document::{Document, ValueRef};
-use crate::syntax::literal::{elements, layers};
+use crate::syntax::literal::{elements, layers, span_of};
 use crate::syntax::token::{Token, TokenKind};
 use crate::syntax::unwrap::{ValuePosition, innermost};
 
@@ -69,6 +70,11 @@ fn check_wrapper(
     let depth = layers.iter().position(|layer| layer.is_wrapper)?;
     let wrapper = &value[layers[depth].tokens.clone()];
     let is_in_parentheses = depth > 0;
+
+    // Without its quotes, `"${name}"` would look like a text that only lacks quotes.
+    if matches!(expected, Value::Static) && refers_to_name(&text[span_of(wrapper).range()]) {
+        return None;
+    }
 
     // The formatter replaces a constant with its value, so it cannot keep a comment in parentheses there.
     let is_constant = matches!(expected, Value::Static | Value::Enum(_));

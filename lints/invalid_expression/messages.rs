@@ -56,10 +56,15 @@ pub(crate) fn plain_text(span: Span, attribute: &str, text: &str) -> Diagnostic 
 
     // Other single words are not valid expressions.
     if matches!(text, "true" | "false") || text.contains(['.', '(', '=', '<', '>', '!']) {
-        let edit = Edit::replace(span, format!("\"${{{text}}}\""));
-        return diagnostic.fix(Fix::risky("write the expression in `${…}`", [edit]));
+        return diagnostic.fix(wrap_in_interpolation(span, text));
     }
     diagnostic
+}
+
+/// Returns the unsafe fix that puts `${…}` around the `text` of the JSON string at `span`.
+pub(crate) fn wrap_in_interpolation(span: Span, text: &str) -> Fix {
+    let edit = Edit::replace(span, format!("\"${{{text}}}\""));
+    Fix::risky("write the expression in `${…}`", [edit])
 }
 
 /// Reports a JSON string with a syntax error.

@@ -3,6 +3,7 @@
 pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::Fix;
+use crate::diagnostic::name_remedies::name_remedy;
 use crate::span::{Name, Span};
 use crate::suggest::similar_name;
 use crate::text::{self, counted, grouped, listed};
@@ -94,9 +95,15 @@ pub(crate) fn unknown_function(name: &Name<'_>, functions: &[&str]) -> Diagnosti
     let diagnostic = error(name.span, format!("unknown function `{}`", name.text));
     match similar_name(&name.text, functions) {
         Some(suggestion) => diagnostic.suggest(name.span, suggestion),
-        None => diagnostic.help(format!("use {}", listed(functions, "or"))),
+        None => diagnostic
+            .help(format!("use {}", listed(functions, "or")))
+            .help_if_any(name_remedy("policy-function", &name.text)),
     }
 }
+
+/// The help for a `message` that refers to a name.
+pub(crate) const CONSTANT_MESSAGE_HELP: &str =
+    "messages are constant, so write the whole text in quotes, without variables or `${…}`";
 
 /// Reports a wrong number of arguments. `needs` describes the arguments that the function takes.
 pub(crate) fn arguments(span: Span, function: &str, needs: &str, count: usize) -> Diagnostic {

@@ -14,7 +14,9 @@
 //! }
 //! ```
 
-use crate::diagnostic::{Diagnostic, FileDiagnostic, Location};
+use crate::diagnostic::full::UnitDiagnostic;
+use crate::diagnostic::{Diagnostic, Location};
+use crate::id::{FileId, Id};
 use crate::languages::rootform::model::Rule;
 use crate::languages::rootform::passes::{RootContext, RootPass, Source, SourcePass};
 use crate::languages::rootform::root::Root;
@@ -61,7 +63,7 @@ fn composes_data_source(rule: &Rule<'_>) -> bool {
 }
 
 /// Reports `external = "allow"` in the links to a rule without a concept.
-fn check_external_targets(root: &Root, context: &RootContext<'_>, out: &mut Vec<FileDiagnostic>) {
+fn check_external_targets(root: &Root, context: &RootContext<'_>, out: &mut Vec<UnitDiagnostic>) {
     for (file, index) in root.files.iter().enumerate() {
         for (to, external) in &index.external_links {
             if to.kind != SymbolKind::Rule {
@@ -81,7 +83,7 @@ fn check_external_targets(root: &Root, context: &RootContext<'_>, out: &mut Vec<
             let diagnostic = Diagnostic::new(NAME, *external, message)
                 .related_at(location, "rule without `as`")
                 .help("add `as` to that rule, or remove `external`");
-            out.push(FileDiagnostic { file, diagnostic });
+            out.push(UnitDiagnostic::new(FileId::new(file), diagnostic));
         }
     }
 }

@@ -1,7 +1,9 @@
 //! The limits of Rootform for texts, expressions, lists, policy packs and `presentation.json`.
 
 use super::{DECLARATION, is_near, near_limit, percent_option};
-use crate::diagnostic::{Diagnostic, FileDiagnostic};
+use crate::diagnostic::Diagnostic;
+use crate::diagnostic::full::UnitDiagnostic;
+use crate::id::{FileId, Id};
 use crate::languages::rootform::expression::{ParsedExpr, Size};
 use crate::languages::rootform::model::{Member, Policy, Rule};
 use crate::languages::rootform::passes::{Presentation, RootContext, Source};
@@ -43,7 +45,7 @@ pub(super) fn check_source(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
 }
 
 /// Checks the totals over all files of a policy pack, and reports them at its manifest.
-pub(super) fn check_root(root: &Root, context: &RootContext<'_>, out: &mut Vec<FileDiagnostic>) {
+pub(super) fn check_root(root: &Root, context: &RootContext<'_>, out: &mut Vec<UnitDiagnostic>) {
     let Some((file, span)) = root.manifest() else { return };
     if root.kind != RootKind::Pack {
         return;
@@ -55,7 +57,7 @@ pub(super) fn check_root(root: &Root, context: &RootContext<'_>, out: &mut Vec<F
             let diagnostic =
                 near_limit(span, "this policy pack", total.count, total.limit, total.what)
                     .help("split it into several policy packs");
-            out.push(FileDiagnostic { file, diagnostic });
+            out.push(UnitDiagnostic::new(FileId::new(file), diagnostic));
         }
     }
 }

@@ -21,7 +21,9 @@
 mod built_in;
 mod peers;
 
-use crate::diagnostic::{Diagnostic, FileDiagnostic, Location, Texts};
+use crate::diagnostic::full::UnitDiagnostic;
+use crate::diagnostic::{Diagnostic, Location, Texts};
+use crate::id::{FileId, Id};
 use crate::languages::rootform::built_in_dialects::BuiltInPeerPass;
 use crate::languages::rootform::condition::{Cases, implies};
 use crate::languages::rootform::expression::{Expr, ParsedExpr};
@@ -52,7 +54,7 @@ const MAX_SHOWN: usize = 4;
 /// Maximum number of rules for one type whose conditions are compared in pairs.
 const MAX_COMPARED: usize = 200;
 
-fn check(root: &Root, context: &RootContext<'_>, out: &mut Vec<FileDiagnostic>) {
+fn check(root: &Root, context: &RootContext<'_>, out: &mut Vec<UnitDiagnostic>) {
     let mut rules = rules_with_shared_type(root);
     sort::by_key(&mut rules, |rule| (&rule.matching.of_type, &rule.matching.kind));
 
@@ -83,7 +85,7 @@ fn rules_with_shared_type(root: &Root) -> Vec<RuleRef<'_>> {
 }
 
 /// Compares rules that have the same `kind` and `type`. Each rule gets at most one diagnostic.
-fn check_group(group: &[RuleRef<'_>], texts: Texts<'_>, out: &mut Vec<FileDiagnostic>) {
+fn check_group(group: &[RuleRef<'_>], texts: Texts<'_>, out: &mut Vec<UnitDiagnostic>) {
     let conditions: Vec<_> = group.iter().map(|rule| rule.matching.condition()).collect();
     let mut compared_rules = Vec::with_capacity(group.len());
     for (position, rule) in group.iter().enumerate() {
@@ -115,7 +117,7 @@ fn check_overlaps(
     compared: &ComparedRule<'_>,
     group: &[ComparedRule<'_>],
     texts: Texts<'_>,
-) -> Option<FileDiagnostic> {
+) -> Option<UnitDiagnostic> {
     let rule = compared.rule;
 
     let mut fully_matched = Vec::new();
@@ -194,7 +196,7 @@ impl ComparedRule<'_> {
 }
 
 /// Creates the diagnostic for a rule with the same condition as the earlier rule `first`.
-fn same_resources(rule: &RuleRef<'_>, first: &RuleRef<'_>, texts: Texts<'_>) -> FileDiagnostic {
+fn same_resources(rule: &RuleRef<'_>, first: &RuleRef<'_>, texts: Texts<'_>) -> UnitDiagnostic {
     let message =
         format!("rule `{}` matches the same resources as `{}`", rule.name.name, first.name.name);
     ambiguous_match(rule, message, &[first], texts)
@@ -206,7 +208,7 @@ fn also_matches(
     overlap: RuleOverlap,
     others: &[&RuleRef<'_>],
     texts: Texts<'_>,
-) -> FileDiagnostic {
+) -> UnitDiagnostic {
     let resources = match overlap {
         RuleOverlap::Full => "the resources",
         RuleOverlap::Partial => "some resources",
@@ -228,7 +230,7 @@ fn ambiguous_match(
     message: String,
     others: &[&RuleRef<'_>],
     texts: Texts<'_>,
-) -> FileDiagnostic {
+) -> UnitDiagnostic {
     let mut diagnostic = Diagnostic::new(NAME, rule.header, message)
         .code(CODE)
         .help("change `where` so that only one rule matches each resource");
@@ -238,5 +240,5 @@ fn ambiguous_match(
         let location = Location { file: other_file, span: header };
         diagnostic = diagnostic.related_at(location, "other rule");
     }
-    FileDiagnostic { file: rule.file, diagnostic }
+    UnitDiagnostic::new(FileId::new(rule.file), diagnostic)
 }

@@ -1,7 +1,9 @@
 //! Rules of two dialects that match the same resources of one provider.
 
 use super::{CODE, MAX_COMPARED, NAME};
-use crate::diagnostic::{Diagnostic, FileDiagnostic};
+use crate::diagnostic::Diagnostic;
+use crate::diagnostic::full::UnitDiagnostic;
+use crate::id::{FileId, Id};
 use crate::languages::rootform::condition::{Cases, implies};
 use crate::languages::rootform::evidence::ProviderBinding;
 use crate::languages::rootform::passes::{Peer, RootContext};
@@ -9,12 +11,12 @@ use crate::languages::rootform::root::{Matched, Root, RuleRef};
 use crate::messages::unknown_match_type::is_impossible;
 use foldhash::HashMap;
 
-pub(super) fn check(root: &Root, context: &RootContext<'_>, out: &mut Vec<FileDiagnostic>) {
+pub(super) fn check(root: &Root, context: &RootContext<'_>, out: &mut Vec<UnitDiagnostic>) {
     (context.visit_peers)(&mut |peer| compare_with_peer(root, peer, out));
 }
 
 /// Reports each rule of `root` that overlaps with a rule of another dialect.
-fn compare_with_peer(root: &Root, peer: &Peer<'_>, out: &mut Vec<FileDiagnostic>) {
+fn compare_with_peer(root: &Root, peer: &Peer<'_>, out: &mut Vec<UnitDiagnostic>) {
     let Some(peer_name) = &peer.root.names.owner else { return };
 
     let mut peer_rules: HashMap<_, Vec<RuleRef<'_>>> = HashMap::default();
@@ -43,7 +45,7 @@ fn compare_with_peer(root: &Root, peer: &Peer<'_>, out: &mut Vec<FileDiagnostic>
             .code(CODE)
             .related_in((peer.texts)(peer_rule.file), peer_rule.header, "other rule")
             .help("change `where` or remove one rule, unless the dialects are never used together");
-        out.push(FileDiagnostic { file: rule.file, diagnostic });
+        out.push(UnitDiagnostic::new(FileId::new(rule.file), diagnostic));
     }
 }
 

@@ -7,8 +7,10 @@
 //! as = concept.zone # fixed
 //! ```
 
+use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, Fix};
-use crate::diagnostic::{Diagnostic, FileDiagnostic};
+use crate::diagnostic::full::UnitDiagnostic;
+use crate::id::{FileId, Id};
 use crate::languages::rootform::passes::{RootContext, RootPass};
 use crate::languages::rootform::root::{Key, Root};
 use crate::lint::declare_lint;
@@ -23,13 +25,13 @@ declare_lint! {
     passes: [RootPass(check)],
 }
 
-fn check(root: &Root, _context: &RootContext<'_>, out: &mut Vec<FileDiagnostic>) {
+fn check(root: &Root, _context: &RootContext<'_>, out: &mut Vec<UnitDiagnostic>) {
     let Some(dialect) = root.names.owner.as_deref() else { return };
 
     for (file, index) in root.files.iter().enumerate() {
         for reference in index.references() {
             if let Some(diagnostic) = check_reference(reference, dialect) {
-                out.push(FileDiagnostic { file, diagnostic });
+                out.push(UnitDiagnostic::new(FileId::new(file), diagnostic));
             }
         }
     }

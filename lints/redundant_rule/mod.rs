@@ -10,7 +10,9 @@
 //! }
 //! ```
 
-use crate::diagnostic::{Diagnostic, FileDiagnostic};
+use crate::diagnostic::Diagnostic;
+use crate::diagnostic::full::UnitDiagnostic;
+use crate::id::{FileId, Id};
 use crate::languages::rootform::passes::{RootContext, RootPass};
 use crate::languages::rootform::root::{Root, RuleIndex};
 use crate::languages::rootform::typing::SymbolKind;
@@ -26,7 +28,7 @@ declare_lint! {
     passes: [RootPass(check)],
 }
 
-fn check(root: &Root, context: &RootContext<'_>, out: &mut Vec<FileDiagnostic>) {
+fn check(root: &Root, context: &RootContext<'_>, out: &mut Vec<UnitDiagnostic>) {
     // Source that could not be parsed may refer to the rule.
     if !root.names_are_known() {
         return;
@@ -68,7 +70,7 @@ fn check(root: &Root, context: &RootContext<'_>, out: &mut Vec<FileDiagnostic>) 
         );
         let diagnostic = Diagnostic::new(NAME, rule.header, message)
             .help("add a link to or from this rule, or remove the rule and the concept");
-        out.push(FileDiagnostic { file, diagnostic });
+        out.push(UnitDiagnostic::new(FileId::new(file), diagnostic));
     }
 }
 

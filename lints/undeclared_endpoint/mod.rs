@@ -20,7 +20,9 @@
 
 mod fix;
 
-use crate::diagnostic::{Diagnostic, FileDiagnostic, Location, Texts};
+use crate::diagnostic::full::{FullDiagnostic, UnitDiagnostic};
+use crate::diagnostic::{Diagnostic, Location, Texts};
+use crate::id::{FileId, Id};
 use crate::languages::rootform::passes::{RootContext, RootPass};
 use crate::languages::rootform::root::{Emitted, LinkTarget, Root, RuleIndex};
 use crate::lint::declare_lint;
@@ -36,7 +38,7 @@ declare_lint! {
     passes: [RootPass(check)],
 }
 
-fn check(root: &Root, context: &RootContext<'_>, out: &mut Vec<FileDiagnostic>) {
+fn check(root: &Root, context: &RootContext<'_>, out: &mut Vec<UnitDiagnostic>) {
     // If a block or a reference is invalid, not all links and targets are known.
     if !root.names_are_known() {
         return;
@@ -53,8 +55,12 @@ fn check(root: &Root, context: &RootContext<'_>, out: &mut Vec<FileDiagnostic>) 
         }
         let Some(name) = &linked.rule.name else { continue };
 
-        let diagnostic = undeclared_endpoint(&name.name, &linked, context.texts);
-        out.push(FileDiagnostic { file: linked.file, diagnostic });
+        // Only a link with a `match` block reads `identity`.
+        let is_harmless = linked.rule.has_endpoint && !linked.has_link_with_match;
+        let diagnostic =
+            FullDiagnostic::from(undeclared_endpoint(&name.name, &linked, context.texts))
+                .harmless_if(is_harmless);
+        out.push(UnitDiagnostic::new(FileId::new(linked.file), diagnostic));
     }
 }
 
@@ -67,6 +73,7 @@ struct LinkedRule<'a> {
     first_link: Emitted<'a>,
     /// The attributes that the links to the rule compare: `id` for `by = target.id`.
     compared_attributes: BTreeSet<&'a str>,
+    has_link_with_match: bool,
     /// Whether another lint already reports a missing block, at one of the links.
     is_covered_by_other_lint: bool,
 }
@@ -78,6 +85,7 @@ fn linked_rules(root: &Root) -> impl Iterator<Item = LinkedRule<'_>> {
 
     for target in root.link_targets() {
         let attributes = compared_attributes(&target);
+        let has_link_with_match = target.links.iter().any(|emitted| emitted.link.by.is_some());
         let is_covered = is_covered_by_other_lint(&target, &attributes);
 
         for &(file, rule) in &target.rules {
@@ -87,9 +95,11 @@ fn linked_rules(root: &Root) -> impl Iterator<Item = LinkedRule<'_>> {
                     file,
                     first_link: target.links[0],
                     compared_attributes: BTreeSet::new(),
+                    has_link_with_match: false,
                     is_covered_by_other_lint: false,
                 });
             linked.compared_attributes.extend(&attributes);
+            linked.has_link_with_match |= has_link_with_match;
             linked.is_covered_by_other_lint |= is_covered;
         }
     }

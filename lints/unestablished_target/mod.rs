@@ -10,7 +10,9 @@
 //! }
 //! ```
 
-use crate::diagnostic::{Diagnostic, FileDiagnostic};
+use crate::diagnostic::Diagnostic;
+use crate::diagnostic::full::UnitDiagnostic;
+use crate::id::{FileId, Id};
 use crate::languages::rootform::passes::{RootContext, RootPass};
 use crate::languages::rootform::root::{Emitted, Key, Root};
 use crate::languages::rootform::typing::SymbolKind;
@@ -25,7 +27,7 @@ declare_lint! {
     passes: [RootPass(check)],
 }
 
-fn check(root: &Root, _context: &RootContext<'_>, out: &mut Vec<FileDiagnostic>) {
+fn check(root: &Root, _context: &RootContext<'_>, out: &mut Vec<UnitDiagnostic>) {
     // A rule that could not be parsed may assign the concept.
     if !root.is_whole() {
         return;
@@ -49,7 +51,7 @@ fn check(root: &Root, _context: &RootContext<'_>, out: &mut Vec<FileDiagnostic>)
         let message = format!("no rule assigns the concept `{name}`");
         let help = format!("add `as = concept.{name}` to a rule, or link to another concept");
         let diagnostic = Diagnostic::new(NAME, target.span, message).help(help);
-        out.push(FileDiagnostic { file, diagnostic });
+        out.push(UnitDiagnostic::new(FileId::new(file), diagnostic));
     }
 }
 

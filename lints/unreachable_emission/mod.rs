@@ -15,7 +15,9 @@
 //! }
 //! ```
 
-use crate::diagnostic::{Diagnostic, FileDiagnostic, Location, Texts};
+use crate::diagnostic::full::UnitDiagnostic;
+use crate::diagnostic::{Diagnostic, Location, Texts};
+use crate::id::{FileId, Id};
 use crate::languages::rootform::passes::{RootContext, RootPass};
 use crate::languages::rootform::root::{Emitted, LinkTarget, Root};
 use crate::languages::rootform::typing::SymbolKind;
@@ -32,7 +34,7 @@ declare_lint! {
 /// Maximum number of rules that a diagnostic refers to.
 const MAX_SHOWN: usize = 3;
 
-fn check(root: &Root, context: &RootContext<'_>, out: &mut Vec<FileDiagnostic>) {
+fn check(root: &Root, context: &RootContext<'_>, out: &mut Vec<UnitDiagnostic>) {
     // A rule that could not be parsed may have an `endpoint`.
     if !root.names_are_known() {
         return;
@@ -52,7 +54,7 @@ fn check(root: &Root, context: &RootContext<'_>, out: &mut Vec<FileDiagnostic>) 
         for emitted in &target.links {
             if target.is_unreachable(emitted.link) {
                 let diagnostic = unreachable_target(emitted, &target, context.texts);
-                out.push(FileDiagnostic { file: emitted.file, diagnostic });
+                out.push(UnitDiagnostic::new(FileId::new(emitted.file), diagnostic));
             }
         }
     }

@@ -1,14 +1,16 @@
 //! Definitions that a Rootform source root never refers to.
 
 use super::NAME;
-use crate::diagnostic::{Diagnostic, FileDiagnostic};
+use crate::diagnostic::Diagnostic;
+use crate::diagnostic::full::UnitDiagnostic;
+use crate::id::{FileId, Id};
 use crate::languages::rootform::passes::RootContext;
 use crate::languages::rootform::root::Root;
 use crate::languages::rootform::typing::SymbolKind;
 use crate::suggest::similar_name;
 use foldhash::HashSet;
 
-pub(super) fn check(root: &Root, _context: &RootContext<'_>, out: &mut Vec<FileDiagnostic>) {
+pub(super) fn check(root: &Root, _context: &RootContext<'_>, out: &mut Vec<UnitDiagnostic>) {
     // Source that could not be parsed may refer to the definition.
     if !root.names_are_known() {
         return;
@@ -50,6 +52,6 @@ pub(super) fn check(root: &Root, _context: &RootContext<'_>, out: &mut Vec<FileD
             _ => format!("use it in a rule with `as = {word}.{name}`, or remove it"),
         };
         let diagnostic = Diagnostic::new(NAME, definition.header, message).help(help);
-        out.push(FileDiagnostic { file: definition.file, diagnostic });
+        out.push(UnitDiagnostic::new(FileId::new(definition.file), diagnostic));
     }
 }

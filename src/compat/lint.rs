@@ -38,11 +38,13 @@ macro_rules! public_check {
     };
     (RootPass($check:path)) => {
         $crate::lint::Check::Root(|root, context, out| {
+            let mut found = Vec::new();
             $check(
                 root,
                 &$crate::languages::rootform::passes::RootContext::without_repository(context),
-                out,
+                &mut found,
             );
+            out.extend(found.into_iter().map($crate::diagnostic::FileDiagnostic::from));
         })
     };
     (PresentationPass($check:path)) => {

@@ -32,6 +32,8 @@ impl Assumptions {
     pub(crate) const TERRAFORM_1_7: Self = Self(1 << 9);
     /// The schema of the resource that an invalid path reads is not known, so it cannot decide about the fix.
     pub(crate) const UNKNOWN_SCHEMA: Self = Self(1 << 10);
+    /// The providers of the dialect are not known, so they cannot show that a bare word is a resource type.
+    pub(crate) const UNKNOWN_PROVIDERS: Self = Self(1 << 11);
 
     /// Returns the union of both sets.
     #[must_use]

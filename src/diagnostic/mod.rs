@@ -21,7 +21,7 @@ pub use level::Level;
 pub(crate) use level::Severity;
 pub use related::{Location, Related, RelatedFile};
 
-use self::edit::{Edit, Fix};
+use self::edit::{Edit, Fix, Safety};
 use crate::span::Span;
 use crate::suggest::{did_you_mean, is_plural_of};
 use crate::text::on_one_line;
@@ -332,6 +332,13 @@ impl Diagnostic {
 
         let fix = Fix::risky(help, edits);
         self.fix(fix)
+    }
+
+    /// Lets `--fix` apply its fix, if it has one.
+    pub(crate) const fn mark_fix_safe(&mut self) {
+        if let Some(fix) = &mut self.fix {
+            fix.safety = Safety::Safe;
+        }
     }
 
     /// Removes the fix and keeps its title as the help, for edits that cannot be applied.

@@ -339,3 +339,9 @@ impl From<UnitDiagnostic> for FileDiagnostic {
         Self { file: file.index(), diagnostic: diagnostic.into_public() }
     }
 }
+
+impl From<FileDiagnostic> for UnitDiagnostic {
+    fn from(FileDiagnostic { file, diagnostic }: FileDiagnostic) -> Self {
+        Self::new(FileId::new(file), diagnostic)
+    }
+}

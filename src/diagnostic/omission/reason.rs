@@ -31,10 +31,15 @@ pub(crate) enum OmissionReason {
     )]
     HiddenDirectory { pattern: String },
     /// The run has a `schema` that no file uses. `link` is its path from a file without a schema.
+    ///
+    /// The program that reads the file may reject `__schema`, and a hook wouldn't pass `--schema`.
     #[error(
-        "no file uses `{schema}`; to link it, add `__schema = \"{link}\"` to the file, or pass `--schema {schema}`"
+        "no file uses `{schema}`; to link it, add `# rf-lint: schema({link})` at the top of the file, or a `[[schema]]` table to `rf-lint.toml`"
     )]
     UnlinkedSchema { schema: String, link: String },
+    /// Like `UnlinkedSchema`, for a JSON file.
+    #[error("no file uses `{schema}`; to link it, add a `[[schema]]` table to `rf-lint.toml`")]
+    UnlinkedSchemaOfJson { schema: String },
     #[error(
         "standard input was read as plain HCL; pass `--stdin-filename` to set its language, or `--schema`"
     )]

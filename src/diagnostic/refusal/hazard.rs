@@ -14,6 +14,8 @@ pub(crate) enum FixHazard {
     NeedsCommonType,
     #[error("the file is a template or is read as HCL 1")]
     NeedsQuotes,
+    #[error("it is an index in an object key, which would become ambiguous")]
+    AmbiguousKey,
     #[error("`try` or `can` relies on `lookup` failing")]
     CaughtError,
     #[error("the key is sensitive or the value is not a map or object")]

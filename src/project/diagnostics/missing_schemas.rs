@@ -45,8 +45,12 @@ pub(super) fn find_missing_schemas(project: &Project) -> Vec<(PathBuf, Omission)
     for file in plain_files {
         let Some(schema) = nearest_to(file, &unused) else { break };
         let link = relative_path(parent(&file.key), &schema.key).with_slashes();
-        let reason =
-            OmissionReason::UnlinkedSchema { schema: schema.entry.path.with_slashes(), link };
+        let schema = schema.entry.path.with_slashes();
+        let reason = if file.entry.file_type.is_json {
+            OmissionReason::UnlinkedSchemaOfJson { schema }
+        } else {
+            OmissionReason::UnlinkedSchema { schema, link }
+        };
         omissions.push(omission_for(file, reason));
     }
     omissions

@@ -7,7 +7,6 @@
 
 mod bracket_tags;
 mod generators;
-mod hcl1_programs;
 mod link_stub;
 mod old_terraform;
 mod rendered;
@@ -195,7 +194,7 @@ impl SkipCandidate<'_> {
         let items = hcl1::parse(self.text, errors)?;
         let line = LineIndex::new(self.text).position(first.start).line;
 
-        if !hcl1_programs::has_signature(&items) && hcl1::are_typical_slips(self.text, errors) {
+        if !hcl1::has_signature(&items) && hcl1::are_typical_slips(self.text, errors) {
             return Some(SkipCause::Slips { line });
         }
         Some(SkipCause::Hcl1 { line })

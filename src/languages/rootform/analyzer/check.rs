@@ -14,8 +14,10 @@ use super::policies::PolicyReferences;
 use super::roots::{EnclosingRoot, SourceRoot};
 use super::{Rootform, presentation_path};
 use crate::db::Files;
+use crate::diagnostic::full::UnitDiagnostic;
 use crate::diagnostic::omission::{OmissionKind, OmissionReason, Omissions};
-use crate::diagnostic::{Assumptions, FileDiagnostic};
+use crate::diagnostic::{Assumptions, Diagnostic, FileDiagnostic};
+use crate::id::Id;
 use crate::languages::interface::{Analyzer, UnitReport};
 use crate::languages::rootform::evidence::{self, DialectProviders};
 use crate::languages::rootform::passes::{Peer, RootContext, check_presentation, check_root};
@@ -37,7 +39,7 @@ pub(super) fn check_unit(unit: &Path, files: Files<'_>) -> UnitReport {
     } else {
         check_without_manifest(&source, files)
     };
-    for FileDiagnostic { file, diagnostic } in diagnostics {
+    for UnitDiagnostic { file, diagnostic } in diagnostics {
         report.add(&source.paths[file], diagnostic);
     }
 
@@ -58,13 +60,13 @@ fn report_presentation(path: PathBuf, dialect: &Root, files: Files<'_>, report: 
 }
 
 /// Returns only the diagnostic for the missing manifest.
-fn check_without_manifest(source: &SourceRoot, files: Files<'_>) -> Vec<FileDiagnostic> {
+fn check_without_manifest(source: &SourceRoot, files: Files<'_>) -> Vec<UnitDiagnostic> {
     let is_manifest_expected = true;
     let mut diagnostics =
         source.root.check(is_manifest_expected, &|file| files.get(&source.paths[file]));
     diagnostics
         .retain(|FileDiagnostic { diagnostic, .. }| diagnostic.lint == missing_manifest::NAME);
-    diagnostics
+    diagnostics.into_iter().map(UnitDiagnostic::from).collect()
 }
 
 /// Returns the diagnostics of a source root, and records in `report` what could not be checked.
@@ -73,25 +75,27 @@ fn check_with_manifest(
     source: &SourceRoot,
     files: Files<'_>,
     report: &mut UnitReport,
-) -> Vec<FileDiagnostic> {
+) -> Vec<UnitDiagnostic> {
     report.unread.clone_from(&source.unread);
     if source.root.incomplete {
         report.omissions.add(OmissionKind::Names, OmissionReason::BrokenUnit, None);
     }
 
-    let mut diagnostics = run_passes(unit, source, files, &mut report.omissions);
-    diagnostics.extend(check_manifest_extension(source));
+    let mut all = run_passes(unit, source, files, &mut report.omissions);
+    let mut diagnostics = Vec::from_iter(check_manifest_extension(source));
     diagnostics.extend(check_nesting(unit, &source.root, files));
 
     let refuted_by_dialects = match source.root.kind {
         RootKind::Dialect => {
             check_dialect(unit, source, files, &mut diagnostics, report);
-            Assumptions::UNKNOWN_SCHEMA
+            Assumptions::UNKNOWN_SCHEMA.and(Assumptions::UNKNOWN_PROVIDERS)
         }
         RootKind::Pack => link_pack(unit, source, files, &mut diagnostics, report),
     };
-    record_refuted_assumptions(source, refuted_by_dialects, &diagnostics, files, report);
-    diagnostics
+    all.extend(diagnostics.into_iter().map(UnitDiagnostic::from));
+
+    record_refuted_assumptions(source, refuted_by_dialects, &all, files, report);
+    all
 }
 
 /// Runs the lints that see a whole root, with the configuration of its manifest first.
@@ -100,7 +104,7 @@ fn run_passes(
     source: &SourceRoot,
     files: Files<'_>,
     omissions: &mut Omissions,
-) -> Vec<FileDiagnostic> {
+) -> Vec<UnitDiagnostic> {
     let SourceRoot { root, paths, .. } = source;
     let manifest_path = match root.manifest() {
         Some((file, _)) => &paths[file],
@@ -125,7 +129,8 @@ fn run_passes(
     };
 
     let mut diagnostics = check_root(root, &context, &passes);
-    diagnostics.extend(check_built_in_peers(unit, source, &passes, files, omissions));
+    let from_peers = check_built_in_peers(unit, source, &passes, files, omissions);
+    diagnostics.extend(from_peers.into_iter().map(UnitDiagnostic::from));
     diagnostics
 }
 
@@ -196,13 +201,30 @@ fn check_dialect(
         if source.unread.contains(path) {
             continue;
         }
-        for original in &files.engine().file_report(path, files).diagnostics {
-            if original.assumptions.meet(Assumptions::UNKNOWN_SCHEMA) {
-                let diagnostic = evidence::review_fix(original, &index.evidence, &providers);
-                diagnostics.push(FileDiagnostic { file, diagnostic });
-            }
+        let file_report = files.engine().file_report(path, files);
+        for original in &file_report.diagnostics {
+            let diagnostic = if original.assumptions.meet(Assumptions::UNKNOWN_SCHEMA) {
+                evidence::review_fix(original, &index.evidence, &providers)
+            } else if original.assumptions.meet(Assumptions::UNKNOWN_PROVIDERS) {
+                review_bare_type(original, &file_report.text, root)
+            } else {
+                continue;
+            };
+            diagnostics.push(FileDiagnostic { file, diagnostic });
         }
     }
+}
+
+/// Returns the diagnostic for `type = aws_subnet` again. Its quotes are safe if a provider of the `dialect` has that prefix.
+fn review_bare_type(original: &Diagnostic, text: &str, dialect: &Root) -> Diagnostic {
+    let mut diagnostic = original.clone();
+    diagnostic.assumptions.remove(Assumptions::UNKNOWN_PROVIDERS);
+
+    let word = &text[original.span.range()];
+    if dialect.bindings().iter().any(|binding| binding.owns(word)) {
+        diagnostic.mark_fix_safe();
+    }
+    diagnostic
 }
 
 /// Reads all dialects that are available to the file at `path`.
@@ -219,12 +241,12 @@ fn available_dialects(path: &Path, files: Files<'_>) -> Vec<Arc<Root>> {
 fn record_refuted_assumptions(
     source: &SourceRoot,
     refuted_by_dialects: Assumptions,
-    root_diagnostics: &[FileDiagnostic],
+    root_diagnostics: &[UnitDiagnostic],
     files: Files<'_>,
     report: &mut UnitReport,
 ) {
     let reported_files: BTreeSet<usize> =
-        root_diagnostics.iter().map(|diagnostic| diagnostic.file).collect();
+        root_diagnostics.iter().map(|diagnostic| diagnostic.file.index()).collect();
     let has_own_diagnostics = |path: &PathBuf| {
         !source.unread.contains(path)
             && !files.engine().file_report(path, files).diagnostics.is_empty()

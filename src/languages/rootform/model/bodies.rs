@@ -14,7 +14,8 @@ use super::decoder::{CheckedBody, FileDecoder};
 use super::destinations::describe_fault;
 use super::misplaced_items::IntendedName;
 use crate::diagnostic::Diagnostic;
-use crate::diagnostic::edit::Edit;
+use crate::diagnostic::edit::{Edit, Fix};
+use crate::diagnostic::name_remedies::{item_remedy, item_rename};
 use crate::languages::rootform::built_in_dialects::BUILT_IN_DIALECTS;
 use crate::messages::{missing_attribute, unknown_attribute};
 use crate::schema::match_body::{Fault, FaultContext, check};
@@ -112,14 +113,15 @@ impl<'t> FileDecoder<'_, 't> {
             }
 
             let mut diagnostic = self.with_advice(describe_fault(fault, context), fault, owner);
-            if let Some((unknown, _)) = fault.unknown_name()
-                && let Some(intended) = intended_names.iter().find(|name| name.span == unknown.span)
-            {
-                diagnostic = diagnostic.help(unknown_attribute::help_for_missing(intended.name));
+            diagnostic = self.with_synonym(diagnostic, fault, context, intended_names);
+
+            // Rootform has no object values, so `match = { … }` can only be the block.
+            if let Some(edits) = body.form_fix(fault, context.schema, self.document) {
+                diagnostic = diagnostic.fix_from_help(Some(edits));
+                diagnostic.mark_fix_safe();
             }
 
-            let form_fix = body.form_fix(fault, context.schema, self.document);
-            let diagnostic = adapt(fault, diagnostic.fix_from_help(form_fix));
+            let diagnostic = adapt(fault, diagnostic);
             if let Fault::TooManyBlocks { again, .. } = fault {
                 let extent = again.header.to(again.span);
                 self.excess_blocks.push(ExcessBlock { extent, diagnostic });
@@ -127,6 +129,33 @@ impl<'t> FileDecoder<'_, 't> {
                 self.push(diagnostic);
             }
         }
+    }
+
+    /// Adds the advice for an item that has its name from another language.
+    ///
+    /// It's not enough that the item would fit a missing one: renaming `deny` to `assert` inverts the policy.
+    fn with_synonym(
+        &self,
+        diagnostic: Diagnostic,
+        fault: &Fault<'t, 'static>,
+        FaultContext { block_type, body, .. }: FaultContext<'_>,
+        intended_names: &[IntendedName],
+    ) -> Diagnostic {
+        let Some((unknown, _)) = fault.unknown_name() else { return diagnostic };
+        let declares = |name: &str| body.attribute(name).is_some() || body.block(name).is_some();
+
+        // The top level has no type, and other languages have rows for theirs.
+        let help = block_type.and_then(|_| item_remedy(block_type, &declares, &unknown.text));
+        let Some(new_name) = item_rename(block_type, &declares, &unknown.text) else {
+            return diagnostic.help_if_any(help);
+        };
+
+        let is_missing = |name: &IntendedName| name.span == unknown.span && name.name == new_name;
+        if !intended_names.iter().any(is_missing) {
+            return diagnostic;
+        }
+        let edit = Edit::replace(self.document.without_quotes(unknown.span), new_name);
+        diagnostic.fix(Fix::risky(unknown_attribute::help_for_missing(new_name), [edit]))
     }
 
     /// Adds an example of a missing attribute, or the fix that removes unexpected labels.

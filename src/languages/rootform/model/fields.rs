@@ -2,13 +2,15 @@
 
 use super::decoder::{CheckedBody, FileDecoder, LintCode};
 use super::{Field, Predicate, Reference, Traversal};
-use crate::diagnostic::Diagnostic;
-use crate::diagnostic::edit::Edit;
+use crate::diagnostic::edit::{Edit, Fix};
+use crate::diagnostic::{Assumptions, Diagnostic};
 use crate::languages::rootform::builtins;
 use crate::languages::rootform::expression::{ParsedExpr, parse_json, parse_native};
 use crate::languages::rootform::typing::{
-    PathPosition, Position, Static, Written, path, predicate, reference, static_json, static_native,
+    Expected, PathPosition, Position, Static, Written, path, predicate, reference, refers_to_name,
+    static_json, static_native,
 };
+use crate::messages::invalid_policy;
 use crate::messages::invalid_value::{self, AcceptedWords};
 use crate::schema::removal::element_removal;
 use crate::schema::{self, Value};
@@ -68,11 +70,8 @@ impl<'t> FileDecoder<'_, 't> {
         let first_diagnostic = self.diagnostics.len();
         let Some(string) = self.decode_string(attribute.value, format_args!("`{name}`")) else {
             let source = &self.text()[attribute.value.span().range()];
-            if let Some(help) = help_beyond_quotes(declared, source)
-                && let Some(diagnostic) = self.diagnostics.get_mut(first_diagnostic)
-            {
-                diagnostic.fix = None;
-                diagnostic.help = Some(help);
+            if let Some(diagnostic) = self.diagnostics.get_mut(first_diagnostic) {
+                refine_advice(diagnostic, declared, source);
             }
             return None;
         };
@@ -142,8 +141,29 @@ impl<'t> FileDecoder<'_, 't> {
         position: PathPosition,
     ) -> Option<Field<Traversal<'t>>> {
         let attribute = body.attribute(name)?;
+        let first_diagnostic = self.diagnostics.len();
         let traversal = self.decode_path(attribute.value, position);
+
+        if traversal.path.is_none()
+            && let Some(fix) = self.remove_brackets(attribute.value, Expected::Path(position))
+            && self.diagnostics.len() > first_diagnostic
+        {
+            // The report drops a fix that would delete a comment.
+            let diagnostic = self.diagnostics.remove(first_diagnostic);
+            self.report().push(diagnostic.fix(fix));
+        }
         Some(Field::new(attribute, traversal))
+    }
+
+    /// Returns the fix for `via = [source.id]`, a list whose only item is the `expected` value.
+    #[cold]
+    fn remove_brackets(&self, list: ValueRef<'t>, expected: Expected) -> Option<Fix> {
+        let text = self.text();
+        let [item] = list.elements(text)?[..] else { return None };
+
+        let edit = Edit::replace(list.span(), &text[item.span().range()]);
+        let is_valid = expected.accepts(&self.parse(item), text) && !edit.text.contains('\n');
+        is_valid.then(|| Fix::safe("remove the brackets", [edit]))
     }
 
     pub(super) fn decode_path(
@@ -241,7 +261,14 @@ impl<'t> FileDecoder<'_, 't> {
         if source.contains('\n') {
             return diagnostic;
         }
-        diagnostic.fix_from_help(Some(Edit::around(span, "[", "]")))
+
+        // A string like `"id, arn"` or `"all"` would be a valid item too, so only a reference is certain.
+        let mut diagnostic = diagnostic.fix_from_help(Some(Edit::around(span, "[", "]")));
+        let rule = Expected::Reference(Position::TargetRule);
+        if name == "rules" && rule.accepts(&self.parse(attribute.value), self.text()) {
+            diagnostic.mark_fix_safe();
+        }
+        diagnostic
     }
 
     pub(super) fn parse(&self, value: ValueRef<'t>) -> ParsedExpr<'t> {
@@ -252,17 +279,40 @@ impl<'t> FileDecoder<'_, 't> {
     }
 }
 
-/// Returns the help for a value that is not a string, if quotes around its `source` would not make it valid.
-fn help_beyond_quotes(declared: &schema::Attribute, source: &str) -> Option<String> {
-    let Value::Enum(keywords) = declared.value else { return None };
-    if keywords.contains(&source) {
-        return None;
+/// Adapts the general advice for a value that is not a string, which is usually to add quotes, to its attribute.
+fn refine_advice(diagnostic: &mut Diagnostic, declared: &schema::Attribute, source: &str) {
+    match (&declared.value, &*declared.name) {
+        // on_null = absent
+        (Value::Enum(keywords), name) if useful_keywords(name, keywords).contains(&source) => {
+            diagnostic.mark_fix_safe();
+        }
+        // external = true
+        (Value::Enum(keywords), name) if !keywords.contains(&source) => {
+            let strings: Vec<String> =
+                useful_keywords(name, keywords).iter().map(|word| in_quotes(word)).collect();
+            diagnostic.fix = None;
+            diagnostic.set_help(format!("write {}", listed(&strings, "or")));
+        }
+        // `type = aws_subnet`. The providers of the dialect decide whether that can only be a type.
+        (_, "type") if is_like_resource_type(source) => {
+            diagnostic.assumptions = diagnostic.assumptions.and(Assumptions::UNKNOWN_PROVIDERS);
+        }
+        // message = "${name} needs a subnet."
+        (_, "message") if refers_to_name(source) => {
+            diagnostic.fix = None;
+            diagnostic.set_help(invalid_policy::CONSTANT_MESSAGE_HELP);
+        }
+        _ => {}
     }
+}
 
-    // external = true
-    let strings: Vec<String> =
-        useful_keywords(&declared.name, keywords).iter().map(|word| in_quotes(word)).collect();
-    Some(format!("write {}", listed(&strings, "or")))
+/// Checks for one lowercase word like `aws_subnet`.
+fn is_like_resource_type(source: &str) -> bool {
+    let is_part = |part: &str| {
+        !part.is_empty()
+            && part.bytes().all(|byte| byte.is_ascii_lowercase() || byte.is_ascii_digit())
+    };
+    source.contains('_') && source.split('_').all(is_part)
 }
 
 /// Returns the `keywords` of an attribute that are worth suggesting. Most kinds of `match` blocks never match.

@@ -2,6 +2,7 @@
 
 use super::decoder::{CheckedBody, FileDecoder};
 use super::{Field, Manifest};
+use crate::diagnostic::edit::{Edit, Fix};
 use crate::languages::rootform::builtins;
 use crate::languages::rootform::typing::Static;
 use crate::languages::rootform::value::{MAX_STRING, version_fault};
@@ -113,14 +114,24 @@ impl<'t> FileDecoder<'_, 't> {
 
     /// Returns the `version` of a manifest, or reports it if it is invalid.
     fn decode_version(&mut self, body: &CheckedBody<'t>) -> Option<Field<Static<'t>>> {
-        let field = self.string_field(body, "version")?;
+        let first_diagnostic = self.diagnostics.len();
+        let field = self.string_field(body, "version");
 
-        let version = &field.value;
-        if let Some(reason) = version_fault(&version.value) {
+        if let Some(Field { value: version, .. }) = &field {
+            let Some(reason) = version_fault(&version.value) else { return field };
             self.push(invalid_value::version(version.span, &version.value, reason));
-            return None;
         }
-        Some(field)
+
+        // Quotes alone don't repair `version = 1.0`.
+        let span = body.attribute("version")?.value.span();
+        if let Some(version) = completed_version(&self.text()[span.range()])
+            && let Some(diagnostic) = self.diagnostics.get_mut(first_diagnostic)
+        {
+            let string = format!("\"{version}\"");
+            diagnostic
+                .set_fix(Fix::risky(format!("write `{string}`"), [Edit::replace(span, string)]));
+        }
+        None
     }
 
     /// Like [`Self::decode_version`], and also applies the limit for the strings of a policy pack.
@@ -142,4 +153,14 @@ impl<'t> FileDecoder<'_, 't> {
         }
         Some(field)
     }
+}
+
+/// Returns the version that `source` stands for: `1.0.0` for `1.0`, `"1.0"`, and `"v1.0.0"`. Unlike in a constraint, a
+/// missing number can only be zero.
+fn completed_version(source: &str) -> Option<String> {
+    let numbers = source.trim_matches('"').trim_start_matches(['v', 'V']);
+    let missing = 3_usize.checked_sub(numbers.split('.').count())?;
+
+    let version = format!("{numbers}{}", ".0".repeat(missing));
+    version_fault(&version).is_none().then_some(version)
 }

@@ -16,7 +16,8 @@ use super::evidence::ProviderBinding;
 use super::model::{File, decode_with_keywords};
 use super::root::{FileIndex, Root};
 use super::typing::SymbolKind;
-use crate::diagnostic::{Diagnostic, FileDiagnostic, Texts};
+use crate::diagnostic::full::UnitDiagnostic;
+use crate::diagnostic::{Diagnostic, Texts};
 use crate::languages::interface::{EnabledPasses, FileReport, Options, Pass, SingleFile};
 use crate::source::file_types::FileType;
 use crate::syntax::document::Document;
@@ -26,7 +27,7 @@ use std::cell::OnceCell;
 pub(crate) struct SourcePass(pub(crate) fn(&Source<'_, '_>, &mut Vec<Diagnostic>));
 
 /// Checks all files of a source root together.
-pub(crate) struct RootPass(pub(crate) fn(&Root, &RootContext<'_>, &mut Vec<FileDiagnostic>));
+pub(crate) struct RootPass(pub(crate) fn(&Root, &RootContext<'_>, &mut Vec<UnitDiagnostic>));
 
 /// Checks the `presentation.json` of a dialect.
 pub(crate) struct PresentationPass(pub(crate) fn(&Presentation<'_>, &mut Vec<Diagnostic>));
@@ -159,8 +160,9 @@ pub(crate) fn check_root(
     root: &Root,
     context: &RootContext<'_>,
     passes: &EnabledPasses,
-) -> Vec<FileDiagnostic> {
-    let mut out = root.check(false, context.texts);
+) -> Vec<UnitDiagnostic> {
+    let mut out =
+        Vec::from_iter(root.check(false, context.texts).into_iter().map(UnitDiagnostic::from));
     for (_, RootPass(check)) in passes.of_type() {
         check(root, context, &mut out);
     }

@@ -12,6 +12,9 @@ use std::collections::BTreeSet;
 /// Names up to this length can differ in one letter and still be different dialects, as `aks` and `aws` are.
 const MAX_SHORT_NAME: usize = 4;
 
+/// What people call some of the built-in dialects.
+const NICKNAMES: [(&str, &str); 2] = [("gcp", "google"), ("k8s", "kubernetes")];
+
 impl Linked<'_> {
     /// Reports the unknown names in `dialects = ["aws", "gogle"]`.
     pub(super) fn check_listed_dialects(
@@ -77,9 +80,12 @@ fn is_only_excluded_by_list(dialect: &Root, policy: &PolicyIndex) -> bool {
         && policy.concept.iter().chain(&policy.rules).any(|key| !dialect.rules_of(key).is_empty())
 }
 
-/// Returns the built-in dialect that `name` is probably meant to be: a dialect with a similar name, or with a
-/// provider of that name, as `azure` has `azurerm`.
+/// Returns the built-in dialect that `name` is probably meant to be: a dialect with that nickname, with a similar
+/// name, or with a provider of that name, as `azure` has `azurerm`.
 fn intended_built_in_dialect(name: &str) -> Option<&'static str> {
+    if let Some((_, dialect)) = NICKNAMES.iter().find(|(nickname, _)| *nickname == name) {
+        return Some(dialect);
+    }
     if let Some(dialect) = BUILT_IN_DIALECTS.iter().find(|dialect| dialect.has_provider_named(name))
     {
         return Some(dialect.name);

@@ -8,8 +8,9 @@
 //! Queries are only allowed as arguments of `exists` and `length`.
 
 use super::chain::{as_comparison, unchained};
-use super::habits::{self, ConditionKind};
+use super::habits;
 use super::operand::noun;
+use super::punctuation::Expected;
 use super::reference::{Position, check_symbol, not_a_reference, starts_path};
 use super::symbol::{Symbol, SymbolKind};
 use super::{Report, fits, form, limits};
@@ -87,7 +88,7 @@ pub fn assertion<'t>(parsed: &ParsedExpr<'t>, report: &mut Report) -> Assertion<
     let queries = checker.queries;
     let fits = fits(&report.diagnostics[first_diagnostic..]);
     if !fits {
-        habits::add_fixes(parsed, ConditionKind::Assert, first_diagnostic, report);
+        habits::add_fixes(parsed, Expected::Assert, first_diagnostic, report);
     }
     Assertion { size: Some(size), fits, queries }
 }

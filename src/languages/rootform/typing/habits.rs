@@ -10,11 +10,11 @@
 //! Such code has no value that a fix could keep. So a fix is safe if the code can only be read in one way.
 
 use super::statics::constant_template;
-use super::{Report, assertion, predicate};
+use super::{Expected, Report};
 use crate::diagnostic::Assumptions;
 use crate::diagnostic::edit::{Edit, Fix, Safety, apply};
 use crate::languages::rootform::condition_syntax::{Parent, walk};
-use crate::languages::rootform::expression::{Expr, Form, Kind, ParsedExpr, parse_native};
+use crate::languages::rootform::expression::{Expr, Form, Kind, ParsedExpr};
 use crate::span::Span;
 use crate::syntax::lexer::lex;
 use crate::syntax::literal::{breaks_line, group, span_of, trimmed, wrapped};
@@ -22,25 +22,20 @@ use crate::syntax::parse;
 use crate::syntax::precedence::{Surroundings, needs_parentheses};
 use crate::syntax::token::{Token, TokenKind};
 use crate::syntax::unwrap::{ValuePosition, innermost, remove_wrappers};
-use crate::syntax::validator::check_value;
 use hcl_edit::Span as _;
-
-/// The attribute that contains a condition.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum ConditionKind {
-    Where,
-    Assert,
-}
 
 /// Adds fixes to the diagnostics of a condition, which start at the index `first_diagnostic`.
 #[cold]
 pub(super) fn add_fixes(
     parsed: &ParsedExpr,
-    kind: ConditionKind,
+    kind: Expected,
     first_diagnostic: usize,
     report: &mut Report,
 ) {
     let text = report.text;
+    if let Some(diagnostic) = report.diagnostics.get_mut(first_diagnostic) {
+        kind.repair_json(parsed, text, diagnostic);
+    }
 
     walk(&parsed.expr, Parent::None, &mut |expr, parent| {
         let mut diagnostics = report.diagnostics[first_diagnostic..].iter_mut();
@@ -51,7 +46,7 @@ pub(super) fn add_fixes(
             diagnostic.set_fix(fix);
 
             // Only the schema can tell whether `"${source.size}"` is meant to convert a number.
-            if kind == ConditionKind::Where && is_template(expr) && may_need_string(expr, parent) {
+            if kind == Expected::Where && is_template(expr) && may_need_string(expr, parent) {
                 diagnostic.assumptions = diagnostic.assumptions.and(Assumptions::UNKNOWN_SCHEMA);
             }
         }
@@ -111,7 +106,7 @@ impl ConditionPart {
         (&self.tokens[start..end], Surroundings { text: &self.source, span, before, after })
     }
 
-    fn fix(&self, expr: &Expr, parent: Parent<'_, '_>, kind: ConditionKind) -> Option<Fix> {
+    fn fix(&self, expr: &Expr, parent: Parent<'_, '_>, kind: Expected) -> Option<Fix> {
         match &expr.kind {
             Kind::Rejected(Form::Template) | Kind::Wrapper(_) => {
                 self.unwrap(expr, parent).or_else(|| self.join_template())
@@ -172,10 +167,10 @@ impl ConditionPart {
     }
 
     /// Removes the quotes in `"source.size >= 2"`, if the `content` is a valid condition.
-    fn unquote(&self, content: &str, kind: ConditionKind) -> Option<Fix> {
+    fn unquote(&self, content: &str, kind: Expected) -> Option<Fix> {
         let content = content.trim();
         let tokens = lex(content);
-        if !is_valid_condition(content, kind) {
+        if !kind.accepts_source(content) {
             return None;
         }
 
@@ -265,23 +260,6 @@ fn is_place_of_condition(parent: Parent<'_, '_>) -> bool {
         Parent::None | Parent::Parentheses(_) | Parent::Not => true,
         Parent::Operator(binary) => binary.operator.is_logical(),
         Parent::Call => false,
-    }
-}
-
-fn is_valid_condition(source: &str, kind: ConditionKind) -> bool {
-    // In parentheses, the condition can have line breaks.
-    let text = format!("({source}\n)");
-    let tokens = lex(&text);
-    let is_one_expression = group(&tokens) == Some(tokens.len());
-    if !is_one_expression || !check_value(&text, &tokens, &mut ()).is_empty() {
-        return false;
-    }
-
-    let parsed = parse_native(&text, &tokens);
-    let mut report = Report { text: &text, diagnostics: &mut Vec::new() };
-    match kind {
-        ConditionKind::Where => predicate(&parsed, &mut report).1,
-        ConditionKind::Assert => assertion(&parsed, &mut report).fits,
     }
 }
 

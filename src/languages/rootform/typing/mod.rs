@@ -12,6 +12,7 @@ mod limits;
 mod operand;
 mod path;
 mod predicate;
+mod punctuation;
 mod reference;
 mod reference_mistakes;
 mod statics;
@@ -24,8 +25,10 @@ pub use limits::{MAX_BYTES, MAX_DEPTH, MAX_NODES, within};
 pub(crate) use path::PATH_ROOTS;
 pub use path::{Path, PathPosition, path};
 pub use predicate::predicate;
+pub(crate) use punctuation::Expected;
 pub(crate) use reference::is_reference;
 pub use reference::{Position, reference};
+pub(crate) use statics::refers_to_name;
 pub use statics::{Static, Written, static_json, static_native};
 pub use symbol::{Symbol, SymbolKind};
 

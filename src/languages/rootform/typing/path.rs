@@ -1,13 +1,14 @@
 //! Paths to values of the evidence, by position.
 
 use super::operand::noun;
+use super::punctuation::{Expected, as_json, plain_json_content};
 use super::reference::{is_kind, starts_path};
 use super::{Report, form, limits};
 use crate::diagnostic::edit::{Edit, Fix, Safety};
 use crate::diagnostic::{Assumptions, Diagnostic};
 use crate::languages::rootform::builtins;
 use crate::languages::rootform::expression::{
-    Expr, Form, Kind, Name, ParsedExpr, Step, StepKind, Traversal,
+    Form, Kind, Name, ParsedExpr, Step, StepKind, Traversal,
 };
 use crate::languages::rootform::value::{attribute_fault, attribute_path_fault};
 use crate::messages::invalid_composition;
@@ -87,6 +88,14 @@ impl PathPosition {
             _ => None,
         }
     }
+
+    /// Returns the help for a string that only has the `name` of an attribute. `spell` writes code in the file's syntax.
+    fn help_for_name(self, name: &str, spell: fn(&str) -> String) -> Option<String> {
+        if attribute_fault(name).is_some() || PATH_ROOTS.contains(&name) {
+            return None;
+        }
+        Some(format!("write `{}`", spell(&format!("{}.{name}", self.roots()[0]))))
+    }
 }
 
 /// Returns the path in an expression, or reports why it is not valid.
@@ -103,7 +112,7 @@ pub fn path<'t>(
 
     let expr = parsed.expr.bare();
     let Kind::Traversal(traversal) = &expr.kind else {
-        report.push(not_a_path(expr, position, report));
+        report.push(not_a_path(parsed, position, report));
         return None;
     };
 
@@ -186,18 +195,26 @@ pub(super) fn corrected_root(
 }
 
 /// Returns the diagnostic for an expression that is not a traversal.
-fn not_a_path(expr: &Expr, position: PathPosition, report: &Report) -> Diagnostic {
+fn not_a_path(parsed: &ParsedExpr, position: PathPosition, report: &Report) -> Diagnostic {
+    let expr = parsed.expr.bare();
     let diagnostic = mismatch(expr.span, &position.expected(), &noun(expr));
 
     match &expr.kind {
         Kind::Rejected(form) => {
-            if let Some(unreadable) = report.unreadable(*form, expr.span, position.attribute()) {
+            if let Some(mut unreadable) = report.unreadable(*form, expr.span, position.attribute())
+            {
+                if let Some(content) = plain_json_content(parsed, report.text) {
+                    unreadable = unreadable.help_if_any(position.help_for_name(&content, as_json));
+                    Expected::Path(position).repair_json(parsed, report.text, &mut unreadable);
+                }
                 unreadable.under(invalid_reference::NAME, CODE)
             } else if let Some(index) = report.index_as_attribute(*form, expr.span) {
                 index.diagnostic(report)
             } else if position == PathPosition::By && *form == Form::Tuple {
                 // "by": "${[target.id, target.arn]}"
                 diagnostic.help("write a JSON array with one path in each string")
+            } else if *form == Form::Splat && matches!(position, PathPosition::Via { .. }) {
+                splat_in_link(diagnostic, position, report)
             } else if form.is_in_path() {
                 diagnostic.help(form::help(*form))
             } else {
@@ -206,13 +223,37 @@ fn not_a_path(expr: &Expr, position: PathPosition, report: &Report) -> Diagnosti
         }
         // via = "source.id"
         Kind::String(text) if is_path(text, position) => {
-            diagnostic.fix(Fix::unquote(expr.span, text))
+            diagnostic.fix(Expected::Path(position).unquote(expr.span, text))
+        }
+        // by = "id"
+        Kind::String(text) if attribute_fault(text).is_none() => {
+            diagnostic.help_if_any(position.help_for_name(text, str::to_owned))
         }
         Kind::String(text) if text.starts_with(position.roots()[0]) => {
             diagnostic.help("remove the quotes")
         }
         _ => diagnostic,
     }
+}
+
+/// Completes the `diagnostic` for a splat in the `via` of a link. An index would silently drop all other links.
+fn splat_in_link(diagnostic: Diagnostic, position: PathPosition, report: &Report) -> Diagnostic {
+    let span = diagnostic.span;
+    let source = report.source(span);
+
+    let list = ["[*]", ".*"].iter().find_map(|splat| source.strip_suffix(splat));
+    let Some(list) = list.filter(|list| Expected::Path(position).accepts_source(list)) else {
+        return diagnostic.help(
+            "use an attribute that lists all targets, or write one link for each index; a path cannot collect the values of several elements",
+        );
+    };
+
+    let splat = Span { start: span.start + list.len() as u32, ..span };
+    let title = format!(
+        "remove `{}`: a link already leads to every element of a list",
+        &source[list.len()..]
+    );
+    diagnostic.fix(Fix::risky(title, [Edit::delete(splat)]))
 }
 
 /// Checks whether the content of a string is a valid path.
@@ -264,6 +305,14 @@ fn wrong_root(traversal: &Traversal, position: PathPosition) -> Diagnostic {
     }
 
     let diagnostic = mismatch(root.span, &listed(roots, "or"), &format!("`{}`", root.text));
+
+    // Terraform calls the resource at hand `self`. In `by`, that's not the resource to compare.
+    if root.text == "self" && roots[0] == "source" && !traversal.steps.is_empty() {
+        let diagnostic = diagnostic.help("write `source` instead");
+        let is_rest_valid = check_steps(&traversal.steps).is_none();
+        return diagnostic
+            .fix_from_help(is_rest_valid.then(|| [Edit::replace(root.span, "source")]));
+    }
 
     // `subnet_id` probably means `source.subnet_id`.
     if traversal.steps.is_empty() && !starts_path(&root.text) {

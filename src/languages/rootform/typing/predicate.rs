@@ -6,9 +6,10 @@
 
 use super::assertion::FUNCTIONS;
 use super::chain::{as_comparison, unchained};
-use super::habits::{self, ConditionKind};
+use super::habits;
 use super::operand::noun;
 use super::path::{PATH_ROOTS, PathPosition, check_path, corrected_root, lacks_root, missing_root};
+use super::punctuation::Expected;
 use super::{Report, SymbolKind, fits, form, limits};
 use crate::diagnostic::edit::{Edit, Fix};
 use crate::diagnostic::{Assumptions, Diagnostic};
@@ -35,7 +36,7 @@ pub fn predicate(parsed: &ParsedExpr, report: &mut Report) -> (Option<Size>, boo
 
     let is_valid = fits(&report.diagnostics[first_diagnostic..]);
     if !is_valid {
-        habits::add_fixes(parsed, ConditionKind::Where, first_diagnostic, report);
+        habits::add_fixes(parsed, Expected::Where, first_diagnostic, report);
     }
     (Some(size), is_valid)
 }

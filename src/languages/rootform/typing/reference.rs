@@ -2,10 +2,10 @@
 
 use super::form::StringIndex;
 use super::operand::noun;
+use super::punctuation::{Expected, as_json, plain_json_content};
 use super::reference_mistakes::{ReferenceNames, check_built_in, check_has_owner, check_name};
 use super::symbol::{Symbol, SymbolKind};
 use super::{PATH_ROOTS, Report, form, limits};
-use crate::diagnostic::edit::Fix;
 use crate::diagnostic::{Assumptions, Diagnostic};
 use crate::languages::rootform::builtins;
 use crate::languages::rootform::expression::{Expr, Kind, Name, ParsedExpr, StepKind, Traversal};
@@ -13,6 +13,7 @@ use crate::languages::rootform::value::identifier_fault;
 use crate::messages::invalid_reference::{self, CODE, mismatch};
 use crate::messages::legacy_syntax;
 use crate::span::Span;
+use crate::text::listed;
 use smallvec::{SmallVec, smallvec};
 
 /// The first names of references in Terraform, which authors also try in Rootform.
@@ -79,6 +80,36 @@ impl Position {
         let dialect = if self.in_policy() { "aws." } else { "" };
         format!("{dialect}{}.name", self.kinds()[0].word())
     }
+
+    /// Returns the help for a string that only has the `name` of a symbol. `spell` writes code in the file's syntax.
+    fn help_for_name(self, name: &str, spell: fn(&str) -> String) -> Option<String> {
+        if identifier_fault(name).is_some() {
+            return None;
+        }
+
+        let kind = self.kinds()[0];
+        let local = format!("{}.{name}", kind.word());
+        if kind.built_in().contains(&name) {
+            let built_in = spell(&format!("{}.{local}", builtins::OWNER));
+            return Some(format!("write `{built_in}` for the built-in {}", kind.word()));
+        }
+
+        let owner = if self.in_policy() { "DIALECT." } else { "" };
+        let references: Vec<String> = self
+            .kinds()
+            .iter()
+            .map(|kind| spell(&format!("{owner}{}.{name}", kind.word())))
+            .collect();
+        let alternative = match self {
+            // A label needs no definition.
+            Self::ContextAs | Self::RelationAs => {
+                ", or remove `as` and use the name as the block's label"
+            }
+            _ if self.in_policy() => ", with the name of the dialect that defines it",
+            _ => "",
+        };
+        Some(format!("write {}{alternative}", listed(&references, "or")))
+    }
 }
 
 /// Returns the symbol that an expression refers to, or reports why it is not a valid reference.
@@ -99,8 +130,12 @@ pub fn reference<'t>(
     }
 
     if let Kind::Rejected(form) = expr.kind
-        && let Some(diagnostic) = report.unreadable(form, expr.span, position.attribute())
+        && let Some(mut diagnostic) = report.unreadable(form, expr.span, position.attribute())
     {
+        if let Some(content) = plain_json_content(parsed, report.text) {
+            diagnostic = diagnostic.help_if_any(position.help_for_name(&content, as_json));
+            Expected::Reference(position).repair_json(parsed, report.text, &mut diagnostic);
+        }
         report.push(diagnostic.under(invalid_reference::NAME, CODE));
     } else {
         report.push(not_a_reference(expr, position, report));
@@ -199,7 +234,11 @@ pub(super) fn not_a_reference(expr: &Expr, position: Position, report: &Report) 
     let diagnostic = mismatch(expr.span, &position.expected(&example), &noun(expr));
     match &expr.kind {
         // "concept.queue"
-        Kind::String(text) if is_reference(text) => diagnostic.fix(Fix::unquote(expr.span, text)),
+        Kind::String(text) if is_reference(text) => {
+            diagnostic.fix(Expected::Reference(position).unquote(expr.span, text))
+        }
+        // "queue"
+        Kind::String(text) => diagnostic.help_if_any(position.help_for_name(text, str::to_owned)),
         _ => diagnostic,
     }
 }

@@ -129,6 +129,12 @@ fn not_static(fault: &StaticFault, source: &str, whole: Span, what: Arguments<'_
     }
 }
 
+/// Checks whether the `source` of a value refers to a name, as `"in ${zone}"` does.
+pub(crate) fn refers_to_name(source: &str) -> bool {
+    parse::expression(source)
+        .is_some_and(|value| matches!(eval::evaluate(&value, source), Constant::NotConstant(_)))
+}
+
 /// Returns the literal for a template such as `"A ${"big"} net"`, if all of its parts are constant and it has
 /// neither comments nor the sign of a mistake.
 pub(super) fn constant_template(source: &str) -> Option<String> {

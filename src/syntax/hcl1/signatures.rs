@@ -3,7 +3,7 @@
 //! Only add a signature if no HCL 2 format is likely to have it, because it hides the typos in every file that matches.
 //! That rules out `data_dir`, `bind_addr`, `listener "tcp"`, and file names.
 
-use crate::syntax::hcl1::Item;
+use super::Item;
 
 /// A top-level block or attribute.
 struct Signature {
@@ -56,7 +56,7 @@ const SIGNATURES: [Signature; 11] = [
 ];
 
 /// Checks whether the top-level `items` of a file show that its program reads HCL 1.
-pub(super) fn has_signature(items: &[Item<'_>]) -> bool {
+pub(crate) fn has_signature(items: &[Item<'_>]) -> bool {
     items.iter().any(|item| SIGNATURES.iter().any(|signature| signature.matches(item)))
 }
 

@@ -7,6 +7,10 @@
 //! "listener" "tcp" { address = "127.0.0.1:8200", tls_disable = 1 }
 //! ```
 
+mod signatures;
+
+pub(crate) use signatures::has_signature;
+
 use super::lexer::lex;
 use super::literal::is_trivia;
 use super::token::{Token, TokenKind};
@@ -19,12 +23,12 @@ const MAX_DEPTH: usize = 64;
 /// An attribute or a block. HCL 1 makes no difference between `a { … }` and `a = { … }`.
 pub(crate) struct Item<'a> {
     /// The name without quotes.
-    pub(crate) name: &'a str,
-    pub(crate) has_labels: bool,
+    name: &'a str,
+    has_labels: bool,
     /// The content of its value, if that is a quoted string.
-    pub(crate) string: Option<&'a str>,
+    string: Option<&'a str>,
     /// The items in its braces. For a list, these are the items of all its objects.
-    pub(crate) children: Vec<Self>,
+    children: Vec<Self>,
 }
 
 /// Returns the top-level items if `text` is valid HCL 1, and that explains the `errors` that it has as HCL 2.

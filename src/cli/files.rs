@@ -269,16 +269,21 @@ fn warn_of_mistaken_deletions(project: &Project, args: &FileArgs, output: &mut C
 /// Returns the paths in an argument like `"$(git diff --name-only)"`, unless it's a single path.
 fn split_joined_paths(argument: &Path) -> Option<Vec<&str>> {
     let text = argument.to_str()?;
-    let has_lines = text.contains('\n');
-    let separators: &[char] = if has_lines { &['\n', '\r'] } else { &[' ', ','] };
+    let has_lines = text.contains(['\n', '\r']);
+    let separators: &[char] = if has_lines { &['\n', '\r'] } else { &[' ', '\t', ','] };
     if !text.contains(separators) || argument.exists() {
         return None;
     }
 
-    // The list can include deleted files. One existing part is too little, though: `copy of main.tf` has one.
     let parts: Vec<&str> = text.split(separators).filter(|part| !part.is_empty()).collect();
-    let existing = parts.iter().filter(|part| Path::new(part).exists()).count();
-    (!parts.is_empty() && (has_lines || existing >= parts.len().min(2))).then_some(parts)
+    let exists = |part: &&str| Path::new(part).exists();
+    let existing = parts.iter().copied().filter(exists).count();
+
+    // The list can include deleted files. Their extensions tell it from a single name like `copy of main.tf`.
+    let has_only_paths =
+        parts.iter().all(|part| exists(part) || Path::new(part).extension().is_some());
+    let is_list = has_lines || existing > 1 || (existing == 1 && has_only_paths);
+    (is_list && !parts.is_empty()).then_some(parts)
 }
 
 /// Returns the custom lints of the current directory. On failure, returns the exit status.

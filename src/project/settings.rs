@@ -8,6 +8,7 @@ use super::{Project, analyzers};
 use crate::config::LoadedConfig;
 use crate::config::shown::ShownSetting;
 use crate::db::parent;
+use crate::diagnostic::omission::SkipCause;
 use crate::lint::Level;
 use crate::lint::settings::FileLintSettings;
 use crate::lints::CATALOG;
@@ -35,7 +36,7 @@ impl Project {
         let config = self.workspace.finder.loaded_for_file(path);
         let language = analyzers::language_of(&self.workspace.key(path), self.workspace.files());
         let levels = self.lint_levels(path, language, &config);
-        let skipped = self.why_not_found(path, &config).or_else(|| self.why_skipped(path));
+        let skipped = self.why_not_found(path).or_else(|| self.why_skipped(path));
 
         let fmt = style_of(&self.workspace.key(path), &config, self.workspace.files()).shown();
         let terraform = match language {
@@ -84,13 +85,19 @@ impl Project {
     fn why_skipped(&self, path: &Path) -> Option<UncheckedReason> {
         match self.files[self.position(path)?].state {
             CheckState::Skipped(skip, _) => Some(UncheckedReason::Skipped(skip.cause)),
-            _ => None,
+            // A guess doesn't apply to this run, which names the file. It does apply to a run on the directory.
+            CheckState::Checked(ref checked) => {
+                let cause =
+                    checked.skip_cause.filter(|cause| !matches!(cause, SkipCause::Slips { .. }))?;
+                Some(UncheckedReason::Skipped(cause))
+            }
+            CheckState::Unchecked | CheckState::Failed => None,
         }
     }
 
     /// Returns why a search does not find the file at `path`. The search starts in the current
     /// directory if the file is below it, or else in the directory of the file.
-    fn why_not_found(&self, path: &Path, config: &LoadedConfig) -> Option<UncheckedReason> {
+    fn why_not_found(&self, path: &Path) -> Option<UncheckedReason> {
         let finder = &self.workspace.finder;
         let absolute = finder.absolute(path);
         let relative = finder.relative(&absolute);
@@ -109,12 +116,10 @@ impl Project {
             reason
         } else if absolute.strip_prefix(&start).is_ok_and(is_hidden) {
             UncheckedReason::Hidden
-        } else if config.takes(config.for_globs(&absolute))
-            && has_other_format(
-                &FileEntry::by_name(path.to_owned(), &self.workspace),
-                &self.workspace,
-            )
-        {
+        } else if has_other_format(
+            &FileEntry::by_name(path.to_owned(), &self.workspace),
+            &self.workspace,
+        ) {
             UncheckedReason::OtherFormat
         } else if self.search_finds_with_ignored(&start, &absolute) {
             UncheckedReason::Ignored

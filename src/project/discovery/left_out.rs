@@ -8,7 +8,7 @@ use super::go_vendor::is_skipped_vendor_directory;
 use crate::config::ConfigFinder;
 use crate::db::parent;
 use crate::diagnostic::omission::SkipCause;
-use crate::source::file_types::{FileType, is_template, needs_content};
+use crate::source::file_types::{FileType, has_unrelated_name, is_template, needs_content};
 use crate::source::path::strip_directory;
 use crate::source::tool_directories::DirectoryTrait;
 use std::path::{Path, PathBuf};
@@ -63,7 +63,20 @@ impl<'a> PathFilter<'a> {
     ///
     /// Hidden and ignored files aren't left out: only a walk skips them.
     pub(crate) fn why_left_out(self, path: &Path) -> Option<UncheckedReason> {
-        self.why_left_out_as(path).or_else(|| self.why_left_out_as(&symlink_target(path)?))
+        self.why_left_out_as(path).or_else(|| self.why_target_is_left_out(&symlink_target(path)?))
+    }
+
+    /// Returns why the `target` of a symlink is left out. The name of the link must not make a template pass for HCL.
+    pub(super) fn why_target_is_left_out(self, target: &Path) -> Option<UncheckedReason> {
+        let has_other_format = || {
+            let config = self.finder.for_file(target);
+            FileType::of(target) == FileType::HCL
+                && has_unrelated_name(target)
+                && !config.takes_by_name(config.for_globs(target))
+                && !target.is_dir()
+        };
+        self.why_left_out_as(target)
+            .or_else(|| has_other_format().then_some(UncheckedReason::OtherFormat))
     }
 
     /// Like [`Self::why_left_out`], for just this path to the file.

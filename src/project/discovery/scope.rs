@@ -3,7 +3,7 @@
 use super::discover::{self, FileEntry, LeavesOut, SearchBounds, SearchOutcome, discover_with};
 use super::error::{Problem, ProblemKind};
 use super::unrelated::has_other_format;
-use crate::db::{EntryKind, Workspace, parent};
+use crate::db::{EntryKind, Storage, Workspace, parent};
 use crate::languages::rootform::analyzer::is_confined;
 use crate::project::{Overrides, RunOptions};
 use crate::source::file_types::FileType;
@@ -124,6 +124,22 @@ impl RunScope {
             .map(|path| workspace.key(path))
             .filter(|key| workspace.finder.excludes(key))
             .collect();
+    }
+
+    /// Checks whether the run processes files in an excluded `directory`, because the user has named them.
+    pub(crate) fn overrides_exclusion(&self, directory: &Path, workspace: &Workspace) -> bool {
+        let finder = &workspace.finder;
+        let overlaps = |path: PathBuf| {
+            path.starts_with(directory) || (directory.starts_with(&path) && finder.excludes(&path))
+        };
+
+        workspace.storage != Storage::Disk
+            || (!self.options.overrides.force_exclude
+                && self
+                    .paths_or_current()
+                    .into_iter()
+                    .map(|path| finder.absolute(path))
+                    .any(overlaps))
     }
 
     /// Returns the files that `paths` refer to, and their further paths through symlinks.

@@ -330,7 +330,7 @@ impl WalkThread<'_, '_> {
 
         // A user who names an excluded directory also asks for the targets of its symlinks.
         let filter = PathFilter::here(finder);
-        filter.why_left_out_as(target).is_some()
+        filter.why_target_is_left_out(target).is_some()
             && filter.why_left_out_as(&self.shared.roots[root].canonical).is_none()
     }
 

@@ -153,9 +153,9 @@ impl FileDiscovery<'_> {
 
 /// Returns the errors in all configurations that were read, and an error for each missing variable file that they name.
 pub(crate) fn config_errors(scope: &RunScope, workspace: &Workspace) -> Vec<ConfigError> {
-    // A walk never reads the configuration in an excluded directory. A hook has to, to find out that it is excluded.
+    // A walk never enters an excluded directory. Its configuration is only read to judge a symlink or a hook's path.
     let is_relevant = |directory: &Path| {
-        !scope.options.overrides.force_exclude || !workspace.finder.excludes(directory)
+        !workspace.finder.excludes(directory) || scope.overrides_exclusion(directory, workspace)
     };
 
     let mut configs = workspace.finder.loaded_configs();

@@ -62,9 +62,25 @@ pub(crate) fn are_typical_slips(text: &str, errors: &[Span]) -> bool {
     let is_in_one_line_block = mark_one_line_blocks(&tokens);
 
     // An error beyond the limit only says that there are too many.
-    errors.iter().take(MAX_ERRORS).all(|error| {
-        let position = tokens.partition_point(|token| token.span.end <= error.start);
-        is_slip_at(&tokens, position) && !is_in_one_line_block[position]
+    let positions: Vec<usize> = errors
+        .iter()
+        .take(MAX_ERRORS)
+        .map(|error| tokens.partition_point(|token| token.span.end <= error.start))
+        .collect();
+
+    // With a comment between a block's header and its `{`, the end of the header is a second error.
+    let precedes_rejected_brace = |position: usize| {
+        let next_code = (position..tokens.len()).find(|index| !tokens[*index].kind.ends_line());
+        next_code.is_some_and(|next| {
+            next > position
+                && tokens[next].kind == TokenKind::OpenBrace
+                && positions.contains(&next)
+        })
+    };
+
+    positions.iter().all(|&position| {
+        precedes_rejected_brace(position)
+            || (is_slip_at(&tokens, position) && !is_in_one_line_block[position])
     })
 }
 

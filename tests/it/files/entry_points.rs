@@ -158,11 +158,8 @@ impl Row {
     fn check_shown_settings(&self) {
         let run = self.repository().rf(&["lint", "--show-settings", self.given_path()]);
 
-        // A guess doesn't apply to a file that the user names.
-        if self.class != Class::NotHcl2 {
-            let is_skipped = run.out.contains("\nskipped: ");
-            assert_eq!(is_skipped, self.class != Class::Source, "{run:#?} for {self:#?}");
-        }
+        let is_skipped = run.out.contains("\nskipped: ");
+        assert_eq!(is_skipped, self.class != Class::Source, "{run:#?} for {self:#?}");
     }
 
     fn check_diagnostics_in_editor(&self) {
@@ -234,7 +231,10 @@ fn left_out_files_are_only_changed_if_the_user_names_them() {
 #[test]
 fn a_symlink_does_not_expose_a_left_out_file() {
     let rows = left_out_rows().into_iter().chain(tool_directory_rows());
-    for row in rows.filter(|row| row.class == Class::LeftOut) {
+
+    // Naming the link is a request to read its target as HCL.
+    let template = Row::new(Class::LeftOut, "worker.env.tftpl");
+    for row in rows.chain([template]).filter(|row| row.class == Class::LeftOut) {
         Row { link: Some("live/linked.tf".to_owned()), ..row }.check();
     }
 }

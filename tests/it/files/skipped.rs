@@ -685,7 +685,12 @@ fn a_list_of_changes_can_contain_anything() {
 fn changed_paths_in_one_argument_get_a_warning() {
     let dir = TestDir::new(&[("README.md", ""), ("shop/main.tf", "")]);
     for command in ["check", "environments"] {
-        for joined in ["removed.tf\nshop/main.tf", "README.md shop/main.tf", "shop/main.tf "] {
+        for joined in [
+            "removed.tf\nshop/main.tf",
+            "README.md shop/main.tf",
+            "shop/main.tf\r",
+            "gone.tf\tshop/main.tf",
+        ] {
             dir.rf(&[command, "--affected", joined])
                 .err_contains(&["`shop/main.tf` is treated as a single deleted file"]);
         }

@@ -350,6 +350,21 @@ def modules_among_other_files(n: Input) -> Files:
     return {**n.files("m#/main.tf", module), **n.files("m#/limits.json", "{}\n"), **n.files("app/p#/main.go", "")}
 
 
+def rootform_slips(n: Input) -> Files:
+    """Returns a dialect in one file, in which each rule has five slips of punctuation."""
+    rule = """rule "r#" {
+  match = { type = aws_vpc }
+  relation "uses" {
+    to       = "rf.concept.subnet"
+    via      = [source.id]
+    on_null  = absent
+    on_empty = "absent"
+  }
+}
+"""
+    return {"d/dialect.rf.hcl": DIALECT.replace("#", "") + n.text(rule)}
+
+
 COUNTED = {
     "changed-root": Benchmark(units_of_one_module, f"{HOOK} root.hcl", size=210),
     "changed-units": Benchmark(units_of_one_module, f"{HOOK} root.hcl live/u#/terragrunt.hcl", size=210),
@@ -359,6 +374,7 @@ COUNTED = {
     "fixed-units": Benchmark(lambda n: units_of_one_module(n, "szie"), UNSAFE_FIXES, size=210, has_fixes=True),
     # The larger map has more keys than hcl-edit is given.
     "large-map": fixable_items('k# = "${var.v#}" // note', "{}")._replace(size=210),
+    "rootform-slips": Benchmark(rootform_slips, "lint --fix", size=40, has_fixes=True),
     "canonical-form": Benchmark(untidy_file, "fmt --canonical", size=300),
     "sorted-sections": Benchmark(body_with_sections, "fmt --canonical", size=200),
     "unused-locals": Benchmark(unused_copies, "lint --format concise", size=600),

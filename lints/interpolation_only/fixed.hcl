@@ -1,19 +1,16 @@
-name    = "${var.name}"
+name    = var.name
 greeting = "hello"
-nested  = "${"${~ "${ upper(var.name) }" ~}"}"
+nested  = upper(var.name)
 list    = ["${a.b}", "b", "${ c.d /* third */ }"]
-tags    = { team = "${var.team}", stage : "test" }
+tags    = { team = var.team, stage : "test" }
 call    = max("${a.b}", "${
   a +
   b
 }")
-lines   = "${
-  var.first ||
-  var.second
-}"
-noted   = "${ # from the environment
-  var.region
-}"
+lines   = (var.first ||
+  var.second)
+noted   = ( # from the environment
+  var.region)
 text    = "${<<E
 hello
 E

@@ -2,6 +2,7 @@
 //!
 //! - `src/languages/rootform/typing/form.rs`
 //! - `src/languages/rootform/typing/predicate.rs`
+//! - `src/languages/rootform/typing/punctuation.rs`
 
 pub(crate) mod messages;
 

@@ -12,7 +12,7 @@ declare_lint! {
     summary: "attribute not supported by its block",
     languages: [Rootform, Terraform, Nomad, Packer, Bake, Terragrunt, WithSchema],
     codes: ["UNKNOWN_ATTRIBUTE"],
-    fix: Unsafe,
+    fix: Either,
     rewrites_expressions: true,
     reported_for: File,
     reports_unknown_names: true,

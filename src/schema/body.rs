@@ -158,6 +158,11 @@ pub(super) fn with_replacement<'m>(
 }
 
 impl Body {
+    /// Checks whether it has an attribute or a block with this name.
+    pub(crate) fn declares(&self, name: &str) -> bool {
+        self.attribute(name).is_some() || self.block(name).is_some()
+    }
+
     /// Returns the attribute with this name.
     pub fn attribute(&self, name: &str) -> Option<&Attribute> {
         self.find(SchemaItemKind::Attribute, name)?.as_attribute()

@@ -1,5 +1,5 @@
 dialect "aws" {
-  version = "v0.1.0"
+  version = "0.1.0"
 
   provider "hashicorp/aws" {
     version = "= 5.0.0"

@@ -145,9 +145,10 @@ impl OmissionReason {
             Self::HiddenDirectory { .. } => {
                 Some("list hidden directories under `[files] include` in `rf-lint.toml`".into())
             }
-            Self::UnlinkedSchema { .. } | Self::PlainStdin | Self::NoManifest => {
-                Some(self.to_string().into())
-            }
+            Self::UnlinkedSchema { .. }
+            | Self::UnlinkedSchemaOfJson { .. }
+            | Self::PlainStdin
+            | Self::NoManifest => Some(self.to_string().into()),
             Self::SkippedFile { cause: SkipCause::Placeholders } => {
                 Some("variable files with `${…}` placeholders are left alone".into())
             }

@@ -295,8 +295,3 @@ fn results_for_main_document(loaded: &Loaded) -> SchemaReport {
         has_schema: true,
     }
 }
-
-/// Checks whether a document refers to its own schema, with `__schema` or a comment.
-pub(crate) fn names_a_schema(document: Document<'_>) -> bool {
-    SchemaReference::of(document).name().is_some()
-}

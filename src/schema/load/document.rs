@@ -16,7 +16,7 @@ use crate::diagnostic::{Diagnostic, RelatedFile};
 use crate::messages::{duplicate_attribute, invalid_schema, wrong_type};
 use crate::schema::meta_schema::LANGUAGE;
 use crate::schema::tolerance::Tolerances;
-use crate::schema::validate::check_document;
+use crate::schema::validate::check_schema_document;
 use crate::schema::{BodyId, recover};
 use crate::source::file_types::FileType;
 use crate::source::path::canonical_path;
@@ -147,7 +147,7 @@ impl SchemaLoader<'_> {
 
     /// Reports where a document does not match the schema language.
     fn check_against_language(&mut self, file: usize, document: Document<'_>) {
-        let checked = check_document(document, &LANGUAGE.schema, LANGUAGE.document);
+        let checked = check_schema_document(document, &LANGUAGE.schema, LANGUAGE.document);
 
         for mut diagnostic in checked.diagnostics {
             if diagnostic.lint == duplicate_attribute::NAME {

@@ -99,7 +99,7 @@ impl<'t> SchemaValidator<'t, '_> {
         let constant = value_of(self.document.text(), attribute.value);
 
         // A built-in language knows its variables, and checks its own objects.
-        if matches!(self.role, SchemaRole::User) {
+        if matches!(self.role, SchemaRole::User | SchemaRole::SchemaLanguage) {
             self.check_spelling(attribute, constant.as_ref(), diagnostics);
         }
 

@@ -132,6 +132,9 @@ impl<'t, 's> SchemaValidator<'t, 's> {
         if matches!(self.role, SchemaRole::User) {
             return diagnostic;
         }
+        if matches!(self.role, SchemaRole::SchemaLanguage) {
+            return diagnostic.help_if_any(help_for_synonym(fault, context));
+        }
         let diagnostic =
             diagnostic.help_if_any(help_in_built_in_language(fault, contents, context));
         diagnostic.fix_from_help(self.rename_borrowed_item(fault, context))
@@ -145,8 +148,7 @@ impl<'t, 's> SchemaValidator<'t, 's> {
     ) -> Option<[Edit; 1]> {
         let FaultContext { block_type, body, full: taken_names, .. } = context;
         let (kind, name) = fault.unknown_item()?;
-        let declares = |name: &str| body.attribute(name).is_some() || body.block(name).is_some();
-        let new_name = item_rename(block_type, &declares, &name.text)?;
+        let new_name = item_rename(block_type, &|name| body.declares(name), &name.text)?;
 
         let fits = body.names(kind).contains(&new_name)
             && !taken_names.contains(&new_name)
@@ -173,11 +175,20 @@ impl<'t, 's> SchemaValidator<'t, 's> {
     /// Checks whether a fault is a name that a newer release of a built-in language may define.
     fn may_be_in_newer_release(&self, fault: &Fault<'_, '_>, body: &Body) -> bool {
         match self.role {
-            SchemaRole::User => false,
+            SchemaRole::User | SchemaRole::SchemaLanguage => false,
             SchemaRole::BuiltInFile(_) => may_be_new(fault, body, Some(self.schema)),
             SchemaRole::BuiltInBlock => may_be_new(fault, body, None),
         }
     }
+}
+
+/// Returns the help for an unknown item whose name is in the table of remedies.
+fn help_for_synonym(
+    fault: &Fault<'_, '_>,
+    FaultContext { block_type, body, .. }: FaultContext<'_>,
+) -> Option<String> {
+    let (_, name) = fault.unknown_item()?;
+    item_remedy(block_type, &|name| body.declares(name), &name.text)
 }
 
 /// Returns the help for an unknown item that comes from another language, or that stands for a missing attribute.
@@ -187,7 +198,7 @@ fn help_in_built_in_language(
     FaultContext { block_type, body, schema, .. }: FaultContext<'_>,
 ) -> Option<String> {
     let (kind, name) = fault.unknown_item()?;
-    let declares = |name: &str| body.attribute(name).is_some() || body.block(name).is_some();
+    let declares = |name: &str| body.declares(name);
     if let Some(help) = item_remedy(block_type, &declares, &name.text) {
         return Some(help);
     }

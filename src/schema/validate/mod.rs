@@ -80,6 +80,16 @@ pub fn check_document(document: Document<'_>, schema: &Schema, root: BodyId) -> 
     check_with_omissions(document, schema, root, &mut Omissions::default()).into_public()
 }
 
+/// Checks a schema document against the body `root` of the schema `language`.
+pub(super) fn check_schema_document(
+    document: Document<'_>,
+    language: &Schema,
+    root: BodyId,
+) -> Checked {
+    check_in_role(document, language, root, SchemaRole::SchemaLanguage, &mut Omissions::default())
+        .into_public()
+}
+
 /// Like [`check_document`], and records the attributes whose rules could not be applied.
 pub(super) fn check_with_omissions(
     document: Document<'_>,
@@ -87,7 +97,17 @@ pub(super) fn check_with_omissions(
     root: BodyId,
     omissions: &mut Omissions,
 ) -> SchemaReport {
-    let mut validator = SchemaValidator::new(document, schema, SchemaRole::User);
+    check_in_role(document, schema, root, SchemaRole::User, omissions)
+}
+
+fn check_in_role<'t, 's>(
+    document: Document<'t>,
+    schema: &'s Schema,
+    root: BodyId,
+    role: SchemaRole<'t, 's>,
+    omissions: &mut Omissions,
+) -> SchemaReport {
+    let mut validator = SchemaValidator::new(document, schema, role);
     let diagnostics =
         validator.check_body(document.root(), root, BodyPosition::top_level(document));
 
@@ -163,8 +183,10 @@ struct SchemaValidator<'t, 's> {
 
 /// What the schema of a check describes.
 enum SchemaRole<'t, 's> {
-    /// A file of a user, or a schema document.
+    /// A file of a user.
     User,
+    /// A schema document. It's checked like a user's file, but some wrong names have a known remedy.
+    SchemaLanguage,
     /// A whole file in a built-in language.
     BuiltInFile(BodyVisitor<'t, 's>),
     /// A single block in a built-in language, such as `backend "s3"`.

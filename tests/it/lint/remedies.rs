@@ -90,7 +90,11 @@ fn each_fix_for_an_operation_removes_the_error_in_its_example() {
 #[test]
 fn each_renamed_item_is_valid_under_its_new_name() {
     let table = include_str!("../../../src/diagnostic/name_remedies.txt");
-    let rows: Vec<_> = table.lines().filter_map(|line| line.split_once(" -> ")).collect();
+
+    // Rootform only renames an item to one that is missing. `cases/rootform/punctuation.md` covers its rows.
+    let rows =
+        table.lines().filter(|line| !line.starts_with("policy+") && !line.starts_with("match+"));
+    let rows: Vec<_> = rows.filter_map(|line| line.split_once(" -> ")).collect();
     assert!(rows.len() > 5);
 
     for (head, new_name) in rows {

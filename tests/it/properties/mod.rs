@@ -5,6 +5,7 @@ mod fuzz_corpus;
 mod hcl_documents;
 mod rootform_documents;
 mod rootform_packs;
+mod rootform_punctuation;
 mod schema_documents;
 mod schema_instances;
 

@@ -18,6 +18,7 @@ const NATIVE_ONLY: &[(&str, &str)] = &[
     ("redundant_parentheses/fixed.rf.hcl", "the same"),
     ("unknown_attribute/bad.rf.hcl", "an object is a block"),
     ("unknown_attribute/fixed_unsafe.rf.hcl", "the same"),
+    ("unknown_attribute/bad_equals_sign.rf.hcl", "the same"),
     ("unknown_block/bad.rf.hcl", "a block where an attribute belongs is a value"),
     ("unknown_block/fixed_unsafe.rf.hcl", "the same"),
 ];

@@ -96,6 +96,30 @@ fn fix_all_repeats_until_nothing_is_left() {
 }
 
 #[test]
+fn fix_all_repairs_punctuation() {
+    let mut client = Client::new(&[]);
+    let valid = indoc! {r#"
+        rule "c" {
+          match {
+            kind = "data"
+            type = "d"
+          }
+
+          as = concept.b
+        }
+    "#};
+    let slipped = valid
+        .replace("match", "match =")
+        .replace("\"data\"", "data")
+        .replace("concept.b", "\"concept.b\"");
+
+    client.open("a.rf.hcl", &slipped);
+    let actions = client.actions("a.rf.hcl", Some("source.fixAll"));
+    client.apply_all(&actions[0]["edit"].clone());
+    assert_eq!(client.texts["a.rf.hcl"], valid);
+}
+
+#[test]
 fn edits_are_resolved_later_if_the_client_can() {
     let resolve = json!({"resolveSupport": {"properties": ["edit"]}});
     let capabilities = json!({"textDocument": {"codeAction": resolve}});

@@ -142,7 +142,7 @@ impl<'t> FileDecoder<'_, 't> {
         intended_names: &[IntendedName],
     ) -> Diagnostic {
         let Some((unknown, _)) = fault.unknown_name() else { return diagnostic };
-        let declares = |name: &str| body.attribute(name).is_some() || body.block(name).is_some();
+        let declares = |name: &str| body.declares(name);
 
         // The top level has no type, and other languages have rows for theirs.
         let help = block_type.and_then(|_| item_remedy(block_type, &declares, &unknown.text));

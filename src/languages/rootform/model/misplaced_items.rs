@@ -129,8 +129,7 @@ impl<'t> FileDecoder<'_, 't> {
         let items = self.document.items(body, &self.structure.schema, declared);
         let count = items.iter().filter(|item| item.name().text == name).count();
 
-        let is_declared = declared.attribute(name).is_some() || declared.block(name).is_some();
-        if is_declared { count > 1 } else { count > 0 }
+        if declared.declares(name) { count > 1 } else { count > 0 }
     }
 
     /// Returns the spans of the unknown names that may be meant as `item`: they are not similar to a

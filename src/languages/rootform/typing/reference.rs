@@ -91,7 +91,12 @@ impl Position {
         let local = format!("{}.{name}", kind.word());
         if kind.built_in().contains(&name) {
             let built_in = spell(&format!("{}.{local}", builtins::OWNER));
-            return Some(format!("write `{built_in}` for the built-in {}", kind.word()));
+            let own = if self.in_policy() {
+                String::new()
+            } else {
+                format!(", or `{}` for your own", spell(&local))
+            };
+            return Some(format!("write `{built_in}` for the built-in {}{own}", kind.word()));
         }
 
         let owner = if self.in_policy() { "DIALECT." } else { "" };

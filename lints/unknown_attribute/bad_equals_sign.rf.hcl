@@ -1,0 +1,7 @@
+rule "subnet" {
+  match = {
+    type = "aws_subnet"
+  }
+
+  as = rf.concept.subnet
+}

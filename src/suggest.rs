@@ -54,11 +54,14 @@ pub fn did_you_mean(name: &str) -> String {
 pub(crate) fn related_names<'c>(word: &str, candidates: &[&'c str]) -> Vec<&'c str> {
     const MIN_PREFIX_LENGTH: usize = 3;
     const MAX_RELATED: usize = 3;
+    const NEGATIONS: [&str; 7] = ["not", "no", "false", "never", "except", "exclude", "excluded"];
 
     if candidates.len() > MOST {
         return Vec::new();
     }
 
+    // `assert_not` is the opposite of `assert`.
+    let is_negated = |name: &str| name.split('_').any(|part| NEGATIONS.contains(&part));
     let is_prefix =
         |short: &str, long: &str| short.len() >= MIN_PREFIX_LENGTH && long.starts_with(short);
     let is_part = |short: &str, long: &str| {
@@ -68,7 +71,8 @@ pub(crate) fn related_names<'c>(word: &str, candidates: &[&'c str]) -> Vec<&'c s
         // `kms_key_id` is more than another word for `id`.
         let is_related = |name: &&str| {
             let drops_one_word = word.split('_').count() <= name.split('_').count() + 1;
-            holds(word, name) || (drops_one_word && holds(name, word))
+            let drops_negation = is_negated(word) && !is_negated(name);
+            holds(word, name) || (drops_one_word && !drops_negation && holds(name, word))
         };
         candidates.iter().copied().filter(is_related).collect()
     };

@@ -7,6 +7,7 @@
 use super::NAME;
 use crate::diagnostic::Diagnostic;
 use crate::languages::rootform::passes::Source;
+use crate::messages::invalid_policy;
 use crate::syntax::document::ValueRef;
 
 /// The static strings that can have any text. In all others, `${` is an error.
@@ -27,10 +28,14 @@ pub(super) fn check(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
                 && rest.contains('}')
             {
                 let message = format!("`${{…}}` in `{name}` is not evaluated");
+                let help = match name {
+                    "message" => invalid_policy::CONSTANT_MESSAGE_HELP,
+                    _ => "write the resulting text",
+                };
                 out.push(
                     Diagnostic::new(NAME, value.span, message)
                         .label("in JSON, this is plain text")
-                        .help("write the resulting text"),
+                        .help(help),
                 );
             }
         }

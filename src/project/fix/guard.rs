@@ -8,6 +8,7 @@
 
 use super::round::PendingFile;
 use crate::db::Files;
+use crate::diagnostic::edit::Safety;
 use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::{Assumptions, Severity};
 use crate::lint::{LintDeclaration, is_error, is_syntax_error};
@@ -110,9 +111,13 @@ impl FixGuard {
     pub(super) fn regressions(&self, project: &Project) -> RoundRegressions {
         let mut regressions = RoundRegressions::default();
         for (key, mut after) in count_errors(&self.units, project) {
-            // Some corrections take several rounds, as from `version = 5` over `"5"` to `"= 5.0.0"`.
-            if matches!(key.counter, ErrorCounter::LintInFile(..)) {
-                after.retain(|error| !error.has_fix());
+            // Some corrections take several rounds. Repairing `match = { … }` also reveals the slips inside it.
+            match key.counter {
+                ErrorCounter::LintInFile(..) => after.retain(|error| error.fix_safety().is_none()),
+                ErrorCounter::File(_) => {
+                    after.retain(|error| error.fix_safety() != Some(Safety::Safe));
+                }
+                ErrorCounter::Errors(_) | ErrorCounter::Warnings(_) => {}
             }
 
             let before = self.errors_before.get(&key).map(Vec::as_slice).unwrap_or_default();
@@ -192,8 +197,8 @@ impl CountedError {
         Some(&self.diagnostic.as_ref()?.message)
     }
 
-    fn has_fix(&self) -> bool {
-        self.diagnostic.as_ref().is_some_and(|diagnostic| diagnostic.fix.is_some())
+    fn fix_safety(&self) -> Option<Safety> {
+        Some(self.diagnostic.as_ref()?.fix.as_ref()?.safety)
     }
 
     /// Returns the message without secrets, and the file. There is no line, since the text is never written.
@@ -281,9 +286,10 @@ fn errors_in_file(path: &Path, project: &Project) -> Vec<(ErrorCounter, CountedE
 
     // The unit only gives another fix to these errors, so they stay errors of the file.
     let own_diagnostics = &checked.file_check.report.diagnostics;
+    let reviewed = Assumptions::UNKNOWN_SCHEMA.and(Assumptions::UNKNOWN_PROVIDERS);
     let reviewed_spans: HashSet<Span> = own_diagnostics
         .iter()
-        .filter(|diagnostic| diagnostic.assumptions.meet(Assumptions::UNKNOWN_SCHEMA))
+        .filter(|diagnostic| diagnostic.assumptions.meet(reviewed))
         .map(|diagnostic| diagnostic.span)
         .collect();
     let is_reviewed = |span| reviewed_spans.contains(&span);

@@ -161,8 +161,11 @@ impl<'t> FileDecoder<'_, 't> {
         let text = self.text();
         let [item] = list.elements(text)?[..] else { return None };
 
-        let edit = Edit::replace(list.span(), &text[item.span().range()]);
-        let is_valid = expected.accepts(&self.parse(item), text) && !edit.text.contains('\n');
+        // Quotes around the item are a second slip, with a fix of its own.
+        let source = &text[item.span().range()];
+        let is_valid = (expected.accepts(&self.parse(item), text) && !source.contains('\n'))
+            || expected.code_in_quotes(source).is_some();
+        let edit = Edit::replace(list.span(), source);
         is_valid.then(|| Fix::safe("remove the brackets", [edit]))
     }
 
@@ -252,11 +255,15 @@ impl<'t> FileDecoder<'_, 't> {
             "dialects" => (Value::Static, "\"aws\""),
             _ => (Value::Static, "\"id\""),
         };
-        if !self.looks_like(&item_type, attribute.value) {
+        let source = &self.text()[span.range()];
+        let rule = Expected::Reference(Position::TargetRule);
+        let is_rule = name == "rules"
+            && (rule.accepts(&self.parse(attribute.value), self.text())
+                || rule.code_in_quotes(source).is_some());
+        if !is_rule && !self.looks_like(&item_type, attribute.value) {
             return invalid_value::not_a_list(span, name, &format!("[{example}]"));
         }
 
-        let source = &self.text()[span.range()];
         let diagnostic = invalid_value::not_a_list(span, name, &format!("[{}]", shorten(source)));
         if source.contains('\n') {
             return diagnostic;
@@ -264,8 +271,7 @@ impl<'t> FileDecoder<'_, 't> {
 
         // A string like `"id, arn"` or `"all"` would be a valid item too, so only a reference is certain.
         let mut diagnostic = diagnostic.fix_from_help(Some(Edit::around(span, "[", "]")));
-        let rule = Expected::Reference(Position::TargetRule);
-        if name == "rules" && rule.accepts(&self.parse(attribute.value), self.text()) {
+        if is_rule {
             diagnostic.mark_fix_safe();
         }
         diagnostic

@@ -28,11 +28,7 @@ impl<'t> FileDecoder<'_, 't> {
             }
 
             let body = self.check_block(declared, block, unchanged);
-            if let Some(version) = self.string_field(&body, "version")
-                && let Some(diagnostic) = check_constraint(&version.value)
-            {
-                self.push(diagnostic);
-            }
+            self.check_provider_version(&body);
         }
         self.check_unique_providers(&providers);
     }
@@ -63,6 +59,27 @@ impl<'t> FileDecoder<'_, 't> {
             } else {
                 first_headers.insert(normalized, header);
             }
+        }
+    }
+
+    fn check_provider_version(&mut self, provider: &CheckedBody<'t>) {
+        let first_diagnostic = self.diagnostics.len();
+        if let Some(version) = self.string_field(provider, "version") {
+            if let Some(diagnostic) = check_constraint(&version.value) {
+                self.push(diagnostic);
+            }
+            return;
+        }
+
+        // Quotes alone don't repair `version = 5.0`.
+        let Some(attribute) = provider.attribute("version") else { return };
+        let span = attribute.value.span();
+        if let Some(constraint) = translate_constraint(&self.text()[span.range()])
+            && let Some(diagnostic) = self.diagnostics.get_mut(first_diagnostic)
+        {
+            let string = format!("\"{constraint}\"");
+            let title = format!("write `{string}` to allow only this version");
+            diagnostic.set_fix(Fix::risky(title, [Edit::replace(span, string)]));
         }
     }
 }

@@ -213,8 +213,10 @@ fn not_a_path(parsed: &ParsedExpr, position: PathPosition, report: &Report) -> D
             } else if position == PathPosition::By && *form == Form::Tuple {
                 // "by": "${[target.id, target.arn]}"
                 diagnostic.help("write a JSON array with one path in each string")
-            } else if *form == Form::Splat && matches!(position, PathPosition::Via { .. }) {
-                splat_in_link(diagnostic, position, report)
+            } else if matches!(form, Form::Splat | Form::For | Form::ComputedIndex)
+                && matches!(position, PathPosition::Via { .. })
+            {
+                several_elements_in_link(diagnostic, position, report)
             } else if form.is_in_path() {
                 diagnostic.help(form::help(*form))
             } else {
@@ -236,24 +238,31 @@ fn not_a_path(parsed: &ParsedExpr, position: PathPosition, report: &Report) -> D
     }
 }
 
-/// Completes the `diagnostic` for a splat in the `via` of a link. An index would silently drop all other links.
-fn splat_in_link(diagnostic: Diagnostic, position: PathPosition, report: &Report) -> Diagnostic {
+/// Completes the `diagnostic` for a splat, a loop, or a computed index in the `via` of a link. A constant index would
+/// silently drop all other links.
+fn several_elements_in_link(
+    diagnostic: Diagnostic,
+    position: PathPosition,
+    report: &Report,
+) -> Diagnostic {
     let span = diagnostic.span;
     let source = report.source(span);
 
     let list = ["[*]", ".*"].iter().find_map(|splat| source.strip_suffix(splat));
-    let Some(list) = list.filter(|list| Expected::Path(position).accepts_source(list)) else {
+    let Some(list) = list.filter(|list| !list.contains('*')) else {
         return diagnostic.help(
-            "use an attribute that lists all targets, or write one link for each index; a path cannot collect the values of several elements",
+            "write the path of an attribute that lists all targets, since a link leads to every element; without one, write a link for each index",
         );
     };
 
     let splat = Span { start: span.start + list.len() as u32, ..span };
-    let title = format!(
-        "remove `{}`: a link already leads to every element of a list",
-        &source[list.len()..]
-    );
-    diagnostic.fix(Fix::risky(title, [Edit::delete(splat)]))
+    let is_rest_valid = Expected::Path(position).accepts_source(list);
+    diagnostic
+        .help(format!(
+            "remove `{}`: a link already leads to every element of a list",
+            &source[list.len()..]
+        ))
+        .fix_from_help(is_rest_valid.then(|| [Edit::delete(splat)]))
 }
 
 /// Checks whether the content of a string is a valid path.

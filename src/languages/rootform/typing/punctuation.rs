@@ -54,6 +54,12 @@ impl Expected {
             && self.accepts(&parse_native(&text, &tokens), &text)
     }
 
+    /// Returns the content of the string in `source`, if that's valid code.
+    pub(crate) fn code_in_quotes(self, source: &str) -> Option<&str> {
+        let content = source.strip_prefix('"')?.strip_suffix('"')?;
+        self.is_only_reading(content).then_some(content)
+    }
+
     /// Returns the fix that removes the quotes of the string at `span`.
     pub(super) fn unquote(self, span: Span, content: &str) -> Fix {
         let safety = if self.is_only_reading(content) { Safety::Safe } else { Safety::Unsafe };

@@ -7,7 +7,7 @@ use crate::suggest::did_you_mean;
 
 const LINT_HELP: &str =
     "write `rf-lint: allow(NAME)`, `rf-lint: allow-file(NAME)` or `rf-lint: schema(PATH)`";
-const SKIP_HELP: &str = "write `rf-fmt: skip`";
+const SKIP_HELP: &str = "write `rf-fmt: skip` above an attribute or block, or `rf-fmt: skip-file` at the top of the file";
 
 /// Returns the help for a comment that begins with `mark`, which is `rf-lint:` or `rf-fmt:`.
 fn syntax_help(mark: &str) -> &'static str {
@@ -38,6 +38,13 @@ pub(crate) fn unknown(
 pub(crate) fn guessed(span: Span, directive: &str, name: &str) -> Diagnostic {
     Diagnostic::new(NAME, span, format!("this comment does not suppress `{name}`"))
         .help(format!("write `# rf-lint: {directive}({name})`"))
+        .warning()
+}
+
+/// Reports a comment that tries to turn off the formatter in another syntax.
+pub(crate) fn guessed_skip(span: Span) -> Diagnostic {
+    Diagnostic::new(NAME, span, "this comment does not turn off the formatter")
+        .help(SKIP_HELP)
         .warning()
 }
 

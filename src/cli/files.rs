@@ -203,10 +203,15 @@ fn warn_of_ineffective_settings(project: &Project, output: &mut CommandOutput) {
     }
 }
 
-/// Points out an `attribute-order` without the canonical form. Only commands with `--canonical` can know that.
-pub(super) fn note_unused_attribute_order(input: &CommandInput, output: &mut CommandOutput) {
-    if input.project().is_some_and(Project::has_unused_attribute_order) {
+/// Points out what has no effect in `attribute-order`. Only commands with `--canonical` can know that.
+pub(super) fn check_attribute_order(input: &CommandInput, output: &mut CommandOutput) {
+    let Some(project) = input.project() else { return };
+
+    if project.has_unused_attribute_order() {
         output.note("`attribute-order` has no effect without `canonical = true` or `--canonical`");
+    }
+    for entry in project.ineffective_orders() {
+        output.warning(&entry.to_string());
     }
 }
 

@@ -85,8 +85,11 @@ impl LoadedConfig {
         self.fmt_tables().any(|table| table.canonical == Some(true))
     }
 
-    pub(crate) fn has_attribute_order(&self) -> bool {
-        self.fmt_tables().any(|table| !table.attribute_order.is_empty())
+    /// Returns the keys of `attribute-order` in `[fmt]` and in all overrides.
+    pub(crate) fn ordered_block_types(&self) -> impl Iterator<Item = &str> {
+        self.fmt_tables()
+            .flat_map(|table| table.attribute_order.iter())
+            .map(|(key, _)| key.as_str())
     }
 
     fn fmt_tables(&self) -> impl Iterator<Item = &FmtTable> {

@@ -5,7 +5,7 @@ use super::{FormatContext, Formatted, Formatter, VariableFile};
 use crate::config::FmtStyle;
 use crate::source::file_types::{FileType, name_of_stdin};
 use crate::source::text::BOM;
-use crate::syntax::directives::{SkipScope, parse_skip};
+use crate::syntax::directives::{CommentPosition, SkipScope, parse_skip};
 use crate::syntax::markdown::{CodeBlock, MarkdownFile};
 use std::path::Path;
 
@@ -64,7 +64,7 @@ fn skipped_blocks(markdown: &MarkdownFile, text: &str) -> Vec<bool> {
         let next_block =
             markdown.blocks.partition_point(|block| block.start < comment.content.start as usize);
 
-        match (parse_skip(content), comment.block) {
+        match (parse_skip(content, CommentPosition::OwnLine), comment.block) {
             (Some(SkipScope::File), _) if next_block == 0 => {
                 return vec![true; markdown.blocks.len()];
             }

@@ -16,6 +16,7 @@ mod pipeline;
 mod plan;
 pub(crate) mod skip;
 
+pub(crate) use canonical::order::BlockTypes;
 pub(crate) use plan::{FileSchema, FormatContext, VariableFile};
 
 use crate::diagnostic::Diagnostic;

@@ -20,28 +20,33 @@
 use super::document::TokenDocument;
 use super::layout::{Scratch, layout};
 use crate::syntax::comments::comment_text;
-use crate::syntax::directives::{FMT_MARK, SkipScope, parse_skip};
+use crate::syntax::directives::{CommentPosition, SkipScope, mentions_formatter, parse_skip};
 use crate::syntax::literal::is_trivia;
 use crate::syntax::native::Reader;
 use crate::syntax::token::{Token, TokenKind};
-use crate::text::file_contains;
 use std::ops::Range;
 
-/// Returns the directive in a token, if the token is a comment.
-fn directive_in(token: Token, text: &str) -> Option<SkipScope> {
-    if !token.kind.is_comment() {
+/// Returns the directive in the token with this `index`, if it's a comment.
+fn directive_in(text: &str, tokens: &[Token], index: usize) -> Option<SkipScope> {
+    if !tokens[index].kind.is_comment() || !mentions_formatter(tokens[index].text(text)) {
         return None;
     }
 
-    parse_skip(comment_text(token.text(text)))
+    let mut line = tokens[..index].iter().rev().take_while(|token| !token.kind.ends_line());
+    let follows_code = line.any(|token| !token.kind.is_comment());
+    let position = if follows_code { CommentPosition::AfterCode } else { CommentPosition::OwnLine };
+    parse_skip(comment_text(tokens[index].text(text)), position)
 }
 
 /// Checks whether a comment before the first item is `rf-fmt: skip-file`.
 pub(crate) fn skips_file(text: &str, tokens: &[Token]) -> bool {
-    tokens
-        .iter()
-        .take_while(|token| is_trivia(token.kind))
-        .any(|token| directive_in(*token, text) == Some(SkipScope::File))
+    let header_length = tokens.iter().take_while(|token| is_trivia(token.kind)).count();
+    let Some(last) = tokens[..header_length].last() else { return false };
+
+    // Fast path: one search rules out a whole license header.
+    mentions_formatter(&text[..last.span.end as usize])
+        && (0..header_length)
+            .any(|index| directive_in(text, tokens, index) == Some(SkipScope::File))
 }
 
 /// A `rf-fmt: skip` that has an effect.
@@ -54,7 +59,7 @@ pub(crate) struct AppliedSkip {
 
 /// Returns each `rf-fmt: skip` that applies to a line of code, in the order of the text.
 pub(crate) fn applied_skips(text: &str, tokens: &[Token]) -> Vec<AppliedSkip> {
-    let is_skip = |token: usize| directive_in(tokens[token], text) == Some(SkipScope::Item);
+    let is_skip = |token: usize| directive_in(text, tokens, token) == Some(SkipScope::Item);
 
     let mut skips = Vec::new();
     // The directives in the comment lines directly above the current line.
@@ -90,19 +95,17 @@ pub(crate) fn applied_skips(text: &str, tokens: &[Token]) -> Vec<AppliedSkip> {
 
 /// Returns the index of each `rf-fmt: skip` among the `tokens`.
 pub(super) fn find_skip_comments(text: &str, tokens: &[Token]) -> Vec<usize> {
-    // This only saves time: most files have no directive.
-    if !file_contains(text, FMT_MARK) {
+    if !mentions_formatter(text) {
         return Vec::new();
     }
     (0..tokens.len())
-        .filter(|&token| directive_in(tokens[token], text) == Some(SkipScope::Item))
+        .filter(|&token| directive_in(text, tokens, token) == Some(SkipScope::Item))
         .collect()
 }
 
 /// Returns the tokens of each run of skipped lines. The ranges are sorted, and do not overlap.
 pub(super) fn find_skipped_lines(text: &str, tokens: &[Token]) -> Vec<Range<usize>> {
-    // This only saves time: most files have no directive.
-    if !file_contains(text, FMT_MARK) {
+    if !mentions_formatter(text) {
         return Vec::new();
     }
 
@@ -221,6 +224,18 @@ mod tests {
     }
 
     #[test]
+    fn skip_can_share_its_comment() {
+        for skipped in [
+            "a=1 # trivy:ignore:A # rf-fmt: skip",
+            "a=1 # rf-lint: allow(style) why rf-fmt: skip",
+            "a=1 # was = 2 # rf-fmt: skip",
+        ] {
+            assert_eq!(lines(&format!("{skipped}\n")), [skipped]);
+        }
+        assert_eq!(lines("# tflint-ignore: all # rf-fmt: skip\n a=1\n"), [" a=1"]);
+    }
+
+    #[test]
     fn other_comments_are_allowed_after_skip() {
         for text in [
             "# rf-fmt: skip\n# why\n a=1\n",
@@ -251,6 +266,9 @@ mod tests {
             "a = /* rf-fmt: skip */ 1\n",
             "a = [\n  1,\n  # rf-fmt: skip\n]\n",
             "/* rf-fmt: skip */ a=1\n",
+            "a=1 # this needs no rf-fmt: skip\n",
+            "a=1 # write `# rf-fmt: skip` here\n",
+            "# b = [1,  2] # rf-fmt: skip\na=1\n",
             "# rf-fmt: skipped\na=1\n",
             "# rf-fmt: skip\n\n# more\na=1\n",
             "/* more */ # rf-fmt: skip\na=1\n",

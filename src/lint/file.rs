@@ -86,7 +86,7 @@ fn mark_harmless(diagnostics: Vec<FullDiagnostic>, text: &str) -> Vec<FullDiagno
 }
 
 /// Collects the suppressions of a file in any syntax. `custom_names` are the names of the custom lints.
-fn collect_directives(file: &ParsedFile, custom_names: &[&'static str]) -> Directives {
+pub(crate) fn collect_directives(file: &ParsedFile, custom_names: &[&'static str]) -> Directives {
     if file.file_type == FileType::MARKDOWN {
         Directives::markdown(&file.text, custom_names)
     } else if let Some(Reader { tokens, outline }) = &file.native {

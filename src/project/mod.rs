@@ -251,7 +251,8 @@ impl Project {
     /// Checks whether a configuration has an `attribute-order`, although nothing turns on the canonical form.
     pub(crate) fn has_unused_attribute_order(&self) -> bool {
         let configs = self.workspace.finder.loaded_configs();
-        configs.iter().any(|config| config.has_attribute_order()) && !self.may_be_canonical()
+        configs.iter().any(|config| config.ordered_block_types().next().is_some())
+            && !self.may_be_canonical()
     }
 
     /// Checks whether the flag or any configuration turns on the canonical form.

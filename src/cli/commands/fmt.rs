@@ -1,6 +1,7 @@
 //! `rf fmt`: formats files, or shows what would change.
 
 use super::format_command::format_advice;
+use super::formatted_files::print_formatted_files;
 use crate::cli::args::terraform_flags::TerraformFlags;
 use crate::cli::args::{Color, FmtArgs};
 use crate::cli::files;
@@ -10,6 +11,7 @@ use crate::cli::output::diff::print_diff;
 use crate::cli::output::problems::{report_problems, report_skipped, suggest_exclusion};
 use crate::cli::output::progress::with_progress;
 use crate::cli::status::Status;
+use crate::diagnostic::Diagnostic;
 use crate::lint::Level;
 use crate::project::{
     Change, FormatFailure, FormatMode, FormatResult, Project, SchemaFailure, SkippedFile,
@@ -39,7 +41,7 @@ pub(crate) fn run(args: &FmtArgs, terraform: TerraformFlags) -> Status {
 
     let input = files::check_schema_flag(args.schema.as_deref(), &mut output)
         .and_then(|()| files::open(&args.files, PathMeaning::Requested, options, &mut output))
-        .inspect(|input| files::note_unused_attribute_order(input, &mut output))
+        .inspect(|input| files::check_attribute_order(input, &mut output))
         .inspect(|input| note_unused_schema(args, input, &mut output));
     let status = match input {
         Ok(CommandInput::Files(mut project)) => {
@@ -48,9 +50,14 @@ pub(crate) fn run(args: &FmtArgs, terraform: TerraformFlags) -> Status {
             }
 
             let results = format_files(&mut project, on_change);
+            let mut status = Status::Success;
+            if on_change.action == FmtAction::Print {
+                status = print_formatted_files(&args.files.paths, &project, &results, &mut output);
+            }
+
             let changed = changed_paths(&results);
             let broken_count = count_broken_files(&results) + project.problems().len();
-            let status = report_results(results, on_change, &mut output);
+            status = status.max(report_results(results, on_change, &mut output));
             suggest_exclusion(broken_count, &mut output);
 
             if explains_failure {
@@ -127,6 +134,8 @@ enum FmtAction {
     Write,
     /// Leave the file as it is, as with the `-write=false` of Terraform.
     Keep,
+    /// Also print its formatted text, as Terraform does if it has nothing else to show.
+    Print,
 }
 
 impl OnChange {
@@ -137,10 +146,12 @@ impl OnChange {
         // Unlike `--diff`, the `-diff` of Terraform also writes the files.
         let action = if has_check_flag || args.diff {
             FmtAction::Check
-        } else if terraform.write == Some(false) {
-            FmtAction::Keep
-        } else {
+        } else if terraform.write != Some(false) {
             FmtAction::Write
+        } else if terraform.list == Some(false) && terraform.diff != Some(true) {
+            FmtAction::Print
+        } else {
+            FmtAction::Keep
         };
         let fails = action == FmtAction::Check || args.exit_non_zero_on_format;
 
@@ -153,7 +164,7 @@ impl OnChange {
     }
 
     fn mode(self) -> FormatMode {
-        if self.shows_diff {
+        if self.shows_diff || self.action == FmtAction::Print {
             FormatMode::Diff
         } else if self.action == FmtAction::Write {
             FormatMode::Write
@@ -262,7 +273,9 @@ fn report_results(
                 if on_change.shows_name {
                     output.print_path(&change.path);
                 }
-                print_diff(&change, output);
+                if on_change.shows_diff {
+                    print_diff(&change, output);
+                }
                 on_change.status
             }
             FormatResult::Failed(failure) => report_failure(failure, &mut reporter, output),
@@ -272,6 +285,10 @@ fn report_results(
             }
             FormatResult::NotSorted(path, failure) => {
                 warn_of_unsorted(&path, &failure, output);
+                Status::Success
+            }
+            FormatResult::IgnoredDirective { path, line, diagnostic } => {
+                warn_of_directive(&path, line, &diagnostic, output);
                 Status::Success
             }
             FormatResult::TakenForGenerated(path) => {
@@ -309,6 +326,9 @@ fn format_stdin(project: &Project, on_change: OnChange, output: &mut CommandOutp
             FormatResult::Skipped(file) => warn_of_skipped(file, output),
             FormatResult::NotSorted(path, failure) => warn_of_unsorted(&path, &failure, output),
             FormatResult::TakenForGenerated(path) => note_generated_files(&[path], output),
+            FormatResult::IgnoredDirective { path, line, diagnostic } => {
+                warn_of_directive(&path, line, &diagnostic, output);
+            }
             FormatResult::Changed(_) => {}
         }
     }
@@ -342,6 +362,16 @@ fn note_generated_files(paths: &[PathBuf], output: &mut CommandOutput) {
         _ => output.note(&format!(
             "the canonical form skips {files}, whose headers mark them as generated"
         )),
+    }
+}
+
+fn warn_of_directive(path: &Path, line: u32, diagnostic: &Diagnostic, output: &mut CommandOutput) {
+    let path = path.with_slashes();
+    output.warning(&format!("`{path}`, line {line}: {}", diagnostic.message));
+
+    let fix_title = diagnostic.fix.as_ref().map(|fix| &*fix.message);
+    if let Some(help) = diagnostic.help.as_deref().or(fix_title) {
+        output.help(help);
     }
 }
 

@@ -5,6 +5,7 @@ pub(super) mod eval;
 pub(super) mod explain;
 pub(super) mod fmt;
 mod format_command;
+mod formatted_files;
 pub(super) mod graph;
 pub(super) mod init;
 pub(super) mod lint;

@@ -5,8 +5,13 @@ use crate::diagnostic::Diagnostic;
 use crate::messages::unknown_directive;
 use crate::span::Span;
 use crate::suggest::similar_name;
-use crate::syntax::directives::{FMT_MARK, SkipScope, parse_skip, word_after};
+use crate::syntax::directives::{
+    CommentPosition, FMT_MARK, FMT_NAME, SkipScope, find_fmt_mark, parse_skip, word_after,
+};
 use crate::text::skip_blanks;
+
+/// The words with which other formatters are turned off.
+const VERBS: [&str; 4] = ["disable", "ignore", "off", "skip"];
 
 /// The position of a `rf-fmt: skip`, which decides whether it has an effect.
 #[derive(Clone, Copy)]
@@ -19,22 +24,20 @@ pub(super) enum SkipPlacement {
     InJson,
 }
 
-/// Returns a diagnostic if `text`, the content of a comment, begins with `rf-fmt:` and is invalid
-/// or has no effect.
+/// Returns a diagnostic if `text`, the content of a comment, has a directive for the formatter that is
+/// invalid or has no effect.
 pub(super) fn check(
     text: &str,
+    position: CommentPosition,
     to_span: ToSpan<'_>,
     placement: impl FnOnce(SkipScope) -> SkipPlacement,
 ) -> Option<Diagnostic> {
-    let start = skip_blanks(text, 0);
-    if !text[start..].starts_with(FMT_MARK) {
-        return None;
-    }
+    let Some(start) = find_fmt_mark(text, position) else { return check_colon(text, to_span) };
 
     let mark = start..start + FMT_MARK.len();
     let word = word_after(text, mark.end);
 
-    if let Some(skip) = parse_skip(text) {
+    if let Some(skip) = parse_skip(text, position) {
         return check_placement(skip, placement(skip), to_span(start..word.end));
     }
     if word.is_empty() {
@@ -44,6 +47,16 @@ pub(super) fn check(
     let name = &text[word.clone()];
     let suggestion = similar_name(name, &["skip", "skip-file"]);
     Some(unknown_directive::unknown(to_span(word), FMT_MARK, name, suggestion))
+}
+
+/// Returns a diagnostic for a comment like `rf-fmt off` or `rf-fmt-ignore`.
+fn check_colon(text: &str, to_span: ToSpan<'_>) -> Option<Diagnostic> {
+    let start = skip_blanks(text, 0);
+    let rest = text[start..].strip_prefix(FMT_NAME)?;
+    let verb = rest.strip_prefix([' ', '-'])?.split([' ', '-']).next()?;
+
+    let end = start + FMT_NAME.len() + 1 + verb.len();
+    VERBS.contains(&verb).then(|| unknown_directive::guessed_skip(to_span(start..end)))
 }
 
 /// Returns a diagnostic if the valid directive at `span` has no effect.

@@ -65,7 +65,9 @@ impl CommentedObject<'_> {
             let content = &decoded.value;
             let to_span = |range| decoded.span(range);
 
-            directives.errors.extend(format::check(content, &to_span, |_| SkipPlacement::InJson));
+            let placement = |_| SkipPlacement::InJson;
+            let position = CommentPosition::OwnLine;
+            directives.format_errors.extend(format::check(content, position, &to_span, placement));
 
             if self.is_root
                 && let Some(ignore) = tflint::parse(content)

@@ -28,7 +28,8 @@ impl Directives {
                 SkipScope::File if !is_before_all_blocks => SkipPlacement::Misplaced,
                 SkipScope::File | SkipScope::Item => SkipPlacement::Valid,
             };
-            directives.errors.extend(format::check(content, &to_span, placement));
+            let position = CommentPosition::OwnLine;
+            directives.format_errors.extend(format::check(content, position, &to_span, placement));
 
             let find_cover = |scope| match scope {
                 AllowScope::File if is_before_all_blocks => Cover::Span(Span::new(0, text.len())),

@@ -53,6 +53,8 @@ pub struct Directives {
     allows: Vec<Suppression>,
     /// The diagnostics about invalid comments.
     errors: Vec<Diagnostic>,
+    /// The same for the comments that address the formatter.
+    format_errors: Vec<Diagnostic>,
     /// The covers of the comments for `tflint`.
     tflint_covers: Vec<LintCover>,
     /// The first occurrence of each name for each piece of covered code, for detecting duplicates.
@@ -152,7 +154,7 @@ impl Directives {
 
     /// Checks whether there are no suppressions, valid or invalid.
     pub fn is_empty(&self) -> bool {
-        self.allows.is_empty() && self.errors.is_empty()
+        self.allows.is_empty() && self.errors.is_empty() && self.format_errors.is_empty()
     }
 
     /// Moves the suppressions into an `Arc`. Most files have none, and share one allocation.
@@ -168,7 +170,14 @@ impl Directives {
 
     /// Removes and returns the diagnostics of `unknown-directive`.
     pub fn take_faults(&mut self) -> Vec<Diagnostic> {
-        std::mem::take(&mut self.errors)
+        let mut faults = std::mem::take(&mut self.errors);
+        faults.append(&mut self.format_errors);
+        faults
+    }
+
+    /// Returns the diagnostic for the first comment that the formatter ignores, although it's meant for it.
+    pub(crate) fn first_format_error(&self) -> Option<&Diagnostic> {
+        self.format_errors.first()
     }
 
     /// Adds the suppression and the errors of a directive. `find_cover` and `remove_comment` depend on
@@ -272,7 +281,7 @@ fn removal_of(
 /// A JSON string with escapes in the prefix is not a directive.
 fn may_contain_directives(text: &str) -> bool {
     static PREFIXES: LazyLock<[Finder; 3]> = LazyLock::new(|| {
-        [directives::MARK, directives::FMT_MARK, directives::TFLINT_MARK].map(Finder::new)
+        [directives::MARK, directives::FMT_NAME, directives::TFLINT_MARK].map(Finder::new)
     });
 
     PREFIXES.iter().any(|prefix| prefix.find(text.as_bytes()).is_some())

@@ -62,9 +62,13 @@ fn collect_in_comment(
     let (delimiter_length, content) = strip_delimiters(tokens[comment].text(text));
     let content_start = tokens[comment].span.start + delimiter_length as u32;
     let to_span = |range: Range<usize>| Span::from(range).shifted(content_start);
+    let position = match locator.cursor.previous_code_on_line() {
+        Some(_) => CommentPosition::AfterCode,
+        None => CommentPosition::OwnLine,
+    };
 
     let placement = |skip| locator.skip_placement(skip, comment);
-    directives.errors.extend(format::check(content, &to_span, placement));
+    directives.format_errors.extend(format::check(content, position, &to_span, placement));
 
     if let Some(ignore) = tflint::parse(content)
         && let Cover::Span(cover) = locator.tflint_cover(comment, ignore.scope)
@@ -72,10 +76,6 @@ fn collect_in_comment(
         directives.add_tflint_ignore(&ignore, cover);
     }
 
-    let position = match locator.cursor.previous_code_on_line() {
-        Some(_) => CommentPosition::AfterCode,
-        None => CommentPosition::OwnLine,
-    };
     for parsed in parse::parse_comment(content, position, &to_span, custom_names) {
         let find_cover = |scope| locator.find_cover(comment, scope);
         directives.add(parsed, &to_span, find_cover, || remove_comment(text, tokens, comment));

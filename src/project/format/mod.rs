@@ -1,9 +1,11 @@
 //! Formatting the files of a project.
 
+mod attribute_order;
 mod text;
 
 use super::formatter::file_formatter::{CanonicalExemption, FileFormatter};
 
+use super::discovery::discover::FileEntry;
 use super::discovery::error::ProblemKind;
 use super::file::{CheckState, FilePurpose, FileSkip, ProjectFile, SkippedFile};
 use super::formatter::skip_cause::why_not_formatted;
@@ -16,11 +18,13 @@ use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::omission::SkipCause;
 use crate::fmt::canonical::Rejection;
 use crate::fmt::{Formatted, Formatter};
-use crate::lint::{Directives, Level, LintSet, Options, check_file};
+use crate::lint::{Directives, Level, LintSet, Options, check_file, collect_directives};
 use crate::schema::find::SchemaFailure;
 use crate::source::Source;
 use crate::source::atomic_write::{ReplaceError, Replacer};
+use crate::source::text::LineIndex;
 use crate::span::Span;
+use crate::syntax::directives::mentions_formatter;
 use crate::syntax::other_format::OtherFormat;
 use crate::text::PathText;
 use std::mem;
@@ -75,6 +79,12 @@ pub(crate) enum FormatResult {
     NotSorted(PathBuf, SchemaFailure),
     /// It lacks the canonical form, because its header says that it's generated. It can also have another result.
     TakenForGenerated(PathBuf),
+    /// It has a comment that fails to turn off the formatter. It can also have another result.
+    IgnoredDirective {
+        path: PathBuf,
+        line: u32,
+        diagnostic: Box<Diagnostic>,
+    },
     Failed(FormatFailure),
 }
 
@@ -101,7 +111,9 @@ impl From<FormatFailure> for FormatResult {
 impl FormatResult {
     fn into_public(self) -> Option<FormatOutcome> {
         Some(match self {
-            Self::NotSorted(..) | Self::TakenForGenerated(_) => return None,
+            Self::NotSorted(..) | Self::TakenForGenerated(_) | Self::IgnoredDirective { .. } => {
+                return None;
+            }
             Self::Changed(path) => FormatOutcome::Changed(path),
             Self::Diff(change) => FormatOutcome::Diff(change),
             Self::Skipped(file) => {
@@ -136,8 +148,7 @@ impl Project {
     /// Like [`Project::format`], with the causes of skipped files.
     pub(crate) fn format_files(&self, mode: FormatMode) -> Vec<FormatResult> {
         let replacer = Replacer::default();
-        let files: Vec<&ProjectFile> =
-            self.files.requested().filter(|file| !file.is_only_linted(&self.scope)).collect();
+        let files: Vec<&ProjectFile> = self.files_to_format().collect();
 
         let results = self.threads.map_with(&files, |buffers, file| {
             self.threads.progress.fetch_add(1, Ordering::Relaxed);
@@ -153,6 +164,20 @@ impl Project {
                 .unwrap_or_else(|panic| vec![FormatFailure::NotRead(panic).into()])
         });
         results.into_iter().flatten().collect()
+    }
+
+    fn files_to_format(&self) -> impl Iterator<Item = &ProjectFile> {
+        self.files.requested().filter(|file| !file.is_only_linted(&self.scope))
+    }
+
+    /// Returns the files that [`Self::format_files`] reads.
+    pub(crate) fn entries_to_format(&self) -> impl Iterator<Item = &FileEntry> {
+        self.files_to_format().map(|file| &file.entry)
+    }
+
+    /// Returns the path under which the results name the file at `path`, if the project has it.
+    pub(crate) fn shown_path(&self, path: &Path) -> Option<&Path> {
+        Some(&self.file_at(path)?.entry.path)
     }
 
     pub(super) fn formatter<'a>(&'a self, file: &'a ProjectFile) -> FileFormatter<'a> {
@@ -233,6 +258,10 @@ impl Project {
         if exemption == Some(CanonicalExemption::Generated) {
             notes.push(FormatResult::TakenForGenerated(file.entry.path.clone()));
         }
+        if !matches!(result, Formatted::Invalid(_)) {
+            notes.extend(find_ignored_directive(&file.entry, &source.text));
+        }
+
         let outcome = match result {
             Formatted::Unchanged => None,
             Formatted::Changed(text) => {
@@ -332,4 +361,17 @@ impl Project {
             check_file(&parsed, Some(&subject), None, &LintSet::NONE.passes(Options::default()));
         report.sensitive
     }
+}
+
+/// Returns the first comment in the `text` of a file that is meant for the formatter, but has no effect.
+fn find_ignored_directive(file: &FileEntry, text: &str) -> Option<FormatResult> {
+    // Fast path: most files have no such comment, and don't have to be parsed again.
+    if !mentions_formatter(text) {
+        return None;
+    }
+
+    let directives = collect_directives(&ParsedFile::new(text.into(), file.file_type), &[]);
+    let diagnostic = Box::new(directives.first_format_error()?.clone());
+    let line = LineIndex::new(text).position(diagnostic.span.start).line;
+    Some(FormatResult::IgnoredDirective { path: file.path.clone(), line, diagnostic })
 }

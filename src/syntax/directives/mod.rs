@@ -14,7 +14,9 @@ mod skip;
 mod tflint;
 
 pub(crate) use call::{DirectiveCall, word_after};
-pub(crate) use skip::{FMT_MARK, SkipScope, parse_skip};
+pub(crate) use skip::{
+    FMT_MARK, FMT_NAME, SkipScope, find_fmt_mark, mentions_formatter, parse_skip,
+};
 pub(crate) use tflint::{TFLINT_MARK, TflintIgnore};
 
 use super::comments::{SIGNS, comment_text, looks_like_code};
@@ -48,6 +50,9 @@ const OTHER_VERBS: [&str; 4] = [":allow", ":disable", ":ignore", ":skip"];
 /// The directives of other tools that apply to the next line, but not to any further one.
 const NEXT_LINE_DIRECTIVES: [&str; 5] =
     ["tflint-ignore:", "trivy:ignore", "tfsec:ignore", "nosemgrep", "renovate:"];
+
+/// The directives of Checkov, under all its names. They cover the whole block that they are in.
+const BLOCK_DIRECTIVES: [&str; 3] = ["checkov:skip", "bridgecrew:skip", "cortex:skip"];
 
 /// The position of a comment in its line.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -87,11 +92,10 @@ pub(crate) fn find(comment: &str, position: CommentPosition) -> Vec<CommentDirec
         }
 
         let previous = parts[..index].last();
-        let follows_text = previous.is_some_and(|previous| previous.kind == CommentPartKind::Text);
         directives.push(CommentDirective {
             range: part.words.clone(),
             call: DirectiveCall::parse(comment, &part.words),
-            is_in_sentence: follows_text && !part.has_delimiter(),
+            is_in_sentence: part.continues_sentence(previous),
             removal: part.removal(previous, parts.get(index + 1)),
         });
     }
@@ -100,9 +104,10 @@ pub(crate) fn find(comment: &str, position: CommentPosition) -> Vec<CommentDirec
 
 /// Checks whether a comment has a directive for another tool, such as `trivy:ignore:AVD-AWS-0092`.
 pub(crate) fn has_other_directive(comment: &str) -> bool {
-    pieces(comment)
-        .map(|word| word.trim_start_matches(SIGNS))
-        .any(|word| CommentPartKind::starting_with(word) == CommentPartKind::OtherDirective)
+    let mut kinds =
+        pieces(comment).map(|word| CommentPartKind::starting_with(word.trim_start_matches(SIGNS)));
+    kinds
+        .any(|kind| matches!(kind, CommentPartKind::OtherDirective | CommentPartKind::FmtDirective))
 }
 
 /// Checks whether a comment may suppress diagnostics of `rf` or `tflint` in the next item. The directives for a whole
@@ -115,7 +120,7 @@ pub(crate) fn applies_to_next_item(comment: &str) -> bool {
 pub(crate) fn belongs_to_item(comment: &str) -> bool {
     // `kics-scan ignore` is for the file, unlike `kics-scan ignore-line` and `ignore-block`.
     let is_for_file = applies_to_file(comment)
-        || parse_skip(comment_text(comment)) == Some(SkipScope::File)
+        || parse_skip(comment_text(comment), CommentPosition::OwnLine) == Some(SkipScope::File)
         || (comment.contains("kics-scan") && !comment.contains("ignore-"))
         || comment.contains("cspell:words");
     applies_to_next_item(comment) || (has_other_directive(comment) && !is_for_file)
@@ -124,6 +129,11 @@ pub(crate) fn belongs_to_item(comment: &str) -> bool {
 /// Checks whether a comment has one of the [`NEXT_LINE_DIRECTIVES`].
 pub(crate) fn applies_to_next_line(comment: &str) -> bool {
     NEXT_LINE_DIRECTIVES.iter().any(|directive| comment.contains(directive))
+}
+
+/// Checks whether a comment has one of the [`BLOCK_DIRECTIVES`].
+pub(crate) fn covers_block(comment: &str) -> bool {
+    BLOCK_DIRECTIVES.iter().any(|directive| comment.contains(directive))
 }
 
 /// Checks whether a comment may have a directive of `rf` or `tflint` for the whole file.
@@ -151,6 +161,8 @@ struct CommentPart {
 enum CommentPartKind {
     /// `rf-lint: allow(deprecated) until May`
     OwnDirective,
+    /// `rf-fmt: skip`
+    FmtDirective,
     /// `trivy:ignore:AVD-AWS-0092`
     OtherDirective,
     Text,
@@ -161,6 +173,9 @@ impl CommentPartKind {
     fn starting_with(word: &str) -> Self {
         if word.starts_with(MARK) {
             return Self::OwnDirective;
+        }
+        if word.starts_with(FMT_MARK) {
+            return Self::FmtDirective;
         }
 
         let word = word.to_ascii_lowercase();
@@ -173,6 +188,10 @@ impl CommentPartKind {
 impl CommentPart {
     const fn has_delimiter(&self) -> bool {
         self.start < self.words.start
+    }
+
+    fn continues_sentence(&self, previous: Option<&Self>) -> bool {
+        !self.has_delimiter() && previous.is_some_and(|part| part.kind == CommentPartKind::Text)
     }
 
     /// Checks whether the part starts a line that is commented out. A directive in that line was meant for
@@ -242,7 +261,9 @@ fn read_words(comment: &str) -> Vec<CommentPart> {
 
             let kind = match CommentPartKind::starting_with(word) {
                 // write `# rf-lint: allow(NAME)` above the block
-                CommentPartKind::OwnDirective if is_quoted => CommentPartKind::Text,
+                CommentPartKind::OwnDirective | CommentPartKind::FmtDirective if is_quoted => {
+                    CommentPartKind::Text
+                }
                 kind => kind,
             };
             if opens_or_closes_quote(word) {

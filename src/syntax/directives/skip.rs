@@ -1,5 +1,12 @@
 //! The syntax of the directives for the formatter.
 
+use super::{CommentPartKind, CommentPosition, split_into_parts};
+use memchr::memmem::Finder;
+use std::sync::LazyLock;
+
+/// [`FMT_MARK`] without its colon, which people forget.
+pub(crate) const FMT_NAME: &str = "rf-fmt";
+
 /// The prefix of all directives for the formatter.
 pub(crate) const FMT_MARK: &str = "rf-fmt:";
 
@@ -12,9 +19,33 @@ pub(crate) enum SkipScope {
     File,
 }
 
+/// Checks whether a text has [`FMT_NAME`]. Most files don't, and need no search for directives.
+pub(crate) fn mentions_formatter(text: &str) -> bool {
+    static FINDER: LazyLock<Finder> = LazyLock::new(|| Finder::new(FMT_NAME));
+
+    FINDER.find(text.as_bytes()).is_some()
+}
+
+/// Returns the offset of [`FMT_MARK`] in the `content` of a comment, without its delimiters. Other directives can come
+/// first, but a sentence that only mentions the mark has no directive.
+pub(crate) fn find_fmt_mark(content: &str, position: CommentPosition) -> Option<usize> {
+    if !content.contains(FMT_MARK) {
+        return None;
+    }
+
+    let parts = split_into_parts(content);
+    let active = parts.iter().take_while(|part| !part.is_commented_out(content, position));
+    active.enumerate().find_map(|(index, part)| {
+        let is_directive = part.kind == CommentPartKind::FmtDirective
+            && (part.starts_line || !part.continues_sentence(parts[..index].last()));
+        is_directive.then_some(part.words.start)
+    })
+}
+
 /// Parses the `content` of a comment, without its delimiters. A reason can follow the directive.
-pub(crate) fn parse_skip(content: &str) -> Option<SkipScope> {
-    let keyword = content.trim_start().strip_prefix(FMT_MARK)?.split_whitespace().next()?;
+pub(crate) fn parse_skip(content: &str, position: CommentPosition) -> Option<SkipScope> {
+    let after_mark = find_fmt_mark(content, position)? + FMT_MARK.len();
+    let keyword = content[after_mark..].split_whitespace().next()?;
     match keyword {
         "skip" => Some(SkipScope::Item),
         "skip-file" => Some(SkipScope::File),

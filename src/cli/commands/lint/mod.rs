@@ -122,7 +122,7 @@ fn try_run(
     let mut input = open(args, options, output)?;
     suggest_equals_sign(args, output);
     if command != LintCommand::Lint {
-        files::note_unused_attribute_order(&input, output);
+        files::check_attribute_order(&input, output);
     }
     if let Some(environment) = environment
         && let Some(project) = input.project_mut()

@@ -7,6 +7,8 @@
 //!               # that continues like this,
 //! # monitoring = true
 //!
+//! # It also keeps a comment between two blank lines.
+//!
 //! # --- A heading or a marker stays where it is. ---
 //!
 //! # The remaining comments lead the item below.
@@ -18,7 +20,9 @@ use super::heading::{ItemHeading, find_heading, is_plain_title, is_section_bound
 use crate::fmt::document::TokenDocument;
 use crate::fmt::gap::{BodyItem, BodyItems, ItemGap};
 use crate::fmt::markers::has_unbalanced_markers;
-use crate::syntax::directives::{applies_to_next_item, belongs_to_item};
+use crate::syntax::directives::{
+    applies_to_next_item, applies_to_next_line, belongs_to_item, covers_block,
+};
 use crate::syntax::token::TokenKind;
 use std::iter::zip;
 use std::ops::Range;
@@ -154,16 +158,18 @@ impl GapParts {
             let fixed = boundary.as_ref().map_or(start..start, |boundary| boundary.lines.clone());
             let leading_start = (gap.bound_start(doc).max(fixed.end))
                 .max(code.unrelated_end(doc, gap).unwrap_or(start))
-                .max(header_end(doc, gap));
+                .max(header_end(doc, gap))
+                .max(block_directives_end(doc, gap));
+            let touching_end = trailing_end_of_section(doc, gap, fixed.start);
             Self {
-                trailing_end: trailing_end_of_section(doc, gap, fixed.start),
+                trailing_end: loose_comments_end(doc, touching_end..fixed.start, &code),
                 leading_start: skip_blank_lines(doc, leading_start),
                 starts_section,
                 is_tied: boundary.is_some_and(|boundary| boundary.may_be_about_item),
             }
         } else {
-            let trailing_end =
-                gap.trailing_end(doc).max(code.unrelated_end(doc, gap).unwrap_or(start));
+            let code_end = gap.trailing_end(doc).max(code.unrelated_end(doc, gap).unwrap_or(start));
+            let trailing_end = loose_comments_end(doc, code_end..lines.end, &code);
             let leading_start = skip_blank_lines(doc, trailing_end);
             Self { trailing_end, leading_start, starts_section, is_tied: false }
         };
@@ -256,12 +262,46 @@ fn trailing_end_of_section(doc: &TokenDocument, gap: &ItemGap, limit: usize) -> 
     DisabledCode::find(doc, touching, None).last_unrelated_end().unwrap_or(start)
 }
 
+/// Returns the end of the paragraphs at the start of some `lines` that have a blank line below them, and so belong to the
+/// item above. A directive or related `code` is about the item below, and so is everything after it.
+fn loose_comments_end(doc: &TokenDocument, lines: Range<usize>, code: &DisabledCode) -> usize {
+    let is_loose = |paragraph: &Range<usize>| {
+        paragraph.end < lines.end
+            && doc.tokens[paragraph.end].kind == TokenKind::Newline
+            && !code.has_related_before(paragraph.end)
+            && !doc
+                .comments(paragraph.clone())
+                .any(|comment| belongs_to_item(doc.token_text(comment)))
+    };
+
+    let loose = paragraphs(doc, lines.clone()).into_iter().take_while(is_loose);
+    loose.last().map_or(lines.start, |paragraph| paragraph.end)
+}
+
+/// Returns the end of the last line at the start of a body with a directive for its whole block, or else zero.
+fn block_directives_end(doc: &TokenDocument, gap: &ItemGap) -> usize {
+    if !gap.starts_body {
+        return 0;
+    }
+
+    let has_directive = |line: &Range<usize>| {
+        doc.comments(line.clone()).any(|comment| covers_block(doc.token_text(comment)))
+    };
+    doc.comment_lines(gap.tokens.clone()).filter(has_directive).last().map_or(0, |line| line.end)
+}
+
 /// Checks whether the `lines` of a gap have a directive that covers the item below the gap.
 fn has_directive_for_item(doc: &TokenDocument, gap: &ItemGap, lines: Range<usize>) -> bool {
     let attached_start = gap.attached_start(doc);
     doc.comments(lines).any(|comment| {
         let text = doc.token_text(comment);
-        if comment < attached_start { applies_to_next_item(text) } else { belongs_to_item(text) }
+        if comment < attached_start {
+            applies_to_next_item(text)
+        } else if gap.starts_body && covers_block(text) {
+            applies_to_next_item(text) || applies_to_next_line(text)
+        } else {
+            belongs_to_item(text)
+        }
     })
 }
 

@@ -23,8 +23,8 @@ use std::ops::Range;
 pub(super) struct DisabledCode {
     /// The end of the last attribute or block that isn't related.
     unrelated_end: Option<usize>,
-    /// The end of the first one that is.
-    related_end: Option<usize>,
+    /// The lines of the first one that is.
+    related: Option<Range<usize>>,
     /// The lines that open or close something outside the gap, like a commented-out block around real items.
     pub(super) fragments: Option<Range<usize>>,
 }
@@ -61,7 +61,7 @@ impl DisabledCode {
                 if item.is_open() {
                     open_item = Some(item);
                 } else if Some(item.name) == item_name {
-                    code.related_end.get_or_insert(line.end);
+                    code.related.get_or_insert(item.start..line.end);
                 } else {
                     code.unrelated_end = Some(line.end);
                 }
@@ -91,7 +91,12 @@ impl DisabledCode {
 
     /// Checks whether the related code can't move with its item without taking unrelated code along.
     pub(super) fn has_related_above_unrelated(&self) -> bool {
-        self.related_end.zip(self.unrelated_end).is_some_and(|(related, other)| related <= other)
+        let related_end = self.related.as_ref().map(|lines| lines.end);
+        related_end.zip(self.unrelated_end).is_some_and(|(related, other)| related <= other)
+    }
+
+    pub(super) fn has_related_before(&self, token: usize) -> bool {
+        self.related.as_ref().is_some_and(|lines| lines.start < token)
     }
 }
 

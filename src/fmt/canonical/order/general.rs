@@ -8,8 +8,10 @@
 //! | Terraform's style guide | `terraform-order` |
 //! | The declarations in its schema | `canonical` and a schema |
 //! | The usual order | `canonical` |
+//!
+//! A block keeps the author's order if the team's list is empty, or if it has no list and `tables` exempts it.
 
-use super::tables::{OrderRules, OrderTable, OwnNames};
+use super::tables::{OrderRules, OrderTable, OwnNames, unsorted_block_in};
 use super::{BodyOrder, SortedSection, sections};
 use crate::config::FmtStyle;
 use crate::fmt::document::TokenDocument;
@@ -30,6 +32,10 @@ enum BodyKind<'s> {
     /// A body that contains resources and module calls.
     TerraformTopLevel,
     Declared(&'s Schema, BodyId),
+    /// A resource or data source in which the blocks of this type aren't sorted.
+    WithUnsorted(&'static str),
+    /// A `dynamic` block whose `content` isn't sorted.
+    UnsortedDynamic,
     Other,
 }
 
@@ -69,11 +75,36 @@ impl<'s> GeneralOrder<'s> {
         matches!(self.kind, BodyKind::TerraformTopLevel)
     }
 
-    fn kind_inside(self, block_type: &str) -> BodyKind<'s> {
-        let BodyKind::Declared(schema, body) = self.kind else { return BodyKind::Other };
-        match schema.declared_block(body, block_type) {
-            Some(declared) => BodyKind::Declared(schema, declared.body),
-            None => BodyKind::Other,
+    /// Checks whether the team's list for this body names a block that can't move.
+    pub(super) fn lists_in_vain(self, block_type: &str) -> bool {
+        self.rules.is_some_and(|rules| rules.lists_in_vain(block_type))
+    }
+
+    fn kind_inside(self, doc: &TokenDocument, block: usize) -> BodyKind<'s> {
+        let first_label = || doc.labels(block).next();
+
+        let kind = match (self.kind, doc.name(block)) {
+            (BodyKind::Declared(schema, body), block_type) => schema
+                .declared_block(body, block_type)
+                .map(|declared| BodyKind::Declared(schema, declared.body)),
+            (BodyKind::TerraformTopLevel, "resource" | "data") => {
+                first_label().and_then(unsorted_block_in).map(BodyKind::WithUnsorted)
+            }
+            (_, "dynamic") => first_label()
+                .filter(|block_type| self.keeps_order_in(block_type))
+                .map(|_| BodyKind::UnsortedDynamic),
+            _ => None,
+        };
+        kind.unwrap_or(BodyKind::Other)
+    }
+
+    /// Checks whether the items stay where they are in this body's blocks of a type.
+    fn keeps_order_in(self, block_type: &str) -> bool {
+        match (self.style.attribute_list(block_type), self.kind) {
+            (Some(list), _) => list.is_empty(),
+            (None, BodyKind::WithUnsorted(unsorted)) => block_type == unsorted,
+            (None, BodyKind::UnsortedDynamic) => block_type == "content",
+            (None, _) => false,
         }
     }
 }
@@ -89,7 +120,11 @@ impl BodyOrder for GeneralOrder<'_> {
             return Some(self);
         }
 
-        let kind = self.kind_inside(block_type);
+        let kind = self.kind_inside(doc, block);
+        if self.keeps_order_in(block_type) {
+            return Some(Self { kind, ..Self::of_other_file(style) });
+        }
+
         let order = |table, own_names| {
             let rules = OrderRules { table, own_names, moves_lifecycle: is_in_terraform };
             Self { style, kind, rules: Some(rules), is_in_style_guide: false }
@@ -114,7 +149,7 @@ impl BodyOrder for GeneralOrder<'_> {
             BodyKind::Declared(schema, body) => {
                 order(&OrderTable::DECLARED, OwnNames::Declared(schema, body))
             }
-            BodyKind::TerraformTopLevel | BodyKind::Other => order(usual, OwnNames::None),
+            _ => order(usual, OwnNames::None),
         })
     }
 

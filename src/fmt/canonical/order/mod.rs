@@ -10,6 +10,7 @@
 //!
 //! Top-level items only move if a schema orders them, and in `by_name`, which sorts items by their names.
 
+mod block_types;
 mod by_name;
 mod comments;
 mod disabled_code;
@@ -21,6 +22,7 @@ mod spacing;
 mod tables;
 mod writer;
 
+pub(crate) use block_types::BlockTypes;
 pub(in crate::fmt) use by_name::{sort_attributes, sort_blocks};
 pub(in crate::fmt) use general::GeneralOrder;
 pub(in crate::fmt) use rootform::{RankAssigner, RootformOrder};

@@ -13,7 +13,7 @@
 //! ```
 
 use super::comments::{CommentedItem, commented_items};
-use super::tables::{OrderRules, SortKey};
+use super::tables::{Group, OrderRules, SortKey};
 use super::{PlacedItem, SortedSection};
 use crate::fmt::document::TokenDocument;
 use crate::fmt::gap::BodyItems;
@@ -21,8 +21,14 @@ use crate::sort;
 use crate::syntax::token::TokenKind;
 use foldhash::HashSet;
 
-/// The items of a section in their new order.
-type KeyedItems<'a> = Vec<(SortKey, &'a CommentedItem)>;
+/// An item of a section, with its new position.
+#[derive(Clone, Copy)]
+struct KeyedItem<'a> {
+    item: &'a CommentedItem,
+    key: SortKey,
+    /// Whether it moves up to a group, and then needs no blank line above it.
+    joins_group: bool,
+}
 
 /// Returns the sorted sections of `block`, or `None` if it's in order or has to be left alone. `None` stands for the
 /// file.
@@ -42,9 +48,10 @@ pub(super) fn arrange(
     };
     let items = commented_items(doc, body);
     let sections = || items.chunk_by(|_, below| !below.starts_section);
-    let sorted: Vec<KeyedItems> = sections().map(|section| sorted(doc, section, rules)).collect();
+    let sorted: Vec<Vec<KeyedItem>> =
+        sections().map(|section| sorted(doc, section, rules)).collect();
 
-    let new_order = || sorted.iter().flatten().map(|(_, item)| *item);
+    let new_order = || sorted.iter().flatten().map(|keyed| keyed.item);
     let is_in_order = new_order().is_sorted_by_key(|item| item.position);
     if is_in_order || breaks_a_tie(new_order()) || has_shared_name(doc, block) {
         return None;
@@ -56,11 +63,56 @@ fn sorted<'a>(
     doc: &TokenDocument,
     section: &'a [CommentedItem],
     rules: OrderRules,
-) -> KeyedItems<'a> {
+) -> Vec<KeyedItem<'a>> {
     let mut key_of = rules.sort_keys(doc);
-    let mut items: KeyedItems = section.iter().map(|item| (key_of(item.index), item)).collect();
-    sort::by_key(&mut items, |(key, _)| *key);
+    let mut items = Vec::from_iter(section.iter().map(|item| KeyedItem {
+        item,
+        key: key_of(item.index),
+        joins_group: false,
+    }));
+
+    keep_paragraphs_together(doc, &mut items);
+    mark_joining_items(doc, &mut items);
+    sort::by_key(&mut items, |keyed| keyed.key);
     items
+}
+
+/// Takes an attribute that may follow the blocks along, if a later one in its paragraph has to move above them.
+///
+/// ```hcl
+/// disk {}
+///
+/// tags   = local.tags
+/// vpc_id = var.vpc
+/// ```
+fn keep_paragraphs_together(doc: &TokenDocument, items: &mut [KeyedItem]) {
+    let mut moving_paragraph = None;
+
+    for KeyedItem { item, key, .. } in items.iter_mut().rev() {
+        if doc.is_block(item.index) {
+            continue;
+        }
+        if key.group < Group::Blocks {
+            moving_paragraph = Some(item.paragraph);
+        } else if key.group == Group::Blocks && moving_paragraph == Some(item.paragraph) {
+            *key = SortKey::unranked(Group::Attributes);
+        }
+    }
+}
+
+/// Finds the items that move into Terraform's first group, and the attributes that touch a block and move up.
+fn mark_joining_items(doc: &TokenDocument, items: &mut [KeyedItem]) {
+    let mut lowest_group = Group::First;
+    let mut follows_block = false;
+
+    for KeyedItem { item, key, joins_group } in items {
+        let is_block = doc.is_block(item.index);
+        let touches_block = follows_block && !is_block && item.blank_lines == 0;
+        *joins_group = key.group < lowest_group && (key.group == Group::First || touches_block);
+
+        lowest_group = lowest_group.max(key.group);
+        follows_block = is_block;
+    }
 }
 
 /// Checks whether a [tied](CommentedItem::is_tied) item would end up below something else.
@@ -84,9 +136,9 @@ fn has_shared_name(doc: &TokenDocument, block: Option<usize>) -> bool {
 }
 
 /// Puts the `new` order of a section in the lines of its `old` order. Neither is empty.
-fn place(doc: &TokenDocument, old: &[CommentedItem], new: &KeyedItems) -> SortedSection {
+fn place(doc: &TokenDocument, old: &[CommentedItem], new: &[KeyedItem]) -> SortedSection {
     let (old_first, old_last) = (&old[0], &old[old.len() - 1]);
-    let (new_first, new_last) = (new[0].1, new[new.len() - 1].1);
+    let (new_first, new_last) = (new[0].item, new[new.len() - 1].item);
     let tokens = old_first.tokens.start..old_last.tokens.end;
 
     // The comments of an item that moves to the top must not run into the file's header.
@@ -99,7 +151,7 @@ fn place(doc: &TokenDocument, old: &[CommentedItem], new: &KeyedItems) -> Sorted
     let items = new
         .iter()
         .zip([usize::from(joins_header)].into_iter().chain(blank_lines))
-        .map(|((_, item), blank_lines)| PlacedItem {
+        .map(|(KeyedItem { item, .. }, blank_lines)| PlacedItem {
             index: item.index,
             tokens: item.tokens.clone(),
             blank_lines,
@@ -117,11 +169,14 @@ fn place(doc: &TokenDocument, old: &[CommentedItem], new: &KeyedItems) -> Sorted
 
 fn blank_lines_between(
     doc: &TokenDocument,
-    (key_above, above): (SortKey, &CommentedItem),
-    (key_below, below): (SortKey, &CommentedItem),
+    KeyedItem { item: above, key: key_above, .. }: KeyedItem,
+    KeyedItem { item: below, key: key_below, joins_group }: KeyedItem,
 ) -> usize {
     if key_above.group != key_below.group && !below.is_tied {
         return 1;
+    }
+    if joins_group && !below.is_tied {
+        return usize::from(above.needs_blank_line);
     }
     if above.position + 1 == below.position {
         return below.blank_lines;

@@ -42,7 +42,12 @@ pub(super) struct OrderTable {
 }
 
 /// The attributes that people also write below the nested blocks.
-const MAY_FOLLOW_BLOCKS: [&str; 5] = ["tags", "labels", "inputs", "depends_on", "expect_failures"];
+const MAY_FOLLOW_BLOCKS: [&str; 6] =
+    ["tags", "labels", "inputs", "required_version", "depends_on", "expect_failures"];
+
+/// The nested blocks that keep the author's order, each after the type of its resource or data source. IAM itself puts
+/// the principal, which is a block in Terraform, above the actions.
+const UNSORTED_BLOCKS: [(&str, &str); 1] = [("aws_iam_policy_document", "statement")];
 
 /// The block that people write above the attributes.
 const METADATA: &str = "metadata";
@@ -173,9 +178,18 @@ impl OrderRules<'_> {
         }
     }
 
+    /// Checks whether the team's list names a block that can't move.
+    pub(super) fn lists_in_vain(self, block_type: &str) -> bool {
+        matches!(self.own_names, OwnNames::Listed(list) if list.position(block_type).is_some())
+            && !self.moves_block(block_type)
+    }
+
+    fn moves_block(self, block_type: &str) -> bool {
+        block_type == LIFECYCLE && self.moves_lifecycle
+    }
+
     fn key_by_name(self, name: &str, is_block: bool) -> Option<SortKey> {
-        let is_lifecycle = name == LIFECYCLE;
-        if is_block && !(is_lifecycle && self.moves_lifecycle) {
+        if is_block && !self.moves_block(name) {
             return None;
         }
 
@@ -186,7 +200,7 @@ impl OrderRules<'_> {
         };
 
         // The tables don't mean an attribute that happens to be called `lifecycle`.
-        if own_key.is_some() || (is_lifecycle && !is_block) {
+        if own_key.is_some() || (name == LIFECYCLE && !is_block) {
             return own_key;
         }
         self.table.key_of(name)
@@ -211,7 +225,7 @@ impl OrderRules<'_> {
 }
 
 impl SortKey {
-    const fn unranked(group: Group) -> Self {
+    pub(super) const fn unranked(group: Group) -> Self {
         Self { group, rank: UNRANKED }
     }
 }
@@ -240,6 +254,12 @@ impl ItemsAbove {
                 if is_leading_metadata { BlocksAbove::Metadata } else { BlocksAbove::Any };
         }
     }
+}
+
+/// Returns the type of the nested blocks that keep the author's order in a resource or data source.
+pub(super) fn unsorted_block_in(resource_type: &str) -> Option<&'static str> {
+    let row = UNSORTED_BLOCKS.iter().find(|(parent, _)| *parent == resource_type);
+    row.map(|(_, block_type)| *block_type)
 }
 
 /// Returns the key of an attribute that a schema declares. `__schema` and its relatives come first.

@@ -25,8 +25,10 @@ policy "isolated" {
     rules = [acme.rule.subnet]
   }
 
-  assert = (exists(contexts(rf.context.network)) &&
-    exists(contexts(rf.context.runtime)))
+  assert = (
+    exists(contexts(rf.context.network)) &&
+    exists(contexts(rf.context.runtime))
+  )
   message = "Put every subnet in a network."
 }
 

@@ -32,7 +32,7 @@ pub(super) fn check(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
             let next = tokens.partition_point(|token| token.span.start < attribute.span.end);
             let position = match tokens.get(next) {
                 Some(token) if token.kind == TokenKind::Newline => ValuePosition::EndOfLine,
-                _ => ValuePosition::Other,
+                _ => ValuePosition::WithinLine,
             };
             check_value(text, expected, value, position, out);
         }

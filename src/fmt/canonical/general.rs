@@ -113,10 +113,17 @@ fn iterator_of<'a>(doc: &TokenDocument<'a>, block: usize) -> Option<&'a str> {
 /// Checks whether a value may be a constant string that isn't a literal yet. This only needs the tokens, so that most
 /// values are not parsed.
 fn may_become_literal(text: &str, value: &[Token]) -> bool {
+    // Fast path: most values are a reference or a plain string.
+    if starts_with_reference_or_call(text, value)
+        || matches!(value, [_, _, _] if value[1].kind == TokenKind::QuotedText)
+    {
+        return false;
+    }
+
     let inner = bare(value);
     let Some(first) = inner.first() else { return false };
 
-    match first.kind {
+    let may_be_string = match first.kind {
         // Any other name is a reference or a call.
         TokenKind::Identifier => {
             inner.len() > 1 && matches!(first.text(text), "true" | "false" | "null")
@@ -126,7 +133,24 @@ fn may_become_literal(text: &str, value: &[Token]) -> bool {
         // A number, list, object, or heredoc needs an operator or a step to become a quoted string.
         TokenKind::Number => inner.len() > 1,
         _ => group(inner) != Some(inner.len()),
-    }
+    };
+
+    // After `for`, a name may be a loop variable.
+    let mut before_loops = (0..inner.len()).take_while(|&index| inner[index].text(text) != "for");
+    may_be_string
+        && !before_loops.any(|index| {
+            let is_step = index > 0 && inner[index - 1].kind == TokenKind::Dot;
+            !is_step && starts_with_reference_or_call(text, &inner[index..])
+        })
+}
+
+/// Checks for `var.…` or `upper(…`, unlike the `if (…` of a template directive.
+fn starts_with_reference_or_call(text: &str, tokens: &[Token]) -> bool {
+    let [name, next, ..] = tokens else { return false };
+
+    name.kind == TokenKind::Identifier
+        && matches!(next.kind, TokenKind::Dot | TokenKind::OpenParen)
+        && !matches!(name.text(text), "true" | "false" | "null" | "if")
 }
 
 /// Writes a constant string as a literal, unless it has a reference or call. Even in the branch that isn't taken, those
@@ -140,5 +164,30 @@ fn write_constant(value: &ParsedValue, edits: &mut Vec<Edit>) {
 
     if !has_call && !has_reference {
         write_as_literal(value, &value.expr, edits);
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::fmt::apply_if_any;
+    use crate::fmt::canonical::tests::value_source;
+    use crate::properties::config;
+    use crate::syntax::lexer::lex;
+    use proptest::prelude::*;
+
+    proptest! {
+        #![proptest_config(config())]
+
+        #[test]
+        fn token_check_never_misses_a_constant(source in value_source()) {
+            let text = source.trim_end();
+            let Some(value) = ParsedValue::parse(text) else { return Ok(()) };
+
+            let mut edits = Vec::new();
+            write_constant(&value, &mut edits);
+            let literal = apply_if_any(text, &edits);
+            prop_assert!(may_become_literal(text, &lex(text)) || literal.is_none(), "{text}");
+        }
     }
 }

@@ -6,12 +6,13 @@
 use super::meaning::ParsedValue;
 use crate::diagnostic::edit::Edit;
 use crate::semantic::condition::{has_leading_zero, has_more_than_its_value};
-use crate::semantic::eval::static_string;
+use crate::semantic::eval::{Constant, Value, evaluate, static_string};
 use crate::span::Span;
 use crate::syntax::escape::in_quotes;
 use crate::syntax::lexer::lex;
-use crate::syntax::literal::decimal;
+use crate::syntax::literal::{decimal, group};
 use crate::syntax::parse::unwrapped;
+use crate::syntax::reach::visit_parts;
 use crate::syntax::token::{Token, TokenKind};
 use crate::syntax::unwrap::without_delimiters;
 use hcl_edit::expr::Expression;
@@ -22,11 +23,18 @@ use hcl_edit::{Formatted, Number, Span as _};
 /// Number of digits in the largest signed integer of 64 bits.
 const MAX_DIGITS: usize = 19;
 
-/// Checks whether a string in a value starts with `"${`.
+/// Checks whether a string in a value starts with `"${` and ends with the matching `}"`.
 pub(super) fn may_have_wrapper(value: &[Token]) -> bool {
-    value.windows(2).any(|pair| {
-        pair[0].kind == TokenKind::OpenQuote && pair[1].kind == TokenKind::OpenInterpolation
-    })
+    let is_whole_string = |start: usize| {
+        value[..start].last().is_some_and(|before| before.kind == TokenKind::OpenQuote)
+            && group(&value[start..])
+                .and_then(|length| value.get(start + length))
+                .is_some_and(|after| after.kind == TokenKind::CloseQuote)
+    };
+
+    let mut tokens = value.iter().enumerate();
+    tokens
+        .any(|(index, token)| token.kind == TokenKind::OpenInterpolation && is_whole_string(index))
 }
 
 /// Turns `"${a}"` into `a`, and returns the expression inside.
@@ -49,8 +57,8 @@ pub(super) fn remove_wrapper<'e>(
 
 /// Turns a constant string such as `true ? "a" : "b"` into the literal `"a"`.
 ///
-/// Returns `false` if `expr` is not a constant string on one line, or if a comment or the sign of a mistake would
-/// be lost.
+/// Returns `false` if `expr` is not a constant string on one line, or if a comment, an escape, or the sign of a mistake
+/// would be lost.
 pub(super) fn write_as_literal(
     value: &ParsedValue,
     expr: &Expression,
@@ -58,17 +66,44 @@ pub(super) fn write_as_literal(
 ) -> bool {
     let Some(span) = expr.span().map(Span::from) else { return false };
     let Ok(string) = static_string(expr, value.text) else { return false };
-    if string.contains('\n') || has_more_than_its_value(expr, &value.text[span.range()]) {
+    let source = &value.text[span.range()];
+    if string.contains('\n') || has_more_than_its_value(expr, source) {
         return false;
     }
 
-    // A literal in parentheses or wrappers keeps its spelling.
+    // A literal keeps its spelling.
     if let Expression::String(literal) = unwrapped(expr) {
         delete_around(span, literal.span().map_or(span, Span::from), edits);
+    } else if let Some(literal) = find_literal(value.text, expr, &string) {
+        edits.push(Edit::replace(span, literal));
+    } else if !string.is_ascii() && (source.contains("\\u") || source.contains("\\U")) {
+        return false;
     } else {
         edits.push(Edit::replace(span, in_quotes(&string)));
     }
     true
+}
+
+/// Returns the source of the quoted literal that the constant `expr` takes its `string` from.
+fn find_literal<'t>(text: &'t str, expr: &Expression, string: &str) -> Option<&'t str> {
+    // The other branch can spell the same string differently.
+    if let Expression::Conditional(conditional) = unwrapped(expr)
+        && let Constant::Known(Value::Bool(holds)) = evaluate(&conditional.cond_expr, text)
+    {
+        let branch = if holds { &conditional.true_expr } else { &conditional.false_expr };
+        return find_literal(text, branch, string);
+    }
+
+    let mut found = None;
+    visit_parts(expr, &mut |part, _| {
+        if found.is_none()
+            && matches!(part, Expression::String(_))
+            && static_string(part, text).as_deref() == Ok(string)
+        {
+            found = part.span();
+        }
+    });
+    text.get(found?)
 }
 
 /// Deletes `span` except for `kept`.

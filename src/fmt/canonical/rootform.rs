@@ -65,7 +65,8 @@ impl ValuePasses<'_> {
         }
 
         let equivalence = Equivalence::OfKind(kind);
-        let value = AttributeValue { doc, attribute, equivalence, joining: LineJoining::Minimal };
+        let value =
+            AttributeValue { doc, attribute, equivalence, joining: LineJoining::KeepingShape };
         value.rewrite(|parsed, edits| self.run(parsed, &parsed.expr, kind, edits), edits);
     }
 
@@ -144,42 +145,27 @@ fn is_literal(value: &[Token]) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::fmt::canonical::tests::value_source;
     use crate::properties::config;
     use crate::syntax::lexer::lex;
     use crate::syntax::native::Reader;
+    use crate::syntax::unwrap::find_wrappers;
     use proptest::prelude::*;
-    use proptest::sample::select;
-
-    const LEAVES: &[&str] =
-        &["\"a\"", "\"$${a}\"", "\"0\"", "x", "x.y", "1", "1.0", "true", "<<E\na\nE\n"];
-
-    /// Expressions in which each `@` stands for another expression.
-    const FORMS: &[&str] = &[
-        "(@)",
-        "\"${@}\"",
-        "\"a${@}\"",
-        "[@, @]",
-        "@[@]",
-        "@ ? @ : @",
-        "f(@)",
-        "@ == @",
-        "[for v in @ : v]",
-        "{ k = @ }.k",
-    ];
-
-    fn source() -> impl Strategy<Value = String> {
-        select(LEAVES).prop_map(str::to_owned).prop_recursive(4, 16, 3, |part| {
-            (select(FORMS), prop::collection::vec(part, 3)).prop_map(|(form, parts)| {
-                parts.iter().fold(form.to_owned(), |text, part| text.replacen('@', part, 1))
-            })
-        })
-    }
 
     proptest! {
         #![proptest_config(config())]
 
         #[test]
-        fn token_check_never_misses_a_change(source in source()) {
+        fn token_check_finds_exactly_the_wrappers(source in value_source()) {
+            let tokens = lex(&source);
+            let interpolations = (0..tokens.len())
+                .filter(|&index| tokens[index].kind == TokenKind::OpenInterpolation);
+            let has_wrapper = find_wrappers(&source, &tokens, interpolations).next().is_some();
+            prop_assert_eq!(may_have_wrapper(&tokens), has_wrapper, "{}", source);
+        }
+
+        #[test]
+        fn token_check_never_misses_a_change(source in value_source()) {
             let text = source.trim_end();
             let Some(value) = ParsedValue::parse(text) else { return Ok(()) };
             let reader = Reader::default();

@@ -2,6 +2,8 @@ use super::*;
 use crate::fmt::{Formatted, Formatter};
 use crate::source::file_types::FileType;
 use crate::syntax::directives::FMT_MARK;
+use proptest::prelude::*;
+use proptest::sample::select;
 
 /// Formats `text`, which must be valid, and checks that the result is stable.
 fn formatted(text: &str) -> String {
@@ -36,4 +38,37 @@ fn tokens_joined_by_the_layout_are_reported() {
         let formatted = Formatter::default().format(&text, FileType::ROOTFORM, Options::default());
         assert_eq!(formatted, Formatted::Rejected(Rejection::Tokens { line: 5 }), "{text}");
     }
+}
+
+const LEAVES: &[&str] =
+    &["\"a\"", "\"$${a}\"", "\"0\"", "x", "x.y", "1", "1.0", "true", "<<E\na\nE\n"];
+
+/// Expressions in which each `@` stands for another expression.
+const FORMS: &[&str] = &[
+    "(@)",
+    "\"${@}\"",
+    "\"a${@}\"",
+    "\"${@}a\"",
+    "\"${@}${@}\"",
+    "\"%{if @}${@}%{endif}\"",
+    "[@, @]",
+    "@[@]",
+    "@ ? @ : @",
+    "f(@)",
+    "@ == @",
+    "true ? @ : @",
+    "true ? \"%{if (true)}a%{endif}\" : @",
+    "[for v in [{ k = @ }] : v.k][0]",
+    "{ k = { j = @ } }.k.j",
+    "[for v in @ : v]",
+    "{ k = @ }.k",
+];
+
+/// Returns values with many wrappers and constants.
+pub(super) fn value_source() -> impl Strategy<Value = String> {
+    select(LEAVES).prop_map(str::to_owned).prop_recursive(4, 16, 3, |part| {
+        (select(FORMS), prop::collection::vec(part, 3)).prop_map(|(form, parts)| {
+            parts.iter().fold(form.to_owned(), |text, part| text.replacen('@', part, 1))
+        })
+    })
 }

@@ -8,8 +8,9 @@ use crate::fmt::apply_if_any;
 use crate::fmt::document::TokenDocument;
 use crate::span::Span;
 use crate::syntax::lexer::lex;
-use crate::syntax::literal::breaks_line;
+use crate::syntax::literal::{breaks_line, is_trivia};
 use crate::syntax::token::{Token, TokenKind};
+use crate::syntax::unwrap::starts_below_delimiter;
 
 /// The value of an attribute that is rewritten.
 pub(super) struct AttributeValue<'a> {
@@ -25,6 +26,8 @@ pub(super) struct AttributeValue<'a> {
 pub(super) enum LineJoining {
     /// The value only gets parentheses if it would be invalid without them.
     Minimal,
+    /// Like `Minimal`, but if the expression starts on a line of its own, the parentheses keep that shape.
+    KeepingShape,
     /// `terraform fmt` adds parentheses to more values than necessary, and leaves a blank line after a comment that
     /// ends the value.
     LikeTerraform,
@@ -76,7 +79,8 @@ impl AttributeValue<'_> {
             || breaks_line(inner_tokens)
             || (is_like_terraform && gets_parentheses_in_terraform(&tokens))
         {
-            edits.extend(Edit::around(span, "(", ")"));
+            let (opening, closing) = self.parentheses(ends_line);
+            edits.extend(Edit::around(span, &opening, &closing));
             return;
         }
 
@@ -88,6 +92,20 @@ impl AttributeValue<'_> {
         {
             edits.push(Edit::delete(Span { start: span.end, end: line_break.span.end }));
         }
+    }
+
+    /// Returns the texts that replace the delimiters of a wrapper. The layout indents them later.
+    fn parentheses(&self, ends_line: bool) -> (String, String) {
+        let wrapper = self.doc.value(self.attribute);
+        if self.joining != LineJoining::KeepingShape || !starts_below_delimiter(wrapper) {
+            return ("(".to_owned(), ")".to_owned());
+        }
+
+        // A comment after `"${` stays on that line.
+        let first_trivia = wrapper.iter().find(|token| is_trivia(token.kind));
+        let has_comment = first_trivia.is_some_and(|token| token.kind.is_comment());
+        let line_break = |is_there: bool| if is_there { "" } else { self.doc.line_break };
+        (format!("({}", line_break(has_comment)), format!("{})", line_break(ends_line)))
     }
 }
 

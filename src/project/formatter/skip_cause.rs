@@ -9,6 +9,7 @@ use crate::languages::terraform::purpose::VariableFileTemplate;
 use crate::project::not_hcl::SkipCandidate;
 use crate::project::pinned::is_pinned;
 use crate::source::file_types::{FileType, Form};
+use std::iter::zip;
 use std::path::Path;
 
 /// Returns why a file with `text` should be left alone, given the `result` of formatting it.
@@ -49,7 +50,14 @@ fn has_placeholders(path: &Path, files: Files<'_>) -> bool {
 
 /// Checks whether two texts differ in more than whitespace.
 fn differs_beyond_layout(left: &str, right: &str) -> bool {
-    // The search of `str::bytes` is not always inlined, which costs a call for each byte.
-    let is_visible = |byte: &&u8| !byte.is_ascii_whitespace();
-    left.as_bytes().iter().filter(is_visible).ne(right.as_bytes().iter().filter(is_visible))
+    let (mut left, mut right) = (left.as_bytes(), right.as_bytes());
+
+    loop {
+        (left, right) = (left.trim_ascii_start(), right.trim_ascii_start());
+        let common_length = zip(left, right).take_while(|(a, b)| a == b).count();
+        if common_length == 0 {
+            return left != right;
+        }
+        (left, right) = (&left[common_length..], &right[common_length..]);
+    }
 }

@@ -15,8 +15,10 @@ use crate::span::Span;
 /// Position of a value, which determines how it can span lines.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum ValuePosition {
-    /// At the end of a line.
+    /// The value of a Rootform attribute, at the end of its line.
     EndOfLine,
+    /// The same, with a comment or a brace after it.
+    WithinLine,
     /// In a list or in parentheses, where line breaks are allowed.
     InBrackets,
     /// Next to an operator or a step, where the expression [needs parentheses](super::precedence::needs_parentheses).
@@ -33,6 +35,12 @@ pub(crate) fn innermost(mut tokens: &[Token]) -> &[Token] {
         tokens = inner;
     }
     tokens
+}
+
+/// Checks whether the expression in a wrapper starts on a later line than its `"${`.
+pub(crate) fn starts_below_delimiter(wrapper: &[Token]) -> bool {
+    let start = innermost(wrapper).first().map_or(0, |first| first.span.start);
+    wrapper.iter().take_while(|token| token.span.start < start).any(|token| token.kind.ends_line())
 }
 
 /// Returns the edits that turn the key in `{ "${var.key}" = 1 }` into `(var.key)`.
@@ -100,17 +108,35 @@ pub(crate) fn remove_wrappers(
     let before = Span { start: whole.start, end: kept_spans[0].start };
     let after = Span { start: kept_spans.last()?.end, end: whole.end };
 
-    let (opening, closing) = if needs_parentheses {
-        let opening = if kept_spans[0] == expression_span { "(" } else { "( " };
-        (opening, format!("{})", indent_after_comment(text, after).unwrap_or("")))
+    let keeps_shape = matches!(position, ValuePosition::EndOfLine | ValuePosition::WithinLine)
+        && starts_below_delimiter(wrapper);
+    let (opening, closing) = if !needs_parentheses {
+        (String::new(), String::new())
+    } else if keeps_shape {
+        parentheses_on_own_lines(text, before, after)
     } else {
-        ("", String::new())
+        let opening = if kept_spans[0] == expression_span { "(" } else { "( " };
+        (opening.to_owned(), format!("{})", indent_after_comment(text, after).unwrap_or("")))
     };
 
     let mut edits = vec![Edit::replace(before, opening)];
     edits.extend(kept_spans.windows(2).map(|pair| replace_gap(text, pair[0], pair[1])));
     edits.push(Edit::replace(after, closing));
     Some(edits)
+}
+
+/// Returns the replacements for the text `before` and `after` the kept parts of a wrapper, if its lines stay as they are.
+fn parentheses_on_own_lines(text: &str, before: Span, after: Span) -> (String, String) {
+    let line_break = if text[before.to(after).range()].contains("\r\n") { "\r\n" } else { "\n" };
+    let opening = match text[before.range()].rsplit_once('\n') {
+        Some((_, line)) => format!("({line_break}{}", indent_of(line)),
+        None => "( ".to_owned(),
+    };
+
+    let first_line = text[..before.start as usize].rsplit('\n').next().unwrap_or_default();
+    let follows_comment = text[..after.start as usize].ends_with('\n');
+    let last_break = if follows_comment { "" } else { line_break };
+    (opening, format!("{last_break}{})", indent_of(first_line)))
 }
 
 /// The parts of a wrapper that stay: its expression, and the comments around the expression.
@@ -152,6 +178,9 @@ fn indent_after_comment(text: &str, gap: Span) -> Option<&str> {
         return None;
     }
 
-    let line = text.get(gap.range())?.rsplit('\n').next()?;
-    Some(&line[..line.len() - line.trim_start_matches([' ', '\t']).len()])
+    text.get(gap.range())?.rsplit('\n').next().map(indent_of)
+}
+
+fn indent_of(line: &str) -> &str {
+    &line[..line.len() - line.trim_start_matches([' ', '\t']).len()]
 }

@@ -40,7 +40,7 @@ def generate(directory, *args):
     subprocess.run([sys.executable, "benches/generate.py", directory, *args], check=True)
 
 
-def inputs(root):
+def inputs(program, root):
     """Directories with the inputs, and of each the command, and the status it must end with."""
     plain, messy, rootform, careless, fixable, json = (str(root / name) for name in "pmrcfj")
     generate(plain, "--files", "60")
@@ -59,6 +59,9 @@ def inputs(root):
             path.write_text(pathlib.Path(sample).read_text())
     teams = str(root / "t")
     changed = os.path.relpath(repository.write_repository(root / "t", TEAMS), teams)
+    canonical = str(root / "k")
+    repository.write_repository(root / "k", TEAMS)
+    subprocess.run([program, "fmt", "--canonical", "--quiet", canonical], check=True)
     repository.write(root / "s/main.tf", repository.SETTINGS + repository.LOGS)
     # Outside of a repository, `rf` would also list the directories above, whatever they contain.
     for directory in list(root.iterdir()):
@@ -68,6 +71,7 @@ def inputs(root):
         "start": (["--version"], plain, 0),
         "fmt-plain": (check, plain, 0),
         "fmt-plain-untidy": (check, messy, 1),
+        "fmt-canonical": ([*check, "--canonical"], canonical, 0),
         "fmt-rootform": (check, rootform, 0),
         "fmt-rootform-untidy": (check, careless, 1),
         "fmt-json": (check, json, 0),
@@ -148,7 +152,7 @@ def main() -> None:
     args = parser.parse_args()
 
     with tempfile.TemporaryDirectory() as folder:
-        work = inputs(pathlib.Path(folder))
+        work = inputs(args.program, pathlib.Path(folder))
         if args.only:
             if args.only not in work:
                 parser.error(f"unknown input `{args.only}`: expected one of {', '.join(work)}")

@@ -11,10 +11,9 @@ use crate::diagnostic::edit::{Edit, Fix};
 use crate::languages::rootform::bodies::SourceBody;
 use crate::languages::rootform::passes::Source;
 use crate::semantic::condition::{exact_span, has_more_than_its_value};
-use crate::semantic::eval::{StaticFault, source_string};
+use crate::semantic::eval::{StaticFault, as_literal, source_string};
 use crate::syntax::document::PlainText;
 use crate::syntax::document::{Document, ValueRef, ValueTree};
-use crate::syntax::escape::in_quotes;
 use crate::syntax::parse::{unwrapped, without_parentheses};
 use crate::text::shorten;
 use std::ptr;
@@ -95,7 +94,7 @@ fn replace_with_literal(tree: &ValueTree<'_>, decided: &DecidedConditional<'_>) 
         return None;
     }
 
-    let literal = in_quotes(&string);
+    let literal = as_literal(tree.expression(), tree.source(), &string)?;
     let value = tree.span_in_file(exact_span(tree, tree.expression()));
     Some(Fix::safe(replacement_title(&shorten(&literal)), [Edit::replace(value, literal)]))
 }

@@ -25,23 +25,27 @@ pub(super) fn print_formatted_files(
     results: &[FormatResult],
     output: &mut CommandOutput,
 ) -> Status {
-    let outcomes: HashMap<&Path, FileOutcome> = results.iter().filter_map(outcome_of).collect();
+    // A file only has one result, even if a symlink gives it a second path.
+    let real_path = |path: &Path| fs::canonicalize(path).unwrap_or_else(|_| path.to_owned());
+    let outcomes = results.iter().filter_map(outcome_of);
+    let outcomes: HashMap<_, _> =
+        outcomes.map(|(path, outcome)| (real_path(path), outcome)).collect();
 
     let mut paths_by_argument = vec![Vec::new(); arguments.len().max(1)];
     for file in project.entries_to_format() {
-        if !matches!(outcomes.get(&*file.path), Some(FileOutcome::Skipped)) {
+        if !matches!(outcomes.get(&real_path(&file.path)), Some(FileOutcome::Skipped)) {
             paths_by_argument[file.argument].push(&*file.path);
         }
     }
     for (argument, paths) in arguments.iter().zip(&mut paths_by_argument) {
         if argument.is_file() {
-            *paths = vec![project.shown_path(argument).unwrap_or(argument)];
+            *paths = vec![argument];
         }
     }
 
     let mut status = Status::Success;
     for path in paths_by_argument.into_iter().flatten() {
-        status = status.max(print_file(path, outcomes.get(path), output));
+        status = status.max(print_file(path, outcomes.get(&real_path(path)), output));
     }
     status
 }

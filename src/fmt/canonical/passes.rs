@@ -6,13 +6,11 @@
 use super::meaning::ParsedValue;
 use crate::diagnostic::edit::Edit;
 use crate::semantic::condition::{has_leading_zero, has_more_than_its_value};
-use crate::semantic::eval::{Constant, Value, evaluate, static_string};
+use crate::semantic::eval::{as_literal, static_string};
 use crate::span::Span;
-use crate::syntax::escape::in_quotes;
 use crate::syntax::lexer::lex;
 use crate::syntax::literal::{decimal, group};
 use crate::syntax::parse::unwrapped;
-use crate::syntax::reach::visit_parts;
 use crate::syntax::token::{Token, TokenKind};
 use crate::syntax::unwrap::without_delimiters;
 use hcl_edit::expr::Expression;
@@ -66,44 +64,18 @@ pub(super) fn write_as_literal(
 ) -> bool {
     let Some(span) = expr.span().map(Span::from) else { return false };
     let Ok(string) = static_string(expr, value.text) else { return false };
-    let source = &value.text[span.range()];
-    if string.contains('\n') || has_more_than_its_value(expr, source) {
+    if string.contains('\n') || has_more_than_its_value(expr, &value.text[span.range()]) {
         return false;
     }
 
     // A literal keeps its spelling.
     if let Expression::String(literal) = unwrapped(expr) {
         delete_around(span, literal.span().map_or(span, Span::from), edits);
-    } else if let Some(literal) = find_literal(value.text, expr, &string) {
-        edits.push(Edit::replace(span, literal));
-    } else if !string.is_ascii() && (source.contains("\\u") || source.contains("\\U")) {
-        return false;
     } else {
-        edits.push(Edit::replace(span, in_quotes(&string)));
+        let Some(literal) = as_literal(expr, value.text, &string) else { return false };
+        edits.push(Edit::replace(span, literal));
     }
     true
-}
-
-/// Returns the source of the quoted literal that the constant `expr` takes its `string` from.
-fn find_literal<'t>(text: &'t str, expr: &Expression, string: &str) -> Option<&'t str> {
-    // The other branch can spell the same string differently.
-    if let Expression::Conditional(conditional) = unwrapped(expr)
-        && let Constant::Known(Value::Bool(holds)) = evaluate(&conditional.cond_expr, text)
-    {
-        let branch = if holds { &conditional.true_expr } else { &conditional.false_expr };
-        return find_literal(text, branch, string);
-    }
-
-    let mut found = None;
-    visit_parts(expr, &mut |part, _| {
-        if found.is_none()
-            && matches!(part, Expression::String(_))
-            && static_string(part, text).as_deref() == Ok(string)
-        {
-            found = part.span();
-        }
-    });
-    text.get(found?)
 }
 
 /// Deletes `span` except for `kept`.

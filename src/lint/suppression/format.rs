@@ -45,7 +45,10 @@ pub(super) fn check(
     }
 
     let name = &text[word.clone()];
-    let suggestion = similar_name(name, &["skip", "skip-file"]);
+    let suggestion = match name {
+        "skip-line" | "skip-next" | "skip-next-line" => Some("skip"),
+        _ => similar_name(name, &["skip", "skip-file"]),
+    };
     Some(unknown_directive::unknown(to_span(word), FMT_MARK, name, suggestion))
 }
 
@@ -53,9 +56,10 @@ pub(super) fn check(
 fn check_colon(text: &str, to_span: ToSpan<'_>) -> Option<Diagnostic> {
     let start = skip_blanks(text, 0);
     let rest = text[start..].strip_prefix(FMT_NAME)?;
-    let verb = rest.strip_prefix([' ', '-'])?.split([' ', '-']).next()?;
+    let from_verb = rest.trim_start_matches([' ', '-', ':']);
+    let verb = from_verb.split([' ', '-']).next()?;
 
-    let end = start + FMT_NAME.len() + 1 + verb.len();
+    let end = text.len() - from_verb.len() + verb.len();
     VERBS.contains(&verb).then(|| unknown_directive::guessed_skip(to_span(start..end)))
 }
 

@@ -175,11 +175,6 @@ impl Project {
         self.files_to_format().map(|file| &file.entry)
     }
 
-    /// Returns the path under which the results name the file at `path`, if the project has it.
-    pub(crate) fn shown_path(&self, path: &Path) -> Option<&Path> {
-        Some(&self.file_at(path)?.entry.path)
-    }
-
     pub(super) fn formatter<'a>(&'a self, file: &'a ProjectFile) -> FileFormatter<'a> {
         FileFormatter {
             path: &file.key,

@@ -1,6 +1,6 @@
 //! The syntax of the directives for the formatter.
 
-use super::{CommentPartKind, CommentPosition, split_into_parts};
+use super::{CommentPartKind, CommentPosition, split_into_parts, word_after};
 use memchr::memmem::Finder;
 use std::sync::LazyLock;
 
@@ -45,8 +45,7 @@ pub(crate) fn find_fmt_mark(content: &str, position: CommentPosition) -> Option<
 /// Parses the `content` of a comment, without its delimiters. A reason can follow the directive.
 pub(crate) fn parse_skip(content: &str, position: CommentPosition) -> Option<SkipScope> {
     let after_mark = find_fmt_mark(content, position)? + FMT_MARK.len();
-    let keyword = content[after_mark..].split_whitespace().next()?;
-    match keyword {
+    match &content[word_after(content, after_mark)] {
         "skip" => Some(SkipScope::Item),
         "skip-file" => Some(SkipScope::File),
         _ => None,

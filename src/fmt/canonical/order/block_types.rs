@@ -58,10 +58,10 @@ impl BlockTypes {
             if matches!(name, "resource" | "data") {
                 self.resource_types.extend(first_label.map(str::to_owned));
             }
-            if let Some(parent) = parent
-                && order.is_some_and(|order| order.lists_in_vain(block_type))
+            if let (Some(parent), Some(order)) = (parent, order)
+                && let Some(listed) = [name, block_type].iter().find(|it| order.lists_in_vain(it))
             {
-                self.listed_in_vain.insert((doc.name(parent).to_owned(), block_type.to_owned()));
+                self.listed_in_vain.insert((doc.name(parent).to_owned(), (*listed).to_owned()));
             }
 
             self.add_body(doc, Some(block), order.and_then(|order| order.inside(doc, block)));

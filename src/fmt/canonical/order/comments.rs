@@ -20,6 +20,7 @@ use super::heading::{ItemHeading, find_heading, is_plain_title, is_section_bound
 use crate::fmt::document::TokenDocument;
 use crate::fmt::gap::{BodyItem, BodyItems, ItemGap};
 use crate::fmt::markers::has_unbalanced_markers;
+use crate::syntax::comments::comment_text;
 use crate::syntax::directives::{
     applies_to_next_item, applies_to_next_line, belongs_to_item, covers_block,
 };
@@ -158,8 +159,7 @@ impl GapParts {
             let fixed = boundary.as_ref().map_or(start..start, |boundary| boundary.lines.clone());
             let leading_start = (gap.bound_start(doc).max(fixed.end))
                 .max(code.unrelated_end(doc, gap).unwrap_or(start))
-                .max(header_end(doc, gap))
-                .max(block_directives_end(doc, gap));
+                .max(header_end(doc, gap));
             let touching_end = trailing_end_of_section(doc, gap, fixed.start);
             Self {
                 trailing_end: loose_comments_end(doc, touching_end..fixed.start, &code),
@@ -181,7 +181,40 @@ impl GapParts {
         parts.is_tied |= is_covered
             || code.has_related_above_unrelated()
             || has_directive_for_item(doc, gap, start..parts.leading_start);
+
+        if gap.starts_body {
+            parts.leave_block_directives(doc, lines.end);
+        }
         parts
+    }
+
+    /// Leaves the leading comments at the start of a body, up to the last directive for its whole block.
+    ///
+    /// ```hcl
+    /// # checkov:skip=CKV_AWS_18: This stays, and so does a reason that
+    /// # continues in lowercase.
+    /// # This moves with the item.
+    /// ```
+    fn leave_block_directives(&mut self, doc: &TokenDocument, lines_end: usize) {
+        let start = self.leading_start;
+        for line in doc.comment_lines(start..lines_end) {
+            let text = doc.token_text(line.start);
+            let continues_reason = line.start == self.leading_start
+                && line.start > start
+                && !belongs_to_item(text)
+                && comment_text(text).trim_start().starts_with(char::is_lowercase);
+            if covers_block(text) || continues_reason {
+                self.leading_start = line.end;
+            }
+        }
+
+        let mut left_behind = doc.comments(start..self.leading_start).map(|it| doc.token_text(it));
+        self.is_tied |= left_behind.any(|text| {
+            applies_to_next_item(text)
+                || applies_to_next_line(text)
+                || (belongs_to_item(text) && !covers_block(text))
+        });
+        self.leading_start = skip_blank_lines(doc, self.leading_start);
     }
 }
 
@@ -278,30 +311,12 @@ fn loose_comments_end(doc: &TokenDocument, lines: Range<usize>, code: &DisabledC
     loose.last().map_or(lines.start, |paragraph| paragraph.end)
 }
 
-/// Returns the end of the last line at the start of a body with a directive for its whole block, or else zero.
-fn block_directives_end(doc: &TokenDocument, gap: &ItemGap) -> usize {
-    if !gap.starts_body {
-        return 0;
-    }
-
-    let has_directive = |line: &Range<usize>| {
-        doc.comments(line.clone()).any(|comment| covers_block(doc.token_text(comment)))
-    };
-    doc.comment_lines(gap.tokens.clone()).filter(has_directive).last().map_or(0, |line| line.end)
-}
-
 /// Checks whether the `lines` of a gap have a directive that covers the item below the gap.
 fn has_directive_for_item(doc: &TokenDocument, gap: &ItemGap, lines: Range<usize>) -> bool {
     let attached_start = gap.attached_start(doc);
     doc.comments(lines).any(|comment| {
         let text = doc.token_text(comment);
-        if comment < attached_start {
-            applies_to_next_item(text)
-        } else if gap.starts_body && covers_block(text) {
-            applies_to_next_item(text) || applies_to_next_line(text)
-        } else {
-            belongs_to_item(text)
-        }
+        if comment < attached_start { applies_to_next_item(text) } else { belongs_to_item(text) }
     })
 }
 

@@ -1,20 +1,22 @@
 //! Values that are computed on demand and kept until something that they have read changes.
 
+use super::cycles::{while_computing, while_waiting};
 use super::equal_files::EqualFiles;
 use super::{Files, Workspace};
 use crate::source::path::SharedPath;
+use crate::text::PathText;
 use foldhash::{HashMap, HashSet};
 use smallvec::SmallVec;
-use std::any::{Any, TypeId};
+use std::any::{Any, TypeId, type_name};
 use std::mem;
 use std::panic::{AssertUnwindSafe, RefUnwindSafe, UnwindSafe, catch_unwind};
 use std::path::{Path, PathBuf};
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError, Weak};
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError, TryLockError, Weak};
 
 /// A value that is computed for a path, such as the index of a file or the module in a directory.
 ///
-/// Other threads wait while it is computed. It must therefore not depend on itself, and must not
-/// use the thread pool; see [`Files::in_parallel`].
+/// Other threads wait while it is computed. It must therefore not use the thread pool; see [`Files::in_parallel`].
+/// If it depends on itself, reading it panics.
 pub(crate) trait Derived: Send + Sync + Sized + 'static {
     /// Comparison of an old and a new value. If it is set, a change that leaves the value as it was does
     /// not affect the values that have read it.
@@ -64,6 +66,7 @@ pub(super) type ErasedValue = dyn Any + Send + Sync;
 /// An implementation of [`Derived`] without its type, so that the cache is compiled once, and not for each type.
 pub(super) struct DerivedVTable {
     pub(super) derive: fn(&Path, Files<'_>) -> Arc<ErasedValue>,
+    name: fn() -> &'static str,
     is_shared: bool,
     is_temporary: fn(&ErasedValue) -> bool,
     is_same: Option<fn(&ErasedValue, &ErasedValue) -> bool>,
@@ -74,6 +77,7 @@ impl DerivedVTable {
         const {
             &Self {
                 derive: |path, files| Arc::new(T::derive(path, files)),
+                name: type_name::<T>,
                 is_shared: T::IS_SHARED,
                 is_temporary: |value| value.downcast_ref().is_some_and(T::is_temporary),
                 is_same: if T::IS_SAME.is_some() { Some(is_same::<T>) } else { None },
@@ -115,6 +119,12 @@ impl CacheNode {
         &self.path
     }
 
+    /// Returns its type and its path, like `Listing(/repo)`.
+    pub(super) fn describe(&self) -> String {
+        let name = (self.vtable.name)().rsplit("::").next().unwrap_or_default();
+        format!("{name}({})", self.path().with_slashes())
+    }
+
     pub(super) fn is<T: Derived>(&self) -> bool {
         self.value_type == TypeId::of::<T>()
     }
@@ -124,14 +134,20 @@ impl CacheNode {
         let reader = if workspace.tuning.records_readers { Some(self) } else { None };
         let files = Files { workspace, reader };
 
-        let mut value = lock(&self.value);
-        Arc::clone(value.get_or_insert_with(|| {
+        let derive = || {
             if self.vtable.is_shared {
                 files.derive_shared(self)
             } else {
                 (self.vtable.derive)(self.path(), files)
             }
-        }))
+        };
+
+        let mut value = match self.value.try_lock() {
+            Ok(value) => value,
+            Err(TryLockError::Poisoned(error)) => error.into_inner(),
+            Err(TryLockError::WouldBlock) => while_waiting(self, || lock(&self.value)),
+        };
+        Arc::clone(value.get_or_insert_with(|| while_computing(self, derive)))
     }
 
     /// Computes the value of a removed node again, and returns the new node if the value is the same.

@@ -12,6 +12,7 @@ mod all_entries;
 mod cache;
 mod changes;
 mod confidential;
+mod cycles;
 mod disk;
 mod equal_files;
 mod git_config;

@@ -2,6 +2,9 @@
 
 use super::*;
 use crate::config::ConfigChoice;
+use std::sync::Barrier;
+use std::sync::atomic::{AtomicUsize, Ordering};
+use std::thread;
 
 /// The length of a file. Its readers are kept if a change leaves it as it was.
 #[derive(PartialEq)]
@@ -93,4 +96,46 @@ fn files_share_their_syntax_while_they_are_equal() {
     assert!(is_shared_with("/b/main.tf", "a = 1"));
     assert!(!is_shared_with("/b/other.tf", "a = 1"));
     assert!(!is_shared_with("/b/main.tf", "a = 2"));
+}
+
+/// Reads the value of the next path among `/a`, `/b`, and `/a` again.
+struct Circular;
+
+/// Holds back each thread that computes a [`Circular`], until all of them have entered the cycle.
+struct Rendezvous(Barrier, AtomicUsize);
+
+impl Derived for Circular {
+    fn derive(path: &Path, files: Files<'_>) -> Self {
+        if let Some(Rendezvous(barrier, arrivals)) = files.option()
+            && arrivals.fetch_add(1, Ordering::SeqCst) < 2
+        {
+            barrier.wait();
+        }
+
+        files.get::<Self>(Path::new(if path == Path::new("/a") { "/b" } else { "/a" }));
+        Self
+    }
+}
+
+#[test]
+#[should_panic(expected = "depends on itself: Circular(/a) -> Circular(/b) -> Circular(/a)")]
+fn a_value_that_depends_on_itself_panics() {
+    in_memory().files().get::<Circular>(Path::new("/a"));
+}
+
+#[test]
+fn a_cycle_through_two_threads_panics_in_both() {
+    let mut workspace = in_memory();
+    workspace.set_option(Rendezvous(Barrier::new(2), AtomicUsize::new(0)));
+    let files = workspace.files();
+
+    thread::scope(|scope| {
+        let threads =
+            ["/a", "/b"].map(|path| scope.spawn(move || files.get::<Circular>(Path::new(path))));
+        for thread in threads {
+            let panic = thread.join().err().expect("a panic");
+            let message = panic.downcast::<String>().unwrap();
+            assert!(message.contains("Circular(/b) -> Circular(/a)"), "{message}");
+        }
+    });
 }

@@ -2,7 +2,7 @@
 //!
 //! `docs/architecture.md` lists the layers of `src`. The largest of them list their own layers in their `mod.rs`.
 
-use super::module_tree::{MODULES, ModuleTree, split_path};
+use super::module_tree::{ItemPath, MODULES, ModuleTree, split_path};
 use regex::Regex;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
@@ -156,7 +156,14 @@ fn violations(tree: &ModuleTree, directory: &str, layers: &[&str]) -> BTreeSet<S
     for module in modules {
         let Some(own_position) = position(&module[root.len()]) else { continue };
 
-        for item in tree.references(module).filter_map(|path| tree.definition(&path)) {
+        // An item of a lower layer must not be imported through a higher one either.
+        let names_child = |path: &ItemPath| {
+            path.starts_with(&root)
+                && path.get(root.len()).is_some_and(|it| children.contains(&**it))
+        };
+        let definitions = tree.references(module).filter_map(|path| tree.definition(&path));
+
+        for item in definitions.chain(tree.references(module).filter(names_child)) {
             let Some([name, ..]) = item.strip_prefix(root.as_slice()) else { continue };
             let layer = if children.contains(name.as_str()) { name } else { OWN_ITEMS };
 
@@ -207,9 +214,9 @@ fn only_init_imports_the_commands_of_a_language() {
 fn violations_of(code: &str, layers: &[&str]) -> Vec<String> {
     let files = [
         ("src/a/mod.rs", "pub(crate) use high::Item as Offered;\nuse high::Item;\nstruct Own;"),
-        ("src/a/low/mod.rs", ""),
+        ("src/a/low/mod.rs", "pub(crate) struct Low;"),
         ("src/a/low/inner.rs", code),
-        ("src/a/high.rs", "use super::low::inner;"),
+        ("src/a/high.rs", "pub(crate) use super::low::Low;"),
         ("src/b.rs", "pub use crate::a::Offered;"),
     ];
     let files = files.into_iter().map(|(path, code)| (path.to_owned(), code.to_owned()));
@@ -233,6 +240,12 @@ fn an_upward_import_is_found_however_it_is_written() {
 
     let found = violations_of("use crate::a::Own;", &["low", OWN_ITEMS, "high"]);
     assert_eq!(found, ["`a::low::inner` imports `a::Own`"]);
+}
+
+#[test]
+fn an_import_through_a_higher_layer_is_found() {
+    let found = violations_of("use crate::a::high::Low;", &[OWN_ITEMS, "low", "high"]);
+    assert_eq!(found, ["`a::low::inner` imports `a::high::Low`"]);
 }
 
 #[test]

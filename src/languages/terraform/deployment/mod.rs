@@ -12,13 +12,13 @@ pub(crate) mod unit_files;
 
 pub(crate) use declared_environment::{DeclaredEnvironment, ValueSource};
 
-use super::evaluation::EvaluationPurpose;
 use super::model::GeneratedSource;
 use crate::db::Files;
 use crate::diagnostic::omission::UnknownUnitInputs;
 use crate::languages::interface::symbols::{RenameError, SymbolRename};
 use crate::semantic::types::{ObjectField, Type};
 use crate::span::Span;
+use evaluation_purpose::EvaluationPurpose;
 use foldhash::HashMap;
 use smol_str::SmolStr;
 use stack_instance::StackInstance;

@@ -136,11 +136,12 @@ impl<'a> TokenDocument<'a> {
 
     /// Returns the `items` that are neither skipped nor inside of a skipped block.
     pub(super) fn unskipped(&self, items: Range<usize>) -> impl Iterator<Item = usize> {
+        let has_skips = !self.skipped_lines().is_empty();
         let mut next = items.start;
         std::iter::from_fn(move || {
             while next < items.end {
                 let item = next;
-                if !self.is_skipped(item) {
+                if !has_skips || !self.is_skipped(item) {
                     next += 1;
                     return Some(item);
                 }

@@ -153,9 +153,10 @@ impl ColumnUnit {
     /// Returns the width of a token in columns.
     #[inline]
     fn width(self, text: &str, token: Token) -> u32 {
+        let bytes = token.span.end - token.span.start;
         match self {
-            Self::Byte => token.span.end - token.span.start,
-            Self::Grapheme => count_graphemes(token.text(text)),
+            Self::Grapheme if bytes > 1 => count_graphemes(token.text(text)),
+            _ => bytes,
         }
     }
 }

@@ -73,11 +73,10 @@ fn sorted<'a>(
     rules: OrderRules,
 ) -> Vec<KeyedItem<'a>> {
     let mut key_of = rules.sort_keys(doc);
-    let mut items = Vec::from_iter(section.iter().map(|item| KeyedItem {
-        item,
-        key: key_of(item.index),
-        joins_group: false,
-    }));
+    let mut items: Vec<_> = section
+        .iter()
+        .map(|item| KeyedItem { item, key: key_of(item.index), joins_group: false })
+        .collect();
 
     // A tie decides whether the body is sorted at all, and that must not depend on its paragraphs.
     if !section.iter().any(|item| item.is_tied) {

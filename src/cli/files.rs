@@ -235,13 +235,13 @@ fn warn_if_empty(project: &Project, args: &FileArgs, output: &mut CommandOutput)
     };
 
     // An excluded directory isn't searched, so it may have no HCL files either.
-    let reasons = Vec::from_iter(project.why_empty());
+    let reasons: Vec<_> = project.why_empty().collect();
     let describe = |reason: &UncheckedReason| match reason {
         UncheckedReason::DisabledLanguage => "files whose language is not in `languages`",
         UncheckedReason::Ignored => "files that `.gitignore` or another ignore file matches",
         _ => "excluded paths",
     };
-    let exception = match Vec::from_iter(reasons.iter().map(describe)).as_slice() {
+    let exception = match reasons.iter().map(describe).collect::<Vec<_>>().as_slice() {
         [] => String::new(),
         exceptions => format!(", apart from {}", exceptions.join(" and ")),
     };
@@ -257,7 +257,7 @@ fn warn_of_mistaken_deletions(project: &Project, args: &FileArgs, output: &mut C
     if let Some(path) = args.paths.iter().find(|path| project.starts_at_repository_root(path)) {
         let path = path.with_slashes();
         output.warning(&format!(
-            "`{path}` is treated as deleted, since it only exists from the repository root"
+            "`{path}` does not exist here; the path looks relative to the repository root"
         ));
         output.help("run `rf` in the repository root, or pass `--relative` to `git diff`");
     }

@@ -363,7 +363,11 @@ fn compile_pattern(original: &str, kind: GlobKind) -> Result<Vec<Glob>, String> 
         return Err("the glob must not be empty".to_owned());
     }
     if Path::new(pattern).has_root() {
-        let reason = format!("expected a path relative to {}", kind.base_description());
+        // In `.gitignore`, a slash anchors a pattern.
+        let mut reason = format!("expected a path relative to {}", kind.base_description());
+        if pattern.starts_with('/') {
+            reason = format!("{reason}; to match only there, write `.{pattern}`");
+        }
         return Err(invalid("glob", pattern, &reason));
     }
     if pattern.split('/').any(|part| part == "..") {

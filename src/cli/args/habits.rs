@@ -125,6 +125,20 @@ fn tip_for(command: Option<&str>, unknown: &str) -> Option<&'static str> {
         (None, "validate") => {
             "run `rf lint` to check the code, or `rf check` to check its formatting too"
         }
+        (None, "rules") => "run `rf lints` to list all lints",
+        (None, "version") => "run `rf --version`",
+        (None, "config") => {
+            "run `rf init` to create `rf-lint.toml`, or `rf lint --show-settings` to see the settings"
+        }
+        (None, "clean") | (Some("fmt" | "lint" | "check"), "--no-cache") => {
+            "omit this: `rf` keeps no cache"
+        }
+        (Some("fmt" | "lint" | "check"), "--line-length") => {
+            "use `--config fmt.line-width=N`, which only applies with `--config fmt.style=full`"
+        }
+        (Some("fmt" | "lint" | "check"), "--watch") => {
+            "for diagnostics as you type, connect your editor to `rf lsp`"
+        }
         (None, "server") => "run `rf lsp` to start the language server",
         (Some("lint" | "check" | "upgrade"), "-v" | "--verbose") => "use `--show-all`",
         (_, "--explain") | (None, "rule") => "run `rf explain NAME` to explain a lint",
@@ -160,7 +174,7 @@ fn tip_for(command: Option<&str>, unknown: &str) -> Option<&'static str> {
         (Some("lint"), "--canonical") => "run `rf fmt --canonical` or `rf check --canonical`",
         (Some("fmt"), "--emit") => "run `rf fmt - < FILE` to print the result, or use `--diff`",
         (Some("lint" | "check"), "--only") => "use `--select NAME`",
-        (Some("lint" | "check"), "--enable-rule") => "use `-W NAME`",
+        (Some("lint" | "check"), "--enable-rule" | "--extend-select") => "use `-W NAME`",
         (Some("lint" | "check"), "--disable-rule") => "use `-A NAME`",
         // Clap names the group of flags that `--unsafe-fixes` requires.
         (Some("lint" | "check"), "<--fix|--diff>") => {
@@ -169,7 +183,7 @@ fn tip_for(command: Option<&str>, unknown: &str) -> Option<&'static str> {
         (Some("upgrade"), "<NAME=[OLD..]NEW|PATH>...") => {
             "name a provider and its new version, as in `rf upgrade aws=6`"
         }
-        (Some("fmt"), "--output-format" | "--message-format") => {
+        (Some("fmt"), "--format" | "--output-format" | "--message-format") => {
             "run `rf check --format FORMAT` to report unformatted files in another format"
         }
         _ => return None,

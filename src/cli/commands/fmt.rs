@@ -216,8 +216,8 @@ fn explain_failed_check(
         ("--diff", args.diff),
         ("-write=false", terraform.write == Some(false)),
     ];
-    let given =
-        Vec::from_iter(check_flags.iter().filter(|(_, is_given)| *is_given).map(|(flag, _)| flag));
+    let given: Vec<_> =
+        check_flags.iter().filter(|(_, is_given)| *is_given).map(|(flag, _)| flag).collect();
     let change = format!("without {}", listed(&given, "and"));
     let advice = format_advice(&args.files, args.canonical.is_set, args.schema.as_deref(), &change);
 
@@ -347,9 +347,8 @@ fn warn_of_skipped(mut file: SkippedFile, output: &mut CommandOutput) {
 
 /// Names the files whose header has exempted them from the canonical form. People maintain some of them by hand.
 fn note_generated_files(paths: &[PathBuf], output: &mut CommandOutput) {
-    let names = Vec::from_iter(
-        paths.iter().take(MAX_NAMED_GENERATED_FILES).map(|path| path.with_slashes()),
-    );
+    let names: Vec<_> =
+        paths.iter().take(MAX_NAMED_GENERATED_FILES).map(PathText::with_slashes).collect();
     let files = match paths.len() - names.len() {
         0 => listed(&names, "and"),
         others => format!("{} and {}", quoted(&names), counted(others, "other file")),

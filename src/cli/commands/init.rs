@@ -42,6 +42,11 @@ fn create_config(output: &mut CommandOutput) -> Status {
     warn_of_unconverted_configs(output);
 
     output.print(format!("{FILE_NAME}\n"));
+    if output.is_terminal() {
+        output.note(&format!(
+            "created `{FILE_NAME}`; consider `canonical = true` under `[fmt]`, and `mistakes = \"deny\"` under `[lints]`"
+        ));
+    }
     Status::Success
 }
 

@@ -62,7 +62,7 @@ fn flags_of_other_tools_are_hidden_aliases() {
     }
 
     let help = dir.rf(&words("lint --help")).out;
-    assert!(!help.contains("--quiet") && !help.contains("output-format"), "{help}");
+    assert!(!help.contains("output-format"), "{help}");
 }
 
 #[test]
@@ -118,5 +118,6 @@ fn the_help_shows_the_everyday_commands_and_the_comments() {
 
         assert!(dir.rf(&["lint", flag]).out.contains("`# rf-lint: allow(NAME)`"));
         assert!(dir.rf(&["fmt", flag]).out.contains("`# rf-fmt: skip`"));
+        assert!(dir.rf(&["lint", flag]).out.contains("-q, --quiet"));
     }
 }

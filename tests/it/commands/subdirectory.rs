@@ -51,10 +51,9 @@ fn a_changed_path_from_the_repository_root_does_not_pass_silently() {
     let dir = TestDir::new(&[(".git/HEAD", ""), ("main.tf", ""), ("disk/outputs.tf", "")]);
     let lint = |path| run_in(&dir.path("disk"), &["lint", "--affected", path], b"");
 
-    lint("disk/outputs.tf")
-        .err_contains(&["`disk/outputs.tf` is treated as deleted", "--relative"]);
+    lint("disk/outputs.tf").err_contains(&["`disk/outputs.tf` does not exist here", "--relative"]);
     // This one may really have been deleted from `disk`.
-    assert!(!lint("main.tf").err.contains("treated as deleted"));
+    assert!(!lint("main.tf").err.contains("does not exist here"));
 }
 
 #[test]

@@ -166,3 +166,16 @@ fn all_skipped_files_are_named() {
     assert_eq!(shown.matches("warning: skipped").count(), 30, "{shown}");
     assert!(shown.contains("30 skipped files"), "{shown}");
 }
+
+#[test]
+#[ignore = "needs script of util-linux"]
+fn init_names_the_settings_to_consider() {
+    let shown = with_advice(1).on_terminal("init");
+    assert_in_order(
+        &shown,
+        &["created `rf-lint.toml`", "`canonical = true`", "`mistakes = \"deny\"`"],
+    );
+
+    let piped = with_advice(1).rf(&["init"]).status(0);
+    assert_eq!((&*piped.out, &*piped.err), ("rf-lint.toml\n", ""));
+}

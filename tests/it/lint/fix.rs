@@ -287,9 +287,9 @@ fn statistics_are_sorted_by_count() {
     let dir = files(&[("a.hcl", "a = { b = 1, b = 2, b = 3 }\n"), ("b.hcl", MARKED)]);
     let (status, out, err) = rf(dir.path(), &["lint", "--statistics", "a.hcl", "b.hcl"], "");
     let table = indoc! {"
-        lint                  count  fixable  unsafe  level
-        duplicate-object-key      2        0       0  warning
-        byte-order-mark           1        1       0  warning
+        lint                  count  safe fixes  unsafe fixes  level
+        duplicate-object-key      2           0             0  warning
+        byte-order-mark           1           1             0  warning
     "};
     assert_eq!((status, out.as_str()), (0, table));
     assert_eq!(err.lines().last(), Some("3 warnings; --fix would fix 1 of these"));

@@ -89,8 +89,8 @@ pub(crate) struct LintArgs {
     #[arg(aliases = ["output-format", "message-format"])]
     pub(super) format: OutputFormat,
 
-    /// As in `ruff check -q`: do not print the last line with the counts
-    #[arg(short, long, hide = true)]
+    /// Don't print the fixed files or the last line with the counts
+    #[arg(help_heading = "Output", short, long)]
     pub(super) quiet: bool,
 
     /// Also write diagnostics to a file (repeatable)

@@ -42,7 +42,8 @@ impl Statistics {
 
         let mut lints: Vec<_> = self.lints.iter().collect();
         sort::by_key(&mut lints, |(_, counts)| Reverse(counts.errors + counts.warnings));
-        let mut rows = vec![["lint", "count", "fixable", "unsafe", "level"].map(str::to_owned)];
+        let mut rows =
+            vec![["lint", "count", "safe fixes", "unsafe fixes", "level"].map(str::to_owned)];
         for (lint, &Counts { errors, warnings, fixable, unsafely_fixable }) in lints {
             let level = match (errors, warnings) {
                 (0, _) => Level::Warn.word().to_owned(),
@@ -85,10 +86,10 @@ mod tests {
         statistics.add(&report);
         assert_eq!(
             statistics.table(),
-            "lint  count  fixable  unsafe  level\n\
-             c         2        2       0  warning\n\
-             a         1        0       0  warning\n\
-             b         1        0       0  warning\n"
+            "lint  count  safe fixes  unsafe fixes  level\n\
+             c         2           2             0  warning\n\
+             a         1           0             0  warning\n\
+             b         1           0             0  warning\n"
         );
     }
 }

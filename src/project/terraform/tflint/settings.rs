@@ -150,6 +150,14 @@ impl TflintSettings {
             let is_disabled = name.ends_with(".enabled") && value.as_bool() == Some(false);
             !is_disabled
         });
-        self.values.into_keys().collect()
+
+        // `rf` has no plugins, so their keys would only repeat that. Only Terraform's own is converted in part.
+        let shorten = |name: String| match name.splitn(3, '.').collect::<Vec<_>>()[..] {
+            ["plugin", plugin, _] if plugin != "terraform" => format!("plugin.{plugin}"),
+            _ => name,
+        };
+        let mut names: Vec<_> = self.values.into_keys().map(shorten).collect();
+        names.dedup();
+        names
     }
 }

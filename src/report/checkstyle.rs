@@ -1,5 +1,6 @@
 //! Checkstyle XML, which Jenkins and reviewdog read. Only files with diagnostics are listed.
 
+use super::root::ReviewedPath;
 use super::xml::escaped;
 use super::{FileReport, Root, headline};
 use crate::source::text::{LineIndex, Position};
@@ -15,16 +16,17 @@ pub(super) const END: &str = "</checkstyle>\n";
 /// Appends the element for `report`.
 pub(super) fn render(report: &FileReport<'_>, root: &Root, out: &mut String) {
     let index = LineIndex::new(report.text);
+    let ReviewedPath { file, suffix } = root.reviewed_path(report.path);
 
     // Writing to a string cannot fail.
-    let _ = writeln!(out, "  <file name=\"{}\">", escaped(&root.path(report.path)));
+    let _ = writeln!(out, "  <file name=\"{}\">", escaped(&file));
     for (level, diagnostic) in report.full_diagnostics() {
         let Position { line, column } = index.position(diagnostic.span.start);
         let _ = writeln!(
             out,
             "    <error line=\"{line}\" column=\"{column}\" severity=\"{}\" message=\"{}\" source=\"{}\"/>",
             level.word(),
-            escaped(&headline(diagnostic)),
+            escaped(&(headline(diagnostic) + &suffix)),
             escaped(diagnostic.lint),
         );
     }

@@ -23,7 +23,7 @@ const MAX_MESSAGE_LENGTH: usize = 4096;
 pub(super) fn render(report: &FileReport<'_>, root: &Root, out: &mut String) {
     let index = LineIndex::new(report.text);
     let path = root.path(report.path);
-    let file = escape_property(&path);
+    let file = escape_property(&root.reviewed_path(report.path).file);
 
     for (level, diagnostic) in report.full_diagnostics() {
         let start = index.position(diagnostic.span.start);

@@ -2,6 +2,7 @@
 
 use super::fingerprint::Fingerprinter;
 use super::list::DiagnosticList;
+use super::root::ReviewedPath;
 use super::{FileReport, Root, headline};
 use crate::lint::Level;
 use crate::source::text::LineIndex;
@@ -20,6 +21,7 @@ pub(super) fn render(
     let index = LineIndex::new(report.text);
     let mut fingerprinter = Fingerprinter::new(&index, &report.hidden);
     let path = root.path(report.path);
+    let ReviewedPath { file, suffix } = root.reviewed_path(report.path);
 
     for (level, diagnostic) in report.full_diagnostics() {
         let lines = GitlabLines {
@@ -27,11 +29,11 @@ pub(super) fn render(
             end: index.position(diagnostic.span.end).line,
         };
         let issue = GitlabIssue {
-            description: format!("{}: {}", diagnostic.lint, headline(diagnostic)),
+            description: format!("{}: {}{suffix}", diagnostic.lint, headline(diagnostic)),
             check_name: diagnostic.lint,
             fingerprint: fingerprinter.fingerprint(&path, diagnostic),
             severity: if *level == Level::Deny { "major" } else { "minor" },
-            location: GitlabLocation { path: &path, lines },
+            location: GitlabLocation { path: &file, lines },
         };
         list.push_json(&issue, out);
     }

@@ -44,6 +44,10 @@ pub(super) fn render(report: &FileReport<'_>, root: &Root, out: &mut String) {
         r#"  <testsuite name="{path}" tests="{count}" failures="{count}" errors="0">"#
     );
 
+    // The names of the tests keep a link, since several links may have one target.
+    let file = root.reviewed_path(report.path).file;
+    let file = escaped(&file);
+
     let index = LineIndex::new(report.text);
     let mut names = TestNames::default();
     for (level, diagnostic) in report.full_diagnostics() {
@@ -53,7 +57,7 @@ pub(super) fn render(report: &FileReport<'_>, root: &Root, out: &mut String) {
 
         let _ = writeln!(
             out,
-            r#"    <testcase name="{name}" classname="{path}" file="{path}" line="{line}">"#
+            r#"    <testcase name="{name}" classname="{path}" file="{file}" line="{line}">"#
         );
         write_failure(&unescaped_path, position, *level, diagnostic, out);
         out.push_str("    </testcase>\n");

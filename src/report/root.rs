@@ -27,6 +27,13 @@ pub(super) struct EncodedUri {
     pub(super) is_relative: bool,
 }
 
+/// The file in which a diagnostic is shown.
+pub(super) struct ReviewedPath {
+    pub(super) file: String,
+    /// The text to append to a message, which names the symlink if there is one.
+    pub(super) suffix: String,
+}
+
 impl Root {
     /// Creates a root for paths that are relative to `here`. Other tools expect paths relative to
     /// `root`. Both must be absolute. If `here` is not inside of `root`, `here` is used for both.
@@ -46,6 +53,18 @@ impl Root {
     pub(super) fn path(&self, shown: &str) -> String {
         let path = self.relative_to_root(shown).unwrap_or_else(|| normalize(Path::new(shown)));
         join_with_slashes(&path)
+    }
+
+    /// Returns the path for a tool that shows diagnostics in a pull request, where only the target of a symlink has lines.
+    pub(super) fn reviewed_path(&self, shown: &str) -> ReviewedPath {
+        let path = self.path(shown);
+        match self.link_target(shown) {
+            Some(target) => ReviewedPath {
+                file: join_with_slashes(&target),
+                suffix: format!(" (through the link `{path}`)"),
+            },
+            None => ReviewedPath { file: path, suffix: String::new() },
+        }
     }
 
     /// Like [`Self::path`], with `.` for the root itself.

@@ -17,7 +17,7 @@ use crate::report::list::DiagnosticList;
 use crate::report::related::RelatedLines;
 use crate::report::{FileReport, Root, further_lines, headline, masked, safety_name};
 use crate::sort;
-use crate::source::text::{BOM, LineIndex, has_bom};
+use crate::source::text::{BOM, LineIndex, has_bom, strip_bom};
 use crate::span::Span;
 use crate::text::PathText;
 
@@ -170,7 +170,15 @@ impl SarifFile<'_> {
 
         // A byte order mark does not belong to the text, so only its bytes are given.
         let starts_in_mark = has_bom(self.index.text()) && (span.start as usize) < BOM.len_utf8();
-        let lines = if starts_in_mark { None } else { Some(self.text_region(span)) };
+
+        // reviewdog takes columns for bytes, and would cut the line at the wrong place.
+        let follows_ascii = |offset: u32| {
+            let line_start = self.index.line_around(offset as usize).start;
+            strip_bom(&self.index.text()[line_start..offset as usize]).is_ascii()
+        };
+
+        let has_columns = !starts_in_mark && follows_ascii(span.start) && follows_ascii(span.end);
+        let lines = has_columns.then(|| self.text_region(span));
         SarifRegion { lines, bytes: Some(bytes) }
     }
 

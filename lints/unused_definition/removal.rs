@@ -225,7 +225,7 @@ impl<'a> DefinitionRemover<'a> {
         let directory = &self.context.module.directory;
         let files = self.context.files();
         refuse_if(block.items().find("validation").is_some(), RemovalRefusal::HasValidation)?;
-        refuse_if(block.attribute("deprecated").is_some(), RemovalRefusal::Deprecated)?;
+        refuse_if(is_retired(block), RemovalRefusal::Deprecated)?;
         self.check_missing_arguments(name)?;
 
         let setters = self.setters.get_or_init(|| VariableSetters::of(directory, files));
@@ -238,6 +238,17 @@ impl<'a> DefinitionRemover<'a> {
 
         self.publication_check.get_or_init(|| self.context.refuse_if_published()).clone()
     }
+}
+
+/// Checks whether a variable's `block` says that it only exists for the callers that still set it.
+fn is_retired(block: Node<'_>) -> bool {
+    const PHRASES: [&str; 6] =
+        ["compatib", "deprecat", "no effect", "no longer", "obsolete", "retired"];
+
+    let description =
+        block.attribute("description").map(|it| it.text(it.value_span()).to_lowercase());
+    block.attribute("deprecated").is_some()
+        || description.is_some_and(|text| PHRASES.iter().any(|phrase| text.contains(phrase)))
 }
 
 fn files_with_unknown_name(context: &ModuleContext<'_>) -> HashMap<SymbolKind, FileId> {

@@ -25,7 +25,7 @@ pub(crate) enum RemovalRefusal {
     NeededByState,
     #[error("this variable's `validation` might be a deliberate input check")]
     HasValidation,
-    #[error("this variable is `deprecated`, so callers elsewhere might still set it")]
+    #[error("this variable is deprecated, so callers elsewhere might still set it")]
     Deprecated,
     #[error("`{call}` lacks a required argument with this name, so it might need this value")]
     MissingInCall { call: String },
@@ -122,4 +122,6 @@ pub(crate) enum PublicationSign {
     RemoteSourceInReadme,
     #[error("it is in `modules/` and is not deployed from this repository")]
     BelowModules,
+    #[error("it has examples, and nothing else in this repository calls it")]
+    OnlyExamples,
 }

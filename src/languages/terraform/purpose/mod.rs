@@ -72,9 +72,26 @@ pub(crate) fn sign_of_publication(module: &Module, files: Files<'_>) -> Option<P
         Some(PublicationSign::RemoteSourceInReadme)
     } else if is_below_modules(module, files) && is_only_called_by_examples() {
         Some(PublicationSign::BelowModules)
+    } else if has_only_examples(module, files) {
+        Some(PublicationSign::OnlyExamples)
     } else {
         None
     }
+}
+
+/// Checks for a module that its repository shows, but doesn't deploy. An example may call it by its registry address.
+fn has_only_examples(module: &Module, files: Files<'_>) -> bool {
+    let directory = &module.directory;
+    if is_certain_root(module) || is_example(directory, files) {
+        return false;
+    }
+
+    // Other callers below the module are its tests.
+    let callers = callers(directory, files);
+    let has_examples = files.directory(directory, "examples").is_some()
+        || callers.iter().any(|caller| is_example(caller, files));
+    has_examples
+        && callers.iter().all(|caller| caller.starts_with(directory) || is_example(caller, files))
 }
 
 /// Checks for a module such as `modules/network`.

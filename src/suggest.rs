@@ -1,5 +1,6 @@
 //! Suggestions for misspelled names.
 
+use crate::sort;
 use crate::text::listed;
 
 /// Maximum number of candidates that a name is compared with. A file can contain very many names.
@@ -42,6 +43,17 @@ pub fn similar_name<'c>(word: &str, candidates: &[&'c str]) -> Option<&'c str> {
         }
     }
     None
+}
+
+/// Returns the few candidates that differ least from `word`, however much that is.
+pub(crate) fn nearest_names<'c>(word: &str, candidates: &[&'c str]) -> Vec<&'c str> {
+    const MAX_NEAREST: usize = 4;
+
+    let word: String = word.to_lowercase().chars().take(MAX_LENGTH).collect();
+    let distance = |candidate: &str| strsim::levenshtein(&word, &candidate.to_lowercase());
+    let mut by_distance: Vec<_> = candidates.iter().map(|name| (distance(name), *name)).collect();
+    sort::by_key(&mut by_distance, |(distance, _)| *distance);
+    by_distance.into_iter().take(MAX_NEAREST).map(|(_, name)| name).collect()
 }
 
 /// Returns the help for a misspelled name.

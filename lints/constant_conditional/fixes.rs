@@ -9,7 +9,7 @@ use crate::semantic::condition::{ConditionText, ConstantCause, exact_span, quote
 use crate::semantic::eval::{Constant, Type, Value, evaluate};
 use crate::span::Span;
 use crate::syntax::document::{Document, ValueTree};
-use crate::syntax::parse::without_parentheses;
+use crate::syntax::parse::{builtin_call, without_parentheses};
 use crate::syntax::reach::visit_parts;
 use hcl_edit::expr::{Expression, ForExpr};
 use hcl_edit::template::{Element, IfDirective};
@@ -194,8 +194,15 @@ impl ConditionFixer<'_> {
         }
 
         // true ? [1] : ["a", "b"]
-        (self.value_of(decided.taken)? != self.value_of(decided.enclosed)?)
-            .then_some(FixHazard::NeedsCommonType)
+        if let Some(result) =
+            self.value_of(decided.enclosed).filter(|_| !has_names(decided.skipped))
+        {
+            return (self.value_of(decided.taken)? != result).then_some(FixHazard::NeedsCommonType);
+        }
+
+        // `false ? var.ports : [443, 80, 443]` is a set if `var.ports` is.
+        let has_collection = is_collection(decided.taken) || is_collection(decided.skipped);
+        (has_collection && !decided.skipped.is_null()).then_some(FixHazard::NeedsCommonType)
     }
 
     /// Returns the safety of removing the condition. `false && var.enabled` still depends on the variable.
@@ -264,4 +271,11 @@ fn is_string(expression: &Expression) -> bool {
         Expression::HeredocTemplate(heredoc) => heredoc.template.as_single_element().is_none(),
         _ => false,
     }
+}
+
+/// Checks whether an expression is written as a tuple or an object, or converts a value to a collection.
+fn is_collection(expression: &Expression) -> bool {
+    let bare = without_parentheses(expression);
+    matches!(bare, Expression::Array(_) | Expression::Object(_) | Expression::ForExpr(_))
+        || ["tolist", "tomap", "toset"].iter().any(|name| builtin_call(bare, name).is_some())
 }

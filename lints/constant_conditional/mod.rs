@@ -24,6 +24,7 @@ mod template_files;
 mod useless_tests;
 
 use crate::diagnostic::Diagnostic;
+use crate::diagnostic::full::FullDiagnostic;
 use crate::languages::interface::{ExpressionPass, UnitPass};
 use crate::languages::rootform::passes::SourcePass;
 use crate::languages::terraform::pass::ModulePass;
@@ -64,15 +65,16 @@ const CONDITION_WORDS: &[&str] =
 /// whole template again, and needs a round of its own.
 const MAX_FIXES_IN_TEMPLATE: usize = 100;
 
-fn check(expressions: Expressions<'_>, language: &Language, out: &mut Vec<Diagnostic>) {
+fn check(expressions: Expressions<'_>, language: &Language, out: &mut Vec<FullDiagnostic>) {
     // The pass for Rootform knows which parts of a source are expressions.
     if language.semantics == Semantics::Rootform {
         return;
     }
 
     expressions.visit_trees_with(CONDITION_WORDS, |tree| {
-        out.extend(check_condition_attribute(expressions.document, tree));
-        diagnose_conditions(expressions.document, tree, &mut |_, diagnostic| out.push(diagnostic));
+        let document = expressions.document;
+        out.extend(check_condition_attribute(document, tree).map(FullDiagnostic::from));
+        diagnose_conditions(document, tree, &mut |_, diagnostic| out.push(diagnostic.into()));
         out.extend(useless_tests::find(tree).iter().map(UselessTest::diagnostic));
     });
 }

@@ -6,12 +6,12 @@
 use super::places::visit_constant_conditions;
 use super::{NAME, useless_tests};
 use crate::diagnostic::Diagnostic;
+use crate::diagnostic::full::FullDiagnostic;
 use crate::id::FileId;
 use crate::languages::terraform::pass::ModuleContext;
 use crate::semantic::condition::{Observation, review_except_null_guards, visit_conditions};
 use crate::semantic::types::TemplateFile;
 use crate::span::Span;
-use crate::syntax::document::ValueTree;
 use crate::text::PathText;
 use foldhash::HashSet;
 use std::path::Path;
@@ -50,36 +50,33 @@ fn find_template<'a>(context: &ModuleContext<'a>, file: FileId, span: Span) -> O
 }
 
 /// Returns a diagnostic at `argument` for each constant condition in the template at `path`.
-fn check_template(template: &TemplateFile, path: &Path, argument: Span) -> Vec<Diagnostic> {
+fn check_template(template: &TemplateFile, path: &Path, argument: Span) -> Vec<FullDiagnostic> {
     let Some(tree) = template.tree() else { return Vec::new() };
     let name = path.file_name().unwrap_or_default().with_slashes();
 
-    let mut diagnostics = Vec::new();
-    for (span, value) in constant_conditions(&tree) {
+    let diagnose = |span: Span, value: bool| {
         let position = template.position_of(span);
         let message = format!("the condition at `{name}:{position}` is always {value}");
-        diagnostics.push(Diagnostic::new(NAME, argument, message));
-    }
-    diagnostics
-}
+        FullDiagnostic::from(Diagnostic::new(NAME, argument, message))
+    };
 
-/// Returns the span and the value of each constant condition in a tree.
-fn constant_conditions(tree: &ValueTree<'_>) -> Vec<(Span, bool)> {
-    let mut conditions = Vec::new();
-    visit_constant_conditions(tree, &mut |condition| {
-        conditions.push((condition.span, condition.value));
+    let mut diagnostics = Vec::new();
+    visit_constant_conditions(&tree, &mut |condition| {
+        diagnostics.push(diagnose(condition.span, condition.value));
     });
-    conditions.extend(useless_tests::find(tree).iter().map(|test| (test.span, test.value)));
+    for test in useless_tests::find(&tree) {
+        diagnostics.push(diagnose(test.span, test.value).harmless_if(test.is_harmless()));
+    }
 
     // `contradictory-comparisons` does not read templates.
-    visit_conditions(tree, &mut |condition, _| {
+    visit_conditions(&tree, &mut |condition, _| {
         for observation in review_except_null_guards(condition) {
             if let Observation::Never { of: comparisons } = observation
                 && let [first, _, ..] = &comparisons[..]
             {
-                conditions.push((first.expr.span, false));
+                diagnostics.push(diagnose(first.expr.span, false));
             }
         }
     });
-    conditions
+    diagnostics
 }

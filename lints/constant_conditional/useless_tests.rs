@@ -7,8 +7,9 @@
 //! ```
 
 use super::places::constant_comparisons;
-use super::{NAME, always, messages};
+use super::{NAME, always};
 use crate::diagnostic::Diagnostic;
+use crate::diagnostic::full::FullDiagnostic;
 use crate::languages::interface::UnitContext;
 use crate::semantic::condition::expr::{Expr, Kind, Operator};
 use crate::semantic::condition::signs::{Parent, walk};
@@ -43,22 +44,29 @@ enum UselessTestKind {
 }
 
 impl UselessTest {
-    pub(super) fn diagnostic(&self) -> Diagnostic {
+    /// Checks whether the test only spells out the start of a range, and so does what its author meant.
+    pub(super) const fn is_harmless(&self) -> bool {
+        matches!(self.kind, UselessTestKind::StartOfRange { .. })
+    }
+
+    pub(super) fn diagnostic(&self) -> FullDiagnostic {
         let diagnostic = Diagnostic::new(NAME, self.span, always(self.value));
-        match self.kind {
+        let diagnostic = match self.kind {
             UselessTestKind::NegativeLength => diagnostic
                 .label("a length is never negative")
                 .help("to test for elements, write `length(…) > 0`"),
-            UselessTestKind::StartOfRange { upper_bound } => {
-                messages::start_of_range(diagnostic, upper_bound)
-            }
+            UselessTestKind::StartOfRange { upper_bound } => diagnostic
+                .label("a length is never negative")
+                .related(upper_bound, "this is the only real limit")
+                .help("remove the comparison with 0"),
             UselessTestKind::Inequalities => diagnostic
                 .label("a value cannot be equal to two different values")
                 .help("to exclude each of the values, write `&&` instead of `||`"),
             UselessTestKind::OtherAlternatives => diagnostic
                 .label("one of the operands is true for every value")
                 .help("compare with other values, or write `&&` instead of `||`"),
-        }
+        };
+        FullDiagnostic::from(diagnostic).harmless_if(self.is_harmless())
     }
 }
 

@@ -10,6 +10,7 @@
 
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, Fix, Safety};
+use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::refusal::FixHazard;
 use crate::languages::interface::{ExpressionPass, UnitContext, UnitPass};
 use crate::languages::rootform::passes::{Source, SourcePass};
@@ -49,7 +50,11 @@ fn check_rootform(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
 }
 
 /// Reports the double negations that are redundant whatever the type of their operand is.
-fn check_expressions(expressions: Expressions<'_>, language: &Language, out: &mut Vec<Diagnostic>) {
+fn check_expressions(
+    expressions: Expressions<'_>,
+    language: &Language,
+    out: &mut Vec<FullDiagnostic>,
+) {
     if language.semantics == Semantics::Rootform {
         return;
     }
@@ -58,7 +63,7 @@ fn check_expressions(expressions: Expressions<'_>, language: &Language, out: &mu
         visit_conditions(tree, &mut |condition, _| {
             for negation in double_negations(condition) {
                 if let Some(safety) = negation.safety_for_any_type() {
-                    out.push(negation.diagnostic(expressions.document, safety));
+                    out.push(negation.diagnostic(expressions.document, safety).into());
                 }
             }
         });

@@ -11,9 +11,3 @@ pub(crate) fn duplicate(key: &str, first: Span, span: Span) -> Diagnostic {
         .related(first, "first set here")
         .help("remove or rename one of the keys")
 }
-
-/// Returns the spans of both keys, if the diagnostic is about a [`duplicate`].
-pub(crate) fn keys_of(diagnostic: &Diagnostic) -> Option<[Span; 2]> {
-    let first = diagnostic.related.first().filter(|_| diagnostic.lint == NAME)?;
-    Some([first.span, diagnostic.span])
-}

@@ -1,6 +1,7 @@
 //! Messages of `invalid-address`.
 
 pub(crate) use super::NAME;
+use crate::diagnostic::Assumptions;
 use crate::diagnostic::edit::{Edit, Fix};
 use crate::diagnostic::name_remedies::name_remedy;
 use crate::diagnostic::{Diagnostic, Location};
@@ -37,7 +38,9 @@ pub(crate) fn quoted(name: &Name<'_>) -> Diagnostic {
 /// Reports `"*"` in `ignore_changes`.
 pub(crate) fn wildcard(span: Span) -> Diagnostic {
     let message = "`ignore_changes` has no wildcard";
-    Diagnostic::new(NAME, span, message).help("write `ignore_changes = all`")
+    Diagnostic::new(NAME, span, message)
+        .help("write `ignore_changes = all`")
+        .given(Assumptions::TERRAFORM_0_15)
 }
 
 /// Reports a list in `ignore_changes` that contains `all`. `keyword` is how the syntax of the file writes `all`.

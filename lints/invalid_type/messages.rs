@@ -2,6 +2,7 @@
 
 pub(crate) use super::NAME;
 use crate::diagnostic::edit::{Edit, Fix};
+use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::name_remedies::name_remedy;
 use crate::diagnostic::{Assumptions, Diagnostic};
 use crate::span::Span;
@@ -78,7 +79,11 @@ fn suggest_constructor(word: &str) -> Option<&'static str> {
 
 /// Reports a type in quotes, such as `type = "list"`.
 pub(crate) fn quoted(span: Span, text: &str) -> Diagnostic {
-    let diagnostic = Diagnostic::new(NAME, span, "expected a type, found a string");
+    let mut diagnostic = Diagnostic::new(NAME, span, "expected a type, found a string");
+    if matches!(text, "string" | "list" | "map") {
+        diagnostic = diagnostic.given(Assumptions::TERRAFORM_0_15);
+    }
+
     let suggestion = match text {
         "list" | "map" => format!("{text}(string)"),
         _ if KEYWORDS.contains(&text) => text.to_owned(),
@@ -132,10 +137,11 @@ pub(crate) fn computed_default(span: Span) -> Diagnostic {
     Diagnostic::new(NAME, span, "the default of an attribute cannot use references or functions")
 }
 
-/// Reports `optional(…)` in a language that does not support it.
-pub(crate) fn no_optional(span: Span) -> Diagnostic {
-    Diagnostic::new(NAME, span, "this language has no optional attributes")
-        .help("remove `optional`, and set the attribute to `null` where it has no value")
+/// Reports `optional(…)` in a job, which has no way to name the release of Nomad that runs it.
+pub(crate) fn optional_in_nomad(span: Span) -> FullDiagnostic {
+    let diagnostic = Diagnostic::new(NAME, span, "optional attributes need Nomad 2.1")
+        .help("for an older release, remove `optional`, and set the attribute to `null` where it has no value");
+    FullDiagnostic::from(diagnostic).harmless()
 }
 
 /// Reports `optional(…)` in a template that allows releases of Packer without it.

@@ -10,6 +10,7 @@ mod placeholders;
 mod splats;
 
 use crate::diagnostic::Diagnostic;
+use crate::diagnostic::full::FullDiagnostic;
 use crate::languages::interface::ExpressionPass;
 use crate::languages::rootform::passes::{Source, SourcePass};
 use crate::lint::declare_lint;
@@ -57,24 +58,26 @@ fn check_rootform(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
 }
 
 /// Checks HCL other than Rootform.
-fn check(expressions: Expressions<'_>, language: &Language, out: &mut Vec<Diagnostic>) {
+fn check(expressions: Expressions<'_>, language: &Language, out: &mut Vec<FullDiagnostic>) {
     // `check_rootform` checks these files, since it knows which parts of them are expressions.
     if language.semantics == Semantics::Rootform {
         return;
     }
 
     let document = expressions.document;
+    let mut diagnostics = Vec::new();
     match document {
         Document::Native { text, tokens, .. } => {
             if has_number_after_dot(document, tokens) {
-                check_native(text, tokens, language, out);
+                check_native(text, tokens, language, &mut diagnostics);
             }
             if language.semantics == Semantics::Terraform {
-                splats::check(document, tokens, out);
+                splats::check(document, tokens, &mut diagnostics);
             }
         }
-        Document::Json { .. } => check_json(expressions, out),
+        Document::Json { .. } => check_json(expressions, &mut diagnostics),
     }
+    out.extend(diagnostics.into_iter().map(FullDiagnostic::from));
 }
 
 /// Checks the indexes in native syntax, except in placeholders.

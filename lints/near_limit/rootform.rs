@@ -127,7 +127,8 @@ impl LimitChecker<'_> {
                 depth,
                 MAX_DEPTH,
                 ExpressionMeasure::Depth.unit(),
-            );
+            )
+            .label(format!("nested {depth} levels deep; Rootform's limit is {MAX_DEPTH}"));
 
             // The fix adds parentheses to a long chain of `&&` or `||`, if that lowers the depth enough.
             let is_low_enough =

@@ -7,6 +7,7 @@
 
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::Safety;
+use crate::diagnostic::full::FullDiagnostic;
 use crate::languages::interface::ExpressionPass;
 use crate::languages::rootform::passes::{Source, SourcePass};
 use crate::lint::declare_lint;
@@ -34,7 +35,11 @@ fn check_rootform(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
     }
 }
 
-fn check_expressions(expressions: Expressions<'_>, language: &Language, out: &mut Vec<Diagnostic>) {
+fn check_expressions(
+    expressions: Expressions<'_>,
+    language: &Language,
+    out: &mut Vec<FullDiagnostic>,
+) {
     visit_observations(expressions, language, LOGICAL_OPERATORS, |observation| {
         let Observation::Implied { part, by, operator } = observation else { return };
 
@@ -43,12 +48,8 @@ fn check_expressions(expressions: Expressions<'_>, language: &Language, out: &mu
             return;
         }
 
-        out.push(redundant_comparison(
-            ConditionText::new(expressions.document),
-            part,
-            by,
-            *operator,
-        ));
+        let text = ConditionText::new(expressions.document);
+        out.push(redundant_comparison(text, part, by, *operator).into());
     });
 }
 

@@ -8,6 +8,7 @@
 
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::Safety;
+use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::refusal::FixHazard;
 use crate::languages::interface::{ExpressionPass, UnitContext, UnitPass};
 use crate::lint::declare_lint;
@@ -34,7 +35,11 @@ declare_lint! {
 }
 
 /// Reports the conditionals for which the type of the condition does not matter, or cannot be known.
-fn check_expressions(expressions: Expressions<'_>, language: &Language, out: &mut Vec<Diagnostic>) {
+fn check_expressions(
+    expressions: Expressions<'_>,
+    language: &Language,
+    out: &mut Vec<FullDiagnostic>,
+) {
     // Rootform accepts no conditional whose condition is not constant.
     if language.semantics == Semantics::Rootform {
         return;
@@ -44,12 +49,14 @@ fn check_expressions(expressions: Expressions<'_>, language: &Language, out: &mu
     expressions.visit_trees_with(&["?"], |tree| {
         visit_conditionals(tree, |conditional| {
             if let Some(diagnostic) = check_same_branches(tree, conditional) {
-                out.push(diagnostic);
+                out.push(diagnostic.into());
             } else if let Some(repetition) = RepeatedCondition::new(tree, conditional) {
                 if repetition.converted_value().is_none() {
-                    out.push(repetition.diagnostic(expressions.document, Some(Safety::Safe)));
+                    out.push(
+                        repetition.diagnostic(expressions.document, Some(Safety::Safe)).into(),
+                    );
                 } else if !has_types {
-                    out.push(repetition.diagnostic(expressions.document, None));
+                    out.push(repetition.diagnostic(expressions.document, None).into());
                 }
             }
         });

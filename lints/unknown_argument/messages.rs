@@ -9,6 +9,11 @@ use crate::text::spelled;
 /// The label of an input of a Terraform module that has no variable for it.
 pub(crate) const UNDECLARED: &str = "the module does not declare this variable";
 
+/// Returns the label of a Terragrunt input that the module in `directory` has no variable for.
+pub(crate) fn ignored_by(directory: &str) -> String {
+    format!("module `{directory}` has no such variable, so this input is ignored")
+}
+
 /// Reports a value for a variable that is not declared. This is a warning, since the tool ignores the value.
 pub(crate) fn ignored(span: Span, name: &str, suggestion: Option<&str>) -> Diagnostic {
     let diagnostic =

@@ -14,9 +14,11 @@ pub(crate) fn unknown(span: Span, name: &str, suggestion: Option<&str>) -> Diagn
     }
 }
 
-/// Reports a call of a function that was removed. `example` shows the call to write instead.
+/// Reports a call to a function that Terraform 0.15 removed. `example` shows the call to write instead.
 pub(crate) fn removed(span: Span, name: &str, example: &str) -> Diagnostic {
-    unknown(span, name, None).help(format!("write `{example}`"))
+    unknown(span, name, None)
+        .help(format!("Terraform 0.15 removed it; write `{example}`"))
+        .given(Assumptions::TERRAFORM_0_15)
 }
 
 /// Reports a function of a provider that the module does not require.

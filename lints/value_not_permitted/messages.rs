@@ -12,8 +12,8 @@ pub(crate) enum AcceptedValues<'a> {
     Similar(&'a str, Option<Span>),
     /// All accepted values.
     Values(Vec<String>),
-    /// Nothing, since there are too many values to list.
-    Many,
+    /// The values that are closest to the invalid one, and the number of all accepted values.
+    Nearest(Vec<&'a str>, usize),
     /// The address of a provider, and a later version of it that accepts the value.
     InLaterRelease(&'a str, String),
 }
@@ -29,7 +29,10 @@ pub(crate) fn invalid(
     match accepted {
         AcceptedValues::Similar(suggestion, Some(span)) => diagnostic.suggest(span, suggestion),
         AcceptedValues::Similar(suggestion, None) => diagnostic.help(did_you_mean(suggestion)),
-        AcceptedValues::Many => diagnostic.help("see the documentation for the allowed values"),
+        AcceptedValues::Nearest(values, count) => diagnostic.help(format!(
+            "use one of the {count} allowed values; the nearest are {}",
+            listed(&values, "and")
+        )),
         AcceptedValues::InLaterRelease(provider, version) => diagnostic
             .help(format!("upgrade the provider: {provider} {version} accepts this value")),
         AcceptedValues::Values(values) if values.is_empty() => {

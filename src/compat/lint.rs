@@ -30,7 +30,10 @@ macro_rules! public_check {
     };
     (ExpressionPass($check:path)) => {
         $crate::lint::Check::Document(|document, language, out| {
-            $check(document.expressions($crate::syntax::document::PlainText::None), language, out);
+            let expressions = document.expressions($crate::syntax::document::PlainText::None);
+            let mut found = Vec::new();
+            $check(expressions, language, &mut found);
+            out.extend(found.into_iter().map($crate::diagnostic::full::FullDiagnostic::into_text));
         })
     };
     (SourcePass($check:path)) => {

@@ -2,6 +2,7 @@
 
 use super::{Derived, Files};
 use crate::diagnostic::Diagnostic;
+use crate::diagnostic::full::FullDiagnostic;
 use crate::messages::{nesting_too_deep, syntax_error};
 use crate::schema::recover;
 use crate::semantic::types::{CauseTable, TemplateFile};
@@ -24,7 +25,7 @@ pub(crate) struct ParsedFile {
     /// The text; empty if the file cannot be read.
     pub(crate) text: Arc<str>,
     /// The diagnostics that depend only on the syntax.
-    pub(crate) diagnostics: Vec<Diagnostic>,
+    pub(crate) diagnostics: Vec<FullDiagnostic>,
     /// The tokens and the outline, in native syntax.
     pub(crate) native: Option<Reader>,
     /// The tree, if it is valid JSON.
@@ -99,7 +100,9 @@ impl ParsedFile {
         if file_type.is_json {
             match json::parse(&file.text) {
                 Ok(tree) => file.json = Some(tree),
-                Err(errors) => file.diagnostics = errors,
+                Err(errors) => {
+                    file.diagnostics.extend(errors.into_iter().map(FullDiagnostic::from));
+                }
             }
         } else if file_type != FileType::MARKDOWN {
             let mut reader = BUFFERS.take();
@@ -130,7 +133,10 @@ impl ParsedFile {
     /// Returns the errors after which items can be missing.
     pub(crate) fn errors(&self) -> impl Iterator<Item = &Diagnostic> {
         let lints = [syntax_error::NAME, nesting_too_deep::NAME];
-        self.diagnostics.iter().filter(move |diagnostic| lints.contains(&diagnostic.lint))
+        self.diagnostics
+            .iter()
+            .map(FullDiagnostic::text)
+            .filter(move |diagnostic| lints.contains(&diagnostic.lint))
     }
 
     fn has_errors(&self) -> bool {

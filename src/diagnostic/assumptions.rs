@@ -34,6 +34,8 @@ impl Assumptions {
     pub(crate) const UNKNOWN_SCHEMA: Self = Self(1 << 10);
     /// The providers of the dialect are not known, so they cannot show that a bare word is a resource type.
     pub(crate) const UNKNOWN_PROVIDERS: Self = Self(1 << 11);
+    /// The release of Terraform can be 0.15 or later. If it can't, the code works, and the diagnostic is harmless.
+    pub(crate) const TERRAFORM_0_15: Self = Self(1 << 12);
 
     /// Returns the union of both sets.
     #[must_use]

@@ -87,8 +87,12 @@ impl CustomLints {
         let LintFile { path, text, is_outside } = file;
         let parsed = ParsedFile::new(Arc::clone(text), FileType::HCL);
 
-        let mut errors: Vec<_> =
-            parsed.diagnostics.iter().filter(|diagnostic| is_error(diagnostic)).cloned().collect();
+        let mut errors: Vec<_> = parsed
+            .diagnostics
+            .iter()
+            .filter(|found| is_error(found))
+            .map(|error| error.text().clone())
+            .collect();
         if let Some(document) = parsed.valid_document() {
             let source = if *is_outside { LintSource::Hidden } else { LintSource::Shown };
             errors.extend(self.add_document(document, source));

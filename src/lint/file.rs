@@ -7,9 +7,7 @@ use crate::diagnostic::full::FullDiagnostic;
 use crate::languages::interface::{
     Analyzer, DocumentPass, EnabledPasses, ExpressionPass, FileReport, SingleFile, TextPass,
 };
-use crate::messages::{
-    constant_conditional, duplicate_attribute, duplicate_object_key, syntax_error,
-};
+use crate::messages::{duplicate_attribute, duplicate_object_key, syntax_error};
 use crate::schema::find::Subject;
 use crate::source::file_types::FileType;
 use crate::source::text::BOM;
@@ -17,12 +15,9 @@ use crate::span::Span;
 use crate::syntax::document::PlainText;
 use crate::syntax::document::{Document, is_bodies};
 use crate::syntax::json;
-use crate::syntax::lexer::lex;
-use crate::syntax::named_values::have_same_value;
 use crate::syntax::native::Reader;
 use crate::text::contains_rare;
 use foldhash::HashSet;
-use std::cell::LazyCell;
 use std::path::Path;
 
 /// Checks a file, also against the schema of `subject`. Returns the result and the suppressions in it.
@@ -42,9 +37,9 @@ pub(crate) fn check_file(
         return (report, directives);
     }
 
-    report.add_all(file.diagnostics.iter().cloned());
+    report.diagnostics.extend(file.diagnostics.iter().cloned());
     if let Some(tree) = &file.json {
-        report.add_all(check_json(file, tree));
+        report.diagnostics.extend(check_json(file, tree));
     }
     DocumentChecker { subject, analyzer, passes }.check(file, &mut report);
     report.add_all(run_text_passes(file, passes));
@@ -68,21 +63,7 @@ pub(crate) fn check_file(
         report.add_all([syntax_error::byte_order_mark(mark, "the HCL library")]);
     }
 
-    report.diagnostics = mark_harmless(report.diagnostics, &file.text);
     (report, directives)
-}
-
-/// Marks the harmless diagnostics among those of the public checks, whose type has no room for that.
-fn mark_harmless(diagnostics: Vec<FullDiagnostic>, text: &str) -> Vec<FullDiagnostic> {
-    let tokens = LazyCell::new(|| lex(text));
-    let mark = |diagnostic: FullDiagnostic| {
-        // A key that's repeated with the same value loses nothing.
-        let keys = duplicate_object_key::keys_of(&diagnostic);
-        let is_harmless = keys.is_some_and(|keys| have_same_value(keys, &tokens, text))
-            || constant_conditional::is_start_of_range(&diagnostic);
-        diagnostic.harmless_if(is_harmless)
-    };
-    diagnostics.into_iter().map(mark).collect()
 }
 
 /// Collects the suppressions of a file in any syntax. `custom_names` are the names of the custom lints.
@@ -120,15 +101,15 @@ fn rejects_byte_order_mark(path: &Path) -> bool {
 }
 
 /// Reports duplicate properties, and a text that is not an object or an array of objects.
-fn check_json(file: &ParsedFile, tree: &json::Document) -> Vec<Diagnostic> {
+fn check_json(file: &ParsedFile, tree: &json::Document) -> Vec<FullDiagnostic> {
     let dialect = file.file_type.json_dialect();
-    let mut diagnostics = json::duplicates(&file.text, tree, dialect);
+    let mut diagnostics = json::full_duplicates(&file.text, tree, dialect);
 
     if dialect == json::Dialect::Hcl && !is_bodies(&tree.value) {
         // In an array, point at the first element that is not an object.
         let mut elements = tree.value.as_array().unwrap_or_default().iter();
         let value = elements.find(|element| element.as_object().is_none()).unwrap_or(&tree.value);
-        diagnostics.push(syntax_error::not_a_body(value.span, value.noun()));
+        diagnostics.push(syntax_error::not_a_body(value.span, value.noun()).into());
     }
     diagnostics
 }
@@ -186,15 +167,15 @@ impl DocumentChecker<'_> {
         for (_, DocumentPass(check)) in self.passes.of_type() {
             check(document, language, &mut diagnostics);
         }
+        report.add_all(diagnostics);
 
         let expressions = match self.subject {
             Some(subject) => document.expressions_in_file(subject.path),
             None => document.expressions(PlainText::None),
         };
         for (_, ExpressionPass(check)) in self.passes.of_type() {
-            check(expressions, language, &mut diagnostics);
+            check(expressions, language, &mut report.diagnostics);
         }
-        report.add_all(diagnostics);
     }
 }
 

@@ -103,7 +103,7 @@ fn omissions(project: &Project) -> Vec<String> {
             [] => String::new(),
             names => format!(" (`{}`)", names.join("`, `")),
         };
-        sentences.push(format!("{place}{names}: {}", omission.reason.with_remedy()));
+        sentences.push(format!("{place}{names}: {}", omission.explanation()));
     }
     sentences
 }

@@ -101,7 +101,10 @@ impl FormatAdvice {
         if paths.len() > MAX_REPEATED_PATHS {
             return format!("{} on {}", self.suggest(commands, &[]), listed(paths, "and"));
         }
-        self.suggest(commands, &Vec::from_iter(paths.iter().map(|path| as_argument(path.as_ref()))))
+        self.suggest(
+            commands,
+            &paths.iter().map(|path| as_argument(path.as_ref())).collect::<Vec<_>>(),
+        )
     }
 
     /// Returns a phrase like "run `rf fmt --canonical envs`", which offers each of the `commands`.

@@ -70,11 +70,11 @@ fn omissions_array(omissions: &[(PathBuf, Omission)]) -> String {
     }
 
     let mut lines = Vec::with_capacity(omissions.len());
-    for (path, Omission { kind, reason, names }) in omissions {
+    for (path, omission @ Omission { kind, names, .. }) in omissions {
         lines.push(to_json(&JsonOmission {
             kind: kind.name(),
             path: path.to_slash_lossy(),
-            reason: reason.with_remedy(),
+            reason: omission.explanation(),
             names,
         }));
     }
@@ -102,7 +102,7 @@ impl<'a> JsonFile<'a> {
             environments: diagnostic.environments().iter().map(|found| &*found.name).collect(),
             help: diagnostic.help.as_deref().or_else(|| Some(&diagnostic.fix.as_ref()?.message)),
             fix: self.fix(diagnostic),
-            no_fix: diagnostic.refusal().map(|refusal| on_one_line(refusal.to_string())),
+            no_fix: diagnostic.why_no_fix().map(on_one_line),
         }
     }
 

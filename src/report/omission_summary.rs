@@ -7,10 +7,9 @@
 //! ```
 
 use super::logs;
-use crate::diagnostic::omission::{Omission, OmissionKind};
+use crate::diagnostic::omission::{Omission, OmissionKind, OmissionReason};
 use crate::sort;
 use crate::text::{PathText, counted, quoted};
-use std::borrow::Cow;
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
@@ -26,13 +25,13 @@ const WHOLE_PATHS: [OmissionKind; 3] =
 
 /// Returns a line for each of the biggest gaps that have a remedy, and a line that counts the rest.
 pub(super) fn summary(omissions: &[(PathBuf, Omission)]) -> String {
-    let mut by_advice: BTreeMap<Cow<'_, str>, OmissionGroup<'_>> = BTreeMap::new();
+    let mut by_advice: BTreeMap<String, OmissionGroup<'_>> = BTreeMap::new();
     let mut rest = OmissionGroup::default();
 
     // A setting with no effect already has a warning of its own.
     let listed = omissions.iter().filter(|(_, omission)| omission.kind != OmissionKind::Setting);
     for (path, omission) in listed {
-        let group = match omission.reason.summary() {
+        let group = match omission.summary() {
             Some(advice) => by_advice.entry(advice).or_default(),
             None => &mut rest,
         };
@@ -46,7 +45,7 @@ pub(super) fn summary(omissions: &[(PathBuf, Omission)]) -> String {
     }
     groups.push(("pass `--show-all` for details".into(), rest));
 
-    let line = |(advice, group): &(Cow<'_, str>, OmissionGroup<'_>)| {
+    let line = |(advice, group): &(String, OmissionGroup<'_>)| {
         Some(logs::line(&format!("not checked: {}; {advice}", group.describe()?)) + "\n")
     };
     groups.iter().filter_map(line).collect()
@@ -91,6 +90,9 @@ impl OmissionGroup<'_> {
     }
 
     fn describe_kind(&self, (kind, count): (OmissionKind, usize)) -> String {
+        if let Some(phrase) = self.name_single_item(kind) {
+            return phrase;
+        }
         let mut phrase = kind.describe(count);
 
         // A root module can skip several major versions.
@@ -104,6 +106,23 @@ impl OmissionGroup<'_> {
             phrase = format!("{phrase} ({}{more})", quoted(&self.first_paths(kind)));
         }
         phrase
+    }
+
+    /// Returns a phrase with the name of the only item of a kind, if a count would say too little.
+    fn name_single_item(&self, kind: OmissionKind) -> Option<String> {
+        let mut members = self.members.iter().filter(|(_, omission)| omission.kind == kind);
+        let (Some((path, omission)), None) = (members.next(), members.next()) else { return None };
+
+        match (&omission.reason, &omission.names[..]) {
+            (OmissionReason::IncompleteModule { gaps }, _) if gaps.is_fragment() => Some(format!(
+                "undefined names in `{}`, which declares no variables",
+                path.with_slashes()
+            )),
+            (_, [name]) if kind == OmissionKind::Rules => {
+                Some(format!("{} (`{name}`)", kind.describe(1)))
+            }
+            _ => None,
+        }
     }
 
     fn first_paths(&self, kind: OmissionKind) -> Vec<String> {

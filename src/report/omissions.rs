@@ -58,8 +58,8 @@ impl<'a> UncheckedParts<'a> {
 
 /// Describes an omission, as in ``1 module call (`module.net`): the module is not installed``.
 pub(crate) fn describe_omission(omission: &Omission) -> String {
-    let Omission { kind, reason, names } = omission;
-    let reason = reason.with_remedy();
+    let Omission { kind, names, .. } = omission;
+    let reason = omission.explanation();
     let amount = kind.describe(omission.count());
     if names.is_empty() {
         return on_one_line(format!("{amount}: {reason}"));
@@ -93,11 +93,11 @@ pub(crate) fn footer(parts: UncheckedParts<'_>, lists_all: bool) -> String {
 
     let mut lines = Vec::new();
     for (path, omission) in parts.omissions {
-        let Omission { kind, reason, names } = omission;
+        let Omission { kind, names, .. } = omission;
         let path = path.to_slash_lossy();
 
         if names_that_fit(names).len() < names.len() {
-            let (amount, reason) = (kind.describe(omission.count()), reason.with_remedy());
+            let (amount, reason) = (kind.describe(omission.count()), omission.explanation());
             lines.push(format!("not checked in `{path}`: {amount}: {reason}"));
             lines.extend(names.iter().map(|name| format!("  `{name}`")));
         } else if !parts.is_denied(omission) {

@@ -3,7 +3,7 @@
 use crate::diagnostic::Level;
 use crate::diagnostic::edit::Safety;
 use crate::diagnostic::full::FullDiagnostic;
-use crate::text::counted;
+use crate::text::{counted, grouped};
 use std::fmt;
 use std::ops::AddAssign;
 
@@ -51,7 +51,8 @@ impl Counts {
             (0, count) => format!("; --fix --unsafe-fixes would fix {}", self.share(count)),
             (count, 0) => format!("; --fix would fix {}", self.share(count)),
             (count, more) => {
-                format!("; --fix would fix {}, and --unsafe-fixes {more} more", self.share(count))
+                let (safe, more) = (self.share(count), grouped(more));
+                format!("; --fix would fix {safe}, and --unsafe-fixes {more} more")
             }
         };
         parts.join(", ") + &fixes
@@ -62,7 +63,7 @@ impl Counts {
         match self.errors + self.warnings {
             1 => "it".to_owned(),
             total if total == count => "all of them".to_owned(),
-            _ => format!("{count} of these"),
+            _ => format!("{} of these", grouped(count)),
         }
     }
 }

@@ -3,10 +3,12 @@
 
 use super::lexer::lex;
 use super::literal::{number_as_text, quoted};
+use super::named_values::have_same_value;
 use super::outline::Outline;
 use super::token::{Token, TokenKind};
 use super::validator::{Events, check};
 use crate::diagnostic::Diagnostic;
+use crate::diagnostic::full::FullDiagnostic;
 use crate::messages::{duplicate_attribute, duplicate_object_key};
 use crate::span::Span;
 use foldhash::{HashMap, HashMapExt};
@@ -106,6 +108,14 @@ impl<'a> ObjectKeys<'a> {
     /// Returns the `duplicate-object-key` diagnostics.
     pub fn diagnostics(self) -> Vec<Diagnostic> {
         self.repeated.iter().map(RepeatedKey::diagnostic).collect()
+    }
+
+    /// Like [`Self::diagnostics`]. A key that's repeated with the same value loses nothing, and is harmless.
+    pub(super) fn full_diagnostics(&self) -> impl Iterator<Item = FullDiagnostic> {
+        self.repeated.iter().map(|key| {
+            let is_harmless = have_same_value([key.first_span, key.span], self.tokens, self.text);
+            FullDiagnostic::from(key.diagnostic()).harmless_if(is_harmless)
+        })
     }
 }
 

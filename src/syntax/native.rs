@@ -6,6 +6,7 @@ use super::outline::{Outline, Outliner};
 use super::token::{Token, TokenKind};
 use super::validator::{Vocabulary, check, check_with};
 use crate::diagnostic::Diagnostic;
+use crate::diagnostic::full::FullDiagnostic;
 use crate::span::Span;
 
 /// Tokens and outline of the last text that was read. A reader can be reused for many texts.
@@ -32,19 +33,20 @@ impl Reader {
 
     /// Reads `text` and returns all diagnostics that depend only on its syntax, unsorted.
     pub fn lint(&mut self, text: &str) -> Vec<Diagnostic> {
-        self.lint_with(text, Vocabulary::Full)
+        self.lint_with(text, Vocabulary::Full).into_iter().map(FullDiagnostic::into_text).collect()
     }
 
     /// Like [`Self::lint`], with helps that stay within a `vocabulary`.
-    pub(crate) fn lint_with(&mut self, text: &str, vocabulary: Vocabulary) -> Vec<Diagnostic> {
+    pub(crate) fn lint_with(&mut self, text: &str, vocabulary: Vocabulary) -> Vec<FullDiagnostic> {
         lex_into(text, &mut self.tokens);
         let outliner = Outliner::new(&mut self.outline, &self.tokens);
         let mut events = (outliner, ObjectKeys::new(text, &self.tokens));
-        let mut diagnostics = check_with(text, &self.tokens, &mut events, vocabulary);
+        let errors = check_with(text, &self.tokens, &mut events, vocabulary);
 
         let (_, object_keys) = events;
-        diagnostics.extend(object_keys.diagnostics());
-        diagnostics.extend(self.duplicate_attributes(text));
+        let mut diagnostics: Vec<_> = errors.into_iter().map(FullDiagnostic::from).collect();
+        diagnostics.extend(object_keys.full_diagnostics());
+        diagnostics.extend(self.duplicate_attributes(text).into_iter().map(FullDiagnostic::from));
         diagnostics
     }
 

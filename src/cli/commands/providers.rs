@@ -7,6 +7,7 @@ use crate::cli::files::{CommandInput, PathMeaning};
 use crate::cli::output::table::Align;
 use crate::cli::output::{CommandOutput, table};
 use crate::cli::status::Status;
+use crate::diagnostic::program::Program;
 use crate::project::terraform::providers::{
     ProviderOptions, ProviderRow, ProviderSetup, ProviderUpgrade,
 };
@@ -89,13 +90,13 @@ fn try_run(args: &ProvidersArgs, output: &mut CommandOutput) -> Result<Status, S
         match args.format {
             TextOrJson::Json => output.print(logs::json(format!("{:#}\n", json!(providers)))),
             TextOrJson::Text if providers.is_empty() => output.note("no providers found"),
-            TextOrJson::Text => print_table(&providers, output),
+            TextOrJson::Text => print_table(&providers, project.program(), output),
         }
     }
     Ok(input.read_status())
 }
 
-fn print_table(providers: &[ProviderRow], output: &mut CommandOutput) {
+fn print_table(providers: &[ProviderRow], program: Program, output: &mut CommandOutput) {
     let mut rows = vec![["provider", "version", "modules", "schema"].map(str::to_owned)];
     rows.extend(providers.iter().map(table_cells));
 
@@ -105,7 +106,8 @@ fn print_table(providers: &[ProviderRow], output: &mut CommandOutput) {
     }
 
     if providers.iter().any(|row| row.setup.schema.is_none()) {
-        output.note("to add schemas, run `terraform providers schema -json | rf providers --save -` in a root module");
+        let program = program.name();
+        output.note(&format!("to add schemas, run `{program} providers schema -json | rf providers --save -` in a root module"));
     }
 }
 

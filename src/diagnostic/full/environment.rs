@@ -9,14 +9,26 @@ pub(crate) struct FailingEnvironment {
     pub(crate) name: String,
     /// The name with its path from the current directory.
     pub(crate) name_from_here: String,
-    /// Whether it's just the directory of a root module that calls the module with the diagnostic.
-    pub(crate) is_caller: bool,
+    pub(crate) kind: EnvironmentKind,
+}
+
+/// What the name of an environment stands for.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum EnvironmentKind {
+    /// An environment in the configuration.
+    Declared,
+    /// A variable file, a Terragrunt unit, or an instance of a stack.
+    File,
+    /// The command line, with the flag that causes the diagnostic.
+    Flag(&'static str),
+    /// The directory of a root module that calls the module with the diagnostic.
+    Caller,
 }
 
 impl FailingEnvironment {
     /// Creates an environment whose name has no path.
-    pub(crate) fn named(name: String) -> Self {
-        Self { name_from_here: name.clone(), name, is_caller: false }
+    pub(crate) fn named(name: String, kind: EnvironmentKind) -> Self {
+        Self { name_from_here: name.clone(), name, kind }
     }
 }
 
@@ -27,25 +39,33 @@ pub(crate) enum PathBase {
     CurrentDirectory,
 }
 
-/// Returns a phrase like "fails with `prod`" or "when called from `live`", unless there are no environments.
+/// Returns a phrase like "fails with `prod.tfvars`" or "when called from `live`", unless there are no environments.
 pub(super) fn describe(environments: &[FailingEnvironment], base: PathBase) -> Option<String> {
-    let list = |is_caller: bool| {
-        let selected = environments.iter().filter(|environment| environment.is_caller == is_caller);
-        let names: Vec<&String> = selected
-            .map(|environment| match base {
-                PathBase::Repository => &environment.name,
-                PathBase::CurrentDirectory => &environment.name_from_here,
-            })
-            .collect();
-        (!names.is_empty()).then(|| listed(&names, "and"))
-    };
-
-    Some(match (list(false), list(true)) {
-        (None, None) => return None,
-        (Some(inputs), None) => format!("fails with {inputs}"),
-        (None, Some(callers)) => format!("when called from {callers}"),
-        (Some(inputs), Some(callers)) => {
-            format!("fails with {inputs}, and when called from {callers}")
+    let (mut declared, mut inputs, mut callers) = (Vec::new(), Vec::new(), Vec::new());
+    for environment in environments {
+        let name = match base {
+            PathBase::Repository => environment.name.as_str(),
+            PathBase::CurrentDirectory => &environment.name_from_here,
+        };
+        match environment.kind {
+            EnvironmentKind::Declared => declared.push(name),
+            EnvironmentKind::File => inputs.push(name),
+            EnvironmentKind::Flag(flag) => inputs.push(flag),
+            EnvironmentKind::Caller => callers.push(name),
         }
-    })
+    }
+
+    let in_environments = if declared.len() == 1 { "in environment" } else { "in environments" };
+    let has_failures = !declared.is_empty() || !inputs.is_empty();
+    let clauses = [(in_environments, declared), ("with", inputs), ("when called from", callers)]
+        .into_iter()
+        .filter(|(_, names)| !names.is_empty())
+        .map(|(words, names)| format!("{words} {}", listed(&names, "and")));
+
+    let phrase = clauses.collect::<Vec<_>>().join(", and ");
+    if has_failures {
+        Some(format!("fails {phrase}"))
+    } else {
+        (!phrase.is_empty()).then_some(phrase)
+    }
 }

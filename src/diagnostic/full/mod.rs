@@ -8,10 +8,11 @@ mod environment;
 mod precedence;
 mod remedy;
 
-pub(crate) use environment::{FailingEnvironment, PathBase};
+pub(crate) use environment::{EnvironmentKind, FailingEnvironment, PathBase};
 pub(crate) use precedence::DiagnosticPrecedence;
 pub(crate) use remedy::{FormatPreview, OtherFileEdits, ProviderRelease};
 
+use crate::diagnostic::program::Program;
 use crate::diagnostic::run_names::RunNames;
 use crate::diagnostic::{Diagnostic, FileDiagnostic, Severity};
 use crate::id::{FileId, Id};
@@ -41,6 +42,8 @@ pub(crate) struct FullDiagnostic {
     fix_needs: Option<Arc<ProviderRelease>>,
     /// The lines to show, if it is about a file that is not formatted.
     format_preview: Option<Arc<FormatPreview>>,
+    /// The program in the commands that it suggests.
+    program: Program,
 }
 
 /// How strongly a diagnostic suggests a mistake, from the weakest to the strongest.
@@ -309,6 +312,7 @@ impl From<Diagnostic> for FullDiagnostic {
             remedy: Remedy::InText,
             fix_needs: None,
             format_preview: None,
+            program: Program::default(),
         }
     }
 }

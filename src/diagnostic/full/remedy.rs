@@ -2,6 +2,7 @@
 
 use super::FullDiagnostic;
 use crate::diagnostic::edit::{Edit, Fix, Safety};
+use crate::diagnostic::program::Program;
 use crate::diagnostic::refusal::Refusal;
 use crate::diagnostic::{Assumptions, Location, RelatedFile};
 use crate::span::Span;
@@ -151,7 +152,23 @@ impl FullDiagnostic {
         if self.fix.is_some() || !refusal.is_worth_a_note() {
             return None;
         }
-        Some(on_one_line(format!("no automatic fix: {refusal}")))
+        Some(on_one_line(format!("no automatic fix: {}", self.why_no_fix()?)))
+    }
+
+    /// Returns the text of its [refusal](Self::refusal).
+    pub(crate) fn why_no_fix(&self) -> Option<String> {
+        Some(self.program.adapt(self.refusal()?.to_string()))
+    }
+
+    /// Checks whether its advice has a command that depends on the [`Program`].
+    pub(crate) fn suggests_command(&self) -> bool {
+        self.help.as_deref().is_some_and(Program::is_named_in)
+            || matches!(self.refusal(), Some(Refusal::Version(_)))
+    }
+
+    pub(crate) fn set_program(&mut self, program: Program) {
+        self.program = program;
+        self.text.help = self.text.help.take().map(|help| program.adapt(help));
     }
 
     /// Makes a safe fix unsafe, since Terraform 0.11 may have to read its result.

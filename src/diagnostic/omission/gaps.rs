@@ -83,6 +83,11 @@ impl BrokenFile {
 pub(crate) struct GapReasons(pub(crate) BTreeSet<GapReason>);
 
 impl GapReasons {
+    /// Checks whether the only reason is that the directory declares no variables.
+    pub(crate) fn is_fragment(&self) -> bool {
+        self.0.iter().eq([&GapReason::Fragment])
+    }
+
     pub(super) fn are_syntax_errors(&self) -> bool {
         self.0.iter().all(|gap| matches!(gap, GapReason::BrokenFile(BrokenFile::Invalid { .. })))
     }

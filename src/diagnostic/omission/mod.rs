@@ -26,6 +26,7 @@ pub(crate) use skipped::SkipCause;
 pub(crate) use upgrade::UncheckedUpgradeStep;
 pub(crate) use values::{FileProblem, UncheckedValues};
 
+use crate::diagnostic::program::Program;
 use crate::text::counted;
 use clap::ValueEnum;
 use std::cmp::Ordering;
@@ -155,12 +156,24 @@ pub(crate) struct Omission {
     pub(crate) reason: OmissionReason,
     /// What it is about, such as `module.vpc`. Empty if it is about the whole file or unit.
     pub(crate) names: Arc<Vec<String>>,
+    /// The program in the commands that its reason suggests.
+    pub(crate) program: Program,
 }
 
 impl Omission {
     /// Returns one that is about a whole file or unit.
     pub(crate) fn new(kind: OmissionKind, reason: impl Into<OmissionReason>) -> Self {
-        Self { kind, reason: reason.into(), names: Arc::default() }
+        Self { kind, reason: reason.into(), names: Arc::default(), program: Program::default() }
+    }
+
+    /// Returns the cause, followed by its remedy if there is one.
+    pub(crate) fn explanation(&self) -> String {
+        self.program.adapt(self.reason.with_remedy())
+    }
+
+    /// Returns the text that follows the count in the summary of a run, if it deserves a line there.
+    pub(crate) fn summary(&self) -> Option<String> {
+        Some(self.program.adapt(self.reason.summary()?.into_owned()))
     }
 
     /// Compares two omissions of one path by the order in which reports list them.
@@ -194,7 +207,10 @@ impl Omissions {
         let reason = reason.into();
         match self.0.iter_mut().find(|known| known.kind == kind && known.reason == reason) {
             Some(known) => Arc::make_mut(&mut known.names).extend(names),
-            None => self.0.push(Omission { kind, reason, names: Arc::new(Vec::from_iter(names)) }),
+            None => self.0.push(Omission {
+                names: Arc::new(Vec::from_iter(names)),
+                ..Omission::new(kind, reason)
+            }),
         }
     }
 
@@ -206,7 +222,7 @@ impl Omissions {
     }
 
     pub(crate) fn extend(&mut self, others: &Self) {
-        for Omission { kind, reason, names } in others.iter() {
+        for Omission { kind, reason, names, .. } in others.iter() {
             self.add(*kind, reason.clone(), names.iter().cloned());
         }
     }

@@ -139,8 +139,8 @@ impl OmissionReason {
         }
     }
 
-    /// Returns the text that follows the count in the summary of a run, if the reason deserves a line there.
-    pub(crate) fn summary(&self) -> Option<Cow<'static, str>> {
+    /// See [`Omission::summary`](super::Omission::summary).
+    pub(super) fn summary(&self) -> Option<Cow<'static, str>> {
         match self {
             Self::HiddenDirectory { .. } => {
                 Some("list hidden directories under `[files] include` in `rf-lint.toml`".into())
@@ -149,6 +149,10 @@ impl OmissionReason {
             | Self::UnlinkedSchemaOfJson { .. }
             | Self::PlainStdin
             | Self::NoManifest => Some(self.to_string().into()),
+            Self::Values(UncheckedValues::UnknownRelease) => Some(self.with_remedy().into()),
+            Self::IncompleteModule { gaps } if gaps.is_fragment() => {
+                Some("is `variables.tf` missing?".into())
+            }
             Self::SkippedFile { cause: SkipCause::Placeholders } => {
                 Some("variable files with `${…}` placeholders are left alone".into())
             }
@@ -160,7 +164,7 @@ impl OmissionReason {
     }
 
     /// Returns the cause, followed by the [remedy](Self::remedy) if there is one.
-    pub(crate) fn with_remedy(&self) -> String {
+    pub(super) fn with_remedy(&self) -> String {
         match self.remedy() {
             Some(remedy) => format!("{self}; {remedy}"),
             None => self.to_string(),

@@ -97,7 +97,13 @@ pub(crate) enum UncheckedValues {
     AddedValidation,
     #[error("an argument of `plan` overrides an invalid input, which `init` may still reject")]
     InputBeforePlan,
-    #[error("the unit only works with some Terragrunt versions")]
+    #[error(
+        "the block is a Terragrunt experiment, so neither it nor the inputs, values, or outputs that it sets are checked"
+    )]
+    ExperimentalBlock,
+    #[error(
+        "the unit only works with some Terragrunt versions, since others lack a file or function that it uses"
+    )]
     UnknownRelease,
     #[error(
         "`fileset` may also find the hidden manifest that Terragrunt adds to a copied directory"

@@ -4,6 +4,7 @@ use super::{LintOptions, Options};
 use crate::config::OptionEntry;
 use crate::db::{Derived, Files};
 use crate::diagnostic::Diagnostic;
+use crate::diagnostic::full::FullDiagnostic;
 use crate::languages::lint_files::custom::CustomLint;
 use crate::languages::lint_files::migrations::Migration;
 use crate::source::file_types::{Family, Language};
@@ -31,7 +32,9 @@ pub(crate) struct TextPass(pub(crate) fn(&str, &[Span], &mut Vec<Diagnostic>));
 pub(crate) struct DocumentPass(pub(crate) fn(Document<'_>, &Language, &mut Vec<Diagnostic>));
 
 /// Checks the expressions in such a document.
-pub(crate) struct ExpressionPass(pub(crate) fn(Expressions<'_>, &Language, &mut Vec<Diagnostic>));
+pub(crate) struct ExpressionPass(
+    pub(crate) fn(Expressions<'_>, &Language, &mut Vec<FullDiagnostic>),
+);
 
 impl Pass for TextPass {}
 impl Pass for DocumentPass {}

@@ -1,6 +1,7 @@
 //! Job specifications of Nomad. A mistake that only a server rejects is a warning.
 
 mod groups;
+mod job_parts;
 mod runtime_names;
 
 use crate::db::ParsedFile;
@@ -110,7 +111,8 @@ impl ToolRules for NomadRules {
         }
 
         match reference.root {
-            "var" | "local" => None,
+            "var" => Some(job_parts::resolve(checker, &VARIABLE, attribute, reference, problems)),
+            "local" => Some(job_parts::resolve(checker, &LOCAL, attribute, reference, problems)),
             // Other names, such as `${NOMAD_PORT_http}`, stay in the job as text.
             _ => {
                 problems.extend(runtime_names::check_as_number(attribute, reference).map(failure));
@@ -139,7 +141,7 @@ impl ToolRules for NomadRules {
         checker.check_duplicates(DuplicateScope::File);
         // Nomad 1.11 rejects other messages, but 2.0.5 accepts them.
         checker.require_sentences(Severity::Warning);
-        checker.reject_optional(invalid_type::no_optional);
+        checker.reject_optional(invalid_type::optional_in_nomad);
 
         for group in checker.unit.select("job.group") {
             groups::check(checker, group);

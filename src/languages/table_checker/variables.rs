@@ -70,7 +70,7 @@ impl<'a> TableChecker<'a> {
     }
 
     /// Reports each `optional(…)` in the types of variables.
-    pub(crate) fn reject_optional(&mut self, diagnostic: impl Fn(Span) -> Diagnostic) {
+    pub(crate) fn reject_optional(&mut self, diagnostic: impl Fn(Span) -> FullDiagnostic) {
         for attribute in self.unit.select("variable.type") {
             let Some(ValueRef::Native(tokens)) = attribute.value() else { continue };
 

@@ -8,6 +8,7 @@
 //! ```
 
 use super::model::evaluation::native_tree;
+use super::model::experiments::{VARIABLES_BLOCK, find_block};
 use super::model::objects::{has_only_literal_keys, merged_parts};
 use super::model::possible_names::PossibleNames;
 use crate::db::{Derived, Files, ParsedFile};
@@ -39,6 +40,9 @@ impl InputKeys {
                 Some(tree) => input_keys.add_object(&tree, tree.expression()),
                 None => input_keys.computed_part = Some(inputs.key().span),
             }
+        }
+        if let Some(block) = find_block(document, VARIABLES_BLOCK) {
+            input_keys.computed_part.get_or_insert(block.key().span);
         }
         input_keys
     }

@@ -21,10 +21,14 @@ use super::discovery::hidden::HiddenDirectory;
 use super::file::{FileDiagnostics, FullDiagnostics, ProjectFile, into_public};
 use super::secrets::Redactor;
 use super::{Project, affected};
+use crate::db::parent;
 use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::omission::{Omission, OmissionReason};
+use crate::diagnostic::program::Program;
+use crate::languages::terraform::tool::program_for;
 use crate::lint::{Level, is_likely_mistake, is_syntax_error};
 use crate::sort;
+use crate::source::file_types::Semantics;
 use crate::span::Span;
 use foldhash::HashSet;
 use std::path::{Path, PathBuf};
@@ -118,6 +122,22 @@ impl Project {
     /// Returns the checks that could not run, with the paths of their files or units as they are shown, in order.
     pub(crate) fn omissions(&self) -> Vec<(PathBuf, Omission)> {
         omissions::collect_omissions(self)
+    }
+
+    /// Returns the program to suggest for a file. Searches the repository.
+    fn program_of(&self, file: &ProjectFile) -> Program {
+        program_for(parent(&file.key), self.workspace.files())
+    }
+
+    /// Returns the program to suggest for the whole run, which is `tofu` if all of its modules are for OpenTofu.
+    pub(crate) fn program(&self) -> Program {
+        let requested = self.files.requested();
+        let mut programs = requested
+            .filter(|file| file.entry.file_type.semantics() == Semantics::Terraform)
+            .map(|file| self.program_of(file))
+            .peekable();
+        let is_all_opentofu = programs.peek().is_some() && programs.all(|it| it == Program::Tofu);
+        if is_all_opentofu { Program::Tofu } else { Program::Terraform }
     }
 
     /// Returns the hidden directories with HCL files that the search has skipped, each with the reason.

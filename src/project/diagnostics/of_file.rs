@@ -11,7 +11,7 @@ use crate::messages::skipped_file;
 use crate::project::Project;
 use crate::project::file::skip::FileSkip;
 use crate::project::file::{CheckState, FileDiagnostics, FullDiagnostics, ProjectFile};
-use crate::project::results::checked_file::{CheckedFile, FileCheck};
+use crate::project::results::checked_file::{CheckedFile, FileCheck, OtherRelease};
 use std::cell::LazyCell;
 use std::sync::Arc;
 
@@ -51,11 +51,13 @@ impl ProjectFile {
         superseded::restore_outside_of_run(&mut diagnostics, project);
         diagnostics.extend_from_slice(&self.obstacles);
 
-        // A newer release of the tool may accept what our tables reject.
-        if checked.needs_newer_tool {
-            diagnostics = diagnostics.into_iter().map(for_newer_tool).collect();
-        }
-        diagnostics
+        // Another release of the tool may accept what our tables reject.
+        let adjust = match checked.other_release {
+            Some(OtherRelease::Newer) => for_newer_tool,
+            Some(OtherRelease::OldTerraform) => for_older_terraform,
+            None => return diagnostics,
+        };
+        diagnostics.into_iter().map(adjust).collect()
     }
 
     /// Applies the suppressions of the file and the selection of lints.
@@ -86,7 +88,7 @@ impl ProjectFile {
         diagnostics
     }
 
-    /// Withholds the fixes that must not be applied, and explains each missing fix.
+    /// Withholds the fixes that must not be applied, explains each missing fix, and names the right program in the advice.
     fn settle_fixes(
         &self,
         diagnostics: &mut [(Level, FullDiagnostic)],
@@ -111,6 +113,9 @@ impl ProjectFile {
                 && let Some(lint) = LintDeclaration::named(diagnostic.lint)
             {
                 lint.explain_missing_fix(diagnostic, file_refusal.clone());
+            }
+            if diagnostic.suggests_command() {
+                diagnostic.set_program(project.program_of(self));
             }
         }
     }
@@ -144,4 +149,10 @@ fn for_newer_tool(mut diagnostic: FullDiagnostic) -> FullDiagnostic {
         LintDeclaration::named(diagnostic.lint).is_some_and(|lint| lint.reports_unknown_names);
     let is_typo = diagnostic.assumptions.meet(Assumptions::TYPO);
     diagnostic.harmless_if(is_about_name && !is_typo)
+}
+
+/// Adjusts a diagnostic in a file that only Terraform 0.14 and earlier can run.
+fn for_older_terraform(diagnostic: FullDiagnostic) -> FullDiagnostic {
+    let still_works = diagnostic.assumptions.meet(Assumptions::TERRAFORM_0_15);
+    diagnostic.harmless_if(still_works)
 }

@@ -3,6 +3,7 @@
 use super::missing_schemas::find_missing_schemas;
 use super::unused_settings::find_unused_settings;
 use crate::diagnostic::omission::{Omission, OmissionKind, OmissionReason, UncheckedInputs};
+use crate::diagnostic::program::Program;
 use crate::languages::terraform::model::Module;
 use crate::project::discovery::discover::by_path;
 use crate::project::file::{CheckState, ProjectFile};
@@ -23,7 +24,7 @@ pub(super) fn collect_omissions(project: &Project) -> Vec<(PathBuf, Omission)> {
     let mut seen_units = HashSet::default();
     for file in project.files.requested() {
         for omission in file_omissions(file, project) {
-            omissions.push((file.entry.path.clone(), in_terms_of(file, omission)));
+            omissions.push((file.entry.path.clone(), in_terms_of(file, omission, project)));
         }
 
         if let Some(checked) = file.checked()
@@ -32,7 +33,7 @@ pub(super) fn collect_omissions(project: &Project) -> Vec<(PathBuf, Omission)> {
         {
             let unit = project.workspace.files().shown_directory(&report.unit);
             for omission in report.omissions.iter() {
-                omissions.push((unit.to_owned(), in_terms_of(file, omission.clone())));
+                omissions.push((unit.to_owned(), in_terms_of(file, omission.clone(), project)));
             }
             if let Some(omission) = unchecked_recipients(file, project) {
                 omissions.push((unit.to_owned(), omission));
@@ -53,8 +54,13 @@ pub(super) fn collect_omissions(project: &Project) -> Vec<(PathBuf, Omission)> {
     omissions
 }
 
-/// Words an omission for the language of a file. Rootform has no modules.
-fn in_terms_of(file: &ProjectFile, mut omission: Omission) -> Omission {
+/// Words an omission for the language and the tool of a file.
+fn in_terms_of(file: &ProjectFile, mut omission: Omission, project: &Project) -> Omission {
+    if Program::is_named_in(&omission.explanation()) {
+        omission.program = project.program_of(file);
+    }
+
+    // Rootform has no modules.
     if omission.kind == OmissionKind::Names
         && file.entry.file_type.semantics() == Semantics::Rootform
     {

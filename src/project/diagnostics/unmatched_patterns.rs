@@ -157,8 +157,10 @@ fn correction(pattern: &BlockPattern) -> Option<String> {
         return Some(name);
     }
 
+    // Terraform's grammar comes first, so its `output` is no misspelling of Terragrunt's `outputs`.
     analyzers::grammars()
         .into_iter()
-        .find_map(|(_, grammar)| pattern.corrected_block_type(grammar.root()))
+        .find_map(|(_, grammar)| pattern.nearest_block_type(grammar.root()))
+        .filter(|block_type| !pattern.starts_with(block_type))
         .map(str::to_owned)
 }

@@ -56,7 +56,7 @@ impl Project {
     }
 
     fn block_types(&self) -> BlockTypes {
-        let files = Vec::from_iter(self.files_to_format());
+        let files: Vec<_> = self.files_to_format().collect();
         let by_file = self.map_in_parallel(&files, |file| {
             // The command itself reports a file that can't be read.
             let source =

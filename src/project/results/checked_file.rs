@@ -11,6 +11,7 @@ use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::omission::{Omissions, SkipCause};
 use crate::diagnostic::{Assumptions, Diagnostic};
 use crate::languages::interface::{Analyzer, FileReport, UnitFileSummary, UnitReport};
+use crate::languages::terraform::analyzer::runs_before;
 use crate::languages::terraform::purpose::VariableFileTemplate;
 use crate::languages::terraform::upgrade::UpgradeRun;
 use crate::lint::settings::FileLintSettings;
@@ -20,6 +21,7 @@ use crate::project::not_hcl::{SkipCandidate, may_be_for_0_11};
 use crate::project::pinned::is_pinned;
 use crate::project::secrets::FileSecrets;
 use crate::source::file_types::Semantics;
+use crate::version::MinorRelease;
 use std::path::Path;
 use std::sync::Arc;
 
@@ -75,8 +77,17 @@ pub(crate) struct CheckedFile {
     /// The reason to skip it and drop its diagnostics, if it is not HCL 2.
     pub(crate) skip_cause: Option<SkipCause>,
     pub(crate) fix_hazards: FixHazards,
-    /// See [`needs_newer_tool`].
-    pub(crate) needs_newer_tool: bool,
+    /// The release of its tool that it needs, if any of its diagnostics may not apply to that release.
+    pub(crate) other_release: Option<OtherRelease>,
+}
+
+/// A release of a tool that the built-in tables don't describe.
+#[derive(Clone, Copy)]
+pub(crate) enum OtherRelease {
+    /// One that is newer than the tables.
+    Newer,
+    /// Terraform 0.14 or earlier.
+    OldTerraform,
 }
 
 /// The reasons why a change of a file may do harm. They are only searched for if the file may get a fix.
@@ -145,7 +156,7 @@ impl Derived for CheckedFile {
 
         let is_shared = unit.is_some() && has_suppressions && files.aliases(path).len() > 1;
         let skip_cause = why_not_linted(path, &file_check, &from_unit, files);
-        let needs_newer_tool = needs_newer_tool(path, &file_check, &from_unit, files);
+        let other_release = other_release(path, &file_check, &from_unit, files);
         let fix_hazards = FixHazards::find(path, &file_check, &from_unit, files);
 
         Self {
@@ -158,7 +169,7 @@ impl Derived for CheckedFile {
             secrets,
             skip_cause,
             fix_hazards,
-            needs_newer_tool,
+            other_release,
         }
     }
 }
@@ -182,18 +193,28 @@ fn has_fix(file_check: &FileCheck, from_unit: &[FullDiagnostic]) -> bool {
     all_diagnostics(file_check, from_unit).any(|diagnostic| diagnostic.fix.is_some())
 }
 
-/// Checks whether a diagnostic relies on the built-in tables of a language, although the file is written for a release
-/// of its tool that is newer than the tables.
-fn needs_newer_tool(
+/// Returns the release that a file needs, if one of its diagnostics assumes another. Most files have no such diagnostic, so
+/// their constraints are never looked up.
+fn other_release(
     path: &Path,
     file_check: &FileCheck,
     from_unit: &[FullDiagnostic],
     files: Files<'_>,
-) -> bool {
-    let relies_on_tables = all_diagnostics(file_check, from_unit)
-        .any(|diagnostic| diagnostic.assumptions.meet(Assumptions::KNOWN_RELEASE));
-    relies_on_tables
+) -> Option<OtherRelease> {
+    let assumes = |assumption| {
+        all_diagnostics(file_check, from_unit).any(|found| found.assumptions.meet(assumption))
+    };
+
+    if assumes(Assumptions::KNOWN_RELEASE)
         && file_check.analyzer.is_some_and(|analyzer| analyzer.needs_newer_tool(path, files))
+    {
+        return Some(OtherRelease::Newer);
+    }
+
+    let is_old = assumes(Assumptions::TERRAFORM_0_15)
+        && file_check.report.file_type.semantics() == Semantics::Terraform
+        && runs_before(MinorRelease::new(0, 15), path, files);
+    is_old.then_some(OtherRelease::OldTerraform)
 }
 
 /// Returns why the diagnostics of a file are dropped. The formatter decides for itself, since it doesn't run the lints.

@@ -10,10 +10,14 @@
 
 use super::tree::{Document, Kind, Property, Value};
 use crate::diagnostic::Diagnostic;
+use crate::diagnostic::full::FullDiagnostic;
 use crate::messages::{duplicate_attribute, duplicate_object_key};
 use crate::sort;
 use crate::span::Span;
 use crate::syntax::duplicates::for_each_twice;
+use crate::syntax::lexer::lex;
+use crate::syntax::named_values::have_same_value;
+use std::cell::LazyCell;
 
 /// Maximum number of characters of a name in a message.
 const MAX_NAME_LENGTH: usize = 60;
@@ -31,6 +35,16 @@ pub enum Dialect {
 /// Returns a diagnostic for each duplicate name, in source order: `duplicate-attribute` in a body,
 /// and `duplicate-object-key` in other objects.
 pub fn duplicates(text: &str, document: &Document, dialect: Dialect) -> Vec<Diagnostic> {
+    full_duplicates(text, document, dialect).into_iter().map(FullDiagnostic::into_text).collect()
+}
+
+/// Like [`duplicates`]. A key that's repeated with the same value loses nothing, and is harmless.
+pub(crate) fn full_duplicates(
+    text: &str,
+    document: &Document,
+    dialect: Dialect,
+) -> Vec<FullDiagnostic> {
+    let tokens = LazyCell::new(|| lex(text));
     let nested_role = match dialect {
         Dialect::Rootform => ObjectRole::Body,
         Dialect::Hcl => ObjectRole::BodyOrValue,
@@ -55,7 +69,10 @@ pub fn duplicates(text: &str, document: &Document, dialect: Dialect) -> Vec<Diag
                 // Comments can be repeated.
                 names.retain(|(name, _)| name != "//");
                 for_each_twice(&names, |name, first, repeated| {
-                    diagnostics.push(duplicate(name, role, first, repeated));
+                    let is_harmless = matches!(role, ObjectRole::BodyOrValue)
+                        && have_same_value([first, repeated], &tokens, text);
+                    let diagnostic = FullDiagnostic::from(duplicate(name, role, first, repeated));
+                    diagnostics.push(diagnostic.harmless_if(is_harmless));
                 });
             }
             Kind::Array(elements) => {

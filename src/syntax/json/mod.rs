@@ -20,6 +20,7 @@ mod tree;
 #[cfg(test)]
 mod tests;
 
+pub(crate) use duplicates::full_duplicates;
 pub use duplicates::{Dialect, duplicates};
 pub(crate) use embedded::point_to_error;
 pub(crate) use removal::removal;

@@ -131,9 +131,9 @@ impl Choices {
         let mut rendered = parts.next().unwrap().to_owned();
         for part in parts {
             if has_slips && *slips.next().unwrap() {
-                rendered += &format!("\"{}", part.replacen("}\"", "\"", 1));
+                rendered.extend(["\"", &part.replacen("}\"", "\"", 1)]);
             } else {
-                rendered += &format!("\"${{{part}");
+                rendered.extend(["\"${", part]);
             }
         }
         rendered

@@ -20,8 +20,7 @@ pub(super) fn exceeds_limits(
     max_warnings: Option<usize>,
     not_checked: UncheckedParts<'_>,
 ) -> bool {
-    max_warnings.is_some_and(|max| warnings > max)
-        || not_checked.notices().iter().any(|notice| notice.level == Level::Deny)
+    max_warnings.is_some_and(|max| warnings > max) || has_denied_omissions(not_checked)
 }
 
 /// Fails the run if it has more warnings than `--max-warnings` allows.
@@ -43,6 +42,11 @@ pub(super) fn check_max_warnings(
     let warnings = counted(warnings, "warning");
     output.error(&format!("found {warnings}, but `--max-warnings` allows only {max}"));
     Status::Diagnostics
+}
+
+/// Checks whether `--deny-unchecked` applies to any omission.
+pub(super) fn has_denied_omissions(not_checked: UncheckedParts<'_>) -> bool {
+    not_checked.notices().iter().any(|notice| notice.level == Level::Deny)
 }
 
 /// Reports each omission that `--deny-unchecked` applies to.

@@ -23,6 +23,7 @@ use crate::diagnostic::omission::OmissionKind;
 use crate::lint::{Level, MISTAKES, Selection, known_names};
 use crate::project::{LintOverrides, Project, RunOptions};
 use crate::report::format_advice::{FormatAdvice, SuggestedFiles};
+use crate::report::unformatted;
 use crate::suggest::{did_you_mean, similar_name};
 use crate::text::PathText;
 use args::levels_in_order;
@@ -216,6 +217,7 @@ fn check_lint_names(
     let mut candidates: Vec<&str> = known_names().filter(|candidate| *candidate != name).collect();
     candidates.extend(custom_names);
     let help = match similar_name(name, &candidates) {
+        _ if name == unformatted::NAME => "it is not a lint; run `rf fmt --check`".to_owned(),
         Some(suggestion) => did_you_mean(suggestion),
         None => "run `rf lints` to list all of them".to_owned(),
     };

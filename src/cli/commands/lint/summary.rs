@@ -1,5 +1,6 @@
 //! The last lines of `rf lint` and `rf check`.
 
+use super::limits::has_denied_omissions;
 use crate::cli::output::problems::suggest_exclusion;
 use crate::cli::output::{CommandOutput, MAX_LISTED_PATHS};
 use crate::diagnostic::omission::{Omission, OmissionKind};
@@ -107,7 +108,7 @@ impl RunSummary {
         }
 
         if !self.style.is_quiet
-            && let Some(line) = self.last_line()
+            && let Some(line) = self.last_line(not_checked)
         {
             output.print_sentence(&line);
         }
@@ -175,7 +176,7 @@ impl RunSummary {
     }
 
     /// Returns a line such as `checked 3 files: 1 problem fixed, 2 warnings`, unless there is no result to state.
-    fn last_line(&self) -> Option<String> {
+    fn last_line(&self, not_checked: UncheckedParts<'_>) -> Option<String> {
         let tense = if self.style.is_dry_run { "would be " } else { "" };
         let mut results = Vec::new();
         if self.applied_fixes > 0 {
@@ -185,12 +186,13 @@ impl RunSummary {
             results.push(format!("{} {tense}formatted", counted(self.formatted_files, "file")));
         }
 
-        // Empty counts read "no problems found", which is only true if all files were read.
+        // Empty counts read "no problems found", which is only true if all files were read, and no omission fails the run.
+        let is_complete = self.has_read_all_files && !has_denied_omissions(not_checked);
         let warnings = self.counts.warnings + self.unused_settings().count();
         let fixable = if self.has_unwritten_fixes { 0 } else { self.counts.fixable };
         let counts = Counts { warnings, fixable, ..self.counts };
         let is_clean = counts == Counts::default();
-        if !is_clean || (results.is_empty() && self.has_read_all_files) {
+        if !is_clean || (results.is_empty() && is_complete) {
             results.push(if is_clean && self.hidden_by_baseline > 0 {
                 "no new problems".to_owned()
             } else {

@@ -157,8 +157,9 @@ impl UpgradeReport<'_> {
             .iter()
             .map(|upgrade| format!("{} {}", upgrade.address, upgrade.version))
             .collect();
+        let program = self.project.program().name();
         output.note(&format!(
-            "next, raise the constraints to {}, then run `terraform init -upgrade` and `terraform plan`",
+            "next, raise the constraints to {}, then run `{program} init -upgrade` and `{program} plan`",
             versions.join(", ")
         ));
     }

@@ -41,8 +41,8 @@ impl BlockPattern {
         self.parts[0].matches(block_type)
     }
 
-    /// Returns the block type of a grammar that its first part is a misspelling of.
-    pub(crate) fn corrected_block_type<'s>(
+    /// Returns the block type of a grammar that its first part is, or is a misspelling of.
+    pub(crate) fn nearest_block_type<'s>(
         &self,
         (schema, top_level): (&'s Schema, BodyId),
     ) -> Option<&'s str> {
@@ -56,8 +56,7 @@ impl BlockPattern {
             })
             .collect();
 
-        let first_part = &self.parts[0].text;
-        similar_name(first_part, &block_types).filter(|similar| similar != first_part)
+        similar_name(&self.parts[0].text, &block_types)
     }
 
     /// Returns the type or the nested block of a built-in provider that one of its parts is a misspelling of.

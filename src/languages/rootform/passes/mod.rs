@@ -161,8 +161,8 @@ pub(crate) fn check_root(
     context: &RootContext<'_>,
     passes: &EnabledPasses,
 ) -> Vec<UnitDiagnostic> {
-    let mut out =
-        Vec::from_iter(root.check(false, context.texts).into_iter().map(UnitDiagnostic::from));
+    let mut out: Vec<_> =
+        root.check(false, context.texts).into_iter().map(UnitDiagnostic::from).collect();
     for (_, RootPass(check)) in passes.of_type() {
         check(root, context, &mut out);
     }

@@ -158,7 +158,9 @@ fn add_file_report(
     }
 
     // Finding the release can search the repository too, so it comes last.
-    if assumes_terraform_1_7(file, diagnostics, files) && runs_before_terraform_1_7(file, files) {
+    if assumes_terraform_1_7(file, diagnostics, files)
+        && runs_before(MinorRelease::new(1, 7), &file.path, files)
+    {
         member.refuted = member.refuted.and(Assumptions::TERRAFORM_1_7);
     }
     report.set_member(&file.path, member);
@@ -194,11 +196,11 @@ fn assumes_terraform_1_7(
             .any(|found| assumes_release(found))
 }
 
-/// Checks whether a release before Terraform 1.7 runs the module of a file.
-fn runs_before_terraform_1_7(file: &ModuleFile, files: Files<'_>) -> bool {
-    let Some(directory) = owning_module(&file.path, files) else { return false };
+/// Checks whether only the releases before `release` can run the module of the file at `path`.
+pub(crate) fn runs_before(release: MinorRelease, path: &Path, files: Files<'_>) -> bool {
+    let Some(directory) = owning_module(path, files) else { return false };
     let module = files.get::<Module>(&directory);
-    Toolchain::of(&module, files).is_before(MinorRelease::new(1, 7))
+    Toolchain::of(&module, files).is_before(release)
 }
 
 /// Adds the lock file in `directory` to the checked files if it is broken. It would not be found otherwise,

@@ -4,13 +4,17 @@ use super::omissions;
 use super::queries::CachedQueries;
 use crate::db::Files;
 use crate::diagnostic::Diagnostic;
+use crate::diagnostic::Location;
 use crate::diagnostic::full::UnitDiagnostic;
 use crate::diagnostic::omission::{GapReason, Omissions};
 use crate::id::{FileId, Id};
 use crate::languages::interface::{EnabledPass, EnabledPasses, LintOptions, UnitFile};
 use crate::languages::lint_files::custom::CustomCheck;
 use crate::languages::terraform::evaluation::ScenarioResults;
-use crate::languages::terraform::model::{Module, ModuleFile, ModuleGap, NameAbsence, SymbolKind};
+use crate::languages::terraform::model::{
+    Module, ModuleFile, ModuleGap, NameAbsence, Symbol, SymbolKind,
+};
+use crate::languages::terraform::model::{ModuleReferences, missing_generated_files};
 use crate::languages::terraform::pass::{
     ModuleAnalysis, ModuleContext, ModuleFixer, ModulePass, ModuleQueries,
 };
@@ -108,11 +112,16 @@ impl<'a> ModuleCheck<'a> {
             return None;
         }
 
+        // With `generated-files`, the team has listed all files that a build adds.
+        let value = find_value_of_used_variable(module, self.queries.references(), files);
+        if value.is_some() && missing_generated_files(&module.directory, files).is_some() {
+            return None;
+        }
+
         if module.is_complete {
             let local = module.find_by_names(SymbolKind::Local, &[reference.symbol.name()]);
-            let diagnostic =
-                unknown_symbol::fragment(reference.span, local.map(|local| &*local.symbol.address));
-            self.reporter.report(file, diagnostic);
+            let local = local.map(|local| &*local.symbol.address);
+            self.reporter.report(file, unknown_symbol::fragment(reference.span, local, value));
         }
 
         let mut fragment = Module::clone(module);
@@ -275,6 +284,22 @@ fn is_whole_module(module: &Module, files: Files<'_>) -> bool {
     }
 
     is_run_by_others(module, files)
+}
+
+/// Returns the first place where a variable file of the `module` sets a variable that its code uses.
+fn find_value_of_used_variable(
+    module: &Module,
+    references: &ModuleReferences,
+    files: Files<'_>,
+) -> Option<Location> {
+    let symbols = references.all().map(|(_, reference)| &reference.symbol);
+    let used_names: BTreeSet<&str> =
+        symbols.filter(|symbol| symbol.kind == SymbolKind::Variable).map(Symbol::name).collect();
+
+    module.files.iter().find_map(|file| {
+        let value = file.values.iter().find(|value| used_names.contains(&*value.name.name))?;
+        Some(Location { file: Some(files.get(&file.path)), span: value.name.span })
+    })
 }
 
 /// Returns the file and the start of each `output` in `module.name.output` that a local module lacks.

@@ -8,7 +8,9 @@ use crate::diagnostic::omission::{
     GapReason, GapReasons, OmissionKind, OmissionReason, Omissions, UncheckedCall,
     UncheckedEnvironment, UncheckedInputs, UncheckedValues,
 };
+use crate::languages::terraform::deployment::deployed::nearest_module;
 use crate::languages::terraform::deployment::orchestrator;
+use crate::languages::terraform::environments::declared::FlagEnvironment;
 use crate::languages::terraform::environments::declared::{DeclaredEnvironments, find_file_users};
 use crate::languages::terraform::evaluation::add_declared_omissions;
 use crate::languages::terraform::model::{
@@ -125,6 +127,13 @@ fn why_values_are_unchecked(
         let files = queries.analysis().files;
         if has_backend_settings(&file.path, files)
             || orchestrator(files).uses_variable_file(&file.path, files)
+        {
+            return None;
+        }
+
+        // The flags pick one environment of the module, and leave out the others on purpose.
+        if files.option::<FlagEnvironment>().is_some()
+            && nearest_module(&file.path, files).is_some()
         {
             return None;
         }

@@ -99,7 +99,7 @@ fn missing_variable_diagnostic(
         .warning();
 
     let mut diagnostic = FullDiagnostic::from(warning);
-    let failing = FailingEnvironment::named(environment.name.clone());
+    let failing = FailingEnvironment::named(environment.name.clone(), environment.kind());
     diagnostic.add_inputs(&[failing], &BTreeSet::new());
     diagnostic
 }

@@ -82,6 +82,7 @@ pub(crate) fn is_placeholder(text: &str) -> bool {
 
     is_shell_variable
         || is_instruction
+        || text.contains("***")
         || PLACEHOLDER_MARKS.iter().any(|(start, end)| has_marked_part(text, start, end))
         || PLACEHOLDER_WORDS.iter().any(|word| starts_with_word(text, word))
 }

@@ -1,6 +1,7 @@
 //! Checks which items a block can contain or combine, and which type its label can select.
 
 use super::{GrammarRules, schemas_by_label};
+use crate::diagnostic::Assumptions;
 use crate::diagnostic::Severity;
 use crate::id::{FileId, Id};
 use crate::messages::{
@@ -205,7 +206,8 @@ impl<'t> GrammarRules<'_, 't> {
         if block_type == "provisioner" && REMOVED_PROVISIONERS.contains(&&*label.text) {
             let reason = "it was removed in Terraform 0.15";
             let help = "run the tool with a `remote-exec` or `local-exec` provisioner";
-            self.report(invalid_label::invalid_name(label, block_type, reason).help(help));
+            let diagnostic = invalid_label::invalid_name(label, block_type, reason).help(help);
+            self.report(diagnostic.given(Assumptions::TERRAFORM_0_15));
         } else if suggestion.is_some() || block_type == "backend" {
             // A plugin can add a provisioner, so an unknown provisioner is only reported if it looks like a typo.
             self.report(invalid_label::unknown_type(label, block_type, suggestion));

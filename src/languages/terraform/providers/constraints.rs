@@ -5,6 +5,7 @@
 //!
 //! The default [`VersionConstraint`] has no clauses, and so allows any version.
 
+use super::runs::RefusedLocks;
 use super::runs::{RootRun, RootRuns};
 use super::{LockedProviders, ModuleProviders};
 use crate::languages::terraform::model::{ModuleRequirements, callers, reachable_directories};
@@ -23,13 +24,17 @@ impl ModuleProviders<'_> {
 
         if let Some(run) = self.only_run {
             let mut constraints = Vec::new();
-            run.add_versions(&address, &mut constraints);
+            run.add_versions(&address, self.refused_locks(&address), &mut constraints);
             return constraints;
         }
 
         let standalone_run = RootRun::standalone(self.module, self.files);
         let mut module_constraints = Vec::new();
-        standalone_run.add_versions(&address, &mut module_constraints);
+        standalone_run.add_versions(
+            &address,
+            self.refused_locks(&address),
+            &mut module_constraints,
+        );
 
         // Skip the search of the repository if no caller or deployment can change the version.
         if address == CORE || self.is_pinned(&module_constraints, &standalone_run.locks) {
@@ -50,6 +55,14 @@ impl ModuleProviders<'_> {
             return guessed_constraints;
         }
         constraints
+    }
+
+    fn refused_locks(&self, address: &str) -> RefusedLocks {
+        if self.catalog.upgrade(address).is_some() {
+            RefusedLocks::Keep
+        } else {
+            RefusedLocks::Ignore
+        }
     }
 
     /// Checks whether the module's own `constraints` for a provider select its version, whatever runs the
@@ -82,7 +95,7 @@ impl ModuleProviders<'_> {
             }
 
             for run in &files.get::<RootRuns>(&root).runs {
-                run.add_versions(address, &mut constraints);
+                run.add_versions(address, self.refused_locks(address), &mut constraints);
             }
 
             let passes_other_provider = || {

@@ -9,6 +9,7 @@
 //! ```
 
 use crate::db::{Derived, Files, ParsedFile};
+use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::{Diagnostic, Severity};
 use crate::languages::terraform::model::LOCK_FILE;
 use crate::messages::{duplicate_attribute, invalid_source, invalid_value, invalid_version};
@@ -61,6 +62,7 @@ impl Derived for LockedProviders {
         let duplicates = file
             .diagnostics
             .iter()
+            .map(FullDiagnostic::text)
             .filter(|diagnostic| diagnostic.lint == duplicate_attribute::NAME);
         errors.extend(duplicates.cloned());
 

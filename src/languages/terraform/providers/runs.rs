@@ -22,6 +22,15 @@ pub(crate) struct RootRun {
     pub(super) locks: Arc<LockedProviders>,
 }
 
+/// What a locked version means if the constraints refuse it.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum RefusedLocks {
+    /// It can't run the code.
+    Ignore,
+    /// It's the version that an upgrade starts from, after the user has raised the constraints.
+    Keep,
+}
+
 impl RootRun {
     /// Returns the run of a module by itself, without the modules that it calls.
     pub(super) fn standalone(module: &Module, files: Files<'_>) -> Self {
@@ -72,15 +81,21 @@ impl RootRun {
     /// Adds the versions of a provider that this run can select to `constraints`, without duplicates.
     ///
     /// A lock file selects one version. If there is no lock, or the modules do not allow the locked version, `init`
-    /// has to select again, so the constraints of the modules are added too.
-    pub(super) fn add_versions(&self, address: &str, constraints: &mut Vec<VersionConstraint>) {
+    /// has to select again, so the constraints of the modules are added instead.
+    pub(super) fn add_versions(
+        &self,
+        address: &str,
+        refused_locks: RefusedLocks,
+        constraints: &mut Vec<VersionConstraint>,
+    ) {
+        let allowed = self.allowed_versions(address);
         for lock in self.locks_of(address) {
-            if !constraints.contains(&lock.exact) {
+            let applies = refused_locks == RefusedLocks::Keep || allowed.allows(&lock.version);
+            if applies && !constraints.contains(&lock.exact) {
                 constraints.push(lock.exact.clone());
             }
         }
 
-        let allowed = self.allowed_versions(address);
         let has_valid_lock = self.locks_of(address).any(|lock| allowed.allows(&lock.version));
         if !has_valid_lock && !constraints.contains(&allowed) {
             constraints.push(allowed);

@@ -6,6 +6,8 @@
 pub(crate) mod features;
 mod opentofu;
 
+pub(crate) use opentofu::program_for;
+
 use super::model::{Module, ToolPins};
 use super::purpose::running_roots::RootModules;
 use crate::config::terraform::{TerraformTool, ToolPin};
@@ -74,7 +76,7 @@ impl<'a> Toolchain<'a> {
         // A `.terraform-version` can be left over from before a move to OpenTofu. Syntax does not outweigh the version
         // file, since the syntax can be a mistake.
         if first_pin.tool == TerraformTool::Terraform
-            && opentofu::has_evidence(self.module, EvidenceSearch::Files, self.files)
+            && opentofu::has_evidence(&self.module.directory, EvidenceSearch::Files, self.files)
         {
             return None;
         }
@@ -101,8 +103,13 @@ impl<'a> Toolchain<'a> {
             return pin.tool == TerraformTool::OpenTofu;
         }
 
-        let search =
-            || opentofu::has_evidence(self.module, EvidenceSearch::FilesAndSyntax, self.files);
+        let search = || {
+            opentofu::has_evidence(
+                &self.module.directory,
+                EvidenceSearch::FilesAndSyntax,
+                self.files,
+            )
+        };
         *self.has_opentofu_evidence.get_or_init(search)
     }
 

@@ -2,10 +2,10 @@
 
 use crate::config::terraform::TerraformTool;
 use crate::db::{Derived, Files, ParsedFile, SMALL_FILE};
+use crate::diagnostic::program::Program;
 use crate::languages::terraform::deployment::orchestrator;
 use crate::languages::terraform::model::{
-    LOCK_FILE, Module, Role, VersionFiles, callers, label_count, module_paths,
-    reachable_directories,
+    LOCK_FILE, Role, VersionFiles, callers, label_count, module_paths, reachable_directories,
 };
 use crate::syntax::document::Node;
 use std::path::{Path, PathBuf};
@@ -46,17 +46,27 @@ pub(super) enum EvidenceSearch {
     FilesAndSyntax,
 }
 
-/// Checks for evidence that a module is run with OpenTofu. Searches the repository.
-pub(super) fn has_evidence(module: &Module, search: EvidenceSearch, files: Files<'_>) -> bool {
+/// Checks for evidence that the module in `directory` is run with OpenTofu. Searches the repository.
+pub(super) fn has_evidence(directory: &Path, search: EvidenceSearch, files: Files<'_>) -> bool {
     // The evidence can be in or above the module, a module that calls it, or a Terragrunt unit that runs it.
-    let modules = reachable_directories(&module.directory, |directory| callers(directory, files));
-    let units = orchestrator(files).deployments_of(&module.directory, files);
+    let modules = reachable_directories(directory, |child| callers(child, files));
+    let units = orchestrator(files).deployments_of(directory, files);
     let mut directories = modules
         .chain(units.iter().flat_map(|unit| [unit.home().to_owned(), unit.directory.clone()]));
 
     directories.any(|start| {
         files.ancestors(&start).any(|directory| directory_has_evidence(directory, search, files))
     })
+}
+
+/// Returns the program to suggest for the module in `directory`. Unlike a check, advice can do without a search for
+/// syntax.
+pub(crate) fn program_for(directory: &Path, files: Files<'_>) -> Program {
+    let is_opentofu = match &files.config_in(directory).more.terraform.tool {
+        Some(pin) => pin.tool == TerraformTool::OpenTofu,
+        None => has_evidence(directory, EvidenceSearch::Files, files),
+    };
+    if is_opentofu { Program::Tofu } else { Program::Terraform }
 }
 
 fn directory_has_evidence(directory: &Path, search: EvidenceSearch, files: Files<'_>) -> bool {

@@ -66,6 +66,7 @@ impl CodeContext<'_> {
             let repeats = parsed
                 .diagnostics
                 .iter()
+                .map(FullDiagnostic::text)
                 .filter(|diagnostic| diagnostic.lint == duplicate_attribute::NAME);
             checked.in_grammar.extend(
                 repeats.chain(diagnostics).filter(|diagnostic| is_wanted(diagnostic)).cloned(),

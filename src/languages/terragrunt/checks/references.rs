@@ -3,11 +3,15 @@
 
 use super::imported_files::{ImportKind, read_values_file};
 use super::{DEPENDENCY, FEATURE, dependency_references, imports};
+use crate::db::Files;
 use crate::diagnostic::Severity;
 use crate::languages::table_checker::{LOCAL, TableChecker, TableItem, failure, uniform_object};
+use crate::languages::terragrunt::model::experiments::EXPERIMENTAL_BLOCKS;
+use crate::languages::terragrunt::model::settings::required_version;
 use crate::languages::terragrunt::{ConfigReaders, STACK_FILE};
 use crate::messages::unknown_symbol;
 use crate::semantic::types::{ResolvedSymbol, Type, TypeProblem, ValueReference};
+use crate::version::MinorRelease;
 
 /// The names that a reference in a stack can start with in some version, besides `local`.
 const STACK_ROOTS: [&str; 5] = ["count", "each", "stack", "unit", "values"];
@@ -48,9 +52,21 @@ pub(super) fn resolve<'a>(
         "dependency" => dependency_references::check(checker, attribute, reference, problems),
         "include" => imports::check_include(checker, attribute, reference, problems),
         "feature" => resolve_feature(checker, attribute, reference, problems),
+        "path" if may_be_path_variable(attribute, reference, checker.files) => None,
+        _ if EXPERIMENTAL_BLOCKS.contains(&attribute.top().name()) => None,
         _ => return None,
     };
     Some(resolved.unwrap_or(ResolvedSymbol::UNKNOWN))
+}
+
+/// Checks whether `path.NAME` may be the variable of an experiment in Terragrunt 1.2.3, and not a Terraform habit.
+fn may_be_path_variable(
+    item: TableItem<'_>,
+    reference: &ValueReference<'_>,
+    files: Files<'_>,
+) -> bool {
+    !matches!(reference.name(0), Some("module" | "root" | "cwd"))
+        && required_version(item.path(), files).is_at_least(MinorRelease::new(1, 2))
 }
 
 /// Accepts a name other than `local` in a stack, or returns `None` if a stack does not define it.

@@ -1,5 +1,5 @@
 # Units of Terragrunt, and the files that they include or read.
-# Describes Terragrunt 1.2.
+# Describes Terragrunt 1.2.4.
 
 body {
   attribute "inputs" { description = "Values for the variables of the module." }
@@ -81,6 +81,11 @@ body {
     description = "Named values of this file, used as `local.NAME`."
     max_items   = 1
   }
+
+  # These three are experiments whose syntax may still change, so they accept any content.
+  block_header "variables" { description = "Inputs, and how they reach the module (experimental)." }
+  block_header "values" { description = "The values that a stack passes to the unit (experimental)." }
+  block_header "outputs" { description = "The outputs of the unit (experimental)." }
 
   block_header "include" {
     description = "Configuration that is merged into this one."

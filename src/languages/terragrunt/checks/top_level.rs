@@ -3,6 +3,7 @@
 use super::{CHECKED_FILE, deprecations, remote_state};
 use crate::diagnostic::omission::{OmissionKind, UncheckedValues};
 use crate::languages::table_checker::TableChecker;
+use crate::languages::terragrunt::model::experiments::EXPERIMENTAL_BLOCKS;
 use crate::languages::terragrunt::{ConfigReaders, TerragruntUnit};
 use crate::messages::unknown_block;
 use crate::semantic::types::Type;
@@ -33,6 +34,10 @@ pub(super) fn check(checker: &mut TableChecker<'_>, unit: Option<&TerragruntUnit
                 // Terragrunt allows only one level of includes.
                 let diagnostic = unknown_block::not_allowed(item.key(), "an included file");
                 checker.report(item, diagnostic);
+            }
+            name if item.is_block && EXPERIMENTAL_BLOCKS.contains(&name) => {
+                let reason = UncheckedValues::ExperimentalBlock;
+                checker.omissions.add(OmissionKind::Values, reason, [name.to_owned()]);
             }
             _ => {}
         }

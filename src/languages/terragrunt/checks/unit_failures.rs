@@ -4,6 +4,7 @@ use super::handover::HandoverMistakes;
 use super::instances::{InstanceMistakes, has_reported_values};
 use super::merged_files::MergeMistakes;
 use crate::db::{Files, ParsedFile, parent};
+use crate::diagnostic::full::EnvironmentKind;
 use crate::diagnostic::full::{DiagnosticPrecedence, FailingEnvironment, FullDiagnostic};
 use crate::diagnostic::omission::OmissionKind;
 use crate::diagnostic::run_names::RunNames;
@@ -288,7 +289,7 @@ fn failing_environment(
     FailingEnvironment {
         name: spell(&from_repository),
         name_from_here: spell(&from_here),
-        is_caller: false,
+        kind: EnvironmentKind::File,
     }
 }
 

@@ -5,6 +5,7 @@ mod locations;
 use super::TerragruntUnit;
 use super::model::deep_merge::merge_included_values;
 use super::model::evaluation::{UnitConfig, UnitEvaluator, native_tree};
+use super::model::experiments::{VARIABLES_BLOCK, find_block};
 use super::model::merge_strategy::{MergeStrategy, MergedFile};
 use super::model::objects::merged_parts;
 use super::model::secrets::secret_spans;
@@ -72,6 +73,9 @@ fn input_objects(config: UnitConfig<'_>) -> Vec<InputsObject> {
     let Some(document) = file.valid_document() else {
         return vec![unknown_object(config, &Type::UNKNOWN)];
     };
+    if find_block(document, VARIABLES_BLOCK).is_some() {
+        return vec![unknown_object(config, &Type::UNKNOWN)];
+    }
 
     // A file without `inputs` gives an empty object, so that its module is still evaluated for the unit.
     let Some(attribute) = document.top_level().find("inputs") else {

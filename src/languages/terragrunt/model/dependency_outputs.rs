@@ -1,9 +1,10 @@
 //! Compares a reference such as `dependency.vpc.outputs.id` with the outputs and the mocks of the dependency.
 
 use super::evaluation::step_name;
+use super::experiments::{OUTPUTS_BLOCK, has_block};
 use super::possible_names::fitting_names;
 use super::settings::required_version;
-use super::unit::{TerragruntUnit, UnitDependencies, UnitDependency};
+use super::unit::{MissingOutputs, TerragruntUnit, UnitDependencies, UnitDependency};
 use super::unit_module::{UnitModule, reason_for_unknown_module, type_in_state};
 use crate::db::{Files, ParsedFile};
 use crate::diagnostic::omission::{OmissionReason, UncheckedValues};
@@ -44,9 +45,19 @@ pub(crate) fn check_reference(
         ));
     }
     if let Some(section) = named_step(reference, 1).filter(|section| section.name == "outputs")
-        && dependency.has_no_outputs()
+        && let Some(cause) = dependency.why_no_outputs()
     {
-        let help = "the dependency sets `skip_outputs`; remove that, or add `mock_outputs`";
+        let help = match cause {
+            MissingOutputs::Disabled => {
+                "the dependency sets `enabled = false`; add `mock_outputs`, or wrap this in `try`"
+            }
+            MissingOutputs::Skipped => {
+                "the dependency sets `skip_outputs`; remove that, or add `mock_outputs`"
+            }
+            MissingOutputs::MocksNotAllowed => {
+                "the dependency sets `skip_outputs`; remove that, or add `plan` to `mock_outputs_allowed_terraform_commands`"
+            }
+        };
         return ReferenceVerdict::Mistake(unknown_symbol::unavailable(
             section.span,
             "outputs",
@@ -65,6 +76,12 @@ pub(crate) fn check_reference(
     if outputs.fields().is_none() || outputs.field(output.name).is_some() {
         let known_type = outputs.field(output.name).filter(|field| !field.is_unknown());
         return ReferenceVerdict::Valid(known_type.map(type_in_state));
+    }
+
+    if let Some(target) = &dependency.target
+        && has_block(&files.get(target), OUTPUTS_BLOCK, files)
+    {
+        return ReferenceVerdict::Unchecked(UncheckedValues::ExperimentalBlock.into());
     }
 
     let candidates = fitting_names(&outputs, reference, OUTPUT_STEPS);
@@ -155,7 +172,7 @@ pub(crate) fn outputs_for(
     match (&mocks.outputs, target) {
         _ if dependency.has_unknown_merge => Err(UncheckedValues::UnknownMergeOfDependency.into()),
         (Some(mock_outputs), _) if mocks.skips_real_outputs => Ok(mock_outputs.clone()),
-        _ if !dependency.is_enabled => Err(UncheckedValues::DisabledDependency.into()),
+        _ if dependency.enabled != Some(true) => Err(UncheckedValues::DisabledDependency.into()),
         (_, None) => Err(UncheckedValues::UnknownDependency.into()),
         (_, Some(target)) => match &files.get::<UnitModule>(target).outputs {
             Some(outputs) => Ok(outputs.clone()),

@@ -8,6 +8,7 @@
 pub(super) mod deep_merge;
 pub(super) mod dependency_outputs;
 pub(super) mod evaluation;
+pub(super) mod experiments;
 pub(super) mod functions;
 pub(super) mod merge_strategy;
 pub(super) mod merged_blocks;

@@ -4,6 +4,7 @@ use super::leftovers::EarlierDiagnostics;
 use crate::db::Files;
 use crate::languages::terraform::deployment::orchestrator;
 use crate::languages::terraform::overview::is_uncalled_library;
+use crate::languages::terraform::tool::program_for;
 use crate::languages::terraform::upgrade::UpgradeRun;
 use crate::project::{Fixes, Project};
 use crate::providers::ProviderUpgrade;
@@ -49,7 +50,7 @@ impl UpgradeOutcome {
                 {
                     let shown = files.shown_directory(&root.directory).to_owned();
                     directories
-                        .entry(program_for(&root.directory, files))
+                        .entry(planning_program(&root.directory, files))
                         .or_default()
                         .insert(shown);
                 }
@@ -93,7 +94,7 @@ impl UpgradeOutcome {
 }
 
 /// Returns the program that plans the root in `directory`.
-fn program_for(directory: &Path, files: Files<'_>) -> &'static str {
+fn planning_program(directory: &Path, files: Files<'_>) -> &'static str {
     let is_unit = !orchestrator(files).deployment_in(directory, files).configs.is_empty();
-    if is_unit { "terragrunt" } else { "terraform" }
+    if is_unit { "terragrunt" } else { program_for(directory, files).name() }
 }

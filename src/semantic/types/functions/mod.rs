@@ -11,7 +11,7 @@
 //! | `name(a: any) -> any \| total not-null` | it has each [`FunctionProperty`] after the bar |
 //! | an indented line | the description of the function above it, for editors |
 //! | `name => other` | `name` does not exist, and `other` is probably meant |
-//! | `removed name: other(a)` | `name` was removed, and this call replaces it |
+//! | `removed name: other(a)` | Terraform 0.15 removed `name`, and this call replaces it |
 //! | `name::` | the functions are also in this namespace |
 //!
 //! By default, a function has the rule with its own name, if such a rule exists. The rules describe the

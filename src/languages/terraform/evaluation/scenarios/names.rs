@@ -2,7 +2,8 @@
 
 use super::scenario::Scenario;
 use crate::db::{Files, parent};
-use crate::diagnostic::full::FailingEnvironment;
+use crate::diagnostic::full::{EnvironmentKind, FailingEnvironment};
+use crate::languages::terraform::model::Declaration;
 use crate::text::PathText;
 use std::path::{Path, PathBuf};
 
@@ -14,8 +15,27 @@ impl Scenario {
         (!name.is_empty()).then_some(name)
     }
 
-    /// Returns its environment for a diagnostic.
-    pub(crate) fn failing_environment(&self, files: Files<'_>) -> Option<FailingEnvironment> {
+    /// Returns its environment for a diagnostic that these `variables` cause.
+    pub(crate) fn failing_environment(
+        &self,
+        variables: &[&Declaration],
+        files: Files<'_>,
+    ) -> Option<FailingEnvironment> {
+        if let Some(declared) = &self.declared_environment {
+            let is_inline = |variable: &&Declaration| {
+                self.input(variable.id).is_some_and(|input| input.layer.is_inline())
+            };
+
+            // The command line is named after its last file, unless the value comes from a flag.
+            let has_file = declared.sources.iter().any(|source| source.path().is_some());
+            if declared.location.is_some() || !has_file || variables.iter().any(is_inline) {
+                return Some(FailingEnvironment::named(declared.name.clone(), declared.kind()));
+            }
+        }
+
+        let is_caller = self.declared_environment.is_none()
+            && self.instance.is_none()
+            && self.environment_path.is_none();
         let from_here = |path: &Path| {
             files
                 .path_from_current_directory(path)
@@ -25,9 +45,7 @@ impl Scenario {
         Some(FailingEnvironment {
             name: self.environment_name(files)?,
             name_from_here: self.spell_environment(&from_here)?,
-            is_caller: self.declared_environment.is_none()
-                && self.instance.is_none()
-                && self.environment_path.is_none(),
+            kind: if is_caller { EnvironmentKind::Caller } else { EnvironmentKind::File },
         })
     }
 

@@ -16,7 +16,7 @@ use crate::schema::evaluate::place;
 use crate::schema::types::fit::Step;
 use crate::semantic::types::{Certainty, Marks, PathKey, Type, TypeProblem, TypeShape, convert};
 use crate::span::Span;
-use crate::suggest::similar_name;
+use crate::suggest::{nearest_names, similar_name};
 use crate::syntax::document::Node;
 use crate::syntax::json;
 use crate::syntax::lexer::lex;
@@ -315,7 +315,9 @@ impl RuleChecker<'_> {
         let typo_of = || similar_name(text, &words).filter(|word| !is_other_number(text, word));
         let accepted = match respelled.as_deref().or_else(typo_of) {
             Some(suggestion) => AcceptedValues::Similar(suggestion, self.span_inside_quotes(text)),
-            None if allowed_values.len() > MAX_LISTED_VALUES => AcceptedValues::Many,
+            None if allowed_values.len() > MAX_LISTED_VALUES => {
+                AcceptedValues::Nearest(nearest_names(text, &words), words.len())
+            }
             None => AcceptedValues::Values(allowed_values.to_vec()),
         };
         value_not_permitted::invalid(Span::default(), name, &shown_text, accepted)

@@ -11,6 +11,7 @@ use crate::diagnostic::full::FullDiagnostic;
 use crate::languages::terraform::model::{
     AddressForm, Declaration, ReferenceRoot, ReferencedAddress, SymbolKind,
 };
+use crate::languages::terraform::tool::program_for;
 use crate::languages::terraform::typing::analysis::context::BlockSection;
 use crate::languages::terraform::typing::analysis::evaluator::BlockEvaluator;
 use crate::languages::terraform::typing::analysis::facts::ModuleFacts;
@@ -207,7 +208,10 @@ fn describe_unknown_value(
     match kind {
         SymbolKind::Variable | SymbolKind::Local => format!("{name} refers to itself"),
         SymbolKind::Module if facts.called_interfaces[declaration.id].is_none() => {
-            format!("{name} is not installed; run `terraform get`")
+            format!(
+                "{name} is not installed; run `{} get`",
+                program_for(&facts.module.directory, facts.files).name()
+            )
         }
         SymbolKind::Module => {
             format!("{name} is too large or could only be partially read")

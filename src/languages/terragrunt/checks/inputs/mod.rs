@@ -23,6 +23,7 @@ use crate::languages::terragrunt::model::unit_module::{UnitModule, reason_for_un
 use crate::languages::terragrunt::{ConfigReaders, TerragruntUnit};
 use crate::messages::unknown_argument;
 use crate::syntax::document::Document;
+use crate::text::PathText;
 use foldhash::HashSet;
 use shared_inputs::find_shared_typos;
 use std::path::Path;
@@ -42,7 +43,7 @@ pub(super) fn check(checker: &mut TableChecker<'_>, unit: &TerragruntUnit) {
     let Some(document) = checker.unit.parsed[CHECKED_FILE].document() else { return };
 
     let inputs = checker.unit.select("inputs").pop();
-    let mut diagnostics = check_names(checker, unit, &module, document, inputs);
+    let mut diagnostics = check_names(checker, unit, &module, module_directory, document, inputs);
 
     // With a deep merge, an included file can add the attributes that an object lacks here.
     if let Some(inputs) = inputs
@@ -66,6 +67,7 @@ fn check_names<'a>(
     checker: &mut TableChecker<'a>,
     unit: &TerragruntUnit,
     module: &UnitModule,
+    module_directory: &Path,
     document: Document<'_>,
     inputs: Option<TableItem<'a>>,
 ) -> Vec<FullDiagnostic> {
@@ -98,7 +100,9 @@ fn check_names<'a>(
         if suggestion.is_some_and(|variable| is_input(variable, unit, files)) {
             diagnostic.text_mut().fix_in_words();
         }
-        diagnostics.push(diagnostic.map(|text| text.label(unknown_argument::UNDECLARED)));
+        let module_path = files.shown_with_dots(module_directory).with_slashes();
+        diagnostics
+            .push(diagnostic.map(|text| text.label(unknown_argument::ignored_by(&module_path))));
 
         // A misspelled input is reported in place of the variable that it leaves without a value.
         unset_variables.retain(|variable| Some(*variable) != suggestion);

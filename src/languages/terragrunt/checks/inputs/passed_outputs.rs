@@ -125,7 +125,7 @@ impl PassedOutput<'_> {
     fn check_mock(&self) -> Option<ConfigFailure> {
         let Self { site, interface, dependency, .. } = self;
         let (mocks, files) = (&dependency.mocks, self.copy.files);
-        if !mocks.is_allowed_in_plan || dependency.has_unknown_merge {
+        if mocks.is_allowed_in_plan != Some(true) || dependency.has_unknown_merge {
             return None;
         }
 

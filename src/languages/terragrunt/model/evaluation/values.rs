@@ -5,6 +5,7 @@ use super::{UnitConfig, native_tree};
 use crate::db::{Files, ParsedFile, parent};
 use crate::languages::terraform::deployment::stack_instance::StackInstance;
 use crate::languages::terraform::typing::unit_inputs::through_json;
+use crate::languages::terragrunt::model::experiments::{VALUES_BLOCK, find_block};
 use crate::languages::terragrunt::model::objects::{has_only_literal_keys, merged_parts};
 use crate::languages::terragrunt::model::secrets::secret_spans;
 use crate::languages::terragrunt::model::unit::UnitPlace;
@@ -28,6 +29,12 @@ impl ConfigScope<'_, '_> {
         // A unit that no known stack copies may get its values from an unknown one.
         if place.instance.is_none() && !file.ends_with(STACK_FILE) {
             return None;
+        }
+
+        // The block may add defaults.
+        let parsed = files.get::<ParsedFile>(file);
+        if parsed.document().is_some_and(|document| find_block(document, VALUES_BLOCK).is_some()) {
+            return Some(Type::UNKNOWN);
         }
 
         let directory = place.directory_of(file);

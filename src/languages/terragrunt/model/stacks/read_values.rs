@@ -4,6 +4,7 @@
 use super::StackComponent;
 use crate::db::{Files, ParsedFile, parent};
 use crate::languages::terragrunt::model::evaluation::native_tree;
+use crate::languages::terragrunt::model::experiments::{VALUES_BLOCK, find_block};
 use crate::languages::terragrunt::model::objects::{has_only_literal_keys, merged_parts};
 use crate::languages::terragrunt::model::unit::UnitPlace;
 use crate::syntax::document::{Document, Node};
@@ -45,6 +46,9 @@ impl ReadValues {
         let Some(document) = file.document() else { return values };
 
         values.visit_document(document);
+        if find_block(document, VALUES_BLOCK).is_some() {
+            values.required.clear();
+        }
         for component in StackComponent::all(path, document) {
             values.add_forwarded_values(component, visited, files);
         }

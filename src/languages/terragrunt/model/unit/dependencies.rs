@@ -44,16 +44,42 @@ pub(crate) struct UnitDependency {
     pub(crate) mocks: MockOutputs,
     /// Whether an `expansion` repeats the block.
     pub(crate) is_repeated: bool,
-    /// Whether it is certainly enabled.
-    pub(crate) is_enabled: bool,
+    /// Whether it is enabled, if that is known.
+    pub(crate) enabled: Option<bool>,
     /// Whether an `include` whose file or strategy is unknown may replace the block, or add to it.
     pub(crate) has_unknown_merge: bool,
 }
 
+/// Why a dependency has no outputs in a plan.
+#[derive(Clone, Copy)]
+pub(crate) enum MissingOutputs {
+    Disabled,
+    Skipped,
+    /// It skips the real outputs, and its mocks are only for other commands.
+    MocksNotAllowed,
+}
+
 impl UnitDependency {
-    /// Checks whether its state is definitely never read, and no mocks replace it.
-    pub(crate) const fn has_no_outputs(&self) -> bool {
-        self.mocks.skips_real_outputs && self.mocks.outputs.is_none() && !self.has_unknown_merge
+    /// Returns why its state is definitely never read, if no mocks replace it either.
+    pub(crate) fn why_no_outputs(&self) -> Option<MissingOutputs> {
+        let Self { mocks, enabled, .. } = self;
+        if self.has_unknown_merge {
+            return None;
+        }
+
+        // A disabled dependency uses its mocks for every command.
+        match mocks.outputs {
+            None if *enabled == Some(false) => Some(MissingOutputs::Disabled),
+            None if mocks.skips_real_outputs => Some(MissingOutputs::Skipped),
+            Some(_)
+                if *enabled == Some(true)
+                    && mocks.skips_real_outputs
+                    && mocks.is_allowed_in_plan == Some(false) =>
+            {
+                Some(MissingOutputs::MocksNotAllowed)
+            }
+            _ => None,
+        }
     }
 }
 
@@ -156,9 +182,11 @@ impl MergedBlock<'_> {
         let with_path = self.parts.iter().find(|part| part.node.attribute(path_name).is_some());
         let part @ BlockPart { node, config, strategy } = with_path.unwrap_or(&self.parts[0]);
 
-        let is_enabled = self.values("enabled").next().is_none_or(|enabled| {
-            convert(&enabled, &Type::BOOL).is_ok_and(|enabled| enabled.as_bool() == Some(true))
-        });
+        let enabled = self
+            .values("enabled")
+            .next()
+            .map_or(Some(true), |enabled| convert(&enabled, &Type::BOOL).ok()?.as_bool());
+        let is_enabled = enabled == Some(true);
         let is_included = !unit.is_configured_by(self.parts[0].config.file);
         let has_unknown_merge = self.is_ambiguous
             || self.parts.iter().any(|part| !part.strategy.is_evaluated())
@@ -174,7 +202,7 @@ impl MergedBlock<'_> {
             path,
             mocks: MockOutputs::of(self),
             is_repeated: node.items().find("expansion").is_some(),
-            is_enabled,
+            enabled,
             has_unknown_merge,
         };
 

@@ -30,8 +30,8 @@ pub(crate) struct MockOutputs {
     locations: Vec<(PathBuf, Span)>,
     /// Whether `apply` may still use the mocks once the dependency has a state. By default, it does not.
     pub(crate) may_apply_with_state: bool,
-    /// Whether `plan` is certainly allowed to use the mocks.
-    pub(crate) is_allowed_in_plan: bool,
+    /// Whether `plan` is allowed to use the mocks, if that is known.
+    pub(crate) is_allowed_in_plan: Option<bool>,
     /// Whether `skip_outputs` is true, so that the real outputs are never read.
     pub(crate) skips_real_outputs: bool,
 }
@@ -60,7 +60,7 @@ impl MockOutputs {
             locations: locations.collect(),
             may_apply_with_state: may_keep_mocks
                 && allows(commands.as_ref(), "apply") != Some(false),
-            is_allowed_in_plan: allows(commands.as_ref(), "plan") == Some(true),
+            is_allowed_in_plan: allows(commands.as_ref(), "plan"),
             skips_real_outputs: skip.is_some_and(|skip| skip.as_bool() == Some(true)),
         }
     }

@@ -11,7 +11,7 @@ mod place;
 mod reader;
 mod source;
 
-pub(crate) use dependencies::{UnitDependencies, UnitDependency};
+pub(crate) use dependencies::{MissingOutputs, UnitDependencies, UnitDependency};
 pub(crate) use index::UnitIndex;
 pub(crate) use place::UnitPlace;
 pub(crate) use reader::COPY_OF_EVERY_UNIT;

@@ -1,0 +1,37 @@
+//! The program in the commands that `rf` suggests for a Terraform module.
+//!
+//! Helps and reasons are written for Terraform, like "run `terraform get`". Finding a module's tool takes a search, so
+//! they are adapted on their way out, and only if they have such a command.
+
+/// The start of a suggested command.
+const TERRAFORM_COMMAND: &str = "`terraform ";
+
+/// The executable of Terraform or OpenTofu.
+#[derive(Clone, Copy, Default, PartialEq, Eq, Debug)]
+pub(crate) enum Program {
+    #[default]
+    Terraform,
+    Tofu,
+}
+
+impl Program {
+    pub(crate) const fn name(self) -> &'static str {
+        match self {
+            Self::Terraform => "terraform",
+            Self::Tofu => "tofu",
+        }
+    }
+
+    /// Checks whether a `text` has a command that depends on the program.
+    pub(crate) fn is_named_in(text: &str) -> bool {
+        text.contains(TERRAFORM_COMMAND)
+    }
+
+    /// Writes the commands in a `text` for this program.
+    pub(crate) fn adapt(self, text: String) -> String {
+        match self {
+            Self::Terraform => text,
+            Self::Tofu => text.replace(TERRAFORM_COMMAND, "`tofu "),
+        }
+    }
+}

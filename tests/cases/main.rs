@@ -36,8 +36,7 @@ fn main() -> ExitCode {
         .filter(|case| !is_sample || variations::is_in_sample(case))
         .map(|case| {
             let name = format!("variations of {}", case.name);
-            Trial::test(name, || Ok(variations::run(case)?))
-                .with_ignored_flag(!variations::is_in_sample(case))
+            Trial::test(name, || Ok(variations::run(case)?)).with_ignored_flag(!is_sample)
         });
 
     let fixtures = rf_lint::lints::ALL.iter().map(|lint| {
@@ -62,8 +61,10 @@ fn main() -> ExitCode {
         variations::assert_counts(is_sample);
         if is_sample {
             println!(
-                "ran a sample of the variations; to run the rest, use `cargo test --test cases -- --ignored`\n"
+                "ran a sample of the variations; to run all, use `cargo test --test cases -- --ignored`\n"
             );
+        } else {
+            variations::exceptions::assert_all_are_needed();
         }
     }
     conclusion.exit_code()

@@ -1,9 +1,11 @@
 //! The variations that need not hold, each with its reason.
 
+use super::hook::{DELETION, LIKELY_MISTAKE};
 use super::rewrite::{FROM_LOCAL, FROM_VALUES, IGNORED_VALUES};
+use std::sync::atomic::{AtomicBool, Ordering};
 
 /// The kind of a variation, a lint, and the start of the names of the cases.
-const EXCEPTIONS: [(&str, &str, &str); 19] = [
+const EXCEPTIONS: &[(&str, &str, &str)] = &[
     // These lints are about how a literal is written for one argument. Elsewhere it is an ordinary value.
     (FROM_LOCAL, "lost-leading-zero", ""),
     (FROM_VALUES, "lost-leading-zero", ""),
@@ -32,14 +34,53 @@ const EXCEPTIONS: [(&str, &str, &str); 19] = [
     // `rf eval` evaluates a template where it is. The lints wait for a stack to place it, and list it as not checked.
     ("failed value", "", "terragrunt/stacks - A unit that no stack lists yet"),
     // Only the removed file's name or contents tied it to the others, and `--affected` doesn't know the old state.
-    ("hook", "", "files/exclusions - The vendor directory of a Go module"),
-    ("hook", "", "files/languages - A variable of Bake from another directory"),
-    ("hook", "", "terraform/unknown_parts - Template sibling defines names"),
-    ("hook", "", "terragrunt/added_code - Code that is copied into a child module"),
+    (DELETION, "", "commands/real_causes - A job that is joined from files"),
+    (DELETION, "", "files/exclusions - The vendor directory of a Go module"),
+    (DELETION, "", "files/languages - A variable of Bake from another directory"),
+    (DELETION, "", "rootform/built_in_dialects - Overlaps - Another dialect replaces"),
+    (DELETION, "", "rootform/links - Another dialect can declare the identity"),
+    (DELETION, "", "rootform/shared_concepts - A rule in the repository"),
+    (DELETION, "", "terraform/read_files - fileset"),
+    (DELETION, "", "terraform/test_files - A script passes values to the tests"),
+    (DELETION, "", "terraform/test_files - Runs of one module - Values in the directory"),
+    (DELETION, "", "terraform/unknown_parts - A template defines the target of a move"),
+    (DELETION, "", "terraform/unknown_parts - Template sibling defines names"),
+    (DELETION, "", "terraform/unknown_parts - The example of an ignored file defines a name"),
+    (DELETION, "", "terragrunt/added_code - Code that is copied into a child module"),
+    (DELETION, "", "terragrunt/inputs - Input set by workflow"),
+    (DELETION, "", "terragrunt/instances - A recipe of just sets the variable"),
+    (DELETION, "", "terragrunt/instances - Terraform files at the destination"),
+    // An unrelated module only excused an input by declaring its name, and the emptied file no longer shows that.
+    (
+        LIKELY_MISTAKE,
+        "",
+        "terragrunt/imported_inputs - A similar local that another module declares",
+    ),
+    (
+        LIKELY_MISTAKE,
+        "",
+        "terragrunt/included_inputs - Something else uses the key - Another module",
+    ),
+    // The fix of one lint uncovers a second slip that was there before. A run with all lints fixes both.
+    ("fixes", "invalid-reference", "rootform/punctuation - Both quotes and brackets"),
+    ("fixes", "invalid-value", "rootform/punctuation - Slips inside such a block"),
 ];
 
+/// Whether each of the [`EXCEPTIONS`] has covered a fault.
+static IS_USED: [AtomicBool; EXCEPTIONS.len()] =
+    [const { AtomicBool::new(false) }; EXCEPTIONS.len()];
+
 pub(super) fn covers(kind: &str, lint: &str, case: &str) -> bool {
-    let mut for_lint =
-        EXCEPTIONS.iter().filter(|(of_kind, of_lint, _)| (*of_kind, *of_lint) == (kind, lint));
-    for_lint.any(|(_, _, cases)| case.starts_with(cases))
+    let position = EXCEPTIONS.iter().position(|(of_kind, of_lint, cases)| {
+        (*of_kind, *of_lint) == (kind, lint) && case.starts_with(cases)
+    });
+    position.inspect(|&index| IS_USED[index].store(true, Ordering::Relaxed)).is_some()
+}
+
+/// Checks that each exception has covered a fault, after all cases were varied. Otherwise it would hide the next one.
+pub(crate) fn assert_all_are_needed() {
+    let unused =
+        EXCEPTIONS.iter().zip(&IS_USED).filter(|(_, is_used)| !is_used.load(Ordering::Relaxed));
+    let unused: Vec<_> = unused.map(|(exception, _)| exception).collect();
+    assert!(unused.is_empty(), "remove these from `variations/exceptions.rs`: {unused:#?}");
 }

@@ -1,13 +1,12 @@
-//! The promises of the three places where `rf` stops a change: suppressions, CI and the hook.
+//! The promises of the places where `rf` stops a change: suppressions and CI. The hook has its own module.
 
 use super::repository::{Report, Repository};
-use crate::helpers::program::{TestDir, run_with_summary};
+use crate::helpers::program::run_with_summary;
 use regex::Regex;
 use rf_lint::languages::FileType;
 use rf_lint::syntax::native::Reader;
 use rf_lint::syntax::token::Token;
 use std::collections::BTreeSet;
-use std::fs;
 use std::path::Path;
 use std::sync::LazyLock;
 
@@ -25,13 +24,6 @@ const FAILING_COMMANDS: [&str; 5] = [
     "check --fix --exit-non-zero-on-fix --format concise",
     "lint --deny-unchecked --format gitlab",
 ];
-
-/// Configurations that a commit can add, and that make many cases fail.
-const NEW_CONFIGURATIONS: [&str; 2] = ["[fmt]\nstyle = \"full\"\n", "[lints]\nall = \"deny\"\n"];
-
-/// The files in the cases that users have to add to the hook themselves. It cannot get all such names, since `rf` would
-/// take other files with them for HCL.
-const UNUSUAL_NAMES: [&str; 3] = ["app.conf", "mine.tf.sample", "t"];
 
 /// Adds a suppression to each line in the middle of a value that has a diagnostic. It must hide the diagnostics of that
 /// line, and no others.
@@ -177,82 +169,6 @@ pub(super) fn named_causes(repository: &Repository) -> Vec<Outcome> {
             .push(unnamed.map(|path| format!("`rf {command}` does not name {path}:\n{output}")));
     }
     outcomes
-}
-
-/// Changes one file at a time. If that makes `rf check` fail, the hook must fail for that file.
-pub(super) fn hook(repository: &Repository) -> Vec<Outcome> {
-    // Most cases are not formatted, and so would fail in any form.
-    let Some(formatted) = repository.after_if_valid(&["fmt"]) else { return Vec::new() };
-    let dir = formatted.write();
-    let passes_as_written = passes(&dir, &["check"]);
-
-    let mut outcomes = Vec::new();
-    for (path, text) in formatted.files.iter().filter(|(path, _)| !is_never_committed(path)) {
-        dir.write(path, "");
-        let passes_if_empty = passes(&dir, &["check"]);
-        if passes_as_written && !passes_if_empty && !links_to_other_code(text) {
-            outcomes.push(run_hook(&dir, path, "emptying"));
-        }
-
-        if passes_as_written && !links_to_other_code(text) {
-            fs::remove_file(dir.path(path)).expect("the file was just written");
-            if !passes(&dir, &["check"]) {
-                outcomes.push(run_hook(&dir, path, "deleting"));
-            }
-        }
-
-        dir.write(path, text);
-        if passes_if_empty && !passes_as_written {
-            outcomes.push(run_hook(&dir, path, "writing"));
-        }
-    }
-
-    if passes_as_written && !formatted.files.contains_key("rf-lint.toml") {
-        for configuration in NEW_CONFIGURATIONS {
-            dir.write("rf-lint.toml", configuration);
-            if !passes(&dir, &["check"]) {
-                outcomes.push(run_hook(&dir, "rf-lint.toml", "adding"));
-            }
-        }
-    }
-    outcomes
-}
-
-/// Checks whether a file calls, includes, renders or pins another one. `--affected` does not know the old text of a
-/// file, and so cannot follow a link that a change has removed. The manual says so.
-fn links_to_other_code(text: &str) -> bool {
-    static LINK: LazyLock<Regex> = LazyLock::new(|| {
-        Regex::new(r#"\bsource += "\.|\binclude |templatefile\(|_sha256"#).expect("a valid pattern")
-    });
-    LINK.is_match(text)
-}
-
-fn is_never_committed(path: &str) -> bool {
-    [".git/", ".own-ignore", ".terraform/", ".terragrunt-cache/"]
-        .iter()
-        .any(|part| path.contains(part))
-}
-
-fn passes(dir: &TestDir, args: &[&str]) -> bool {
-    dir.rf(args).status == Some(0)
-}
-
-/// Runs the hook as pre-commit does, after a `change` of the file at `path`.
-fn run_hook(dir: &TestDir, path: &str, change: &str) -> Outcome {
-    static FILES: LazyLock<Regex> = LazyLock::new(|| {
-        let (_, hook) = include_str!("../../../.pre-commit-hooks.yaml")
-            .split_once("  files: ")
-            .expect("a hook");
-        Regex::new(hook.lines().next().unwrap_or_default()).expect("a valid pattern")
-    });
-
-    if !FILES.is_match(path) && !UNUSUAL_NAMES.iter().any(|name| Path::new(path).ends_with(name)) {
-        return Some(format!(
-            "{change} {path} makes `rf check` fail, but the hook does not get it"
-        ));
-    }
-    passes(dir, &["check", "--affected", "--force-exclude", path])
-        .then(|| format!("{change} {path} makes `rf check` fail, but not the hook"))
 }
 
 /// Checks that a run without a path has the same diagnostics and exit code as a run on `.`.

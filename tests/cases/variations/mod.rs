@@ -1,9 +1,10 @@
 //! Runs each case in other forms, so that a check cannot work for its example and be silent elsewhere.
 //! `README.md` in the directory above lists the variations.
 
-mod exceptions;
+pub(crate) mod exceptions;
 mod failed_values;
 mod gates;
+mod hook;
 pub(crate) mod misquoted;
 mod repository;
 mod rewrite;
@@ -27,15 +28,17 @@ const ALWAYS_VARIED: &str = "variations/all_kinds";
 
 const LEGACY_SYNTAX: &str = "legacy-syntax";
 
-/// The kinds of variations, each with the least number that the cases outside of the sample must have. With fewer, a
+/// The kinds of variations, each with the least number that all cases must have. With fewer, a
 /// pattern no longer matches the cases.
-const KINDS: [(&str, usize); 24] = [
+const KINDS: [(&str, usize); 26] = [
     ("affected", 1000),
     ("declared values", 5),
     ("default path", 1000),
     ("failed value", 100),
     ("fixes", 1000),
     ("hook", 1000),
+    (hook::DELETION, 300),
+    (hook::LIKELY_MISTAKE, 1000),
     ("ignored values", 5),
     ("kept comments", 1000),
     ("line suppression", 50),
@@ -74,7 +77,7 @@ pub(crate) fn is_in_sample(case: &Case) -> bool {
     case.name.starts_with(ALWAYS_VARIED) || hasher.finish().is_multiple_of(SAMPLE)
 }
 
-/// Checks that each kind has run often enough, after the sample or after all other cases.
+/// Checks that each kind has run often enough, after the sample or after all cases.
 pub(crate) fn assert_counts(is_sample: bool) {
     let counts = COUNTS.lock().unwrap();
     if !is_sample {
@@ -171,11 +174,14 @@ impl Check<'_> {
             ("kept comments", gates::kept_comments(self.repository)),
             ("named causes", gates::named_causes(self.repository)),
             ("default path", gates::default_path(self.repository)),
-            ("hook", gates::hook(self.repository)),
         ] {
             for fault in outcomes {
                 self.record(kind, Vec::from_iter(fault.map(|fault| ("", fault))));
             }
+        }
+
+        for (kind, fault) in hook::check(self.repository) {
+            self.record(kind, Vec::from_iter(fault.map(|fault| ("", fault))));
         }
     }
 

@@ -45,12 +45,15 @@ pub fn similar_name<'c>(word: &str, candidates: &[&'c str]) -> Option<&'c str> {
     None
 }
 
-/// Returns the few candidates that differ least from `word`, however much that is.
+/// Returns the few candidates that differ least from `word`, however much that is. Numbers are compared by value.
 pub(crate) fn nearest_names<'c>(word: &str, candidates: &[&'c str]) -> Vec<&'c str> {
     const MAX_NEAREST: usize = 4;
 
     let word: String = word.to_lowercase().chars().take(MAX_LENGTH).collect();
-    let distance = |candidate: &str| strsim::levenshtein(&word, &candidate.to_lowercase());
+    let distance = |candidate: &str| match (word.parse::<i64>(), candidate.parse()) {
+        (Ok(number), Ok(other)) => number.abs_diff(other),
+        _ => strsim::levenshtein(&word, &candidate.to_lowercase()) as u64,
+    };
     let mut by_distance: Vec<_> = candidates.iter().map(|name| (distance(name), *name)).collect();
     sort::by_key(&mut by_distance, |(distance, _)| *distance);
     by_distance.into_iter().take(MAX_NEAREST).map(|(_, name)| name).collect()

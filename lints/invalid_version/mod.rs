@@ -7,6 +7,7 @@
 //! - `src/languages/terraform/providers/lock_file.rs`
 //! - `src/languages/terraform/upgrade/constraints.rs`
 //! - `src/languages/terragrunt/checks/handover/generated_code.rs`
+//! - `src/languages/terragrunt/checks/handover/refused_locks.rs`
 //! - `src/project/terraform/upgrade/obstacles.rs`
 
 pub(crate) mod messages;

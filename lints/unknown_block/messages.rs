@@ -21,6 +21,14 @@ pub(crate) fn unknown(
     hint.add_to(diagnostic, UnknownItem::Block, name, body)
 }
 
+/// Reports an experimental block in a Terragrunt file whose version constraint excludes all releases that have it.
+pub(crate) fn too_new_for_terragrunt(name: &Name<'_>) -> Diagnostic {
+    let message = format!("unknown block `{}` {}", name.text, in_body(None));
+    Diagnostic::new(NAME, name.span, message).help(
+        "it is an experiment of Terragrunt 1.2, which `terragrunt_version_constraint` excludes",
+    )
+}
+
 /// Reports a block with the name of an attribute.
 pub(crate) fn not_an_attribute(name: &Name<'_>) -> Diagnostic {
     let message = format!("expected an attribute, found the block `{}`", name.text);

@@ -5,8 +5,8 @@
 
 use super::NOMAD;
 use crate::db::{Derived, EntryKind, Files, Listing, ParsedFile, parent};
-use crate::languages::table_checker::{TableChecker, TableItem, ToolNameKind};
-use crate::messages::unknown_symbol;
+use crate::languages::table_checker::{DiagnosticFilter, TableChecker, TableItem, ToolNameKind};
+use crate::messages::{too_few_blocks, unknown_symbol, unused_definition};
 use crate::semantic::types::{ResolvedSymbol, TypeProblem, ValueReference};
 use crate::source::file_types::FileType;
 use crate::syntax::document::Node;
@@ -35,6 +35,38 @@ pub(super) fn resolve<'a>(
         }
     }
     symbol
+}
+
+/// Returns the filter for the file of a `checker`. A part needs no job, and shares its names with the job that uses it.
+pub(super) fn filter<'a>(checker: &TableChecker<'a>) -> DiagnosticFilter<'a> {
+    let is_part = checker.unit.select("job").is_empty()
+        && checker.unit.paths.iter().any(|path| is_used_by_job(path, checker.files));
+
+    Box::new(move |_, diagnostic| match diagnostic.lint {
+        too_few_blocks::NAME | unused_definition::NAME if is_part => None,
+        unknown_symbol::NAME if is_part => Some(diagnostic.unconfirmed()),
+        _ => Some(diagnostic),
+    })
+}
+
+/// Checks whether the file at `path` is a part, and a job in its directory or above lacks one of its names.
+fn is_used_by_job(path: &Path, files: Files<'_>) -> bool {
+    let Some(FileNames { has_job: false, addresses }) = FileNames::of(path, files) else {
+        return false;
+    };
+
+    let lacks_name = |job: &Path| {
+        let Some(FileNames { has_job: true, addresses: own }) = FileNames::of(job, files) else {
+            return false;
+        };
+        addresses.iter().any(|address| !own.contains(address) && files.may_contain(job, address))
+    };
+    files.ancestors(parent(path)).any(|directory| {
+        let entries = &files.get::<Listing>(directory).entries;
+        entries
+            .iter()
+            .any(|entry| entry.file_type.is_some_and(is_plain_or_nomad) && lacks_name(&entry.path))
+    })
 }
 
 /// The parts in a directory and below it.
@@ -66,24 +98,41 @@ impl JobParts {
     }
 
     fn add_file(&mut self, path: &Path, files: Files<'_>) {
+        if let Some(FileNames { has_job: false, addresses }) = FileNames::of(path, files) {
+            for address in addresses {
+                self.by_address.entry(address).or_insert_with(|| path.to_owned());
+            }
+        }
+    }
+}
+
+/// The declarations in a job or in a part.
+struct FileNames {
+    has_job: bool,
+    /// Names like `var.region`.
+    addresses: Vec<String>,
+}
+
+impl FileNames {
+    /// Returns `None` for a file that's broken or belongs to another tool.
+    fn of(path: &Path, files: Files<'_>) -> Option<Self> {
         let file = files.get::<ParsedFile>(path);
-        let Some(document) = file.valid_document() else { return };
-        let items = document.top_level();
-        if !is_plain_or_nomad(files.file_type(path)) || items.find("job").is_some() {
-            return;
+        let items = file.valid_document()?.top_level();
+        if !is_plain_or_nomad(files.file_type(path)) {
+            return None;
         }
 
-        let mut add =
-            |address| _ = self.by_address.entry(address).or_insert_with(|| path.to_owned());
+        let mut addresses = Vec::new();
         for block in items.iter().filter(|item| item.is_block()) {
             let names = || block.items().iter().map(Node::name);
             match (&*block.name(), &block.labels()[..]) {
-                ("variable", [label]) => add(format!("var.{}", label.text)),
-                ("variables", []) => names().for_each(|name| add(format!("var.{name}"))),
-                ("locals", []) => names().for_each(|name| add(format!("local.{name}"))),
+                ("variable", [label]) => addresses.push(format!("var.{}", label.text)),
+                ("variables", []) => addresses.extend(names().map(|name| format!("var.{name}"))),
+                ("locals", []) => addresses.extend(names().map(|name| format!("local.{name}"))),
                 _ => {}
             }
         }
+        Some(Self { has_job: items.find("job").is_some(), addresses })
     }
 }
 

@@ -8,8 +8,8 @@ use crate::db::ParsedFile;
 use crate::diagnostic::Severity;
 use crate::diagnostic::omission::{Omission, OmissionKind, OmissionReason};
 use crate::languages::table_checker::{
-    AttributeCall, COMMON_FUNCTIONS, DuplicateScope, LOCAL, TableChecker, TableItem, ToolLanguage,
-    ToolRules, VARIABLE, failure, functions, is_default,
+    AttributeCall, COMMON_FUNCTIONS, DiagnosticFilter, DuplicateScope, LOCAL, TableChecker,
+    TableItem, ToolLanguage, ToolRules, VARIABLE, failure, functions, is_default,
 };
 use crate::messages::{duplicate_block, invalid_type, non_constant_value};
 use crate::schema::built_in::BuiltIn;
@@ -135,6 +135,10 @@ impl ToolRules for NomadRules {
         let name = call.attribute.name();
         problems.push(failure(non_constant_value::call(call.span, name)));
         true
+    }
+
+    fn diagnostic_filter<'a>(&self, checker: &TableChecker<'a>) -> DiagnosticFilter<'a> {
+        job_parts::filter(checker)
     }
 
     fn check(&self, checker: &mut TableChecker<'_>) {

@@ -13,7 +13,7 @@ use crate::diagnostic::edit::Safety;
 use crate::lint::Level;
 use crate::project::{BaselineChanges, Change, Project};
 use crate::source::raw_bytes::encode;
-use crate::text::{PathText, counted};
+use crate::text::{PathText, counted, grouped};
 use std::collections::HashSet;
 use std::path::Path;
 
@@ -227,6 +227,7 @@ fn describe_baseline(
 ) -> String {
     let entries = if added == 1 { "entry" } else { "entries" };
     let errors = counted(added_errors, "error");
+    let [added, removed] = [added, removed].map(grouped);
     format!(
         "wrote `{}`: {added} {entries} added ({errors}), {removed} removed",
         path.with_slashes()

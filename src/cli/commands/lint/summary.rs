@@ -7,7 +7,7 @@ use crate::diagnostic::omission::{Omission, OmissionKind};
 use crate::lint::is_syntax_error;
 use crate::project::CopiedFileHint;
 use crate::report::{Counts, FileReport, UncheckedParts, logs, omissions};
-use crate::text::{counted, listed, on_one_line};
+use crate::text::{counted, grouped, listed, on_one_line};
 use std::path::PathBuf;
 
 /// Maximum number of diagnostics of a run that is short enough to be read as a whole.
@@ -208,14 +208,15 @@ impl RunSummary {
     }
 
     fn baseline_suffix(&self) -> String {
+        let [hidden, fixed] = [self.hidden_by_baseline, self.fixed_in_baseline].map(grouped);
         match (self.hidden_by_baseline, self.fixed_in_baseline) {
             (0, 0) => String::new(),
-            (hidden, 0) => format!("; baseline: {hidden} hidden"),
+            (_, 0) => format!("; baseline: {hidden} hidden"),
             // An update would also hide whatever this run reports.
-            (hidden, fixed) if self.counts != Counts::default() => {
+            _ if self.counts != Counts::default() => {
                 format!("; baseline: {hidden} hidden, {fixed} no longer needed")
             }
-            (hidden, fixed) => {
+            _ => {
                 format!(
                     "; baseline: {hidden} hidden, {fixed} no longer needed (run `rf lint --write-baseline`)"
                 )

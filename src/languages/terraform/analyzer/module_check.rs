@@ -121,6 +121,8 @@ impl<'a> ModuleCheck<'a> {
         if module.is_complete {
             let local = module.find_by_names(SymbolKind::Local, &[reference.symbol.name()]);
             let local = local.map(|local| &*local.symbol.address);
+            // A file that a build generates may declare the variables.
+            let value = value.filter(|_| module.missing_files().is_empty());
             self.reporter.report(file, unknown_symbol::fragment(reference.span, local, value));
         }
 

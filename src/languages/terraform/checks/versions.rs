@@ -154,7 +154,7 @@ impl BuiltInChecks<'_> {
             }
 
             let excluding_site = sites.iter().find(|site| {
-                site.demand.address == lock.address && !allows_locked_version(site.demand, &locks)
+                site.demand.address == lock.address && !locks.is_allowed_by(site.demand)
             });
             let Some(DemandSite { demand, position, is_direct }) = excluding_site else { continue };
 
@@ -182,11 +182,4 @@ impl BuiltInChecks<'_> {
         let file = if is_same_file { None } else { Some(self.files.get(&demand.path)) };
         Location { file, span: demand.span }
     }
-}
-
-/// Checks whether a constraint allows a locked version of its provider. A lock file can have an entry for each of the
-/// two public registries.
-fn allows_locked_version(demand: &VersionDemand, locks: &LockedProviders) -> bool {
-    let mut entries = locks.providers.iter().filter(|lock| lock.address == demand.address);
-    entries.any(|lock| demand.constraint.allows(&lock.version))
 }

@@ -11,7 +11,7 @@
 use crate::db::{Derived, Files, ParsedFile};
 use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::{Diagnostic, Severity};
-use crate::languages::terraform::model::LOCK_FILE;
+use crate::languages::terraform::model::{LOCK_FILE, VersionDemand};
 use crate::messages::{duplicate_attribute, invalid_source, invalid_value, invalid_version};
 use crate::providers::address;
 use crate::schema::built_in::BuiltIn;
@@ -39,6 +39,15 @@ pub(crate) struct ProviderLock {
     pub(crate) version: Version,
     /// The constraint that only allows this version.
     pub(super) exact: VersionConstraint,
+}
+
+impl LockedProviders {
+    /// Checks whether a constraint allows a locked version of its provider. A lock file can have an entry for each of
+    /// the two public registries.
+    pub(crate) fn is_allowed_by(&self, demand: &VersionDemand) -> bool {
+        let mut entries = self.providers.iter().filter(|lock| lock.address == demand.address);
+        entries.any(|lock| demand.constraint.allows(&lock.version))
+    }
 }
 
 impl Derived for LockedProviders {

@@ -22,6 +22,7 @@ pub(crate) use values::{
 use super::model::{Module, Role, callers, has_callers};
 use crate::db::Files;
 use crate::diagnostic::refusal::PublicationSign;
+use crate::languages::terraform::deployment::orchestrator;
 use std::path::Path;
 
 /// The last words in the names of directories with code that is only shown.
@@ -82,13 +83,19 @@ pub(crate) fn sign_of_publication(module: &Module, files: Files<'_>) -> Option<P
 /// Checks for a module that its repository shows, but doesn't deploy. An example may call it by its registry address.
 fn has_only_examples(module: &Module, files: Files<'_>) -> bool {
     let directory = &module.directory;
-    if is_certain_root(module) || is_example(directory, files) {
+    if module.has_backend() || is_example(directory, files) {
+        return false;
+    }
+
+    let units = || orchestrator(files).deployments_of(directory, files);
+    if module.is_deployed && !units().iter().all(|unit| is_example(unit.home(), files)) {
         return false;
     }
 
     // Other callers below the module are its tests.
     let callers = callers(directory, files);
-    let has_examples = files.directory(directory, "examples").is_some()
+    let has_examples = module.is_deployed
+        || files.directory(directory, "examples").is_some()
         || callers.iter().any(|caller| is_example(caller, files));
     has_examples
         && callers.iter().all(|caller| caller.starts_with(directory) || is_example(caller, files))

@@ -82,11 +82,6 @@ body {
     max_items   = 1
   }
 
-  # These three are experiments whose syntax may still change, so they accept any content.
-  block_header "variables" { description = "Inputs, and how they reach the module (experimental)." }
-  block_header "values" { description = "The values that a stack passes to the unit (experimental)." }
-  block_header "outputs" { description = "The outputs of the unit (experimental)." }
-
   block_header "include" {
     description = "Configuration that is merged into this one."
     label_names = ["name"]
@@ -503,4 +498,9 @@ body {
       attribute "meta" { description = "Settings of the plugin." }
     }
   }
+
+  # These three are experiments whose syntax may still change, so they accept any content.
+  block_header "variables" { description = "Inputs, and how they reach the module (experimental)." }
+  block_header "values" { description = "The values that a stack passes to the unit (experimental)." }
+  block_header "outputs" { description = "The outputs of the unit (experimental)." }
 }

@@ -89,7 +89,7 @@ pub(crate) fn check_reference(
 
     // The state can still have an output that the module no longer has. So an unknown name is only an error
     // if the state is never read, or if the name looks like a typo and no mock provides it.
-    let has_only_mocks = dependency.mocks.skips_real_outputs;
+    let has_only_mocks = dependency.has_only_mocks();
     let is_typo = suggestion.is_some() && !dependency.mocks.may_have(output.name);
     let severity = Severity::error_if(has_only_mocks || is_typo);
 
@@ -171,7 +171,7 @@ pub(crate) fn outputs_for(
 
     match (&mocks.outputs, target) {
         _ if dependency.has_unknown_merge => Err(UncheckedValues::UnknownMergeOfDependency.into()),
-        (Some(mock_outputs), _) if mocks.skips_real_outputs => Ok(mock_outputs.clone()),
+        (Some(mock_outputs), _) if dependency.has_only_mocks() => Ok(mock_outputs.clone()),
         _ if dependency.enabled != Some(true) => Err(UncheckedValues::DisabledDependency.into()),
         (_, None) => Err(UncheckedValues::UnknownDependency.into()),
         (_, Some(target)) => match &files.get::<UnitModule>(target).outputs {

@@ -5,6 +5,10 @@
 use super::unit::TerragruntUnit;
 use crate::db::{Files, ParsedFile};
 use crate::syntax::document::{Document, Node};
+use crate::version::MinorRelease;
+
+/// No earlier release has any of the blocks.
+pub(crate) const FIRST_RELEASE: MinorRelease = MinorRelease::new(1, 2);
 
 /// Sets inputs, like the attribute `inputs`.
 pub(crate) const VARIABLES_BLOCK: &str = "variables";

@@ -4,6 +4,7 @@
 
 use super::FunctionTable;
 use super::files::{display_name, file_name, unchecked_file};
+use crate::diagnostic::Assumptions;
 use crate::diagnostic::omission::FileProblem;
 use crate::messages::{invalid_template, unknown_function};
 use crate::semantic::types::infer::Inference;
@@ -142,8 +143,13 @@ impl Inference<'_> {
 
         for failure in failures.take(MAX_PROBLEMS) {
             let position = call.position(failure.diagnostic.span);
-            let diagnostic =
+            let mut diagnostic =
                 invalid_template::fails(call.spans.path, &position, failure.diagnostic.lint);
+            if failure.diagnostic.assumptions.meet(Assumptions::TERRAFORM_0_15) {
+                diagnostic = diagnostic
+                    .help("Terraform 0.15 removed this function")
+                    .given(Assumptions::TERRAFORM_0_15);
+            }
             self.fail(call.certainty.min(failure.certainty), diagnostic);
         }
     }

@@ -72,7 +72,7 @@ impl CauseFinder<'_> {
             || variables.iter().any(|variable| self.scenario.sets(variable.id))
             || (self.scenario.declared_environment.is_some() && !dependencies.is_empty());
         let environment = if depends_on_environment {
-            self.scenario.failing_environment(&variables, self.files)
+            self.scenario.failing_environment(&variables, uses_workspace, self.files)
         } else {
             None
         };

@@ -15,33 +15,48 @@ impl Scenario {
         (!name.is_empty()).then_some(name)
     }
 
-    /// Returns its environment for a diagnostic that these `variables` cause.
+    /// Returns its environment for a diagnostic that these `variables` cause, or the workspace if it `uses_workspace`.
     pub(crate) fn failing_environment(
         &self,
         variables: &[&Declaration],
+        uses_workspace: bool,
         files: Files<'_>,
     ) -> Option<FailingEnvironment> {
-        if let Some(declared) = &self.declared_environment {
-            let is_inline = |variable: &&Declaration| {
-                self.input(variable.id).is_some_and(|input| input.layer.is_inline())
-            };
-
-            // The command line is named after its last file, unless the value comes from a flag.
-            let has_file = declared.sources.iter().any(|source| source.path().is_some());
-            if declared.location.is_some() || !has_file || variables.iter().any(is_inline) {
-                return Some(FailingEnvironment::named(declared.name.clone(), declared.kind()));
-            }
-        }
-
-        let is_caller = self.declared_environment.is_none()
-            && self.instance.is_none()
-            && self.environment_path.is_none();
         let from_here = |path: &Path| {
             files
                 .path_from_current_directory(path)
                 .unwrap_or_else(|| from_repository(path, files).to_owned())
         };
 
+        if let Some(declared) = &self.declared_environment {
+            let named = |kind| Some(FailingEnvironment::named(declared.name.clone(), kind));
+            if declared.location.is_some() {
+                return named(EnvironmentKind::Declared);
+            }
+
+            // The command line is named after the flag that gives the value, or else after its last file.
+            let layers = || variables.iter().filter_map(|it| Some(self.input(it.id)?.layer));
+            if layers().any(|layer| layer.is_inline()) {
+                return named(EnvironmentKind::Flag("--var"));
+            }
+            if declared.sources.iter().all(|source| source.path().is_none()) {
+                if uses_workspace {
+                    return named(EnvironmentKind::Flag("--workspace"));
+                }
+
+                // The value is in a file that Terraform loads by itself.
+                let path = &layers().find(|layer| layer.call.is_none())?.path;
+                return Some(FailingEnvironment {
+                    name: from_repository(path, files).with_slashes(),
+                    name_from_here: from_here(path).with_slashes(),
+                    kind: EnvironmentKind::File,
+                });
+            }
+        }
+
+        let is_caller = self.declared_environment.is_none()
+            && self.instance.is_none()
+            && self.environment_path.is_none();
         Some(FailingEnvironment {
             name: self.environment_name(files)?,
             name_from_here: self.spell_environment(&from_here)?,

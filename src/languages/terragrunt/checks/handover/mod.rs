@@ -7,6 +7,7 @@ mod generated_files;
 mod generated_secrets;
 mod lacking_paths;
 mod lost_names;
+mod refused_locks;
 pub(super) mod rejected_inputs;
 mod repeated_blocks;
 mod unevaluated_code;
@@ -81,6 +82,7 @@ impl HandoverMistakes {
         generated_files::check(copy, &mut mistakes);
         repeated_blocks::check(unit, &code, &mut mistakes);
         generated_code::check(&code, &mut mistakes);
+        refused_locks::check(unit, &code, &mut mistakes);
         if code.loses_definitions {
             lost_names::check(unit, &code, &mut mistakes);
         }

@@ -60,6 +60,11 @@ pub(crate) enum MissingOutputs {
 }
 
 impl UnitDependency {
+    /// Checks whether its state is definitely never read.
+    pub(crate) fn has_only_mocks(&self) -> bool {
+        self.mocks.skips_real_outputs || self.enabled == Some(false)
+    }
+
     /// Returns why its state is definitely never read, if no mocks replace it either.
     pub(crate) fn why_no_outputs(&self) -> Option<MissingOutputs> {
         let Self { mocks, enabled, .. } = self;

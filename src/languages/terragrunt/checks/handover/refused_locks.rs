@@ -1,0 +1,35 @@
+//! Reports a provider in a unit's lock file whose version the unit's module doesn't allow.
+//!
+//! Terragrunt copies the lock file into the module, where `init` rejects it. A lock file that is already next to the
+//! module is left to Terraform's own check.
+
+use super::unit_code::UnitCode;
+use super::{HandoverMistakes, place_of_source};
+use crate::languages::terraform::providers::LockedProviders;
+use crate::languages::terragrunt::TerragruntUnit;
+use crate::languages::terragrunt::model::evaluation::ConfigFailure;
+use crate::messages::invalid_version;
+
+pub(super) fn check(unit: &TerragruntUnit, code: &UnitCode<'_>, mistakes: &mut HandoverMistakes) {
+    let files = code.copy.files;
+    let locks = files.get::<LockedProviders>(unit.home());
+    if locks.providers.is_empty() || unit.home() == code.copy.module {
+        return;
+    }
+
+    for lock in &locks.providers {
+        let Some(demand) = code
+            .run()
+            .demands()
+            .find(|demand| demand.address == lock.address && !locks.is_allowed_by(demand))
+        else {
+            continue;
+        };
+
+        let (file, span) = place_of_source(unit, files);
+        let (version, constraint) = (lock.version.to_string(), demand.constraint.to_string());
+        let diagnostic = invalid_version::excluded_lock(span, &lock.address, &version, &constraint)
+            .help("run `terragrunt init -upgrade` in the unit");
+        mistakes.add(ConfigFailure::new(&file, diagnostic), code.has_known_requirements());
+    }
+}

@@ -1,5 +1,6 @@
 //! The names of scenarios and of their files, for messages and baselines.
 
+use super::layers::InputLayer;
 use super::scenario::Scenario;
 use crate::db::{Files, parent};
 use crate::diagnostic::full::{EnvironmentKind, FailingEnvironment};
@@ -36,7 +37,7 @@ impl Scenario {
 
             // The command line is named after the flag that gives the value, or else after its last file.
             let layers = || variables.iter().filter_map(|it| Some(self.input(it.id)?.layer));
-            if layers().any(|layer| layer.is_inline()) {
+            if layers().any(InputLayer::is_inline) {
                 return named(EnvironmentKind::Flag("--var"));
             }
             if declared.sources.iter().all(|source| source.path().is_none()) {

@@ -16,7 +16,8 @@ pub(crate) use roots::{
 };
 pub(crate) use shown_calls::ShownCall;
 pub(crate) use values::{
-    VariableFilePurpose, VariableFileTemplate, has_backend_settings, has_variable_file_name,
+    VariableFilePurpose, VariableFileTemplate, has_backend_settings, has_interpolated_reference,
+    has_variable_file_name,
 };
 
 use super::model::{Module, Role, callers, has_callers};

@@ -148,7 +148,7 @@ impl VariableFileTemplate {
 }
 
 /// Checks for a value that has an interpolation and is not a constant, as in `project = "${PROJECT}"`.
-fn has_interpolated_reference(attribute: Node<'_>) -> bool {
+pub(crate) fn has_interpolated_reference(attribute: Node<'_>) -> bool {
     let Some(value @ ValueRef::Native(tokens)) = attribute.value() else { return false };
     tokens.iter().any(|token| token.kind == TokenKind::OpenInterpolation)
         && find_non_constant(attribute.document(), "", value).is_some()

@@ -19,7 +19,7 @@ use crate::languages::terraform::environments::declared::DeclaredEnvironments;
 use crate::languages::terraform::environments::placeholders::{EmptyValues, without_placeholders};
 use crate::languages::terraform::grammar::find_non_constant;
 use crate::languages::terraform::model::{Role, SymbolKind, is_loaded_automatically};
-use crate::languages::terraform::purpose::VariableFilePurpose;
+use crate::languages::terraform::purpose::{VariableFilePurpose, has_interpolated_reference};
 use crate::languages::terraform::typing::ModuleInterface;
 use crate::languages::terraform::typing::analysis::context::Occasions;
 use crate::languages::terraform::typing::analysis::facts::ModuleFacts;
@@ -198,6 +198,10 @@ impl VariableFile<'_> {
         }
 
         if let Some(diagnostic) = diagnose_unevaluable(attribute, input, &inferred.problems) {
+            // Excluding the file is how users say that a script fills in a value like `"${PROJECT}"`.
+            if has_interpolated_reference(attribute) && self.files.is_excluded(self.path) {
+                return CheckedValue::default();
+            }
             outcome.rejection.get_or_insert_with(|| input.rejection(diagnostic.into()));
         }
 

@@ -124,7 +124,8 @@ impl Workspace {
         Files { workspace: self, reader: None }
     }
 
-    /// Sets the option of the run that has this type, before anything is checked.
+    /// Sets the option of the run that has this type. Reads of options aren't recorded, so a caller that sets one after
+    /// checks have run must outdate the values that depend on it.
     pub(crate) fn set_option<T: Any + Send + Sync>(&mut self, option: T) {
         self.options.insert(option);
     }

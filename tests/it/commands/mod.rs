@@ -6,6 +6,8 @@ mod adoption;
 mod check;
 mod habits;
 mod hooks;
+#[cfg(unix)]
+mod open_branches;
 mod others;
 #[cfg(unix)]
 mod pre_commit;

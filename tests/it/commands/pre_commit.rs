@@ -1,8 +1,7 @@
 //! Runs the hooks of the manual with the real Git and pre-commit, and compares them with the CI of the guide.
 
-use crate::helpers::program::{TestDir, clean_command};
-use std::path::Path;
-use std::process::Output;
+use crate::helpers::program::TestDir;
+use crate::helpers::recipes::{file_in, init_git, run, try_run};
 
 const GUIDE: &str = include_str!("../../../docs/getting-started.md");
 const HOOKS: &str = include_str!("../../../docs/hooks.md");
@@ -45,12 +44,6 @@ const ACCEPTED: [&str; 9] = [
     "rm -r live",
 ];
 
-/// Returns the code block of a `page` that starts with a comment with the `name` of a file.
-fn file_in<'p>(page: &'p str, name: &'p str) -> (&'p str, &'p str) {
-    let (_, rest) = page.split_once(&format!("# {name}")).expect("the page has the file");
-    (name, rest.split_once("```").expect("the block ends").0)
-}
-
 /// Creates a repository that is set up as the manual says.
 fn repository() -> TestDir {
     let dir = repository_without_commit();
@@ -69,24 +62,8 @@ fn repository_without_commit() -> TestDir {
         ("modules/disk/variables.tf", "variable \"tier\" {}\n"),
     ]);
 
-    run(&dir, "git init && git config user.name test && git config user.email test@localhost");
+    init_git(&dir);
     dir
-}
-
-fn try_run(dir: &TestDir, script: &str) -> Output {
-    let programs = Path::new(env!("CARGO_BIN_EXE_rf")).parent().unwrap();
-    clean_command("sh")
-        .args(["-c", script])
-        .current_dir(dir.path(""))
-        .env("PATH", format!("{}:{}", programs.display(), std::env::var("PATH").unwrap()))
-        .env("PRE_COMMIT_HOME", dir.path(".git/pre-commit"))
-        .output()
-        .unwrap()
-}
-
-fn run(dir: &TestDir, script: &str) {
-    let output = try_run(dir, script);
-    assert!(output.status.success(), "{script}: {output:?}");
 }
 
 #[test]
@@ -98,6 +75,8 @@ fn the_hooks_stop_exactly_the_commits_that_ci_rejects() {
     for (changes, passes) in [(&REJECTED[..], false), (&ACCEPTED[..], true)] {
         for change in changes {
             let dir = repository();
+            let (name, settings) = file_in(GUIDE, "rf-lint.toml");
+            dir.write(name, settings);
             run(&dir, &format!("{change} && git add --all"));
 
             for gate in [last_step, "git commit --message change"] {

@@ -6,6 +6,8 @@ pub(crate) mod mdtest;
 pub(crate) mod program;
 pub(crate) mod properties;
 #[cfg(unix)]
+pub(crate) mod recipes;
+#[cfg(unix)]
 pub(crate) mod rerun;
 #[expect(dead_code, reason = "the fixtures in `tests/cases` use the rest")]
 pub(crate) mod snapshot;

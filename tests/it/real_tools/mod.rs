@@ -2,6 +2,8 @@
 //! fail if a program is not on `PATH`. `.ci/run long-tests` installs the programs and runs them.
 
 mod cases;
+#[cfg(unix)]
+mod ci_job;
 mod deprecations;
 mod full_style;
 mod installed;

@@ -42,7 +42,7 @@ use style::{FmtOverride, FmtTable};
 /// The name of a configuration file.
 pub const FILE_NAME: &str = "rf-lint.toml";
 
-/// An example configuration with every setting, its default and a comment.
+/// An example configuration with the main settings, their defaults, and comments.
 pub const EXAMPLE: &str = include_str!("../../rf-lint.toml.example");
 
 /// A value in a configuration, with its span.

@@ -12,7 +12,7 @@ use std::path::{Path, PathBuf};
 
 /// A configuration for the current directory that is not written yet.
 ///
-/// It has every setting with its default and a comment. Below another configuration, it only extends that file,
+/// It has the main settings with their defaults and comments. Below another configuration, it only extends that file,
 /// since the defaults would replace the inherited settings.
 pub(crate) struct NewConfig {
     /// The relative path of the configuration that it extends.

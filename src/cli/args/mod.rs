@@ -136,7 +136,7 @@ pub(super) enum Command {
     /// Check, document, infer, or bundle schemas
     #[command(after_long_help = format!("{SCHEMA_EXAMPLES}\n\n{STATUSES}"))]
     Schema(SchemaArgs),
-    /// Create an rf-lint.toml with all settings and their defaults
+    /// Create an rf-lint.toml with the main settings and their defaults
     ///
     /// If a parent directory already has a configuration, the new file just extends it.
     Init(InitArgs),

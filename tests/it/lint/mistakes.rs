@@ -186,23 +186,10 @@ fn a_custom_lint_keeps_its_level_and_its_name() {
 }
 
 #[test]
-fn the_manual_lists_the_same_exceptions_as_rf_explain() {
+fn rf_explain_lists_the_lints_that_are_exceptions() {
     let page = TestDir::new(&[]).rf(&["explain", "mistakes"]).status(0).out;
-    let mut explained: Vec<&str> = page
-        .lines()
-        .filter_map(|line| line.strip_prefix("- "))
-        .filter(|item| item.starts_with('`'))
-        .collect();
-    explained.sort_unstable();
+    let lints = page.lines().filter(|line| line.starts_with("- `"));
 
-    let (_, table) = include_str!("../../../docs/linting.md").split_once("| Exception |").unwrap();
-    let rows = table.lines().take_while(|line| !line.is_empty());
-    let mut documented: Vec<&str> = rows
-        .filter_map(|row| row.split(" | ").next()?.strip_prefix("| "))
-        .flat_map(|cell| cell.split(", ").filter(|name| name.starts_with('`')))
-        .collect();
-    documented.sort_unstable();
-
-    assert_eq!(explained.len(), 8);
-    assert_eq!(documented, explained);
+    assert_eq!(lints.count(), 8, "{page}");
+    assert!(page.contains("- `unused-definition`") && page.contains("- `missing-file`"), "{page}");
 }

@@ -59,6 +59,25 @@ fn examples_have_the_reports_in_their_comments() {
 }
 
 #[test]
+fn each_common_task_has_a_valid_line() {
+    let row = Regex::new(r"(?m) \| `(.+ = .+)` \|$").unwrap();
+    let page = include_str!("../../../docs/configuration.md");
+    let lines: Vec<&str> = row.captures_iter(page).map(|found| found.extract::<1>().1[0]).collect();
+    assert_eq!(lines.len(), 6);
+
+    let dir = TestDir::new(&[
+        ("rf-lint.toml", &lines.join("\n")),
+        ("legacy/main.tf", "variable \"a\" {}\n\noutput \"a\" {\n  value = var.a\n}\n"),
+        ("vendor/broken.hcl", "a ="),
+    ]);
+    assert_eq!(
+        dir.rf(&["check", "--no-config"]).status(1).out.matches("untyped-variable]").count(),
+        1
+    );
+    assert_eq!(dir.rf(&["check"]).status(0).out, "");
+}
+
+#[test]
 fn the_example_of_each_setting_loads() {
     let section = Regex::new(r"(?s)### `(?:[a-z.-]+\.)?([a-z-]+)`\n.*?```toml\n(.*?)```").unwrap();
     let page = include_str!("../../../docs/settings.md");

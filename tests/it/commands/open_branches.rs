@@ -1,7 +1,7 @@
 //! Follows the manual's recipe for a branch that was open while `main` adopted the canonical form, with the real Git.
 
 use crate::helpers::program::TestDir;
-use crate::helpers::recipes::{init_git, run};
+use crate::helpers::recipes::{init_git, run, try_run};
 use indoc::indoc;
 
 const PAGE: &str = include_str!("../../../docs/canonical-form.md");
@@ -43,6 +43,7 @@ fn repository(change: &str) -> TestDir {
     dir.write("before.tf", "locals {}\n");
     run(&dir, "git add --all && git commit");
     dir.write("rf-lint.toml", "[fmt]\ncanonical = true\n");
+    dir.write("modules/rf-lint.toml", "[fmt]\ncanonical = true\n");
     run(&dir, "rf fmt && git add --all && git commit && git tag F");
     dir.write("after.tf", "locals {}\n");
     run(&dir, "git add --all && git commit");
@@ -57,10 +58,7 @@ fn assert_main_has(change: &str, dir: &TestDir) {
     run(&expected, &format!("{change} && rf fmt --canonical"));
 
     assert_eq!(dir.read("main.tf"), expected.read("main.tf"), "{change}");
-    run(
-        dir,
-        "test -f before.tf && test -f after.tf && grep canonical rf-lint.toml && rf fmt --check",
-    );
+    run(dir, "cat before.tf after.tf rf-lint.toml modules/rf-lint.toml && rf fmt --check");
 }
 
 #[test]
@@ -86,6 +84,32 @@ fn a_rebase_keeps_the_change_of_the_squashed_branch() {
         run(&dir, "git rebase main && git switch main && git merge --ff-only feature");
         assert_main_has(change, &dir);
     }
+}
+
+/// On its own, the squash would undo everything that `main` has gained since the branch started.
+#[test]
+#[ignore = "needs git"]
+fn a_branch_cannot_be_squashed_before_it_is_updated() {
+    let [_, squash] = recipes();
+    let dir = repository(CHANGES[1]);
+
+    assert!(!try_run(&dir, squash).status.success());
+    run(&dir, "! git merge-base --is-ancestor F HEAD");
+}
+
+#[test]
+#[ignore = "needs git"]
+fn the_remaining_commands_finish_the_update_after_a_conflict() {
+    let [update, _] = recipes();
+    let dir = repository(CHANGES[1]);
+    dir.write("rf-lint.toml", "[lints]\nmistakes = \"deny\"\n");
+    run(&dir, "git add --all && git commit");
+    assert!(!try_run(&dir, update).status.success());
+
+    dir.write("rf-lint.toml", "[fmt]\ncanonical = true\n\n[lints]\nmistakes = \"deny\"\n");
+    run(&dir, update.split_once("git apply -3 &&").unwrap().1);
+    run(&dir, "git switch main && git merge feature");
+    assert_main_has(CHANGES[1], &dir);
 }
 
 /// Shows that the recipes are needed, and that the example above can go wrong.

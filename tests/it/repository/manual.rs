@@ -2,6 +2,7 @@
 
 use crate::helpers::program::TestDir;
 use regex::Regex;
+use std::collections::BTreeMap;
 use std::collections::BTreeSet;
 use std::fs;
 use std::path::Path;
@@ -60,13 +61,19 @@ fn examples_have_the_reports_in_their_comments() {
 
 #[test]
 fn each_common_task_has_a_valid_line() {
-    let row = Regex::new(r"(?m) \| `(.+ = .+)` \|$").unwrap();
-    let page = include_str!("../../../docs/configuration.md");
-    let lines: Vec<&str> = row.captures_iter(page).map(|found| found.extract::<1>().1[0]).collect();
-    assert_eq!(lines.len(), 6);
+    let row = Regex::new(r"(?m)\| (?:`(\[.+\])`|No table) \| `(.+)` \|$").unwrap();
+    let rows: Vec<_> = row.captures_iter(include_str!("../../../docs/configuration.md")).collect();
+    assert_eq!(rows.len(), 6);
+
+    let mut tables: BTreeMap<&str, String> = BTreeMap::new();
+    for row in &rows {
+        let header = row.get(1).map_or("", |header| header.as_str());
+        let table = tables.entry(header).or_insert_with(|| header.to_owned());
+        table.extend(["\n", &row[2].replace("` and `", "\n"), "\n"]);
+    }
 
     let dir = TestDir::new(&[
-        ("rf-lint.toml", &lines.join("\n")),
+        ("rf-lint.toml", &tables.into_values().collect::<String>()),
         ("legacy/main.tf", "variable \"a\" {}\n\noutput \"a\" {\n  value = var.a\n}\n"),
         ("vendor/broken.hcl", "a ="),
     ]);

@@ -79,12 +79,15 @@ impl LegacyIndexes {
 
         // `a.*.b.0` has to become `a[*].b[0]`.
         if follows_splat(tokens, dot) {
-            let help = "write the index in brackets and replace `.*` with `[*]`";
             let Some(mut edit) = rewrite_as_full_splat(text, tokens, dot) else {
-                return diagnostic.help(help);
+                return diagnostic.help(
+                    "use `[*]` and brackets, and add parentheses before indexing the result: \
+                     `a.*.b.0[1]` becomes `(a[*].b[0])[1]`",
+                );
             };
             edit.span = span_in_file(edit.span);
-            return diagnostic.fix(Fix::safe(help, [edit]));
+            let title = "write the index in brackets and replace `.*` with `[*]`";
+            return diagnostic.fix(Fix::safe(title, [edit]));
         }
 
         // `a./* first */0` becomes `a[/* first */0]`.

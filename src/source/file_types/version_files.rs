@@ -33,5 +33,7 @@ pub(crate) fn may_lead_to_version_file(name: &[u8]) -> bool {
 }
 
 fn has_version_suffix(name: &[u8]) -> bool {
-    name.ends_with(b"-version") || name.ends_with(b".tool-versions")
+    name.ends_with(b"-version")
+        || name.ends_with(b".tool-versions")
+        || name.ends_with(b".tofuswitchrc")
 }

@@ -1,7 +1,7 @@
 //! Evidence that a module with `*.tf` files is run with OpenTofu.
 
 use crate::config::terraform::TerraformTool;
-use crate::db::{Derived, Files, ParsedFile, SMALL_FILE};
+use crate::db::{Derived, Files, Listing, ParsedFile, SMALL_FILE};
 use crate::diagnostic::program::Program;
 use crate::languages::terraform::deployment::orchestrator;
 use crate::languages::terraform::model::{
@@ -10,13 +10,8 @@ use crate::languages::terraform::model::{
 use crate::syntax::document::Node;
 use std::path::{Path, PathBuf};
 
-/// Files that show the use of OpenTofu, each with the text that it must contain. Any content has the text `""`.
-const MARKER_FILES: [(&str, &str); 4] = [
-    (LOCK_FILE, "registry.opentofu.org/"),
-    (".opentofu-version", ""),
-    (".tofu-version", ""),
-    (".tofuswitchrc", ""),
-];
+/// The files of the version managers that are only for OpenTofu.
+const VERSION_FILES: [&str; 3] = [".opentofu-version", ".tofu-version", ".tofuswitchrc"];
 
 /// An item that only OpenTofu has, such as `enabled` in `resource "a" "b" { lifecycle { enabled = true } }`.
 struct ExclusiveItem {
@@ -40,7 +35,7 @@ const EXCLUSIVE_ITEMS: [ExclusiveItem; 5] = [
 /// The evidence that is searched for.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum EvidenceSearch {
-    /// A `*.tofu` file, one of the [`MARKER_FILES`], the file of a version manager, or the configuration.
+    /// A `*.tofu` file, OpenTofu's registry in a lock file, the file of a version manager, or the configuration.
     Files,
     /// One of the [`EXCLUSIVE_ITEMS`] counts too.
     FilesAndSyntax,
@@ -111,17 +106,18 @@ impl Derived for SyntaxEvidence {
 
 /// Checks whether the configuration or a file in `directory` shows the use of OpenTofu.
 fn has_marker(directory: &Path, files: Files<'_>) -> bool {
-    for (name, marker) in MARKER_FILES {
-        if let Some(path) = files.file(directory, name)
-            && let Some(text) = files.text_up_to(&path, SMALL_FILE)
-            && text.contains(marker)
-        {
-            return true;
-        }
+    // The listing rules out most directories. Looking up each missing file would cache its absence.
+    if files.get::<Listing>(directory).any_entry(&directory.join(LOCK_FILE)).is_some()
+        && let Some(path) = files.file(directory, LOCK_FILE)
+        && let Some(text) = files.text_up_to(&path, SMALL_FILE)
+        && text.contains("registry.opentofu.org/")
+    {
+        return true;
     }
 
-    let version_files = VersionFiles::of(directory, files);
-    if version_files.is_some_and(|version_files| version_files.in_shared_file("opentofu").is_some())
+    if let Some(version_files) = VersionFiles::of(directory, files)
+        && (VERSION_FILES.iter().any(|name| files.file(directory, name).is_some())
+            || version_files.in_shared_file("opentofu").is_some())
     {
         return true;
     }

@@ -50,6 +50,9 @@ const EXCEPTIONS: &[(&str, &str, &str)] = &[
     (DELETION, "", "terragrunt/inputs - Input set by workflow"),
     (DELETION, "", "terragrunt/instances - A recipe of just sets the variable"),
     (DELETION, "", "terragrunt/instances - Terraform files at the destination"),
+    // Only their old texts tied a job and its part together.
+    ("hook", "", "commands/real_causes - A part of a job with Nomad's extension"),
+    (DELETION, "", "commands/real_causes - A part of a job with Nomad's extension"),
     // An unrelated module only excused an input by declaring its name, and the emptied file no longer shows that.
     (
         LIKELY_MISTAKE,

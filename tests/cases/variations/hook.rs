@@ -16,8 +16,15 @@ const NEW_CONFIGURATIONS: [&str; 2] = ["[fmt]\nstyle = \"full\"\n", "[lints]\nal
 
 /// The files in the cases that users have to add to the hook themselves. It cannot get all such names, since `rf` would
 /// take other files with them for HCL.
-const UNUSUAL_NAMES: [&str; 6] =
-    ["app.conf", "mine.tf.example", "mine.tf.sample", "plan.just", "prod.vars", "t"];
+const UNUSUAL_NAMES: [&str; 7] = [
+    ".tofuswitchrc",
+    "app.conf",
+    "mine.tf.example",
+    "mine.tf.sample",
+    "plan.just",
+    "prod.vars",
+    "t",
+];
 
 /// The result of `rf check` for all files, from the best to the worst.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]

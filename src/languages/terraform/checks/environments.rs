@@ -6,7 +6,7 @@
 use super::BuiltInChecks;
 use crate::db::{Files, ParsedFile};
 use crate::diagnostic::Diagnostic;
-use crate::diagnostic::full::{FailingEnvironment, FullDiagnostic};
+use crate::diagnostic::full::{EnvironmentKind, FailingEnvironment, FullDiagnostic};
 use crate::languages::terraform::deployment::{DeclaredEnvironment, ValueSource};
 use crate::languages::terraform::environments::declared::DeclaredEnvironments;
 use crate::languages::terraform::environments::guess::EnvironmentGuess;
@@ -99,7 +99,7 @@ fn missing_variable_diagnostic(
         .warning();
 
     let mut diagnostic = FullDiagnostic::from(warning);
-    let failing = FailingEnvironment::named(environment.name.clone(), environment.kind());
+    let failing = FailingEnvironment::named(environment.name.clone(), EnvironmentKind::Declared);
     diagnostic.add_inputs(&[failing], &BTreeSet::new());
     diagnostic
 }

@@ -3,7 +3,6 @@
 use crate::config::terraform::InlineVariable;
 use crate::db::{Files, ParsedFile};
 use crate::diagnostic::Location;
-use crate::diagnostic::full::EnvironmentKind;
 use crate::diagnostic::omission::FileUnavailability;
 use crate::languages::terraform::model::is_loaded_automatically;
 use std::path::{Path, PathBuf};
@@ -63,17 +62,6 @@ impl ValueSource {
             }
             Self::Unavailable { .. } => true,
             Self::Variable(inline) => inline.name == variable,
-        }
-    }
-}
-
-impl DeclaredEnvironment {
-    /// Returns how a diagnostic refers to it.
-    pub(crate) fn kind(&self) -> EnvironmentKind {
-        match self.location {
-            Some(_) => EnvironmentKind::Declared,
-            None if self.sources.is_empty() => EnvironmentKind::Flag("--workspace"),
-            None => EnvironmentKind::Flag("--var"),
         }
     }
 }

@@ -161,7 +161,7 @@ impl Project {
             return false;
         }
 
-        // The name that stands in for a missing path says nothing about the language.
+        // Input without a path gets a placeholder name, which doesn't reveal its language.
         let finder = &self.workspace.finder;
         let absolute = finder.absolute(path.unwrap_or(Path::new(UNNAMED)));
         PathFilter::here(finder)

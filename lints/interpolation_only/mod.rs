@@ -5,24 +5,22 @@
 pub(crate) mod messages;
 
 mod rootform;
-mod safety;
 
 use crate::diagnostic::Diagnostic;
-use crate::diagnostic::edit::{Fix, Safety};
+use crate::diagnostic::edit::{Edit, Fix, Safety};
 use crate::diagnostic::refusal::FixHazard;
-use crate::languages::interface::DocumentPass;
+use crate::fmt::WrapperAnalysis;
 use crate::languages::rootform::passes::SourcePass;
-use crate::lint::declare_lint;
+use crate::lint::{LazyWrapperRules, WrapperPass, declare_lint};
 use crate::source::file_types::{FileType, Language, Semantics};
 use crate::syntax::document::Document;
-use crate::syntax::hcl1;
-use crate::syntax::literal::{group, span_of};
+use crate::syntax::literal::span_of;
 use crate::syntax::precedence::needs_parentheses;
 use crate::syntax::token::{Token, TokenKind as T};
 use crate::syntax::unwrap::{
-    ValuePosition, Wrapper, WrapperRole, find_wrappers, parenthesize_key, remove_wrappers,
+    RUNTIME_ROOTS, ValuePosition, Wrapper, WrapperRole, find_wrappers, parenthesize_key,
+    remove_wrappers,
 };
-use safety::{fix_hazard, has_runtime_name};
 use std::cell::LazyCell;
 
 declare_lint! {
@@ -34,66 +32,66 @@ declare_lint! {
     no_fix: "the quotes contain a heredoc or a comment that could not stay in its place",
     rewrites_expressions: true,
     reads_only_names: true,
-    passes: [SourcePass(rootform::check), DocumentPass(check)],
+    passes: [SourcePass(rootform::check), WrapperPass(check)],
 }
 
 const MESSAGE: &str = "unnecessary interpolation around a single expression";
 
 /// Checks HCL other than Rootform. The meaning of a template then depends on the program that reads the file.
-fn check(document: Document<'_>, language: &Language, out: &mut Vec<Diagnostic>) {
+fn check(
+    document: Document<'_>,
+    language: &Language,
+    rules: LazyWrapperRules<'_>,
+    out: &mut Vec<Diagnostic>,
+) {
     // `rootform::check` checks these files, since it knows which parts of them are expressions.
     if language.semantics == Semantics::Rootform {
         return;
     }
 
-    let Document::Native { text, tokens, .. } = document else { return };
-    let is_for_hcl1 =
-        LazyCell::new(|| hcl1::parse(text, &[]).is_some_and(|items| hcl1::has_signature(&items)));
+    let Document::Native { text, tokens, outline } = document else { return };
+    let analysis = LazyCell::new(|| WrapperAnalysis::new(text, tokens, outline, rules()));
 
     for wrapper in find_wrappers(text, tokens, document.words(T::OpenInterpolation)) {
-        out.extend(match (wrapper.role, language.semantics) {
-            (WrapperRole::Value, _) => check_value(&wrapper, language, || *is_for_hcl1),
-            (WrapperRole::Key, Semantics::Terraform | Semantics::Terragrunt) => {
-                object_key_diagnostic(wrapper.tokens)
+        let role = analysis.role(&wrapper);
+        if !analysis.rules.covers(role) {
+            continue;
+        }
+
+        let hazard = analysis.hazard(&wrapper);
+        if hazard == Some(FixHazard::NeedsQuotes) && is_placeholder(&wrapper, language) {
+            continue;
+        }
+
+        out.extend(match role {
+            WrapperRole::Value => {
+                Some(diagnostic(text, wrapper.tokens, ValuePosition::Other, hazard))
             }
-            (WrapperRole::Operand, Semantics::Terraform) => {
-                Some(operand_diagnostic(&wrapper, document, language))
-            }
-            _ => None,
+            WrapperRole::Key => object_key_diagnostic(wrapper.tokens, hazard),
+            WrapperRole::Operand => Some(operand_diagnostic(&wrapper, document, hazard)),
         });
     }
 }
 
-/// Reports a wrapper around a whole value. `is_for_hcl1` says whether the file's program reads HCL 1.
-fn check_value(
-    wrapper: &Wrapper<'_>,
-    language: &Language,
-    is_for_hcl1: impl Fn() -> bool,
-) -> Option<Diagnostic> {
+/// Checks whether another program most likely replaces the `${…}`, as Nomad does for `${attr.cpu.arch}`.
+fn is_placeholder(wrapper: &Wrapper<'_>, language: &Language) -> bool {
     let text = wrapper.around.text;
+    let starts_runtime_name = |tokens: &[Token]| {
+        tokens[0].kind != T::Dot
+            && RUNTIME_ROOTS.contains(&tokens[1].text(text))
+            && matches!(tokens[2].kind, T::Dot | T::OpenBracket)
+    };
 
-    // The quotes are needed if another program replaces the `${…}`, as Nomad does for `${attr.cpu.arch}`.
-    if (language.is_placeholder)(&text[span_of(wrapper.expression).range()])
-        || (language == FileType::HCL.language && has_runtime_name(wrapper))
-    {
-        return None;
-    }
-
-    let hazard = fix_hazard(wrapper, language, is_for_hcl1);
-    Some(diagnostic(text, wrapper.tokens, ValuePosition::Other, hazard))
-}
-
-/// Checks whether the expression is a single quoted string or heredoc.
-fn is_string(tokens: &[Token]) -> bool {
-    tokens.first().is_some_and(|first| matches!(first.kind, T::OpenQuote | T::OpenHeredoc))
-        && group(tokens) == Some(tokens.len())
+    (language.is_placeholder)(&text[span_of(wrapper.expression).range()])
+        || (language == FileType::HCL.language
+            && wrapper.tokens.windows(3).any(starts_runtime_name))
 }
 
 /// Reports a wrapper whose expression may need parentheses.
 fn operand_diagnostic(
     wrapper: &Wrapper<'_>,
     document: Document<'_>,
-    language: &Language,
+    hazard: Option<FixHazard>,
 ) -> Diagnostic {
     let around = wrapper.around;
 
@@ -102,18 +100,16 @@ fn operand_diagnostic(
         || document.tree_around(around.span).is_none();
     let position = if is_grouped { ValuePosition::Grouped } else { ValuePosition::Other };
 
-    diagnostic(around.text, wrapper.tokens, position, fix_hazard(wrapper, language, || false))
+    diagnostic(around.text, wrapper.tokens, position, hazard)
 }
 
 /// Reports the key in `{ "${var.key}" = 1 }`, which the fix turns into `{ (var.key) = 1 }`.
-fn object_key_diagnostic(wrapper: &[Token]) -> Option<Diagnostic> {
-    let edits = parenthesize_key(wrapper)?;
+fn object_key_diagnostic(wrapper: &[Token], hazard: Option<FixHazard>) -> Option<Diagnostic> {
+    let edits = Vec::from(parenthesize_key(wrapper)?);
 
     let message = "unnecessary interpolation in an object key";
-    let diagnostic = Diagnostic::new(NAME, span_of(wrapper), message)
-        .quoting_no_secret()
-        .fix(Fix::safe("write the expression in parentheses instead", edits));
-    Some(diagnostic)
+    let fix = fix("write the expression in parentheses instead", edits, hazard);
+    Some(Diagnostic::new(NAME, span_of(wrapper), message).quoting_no_secret().fix(fix))
 }
 
 /// Reports a wrapper, with the fix that removes it at this `position`. A `hazard` makes that fix unsafe.
@@ -129,9 +125,12 @@ fn diagnostic(
             .help("write the expression without quotes, in parentheses if it has several lines");
     };
 
-    let title = "remove the quotes and `${…}`";
-    diagnostic.fix(match hazard {
+    diagnostic.fix(fix("remove the quotes and `${…}`", edits, hazard))
+}
+
+fn fix(title: &str, edits: Vec<Edit>, hazard: Option<FixHazard>) -> Fix {
+    match hazard {
         Some(hazard) => Fix::risky(hazard.qualify(title, Safety::Unsafe), edits),
         None => Fix::safe(title, edits),
-    })
+    }
 }

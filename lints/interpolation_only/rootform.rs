@@ -8,13 +8,13 @@
 //! by = ["${target.id}", target.name]
 //! ```
 
-use super::{diagnostic, is_string};
+use super::diagnostic;
 use crate::diagnostic::Diagnostic;
 use crate::languages::rootform::passes::Source;
 use crate::languages::rootform::typing::refers_to_name;
 use crate::schema::Value;
 use crate::syntax::document::{Document, ValueRef};
-use crate::syntax::literal::{elements, layers, span_of};
+use crate::syntax::literal::{elements, group, layers, span_of};
 use crate::syntax::token::{Token, TokenKind};
 use crate::syntax::unwrap::{ValuePosition, innermost};
 
@@ -86,4 +86,12 @@ fn check_wrapper(
         position
     };
     Some(diagnostic(text, wrapper, position, None))
+}
+
+/// Checks whether the expression is a single quoted string or heredoc.
+fn is_string(tokens: &[Token]) -> bool {
+    tokens
+        .first()
+        .is_some_and(|first| matches!(first.kind, TokenKind::OpenQuote | TokenKind::OpenHeredoc))
+        && group(tokens) == Some(tokens.len())
 }

@@ -128,7 +128,10 @@ fn lint_parsed_file(
         _ => None,
     };
     let passes = wanted.passes(options.clone());
-    let (report, directives) = lint::check_file(file, subject, analyzer, &passes);
+    let style = crate::config::FmtStyle::default();
+    let rules =
+        || crate::fmt::WrapperRules::of(&crate::fmt::FormatContext::new(file.file_type, &style));
+    let (report, directives) = lint::check_file(file, subject, analyzer, &passes, &rules);
     let mut found = report.diagnostics;
 
     // The passes for units see a Terraform file as a unit of its own.

@@ -32,10 +32,14 @@ pub(super) struct TokenDocument<'a> {
 impl<'a> TokenDocument<'a> {
     /// Creates the document for the last `text` that `reader` has read.
     pub(super) fn new(text: &'a str, reader: &'a Reader) -> Self {
+        Self::of_parts(text, &reader.tokens, &reader.outline)
+    }
+
+    pub(super) fn of_parts(text: &'a str, tokens: &'a [Token], outline: &'a Outline) -> Self {
         Self {
             text,
-            tokens: &reader.tokens,
-            outline: &reader.outline,
+            tokens,
+            outline,
             line_break: line_break(text),
             skipped_lines: OnceCell::new(),
             skip_comments: OnceCell::new(),

@@ -17,6 +17,7 @@ mod plan;
 pub(crate) mod skip;
 
 pub(crate) use canonical::order::BlockTypes;
+pub(crate) use canonical::unneeded_wrappers::{WrapperAnalysis, WrapperRules};
 pub(crate) use plan::{FileSchema, FormatContext, VariableFile};
 
 use crate::diagnostic::Diagnostic;

@@ -7,7 +7,7 @@
 //! | Layout | layout | labels, values, order | full style |
 
 use super::canonical::order::GeneralOrder;
-use super::canonical::wrappers::WrapperRules;
+use super::canonical::unneeded_wrappers::WrapperRules;
 use crate::config::{BlankLines, FmtStyle, SortedBlockTypes};
 use crate::schema::{BodyId, Schema};
 use crate::source::file_types::{FileType, Form};

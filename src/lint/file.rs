@@ -4,12 +4,13 @@ use super::{Directives, custom, is_syntax_error};
 use crate::db::ParsedFile;
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::full::FullDiagnostic;
+use crate::fmt::WrapperRules;
 use crate::languages::interface::{
-    Analyzer, DocumentPass, EnabledPasses, ExpressionPass, FileReport, SingleFile, TextPass,
+    Analyzer, DocumentPass, EnabledPasses, ExpressionPass, FileReport, Pass, SingleFile, TextPass,
 };
 use crate::messages::{duplicate_attribute, duplicate_object_key, syntax_error};
 use crate::schema::find::Subject;
-use crate::source::file_types::FileType;
+use crate::source::file_types::{FileType, Language};
 use crate::source::text::BOM;
 use crate::span::Span;
 use crate::syntax::document::PlainText;
@@ -20,6 +21,16 @@ use crate::text::contains_rare;
 use foldhash::HashSet;
 use std::path::Path;
 
+/// Like [`DocumentPass`], with a function that tells which wrappers the formatter removes in the file.
+pub(crate) struct WrapperPass(
+    pub(crate) fn(Document<'_>, &Language, LazyWrapperRules<'_>, &mut Vec<Diagnostic>),
+);
+
+impl Pass for WrapperPass {}
+
+/// A file's [`WrapperRules`], which may need its schema or a search of the repository.
+pub(crate) type LazyWrapperRules<'a> = &'a dyn Fn() -> WrapperRules;
+
 /// Checks a file, also against the schema of `subject`. Returns the result and the suppressions in it.
 ///
 /// If the text has syntax errors, its diagnostics have no fixes, because it is not certain what is a
@@ -29,6 +40,7 @@ pub(crate) fn check_file(
     subject: Option<&Subject<'_>>,
     analyzer: Option<&dyn Analyzer>,
     passes: &EnabledPasses,
+    wrapper_rules: LazyWrapperRules<'_>,
 ) -> (FileReport, Directives) {
     let mut report = FileReport::without_checks(file);
     let mut directives = collect_directives(file, &passes.custom_names);
@@ -41,7 +53,7 @@ pub(crate) fn check_file(
     if let Some(tree) = &file.json {
         report.diagnostics.extend(check_json(file, tree));
     }
-    DocumentChecker { subject, analyzer, passes }.check(file, &mut report);
+    DocumentChecker { subject, analyzer, passes, wrapper_rules }.check(file, &mut report);
     report.add_all(run_text_passes(file, passes));
     report.add_all(directives.take_faults());
 
@@ -120,6 +132,7 @@ struct DocumentChecker<'a> {
     subject: Option<&'a Subject<'a>>,
     analyzer: Option<&'a dyn Analyzer>,
     passes: &'a EnabledPasses,
+    wrapper_rules: LazyWrapperRules<'a>,
 }
 
 impl DocumentChecker<'_> {
@@ -166,6 +179,9 @@ impl DocumentChecker<'_> {
         let mut diagnostics = Vec::new();
         for (_, DocumentPass(check)) in self.passes.of_type() {
             check(document, language, &mut diagnostics);
+        }
+        for (_, WrapperPass(check)) in self.passes.of_type() {
+            check(document, language, self.wrapper_rules, &mut diagnostics);
         }
         report.add_all(diagnostics);
 
@@ -265,7 +281,10 @@ mod tests {
         let text = "a = \"${b.c}\"\r\nc = 1\n";
         let reported = |wanted: LintSet| {
             let file = ParsedFile::new(text.into(), FileType::HCL);
-            let (report, _) = check_file(&file, None, None, &wanted.passes(Options::default()));
+            let (report, _) =
+                check_file(&file, None, None, &wanted.passes(Options::default()), &|| {
+                    WrapperRules::Unknown
+                });
             report.diagnostics.into_iter().map(|diagnostic| diagnostic.lint).collect::<Vec<_>>()
         };
         assert_eq!(reported(LintSet::ALL), ["interpolation-only", "mixed-line-endings"]);

@@ -28,7 +28,7 @@ pub(crate) use declaration::{
     LintDeclaration, ReportedFor, declare_lint, is_error, is_of_error_lint, is_syntax_error,
 };
 pub use expressions::{Visitor, visit_expressions};
-pub(crate) use file::{check_file, collect_directives};
+pub(crate) use file::{LazyWrapperRules, WrapperPass, check_file, collect_directives};
 pub(crate) use filter::{ReportFilter, add_from_unit};
 pub use group::Group;
 pub(crate) use level::is_group;

@@ -11,8 +11,9 @@ use super::label;
 use super::meaning::{Equivalence, ParsedValue};
 use super::passes::{may_have_wrapper, write_as_literal};
 use super::suppressed::SuppressedValues;
+use super::unneeded_wrappers::WrapperRules;
 use super::value::{AttributeValue, LineJoining};
-use super::wrappers::{WrapperPass, WrapperRules};
+use super::wrappers::WrapperPass;
 use crate::diagnostic::edit::Edit;
 use crate::fmt::document::TokenDocument;
 use crate::schema::Value;
@@ -31,14 +32,15 @@ pub(in crate::fmt) fn edits(
     let mut edits = Vec::new();
     label::quote_all(doc, &mut edits);
 
-    let mut passes = ValuePasses {
+    let passes = ValuePasses {
         doc,
         writes_literals,
         wrappers: WrapperPass::new(doc, rules),
         suppressed: SuppressedValues::find(doc),
-        iterators: Vec::new(),
     };
-    passes.edit_body(None, &mut edits);
+    for attribute in doc.unskipped(0..doc.outline.len()).filter(|&item| !doc.is_block(item)) {
+        passes.edit_attribute(attribute, &mut edits);
+    }
     edits
 }
 
@@ -48,27 +50,9 @@ struct ValuePasses<'a> {
     writes_literals: bool,
     wrappers: WrapperPass<'a>,
     suppressed: SuppressedValues,
-    /// The variables of the `dynamic` blocks around the current item.
-    iterators: Vec<&'a str>,
 }
 
 impl ValuePasses<'_> {
-    /// Adds the edits for the values in `block`, at any depth. `None` stands for the file.
-    fn edit_body(&mut self, block: Option<usize>, edits: &mut Vec<Edit>) {
-        let doc = self.doc;
-
-        for item in doc.outline.body(block).filter(|&item| !doc.is_skipped(item)) {
-            if doc.is_block(item) {
-                let outer_count = self.iterators.len();
-                self.iterators.extend(iterator_of(doc, item));
-                self.edit_body(Some(item), edits);
-                self.iterators.truncate(outer_count);
-            } else {
-                self.edit_attribute(item, edits);
-            }
-        }
-    }
-
     fn edit_attribute(&self, attribute: usize, edits: &mut Vec<Edit>) {
         let doc = self.doc;
         let tokens = doc.value(attribute);
@@ -86,27 +70,13 @@ impl ValuePasses<'_> {
         };
         let earlier_edits = edits.len();
 
-        if tries_literal && !(tries_wrappers && self.wrappers.has_ignored_wrapper(attribute)) {
+        if tries_literal && !(tries_wrappers && self.wrappers.has_kept_wrapper(attribute)) {
             value(Equivalence::OfKind(&Value::Static)).rewrite(write_constant, edits);
         }
         if tries_wrappers && edits.len() == earlier_edits {
-            let unwrap = |parsed: &ParsedValue, edits: &mut Vec<Edit>| {
-                self.wrappers.run(attribute, parsed, &self.iterators, edits);
-            };
+            let unwrap = |_: &ParsedValue, edits: &mut _| self.wrappers.run(attribute, edits);
             value(Equivalence::ApartFromWrappers).rewrite(unwrap, edits);
         }
-    }
-}
-
-/// Returns the variable of a `dynamic` block, which is its `iterator` or else its label.
-fn iterator_of<'a>(doc: &TokenDocument<'a>, block: usize) -> Option<&'a str> {
-    if doc.name(block) != "dynamic" {
-        return None;
-    }
-
-    match doc.outline.body(Some(block)).find(|&item| doc.name(item) == "iterator") {
-        Some(iterator) => Some(bare(doc.value(iterator)).first()?.text(doc.text)),
-        None => doc.labels(block).next(),
     }
 }
 

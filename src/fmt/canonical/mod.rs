@@ -27,9 +27,10 @@ mod suppressed;
 pub(super) mod terraform;
 #[cfg(test)]
 mod tests;
+pub(super) mod unneeded_wrappers;
 mod value;
 pub(super) mod verify;
-pub(super) mod wrappers;
+mod wrappers;
 
 pub use crate::config::FmtSettings as Options;
 

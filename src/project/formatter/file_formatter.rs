@@ -2,7 +2,7 @@
 
 use crate::config::{FmtStyle, LoadedConfig};
 use crate::db::{Files, ParsedFile, Storage};
-use crate::fmt::{FileSchema, FormatContext, Formatted, Formatter, VariableFile};
+use crate::fmt::{FileSchema, FormatContext, Formatted, Formatter, VariableFile, WrapperRules};
 use crate::languages::interface::Analyzer;
 use crate::languages::terraform::purpose::has_variable_file_name;
 use crate::languages::terragrunt::Terragrunt;
@@ -56,7 +56,7 @@ pub(in crate::project) struct FileFormatter<'a> {
     pub(in crate::project) files: Files<'a>,
 }
 
-impl FileFormatter<'_> {
+impl<'a> FileFormatter<'a> {
     /// Formats the whole `text` of the file.
     pub(in crate::project) fn format(self, text: &str) -> Formatted {
         let mut formatter = Formatter::default();
@@ -84,26 +84,14 @@ impl FileFormatter<'_> {
         self,
         mut format: impl FnMut(FormatContext<'_>) -> Formatted,
     ) -> (Formatted, Option<CanonicalExemption>) {
-        let by_name = FormatContext {
-            variable_file: variable_file_at(self.path, self.files),
-            ..FormatContext::new(self.file_type, self.style)
-        };
+        let by_name = self.context_by_name();
 
         // Only the canonical form depends on more than the file's name.
         if !self.style.canonical {
             return (format(by_name), None);
         }
 
-        let schema = self.schema();
-        let result = format(FormatContext {
-            schema: match &schema {
-                Ok(None) => FileSchema::None,
-                Ok(Some(usable)) => FileSchema::Loaded(usable.schema(), usable.root),
-                Err(_) => FileSchema::Unusable,
-            },
-            file_type: self.linted_type(),
-            ..by_name
-        });
+        let result = self.with_canonical_context(&mut format);
 
         // This may search the repository, so it's only asked of files that would change.
         let is_changed = matches!(result, Formatted::Changed(_) | Formatted::Rejected(_));
@@ -114,6 +102,32 @@ impl FileFormatter<'_> {
             return (plain, makes_difference.then_some(exemption));
         }
         (result, None)
+    }
+
+    /// Returns the rules by which the canonical form removes wrappers, whether or not the file gets that form.
+    pub(in crate::project) fn wrapper_rules(self) -> WrapperRules {
+        self.with_canonical_context(|context| WrapperRules::of(&context))
+    }
+
+    fn context_by_name(self) -> FormatContext<'a> {
+        FormatContext {
+            variable_file: variable_file_at(self.path, self.files),
+            ..FormatContext::new(self.file_type, self.style)
+        }
+    }
+
+    /// Calls `work` with the context that also has the file's schema, and the language that its content shows.
+    fn with_canonical_context<T>(self, work: impl FnOnce(FormatContext<'_>) -> T) -> T {
+        let schema = self.schema();
+        work(FormatContext {
+            schema: match &schema {
+                Ok(None) => FileSchema::None,
+                Ok(Some(usable)) => FileSchema::Loaded(usable.schema(), usable.root),
+                Err(_) => FileSchema::Unusable,
+            },
+            file_type: self.linted_type(),
+            ..self.context_by_name()
+        })
     }
 
     fn canonical_exemption(self) -> Option<CanonicalExemption> {

@@ -13,12 +13,12 @@ use crate::lint::settings::FileLintSettings;
 use crate::lint::{Directives, check_file, migration};
 use crate::messages::interpolation_only;
 use crate::project::formatter::check::check_formatting;
-use crate::project::formatter::file_formatter::style_of;
+use crate::project::formatter::file_formatter::{FileFormatter, style_of};
 use crate::project::{RunOptions, analyzers};
 use crate::schema::find::Subject;
 use crate::schema::{BodyId, Schema};
 use crate::semantic::types::StepBudget;
-use crate::source::file_types::Semantics;
+use crate::source::file_types::{FileType, Semantics};
 use crate::syntax::document::Document;
 use crate::syntax::parse::MAX_KEYS;
 use std::mem;
@@ -74,7 +74,11 @@ impl SingleFileChecker<'_> {
         let (mut report, directives) = if is_attachment {
             (FileReport::without_checks(parsed), Directives::default())
         } else {
-            check_file(parsed, Some(&subject), analyzer, &self.settings.passes)
+            let wrapper_rules = || {
+                let style = &style_of(path, config, files);
+                FileFormatter { path, file_type: FileType::of(path), style, files }.wrapper_rules()
+            };
+            check_file(parsed, Some(&subject), analyzer, &self.settings.passes, &wrapper_rules)
         };
         report.add_all(check_file_name(path, parsed, report.has_schema, files));
 

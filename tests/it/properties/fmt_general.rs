@@ -8,7 +8,8 @@ use proptest::prelude::*;
 use proptest::sample::{select, subsequence};
 use rf_lint::edit::Safety;
 use rf_lint::languages::FileType;
-use rf_lint::project::{FormatMode, FormatOutcome, Overrides, Project};
+use rf_lint::lint::Selection;
+use rf_lint::project::{FormatMode, FormatOutcome, LintOverrides, Overrides, Project};
 use std::path::Path;
 
 const FILE_NAMES: [&str; 6] =
@@ -192,19 +193,22 @@ fn parse(text: &str) -> Body {
     hcl_edit::parser::parse_body(text).unwrap()
 }
 
-/// Returns the wrappers that `interpolation-only` has a safe fix for, unless they're placeholders.
-fn fixable_wrappers(name: &str, text: &str) -> Vec<String> {
-    let mut project = project(name, text, "");
-    project.check();
+/// Returns a text after the safe fixes of `interpolation-only`.
+fn without_fixable_wrappers(name: &str, text: &str) -> String {
+    let only_wrappers = Selection::new(&["interpolation-only".to_owned()], &[]).unwrap();
+    let lints = LintOverrides::new(Vec::new(), only_wrappers).unwrap();
+    let files = [(name, text), ("app.schema.hcl", SCHEMA)];
+    let files = files.map(|(name, text)| (Path::new("/memory").join(name), text.to_owned()));
 
-    let diagnostics =
-        project.diagnostics().flat_map(|file| file.diagnostics).map(|(_, diagnostic)| diagnostic);
-    diagnostics
-        .filter(|diagnostic| diagnostic.lint == "interpolation-only")
-        .filter(|diagnostic| diagnostic.fix.as_ref().is_some_and(|fix| fix.safety == Safety::Safe))
-        .map(|diagnostic| text[diagnostic.span.range()].to_owned())
-        .filter(|wrapper| !wrapper.contains("HOST"))
-        .collect()
+    let mut project =
+        Project::in_memory(files, Overrides { lints, ..Overrides::default() }).unwrap();
+    let change = project.fix(Safety::Safe).changes.pop();
+    change.map_or_else(|| text.to_owned(), |change| change.after.text)
+}
+
+/// Returns the code of a text without the parts in which a fix and the formatter may differ.
+fn without_layout(text: &str) -> String {
+    text.chars().filter(|c| !c.is_whitespace() && !"()".contains(*c)).collect()
 }
 
 proptest! {
@@ -230,9 +234,20 @@ proptest! {
         if name != "main.tf" {
             prop_assert_eq!(canonical.matches("\"${HOST}\"").count(), text.matches("\"${HOST}\"").count(), "{}", canonical);
         }
-        if !matches!(name, "web.hcl" | "web.nomad.hcl") {
-            prop_assert_eq!(fixable_wrappers(name, &canonical), Vec::<String>::new(), "{}", canonical);
-        }
+    }
+
+    #[test]
+    fn fixes_remove_the_same_wrappers_as_the_formatter(
+        values in prop::collection::vec(expression(), 1..4),
+        name in select([&FILE_NAMES[..], &["web.pkrvars.hcl", "app.tfcomponent.hcl"]].concat()),
+        header in select(&["", "disable_mlock = true\n", "# rf-lint: schema(app.schema.hcl)\n"][..]),
+    ) {
+        let attributes = values.iter().zip(ATTRIBUTES).map(|(value, name)| format!("{name} = {value}\n"));
+        let text = format!("{header}route {{\n{}}}\n", Vec::from_iter(attributes).concat());
+
+        let canonical = formatted(name, &text, "canonical = true\nliterals = false\norder = false");
+        let fixed = without_fixable_wrappers(name, &text);
+        prop_assert_eq!(without_layout(&fixed), without_layout(&canonical), "{}", text);
     }
 
     #[test]

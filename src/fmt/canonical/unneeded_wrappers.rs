@@ -1,0 +1,317 @@
+//! Decides which wrappers can go. The setting `canonical` removes those, and so does the safe fix of `interpolation-only`.
+//!
+//! In HCL 2, `"${a}"` has exactly the value of `a`. But the quotes are needed if another program fills in the `${…}`
+//! first, or if an HCL 1 parser reads the file:
+//!
+//! ```hcl
+//! name = "${var.name}"  # evaluated by HCL
+//! host = "${HOST}"      # usually for `envsubst` or `templatefile`
+//! arch = "${attr.arch}" # filled in by Nomad at runtime
+//! rack = "${env.RACK}"  # Nomad's agent reads HCL 1, and rejects this without quotes
+//! ```
+
+use crate::diagnostic::refusal::FixHazard;
+use crate::fmt::document::TokenDocument;
+use crate::fmt::plan::{FileSchema, FormatContext, VariableFile};
+use crate::semantic::eval::static_string;
+use crate::sort;
+use crate::source::file_types::{Form, Semantics};
+use crate::span::{Name, Span};
+use crate::syntax::document::{Document, ValueTree};
+use crate::syntax::hcl1;
+use crate::syntax::literal::{bare, group, span_of};
+use crate::syntax::outline::Outline;
+use crate::syntax::reach::visit_parts;
+use crate::syntax::selections::selections;
+use crate::syntax::token::{Token, TokenKind};
+use crate::syntax::unwrap::{
+    EVALUATED_ROOTS, RUNTIME_ROOTS, Wrapper, WrapperRole, is_evidently_hcl2,
+};
+use foldhash::{HashMap, HashSet};
+use std::cell::{OnceCell, RefCell};
+use std::rc::Rc;
+
+/// What is known about the program that reads a file.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum WrapperRules {
+    Terraform,
+    /// Terraform without blocks or a name, which may be a variable file or a part of a module.
+    TerraformExcerpt,
+    Terragrunt,
+    Packer,
+    Bake,
+    Nomad,
+    /// A `*.tfvars` or `*.pkrvars.hcl` file, which can't have references.
+    VariableFile,
+    /// Another program that reads HCL 2.
+    Hcl2,
+    /// Any program, so only the file itself can show that it's HCL 2.
+    Unknown,
+}
+
+impl WrapperRules {
+    pub(crate) fn of(context: &FormatContext) -> Self {
+        let language = context.file_type.language;
+        let has_schema = !matches!(context.schema, FileSchema::None);
+
+        match language.name {
+            _ if context.variable_file == VariableFile::ByName => Self::VariableFile,
+            _ if context.variable_file == VariableFile::Guessed => Self::TerraformExcerpt,
+            _ if language.form == Form::Terraform => Self::Terraform,
+            "terragrunt" => Self::Terragrunt,
+            "packer" => Self::Packer,
+            "bake" => Self::Bake,
+            "nomad" => Self::Nomad,
+            _ if has_schema || language.semantics == Semantics::Schema => Self::Hcl2,
+            _ if context.file_type.is_terraform_stack() => Self::Hcl2,
+            _ => Self::Unknown,
+        }
+    }
+
+    /// Checks whether wrappers in this role are removed and reported.
+    pub(crate) fn covers(self, role: WrapperRole) -> bool {
+        match role {
+            WrapperRole::Value => true,
+            WrapperRole::Key => {
+                matches!(self, Self::Terraform | Self::TerraformExcerpt | Self::Terragrunt)
+            }
+            WrapperRole::Operand => matches!(self, Self::Terraform | Self::TerraformExcerpt),
+        }
+    }
+}
+
+/// The facts that decide about the wrappers of one file. Each is only computed if a wrapper needs it.
+pub(crate) struct WrapperAnalysis<'a> {
+    doc: TokenDocument<'a>,
+    pub(crate) rules: WrapperRules,
+    is_for_hcl1: OnceCell<bool>,
+    /// See [`is_evidently_hcl2`].
+    is_evidently_hcl2: OnceCell<bool>,
+    /// See [`bake_variables`].
+    bake_variables: OnceCell<HashSet<&'a str>>,
+    /// The `dynamic` blocks with their variables.
+    iterators: OnceCell<Vec<(usize, &'a str)>>,
+    /// The attribute of the last wrapper, which often has the next one too.
+    last_value: RefCell<Option<(usize, Rc<ValueFacts>)>>,
+}
+
+/// What the tree of one attribute's value says about the wrappers in it. All spans are those in the file.
+#[derive(Default)]
+struct ValueFacts {
+    /// The names that its references start with, apart from loop variables, in the order of the source.
+    free_names: Vec<Name<'static>>,
+    /// The roles of the keys and values of all objects.
+    object_parts: HashMap<Span, WrapperRole>,
+    /// Whether it's a constant string, which needs no program to evaluate it.
+    is_constant_string: bool,
+}
+
+impl<'a> WrapperAnalysis<'a> {
+    pub(crate) fn new(
+        text: &'a str,
+        tokens: &'a [Token],
+        outline: &'a Outline,
+        rules: WrapperRules,
+    ) -> Self {
+        Self {
+            doc: TokenDocument::of_parts(text, tokens, outline),
+            rules,
+            is_for_hcl1: OnceCell::new(),
+            is_evidently_hcl2: OnceCell::new(),
+            bake_variables: OnceCell::new(),
+            iterators: OnceCell::new(),
+            last_value: RefCell::new(None),
+        }
+    }
+
+    /// Returns the role of a wrapper. In `{ "${a}" : "${b}" }`, the tokens alone can't tell the colon from that of a
+    /// conditional.
+    pub(crate) fn role(&self, wrapper: &Wrapper<'_>) -> WrapperRole {
+        let neighbors = [wrapper.around.previous(), wrapper.around.next()];
+        let is_at_separator = neighbors
+            .into_iter()
+            .flatten()
+            .any(|token| matches!(token.kind, TokenKind::Colon | TokenKind::Equal));
+        if wrapper.role != WrapperRole::Operand || !is_at_separator {
+            return wrapper.role;
+        }
+
+        let parts = &self.value_around(wrapper).object_parts;
+        parts.get(&wrapper.around.span).copied().unwrap_or(wrapper.role)
+    }
+
+    /// Returns the case in which the code would mean something else without a wrapper, or `None` if it can go.
+    pub(crate) fn hazard(&self, wrapper: &Wrapper<'_>) -> Option<FixHazard> {
+        if self.is_for_hcl1() || !self.is_evaluated(wrapper) {
+            return Some(FixHazard::NeedsQuotes);
+        }
+        wrapper.may_disambiguate_key().then_some(FixHazard::AmbiguousKey)
+    }
+
+    /// Checks whether the file has the signature of a program that reads HCL 1, where `${…}` is plain text.
+    pub(super) fn is_for_hcl1(&self) -> bool {
+        let has_signature =
+            || hcl1::parse(self.doc.text, &[]).is_some_and(|items| hcl1::has_signature(&items));
+
+        matches!(self.rules, WrapperRules::Unknown | WrapperRules::Hcl2 | WrapperRules::Nomad)
+            && *self.is_for_hcl1.get_or_init(has_signature)
+    }
+
+    /// Checks whether HCL 2 evaluates a wrapper, and no other program fills it in.
+    fn is_evaluated(&self, wrapper: &Wrapper<'_>) -> bool {
+        let expression = bare(wrapper.expression);
+        let is_whole_value = self.is_whole_value(wrapper);
+        match self.rules {
+            // `terraform fmt` removes these, whatever they contain.
+            WrapperRules::Terraform if is_whole_value => return true,
+            // Fast path: only a bare name needs the tree.
+            WrapperRules::Terraform | WrapperRules::Terragrunt | WrapperRules::Packer
+                if expression.len() > 1 =>
+            {
+                return true;
+            }
+            _ => {}
+        }
+
+        let value = self.value_around(wrapper);
+        let [first, end] = [wrapper.around.span.start, wrapper.around.span.end]
+            .map(|offset| value.free_names.partition_point(|name| name.span.start < offset));
+        (is_whole_value && value.is_constant_string)
+            || self.evaluates_names(expression, &value.free_names[first..end])
+    }
+
+    /// Checks whether HCL 2 evaluates a wrapped `expression` with these free `names`.
+    fn evaluates_names(&self, expression: &[Token], names: &[Name<'_>]) -> bool {
+        if let ([_], [bare_name]) = (expression, names) {
+            return self.rules == WrapperRules::Bake
+                && self
+                    .bake_variables
+                    .get_or_init(|| bake_variables(&self.doc))
+                    .contains(&*bare_name.text);
+        }
+
+        let has_only_evaluated_names =
+            names.iter().all(|name| EVALUATED_ROOTS.contains(&&*name.text));
+        let has_runtime_name = names.iter().any(|name| RUNTIME_ROOTS.contains(&&*name.text));
+        let is_hcl2 = || {
+            let TokenDocument { text, tokens, outline, .. } = self.doc;
+            (has_only_evaluated_names && !names.is_empty())
+                || *self.is_evidently_hcl2.get_or_init(|| is_evidently_hcl2(text, tokens, outline))
+        };
+
+        match self.rules {
+            WrapperRules::Terraform
+            | WrapperRules::TerraformExcerpt
+            | WrapperRules::Terragrunt
+            | WrapperRules::Packer => true,
+            WrapperRules::Bake | WrapperRules::Hcl2 => !has_runtime_name,
+            WrapperRules::Unknown => !has_runtime_name && is_hcl2(),
+            WrapperRules::VariableFile => names.is_empty(),
+            // In a `config` block, Nomad reads an object literal as a block, but only without the wrapper.
+            WrapperRules::Nomad => has_only_evaluated_names && !is_object(expression) && is_hcl2(),
+        }
+    }
+
+    fn attribute_of(&self, wrapper: &Wrapper<'_>) -> usize {
+        let start = wrapper.around.span.start;
+        let token = self.doc.tokens.partition_point(|token| token.span.start < start);
+        self.doc.outline.last_starting_by(token).expect("a wrapper is in an attribute")
+    }
+
+    fn is_whole_value(&self, wrapper: &Wrapper<'_>) -> bool {
+        span_of(self.doc.value(self.attribute_of(wrapper))) == wrapper.around.span
+    }
+
+    fn value_around(&self, wrapper: &Wrapper<'_>) -> Rc<ValueFacts> {
+        let attribute = self.attribute_of(wrapper);
+        let mut last_value = self.last_value.borrow_mut();
+        if let Some((last, facts)) = &*last_value
+            && *last == attribute
+        {
+            return Rc::clone(facts);
+        }
+
+        let TokenDocument { text, tokens, outline, .. } = self.doc;
+        let facts = Document::Native { text, tokens, outline }
+            .tree_around(wrapper.around.span)
+            .map_or_else(
+                || ValueFacts::of_unparsed(self.doc.value(attribute), text),
+                |tree| ValueFacts::of(&tree, &self.iterators_around(attribute)),
+            );
+        Rc::clone(&last_value.insert((attribute, Rc::new(facts))).1)
+    }
+
+    /// Returns the variables of the `dynamic` blocks around an attribute.
+    fn iterators_around(&self, attribute: usize) -> Vec<&'a str> {
+        let doc = &self.doc;
+        let all = self.iterators.get_or_init(|| {
+            let blocks = (0..doc.outline.len()).filter(|&item| doc.is_block(item));
+            blocks.filter_map(|block| Some((block, iterator_of(doc, block)?))).collect()
+        });
+
+        let is_around = |block: usize| (block..doc.outline.after(block)).contains(&attribute);
+        all.iter().filter(|(block, _)| is_around(*block)).map(|(_, name)| *name).collect()
+    }
+}
+
+impl ValueFacts {
+    fn of(tree: &ValueTree<'_>, iterators: &[&str]) -> Self {
+        let mut free_names: Vec<_> =
+            selections(tree).into_iter().filter_map(|chain| chain.root).collect();
+        let has_references = !free_names.is_empty();
+        free_names.retain(|name| !iterators.contains(&&*name.text));
+        sort::by_key(&mut free_names, |name| name.span.start);
+
+        let mut object_parts = HashMap::default();
+        let mut has_call = false;
+        visit_parts(tree.expression(), &mut |part, _| {
+            has_call |= part.is_func_call();
+            for (key, item) in part.as_object().into_iter().flatten() {
+                object_parts.insert(tree.span_of(key), WrapperRole::Key);
+                object_parts.insert(tree.span_of(item.expr()), WrapperRole::Value);
+            }
+        });
+
+        let is_constant_string =
+            !has_references && !has_call && static_string(tree.expression(), tree.source()).is_ok();
+        Self { free_names, object_parts, is_constant_string }
+    }
+
+    /// Returns the facts about a `value` that hcl-edit rejects. Any name in it may start a reference.
+    fn of_unparsed(value: &[Token], text: &str) -> Self {
+        let roots = value
+            .windows(2)
+            .filter(|pair| pair[0].kind != TokenKind::Dot && pair[1].kind == TokenKind::Identifier);
+        let free_names = roots
+            .map(|pair| Name { text: pair[1].text(text).to_owned().into(), span: pair[1].span })
+            .collect();
+        Self { free_names, ..Self::default() }
+    }
+}
+
+/// Returns the variable of a `dynamic` block, which is its `iterator` or else its label.
+fn iterator_of<'a>(doc: &TokenDocument<'a>, block: usize) -> Option<&'a str> {
+    if doc.name(block) != "dynamic" {
+        return None;
+    }
+
+    match doc.outline.body(Some(block)).find(|&item| doc.name(item) == "iterator") {
+        Some(iterator) => Some(bare(doc.value(iterator)).first()?.text(doc.text)),
+        None => doc.labels(block).next(),
+    }
+}
+
+fn is_object(expression: &[Token]) -> bool {
+    expression.first().is_some_and(|first| first.kind == TokenKind::OpenBrace)
+        && group(expression) == Some(expression.len())
+}
+
+/// Returns the names that a Bake file defines with a `variable` block or a top-level attribute.
+fn bake_variables<'a>(doc: &TokenDocument<'a>) -> HashSet<&'a str> {
+    let defined_name = |item| match doc.name(item) {
+        name if !doc.is_block(item) => Some(name),
+        "variable" => doc.labels(item).next(),
+        _ => None,
+    };
+    doc.outline.body(None).filter_map(defined_name).collect()
+}

@@ -71,7 +71,7 @@ impl<'a> SecretSource<'a> {
     }
 
     /// Checks whether the texts of a diagnostic may quote a secret in this file.
-    fn may_be_quoted_by(self, diagnostic: &Diagnostic) -> bool {
+    pub(crate) fn may_be_quoted_by(self, diagnostic: &Diagnostic) -> bool {
         match diagnostic.quoted_code() {
             QuotedCode::NoSecret => false,
             QuotedCode::Within(span) => self.is_secret(span.to(diagnostic.span)),
@@ -129,6 +129,18 @@ impl<'a> SecretSource<'a> {
     /// Returns the secrets that overlap `span`, or that contain it if it is empty.
     fn secrets_at(self, span: Span) -> &'a [Span] {
         overlapping(self.secrets, span)
+    }
+}
+
+impl Diagnostic {
+    /// Returns the spans in its own file whose code its texts may quote.
+    pub(crate) fn places(&self) -> impl Iterator<Item = Span> {
+        let own = match self.quoted_code() {
+            QuotedCode::Within(span) => span.to(self.span),
+            QuotedCode::NoSecret | QuotedCode::MarkedPlaces => self.span,
+        };
+        let related = self.related.iter().filter(|related| related.file.is_none());
+        related.map(|related| related.span).chain([own])
     }
 }
 

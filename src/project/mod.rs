@@ -23,7 +23,7 @@
 // | `secrets` | Finds the text of a file that no output may show |
 // | `formatter` | Formats one text |
 // | `results` | Computes and caches the results of one file |
-// | `graph` | Follows the dependencies between units and files |
+// | `graph` | Follows the dependencies between units and files, and finds the files that other code embeds |
 // | `mod.rs` | Defines `Project`, which the layers before it don't see; those after it add methods to it |
 // | `file` | Keeps the files of a run, and the state of each |
 // | `affected` | Adds the files that a change can break |

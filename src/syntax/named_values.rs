@@ -138,7 +138,7 @@ fn name_at_end<'t>(tokens: &[Token], text: &'t str) -> Option<&'t str> {
 }
 
 /// Returns the tokens up to the first comma, line break or closing bracket that is outside of brackets.
-pub(super) fn value_at_start(tokens: &[Token]) -> &[Token] {
+pub(crate) fn value_at_start(tokens: &[Token]) -> &[Token] {
     let mut depth = 0;
     for (position, token) in tokens.iter().enumerate() {
         let kind = token.kind;

@@ -12,11 +12,12 @@ use crate::cli::output::problems::{report_problems, report_skipped, suggest_excl
 use crate::cli::output::progress::with_progress;
 use crate::cli::status::Status;
 use crate::diagnostic::Diagnostic;
+use crate::diagnostic::omission::{Omission, SkipCause};
 use crate::lint::Level;
 use crate::project::{
     Change, FormatFailure, FormatMode, FormatResult, Project, SchemaFailure, SkippedFile,
 };
-use crate::report::{FileReport, Format, Reporter};
+use crate::report::{FileReport, Format, Reporter, UncheckedParts, omissions};
 use crate::source::file_types::FileType;
 use crate::source::raw_bytes::encode;
 use crate::text::{PathText, counted, listed, quoted};
@@ -73,8 +74,9 @@ pub(crate) fn run(args: &FmtArgs, terraform: TerraformFlags) -> Status {
         Ok(CommandInput::Stdin(project)) if on_change.prints_text() => {
             format_stdin(&project, on_change, &mut output)
         }
-        Ok(CommandInput::Stdin(project)) => {
-            let results = project.format_files(on_change.mode());
+        Ok(CommandInput::Stdin(mut project)) => {
+            let mut results = project.format_files(on_change.mode());
+            project.find_secrets_in_diffs(&mut results);
             let is_unformatted = !changed_paths(&results).is_empty();
 
             // The name that `rf` made up for the text would mean nothing to the user.
@@ -182,6 +184,9 @@ impl OnChange {
 /// Formats or checks the files, and returns what has to be reported.
 fn format_files(project: &mut Project, on_change: OnChange) -> Vec<FormatResult> {
     let mut results = with_progress(project, |project| project.format_files(on_change.mode()));
+    if on_change.shows_diff {
+        project.find_secrets_in_diffs(&mut results);
+    }
 
     // The `-diff` of Terraform needs a second pass, which writes the files. Each file is reported once: changes by the
     // first pass, and failures by the second.
@@ -260,6 +265,7 @@ fn report_results(
     let mut reporter = Reporter::new(Format::Text, output.error_style());
     let mut status = Status::Success;
     let mut generated = Vec::new();
+    let mut embedded = Vec::new();
 
     for result in results {
         let file_status = match result {
@@ -279,6 +285,10 @@ fn report_results(
                 on_change.status
             }
             FormatResult::Failed(failure) => report_failure(failure, &mut reporter, output),
+            FormatResult::Skipped(file) if file.skip.cause == SkipCause::Embedded => {
+                embedded.push(file.path);
+                Status::Success
+            }
             FormatResult::Skipped(file) => {
                 warn_of_skipped(file, output);
                 Status::Success
@@ -300,6 +310,7 @@ fn report_results(
     }
 
     note_generated_files(&generated, output);
+    list_embedded_files(embedded, output);
     status
 }
 
@@ -323,6 +334,9 @@ fn format_stdin(project: &Project, on_change: OnChange, output: &mut CommandOutp
                 let mut reporter = Reporter::new(Format::Text, output.error_style());
                 return report_failure(failure, &mut reporter, output);
             }
+            FormatResult::Skipped(file) if file.skip.cause == SkipCause::Embedded => {
+                list_embedded_files(vec![file.path], output);
+            }
             FormatResult::Skipped(file) => warn_of_skipped(file, output),
             FormatResult::NotSorted(path, failure) => warn_of_unsorted(&path, &failure, output),
             FormatResult::TakenForGenerated(path) => note_generated_files(&[path], output),
@@ -343,6 +357,16 @@ fn format_stdin(project: &Project, on_change: OnChange, output: &mut CommandOutp
 fn warn_of_skipped(mut file: SkippedFile, output: &mut CommandOutput) {
     file.skip.level = file.skip.level.min(Level::Warn);
     report_skipped(&file, output);
+}
+
+/// Lists the unformatted files that stay as they are because other code embeds them, as `rf check` does.
+fn list_embedded_files(paths: Vec<PathBuf>, output: &mut CommandOutput) {
+    let omissions: Vec<_> =
+        paths.into_iter().map(|path| (path, Omission::of_embedded_file())).collect();
+    let not_checked = UncheckedParts { omissions: &omissions, ..UncheckedParts::default() };
+    for line in omissions::footer(not_checked, false).lines() {
+        output.print_sentence(line);
+    }
 }
 
 /// Names the files whose header has exempted them from the canonical form. People maintain some of them by hand.

@@ -166,6 +166,11 @@ impl Omission {
         Self { kind, reason: reason.into(), names: Arc::default(), program: Program::default() }
     }
 
+    /// Returns the one for an unformatted file that stays as it is, because other code embeds it.
+    pub(crate) fn of_embedded_file() -> Self {
+        Self::new(OmissionKind::Format, OmissionReason::SkippedFile { cause: SkipCause::Embedded })
+    }
+
     /// Returns the cause, followed by its remedy if there is one.
     pub(crate) fn explanation(&self) -> String {
         self.program.adapt(self.reason.with_remedy())

@@ -33,6 +33,10 @@ pub(crate) enum Refusal {
     NotWrittenByHand,
     #[error("the file is pinned by its hash")]
     PinnedByHash,
+    #[error(
+        "a function like `file` embeds this file in a plan; to fix it anyway, pass its path or add it to `include`"
+    )]
+    Embedded,
     #[error("the file has placeholders in `${{…}}`")]
     Placeholders,
     #[error("the file overrides or replaces other files")]

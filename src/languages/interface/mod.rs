@@ -6,6 +6,7 @@
 pub(crate) mod cycles;
 mod edge;
 pub(crate) mod editor;
+mod embedding;
 mod options;
 mod pass;
 mod path_collector;
@@ -14,6 +15,7 @@ pub(crate) mod symbols;
 mod unit_pass;
 
 pub(crate) use edge::{EdgeReason, UnitEdge};
+pub(crate) use embedding::{Embeddings, embeds_files};
 pub(crate) use options::LintOptions;
 pub use options::Options;
 pub(crate) use pass::{

@@ -117,12 +117,8 @@ impl PathCollector<'_> {
         self.add(reason, &literal_parts.join(UNKNOWN_TEXT));
     }
 
-    /// Adds a path, after filling in the gaps for the directories of the module and of the root.
     fn add(&mut self, reason: EdgeReason, text: &str) {
-        let path = match text.rsplit_once(MODULE_GAP) {
-            Some((_, rest)) => format!("{}{rest}", self.directory.with_slashes()),
-            None => text.replace(ROOT_GAP, "."),
-        };
+        let path = with_directories(text, self.directory);
         if path.is_empty() {
             return;
         }
@@ -145,6 +141,14 @@ impl PathCollector<'_> {
                 return;
             }
         }
+    }
+}
+
+/// Fills in the gaps of a path for the `directory` of its module and for that of the root.
+pub(super) fn with_directories(path: &str, directory: &Path) -> String {
+    match path.rsplit_once(MODULE_GAP) {
+        Some((_, rest)) => format!("{}{rest}", directory.with_slashes()),
+        None => path.replace(ROOT_GAP, "."),
     }
 }
 

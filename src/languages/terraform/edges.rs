@@ -16,7 +16,7 @@ use super::model::{
 use super::purpose::is_deployed_in_place;
 use super::typing::ModuleInterface;
 use crate::db::{Derived, EntryKind, Files, ParsedFile};
-use crate::languages::interface::{EdgeReason, PathCollector, UnitEdge};
+use crate::languages::interface::{EdgeReason, Embeddings, PathCollector, UnitEdge};
 use crate::semantic::types::partial::UNKNOWN_TEXT;
 use crate::semantic::types::{NoScope, is_gap};
 use crate::source::path::absolute;
@@ -271,4 +271,23 @@ fn path_edges(module: &Module, files: Files<'_>) -> Vec<UnitEdge> {
         collector.add_item(block, &block.name());
     }
     edges
+}
+
+/// Adds the paths of the files that the module in `directory` embeds, and the strings in its code and variable files.
+pub(crate) fn add_embeddings(directory: &Path, found: &mut Embeddings, files: Files<'_>) {
+    let module = files.get::<Module>(directory);
+    let sources = ModuleSources::new(&module, files);
+    let mut scope = ConstantScope::new(&sources);
+    for block in module.configuration_files().flat_map(|(file, _)| sources.top_level(file)) {
+        found.add_item(block, directory, &mut scope);
+    }
+
+    let mut collector = PathCollector { scope: &mut NoScope, directory, edges: &mut Vec::new() };
+    for path in collect_inputs(&module, &mut collector, files) {
+        let Some(path) = files.file(directory, path) else { continue };
+        let file = files.get::<ParsedFile>(&path);
+        for value in file.document().into_iter().flat_map(|document| document.top_level().iter()) {
+            found.add_item(value, directory, &mut NoScope);
+        }
+    }
 }

@@ -78,6 +78,8 @@ impl ProjectFile {
             Some(Refusal::PinnedByHash)
         } else if checked.file_check.template.is_some() {
             Some(Refusal::Placeholders)
+        } else if self.is_kept_for_embedding(project) {
+            Some(Refusal::Embedded)
         } else {
             None
         }
@@ -103,7 +105,9 @@ impl ProjectFile {
 fn is_writable(path: &Path, project: &Project) -> bool {
     let Some(position) = project.position(path) else { return false };
     let file = &project.files[position];
-    file.purpose == FilePurpose::Requested && !file.is_generated()
+    file.purpose == FilePurpose::Requested
+        && !file.is_generated()
+        && !file.is_kept_for_embedding(project)
 }
 
 /// Checks whether the fix for a supposed typo writes a name that probably means something else. That would turn a

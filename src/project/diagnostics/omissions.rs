@@ -83,6 +83,10 @@ fn file_omissions(file: &ProjectFile, project: &Project) -> Vec<Omission> {
     let mut omissions: Vec<Omission> = checked.file_check.omissions.iter().cloned().collect();
     omissions.extend(unchecked_inputs(file, project));
 
+    if file.formatting_difference(&project.scope).is_some() && file.is_kept_for_embedding(project) {
+        omissions.push(Omission::of_embedded_file());
+    }
+
     if file.entry.file_type.is_terraform_stack() {
         omissions.push(Omission::new(OmissionKind::Stack, OmissionReason::TerraformStack));
     }

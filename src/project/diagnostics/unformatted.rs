@@ -14,7 +14,7 @@ impl Project {
         file: &ProjectFile,
         results: &FullDiagnostics<'_>,
     ) -> Option<FullDiagnostic> {
-        let mut diagnostic = file.unformatted(&self.scope)?.clone();
+        let mut diagnostic = file.unformatted(self)?.clone();
         if !diagnostic.is_fixed_by_formatting() {
             return Some(diagnostic);
         }

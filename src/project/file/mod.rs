@@ -12,6 +12,7 @@ pub(crate) use discovery::{FileDiscovery, config_errors};
 pub(crate) use fix_id::FixId;
 pub(crate) use skip::{FileSkip, SkippedFile};
 
+use super::Project;
 use super::discovery::RunScope;
 use super::discovery::discover::FileEntry;
 use super::results::checked_file::CheckedFile;
@@ -196,8 +197,13 @@ impl ProjectFile {
             && !config.takes(config.for_globs(&self.key))
     }
 
-    /// Returns the diagnostic for a file that is not formatted, if the run checks that.
-    pub(super) fn unformatted(&self, scope: &RunScope) -> Option<&FullDiagnostic> {
+    /// Returns the diagnostic for a file that `rf fmt` would change, if the run checks that.
+    pub(super) fn unformatted(&self, project: &Project) -> Option<&FullDiagnostic> {
+        self.formatting_difference(&project.scope).filter(|_| !self.is_kept_for_embedding(project))
+    }
+
+    /// Like [`Self::unformatted`], but also for an embedded file, which `rf fmt` leaves alone.
+    pub(super) fn formatting_difference(&self, scope: &RunScope) -> Option<&FullDiagnostic> {
         if !self.is_checked_as_a_whole() || self.is_only_linted(scope) {
             return None;
         }

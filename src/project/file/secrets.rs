@@ -1,8 +1,9 @@
 //! The secrets in the files of a project.
 
-use super::ProjectFile;
+use super::{Change, ProjectFile};
+use crate::diagnostic::redact::SecretSource;
 use crate::project::Project;
-use crate::project::secrets::literals::CarriedSecrets;
+use crate::project::secrets::literals::{CarriedSecrets, carried_secrets};
 use crate::project::secrets::{FileSecrets, spans_to_hide};
 use crate::span::Span;
 use std::path::Path;
@@ -18,6 +19,41 @@ impl Project {
         if let Some(carried) = self.workspace.files().option::<CarriedSecrets>() {
             carried.insert(text, spans);
         }
+    }
+
+    /// Returns the secrets of a file before a `change` that formats it, and records where that moves them.
+    pub(in crate::project) fn carry_secrets_through(&self, change: &Change) -> Vec<Span> {
+        let secrets = self.secrets_at(&change.path);
+        let before = SecretSource { text: &change.before.text, secrets: &secrets };
+        self.carry_secrets(&change.after.text, &carried_secrets(before, &[], &change.after.text));
+        secrets
+    }
+
+    /// Marks the secrets on both sides of `changes` that only format files. The project keeps its texts.
+    pub(in crate::project) fn find_secrets_in_formatting(&mut self, changes: &mut [&mut Change]) {
+        let before = self.map_in_parallel(changes, |change| self.carry_secrets_through(change));
+
+        let old_texts: Vec<_> = changes.iter().map(|change| self.text(&change.path)).collect();
+        for change in &*changes {
+            self.set_document(&change.path, Some(&change.after.text));
+        }
+        self.mark_outdated_files();
+        let after = self.map_in_parallel(changes, |change| self.secrets_at(&change.path));
+
+        for (change, old_text) in changes.iter().zip(old_texts) {
+            self.set_document(&change.path, old_text.as_deref());
+        }
+        self.mark_outdated_files();
+
+        for (change, (before, after)) in changes.iter_mut().zip(before.into_iter().zip(after)) {
+            change.before.sensitive = before;
+            change.after.sensitive = after;
+        }
+    }
+
+    /// Like [`Self::secrets`], for the file at `path`.
+    pub(in crate::project) fn secrets_at(&self, path: &Path) -> Vec<Span> {
+        self.file_at(path).map(|file| self.secrets(file)).unwrap_or_default()
     }
 
     /// Returns the spans of the secrets in `text`, the content of the file at `path`, for quoting it in

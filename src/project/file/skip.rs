@@ -9,6 +9,7 @@ use crate::lint::{Directives, Level};
 use crate::messages::{skipped_file, syntax_error};
 use crate::project::Project;
 use crate::project::discovery::RunScope;
+use crate::project::graph::is_embedded;
 use crate::project::not_hcl::target_of_link_stub;
 use crate::project::results::checked_file::{FileCheck, SingleCheck};
 use crate::project::stored_baseline::is_recorded_as_skipped;
@@ -81,6 +82,17 @@ impl ProjectFile {
     /// Checks whether the user has typed the file's name. Hooks and editors pass on whatever file they get.
     fn is_named_by_user(&self, scope: &RunScope, workspace: &Workspace) -> bool {
         self.entry.named && !scope.is_list_of_changes() && !workspace.is_in_editor()
+    }
+
+    /// Checks whether neither the formatter nor a fix may change the file, because other code embeds it and the user
+    /// hasn't asked for it. This searches the repository, so only ask about a file that would change.
+    pub(in crate::project) fn is_kept_for_embedding(&self, project: &Project) -> bool {
+        let Project { scope, workspace, .. } = project;
+        let config = &self.entry.config;
+
+        !self.is_named_by_user(scope, workspace)
+            && !config.settings.include.matches_by_name(config.for_globs(&self.key))
+            && is_embedded(&self.key, workspace.files())
     }
 
     /// Improves the help of the `first` syntax error in the file's `text` with what is known about the file as a whole.

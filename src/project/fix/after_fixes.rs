@@ -1,10 +1,8 @@
 //! The last step of `rf check --fix`: formats the fixed files in memory.
 
 use crate::diagnostic::edit::Safety;
-use crate::diagnostic::redact::SecretSource;
 use crate::project::discovery::discover::by_path;
 use crate::project::file::{FilePurpose, ProjectFile};
-use crate::project::secrets::carried_secrets;
 use crate::project::{Change, Fixes, Project, Text};
 use crate::sort;
 use foldhash::HashSet;
@@ -45,10 +43,7 @@ impl Project {
 
         // Formatting has moved the secrets, and the check has found their new spans.
         for change in &mut fixes.changes {
-            change.after.sensitive = match self.position(&change.path) {
-                Some(position) => self.secrets(&self.files[position]),
-                None => Vec::new(),
-            };
+            change.after.sensitive = self.secrets_at(&change.path);
         }
         paths
     }
@@ -59,7 +54,7 @@ impl Project {
             .files
             .iter()
             .filter(|file| {
-                file.purpose == FilePurpose::Requested && file.unformatted(&self.scope).is_some()
+                file.purpose == FilePurpose::Requested && file.unformatted(self).is_some()
             })
             .collect();
 
@@ -72,16 +67,14 @@ impl Project {
         let text = &*file.checked_for_format()?.file_check.report.text;
         let formatted = self.formatted_text(&file.entry.path, text, None)?;
 
-        let secrets = self.secrets(file);
-        let carried = carried_secrets(SecretSource { text, secrets: &secrets }, &[], &formatted);
-        self.carry_secrets(&formatted, &carried);
-
-        Some(Change {
+        let mut change = Change {
             path: file.entry.path.clone(),
             fixes: 0,
-            before: Text { text: text.to_owned(), sensitive: secrets },
+            before: Text { text: text.to_owned(), sensitive: Vec::new() },
             after: Text { text: formatted, sensitive: Vec::new() },
-        })
+        };
+        change.before.sensitive = self.carry_secrets_through(&change);
+        Some(change)
     }
 }
 

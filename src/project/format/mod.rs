@@ -18,12 +18,11 @@ use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::omission::SkipCause;
 use crate::fmt::canonical::Rejection;
 use crate::fmt::{Formatted, Formatter};
-use crate::lint::{Directives, Level, LintSet, Options, check_file, collect_directives};
+use crate::lint::{Directives, Level, collect_directives};
 use crate::schema::find::SchemaFailure;
 use crate::source::Source;
 use crate::source::atomic_write::{ReplaceError, Replacer};
 use crate::source::text::LineIndex;
-use crate::span::Span;
 use crate::syntax::directives::mentions_formatter;
 use crate::syntax::other_format::OtherFormat;
 use crate::text::PathText;
@@ -141,11 +140,22 @@ struct FormatBuffers {
 impl Project {
     /// Formats every requested file. Returns the files that were not formatted already and those
     /// with errors, in the order of their paths.
-    pub fn format(&self, mode: FormatMode) -> Vec<FormatOutcome> {
-        self.format_files(mode).into_iter().filter_map(FormatResult::into_public).collect()
+    pub fn format(&mut self, mode: FormatMode) -> Vec<FormatOutcome> {
+        let mut results = self.format_files(mode);
+        self.find_secrets_in_diffs(&mut results);
+        results.into_iter().filter_map(FormatResult::into_public).collect()
     }
 
-    /// Like [`Project::format`], with the causes of skipped files.
+    /// Marks the secrets on both sides of each change among the `results`, before they are shown as diffs.
+    pub(crate) fn find_secrets_in_diffs(&mut self, results: &mut [FormatResult]) {
+        let changes = results.iter_mut().filter_map(|result| match result {
+            FormatResult::Diff(change) => Some(change),
+            _ => None,
+        });
+        self.find_secrets_in_formatting(&mut Vec::from_iter(changes));
+    }
+
+    /// Like [`Project::format`], with the causes of skipped files. The secrets in changes aren't marked yet.
     pub(crate) fn format_files(&self, mode: FormatMode) -> Vec<FormatResult> {
         let replacer = Replacer::default();
         let files: Vec<&ProjectFile> = self.files_to_format().collect();
@@ -287,7 +297,12 @@ impl Project {
         text: &str,
         result: &Formatted,
     ) -> Option<SkipCause> {
-        why_not_formatted(&file.key, file.entry.file_type, text, result, self.workspace.files())
+        let files = self.workspace.files();
+        let would_change = matches!(result, Formatted::Changed(_) | Formatted::Rejected(_));
+
+        why_not_formatted(&file.key, file.entry.file_type, text, result, files).or_else(|| {
+            (would_change && file.is_kept_for_embedding(self)).then_some(SkipCause::Embedded)
+        })
     }
 
     /// Writes the new `text` of a file, or only describes the change, depending on `mode`.
@@ -314,10 +329,8 @@ impl Project {
                 Err(error) => FormatFailure::NotWritten(error).into(),
             },
             FormatMode::Diff => {
-                let with_spans =
-                    |text: String| Text { sensitive: self.find_schema_secrets(file, &text), text };
-                let before = with_spans(source.text.clone());
-                let after = with_spans(text);
+                let before = Text { text: source.text.clone(), sensitive: Vec::new() };
+                let after = Text { text, sensitive: Vec::new() };
                 FormatResult::Diff(Change { path, fixes: 0, before, after })
             }
         }
@@ -345,16 +358,6 @@ impl Project {
             file.explain_first_syntax_error(first, &text.text, overruled, self);
         }
         FormatFailure::Invalid { path: file.entry.path.clone(), text, errors }.into()
-    }
-
-    /// Returns the spans of the values in `text` that the schema of `file` marks as sensitive. A diff hides
-    /// no other secrets, so that it can be applied as a patch, like the output of `terraform fmt -diff`.
-    fn find_schema_secrets(&self, file: &ProjectFile, text: &str) -> Vec<Span> {
-        let subject = file.subject(&self.workspace.schemas);
-        let parsed = ParsedFile::new(text.into(), subject.file_type);
-        let (report, _) =
-            check_file(&parsed, Some(&subject), None, &LintSet::NONE.passes(Options::default()));
-        report.sensitive
     }
 }
 

@@ -14,6 +14,7 @@ mod tag_errors;
 
 pub(crate) use link_stub::target_of_link_stub;
 pub(crate) use old_terraform::may_be_for_0_11;
+pub(super) use rendered::is_rendered;
 
 use crate::db::{Files, ParsedFile, parent};
 use crate::diagnostic::Diagnostic;
@@ -56,7 +57,7 @@ pub(super) const fn closest_format(cause: SkipCause) -> OtherFormat {
 /// Checks whether the file at `path` can be valid HCL 2 without being read as such: `templatefile` renders it, or it
 /// belongs to a module for Terraform 0.11.
 pub(super) fn needs_its_quotes(path: &Path, file_type: FileType, files: Files<'_>) -> bool {
-    rendered::is_rendered(path, files) || is_in_old_module(path, file_type, files)
+    is_rendered(path, files) || is_in_old_module(path, file_type, files)
 }
 
 fn is_in_old_module(path: &Path, file_type: FileType, files: Files<'_>) -> bool {
@@ -112,7 +113,7 @@ impl SkipCandidate<'_> {
 
         // A template is plain text, in which `${` and `%{` have their meaning everywhere.
         let has_sequences = self.text.contains("${") || self.text.contains("%{");
-        if has_sequences && rendered::is_rendered(self.path, files) {
+        if has_sequences && is_rendered(self.path, files) {
             return Some(SkipCause::Rendered { program: "`templatefile`" });
         }
         if self.is_old_terraform(files) {

@@ -19,7 +19,7 @@ use std::sync::Arc;
 const OWN_DIRECTORY: [&str; 4] = ["path.module", "path.root", "path.cwd", "get_terragrunt_dir()"];
 
 /// Checks whether a file of the repository renders the file at `path`. Searches the repository.
-pub(super) fn is_rendered(path: &Path, files: Files<'_>) -> bool {
+pub(in crate::project) fn is_rendered(path: &Path, files: Files<'_>) -> bool {
     let Some(extension) = path.extension() else { return false };
     let pattern = files.repository(parent(path)).join("*").with_extension(extension);
     files.get::<RepositoryTemplates>(&pattern).matcher.is_match(path)

@@ -4,6 +4,7 @@
 //! | In | Hidden |
 //! | --- | --- |
 //! | any file | the values that its schema or [its language](crate::languages::interface::Analyzer::secrets) calls secret |
+//! | any file | the strings that are assigned to a name like `password` |
 //! | a text after fixes | also the literals that were secret before them, wherever they are now |
 //! | `rf-lint.toml` | the values of `variables` |
 //! | a [confidential](Files::is_confidential) file | all values, unless it is code that users have asked to check |
@@ -31,9 +32,11 @@ use crate::source::file_types::FileType;
 use crate::source::file_types::is_version_file;
 use crate::source::is_outside;
 use crate::source::path::in_current_directory;
-use crate::span::{Span, merged};
+use crate::span::{Span, merged, overlapping};
+use crate::syntax::markdown::MarkdownFile;
 use crate::syntax::misquoted::{add_possible_rests, with_attached_comment};
-use crate::syntax::named_values::literal_arguments;
+use crate::syntax::named_values::{literal_arguments, revealing_values_in_broken};
+use crate::syntax::secret_names::{is_named_like_secret, strings_named_like_secrets};
 use literals::revealing_parts;
 use std::path::Path;
 use std::sync::Arc;
@@ -45,6 +48,9 @@ pub(super) struct FileSecrets {
     pub(super) values: Vec<Span>,
     /// The parts that output masks. The names and the syntax in a value are not among them.
     pub(super) hidden: Vec<Span>,
+    /// Those parts without the strings that only their names suggest to be secret. A message about such a string stays
+    /// as it is, unless it quotes the string.
+    sensitive: Vec<Span>,
 }
 
 impl Derived for FileSecrets {
@@ -55,7 +61,8 @@ impl Derived for FileSecrets {
         // A link can lead to any file, and a syntax error would quote it.
         let is_broken = report.diagnostics.iter().any(|found| is_syntax_error(found));
         if is_broken && is_outside(path, &files.repository(parent(path))) {
-            return Self { values: whole_text_spans(text), hidden: whole_text_spans(text) };
+            let all = whole_text_spans(text);
+            return Self { values: all.clone(), hidden: all.clone(), sensitive: all };
         }
 
         let mut values = SecretValues::find(path, &report, is_broken, files);
@@ -65,14 +72,40 @@ impl Derived for FileSecrets {
             values.hidden_whole.append(&mut values.in_code);
         }
 
-        let mut hidden = values.hidden_parts(text);
+        let mut sensitive = values.hidden_parts(text);
+        if is_broken && report.file_type != FileType::MARKDOWN {
+            let guessed = revealing_values_in_broken(text, &is_named_like_secret);
+            sensitive.extend(guessed.into_iter().map(|part| with_attached_comment(text, part)));
+        }
+
+        let mut hidden = [sensitive.clone(), named_strings(text, report.file_type)].concat();
         if let Some(carried) = files.option::<CarriedSecrets>() {
-            hidden.extend(carried.spans_in(text));
+            let carried = carried.spans_in(text);
+            let named = merged(hidden.clone());
+            sensitive.extend(carried.iter().filter(|span| overlapping(&named, **span).is_empty()));
+            hidden.extend(carried);
         }
 
         let all_values = [values.hidden_whole, values.in_code].concat();
-        Self { values: merged(all_values), hidden: merged(hidden) }
+        Self { values: merged(all_values), hidden: merged(hidden), sensitive: merged(sensitive) }
     }
+}
+
+/// Returns the literal parts of the strings in a file that are assigned to a name like `password`.
+fn named_strings(text: &str, file_type: FileType) -> Vec<Span> {
+    let in_code = |code: &str| -> Vec<Span> {
+        let strings = strings_named_like_secrets(code).into_iter();
+        strings.flat_map(|string| revealing_parts(code, string)).collect()
+    };
+    if file_type != FileType::MARKDOWN {
+        return in_code(text);
+    }
+
+    let mut spans = Vec::new();
+    for block in MarkdownFile::parse(text).blocks {
+        spans.extend(in_code(&block.code).into_iter().map(|span| block.in_file(span)));
+    }
+    spans
 }
 
 /// The spans of the secret values in a file, by how much of a value is hidden.

@@ -1,7 +1,7 @@
 //! The last step before a diagnostic is shown: withholds the texts and fixes that may show a secret, and masks the
 //! secrets in the related files.
 
-use super::{spans_to_hide, whole_text_spans, with_hidden};
+use super::{FileSecrets, spans_to_hide, whole_text_spans, with_hidden};
 use crate::db::Files;
 use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::name_remedies::{ESCAPE_HELP, starts_interpolation};
@@ -14,12 +14,20 @@ use crate::messages::{unknown_attribute, unknown_function, unknown_symbol};
 use crate::span::{Span, merged, overlapping};
 use crate::syntax::lexer::lex;
 use crate::syntax::misquoted::{QUOTES, lone_words};
-use foldhash::HashMap;
+use foldhash::{HashMap, HashSet};
 use std::path::Path;
 use std::sync::Arc;
 
 /// The help for a string without the right quotes, when the string itself can't be shown.
 const QUOTES_HELP: &str = "use double quotes for a string: `\"…\"`";
+
+/// The secrets of a file that is hidden entirely. They include its end, because a syntax error can be right behind the
+/// text that it quotes.
+const EVERYTHING: &[Span] = &[Span { start: 0, end: u32::MAX }];
+
+/// Number of bytes that a text has to share with a secret to be taken for a quotation. A message can shorten a value, or
+/// name a part of it. A secret with escapes has another spelling there, so it's always assumed to be quoted.
+const FRAGMENT_LENGTH: usize = 4;
 
 /// Removes the secrets from the diagnostics of one file.
 pub(crate) struct Redactor<'a> {
@@ -47,8 +55,6 @@ impl<'a> Redactor<'a> {
         secrets: &'a [Span],
         files: Files<'a>,
     ) -> Self {
-        // If the whole file is secret, so is its end: a syntax error can be right behind the text that it quotes.
-        const EVERYTHING: &[Span] = &[Span { start: 0, end: u32::MAX }];
         let secrets = if secrets == whole_text_spans(text) { EVERYTHING } else { secrets };
 
         Self {
@@ -70,10 +76,12 @@ impl<'a> Redactor<'a> {
         hide_related_labels(diagnostic.text_mut());
         let rewrites_secret = self.hide_rewritten_code(diagnostic.text_mut());
 
-        if !self.is_about_name(diagnostic) {
+        if self.is_about_name(diagnostic) {
+            if !rewrites_secret {
+                return;
+            }
+        } else if self.quotes_secret(diagnostic) {
             self.source.hide_texts(diagnostic.text_mut());
-        } else if !rewrites_secret {
-            return;
         }
 
         // The title of a migration only has names.
@@ -90,6 +98,42 @@ impl<'a> Redactor<'a> {
         {
             diagnostic.text_mut().set_help(help);
         }
+    }
+
+    /// Checks whether the texts of a diagnostic have to be withheld.
+    ///
+    /// Any text about a sensitive value may reveal something of it. But a name like `token` is only a hint, and too
+    /// common to take the message from every diagnostic at its string.
+    fn quotes_secret(&self, diagnostic: &Diagnostic) -> bool {
+        if !self.source.may_be_quoted_by(diagnostic) {
+            return false;
+        }
+
+        let sensitive = &self.files.get::<FileSecrets>(self.path).sensitive;
+        is_syntax_error(diagnostic)
+            || self.source.secrets == EVERYTHING
+            || SecretSource { secrets: sensitive, ..self.source }.may_be_quoted_by(diagnostic)
+            || self.repeats_secret(diagnostic)
+    }
+
+    /// Checks whether a text of a diagnostic has any fragment of a secret that it points at.
+    fn repeats_secret(&self, diagnostic: &Diagnostic) -> bool {
+        let SecretSource { text, secrets } = self.source;
+        let labels = diagnostic.related.iter().map(|related| &related.message);
+        let texts = [&diagnostic.message, &diagnostic.label].into_iter().chain(&diagnostic.help);
+        let shown =
+            texts.chain(labels).map(|text| text.to_lowercase()).collect::<Vec<_>>().join("\n");
+        let fragments: HashSet<&[u8]> = shown.as_bytes().windows(FRAGMENT_LENGTH).collect();
+
+        let mut places = diagnostic.places();
+        places.any(|place| {
+            overlapping(secrets, place).iter().any(|secret| {
+                let secret = text[secret.range()].trim_matches('"').to_lowercase();
+                shown.contains(&secret)
+                    || secret.contains('\\')
+                    || secret.as_bytes().windows(FRAGMENT_LENGTH).any(|it| fragments.contains(it))
+            })
+        })
     }
 
     /// Returns a help that quotes nothing, if the diagnostic points at a secret whose quotes look wrong.

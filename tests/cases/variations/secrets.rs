@@ -94,6 +94,7 @@ impl Secrecy {
         outputs.extend(reports(&dir));
         outputs.extend(fs::read_to_string(dir.path("rf-baseline.jsonl")));
         outputs.push(inlay_hints(&dir, literal.path));
+        outputs.extend(format_diff(&dir, literal));
 
         // SARIF starts with the pages of all lints, whose examples can have the same string.
         let secret = literal.text.trim_matches('"');
@@ -102,6 +103,18 @@ impl Secrecy {
         faults.extend(leak.map(|line| format!("{secret:?} is in {line}")));
         faults
     }
+}
+
+/// Returns the output of `rf fmt --diff` once the lines with a `literal` are unformatted.
+fn format_diff(dir: &TestDir, literal: &Literal<'_>) -> [String; 2] {
+    for path in [literal.path, "terraform.tfvars"] {
+        if let Ok(text) = fs::read_to_string(dir.path(path)) {
+            dir.write(path, text.replace(literal.text, &format!("  {}", literal.text)));
+        }
+    }
+
+    let run = dir.rf(&["fmt", "--diff"]);
+    [run.out, run.err]
 }
 
 /// Returns the command that prints the default format and writes the other [`reports`].

@@ -5,6 +5,7 @@ mod cases;
 #[cfg(unix)]
 mod ci_job;
 mod deprecations;
+mod embedded_files;
 mod full_style;
 mod installed;
 mod migrations;

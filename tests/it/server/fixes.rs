@@ -45,6 +45,19 @@ fn a_file_with_syntax_errors_is_not_formatted() {
 }
 
 #[test]
+fn an_embedded_file_is_neither_formatted_nor_fixed() {
+    let mut client = Client::new(&[("main.tf", "output \"a\" {\n  value = file(\"a.hcl\")\n}\n")]);
+    client.open("a.hcl", "a   = b.0\n");
+    assert_eq!(format(&mut client, "a.hcl"), Value::Null);
+
+    let actions = client.actions("a.hcl", None);
+    assert_eq!(
+        Vec::from_iter(actions.iter().map(|it| &it["title"])),
+        ["Allow `legacy-index` here"]
+    );
+}
+
+#[test]
 fn each_fix_is_a_code_action() {
     let mut client = Client::new(&[]);
     let text = indoc! {"

@@ -24,9 +24,9 @@ pub(crate) use texts::{
 pub(super) use values::values_in_file;
 
 use super::unit::UnitPlace;
-use crate::db::Files;
+use crate::db::{Files, ParsedFile};
 use crate::diagnostic::omission::{OmissionReason, UncheckedValues};
-use crate::languages::interface::{PathCollector, UnitEdge};
+use crate::languages::interface::{Embeddings, PathCollector, UnitEdge};
 use crate::semantic::types::{CauseTable, ObjectField, StepBudget, Type};
 use crate::syntax::document::{Document, Node, ValueTree};
 use choices::BranchChoices;
@@ -282,6 +282,19 @@ impl UnitConfig<'_> {
             collector.add_item(item, &item.name());
         }
         edges.into_iter().collect()
+    }
+
+    /// Adds the paths of the files that the configuration embeds, with and without environment variables.
+    pub(crate) fn add_embeddings(self, found: &mut Embeddings) {
+        let file = self.files.get::<ParsedFile>(self.file);
+        let Some(document) = file.document() else { return };
+
+        for env_variables in [EnvVariables::Unknown, EnvVariables::Unset] {
+            for item in document.top_level().iter() {
+                let mut state = EvaluationState { env_variables, ..EvaluationState::default() };
+                found.add_item(item, self.place.directory, &mut ConfigScope::new(self, &mut state));
+            }
+        }
     }
 
     /// Returns the file that the value of an attribute names, if no environment variable is set.

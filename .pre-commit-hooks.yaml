@@ -4,7 +4,7 @@
 # run. `rf-check` and `rf-lint` also get templates, data files and settings, and check the files that depend
 # on them. They do not get all files, since `rf` takes a file such as `app.conf` for HCL if it is named.
 
-# These install the wheel that pyproject.toml requires.
+# These need the path of a wheel in `additional_dependencies`.
 - id: rf-check-all-wheel
   name: rf check
   description: Check the format and the code of the whole repository

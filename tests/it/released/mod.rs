@@ -58,10 +58,12 @@ fn spellings_that_the_help_omits_are_accepted() {
     }
 }
 
+/// Anyone can register the name of the wheel until it's published.
 #[test]
-fn hooks_install_the_wheel_of_this_version() {
-    let requirement = concat!("\"rf-hcl==", env!("CARGO_PKG_VERSION"), "\"");
-    assert!(include_str!("../../../pyproject.toml").contains(requirement));
+fn wheel_hooks_require_no_package() {
+    let manifest: toml::Table = include_str!("../../../pyproject.toml").parse().unwrap();
+    let keys: Vec<_> = manifest["project"].as_table().unwrap().keys().collect();
+    assert_eq!(keys, ["name", "version"]);
 }
 
 #[test]

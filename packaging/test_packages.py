@@ -181,7 +181,7 @@ def test_action_downloads_and_checks_with_the_configuration(download, config, ar
     Path("tidy.hcl").write_text("a = 1\n")
     Path(config).write_text('[files]\nexclude = ["ugly.hcl"]\n')
     runner = {"RUNNER_TEMP": os.getcwd(), "GITHUB_WORKSPACE": os.getcwd(), "GITHUB_PATH": "added-paths"}
-    env = runner | {"RF_PATHS": ".", "RF_FMT": "True"}
+    env = runner | {"RF_PATHS": ".", "RF_FMT": "True", "RF_CHECK": "true"}
     log = run("bash", (ROOT / ".ci/action").as_posix(), status=status, RF_ARGS=args, **env)
     assert Path("added-paths").read_text() == f"{os.getcwd()}/rf/bin\n"
     assert ("::error file=ugly.hcl," in log) == bool(status)

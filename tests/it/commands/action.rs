@@ -24,7 +24,7 @@ fn run_action(dir: &TestDir, variables: &[(&str, &str)]) -> Run {
         .current_dir(dir.path(""))
         .env("RUNNER_TEMP", runner)
         .env("GITHUB_PATH", dir.path(".git/path"))
-        .envs([("RF_PATHS", "."), ("RF_FMT", "true"), ("RF_ARGS", "")])
+        .envs([("RF_PATHS", "."), ("RF_FMT", "true"), ("RF_CHECK", "true"), ("RF_ARGS", "")])
         .envs(variables.iter().copied());
     finish(bash.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped()), b"")
 }
@@ -57,4 +57,21 @@ fn later_steps_find_the_program() {
 
     let directory = dir.path(".git/runner/rf/bin");
     assert_eq!(dir.read(".git/path"), format!("{}\n", directory.display()).repeat(2));
+}
+
+#[test]
+#[ignore = "needs bash"]
+fn switches_are_true_or_false() {
+    let dir = TestDir::new(&[("app.hcl", "port=80\n")]);
+    run_action(&dir, &[("RF_FMT", "True")]).status(1);
+    run_action(&dir, &[("RF_FMT", "FALSE")]).status(0);
+
+    for (variable, input) in [("RF_FMT", "`fmt`"), ("RF_CHECK", "`check`")] {
+        for value in ["yes", "off", "1", "", "true\n::warning::a"] {
+            let run = run_action(&dir, &[(variable, value)]).status(2);
+            assert!(run.out.starts_with("::error") && run.out.contains(input), "{run:?}");
+            assert_eq!(run.out.lines().count(), 1, "{run:?}");
+        }
+    }
+    run_action(&dir, &[("RF_CHECK", "false"), ("RF_FMT", "yes")]).status(2);
 }

@@ -42,6 +42,10 @@ pub(crate) fn with_hcl1_note(help: Option<&str>) -> String {
     }
 }
 
+/// The help for a variable file that is only checked because a module loads it.
+pub(crate) const IGNORED_FILE_HELP: &str =
+    "Git ignores this file, but Terraform loads it; pass it on the command line to see the line";
+
 /// Returns the help for a file that only contains the path of a `target`.
 pub(crate) fn link_stub_help(target: &str) -> String {
     format!(

@@ -200,12 +200,13 @@ impl Project {
         self.files.requested().map(|file| &*file.entry.path)
     }
 
-    /// Like [`Self::paths`], but includes the files that a change affects, unless they are skipped.
+    /// Like [`Self::paths`], but includes the files that a change affects and broken ignored files, unless they are skipped.
     pub(crate) fn checked_paths(&self) -> impl Iterator<Item = &Path> {
-        let is_affected = |file: &&ProjectFile| {
-            matches!(file.purpose, FilePurpose::Affected(_)) && file.checked().is_some()
+        let is_added = |file: &&ProjectFile| {
+            matches!(file.purpose, FilePurpose::Affected(_) | FilePurpose::IgnoredValues)
+                && file.checked().is_some()
         };
-        self.paths().chain(self.files.iter().filter(is_affected).map(|file| &*file.entry.path))
+        self.paths().chain(self.files.iter().filter(is_added).map(|file| &*file.entry.path))
     }
 
     /// Returns the requested files and directories that could not be read.

@@ -96,6 +96,8 @@ pub(crate) struct UnitReport {
     pub(crate) unread: Vec<PathBuf>,
     /// Members that a search for HCL files does not find.
     pub(crate) attachments: Vec<PathBuf>,
+    /// Variable files that a run of the unit definitely loads, even if Git ignores them.
+    pub(crate) variable_files: Vec<PathBuf>,
     pub(crate) omissions: Omissions,
 }
 

@@ -1,6 +1,7 @@
 //! The analyzer of Terragrunt. Each configuration file is checked on its own, so a `unit` in this file is
 //! the path of a configuration. Generated files are checked as a part of their Terraform module.
 
+use super::arguments::possibly_ignored_files;
 use super::checks::{reason_for_unchecked_inputs, report_unit_failures};
 use super::model::stacks::find_stack_file;
 use super::{ConfigReaders, TERRAGRUNT, TerragruntUnit};
@@ -86,7 +87,9 @@ impl Analyzer for Terragrunt {
             report_expansion(unit, &mut report, files);
         }
 
-        if files.get::<TerragruntUnit>(parent(unit)).is_configured_by(unit) {
+        let model = files.get::<TerragruntUnit>(parent(unit));
+        if model.is_configured_by(unit) {
+            report.variable_files = possibly_ignored_files(&model, files);
             attach_broken_lock_file(parent(unit), files, &mut report);
             if let Some(reason) = reason_for_unchecked_inputs(unit, files) {
                 report.omissions.add(OmissionKind::Unit, reason, None);

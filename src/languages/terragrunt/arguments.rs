@@ -15,11 +15,12 @@ use super::model::merge_strategy::{MergeStrategy, MergedFile};
 use super::model::unit::UnitPlace;
 use super::{TerragruntUnit, UnitIndex};
 use crate::config::terraform::InlineVariable;
-use crate::db::{Derived, Files, ParsedFile};
+use crate::db::{Derived, EntryKind, Files, ParsedFile};
 use crate::diagnostic::omission::FileUnavailability;
 use crate::languages::terraform::deployment::ValueSource;
 use crate::languages::terraform::deployment::stack_instance::StackInstance;
 use crate::languages::terraform::deployment::unit_files::{CopiedEntry, UnitFiles};
+use crate::languages::terraform::environments::value_files::automatic_value_files;
 use crate::languages::terraform::evaluation::copied_variable_files;
 use crate::languages::terraform::model::UNKNOWN_NAME;
 use crate::semantic::types::{Marks, Type};
@@ -90,6 +91,24 @@ pub(super) fn value_sources(
     sources.extend(copied_variable_files(unit, evaluator.files).into_iter().map(ValueSource::File));
     sources.extend(arguments);
     Some(sources)
+}
+
+/// Returns the variable files that a unit gives to its module, unless Git can't ignore any of them.
+pub(super) fn possibly_ignored_files(unit: &TerragruntUnit, files: Files<'_>) -> Vec<PathBuf> {
+    // Fast path: skip the evaluation for the many units that pass no files.
+    let may_pass_files = |config: &MergedFile| {
+        let text = files.text(&config.path).unwrap_or_default();
+        text.contains("var_files") || text.contains("var-file")
+    };
+    let has_ignored_file = automatic_value_files(&unit.directory, files)
+        .iter()
+        .any(|path| files.is_ignored(path, EntryKind::File));
+    if !has_ignored_file && !unit.merged.iter().any(may_pass_files) {
+        return Vec::new();
+    }
+
+    let sources = value_sources(unit, &UnitEvaluator::new(files)).unwrap_or_default();
+    sources.iter().filter_map(|source| source.path().map(Path::to_owned)).collect()
 }
 
 /// The variable files that the units of a repository give to their modules.

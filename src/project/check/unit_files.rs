@@ -1,13 +1,14 @@
-//! Handles the files that the check of a unit comes across: attachments, and files that could not be read.
+//! Handles the files that the check of a unit comes across: attachments, ignored variable files, and unreadable files.
 //!
 //! An attachment is a file of a unit that a search for HCL files does not find, such as `.terraform.lock.hcl`.
 
-use crate::db::FileText;
+use crate::db::{EntryKind, FileText, parent};
 use crate::languages::interface::UnitReport;
 use crate::project::discovery::discover::{LeavesOut, discover};
 use crate::project::discovery::walk::without_leading_dot;
-use crate::project::file::{ChangeEffect, FilePurpose};
+use crate::project::file::{ChangeEffect, FilePurpose, is_variable_file_syntax_error};
 use crate::project::{Problem, Project};
+use crate::source::is_outside;
 use std::path::{Path, PathBuf};
 
 impl Project {
@@ -27,6 +28,43 @@ impl Project {
                     .add_found(shown_path, FilePurpose::Affected(ChangeEffect::Dependent));
             }
         }
+    }
+
+    /// Adds the ignored variable files of a unit that have syntax errors. A search skips them, but Terraform doesn't.
+    pub(super) fn add_broken_variable_files(&mut self, report: &UnitReport) {
+        // An editor checks an ignored file once it's opened.
+        if report.variable_files.is_empty() || self.workspace.is_in_editor() {
+            return;
+        }
+        let covers_unit = self.scope.changed.is_some() || self.scope.is_searched(&report.unit);
+
+        for path in &report.variable_files {
+            if self.files.position(path).is_none()
+                && (covers_unit || self.scope.is_searched(path))
+                && self.is_broken_ignored_file(path, &report.unit)
+            {
+                let shown_path = self
+                    .path_in_searched_directory(path)
+                    .unwrap_or_else(|| self.workspace.files().shown_with_dots(path));
+                self.discovery().add_found(shown_path, FilePurpose::IgnoredValues);
+            }
+        }
+    }
+
+    /// Checks for a file with syntax errors in the repository of `unit` that is ignored, but not excluded.
+    fn is_broken_ignored_file(&self, path: &Path, unit: &Path) -> bool {
+        let files = self.workspace.files();
+        if !files.is_ignored(path, EntryKind::File) || files.is_excluded(path) {
+            return false;
+        }
+
+        // A flag, a declaration, or a symlink can name any file.
+        let directory = if unit.is_dir() { unit } else { parent(unit) };
+        if is_outside(path, &files.repository(directory)) {
+            return false;
+        }
+        let report = files.engine().file_report(path, files);
+        report.diagnostics.iter().any(|diagnostic| is_variable_file_syntax_error(diagnostic))
     }
 
     /// Returns the absolute `path` as a search would show it, if it is in a searched directory.

@@ -72,6 +72,8 @@ impl ProjectFile {
             Some(Refusal::SymlinkToOutside)
         } else if self.purpose == FilePurpose::Dependency {
             Some(self.why_not_requested(project))
+        } else if self.purpose == FilePurpose::IgnoredValues {
+            Some(Refusal::ExcludedFile)
         } else if self.is_generated() {
             Some(Refusal::MarkedAsGenerated)
         } else if checked.fix_hazards.is_pinned {

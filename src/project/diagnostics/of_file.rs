@@ -10,7 +10,10 @@ use crate::lint::{Level, LintDeclaration, ParenthesisCheck, ReportFilter, add_fr
 use crate::messages::skipped_file;
 use crate::project::Project;
 use crate::project::file::skip::FileSkip;
-use crate::project::file::{CheckState, FileDiagnostics, FullDiagnostics, ProjectFile};
+use crate::project::file::{
+    CheckState, FileDiagnostics, FilePurpose, FullDiagnostics, ProjectFile,
+    is_variable_file_syntax_error,
+};
 use crate::project::results::checked_file::{CheckedFile, FileCheck, OtherRelease};
 use std::cell::LazyCell;
 use std::sync::Arc;
@@ -82,6 +85,9 @@ impl ProjectFile {
         };
 
         let mut diagnostics = filter.apply(diagnostics);
+        if self.purpose == FilePurpose::IgnoredValues {
+            diagnostics.retain(|diagnostic| is_variable_file_syntax_error(diagnostic));
+        }
         diagnostics.retain(|diagnostic| {
             !settings.unselected.contains(&diagnostic.lint) && !is_suppressed_elsewhere(diagnostic)
         });

@@ -90,8 +90,11 @@ impl FileList {
         if entry.named {
             workspace.add_file(&key);
         }
-        let request = RequestedFile { shown: entry.path.clone(), is_named: entry.named };
-        workspace.set_request(&key, Some(request));
+        // Units keep treating an ignored file as one that the user hasn't asked to see.
+        if purpose != FilePurpose::IgnoredValues {
+            let request = RequestedFile { shown: entry.path.clone(), is_named: entry.named };
+            workspace.set_request(&key, Some(request));
+        }
 
         let style = if entry.config.is_default() {
             FmtStyle::default().with_canonical(has_canonical_flag(workspace.files()))

@@ -21,6 +21,7 @@ use crate::diagnostic::Diagnostic;
 use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::omission::SkipCause;
 use crate::lint::{Level, is_error, is_syntax_error};
+use crate::messages::unknown_block;
 use crate::schema::find::{Schemas, Subject};
 use crate::source::file_types::is_backend_file;
 use crate::source::path::SharedPath;
@@ -60,6 +61,8 @@ pub(super) enum FilePurpose {
     Affected(ChangeEffect),
     /// A requested module or unit needs it for an upgrade. It is reported, but not written.
     Dependency,
+    /// It is a variable file that Git ignores and a unit loads. Only its syntax errors are reported, and it isn't written.
+    IgnoredValues,
 }
 
 /// The way in which a change affects another file. It decides which diagnostics of that file are reported.
@@ -100,6 +103,11 @@ impl CheckState {
             Self::Unchecked | Self::Failed => true,
         }
     }
+}
+
+/// Checks whether a diagnostic means that Terraform can't parse a variable file. A block usually lacks its `=`.
+pub(super) fn is_variable_file_syntax_error(diagnostic: &Diagnostic) -> bool {
+    is_syntax_error(diagnostic) || diagnostic.lint == unknown_block::NAME
 }
 
 /// The diagnostics of one file.

@@ -1,6 +1,6 @@
 //! Requested files that are neither checked nor formatted.
 
-use super::ProjectFile;
+use super::{FilePurpose, ProjectFile};
 use crate::db::Workspace;
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::omission::SkipCause;
@@ -106,6 +106,11 @@ impl ProjectFile {
     ) {
         if let Some(target) = target_of_link_stub(&self.key, text, project.workspace.files()) {
             first.help = Some(syntax_error::link_stub_help(target));
+            return;
+        }
+
+        if self.purpose == FilePurpose::IgnoredValues {
+            first.help.get_or_insert_with(|| syntax_error::IGNORED_FILE_HELP.into());
             return;
         }
 

@@ -21,6 +21,7 @@ use crate::project::not_hcl::{SkipCandidate, may_be_for_0_11};
 use crate::project::pinned::is_pinned;
 use crate::project::secrets::FileSecrets;
 use crate::source::file_types::Semantics;
+use crate::span::Span;
 use crate::version::MinorRelease;
 use std::path::Path;
 use std::sync::Arc;
@@ -149,7 +150,7 @@ impl Derived for CheckedFile {
             || !from_unit.is_empty()
             || files.option::<UpgradeRun>().is_some();
         let secrets = if may_be_reported {
-            FileSecrets::clone(&files.get(path))
+            secrets_in_diagnostics(path, &file_check.report.text, files)
         } else {
             FileSecrets::default()
         };
@@ -172,6 +173,17 @@ impl Derived for CheckedFile {
             other_release,
         }
     }
+}
+
+/// Returns the secrets that the diagnostics of a file have to redact.
+fn secrets_in_diagnostics(path: &Path, text: &str, files: Files<'_>) -> FileSecrets {
+    let mut secrets = FileSecrets::clone(&files.get(path));
+
+    // Nobody has asked to see this file, and after a syntax error, part of a secret can look like a name.
+    if !files.is_requested(path) && files.is_confidential(path) {
+        secrets.hidden = vec![Span::new(0, text.len())];
+    }
+    secrets
 }
 
 /// Returns the report of the unit that the file at `path` belongs to, if it has one.

@@ -21,6 +21,16 @@ pub(crate) fn hidden_value_files(directory: &Path, files: Files<'_>) -> Vec<Path
         .collect()
 }
 
+/// Returns the variable files in `directory` that Terraform loads by itself, including the hidden ones.
+pub(crate) fn automatic_value_files(directory: &Path, files: Files<'_>) -> Vec<PathBuf> {
+    let listing = files.get::<Listing>(directory);
+    let entries = listing.entries.iter().chain(&listing.hidden);
+    entries
+        .filter(|entry| entry.kind != EntryKind::Directory && is_loaded_automatically(&entry.path))
+        .map(|entry| entry.path.clone())
+        .collect()
+}
+
 /// Collects the variable files up to `depth` levels below `directory`.
 pub(super) fn collect_files_below(
     directory: &Path,

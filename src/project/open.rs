@@ -2,6 +2,7 @@
 
 use super::affected::RunChange;
 use super::diagnostics::baseline::Baselines;
+use super::discovery::unrelated::is_foreign_json;
 use super::discovery::{PathFilter, RunScope, UncheckedReason, discover, is_unrelated};
 use super::file::config_errors;
 use super::file::list::FileList;
@@ -179,6 +180,7 @@ impl Project {
             return false;
         }
         is_unrelated(&file.entry, &self.scope, &self.workspace)
+            || is_foreign_json(&file.entry, &self.scope, &self.workspace)
     }
 
     /// Sets `texts` and requests their files, except for configurations.

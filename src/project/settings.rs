@@ -1,6 +1,7 @@
 //! The effective settings of a file, for `rf lint --show-settings`.
 
 use super::discovery::discover::{self, FileEntry, LeavesOut, SearchBounds};
+use super::discovery::unrelated::is_foreign_json;
 use super::discovery::{PathFilter, UncheckedReason, has_other_format};
 use super::file::CheckState;
 use super::formatter::file_formatter::style_of;
@@ -112,15 +113,16 @@ impl Project {
             return None;
         }
 
+        let entry =
+            FileEntry { named: false, ..FileEntry::by_name(path.to_owned(), &self.workspace) };
         let reason = if let Some(reason) = PathFilter::here(finder).why_left_out(&absolute) {
             reason
         } else if absolute.strip_prefix(&start).is_ok_and(is_hidden) {
             UncheckedReason::Hidden
-        } else if has_other_format(
-            &FileEntry::by_name(path.to_owned(), &self.workspace),
-            &self.workspace,
-        ) {
+        } else if has_other_format(&entry, &self.workspace) {
             UncheckedReason::OtherFormat
+        } else if is_foreign_json(&entry, &self.scope, &self.workspace) {
+            UncheckedReason::ForeignJson
         } else if self.search_finds_with_ignored(&start, &absolute) {
             UncheckedReason::Ignored
         } else {

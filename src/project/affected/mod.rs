@@ -11,7 +11,6 @@ use super::analyzers;
 use super::discovery::discover::SearchOutcome;
 use super::discovery::error::Problem;
 use super::discovery::scope::Subdirectories;
-use super::discovery::unrelated::is_foreign_json;
 use super::file::{ChangeEffect, FileDiscovery, FilePurpose};
 use super::formatter::file_formatter::style_of;
 use super::graph::UnitGraph;
@@ -88,9 +87,7 @@ impl FileDiscovery<'_> {
         let discovered = self.scope.discover(&repositories, self.workspace).discovered;
         let mut governed = Vec::new();
         for entry in discovered.files {
-            if let Some(effect) = settings.effect_on(&entry.path, files)
-                && !is_foreign_json(&entry, self.scope, self.workspace)
-            {
+            if let Some(effect) = settings.effect_on(&entry.path, files) {
                 governed.push((files.shown_with_dots(&entry.path), effect));
             }
         }

@@ -35,6 +35,8 @@ pub(crate) enum UncheckedReason {
     UnknownName,
     #[error("it has another format, so only a glob that ends in its name or extension adds it")]
     OtherFormat,
+    #[error("it belongs to another program: it has no Rootform block and is not in a source root")]
+    ForeignJson,
     /// The search finds the file, but the check skips it.
     #[error("it {0}")]
     Skipped(SkipCause),

@@ -2,7 +2,7 @@
 
 use super::discover::{self, FileEntry, LeavesOut, SearchBounds, SearchOutcome, discover_with};
 use super::error::{Problem, ProblemKind};
-use super::unrelated::has_other_format;
+use super::unrelated::{has_other_format, is_foreign_json};
 use crate::db::{EntryKind, Storage, Workspace, parent};
 use crate::languages::rootform::analyzer::is_confined;
 use crate::project::{Overrides, RunOptions};
@@ -167,11 +167,12 @@ impl RunScope {
         let mut outcome = discover_with(paths, &self.search_options(leaves_out, workspace), bounds);
         let SearchOutcome { discovered, duplicates, .. } = &mut outcome;
 
-        // Only a glob that ends in `*` can have matched a file of another format.
         let is_wanted = |entry: &FileEntry| {
-            entry.named
-                || !entry.config.may_take_any_format()
-                || !has_other_format(entry, workspace)
+            // Only a glob that ends in `*` can have matched a file of another format.
+            let is_other_format = !entry.named
+                && entry.config.may_take_any_format()
+                && has_other_format(entry, workspace);
+            !is_other_format && !is_foreign_json(entry, self, workspace)
         };
         discovered.files.retain(is_wanted);
         duplicates.retain(is_wanted);

@@ -9,7 +9,6 @@ use crate::languages::terraform::environments::declared::{all_tables, missing_fi
 use crate::lint::{Directives, Level};
 use crate::project::discovery::discover::{Discovered, FileEntry, SearchOutcome};
 use crate::project::discovery::scope::RunScope;
-use crate::project::discovery::unrelated;
 use crate::project::discovery::unrelated::{is_lookalike, is_unrelated};
 use std::path::{Path, PathBuf};
 
@@ -86,9 +85,6 @@ impl FileDiscovery<'_> {
 
         for entry in entries {
             if has_config_errors && entry.has_invalid_config(self.workspace) {
-                continue;
-            }
-            if unrelated::is_foreign_json(&entry, self.scope, self.workspace) {
                 continue;
             }
 

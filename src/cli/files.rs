@@ -13,7 +13,7 @@ use crate::project::{OpenError, Overrides, Problem, Project, RunOptions, Stdin, 
 use crate::source::file_types::FileType;
 use crate::source::is_url;
 use crate::text::{PathText, listed};
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 /// The input of a command.
@@ -105,6 +105,10 @@ pub(super) fn open(
 ) -> Result<CommandInput, Status> {
     if reads_stdin(args).map_err(|error| output.usage_error(error))? {
         return open_stdin(args, options, output);
+    }
+
+    if meaning == PathMeaning::Changed {
+        reject_joined_paths(&args.paths, output)?;
     }
 
     let progress = Progress::for_search();
@@ -261,34 +265,54 @@ fn warn_of_mistaken_deletions(project: &Project, args: &FileArgs, output: &mut C
         ));
         output.help("run `rf` in the repository root, or pass `--relative` to `git diff`");
     }
+}
 
-    if let Some(parts) = args.paths.iter().find_map(|path| split_joined_paths(path)) {
-        output.warning(&format!(
-            "the argument that contains {} is treated as a single deleted file",
-            listed(&parts, "and")
-        ));
-        output.help("pass each path as its own argument, without quotes around `$(git diff …)`");
-    }
+/// Rejects a list of changed paths in one argument. It would be treated as a deleted file, and nothing would be checked.
+fn reject_joined_paths(paths: &[PathBuf], output: &mut CommandOutput) -> Result<(), Status> {
+    let Some(parts) = paths.iter().find_map(|path| split_joined_paths(path)) else { return Ok(()) };
+
+    let status = output.usage_error(&format!(
+        "expected one path per argument, found a list with {}",
+        listed(&parts, "and")
+    ));
+    output.help("pass each path as its own argument, without quotes around `$(git diff …)`");
+    Err(status)
 }
 
 /// Returns the paths in an argument like `"$(git diff --name-only)"`, unless it's a single path.
 fn split_joined_paths(argument: &Path) -> Option<Vec<&str>> {
     let text = argument.to_str()?;
     let has_lines = text.contains(['\n', '\r']);
-    let separators: &[char] = if has_lines { &['\n', '\r'] } else { &[' ', '\t', ','] };
+    let separators: &[char] = if has_lines { &['\n', '\r'] } else { &[' ', '\t', ',', ';'] };
     if !text.contains(separators) || argument.exists() {
         return None;
     }
 
     let parts: Vec<&str> = text.split(separators).filter(|part| !part.is_empty()).collect();
-    let exists = |part: &&str| Path::new(part).exists();
-    let existing = parts.iter().copied().filter(exists).count();
+    let is_list = !parts.is_empty() && (has_lines || are_separate_paths(&parts));
+    is_list.then_some(parts)
+}
 
-    // The list can include deleted files. Their extensions tell it from a single name like `copy of main.tf`.
-    let has_only_paths =
-        parts.iter().all(|part| exists(part) || Path::new(part).extension().is_some());
-    let is_list = has_lines || existing > 1 || (existing == 1 && has_only_paths);
-    (is_list && !parts.is_empty()).then_some(parts)
+/// Checks whether the `words` of a missing path are paths themselves, unlike those of `copy of main.tf`.
+fn are_separate_paths(words: &[&str]) -> bool {
+    let paths = || words.iter().map(Path::new);
+    if paths().filter(|path| path.exists()).count() > 1 {
+        return true;
+    }
+
+    // The list can include deleted files, which only their extensions identify. An existing directory is no evidence,
+    // because a deleted `prod copy/main.tf` starts with one.
+    if paths().any(Path::is_file) {
+        return paths().all(|path| path.exists() || has_file_extension(path));
+    }
+    let is_hcl = |path: &Path| FileType::recognize(path).is_some();
+    words.len() > 1 && paths().any(is_hcl) && paths().all(has_file_extension)
+}
+
+/// Checks for an extension that starts with a letter, unlike the end of a version like `v1.2`.
+fn has_file_extension(path: &Path) -> bool {
+    let first_byte = path.extension().and_then(|extension| extension.as_encoded_bytes().first());
+    first_byte.is_some_and(u8::is_ascii_alphabetic)
 }
 
 /// Returns the custom lints of the current directory. On failure, returns the exit status.

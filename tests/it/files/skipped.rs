@@ -682,22 +682,36 @@ fn a_list_of_changes_can_contain_anything() {
 }
 
 #[test]
-fn changed_paths_in_one_argument_get_a_warning() {
+fn changed_paths_in_one_argument_are_rejected() {
     let dir = TestDir::new(&[("README.md", ""), ("shop/main.tf", "")]);
-    for command in ["check", "environments"] {
+    for command in ["check", "lint", "environments"] {
         for joined in [
             "removed.tf\nshop/main.tf",
             "README.md shop/main.tf",
             "shop/main.tf\r",
             "gone.tf\tshop/main.tf",
+            "gone.tf;shop/main.tf",
         ] {
-            dir.rf(&[command, "--affected", joined])
-                .err_contains(&["`shop/main.tf` is treated as a single deleted file"]);
+            dir.rf(&[command, "--affected", "README.md", joined])
+                .status(2)
+                .out("")
+                .err_contains(&["error: expected one path per argument", "`shop/main.tf`"]);
         }
+        dir.rf(&[command, "--affected", "shop/gone.tf docs/gone.md"]).status(2);
 
-        let run = dir.rf(&[command, "--affected", "copy of README.md"]);
-        assert!(!run.err.contains("warning"), "{run:#?}");
+        for deleted in ["copy of README.md", "docs/old notes.md", "shop copy/main.tf", "v1.2 a.tf"]
+        {
+            let run = dir.rf(&[command, "--affected", deleted]).status(0);
+            assert!(!run.err.contains("warning"), "{run:#?}");
+        }
     }
+}
+
+#[test]
+fn hooks_skip_piped_json_of_another_program() {
+    let dir = TestDir::new(&[]);
+    let args = ["lint", "--force-exclude", "--stdin-filename", "forest.rf.json"];
+    dir.pipe(&args, r#"{"depth": 12}"#).status(0).out("").err_contains(&["skipped"]);
 }
 
 #[test]

@@ -8,15 +8,13 @@ use crate::cli::files;
 use crate::cli::files::{CommandInput, PathMeaning};
 use crate::cli::output::CommandOutput;
 use crate::cli::output::diff::print_diff;
-use crate::cli::output::problems::{report_problems, report_skipped, suggest_exclusion};
+use crate::cli::output::problems::{report_problems, suggest_exclusion, warn_of_skipped};
 use crate::cli::output::progress::with_progress;
 use crate::cli::status::Status;
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::omission::{Omission, SkipCause};
 use crate::lint::Level;
-use crate::project::{
-    Change, FormatFailure, FormatMode, FormatResult, Project, SchemaFailure, SkippedFile,
-};
+use crate::project::{Change, FormatFailure, FormatMode, FormatResult, Project, SchemaFailure};
 use crate::report::{FileReport, Format, Reporter, UncheckedParts, omissions};
 use crate::source::file_types::FileType;
 use crate::source::raw_bytes::encode;
@@ -351,12 +349,6 @@ fn format_stdin(project: &Project, on_change: OnChange, output: &mut CommandOutp
     let text = project.text(path);
     output.print_content(&encode(text.as_deref().unwrap_or_default()));
     Status::Success
-}
-
-/// Reports a skipped file. Only `rf lint` can fail on it.
-fn warn_of_skipped(mut file: SkippedFile, output: &mut CommandOutput) {
-    file.skip.level = file.skip.level.min(Level::Warn);
-    report_skipped(&file, output);
 }
 
 /// Lists the unformatted files that stay as they are because other code embeds them, as `rf check` does.

@@ -61,12 +61,23 @@ fn report_config_error(error: &ConfigError, output: &mut CommandOutput) {
 /// Reports files and directories that could not be read.
 pub(crate) fn report_problems(problems: &[Problem], output: &mut CommandOutput) -> Status {
     for problem in problems {
-        match problem.code() {
-            Some(code) => output.error(&format!("{problem} ({code})")),
-            None => output.error(&problem.to_string()),
-        }
+        output.error(&describe_problem(problem));
     }
     if problems.is_empty() { Status::Success } else { Status::Io }
+}
+
+/// Reports unreadable files that are only needed to check other files. They don't fail the run.
+pub(crate) fn warn_of_problems(problems: &[Problem], output: &mut CommandOutput) {
+    for problem in problems {
+        output.warning(&describe_problem(problem));
+    }
+}
+
+fn describe_problem(problem: &Problem) -> String {
+    match problem.code() {
+        Some(code) => format!("{problem} ({code})"),
+        None => problem.to_string(),
+    }
 }
 
 /// Names the setting that skips files, if many of them make a run fail. Some repositories keep fragments and broken
@@ -100,6 +111,12 @@ pub(crate) fn report_skipped(file: &SkippedFile, output: &mut CommandOutput) {
         Level::Warn => output.warning(&message),
         Level::Deny => output.error(&message),
     }
+}
+
+/// Like [`report_skipped`], for a command that doesn't fail on skipped files.
+pub(crate) fn warn_of_skipped(mut file: SkippedFile, output: &mut CommandOutput) {
+    file.skip.level = file.skip.level.min(Level::Warn);
+    report_skipped(&file, output);
 }
 
 /// Names the files that fixes have emptied, and the fixes that were left out because they caused errors.

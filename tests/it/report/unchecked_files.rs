@@ -87,3 +87,16 @@ fn summaries_count_an_error_and_not_a_checked_file() {
     assert_eq!(report["summary"]["errors"], 1);
     dir.rf(&["explain", report["diagnostics"][0]["lint"].as_str().unwrap()]).status(0);
 }
+
+#[test]
+fn an_unreadable_file_that_is_not_requested_is_a_warning() {
+    let dir = TestDir::new(&[("main.tf", "output \"replicas\" {\n  value = 3\n}\n")]);
+    dir.write("legacy.tf", b"a = \"\xff\"\n");
+
+    for command in ["lint", "check"] {
+        let run = dir.rf(&[command, "main.tf"]).status(0);
+        assert!(run.err.starts_with("warning: cannot read `legacy.tf`"), "{run:#?}");
+        assert!(!run.err.contains("error:"), "{run:#?}");
+    }
+    dir.rf(&["lint"]).status(4).err_contains(&["error: cannot read `legacy.tf`"]);
+}

@@ -5,7 +5,7 @@ use super::{FixMode, LintArgs};
 use crate::cli::output::CommandOutput;
 use crate::cli::output::diff::print_diff;
 use crate::cli::output::problems::{
-    report_config_errors, report_leftovers, report_problems, unreadable_entry,
+    report_config_errors, report_leftovers, report_problems, unreadable_entry, warn_of_problems,
 };
 use crate::cli::output::progress::with_progress;
 use crate::cli::status::Status;
@@ -145,7 +145,7 @@ impl ProjectRun<'_, '_> {
     fn report_unreadable_files(&mut self, reported_problems: usize) -> Status {
         let project = &*self.project;
         report_problems(&project.problems()[reported_problems..], self.output);
-        report_problems(project.root_problems(), self.output);
+        warn_of_problems(project.root_problems(), self.output);
 
         // A path can have several problems, but only gets one entry in the reports.
         let mut unchecked = HashSet::new();

@@ -4,7 +4,7 @@ use super::UpgradeRequest;
 use crate::cli::args::TextOrJson;
 use crate::cli::output::CommandOutput;
 use crate::cli::output::diff::print_diff;
-use crate::cli::output::problems::report_skipped;
+use crate::cli::output::problems::warn_of_skipped;
 use crate::diagnostic::omission::{Omission, OmissionKind, OmissionReason, UncheckedUpgradeStep};
 use crate::project::Project;
 use crate::project::terraform::upgrade::{ConstraintPolicy, UpgradeOutcome};
@@ -77,7 +77,7 @@ impl UpgradeReport<'_> {
     /// written.
     pub(super) fn print_notes(&self, output: &mut CommandOutput) {
         for file in self.project.skipped_files() {
-            report_skipped(&file, output);
+            warn_of_skipped(file, output);
         }
 
         let omissions = self.upgraded.omissions(self.project);

@@ -41,9 +41,8 @@ impl Replacer {
     /// A signal that terminates the process is delayed until the file was replaced. If the process
     /// is killed, the hidden file may remain; the next run that writes to the directory removes it.
     ///
-    /// `fsync` is not called: it would take minutes for thousands of files, common file systems
-    /// write the data before the rename, and a source can be formatted again. Extended attributes are
-    /// preserved on Unix, and with them the access control lists of Linux.
+    /// The new text is flushed to the disk before the rename. Extended attributes are preserved on Unix, and with them
+    /// the access control lists of Linux.
     pub fn replace(&self, source: &Source, new_text: &str) -> Result<(), ReplaceError> {
         // No temporary file exists yet, so a signal can terminate the process while it waits for the lock.
         let old_file = self.lock(source)?;
@@ -133,12 +132,48 @@ fn replace_file(
     // The owner comes first, because changing it clears the set-user-ID bit.
     access::copy_owner(&old_file.metadata, new_file.as_file())?;
     access::copy_rights(&old_file.path, new_file.as_file())?;
+    temp_file::flush(new_file.as_file())?;
 
     // The temporary file is removed unless it is renamed.
     match old_file.current_content(&old_bytes, &new_bytes)? {
         FileContent::Old => Ok(temp_file::rename(new_file, &old_file.path)?),
         FileContent::New => Ok(()),
         FileContent::Other => Err(ReplaceErrorKind::Changed),
+    }
+}
+
+/// The lock on a file whose new text depends on its current text, such as a baseline. The file may be missing.
+pub(crate) struct FileUpdate<'a> {
+    path: &'a Path,
+    old_file: Option<LockedFile>,
+}
+
+impl<'a> FileUpdate<'a> {
+    /// Locks the file at `path`, which the caller reads next.
+    pub(crate) fn begin(path: &'a Path) -> Result<Self, ReplaceErrorKind> {
+        Ok(Self { path, old_file: LockedFile::open_if_present(path)? })
+    }
+
+    /// Replaces or creates the file. Fails with [`ReplaceErrorKind::Changed`] if another run was faster.
+    pub(crate) fn commit(self, text: &str) -> Result<(), ReplaceErrorKind> {
+        with_signals_delayed(|| {
+            let new_file =
+                temp_file::create_complete(self.path, |file| file.write_all(text.as_bytes()))?;
+
+            match &self.old_file {
+                Some(old_file) if old_file.is_current() => {
+                    Ok(temp_file::rename(new_file, self.path)?)
+                }
+                Some(_) => Err(ReplaceErrorKind::Changed),
+                // A missing file can't be locked, so the rename decides which run creates it.
+                None => match temp_file::rename_to_new(new_file, self.path) {
+                    Err(error) if error.kind() == io::ErrorKind::AlreadyExists => {
+                        Err(ReplaceErrorKind::Changed)
+                    }
+                    result => Ok(result?),
+                },
+            }
+        })
     }
 }
 

@@ -51,9 +51,40 @@ impl LockedFile {
             return Err(ReplaceErrorKind::HardLinked(link_count));
         }
 
+        Self::new(path, file, metadata)
+    }
+
+    /// Like [`Self::open`], for a file that only `rf` writes. It's replaced even if it belongs to another user.
+    pub(super) fn open_if_present(path: &Path) -> Result<Option<Self>, ReplaceErrorKind> {
+        // NFS only locks a file that is open for writing. Nothing is written through this handle.
+        let open = |is_writable| {
+            without_blocking(OpenOptions::new().read(true).write(is_writable)).open(path)
+        };
+        let file = match open(true).or_else(|_| retry_while_in_use(|| open(false))) {
+            Err(error) if error.kind() == io::ErrorKind::NotFound => return Ok(None),
+            result => result?,
+        };
+
+        let metadata = file.metadata()?;
+        let locked = Self::new(path.to_owned(), file, metadata)?;
+
+        // The run that held the lock has usually replaced the file.
+        if locked.is_current() { Ok(Some(locked)) } else { Err(ReplaceErrorKind::Changed) }
+    }
+
+    fn new(path: PathBuf, file: File, metadata: Metadata) -> Result<Self, ReplaceErrorKind> {
         lock(&file)?;
         let handle = if cfg!(unix) { Some(file) } else { None };
         Ok(Self { path, metadata, _handle: handle })
+    }
+
+    /// Checks whether the path still has the file that was opened, with the same size and modification time.
+    pub(super) fn is_current(&self) -> bool {
+        fs::symlink_metadata(&self.path).is_ok_and(|current| {
+            is_same_file(&current, &self.metadata)
+                && current.len() == self.metadata.len()
+                && current.modified().ok() == self.metadata.modified().ok()
+        })
     }
 
     /// Compares the file that is at the path now with the old and the new text.

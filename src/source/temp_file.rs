@@ -36,25 +36,62 @@ pub(crate) fn write_whole(
     write_content: impl FnOnce(&mut File) -> io::Result<()>,
 ) -> io::Result<()> {
     with_signals_delayed(|| {
-        let mut file = create(directory_of(path), ReadAccess::Everybody)?;
-
-        if let Ok(old_metadata) = path.metadata()
-            && old_metadata.is_file()
-        {
-            // Only root can give a file away. Others still replace a file of another user, as Git does.
-            let _ = access::copy_owner(&old_metadata, file.as_file());
-            access::copy_rights(path, file.as_file())?;
-        }
-
-        write_content(file.as_file_mut())?;
-
-        if overwrite {
-            return rename(file, path);
-        }
-        file.persist_noclobber(without_length_limit(path)?)
-            .map(drop)
-            .map_err(|failure| failure.error)
+        let file = create_complete(path, write_content)?;
+        if overwrite { rename(file, path) } else { rename_to_new(file, path) }
     })
+}
+
+/// Writes and flushes the temporary file for `path`. It gets the owner and the rights of an existing file.
+pub(super) fn create_complete(
+    path: &Path,
+    write_content: impl FnOnce(&mut File) -> io::Result<()>,
+) -> io::Result<NamedTempFile> {
+    let mut file = create(directory_of(path), ReadAccess::Everybody)?;
+
+    if let Ok(old_metadata) = path.metadata()
+        && old_metadata.is_file()
+    {
+        // Only root can give a file away. Others still replace a file of another user, as Git does.
+        let _ = access::copy_owner(&old_metadata, file.as_file());
+        access::copy_rights(path, file.as_file())?;
+    }
+
+    write_content(file.as_file_mut())?;
+    flush(file.as_file())?;
+    Ok(file)
+}
+
+/// Writes `file` to the disk, so that a crash after its rename can't leave it empty. Succeeds if the file system can't
+/// flush.
+#[cfg(unix)]
+pub(super) fn flush(file: &File) -> io::Result<()> {
+    use rustix::io::{Errno, retry_on_intr};
+
+    const UNSUPPORTED: [Errno; 4] = [Errno::INVAL, Errno::NOSYS, Errno::NOTSUP, Errno::OPNOTSUPP];
+
+    // On macOS, `File::sync_all` flushes the whole drive, which is far slower.
+    match retry_on_intr(|| rustix::fs::fsync(file)) {
+        Err(errno) if UNSUPPORTED.contains(&errno) => Ok(()),
+        result => Ok(result?),
+    }
+}
+
+#[cfg(not(unix))]
+pub(super) fn flush(file: &File) -> io::Result<()> {
+    /// `ERROR_INVALID_FUNCTION`, `ERROR_NOT_SUPPORTED`, and `ERROR_CALL_NOT_IMPLEMENTED`.
+    const UNSUPPORTED: [i32; 3] = [1, 50, 120];
+
+    match file.sync_all() {
+        Err(error) if error.raw_os_error().is_some_and(|code| UNSUPPORTED.contains(&code)) => {
+            Ok(())
+        }
+        result => result,
+    }
+}
+
+/// Like [`rename`], but fails with [`io::ErrorKind::AlreadyExists`] instead of replacing a file.
+pub(super) fn rename_to_new(file: NamedTempFile, path: &Path) -> io::Result<()> {
+    file.persist_noclobber(without_length_limit(path)?).map(drop).map_err(|failure| failure.error)
 }
 
 /// Renames a complete `file` to `path`, which it replaces.

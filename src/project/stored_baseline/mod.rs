@@ -74,6 +74,11 @@ impl Baseline {
         Ok(baseline)
     }
 
+    /// Returns the entries of the file with the relative path `name`.
+    pub(crate) fn entries(&self, name: &str) -> &[BaselineKey] {
+        self.files.get(name).map(Vec::as_slice).unwrap_or_default()
+    }
+
     /// Returns the sorted text of the file.
     pub(crate) fn into_text(self) -> String {
         let mut text = format!("{{\"version\":{VERSION}}}\n");

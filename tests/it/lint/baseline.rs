@@ -138,6 +138,45 @@ fn entries_do_not_depend_on_sensitive_values() {
 
 #[cfg(unix)]
 #[test]
+fn concurrent_runs_keep_all_entries() {
+    let names: Vec<String> = (0..8).map(|index| format!("team{index}/a.hcl")).collect();
+    let files: Vec<_> = names.iter().map(|name| (name.as_str(), OLD)).collect();
+    let dir = TestDir::new(&files);
+    let write_all = || {
+        let start = |name| dir.command(&["lint", "--write-baseline", name]).spawn().unwrap();
+        let runs: Vec<_> = names.iter().map(String::as_str).map(start).collect();
+        for run in runs {
+            let output = run.wait_with_output().unwrap();
+            assert!(output.status.success(), "{output:?}");
+        }
+        dir.read(FILE).lines().count() - 1
+    };
+
+    assert_eq!(write_all(), names.len(), "all runs create the baseline");
+
+    dir.write(FILE, "{\"version\":1}\n");
+    assert_eq!(write_all(), names.len(), "all runs add an entry");
+
+    for name in &names {
+        dir.write(name, "a = 1\n");
+    }
+    assert_eq!(write_all(), 0, "all runs remove an entry");
+}
+
+#[cfg(unix)]
+#[test]
+#[ignore = "slow: waits for a lock"]
+fn a_locked_baseline_is_left_unchanged() {
+    let dir = TestDir::new(&[("a.hcl", OLD), (FILE, VERSION_1)]);
+    let file = std::fs::File::open(dir.path(FILE)).unwrap();
+    file.lock().unwrap();
+
+    dir.rf(WRITE).status(4).err_contains(&["it is locked by another program"]);
+    assert_eq!(dir.read(FILE), VERSION_1);
+}
+
+#[cfg(unix)]
+#[test]
 fn links_are_refused() {
     let dir = TestDir::new(&[("a.hcl", OLD), ("other", VERSION_1)]);
     dir.link(FILE, "other");

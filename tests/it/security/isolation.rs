@@ -139,6 +139,22 @@ fn no_socket_is_opened() {
 
 #[test]
 #[ignore = "needs strace"]
+fn files_are_flushed_before_they_are_renamed() {
+    for (args, _) in WRITING {
+        let calls = calls_of(&dir(), args, "fsync,/^rename");
+
+        let (mut flushes, mut renames) = (0, 0);
+        for call in &calls {
+            flushes += usize::from(call.contains(" fsync("));
+            renames += usize::from(call.contains(".rf-writing-"));
+            assert!(renames <= flushes, "{args:?}: {calls:#?}");
+        }
+        assert!(renames > 0, "{args:?}");
+    }
+}
+
+#[test]
+#[ignore = "needs strace"]
 fn no_other_program_is_started() {
     let kinds = "execve,execveat,fork,vfork,clone,clone3";
     for args in READING.iter().chain(WRITING.iter().map(|(args, _)| args)) {

@@ -188,7 +188,7 @@ impl ProjectRun<'_, '_> {
         summary.hidden_by_baseline = comparison.hidden;
         // The comparison is with the fixed texts, which `--diff` does not write.
         if self.mode != FixMode::Diff {
-            summary.fixed_in_baseline = comparison.fixed();
+            summary.fixed_in_baseline = comparison.fixed;
         }
 
         summary.omissions = self.project.omissions();

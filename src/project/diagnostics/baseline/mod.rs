@@ -17,6 +17,7 @@ use crate::project::file::{FullDiagnostics, ProjectFile};
 use crate::project::secrets::Redactor;
 use crate::project::stored_baseline::{Baseline, BaselineKey, BaselineStatus, pair_entries};
 use crate::source::Source;
+use crate::source::atomic_write::{FileUpdate, ReplaceError, ReplaceErrorKind};
 use crate::text::{PathText, listed};
 use keys::{compute_keys, match_entries, superseded_keys};
 use std::collections::{BTreeMap, BTreeSet};
@@ -26,6 +27,9 @@ use update::BaselineUpdate;
 /// Maximum number of new failures that a message names.
 const MAX_NAMED_FAILURES: usize = 3;
 
+/// Maximum number of attempts to write a baseline that other runs keep replacing.
+const MAX_WRITE_ATTEMPTS: usize = 100;
+
 /// The baselines of the repositories that a project was opened in.
 #[derive(Default)]
 pub(crate) struct Baselines {
@@ -34,13 +38,13 @@ pub(crate) struct Baselines {
     errors: Vec<String>,
 }
 
-/// The part of a baseline that is about one file.
-struct FileBaseline<'a> {
-    /// The directory of the baseline.
-    root: &'a Path,
-    /// The path of the file relative to `root`, with `/` as the separator.
-    name: String,
-    entries: &'a [BaselineKey],
+/// The result of comparing the last check with all baselines.
+#[derive(Default)]
+pub(crate) struct BaselineCounts {
+    /// The number of diagnostics with an entry.
+    pub(crate) hidden: usize,
+    /// The number of entries whose diagnostic no longer exists.
+    pub(crate) fixed: usize,
 }
 
 /// What to do for a repository that has no baseline.
@@ -72,16 +76,47 @@ impl Project {
     }
 
     /// Compares the last check with the baselines.
-    pub(crate) fn compare_baselines(&self) -> BaselineUpdate {
-        BaselineUpdate::new(self)
+    pub(crate) fn compare_baselines(&self) -> BaselineCounts {
+        let mut counts = BaselineCounts::default();
+        for (root, baseline) in &self.baselines.by_root {
+            let update = BaselineUpdate::new(root, baseline, self);
+            counts.hidden += update.hidden;
+            counts.fixed += update.changes.removed;
+        }
+        counts
     }
 
     /// Writes the diagnostics of the last check to the baselines, and reads them again. Returns the written
     /// path with the changes, or the error, for each baseline.
     pub(crate) fn write_baselines(&mut self) -> Vec<Result<(PathBuf, BaselineChanges), String>> {
-        let results = self.compare_baselines().write(self.workspace.files());
+        let results = self.baselines.by_root.keys().map(|root| self.write_baseline(root)).collect();
         self.read_baselines();
         results
+    }
+
+    /// Records the last check in the baseline at `root`. Another run may have written it during the check, so it's read
+    /// again under its lock.
+    fn write_baseline(&self, root: &Path) -> Result<(PathBuf, BaselineChanges), String> {
+        let files = self.workspace.files();
+        let path = root.join(BASELINE_FILE);
+        let shown_path = files.shown_with_dots(&path);
+        let describe = |kind| ReplaceError { path: shown_path.clone(), kind }.to_string();
+
+        for _ in 0..MAX_WRITE_ATTEMPTS {
+            let file = match FileUpdate::begin(&path) {
+                Err(ReplaceErrorKind::Changed) => continue,
+                result => result.map_err(describe)?,
+            };
+            let stored = read_baseline(&path, files)?.unwrap_or_default();
+            let BaselineUpdate { baseline, changes, .. } = BaselineUpdate::new(root, &stored, self);
+
+            match file.commit(&baseline.into_text()) {
+                Ok(()) => return Ok((shown_path, changes)),
+                Err(ReplaceErrorKind::Changed) => {}
+                Err(kind) => return Err(describe(kind)),
+            }
+        }
+        Err(describe(ReplaceErrorKind::Changed))
     }
 }
 
@@ -95,23 +130,12 @@ impl Baselines {
             let path = root.join(BASELINE_FILE);
             files.watch(&path);
 
-            let parsed = match path.symlink_metadata() {
-                Ok(metadata) if metadata.is_file() => Source::read(files.shown_with_dots(&path))
-                    .map_err(|error| error.to_string())
-                    .and_then(|source| Baseline::parse(&source.text)),
-                Ok(_) => Err("expected a regular file".to_owned()),
-                Err(_) if if_missing == MissingBaseline::StartEmpty => Ok(Baseline::default()),
-                Err(_) => continue,
-            };
-
-            match parsed {
+            match read_baseline(&path, files) {
+                Ok(None) if if_missing == MissingBaseline::Skip => {}
                 Ok(baseline) => {
-                    baselines.by_root.insert(root, baseline);
+                    baselines.by_root.insert(root, baseline.unwrap_or_default());
                 }
-                Err(reason) => {
-                    let path = files.shown_with_dots(&path).with_slashes();
-                    baselines.errors.push(format!("invalid baseline `{path}`: {reason}"));
-                }
+                Err(error) => baselines.errors.push(error),
             }
         }
         baselines
@@ -153,27 +177,40 @@ impl Baselines {
 
     /// Checks whether one of the diagnostics at the other place of a mistake has an entry.
     pub(super) fn has_entry_for(&self, place: OtherPlace) -> bool {
-        let Some(baseline) = self.for_file(&place.path) else { return false };
+        let Some((_, baseline, name)) = self.nearest(&place.path) else { return false };
 
         let keys = superseded_keys(place.diagnostics, &place.checked);
-        pair_entries(baseline.entries, &keys).statuses.contains(&BaselineStatus::Known)
+        pair_entries(baseline.entries(&name), &keys).statuses.contains(&BaselineStatus::Known)
     }
 
-    /// Returns the part of the nearest baseline above `path` that is about this file.
-    fn for_file(&self, path: &Path) -> Option<FileBaseline<'_>> {
+    /// Returns the nearest baseline above `path` with its root, and the name of the file in it.
+    fn nearest(&self, path: &Path) -> Option<(&Path, &Baseline, String)> {
         // A directory is sorted before its subdirectories, so the reverse order finds the nearest root first.
-        for (root, baseline) in self.by_root.iter().rev() {
-            let Ok(relative) = path.strip_prefix(root) else { continue };
-            let name = relative.with_slashes();
-            let entries = baseline.files.get(&name).map(Vec::as_slice).unwrap_or_default();
-            return Some(FileBaseline { root, name, entries });
-        }
-        None
+        self.by_root.iter().rev().find_map(|(root, baseline)| {
+            Some((root.as_path(), baseline, path.strip_prefix(root).ok()?.with_slashes()))
+        })
     }
 
     fn entries_for(&self, path: &Path) -> &[BaselineKey] {
-        self.for_file(path).map(|baseline| baseline.entries).unwrap_or_default()
+        self.nearest(path).map(|(_, baseline, name)| baseline.entries(&name)).unwrap_or_default()
     }
+}
+
+/// Reads the baseline at `path`, if there is one.
+fn read_baseline(path: &Path, files: Files<'_>) -> Result<Option<Baseline>, String> {
+    let Ok(metadata) = path.symlink_metadata() else { return Ok(None) };
+    let shown_path = files.shown_with_dots(path);
+
+    let parsed = if metadata.is_file() {
+        Source::read(shown_path.clone())
+            .map_err(|error| error.to_string())
+            .and_then(|source| Baseline::parse(&source.text))
+    } else {
+        Err("expected a regular file".to_owned())
+    };
+    parsed
+        .map(Some)
+        .map_err(|reason| format!("invalid baseline `{}`: {reason}", shown_path.with_slashes()))
 }
 
 /// Returns the roots of the repositories of the paths that a project was opened with.

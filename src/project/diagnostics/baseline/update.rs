@@ -1,31 +1,24 @@
-//! Compares the last check with the baselines, and writes baselines that record it.
+//! Compares the last check with a baseline, and computes the baseline that records it.
 
-use super::Baselines;
 use super::keys::{compute_keys, match_entries, superseded_keys};
-use crate::db::Files;
 use crate::diagnostic::Level;
 use crate::project::Project;
 use crate::project::diagnostics::FixTexts;
 use crate::project::diagnostics::coverage::LintCoverage;
-use crate::project::discovery::BASELINE_FILE;
 use crate::project::file::{CheckState, FilePurpose, ProjectFile};
 use crate::project::stored_baseline::{
     Baseline, BaselineKey, BaselineStatus, EntryPairing, pair_entries,
 };
-use crate::source::describe_io_error;
-use crate::source::temp_file::write_whole;
-use crate::text::PathText;
-use std::collections::BTreeMap;
-use std::io::Write;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 
-/// The result of comparing the last check with the baselines.
+/// The result of comparing the last check with a baseline.
 #[derive(Default)]
-pub(crate) struct BaselineUpdate {
+pub(super) struct BaselineUpdate {
     /// The number of diagnostics with an entry.
-    pub(crate) hidden: usize,
-    /// The baselines that record the last check, by their roots.
-    baselines: BTreeMap<PathBuf, (Baseline, BaselineChanges)>,
+    pub(super) hidden: usize,
+    /// The baseline that records the last check.
+    pub(super) baseline: Baseline,
+    pub(super) changes: BaselineChanges,
 }
 
 /// How a baseline that records the last check differs from the stored one.
@@ -52,76 +45,57 @@ struct FileComparison<'a> {
 }
 
 impl BaselineUpdate {
-    /// Compares the last check of a project with its baselines. An entry is only fixed if the check could have
-    /// found its diagnostic.
-    pub(crate) fn new(project: &Project) -> Self {
-        let baselines = &project.baselines;
-        if baselines.by_root.is_empty() {
-            return Self::default();
+    /// Compares the last check of a project with the `stored` baseline at `root`. An entry is only fixed if the check
+    /// could have found its diagnostic.
+    pub(super) fn new(root: &Path, stored: &Baseline, project: &Project) -> Self {
+        let mut files = Vec::new();
+        for file in project.files.iter() {
+            // A baseline is committed, so it must not describe a file that isn't.
+            if file.purpose != FilePurpose::IgnoredValues
+                && !matches!(file.state, CheckState::Unchecked | CheckState::Failed)
+                && let Some((nearest_root, _, name)) = project.baselines.nearest(&file.key)
+                && nearest_root == root
+            {
+                files.push((file, name));
+            }
         }
-
-        let mut update = Self::without_removed_files(baselines, project);
-        let comparisons = project.map_in_parallel(&project.files, |file| {
-            compare_file(file, baselines.entries_for(&file.key), project)
+        let comparisons = project.map_in_parallel(&files, |(file, name)| {
+            compare_file(file, stored.entries(name), project)
         });
 
-        for (file, comparison) in project.files.iter().zip(comparisons) {
-            let Some(baseline) = baselines.for_file(&file.key) else { continue };
-            if matches!(file.state, CheckState::Unchecked | CheckState::Failed) {
-                continue;
-            }
+        let mut update = Self::without_removed_files(root, stored, project);
+        for ((file, name), comparison) in files.into_iter().zip(comparisons) {
             update.hidden += comparison.hidden;
-
-            let (new_baseline, changes) =
-                update.baselines.entry(baseline.root.to_owned()).or_default();
-            changes.added += comparison.new_levels.len();
-            changes.added_errors +=
+            update.changes.added += comparison.new_levels.len();
+            update.changes.added_errors +=
                 comparison.new_levels.iter().filter(|level| **level == Level::Deny).count();
 
             let mut entries: Vec<BaselineKey> = comparison.keys.into_iter().flatten().collect();
             for entry in comparison.unmatched {
                 if could_find(&entry.lint, file, project) {
-                    changes.removed += 1;
+                    update.changes.removed += 1;
                 } else {
                     entries.push(entry.clone());
                 }
             }
-            new_baseline.files.insert(baseline.name, entries);
+            update.baseline.files.insert(name, entries);
         }
         update
     }
 
-    /// Starts with copies of the baselines. The entries of files that were removed from a searched directory are
-    /// left out, and count as fixed.
-    fn without_removed_files(baselines: &Baselines, project: &Project) -> Self {
+    /// Starts with a copy of the `stored` baseline. The entries of files that were removed from a searched directory
+    /// are left out, and count as fixed.
+    fn without_removed_files(root: &Path, stored: &Baseline, project: &Project) -> Self {
         let mut update = Self::default();
-        for (root, baseline) in &baselines.by_root {
-            let (copy, changes) = update.baselines.entry(root.clone()).or_default();
-            for (name, entries) in &baseline.files {
-                let path = root.join(name);
-                if project.scope.is_searched(&path) && matches!(path.try_exists(), Ok(false)) {
-                    changes.removed += entries.len();
-                } else {
-                    copy.files.insert(name.clone(), entries.clone());
-                }
+        for (name, entries) in &stored.files {
+            let path = root.join(name);
+            if project.scope.is_searched(&path) && matches!(path.try_exists(), Ok(false)) {
+                update.changes.removed += entries.len();
+            } else {
+                update.baseline.files.insert(name.clone(), entries.clone());
             }
         }
         update
-    }
-
-    /// Returns the number of entries whose diagnostic no longer exists.
-    pub(crate) fn fixed(&self) -> usize {
-        self.baselines.values().map(|(_, changes)| changes.removed).sum()
-    }
-
-    /// Writes the baselines that record the last check. Returns the path and the changes, or the error, for each.
-    pub(crate) fn write(self, files: Files<'_>) -> Vec<Result<(PathBuf, BaselineChanges), String>> {
-        self.baselines
-            .into_iter()
-            .map(|(root, (baseline, changes))| {
-                Ok((write_baseline(baseline, &root, files)?, changes))
-            })
-            .collect()
     }
 }
 
@@ -172,21 +146,4 @@ fn could_find(lint: &str, file: &ProjectFile, project: &Project) -> bool {
         && project.workspace.files().text(&file.key).is_some()
         && checked.file_check.settings.reports(lint)
         && LintCoverage::of(file, project).is_conclusive(lint)
-}
-
-/// Writes the baseline of the repository at `root`. Returns its path as it is shown, or the message of the error.
-fn write_baseline(baseline: Baseline, root: &Path, files: Files<'_>) -> Result<PathBuf, String> {
-    let path = root.join(BASELINE_FILE);
-    let shown_path = files.shown_with_dots(&path);
-    let text = baseline.into_text();
-
-    let overwrite = true;
-    match write_whole(&path, overwrite, |file| file.write_all(text.as_bytes())) {
-        Ok(()) => Ok(shown_path),
-        Err(error) => Err(format!(
-            "cannot write `{}`: {}",
-            shown_path.with_slashes(),
-            describe_io_error(&error)
-        )),
-    }
 }

@@ -267,7 +267,7 @@ fn warn_of_mistaken_deletions(project: &Project, args: &FileArgs, output: &mut C
     }
 }
 
-/// Rejects a list of changed paths in one argument. It would be treated as a deleted file, and nothing would be checked.
+/// Rejects a list of changed paths in one argument. It would pass as a deleted file without any check.
 fn reject_joined_paths(paths: &[PathBuf], output: &mut CommandOutput) -> Result<(), Status> {
     let Some(parts) = paths.iter().find_map(|path| split_joined_paths(path)) else { return Ok(()) };
 

@@ -200,7 +200,8 @@ impl Project {
         self.files.requested().map(|file| &*file.entry.path)
     }
 
-    /// Like [`Self::paths`], but includes the files that a change affects and broken ignored files, unless they are skipped.
+    /// Like [`Self::paths`], but includes the files that a change affects and broken ignored files, unless they are
+    /// skipped.
     pub(crate) fn checked_paths(&self) -> impl Iterator<Item = &Path> {
         let is_added = |file: &&ProjectFile| {
             matches!(file.purpose, FilePurpose::Affected(_) | FilePurpose::IgnoredValues)

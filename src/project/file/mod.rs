@@ -61,7 +61,7 @@ pub(super) enum FilePurpose {
     Affected(ChangeEffect),
     /// A requested module or unit needs it for an upgrade. It is reported, but not written.
     Dependency,
-    /// It is a variable file that Git ignores and a unit loads. Only its syntax errors are reported, and it isn't written.
+    /// It is a variable file that Git ignores and a unit loads. It only reports syntax errors, and isn't written.
     IgnoredValues,
 }
 

@@ -140,8 +140,8 @@ impl Analyzer for Terraform {
     }
 }
 
-/// Returns the variable files that Terraform loads for a module. Guessed environments are omitted, because nothing shows
-/// that anyone passes their files.
+/// Returns the variable files that Terraform loads for a module. Guessed environments are omitted, because nothing
+/// shows that anyone passes their files.
 fn loaded_variable_files(module: &Module, files: Files<'_>) -> Vec<PathBuf> {
     if module.configuration_files().next().is_none() {
         return Vec::new();

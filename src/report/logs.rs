@@ -10,6 +10,9 @@ use std::fmt::Write as _;
 /// What precedes the `[` of a command that can appear anywhere in a line.
 const INLINE_PREFIXES: [&str; 2] = ["##", "##vso"];
 
+/// What ends a line for a CI service. A diff can have a carriage return in the middle of one of its own lines.
+const LINE_ENDS: [char; 2] = ['\n', '\r'];
+
 /// Checks whether a `[` appended to `text` would open a command.
 pub(crate) fn ends_with_command_prefix(text: &str) -> bool {
     INLINE_PREFIXES.iter().any(|prefix| text.ends_with(prefix))
@@ -41,15 +44,24 @@ pub(super) fn without_inline_commands(text: String) -> String {
     replace_command_brackets(text, "⟦")
 }
 
+/// Checks whether [`without_commands`] would change `text`.
+pub(crate) fn has_commands(text: &str) -> bool {
+    has_inline_command(text) || has_line_command(text)
+}
+
+fn has_line_command(text: &str) -> bool {
+    text.contains("::") && text.split(LINE_ENDS).any(is_command)
+}
+
 /// Replaces a character of each command in a text for people.
 pub(crate) fn without_commands(text: String) -> String {
     let text = without_inline_commands(text);
-    if !text.contains("::") || !text.lines().any(is_command) {
+    if !has_line_command(&text) {
         return text;
     }
 
     let mut out = String::with_capacity(text.len());
-    for line in text.split_inclusive('\n') {
+    for line in text.split_inclusive(LINE_ENDS) {
         if is_command(line) {
             // U+2236 looks like a colon.
             out.push_str(&line.replacen(':', "∶", 1));

@@ -3,7 +3,7 @@
 use super::upgrade::{MigrationFlags, UpgradeRequest};
 use crate::cli::args::TextOrJson;
 use crate::cli::output::CommandOutput;
-use crate::cli::output::diff::{listed_name, print_diff, renamed};
+use crate::cli::output::diff::{listed_name, print_diff, print_rename};
 use crate::cli::output::problems::{report_config_errors, report_problems};
 use crate::cli::output::progress::with_progress;
 use crate::cli::status::Status;
@@ -125,7 +125,7 @@ fn note_if_only_terraform(project: &Project, output: &mut CommandOutput) {
 fn print_diffs(files: &[Migrated], output: &mut CommandOutput) {
     for Migrated { renamed_from, change } in files {
         match renamed_from {
-            Some(from) => output.print(renamed(from, change, output.diff_style())),
+            Some(from) => print_rename(from, change, output),
             None => print_diff(change, output),
         }
     }

@@ -1,6 +1,6 @@
 //! Unified diffs of changes, which `patch` and `git apply` accept.
 
-use super::CommandOutput;
+use super::{CommandOutput, ci_log};
 use crate::project::Change;
 use crate::report::{logs, masked};
 use crate::source::diff::operations;
@@ -61,7 +61,7 @@ pub(crate) fn print_diff(change: &Change, output: &mut CommandOutput) {
         && shown
             != diff(DiffSide::unmasked(path, old.text), DiffSide::unmasked(path, new.text), style);
 
-    output.print(encoded(shown, change, style));
+    print_patch(shown, change, output);
     if hides_secret {
         output.note(&format!(
             "the diff of `{}` hides a secret, so it cannot be applied as a patch",
@@ -70,18 +70,32 @@ pub(crate) fn print_diff(change: &Change, output: &mut CommandOutput) {
     }
 }
 
-/// Returns the renaming of a file `from` another path as a diff that `git apply` accepts.
-pub(crate) fn renamed(from: &Path, change: &Change, style: DiffStyle) -> Vec<u8> {
+/// Prints the renaming of a file `from` another path as a diff that `git apply` accepts.
+pub(crate) fn print_rename(from: &Path, change: &Change, output: &mut CommandOutput) {
     let content = diff(
         DiffSide::unmasked(from, &change.before.text),
         DiffSide::unmasked(&change.path, &change.after.text),
-        style,
+        output.diff_style(),
     );
 
     let old = header_name(from);
     let new = header_name(&change.path);
     let diff = format!("diff --git {old} {new}\nrename from {old}\nrename to {new}\n{content}");
-    encoded(diff, change, style)
+    print_patch(diff, change, output);
+}
+
+/// Prints the `diff` of a change, without the commands that a CI service would run.
+fn print_patch(diff: String, change: &Change, output: &mut CommandOutput) {
+    let style = output.diff_style();
+    if logs::has_commands(&diff) && ci_log::may_be_stdout() {
+        output.print(encoded(logs::without_commands(diff), change, style));
+        output.note(&format!(
+            "the diff of `{}` escapes a CI command, so it cannot be applied as a patch; redirect it to a file instead",
+            change.path.with_slashes()
+        ));
+    } else {
+        output.print(encoded(diff, change, style));
+    }
 }
 
 /// Restores the bytes of a file that are not UTF-8. A terminal can take them for control characters.

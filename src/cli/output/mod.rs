@@ -3,6 +3,7 @@
 //! If standard output is closed early, for example by `head`, the run ends without an error
 //! message.
 
+mod ci_log;
 pub(super) mod diff;
 pub(super) mod problems;
 pub(super) mod progress;

@@ -142,9 +142,11 @@ pub(crate) fn clean_command(program: impl AsRef<OsStr>) -> Command {
         "CI_PROJECT_DIR",
         "CLICOLOR_FORCE",
         "COLUMNS",
+        "GITHUB_ACTIONS",
         "GITHUB_WORKSPACE",
         "NO_COLOR",
         "TERM",
+        "TF_BUILD",
         "TF_DATA_DIR",
         "XDG_CONFIG_HOME",
     ] {

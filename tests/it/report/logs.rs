@@ -108,3 +108,31 @@ fn a_terminal_gets_no_escape_sequence_from_a_diff() {
         assert!(shown.contains("a = 1 # ␛[2J") && !shown.contains('\u{1b}'), "{shown:?}");
     }
 }
+
+/// An unformatted file with a fixable warning, and with commands in the lines around both.
+const WITH_COMMANDS: &str =
+    "a=b.0 # ##[error]one\n/*\n::error::two\r::error::three\n##vso[task.complete]\n*/\nc=d.0\n";
+
+#[test]
+fn a_diff_has_no_commands_in_ci() {
+    let dir = TestDir::new(&[("a.hcl", WITH_COMMANDS)]);
+    for variable in ["GITHUB_ACTIONS", "TF_BUILD"] {
+        for name in ["fmt", "lint", "check"] {
+            let run = finish(dir.command(&[name, "--diff"]).env(variable, "true"), b"")
+                .err_contains(&["the diff of `a.hcl` escapes a CI command"]);
+            for escaped in ["##⟦error]one", " ∶:error::two\r∶:error::three", "##vso⟦task"] {
+                assert!(run.out.contains(escaped), "{variable} {name}: {run:#?}");
+            }
+        }
+    }
+}
+
+#[test]
+fn a_diff_that_is_saved_in_ci_is_exact() {
+    let dir = TestDir::new(&[("a.hcl", WITH_COMMANDS)]);
+    let patch = std::fs::File::create(dir.path("format.patch")).unwrap();
+    finish(dir.command(&["fmt", "--diff"]).env("GITHUB_ACTIONS", "true").stdout(patch), b"");
+
+    assert!(dir.read("format.patch").contains("##[error]one"));
+    assert_eq!(dir.read("format.patch"), dir.rf(&["fmt", "--diff"]).out);
+}

@@ -16,6 +16,13 @@ pub(crate) const CODE: &str = "INVALID_REFERENCE";
 pub(crate) const ROOT_HELP: &str =
     "write `source.` and an attribute of the resource that the rule matches";
 
+/// Returns the help for `kind` or `type` in a `where`.
+pub(crate) fn match_attribute_help(name: &str) -> String {
+    format!(
+        "set `{name}` as an attribute of `match`, or add `source.` if the resource has its own `{name}`"
+    )
+}
+
 /// Reports an empty `by` list.
 pub(crate) fn empty_by(span: Span) -> Diagnostic {
     Diagnostic::new(NAME, span, "`by` must not be empty")

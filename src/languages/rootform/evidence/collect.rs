@@ -19,7 +19,7 @@ use crate::languages::rootform::expression::{Binary, Expr, Form, Kind, Operator,
 use crate::languages::rootform::model::{
     Composition, Field, File, Identity, Match, Rule, Traversal,
 };
-use crate::languages::rootform::typing::Path;
+use crate::languages::rootform::typing::{Path, PathPosition, is_match_attribute};
 use crate::sort;
 use crate::span::Span;
 use foldhash::HashMap;
@@ -179,7 +179,7 @@ impl Evidence {
                 && !predicate.fits
             {
                 walk(&predicate.parsed.expr, Parent::None, &mut |expr, _| {
-                    self.add_invalid_path(matching, expr, false);
+                    self.add_invalid_path(matching, expr, PathPosition::Where);
                     self.add_template(matching, expr);
                 });
             }
@@ -189,14 +189,14 @@ impl Evidence {
             if let (Some(matching), Some(via)) = (&rule.matching, &emission.via)
                 && valid_path(Some(via)).is_none()
             {
-                let may_read_provider = emission.matching.is_none();
-                self.add_invalid_path(matching, via.value.parsed.expr.bare(), may_read_provider);
+                let position = PathPosition::Via { matched: emission.matching.is_some() };
+                self.add_invalid_path(matching, via.value.parsed.expr.bare(), position);
             }
         }
     }
 
     /// Adds a part of an invalid expression, if it is a traversal. It starts at the type that `matching` selects.
-    fn add_invalid_path(&mut self, matching: &Match, expr: &Expr, may_read_provider: bool) {
+    fn add_invalid_path(&mut self, matching: &Match, expr: &Expr, position: PathPosition) {
         let Kind::Traversal(traversal) = &expr.kind else { return };
         let Some(matched_type) = self.read_type(matching) else { return };
 
@@ -207,7 +207,8 @@ impl Evidence {
             span: expr.span,
             root: Box::from(&*traversal.root.text),
             steps: steps.into(),
-            may_read_provider,
+            may_read_provider: position == PathPosition::Via { matched: false },
+            is_match_attribute: is_match_attribute(traversal, position),
         });
     }
 

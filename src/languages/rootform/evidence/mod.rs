@@ -98,6 +98,8 @@ struct InvalidPath {
     steps: Box<str>,
     /// Whether a path in its place can also start with `provider`.
     may_read_provider: bool,
+    /// Whether it may be meant as the `kind` or `type` of its `match` block.
+    is_match_attribute: bool,
 }
 
 /// A template such as `"${source.size}"` in a `where`, which Rootform rejects.

@@ -117,8 +117,11 @@ fn review_missing_root(
 ) {
     let steps = format!("{}.{}", path.root, path.steps);
     if follow(&definition.schema, &steps).is_err() {
-        diagnostic.fix = None;
-        diagnostic.help = Some(invalid_reference::ROOT_HELP.to_owned());
+        // The help for `kind` and `type` already names the likely remedy.
+        if !path.is_match_attribute {
+            diagnostic.fix = None;
+            diagnostic.help = Some(invalid_reference::ROOT_HELP.to_owned());
+        }
         return;
     }
 

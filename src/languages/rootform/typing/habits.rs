@@ -9,12 +9,14 @@
 //!
 //! Such code has no value that a fix could keep. So a fix is safe if the code can only be read in one way.
 
+use super::path::MATCH_ATTRIBUTES;
 use super::statics::constant_template;
 use super::{Expected, Report};
 use crate::diagnostic::Assumptions;
 use crate::diagnostic::edit::{Edit, Fix, Safety, apply};
 use crate::languages::rootform::condition_syntax::{Parent, walk};
 use crate::languages::rootform::expression::{Expr, Form, Kind, ParsedExpr};
+use crate::messages::invalid_reference;
 use crate::span::Span;
 use crate::syntax::lexer::lex;
 use crate::syntax::literal::{breaks_line, group, span_of, trimmed, wrapped};
@@ -39,10 +41,18 @@ pub(super) fn add_fixes(
 
     walk(&parsed.expr, Parent::None, &mut |expr, parent| {
         let mut diagnostics = report.diagnostics[first_diagnostic..].iter_mut();
-        if let Some(diagnostic) = diagnostics.find(|diagnostic| diagnostic.span == expr.span)
-            && let Some(part) = ConditionPart::new(text, parsed, expr.span)
-            && let Some(fix) = part.fix(expr, parent, kind)
+        let Some(diagnostic) = diagnostics.find(|diagnostic| diagnostic.span == expr.span) else {
+            return;
+        };
+        let Some(part) = ConditionPart::new(text, parsed, expr.span) else { return };
+
+        // Unwrapping `"${kind}"` would only lead to another error, which has no fix.
+        if kind == Expected::Where
+            && is_template(expr)
+            && MATCH_ATTRIBUTES.contains(&part.unwrapped_source())
         {
+            diagnostic.set_help(invalid_reference::match_attribute_help(part.unwrapped_source()));
+        } else if let Some(fix) = part.fix(expr, parent, kind) {
             diagnostic.set_fix(fix);
 
             // Only the schema can tell whether `"${source.size}"` is meant to convert a number.
@@ -106,6 +116,11 @@ impl ConditionPart {
         (&self.tokens[start..end], Surroundings { text: &self.source, span, before, after })
     }
 
+    /// Returns the source of the part inside all of its wrappers.
+    fn unwrapped_source(&self) -> &str {
+        &self.source[span_of(innermost(self.split().0)).range()]
+    }
+
     fn fix(&self, expr: &Expr, parent: Parent<'_, '_>, kind: Expected) -> Option<Fix> {
         match &expr.kind {
             Kind::Rejected(Form::Template) | Kind::Wrapper(_) => {
@@ -122,7 +137,7 @@ impl ConditionPart {
         let mut part = self.without_wrapper(self.span)?;
         let expression = innermost(self.split().0);
         let mut is_ambiguous = may_convert_to_string(expr, expression, parent, &self.source)
-            || self.may_be_second_value(&self.source[span_of(expression).range()]);
+            || self.may_be_second_value(self.unwrapped_source());
 
         // The outer wrapper hides the errors of those in it. If they stayed, the fix would seem to cause them.
         while let Some(inner) = part.first_wrapper() {

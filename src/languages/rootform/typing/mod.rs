@@ -22,7 +22,7 @@ mod tests;
 
 pub use assertion::{Assertion, Query, assertion};
 pub use limits::{MAX_BYTES, MAX_DEPTH, MAX_NODES, within};
-pub(crate) use path::PATH_ROOTS;
+pub(crate) use path::{PATH_ROOTS, is_match_attribute};
 pub use path::{Path, PathPosition, path};
 pub use predicate::predicate;
 pub(crate) use punctuation::Expected;

@@ -20,6 +20,9 @@ use crate::text::listed;
 /// The names that a path can start with, in any position.
 pub(crate) const PATH_ROOTS: [&str; 4] = ["source", "provider", "target", "member"];
 
+/// The attributes of `match` that select resources, besides `where`.
+pub(super) const MATCH_ATTRIBUTES: [&str; 2] = ["kind", "type"];
+
 /// Position of a path.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum PathPosition {
@@ -283,10 +286,22 @@ pub(super) fn lacks_root(traversal: &Traversal, position: PathPosition) -> bool 
         && check_steps(&traversal.steps).is_none()
 }
 
+/// Checks for `kind` in `where = kind == "data"`, which is probably meant as the attribute of the `match` block. With
+/// `source.` before it, the rule would compile and never match.
+pub(crate) fn is_match_attribute(traversal: &Traversal, position: PathPosition) -> bool {
+    position == PathPosition::Where
+        && traversal.steps.is_empty()
+        && MATCH_ATTRIBUTES.contains(&&*traversal.root.text)
+}
+
 /// Returns the diagnostic for a path that [lacks its first name](lacks_root). The schema of the provider can confirm
 /// or refute its fix later.
 pub(super) fn missing_root(traversal: &Traversal, position: PathPosition) -> Diagnostic {
     let diagnostic = wrong_root(traversal, position).given(Assumptions::UNKNOWN_SCHEMA);
+    if is_match_attribute(traversal, position) {
+        return diagnostic;
+    }
+
     let fix = invalid_reference::add_root(traversal.root.span, position.roots()[0]);
 
     // `network.id` may be meant as a reference to another resource, or to a member.
@@ -321,6 +336,10 @@ fn wrong_root(traversal: &Traversal, position: PathPosition) -> Diagnostic {
         let is_rest_valid = check_steps(&traversal.steps).is_none();
         return diagnostic
             .fix_from_help(is_rest_valid.then(|| [Edit::replace(root.span, "source")]));
+    }
+
+    if is_match_attribute(traversal, position) {
+        return diagnostic.help(invalid_reference::match_attribute_help(&root.text));
     }
 
     // `subnet_id` probably means `source.subnet_id`.

@@ -43,6 +43,7 @@ pub mod lints;
 mod playground;
 pub mod project;
 mod providers;
+mod quoting;
 pub mod report;
 pub mod schema;
 mod semantic;

@@ -1,9 +1,11 @@
 //! Helpers for the text of messages: lists, articles, numbers, and source on one line.
 
+use crate::quoting::code_list;
 use std::borrow::Cow;
 use std::cmp::Ordering;
 use std::ops::Range;
 use std::path::Path;
+use std::slice;
 
 /// Maximum number of names that a message lists.
 pub(crate) const MAX_LISTED: usize = 12;
@@ -14,14 +16,24 @@ const MAX_EXCERPT: usize = 60;
 /// Returns a list such as "`a`, `b` and `c`", with the `conjunction` before the last name. If
 /// there are too many names, the remaining names are only counted.
 pub fn listed(names: &[impl AsRef<str>], conjunction: &str) -> String {
+    listed_with(names, conjunction, quoted)
+}
+
+/// Like [`listed`], for Markdown, where a backtick in a name must not end its code.
+pub(crate) fn listed_in_markdown(names: &[impl AsRef<str>], conjunction: &str) -> String {
+    listed_with(names, conjunction, |names| code_list(names))
+}
+
+/// Returns a list in which `join` quotes the names and separates them with commas.
+fn listed_with<T>(names: &[T], conjunction: &str, join: fn(&[T]) -> String) -> String {
     match names {
-        [] | [_] => quoted(names),
+        [] | [_] => join(names),
         [leading @ .., last] if leading.len() <= MAX_LISTED => {
-            format!("{} {conjunction} `{}`", quoted(leading), last.as_ref())
+            format!("{} {conjunction} {}", join(leading), join(slice::from_ref(last)))
         }
         _ => {
             let (shown, others) = names.split_at(MAX_LISTED);
-            format!("{} {conjunction} {} others", quoted(shown), others.len())
+            format!("{} {conjunction} {} others", join(shown), others.len())
         }
     }
 }

@@ -2,6 +2,7 @@
 
 pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
+use crate::quoting::path_for_shell;
 use crate::span::Span;
 use crate::suggest::{did_you_mean, similar_name};
 use crate::text::{counted, grouped, listed};
@@ -16,7 +17,7 @@ fn error(span: Span, message: impl Into<String>) -> Diagnostic {
 /// Reports a file whose schema at `path` has errors.
 pub(crate) fn not_checked(span: Span, path: &str) -> Diagnostic {
     error(span, format!("this file is not checked: its schema `{path}` is invalid"))
-        .help(format!("run `rf schema check {path}` to see all of its errors"))
+        .help(format!("run `rf schema check {}` to see all of its errors", path_for_shell(path)))
 }
 
 // Types.

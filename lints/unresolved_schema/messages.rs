@@ -2,6 +2,7 @@
 
 pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
+use crate::quoting::path_for_shell;
 use crate::span::Span;
 
 /// Reports a `__schema` that is not a constant string.
@@ -38,7 +39,7 @@ pub(crate) fn wrong_digest(span: Span, name: &str, actual: &str) -> Diagnostic {
 pub(crate) fn not_checked(span: Span, path: &str) -> Diagnostic {
     let message = format!("this file is not checked: an import of its schema `{path}` failed");
     Diagnostic::new(NAME, span, message)
-        .help(format!("run `rf schema check {path}` to see all of its errors"))
+        .help(format!("run `rf schema check {}` to see all of its errors", path_for_shell(path)))
 }
 
 /// Reports a file that is only partly checked, because its schema at `path` has an import without a

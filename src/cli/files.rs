@@ -10,6 +10,7 @@ use super::status::Status;
 use crate::config::{ConfigChoice, ConfigFlags, FILE_NAME, Globs};
 use crate::project::catalog::CustomLint;
 use crate::project::{OpenError, Overrides, Problem, Project, RunOptions, Stdin, UncheckedReason};
+use crate::quoting::quote_for_shell;
 use crate::source::file_types::FileType;
 use crate::source::is_url;
 use crate::text::{PathText, listed};
@@ -144,8 +145,8 @@ fn note_misused_config_flag(args: &FileArgs, output: &mut CommandOutput) {
         output
             .note(&format!("`--config` takes an `{FILE_NAME}`, so {}", unused_tflint_config(path)));
     } else if may_be_key {
-        let key = path.with_slashes();
-        output.note(&format!("if this is a setting, give it a value: `--config {key}=VALUE`"));
+        let setting = quote_for_shell(&format!("{}=VALUE", path.with_slashes()));
+        output.note(&format!("if this is a setting, give it a value: `--config {setting}`"));
     }
 }
 

@@ -3,7 +3,7 @@
 
 use super::Located;
 use crate::source::file_types::is_markdown;
-use crate::text::invalid;
+use crate::text::{PathText, invalid};
 use globset::{Glob, GlobBuilder, GlobSet, GlobSetBuilder};
 use std::path::{Path, PathBuf};
 
@@ -384,6 +384,11 @@ fn compile_pattern(original: &str, kind: GlobKind) -> Result<Vec<Glob>, String> 
         .map(|glob| GlobBuilder::new(glob).literal_separator(true).build())
         .collect::<Result<_, _>>()
         .map_err(|error| invalid("glob", original, &error.kind().to_string()))
+}
+
+/// Returns the pattern that only matches `path`, even if its names contain wildcards.
+pub(crate) fn literal_glob(path: &Path) -> String {
+    globset::escape(&path.with_slashes()).replace('\\', r"\\")
 }
 
 /// Returns the prefixes of a pattern that end in a hidden name or `vendor`, such as `ops/.ci` for `ops/.ci/*.tf`.

@@ -28,7 +28,7 @@ pub use json_schema::{Leveled, json_schema};
 pub use lints::{LintOption, LintSetting, OptionDefault, OptionEntry, OptionKind, OptionValue};
 
 pub(crate) use attribute_order::AttributeList;
-pub(crate) use globs::WrittenGlob;
+pub(crate) use globs::{WrittenGlob, literal_glob};
 pub(crate) use lints::LintTable;
 pub(crate) use loaded::{LintFile, LoadedConfig};
 pub(crate) use style::{BlankLines, FmtStyle, SortedBlockTypes};

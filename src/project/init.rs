@@ -5,6 +5,7 @@ use super::terraform::tflint::{ConvertedSettings, TflintError};
 use crate::config::{EXAMPLE, FILE_NAME, Leveled, json_schema};
 use crate::diagnostic::lint_aliases;
 use crate::lint::{Group, LintDeclaration, MISTAKES, known_names};
+use crate::quoting::toml_string;
 use crate::source::temp_file::write_whole;
 use crate::text::PathText;
 use std::io::{self, Write};
@@ -56,7 +57,8 @@ impl NewConfig {
         match &self.extends {
             Some(path) => format!(
                 "# The settings of the following file apply here too, unless this one changes them.\n\
-                 extend = \"{path}\"\n\n[lints]\n{lint_lines}"
+                 extend = {}\n\n[lints]\n{lint_lines}",
+                toml_string(path)
             ),
             None if lint_lines.is_empty() => EXAMPLE.to_owned(),
             // In the example, `[link]` is the table after `[lints]`.

@@ -1,12 +1,13 @@
 //! Members as they are shown to users.
 
 use super::{DefinitionKind, Flags, MemberRules, ProviderSchema, SchemaMember};
+use crate::quoting::code_span;
 use crate::schema::Item;
 use crate::schema::rules::{AttributeRules, BlockRules, Located};
 use crate::schema::types::Type;
 use crate::semantic::eval::{Number, Value};
 use crate::syntax::parse::expression;
-use crate::text::listed;
+use crate::text::listed_in_markdown;
 
 impl ProviderSchema {
     /// Returns the `description` of a type or of a member of it, some `notes`, and the name of the schema with a link to
@@ -20,7 +21,7 @@ impl ProviderSchema {
     ) -> String {
         let url = self.documentation(kind, type_name);
         let link = url.map(|url| format!(": [documentation]({url})")).unwrap_or_default();
-        let source = format!("`{}`{link}", self.label);
+        let source = format!("{}{link}", code_span(&self.label.to_string()));
 
         let mut paragraphs = vec![description, notes, &source];
         paragraphs.retain(|paragraph| !paragraph.is_empty());
@@ -35,7 +36,7 @@ impl SchemaMember {
 
         if self.is(Flags::DEPRECATED) {
             notes.push(match &self.replacement {
-                Some(replacement) => format!("Deprecated: use `{replacement}` instead."),
+                Some(replacement) => format!("Deprecated: use {} instead.", code_span(replacement)),
                 None => "Deprecated.".to_owned(),
             });
         }
@@ -145,17 +146,17 @@ fn describe_rules(rules: &MemberRules) -> Vec<String> {
     }
 
     if let Some(pattern) = &rules.pattern {
-        sentences.push(format!("Matches `{pattern}`."));
+        sentences.push(format!("Matches {}.", code_span(pattern)));
     }
     if let Some(format) = rules.format {
         sentences.push(format!("Expects {}.", format.noun()));
     }
 
     if !rules.conflicts.is_empty() {
-        sentences.push(format!("Conflicts with {}.", listed(&rules.conflicts, "and")));
+        sentences.push(format!("Conflicts with {}.", listed_in_markdown(&rules.conflicts, "and")));
     }
     if !rules.requires.is_empty() {
-        sentences.push(format!("Requires {}.", listed(&rules.requires, "and")));
+        sentences.push(format!("Requires {}.", listed_in_markdown(&rules.requires, "and")));
     }
     sentences
 }

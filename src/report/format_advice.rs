@@ -1,7 +1,7 @@
 //! The command that a failed format check suggests. It formats as the check would, and no file that the check left out.
 
+use crate::quoting::{as_argument, quote_for_shell};
 use crate::text::{counted, listed};
-use std::path::MAIN_SEPARATOR;
 
 /// Maximum number of paths that a suggested command repeats.
 pub(crate) const MAX_REPEATED_PATHS: usize = 5;
@@ -118,17 +118,4 @@ impl FormatAdvice {
         let rest = if self.omits_settings { " with your other settings" } else { "" };
         format!("run {}{rest}", commands.join(" or "))
     }
-}
-
-/// Returns a path in a form that can't be mistaken for a flag.
-pub(crate) fn as_argument(path: &str) -> String {
-    if path.starts_with('-') { format!("./{path}") } else { path.to_owned() }
-}
-
-fn quote_for_shell(word: &str) -> String {
-    let is_plain = |c: char| c.is_alphanumeric() || "-_./=:,".contains(c) || c == MAIN_SEPARATOR;
-    if !word.is_empty() && word.chars().all(is_plain) {
-        return word.to_owned();
-    }
-    format!("'{}'", word.replace('\'', r"'\''"))
 }

@@ -1,5 +1,6 @@
 //! Documentation in the format that the client can show.
 
+use crate::quoting::MIN_FENCE_LENGTH;
 use gen_lsp_types::{MarkupContent, MarkupKind};
 use serde_json::Value;
 
@@ -35,13 +36,17 @@ impl DocsFormat {
 /// Removes the marks of code blocks, headings, inline code, bold text and links.
 fn to_plain_text(markdown: &str) -> String {
     let mut lines = Vec::new();
-    let mut is_in_code_block = false;
+    let mut open_fence = None;
 
     for line in markdown.lines() {
-        if line.starts_with("```") {
-            is_in_code_block = !is_in_code_block;
-        } else if is_in_code_block {
-            lines.push(line.to_owned());
+        if let Some(fence) = open_fence {
+            if line.starts_with(fence) {
+                open_fence = None;
+            } else {
+                lines.push(line.to_owned());
+            }
+        } else if let Some(fence) = opening_fence(line) {
+            open_fence = Some(fence);
         } else if line.starts_with('#') {
             lines.push(without_inline_marks(line.trim_start_matches(['#', ' '])));
         } else {
@@ -49,6 +54,13 @@ fn to_plain_text(markdown: &str) -> String {
         }
     }
     lines.join("\n")
+}
+
+/// Returns the backticks with which a `line` opens a code block. If more backticks follow, they open inline code.
+fn opening_fence(line: &str) -> Option<&str> {
+    let language = line.trim_start_matches('`');
+    let fence = &line[..line.len() - language.len()];
+    (fence.len() >= MIN_FENCE_LENGTH && !language.contains('`')).then_some(fence)
 }
 
 fn without_inline_marks(mut line: &str) -> String {
@@ -101,6 +113,7 @@ mod tests {
     fn marks_are_removed_and_code_is_kept() {
         for (markdown, plain) in [
             ("```hcl\n# a `b`\n```\n\n## Why **not**", "# a `b`\n\nWhy not"),
+            ("````hcl\n```\n**a**\n````\n```b``c```", "```\n**a**\nb``c"),
             ("- `` \"`**\" `` for `a[0]`", "- \"`**\" for a[0]"),
             ("[`a`](https://example.com) [b] * `c", "a (https://example.com) [b] * `c"),
         ] {

@@ -1,6 +1,7 @@
 //! The spellings that users know from rustfmt, clippy, ruff and tflint. Some work, and for the others an error names ours.
 
 use crate::lint::known_names;
+use crate::quoting::path_for_shell;
 use clap::error::{ContextKind, ContextValue};
 use clap::{Arg, Command, Error};
 use std::ffi::OsString;
@@ -95,8 +96,12 @@ pub(crate) fn suggest_spelling(error: &mut Error, arguments: &[OsString], progra
 /// Returns the tip for a path in the place of the command, as in `rustfmt FILE`.
 fn tip_for_path(unknown: &str, program: &Command) -> Option<String> {
     let is_path = Path::new(unknown).exists() || unknown.contains(['.', '/']);
-    (is_path && program.find_subcommand(unknown).is_none())
-        .then(|| format!("run `rf fmt {unknown}` to format it, or `rf lint {unknown}` to lint it"))
+    if !is_path || program.find_subcommand(unknown).is_some() {
+        return None;
+    }
+
+    let path = path_for_shell(unknown);
+    Some(format!("run `rf fmt {path}` to format it, or `rf lint {path}` to lint it"))
 }
 
 /// Finds a long flag spelled Terraform's way, like `-var-file=x`. Clap reports its first letter as `unknown`.

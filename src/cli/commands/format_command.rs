@@ -3,7 +3,8 @@
 //! A `--config KEY=VALUE` outside `[fmt]` is never repeated, because its value can be a secret.
 
 use crate::cli::args::FileArgs;
-use crate::report::format_advice::{FormatAdvice, MAX_REPEATED_PATHS, SuggestedFiles, as_argument};
+use crate::quoting::as_argument;
+use crate::report::format_advice::{FormatAdvice, MAX_REPEATED_PATHS, SuggestedFiles};
 use crate::text::PathText;
 use std::path::Path;
 

@@ -3,6 +3,7 @@
 use super::settings::{FILES, FMT, LINK, TERRAFORM, keys};
 use super::{ConfigDecoder, TOP_LEVEL_VALUE_KEYS, TomlKey, TomlValue, lints, terraform};
 use crate::config::{ConfigError, InlineSetting};
+use crate::quoting::toml_array;
 use crate::span::Span;
 use crate::suggest::{did_you_mean, is_plural_of, similar_name};
 use crate::text::{listed, with_article};
@@ -96,7 +97,8 @@ impl ConfigDecoder<'_> {
 
         match value.get_ref().as_str() {
             Some(text) if self.is_inline() && expected.starts_with("an array of strings") => {
-                let help = format!("write `[\"{text}\"]`, and quote the argument for your shell");
+                let array = toml_array(&[text]);
+                let help = format!("write `{array}`, and quote the argument for your shell");
                 self.report_with_help(value.span().into(), message, help);
             }
             _ if expected.starts_with("a level") => {

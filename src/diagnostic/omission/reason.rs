@@ -5,6 +5,7 @@ use super::{
     UncheckedExample, UncheckedInputs, UncheckedUpgradeStep, UncheckedValues, UndecidedCondition,
     UnknownTarget, UnknownUnitInputs, UnusedSetting,
 };
+use crate::quoting::toml_array;
 use crate::suggest::did_you_mean;
 use std::borrow::Cow;
 use thiserror::Error;
@@ -27,7 +28,8 @@ pub(crate) enum OmissionReason {
     )]
     UncertainJob,
     #[error(
-        "the directory is hidden; to check it, add `include = [\"{pattern}\"]` to `[files]` in `rf-lint.toml`"
+        "the directory is hidden; to check it, add `include = {}` to `[files]` in `rf-lint.toml`",
+        toml_array(&[.pattern])
     )]
     HiddenDirectory { pattern: String },
     /// The run has a `schema` that no file uses. `link` is its path from a file without a schema.

@@ -16,6 +16,7 @@ pub(crate) use migration::{
 };
 
 use crate::diagnostic::omission::GapReason;
+use crate::quoting::path_for_shell;
 use thiserror::Error;
 
 /// The result of a step towards a fix.
@@ -57,7 +58,7 @@ pub(crate) enum Refusal {
     SymlinkToOutside,
     #[error("the file is excluded or ignored; add it to the paths")]
     ExcludedFile,
-    #[error("the file is not in the run; add `{directory}` to the paths")]
+    #[error("the file is not in the run; add `{}` to the paths", path_for_shell(.directory))]
     DirectoryNotRequested { directory: String },
     #[error("`{path}` has to change with it, and is not one of the files to fix")]
     OtherFileNotRequested { path: String },
@@ -99,6 +100,10 @@ pub(crate) enum Refusal {
     TooManyReplacements { name: String, max: usize },
     #[error("another `{name}` block would have the same labels")]
     ReplacementHasLabels { name: String },
+    #[error("line {line} refers to `{name}`; rename the block and its references by hand")]
+    ReferencedInSameFile { name: String, line: u32 },
+    #[error("`{path}:{line}` refers to `{name}`; rename the block and its references by hand")]
+    ReferencedInOtherFile { name: String, path: String, line: u32 },
     #[error("`{name}` has to move with it, and is not in this block")]
     CompanionIsElsewhere { name: String },
 

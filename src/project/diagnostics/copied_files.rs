@@ -1,5 +1,6 @@
 //! Recognizes modules whose undefined names all come from files that a script copies into them.
 
+use crate::config::literal_glob;
 use crate::db::Files;
 use crate::languages::terraform::model::{LocalCalls, Module, ModuleReferences, Symbol};
 use crate::lint::Level;
@@ -58,11 +59,15 @@ impl Project {
         } else {
             files.repository(first_module)
         };
-        let pattern = common_pattern(modules.iter().map(|module| relative_path(&base, module)));
+        let glob_of = |module: &&Path| PathBuf::from(literal_glob(&relative_path(&base, module)));
+        let pattern = common_pattern(modules.iter().map(glob_of));
         Some(CopiedFileHint {
             module_count: modules.len(),
             originals: originals.iter().map(|path| files.shown(path).with_slashes()).collect(),
-            globs: names.iter().map(|name| pattern.join(name).with_slashes()).collect(),
+            globs: names
+                .iter()
+                .map(|name| pattern.join(literal_glob(name)).with_slashes())
+                .collect(),
         })
     }
 

@@ -1,5 +1,6 @@
 //! Errors about files and directories that could not be read, with Rootform's codes.
 
+use crate::quoting::path_for_shell;
 use crate::source::file_types::has_hcl_name;
 use crate::source::{ReadError, describe_io_error};
 use crate::text::PathText;
@@ -140,7 +141,8 @@ impl fmt::Display for Problem {
                         write!(f, "`{}` and {more} more were skipped", first.with_slashes())?;
                     }
                 }
-                write!(f, "; pass `{path}` as an argument or replace it with a copy")
+                let argument = path_for_shell(&path);
+                write!(f, "; pass `{argument}` as an argument or replace it with a copy")
             }
             ProblemKind::NotRegular => write!(
                 f,

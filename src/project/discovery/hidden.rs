@@ -3,10 +3,10 @@
 
 use super::walk::{SearchRoot, without_leading_dot};
 use crate::config::ConfigFinder;
+use crate::config::literal_glob;
 use crate::db::parent;
 use crate::source::path::is_hidden;
 use crate::source::tool_directories::DirectoryTrait;
-use crate::text::PathText;
 use std::ffi::OsStr;
 use std::path::{Path, PathBuf, is_separator};
 
@@ -55,7 +55,7 @@ pub(super) fn find_skipped_directory(
         let path = without_leading_dot(&root.path.join(hidden));
 
         // Without a configuration, the user would create one in the current directory.
-        let pattern = if config.path.is_some() { glob_path } else { &path }.with_slashes();
+        let pattern = literal_glob(if config.path.is_some() { glob_path } else { &path });
         Some(HiddenDirectory { path, pattern })
     })
 }

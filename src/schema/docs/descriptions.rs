@@ -1,7 +1,8 @@
 //! The rules for an attribute or a block as sentences in Markdown, for the reference and for editors.
 
-use super::markup::{code, code_list, escape_angle_brackets, sentence};
+use super::markup::{escape_angle_brackets, sentence};
 use crate::diagnostic::HIDDEN;
+use crate::quoting::{code_list, code_span};
 use crate::schema::Block;
 use crate::schema::body::{DeclaredReplacement, with_replacement};
 use crate::schema::bundle::literal;
@@ -24,7 +25,7 @@ pub(super) fn describe_replaced_attribute(
 
     if let Some(default) = &rules.default {
         let default = if rules.sensitive { HIDDEN } else { default };
-        sentences.push(format!("Default: {}.", code(default)));
+        sentences.push(format!("Default: {}.", code_span(default)));
     }
     if let Some(permitted) = &rules.permitted
         && !rules.sensitive
@@ -32,7 +33,7 @@ pub(super) fn describe_replaced_attribute(
         sentences.push(format!("One of {}.", code_list(permitted.value.iter().map(literal))));
     }
     if let Some(pattern) = &rules.pattern {
-        sentences.push(format!("Matches {}.", code(&pattern.value.source)));
+        sentences.push(format!("Matches {}.", code_span(&pattern.value.source)));
     }
     sentences.extend(describe_bounds(rules));
     sentences.extend(rules.validations.iter().map(|validation| sentence(&validation.message)));
@@ -115,11 +116,11 @@ fn describe_label(label: &LabelRule) -> Option<String> {
         clauses.push(format!("one of {}", code_list(&permitted.value)));
     }
     if let Some(pattern) = &label.pattern {
-        clauses.push(format!("matches {}", code(&pattern.value.source)));
+        clauses.push(format!("matches {}", code_span(&pattern.value.source)));
     }
 
     if clauses.is_empty() {
         return None;
     }
-    Some(format!("{}: {}.", code(&label.name), clauses.join("; ")))
+    Some(format!("{}: {}.", code_span(&label.name), clauses.join("; ")))
 }

@@ -46,20 +46,6 @@ fn code_span_length(text: &str) -> usize {
     }
 }
 
-/// Formats `text` as inline code, with as many backticks as necessary.
-pub(super) fn code(text: &str) -> String {
-    let longest_backtick_run = text.split(|c| c != '`').map(str::len).max().unwrap_or_default();
-    let fence = "`".repeat(longest_backtick_run + 1);
-    let padding = if text.starts_with('`') || text.ends_with('`') { " " } else { "" };
-    format!("{fence}{padding}{text}{padding}{fence}")
-}
-
-/// Formats each text as inline code, with commas between them.
-pub(super) fn code_list(texts: impl IntoIterator<Item = impl AsRef<str>>) -> String {
-    let formatted: Vec<String> = texts.into_iter().map(|text| code(text.as_ref())).collect();
-    formatted.join(", ")
-}
-
 /// Escapes text for a table cell.
 pub(super) fn table_cell(text: &str) -> String {
     with_single_spaces(&text.replace('|', "\\|"))

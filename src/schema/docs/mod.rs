@@ -9,8 +9,9 @@ pub(crate) use descriptions::{block_sentences, describe_attribute};
 
 use super::rules::{AttributeRules, BlockRules};
 use super::{Block, Body, BodyId, Schema};
+use crate::quoting::{code_list, code_span};
 use crate::text::with_single_spaces;
-use markup::{anchor, code, code_list, sentence, table_cell};
+use markup::{anchor, sentence, table_cell};
 use std::collections::{HashMap, HashSet};
 use std::fmt::Write as _;
 
@@ -121,8 +122,8 @@ impl ReferenceWriter<'_> {
             let _ = writeln!(
                 self.out,
                 "| {} | {} | {required} | {} |",
-                table_cell(&code(&attribute.name)),
-                table_cell(&code(&type_text)),
+                table_cell(&code_span(&attribute.name)),
+                table_cell(&code_span(&type_text)),
                 table_cell(&description.unwrap_or_default()),
             );
         }
@@ -149,7 +150,7 @@ impl ReferenceWriter<'_> {
 
     fn write_block_row(&mut self, block: &Block) {
         let labels = block.rules.as_deref().map(BlockRules::label_names).unwrap_or_default();
-        let header = table_cell(&code(&format!("{}{labels}", block.block_type)));
+        let header = table_cell(&code_span(&format!("{}{labels}", block.block_type)));
 
         if self.linked_bodies.contains(&block.body) {
             let _ = write!(self.out, "| [{header}](#");
@@ -190,7 +191,7 @@ impl ReferenceWriter<'_> {
         let parent = if path.is_empty() { "The file" } else { path };
         let mut sections = Vec::new();
         for variant in &body.variants {
-            let heading = format!("{parent} as {}", code(&variant.name));
+            let heading = format!("{parent} as {}", code_span(&variant.name));
             let _ = write!(self.out, "\n### {heading}\n");
             // Nothing links to this heading, but it changes the numbers of later anchors.
             self.take_anchor(&heading);
@@ -238,7 +239,7 @@ fn declares_nothing(body: &Body) -> bool {
 
 /// Returns the path to the body of a `block` in the body at `path`.
 fn nested_path(path: &str, block: &Block) -> String {
-    let block_type = code(&block.block_type);
+    let block_type = code_span(&block.block_type);
     if path.is_empty() { block_type } else { format!("{path} › {block_type}") }
 }
 

@@ -4,6 +4,7 @@ use super::cache::CachedSchema;
 use super::reference::SchemaReference;
 use super::selection::SchemaSelection;
 use super::{Subject, is_unresolved};
+use crate::quoting::path_for_shell;
 use crate::schema::{BodyId, Schema};
 use crate::syntax::document::Document;
 use crate::text::PathText;
@@ -30,9 +31,9 @@ pub(crate) enum SchemaFailure {
     Unavailable { reason: String },
     #[error("`__schema_sha256` does not match `{path}`")]
     WrongDigest { path: String },
-    #[error("an import of `{path}` is missing; run `rf schema check {path}`")]
+    #[error("an import of `{path}` is missing; run `rf schema check {}`", path_for_shell(.path))]
     MissingImport { path: String },
-    #[error("`{path}` has errors; run `rf schema check {path}`")]
+    #[error("`{path}` has errors; run `rf schema check {}`", path_for_shell(.path))]
     Invalid { path: String },
 }
 

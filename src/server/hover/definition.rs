@@ -10,10 +10,11 @@
 //! }
 //! ```
 
-use super::{HoverText, abridged, code_block, type_name};
+use super::{HoverText, abridged, type_name};
 use crate::diagnostic::HIDDEN;
 use crate::languages::interface::symbols::Symbol;
 use crate::project::FileOccurrences;
+use crate::quoting::code_block;
 use crate::schema::evaluate::value_of;
 use crate::semantic::eval;
 use crate::semantic::types::Type;

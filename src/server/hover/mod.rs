@@ -7,6 +7,7 @@ use super::cursor_context::CursorContext;
 use super::session::Session;
 use super::syntax::DocumentSyntax;
 use crate::lint::{Group, LintDeclaration};
+use crate::quoting::code_block;
 use crate::schema::docs::{block_sentences, describe_attribute};
 use crate::schema::{Attribute, Block, ExampleSyntax, Item, SchemaItemKind, Value};
 use crate::semantic::types::{Marks, Type};
@@ -172,8 +173,4 @@ pub(super) fn abridged(text: &str) -> String {
         Some((end, _)) => format!("{}…", &text[..end]),
         None => text.to_owned(),
     }
-}
-
-fn code_block(code: &str) -> String {
-    format!("```hcl\n{code}\n```")
 }

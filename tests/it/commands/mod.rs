@@ -13,3 +13,6 @@ mod others;
 mod pre_commit;
 mod subdirectory;
 mod terminal;
+// Windows allows no quotes or backslashes in names.
+#[cfg(unix)]
+mod suggested_settings;

@@ -76,7 +76,7 @@ fn messages_import_only_basic_modules() {
             for found in import.captures_iter(&code(&path)) {
                 let is_basic = matches!(
                     &found[1],
-                    "diagnostic" | "messages" | "sort" | "span" | "suggest" | "text"
+                    "diagnostic" | "messages" | "quoting" | "sort" | "span" | "suggest" | "text"
                 );
                 assert!(is_basic, "{} imports `{}`", path.display(), &found[1]);
             }

@@ -59,7 +59,7 @@ fn a_value_has_a_hover_and_a_definition() {
     };
 
     let hover = ask("hover", "{ size = values.si|ze }").to_string();
-    assert!(hover.contains("`` 2 `` for") && hover.contains("`` 4 `` for"), "{hover}");
+    assert!(hover.contains("`2` for") && hover.contains("`4` for"), "{hover}");
     let hover = ask("hover", "{ pin = values.p|in }").to_string();
     assert!(hover.contains("(sensitive value)") && !hover.contains("hunter2"), "{hover}");
 

@@ -296,7 +296,7 @@ fn symbols_of_terraform_modules_are_found() {
 
             Where.
 
-            - `` "eu" `` for `dev.tfvars`"#}
+            - `"eu"` for `dev.tfvars`"#}
     );
 }
 

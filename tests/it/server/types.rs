@@ -49,14 +49,14 @@ fn hover_shows_the_values_in_scenarios() {
         [("env/live.tfvars", "zone = \"south\"\n"), ("env/test.tfvars", "zone = \"west\"\n")];
     let mut client = Client::new(&[&[("variables.tf", VARIABLES)], &values[..]].concat());
     for (text, expected) in [
-        ("locals {;a = var.z|one;}", "- `` \"west\" `` for `env/test.tfvars`"),
+        ("locals {;a = var.z|one;}", "- `\"west\"` for `env/test.tfvars`"),
         (
             "locals {;|a = { b = [\"${var.zone}-${uuid()}\", 1] };}",
-            "`` { b = [\"south-…\", 1] } `` for",
+            "`{ b = [\"south-…\", 1] }` for",
         ),
         (
             "locals {;a = var.t|oken;}",
-            "`` (sensitive value) `` for `env/live.tfvars` and 1 other scenario",
+            "`(sensitive value)` for `env/live.tfvars` and 1 other scenario",
         ),
     ] {
         let found = ask(&mut client, "hover", "a.tf", text);

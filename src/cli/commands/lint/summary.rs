@@ -6,6 +6,7 @@ use crate::cli::output::{CommandOutput, MAX_LISTED_PATHS};
 use crate::diagnostic::omission::{Omission, OmissionKind};
 use crate::lint::is_syntax_error;
 use crate::project::CopiedFileHint;
+use crate::quoting::toml_array;
 use crate::report::{Counts, FileReport, UncheckedParts, logs, omissions};
 use crate::text::{counted, grouped, listed, on_one_line};
 use std::path::PathBuf;
@@ -137,7 +138,8 @@ impl RunSummary {
             "{module_count} modules lack names from {}; if a script copies {pronoun} in, add this under `[terraform]` in `rf-lint.toml`:",
             listed(originals, "and")
         ));
-        output.print_error(&format!("{}\n", logs::line(&format!("generated-files = {globs:?}"))));
+        let setting = format!("generated-files = {}", toml_array(globs));
+        output.print_error(&(logs::line(&setting) + "\n"));
     }
 
     fn note_hidden_diagnostics(&self, output: &mut CommandOutput) {

@@ -25,6 +25,7 @@ use crate::diagnostic::omission::{OmissionKind, Omissions, UncheckedValues, Unde
 use crate::diagnostic::verdict::Verdict;
 use crate::diagnostic::{Diagnostic, Level};
 use crate::id::FileId;
+use crate::quoting::code_block;
 use crate::semantic::types::{NoScope, StepBudget, Type, infer_attribute};
 use crate::span::Span;
 use crate::syntax::document::{BodyItems, Node};
@@ -64,7 +65,7 @@ impl CustomLint {
         let Self { name, source, .. } = self;
         let description = self.help.as_ref().unwrap_or(&self.message).trim_end();
         let definition = match source {
-            Some(source) => format!("This is a custom lint:\n\n```hcl\n{source}\n```"),
+            Some(source) => format!("This is a custom lint:\n\n{}", code_block(source)),
             None => "This is a custom lint from outside of the repository.".to_owned(),
         };
         format!("# {name}\n\n{description}\n\n{definition}\n")

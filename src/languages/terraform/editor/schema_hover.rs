@@ -8,6 +8,7 @@ use crate::languages::interface::editor::EditorCursor;
 use crate::languages::terraform::model::{FileDefinitions, FileReferences, WrittenDefinition};
 use crate::languages::terraform::providers::ModuleProviders;
 use crate::providers::{DefinitionKind, Flags};
+use crate::quoting::code_span;
 use crate::span::Span;
 
 /// Describes the resource type, argument or attribute whose name is at the cursor.
@@ -47,9 +48,9 @@ fn explain_missing_schema(
         .schema_fit(name, DefinitionKind::Resource)
         .err()?;
 
-    let provider = module.requirements.shown_name(name);
+    let provider = code_span(&module.requirements.shown_name(name));
     Some(format!(
-        "`rf` has no schema for `{provider}`, so it does not check the arguments: {reason}.\n\n\
+        "`rf` has no schema for {provider}, so it does not check the arguments: {reason}.\n\n\
          To add one, run `terraform providers schema -json | rf providers --save -` after `terraform init`."
     ))
 }

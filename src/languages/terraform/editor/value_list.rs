@@ -1,5 +1,6 @@
 //! Formats the values of one expression in several scenarios, for hover and inlay hints.
 
+use crate::quoting::code_span;
 use crate::text::counted;
 use indexmap::{IndexMap, IndexSet};
 
@@ -38,13 +39,13 @@ impl ValueList {
 
         let mut lines = Vec::new();
         for (value, scenarios) in self.scenarios_by_value.iter().take(MAX_VALUES) {
-            let value = truncate(value, MAX_VALUE_LENGTH);
+            let value = code_span(&truncate(value, MAX_VALUE_LENGTH));
             let first_scenario = &scenarios[0];
             let other_scenarios = match scenarios.len() - 1 {
                 0 => String::new(),
                 count => format!(" and {}", counted(count, "other scenario")),
             };
-            lines.push(format!("- `` {value} `` for {first_scenario}{other_scenarios}"));
+            lines.push(format!("- {value} for {first_scenario}{other_scenarios}"));
         }
 
         let hidden_count = self.scenarios_by_value.len().saturating_sub(MAX_VALUES);

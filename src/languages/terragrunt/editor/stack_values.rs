@@ -9,6 +9,7 @@ use crate::languages::terragrunt::model::evaluation::UnitEvaluator;
 use crate::languages::terragrunt::model::stacks::{ReadValues, StackIndex};
 use crate::languages::terragrunt::model::unit::UnitPlace;
 use crate::languages::terragrunt::{STACK_FILE, UNIT_FILE};
+use crate::quoting::code_span;
 use crate::semantic::types::Type;
 use crate::span::{Name, Span};
 use crate::syntax::selections::Selections;
@@ -47,7 +48,7 @@ pub(super) fn hover(cursor: &EditorCursor<'_>) -> Option<(String, Span)> {
     for (instance, values) in values_of_instances(cursor) {
         if let Some(value) = values.field(&name.text) {
             let value = value.clone().marked(values.marks());
-            list.add(value.written(), &format!("`{}`", instance.name(cursor.files)));
+            list.add(value.written(), &code_span(&instance.name(cursor.files)));
         }
     }
     Some((list.markdown()?, name.span))

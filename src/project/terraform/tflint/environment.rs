@@ -9,7 +9,7 @@
 
 use super::settings::TflintSettings;
 use crate::project::terraform::environments::parse_variable;
-use serde_json::json;
+use crate::quoting::{toml_array, toml_string};
 use std::collections::BTreeMap;
 use std::path::Path;
 
@@ -26,11 +26,12 @@ pub(super) fn environment_table(settings: &mut TflintSettings) -> Option<String>
     let values: BTreeMap<_, _> =
         variables.into_iter().map(|variable| (variable.name, variable.text)).collect();
 
-    // TOML has the escapes that `serde_json` writes.
-    let entries: Vec<_> =
-        values.iter().map(|(name, value)| format!("{} = {}", json!(name), json!(value))).collect();
+    let entries: Vec<_> = values
+        .iter()
+        .map(|(name, value)| format!("{} = {}", toml_string(name), toml_string(value)))
+        .collect();
     let entries = entries.join(", ");
-    let paths = json!(paths);
+    let paths = toml_array(&paths);
 
     Some(format!(
         "\n[[terraform.environments]]\n\

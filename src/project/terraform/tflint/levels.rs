@@ -18,7 +18,7 @@ use crate::lints::tflint::rules;
 use crate::lints::{
     full_module_clone, legacy_provider_requirement, missing_required_version, unpinned_provider,
 };
-use serde_json::json;
+use crate::quoting::toml_string;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The rules that `tflint` applies to every module, with the lints that need `modules = "all"` for that.
@@ -144,11 +144,10 @@ fn lint_line(
     default: Level,
     options: &[ConvertedOption],
 ) -> Option<String> {
-    // TOML has the escapes that `serde_json` writes.
     let entries: Vec<_> = options
         .iter()
         .filter(|option| option.lint == lint)
-        .map(|option| format!("{} = {}", option.name, json!(option.value)))
+        .map(|option| format!("{} = {}", option.name, toml_string(&option.value)))
         .collect();
 
     if !entries.is_empty() {

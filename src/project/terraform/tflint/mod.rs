@@ -10,6 +10,7 @@ mod settings;
 use crate::config;
 use crate::db::parent;
 use crate::project::Project;
+use crate::quoting::path_for_shell;
 use crate::source::ReadError;
 use crate::text::PathText;
 use indexmap::IndexSet;
@@ -35,7 +36,7 @@ pub(crate) struct ConvertedSettings {
 pub(crate) enum TflintError {
     #[error(transparent)]
     Unreadable(#[from] ReadError),
-    #[error("run `rf lint {}` to see its syntax errors", path.with_slashes())]
+    #[error("run `rf lint {}` to see its syntax errors", path_for_shell(&path.with_slashes()))]
     InvalidHcl { path: PathBuf },
     #[error("it is not valid JSON")]
     InvalidJson,

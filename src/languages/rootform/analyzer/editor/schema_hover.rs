@@ -4,8 +4,8 @@ use super::{SchemaPath, dialect_providers, enclosing_member, match_target};
 use crate::db::parent;
 use crate::languages::interface::editor::EditorCursor;
 use crate::languages::rootform::evidence::{TypeDefinition, member_at};
+use crate::quoting::{code_block, code_list};
 use crate::span::Span;
-use crate::text::quoted;
 
 /// Describes `aws_subnet` in `type = "aws_subnet"`, or a path such as `source.vpc_id` up to the name at the cursor.
 pub(super) fn hover(cursor: &EditorCursor<'_>) -> Option<(String, Span)> {
@@ -47,7 +47,10 @@ fn describe(
     let (signature, notes) = match member.body() {
         Some(body) => {
             let names: Vec<&str> = body.members.iter().map(|member| &*member.name).collect();
-            (member.name.to_string(), format!("{} Attributes: {}.", member.notes(), quoted(&names)))
+            (
+                member.name.to_string(),
+                format!("{} Attributes: {}.", member.notes(), code_list(&names)),
+            )
         }
         None => (format!("{}: {}", member.name, member.value()), member.notes()),
     };
@@ -58,5 +61,5 @@ fn describe(
     let full_path = [&[&*schema.name], &names[..]].concat();
     let own = provider.descriptions(*kind, &full_path, parent(&cursor.path), cursor.files).own;
     let description = provider.describe(*kind, &schema.name, &own, notes.trim_start());
-    Some(format!("```hcl\n{signature}\n```\n\n{description}"))
+    Some(format!("{}\n\n{description}", code_block(&signature)))
 }

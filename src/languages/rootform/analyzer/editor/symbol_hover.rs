@@ -13,8 +13,9 @@ use crate::languages::rootform::built_in_dialects::{
 use crate::languages::rootform::builtins::OWNER;
 use crate::languages::rootform::root::Root;
 use crate::languages::rootform::typing::SymbolKind;
+use crate::quoting::{code_block, code_span};
 use crate::span::Span;
-use crate::text::listed;
+use crate::text::listed_in_markdown;
 
 /// Describes the symbol at the cursor.
 pub(super) fn hover(cursor: &EditorCursor<'_>) -> Option<(String, Span)> {
@@ -40,14 +41,17 @@ fn describe_shared_symbol(symbol: &Symbol, cursor: &EditorCursor<'_>) -> Option<
 
     let reference = format!("{OWNER}.{}.{}", symbol.kind, symbol.name);
     let mut paragraphs = vec![
-        format!("```hcl\n{reference}\n```"),
+        code_block(&reference),
         format!("Built-in {}, which all dialects and policies share.", symbol.kind),
     ];
 
     let mut own_rules = Vec::new();
     visit_rules_for(cursor, &reference, |rule| own_rules.extend(label_of(rule)));
     if !own_rules.is_empty() {
-        paragraphs.push(format!("Rules for it in this dialect: {}", listed(&own_rules, "and")));
+        paragraphs.push(format!(
+            "Rules for it in this dialect: {}",
+            listed_in_markdown(&own_rules, "and")
+        ));
     }
 
     let own_dialect = EnclosingRoot::of_file(&cursor.path, cursor.files)
@@ -60,7 +64,8 @@ fn describe_shared_symbol(symbol: &Symbol, cursor: &EditorCursor<'_>) -> Option<
         .collect();
     if !other_rules.is_empty() {
         let place = if own_rules.is_empty() { "" } else { " in other dialects" };
-        paragraphs.push(format!("Rules for it{place}: {}", listed(&other_rules, "and")));
+        paragraphs
+            .push(format!("Rules for it{place}: {}", listed_in_markdown(&other_rules, "and")));
     }
     Some(paragraphs)
 }
@@ -75,10 +80,8 @@ fn describe_built_in_symbol(symbol: &Symbol, cursor: &EditorCursor<'_>) -> Optio
     let kind = SymbolKind::from_word(symbol.kind)?;
     let symbol = TableSymbol { owner: None, kind, name: &symbol.name };
     let table = dialect.table();
-    let mut paragraphs = vec![
-        format!("```hcl\n{}\n```", symbol.qualified(dialect.name)),
-        format!("Built into {RELEASE}."),
-    ];
+    let mut paragraphs =
+        vec![code_block(&symbol.qualified(dialect.name)), format!("Built into {RELEASE}.")];
 
     if kind == SymbolKind::Rule {
         let rule = table.rules.iter().find(|rule| rule.name == symbol.name)?;
@@ -125,13 +128,13 @@ fn describe_rule(
     if let Some(matching) = &rule.matching {
         let condition =
             if has_condition || matching.test.is_some() { ", under a condition" } else { "" };
-        paragraphs
-            .push(format!("Matches `{} \"{}\"`{condition}.", matching.kind, matching.of_type));
+        let header = code_span(&format!("{} \"{}\"", matching.kind, matching.of_type));
+        paragraphs.push(format!("Matches {header}{condition}."));
     }
-    paragraphs.extend(concept.map(|concept| format!("Assigns `{concept}`.")));
+    paragraphs.extend(concept.map(|concept| format!("Assigns {}.", code_span(&concept))));
     paragraphs.extend(links.into_iter().map(|link| match link.symbol {
-        Some(symbol) => format!("Links to `{}` as `{symbol}`.", link.to),
-        None => format!("Contributes to `{}`.", link.to),
+        Some(symbol) => format!("Links to {} as {}.", code_span(&link.to), code_span(&symbol)),
+        None => format!("Contributes to {}.", code_span(&link.to)),
     }));
     Some(paragraphs)
 }
@@ -146,5 +149,5 @@ fn describe_uses(symbol: TableSymbol<'_>, rules: &[TableRule]) -> Option<String>
     if names.is_empty() {
         return None;
     }
-    Some(format!("Rules for it: {}", listed(&names, "and")))
+    Some(format!("Rules for it: {}", listed_in_markdown(&names, "and")))
 }

@@ -5,6 +5,7 @@ use super::scenario::Scenario;
 use crate::db::{Files, parent};
 use crate::diagnostic::full::{EnvironmentKind, FailingEnvironment};
 use crate::languages::terraform::model::Declaration;
+use crate::quoting::code_span;
 use crate::text::PathText;
 use std::path::{Path, PathBuf};
 
@@ -104,7 +105,7 @@ impl Scenario {
     /// Returns its variable file, its Terragrunt unit or its instance of a stack, in backticks.
     pub(crate) fn quoted_environment(&self, files: Files<'_>) -> Option<String> {
         match &self.instance {
-            Some(instance) => Some(format!("`{}`", instance.name(files))),
+            Some(instance) => Some(code_span(&instance.name(files))),
             None => Some(quoted_path(self.environment_path.as_ref()?, files)),
         }
     }
@@ -112,7 +113,7 @@ impl Scenario {
     /// Returns the name for messages, such as `module.db` with `prod.tfvars`.
     pub(crate) fn name(&self, files: Files<'_>) -> String {
         let environment = match &self.declared_environment {
-            Some(declared) => Some(format!("environment `{}`", declared.name)),
+            Some(declared) => Some(format!("environment {}", code_span(&declared.name))),
             None => self.quoted_environment(files),
         };
         let last_layer = match self.layers.last() {
@@ -123,17 +124,17 @@ impl Scenario {
         let file = quoted_path(&last_layer.path, files);
         let Some(call) = &last_layer.call else { return environment.unwrap_or(file) };
 
-        let address = &call.block().symbol.address;
+        let address = code_span(&call.block().symbol.address);
         match environment {
-            Some(environment) => format!("`{address}` in {file} with {environment}"),
-            None => format!("`{address}` in {file}"),
+            Some(environment) => format!("{address} in {file} with {environment}"),
+            None => format!("{address} in {file}"),
         }
     }
 }
 
 /// Returns a path in backticks, relative to the top of its repository.
 pub(super) fn quoted_path(path: &Path, files: Files<'_>) -> String {
-    format!("`{}`", from_repository(path, files).with_slashes())
+    code_span(&from_repository(path, files).with_slashes())
 }
 
 /// Returns a path relative to the top of its repository.

@@ -9,6 +9,7 @@ use super::address::RemoteAddress;
 use crate::config::terraform::SourceMapping;
 use crate::db::{Derived, EntryKind, Files};
 use crate::diagnostic::omission::UnknownTarget;
+use crate::quoting::toml_string;
 use crate::source::path::relative_path;
 use crate::text::PathText;
 use foldhash::HashMap;
@@ -104,7 +105,7 @@ pub(super) fn entry_for_own_remote(
     let config = files.config_in(directory);
     let start = if config.path.is_some() { &config.directory } else { &repository };
     let path = relative_path(start, &repository).with_slashes();
-    Some(format!("\"{}\" = \"{path}\"", remote.spelled()))
+    Some(format!("{} = {}", toml_string(&remote.spelled()), toml_string(&path)))
 }
 
 /// Returns the directory at `path`, which has to be in the same repository as the directory `from`.

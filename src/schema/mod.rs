@@ -5,6 +5,7 @@
 //! ([`crate::rootform::grammar`]); schema documents are converted to a [`Schema`] when they are
 //! loaded. Bodies refer to each other by index, so that a body can contain itself.
 
+pub(crate) mod block_references;
 mod body;
 pub(crate) mod built_in;
 pub mod bundle;

@@ -1,5 +1,6 @@
 //! Withholds the fixes that may do harm in a file, or that would change a file which the run must not write.
 
+use super::renamed_blocks::why_not_renamed;
 use crate::db::parent;
 use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::refusal::Refusal;
@@ -57,11 +58,18 @@ impl ProjectFile {
             }
         }
 
+        let report = &checked.file_check.report;
+        if let Some(refusal) =
+            why_not_renamed(diagnostic, &self.key, report, project.workspace.files())
+        {
+            return Some(refusal);
+        }
+
         // The id of a fix is costly, and fixes are rarely rejected.
         if self.rejected_fixes.is_empty() {
             return None;
         }
-        let id = FixId::of(diagnostic, &checked.file_check.report.text);
+        let id = FixId::of(diagnostic, &report.text);
         let error = self.rejected_fixes.get(&id)?;
         Some(Refusal::CausesError { error: error.clone() })
     }

@@ -10,6 +10,7 @@ mod misleading_excludes;
 mod missing_schemas;
 mod of_file;
 mod omissions;
+mod renamed_blocks;
 mod skipped;
 pub(super) mod superseded;
 mod unformatted;

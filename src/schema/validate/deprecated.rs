@@ -15,10 +15,12 @@ use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, Fix};
 use crate::diagnostic::refusal::{OrRefusal, Refusal, refuse_if};
 use crate::messages::{deprecated_attribute, deprecated_block};
+use crate::schema::block_references::BlockReferences;
 use crate::schema::body::with_replacement;
 use crate::schema::match_body::{BodyContents, Fault};
 use crate::schema::tolerance::Tolerances;
 use crate::schema::{Attribute as AttributeSchema, Block as BlockSchema};
+use crate::source::text::LineIndex;
 use crate::span::Span;
 use crate::syntax::document::{Attribute, Block};
 use foldhash::HashSet;
@@ -29,6 +31,13 @@ pub(super) struct PropertyRename {
     name_span: Span,
     /// The address of the new block type in the schema.
     successor: usize,
+}
+
+/// A block type, with the type of the block around it.
+#[derive(PartialEq, Eq, Hash)]
+pub(super) struct NestedBlockType {
+    name: String,
+    parent: Option<String>,
 }
 
 impl<'t, 's> SchemaValidator<'t, 's> {
@@ -88,7 +97,7 @@ impl<'t, 's> SchemaValidator<'t, 's> {
             let trial = self.try_block_rename(block, successor, contents, position);
 
             if states_replacement(&message.value, &successor.block_type) {
-                match trial {
+                match trial.and_then(|()| self.refuse_if_referenced(declared, position)) {
                     Ok(()) => diagnostic
                         .set_fix(self.rename_fix(block.block_type.span, &successor.block_type)),
                     Err(refusal) => {
@@ -99,6 +108,24 @@ impl<'t, 's> SchemaValidator<'t, 's> {
         }
 
         diagnostics.push(self.schema.pointed(diagnostic, message.origin, "deprecated here"));
+    }
+
+    /// Refuses to rename a block type that the document refers to. Nothing would report the reference afterwards.
+    fn refuse_if_referenced(
+        &mut self,
+        declared: &BlockSchema,
+        position: BodyPosition<'_>,
+    ) -> OrRefusal<()> {
+        let document = self.document;
+        let name = declared.block_type.to_string();
+        let key =
+            NestedBlockType { name: name.clone(), parent: position.block_type.map(str::to_owned) };
+
+        let line = *self.reference_lines.entry(key).or_insert_with(|| {
+            let span = BlockReferences::of(document).find(&name, position.block_type)?;
+            Some(LineIndex::new(document.text()).position(span.start).line)
+        });
+        line.map_or(Ok(()), |line| Err(Refusal::ReferencedInSameFile { name, line }))
     }
 
     /// Runs the trial of `attribute` as `successor`, and returns whether it passes.

@@ -36,7 +36,7 @@ use crate::diagnostic::refusal::{OrRefusal, Refusal};
 use crate::messages::nesting_too_deep;
 use crate::span::Span;
 use crate::syntax::document::{Block, BodyRef, Document};
-use deprecated::PropertyRename;
+use deprecated::{NestedBlockType, PropertyRename};
 use foldhash::{HashMap, HashSet};
 use notes::ValidationNotes;
 use std::collections::BTreeSet;
@@ -177,6 +177,8 @@ struct SchemaValidator<'t, 's> {
     checked_bodies: HashMap<BodyCheckKey, BodyCheckResult>,
     /// Whether each rename that has been tried gives valid blocks.
     checked_renames: HashMap<PropertyRename, OrRefusal<()>>,
+    /// The first line that refers to each deprecated block type, if any does.
+    reference_lines: HashMap<NestedBlockType, Option<u32>>,
     /// The reasons why deprecated items are not renamed, by the lint and the span of their diagnostics.
     refusals: HashMap<(&'static str, Span), Refusal>,
 }
@@ -284,6 +286,7 @@ impl<'t, 's> SchemaValidator<'t, 's> {
             variant_depth: 0,
             checked_bodies: HashMap::default(),
             checked_renames: HashMap::default(),
+            reference_lines: HashMap::default(),
             refusals: HashMap::default(),
         }
     }

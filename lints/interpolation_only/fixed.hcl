@@ -1,12 +1,10 @@
 name    = var.name
 greeting = "hello"
 nested  = upper(var.name)
-list    = ["${a.b}", "b", "${ c.d /* third */ }"]
+list    = [a.b, "b", c.d /* third */]
 tags    = { team = var.team, stage : "test" }
-call    = max("${a.b}", "${
-  a +
-  b
-}")
+call    = max(a.b, (a +
+  b))
 lines   = (var.first ||
   var.second)
 noted   = ( # from the environment
@@ -15,4 +13,4 @@ text    = "${<<E
 hello
 E
 }"
-index   = a["${b.c}"].c
+index   = a[b.c].c

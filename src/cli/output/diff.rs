@@ -47,41 +47,40 @@ impl<'a> DiffSide<'a> {
 
 /// Prints a change as a unified diff, without its sensitive values.
 pub(crate) fn print_diff(change: &Change, output: &mut CommandOutput) {
+    print_with_header("", &change.path, change, output);
+}
+
+/// Like [`print_diff`], for a file that is renamed `from` another path, in the form that `git apply` accepts.
+pub(crate) fn print_rename(from: &Path, change: &Change, output: &mut CommandOutput) {
+    let old = header_name(from);
+    let new = header_name(&change.path);
+    let header = format!("diff --git {old} {new}\nrename from {old}\nrename to {new}\n");
+    print_with_header(&header, from, change, output);
+}
+
+fn print_with_header(header: &str, old_path: &Path, change: &Change, output: &mut CommandOutput) {
     let Change { path, before, after, .. } = change;
     let style = output.diff_style();
 
-    let old =
-        DiffSide { path, text: &before.text, shown: &masked(&before.text, &before.sensitive) };
-    let new = DiffSide { path, text: &after.text, shown: &masked(&after.text, &after.sensitive) };
-    let shown = diff(old, new, style);
+    let old = DiffSide::unmasked(old_path, &before.text);
+    let new = DiffSide::unmasked(path, &after.text);
+    let shown = diff(
+        DiffSide { shown: &masked(&before.text, &before.sensitive), ..old },
+        DiffSide { shown: &masked(&after.text, &after.sensitive), ..new },
+        style,
+    );
 
     // Only the secrets in the printed lines matter.
     let has_secrets = !before.sensitive.is_empty() || !after.sensitive.is_empty();
-    let hides_secret = has_secrets
-        && shown
-            != diff(DiffSide::unmasked(path, old.text), DiffSide::unmasked(path, new.text), style);
+    let hides_secret = has_secrets && shown != diff(old, new, style);
 
-    print_patch(shown, change, output);
+    print_patch(format!("{header}{shown}"), change, output);
     if hides_secret {
         output.note(&format!(
             "the diff of `{}` hides a secret, so it cannot be applied as a patch",
             path.with_slashes()
         ));
     }
-}
-
-/// Prints the renaming of a file `from` another path as a diff that `git apply` accepts.
-pub(crate) fn print_rename(from: &Path, change: &Change, output: &mut CommandOutput) {
-    let content = diff(
-        DiffSide::unmasked(from, &change.before.text),
-        DiffSide::unmasked(&change.path, &change.after.text),
-        output.diff_style(),
-    );
-
-    let old = header_name(from);
-    let new = header_name(&change.path);
-    let diff = format!("diff --git {old} {new}\nrename from {old}\nrename to {new}\n{content}");
-    print_patch(diff, change, output);
 }
 
 /// Prints the `diff` of a change, without the commands that a CI service would run.

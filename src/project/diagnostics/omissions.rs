@@ -27,6 +27,12 @@ pub(super) fn collect_omissions(project: &Project) -> Vec<(PathBuf, Omission)> {
             omissions.push((file.entry.path.clone(), in_terms_of(file, omission, project)));
         }
 
+        if file.formatting_difference(&project.scope).is_some()
+            && file.is_kept_for_embedding(project)
+        {
+            omissions.push((file.entry.path.clone(), Omission::of_embedded_file()));
+        }
+
         if let Some(checked) = file.checked()
             && let Some(report) = &checked.unit
             && seen_units.insert(Arc::as_ptr(report))
@@ -82,10 +88,6 @@ fn file_omissions(file: &ProjectFile, project: &Project) -> Vec<Omission> {
 
     let mut omissions: Vec<Omission> = checked.file_check.omissions.iter().cloned().collect();
     omissions.extend(unchecked_inputs(file, project));
-
-    if file.formatting_difference(&project.scope).is_some() && file.is_kept_for_embedding(project) {
-        omissions.push(Omission::of_embedded_file());
-    }
 
     if file.entry.file_type.is_terraform_stack() {
         omissions.push(Omission::new(OmissionKind::Stack, OmissionReason::TerraformStack));

@@ -280,11 +280,14 @@ fn reject_joined_paths(paths: &[PathBuf], output: &mut CommandOutput) -> Result<
     Err(status)
 }
 
+/// What can be between the paths of a list on one line, including a list in JSON.
+const LIST_PUNCTUATION: [char; 8] = [' ', '\t', ',', ';', '"', '\'', '[', ']'];
+
 /// Returns the paths in an argument like `"$(git diff --name-only)"`, unless it's a single path.
 fn split_joined_paths(argument: &Path) -> Option<Vec<&str>> {
     let text = argument.to_str()?;
     let has_lines = text.contains(['\n', '\r']);
-    let separators: &[char] = if has_lines { &['\n', '\r'] } else { &[' ', '\t', ',', ';'] };
+    let separators: &[char] = if has_lines { &['\n', '\r'] } else { &LIST_PUNCTUATION };
     if !text.contains(separators) || argument.exists() {
         return None;
     }
@@ -297,7 +300,8 @@ fn split_joined_paths(argument: &Path) -> Option<Vec<&str>> {
 /// Checks whether the `words` of a missing path are paths themselves, unlike those of `copy of main.tf`.
 fn are_separate_paths(words: &[&str]) -> bool {
     let paths = || words.iter().map(Path::new);
-    if paths().filter(|path| path.exists()).count() > 1 {
+    let continues_after_file = words.len() > 1 && Path::new(words[0]).is_file();
+    if continues_after_file || paths().filter(|path| path.exists()).count() > 1 {
         return true;
     }
 

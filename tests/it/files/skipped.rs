@@ -691,6 +691,8 @@ fn changed_paths_in_one_argument_are_rejected() {
             "shop/main.tf\r",
             "gone.tf\tshop/main.tf",
             "gone.tf;shop/main.tf",
+            r#"["shop/main.tf","README.md"]"#,
+            "shop/main.tf old notes/plan.md",
         ] {
             dir.rf(&[command, "--affected", "README.md", joined])
                 .status(2)

@@ -91,6 +91,12 @@ impl Files<'_> {
         listings.iter().flat_map(|(_, listing)| listing.scripts.clone()).collect()
     }
 
+    /// Returns the listings of the repository at `root`. Unlike [`Self::tree`], this also searches the user's hidden
+    /// directories.
+    pub(crate) fn listings_with_hidden(self, root: &Path) -> Vec<(PathBuf, Arc<Listing>)> {
+        self.listings_below(root, &|path| !DirectoryTrait::Cache.matches(path))
+    }
+
     /// Returns all paths of the file at `path`: the path without symlinks, then the symlinks to it.
     /// Searches the repository.
     pub(crate) fn aliases(self, path: &Path) -> Vec<PathBuf> {

@@ -283,11 +283,19 @@ pub(crate) fn add_embeddings(directory: &Path, found: &mut Embeddings, files: Fi
     }
 
     let mut collector = PathCollector { scope: &mut NoScope, directory, edges: &mut Vec::new() };
-    for path in collect_inputs(&module, &mut collector, files) {
-        let Some(path) = files.file(directory, path) else { continue };
+    let inputs = collect_inputs(&module, &mut collector, files);
+    let inputs = inputs.into_iter().filter_map(|path| files.file(directory, path));
+
+    let test_directories =
+        [directory.to_owned()].into_iter().chain(files.directory(directory, "tests"));
+    let tests = test_directories
+        .flat_map(|directory| module_paths(&directory, files))
+        .filter(|path| Role::of_file(path) == Role::Test);
+
+    for path in inputs.chain(tests) {
         let file = files.get::<ParsedFile>(&path);
-        for value in file.document().into_iter().flat_map(|document| document.top_level().iter()) {
-            found.add_item(value, directory, &mut NoScope);
+        for item in file.document().into_iter().flat_map(|document| document.top_level().iter()) {
+            found.add_item(item, directory, &mut NoScope);
         }
     }
 }

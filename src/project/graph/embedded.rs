@@ -11,7 +11,8 @@
 use crate::db::{Derived, Files, Listing, parent};
 use crate::languages::interface::{Analyzer, Embeddings, embeds_files};
 use crate::languages::terraform::deployment::orchestrator;
-use crate::languages::terraform::model::{callers, reachable_directories};
+use crate::languages::terraform::environments::owner::owning_module;
+use crate::languages::terraform::model::{Role, callers, reachable_directories};
 use crate::languages::terragrunt::{ConfigReaders, Terragrunt};
 use crate::languages::{packer, terraform, terragrunt};
 use crate::project::analyzers::language_of;
@@ -47,10 +48,9 @@ struct EmbeddedFiles(GlobSet);
 impl Derived for EmbeddedFiles {
     fn derive(pattern: &Path, files: Files<'_>) -> Self {
         let extension = pattern.extension().unwrap_or_default().with_slashes();
-        let tree = files.tree(parent(pattern));
-        let readers = files.in_parallel(&tree.directories, |(_, listing)| {
-            reading_directories(listing, &extension, files)
-        });
+        let listings = files.listings_with_hidden(parent(pattern));
+        let readers = files
+            .in_parallel(&listings, |(_, listing)| reading_directories(listing, &extension, files));
 
         let readers = Vec::from_iter(readers.into_iter().flatten().collect::<BTreeSet<_>>());
         let globs = files.in_parallel(&readers, |reader| globs_of(reader, &extension, files));
@@ -72,6 +72,9 @@ fn reading_directories(listing: &Listing, extension: &str, files: Files<'_>) -> 
         }
 
         directories.push(parent(path).to_owned());
+        if Role::of_file(path) == Role::Test {
+            directories.extend(owning_module(path, files));
+        }
         if Terragrunt.handles(path, files.file_type(path), files) {
             let units = ConfigReaders::around(path, files).units_using(path, files);
             directories.extend(units.iter().map(|unit| unit.directory.clone()));

@@ -62,7 +62,15 @@ pub(crate) fn is_named_like_secret(name: &str) -> bool {
         .iter()
         .map(|suffix| suffix.as_bytes())
         .filter(|suffix| suffix.last() == Some(&last_letter))
-        .any(|suffix| name[name.len().saturating_sub(suffix.len())..].eq_ignore_ascii_case(suffix))
+        .any(|suffix| {
+            let mut letters = letters_from_end(name);
+            letters_from_end(suffix).all(|letter| letters.next() == Some(letter))
+        })
+}
+
+/// Returns the letters of a name in reverse, so that `api_key`, `api-key`, and `apiKey` have the same ones.
+fn letters_from_end(name: &[u8]) -> impl Iterator<Item = u8> {
+    name.iter().rev().filter(|byte| !matches!(byte, b'_' | b'-')).map(u8::to_ascii_lowercase)
 }
 
 /// Like [`is_named_like_secret`], but also for a typo such as `acces_key`, whose diagnostic would quote the value.
@@ -74,10 +82,10 @@ pub(crate) fn resembles_secret_name(name: &str) -> bool {
 }
 
 /// Returns the spans of the strings and heredocs that are assigned to a name like `password`, at any depth, in native
-/// syntax or JSON.
+/// syntax or JSON. That includes the default of a variable with such a name.
 pub(crate) fn strings_named_like_secrets(text: &str) -> Vec<Span> {
     // Fast path: few files have such a name.
-    let mut separators = memchr::memchr2_iter(b'=', b':', text.as_bytes());
+    let mut separators = memchr::memchr3_iter(b'=', b':', b'{', text.as_bytes());
     if !separators.any(|separator| may_end_with_secret_name(&text[..separator])) {
         return Vec::new();
     }
@@ -86,47 +94,96 @@ pub(crate) fn strings_named_like_secrets(text: &str) -> Vec<Span> {
     tokens.retain(|token| !is_trivia(token.kind));
 
     let mut spans = Vec::new();
+    let mut depth = 0;
+    let mut is_in_secret_variable = false;
     for (position, token) in tokens.iter().enumerate() {
-        if !matches!(token.kind, TokenKind::Equal | TokenKind::Colon)
-            || !key_at_end(&tokens[..position], text).is_some_and(is_named_like_secret)
-        {
-            continue;
+        let before = &tokens[..position];
+        if depth == 0 && token.kind == TokenKind::OpenBrace {
+            is_in_secret_variable = variable_at_end(before, text).is_some_and(is_named_like_secret);
         }
+        depth += token.kind.nesting();
 
-        let after = &tokens[position + 1..];
-        let parentheses = after.iter().take_while(|it| it.kind == TokenKind::OpenParen).count();
-        let value = &after[parentheses..];
-        if value.first().is_some_and(|first| {
-            matches!(first.kind, TokenKind::OpenQuote | TokenKind::OpenHeredoc)
-        }) {
-            let string = &value[..group(value).unwrap_or(value.len())];
-            let has_text = |token: &Token| {
-                matches!(token.kind, TokenKind::QuotedText | TokenKind::HeredocText)
-            };
-            spans.extend(string.iter().any(has_text).then(|| span_of(string)));
+        let is_secret = |key: &str| {
+            is_named_like_secret(key) || (is_in_secret_variable && depth == 1 && key == "default")
+        };
+        if matches!(token.kind, TokenKind::Equal | TokenKind::Colon)
+            && key_at_end(before, text).is_some_and(is_secret)
+        {
+            add_strings_of_value(&tokens[position + 1..], &mut spans);
         }
     }
     spans
 }
 
+/// Adds the strings that the value at the start of `tokens` consists of: `"a"`, `["a", "b"]`, or `c ? "a" : "b"`. Those in
+/// a call or an index are names, as in `var.tokens["ci"]`.
+fn add_strings_of_value(mut tokens: &[Token], spans: &mut Vec<Span>) {
+    use TokenKind::{
+        Colon, Comma, Equal, OpenBracket, OpenHeredoc, OpenParen, OpenQuote, Question,
+    };
+
+    let mut starts_value = true;
+    let (mut depth, mut open_conditions) = (0, 0);
+    while let Some(token) = tokens.first() {
+        let mut length = 1;
+        match token.kind {
+            OpenParen | OpenBracket if starts_value => depth += 1,
+            Comma if depth > 0 => {}
+            Question => open_conditions += 1,
+            Colon if open_conditions > 0 => open_conditions -= 1,
+            Colon | Comma | Equal => return,
+            kind if kind.closes_group() && depth == 0 => return,
+            kind if kind.closes_group() => depth -= 1,
+            kind if kind.opens_group() => length = group(tokens).unwrap_or(tokens.len()),
+            _ => {}
+        }
+
+        let part;
+        (part, tokens) = tokens.split_at(length);
+        let has_text =
+            |token: &Token| matches!(token.kind, TokenKind::QuotedText | TokenKind::HeredocText);
+        if starts_value
+            && matches!(token.kind, OpenQuote | OpenHeredoc)
+            && part.iter().any(has_text)
+        {
+            spans.push(span_of(part));
+        }
+        starts_value =
+            length == 1 && matches!(token.kind, OpenParen | OpenBracket | Comma | Question | Colon);
+    }
+}
+
 /// Checks whether the text before a separator ends with a secret's name, or with a comment that may follow one.
 fn may_end_with_secret_name(before: &str) -> bool {
-    let before = before.trim_ascii_end().trim_end_matches('"');
+    let before = before.trim_ascii_end().trim_end_matches([')', '"']);
     let name = &before[before.trim_end_matches(is_name_part).len()..];
     is_named_like_secret(name) || before.ends_with("*/")
 }
 
-/// Returns the name in `name` or `"name"` at the end of `tokens`, unless it's the result in `a ? name : b`.
+/// Returns the name in `name`, `"name"`, or `("name")` at the end of `tokens`, unless it's the result in `a ? name : b`.
 fn key_at_end<'t>(tokens: &[Token], text: &'t str) -> Option<&'t str> {
+    use TokenKind::{CloseParen, CloseQuote, Dot, Identifier, OpenParen, Question};
+
     let (before, name) = match tokens {
-        [before @ .., name] if name.kind == TokenKind::Identifier => (before, name),
-        [before @ .., _, name, quote] if quote.kind == TokenKind::CloseQuote => (before, name),
+        [before @ .., name] if name.kind == Identifier => (before, name),
+        [before @ .., _, name, quote] if quote.kind == CloseQuote => (before, name),
+        [before @ .., open, _, name, quote, close]
+            if [open.kind, quote.kind, close.kind] == [OpenParen, CloseQuote, CloseParen] =>
+        {
+            (before, name)
+        }
         _ => return None,
     };
 
-    let is_result =
-        before.last().is_some_and(|last| matches!(last.kind, TokenKind::Question | TokenKind::Dot));
+    let is_result = before.last().is_some_and(|last| matches!(last.kind, Question | Dot));
     (!is_result).then(|| name.text(text))
+}
+
+/// Returns the name in `variable "name"` at the end of `tokens`.
+fn variable_at_end<'t>(tokens: &[Token], text: &'t str) -> Option<&'t str> {
+    let [.., keyword, _, name, quote] = tokens else { return None };
+    (quote.kind == TokenKind::CloseQuote && keyword.text(text) == "variable")
+        .then(|| name.text(text))
 }
 
 /// Returns the attributes that may have the default of a `variable`, also under a misspelled or borrowed name.

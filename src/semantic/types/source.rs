@@ -31,7 +31,9 @@ pub(crate) fn infer_attribute(
     scope: &mut dyn InferenceScope,
     attribute: Node<'_>,
 ) -> Option<InferredValue> {
-    infer_value(scope, attribute.document().text(), attribute.value()?, || attribute.tree())
+    let InferredValue { value, problems } =
+        infer_value(scope, attribute.document().text(), attribute.value()?, || attribute.tree())?;
+    Some(InferredValue { value: value.assigned_to(&attribute.name()), problems })
 }
 
 /// Infers the type of a value in the file `text`. `tree` parses the value, and is only called if the value is

@@ -2,12 +2,20 @@
 
 use super::{CollectionKind, Type};
 use crate::semantic::types::Marks;
+use crate::syntax::secret_names::is_named_like_secret;
 
 impl Type {
     /// Adds marks to the value, but not to its parts.
     pub(crate) fn marked(mut self, marks: Marks) -> Self {
         self.marks = self.marks | marks;
         self
+    }
+
+    /// Hides a string that is assigned to a name like `password`, so that no message quotes it where it's used.
+    pub(crate) fn assigned_to(self, name: &str) -> Self {
+        let is_secret =
+            self.as_str().is_some_and(|text| !text.is_empty()) && is_named_like_secret(name);
+        self.marked(Marks::HIDDEN.when(is_secret))
     }
 
     /// Returns the value with [`Marks::HIDDEN`] on all its known parts.

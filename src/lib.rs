@@ -19,10 +19,6 @@
     allow(clippy::unnecessary_box_returns, unfulfilled_lint_expectations)
 )]
 
-// Lets code that is shared with integration tests refer to the crate by its name.
-#[cfg(test)]
-extern crate self as rf_lint;
-
 #[cfg(test)]
 #[path = "../tests/it/helpers/properties.rs"]
 mod properties;
@@ -54,6 +50,8 @@ pub mod source;
 pub mod span;
 pub mod suggest;
 pub mod syntax;
+#[cfg(any(test, fuzzing))]
+mod tests;
 pub mod text;
 mod version;
 
@@ -95,3 +93,17 @@ pub mod terraform {
 }
 
 use lints::messages;
+
+/// Returns the spans of the tokens of `text`, for tests that change code without breaking its tokens.
+#[doc(hidden)]
+pub fn token_spans(text: &str) -> Vec<span::Span> {
+    syntax::lexer::lex(text).into_iter().map(|token| token.span).collect()
+}
+
+/// Panics if the property of the fuzz target with this name does not hold for `text`.
+#[cfg(fuzzing)]
+#[doc(hidden)]
+pub fn assert_fuzz_property(target: &str, text: &str) {
+    let property = tests::fuzz::PROPERTIES.iter().find(|(name, _)| *name == target);
+    property.expect("each fuzz target has a property").1(text);
+}

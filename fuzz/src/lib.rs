@@ -1,18 +1,16 @@
-//! Common code of the fuzz targets: the properties, which are in `tests/it/fuzz`, and mutations of
-//! tokens. `README.md` explains how to run them.
+//! Common code of the fuzz targets: their entry point and mutations of tokens. The properties are in
+//! `src/tests/fuzz`, and `README.md` explains how to run them.
 
 pub mod mutate;
-#[expect(dead_code, reason = "the tests use more of it")]
-#[path = "../../tests/it/fuzz/mod.rs"]
-pub mod properties;
 
 pub use libfuzzer_sys;
 pub use mimalloc::MiMalloc;
+pub use rf_lint::assert_fuzz_property;
 
 /// Defines the fuzz target for the property with this name.
 #[macro_export]
 macro_rules! target {
-    ($module:ident::$property:ident) => {
+    ($name:literal) => {
         #[global_allocator]
         static ALLOCATOR: $crate::MiMalloc = $crate::MiMalloc;
 
@@ -21,7 +19,7 @@ macro_rules! target {
             let Ok(text) = std::str::from_utf8(data) else {
                 return $crate::libfuzzer_sys::Corpus::Reject;
             };
-            $crate::properties::$module::$property(text);
+            $crate::assert_fuzz_property($name, text);
             $crate::libfuzzer_sys::Corpus::Keep
         });
 

@@ -2,7 +2,7 @@
 //! bytes.
 
 use libfuzzer_sys::fuzzer_mutate;
-use rf_lint::syntax::lexer::lex;
+use rf_lint::token_spans;
 use std::ops::Range;
 use std::sync::LazyLock;
 
@@ -44,11 +44,11 @@ pub fn mutate(data: &mut [u8], size: usize, max_size: usize, seed: u32) -> usize
 
 /// Splits `text` into its tokens and the whitespace between them, which can be empty.
 fn pieces(text: &str) -> Vec<&[u8]> {
-    let tokens = lex(text);
-    let mut out = Vec::with_capacity(2 * tokens.len() + 16);
+    let spans = token_spans(text);
+    let mut out = Vec::with_capacity(2 * spans.len() + 16);
     let mut at = 0;
-    for token in tokens {
-        let range = token.span.range();
+    for span in spans {
+        let range = span.range();
         out.push(&text.as_bytes()[at..range.start]);
         at = range.end;
         out.push(&text.as_bytes()[range]);

@@ -1,4 +1,4 @@
 //! Fuzz target for the `canonical` property.
 #![no_main]
 
-rf_lint_fuzz::target!(canonical::assert_canonical_form_is_stable);
+rf_lint_fuzz::target!("canonical");

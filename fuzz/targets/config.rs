@@ -1,4 +1,4 @@
 //! Fuzz target for the `config` property.
 #![no_main]
 
-rf_lint_fuzz::target!(config::assert_config_is_read);
+rf_lint_fuzz::target!("config");

@@ -1,4 +1,4 @@
 //! Fuzz target for the `constant` property.
 #![no_main]
 
-rf_lint_fuzz::target!(constant::assert_constants_evaluate);
+rf_lint_fuzz::target!("constant");

@@ -1,4 +1,4 @@
 //! Fuzz target for the `fix` property.
 #![no_main]
 
-rf_lint_fuzz::target!(fix::assert_fixes_are_sound);
+rf_lint_fuzz::target!("fix");

@@ -1,4 +1,4 @@
 //! Fuzz target for the `json` property.
 #![no_main]
 
-rf_lint_fuzz::target!(json::assert_json_follows_rfc);
+rf_lint_fuzz::target!("json");

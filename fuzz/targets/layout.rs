@@ -1,4 +1,4 @@
 //! Fuzz target for the `layout` property.
 #![no_main]
 
-rf_lint_fuzz::target!(layout::assert_layout_keeps_tokens);
+rf_lint_fuzz::target!("layout");

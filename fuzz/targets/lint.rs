@@ -1,4 +1,4 @@
 //! Fuzz target for the `lint` property.
 #![no_main]
 
-rf_lint_fuzz::target!(lint::assert_diagnostics_are_valid);
+rf_lint_fuzz::target!("lint");

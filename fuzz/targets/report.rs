@@ -1,4 +1,4 @@
 //! Fuzz target for the `report` property.
 #![no_main]
 
-rf_lint_fuzz::target!(report::assert_reports_are_valid);
+rf_lint_fuzz::target!("report");

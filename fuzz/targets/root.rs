@@ -1,4 +1,4 @@
 //! Fuzz target for the `root` property.
 #![no_main]
 
-rf_lint_fuzz::target!(root::assert_roots_are_checked);
+rf_lint_fuzz::target!("root");

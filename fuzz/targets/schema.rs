@@ -1,4 +1,4 @@
 //! Fuzz target for the `schema` property.
 #![no_main]
 
-rf_lint_fuzz::target!(schema::assert_schemas_load);
+rf_lint_fuzz::target!("schema");

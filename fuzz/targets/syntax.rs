@@ -1,4 +1,4 @@
 //! Fuzz target for the `syntax` property.
 #![no_main]
 
-rf_lint_fuzz::target!(syntax::assert_text_is_parsed);
+rf_lint_fuzz::target!("syntax");

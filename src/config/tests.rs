@@ -120,9 +120,9 @@ fn every_setting_is_parsed() {
     let levels = [("pedantic", Level::Warn), ("near-limit", Level::Deny)];
     assert_eq!(config.levels_for(file), levels);
     assert_eq!(config.levels_for(legacy), [levels[0], levels[1], ("pedantic", Level::Allow)]);
-    #[expect(deprecated)]
-    let options = config.options_for("near-limit", legacy);
-    let values: Vec<_> = options.iter().map(|option| &option.value.value).collect();
+    let settings = config.lints_for(legacy).filter(|lint| lint.name.value == "near-limit");
+    let values: Vec<_> =
+        settings.flat_map(|lint| &lint.options).map(|option| &option.value.value).collect();
     assert_eq!(values[0], &OptionValue::Integer(80));
     assert!(matches!(values[1], OptionValue::Strings(names) if names[0].value == "a"));
     assert_eq!(values[2..4], [&OptionValue::Bool(true), &OptionValue::String("x".to_owned())]);

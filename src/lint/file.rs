@@ -239,18 +239,18 @@ fn add_schema_diagnostics(diagnostics: &mut Vec<FullDiagnostic>, from_schema: Ve
 
 #[cfg(test)]
 mod tests {
-    #![expect(deprecated)]
-
     use super::*;
-    use crate::lint::{Lint, LintSet, Linter, Options};
+    use crate::languages::interface::Options;
+    use crate::lint::LintSet;
     use crate::source::file_types::FileType;
+    use crate::tests::helpers::memory::{lint_text, lint_with_config};
 
     #[test]
     fn text_with_syntax_errors_has_no_fixes() {
         for (text, file_type) in
             [("\u{feff}a = \n", FileType::HCL), ("\u{feff}{\"a\": }\n", FileType::HCL_JSON)]
         {
-            let diagnostics = Linter::default().lint(text, file_type).diagnostics;
+            let diagnostics = lint_text(text, file_type);
             let mark = diagnostics.iter().find(|diagnostic| diagnostic.lint == "byte-order-mark");
             let mark = mark.expect("the mark");
             assert_eq!(mark.fix, None);
@@ -261,14 +261,14 @@ mod tests {
     #[test]
     fn line_endings_in_heredocs_are_part_of_the_value() {
         let text = "a = 1 < 2\nb = <<END\nx\r\nEND\n";
-        assert_eq!(Linter::default().lint(text, FileType::HCL).diagnostics, []);
+        assert_eq!(lint_text(text, FileType::HCL), []);
     }
 
     #[test]
     fn legacy_index_is_found_after_spaces_and_comments() {
         for gap in ["", " ", "/* a. */", "# a\n"] {
             let text = format!("concept \"a\" {{\n  description = ([\"b\"].{gap}0)\n}}\n");
-            let diagnostics = Linter::default().lint(&text, FileType::ROOTFORM).diagnostics;
+            let diagnostics = lint_text(&text, FileType::ROOTFORM);
             assert!(
                 diagnostics.iter().any(|diagnostic| diagnostic.lint == "legacy-index"),
                 "{text}"
@@ -288,7 +288,7 @@ mod tests {
             report.diagnostics.into_iter().map(|diagnostic| diagnostic.lint).collect::<Vec<_>>()
         };
         assert_eq!(reported(LintSet::ALL), ["interpolation-only", "mixed-line-endings"]);
-        assert_eq!(reported(LintSet::of(|lint| lint.name == "mixed-line-endings")).len(), 1);
+        assert_eq!(reported(LintSet::matching(|lint| lint.name == "mixed-line-endings")).len(), 1);
         assert_eq!(reported(LintSet::NONE), [""; 0]);
     }
 
@@ -296,12 +296,12 @@ mod tests {
     fn diagnostics_are_filtered_by_lint_and_directive() {
         let text = "# rf-lint: allow(duplicate-attribute)\nb {\n  a = 1\n  a = 2\n}\n\
                     # rf-lint: allow(duplicate-object-key)\nc = 1\n";
-        let reported = |ran: &dyn Fn(&Lint) -> bool| {
-            let kept = Linter::default().lint(text, FileType::HCL).apply(ran, true);
-            kept.into_iter().map(|diagnostic| diagnostic.lint).collect::<Vec<_>>()
+        let reported = |config: &str| {
+            let kept = lint_with_config(text, FileType::HCL, config);
+            kept.into_iter().map(|(_, diagnostic)| diagnostic.lint).collect::<Vec<_>>()
         };
-        assert_eq!(reported(&|_| true), ["unused-allow"]);
-        assert_eq!(reported(&|lint| lint.name != "duplicate-object-key"), [""; 0]);
-        assert_eq!(reported(&|lint| lint.name != "unused-allow"), [""; 0]);
+        assert_eq!(reported(""), ["unused-allow"]);
+        assert_eq!(reported("lints.duplicate-object-key = \"allow\""), [""; 0]);
+        assert_eq!(reported("lints.unused-allow = \"allow\""), [""; 0]);
     }
 }

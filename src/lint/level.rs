@@ -296,7 +296,7 @@ mod tests {
 
     #[test]
     fn default_level_depends_on_the_group() {
-        for lint in lints::ALL {
+        for lint in lints::CATALOG {
             assert_eq!(level_after(&[], lint.name), lint.group.default_level(), "{}", lint.name);
         }
     }

@@ -107,8 +107,8 @@ mod tests {
     fn percent(text: &str, path: &str) -> i64 {
         let config = config(text);
         assert!(check_options(&config).is_empty(), "{text}");
-        Options::of(&config, Path::new(path))
-            .integer(crate::lint::find("near-limit").unwrap(), "percent")
+        let options = Options::of(&config, Path::new(path));
+        LintDeclaration::named("near-limit").unwrap().options_in(&options).integer("percent")
     }
 
     #[test]

@@ -144,14 +144,14 @@ mod tests {
         let owned =
             |names: &[&str]| names.iter().map(|name| (*name).to_owned()).collect::<Vec<_>>();
         let selection = Selection::new(&owned(select), &owned(ignore))?;
-        let lints = lints::ALL.iter().filter(|lint| selection.contains(lint));
+        let lints = lints::CATALOG.iter().filter(|lint| selection.lints().has(lint.name));
         Ok(lints.map(|lint| lint.name).collect())
     }
 
     #[test]
     fn empty_selection_selects_all_lints() {
-        assert_eq!(run(&[], &[]).unwrap().len(), lints::ALL.len());
-        assert_eq!(run(&["all"], &[]).unwrap().len(), lints::ALL.len());
+        assert_eq!(run(&[], &[]).unwrap().len(), lints::CATALOG.len());
+        assert_eq!(run(&["all"], &[]).unwrap().len(), lints::CATALOG.len());
     }
 
     #[test]

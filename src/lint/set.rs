@@ -121,12 +121,13 @@ mod tests {
 
     #[test]
     fn set_contains_the_inserted_lints() {
-        let last = lints::ALL[lints::ALL.len() - 1];
-        let set = LintSet::of(|lint| lint.name == last.name || lint.name == "byte-order-mark");
-        let names: Vec<_> = set.lints().map(|lint| lint.name).collect();
+        let last = CATALOG[CATALOG.len() - 1];
+        let set =
+            LintSet::matching(|lint| lint.name == last.name || lint.name == "byte-order-mark");
+        let names: Vec<_> = set.iter().map(|lint| lint.name).collect();
         assert_eq!(names.len(), 2);
-        assert!(set.contains(last) && !set.contains(lints::ALL[0]));
-        assert_eq!(LintSet::ALL.lints().count(), lints::ALL.len());
+        assert!(set.has(last.name) && !set.has(CATALOG[0].name));
+        assert_eq!(LintSet::ALL.iter().count(), CATALOG.len());
         assert_eq!(LintSet::NONE.or(set), set);
     }
 }

@@ -71,6 +71,8 @@ mod secrets;
 mod settings;
 mod stored_baseline;
 pub(crate) mod terraform;
+#[cfg(test)]
+mod tests;
 mod threads;
 
 pub use crate::lint::settings::LintOverrides;

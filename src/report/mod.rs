@@ -30,6 +30,8 @@ mod sarif;
 mod snippet;
 mod suggestion;
 mod summary;
+#[cfg(test)]
+mod tests;
 mod text;
 pub(crate) mod unchecked;
 pub(crate) mod unformatted;

@@ -273,3 +273,6 @@ impl fmt::Display for ReplaceError {
 }
 
 impl std::error::Error for ReplaceError {}
+
+#[cfg(all(test, unix))]
+mod tests;

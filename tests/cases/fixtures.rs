@@ -3,11 +3,9 @@
 //!
 //! `CONTRIBUTING.md` explains the names of fixtures. When snapshots are updated, the expected results are written too.
 
-use crate::comments::lasting_comments;
+use crate::helpers::catalog::{Lint, is_schema};
 use crate::helpers::program::{Run, run_with_summary, temporary_directory};
 use crate::helpers::snapshot::{UPDATE, assert_snapshot, is_updating};
-use rf_lint::languages::{FileType, Semantics};
-use rf_lint::lint::{FixKind, Level, Lint};
 use serde_json::Value;
 use similar::TextDiff;
 use std::collections::{BTreeMap, BTreeSet};
@@ -37,8 +35,7 @@ struct Fixture {
 impl Fixture {
     /// Returns the fixtures of `lint` whose names start with `kind`.
     fn all(lint: &'static Lint, kind: &str) -> Vec<Self> {
-        let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("lints");
-        let folder = root.join(lint.name.replace('-', "_"));
+        let folder = lint.folder();
         let entries = fs::read_dir(&folder).expect("a lint has a folder");
         let names = entries.map(|e| e.unwrap().file_name().into_string().expect("names are UTF-8"));
         let mut names: Vec<_> =
@@ -75,9 +72,7 @@ impl Fixture {
         for entry in fs::read_dir(&self.folder).unwrap() {
             let path = entry.unwrap().path();
             let name = path.file_name().unwrap();
-            if FileType::of(&path).semantics() == Semantics::Schema
-                && !dir.path().join(name).exists()
-            {
+            if is_schema(&path) && !dir.path().join(name).exists() {
                 fs::copy(&path, dir.path().join(name)).unwrap();
             }
         }
@@ -94,8 +89,8 @@ impl Fixture {
         } else {
             args.push("--no-config");
         }
-        if self.lint.group.default_level() == Level::Allow {
-            args.extend(["-W", self.lint.name]);
+        if self.lint.level == "allow" {
+            args.extend(["-W", &self.lint.name]);
         }
         let of_lint = fs::read_to_string(self.folder.join("flags")).unwrap_or_default();
         args.extend(of_lint.split_whitespace());
@@ -176,7 +171,7 @@ pub(crate) fn check(lint: &'static Lint) {
         codes.extend(found.into_iter().filter_map(|found| found.code));
     }
 
-    let declared: BTreeSet<_> = lint.codes.iter().map(|&code| code.to_owned()).collect();
+    let declared: BTreeSet<_> = lint.codes.iter().cloned().collect();
     assert_eq!(
         codes, declared,
         "the bad fixtures must show exactly the `codes` of the declaration"
@@ -226,7 +221,6 @@ fn check_fixes(bad: &Fixture, found: &[Found]) {
         // A fixture is only needed if these flags change something.
         if result != previous || fixed.exists() {
             check_fixed(&fixed, &result, flags);
-            check_comments(bad, &result);
         }
         previous = result;
     }
@@ -256,32 +250,18 @@ fn check_fixed(fixed: &Fixture, result: &Texts, flags: &[&str]) {
     );
 }
 
-fn check_comments(bad: &Fixture, result: &Texts) {
-    let before = bad.texts();
-    for (path, text) in result {
-        let name = if path.is_empty() { &bad.name } else { path };
-        let comments = |text: &str| lasting_comments(text, FileType::of(Path::new(name)));
-        assert_eq!(
-            comments(text),
-            comments(&before[path]),
-            "the fix of `{}` must keep its comments",
-            bad.shown()
-        );
-    }
-}
-
 fn check_declared_safety(lint: &'static Lint) {
     let has_fixture = |kind| Fixture::all(lint, "bad").iter().any(|bad| bad.sibling(kind).exists());
     let shown = match (has_fixture("fixed"), has_fixture("fixed_unsafe")) {
-        (false, false) => FixKind::None,
-        (true, false) => FixKind::Safe,
-        (false, true) => FixKind::Unsafe,
-        (true, true) => FixKind::Either,
+        (false, false) => "",
+        (true, false) => "safe",
+        (false, true) => "unsafe",
+        (true, true) => "safe or unsafe",
     };
 
     assert!(
         lint.fix == shown,
-        "`{}` declares `fix: {:?}`, but its fixtures show `fix: {shown:?}`. Correct the declaration, or add a bad \
+        "`{}` declares the fixes {:?}, but its fixtures show {shown:?}. Correct the declaration, or add a bad \
          fixture that gets the declared fix.",
         lint.name,
         lint.fix

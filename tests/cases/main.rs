@@ -4,14 +4,14 @@
 #[path = "../it/helpers"]
 #[expect(dead_code, reason = "the tests in `tests/it` use the rest")]
 mod helpers {
+    pub(crate) mod catalog;
     pub(crate) mod mdtest;
     pub(crate) mod program;
     pub(crate) mod snapshot;
+    pub(crate) mod tokens;
     pub(crate) mod worker;
 }
 
-#[path = "../it/fuzz/comments.rs"]
-mod comments;
 mod fixtures;
 mod variations;
 
@@ -39,7 +39,7 @@ fn main() -> ExitCode {
             Trial::test(name, || Ok(variations::run(case)?)).with_ignored_flag(!is_sample)
         });
 
-    let fixtures = rf_lint::lints::ALL.iter().map(|lint| {
+    let fixtures = helpers::catalog::lints().iter().map(|lint| {
         Trial::test(format!("fixtures::{}", lint.name.replace('-', "_")), || {
             fixtures::check(lint);
             Ok(())

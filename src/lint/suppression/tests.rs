@@ -1,18 +1,32 @@
 //! Tests of what suppressions cover, when they are unused, and how they are removed.
 
-#![expect(deprecated)]
-
 use super::*;
+use crate::db::ParsedFile;
 use crate::diagnostic::edit::apply;
-use crate::lint::{Group, Linter};
+use crate::lint::{Group, LintDeclaration, collect_directives};
 use crate::source::file_types::FileType;
+
+fn directives_of(text: &str, file_type: FileType) -> Directives {
+    collect_directives(&ParsedFile::new(text.into(), file_type), &[])
+}
+
+/// Returns the `diagnostics` that are not suppressed, and those about unused suppressions.
+fn suppress_with(
+    directives: &Directives,
+    diagnostics: Vec<Diagnostic>,
+    has_run: impl Fn(&LintDeclaration) -> bool,
+) -> (Vec<Diagnostic>, Vec<Diagnostic>) {
+    let (kept, unused) =
+        directives.suppress(diagnostics, |name| LintDeclaration::named(name).is_some_and(&has_run));
+    (kept, unused.into_iter().map(|unused| unused.diagnostic).collect())
+}
 
 /// Reports a diagnostic of `duplicate-object-key` at every `!` of `text` and applies the
 /// suppressions. Returns the line numbers of the remaining diagnostics and of unused suppressions.
 fn lines_in(text: &str, file_type: FileType) -> (Vec<usize>, Vec<usize>) {
-    let in_file = Linter::default().lint(text, file_type);
+    let directives = directives_of(text, file_type);
     let diagnostics = text.match_indices('!').map(|(offset, _)| diagnostic_at(offset)).collect();
-    let (kept, unused) = in_file.directives.apply(diagnostics, |_| true);
+    let (kept, unused) = suppress_with(&directives, diagnostics, |_| true);
 
     let line =
         |diagnostic: &Diagnostic| text[..diagnostic.span.range().start].matches('\n').count() + 1;
@@ -126,9 +140,10 @@ fn duplicate_allow_is_reported() {
 #[test]
 fn duplicate_name_in_allow_is_removed_once() {
     let text = "# rf-lint: allow(suspicious, limits, suspicious)\na = \"!\"\n";
-    let directives = Linter::default().lint(text, FileType::HCL).directives;
+    let directives = directives_of(text, FileType::HCL);
     let diagnostic = diagnostic_at(text.find('!').unwrap());
-    let (_, unused) = directives.apply(vec![diagnostic], |lint| lint.group != Group::Limits);
+    let (_, unused) =
+        suppress_with(&directives, vec![diagnostic], |lint| lint.group != Group::Limits);
     assert_eq!(unused[0].message, "unused name `suspicious` in `allow` comment");
     assert_eq!(unused[0].related.len(), 1);
     let fixed = apply(text, &unused[0].fix.as_ref().unwrap().edits).unwrap();
@@ -145,9 +160,9 @@ fn unused_allow_can_be_allowed() {
 #[test]
 fn allow_for_a_lint_that_did_not_run_is_not_reported() {
     let text = "# rf-lint: allow(suspicious, byte-order-mark)\na = 1\n";
-    let directives = Linter::default().lint(text, FileType::HCL).directives;
+    let directives = directives_of(text, FileType::HCL);
     let unused = |skipped: &str| {
-        let unused = directives.apply(Vec::new(), |lint| lint.name != skipped).1;
+        let unused = suppress_with(&directives, Vec::new(), |lint| lint.name != skipped).1;
         unused.into_iter().map(|diagnostic| diagnostic.message).collect::<Vec<_>>()
     };
     assert_eq!(unused("syntax-error"), ["unused `allow` comment"]);
@@ -161,15 +176,15 @@ fn allow_for_a_lint_that_did_not_run_is_not_reported() {
 #[test]
 fn allow_does_not_apply_to_fixed_levels() {
     let text = "# rf-lint: allow-file(correctness)\na = 1\n";
-    let directives = Linter::default().lint(text, FileType::HCL).directives;
+    let directives = directives_of(text, FileType::HCL);
     let error = Diagnostic::new("syntax-error", Span::at(3), "x");
-    assert_eq!(directives.apply(vec![error.clone()], |_| true), (vec![error], vec![]));
+    assert_eq!(suppress_with(&directives, vec![error.clone()], |_| true), (vec![error], vec![]));
 }
 
 /// Returns `text` without its suppressions, all of which are unused.
 fn removed(text: &str, file_type: FileType) -> String {
-    let directives = Linter::default().lint(text, file_type).directives;
-    let unused = directives.apply(Vec::new(), |_| true).1;
+    let directives = directives_of(text, file_type);
+    let unused = suppress_with(&directives, Vec::new(), |_| true).1;
     let edits: Vec<_> =
         unused.into_iter().flat_map(|diagnostic| diagnostic.fix.expect("a fix").edits).collect();
     apply(text, &edits).expect("the edits fit")
@@ -212,9 +227,9 @@ fn removes_a_json_directive_with_its_comma() {
 #[test]
 fn removes_a_name_with_one_comma() {
     let text = "# rf-lint: allow(deprecated , duplicate-object-key,limits, schema)\na = \"!\"\n";
-    let directives = Linter::default().lint(text, FileType::HCL).directives;
+    let directives = directives_of(text, FileType::HCL);
     let diagnostic = diagnostic_at(text.find('!').unwrap());
-    let (_, unused) = directives.apply(vec![diagnostic], |_| true);
+    let (_, unused) = suppress_with(&directives, vec![diagnostic], |_| true);
     assert_eq!(
         unused[0].message,
         "unused names `deprecated`, `limits` and `schema` in `allow` comment"

@@ -12,6 +12,8 @@ mod left_out;
 pub(super) mod scope;
 mod search;
 mod symlinks;
+#[cfg(test)]
+mod tests;
 pub(super) mod unrelated;
 mod visited_directory;
 pub(super) mod walk;

@@ -2,10 +2,8 @@
 
 use super::repository::{Report, Repository};
 use crate::helpers::program::run_with_summary;
+use crate::helpers::tokens::{Token, code_tokens, is_valid};
 use regex::Regex;
-use rf_lint::languages::FileType;
-use rf_lint::syntax::native::Reader;
-use rf_lint::syntax::token::Token;
 use std::collections::BTreeSet;
 use std::path::Path;
 use std::sync::LazyLock;
@@ -63,31 +61,29 @@ fn places(report: &Report) -> Vec<(&str, usize, &str)> {
 
 /// Returns those lines of the attribute around `line` in which no value starts or ends that has several lines.
 fn middle_lines_around(line: usize, path: &str, text: &str) -> Vec<usize> {
-    let Some(Reader { tokens, outline }) = read_native(path, text) else { return Vec::new() };
-    let line_of = |token: &Token| text[..token.span.start as usize].matches('\n').count() + 1;
+    let Some(tokens) = read_native(path, text) else { return Vec::new() };
+    let line_of = |token: &Token| text[..token.range.start].matches('\n').count() + 1;
 
-    let items = (0..outline.len()).map(|index| outline.item(index));
-    let mut attributes =
-        items.filter(|item| !item.is_block()).map(|item| &tokens[item.name..item.end]);
-    let Some(attribute) = attributes
+    let Some(attribute) = attributes(&tokens)
+        .into_iter()
         .find(|tokens| (line_of(&tokens[0])..=line_of(&tokens[tokens.len() - 1])).contains(&line))
     else {
         return Vec::new();
     };
 
     let mut lines = Vec::new();
-    for tokens in attribute.split_inclusive(|token| token.kind.ends_line()).skip(1) {
+    for tokens in attribute.split_inclusive(Token::ends_line).skip(1) {
         let [first, .., last] = tokens else { continue };
         let depths: Vec<i32> = tokens
             .iter()
             .scan(0, |depth, token| {
-                *depth += token.kind.nesting();
+                *depth += token.nesting();
                 Some(*depth)
             })
             .collect();
 
         let is_balanced = depths.iter().all(|depth| *depth >= 0) && depths.last() == Some(&0);
-        let is_one_line = line_of(first) == line_of(last) && last.kind.ends_line();
+        let is_one_line = line_of(first) == line_of(last) && last.ends_line();
         if is_balanced && is_one_line {
             lines.push(line_of(first));
         }
@@ -95,11 +91,28 @@ fn middle_lines_around(line: usize, path: &str, text: &str) -> Vec<usize> {
     lines
 }
 
-/// Reads a file, if it is valid HCL in native syntax.
-fn read_native(path: &str, text: &str) -> Option<Reader> {
-    let file_type = FileType::recognize(Path::new(path))?;
-    let mut reader = Reader::default();
-    (!file_type.is_json && reader.read(text).is_empty()).then_some(reader)
+/// Returns the tokens of each attribute in a valid file, from its name to the end of its value.
+fn attributes<'a, 't>(mut tokens: &'a [Token<'t>]) -> Vec<&'a [Token<'t>]> {
+    let mut attributes = Vec::new();
+    while let Some(equals) = tokens.iter().position(|token| token.text == "=") {
+        let mut depth = 0;
+        let length = tokens[equals..].iter().position(|token| {
+            depth += token.nesting();
+            depth < 0 || (depth == 0 && token.ends_line())
+        });
+
+        let end = length.map_or(tokens.len(), |length| equals + length);
+        attributes.push(&tokens[equals - 1..end]);
+        tokens = &tokens[end..];
+    }
+    attributes
+}
+
+/// Returns the tokens of a file, if it is valid HCL in native syntax.
+fn read_native<'t>(path: &str, text: &'t str) -> Option<Vec<Token<'t>>> {
+    let extension = Path::new(path).extension()?.to_str()?;
+    let is_native = matches!(extension, "hcl" | "nomad" | "rf" | "tf" | "tfvars" | "tofu");
+    (is_native && is_valid(text)).then(|| code_tokens(text))
 }
 
 /// Applies the safe fixes, also that of an unused suppression which shares its comment. All other words of all comments
@@ -129,10 +142,10 @@ fn comment_words(path: &str, text: &str) -> Vec<String> {
     static DIRECTIVE: LazyLock<Regex> =
         LazyLock::new(|| Regex::new(r"rf-lint:.*?(#\D|checkov:|\n|$)").expect("a valid pattern"));
 
-    let tokens = read_native(path, text).map(|reader| reader.tokens).unwrap_or_default();
+    let tokens = read_native(path, text).unwrap_or_default();
     let mut words = Vec::new();
-    for comment in tokens.iter().filter(|token| token.kind.is_comment()) {
-        let comment = DIRECTIVE.replace_all(comment.text(text), "$1");
+    for comment in tokens.iter().filter(|token| token.is_comment()) {
+        let comment = DIRECTIVE.replace_all(comment.text, "$1");
         let all = comment.split(|c: char| c.is_whitespace() || "#/*".contains(c));
         words.extend(all.filter(|word| !word.is_empty()).map(str::to_owned));
     }

@@ -54,8 +54,8 @@ fn all_hooks_that_lint_get_code_data_and_settings() {
     assert_eq!(patterns, [patterns[0]; 4]);
     let pattern = Regex::new(patterns[0]).unwrap();
 
-    let languages = rf_lint::languages::ALL.iter();
-    let code = languages.flat_map(|language| language.files.iter().chain(language.json_files));
+    // `src/tests/file_names.rs` adds the names of all languages.
+    let code = ["main.tf", "terragrunt.hcl"].iter();
     let settings = [".terraform.lock.hcl", "rf-lint.toml", "rf-baseline.jsonl"];
     for name in code.chain(&settings).chain(&OTHER_FILES) {
         assert!(pattern.is_match(name), "{name}");

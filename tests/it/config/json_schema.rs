@@ -4,11 +4,10 @@
 use crate::helpers::program::TestDir;
 use crate::helpers::snapshot::UPDATE;
 use indoc::indoc;
-use rf_lint::config::{Config, EXAMPLE};
 use serde_json::Value;
 use std::collections::BTreeSet;
-use std::path::Path;
 
+const EXAMPLE: &str = include_str!("../../../rf-lint.toml.example");
 const FILE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/schemas/rf-lint.schema.json");
 
 /// Returns a function that checks whether a TOML configuration is valid according to the schema.
@@ -213,9 +212,10 @@ fn json_schema_contains_every_key() {
         ("[[schema]]\nno-such-key = 1", &top["schema"]["items"]["properties"]),
         ("[[overrides]]\nno-such-key = 1", &top["overrides"]["items"]["properties"]),
     ] {
-        let errors = Config::parse(Path::new("rf-lint.toml"), Path::new("/"), toml).unwrap_err();
+        let err =
+            TestDir::new(&[("rf-lint.toml", toml), ("a.hcl", "")]).rf(&["lint"]).status(2).err;
         // The help lists the keys, as in "the keys are `a`, `b`".
-        let help = errors.iter().filter_map(|error| error.help.as_deref()).collect::<String>();
+        let help: String = err.lines().filter_map(|line| line.split("help: ").nth(1)).collect();
         let known: BTreeSet<&str> = help.split('`').skip(1).step_by(2).collect();
         let keys = properties.as_object().expect("they are an object").keys();
         assert_eq!(keys.map(String::as_str).collect::<BTreeSet<_>>(), known, "{toml}: {help}");

@@ -3,4 +3,3 @@
 mod environments;
 mod extend;
 mod json_schema;
-mod lookup;

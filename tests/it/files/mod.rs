@@ -1,9 +1,5 @@
 //! Tests of finding, reading and writing files.
 
-#[cfg(unix)]
-mod atomic_write;
-#[cfg(unix)]
-mod discovery;
 mod encodings;
 mod entry_points;
 #[cfg(target_os = "linux")]

@@ -26,16 +26,6 @@ fn named(dir: &TestDir, args: &[&str]) -> Vec<String> {
 }
 
 #[test]
-fn the_documentation_lists_the_files_of_all_languages() {
-    let page = include_str!("../../../docs/files.md");
-    for language in rf_lint::languages::ALL {
-        for name in language.files {
-            assert!(page.contains(&format!("`{name}`")), "{name}");
-        }
-    }
-}
-
-#[test]
 fn other_formats_are_skipped_in_a_walk() {
     let hcl1 = indoc! {r#"
         service "web" {

@@ -38,9 +38,10 @@ fn read(name: &str) -> String {
 #[test]
 fn golden_files_are_produced_and_stable() {
     let mut formatter = Formatter::default();
+    let file_type = FileType::of(Path::new("a.hcl"));
     for name in names(true) {
         let (text, wanted) = (read(&format!("{name}.in.hcl")), read(&format!("{name}.hcl")));
-        match formatter.format(&text, FileType::HCL, Options::default()) {
+        match formatter.format(&text, file_type, Options::default()) {
             Formatted::Unchanged => assert_eq!(text, wanted, "{name}: left as it is"),
             Formatted::Changed(out) => {
                 assert_eq!(out, wanted, "{name}");
@@ -48,7 +49,7 @@ fn golden_files_are_produced_and_stable() {
             }
             other => panic!("{name}: {other:#?}"),
         }
-        let again = formatter.format(&wanted, FileType::HCL, Options::default());
+        let again = formatter.format(&wanted, file_type, Options::default());
         assert_eq!(again, Formatted::Unchanged, "{name}: not stable");
     }
 }

@@ -1,6 +1,5 @@
 //! Tests of the formatter.
 
-mod canonical;
 mod command;
 mod full;
 mod layout;

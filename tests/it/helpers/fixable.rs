@@ -1,11 +1,11 @@
 //! Generates Terraform expressions that have safe fixes, and applies those fixes.
 
 use super::program::TestDir;
+use super::tokens::is_valid;
 use indoc::{formatdoc, indoc};
 use proptest::prelude::*;
 use proptest::strategy::ValueTree;
 use proptest::test_runner::TestRunner;
-use rf_lint::syntax::native::Reader;
 use serde_json::Value;
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
@@ -95,7 +95,7 @@ pub(crate) fn combinations() -> Vec<String> {
             if form.contains("flag") {
                 expression = format!("[for flag in [true] : {expression}]");
             }
-            if Reader::default().read(&format!("e = {expression}\n")).is_empty() {
+            if is_valid(&format!("e = {expression}\n")) {
                 expressions.push(expression);
             }
         }

@@ -1,8 +1,7 @@
 //! Checks Rootform sources and their source roots in memory.
 
 use rf_lint::diagnostic::Diagnostic;
-use rf_lint::lint::{Level, Selection};
-use rf_lint::project::{LintOverrides, Overrides, Project};
+use rf_lint::project::{Overrides, Project};
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
@@ -15,14 +14,12 @@ const DIRECTORY: &str = "/memory";
 /// Returns the diagnostics of all lints for each of `sources`. Policies can only refer to dialects
 /// in `sources`. Suppressions are ignored.
 pub(crate) fn lint(sources: &Sources) -> BTreeMap<PathBuf, Vec<Diagnostic>> {
-    let levels = vec![("all".to_owned(), Level::Warn)];
-    let lints = LintOverrides::new(levels, Selection::default()).expect("a valid level");
-    let config = (Path::new("rf-lint.toml"), "[link]\ncomplete = true\n");
+    let config = (Path::new("rf-lint.toml"), "[lints]\nall = \"warn\"\n[link]\ncomplete = true\n");
     let texts = sources.iter().map(|(path, text)| (path.as_path(), text.as_str())).chain([config]);
     let texts = texts.map(|(path, text)| {
         (Path::new(DIRECTORY).join(path), text.replace("rf-lint:", "rf lint:"))
     });
-    let project = Project::in_memory(texts, Overrides { lints, ..Overrides::default() });
+    let project = Project::in_memory(texts, Overrides::default());
     let Ok(mut project) = project else { panic!("the configuration is valid") };
     project.check();
     let mut found: BTreeMap<_, _> = sources.keys().map(|path| (path.clone(), Vec::new())).collect();

@@ -3,6 +3,7 @@
 
 use crate::helpers::lint_sources::{Sources, lint};
 use crate::helpers::mdtest::variants_of;
+use crate::helpers::tokens::code_tokens;
 use hcl_edit::Span as _;
 use hcl_edit::expr::{Expression, ObjectKey};
 use hcl_edit::structure::{Attribute, Block};
@@ -10,8 +11,6 @@ use hcl_edit::visit::{Visit, visit_attr, visit_block, visit_expr};
 use proptest::prelude::*;
 use proptest::sample::select;
 use proptest::test_runner::{RngAlgorithm, TestRng};
-use rf_lint::syntax::lexer::lex;
-use rf_lint::syntax::token::TokenKind;
 use std::fs;
 use std::ops::Range;
 use std::path::{Path, PathBuf};
@@ -149,27 +148,14 @@ fn add_parentheses(text: &str, rng: &mut TestRng) -> String {
 
 /// Changes the spaces and adds comments after the tokens outside of strings.
 fn add_trivia(text: &str, rng: &mut TestRng) -> String {
-    use TokenKind as T;
-
-    let (mut changed, mut start, mut depth) = (String::new(), 0, 0);
-    for token in lex(text) {
-        depth += i32::from(matches!(token.kind, T::OpenQuote | T::OpenHeredoc));
-        depth -= i32::from(matches!(token.kind, T::CloseQuote | T::CloseHeredoc));
-        let can_follow = matches!(
-            token.kind,
-            T::Equal
-                | T::Comma
-                | T::Question
-                | T::Colon
-                | T::OpenParen
-                | T::OpenBracket
-                | T::OpenBrace
-        );
-        if depth > 0 || !can_follow {
+    let (mut changed, mut start) = (String::new(), 0);
+    for token in code_tokens(text) {
+        let can_follow = matches!(token.text, "=" | "," | "?" | ":" | "(" | "[" | "{");
+        if token.is_in_template || !can_follow {
             continue;
         }
 
-        let end = token.span.end as usize;
+        let end = token.range.end;
         changed += &text[start..end];
         start = text.len() - text[end..].trim_start_matches(' ').len();
         match rng.random_range(0..3) {

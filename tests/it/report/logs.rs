@@ -136,3 +136,21 @@ fn a_diff_that_is_saved_in_ci_is_exact() {
     assert!(dir.read("format.patch").contains("##[error]one"));
     assert_eq!(dir.read("format.patch"), dir.rf(&["fmt", "--diff"]).out);
 }
+
+#[test]
+fn github_gets_likely_mistakes_first() {
+    let dir = TestDir::new(&[
+        ("a.hcl", "port = ports.0\n"),
+        ("b.nomad", "job \"web\" {\n  priority = [[ priority ]]\n}\n"),
+        ("c.hcl", "port = true ? 80 : 443\n"),
+    ]);
+    let run = dir.rf(&["lint", "--format", "github", "--report", "github=report.txt"]).status(0);
+
+    for report in [run.out, dir.read("report.txt")] {
+        let titles = report.split(",title=").skip(1).filter_map(|rest| rest.split("::").next());
+        assert_eq!(
+            titles.collect::<Vec<_>>(),
+            ["constant-conditional", "legacy-index", "skipped-file"]
+        );
+    }
+}

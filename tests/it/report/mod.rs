@@ -1,8 +1,6 @@
 //! Tests of the output formats.
 
 mod files;
-mod formats;
 mod logs;
 mod sarif;
-mod text;
 mod unchecked_files;

@@ -1,12 +1,10 @@
 //! Tests of the Rootform language.
 
 mod command;
-mod fixes;
 mod graph;
-mod json_parity;
-mod limits;
 mod links;
 mod migrate;
+mod near_limits;
 mod providers;
 mod source_roots;
 mod targets;

@@ -1,5 +1,6 @@
 //! Runs the examples in the manual of the schema language and in the pages of deprecations.
 
+use crate::helpers::catalog::lint_named;
 use crate::helpers::program::TestDir;
 use indoc::{formatdoc, indoc};
 use regex::Regex;
@@ -44,7 +45,8 @@ fn every_key_is_documented() {
 #[test]
 fn pages_of_deprecations_work_as_written() {
     for name in ["deprecated-block", "deprecated-attribute"] {
-        let parts = examples(rf_lint::lint::find(name).unwrap().page);
+        let page = lint_named(name).unwrap().page();
+        let parts = examples(&page);
         let [_in_terraform, schema, example, _, replacement, ..] = parts[..] else {
             panic!("{name}")
         };

@@ -1,8 +1,6 @@
 //! Integration tests of schemas: selection, sensitive values, imports, recursion, JSON, and the
 //! output of `rf schema`.
 
-#![expect(deprecated, reason = "also tests the released functions for single texts")]
-
 use crate::helpers::program::{TestDir, command, finish};
 use indoc::{formatdoc, indoc};
 use std::fmt::Write as _;
@@ -476,55 +474,6 @@ fn multiline_condition_gets_no_additional_parentheses() {
     assert!(bundle.contains("= ([for one in self : one\n"), "{bundle}");
     dir.write("b.schema.hcl", &bundle);
     dir.rf(&["schema", "bundle", "b.schema.hcl"]).status(0).out(&bundle);
-}
-
-#[test]
-fn schema_is_read_once_for_all_files() {
-    use rf_lint::config::Config;
-    use rf_lint::languages::FileType;
-    use rf_lint::lint::{LintSet, Linter, Options};
-    use rf_lint::schema::find::{Schemas, Subject};
-
-    let import = formatdoc! {r#"
-        {META}import "n" {{
-          source = "n.schema.hcl"
-        }}
-    "#};
-    let main = formatdoc! {r#"
-        {import}body {{
-        block_header "b" {{
-        ref = n.block_header.b
-        }}
-        }}
-    "#};
-    let shared = schema(&formatdoc! {r#"
-        block_header "b" {{
-        id = "b"
-        body {{
-        {NUMBER}
-        }}
-        }}"#});
-    let dir = TestDir::new(&[("s.schema.hcl", &main), ("n.schema.hcl", &shared)]);
-    let (schemas, config) = (Schemas::default(), Config::default());
-    let found = |name: &str| {
-        let path = dir.path(name);
-        let subject =
-            Subject { schemas: &schemas, path: &path, file_type: FileType::HCL, config: &config };
-        let text = indoc! {r#"
-            __schema = "s.schema.hcl"
-            b {
-              a = []
-            }
-        "#};
-        let found = Linter::default().lint_file(text, &subject, &Options::default(), LintSet::ALL);
-        found.diagnostics.iter().map(|diagnostic| diagnostic.lint).collect::<Vec<_>>()
-    };
-    assert_eq!(found("a.hcl"), ["wrong-type"]);
-    // The schemas are cached, so the linter does not need the files again.
-    for name in ["s.schema.hcl", "n.schema.hcl"] {
-        std::fs::remove_file(dir.path(name)).expect("it was there");
-    }
-    assert_eq!(found("b.hcl"), ["wrong-type"]);
 }
 
 #[test]

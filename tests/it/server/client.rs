@@ -1,11 +1,10 @@
 //! A client of the language server that runs in the same process.
 
+use crate::helpers::edits::replace_ranges;
 use crate::helpers::program::TestDir;
 use gen_lsp_types::Uri;
 use lsp_server::{Connection, Message, Notification, Request, RequestId};
-use rf_lint::edit::{Edit, apply};
 use rf_lint::server::serve;
-use rf_lint::span::Span;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -257,10 +256,9 @@ impl Client {
         let text = self.texts[name].clone();
         let edits = edits.as_array().unwrap().iter().map(|edit| {
             let (start, end) = (&edit["range"]["start"], &edit["range"]["end"]);
-            let span = Span::new(self.offset(&text, start), self.offset(&text, end));
-            Edit::replace(span, edit["newText"].as_str().unwrap())
+            (self.offset(&text, start)..self.offset(&text, end), edit["newText"].as_str().unwrap())
         });
-        let new = apply(&text, &edits.collect::<Vec<_>>()).expect("the edits do not overlap");
+        let new = replace_ranges(&text, edits.collect()).expect("the edits do not overlap");
         self.edit(name, 0..text.len(), &new);
     }
 

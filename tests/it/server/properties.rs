@@ -2,11 +2,11 @@
 //! quick fixes give what `rf lint --fix` gives.
 
 use super::client::Client;
+use crate::helpers::catalog::is_schema;
 use indoc::{formatdoc, indoc};
 use proptest::prelude::*;
 use proptest::sample::{Index, select};
 use rf_lint::edit::Safety;
-use rf_lint::languages::{FileType, Semantics};
 use rf_lint::project::{Overrides, Project};
 use serde_json::{Value, json};
 use std::fs;
@@ -264,7 +264,6 @@ fn fixtures() -> Vec<(String, Vec<(String, String)>)> {
         entries.sort();
         entries
     };
-    let is_schema = |path: &Path| FileType::of(path).semantics() == Semantics::Schema;
     let mut fixtures = Vec::new();
     for folder in entries(&lints).iter().filter(|path| path.is_dir()) {
         let files = entries(folder);
@@ -344,10 +343,8 @@ fn all_diagnostics_can_be_suppressed_except_for_errors_that_end_the_check() {
         client.open_file(name);
         apply_all(&mut client, name, |title| title.starts_with("Allow `"));
         let left = client.lints(name);
-        let is_allowed = |lint: &String| {
-            let lint = rf_lint::lint::find(lint);
-            lint.is_some_and(|lint| lint.fixed_level)
-        };
+        // These lints have a fixed level.
+        let is_allowed = |lint: &String| matches!(&**lint, "syntax-error" | "nesting-too-deep");
         assert!(left.iter().all(is_allowed), "{name}: {left:?}\n{}", client.texts[name]);
     }
 }

@@ -2,11 +2,14 @@
 
 use crate::helpers::mdtest::{Judge, cases};
 use crate::helpers::program::TestDir;
+use crate::helpers::sound::diagnostics_are_sound;
 use indoc::indoc;
 use proptest::prelude::*;
 use proptest::sample::select;
+use rf_lint::project::{Overrides, Project};
 use serde_json::Value;
 use std::fmt::Write as _;
+use std::path::Path;
 
 /// Returns the diagnostics that are not about style.
 pub(crate) fn diagnostics(dir: &TestDir) -> Vec<Value> {
@@ -111,6 +114,22 @@ fn expressions() -> Vec<String> {
     all.lines().filter_map(|line| line.strip_prefix("  value = ")).map(str::to_owned).collect()
 }
 
+/// Checks the diagnostics of all lints for one of the [`modules`].
+fn assert_diagnostics_are_sound(modules: &str) {
+    let config = ("rf-lint.toml", "[lints]\npedantic = \"warn\"\n");
+    let files = ["main.tf", "m/main.tf"].into_iter().zip(modules.split('\0')).chain([config]);
+    let files = files.map(|(name, text)| (Path::new("/memory").join(name), text.to_owned()));
+    let mut project = Project::in_memory(files, Overrides::default()).unwrap();
+
+    project.check();
+    for file in project.diagnostics() {
+        for (_, diagnostic) in file.diagnostics {
+            assert_ne!(diagnostic.lint, "unchecked-file", "{}", diagnostic.message);
+            diagnostics_are_sound(file.text, &[diagnostic]);
+        }
+    }
+}
+
 proptest! {
     #![proptest_config(crate::helpers::properties::config())]
 
@@ -124,6 +143,6 @@ proptest! {
         trivia in select(&[" ", "/*é*/", ""]),
     ) {
         let spliced = outer.replace(replaced, &inner);
-        crate::fuzz::terraform::assert_modules_are_checked(&spliced.replace(sign, &format!("{trivia}{sign}{trivia}")));
+        assert_diagnostics_are_sound(&spliced.replace(sign, &format!("{trivia}{sign}{trivia}")));
     }
 }

@@ -177,10 +177,8 @@ fn valid_conditions<'a, 't>(file: &'a File<'t>) -> Vec<Condition<'a, 't>> {
 
 #[cfg(test)]
 mod tests {
-    #![expect(deprecated)]
-
-    use crate::lint::Linter;
     use crate::source::file_types::FileType;
+    use crate::tests::helpers::memory::lint_text;
 
     #[test]
     fn invalid_conditions_have_no_further_diagnostics() {
@@ -192,7 +190,7 @@ mod tests {
             let text = format!(
                 "rule \"r\" {{\n  match {{\n    type  = \"t\"\n    where = {test}\n  }}\n\n  as = rf.concept.subnet\n}}\n"
             );
-            let diagnostics = Linter::default().lint(&text, FileType::ROOTFORM).diagnostics;
+            let diagnostics = lint_text(&text, FileType::ROOTFORM);
             assert_eq!(diagnostics.len(), expected, "{test}: {diagnostics:?}");
         }
     }

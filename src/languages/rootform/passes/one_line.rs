@@ -60,11 +60,9 @@ fn brace_before_first_item(tokens: &[Token], outline: &Outline, offset: u32) -> 
 
 #[cfg(test)]
 mod tests {
-    #![expect(deprecated)]
-
     use crate::diagnostic::edit::Safety;
-    use crate::lint::Linter;
     use crate::source::file_types::FileType;
+    use crate::tests::helpers::memory::lint_text;
 
     #[test]
     fn joining_lines_of_a_one_line_block_is_unsafe() {
@@ -75,7 +73,7 @@ mod tests {
             (format!("concept \"a\" {{\n  description = {value}\n}}\n"), Safety::Safe),
             ("concept \"a\" { description = true ? \"A.\" : \"B.\" }\n".to_owned(), Safety::Safe),
         ] {
-            let diagnostics = Linter::default().lint(&text, FileType::ROOTFORM).diagnostics;
+            let diagnostics = lint_text(&text, FileType::ROOTFORM);
             let diagnostic = diagnostics
                 .iter()
                 .find(|diagnostic| diagnostic.lint == "constant-conditional")

@@ -2,6 +2,7 @@
 
 use super::marker::Place;
 use super::{Case, Command, Failure, File, Marker, Variant};
+use crate::helpers::catalog::lint_named;
 use crate::helpers::program::{Run, TestDir, run_with_summary};
 use serde::Deserialize;
 use serde::de::IgnoredAny;
@@ -265,8 +266,7 @@ fn has_warning_without_diagnostic(run: &Run, diagnostics: &[Diagnostic]) -> bool
 
 impl Diagnostic {
     fn lacks_reason(&self) -> bool {
-        let can_fix = rf_lint::lint::find(&self.lint)
-            .is_some_and(|lint| lint.fix != rf_lint::lint::FixKind::None);
+        let can_fix = lint_named(&self.lint).is_some_and(|lint| !lint.fix.is_empty());
         can_fix && self.fix.is_none() && self.no_fix.is_none()
     }
 

@@ -1,7 +1,5 @@
 //! Tests of the diagnostics for a single file, in native syntax and in JSON.
 
-#[path = "../../../../../tests/it/helpers/to_json.rs"]
-mod convert;
 mod faults;
 mod fixes;
 mod model;
@@ -14,6 +12,7 @@ use crate::syntax::json;
 use crate::syntax::lexer::lex;
 use crate::syntax::outline::{Outline, Outliner};
 use crate::syntax::validator::check;
+use crate::tests::helpers::to_json::to_json;
 
 /// Decodes native text and calls `then` with the model and the diagnostics.
 fn native<R>(text: &str, then: impl FnOnce(File, Vec<Diagnostic>) -> R) -> R {
@@ -37,7 +36,7 @@ fn in_json(text: &str) -> Vec<Diagnostic> {
 /// Returns the diagnostics for native text as `lint CODE source`. Checks that JSON gives the same.
 fn found(text: &str) -> Vec<String> {
     let diagnostics = native(text, |_, diagnostics| diagnostics);
-    let json = convert::to_json(text);
+    let json = to_json(text);
     let other = in_json(&json);
     let codes = |diagnostics: &[Diagnostic]| {
         let mut codes: Vec<_> = diagnostics.iter().map(|f| (f.lint, f.code)).collect();

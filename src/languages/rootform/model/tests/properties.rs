@@ -1,6 +1,6 @@
 //! Property tests: any text can be decoded without a panic, and diagnostics have valid spans.
 
-use super::{convert, in_json, native};
+use super::{in_json, native, to_json};
 use crate::diagnostic::Diagnostic;
 use crate::syntax::json;
 use proptest::prelude::*;
@@ -136,7 +136,7 @@ proptest! {
     ) {
         let text = format!("{block} \"x\" {{\n  {}\n}}\n", items.join("\n  "));
         native(&text, |_, diagnostics| fixes_keep_native(&text, &diagnostics));
-        let json = convert::to_json(&text);
+        let json = to_json(&text);
         fixes_keep_json(&json, &in_json(&json));
     }
 }
@@ -151,7 +151,7 @@ proptest! {
             within(&text, &diagnostics);
             fixes_keep_native(&text, &diagnostics);
         });
-        let json = convert::to_json(&text);
+        let json = to_json(&text);
         if json::parse(&json).is_ok() {
             within(&json, &in_json(&json));
             fixes_keep_json(&json, &in_json(&json));
@@ -223,7 +223,7 @@ fn json_samples_have_no_diagnostics() {
         for file in std::fs::read_dir(root.unwrap().path()).unwrap() {
             let path = file.unwrap().path();
             if path.extension().is_some_and(|e| e == "hcl") {
-                let json = convert::to_json(&std::fs::read_to_string(&path).unwrap());
+                let json = to_json(&std::fs::read_to_string(&path).unwrap());
                 assert_eq!(in_json(&json), [], "{}", path.display());
                 seen += 1;
             }

@@ -1,0 +1,4 @@
+//! Tests of the output formats.
+
+mod formats;
+mod text;

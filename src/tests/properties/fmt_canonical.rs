@@ -1,0 +1,76 @@
+//! Properties of the canonical form of any valid document. `PROPTEST_CASES` sets the number of
+//! documents.
+
+use super::rootform_documents::Maker;
+use crate::fmt::canonical::{Options, format};
+use crate::fmt::layout::{Scratch, layout};
+use crate::fmt::{Formatted, Formatter};
+use crate::properties::config;
+use crate::source::file_types::FileType;
+use crate::syntax::native::Reader;
+use crate::tests::fuzz::comments::comments;
+use proptest::prelude::*;
+
+fn check_canonical_form(text: &str, options: Options, skips: bool) -> Result<(), TestCaseError> {
+    let mut reader = Reader::default();
+    let mut scratch = Scratch::default();
+    prop_assert_eq!(reader.read(text), [], "the generator makes valid documents: {:?}", text);
+    let out = match format(text, &mut reader, options, &mut scratch) {
+        Ok(out) => out.unwrap_or_else(|| text.to_owned()),
+        Err(failure) => return Err(TestCaseError::fail(format!("{failure}\n{text:?}"))),
+    };
+    prop_assert_eq!(reader.read(&out), []);
+    let kept = |text: &str| comments(text, FileType::ROOTFORM);
+    prop_assert_eq!(kept(text), kept(&out), "{:?}\n{:?}", text, out);
+    if !skips {
+        let again = layout(&out, &reader.tokens, &mut scratch);
+        prop_assert_eq!(again, None, "layout changes it: {:?}", out);
+    }
+    let again = format(&out, &mut reader, options, &mut scratch);
+    prop_assert_eq!(again, Ok(None), "not stable: {:?}", out);
+    prop_assert!(
+        out.is_empty() || (out.ends_with('\n') && !(options.blank_lines && out.ends_with("\n\n")))
+    );
+    Ok(())
+}
+
+fn document(skips: bool) -> impl Strategy<Value = String> {
+    let choices = prop::collection::vec(any::<u32>(), 0..400);
+    choices.prop_map(move |choices| Maker::document(choices, skips))
+}
+
+proptest! {
+    #![proptest_config(config())]
+
+    #[test]
+    fn canonical_form_is_stable_and_keeps_comments_and_meaning(
+        text in document(false),
+        order in any::<bool>(),
+        literals in any::<bool>(),
+        blank_lines in any::<bool>(),
+    ) {
+        check_canonical_form(&text, Options { order, literals, blank_lines }, false)?;
+    }
+
+    #[test]
+    fn terraform_form_is_stable_and_keeps_comments(text in document(false)) {
+        let mut formatter = Formatter::default();
+        let mut format = |text: &str| {
+            formatter.format(text, FileType::TERRAFORM, Options::default())
+        };
+        match format(&text) {
+            Formatted::Changed(out) => {
+                let kept = |text: &str| comments(text, FileType::TERRAFORM);
+                prop_assert_eq!(kept(&text), kept(&out), "{:?}\n{:?}", text, out);
+                prop_assert_eq!(format(&out), Formatted::Unchanged, "not stable: {:?}", out);
+            }
+            Formatted::Rejected(failure) => prop_assert!(false, "{}\n{:?}", failure, text),
+            Formatted::Unchanged | Formatted::Invalid(_) => {}
+        }
+    }
+
+    #[test]
+    fn skipped_items_are_not_changed(text in document(true)) {
+        check_canonical_form(&text, Options::default(), true)?;
+    }
+}

@@ -21,6 +21,7 @@ fn open(dir: &TempDir, overrides: Overrides) -> Project {
 #[test]
 fn open_text_replaces_the_file_until_it_is_closed() {
     let dir = tree(&[
+        (".git/HEAD", ""),
         (
             "dialect.rf.hcl",
             indoc! {r#"
@@ -78,7 +79,7 @@ fn changed_schema_applies_to_the_files_that_use_it() {
             }}
         "#}
     };
-    let dir = tree(&[("a.hcl", "a = 1\n"), ("s.schema.hcl", &schema("a"))]);
+    let dir = tree(&[(".git/HEAD", ""), ("a.hcl", "a = 1\n"), ("s.schema.hcl", &schema("a"))]);
     let path = dir.path().join("s.schema.hcl");
     let overrides = Overrides { schema: Some(path.clone()), ..Overrides::default() };
     let mut project = open(&dir, overrides);

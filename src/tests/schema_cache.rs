@@ -40,6 +40,7 @@ const INVALID: &str = indoc! {r#"
 #[test]
 fn schema_is_read_once_for_all_files() {
     let dir = tree(&[
+        (".git/HEAD", ""),
         ("s.schema.hcl", MAIN),
         ("n.schema.hcl", IMPORTED),
         ("a.hcl", INVALID),

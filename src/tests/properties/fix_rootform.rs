@@ -314,14 +314,19 @@ proptest! {
 #[test]
 fn sound_documents_are_mostly_valid_and_fixable() {
     use proptest::strategy::ValueTree;
+
+    // The generator writes single files, which need not be valid source roots.
+    const OF_ROOTS: [&str; 3] = ["duplicate-manifest", "misplaced-policy", "unknown-symbol"];
+
     let mut runner = proptest::test_runner::TestRunner::deterministic();
     let (mut valid, mut sound_ones, mut fixable) = (0, 0, 0);
     for _ in 0..200 {
         let text = sound().new_tree(&mut runner).unwrap().current();
         let found = diagnostics(&text, FileType::ROOTFORM);
         valid += usize::from(!found.iter().any(|(_, f)| f.lint == "syntax-error"));
-        let fault = found.iter().find(|(level, f)| *level == Level::Deny && f.fix.is_none());
-        sound_ones += usize::from(fault.is_none());
+        let mut errors =
+            found.iter().filter(|(level, f)| *level == Level::Deny && !OF_ROOTS.contains(&f.lint));
+        sound_ones += usize::from(errors.all(|(_, f)| f.fix.is_some()));
         fixable += usize::from(found.iter().any(|(_, f)| f.fix.is_some()));
     }
     assert!(valid == 200 && sound_ones > 180 && fixable > 150, "{valid} {sound_ones} {fixable}");
@@ -330,6 +335,10 @@ fn sound_documents_are_mostly_valid_and_fixable() {
 #[test]
 fn generated_documents_are_mostly_fixable() {
     use proptest::strategy::ValueTree;
+
+    // The generator writes single files, which need not be valid source roots.
+    const OF_ROOTS: [&str; 3] = ["duplicate-manifest", "misplaced-policy", "unknown-symbol"];
+
     let mut runner = proptest::test_runner::TestRunner::deterministic();
     let (mut valid, mut fixable) = (0, 0);
     for _ in 0..200 {

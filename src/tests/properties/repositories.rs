@@ -2,6 +2,7 @@
 
 use crate::project::{Overrides, Project};
 use crate::properties::config;
+use crate::tests::helpers::disk::tree;
 use indoc::indoc;
 use proptest::collection::{btree_map, vec};
 use proptest::prelude::*;
@@ -130,7 +131,7 @@ proptest! {
         files in btree_map((select(DIRECTORIES), select(NAMES)), (items(), items()), 4..12),
         links in btree_map(select(DIRECTORIES), select(DIRECTORIES), 0..3),
     ) {
-        let dir = tempfile::tempdir().unwrap();
+        let dir = tree(&[(".git/HEAD", "")]);
         let mut paths: Vec<String> = files.keys().map(|(at, name)| format!("{at}/{name}")).collect();
         for (path, (first, _)) in paths.iter().zip(files.values()) {
             fs::write(new_file(&dir, path), text(path, first)).unwrap();

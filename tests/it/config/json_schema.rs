@@ -215,7 +215,7 @@ fn json_schema_contains_every_key() {
         let err =
             TestDir::new(&[("rf-lint.toml", toml), ("a.hcl", "")]).rf(&["lint"]).status(2).err;
         // The help lists the keys, as in "the keys are `a`, `b`".
-        let help: String = err.lines().filter_map(|line| line.split("help: ").nth(1)).collect();
+        let help = err.split("help: ").nth(1).unwrap().split("\n\n").next().unwrap();
         let known: BTreeSet<&str> = help.split('`').skip(1).step_by(2).collect();
         let keys = properties.as_object().expect("they are an object").keys();
         assert_eq!(keys.map(String::as_str).collect::<BTreeSet<_>>(), known, "{toml}: {help}");

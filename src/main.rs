@@ -10,5 +10,5 @@ use std::process::ExitCode;
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 
 fn main() -> ExitCode {
-    rf_lint::cli::run(std::env::args_os()).into()
+    rf_lint::cli::run(std::env::args_os())
 }

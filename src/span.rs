@@ -18,12 +18,12 @@ pub struct Span {
 
 impl Span {
     /// Creates the span from byte `start` up to byte `end`, which must both fit in 32 bits.
-    pub const fn new(start: usize, end: usize) -> Self {
+    pub(crate) const fn new(start: usize, end: usize) -> Self {
         Self { start: start as u32, end: end as u32 }
     }
 
     /// Creates the empty span at byte `offset`.
-    pub const fn at(offset: usize) -> Self {
+    pub(crate) const fn at(offset: usize) -> Self {
         Self::new(offset, offset)
     }
 
@@ -35,24 +35,24 @@ impl Span {
     /// Converts a span in a part of a text, which begins at byte `start`, to a span in the whole
     /// text.
     #[must_use]
-    pub const fn shifted(self, start: u32) -> Self {
+    pub(crate) const fn shifted(self, start: u32) -> Self {
         Self { start: self.start + start, end: self.end + start }
     }
 
     /// Returns the length in bytes.
-    pub const fn len(self) -> usize {
+    pub(crate) const fn len(self) -> usize {
         (self.end - self.start) as usize
     }
 
     /// Checks whether the span is empty.
-    pub const fn is_empty(self) -> bool {
+    pub(crate) const fn is_empty(self) -> bool {
         self.start == self.end
     }
 
     /// Returns the smallest span that covers both.
     #[must_use]
     #[inline]
-    pub fn to(self, other: Self) -> Self {
+    pub(crate) fn to(self, other: Self) -> Self {
         Self { start: self.start.min(other.start), end: self.end.max(other.end) }
     }
 
@@ -111,11 +111,11 @@ pub(crate) fn overlapping(spans: &[Span], span: Span) -> &[Span] {
 /// Set of spans that can be searched for a span that encloses another span. Two spans of the set are
 /// either disjoint or nested.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Areas(Vec<Span>);
+pub(crate) struct Areas(Vec<Span>);
 
 impl Areas {
     /// Creates the set of these spans.
-    pub fn of(mut spans: Vec<Span>) -> Self {
+    pub(crate) fn of(mut spans: Vec<Span>) -> Self {
         // Only the outermost spans are kept. In this order, each comes before the spans that it encloses.
         sort::by_key(&mut spans, |span| (span.start, Reverse(span.end)));
         spans.dedup_by(|span, outer| span.end <= outer.end);
@@ -123,7 +123,7 @@ impl Areas {
     }
 
     /// Returns the outermost span of the set that encloses `span`.
-    pub fn around(&self, span: Span) -> Option<Span> {
+    pub(crate) fn around(&self, span: Span) -> Option<Span> {
         let first_after = self.0.partition_point(|area| area.start <= span.start);
         let area = *self.0[..first_after].last()?;
         if span.end <= area.end { Some(area) } else { None }
@@ -132,11 +132,11 @@ impl Areas {
 
 /// A name in a source text.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Name<'t> {
+pub(crate) struct Name<'t> {
     /// The name.
-    pub text: Cow<'t, str>,
+    pub(crate) text: Cow<'t, str>,
     /// Its span.
-    pub span: Span,
+    pub(crate) span: Span,
 }
 
 #[cfg(test)]

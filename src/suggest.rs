@@ -4,7 +4,7 @@ use crate::sort;
 use crate::text::listed;
 
 /// Maximum number of candidates that a name is compared with. A file can contain very many names.
-pub const MOST: usize = 1000;
+pub(crate) const MOST: usize = 1000;
 /// Maximum length of a name in characters. The time of a comparison is quadratic in it.
 const MAX_LENGTH: usize = 200;
 /// Maximum number of typos in a name that gets a suggestion.
@@ -17,7 +17,7 @@ const MAX_TYPOS: usize = 2;
 /// missing, additional, wrong or swapped character), only one in words of three characters, and
 /// none in a single character. Duplicate candidates count once. Returns `None` if there are too
 /// many candidates or the word is too long.
-pub fn similar_name<'c>(word: &str, candidates: &[&'c str]) -> Option<&'c str> {
+pub(crate) fn similar_name<'c>(word: &str, candidates: &[&'c str]) -> Option<&'c str> {
     let length = word.chars().count();
     if candidates.len() > MOST || length > MAX_LENGTH {
         return None;
@@ -60,7 +60,7 @@ pub(crate) fn nearest_names<'c>(word: &str, candidates: &[&'c str]) -> Vec<&'c s
 }
 
 /// Returns the help for a misspelled name.
-pub fn did_you_mean(name: &str) -> String {
+pub(crate) fn did_you_mean(name: &str) -> String {
     format!("did you mean `{name}`?")
 }
 

@@ -15,7 +15,7 @@ const MAX_EXCERPT: usize = 60;
 
 /// Returns a list such as "`a`, `b` and `c`", with the `conjunction` before the last name. If
 /// there are too many names, the remaining names are only counted.
-pub fn listed(names: &[impl AsRef<str>], conjunction: &str) -> String {
+pub(crate) fn listed(names: &[impl AsRef<str>], conjunction: &str) -> String {
     listed_with(names, conjunction, quoted)
 }
 
@@ -39,18 +39,18 @@ fn listed_with<T>(names: &[T], conjunction: &str, join: fn(&[T]) -> String) -> S
 }
 
 /// Returns "`a`, `b`".
-pub fn quoted(names: &[impl AsRef<str>]) -> String {
+pub(crate) fn quoted(names: &[impl AsRef<str>]) -> String {
     names.iter().map(|name| format!("`{}`", name.as_ref())).collect::<Vec<_>>().join(", ")
 }
 
 /// Returns "1 label", "1,024 labels".
-pub fn counted(count: usize, noun: &str) -> String {
+pub(crate) fn counted(count: usize, noun: &str) -> String {
     let plural = if count == 1 { "" } else { "s" };
     format!("{} {noun}{plural}", grouped(count))
 }
 
 /// Returns the message about an invalid `text`, which is a `noun`: "invalid version `1`: …".
-pub fn invalid(noun: &str, text: &str, reason: &str) -> String {
+pub(crate) fn invalid(noun: &str, text: &str, reason: &str) -> String {
     match text {
         "" => format!("the {noun} must not be empty"),
         _ => format!("invalid {noun} `{}`: {reason}", shorten_value(text)),
@@ -58,7 +58,7 @@ pub fn invalid(noun: &str, text: &str, reason: &str) -> String {
 }
 
 /// Returns "in `rule`" for a block type, or "at the top level" for none.
-pub fn in_body(block_type: Option<&str>) -> String {
+pub(crate) fn in_body(block_type: Option<&str>) -> String {
     match block_type {
         Some(block_type) => format!("in `{block_type}`"),
         None => "at the top level".to_owned(),
@@ -66,16 +66,16 @@ pub fn in_body(block_type: Option<&str>) -> String {
 }
 
 /// Returns `noun` with its article, such as "a rule" or "an identity".
-pub fn with_article(noun: &str) -> String {
+pub(crate) fn with_article(noun: &str) -> String {
     let article = if noun.starts_with(['a', 'e', 'i', 'o', 'u']) { "an" } else { "a" };
     format!("{article} {noun}")
 }
 
 /// Maximum length of an identifier in bytes.
-pub const MAX_IDENTIFIER: usize = 64;
+pub(crate) const MAX_IDENTIFIER: usize = 64;
 
 /// Converts `text` to an identifier in kebab-case, if possible.
-pub fn to_identifier(text: &str) -> Option<String> {
+pub(crate) fn to_identifier(text: &str) -> Option<String> {
     let mut identifier = String::new();
     let mut previous = '-';
     let mut characters = text.chars().peekable();
@@ -117,7 +117,7 @@ fn capital_starts_word(previous: char, next: Option<char>) -> bool {
 }
 
 /// Formats a number with commas between the thousands.
-pub fn grouped(number: usize) -> String {
+pub(crate) fn grouped(number: usize) -> String {
     let digits = number.to_string();
 
     let mut grouped = String::with_capacity(digits.len() + digits.len() / 3);
@@ -132,7 +132,7 @@ pub fn grouped(number: usize) -> String {
 }
 
 /// Returns `text` on one line for a message, truncated after about 60 characters.
-pub fn shorten(text: &str) -> String {
+pub(crate) fn shorten(text: &str) -> String {
     excerpt(&with_single_spaces(text))
 }
 
@@ -168,7 +168,7 @@ pub(crate) fn with_single_spaces(text: &str) -> String {
 
 /// Returns a value for a message, with its whitespace preserved and invisible characters escaped,
 /// truncated after about 60 characters.
-pub fn spelled(text: &str) -> String {
+pub(crate) fn spelled(text: &str) -> String {
     on_one_line(excerpt(text))
 }
 
@@ -187,7 +187,7 @@ fn excerpt(text: &str) -> String {
 
 /// Escapes line breaks and control characters in `text`: names can come from strings, but a message
 /// must be on one line.
-pub fn on_one_line(text: String) -> String {
+pub(crate) fn on_one_line(text: String) -> String {
     // Without an early exit, the compiler checks many bytes at a time.
     let is_printable_ascii =
         text.bytes().fold(true, |is_printable, byte| is_printable & (b' '..=b'~').contains(&byte));

@@ -23,7 +23,7 @@ const MARK: char = '\u{feff}';
 
 /// Reports a byte order mark at the start of `text`. Elsewhere, the character is text or a syntax
 /// error.
-pub fn check(text: &str, _protected: &[Span], out: &mut Vec<Diagnostic>) {
+pub(crate) fn check(text: &str, _protected: &[Span], out: &mut Vec<Diagnostic>) {
     if !text.starts_with(MARK) {
         return;
     }

@@ -1,7 +1,7 @@
 //! The fix that writes out the old default of an argument, so that the upgrade changes no object.
 
+use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, Fix};
-use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::refusal::MigrationRefusal;
 use crate::languages::terraform::model::Declaration;
 use crate::languages::terraform::pass::ModuleContext;
@@ -10,7 +10,7 @@ use crate::providers::ProviderUpgrade;
 
 /// Gives a diagnostic the fix that keeps the old default, or the reason why there is no fix.
 pub(super) fn add_fix(
-    diagnostic: &mut FullDiagnostic,
+    diagnostic: &mut Diagnostic,
     matched: &MigrationMatch<'_>,
     owner: &Declaration,
     upgrade: &ProviderUpgrade,
@@ -27,7 +27,7 @@ pub(super) fn add_fix(
     {
         diagnostic.set_migration(fix, Vec::new());
         // A fix replaces the help, but the advice of the migration still applies.
-        diagnostic.text_mut().help.clone_from(&migration.help);
+        diagnostic.help.clone_from(&migration.help);
 
         if fix_needs_new_version(matched, owner, context) {
             diagnostic.set_fix_needs(&upgrade.address, &migration.since);

@@ -13,7 +13,6 @@
 mod fix;
 
 use crate::diagnostic::Diagnostic;
-use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::refusal::MigrationRefusal;
 use crate::languages::lint_files::migrations::{Migration, provider_migrations};
 use crate::languages::terraform::constructs::ignore_changes::may_cover;
@@ -136,11 +135,7 @@ impl<'a> DefaultUse<'a> {
     }
 
     /// Creates the diagnostic, without a fix.
-    fn diagnostic(
-        &self,
-        matched: &MigrationMatch<'_>,
-        upgrade: &ProviderUpgrade,
-    ) -> FullDiagnostic {
+    fn diagnostic(&self, matched: &MigrationMatch<'_>, upgrade: &ProviderUpgrade) -> Diagnostic {
         let MigrationMatch { migration, setting, block, .. } = matched;
 
         let (span, state) = match self.argument {
@@ -154,9 +149,9 @@ impl<'a> DefaultUse<'a> {
         let version = format!("{} {}", upgrade.address, migration.since.major);
         let message = format!("`{}` {state}, and {change} in {version}", setting.name);
 
-        let mut diagnostic = FullDiagnostic::from(Diagnostic::new(NAME, span, message));
+        let mut diagnostic = Diagnostic::new(NAME, span, message);
         diagnostic.set_provider(&upgrade.address);
-        diagnostic.text_mut().help.clone_from(&migration.help);
+        diagnostic.help.clone_from(&migration.help);
         diagnostic
     }
 }

@@ -8,12 +8,11 @@
 
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::Safety;
-use crate::languages::rootform::condition::{Observation, Part, Term};
-use crate::languages::rootform::condition_syntax::{Parent, walk};
-use crate::languages::rootform::expression::{Expr, Kind};
 use crate::languages::rootform::passes::{Condition, ConditionKind, Source, SourcePass};
 use crate::lint::declare_lint;
-use crate::semantic::condition::{UNQUOTE_REFERENCE, may_spell_reference};
+use crate::semantic::condition::expr::{Expr, Kind};
+use crate::semantic::condition::signs::{Parent, walk};
+use crate::semantic::condition::{Observation, Part, Term, UNQUOTE_REFERENCE, may_spell_reference};
 
 declare_lint! {
     name: "constant-condition",

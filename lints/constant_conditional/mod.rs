@@ -24,7 +24,6 @@ mod template_files;
 mod useless_tests;
 
 use crate::diagnostic::Diagnostic;
-use crate::diagnostic::full::FullDiagnostic;
 use crate::languages::interface::{ExpressionPass, UnitPass};
 use crate::languages::rootform::passes::SourcePass;
 use crate::languages::terraform::pass::ModulePass;
@@ -32,8 +31,7 @@ use crate::lint::declare_lint;
 use crate::semantic::condition::ConstantCause;
 use crate::source::file_types::{Language, Semantics};
 use crate::span::Span;
-use crate::syntax::document::Expressions;
-use crate::syntax::document::{Document, ValueTree};
+use crate::syntax::document::{Document, Expressions, ValueTree};
 use crate::syntax::parse::unwrapped;
 use foldhash::HashMap;
 use places::{ConditionPlace, ConstantCondition, constant_value, visit_constant_conditions};
@@ -65,7 +63,7 @@ const CONDITION_WORDS: &[&str] =
 /// whole template again, and needs a round of its own.
 const MAX_FIXES_IN_TEMPLATE: usize = 100;
 
-fn check(expressions: Expressions<'_>, language: &Language, out: &mut Vec<FullDiagnostic>) {
+fn check(expressions: Expressions<'_>, language: &Language, out: &mut Vec<Diagnostic>) {
     // The pass for Rootform knows which parts of a source are expressions.
     if language.semantics == Semantics::Rootform {
         return;
@@ -73,7 +71,7 @@ fn check(expressions: Expressions<'_>, language: &Language, out: &mut Vec<FullDi
 
     expressions.visit_trees_with(CONDITION_WORDS, |tree| {
         let document = expressions.document;
-        out.extend(check_condition_attribute(document, tree).map(FullDiagnostic::from));
+        out.extend(check_condition_attribute(document, tree));
         diagnose_conditions(document, tree, &mut |_, diagnostic| out.push(diagnostic.into()));
         out.extend(useless_tests::find(tree).iter().map(UselessTest::diagnostic));
     });

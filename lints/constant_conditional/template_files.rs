@@ -6,7 +6,6 @@
 use super::places::visit_constant_conditions;
 use super::{NAME, useless_tests};
 use crate::diagnostic::Diagnostic;
-use crate::diagnostic::full::FullDiagnostic;
 use crate::id::FileId;
 use crate::languages::terraform::pass::ModuleContext;
 use crate::semantic::condition::{Observation, review_except_null_guards, visit_conditions};
@@ -50,14 +49,14 @@ fn find_template<'a>(context: &ModuleContext<'a>, file: FileId, span: Span) -> O
 }
 
 /// Returns a diagnostic at `argument` for each constant condition in the template at `path`.
-fn check_template(template: &TemplateFile, path: &Path, argument: Span) -> Vec<FullDiagnostic> {
+fn check_template(template: &TemplateFile, path: &Path, argument: Span) -> Vec<Diagnostic> {
     let Some(tree) = template.tree() else { return Vec::new() };
     let name = path.file_name().unwrap_or_default().with_slashes();
 
     let diagnose = |span: Span, value: bool| {
         let position = template.position_of(span);
         let message = format!("the condition at `{name}:{position}` is always {value}");
-        FullDiagnostic::from(Diagnostic::new(NAME, argument, message))
+        Diagnostic::new(NAME, argument, message)
     };
 
     let mut diagnostics = Vec::new();

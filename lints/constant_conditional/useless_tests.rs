@@ -9,7 +9,6 @@
 use super::places::constant_comparisons;
 use super::{NAME, always};
 use crate::diagnostic::Diagnostic;
-use crate::diagnostic::full::FullDiagnostic;
 use crate::languages::interface::UnitContext;
 use crate::semantic::condition::expr::{Expr, Kind, Operator};
 use crate::semantic::condition::signs::{Parent, walk};
@@ -49,7 +48,7 @@ impl UselessTest {
         matches!(self.kind, UselessTestKind::StartOfRange { .. })
     }
 
-    pub(super) fn diagnostic(&self) -> FullDiagnostic {
+    pub(super) fn diagnostic(&self) -> Diagnostic {
         let diagnostic = Diagnostic::new(NAME, self.span, always(self.value));
         let diagnostic = match self.kind {
             UselessTestKind::NegativeLength => diagnostic
@@ -66,7 +65,7 @@ impl UselessTest {
                 .label("one of the operands is true for every value")
                 .help("compare with other values, or write `&&` instead of `||`"),
         };
-        FullDiagnostic::from(diagnostic).harmless_if(self.is_harmless())
+        diagnostic.harmless_if(self.is_harmless())
     }
 }
 

@@ -5,7 +5,6 @@
 //! ```
 
 use crate::diagnostic::Diagnostic;
-use crate::diagnostic::full::FullDiagnostic;
 use crate::languages::interface::ExpressionPass;
 use crate::languages::rootform::passes::{Source, SourcePass};
 use crate::lint::declare_lint;
@@ -29,14 +28,10 @@ fn check_rootform(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
     }
 }
 
-fn check_expressions(
-    expressions: Expressions<'_>,
-    language: &Language,
-    out: &mut Vec<FullDiagnostic>,
-) {
+fn check_expressions(expressions: Expressions<'_>, language: &Language, out: &mut Vec<Diagnostic>) {
     visit_observations(expressions, language, LOGICAL_OPERATORS, |observation| {
         let text = ConditionText::new(expressions.document);
-        out.extend(check(text, observation).map(FullDiagnostic::from));
+        out.extend(check(text, observation));
     });
 }
 

@@ -194,7 +194,7 @@ impl ReadChecker<'_> {
         let replacement = schema_fit.replacement(path, Some(member));
         let diagnostic = schema_fit
             .diagnose_deprecated(read.name_span, read.name, replacement.as_deref())
-            .map(|text| text.label(format!("read from `{address}`")));
+            .label(format!("read from `{address}`"));
         self.context.report(self.attribute.file, diagnostic);
     }
 }

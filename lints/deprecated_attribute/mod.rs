@@ -17,7 +17,7 @@ pub(crate) mod messages;
 mod modules;
 mod passed_resources;
 
-use crate::diagnostic::full::UnitDiagnostic;
+use crate::diagnostic::UnitDiagnostic;
 use crate::languages::terraform::pass::deprecations::{check_backends, check_remote_states};
 use crate::languages::terraform::pass::{ModuleContext, ModulePass};
 use crate::lint::{declare_lint, migration};

@@ -8,8 +8,7 @@
 
 use super::NAME;
 use super::messages::deprecated;
-use crate::diagnostic::Diagnostic;
-use crate::diagnostic::full::UnitDiagnostic;
+use crate::diagnostic::{Diagnostic, UnitDiagnostic};
 use crate::id::{FileId, Id};
 use crate::languages::terraform::model::{CallSelector, Declaration, Module, Place, SymbolKind};
 use crate::languages::terraform::pass::ModuleContext;

@@ -11,7 +11,7 @@ pub(crate) mod messages;
 
 mod archived;
 
-use crate::diagnostic::full::UnitDiagnostic;
+use crate::diagnostic::UnitDiagnostic;
 use crate::languages::terraform::pass::deprecations::check_backends;
 use crate::languages::terraform::pass::{ModuleContext, ModulePass};
 use crate::lint::{declare_lint, migration};

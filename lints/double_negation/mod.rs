@@ -10,7 +10,6 @@
 
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, Fix, Safety};
-use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::refusal::FixHazard;
 use crate::languages::interface::{ExpressionPass, UnitContext, UnitPass};
 use crate::languages::rootform::passes::{Source, SourcePass};
@@ -22,8 +21,7 @@ use crate::semantic::condition::signs::{
 use crate::semantic::condition::visit_conditions;
 use crate::source::file_types::{Language, Semantics};
 use crate::span::Span;
-use crate::syntax::document::Document;
-use crate::syntax::document::Expressions;
+use crate::syntax::document::{Document, Expressions};
 use std::ptr;
 
 declare_lint! {
@@ -50,11 +48,7 @@ fn check_rootform(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
 }
 
 /// Reports the double negations that are redundant whatever the type of their operand is.
-fn check_expressions(
-    expressions: Expressions<'_>,
-    language: &Language,
-    out: &mut Vec<FullDiagnostic>,
-) {
+fn check_expressions(expressions: Expressions<'_>, language: &Language, out: &mut Vec<Diagnostic>) {
     if language.semantics == Semantics::Rootform {
         return;
     }

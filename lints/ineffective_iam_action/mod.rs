@@ -15,7 +15,6 @@ mod coverage;
 mod suggestions;
 
 use crate::diagnostic::Diagnostic;
-use crate::diagnostic::full::FullDiagnostic;
 use crate::languages::terraform::pass::policies::{
     ANY, ActionScope, IamPolicy, IamService, PolicyPart, PolicyPlace,
 };
@@ -59,7 +58,7 @@ fn check_action(
     action: &PolicyPart,
     resources: Option<&PolicyPart>,
     coverage: &StatementCoverage<'_, '_>,
-) -> Option<FullDiagnostic> {
+) -> Option<Diagnostic> {
     let place = action.place;
     let text = action.constant()?;
     let (prefix, name) = text.split_once(':')?;
@@ -69,7 +68,7 @@ fn check_action(
         // An unknown action that resembles no known action may be newer than the table.
         let shown_name = if place.is_secret { "…" } else { name };
         let suggestion = suggest_action(text, &prefix, name, shown_name)?;
-        let diagnostic = FullDiagnostic::from(unknown_action(place, text, &suggestion));
+        let diagnostic = unknown_action(place, text, &suggestion);
         return Some(diagnostic.harmless_if(coverage.has_action(&suggestion)));
     };
 
@@ -80,7 +79,7 @@ fn check_action(
     if resources.is_empty() || !resources.iter().all(is_unaffected) {
         return None;
     }
-    let diagnostic = FullDiagnostic::from(inapplicable_action(place, text, definition.scope));
+    let diagnostic = inapplicable_action(place, text, definition.scope);
     Some(diagnostic.harmless_if(coverage.has_action_for_buckets(text, definition.scope)))
 }
 

@@ -16,7 +16,6 @@
 use super::messages::{index_on_former_list, lookup_of_removed};
 use crate::db::Files;
 use crate::diagnostic::edit::{Edit, Fix};
-use crate::diagnostic::full::FullDiagnostic;
 use crate::languages::terraform::constructs::nested_blocks::attributes_in;
 use crate::languages::terraform::origins::{ValueOrigin, origins_of_part};
 use crate::languages::terraform::pass::ModuleContext;
@@ -128,7 +127,7 @@ impl FormerListChecker<'_> {
         let schema_fit = &former_list.schema_fit;
         let Some(new_version) = &schema_fit.upgrade else { return };
 
-        let mut diagnostic = FullDiagnostic::from(index_on_former_list(span, &former_list.name));
+        let mut diagnostic = index_on_former_list(span, &former_list.name);
         diagnostic.set_migration(self.fix_for(list_use, span), Vec::new());
         diagnostic
             .set_fix_needs(schema_fit.provider.address(), &Version::start_of(new_version.major));

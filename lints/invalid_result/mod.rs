@@ -14,8 +14,7 @@
 //! }
 //! ```
 
-use crate::diagnostic::full::UnitDiagnostic;
-use crate::diagnostic::{Diagnostic, Location};
+use crate::diagnostic::{Diagnostic, Location, UnitDiagnostic};
 use crate::id::{FileId, Id};
 use crate::languages::rootform::model::Rule;
 use crate::languages::rootform::passes::{RootContext, RootPass, Source, SourcePass};

@@ -2,7 +2,6 @@
 
 pub(crate) use super::NAME;
 use crate::diagnostic::edit::{Edit, Fix};
-use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::name_remedies::name_remedy;
 use crate::diagnostic::{Assumptions, Diagnostic};
 use crate::span::Span;
@@ -138,10 +137,10 @@ pub(crate) fn computed_default(span: Span) -> Diagnostic {
 }
 
 /// Reports `optional(…)` in a job, which has no way to name the release of Nomad that runs it.
-pub(crate) fn optional_in_nomad(span: Span) -> FullDiagnostic {
+pub(crate) fn optional_in_nomad(span: Span) -> Diagnostic {
     let diagnostic = Diagnostic::new(NAME, span, "optional attributes need Nomad 2.1")
         .help("for an older release, remove `optional`, and set the attribute to `null` where it has no value");
-    FullDiagnostic::from(diagnostic).harmless()
+    diagnostic.harmless()
 }
 
 /// Reports `optional(…)` in a template that allows releases of Packer without it.

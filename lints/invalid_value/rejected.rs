@@ -36,14 +36,14 @@ fn check_argument(
     let message = format!("`{}` no longer takes this value", setting.name);
     let diagnostic = matched.attach_subject(Diagnostic::new(NAME, argument.value_span(), message));
     let mut diagnostic = schema_fit.adjust_error(diagnostic);
-    diagnostic.text_mut().help.clone_from(&migration.help);
+    diagnostic.help.clone_from(&migration.help);
 
     // The first value holds for all inputs. Each of the other values belongs to a scenario.
     if position == 0 {
         context.report(argument.file, diagnostic);
     } else {
         // Without its provider and subject, `rf upgrade` doesn't list it and no migration applies.
-        context.report_value(&values[position], diagnostic.into_text());
+        context.report_value(&values[position], diagnostic.without_facts());
     }
 }
 

@@ -10,15 +10,13 @@ mod placeholders;
 mod splats;
 
 use crate::diagnostic::Diagnostic;
-use crate::diagnostic::full::FullDiagnostic;
 use crate::languages::interface::ExpressionPass;
 use crate::languages::rootform::passes::{Source, SourcePass};
 use crate::lint::declare_lint;
 use crate::schema::Value;
 use crate::source::file_types::{Language, Semantics};
 use crate::span::Span;
-use crate::syntax::document::Expressions;
-use crate::syntax::document::{Document, ValueRef};
+use crate::syntax::document::{Document, Expressions, ValueRef};
 use crate::syntax::literal::is_trivia;
 use crate::syntax::template::JsonTemplate;
 use crate::syntax::token::{Token, TokenKind as T};
@@ -58,7 +56,7 @@ fn check_rootform(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
 }
 
 /// Checks HCL other than Rootform.
-fn check(expressions: Expressions<'_>, language: &Language, out: &mut Vec<FullDiagnostic>) {
+fn check(expressions: Expressions<'_>, language: &Language, out: &mut Vec<Diagnostic>) {
     // `check_rootform` checks these files, since it knows which parts of them are expressions.
     if language.semantics == Semantics::Rootform {
         return;
@@ -77,7 +75,7 @@ fn check(expressions: Expressions<'_>, language: &Language, out: &mut Vec<FullDi
         }
         Document::Json { .. } => check_json(expressions, &mut diagnostics),
     }
-    out.extend(diagnostics.into_iter().map(FullDiagnostic::from));
+    out.extend(diagnostics);
 }
 
 /// Checks the indexes in native syntax, except in placeholders.

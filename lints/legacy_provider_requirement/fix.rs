@@ -1,7 +1,7 @@
 //! The fix that writes out the default source of a required provider, such as `hashicorp/random`.
 
+use crate::diagnostic::UnitDiagnostic;
 use crate::diagnostic::edit::{Edit, Fix, Safety};
-use crate::diagnostic::full::UnitDiagnostic;
 use crate::diagnostic::refusal::{FixHazard, OrRefusal, Refusal, VersionRefusal, refuse_if};
 use crate::id::FileId;
 use crate::languages::terraform::model::ModuleFile;

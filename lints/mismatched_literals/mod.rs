@@ -5,9 +5,9 @@
 //! ```
 
 use crate::diagnostic::Diagnostic;
-use crate::languages::rootform::expression::{Binary, Expr, Kind};
 use crate::languages::rootform::passes::{ConditionKind, Source, SourcePass};
 use crate::lint::declare_lint;
+use crate::semantic::condition::expr::{Binary, Expr, Kind};
 
 declare_lint! {
     name: "mismatched-literals",

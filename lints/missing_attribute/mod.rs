@@ -43,7 +43,7 @@ fn check_new_demands(context: &ModuleContext<'_>) {
         let message = format!("missing attribute `{}`, which is now required here", setting.name);
         let mut diagnostic =
             demand.schema_fit.adjust_error(Diagnostic::new(NAME, block.header(), message));
-        diagnostic.text_mut().help.clone_from(&migration.help);
+        diagnostic.help.clone_from(&migration.help);
         context.report(block.file, diagnostic);
     }
 }

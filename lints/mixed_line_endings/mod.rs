@@ -27,7 +27,7 @@ declare_lint! {
 /// Line endings that start in one of the `protected` spans (sorted, not overlapping) are part of a
 /// value: they are neither counted nor changed. A `\r` without a `\n` after it is not a line
 /// ending.
-pub fn check(text: &str, protected: &[Span], out: &mut Vec<Diagnostic>) {
+pub(crate) fn check(text: &str, protected: &[Span], out: &mut Vec<Diagnostic>) {
     // Fast path: without any `\r`, all line endings are `\n`.
     if memchr(b'\r', text.as_bytes()).is_none() {
         return;

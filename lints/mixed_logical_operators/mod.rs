@@ -9,10 +9,10 @@ mod regrouping;
 
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, Fix};
-use crate::languages::rootform::condition_syntax::{Parent, walk};
-use crate::languages::rootform::expression::{Expr, Kind, Operator};
 use crate::languages::rootform::passes::{Source, SourcePass};
 use crate::lint::declare_lint;
+use crate::semantic::condition::expr::{Expr, Kind, Operator};
+use crate::semantic::condition::signs::{Parent, walk};
 use crate::span::Span;
 use regrouping::suggest_groupings;
 

@@ -9,9 +9,9 @@
 //! query that a term tests.
 
 use super::operands;
-use crate::languages::rootform::condition::same;
-use crate::languages::rootform::expression::{Expr, Kind, Operator};
 use crate::languages::rootform::passes::Source;
+use crate::semantic::condition::expr::{Expr, Kind, Operator};
+use crate::semantic::condition::same;
 
 /// Returns a help with both groupings of a `chain` of `||`, if its author may have meant the other one.
 pub(super) fn suggest_groupings(chain: &Expr<'_>, source: &Source<'_, '_>) -> Option<String> {

@@ -1,8 +1,7 @@
 //! The limits of Rootform for texts, expressions, lists, policy packs and `presentation.json`.
 
 use super::{DECLARATION, is_near, near_limit, percent_option};
-use crate::diagnostic::Diagnostic;
-use crate::diagnostic::full::UnitDiagnostic;
+use crate::diagnostic::{Diagnostic, UnitDiagnostic};
 use crate::id::{FileId, Id};
 use crate::languages::rootform::expression::{ParsedExpr, Size};
 use crate::languages::rootform::model::{Member, Policy, Rule};

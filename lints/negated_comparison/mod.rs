@@ -7,12 +7,13 @@
 
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, Fix};
-use crate::languages::rootform::condition_syntax::{
-    Parent, first_sign, parentheses, spans_lines, walk, without_parentheses,
-};
-use crate::languages::rootform::expression::{Expr, Kind, Operator, ParsedExpr};
+use crate::languages::rootform::expression::ParsedExpr;
 use crate::languages::rootform::passes::{Source, SourcePass};
 use crate::lint::declare_lint;
+use crate::semantic::condition::expr::{Expr, Kind, Operator};
+use crate::semantic::condition::signs::{
+    Parent, first_sign, parentheses, spans_lines, walk, without_parentheses,
+};
 
 declare_lint! {
     name: "negated-comparison",

@@ -15,8 +15,7 @@
 
 mod places;
 
-use crate::diagnostic::Diagnostic;
-use crate::diagnostic::full::UnitDiagnostic;
+use crate::diagnostic::{Diagnostic, UnitDiagnostic};
 use crate::id::DeclarationId;
 use crate::languages::terraform::evaluation::failures_with_defaults;
 use crate::languages::terraform::model::{Declaration, SymbolKind};

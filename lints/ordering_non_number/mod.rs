@@ -7,9 +7,9 @@
 
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::Edit;
-use crate::languages::rootform::expression::{Binary, Expr, Kind};
 use crate::languages::rootform::passes::{ConditionKind, Source, SourcePass};
 use crate::lint::declare_lint;
+use crate::semantic::condition::expr::{Binary, Expr, Kind};
 
 declare_lint! {
     name: "ordering-non-number",

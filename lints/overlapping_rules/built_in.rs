@@ -4,7 +4,8 @@ use super::peers::share_provider;
 use super::{CODE, NAME};
 use crate::diagnostic::omission::UnknownDialect;
 use crate::diagnostic::verdict::Verdict;
-use crate::diagnostic::{Diagnostic, FileDiagnostic};
+use crate::diagnostic::{Diagnostic, UnitDiagnostic};
+use crate::id::{FileId, Id};
 use crate::languages::rootform::built_in_dialects::{BuiltInDialect, TableRule, as_of_release};
 use crate::languages::rootform::root::{Matched, Root, RuleRef};
 use crate::text::listed;
@@ -14,7 +15,7 @@ use std::collections::BTreeSet;
 pub(super) fn check(
     root: &Root,
     built_in: &BuiltInDialect,
-) -> Verdict<FileDiagnostic, UnknownDialect> {
+) -> Verdict<UnitDiagnostic, UnknownDialect> {
     let (conditional_rules, plain_rules): (Vec<_>, Vec<_>) =
         built_in.table().rules.iter().partition(|rule| rule.is_conditional);
     let rules_with_types_of = |built_in_rules: Vec<&TableRule>| -> Vec<RuleRef<'_>> {
@@ -44,5 +45,8 @@ pub(super) fn check(
     let diagnostic = Diagnostic::new(NAME, first_rule.header, message).code(CODE).help(format!(
         "match other types, or exclude it with `rootform remove dialects {name} --embedded`"
     ));
-    Verdict::Failed(FileDiagnostic { file: first_rule.file, diagnostic: as_of_release(diagnostic) })
+    Verdict::Failed(UnitDiagnostic {
+        file: FileId::new(first_rule.file),
+        diagnostic: as_of_release(diagnostic),
+    })
 }

@@ -21,16 +21,16 @@
 mod built_in;
 mod peers;
 
-use crate::diagnostic::full::UnitDiagnostic;
-use crate::diagnostic::{Diagnostic, Location, Texts};
+use crate::diagnostic::{Diagnostic, Location, Texts, UnitDiagnostic};
 use crate::id::{FileId, Id};
 use crate::languages::rootform::built_in_dialects::BuiltInPeerPass;
-use crate::languages::rootform::condition::{Cases, implies};
-use crate::languages::rootform::expression::{Expr, ParsedExpr};
+use crate::languages::rootform::expression::ParsedExpr;
 use crate::languages::rootform::passes::{RootContext, RootPass};
 use crate::languages::rootform::root::{Root, RuleRef};
 use crate::lint::declare_lint;
 use crate::messages::unknown_match_type::is_impossible;
+use crate::semantic::condition::expr::Expr;
+use crate::semantic::condition::{Cases, implies};
 use crate::sort;
 use crate::text::counted;
 use foldhash::{HashSet, HashSetExt};

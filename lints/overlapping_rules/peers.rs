@@ -1,14 +1,13 @@
 //! Rules of two dialects that match the same resources of one provider.
 
 use super::{CODE, MAX_COMPARED, NAME};
-use crate::diagnostic::Diagnostic;
-use crate::diagnostic::full::UnitDiagnostic;
+use crate::diagnostic::{Diagnostic, UnitDiagnostic};
 use crate::id::{FileId, Id};
-use crate::languages::rootform::condition::{Cases, implies};
 use crate::languages::rootform::evidence::ProviderBinding;
 use crate::languages::rootform::passes::{Peer, RootContext};
 use crate::languages::rootform::root::{Matched, Root, RuleRef};
 use crate::messages::unknown_match_type::is_impossible;
+use crate::semantic::condition::{Cases, implies};
 use foldhash::HashMap;
 
 pub(super) fn check(root: &Root, context: &RootContext<'_>, out: &mut Vec<UnitDiagnostic>) {

@@ -8,7 +8,6 @@
 
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::Safety;
-use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::refusal::FixHazard;
 use crate::languages::interface::{ExpressionPass, UnitContext, UnitPass};
 use crate::lint::declare_lint;
@@ -16,8 +15,7 @@ use crate::semantic::condition::{ConditionText, constant, exact_span, is_boolean
 use crate::semantic::types::TypeShape;
 use crate::source::file_types::{FileType, Language, Semantics};
 use crate::span::Span;
-use crate::syntax::document::Expressions;
-use crate::syntax::document::{Document, ValueTree};
+use crate::syntax::document::{Document, Expressions, ValueTree};
 use crate::syntax::fingerprint::Fingerprint;
 use crate::syntax::parse::{builtin_call, without_parentheses};
 use crate::syntax::reach::visit_parts;
@@ -35,11 +33,7 @@ declare_lint! {
 }
 
 /// Reports the conditionals for which the type of the condition does not matter, or cannot be known.
-fn check_expressions(
-    expressions: Expressions<'_>,
-    language: &Language,
-    out: &mut Vec<FullDiagnostic>,
-) {
+fn check_expressions(expressions: Expressions<'_>, language: &Language, out: &mut Vec<Diagnostic>) {
     // Rootform accepts no conditional whose condition is not constant.
     if language.semantics == Semantics::Rootform {
         return;

@@ -2,8 +2,9 @@
 
 use super::{OuterPair, check_nested_pairs};
 use crate::diagnostic::Diagnostic;
-use crate::languages::rootform::condition_syntax::{Parent, parentheses, spans_lines, walk};
-use crate::languages::rootform::expression::{Expr, Kind, ParsedExpr};
+use crate::languages::rootform::expression::ParsedExpr;
+use crate::semantic::condition::expr::{Expr, Kind};
+use crate::semantic::condition::signs::{Parent, parentheses, spans_lines, walk};
 use crate::span::Span;
 
 /// Reports the redundant parentheses at any depth of an expression. `text` is the text of its file.

@@ -11,9 +11,9 @@ mod values;
 
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, Fix};
-use crate::languages::rootform::condition_syntax::without_parentheses;
 use crate::languages::rootform::passes::{Source, SourcePass};
 use crate::lint::declare_lint;
+use crate::semantic::condition::signs::without_parentheses;
 use crate::span::Span;
 use crate::syntax::document::Document;
 use crate::syntax::token::TokenKind;

@@ -8,10 +8,11 @@
 
 use super::{OuterPair, check_nested_pairs, expressions};
 use crate::diagnostic::Diagnostic;
-use crate::languages::rootform::condition_syntax::spans_lines;
-use crate::languages::rootform::expression::{Kind, parse_json, parse_native};
+use crate::languages::rootform::expression::{parse_json, parse_native};
 use crate::languages::rootform::typing::{Report, static_native};
 use crate::schema::Value;
+use crate::semantic::condition::expr::Kind;
+use crate::semantic::condition::signs::spans_lines;
 use crate::syntax::document::ValueRef;
 use crate::syntax::literal::layers;
 use crate::syntax::token::Token;

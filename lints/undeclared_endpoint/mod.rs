@@ -20,8 +20,7 @@
 
 mod fix;
 
-use crate::diagnostic::full::{FullDiagnostic, UnitDiagnostic};
-use crate::diagnostic::{Diagnostic, Location, Texts};
+use crate::diagnostic::{Diagnostic, Location, Texts, UnitDiagnostic};
 use crate::id::{FileId, Id};
 use crate::languages::rootform::passes::{RootContext, RootPass};
 use crate::languages::rootform::root::{Emitted, LinkTarget, Root, RuleIndex};
@@ -58,8 +57,7 @@ fn check(root: &Root, context: &RootContext<'_>, out: &mut Vec<UnitDiagnostic>) 
         // Only a link with a `match` block reads `identity`.
         let is_harmless = linked.rule.has_endpoint && !linked.has_link_with_match;
         let diagnostic =
-            FullDiagnostic::from(undeclared_endpoint(&name.name, &linked, context.texts))
-                .harmless_if(is_harmless);
+            undeclared_endpoint(&name.name, &linked, context.texts).harmless_if(is_harmless);
         out.push(UnitDiagnostic::new(FileId::new(linked.file), diagnostic));
     }
 }

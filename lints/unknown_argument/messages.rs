@@ -2,7 +2,6 @@
 
 pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
-use crate::diagnostic::full::FullDiagnostic;
 use crate::span::Span;
 use crate::text::spelled;
 
@@ -26,8 +25,8 @@ pub(crate) fn ignored(span: Span, name: &str, suggestion: Option<&str>) -> Diagn
 
 /// Like [`ignored`], for a value in a variable file or in `inputs`. Without a similar name, it is usually left over,
 /// or meant for another module.
-pub(crate) fn ignored_input(span: Span, name: &str, suggestion: Option<&str>) -> FullDiagnostic {
-    FullDiagnostic::from(ignored(span, name, suggestion)).harmless_if(suggestion.is_none())
+pub(crate) fn ignored_input(span: Span, name: &str, suggestion: Option<&str>) -> Diagnostic {
+    ignored(span, name, suggestion).harmless_if(suggestion.is_none())
 }
 
 /// Reports an argument in an example that the module in `directory` does not have.

@@ -10,8 +10,7 @@
 pub(crate) mod messages;
 
 use super::unknown_symbol::interface::check_interface_name;
-use crate::diagnostic::full::{FullDiagnostic, UnitDiagnostic};
-use crate::diagnostic::{Assumptions, Diagnostic};
+use crate::diagnostic::{Assumptions, Diagnostic, UnitDiagnostic};
 use crate::id::{FileId, Id};
 use crate::languages::terraform::model::{Module, Place, Role, SymbolKind};
 use crate::languages::terraform::pass::{ModuleContext, ModulePass};
@@ -101,7 +100,7 @@ fn check_variable_files(context: &ModuleContext<'_>, budget: &mut SuggestionBudg
             // Terraform only warns about an unknown variable in a `*.tfvars` file. Without a similar name, the value
             // is usually left over, or meant for another module.
             let is_typo = diagnostic.assumptions.meet(Assumptions::TYPO);
-            let warning = FullDiagnostic::from(diagnostic.warning());
+            let warning = diagnostic.warning();
             context.report(file_id, warning.harmless_if(!is_typo));
         }
     }
@@ -168,12 +167,12 @@ fn review_suggestions(context: &ModuleContext<'_>, diagnostics: &mut [&mut UnitD
             infer_constant(argument).value
         };
         if convert(&value, suggested_type).is_err() {
-            diagnostic.text_mut().fix_in_words();
+            diagnostic.fix_in_words();
         } else if call.is_some()
             && is_known_to_fit(&value, suggested_type)
             && context.why_not_rewritable(*file).is_none()
         {
-            diagnostic.text_mut().confirm_suggestion(&argument.name(), &suggestion);
+            diagnostic.confirm_suggestion(&argument.name(), &suggestion);
         }
     }
 }

@@ -1,10 +1,8 @@
 //! Messages of `unknown-symbol`.
 
 pub(crate) use super::NAME;
-use crate::diagnostic::Location;
 use crate::diagnostic::edit::Fix;
-use crate::diagnostic::full::FullDiagnostic;
-use crate::diagnostic::{Assumptions, Diagnostic};
+use crate::diagnostic::{Assumptions, Diagnostic, Location};
 use crate::span::{Name, Span};
 use crate::suggest::{did_you_mean, similar_name};
 use crate::text::{listed, spelled};
@@ -54,7 +52,7 @@ impl UndefinedSymbol<'_> {
 
 /// Reports the first use of a variable in a Terraform directory that does not look like a module. `local` is
 /// the address of a local value with the same name. The `value` in a variable file shows that the directory is run on its own.
-pub(crate) fn fragment(span: Span, local: Option<&str>, value: Option<Location>) -> FullDiagnostic {
+pub(crate) fn fragment(span: Span, local: Option<&str>, value: Option<Location>) -> Diagnostic {
     let message = "names are not checked: this directory uses variables but defines none";
     let diagnostic = Diagnostic::new(NAME, span, message)
         .help("is `variables.tf` missing? if this directory is a module of its own, declare the variables")
@@ -64,17 +62,17 @@ pub(crate) fn fragment(span: Span, local: Option<&str>, value: Option<Location>)
         Some(value) => {
             diagnostic.related_at(value, "a variable file sets one here").warning().into()
         }
-        None => FullDiagnostic::from(diagnostic).harmless(),
+        None => diagnostic.harmless(),
     }
 }
 
 /// Changes the diagnostic for a name in a Nomad job, if the file at `part` declares it.
-pub(crate) fn in_part_of_job(mut diagnostic: FullDiagnostic, part: &str) -> FullDiagnostic {
-    diagnostic.text_mut().fix = None;
+pub(crate) fn in_part_of_job(mut diagnostic: Diagnostic, part: &str) -> Diagnostic {
+    diagnostic.fix = None;
     let help = format!(
         "`{part}` declares it, but Nomad only reads one file; unless a script joins them, move it here"
     );
-    diagnostic.map(|text| text.help(help)).unconfirmed()
+    diagnostic.help(help).unconfirmed()
 }
 
 /// Completes the diagnostic of a probable typo. It has no fix, since an unknown part of the module may

@@ -8,8 +8,7 @@
 
 use super::NAME;
 use super::guesses::UndefinedReference;
-use crate::diagnostic::Diagnostic;
-use crate::diagnostic::full::UnitDiagnostic;
+use crate::diagnostic::{Diagnostic, UnitDiagnostic};
 use crate::languages::terraform::grammar::RESERVED_VARIABLE_NAMES;
 use crate::languages::terraform::model::{Module, Reference, Symbol, SymbolKind};
 use crate::languages::terraform::pass::ModuleContext;
@@ -144,7 +143,7 @@ pub(super) fn review_suggestions(
             .or_else(in_child_module)
             .is_some_and(|target| convert(value, &target).is_err())
         {
-            diagnostic.text_mut().fix_in_words();
+            diagnostic.fix_in_words();
         }
     }
 }

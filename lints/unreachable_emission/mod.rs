@@ -15,8 +15,7 @@
 //! }
 //! ```
 
-use crate::diagnostic::full::UnitDiagnostic;
-use crate::diagnostic::{Diagnostic, Location, Texts};
+use crate::diagnostic::{Diagnostic, Location, Texts, UnitDiagnostic};
 use crate::id::{FileId, Id};
 use crate::languages::rootform::passes::{RootContext, RootPass};
 use crate::languages::rootform::root::{Emitted, LinkTarget, Root};

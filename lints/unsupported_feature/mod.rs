@@ -14,7 +14,6 @@ mod releases;
 mod winrm;
 
 use crate::diagnostic::Diagnostic;
-use crate::diagnostic::full::FullDiagnostic;
 use crate::languages::terraform::feature_uses::{Feature, FeatureUse, find_feature_uses};
 use crate::languages::terraform::pass::{ModuleContext, ModulePass};
 use crate::lint::declare_lint;
@@ -43,8 +42,7 @@ fn check(context: &ModuleContext<'_>) {
 
 fn report(feature_use: &FeatureUse, context: &ModuleContext<'_>) {
     let &FeatureUse { ref feature, since, file, span } = feature_use;
-    let diagnostic_at =
-        |span| FullDiagnostic::from(unsupported_feature(since, feature, span, context));
+    let diagnostic_at = |span| unsupported_feature(since, feature, span, context);
 
     let diagnostic = match feature {
         Feature::Named(_) => diagnostic_at(span),

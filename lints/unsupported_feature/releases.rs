@@ -3,7 +3,6 @@
 use super::NAME;
 use crate::config::terraform::TerraformTool;
 use crate::diagnostic::Diagnostic;
-use crate::diagnostic::full::FullDiagnostic;
 use crate::id::FileId;
 use crate::languages::terraform::feature_uses::{Feature, is_read_by};
 use crate::languages::terraform::pass::ModuleContext;
@@ -46,7 +45,7 @@ pub(super) fn unsupported_feature(
 
 /// Reports a diagnostic together with the setting that rules out the feature, unless the tool does not read the file.
 pub(super) fn report_with_cause(
-    mut diagnostic: FullDiagnostic,
+    mut diagnostic: Diagnostic,
     since: FirstReleases,
     file_id: FileId,
     context: &ModuleContext<'_>,
@@ -68,7 +67,7 @@ pub(super) fn report_with_cause(
     if let Some(mut cause) = cause {
         // A location only names its file if that is not the file of the diagnostic.
         cause.file.take_if(|cause_file| cause_file.path == context.files().shown(&file.path));
-        diagnostic.text_mut().add_related(cause, &label);
+        diagnostic.add_related(cause, &label);
     }
     context.report(file_id, diagnostic);
 }

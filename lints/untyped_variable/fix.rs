@@ -14,8 +14,8 @@
 use super::inputs::VariableInputs;
 use super::usage::{PrimitiveType, SimpleType};
 use super::uses::{UsageIndex, UsageVerdict};
+use crate::diagnostic::UnitDiagnostic;
 use crate::diagnostic::edit::Fix;
-use crate::diagnostic::full::UnitDiagnostic;
 use crate::diagnostic::refusal::{
     HiddenCode, OrRefusal, Refusal, TypeRefusal, refuse_for_gap, refuse_if,
 };

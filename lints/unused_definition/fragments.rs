@@ -15,7 +15,7 @@ use std::sync::Arc;
 /// Checks whether `generated-files` lists the name of the file at `path` for other directories.
 pub(super) fn is_listed_original(path: &Path, files: Files<'_>) -> bool {
     let config = files.config(path);
-    let mut globs = config.more.terraform.generated_files.iter().flatten();
+    let mut globs = config.settings.terraform.generated_files.iter().flatten();
     globs.any(|glob| glob.matches_name_of(path) && !glob.directories.matches(parent(path)))
 }
 

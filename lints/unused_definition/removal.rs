@@ -4,8 +4,8 @@ use super::comments::with_own_comments;
 use super::effects::data_source_has_effect;
 use super::failures::may_fail;
 use super::fragments::{UndefinedSymbols, lacking_in_neighbors, modules_below};
+use crate::diagnostic::UnitDiagnostic;
 use crate::diagnostic::edit::{Edit, Fix};
-use crate::diagnostic::full::UnitDiagnostic;
 use crate::diagnostic::refusal::{
     HiddenCode, OrRefusal, Refusal, RemovalRefusal, refuse_for_gap, refuse_if,
 };

@@ -1,8 +1,7 @@
 //! Definitions that a Rootform source root never refers to.
 
 use super::NAME;
-use crate::diagnostic::Diagnostic;
-use crate::diagnostic::full::UnitDiagnostic;
+use crate::diagnostic::{Diagnostic, UnitDiagnostic};
 use crate::id::{FileId, Id};
 use crate::languages::rootform::passes::RootContext;
 use crate::languages::rootform::root::Root;

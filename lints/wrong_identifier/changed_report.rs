@@ -5,7 +5,6 @@
 use super::NAME;
 use super::changed::AttributeUse;
 use crate::diagnostic::edit::{Edit, Fix};
-use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::refusal::{MigrationRefusal, OrRefusal, refuse_if};
 use crate::diagnostic::{Diagnostic, Location};
 use crate::id::FileId;
@@ -34,10 +33,10 @@ pub(super) fn report(
     let message = format!(
         "`{argument_name}` needs the `{to}` of the resource since {provider} {major}, found its `{from}`"
     );
-    let mut diagnostic = FullDiagnostic::from(Diagnostic::new(NAME, site.span, message));
+    let mut diagnostic = Diagnostic::new(NAME, site.span, message);
     diagnostic.set_provider(&schema_fit.address);
     if let Some(argument) = distant_argument(attribute_use, &site, context) {
-        diagnostic.text_mut().add_related(argument, "the value is used here");
+        diagnostic.add_related(argument, "the value is used here");
     }
 
     let fix = Fix::risky(format!("use `{to}`"), [Edit::replace(site.span, to)]);

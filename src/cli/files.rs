@@ -9,7 +9,7 @@ use super::output::progress::Progress;
 use super::status::Status;
 use crate::config::{ConfigChoice, ConfigFlags, FILE_NAME, Globs};
 use crate::project::catalog::CustomLint;
-use crate::project::{OpenError, Overrides, Problem, Project, RunOptions, Stdin, UncheckedReason};
+use crate::project::{OpenError, Overrides, Problem, Project, Stdin, UncheckedReason};
 use crate::quoting::quote_for_shell;
 use crate::source::file_types::FileType;
 use crate::source::is_url;
@@ -64,22 +64,21 @@ pub(super) enum PathMeaning {
 }
 
 /// Returns the options that apply to all files.
-pub(super) fn options(args: &FileArgs) -> RunOptions {
+pub(super) fn options(args: &FileArgs) -> Overrides {
     let mut exclude = Globs::default();
     for globs in &args.exclude {
         exclude.append(globs.clone());
     }
 
     let config = if args.no_config { ConfigChoice::None } else { args.config.choice() };
-    let overrides = Overrides {
+    Overrides {
         config,
+        config_flags: ConfigFlags { exclude, settings: args.config.settings() },
         no_ignore: args.no_ignore,
         force_exclude: args.force_exclude,
         threads: args.jobs,
         ..Overrides::default()
-    };
-    let config_flags = ConfigFlags { exclude, settings: args.config.settings() };
-    RunOptions { overrides, config_flags, ..RunOptions::default() }
+    }
 }
 
 /// Rejects a `--schema` that names no file. Each checked file would otherwise be blamed for it.
@@ -101,7 +100,7 @@ pub(super) fn check_schema_flag(
 pub(super) fn open(
     args: &FileArgs,
     meaning: PathMeaning,
-    options: RunOptions,
+    options: Overrides,
     output: &mut CommandOutput,
 ) -> Result<CommandInput, Status> {
     if reads_stdin(args).map_err(|error| output.usage_error(error))? {
@@ -114,7 +113,7 @@ pub(super) fn open(
 
     let progress = Progress::for_search();
     let opened = match meaning {
-        PathMeaning::Requested => Project::open_with(&args.paths, options),
+        PathMeaning::Requested => Project::open(&args.paths, options),
         PathMeaning::Changed => Project::open_changed(&args.paths, options),
     };
     drop(progress);
@@ -171,10 +170,10 @@ fn reads_stdin(args: &FileArgs) -> Result<bool, &'static str> {
 
 fn open_stdin(
     args: &FileArgs,
-    options: RunOptions,
+    options: Overrides,
     output: &mut CommandOutput,
 ) -> Result<CommandInput, Status> {
-    match Project::open_stdin_with(args.stdin_filename.as_deref(), options) {
+    match Project::open_stdin(args.stdin_filename.as_deref(), options) {
         Ok(Stdin::Project(project)) => {
             warn_of_ineffective_settings(&project, output);
             Ok(CommandInput::Stdin(project))
@@ -322,7 +321,7 @@ fn has_file_extension(path: &Path) -> bool {
 
 /// Returns the custom lints of the current directory. On failure, returns the exit status.
 pub(super) fn custom_lints(
-    options: RunOptions,
+    options: Overrides,
     output: &mut CommandOutput,
 ) -> Result<Vec<Arc<CustomLint>>, Status> {
     Project::custom_lints_here(options).map_err(|errors| report_config_errors(&errors, output))

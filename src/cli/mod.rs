@@ -9,8 +9,6 @@ mod files;
 mod output;
 mod status;
 
-pub use status::Status;
-
 use args::terraform_flags::TerraformFlags;
 use args::{Cli, Color, Command, config_flag, habits};
 use clap::{ArgMatches, CommandFactory, FromArgMatches};
@@ -20,12 +18,17 @@ use commands::{
     schema, upgrade,
 };
 use output::CommandOutput;
+use status::Status;
 use std::ffi::OsString;
+use std::process::ExitCode;
 
 /// Runs the program with these arguments. The first is the name of the program.
-pub fn run(arguments: impl IntoIterator<Item = OsString>) -> Status {
+pub fn run(arguments: impl IntoIterator<Item = OsString>) -> ExitCode {
+    run_command(arguments.into_iter().collect()).into()
+}
+
+fn run_command(mut arguments: Vec<OsString>) -> Status {
     let mut program = Cli::command();
-    let mut arguments = arguments.into_iter().collect();
     habits::move_flags_before_separator(&mut arguments, &program);
     let terraform_flags = TerraformFlags::take(&mut arguments);
 

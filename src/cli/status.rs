@@ -4,7 +4,7 @@ use std::process::ExitCode;
 
 /// Exit status of a run. If several apply, the greatest is used.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
-pub enum Status {
+pub(crate) enum Status {
     /// No errors; there may be warnings.
     Success,
     /// There are diagnostics at deny level, or files that are not formatted or invalid.

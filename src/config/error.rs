@@ -14,18 +14,23 @@ pub struct ConfigError {
     /// The path of the configuration file, as it is shown.
     pub path: PathBuf,
     /// Its text; empty if it could not be read.
-    pub text: Arc<str>,
+    pub(crate) text: Arc<str>,
     /// The span of the error; `None` if it concerns the whole file.
-    pub span: Option<Span>,
+    pub(crate) span: Option<Span>,
     /// The message: one sentence in lower case without a period, with source in backticks.
-    pub message: String,
+    pub(crate) message: String,
     /// The help, in the same form.
-    pub help: Option<String>,
+    pub(crate) help: Option<String>,
 }
 
 impl ConfigError {
     /// Creates an error at `span` of the configuration `text` at `path`.
-    pub fn new(path: &Path, text: &Arc<str>, span: Span, message: impl Into<String>) -> Self {
+    pub(crate) fn new(
+        path: &Path,
+        text: &Arc<str>,
+        span: Span,
+        message: impl Into<String>,
+    ) -> Self {
         Self {
             path: path.to_owned(),
             text: Arc::clone(text),
@@ -36,7 +41,7 @@ impl ConfigError {
     }
 
     /// Creates an error for a configuration file at `path` that could not be read.
-    pub fn unreadable(path: &Path, message: impl Into<String>) -> Self {
+    pub(crate) fn unreadable(path: &Path, message: impl Into<String>) -> Self {
         Self {
             path: path.to_owned(),
             text: Arc::from(""),
@@ -66,7 +71,7 @@ impl ConfigError {
 
     /// Sets the help.
     #[must_use]
-    pub fn help(mut self, help: impl Into<String>) -> Self {
+    pub(crate) fn help(mut self, help: impl Into<String>) -> Self {
         self.help = Some(help.into());
         self
     }

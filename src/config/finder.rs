@@ -3,7 +3,7 @@
 //! are collected, so that a command can report all of them before it does anything else.
 
 use super::loader::{ConfigCheck, ConfigLoader};
-use super::{Config, ConfigError, ConfigFlags, FILE_NAME, InlineSetting, LoadedConfig};
+use super::{Config, ConfigError, ConfigFlags, FILE_NAME, InlineSetting};
 use crate::source::path::{current_directory, strip_directory};
 use crate::source::{Documents, ReadError, ReadErrorKind, Source, absolute};
 use foldhash::{HashMap, HashSet};
@@ -18,7 +18,7 @@ const WRONG_NAMES: [&str; 2] = [".rf-lint.toml", "rf.toml"];
 
 /// Source of the configuration.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub enum ConfigChoice {
+pub(crate) enum ConfigChoice {
     /// The nearest `rf-lint.toml` of each file.
     #[default]
     Nearest,
@@ -30,40 +30,26 @@ pub enum ConfigChoice {
 
 /// Finds the configuration of files and reads each `rf-lint.toml` once. Can be shared between
 /// threads.
-pub struct ConfigFinder {
+pub(crate) struct ConfigFinder {
     /// The current directory, for resolving and shortening paths.
     current: PathBuf,
     documents: Arc<Documents>,
     /// The configuration of all files; `None` if each directory can have its own.
-    fixed: Option<Arc<LoadedConfig>>,
+    fixed: Option<Arc<Config>>,
     check: ConfigCheck,
     flags: ConfigFlags,
     /// The configuration of each directory that was searched so far.
-    by_directory: RwLock<HashMap<OsString, Arc<LoadedConfig>>>,
+    by_directory: RwLock<HashMap<OsString, Arc<Config>>>,
     /// The errors of each configuration, by its absolute path.
     errors: Mutex<BTreeMap<PathBuf, Vec<ConfigError>>>,
 }
 
 impl ConfigFinder {
-    /// Creates a finder for `choice`. `check` returns further errors in a configuration, such as
+    /// Creates a finder for `choice` and the `flags` of the command line. `check` returns further errors in a configuration, such as
     /// unknown lints.
     ///
     /// If a file was chosen, it is read at once; see [`ConfigFinder::errors`].
-    pub fn new(
-        choice: ConfigChoice,
-        documents: Arc<Documents>,
-        check: fn(&Config) -> Vec<ConfigError>,
-    ) -> Self {
-        Self::with_flags(
-            choice,
-            documents,
-            Box::new(move |loaded| check(loaded)),
-            ConfigFlags::default(),
-        )
-    }
-
-    /// Like [`Self::new`], with a check of the whole [`LoadedConfig`], and the `flags` of the command line.
-    pub(crate) fn with_flags(
+    pub(crate) fn new(
         choice: ConfigChoice,
         documents: Arc<Documents>,
         check: ConfigCheck,
@@ -90,25 +76,15 @@ impl ConfigFinder {
 
     /// Returns the configuration of the file at `path`, which is absolute or relative to the
     /// current directory.
-    pub fn for_file(&self, path: &Path) -> Arc<Config> {
-        Arc::clone(&self.loaded_for_file(path).config)
-    }
-
-    /// Like [`Self::for_file`], but includes the settings that are not public.
-    pub(crate) fn loaded_for_file(&self, path: &Path) -> Arc<LoadedConfig> {
+    pub(crate) fn for_file(&self, path: &Path) -> Arc<Config> {
         let path = self.absolute(path);
-        self.loaded(path.parent().unwrap_or(&path))
+        self.for_directory(path.parent().unwrap_or(&path))
     }
 
     /// Returns the configuration of files in `directory`, an absolute path without `.` and `..`.
     ///
     /// If the configuration has errors, the defaults are returned; see [`ConfigFinder::errors`].
-    pub fn for_directory(&self, directory: &Path) -> Arc<Config> {
-        Arc::clone(&self.loaded(directory).config)
-    }
-
-    /// Like [`Self::for_directory`], but includes the settings that are not public.
-    pub(crate) fn loaded(&self, directory: &Path) -> Arc<LoadedConfig> {
+    pub(crate) fn for_directory(&self, directory: &Path) -> Arc<Config> {
         if let Some(config) = &self.fixed {
             return Arc::clone(config);
         }
@@ -125,7 +101,7 @@ impl ConfigFinder {
     }
 
     /// Finds the configuration of a directory that was not searched yet.
-    fn search(&self, directory: &Path) -> Arc<LoadedConfig> {
+    fn search(&self, directory: &Path) -> Arc<Config> {
         if let Some(config) = self.read_if_exists(&directory.join(FILE_NAME)) {
             return self.apply_flags(config);
         }
@@ -134,28 +110,28 @@ impl ConfigFinder {
         if let Some(parent) = directory.parent()
             && !directory.join(".git").exists()
         {
-            return self.loaded(parent);
+            return self.for_directory(parent);
         }
         self.apply_flags(self.defaults_in(directory))
     }
 
-    fn searched_directories(&self) -> RwLockReadGuard<'_, HashMap<OsString, Arc<LoadedConfig>>> {
+    fn searched_directories(&self) -> RwLockReadGuard<'_, HashMap<OsString, Arc<Config>>> {
         self.by_directory.read().unwrap_or_else(PoisonError::into_inner)
     }
 
     /// Returns the configuration of the files in and below `directory`, which has no configuration file.
-    fn defaults_in(&self, directory: &Path) -> LoadedConfig {
-        let mut defaults = LoadedConfig::default();
+    fn defaults_in(&self, directory: &Path) -> Config {
+        let mut defaults = Config::default();
 
         // What is derived from settings is cached by their directory, which plain defaults don't need.
         if !self.flags.settings.is_empty() {
-            directory.clone_into(&mut Arc::make_mut(&mut defaults.config).directory);
+            directory.clone_into(&mut defaults.directory);
         }
         defaults
     }
 
     /// Applies the settings and the exclusions of the command line to a configuration.
-    fn apply_flags(&self, mut config: LoadedConfig) -> Arc<LoadedConfig> {
+    fn apply_flags(&self, mut config: Config) -> Arc<Config> {
         let (versions, others): (Vec<_>, Vec<_>) =
             self.flags.settings.iter().partition(|setting| setting.needs_tool());
 
@@ -165,12 +141,12 @@ impl ConfigFinder {
             }
 
             let origin = self.current.join(InlineSetting::ORIGIN);
-            let loader = ConfigLoader::new(&origin, &self.current, &self.documents, &self.check);
-            let lacks_tool = setting.needs_tool() && config.more.terraform.tool.is_none();
+            let loader = ConfigLoader::new(&origin, &self.current, &self.documents, self.check);
+            let lacks_tool = setting.needs_tool() && config.settings.terraform.tool.is_none();
             let (changed, errors) = loader.apply(setting, config);
 
             if lacks_tool {
-                config = LoadedConfig { is_invalid: false, version_errors: errors, ..changed };
+                config = Config { is_invalid: false, version_errors: errors, ..changed };
             } else {
                 self.record_errors(&origin, errors);
                 config = changed;
@@ -180,7 +156,7 @@ impl ConfigFinder {
     }
 
     /// Returns the configurations that were read so far. A configuration can occur several times.
-    pub(crate) fn loaded_configs(&self) -> Vec<Arc<LoadedConfig>> {
+    pub(crate) fn loaded_configs(&self) -> Vec<Arc<Config>> {
         let mut configs = Vec::new();
         for (directory, config) in self.searched_directories().iter() {
             // Subdirectories repeat a configuration. An invalid configuration may not know its own directory.
@@ -222,7 +198,7 @@ impl ConfigFinder {
 
     /// Checks whether the configuration excludes the file or directory at the absolute `path`, or a
     /// directory above it.
-    pub fn excludes(&self, path: &Path) -> bool {
+    pub(crate) fn excludes(&self, path: &Path) -> bool {
         self.excludes_below(path, &[])
     }
 
@@ -234,7 +210,7 @@ impl ConfigFinder {
                 return false;
             }
 
-            let config = self.loaded(parent);
+            let config = self.for_directory(parent);
             if !config.settings.exclude.is_empty() && config.excludes_entry(config.for_globs(entry))
             {
                 return true;
@@ -252,7 +228,7 @@ impl ConfigFinder {
 
     /// Returns the errors of all configurations that were read so far, sorted by file and position.
     /// A command should report them and stop.
-    pub fn errors(&self) -> Vec<ConfigError> {
+    pub(crate) fn errors(&self) -> Vec<ConfigError> {
         self.errors_where(|_| true)
     }
 
@@ -278,7 +254,7 @@ impl ConfigFinder {
 
     /// Returns `path` as an absolute path. Symlinks are not resolved, so that a file has the
     /// configuration of the directory in which the user sees it.
-    pub fn absolute(&self, path: &Path) -> PathBuf {
+    pub(crate) fn absolute(&self, path: &Path) -> PathBuf {
         absolute(&self.current, path)
     }
 
@@ -291,17 +267,17 @@ impl ConfigFinder {
     }
 
     /// Returns the absolute `path` relative to the current directory, if it is inside of it.
-    pub fn relative<'p>(&self, path: &'p Path) -> &'p Path {
+    pub(crate) fn relative<'p>(&self, path: &'p Path) -> &'p Path {
         strip_directory(path, &self.current).unwrap_or(path)
     }
 
     /// Reads the configuration that the user has chosen. Errors show its `path` as it was given.
-    fn read_chosen(&self, path: &Path) -> LoadedConfig {
+    fn read_chosen(&self, path: &Path) -> Config {
         self.load(&self.absolute(path), path, self.documents.read(path))
     }
 
     /// Reads the configuration at `path`, if there is such a file.
-    fn read_if_exists(&self, path: &Path) -> Option<LoadedConfig> {
+    fn read_if_exists(&self, path: &Path) -> Option<Config> {
         // Fast path: most directories have no configuration.
         let is_missing_on_disk =
             fs::symlink_metadata(path).is_err_and(|error| error.kind() == io::ErrorKind::NotFound);
@@ -326,16 +302,16 @@ impl ConfigFinder {
         absolute_path: &Path,
         shown_path: &Path,
         content: Result<Source, ReadError>,
-    ) -> LoadedConfig {
+    ) -> Config {
         let (config, errors) = match content {
             Ok(Source { text, .. }) => {
                 let loader =
-                    ConfigLoader::new(absolute_path, &self.current, &self.documents, &self.check);
+                    ConfigLoader::new(absolute_path, &self.current, &self.documents, self.check);
                 loader.load(&Source { path: shown_path.to_owned(), text })
             }
             Err(ReadError { kind, .. }) => {
                 let message = ReadError { path: shown_path.to_owned(), kind }.to_string();
-                (LoadedConfig::invalid(), vec![ConfigError::unreadable(shown_path, message)])
+                (Config::invalid(), vec![ConfigError::unreadable(shown_path, message)])
             }
         };
 

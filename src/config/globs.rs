@@ -8,11 +8,11 @@ use globset::{Glob, GlobBuilder, GlobSet, GlobSetBuilder};
 use std::path::{Path, PathBuf};
 
 /// The error messages for the invalid globs of a list.
-pub type BadGlobs = Vec<Located<String>>;
+pub(crate) type BadGlobs = Vec<Located<String>>;
 
 /// A list of compiled globs.
 #[derive(Clone, Debug, Default)]
-pub struct Globs {
+pub(crate) struct Globs {
     /// One group for each list in a configuration or on the command line.
     groups: Vec<GlobGroup>,
     /// Whether they also match all Markdown files, for `[files] markdown`.
@@ -21,14 +21,14 @@ pub struct Globs {
 
 impl Globs {
     /// Compiles `patterns`, or returns an error message for each invalid one.
-    pub fn new(patterns: Vec<Located<String>>) -> Result<Self, BadGlobs> {
+    pub(crate) fn new(patterns: Vec<Located<String>>) -> Result<Self, BadGlobs> {
         Self::compile(patterns, GlobKind::Files)
     }
 
     /// Like [`Globs::new`], but for patterns that exclude whole directories: `dir`, `dir/` and
     /// `dir/**` all match the directory. Only the last one also matches the files in it, for a
     /// search that starts inside the directory.
-    pub fn for_exclusion(patterns: Vec<Located<String>>) -> Result<Self, BadGlobs> {
+    pub(crate) fn for_exclusion(patterns: Vec<Located<String>>) -> Result<Self, BadGlobs> {
         Self::compile(patterns, GlobKind::Exclusion)
     }
 
@@ -79,13 +79,13 @@ impl Globs {
     }
 
     /// Checks whether the list is empty, so that nothing can match.
-    pub fn is_empty(&self) -> bool {
+    pub(crate) fn is_empty(&self) -> bool {
         self.groups.is_empty() && !self.has_markdown
     }
 
     /// Checks whether a glob matches `path`, which is relative to the directory of the
     /// configuration.
-    pub fn matches(&self, path: &Path) -> bool {
+    pub(crate) fn matches(&self, path: &Path) -> bool {
         (self.has_markdown && is_markdown(path))
             || self.groups.iter().any(|group| group.matches(path))
     }

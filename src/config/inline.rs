@@ -74,7 +74,7 @@ impl InlineSetting {
 
     /// Empties the list that it sets, if any. Unlike a configuration that extends another, it replaces a list.
     pub(super) fn clear_list(&self, config: &mut DecodedConfig) {
-        let DecodedConfig { settings, more, .. } = config;
+        let DecodedConfig { settings, .. } = config;
         match self.key.as_str() {
             "files.include" => settings.include.clear(),
             "files.exclude" => settings.exclude.clear(),
@@ -83,12 +83,12 @@ impl InlineSetting {
             "schema-map" => settings.schema_map.clear(),
             "overrides" => {
                 settings.overrides.clear();
-                more.fmt_overrides.clear();
+                settings.fmt_overrides.clear();
             }
-            "terraform.environments" => more.terraform.environments.clear(),
-            "terraform.generated-files" => more.terraform.generated_files = None,
-            "terraform.provider-schemas" => more.provider_schemas.clear(),
-            "terraform.source-map" => more.terraform.source_map.clear(),
+            "terraform.environments" => settings.terraform.environments.clear(),
+            "terraform.generated-files" => settings.terraform.generated_files = None,
+            "terraform.provider-schemas" => settings.provider_schemas.clear(),
+            "terraform.source-map" => settings.terraform.source_map.clear(),
             _ => {}
         }
     }

@@ -11,19 +11,19 @@ use std::ops::RangeInclusive;
 
 /// A lint or group, whose level can be set.
 #[derive(Clone, Copy, Debug)]
-pub struct Leveled<'a> {
+pub(crate) struct Leveled<'a> {
     /// The name in `[lints]`.
-    pub name: &'a str,
+    pub(crate) name: &'a str,
     /// A short description.
-    pub about: &'a str,
+    pub(crate) about: &'a str,
     /// Whether its level is always deny.
-    pub fixed: bool,
+    pub(crate) fixed: bool,
     /// The options that can be set in addition to the level.
-    pub options: &'a [OptionEntry],
+    pub(crate) options: &'a [OptionEntry],
 }
 
 /// Returns the JSON Schema (draft 7) for a program with these lints and groups.
-pub fn json_schema(leveled: &[Leveled<'_>]) -> Value {
+pub(crate) fn json_schema(leveled: &[Leveled<'_>]) -> Value {
     let built_in = json!({"lints": {"$ref": "#/definitions/built-in"}});
 
     let mut schema = json!({

@@ -13,13 +13,13 @@ pub(super) const FIX: &str = "fix";
 
 /// An entry of `[lints]`, or of `lints` in an override.
 #[derive(Clone, PartialEq, Debug)]
-pub struct LintSetting {
+pub(crate) struct LintSetting {
     /// The name of a lint or group, or another name for several lints.
-    pub name: Located<String>,
+    pub(crate) name: Located<String>,
     /// The level; `None` if the entry only sets options.
-    pub level: Option<Level>,
+    pub(crate) level: Option<Level>,
     /// The options, in the order of the file.
-    pub options: Vec<LintOption>,
+    pub(crate) options: Vec<LintOption>,
 }
 
 impl LintSetting {
@@ -43,16 +43,16 @@ pub(crate) struct LintTable {
 
 /// An option of a lint.
 #[derive(Clone, PartialEq, Debug)]
-pub struct LintOption {
+pub(crate) struct LintOption {
     /// The name.
-    pub name: Located<String>,
+    pub(crate) name: Located<String>,
     /// The value.
-    pub value: Located<OptionValue>,
+    pub(crate) value: Located<OptionValue>,
 }
 
 /// Value of an option.
 #[derive(Clone, PartialEq, Debug)]
-pub enum OptionValue {
+pub(crate) enum OptionValue {
     /// `true` or `false`
     Bool(bool),
     /// An integer.
@@ -65,7 +65,7 @@ pub enum OptionValue {
 
 /// Type of an option.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub enum OptionKind {
+pub(crate) enum OptionKind {
     /// `true` or `false`
     Bool,
     /// An integer.
@@ -78,7 +78,7 @@ pub enum OptionKind {
 
 impl OptionKind {
     /// Returns the type as messages name it.
-    pub const fn describe(self) -> &'static str {
+    pub(crate) const fn describe(self) -> &'static str {
         match self {
             Self::Bool => "a boolean",
             Self::Integer => "an integer",
@@ -90,7 +90,7 @@ impl OptionKind {
 
 impl OptionValue {
     /// Returns the type of the value.
-    pub const fn kind(&self) -> OptionKind {
+    pub(crate) const fn kind(&self) -> OptionKind {
         match self {
             Self::Bool(_) => OptionKind::Bool,
             Self::Integer(_) => OptionKind::Integer,
@@ -102,18 +102,18 @@ impl OptionValue {
 
 /// Description of an option of a lint.
 #[derive(Debug)]
-pub struct OptionEntry {
+pub(crate) struct OptionEntry {
     /// The name.
-    pub name: &'static str,
+    pub(crate) name: &'static str,
     /// The default value.
-    pub default: OptionDefault,
+    pub(crate) default: OptionDefault,
     /// A short description.
-    pub about: &'static str,
+    pub(crate) about: &'static str,
 }
 
 /// Default value of an option, with the range of valid values.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum OptionDefault {
+pub(crate) enum OptionDefault {
     /// An integer.
     Integer {
         /// The default.
@@ -146,7 +146,7 @@ impl OptionEntry {
     }
 
     /// Returns the type of the option.
-    pub const fn kind(&self) -> OptionKind {
+    pub(crate) const fn kind(&self) -> OptionKind {
         match self.default {
             OptionDefault::Integer { .. } => OptionKind::Integer,
             OptionDefault::OneOf { .. } => OptionKind::String,
@@ -154,7 +154,7 @@ impl OptionEntry {
     }
 
     /// Returns a description on one line, with name, default, range and meaning.
-    pub fn describe(&self) -> String {
+    pub(crate) fn describe(&self) -> String {
         let Self { name, about, .. } = self;
         match &self.default {
             OptionDefault::Integer { value, within } => format!(
@@ -175,7 +175,7 @@ impl OptionEntry {
 impl Config {
     /// Returns the entries that apply to the file at the absolute `path`, in the order in which
     /// they apply: `[lints]`, then each matching override.
-    pub fn lints_for<'c>(&'c self, path: &Path) -> impl Iterator<Item = &'c LintSetting> {
+    pub(crate) fn lints_for<'c>(&'c self, path: &Path) -> impl Iterator<Item = &'c LintSetting> {
         let path = self.for_globs(path).to_owned();
         let overrides =
             self.settings.overrides.iter().filter(move |rule| rule.files.matches(&path));
@@ -184,30 +184,20 @@ impl Config {
 
     /// Returns the names and levels that apply to the file at the absolute `path`. Later ones take
     /// precedence.
-    pub fn levels_for<'c>(&'c self, path: &Path) -> Vec<(&'c str, Level)> {
+    pub(crate) fn levels_for<'c>(&'c self, path: &Path) -> Vec<(&'c str, Level)> {
         self.lints_for(path)
             .filter_map(|lint| Some((lint.name.value.as_str(), lint.level?)))
             .collect()
     }
 
-    /// Returns the options of the lint `name` that apply to the file at the absolute `path`. Later
-    /// ones take precedence.
-    #[deprecated(note = "use `project::Project`, which applies the options")]
-    pub fn options_for<'c>(&'c self, name: &str, path: &Path) -> Vec<&'c LintOption> {
-        self.lints_for(path)
-            .filter(|lint| lint.name.value == name)
-            .flat_map(|lint| &lint.options)
-            .collect()
-    }
-
     /// Returns all entries, for any file, in the order of the file.
-    pub fn all_lints(&self) -> impl Iterator<Item = &LintSetting> {
+    pub(crate) fn all_lints(&self) -> impl Iterator<Item = &LintSetting> {
         let overrides = self.settings.overrides.iter().flat_map(|rule| &rule.lints);
         self.settings.lints.iter().chain(overrides)
     }
 
     /// Returns an error for each entry whose name is not among the `known_names` of lints and groups.
-    pub fn check_names(&self, known_names: &[&str]) -> Vec<ConfigError> {
+    pub(crate) fn check_names(&self, known_names: &[&str]) -> Vec<ConfigError> {
         let mut errors = Vec::new();
         for lint in self.all_lints() {
             let name = lint.name.value.as_str();
@@ -226,7 +216,7 @@ impl Config {
 
     /// Returns an error for each of the `fixed` lints, whose level is always deny, that is set to
     /// another level.
-    pub fn check_levels(&self, fixed: &[&str]) -> Vec<ConfigError> {
+    pub(crate) fn check_levels(&self, fixed: &[&str]) -> Vec<ConfigError> {
         self.all_lints()
             .filter(|lint| lint.level.is_some_and(|level| level != Level::Deny))
             .filter(|lint| fixed.contains(&lint.name.value.as_str()))
@@ -239,7 +229,11 @@ impl Config {
 
     /// Returns an error for each option of the lint `name` that is not among its `options`, or has
     /// a value of the wrong type.
-    pub fn check_options(&self, name: &str, options: &[(&str, OptionKind)]) -> Vec<ConfigError> {
+    pub(crate) fn check_options(
+        &self,
+        name: &str,
+        options: &[(&str, OptionKind)],
+    ) -> Vec<ConfigError> {
         let valid_options = [&[(FIX, OptionKind::Bool)], options].concat();
 
         self.all_lints()

@@ -1,32 +1,10 @@
 //! A configuration with the files that it names: the configuration that it extends, and the files with custom lints.
 
 use super::decode::DecodedConfig;
-use super::{Config, ConfigError, FmtStyle, FmtTable, Globs, InlineSetting, InternalSettings};
+use super::{Config, FmtStyle, FmtTable, Globs, InlineSetting};
 use std::iter;
-use std::ops::Deref;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
-
-/// Everything that applies to the files of a configuration.
-#[derive(Default)]
-pub(crate) struct LoadedConfig {
-    /// The public settings, including the inherited settings, whose spans refer to other texts.
-    pub(crate) config: Arc<Config>,
-    pub(crate) more: InternalSettings,
-    /// The configurations that it extends as they are shown, starting with the nearest.
-    pub(crate) extended: Vec<PathBuf>,
-    /// The files with custom lints, including those of the extended configurations.
-    pub(crate) lint_files: Vec<LintFile>,
-    /// The absolute paths of the other files that were read for it, or could not be.
-    pub(crate) inputs: Vec<PathBuf>,
-    /// Whether it or one of these files has an error.
-    pub(crate) is_invalid: bool,
-    /// The errors of a `--config terraform.version` without a tool. They only matter if its files are checked, since
-    /// the directories above those are searched too.
-    pub(crate) version_errors: Vec<ConfigError>,
-    /// The keys that the command line has set.
-    pub(super) inline_keys: Vec<String>,
-}
 
 /// A file with custom lints.
 #[derive(Clone, PartialEq, Eq)]
@@ -38,15 +16,7 @@ pub(crate) struct LintFile {
     pub(crate) is_outside: bool,
 }
 
-impl Deref for LoadedConfig {
-    type Target = Config;
-
-    fn deref(&self) -> &Config {
-        &self.config
-    }
-}
-
-impl LoadedConfig {
+impl Config {
     /// Returns the defaults, which take the place of a configuration that cannot be used.
     pub(super) fn invalid() -> Self {
         Self { is_invalid: true, ..Self::default() }
@@ -56,8 +26,8 @@ impl LoadedConfig {
     pub(crate) fn style_for(&self, path: &Path) -> FmtStyle {
         let path = self.for_globs(path);
 
-        let mut table = self.more.fmt.clone();
-        for rule in &self.more.fmt_overrides {
+        let mut table = self.settings.fmt.clone();
+        for rule in &self.settings.fmt_overrides {
             if rule.files.matches(path) {
                 table = rule.table.or(&table);
             }
@@ -68,8 +38,8 @@ impl LoadedConfig {
     /// Checks whether a table sets a `line-width` other than the default, although the full style can't apply to any of
     /// its files.
     pub(crate) fn has_unused_line_width(&self) -> bool {
-        let base = &self.more.fmt;
-        let overrides = || self.more.fmt_overrides.iter().map(|rule| &rule.table);
+        let base = &self.settings.fmt;
+        let overrides = || self.settings.fmt_overrides.iter().map(|rule| &rule.table);
         let has_full_override = overrides().any(|table| table.is_full == Some(true));
 
         let is_unused_in_base =
@@ -93,8 +63,8 @@ impl LoadedConfig {
     }
 
     fn fmt_tables(&self) -> impl Iterator<Item = &FmtTable> {
-        let overrides = self.more.fmt_overrides.iter().map(|rule| &rule.table);
-        iter::once(&self.more.fmt).chain(overrides)
+        let overrides = self.settings.fmt_overrides.iter().map(|rule| &rule.table);
+        iter::once(&self.settings.fmt).chain(overrides)
     }
 
     /// Returns the place that has the last word on the setting `key`: the command line, or else the file.
@@ -108,33 +78,32 @@ impl LoadedConfig {
         let schemas = self.settings.schemas.iter().map(|table| ("schema", &table.files));
         let lint_overrides =
             self.settings.overrides.iter().map(|table| ("overrides", &table.files));
-        let fmt_overrides = self.more.fmt_overrides.iter().map(|table| ("overrides", &table.files));
+        let fmt_overrides =
+            self.settings.fmt_overrides.iter().map(|table| ("overrides", &table.files));
         schemas.chain(lint_overrides).chain(fmt_overrides)
     }
 
     /// Adds globs that are relative to the absolute `directory` to `exclude`.
     pub(super) fn excluding(mut self, globs: &Globs, directory: &Path) -> Self {
-        let config = Arc::make_mut(&mut self.config);
         let mut globs = globs.clone();
-        globs.move_between(directory, &config.directory);
-        config.settings.exclude.append(globs);
+        globs.move_between(directory, &self.directory);
+        self.settings.exclude.append(globs);
         self
     }
 
     /// Returns its settings for a configuration in `directory` that extends it.
     pub(super) fn inherited_in(&self, directory: &Path) -> DecodedConfig {
         let mut settings = self.settings.clone();
-        let mut more = self.more.clone();
 
         let all_globs = [&mut settings.include, &mut settings.exclude]
             .into_iter()
             .chain(settings.schemas.iter_mut().map(|rule| &mut rule.files))
             .chain(settings.overrides.iter_mut().map(|rule| &mut rule.files))
-            .chain(more.fmt_overrides.iter_mut().map(|rule| &mut rule.files));
+            .chain(settings.fmt_overrides.iter_mut().map(|rule| &mut rule.files));
         for globs in all_globs {
             globs.move_between(&self.directory, directory);
         }
 
-        DecodedConfig { settings, more, is_inherited: true, ..DecodedConfig::default() }
+        DecodedConfig { settings, is_inherited: true, ..DecodedConfig::default() }
     }
 }

@@ -9,12 +9,9 @@
 //! a configuration for another release may have keys that this release rejects, and then for the settings.
 
 use super::decode::{DecodedConfig, decode, extended_path};
-use super::{
-    Config, ConfigError, InlineSetting, LintFile, LoadedConfig, Located, required_version,
-};
+use super::{Config, ConfigError, InlineSetting, LintFile, Located, required_version};
 use crate::source::path::{canonical_path, is_same_path};
 use crate::source::{Documents, ReadError, Source, absolute, is_outside, repository_of};
-use std::panic::{RefUnwindSafe, UnwindSafe};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
@@ -22,8 +19,7 @@ use std::sync::Arc;
 const MAX_CHAIN: usize = 100;
 
 /// Function that returns further errors in a configuration, such as unknown lints.
-pub(crate) type ConfigCheck =
-    Box<dyn Fn(&LoadedConfig) -> Vec<ConfigError> + Send + Sync + RefUnwindSafe + UnwindSafe>;
+pub(crate) type ConfigCheck = fn(&Config) -> Vec<ConfigError>;
 
 /// The state while one configuration is loaded, along with the configurations that it extends.
 pub(super) struct ConfigLoader<'a> {
@@ -32,7 +28,7 @@ pub(super) struct ConfigLoader<'a> {
     /// The current directory, for shortening paths.
     current: &'a Path,
     documents: &'a Documents,
-    check: &'a ConfigCheck,
+    check: ConfigCheck,
     /// The root of the repository of the first configuration.
     root: PathBuf,
     /// The configurations that are being loaded, without symlinks.
@@ -55,7 +51,7 @@ impl<'a> ConfigLoader<'a> {
         path: &'a Path,
         current: &'a Path,
         documents: &'a Documents,
-        check: &'a ConfigCheck,
+        check: ConfigCheck,
     ) -> Self {
         Self {
             path,
@@ -70,47 +66,42 @@ impl<'a> ConfigLoader<'a> {
     }
 
     /// Loads the configuration from its `source`. If it cannot be decoded, the defaults are returned.
-    pub(super) fn load(mut self, source: &Source) -> (LoadedConfig, Vec<ConfigError>) {
+    pub(super) fn load(mut self, source: &Source) -> (Config, Vec<ConfigError>) {
         if let Some(VersionMismatch { error, inputs }) = self.find_version_mismatch(source) {
-            return (LoadedConfig { inputs, ..LoadedConfig::invalid() }, vec![error]);
+            return (Config { inputs, ..Config::invalid() }, vec![error]);
         }
 
         let loaded = self.load_file(self.path, source).unwrap_or_default();
 
         let mut errors: Vec<_> = self.errors.iter().map(|error| self.redact(error)).collect();
         errors.dedup();
-        (LoadedConfig { inputs: self.inputs, is_invalid: !errors.is_empty(), ..loaded }, errors)
+        (Config { inputs: self.inputs, is_invalid: !errors.is_empty(), ..loaded }, errors)
     }
 
     /// Applies a `setting` of the command line to a `base` configuration. If the setting is invalid, it has no effect.
     pub(super) fn apply(
         mut self,
         setting: &InlineSetting,
-        base: LoadedConfig,
-    ) -> (LoadedConfig, Vec<ConfigError>) {
+        base: Config,
+    ) -> (Config, Vec<ConfigError>) {
         let Some(layer) = self.load_inline(setting, &base).filter(|_| self.errors.is_empty())
         else {
-            return (LoadedConfig { is_invalid: true, ..base }, self.errors);
+            return (Config { is_invalid: true, ..base }, self.errors);
         };
 
         // The result takes the place of the base, so its globs move back to that directory.
-        let DecodedConfig { mut settings, more, .. } = layer.inherited_in(&base.directory);
+        let mut settings = layer.inherited_in(&base.directory).settings;
         setting.move_groups_into_place(&mut settings.lints, base.settings.lints.len());
 
-        let config = Arc::new(Config { settings, ..Config::clone(&base.config) });
-        let mut loaded = LoadedConfig { config, more, lint_files: layer.lint_files, ..base };
+        let mut loaded = Config { settings, lint_files: layer.lint_files, ..base };
         loaded.inputs.append(&mut self.inputs);
         loaded.inline_keys.push(setting.key.clone());
         (loaded, Vec::new())
     }
 
     /// Loads a `setting` as if it were a file in the current directory that extends `base`.
-    fn load_inline(
-        &mut self,
-        setting: &InlineSetting,
-        base: &LoadedConfig,
-    ) -> Option<LoadedConfig> {
-        let config = Config {
+    fn load_inline(&mut self, setting: &InlineSetting, base: &Config) -> Option<Config> {
+        let mut config = Config {
             path: Some(InlineSetting::ORIGIN.into()),
             directory: self.current.to_owned(),
             text: Arc::clone(&setting.text),
@@ -126,9 +117,10 @@ impl<'a> ConfigLoader<'a> {
             self.errors.push(error.help("to use that file, pass `--config FILE`"));
         }
 
-        let lint_files =
-            if setting.key == "custom-lints" { Vec::new() } else { base.lint_files.clone() };
-        self.complete(config, decoded, LoadedConfig { lint_files, ..LoadedConfig::default() })
+        if setting.key != "custom-lints" {
+            config.lint_files.clone_from(&base.lint_files);
+        }
+        self.complete(config, decoded)
     }
 
     /// Finds the first configuration in the chain that requires another release.
@@ -155,40 +147,33 @@ impl<'a> ConfigLoader<'a> {
     }
 
     /// Loads one configuration of the chain. Returns `None` if it, or a file that it names, cannot be used.
-    fn load_file(&mut self, path: &Path, source: &Source) -> Option<LoadedConfig> {
+    fn load_file(&mut self, path: &Path, source: &Source) -> Option<Config> {
         self.chain.push(canonical_path(path));
-        let config = undecoded(path, source);
+        let mut config = undecoded(path, source);
         let mut decoded = self.decode(&config, DecodedConfig::default())?;
 
         // Only decoding shows which file it extends. It is then decoded again, on top of the settings of that file.
-        let mut loaded = LoadedConfig::default();
         if let Some(extend) = decoded.extend.take() {
             let base = self.load_extended(&config, &extend)?;
             decoded = self.decode(&config, base.inherited_in(&config.directory))?;
-            loaded.extended = base.path.iter().chain(&base.extended).cloned().collect();
-            loaded.lint_files = base.lint_files;
+            config.extended = base.path.iter().chain(&base.extended).cloned().collect();
+            config.lint_files = base.lint_files;
         }
-        self.complete(config, decoded, loaded)
+        self.complete(config, decoded)
     }
 
-    /// Reads the custom lints of a `decoded` configuration and checks the result. `loaded` has what it inherits.
-    fn complete(
-        &mut self,
-        mut config: Config,
-        decoded: DecodedConfig,
-        mut loaded: LoadedConfig,
-    ) -> Option<LoadedConfig> {
+    /// Reads the custom lints of a `decoded` configuration and checks the result.
+    fn complete(&mut self, mut config: Config, decoded: DecodedConfig) -> Option<Config> {
         for path in &decoded.custom_lints {
             let file = self.read_lint_file(&config, path)?;
-            if !loaded.lint_files.iter().any(|other| is_same_path(&other.path, &file.path)) {
-                loaded.lint_files.push(file);
+            if !config.lint_files.iter().any(|other| is_same_path(&other.path, &file.path)) {
+                config.lint_files.push(file);
             }
         }
 
         config.settings = decoded.settings;
-        let loaded = LoadedConfig { config: Arc::new(config), more: decoded.more, ..loaded };
-        self.errors.extend((self.check)(&loaded));
-        Some(loaded)
+        self.errors.extend((self.check)(&config));
+        Some(config)
     }
 
     /// Decodes `config` on top of the `inherited` settings, or records its errors.
@@ -203,7 +188,7 @@ impl<'a> ConfigLoader<'a> {
     }
 
     /// Loads the configuration that `config` extends, unless it has errors.
-    fn load_extended(&mut self, config: &Config, path: &Located<PathBuf>) -> Option<LoadedConfig> {
+    fn load_extended(&mut self, config: &Config, path: &Located<PathBuf>) -> Option<Config> {
         if self.chain.contains(&canonical_path(&path.value)) {
             let error = config.error(path.span, "the configuration extends itself");
             self.errors.push(error.help("remove `extend` from one of the files in the cycle"));

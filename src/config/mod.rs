@@ -17,20 +17,20 @@ pub(crate) mod shown;
 mod style;
 pub(crate) mod terraform;
 #[cfg(test)]
-mod tests;
+pub(crate) mod tests;
 
 pub(crate) use decode::variable_values;
 pub use error::ConfigError;
-pub use finder::{ConfigChoice, ConfigFinder};
-pub use globs::{BadGlobs, Globs};
+pub(crate) use finder::{ConfigChoice, ConfigFinder};
+pub(crate) use globs::{BadGlobs, Globs};
 pub(crate) use inline::{ConfigFlags, InlineSetting};
-pub use json_schema::{Leveled, json_schema};
-pub use lints::{LintOption, LintSetting, OptionDefault, OptionEntry, OptionKind, OptionValue};
+pub(crate) use json_schema::{Leveled, json_schema};
+pub(crate) use lints::{LintSetting, OptionDefault, OptionEntry, OptionValue};
 
 pub(crate) use attribute_order::AttributeList;
 pub(crate) use globs::{WrittenGlob, literal_glob};
 pub(crate) use lints::LintTable;
-pub(crate) use loaded::{LintFile, LoadedConfig};
+pub(crate) use loaded::LintFile;
 pub(crate) use style::{BlankLines, FmtStyle, SortedBlockTypes};
 
 use crate::source::file_types::Language;
@@ -40,18 +40,18 @@ use std::sync::Arc;
 use style::{FmtOverride, FmtTable};
 
 /// The name of a configuration file.
-pub const FILE_NAME: &str = "rf-lint.toml";
+pub(crate) const FILE_NAME: &str = "rf-lint.toml";
 
 /// An example configuration with the main settings, their defaults, and comments.
-pub const EXAMPLE: &str = include_str!("../../rf-lint.toml.example");
+pub(crate) const EXAMPLE: &str = include_str!("../../rf-lint.toml.example");
 
 /// A value in a configuration, with its span.
 #[derive(Clone, Debug)]
-pub struct Located<T> {
+pub(crate) struct Located<T> {
     /// The value.
-    pub value: T,
+    pub(crate) value: T,
     /// The span in the text of the configuration.
-    pub span: Span,
+    pub(crate) span: Span,
 }
 
 impl<T: PartialEq> PartialEq for Located<T> {
@@ -61,112 +61,90 @@ impl<T: PartialEq> PartialEq for Located<T> {
     }
 }
 
-/// A configuration, with the file that it was read from.
-#[derive(Clone, Debug, Default)]
-pub struct Config {
+/// A configuration, with the files that it was read from.
+#[derive(Default)]
+pub(crate) struct Config {
     /// The path of the file, as it is shown; `None` for the defaults.
-    pub path: Option<PathBuf>,
+    pub(crate) path: Option<PathBuf>,
     /// The absolute path of the directory that globs are relative to.
-    pub directory: PathBuf,
+    pub(crate) directory: PathBuf,
     /// The text that spans refer to.
-    pub text: Arc<str>,
-    /// The settings.
-    pub settings: Settings,
+    pub(crate) text: Arc<str>,
+    /// The settings, including the inherited ones, whose spans refer to other texts.
+    pub(crate) settings: Settings,
+    /// The configurations that it extends as they are shown, starting with the nearest.
+    pub(crate) extended: Vec<PathBuf>,
+    /// The files with custom lints, including those of the extended configurations.
+    pub(crate) lint_files: Vec<LintFile>,
+    /// The absolute paths of the other files that were read for it, or could not be.
+    pub(crate) inputs: Vec<PathBuf>,
+    /// Whether it or one of these files has an error.
+    pub(crate) is_invalid: bool,
+    /// The errors of a `--config terraform.version` without a tool. They only matter if its files are checked, since
+    /// the directories above those are searched too.
+    pub(crate) version_errors: Vec<ConfigError>,
+    /// The keys that the command line has set.
+    inline_keys: Vec<String>,
 }
 
 /// All settings. The default applies to files without a configuration.
-#[derive(Clone, PartialEq, Debug, Default)]
-pub struct Settings {
+#[derive(Clone, Default)]
+pub(crate) struct Settings {
     /// `[files] include`: additional files to find in directories.
-    pub include: Globs,
+    pub(crate) include: Globs,
     /// `[files] exclude`: files and directories to skip.
-    pub exclude: Globs,
+    pub(crate) exclude: Globs,
     /// `[files] languages`: the languages whose files are found in directories; `None` for all.
-    pub languages: Option<Vec<&'static str>>,
+    pub(crate) languages: Option<Vec<&'static str>>,
     /// `[fmt]`
-    pub fmt: FmtSettings,
+    fmt: FmtTable,
     /// `[lints]`, in the order of the file.
-    pub lints: Vec<LintSetting>,
+    pub(crate) lints: Vec<LintSetting>,
     /// `[link]`
-    pub link: LinkSettings,
+    pub(crate) link: LinkSettings,
     /// `[[schema]]`, in the order of the file.
-    pub schemas: Vec<SchemaRule>,
+    pub(crate) schemas: Vec<SchemaRule>,
     /// `[schema-map]`, in the order of the file.
-    pub schema_map: Vec<SchemaMapping>,
-    /// `[[overrides]]`, in the order of the file.
-    pub overrides: Vec<Override>,
-}
-
-/// Settings of the formatter.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct FmtSettings {
-    /// Whether items are sorted into the order of the language.
-    pub order: bool,
-    /// Whether constant strings and integers are converted to plain literals.
-    pub literals: bool,
-    /// Whether blocks are surrounded by blank lines.
-    pub blank_lines: bool,
-}
-
-impl Default for FmtSettings {
-    fn default() -> Self {
-        Self { order: true, literals: true, blank_lines: true }
-    }
+    pub(crate) schema_map: Vec<SchemaMapping>,
+    /// The `lints` of `[[overrides]]`, in the order of the file.
+    pub(crate) overrides: Vec<Override>,
+    /// The `fmt` of `[[overrides]]`, in the order of the file.
+    fmt_overrides: Vec<FmtOverride>,
+    /// `[lints]` and the `lints` of each override as they were written, also those that are inherited.
+    pub(crate) lint_tables: Vec<LintTable>,
+    /// `[terraform]`
+    pub(crate) terraform: terraform::TerraformSettings,
+    /// `[terraform] provider-schemas`, as absolute paths.
+    pub(crate) provider_schemas: Vec<PathBuf>,
+    /// Whether `[terraform] builtin-providers` is turned off.
+    pub(crate) ignores_builtin_providers: bool,
 }
 
 /// The dialects that policies can refer to.
 #[derive(Clone, PartialEq, Debug, Default)]
-pub struct LinkSettings {
+pub(crate) struct LinkSettings {
     /// Directories of dialect roots, as absolute paths.
-    pub dialects: Vec<Located<PathBuf>>,
+    pub(crate) dialects: Vec<Located<PathBuf>>,
     /// Whether policies can only refer to these dialects.
-    pub complete: bool,
-}
-
-/// The settings that are not a part of the public [`Settings`].
-#[derive(Clone)]
-pub(crate) struct InternalSettings {
-    fmt: FmtTable,
-    /// In the order of the file.
-    fmt_overrides: Vec<FmtOverride>,
-    /// `[lints]` and the `lints` of each override, also those that are inherited.
-    pub(crate) lint_tables: Vec<LintTable>,
-    /// Absolute paths of exports of provider schemas.
-    pub(crate) provider_schemas: Vec<PathBuf>,
-    /// Whether the built-in provider schemas are used.
-    pub(crate) builtin_providers: bool,
-    pub(crate) terraform: terraform::TerraformSettings,
-}
-
-impl Default for InternalSettings {
-    fn default() -> Self {
-        Self {
-            fmt: FmtTable::default(),
-            fmt_overrides: Vec::new(),
-            lint_tables: Vec::new(),
-            provider_schemas: Vec::new(),
-            builtin_providers: true,
-            terraform: terraform::TerraformSettings::default(),
-        }
-    }
+    pub(crate) complete: bool,
 }
 
 /// A schema and the files that it applies to.
 #[derive(Clone, PartialEq, Debug)]
-pub struct SchemaRule {
+pub(crate) struct SchemaRule {
     /// The files.
-    pub files: Globs,
+    pub(crate) files: Globs,
     /// The absolute path of the schema document.
-    pub path: Located<PathBuf>,
+    pub(crate) path: Located<PathBuf>,
 }
 
 /// A local directory that replaces a URL prefix.
 #[derive(Clone, PartialEq, Debug)]
-pub struct SchemaMapping {
+pub(crate) struct SchemaMapping {
     /// The URL prefix.
-    pub url: Located<String>,
+    pub(crate) url: Located<String>,
     /// The absolute path of the directory.
-    pub path: Located<PathBuf>,
+    pub(crate) path: Located<PathBuf>,
 }
 
 impl SchemaMapping {
@@ -180,42 +158,21 @@ impl SchemaMapping {
 
 /// Levels and options for some files.
 #[derive(Clone, PartialEq, Debug)]
-pub struct Override {
+pub(crate) struct Override {
     /// The files.
-    pub files: Globs,
+    pub(crate) files: Globs,
     /// The levels and options, in the order of the file.
-    pub lints: Vec<LintSetting>,
+    pub(crate) lints: Vec<LintSetting>,
 }
 
 impl Settings {
     /// Checks whether files of `language` are found in directories.
-    pub fn has_language(&self, language: &Language) -> bool {
+    pub(crate) fn has_language(&self, language: &Language) -> bool {
         self.languages.as_ref().is_none_or(|names| names.contains(&language.name))
     }
 }
 
 impl Config {
-    /// Parses the configuration `text` of the file shown as `path`, in the absolute `directory`.
-    /// Returns all errors if there are any.
-    ///
-    /// Names of lints are validated separately; see [`Config::check_names`]. No other file is read, so only
-    /// [`ConfigFinder`] applies `extend`.
-    pub fn parse(path: &Path, directory: &Path, text: &str) -> Result<Self, Vec<ConfigError>> {
-        let mut config = Self {
-            path: Some(path.to_owned()),
-            directory: directory.to_owned(),
-            text: Arc::from(text),
-            settings: Settings::default(),
-        };
-        if let Some(error) = required_version::check(&config) {
-            return Err(vec![error]);
-        }
-
-        let inherited = decode::DecodedConfig::default();
-        config.settings = decode::decode(path, directory, &config.text, inherited)?.settings;
-        Ok(config)
-    }
-
     /// Checks whether neither a file nor the command line has set anything.
     pub(crate) fn is_default(&self) -> bool {
         self.path.is_none() && self.directory.as_os_str().is_empty()
@@ -223,7 +180,7 @@ impl Config {
 
     /// Checks whether the file at `below`, a path returned by [`Config::below`], is found in
     /// directories regardless of its name, because `include` or the `files` of a schema match it.
-    pub fn takes(&self, below: &Path) -> bool {
+    pub(crate) fn takes(&self, below: &Path) -> bool {
         let Settings { include, schemas, .. } = &self.settings;
         include.matches(below) || schemas.iter().any(|schema| schema.files.matches(below))
     }
@@ -244,13 +201,13 @@ impl Config {
 
     /// Checks whether `exclude` matches the entry at `below`, a path returned by [`Config::below`].
     /// The directories above it are not checked.
-    pub fn excludes_entry(&self, below: &Path) -> bool {
+    pub(crate) fn excludes_entry(&self, below: &Path) -> bool {
         self.settings.exclude.matches(below)
     }
 
     /// Returns the schema documents that apply to the file at the absolute `path`, in the order of
     /// the file.
-    pub fn schemas_for(&self, path: &Path) -> impl Iterator<Item = &Located<PathBuf>> {
+    pub(crate) fn schemas_for(&self, path: &Path) -> impl Iterator<Item = &Located<PathBuf>> {
         let path = self.for_globs(path).to_owned();
         let applies = move |rule: &&SchemaRule| rule.files.matches(&path);
         self.settings.schemas.iter().filter(applies).map(|rule| &rule.path)
@@ -259,7 +216,7 @@ impl Config {
     /// Returns the path of the local copy of `url` according to `[schema-map]`, which may not
     /// exist. The longest matching prefix is used. Returns `None` if the path would be outside of
     /// the directory.
-    pub fn local_schema(&self, url: &str) -> Option<PathBuf> {
+    pub(crate) fn local_schema(&self, url: &str) -> Option<PathBuf> {
         let mapping = self
             .settings
             .schema_map
@@ -281,7 +238,7 @@ impl Config {
 
     /// Returns the absolute `path` relative to the directory of the configuration, or `None` if it
     /// is outside of it.
-    pub fn below<'p>(&self, path: &'p Path) -> Option<&'p Path> {
+    pub(crate) fn below<'p>(&self, path: &'p Path) -> Option<&'p Path> {
         path.strip_prefix(&self.directory).ok()
     }
 
@@ -292,7 +249,7 @@ impl Config {
     }
 
     /// Creates an error at `span` of this configuration.
-    pub fn error(&self, span: Span, message: impl Into<String>) -> ConfigError {
+    pub(crate) fn error(&self, span: Span, message: impl Into<String>) -> ConfigError {
         let path = self.path.as_deref().unwrap_or(Path::new(FILE_NAME));
         ConfigError::new(path, &self.text, span, message)
     }

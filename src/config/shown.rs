@@ -1,10 +1,10 @@
 //! The settings of `[fmt]` and `[terraform]` that apply to a file, as `--show-settings` prints them.
 
-use super::LoadedConfig;
 use super::attribute_order::AttributeOrder;
 use super::decode::settings::{self, Setting};
 use super::style::{BlankLines, FmtStyle};
 use super::terraform::TerraformTool;
+use crate::config::Config;
 use crate::sort;
 use crate::source::path::relative_path;
 use crate::text::PathText;
@@ -42,7 +42,7 @@ impl BlankLines {
     }
 }
 
-impl LoadedConfig {
+impl Config {
     pub(crate) fn shown_terraform_settings(&self) -> Vec<ShownSetting> {
         show_all(settings::TERRAFORM, self)
     }
@@ -53,7 +53,7 @@ impl LoadedConfig {
     }
 
     pub(super) fn shown_tool(&self) -> Option<&'static str> {
-        Some(match self.more.terraform.tool.as_ref()?.tool {
+        Some(match self.settings.terraform.tool.as_ref()?.tool {
             TerraformTool::Terraform => "terraform",
             TerraformTool::OpenTofu => "opentofu",
         })

@@ -1,7 +1,7 @@
 //! The table `[fmt]`, and the [`FmtStyle`] that it results in for a file.
 
+use super::Globs;
 use super::attribute_order::{AttributeList, AttributeOrder};
-use super::{FmtSettings, Globs};
 use std::ops::RangeInclusive;
 
 pub(super) const DEFAULT_LINE_WIDTH: usize = 100;
@@ -20,7 +20,7 @@ pub(super) const SORTABLE_BLOCKS: [&str; 8] =
 /// The values that `sort-attributes` can contain: the blocks of Terraform in which the author chooses all names.
 pub(super) const SORTABLE_BODIES: [&str; 2] = ["locals", "required_providers"];
 
-/// All settings of the formatter, of which the public [`FmtSettings`] only have a part.
+/// All settings of the formatter for one file.
 #[derive(Clone)]
 #[expect(clippy::struct_excessive_bools, reason = "they are independent settings")]
 pub(crate) struct FmtStyle {
@@ -131,19 +131,6 @@ impl Default for FmtStyle {
     }
 }
 
-impl From<FmtSettings> for FmtStyle {
-    fn from(FmtSettings { order, literals, blank_lines }: FmtSettings) -> Self {
-        let blank_lines = if blank_lines { BlankLines::Everywhere } else { BlankLines::Nowhere };
-        Self { order, literals, blank_lines, ..Self::default() }
-    }
-}
-
-impl From<FmtStyle> for FmtSettings {
-    fn from(FmtStyle { order, literals, blank_lines, .. }: FmtStyle) -> Self {
-        Self { order, literals, blank_lines: blank_lines != BlankLines::Nowhere }
-    }
-}
-
 /// The keys that are set in `[fmt]`, or in the `fmt` of an override.
 #[derive(Clone, Default)]
 pub(super) struct FmtTable {
@@ -191,7 +178,6 @@ impl FmtTable {
 
     /// Returns the style with the defaults for all keys that are not set.
     pub(super) fn style(&self) -> FmtStyle {
-        let default = FmtSettings::default();
         let is_full = self.is_full.unwrap_or(false);
         let blank_lines = match self.blank_lines {
             Some(false) => BlankLines::Nowhere,
@@ -201,8 +187,8 @@ impl FmtTable {
 
         FmtStyle {
             canonical: self.canonical.unwrap_or(false),
-            order: self.order.unwrap_or(default.order),
-            literals: self.literals.unwrap_or(default.literals),
+            order: self.order.unwrap_or(true),
+            literals: self.literals.unwrap_or(true),
             blank_lines,
             canonical_json: self.canonical_json.unwrap_or(false),
             terraform_order: self.terraform_order.unwrap_or(false),

@@ -1,15 +1,25 @@
 //! Tests of valid settings, and of errors with their spans.
 
+use super::lints::OptionKind;
 use super::*;
 use crate::diagnostic::Level;
+use crate::source::Documents;
 
 const DIRECTORY: &str = "/project";
 
-fn parse(text: &str) -> Result<Config, Vec<ConfigError>> {
-    Config::parse(Path::new(FILE_NAME), Path::new(DIRECTORY), text)
+/// Reads a configuration in [`DIRECTORY`], without checking the names and options of its lints.
+fn parse(text: &str) -> Result<Arc<Config>, Vec<ConfigError>> {
+    let path = Path::new(DIRECTORY).join(FILE_NAME);
+    let documents = Arc::new(Documents::default());
+    documents.set(&path, Some(text));
+
+    let choice = ConfigChoice::File(path.clone());
+    let finder = ConfigFinder::new(choice, documents, |_| Vec::new(), ConfigFlags::default());
+    let errors = finder.errors();
+    if errors.is_empty() { Ok(finder.for_file(&path)) } else { Err(errors) }
 }
 
-fn parse_valid(text: &str) -> Config {
+pub(crate) fn parse_valid(text: &str) -> Arc<Config> {
     parse(text).unwrap_or_else(|errors| panic!("{errors:?}"))
 }
 
@@ -41,7 +51,7 @@ fn show(errors: Vec<ConfigError>) -> Vec<ShownError> {
 }
 
 fn errors_in(text: &str) -> Vec<ShownError> {
-    show(parse(text).unwrap_err())
+    show(parse(text).err().expect("it has errors"))
 }
 
 fn only_error(text: &str) -> ShownError {
@@ -50,10 +60,26 @@ fn only_error(text: &str) -> ShownError {
     errors.remove(0)
 }
 
+/// Returns the values of `[fmt]` and `[terraform]`, as `--show-settings` has them.
+fn values(config: &Config) -> Vec<String> {
+    let style = config.style_for(Path::new(DIRECTORY)).shown();
+    style
+        .into_iter()
+        .chain(config.shown_terraform_settings())
+        .map(|setting| setting.value)
+        .collect()
+}
+
 #[test]
 fn example_contains_the_defaults() {
-    assert_eq!(parse_valid(EXAMPLE).settings, Settings::default());
-    assert_eq!(parse_valid("").settings, Settings::default());
+    for config in [parse_valid(EXAMPLE), parse_valid("")] {
+        assert_eq!(values(&config), values(&Config::default()));
+
+        let Settings { include, exclude, languages, lints, link, .. } = &config.settings;
+        assert!(include.is_empty() && exclude.is_empty() && languages.is_none());
+        assert!(lints.is_empty() && *link == LinkSettings::default());
+        assert!(config.globs_of_tables().next().is_none() && config.settings.schema_map.is_empty());
+    }
 }
 
 #[test]
@@ -68,7 +94,7 @@ fn example_is_valid_with_all_settings() {
         }
     }
 
-    let settings = parse_valid(&lines.join("\n")).settings;
+    let settings = &parse_valid(&lines.join("\n")).settings;
     assert_eq!(settings.lints.len(), 4);
     assert_eq!(settings.schemas.len(), 1);
     assert_eq!(settings.schema_map.len(), 1);
@@ -103,7 +129,8 @@ fn every_setting_is_parsed() {
         "#,
     );
     let settings = &config.settings;
-    assert_eq!(settings.fmt, FmtSettings { order: false, literals: false, blank_lines: false });
+    let style = config.style_for(Path::new(DIRECTORY));
+    assert!(!style.order && !style.literals && style.blank_lines == BlankLines::Nowhere);
     assert_eq!(settings.link.dialects[0].value, Path::new("/project/../aws"));
     assert!(settings.link.complete);
     assert_eq!(settings.schemas[0].path.value, Path::new("/project/schemas/service.schema.hcl"));
@@ -319,7 +346,7 @@ fn options_are_checked_by_name_and_kind() {
 
 #[test]
 fn one_line_error_contains_file_position_and_help() {
-    let error = parse("[fmt]\n  ordr = true").unwrap_err().remove(0);
+    let error = parse("[fmt]\n  ordr = true").err().expect("it has errors").remove(0);
     assert_eq!(
         error.to_string(),
         "rf-lint.toml:2:3: unknown key `ordr` in `[fmt]`; did you mean `order`?"

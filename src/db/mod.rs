@@ -41,7 +41,7 @@ pub(crate) use requests::RequestedFile;
 pub(crate) use tree::RepositoryTree;
 pub(crate) use watch::FileStamps;
 
-use crate::config::{ConfigFinder, LoadedConfig};
+use crate::config::{Config, ConfigFinder};
 use crate::schema::find::Schemas;
 use crate::source::Documents;
 use crate::source::path::{SharedPath, relative_path, split_plain};
@@ -168,13 +168,13 @@ impl<'a> Files<'a> {
     }
 
     /// Returns the configuration of the file at `path`.
-    pub(crate) fn config(self, path: &Path) -> Arc<LoadedConfig> {
-        self.workspace.finder.loaded(parent(path))
+    pub(crate) fn config(self, path: &Path) -> Arc<Config> {
+        self.workspace.finder.for_directory(parent(path))
     }
 
     /// Returns the configuration of the files in `directory`.
-    pub(crate) fn config_in(self, directory: &Path) -> Arc<LoadedConfig> {
-        self.workspace.finder.loaded(directory)
+    pub(crate) fn config_in(self, directory: &Path) -> Arc<Config> {
+        self.workspace.finder.for_directory(directory)
     }
 
     /// Checks whether the configuration excludes the file or directory at `path`.

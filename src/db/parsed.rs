@@ -2,7 +2,6 @@
 
 use super::{Derived, Files};
 use crate::diagnostic::Diagnostic;
-use crate::diagnostic::full::FullDiagnostic;
 use crate::messages::{nesting_too_deep, syntax_error};
 use crate::schema::recover;
 use crate::semantic::types::{CauseTable, TemplateFile};
@@ -25,7 +24,7 @@ pub(crate) struct ParsedFile {
     /// The text; empty if the file cannot be read.
     pub(crate) text: Arc<str>,
     /// The diagnostics that depend only on the syntax.
-    pub(crate) diagnostics: Vec<FullDiagnostic>,
+    pub(crate) diagnostics: Vec<Diagnostic>,
     /// The tokens and the outline, in native syntax.
     pub(crate) native: Option<Reader>,
     /// The tree, if it is valid JSON.
@@ -101,12 +100,12 @@ impl ParsedFile {
             match json::parse(&file.text) {
                 Ok(tree) => file.json = Some(tree),
                 Err(errors) => {
-                    file.diagnostics.extend(errors.into_iter().map(FullDiagnostic::from));
+                    file.diagnostics.extend(errors);
                 }
             }
         } else if file_type != FileType::MARKDOWN {
             let mut reader = BUFFERS.take();
-            file.diagnostics = reader.lint_with(&file.text, file_type.vocabulary());
+            file.diagnostics = reader.lint(&file.text, file_type.vocabulary());
             file.file_type = file_type.with_content(&file.text, &reader);
             file.native = Some(reader);
         }
@@ -133,10 +132,7 @@ impl ParsedFile {
     /// Returns the errors after which items can be missing.
     pub(crate) fn errors(&self) -> impl Iterator<Item = &Diagnostic> {
         let lints = [syntax_error::NAME, nesting_too_deep::NAME];
-        self.diagnostics
-            .iter()
-            .map(FullDiagnostic::text)
-            .filter(move |diagnostic| lints.contains(&diagnostic.lint))
+        self.diagnostics.iter().filter(move |diagnostic| lints.contains(&diagnostic.lint))
     }
 
     fn has_errors(&self) -> bool {

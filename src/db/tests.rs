@@ -30,7 +30,12 @@ impl Derived for TotalLength {
 
 fn in_memory() -> Workspace {
     let documents = Arc::<Documents>::default();
-    let finder = ConfigFinder::new(ConfigChoice::None, Arc::clone(&documents), |_| Vec::new());
+    let finder = ConfigFinder::new(
+        ConfigChoice::None,
+        Arc::clone(&documents),
+        |_| Vec::new(),
+        <_>::default(),
+    );
     let mut workspace = Workspace::new(documents, finder, Schemas::default());
     workspace.storage = Storage::Memory;
     workspace

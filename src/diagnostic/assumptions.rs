@@ -4,21 +4,21 @@
 /// the whole root can refute. A diagnostic is dropped if one of its assumptions is refuted, unless the
 /// constant names another effect.
 #[derive(Clone, Copy, Default, PartialEq, Eq, Debug)]
-pub struct Assumptions(u16);
+pub(crate) struct Assumptions(u16);
 
 impl Assumptions {
     /// No assumptions.
-    pub const NONE: Self = Self(0);
+    pub(crate) const NONE: Self = Self(0);
     /// The blocks of a dialect are allowed in the file.
-    pub const IN_DIALECT: Self = Self(1 << 0);
+    pub(crate) const IN_DIALECT: Self = Self(1 << 0);
     /// The blocks of a policy pack are allowed in the file.
-    pub const IN_PACK: Self = Self(1 << 1);
+    pub(crate) const IN_PACK: Self = Self(1 << 1);
     /// The manifest in the file is the first of its kind.
-    pub const FIRST_MANIFEST: Self = Self(1 << 2);
+    pub(crate) const FIRST_MANIFEST: Self = Self(1 << 2);
     /// The owner `rf` is the built-in owner.
-    pub const BUILT_IN: Self = Self(1 << 3);
+    pub(crate) const BUILT_IN: Self = Self(1 << 3);
     /// The name of the dialect that contains the file is not known.
-    pub const UNKNOWN_DIALECT: Self = Self(1 << 4);
+    pub(crate) const UNKNOWN_DIALECT: Self = Self(1 << 4);
     /// The policies in the file are not checked against dialects.
     pub(crate) const UNLINKED: Self = Self(1 << 5);
     /// The tool is not newer than the tables of its language. If it is, the diagnostic is only
@@ -39,7 +39,7 @@ impl Assumptions {
 
     /// Returns the union of both sets.
     #[must_use]
-    pub const fn and(self, others: Self) -> Self {
+    pub(crate) const fn and(self, others: Self) -> Self {
         Self(self.0 | others.0)
     }
 
@@ -48,7 +48,7 @@ impl Assumptions {
     }
 
     /// Checks whether the two sets have an assumption in common.
-    pub const fn meet(self, others: Self) -> bool {
+    pub(crate) const fn meet(self, others: Self) -> bool {
         self.0 & others.0 != 0
     }
 }

@@ -7,6 +7,7 @@ use crate::suggest::did_you_mean;
 
 /// The replacement of one span of a text.
 #[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
 pub struct Edit {
     /// The span to replace; empty for an insertion.
     pub span: Span,
@@ -16,12 +17,12 @@ pub struct Edit {
 
 impl Edit {
     /// Creates an edit that replaces `span` with `text`.
-    pub fn replace(span: Span, text: impl Into<String>) -> Self {
+    pub(crate) fn replace(span: Span, text: impl Into<String>) -> Self {
         Self { span, text: text.into() }
     }
 
     /// Creates an edit that inserts `text` before the byte at `offset`.
-    pub fn insert(offset: usize, text: impl Into<String>) -> Self {
+    pub(crate) fn insert(offset: usize, text: impl Into<String>) -> Self {
         Self::replace(Span::at(offset), text)
     }
 
@@ -35,7 +36,7 @@ impl Edit {
     }
 
     /// Creates an edit that deletes `span`.
-    pub fn delete(span: Span) -> Self {
+    pub(crate) fn delete(span: Span) -> Self {
         Self::replace(span, "")
     }
 }
@@ -51,6 +52,7 @@ pub enum Safety {
 
 /// Edits that are applied together or not at all.
 #[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
 pub struct Fix {
     /// The title, such as "remove the parentheses". It is also the help of the diagnostic.
     pub message: String,
@@ -62,12 +64,12 @@ pub struct Fix {
 
 impl Fix {
     /// Creates a fix that preserves meaning and comments.
-    pub fn safe(message: impl Into<String>, edits: impl Into<Vec<Edit>>) -> Self {
+    pub(crate) fn safe(message: impl Into<String>, edits: impl Into<Vec<Edit>>) -> Self {
         Self { message: message.into(), safety: Safety::Safe, edits: edits.into() }
     }
 
     /// Creates a fix that may change the meaning, or that is based on a guess.
-    pub fn risky(message: impl Into<String>, edits: impl Into<Vec<Edit>>) -> Self {
+    pub(crate) fn risky(message: impl Into<String>, edits: impl Into<Vec<Edit>>) -> Self {
         Self { message: message.into(), safety: Safety::Unsafe, edits: edits.into() }
     }
 
@@ -83,7 +85,7 @@ impl Fix {
     }
 
     /// Creates a fix that replaces the misspelled name at `span` with `name`.
-    pub fn rename(span: Span, name: &str) -> Self {
+    pub(crate) fn rename(span: Span, name: &str) -> Self {
         Self::risky(did_you_mean(name), [Edit::replace(span, name)])
     }
 }
@@ -92,7 +94,7 @@ impl Fix {
 ///
 /// Edits can be in any order. Insertions at the same offset keep their order, and an insertion at
 /// the start of a replaced span comes before the replacement.
-pub fn apply(text: &str, edits: &[Edit]) -> Option<String> {
+pub(crate) fn apply(text: &str, edits: &[Edit]) -> Option<String> {
     let mut sorted_edits: Vec<&Edit> = edits.iter().collect();
     sort::by_key(&mut sorted_edits, |edit| edit.span);
 

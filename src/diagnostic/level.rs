@@ -2,6 +2,7 @@
 
 /// Severity level of a lint.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[non_exhaustive]
 pub enum Level {
     /// Diagnostics are dropped.
     Allow,
@@ -13,7 +14,7 @@ pub enum Level {
 
 impl Level {
     /// Returns the name used in configurations: `allow`, `warn` or `deny`.
-    pub const fn name(self) -> &'static str {
+    pub(crate) const fn name(self) -> &'static str {
         match self {
             Self::Allow => "allow",
             Self::Warn => "warn",
@@ -22,12 +23,12 @@ impl Level {
     }
 
     /// Returns the level with this name.
-    pub fn from_name(name: &str) -> Option<Self> {
+    pub(crate) fn from_name(name: &str) -> Option<Self> {
         [Self::Allow, Self::Warn, Self::Deny].into_iter().find(|level| level.name() == name)
     }
 
     /// Returns the word for diagnostics of this level: `error` for deny, `warning` for warn and allow.
-    pub const fn word(self) -> &'static str {
+    pub(crate) const fn word(self) -> &'static str {
         match self {
             Self::Deny => "error",
             Self::Allow | Self::Warn => "warning",

@@ -1,11 +1,11 @@
-//! Diagnostics: what is wrong, where, and how to fix it. Plain data: lints and syntax checks create
-//! diagnostics, [`crate::lint`] assigns their levels, and [`crate::report`] prints them.
+//! Diagnostics: what is wrong, where, and how to fix it.
 
-// `edit` has the fix of a diagnostic, `full` what the engine knows besides its text, and `redact` hides the
-// secrets in it. An `omission` is what a run reports in place of diagnostics if it cannot check something.
+// Lints and syntax checks create diagnostics, `lint` assigns their levels, and `report` prints them. `edit` has the fix
+// of a diagnostic, `facts` what the engine knows besides its text, and `redact` hides the secrets in it. An `omission` is
+// what a run reports in place of diagnostics if it cannot check something.
 mod assumptions;
 pub(crate) mod edit;
-pub(crate) mod full;
+pub(crate) mod facts;
 mod level;
 pub(crate) mod lint_aliases;
 pub(crate) mod name_remedies;
@@ -17,19 +17,22 @@ mod related;
 pub(crate) mod run_names;
 pub(crate) mod verdict;
 
-pub use assumptions::Assumptions;
+pub(crate) use assumptions::Assumptions;
 pub use level::Level;
 pub(crate) use level::Severity;
-pub use related::{Location, Related, RelatedFile};
+pub(crate) use related::Location;
+pub use related::{Related, RelatedFile};
 
 use self::edit::{Edit, Fix, Safety};
+use self::facts::BoxedFacts;
+use crate::id::FileId;
 use crate::span::Span;
 use crate::suggest::{did_you_mean, is_plural_of};
 use crate::text::on_one_line;
 use std::sync::Arc;
 
 /// Placeholder that is shown instead of a sensitive value.
-pub const HIDDEN: &str = "(sensitive value)";
+pub(crate) const HIDDEN: &str = "(sensitive value)";
 
 /// A problem at one place in a file.
 ///
@@ -45,9 +48,6 @@ pub struct Diagnostic {
     pub message: String,
     /// The underlined span.
     pub span: Span,
-    /// The span of everything that the message refers to, and so may quote. It is empty if the texts quote no value.
-    /// Without it, they may quote the underlined and the related places.
-    pub about: Option<Span>,
     /// A short label for the underlined span; may be empty.
     pub label: String,
     /// Other places that the message refers to.
@@ -59,10 +59,12 @@ pub struct Diagnostic {
     /// Only set if the fix is confined to one file. [`Project::fix`](crate::project::Project::fix) also applies fixes
     /// that span several.
     pub fix: Option<Fix>,
-    /// Whether it is a warning by default, even if its lint is denied by default.
-    pub mild: bool,
+    /// The most that it is by default, even if its lint is denied by default.
+    pub(crate) severity: Severity,
+    pub(crate) quoted_code: QuotedCode,
     /// What it assumes about the source root.
-    pub assumptions: Assumptions,
+    pub(crate) assumptions: Assumptions,
+    pub(crate) facts: BoxedFacts,
 }
 
 /// The code that the texts of a diagnostic may quote. If that code has a secret, the texts are withheld.
@@ -76,104 +78,75 @@ pub(crate) enum QuotedCode {
     NoSecret,
 }
 
-/// Diagnostic in one of several files that are checked together.
+/// A diagnostic in one file of a unit.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct FileDiagnostic {
-    /// The index of the file.
-    pub file: usize,
-    /// The diagnostic.
-    pub diagnostic: Diagnostic,
+pub(crate) struct UnitDiagnostic {
+    pub(crate) file: FileId,
+    pub(crate) diagnostic: Diagnostic,
+}
+
+impl UnitDiagnostic {
+    pub(crate) fn new(file: FileId, diagnostic: Diagnostic) -> Self {
+        Self { file, diagnostic }
+    }
 }
 
 /// Function that returns the path and text of the file with this index, for diagnostics that refer
 /// to two files. Called at most once per file.
-pub type Texts<'a> = &'a dyn Fn(usize) -> Arc<RelatedFile>;
-
-// The public fields `mild` and `about` store these two states. The engine only reads and writes them here.
-impl Diagnostic {
-    pub(crate) const fn severity(&self) -> Severity {
-        Severity::warning_if(self.mild)
-    }
-
-    pub(crate) fn set_severity(&mut self, severity: Severity) {
-        self.mild = severity == Severity::Warning;
-    }
-
-    pub(crate) fn quoted_code(&self) -> QuotedCode {
-        match self.about {
-            None => QuotedCode::MarkedPlaces,
-            Some(span) if span == Span::default() => QuotedCode::NoSecret,
-            Some(span) => QuotedCode::Within(span),
-        }
-    }
-
-    pub(crate) fn set_quoted_code(&mut self, code: QuotedCode) {
-        self.about = match code {
-            QuotedCode::MarkedPlaces => None,
-            QuotedCode::Within(span) => Some(span),
-            QuotedCode::NoSecret => Some(Span::default()),
-        };
-    }
-}
+pub(crate) type Texts<'a> = &'a dyn Fn(usize) -> Arc<RelatedFile>;
 
 impl Diagnostic {
     /// Creates a diagnostic of `lint` at `span` that has only a message.
     // Most checks find nothing. This keeps the code of their messages out of their loops.
     #[cold]
     #[inline(never)]
-    pub fn new(lint: &'static str, span: Span, message: impl Into<String>) -> Self {
+    pub(crate) fn new(lint: &'static str, span: Span, message: impl Into<String>) -> Self {
         Self {
             lint,
             code: None,
             message: on_one_line(message.into()),
             span,
-            about: None,
             label: String::new(),
             related: Vec::new(),
             help: None,
             fix: None,
-            mild: false,
+            severity: Severity::Error,
+            quoted_code: QuotedCode::MarkedPlaces,
             assumptions: Assumptions::NONE,
+            facts: BoxedFacts::default(),
         }
     }
 
     /// Adds assumptions about the source root.
     #[must_use]
-    pub fn given(mut self, assumptions: Assumptions) -> Self {
+    pub(crate) fn given(mut self, assumptions: Assumptions) -> Self {
         self.assumptions = self.assumptions.and(assumptions);
         self
     }
 
     /// Makes it a warning by default, even if its lint is denied by default.
     #[must_use]
-    pub fn warning(self) -> Self {
+    pub(crate) fn warning(self) -> Self {
         self.at_most(Severity::Warning)
-    }
-
-    /// The former name of [`Self::warning`].
-    #[must_use]
-    #[deprecated(note = "use `warning`")]
-    pub fn mild(self) -> Self {
-        self.warning()
     }
 
     /// Lowers the severity to `severity`, unless it is lower already.
     #[must_use]
     pub(crate) fn at_most(mut self, severity: Severity) -> Self {
-        self.set_severity(self.severity().min(severity));
+        self.severity = self.severity.min(severity);
         self
     }
 
     /// Assigns it to another lint, with the code of that lint.
     #[must_use]
-    pub fn under(mut self, lint: &'static str, code: &'static str) -> Self {
+    pub(crate) fn under(mut self, lint: &'static str, code: &'static str) -> Self {
         self.lint = lint;
         self.code(code)
     }
 
     /// Sets Rootform's diagnostic code.
     #[must_use]
-    pub fn code(mut self, code: &'static str) -> Self {
+    pub(crate) fn code(mut self, code: &'static str) -> Self {
         self.code = Some(code);
         self
     }
@@ -181,8 +154,8 @@ impl Diagnostic {
     /// Sets the span of everything that the message refers to, such as the comparison around an
     /// underlined operand.
     #[must_use]
-    pub fn about(mut self, span: Span) -> Self {
-        self.set_quoted_code(QuotedCode::Within(span));
+    pub(crate) fn about(mut self, span: Span) -> Self {
+        self.quoted_code = QuotedCode::Within(span);
         self
     }
 
@@ -190,27 +163,27 @@ impl Diagnostic {
     /// even if the diagnostic points at a secret.
     #[must_use]
     pub(crate) fn quoting_no_secret(mut self) -> Self {
-        self.set_quoted_code(QuotedCode::NoSecret);
+        self.quoted_code = QuotedCode::NoSecret;
         self
     }
 
     /// Sets the label of the underlined span.
     #[must_use]
-    pub fn label(mut self, label: impl Into<String>) -> Self {
+    pub(crate) fn label(mut self, label: impl Into<String>) -> Self {
         self.label = on_one_line(label.into());
         self
     }
 
     /// Adds a related place in the same file.
     #[must_use]
-    pub fn related(mut self, span: Span, message: impl Into<String>) -> Self {
+    pub(crate) fn related(mut self, span: Span, message: impl Into<String>) -> Self {
         self.related.push(Related { file: None, span, message: on_one_line(message.into()) });
         self
     }
 
     /// Adds a related place in any file.
     #[must_use]
-    pub fn related_at(mut self, place: Location, message: &str) -> Self {
+    pub(crate) fn related_at(mut self, place: Location, message: &str) -> Self {
         self.add_related(place, message);
         self
     }
@@ -222,7 +195,7 @@ impl Diagnostic {
 
     /// Adds a related place in another file.
     #[must_use]
-    pub fn related_in(
+    pub(crate) fn related_in(
         mut self,
         file: Arc<RelatedFile>,
         span: Span,
@@ -234,7 +207,7 @@ impl Diagnostic {
 
     /// Sets the help.
     #[must_use]
-    pub fn help(mut self, help: impl Into<String>) -> Self {
+    pub(crate) fn help(mut self, help: impl Into<String>) -> Self {
         self.set_help(help);
         self
     }
@@ -255,7 +228,7 @@ impl Diagnostic {
 
     /// Sets the fix, whose title replaces the help.
     #[must_use]
-    pub fn fix(mut self, fix: Fix) -> Self {
+    pub(crate) fn fix(mut self, fix: Fix) -> Self {
         self.set_fix(fix);
         self
     }
@@ -301,9 +274,9 @@ impl Diagnostic {
     /// message must only describe evaluated values, whose marks keep secrets out of it.
     pub(crate) fn move_away_from_value(&mut self, span: Span) {
         self.fix_in_words();
-        if self.quoted_code() != QuotedCode::NoSecret {
+        if self.quoted_code != QuotedCode::NoSecret {
             self.help = None;
-            self.set_quoted_code(QuotedCode::MarkedPlaces);
+            self.quoted_code = QuotedCode::MarkedPlaces;
         }
 
         self.related.retain(|related| related.file.is_some());
@@ -312,17 +285,8 @@ impl Diagnostic {
 
     /// Makes it a warning without a fix.
     pub(crate) fn doubt(&mut self) {
-        self.set_severity(Severity::Warning);
+        self.severity = Severity::Warning;
         self.fix_in_words();
-    }
-
-    /// Adds to the message that the source map has given the module, and [doubts](Self::doubt) the diagnostic.
-    #[must_use]
-    pub(crate) fn in_mapped_checkout(mut self) -> Self {
-        self.message
-            .push_str(" (in the mapped checkout, which may differ from the pinned version)");
-        self.doubt();
-        self
     }
 
     /// Makes the help the title of an unsafe fix, if there are edits that do what it says.
@@ -343,7 +307,7 @@ impl Diagnostic {
     }
 
     /// Removes the fix and keeps its title as the help, for edits that cannot be applied.
-    pub fn fix_in_words(&mut self) {
+    pub(crate) fn fix_in_words(&mut self) {
         if let Some(fix) = self.fix.take() {
             self.help = Some(fix.message);
         }

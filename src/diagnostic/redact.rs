@@ -9,19 +9,10 @@ use super::QuotedCode;
 use crate::diagnostic::edit::Edit;
 use crate::diagnostic::{Diagnostic, RelatedFile};
 use crate::messages::syntax_error;
-use crate::span::{Span, merged, overlapping};
+use crate::span::{Span, overlapping};
 
 /// The label that replaces a label at a secret.
 const HIDDEN_LABEL: &str = "the details would show a sensitive value";
-
-/// Withholds the texts of `diagnostics` that may show one of the `sensitive` values of their file, and the fixes
-/// that contain such a value.
-pub fn hide(diagnostics: &mut [Diagnostic], sensitive: &[Span]) {
-    let source = SecretSource { text: "", secrets: &merged(sensitive.to_vec()) };
-    for diagnostic in diagnostics {
-        source.hide_in(diagnostic);
-    }
-}
 
 /// The text of a file with its secrets.
 #[derive(Clone, Copy)]
@@ -72,7 +63,7 @@ impl<'a> SecretSource<'a> {
 
     /// Checks whether the texts of a diagnostic may quote a secret in this file.
     pub(crate) fn may_be_quoted_by(self, diagnostic: &Diagnostic) -> bool {
-        match diagnostic.quoted_code() {
+        match diagnostic.quoted_code {
             QuotedCode::NoSecret => false,
             QuotedCode::Within(span) => self.is_secret(span.to(diagnostic.span)),
             QuotedCode::MarkedPlaces => self.is_secret_at_marks(diagnostic),
@@ -95,7 +86,7 @@ impl<'a> SecretSource<'a> {
 
     /// Withholds the title of a fix that edits a secret, as in "replace it with `…`".
     pub(crate) fn hide_title(self, diagnostic: &mut Diagnostic) {
-        if diagnostic.quoted_code() != QuotedCode::NoSecret
+        if diagnostic.quoted_code != QuotedCode::NoSecret
             && let Some(fix) = &diagnostic.fix
             && fix.edits.iter().any(|edit| self.is_touched_by(edit))
         {
@@ -135,7 +126,7 @@ impl<'a> SecretSource<'a> {
 impl Diagnostic {
     /// Returns the spans in its own file whose code its texts may quote.
     pub(crate) fn places(&self) -> impl Iterator<Item = Span> {
-        let own = match self.quoted_code() {
+        let own = match self.quoted_code {
             QuotedCode::Within(span) => span.to(self.span),
             QuotedCode::NoSecret | QuotedCode::MarkedPlaces => self.span,
         };
@@ -153,7 +144,7 @@ fn replace_title(diagnostic: &mut Diagnostic) {
 
 /// Withholds the labels at secrets in other files. Such a label can be an error that quotes its file.
 pub(crate) fn hide_related_labels(diagnostic: &mut Diagnostic) {
-    let may_quote_related = diagnostic.quoted_code() == QuotedCode::MarkedPlaces;
+    let may_quote_related = diagnostic.quoted_code == QuotedCode::MarkedPlaces;
     for related in &mut diagnostic.related {
         if let Some(source) = related.file.as_deref().map(SecretSource::of)
             && may_quote_related
@@ -208,9 +199,8 @@ mod tests {
 
     #[test]
     fn a_quotation_needs_no_backticks() {
-        let mut diagnostics = [Diagnostic::new("one", SECRET, "expected at most 9, found 4711")];
-        hide(&mut diagnostics, &[SECRET]);
-        assert_eq!(diagnostics[0].message, "one in a sensitive value");
+        let diagnostic = hidden(Diagnostic::new("one", SECRET, "expected at most 9, found 4711"));
+        assert_eq!(diagnostic.message, "one in a sensitive value");
     }
 
     #[test]

@@ -6,6 +6,7 @@ use std::sync::{Arc, OnceLock};
 
 /// Another place that a diagnostic refers to, such as the first of two definitions.
 #[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
 pub struct Related {
     /// The file, unless it is the file of the diagnostic.
     pub file: Option<Arc<RelatedFile>>,
@@ -17,11 +18,11 @@ pub struct Related {
 
 /// A place in the file of a diagnostic or in another file.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Location {
+pub(crate) struct Location {
     /// The file, unless it is the file of the diagnostic.
-    pub file: Option<Arc<RelatedFile>>,
+    pub(crate) file: Option<Arc<RelatedFile>>,
     /// The span in that file.
-    pub span: Span,
+    pub(crate) span: Span,
 }
 
 impl From<Span> for Location {
@@ -45,18 +46,18 @@ pub struct RelatedFile {
 
 impl RelatedFile {
     /// Creates a file without sensitive values.
-    pub fn new(path: impl Into<PathBuf>, text: impl Into<String>) -> Self {
+    pub(crate) fn new(path: impl Into<PathBuf>, text: impl Into<String>) -> Self {
         Self { path: path.into(), text: text.into(), hidden: OnceLock::new() }
     }
 
     /// Sets the spans of sensitive values, unless they were set before.
-    pub fn hide(&self, spans: Vec<Span>) {
+    pub(crate) fn hide(&self, spans: Vec<Span>) {
         // If they were set before, it was from the same text.
         let _ = self.hidden.set(merged(spans));
     }
 
     /// Returns the spans of sensitive values, in order.
-    pub fn hidden(&self) -> &[Span] {
+    pub(crate) fn hidden(&self) -> &[Span] {
         self.hidden.get().map(Vec::as_slice).unwrap_or_default()
     }
 }

@@ -10,7 +10,7 @@ const INDENT: &str = "  ";
 /// Formats `text`. Returns `None` if that changes nothing, or the first error of the text.
 ///
 /// All line breaks become the same as the first one.
-pub fn format(text: &str) -> Result<Option<String>, Vec<Diagnostic>> {
+pub(crate) fn format(text: &str) -> Result<Option<String>, Vec<Diagnostic>> {
     let line_break = line_break(text);
     let mut printer = JsonPrinter {
         output: LazyOutput { original: text, same_length: 0, changed: None },

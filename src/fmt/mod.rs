@@ -8,8 +8,8 @@ mod checks;
 mod document;
 mod full;
 mod gap;
-pub mod json;
-pub mod layout;
+pub(crate) mod json;
+pub(crate) mod layout;
 mod markdown;
 mod markers;
 mod pipeline;
@@ -55,7 +55,7 @@ pub enum Formatted {
 impl Formatter {
     /// Formats the `text` of a file of this type. The options apply to Rootform files.
     pub fn format(&mut self, text: &str, file_type: FileType, options: Options) -> Formatted {
-        self.format_in_context(text, &FormatContext::new(file_type, &options.into()))
+        self.format_in_context(text, &FormatContext::new(file_type, &options.style()))
     }
 
     /// Like [`Self::format`], with all settings.

@@ -10,5 +10,4 @@ pub(crate) mod table_checker;
 pub(crate) mod terraform;
 pub(crate) mod terragrunt;
 
-// The released paths of the types of files.
-pub use crate::source::file_types::{ALL, FileType, Form, Language, Semantics, names};
+pub use crate::source::file_types::FileType;

@@ -1,10 +1,10 @@
 //! Reading custom lints, which users define in `*.lint.hcl` files, and reporting errors in them.
 
 use super::level::is_reserved;
-use super::{Level, LintDeclaration, is_error};
-use crate::config::{ConfigError, FILE_NAME, LintFile, LoadedConfig};
+use super::{LintDeclaration, is_error};
+use crate::config::{Config, ConfigError, FILE_NAME, LintFile};
 use crate::db::{Derived, Files, ParsedFile};
-use crate::diagnostic::Diagnostic;
+use crate::diagnostic::{Diagnostic, Level};
 use crate::languages::lint_files::custom::{CustomLint, LintFileReader, normalize_text};
 use crate::languages::lint_files::migrations::{EarlierMigrations, Migration};
 use crate::messages::invalid_label;
@@ -65,7 +65,7 @@ impl Derived for CustomLints {
 
 impl CustomLints {
     /// Returns the cached custom lints of `config`.
-    pub(crate) fn of(config: &LoadedConfig, files: Files<'_>) -> Arc<Self> {
+    pub(crate) fn of(config: &Config, files: Files<'_>) -> Arc<Self> {
         if config.lint_files.is_empty() {
             Arc::default()
         } else {
@@ -74,7 +74,7 @@ impl CustomLints {
     }
 
     /// Reads the custom lints of `config`, without the cache.
-    pub(crate) fn read(config: &LoadedConfig) -> Self {
+    pub(crate) fn read(config: &Config) -> Self {
         let mut lints = Self::default();
         for file in &config.lint_files {
             lints.add_file(file);
@@ -87,12 +87,8 @@ impl CustomLints {
         let LintFile { path, text, is_outside } = file;
         let parsed = ParsedFile::new(Arc::clone(text), FileType::HCL);
 
-        let mut errors: Vec<_> = parsed
-            .diagnostics
-            .iter()
-            .filter(|found| is_error(found))
-            .map(|error| error.text().clone())
-            .collect();
+        let mut errors: Vec<_> =
+            parsed.diagnostics.iter().filter(|found| is_error(found)).cloned().collect();
         if let Some(document) = parsed.valid_document() {
             let source = if *is_outside { LintSource::Hidden } else { LintSource::Shown };
             errors.extend(self.add_document(document, source));

@@ -2,10 +2,8 @@
 
 use super::{Group, WarningKind};
 use crate::config::OptionEntry;
-use crate::diagnostic::full::FullDiagnostic;
-use crate::diagnostic::lint_aliases;
 use crate::diagnostic::refusal::Refusal;
-use crate::diagnostic::{Diagnostic, Severity};
+use crate::diagnostic::{Diagnostic, Severity, lint_aliases};
 use crate::languages::interface::{LintOptions, Options, Pass};
 use crate::lints::CATALOG;
 use crate::source::file_types::Family;
@@ -69,8 +67,6 @@ macro_rules! declare_lint {
             $(passes: &[$(&$pass($check)),+],)?
             ..$crate::lint::LintDeclaration::DEFAULT
         };
-
-        $crate::compat::public_lint!(DECLARATION, [$($reported_for)?], [$($($pass($check)),+)?]);
     };
 }
 
@@ -137,7 +133,7 @@ pub(crate) enum ReportedFor {
 
 /// Kinds of fixes that the diagnostics of a lint can have. Not every diagnostic has one.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum FixKind {
+pub(crate) enum FixKind {
     /// No fixes.
     None,
     /// Safe fixes.
@@ -150,7 +146,7 @@ pub enum FixKind {
 
 impl FixKind {
     /// Returns the name that is shown in tables; empty for none.
-    pub const fn name(self) -> &'static str {
+    pub(crate) const fn name(self) -> &'static str {
         match self {
             Self::None => "",
             Self::Safe => "safe",
@@ -202,6 +198,13 @@ impl LintDeclaration {
         BY_NAME.get(lint_aliases::current_lint_name(name)).copied()
     }
 
+    /// Returns tflint's rules, each with a lint that reports the same problems.
+    pub(crate) fn by_tflint_rule() -> impl Iterator<Item = (&'static str, &'static Self)> {
+        lint_aliases::TFLINT_RULES
+            .iter()
+            .map(|&(rule, lint)| (rule, Self::named(lint).expect(lint)))
+    }
+
     /// Returns the lints that report Rootform's diagnostic `code`, which is in upper case.
     pub(crate) fn with_code(code: &str) -> impl Iterator<Item = &'static Self> {
         CATALOG.iter().copied().filter(move |lint| lint.codes.contains(&code))
@@ -240,7 +243,7 @@ impl LintDeclaration {
     /// its file.
     pub(crate) fn explain_missing_fix(
         &self,
-        diagnostic: &mut FullDiagnostic,
+        diagnostic: &mut Diagnostic,
         obstacle: Option<Refusal>,
     ) {
         if self.fix == FixKind::None || diagnostic.refusal().is_some() {
@@ -273,7 +276,7 @@ impl std::fmt::Debug for LintDeclaration {
 
 /// Checks whether a diagnostic is an error at the default levels.
 pub(crate) fn is_error(diagnostic: &Diagnostic) -> bool {
-    diagnostic.severity() == Severity::Error && is_of_error_lint(diagnostic)
+    diagnostic.severity == Severity::Error && is_of_error_lint(diagnostic)
 }
 
 /// Checks whether the lint of a diagnostic finds errors. Unlike [`is_error`], this includes a diagnostic that is

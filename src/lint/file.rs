@@ -3,7 +3,6 @@
 use super::{Directives, custom, is_syntax_error};
 use crate::db::ParsedFile;
 use crate::diagnostic::Diagnostic;
-use crate::diagnostic::full::FullDiagnostic;
 use crate::fmt::WrapperRules;
 use crate::languages::interface::{
     Analyzer, DocumentPass, EnabledPasses, ExpressionPass, FileReport, Pass, SingleFile, TextPass,
@@ -13,8 +12,7 @@ use crate::schema::find::Subject;
 use crate::source::file_types::{FileType, Language};
 use crate::source::text::BOM;
 use crate::span::Span;
-use crate::syntax::document::PlainText;
-use crate::syntax::document::{Document, is_bodies};
+use crate::syntax::document::{Document, PlainText, is_bodies};
 use crate::syntax::json;
 use crate::syntax::native::Reader;
 use crate::text::contains_rare;
@@ -59,11 +57,11 @@ pub(crate) fn check_file(
 
     // A file with a merge conflict contains two versions at once, so only its syntax errors are kept.
     if file.has_conflict() {
-        report.diagnostics = file.errors().cloned().map(FullDiagnostic::from).collect();
+        report.diagnostics = file.errors().cloned().collect();
     }
 
     if report.diagnostics.iter().any(|diagnostic| is_syntax_error(diagnostic)) {
-        report.diagnostics.iter_mut().for_each(|diagnostic| diagnostic.text_mut().fix_in_words());
+        report.diagnostics.iter_mut().for_each(|diagnostic| diagnostic.fix_in_words());
     }
 
     // This comes last, so that the fix for the mark stays.
@@ -83,9 +81,9 @@ pub(crate) fn collect_directives(file: &ParsedFile, custom_names: &[&'static str
     if file.file_type == FileType::MARKDOWN {
         Directives::markdown(&file.text, custom_names)
     } else if let Some(Reader { tokens, outline }) = &file.native {
-        Directives::native_with(&file.text, tokens, outline, custom_names)
+        Directives::native(&file.text, tokens, outline, custom_names)
     } else if let Some(tree) = &file.json {
-        Directives::json_with(&file.text, tree, custom_names)
+        Directives::json(&file.text, tree, custom_names)
     } else {
         Directives::default()
     }
@@ -113,9 +111,9 @@ fn rejects_byte_order_mark(path: &Path) -> bool {
 }
 
 /// Reports duplicate properties, and a text that is not an object or an array of objects.
-fn check_json(file: &ParsedFile, tree: &json::Document) -> Vec<FullDiagnostic> {
+fn check_json(file: &ParsedFile, tree: &json::Document) -> Vec<Diagnostic> {
     let dialect = file.file_type.json_dialect();
-    let mut diagnostics = json::full_duplicates(&file.text, tree, dialect);
+    let mut diagnostics = json::duplicates(&file.text, tree, dialect);
 
     if dialect == json::Dialect::Hcl && !is_bodies(&tree.value) {
         // In an array, point at the first element that is not an object.
@@ -140,7 +138,6 @@ impl DocumentChecker<'_> {
         let syntax_errors: Vec<Diagnostic> = report
             .diagnostics
             .iter()
-            .map(FullDiagnostic::text)
             .filter(|diagnostic| is_syntax_error(diagnostic))
             .cloned()
             .collect();
@@ -202,7 +199,7 @@ fn check_schema<'a>(
     document: Document<'_>,
     report: &mut FileReport,
 ) -> Option<&'a Path> {
-    let checked = subject.check_with_omissions(document, &mut report.omissions);
+    let checked = subject.check(document, &mut report.omissions);
     report.sensitive = checked.sensitive;
     report.has_schema = checked.has_schema || !checked.diagnostics.is_empty();
     add_schema_diagnostics(&mut report.diagnostics, checked.diagnostics);
@@ -218,8 +215,8 @@ fn check_schema<'a>(
 
 /// Adds the diagnostics of a schema. It detects duplicate attributes more precisely than the syntax
 /// check, so its diagnostic about a duplicate replaces the earlier diagnostic at that span.
-fn add_schema_diagnostics(diagnostics: &mut Vec<FullDiagnostic>, from_schema: Vec<FullDiagnostic>) {
-    let is_duplicate = |diagnostic: &FullDiagnostic| diagnostic.lint == duplicate_attribute::NAME;
+fn add_schema_diagnostics(diagnostics: &mut Vec<Diagnostic>, from_schema: Vec<Diagnostic>) {
+    let is_duplicate = |diagnostic: &Diagnostic| diagnostic.lint == duplicate_attribute::NAME;
     let (mut duplicates, others): (Vec<_>, Vec<_>) =
         from_schema.into_iter().partition(is_duplicate);
 

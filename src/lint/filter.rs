@@ -3,31 +3,24 @@
 
 use super::{Directives, UnusedSuppression};
 use crate::diagnostic::edit::Safety;
-use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::{Assumptions, Diagnostic};
 use crate::messages::{duplicate_attribute, duplicate_object_key};
 use crate::span::Span;
 use foldhash::HashMap;
-use std::borrow::Borrow;
 use std::cell::RefCell;
 use std::collections::BTreeSet;
 
 /// Appends the diagnostics that the check of a unit found in a file to the other `diagnostics` of the file.
-pub(crate) fn add_from_unit<D: Borrow<Diagnostic> + Clone>(
-    diagnostics: &mut Vec<D>,
-    from_unit: &[D],
-) {
+pub(crate) fn add_from_unit(diagnostics: &mut Vec<Diagnostic>, from_unit: &[Diagnostic]) {
     // In JSON, only a schema shows that an object is a block, and so its keys are attributes. A duplicate
     // attribute then replaces the duplicate key at the same span.
     let duplicate_attributes: BTreeSet<Span> = diagnostics
         .iter()
         .chain(from_unit)
-        .map(D::borrow)
         .filter(|diagnostic| diagnostic.lint == duplicate_attribute::NAME)
         .map(|diagnostic| diagnostic.span)
         .collect();
-    diagnostics.retain(|diagnostic| {
-        let Diagnostic { lint, span, .. } = diagnostic.borrow();
+    diagnostics.retain(|Diagnostic { lint, span, .. }| {
         *lint != duplicate_object_key::NAME || !duplicate_attributes.contains(span)
     });
 
@@ -50,7 +43,7 @@ pub(crate) struct ReportFilter<'a> {
 
 impl ReportFilter<'_> {
     /// Returns the diagnostics that are reported, including those of `unused-allow`.
-    pub(crate) fn apply(&self, mut diagnostics: Vec<FullDiagnostic>) -> Vec<FullDiagnostic> {
+    pub(crate) fn apply(&self, mut diagnostics: Vec<Diagnostic>) -> Vec<Diagnostic> {
         // An answer can take a search of all diagnostics, and each unused suppression asks again.
         let answers: RefCell<HashMap<String, bool>> = RefCell::default();
         let has_run = |lint: &str| {
@@ -80,7 +73,7 @@ impl ReportFilter<'_> {
 
     /// Returns the diagnostic for an unused suppression. A hook must not remove a suppression that CI needs, so
     /// the fix is unsafe if other inputs may cause a diagnostic.
-    fn report_unused(&self, mut unused: UnusedSuppression) -> FullDiagnostic {
+    fn report_unused(&self, mut unused: UnusedSuppression) -> Diagnostic {
         if unused.affects_any_lint(self.depends_on_inputs)
             && let Some(fix) = &mut unused.diagnostic.fix
         {

@@ -12,18 +12,18 @@ const ONLY_FILE: usize = 0;
 
 /// A text with fixes applied.
 #[derive(PartialEq, Eq, Debug)]
-pub struct Fixed {
+pub(crate) struct Fixed {
     /// The new text.
-    pub text: String,
+    pub(crate) text: String,
     /// The number of fixes of each lint, by their safety.
-    pub lints: BTreeMap<(&'static str, Safety), usize>,
+    pub(crate) lints: BTreeMap<(&'static str, Safety), usize>,
 }
 
 /// Applies the fixes of `diagnostics` that do not overlap, the enclosing ones first. Others have to
 /// wait until the new text has been checked. Returns `None` if there is nothing to apply.
 ///
 /// Only safe fixes are applied, unless `allowed` is [`Safety::Unsafe`].
-pub fn apply_fixes<'d>(
+pub(crate) fn apply_fixes<'d>(
     text: &str,
     diagnostics: impl IntoIterator<Item = &'d Diagnostic>,
     allowed: Safety,

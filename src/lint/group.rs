@@ -1,10 +1,10 @@
 //! Groups of lints, with their default levels.
 
-use super::Level;
+use crate::diagnostic::Level;
 
 /// Group of lints that share a purpose and a default level.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-pub enum Group {
+pub(crate) enum Group {
     /// Errors that make a file invalid.
     Correctness,
     /// Differences from the schema of a file.
@@ -23,7 +23,7 @@ pub enum Group {
 
 impl Group {
     /// All groups, in the order in which they are listed.
-    pub const ALL: [Self; 7] = [
+    pub(crate) const ALL: [Self; 7] = [
         Self::Correctness,
         Self::Schema,
         Self::Suspicious,
@@ -34,7 +34,7 @@ impl Group {
     ];
 
     /// Returns the name, as in `allow(NAME)`.
-    pub const fn name(self) -> &'static str {
+    pub(crate) const fn name(self) -> &'static str {
         match self {
             Self::Correctness => "correctness",
             Self::Schema => "schema",
@@ -47,12 +47,12 @@ impl Group {
     }
 
     /// Returns the group with this name.
-    pub fn from_name(name: &str) -> Option<Self> {
+    pub(crate) fn from_name(name: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|group| group.name() == name)
     }
 
     /// Returns the default level of its lints.
-    pub const fn default_level(self) -> Level {
+    pub(crate) const fn default_level(self) -> Level {
         match self {
             Self::Correctness | Self::Schema => Level::Deny,
             Self::Suspicious | Self::Deprecated | Self::Limits | Self::Style => Level::Warn,
@@ -61,7 +61,7 @@ impl Group {
     }
 
     /// Returns a short description, as editors show it.
-    pub const fn about(self) -> &'static str {
+    pub(crate) const fn about(self) -> &'static str {
         match self {
             Self::Correctness => "errors that make a file invalid",
             Self::Schema => "differences from the schema of a file",

@@ -4,9 +4,7 @@
 //! lints of the group `style`. The lints with a *fixed level*, such as `syntax-error`, always stay errors.
 
 use super::{Group, LintDeclaration, MISTAKES, WarningKind};
-use crate::diagnostic::full::FullDiagnostic;
-use crate::diagnostic::lint_aliases;
-use crate::diagnostic::{Diagnostic, Level, Severity};
+use crate::diagnostic::{Diagnostic, Level, Severity, lint_aliases};
 use crate::languages::lint_files::custom::CustomLint;
 use crate::lints;
 use std::fmt;
@@ -21,7 +19,7 @@ pub(super) const WARNINGS: &str = "warnings";
 const SPECIAL_GROUPS: [&str; 3] = [MISTAKES, WARNINGS, ALL_LINTS];
 
 /// Returns every name that can be given a level: lints, groups, `mistakes`, `warnings` and `all`.
-pub fn known_names() -> impl Iterator<Item = &'static str> {
+pub(crate) fn known_names() -> impl Iterator<Item = &'static str> {
     let lints = lints::CATALOG.iter().map(|lint| lint.name);
     lints.chain(Group::ALL.map(Group::name)).chain(SPECIAL_GROUPS)
 }
@@ -53,7 +51,7 @@ pub(super) fn refers_to(setting: &str, name: &str) -> bool {
 
 /// Reason why a level cannot be set.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum LevelError {
+pub(crate) enum LevelError {
     /// There is no lint or group with this name.
     Unknown(String),
     /// The level of this lint is always deny.
@@ -73,7 +71,7 @@ impl std::error::Error for LevelError {}
 
 /// The level of every lint.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Levels {
+pub(crate) struct Levels {
     /// The levels of the built-in lints, in the order of [`lints::ALL`].
     built_in: Vec<BuiltInLevels>,
     custom: Vec<CustomLevel>,
@@ -149,7 +147,7 @@ impl Levels {
     }
 
     /// Applies `settings` in order to the defaults.
-    pub fn resolve<'a>(
+    pub(crate) fn resolve<'a>(
         settings: impl IntoIterator<Item = (&'a str, Level)>,
     ) -> Result<Self, LevelError> {
         let mut levels = Self::default();
@@ -163,7 +161,7 @@ impl Levels {
     /// (`warnings`), or of `all`.
     ///
     /// Lints with a fixed level are skipped, but it is an error to lower such a lint by its own name.
-    pub fn set(&mut self, name: &str, level: Level) -> Result<(), LevelError> {
+    pub(crate) fn set(&mut self, name: &str, level: Level) -> Result<(), LevelError> {
         if let Some(lint) = LintDeclaration::named(name)
             && lint.fixed_level
         {
@@ -247,7 +245,7 @@ impl Levels {
 
     /// Returns the level of the lint `name`. An unknown lint has the level deny, so that no
     /// diagnostic is lost.
-    pub fn level(&self, name: &str) -> Level {
+    pub(crate) fn level(&self, name: &str) -> Level {
         match LintDeclaration::position(name) {
             Some(position) => self.built_in[position].of_lint(lints::CATALOG[position]),
             None => self.custom_level(name).unwrap_or(Level::Deny),
@@ -261,25 +259,15 @@ impl Levels {
 
     /// Returns the level of a diagnostic, which is usually the level of its lint. For a
     /// [warning](Diagnostic::warning) it is at most warn, unless the level of the lint or of `mistakes` was set.
-    pub fn of(&self, diagnostic: &Diagnostic) -> Level {
-        let may_be_mistake = true;
-        self.level_of(diagnostic, may_be_mistake)
-    }
-
-    /// Like [`Self::of`], but knows that a harmless or unconfirmed warning is not a likely mistake.
-    pub(crate) fn of_full(&self, diagnostic: &FullDiagnostic) -> Level {
-        self.level_of(diagnostic, diagnostic.may_be_mistake())
-    }
-
-    fn level_of(&self, diagnostic: &Diagnostic, may_be_mistake: bool) -> Level {
+    pub(crate) fn of(&self, diagnostic: &Diagnostic) -> Level {
         let Some(position) = LintDeclaration::position(diagnostic.lint) else {
             return self.level(diagnostic.lint);
         };
         let (lint, levels) = (lints::CATALOG[position], self.built_in[position]);
 
-        match (diagnostic.severity(), levels.mistakes) {
+        match (diagnostic.severity, levels.mistakes) {
             (Severity::Error, _) => levels.of_lint(lint),
-            (Severity::Warning, Some(mistakes)) if may_be_mistake => mistakes,
+            (Severity::Warning, Some(mistakes)) if diagnostic.may_be_mistake() => mistakes,
             (Severity::Warning, _) => levels.warnings,
         }
     }

@@ -2,7 +2,7 @@
 //! level `mistakes`, the terminal, and `rf explain mistakes` share.
 
 use super::{Group, LintDeclaration, is_error};
-use crate::diagnostic::full::FullDiagnostic;
+use crate::diagnostic::Diagnostic;
 
 /// The name that sets the level of all likely mistakes.
 pub(crate) const MISTAKES: &str = "mistakes";
@@ -19,7 +19,7 @@ pub(crate) enum WarningKind {
 }
 
 impl WarningKind {
-    /// Returns the kind of a lint's warnings, apart from the [harmless](FullDiagnostic::harmless) ones.
+    /// Returns the kind of a lint's warnings, apart from the [harmless](Diagnostic::harmless) ones.
     pub(crate) fn of_lint(lint: &LintDeclaration) -> Self {
         lint.warning_kind.unwrap_or(match lint.group {
             Group::Style | Group::Deprecated | Group::Pedantic => Self::LowPriority,
@@ -30,7 +30,7 @@ impl WarningKind {
 }
 
 /// Checks whether a diagnostic is a likely mistake, whatever its level. Custom lints never report one.
-pub(crate) fn is_likely_mistake(diagnostic: &FullDiagnostic) -> bool {
+pub(crate) fn is_likely_mistake(diagnostic: &Diagnostic) -> bool {
     let lint = LintDeclaration::named(diagnostic.lint);
     lint.is_some_and(|lint| WarningKind::of_lint(lint) == WarningKind::LikelyMistake)
         && diagnostic.may_be_mistake()

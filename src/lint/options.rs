@@ -16,7 +16,7 @@ use std::path::Path;
 
 impl Options {
     /// Returns the options in `config`, which must be valid, for the file at the absolute `path`.
-    pub fn of(config: &Config, path: &Path) -> Self {
+    pub(crate) fn of(config: &Config, path: &Path) -> Self {
         let mut options = Self::default();
         if config.all_lints().all(|setting| setting.options.is_empty()) {
             return options;
@@ -35,7 +35,7 @@ impl Options {
 }
 
 /// Reports options in `config` that do not exist or have an invalid value.
-pub fn check_options(config: &Config) -> Vec<ConfigError> {
+pub(crate) fn check_options(config: &Config) -> Vec<ConfigError> {
     let mut errors = Vec::new();
     for name in known_names().chain(lint_aliases::accepted_aliases()) {
         let options = LintDeclaration::named(name).into_iter().flat_map(|lint| lint.options);
@@ -99,13 +99,10 @@ fn find_entry<'a>(lint: &'a LintDeclaration, name: &str) -> Option<&'a OptionEnt
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    fn config(text: &str) -> Config {
-        Config::parse(Path::new("rf-lint.toml"), Path::new("/r"), text).expect("it can be read")
-    }
+    use crate::config::tests::parse_valid;
 
     fn percent(text: &str, path: &str) -> i64 {
-        let config = config(text);
+        let config = parse_valid(text);
         assert!(check_options(&config).is_empty(), "{text}");
         let options = Options::of(&config, Path::new(path));
         LintDeclaration::named("near-limit").unwrap().options_in(&options).integer("percent")
@@ -113,12 +110,12 @@ mod tests {
 
     #[test]
     fn unset_options_have_their_default() {
-        assert_eq!(percent("", "/r/a.rf.hcl"), 80);
-        assert_eq!(percent("lints.near-limit = \"deny\"", "/r/a.rf.hcl"), 80);
+        assert_eq!(percent("", "/project/a.rf.hcl"), 80);
+        assert_eq!(percent("lints.near-limit = \"deny\"", "/project/a.rf.hcl"), 80);
         let text = "lints.near-limit = { percent = 90 }\n\
                     [[overrides]]\nfiles = [\"x/**\"]\nlints = { near-limit = { percent = 50 } }\n";
-        assert_eq!(percent(text, "/r/a.rf.hcl"), 90);
-        assert_eq!(percent(text, "/r/x/a.rf.hcl"), 50);
+        assert_eq!(percent(text, "/project/a.rf.hcl"), 90);
+        assert_eq!(percent(text, "/project/x/a.rf.hcl"), 50);
     }
 
     #[test]
@@ -137,7 +134,7 @@ mod tests {
             ("byte-order-mark = { percent = 1 }", "unknown option `percent` for `byte-order-mark`"),
             ("style = { level = \"warn\", percent = 1 }", "unknown option `percent` for `style`"),
         ] {
-            let errors = check_options(&config(&format!("[lints]\n{text}\n")));
+            let errors = check_options(&parse_valid(&format!("[lints]\n{text}\n")));
             let messages: Vec<_> = errors.iter().map(|error| error.message.as_str()).collect();
             assert_eq!(messages, [message], "{text}");
         }

@@ -1,7 +1,8 @@
 //! The lint options of the command line, which apply after the configuration.
 
-use super::{Level, LevelError, Levels, LintDeclaration, LintSet, Selection};
+use super::{LevelError, Levels, LintDeclaration, LintSet, Selection};
 use crate::config::Config;
+use crate::diagnostic::Level;
 use crate::languages::lint_files::custom::CustomLint;
 use crate::lints::unused_allow;
 use std::path::Path;
@@ -9,7 +10,7 @@ use std::sync::Arc;
 
 /// Lint options of the command line.
 #[derive(Clone, Default, Debug)]
-pub struct LintOverrides {
+pub(crate) struct LintOverrides {
     /// The names of lints or groups with their levels, in the order in which they apply.
     levels: Vec<(String, Level)>,
     selection: Selection,
@@ -20,19 +21,14 @@ pub struct LintOverrides {
 }
 
 impl LintOverrides {
-    /// Creates the options from levels, in the order in which they apply, and the selected lints.
-    pub fn new(levels: Vec<(String, Level)>, selection: Selection) -> Result<Self, LevelError> {
-        Levels::resolve(levels.iter().map(|(name, level)| (name.as_str(), *level)))?;
-        Ok(Self { levels, selection, ..Self::default() })
-    }
-
-    /// Like [`Self::new`], but accepts unknown names, because they may refer to custom lints.
-    pub(crate) fn with_custom(
+    /// Creates the options from `levels`, in the order in which they apply, and the selected lints. Accepts unknown
+    /// names, because they may refer to custom lints.
+    pub(crate) fn new(
         levels: Vec<(String, Level)>,
         select: Vec<String>,
         ignore: Vec<String>,
     ) -> Result<Self, LevelError> {
-        let selection = Selection::ignoring_unknown(&select, &ignore)?;
+        let selection = Selection::new(&select, &ignore)?;
 
         let built_in = levels.iter().filter(|(name, _)| LintDeclaration::named(name).is_some());
         Levels::resolve(built_in.map(|(name, level)| (name.as_str(), *level)))?;
@@ -90,7 +86,7 @@ impl LintOverrides {
         }
 
         let without_select = Self {
-            selection: Selection::ignoring_unknown(&[], &self.ignore).unwrap_or_default(),
+            selection: Selection::new(&[], &self.ignore).unwrap_or_default(),
             ..self.clone()
         };
         let built_in_names =
@@ -105,7 +101,7 @@ impl LintOverrides {
 
     /// Checks whether `--ignore` names the built-in lint, or its group.
     pub(super) fn ignores(&self, name: &str) -> bool {
-        Selection::ignoring_unknown(&[], &self.ignore).is_ok_and(|rest| !rest.lints().has(name))
+        Selection::new(&[], &self.ignore).is_ok_and(|rest| !rest.lints().has(name))
     }
 
     /// Checks whether `--select` and `--ignore` let the custom lint with this name run.

@@ -11,8 +11,8 @@
 //! show that its replacement has the right value. Conversely, a fix that would leave `((a || b))` loses one pair.
 
 use super::LintDeclaration;
+use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, apply};
-use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::refusal::Refusal;
 use crate::semantic::condition::exact_span;
 use crate::span::Span;
@@ -40,7 +40,7 @@ impl ParenthesisCheck {
     /// fix needs them, and withholds it if they do not help. Most fixes are settled without calling `parse`.
     pub(crate) fn run<'t>(
         &mut self,
-        diagnostic: &mut FullDiagnostic,
+        diagnostic: &mut Diagnostic,
         text: &str,
         parse: impl FnOnce() -> Option<Document<'t>>,
     ) {
@@ -86,13 +86,13 @@ impl ParenthesisCheck {
         match FixContext::around(code, document).separate(&fix.edits, target.span) {
             Separation::Unneeded => {
                 if let Some(edit) = without_surplus_parentheses(text, target.span, &fix.edits)
-                    && let Some(fix) = &mut diagnostic.text_mut().fix
+                    && let Some(fix) = &mut diagnostic.fix
                 {
                     fix.edits = vec![edit];
                 }
             }
             Separation::Parenthesized(edits) => {
-                if let Some(fix) = &mut diagnostic.text_mut().fix {
+                if let Some(fix) = &mut diagnostic.fix {
                     fix.edits = edits;
                 }
             }

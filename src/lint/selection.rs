@@ -4,14 +4,14 @@
 //! with a *fixed level*, such as `syntax-error`, always run. All other lints are *optional*.
 
 use super::level::ALL_LINTS;
-use super::{Group, Level, LevelError, Levels, LintDeclaration, LintSet};
-use crate::diagnostic::lint_aliases;
+use super::{Group, LevelError, Levels, LintDeclaration, LintSet};
+use crate::diagnostic::{Level, lint_aliases};
 use crate::languages::lint_files::custom::CustomLint;
 use crate::lints;
 
 /// The lints to run. The default is all.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
-pub struct Selection {
+pub(crate) struct Selection {
     /// The built-in lints that run.
     lints: LintSet,
     /// Whether `--select` was given.
@@ -22,24 +22,11 @@ pub struct Selection {
 
 impl Selection {
     /// Selects the lints in `select`, or all if it is empty, except for those in `ignore`. A name
-    /// refers to a lint, a group, or `all`.
+    /// refers to a lint, a group, or `all`. Unknown names have no effect.
     ///
     /// Lints with a fixed level are always run. Without them, a file with syntax errors would seem
     /// to have no problems.
-    pub fn new(select: &[String], ignore: &[String]) -> Result<Self, LevelError> {
-        let selection = Self::ignoring_unknown(select, ignore)?;
-
-        match select.iter().chain(ignore).find(|name| !Self::is_known(name)) {
-            Some(name) => Err(LevelError::Unknown(name.clone())),
-            None => Ok(selection),
-        }
-    }
-
-    /// Like [`Self::new`], but unknown names have no effect.
-    pub(super) fn ignoring_unknown(
-        select: &[String],
-        ignore: &[String],
-    ) -> Result<Self, LevelError> {
+    pub(super) fn new(select: &[String], ignore: &[String]) -> Result<Self, LevelError> {
         let is_explicit = !select.is_empty();
         let mut selection = Self { is_explicit, excludes_custom: is_explicit, ..Self::default() };
         if is_explicit {
@@ -82,12 +69,6 @@ impl Selection {
             || LintDeclaration::named(name).is_some()
     }
 
-    /// Returns every name that can be selected or ignored.
-    pub fn known_names() -> impl Iterator<Item = &'static str> {
-        let lints = lints::CATALOG.iter().map(|lint| lint.name);
-        lints.chain(Group::ALL.map(Group::name)).chain([ALL_LINTS])
-    }
-
     /// Returns the lints that are run.
     pub(crate) const fn lints(&self) -> LintSet {
         self.lints
@@ -105,7 +86,7 @@ impl Selection {
 
     /// Raises the selected lints from allow to warn, if `--select` was given. Otherwise their
     /// diagnostics would not be reported.
-    pub fn raise(&self, levels: &mut Levels) {
+    pub(crate) fn raise(&self, levels: &mut Levels) {
         if !self.is_explicit {
             return;
         }
@@ -166,13 +147,6 @@ mod tests {
     fn groups_can_be_selected_and_ignored() {
         let without = run(&["style"], &["byte-order-mark"]).unwrap();
         assert!(without.contains(&"mixed-line-endings") && !without.contains(&"byte-order-mark"));
-    }
-
-    #[test]
-    fn unknown_names_are_rejected() {
-        for (select, ignore) in [(&["warnings"][..], &[][..]), (&[], &["bom"])] {
-            assert!(matches!(run(select, ignore), Err(LevelError::Unknown(_))));
-        }
     }
 
     #[test]

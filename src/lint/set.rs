@@ -8,7 +8,7 @@ use std::any::Any;
 
 /// A set of lints, with one bit for each, in the order of [`lints::ALL`].
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct LintSet([u64; WORDS]);
+pub(crate) struct LintSet([u64; WORDS]);
 
 const WORD_BITS: usize = u64::BITS as usize;
 const WORDS: usize = lints::COUNT.div_ceil(WORD_BITS);
@@ -21,10 +21,10 @@ impl Default for LintSet {
 
 impl LintSet {
     /// Every lint.
-    pub const ALL: Self = Self([u64::MAX; WORDS]);
+    pub(crate) const ALL: Self = Self([u64::MAX; WORDS]);
 
     /// No lint.
-    pub const NONE: Self = Self([0; WORDS]);
+    pub(crate) const NONE: Self = Self([0; WORDS]);
 
     /// Returns the set of lints for which `is_wanted` returns `true`.
     pub(crate) fn matching(is_wanted: impl Fn(&LintDeclaration) -> bool) -> Self {
@@ -39,7 +39,7 @@ impl LintSet {
 
     /// Returns the union of both sets.
     #[must_use]
-    pub const fn or(mut self, other: Self) -> Self {
+    pub(crate) const fn or(mut self, other: Self) -> Self {
         // A `const fn` cannot have a `for` loop.
         let mut word = 0;
         while word < WORDS {

@@ -6,11 +6,10 @@
 
 use super::custom::CustomLints;
 use super::level::{WARNINGS, refers_to};
-use super::{Level, Levels, LintSet, MISTAKES, check_options, is_likely_mistake, known_names};
-use crate::config::{Config, ConfigError, FILE_NAME, LoadedConfig};
+use super::{Levels, LintSet, MISTAKES, check_options, is_likely_mistake, known_names};
+use crate::config::{Config, ConfigError, FILE_NAME};
 use crate::db::{Derived, Files, GLOBAL_KEY};
-use crate::diagnostic::full::FullDiagnostic;
-use crate::diagnostic::lint_aliases;
+use crate::diagnostic::{Diagnostic, Level, lint_aliases};
 use crate::languages::interface::{CountsErrors, EnabledPasses, Options};
 use crate::languages::lint_files::custom::CustomLint;
 use crate::lints;
@@ -18,7 +17,7 @@ use crate::source::path::in_current_directory;
 use std::path::Path;
 use std::sync::Arc;
 
-pub use super::overrides::LintOverrides;
+use super::overrides::LintOverrides;
 
 /// The lint settings of a file.
 pub(crate) struct FileLintSettings {
@@ -78,7 +77,7 @@ impl FileLintSettings {
     }
 
     /// Checks whether the configuration allows the fix of a diagnostic at `level`.
-    pub(crate) fn allows_fix(&self, diagnostic: &FullDiagnostic, level: Level) -> bool {
+    pub(crate) fn allows_fix(&self, diagnostic: &Diagnostic, level: Level) -> bool {
         let last_entry = self.fix_entries.iter().rfind(|entry| match entry.name.as_str() {
             WARNINGS => level == Level::Warn,
             MISTAKES if self.levels.name_refers_to_mistakes() => is_likely_mistake(diagnostic),
@@ -155,7 +154,7 @@ fn fix_entries(config: &Config, path: &Path) -> Vec<FixEntry> {
 }
 
 /// Returns errors in a configuration about unknown or invalid lints.
-pub(crate) fn check_config(config: &LoadedConfig) -> Vec<ConfigError> {
+pub(crate) fn check_config(config: &Config) -> Vec<ConfigError> {
     let custom = CustomLints::read(config);
     if !custom.errors.is_empty() {
         return custom.errors;

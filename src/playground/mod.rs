@@ -9,7 +9,9 @@ use crate::config::ConfigError;
 use crate::diagnostic::edit::Safety;
 use crate::diagnostic::{Diagnostic, Level};
 use crate::lint::LintDeclaration;
-use crate::project::{FileDiagnostics, FormatMode, FormatOutcome, Project, RunOptions};
+use crate::project::{
+    FileDiagnostics, FormatFailure, FormatMode, FormatOutcome, Overrides, Project, SkippedFile,
+};
 use crate::sort;
 use crate::text::PathText;
 use offsets::Utf16Offsets;
@@ -20,7 +22,7 @@ use std::path::{Path, PathBuf};
 /// Checks the files of a request, and carries out its action.
 fn answer(request: &PlaygroundRequest) -> PlaygroundAnswer {
     let texts: Vec<_> = request.files.iter().map(|file| (file.name.clone(), &*file.text)).collect();
-    let mut project = match Project::in_directory(&texts, RunOptions::default()) {
+    let mut project = match Project::in_directory(&texts, Overrides::default()) {
         Ok(project) => project,
         Err(errors) => {
             return PlaygroundAnswer {
@@ -77,11 +79,10 @@ fn format_diff(file: &Path, outcomes: &[FormatOutcome]) -> Option<String> {
                 let diff = TextDiff::from_lines(&change.before.text, &change.after.text);
                 return Some(diff.unified_diff().to_string());
             }
-            FormatOutcome::Invalid { path, .. }
-            | FormatOutcome::Skipped(path, _)
-            | FormatOutcome::Rejected(path, _)
-                if path == file =>
-            {
+            FormatOutcome::Skipped(SkippedFile { path, .. })
+            | FormatOutcome::Failed(
+                FormatFailure::Invalid { path, .. } | FormatFailure::Rejected(path, _),
+            ) if path == file => {
                 return None;
             }
             _ => {}

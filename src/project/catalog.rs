@@ -2,11 +2,11 @@
 
 pub(crate) use crate::languages::lint_files::custom::CustomLint;
 
-use super::{Project, RunOptions};
-use crate::config::{ConfigError, FILE_NAME, LoadedConfig};
+use super::{Overrides, Project};
+use crate::config::{Config, ConfigError, FILE_NAME};
+use crate::lint::LintDeclaration;
 use crate::lint::custom::CustomLints;
-use crate::lint::{LintDeclaration, Scope};
-use crate::lints::{ALL, CATALOG};
+use crate::lints::CATALOG;
 use crate::source::file_types::Family;
 use crate::text::on_one_line;
 use serde::Serialize;
@@ -16,7 +16,7 @@ use std::sync::Arc;
 impl Project {
     /// Returns the custom lints of the current directory, or the errors in its configuration.
     pub(crate) fn custom_lints_here(
-        options: RunOptions,
+        options: Overrides,
     ) -> Result<Vec<Arc<CustomLint>>, Vec<ConfigError>> {
         let project = Self::empty(&[], options);
         let lints = project.custom_lints_of(Path::new(FILE_NAME));
@@ -26,7 +26,7 @@ impl Project {
 
     /// Returns the custom lints of the configuration of the file at `path`.
     pub(crate) fn custom_lints_of(&self, path: &Path) -> Vec<Arc<CustomLint>> {
-        self.custom_lints_in(&self.workspace.finder.loaded_for_file(path))
+        self.custom_lints_in(&self.workspace.finder.for_file(path))
     }
 
     /// Returns the custom lints of all configurations of the files. A name can occur several times.
@@ -35,7 +35,7 @@ impl Project {
         configs.iter().flat_map(|config| self.custom_lints_in(config)).collect()
     }
 
-    fn custom_lints_in(&self, config: &LoadedConfig) -> Vec<Arc<CustomLint>> {
+    fn custom_lints_in(&self, config: &Config) -> Vec<Arc<CustomLint>> {
         CustomLints::of(config, self.workspace.files()).lints.clone()
     }
 }
@@ -47,7 +47,8 @@ pub(crate) struct LintRow<'a> {
     pub(crate) group: &'a str,
     pub(crate) level: &'a str,
     codes: &'a [&'a str],
-    scope: &'a str,
+    /// The `languages` in one string.
+    scope: String,
     /// The languages in which it reports something.
     pub(crate) languages: Vec<&'a str>,
     pub(crate) fix: &'a str,
@@ -61,9 +62,9 @@ pub(crate) fn lint_rows<'a>(
     language: Option<&str>,
 ) -> Vec<LintRow<'a>> {
     let mut rows = Vec::new();
-    for (lint, public) in CATALOG.iter().zip(ALL) {
+    for lint in CATALOG {
         if language.is_none_or(|name| lint.languages.iter().any(|family| family.includes(name))) {
-            rows.push(LintRow::built_in(lint, public.scope));
+            rows.push(LintRow::built_in(lint));
         }
     }
 
@@ -80,21 +81,22 @@ pub(crate) fn lint_rows<'a>(
 }
 
 impl<'a> LintRow<'a> {
-    fn built_in(lint: &'a LintDeclaration, scope: Scope) -> Self {
+    fn built_in(lint: &'a LintDeclaration) -> Self {
+        let languages: Vec<_> = lint.languages.iter().map(|language| language.name()).collect();
         Self {
             name: lint.name,
             group: lint.group.name(),
             level: lint.group.default_level().name(),
             codes: lint.codes,
-            scope: scope.name(),
-            languages: lint.languages.iter().map(|language| language.name()).collect(),
+            scope: languages.join(", "),
+            languages,
             fix: lint.fix.name(),
             summary: lint.summary.to_owned(),
         }
     }
 
     fn custom(lint: &'a CustomLint) -> Self {
-        let languages = match &lint.languages {
+        let languages: Vec<_> = match &lint.languages {
             Some(names) => names.iter().map(String::as_str).collect(),
             None => vec![Family::All.name()],
         };
@@ -103,7 +105,7 @@ impl<'a> LintRow<'a> {
             group: CustomLint::GROUP,
             level: lint.level.name(),
             codes: &[],
-            scope: Scope::All.name(),
+            scope: languages.join(", "),
             languages,
             fix: "",
             summary: on_one_line(lint.message.clone()),

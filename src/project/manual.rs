@@ -1,6 +1,6 @@
 //! The pages that `rf explain` prints for built-in lints, groups and diagnostic codes.
 
-use super::discovery_error::CODE_PAGES;
+use super::discovery::error::CODE_PAGES;
 use crate::diagnostic::lint_aliases;
 use crate::languages::rootform::run_time_codes;
 use crate::lint::{Group, LintDeclaration, WarningKind};

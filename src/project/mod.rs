@@ -1,9 +1,7 @@
-//! The engine that the command line and editors share.
+//! Checking, fixing, and formatting a set of files.
 //!
-//! A [`Project`] finds the requested files ([`discover`]), checks each of them with its unit, and
-//! applies fixes in memory until none remains. Unsaved texts are used everywhere.
-//!
-//! A unit is a set of files that are checked together, such as a Terraform module or a Rootform source root.
+//! A [`Project`] finds the requested files, and checks each of them with its *unit*: the files that belong together,
+//! like a Terraform module or a Rootform source root. The command line and the language server are built on it.
 
 // The layers, from bottom to top. They are private, so this is not a doc comment.
 //
@@ -31,6 +29,7 @@
 // | `check` | Schedules the checks of all files |
 // | `format` | Formats all files, for `rf fmt` |
 // | `diagnostics` | Decides what is reported: applies suppressions and levels, reads and writes the baseline, and lists what wasn't checked |
+// | `report` | Prints the diagnostics, for users of the library |
 // | `fix` | Applies fixes, makes sure that they cause no errors, and writes the files |
 // | `open` | Opens a project from paths, texts, or standard input |
 // | `editor` | Answers the language server |
@@ -64,9 +63,10 @@ mod not_hcl;
 mod open;
 mod options;
 mod pinned;
+mod report;
 mod results;
 pub(crate) mod rootform;
-pub mod schemas;
+pub(crate) mod schemas;
 mod secrets;
 mod settings;
 mod stored_baseline;
@@ -75,30 +75,26 @@ pub(crate) mod terraform;
 mod tests;
 mod threads;
 
-pub use crate::lint::settings::LintOverrides;
-pub(crate) use crate::schema::find::SchemaFailure;
+pub use crate::config::ConfigError;
+pub use crate::schema::find::SchemaFailure;
+pub use crate::source::atomic_write::ReplaceError;
 pub(crate) use diagnostics::baseline::BaselineChanges;
 pub(crate) use diagnostics::copied_files::CopiedFileHint;
 pub(crate) use discovery::UncheckedReason;
 pub use discovery::error::Problem;
-pub use discovery::{discover, error as discovery_error};
-pub use editor::FileOccurrences;
+pub(crate) use editor::FileOccurrences;
 pub(crate) use editor::{CausedDiagnostic, FileEdits};
 pub use file::FileDiagnostics;
+pub use file::SkippedFile;
 pub use file::change::{Change, Text};
-pub(crate) use file::{FullDiagnostics, SkippedFile};
 pub use fix::Fixes;
-pub(crate) use format::{FormatFailure, FormatResult};
-pub use format::{FormatMode, FormatOutcome};
+pub use format::{FormatFailure, FormatMode, FormatOutcome};
 pub use options::Overrides;
-pub(crate) use options::RunOptions;
-pub use rootform::migrate::{Conflict, Migrated, Migration};
+pub(crate) use rootform::migrate::{Conflict, Migrated};
 pub(crate) use secrets::secrets_in_configuration;
 pub(crate) use settings::FileSettings;
 
-use crate::config::ConfigError;
 use crate::db::{STACK_SIZE, Storage, Workspace, parent};
-use crate::syntax::other_format::OtherFormat;
 use affected::ChangeIndex;
 use diagnostics::baseline::Baselines;
 use discovery::RunScope;
@@ -128,7 +124,7 @@ pub struct Project {
 
 impl Project {
     /// Sets the text of the file at `path`; `None` restores the file on the disk.
-    pub fn set_text(&mut self, path: &Path, text: Option<&str>) {
+    pub(crate) fn set_text(&mut self, path: &Path, text: Option<&str>) {
         self.set_document(path, text);
         self.mark_outdated_files();
     }
@@ -193,12 +189,12 @@ impl Project {
     }
 
     /// Returns the text that was set for the file at `path`.
-    pub fn text(&self, path: &Path) -> Option<Arc<str>> {
+    pub(crate) fn text(&self, path: &Path) -> Option<Arc<str>> {
         self.workspace.documents.get(path)
     }
 
     /// Returns the paths of the requested files.
-    pub fn paths(&self) -> impl Iterator<Item = &Path> {
+    pub(crate) fn paths(&self) -> impl Iterator<Item = &Path> {
         self.files.requested().map(|file| &*file.entry.path)
     }
 
@@ -217,19 +213,15 @@ impl Project {
         &self.files.problems
     }
 
-    /// Returns the requested files that are named like HCL but are written in another format. They
-    /// are detected by [`Project::check`].
-    pub fn other_formats(&self) -> impl Iterator<Item = (&Path, OtherFormat)> {
-        self.files.requested().filter_map(|file| match file.state {
-            CheckState::Skipped(skip, _) => {
-                Some((&*file.entry.path, not_hcl::closest_format(skip.cause)))
-            }
-            _ => None,
-        })
+    /// Returns the requested files that the last check has skipped, like templates.
+    pub(crate) fn skipped_paths(&self) -> impl Iterator<Item = &Path> {
+        let skipped =
+            self.files.requested().filter(|file| matches!(file.state, CheckState::Skipped(..)));
+        skipped.map(|file| &*file.entry.path)
     }
 
     /// Returns other files of the units that could not be read.
-    pub fn root_problems(&self) -> &[Problem] {
+    pub(crate) fn root_problems(&self) -> &[Problem] {
         &self.files.root_problems
     }
 
@@ -275,8 +267,8 @@ impl Project {
 
     /// Returns what has hidden files from a search that found none. This searches again, without the ignore files.
     pub(crate) fn why_empty(&self) -> impl Iterator<Item = UncheckedReason> {
-        let has_ignored_files = !self.scope.options.overrides.no_ignore
-            && self.scope.has_files_with_ignored(&self.workspace);
+        let has_ignored_files =
+            !self.scope.options.no_ignore && self.scope.has_files_with_ignored(&self.workspace);
         let reasons = [
             self.files.has_excluded_paths.then_some(UncheckedReason::Excluded),
             self.files.has_disabled_language.then_some(UncheckedReason::DisabledLanguage),
@@ -291,7 +283,7 @@ impl Project {
     }
 
     /// Returns the counter of processed files, for showing progress.
-    pub fn progress(&self) -> Arc<AtomicU64> {
+    pub(crate) fn progress(&self) -> Arc<AtomicU64> {
         Arc::clone(&self.threads.progress)
     }
 
@@ -321,7 +313,7 @@ impl Project {
 }
 
 /// Standard input as a file of a run.
-pub enum Stdin {
+pub(crate) enum Stdin {
     /// A project with the text as its only file.
     Project(Box<Project>),
     /// The text, if the configuration excludes its path.
@@ -329,7 +321,7 @@ pub enum Stdin {
 }
 
 /// Reason why a project cannot be opened.
-pub enum OpenError {
+pub(crate) enum OpenError {
     /// The configuration has errors.
     Config(Vec<ConfigError>),
     /// A file or standard input cannot be read.

@@ -3,18 +3,19 @@
 use super::affected::RunChange;
 use super::diagnostics::baseline::Baselines;
 use super::discovery::unrelated::is_foreign_json;
-use super::discovery::{PathFilter, RunScope, UncheckedReason, discover, is_unrelated};
+use super::discovery::{PathFilter, RunScope, UncheckedReason, is_unrelated};
 use super::file::config_errors;
 use super::file::list::FileList;
 use super::fix::write::WriteGroups;
 use super::threads::Threads;
-use super::{OpenError, Overrides, Problem, Project, RunOptions, Stdin};
+use super::{OpenError, Overrides, Problem, Project, Stdin};
 use crate::config::{self, ConfigChoice, ConfigError, ConfigFinder};
 use crate::db::{Storage, Workspace, parent};
 use crate::languages::terraform::model::copies::{SourceMap, SourceMapFlags};
 use crate::schema::find::Schemas;
 use crate::sort;
 use crate::source::file_types::{PLAIN_STDIN, Semantics, UNNAMED, is_template, name_of_stdin};
+use crate::source::path::by_path;
 use crate::source::spelling::PathSpeller;
 use crate::source::{Documents, Source};
 use foldhash::HashMap;
@@ -24,15 +25,7 @@ use std::sync::{Arc, OnceLock};
 impl Project {
     /// Finds the files that `paths` refer to; without paths, searches the current directory.
     /// Returns the errors in the configuration if there are any.
-    pub fn open(paths: &[PathBuf], overrides: Overrides) -> Result<Self, Vec<ConfigError>> {
-        Self::open_with(paths, overrides.into())
-    }
-
-    /// Like [`Project::open`], with the options that are not public.
-    pub(crate) fn open_with(
-        paths: &[PathBuf],
-        options: RunOptions,
-    ) -> Result<Self, Vec<ConfigError>> {
+    pub fn open(paths: &[PathBuf], options: Overrides) -> Result<Self, Vec<ConfigError>> {
         let mut project = Self::for_user_paths(paths, options);
         project.discovery().search_paths();
         project.check_config()?;
@@ -43,7 +36,7 @@ impl Project {
     /// can be removed, and need not be HCL.
     pub(crate) fn open_changed(
         paths: &[PathBuf],
-        options: RunOptions,
+        options: Overrides,
     ) -> Result<Self, Vec<ConfigError>> {
         let mut project = Self::for_user_paths(paths, options);
         let paths = &project.scope.paths.clone();
@@ -70,16 +63,16 @@ impl Project {
     /// units are read from the disk.
     pub fn in_memory(
         texts: impl IntoIterator<Item = (PathBuf, String)>,
-        overrides: Overrides,
+        options: Overrides,
     ) -> Result<Self, Vec<ConfigError>> {
-        Self::empty(&[], overrides.into()).with_texts(texts.into_iter().collect(), Storage::Memory)
+        Self::empty(&[], options).with_texts(texts.into_iter().collect(), Storage::Memory)
     }
 
     /// Opens texts as the only files in the current directory. Those that a search would find are requested.
     #[cfg(target_family = "wasm")]
     pub(crate) fn in_directory(
         texts: &[(PathBuf, &str)],
-        options: RunOptions,
+        options: Overrides,
     ) -> Result<Self, Vec<ConfigError>> {
         let mut project = Self::empty(&[], options);
         project.workspace.storage = Storage::Memory;
@@ -119,15 +112,7 @@ impl Project {
 
     /// Reads standard input as the text of the file at `path`. Without a path, the content determines
     /// the language.
-    pub fn open_stdin(path: Option<&Path>, overrides: Overrides) -> Result<Stdin, OpenError> {
-        Self::open_stdin_with(path, overrides.into())
-    }
-
-    /// Like [`Project::open_stdin`], with the options that are not public.
-    pub(crate) fn open_stdin_with(
-        path: Option<&Path>,
-        options: RunOptions,
-    ) -> Result<Stdin, OpenError> {
+    pub(crate) fn open_stdin(path: Option<&Path>, options: Overrides) -> Result<Stdin, OpenError> {
         let name = path.unwrap_or(Path::new(UNNAMED));
         let mut project = Self::for_user_paths(&[name.to_owned()], options);
         let name = &*project.scope.paths[0].clone();
@@ -142,7 +127,7 @@ impl Project {
         let text = Source::read_stdin(name).map_err(Problem::from)?.text;
         let (name, storage) = match path {
             Some(path) => (path.to_owned(), Storage::Disk),
-            None if project.scope.options.overrides.schema.is_some() => {
+            None if project.scope.options.schema.is_some() => {
                 (PLAIN_STDIN.into(), Storage::Excerpt)
             }
             None => (name_of_stdin(&text).into(), Storage::Excerpt),
@@ -158,7 +143,7 @@ impl Project {
 
     /// Checks whether `--force-exclude` leaves out the `path` that was given for standard input.
     fn leaves_out_stdin(&self, path: Option<&Path>) -> bool {
-        if !self.scope.options.overrides.force_exclude {
+        if !self.scope.options.force_exclude {
             return false;
         }
 
@@ -190,7 +175,7 @@ impl Project {
         storage: Storage,
     ) -> Result<Self, Vec<ConfigError>> {
         self.workspace.storage = storage;
-        sort::by(&mut texts, |(left, _), (right, _)| discover::by_path(left, right));
+        sort::by(&mut texts, |(left, _), (right, _)| by_path(left, right));
         for (path, text) in &texts {
             self.set_text(path, Some(text));
         }
@@ -205,25 +190,21 @@ impl Project {
     }
 
     /// Like [`Self::empty`], for paths in any spelling that the file system accepts.
-    fn for_user_paths(paths: &[PathBuf], mut options: RunOptions) -> Self {
+    fn for_user_paths(paths: &[PathBuf], mut options: Overrides) -> Self {
         let mut speller = PathSpeller::new();
         let paths: Vec<_> = paths.iter().map(|path| speller.correct(path)).collect();
-        if let ConfigChoice::File(config) = &mut options.overrides.config {
+        if let ConfigChoice::File(config) = &mut options.config {
             *config = speller.correct_config(config, &paths);
         }
         Self::empty(&paths, options)
     }
 
     /// Creates a project for `paths` that has no files yet.
-    pub(super) fn empty(paths: &[PathBuf], options: RunOptions) -> Self {
-        let overrides = &options.overrides;
+    pub(super) fn empty(paths: &[PathBuf], options: Overrides) -> Self {
         let documents = Arc::<Documents>::default();
         let finder = options.finder(&documents);
-        let schemas = Schemas::new(
-            overrides.schema.clone(),
-            overrides.strict_schemas,
-            Arc::clone(&documents),
-        );
+        let schemas =
+            Schemas::new(options.schema.clone(), options.strict_schemas, Arc::clone(&documents));
         let boundaries = find_boundaries(paths, &finder);
 
         let mut source_map = options.source_map.clone();
@@ -234,14 +215,14 @@ impl Project {
         let mut workspace = Workspace::new(documents, finder, schemas);
         workspace.set_option(SourceMapFlags(SourceMap::new(&source_map)));
         workspace.given_paths.boundaries = boundaries;
-        workspace.tuning.threads = overrides.threads;
-        workspace.set_option(overrides.lints.clone());
+        workspace.tuning.threads = options.threads;
+        workspace.set_option(options.lints.clone());
         workspace.set_option(options.clone());
         workspace.set_option(super::secrets::CarriedSecrets::default());
         super::engine::install(&mut workspace);
 
         Self {
-            threads: Threads::new(overrides.threads),
+            threads: Threads::new(options.threads),
             scope: RunScope::new(paths, options),
             workspace,
             files: FileList::default(),
@@ -271,7 +252,7 @@ impl Project {
             let entries = self.files.iter().map(|file| &file.entry);
             let modules =
                 entries.filter(|entry| entry.file_type.semantics() == Semantics::Terraform);
-            configs = modules.map(|entry| finder.loaded_for_file(&entry.path)).collect();
+            configs = modules.map(|entry| finder.for_file(&entry.path)).collect();
         }
 
         let without_tool = configs.iter().find(|config| !config.version_errors.is_empty());

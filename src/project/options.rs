@@ -1,38 +1,34 @@
 //! The options that apply to a whole run.
 
-use super::LintOverrides;
 use crate::config::terraform::SourceMapping;
 use crate::config::{ConfigChoice, ConfigFinder, ConfigFlags};
+use crate::lint::LintOverrides;
 use crate::lint::settings::check_config;
 use crate::report::format_advice::FormatAdvice;
 use crate::source::Documents;
 use std::path::PathBuf;
 use std::sync::Arc;
 
-/// Options of the command line that apply to the whole run.
+/// The options of a whole run. They take precedence over `rf-lint.toml`.
 #[derive(Clone, Default)]
+#[expect(clippy::struct_excessive_bools, reason = "they are independent flags")]
 pub struct Overrides {
-    /// Source of the configuration.
-    pub config: ConfigChoice,
-    /// Whether ignored files are included.
+    /// Whether ignored files are included, like `--no-ignore`.
     pub no_ignore: bool,
-    /// Whether `exclude` also applies to files that are given by name.
+    /// Whether `exclude` also applies to files that are given by name, like `--force-exclude`.
     pub force_exclude: bool,
     /// The number of threads; 0 uses all cores.
     pub threads: usize,
-    /// The selected lints and their levels.
-    pub lints: LintOverrides,
-    /// The schema of all files that are neither schemas nor Rootform sources.
+    /// The schema of all files that are neither schemas nor Rootform sources, like `--schema`.
     pub schema: Option<PathBuf>,
-    /// Whether all schemas are read as the latest draft.
-    pub strict_schemas: bool,
-}
 
-/// All options of a run: the public [`Overrides`] and the internal ones.
-#[derive(Clone, Default)]
-pub(crate) struct RunOptions {
-    pub(crate) overrides: Overrides,
+    /// Where the configuration comes from.
+    pub(crate) config: ConfigChoice,
     pub(crate) config_flags: ConfigFlags,
+    /// The selected lints and their levels.
+    pub(crate) lints: LintOverrides,
+    /// Whether all schemas are read as the latest draft.
+    pub(crate) strict_schemas: bool,
     /// The entries of `--source-map`. Their directories are relative to the current directory.
     pub(crate) source_map: Vec<SourceMapping>,
     /// Whether a check also reports the files that are not formatted.
@@ -45,20 +41,13 @@ pub(crate) struct RunOptions {
     pub(crate) format_advice: FormatAdvice,
 }
 
-impl From<Overrides> for RunOptions {
-    fn from(overrides: Overrides) -> Self {
-        Self { overrides, ..Self::default() }
-    }
-}
-
-impl RunOptions {
+impl Overrides {
     /// Creates a finder of configurations, which has not read any yet.
     pub(super) fn finder(&self, documents: &Arc<Documents>) -> ConfigFinder {
-        let choice = self.overrides.config.clone();
-        ConfigFinder::with_flags(
-            choice,
+        ConfigFinder::new(
+            self.config.clone(),
             Arc::clone(documents),
-            Box::new(check_config),
+            check_config,
             self.config_flags.clone(),
         )
     }

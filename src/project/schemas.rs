@@ -2,9 +2,8 @@
 
 pub(crate) use super::analyzers::schema_documents;
 
-use super::RunOptions;
 use super::secrets::hide_outside_files;
-use super::{OpenError, Problem};
+use super::{OpenError, Overrides, Problem};
 use crate::diagnostic::Diagnostic;
 use crate::fmt::{Formatted, Formatter, canonical};
 use crate::messages::unresolved_schema;
@@ -22,18 +21,18 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 /// A loaded schema document.
-pub struct SchemaDocument {
+pub(crate) struct SchemaDocument {
     /// The document.
-    pub source: Source,
+    pub(crate) source: Source,
     /// The schema, with its errors.
-    pub loaded: Loaded,
+    pub(crate) loaded: Loaded,
 }
 
 impl SchemaDocument {
     /// Loads the document at `path`. If `strict` is set, it is read as the latest draft.
-    pub fn open(path: &Path, strict: bool) -> Result<Self, OpenError> {
+    pub(crate) fn open(path: &Path, strict: bool) -> Result<Self, OpenError> {
         let documents = Arc::new(Documents::default());
-        let finder = RunOptions::default().finder(&documents);
+        let finder = Overrides::default().finder(&documents);
         let source = documents.read(path).map_err(Problem::from)?;
 
         let config = finder.for_file(path);
@@ -47,7 +46,7 @@ impl SchemaDocument {
     }
 
     /// Returns the errors in the document itself, without those in imported documents.
-    pub fn errors(&self) -> Vec<Diagnostic> {
+    pub(crate) fn errors(&self) -> Vec<Diagnostic> {
         const MAIN_DOCUMENT: usize = 0;
 
         let mut errors: Vec<Diagnostic> = self
@@ -102,7 +101,7 @@ fn schema_name(path: &Path) -> String {
 }
 
 /// Formats a generated schema.
-pub fn format_schema(text: String) -> String {
+pub(crate) fn format_schema(text: String) -> String {
     let options = canonical::Options::default();
     match Formatter::default().format(&text, FileType::HCL, options) {
         Formatted::Changed(text) => text,
@@ -111,7 +110,7 @@ pub fn format_schema(text: String) -> String {
 }
 
 /// Reason why a schema cannot be inferred.
-pub enum InferError {
+pub(crate) enum InferError {
     /// A sample cannot be read.
     Read(Problem),
     /// A sample has syntax errors.
@@ -120,7 +119,7 @@ pub enum InferError {
 
 /// Infers a schema that all samples at `paths` conform to. If `required` is set, attributes and
 /// blocks that occur in every body of a kind are required.
-pub fn infer_schema(paths: &[PathBuf], required: bool) -> Result<String, InferError> {
+pub(crate) fn infer_schema(paths: &[PathBuf], required: bool) -> Result<String, InferError> {
     let read = |path: &PathBuf| Source::read(path).map_err(|error| InferError::Read(error.into()));
     let sources = paths.iter().map(read).collect::<Result<Vec<_>, _>>()?;
     let (json, native): (Vec<Source>, Vec<Source>) =

@@ -6,11 +6,11 @@ use super::discovery::{PathFilter, UncheckedReason, has_other_format};
 use super::file::CheckState;
 use super::formatter::file_formatter::style_of;
 use super::{Project, analyzers};
-use crate::config::LoadedConfig;
+use crate::config::Config;
 use crate::config::shown::ShownSetting;
 use crate::db::parent;
+use crate::diagnostic::Level;
 use crate::diagnostic::omission::SkipCause;
-use crate::lint::Level;
 use crate::lint::settings::FileLintSettings;
 use crate::lints::CATALOG;
 use crate::source::file_types::Family;
@@ -34,7 +34,7 @@ impl Project {
     pub(crate) fn settings_of(&mut self, path: &Path) -> FileSettings {
         self.check();
 
-        let config = self.workspace.finder.loaded_for_file(path);
+        let config = self.workspace.finder.for_file(path);
         let language = analyzers::language_of(&self.workspace.key(path), self.workspace.files());
         let levels = self.lint_levels(path, language, &config);
         let skipped = self.why_not_found(path).or_else(|| self.why_skipped(path));
@@ -54,7 +54,7 @@ impl Project {
         &self,
         path: &Path,
         language: &'static str,
-        config: &LoadedConfig,
+        config: &Config,
     ) -> Vec<(&'static str, Level)> {
         let includes_language = |family: &Family| {
             family.name().eq_ignore_ascii_case(language)
@@ -139,8 +139,7 @@ impl Project {
     /// Like [`Self::search_finds`], for a search that does not read ignore files.
     fn search_finds_with_ignored(&self, start: &Path, file: &Path) -> bool {
         let options = self.scope.search_options(LeavesOut::Excluded, &self.workspace);
-        discover::discover_with(&[start.to_owned()], &options, SearchBounds::UNLIMITED)
-            .contains(file)
+        discover::discover(&[start.to_owned()], &options, SearchBounds::UNLIMITED).contains(file)
     }
 }
 

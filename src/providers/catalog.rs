@@ -150,7 +150,7 @@ impl Derived for ProviderCatalog {
         } else {
             Arc::default()
         };
-        let settings = &config.more;
+        let settings = &config.settings;
         let default_options = CatalogOptions::default();
         let options = files.option().unwrap_or(&default_options);
 
@@ -175,7 +175,7 @@ impl Derived for ProviderCatalog {
         Self {
             exported,
             upgrades: options.upgrades.clone(),
-            has_builtin: settings.builtin_providers && !options.no_builtin,
+            has_builtin: !settings.ignores_builtin_providers && !options.no_builtin,
             error,
             choices: Mutex::default(),
         }

@@ -20,7 +20,7 @@ pub(super) fn render(report: &FileReport<'_>, root: &Root, out: &mut String) {
 
     // Writing to a string cannot fail.
     let _ = writeln!(out, "  <file name=\"{}\">", escaped(&file));
-    for (level, diagnostic) in report.full_diagnostics() {
+    for (level, diagnostic) in report.diagnostics() {
         let Position { line, column } = index.position(diagnostic.span.start);
         let _ = writeln!(
             out,

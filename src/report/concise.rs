@@ -1,8 +1,8 @@
 //! The concise format, with one line per diagnostic: `path:line:col: level[name] message (CODE)`.
 
 use super::{FileReport, Style, code_for_people, escape, logs, with_code};
-use crate::diagnostic::full::PathBase;
-use crate::lint::Level;
+use crate::diagnostic::Level;
+use crate::diagnostic::facts::PathBase;
 use crate::source::text::{LineIndex, Position};
 use std::fmt::Write as _;
 
@@ -18,7 +18,7 @@ pub(super) fn render(report: &FileReport<'_>, style: Style, out: &mut String) {
     let prefix = if logs::starts_command(report.path) { "./" } else { "" };
     let path = format!("{prefix}{}", escape::line(report.path));
 
-    for (level, diagnostic) in report.full_diagnostics() {
+    for (level, diagnostic) in report.diagnostics() {
         let Position { line, column } = index.position(diagnostic.span.start);
         let message = escape::line(
             &diagnostic.message_with_environments(PathBase::CurrentDirectory).replace('\n', " "),

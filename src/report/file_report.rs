@@ -1,26 +1,21 @@
 //! The diagnostics of one file, which are the input of all formats.
 
 use super::Counts;
-use crate::diagnostic::Diagnostic;
-use crate::diagnostic::full::FullDiagnostic;
-use crate::lint::Level;
+use crate::diagnostic::{Diagnostic, Level};
 use crate::messages::no_matching_variant;
 use crate::sort;
 use crate::span::{Span, merged};
 use std::cmp::Reverse;
-use std::sync::OnceLock;
 
 /// The diagnostics of one file.
 #[derive(Clone, Debug)]
-pub struct FileReport<'a> {
+pub(crate) struct FileReport<'a> {
     /// The path of the file, as it is shown.
-    pub path: &'a str,
+    pub(crate) path: &'a str,
     /// The text that the spans refer to.
-    pub text: &'a str,
+    pub(crate) text: &'a str,
     /// The diagnostics with their levels, in order. None has [`Level::Allow`].
-    pub(super) diagnostics: Vec<(Level, FullDiagnostic)>,
-    /// The result of [`Self::diagnostics`], which is only computed if it is needed.
-    public_diagnostics: OnceLock<Vec<(Level, Diagnostic)>>,
+    pub(super) diagnostics: Vec<(Level, Diagnostic)>,
     /// The spans of sensitive values, in order.
     pub(super) hidden: Vec<Span>,
     /// Whether the file was checked. If not, there is no text to show.
@@ -29,69 +24,40 @@ pub struct FileReport<'a> {
 
 impl<'a> FileReport<'a> {
     /// Creates a report of `diagnostics`, in any order. Diagnostics at [`Level::Allow`] are removed.
-    pub fn new(path: &'a str, text: &'a str, diagnostics: Vec<(Level, Diagnostic)>) -> Self {
-        let diagnostics =
-            diagnostics.into_iter().map(|(level, diagnostic)| (level, diagnostic.into())).collect();
-        Self::from_full_diagnostics(path, text, diagnostics)
-    }
-
-    /// Like [`Self::new`], for the diagnostics of the engine.
-    pub(crate) fn from_full_diagnostics(
+    pub(crate) fn new(
         path: &'a str,
         text: &'a str,
-        mut diagnostics: Vec<(Level, FullDiagnostic)>,
+        mut diagnostics: Vec<(Level, Diagnostic)>,
     ) -> Self {
         diagnostics.retain(|(level, _)| *level != Level::Allow);
         sort::by(&mut diagnostics, |(_, a), (_, b)| sort_key(a).cmp(&sort_key(b)));
 
-        Self {
-            path,
-            text,
-            diagnostics,
-            public_diagnostics: OnceLock::new(),
-            hidden: Vec::new(),
-            is_checked: true,
-        }
+        Self { path, text, diagnostics, hidden: Vec::new(), is_checked: true }
     }
 
     /// Sets the spans of sensitive values, which must be in order.
     #[must_use]
-    pub fn hiding(self, hidden: &'a [Span]) -> Self {
+    pub(crate) fn hiding(self, hidden: &'a [Span]) -> Self {
         Self { hidden: merged(hidden.to_vec()), ..self }
     }
 
     /// Returns a report about the same file with other `diagnostics`, which must be in order.
-    pub(super) fn with_diagnostics(&self, diagnostics: Vec<(Level, FullDiagnostic)>) -> Self {
-        Self {
-            diagnostics,
-            public_diagnostics: OnceLock::new(),
-            hidden: self.hidden.clone(),
-            ..*self
-        }
+    pub(super) fn with_diagnostics(&self, diagnostics: Vec<(Level, Diagnostic)>) -> Self {
+        Self { diagnostics, hidden: self.hidden.clone(), ..*self }
     }
 
     /// Returns the diagnostics with their levels, in order.
-    pub fn diagnostics(&self) -> &[(Level, Diagnostic)] {
-        self.public_diagnostics.get_or_init(|| {
-            self.diagnostics
-                .iter()
-                .map(|(level, diagnostic)| (*level, diagnostic.clone().into_public()))
-                .collect()
-        })
-    }
-
-    pub(crate) fn full_diagnostics(&self) -> &[(Level, FullDiagnostic)] {
+    pub(crate) fn diagnostics(&self) -> &[(Level, Diagnostic)] {
         &self.diagnostics
     }
 
     /// Removes the diagnostics for which `is_kept` returns `false`.
-    pub(crate) fn retain(&mut self, mut is_kept: impl FnMut(Level, &FullDiagnostic) -> bool) {
+    pub(crate) fn retain(&mut self, mut is_kept: impl FnMut(Level, &Diagnostic) -> bool) {
         self.diagnostics.retain(|(level, diagnostic)| is_kept(*level, diagnostic));
-        self.public_diagnostics.take();
     }
 
     /// Counts the diagnostics.
-    pub fn counts(&self) -> Counts {
+    pub(crate) fn counts(&self) -> Counts {
         let mut counts = Counts::default();
         for (level, diagnostic) in &self.diagnostics {
             counts += Counts::for_diagnostic(*level, diagnostic);

@@ -6,9 +6,8 @@
 
 use super::omissions::{OmissionNotice, describe_omission};
 use super::{FileReport, Root, escape, further_lines, headline, logs};
-use crate::diagnostic::Level;
-use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::omission::OmissionKind;
+use crate::diagnostic::{Diagnostic, Level};
 use crate::source::text::{LineIndex, Position};
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
@@ -25,7 +24,7 @@ pub(super) fn render(report: &FileReport<'_>, root: &Root, out: &mut String) {
     let path = root.path(report.path);
     let file = escape_property(&root.reviewed_path(report.path).file);
 
-    for (level, diagnostic) in report.full_diagnostics() {
+    for (level, diagnostic) in report.diagnostics() {
         let start = index.position(diagnostic.span.start);
         let end = index.position(diagnostic.span.end);
         let title = escape_property(diagnostic.lint);
@@ -42,7 +41,7 @@ pub(super) fn render(report: &FileReport<'_>, root: &Root, out: &mut String) {
 }
 
 /// Returns the message for a diagnostic. The log only shows the message, so it repeats the path and the position.
-fn message(diagnostic: &FullDiagnostic, path: &str, Position { line, column }: Position) -> String {
+fn message(diagnostic: &Diagnostic, path: &str, Position { line, column }: Position) -> String {
     let path = escape::line(path);
     let headline = escape::line(&headline(diagnostic).replace('\n', " "));
 

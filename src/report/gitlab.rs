@@ -4,7 +4,7 @@ use super::fingerprint::Fingerprinter;
 use super::list::DiagnosticList;
 use super::root::ReviewedPath;
 use super::{FileReport, Root, headline};
-use crate::lint::Level;
+use crate::diagnostic::Level;
 use crate::source::text::LineIndex;
 use serde::Serialize;
 
@@ -23,7 +23,7 @@ pub(super) fn render(
     let path = root.path(report.path);
     let ReviewedPath { file, suffix } = root.reviewed_path(report.path);
 
-    for (level, diagnostic) in report.full_diagnostics() {
+    for (level, diagnostic) in report.diagnostics() {
         let lines = GitlabLines {
             begin: index.position(diagnostic.span.start).line,
             end: index.position(diagnostic.span.end).line,

@@ -10,15 +10,12 @@
 use super::list::{DiagnosticList, to_json};
 use super::related::RelatedLines;
 use super::{Counts, FileReport, group_of, safety_name};
-use crate::diagnostic::Related;
 use crate::diagnostic::edit::Edit;
-use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::omission::Omission;
-use crate::lint::Level;
+use crate::diagnostic::{Diagnostic, Level, Related};
 use crate::source::text::{LineIndex, Position};
 use crate::span::Span;
-use crate::text::PathText;
-use crate::text::on_one_line;
+use crate::text::{PathText, on_one_line};
 use serde::Serialize;
 use std::borrow::Cow;
 use std::path::{Path, PathBuf};
@@ -33,7 +30,7 @@ pub(super) fn render(report: &FileReport<'_>, list: &mut DiagnosticList, out: &m
         index: LineIndex::new(report.text),
         related_lines: RelatedLines::new(report),
     };
-    for (level, diagnostic) in report.full_diagnostics() {
+    for (level, diagnostic) in report.diagnostics() {
         list.push_json(&file.diagnostic(*level, diagnostic), out);
     }
 }
@@ -89,7 +86,7 @@ struct JsonFile<'a> {
 }
 
 impl<'a> JsonFile<'a> {
-    fn diagnostic(&self, level: Level, diagnostic: &'a FullDiagnostic) -> JsonDiagnostic<'a> {
+    fn diagnostic(&self, level: Level, diagnostic: &'a Diagnostic) -> JsonDiagnostic<'a> {
         JsonDiagnostic {
             lint: diagnostic.lint,
             group: group_of(diagnostic.lint),
@@ -115,7 +112,7 @@ impl<'a> JsonFile<'a> {
     }
 
     /// Returns the fix of `diagnostic`, with its edits in this file and then in other files.
-    fn fix(&self, diagnostic: &'a FullDiagnostic) -> Option<JsonFix<'a>> {
+    fn fix(&self, diagnostic: &'a Diagnostic) -> Option<JsonFix<'a>> {
         let fix = diagnostic.fix.as_ref()?;
 
         let mut edits: Vec<_> = fix

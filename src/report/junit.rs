@@ -7,9 +7,7 @@ use super::list::DiagnosticList;
 use super::omissions::{OmissionNotice, describe_omission};
 use super::xml::escaped;
 use super::{FileReport, Root, further_lines, headline};
-use crate::diagnostic::Diagnostic;
-use crate::diagnostic::full::FullDiagnostic;
-use crate::lint::Level;
+use crate::diagnostic::{Diagnostic, Level};
 use crate::messages::skipped_file;
 use crate::source::text::{LineIndex, Position};
 use foldhash::HashMap;
@@ -30,14 +28,14 @@ pub(super) fn render(report: &FileReport<'_>, root: &Root, out: &mut String) {
     let unescaped_path = root.path(report.path);
     let path = escaped(&unescaped_path);
 
-    if let [(Level::Warn, diagnostic)] = report.full_diagnostics()
+    if let [(Level::Warn, diagnostic)] = report.diagnostics()
         && diagnostic.lint == skipped_file::NAME
     {
         write_skipped_suite(&path, diagnostic, out);
         return;
     }
 
-    let count = report.full_diagnostics().len();
+    let count = report.diagnostics().len();
     // Writing to a string cannot fail.
     let _ = writeln!(
         out,
@@ -50,7 +48,7 @@ pub(super) fn render(report: &FileReport<'_>, root: &Root, out: &mut String) {
 
     let index = LineIndex::new(report.text);
     let mut names = TestNames::default();
-    for (level, diagnostic) in report.full_diagnostics() {
+    for (level, diagnostic) in report.diagnostics() {
         let position = index.position(diagnostic.span.start);
         let Position { line, column } = position;
         let name = names.unique(format!("{} ({path}:{line}:{column})", escaped(diagnostic.lint)));
@@ -70,7 +68,7 @@ fn write_failure(
     unescaped_path: &str,
     Position { line, column }: Position,
     level: Level,
-    diagnostic: &FullDiagnostic,
+    diagnostic: &Diagnostic,
     out: &mut String,
 ) {
     let level = level.word();

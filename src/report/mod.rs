@@ -1,8 +1,7 @@
-//! Output formats for diagnostics.
-//!
-//! A [`Reporter`] is given one [`FileReport`] after another and returns the text to print for each.
-//! [`Counts`] contains the totals of a run.
+//! The output formats of [`Project::report`](crate::project::Project::report).
 
+// A `Reporter` is given one `FileReport` after another, and returns the text to print for each. `Counts` has the totals
+// of a run.
 mod checkstyle;
 mod concise;
 mod escape;
@@ -38,20 +37,19 @@ pub(crate) mod unformatted;
 mod xml;
 
 pub(crate) use escape::wrapped;
-pub use file_report::FileReport;
+pub(crate) use file_report::FileReport;
 pub use format::Format;
-pub(crate) use format::OutputFormat;
 pub(crate) use omissions::UncheckedParts;
 pub(crate) use plain::message_with_secrets;
-pub use plain::{LabeledSpan, message, message_at};
-pub use redact::masked;
-pub use reporter::{NotedLints, Reporter};
-pub use root::Root;
-pub use summary::Counts;
+pub(crate) use plain::{LabeledSpan, message, message_at};
+pub(crate) use redact::masked;
+pub(crate) use reporter::{NotedLints, Reporter};
+pub(crate) use root::Root;
+pub(crate) use summary::Counts;
 
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::Safety;
-use crate::diagnostic::full::{FullDiagnostic, PathBase};
+use crate::diagnostic::facts::PathBase;
 use crate::languages::lint_files::custom::CustomLint;
 use crate::lint::{Group, LintDeclaration};
 use crate::source::file_types::{FileType, Semantics};
@@ -59,11 +57,11 @@ use std::path::Path;
 
 /// Properties of the terminal or other output.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Style {
+pub(crate) struct Style {
     /// Whether to use colors.
-    pub color: bool,
+    pub(crate) color: bool,
     /// The width in cells. Source and prose are fitted to it where possible.
-    pub width: usize,
+    pub(crate) width: usize,
 }
 
 impl Default for Style {
@@ -96,7 +94,7 @@ fn group_of(name: &str) -> &'static str {
 }
 
 /// Returns the message with the environments and the code, for a format that does not show related places.
-fn headline(diagnostic: &FullDiagnostic) -> String {
+fn headline(diagnostic: &Diagnostic) -> String {
     with_code(diagnostic.message_with_environments(PathBase::Repository), diagnostic.code)
 }
 
@@ -115,7 +113,7 @@ fn code_for_people(diagnostic: &Diagnostic, path: &str) -> Option<&'static str> 
 
 /// Returns the lines below the message, for a format that shows no source: the help or the title of the fix, and the
 /// reason why there is no fix.
-fn further_lines(diagnostic: &FullDiagnostic) -> impl Iterator<Item = String> {
+fn further_lines(diagnostic: &Diagnostic) -> impl Iterator<Item = String> {
     let fix_title = diagnostic.fix.as_ref().map(|fix| fix.message.as_str());
     let help = diagnostic.help.as_deref().or(fix_title).map(|help| format!("help: {help}"));
     help.into_iter().chain(diagnostic.fix_note().map(|note| format!("note: {note}")))

@@ -1,9 +1,8 @@
 //! The order of diagnostics. In the text format, what matters most comes last, next to the summary.
 
 use super::{FileReport, unformatted};
-use crate::diagnostic::full::FullDiagnostic;
-use crate::diagnostic::{Diagnostic, Severity};
-use crate::lint::{Level, LintDeclaration, WarningKind};
+use crate::diagnostic::{Diagnostic, Level, Severity};
+use crate::lint::{LintDeclaration, WarningKind};
 use crate::sort;
 use std::mem;
 
@@ -32,7 +31,7 @@ pub(crate) fn for_annotations(reports: Vec<FileReport<'_>>) -> Vec<FileReport<'_
 }
 
 /// Checks whether a diagnostic is a warning about code that probably does what its author meant.
-pub(crate) fn is_advice(level: Level, diagnostic: &FullDiagnostic) -> bool {
+pub(crate) fn is_advice(level: Level, diagnostic: &Diagnostic) -> bool {
     level == Level::Warn
         && (diagnostic.is_harmless() || Importance::of(diagnostic) == Importance::Advice)
 }
@@ -40,7 +39,7 @@ pub(crate) fn is_advice(level: Level, diagnostic: &FullDiagnostic) -> bool {
 /// Splits the report of each file by the ranks of its diagnostics, and sorts the parts. The order within a rank stays.
 fn sort_diagnostics<Rank: Ord + Copy>(
     reports: Vec<FileReport<'_>>,
-    rank_of: fn(Level, &FullDiagnostic) -> Rank,
+    rank_of: fn(Level, &Diagnostic) -> Rank,
 ) -> Vec<FileReport<'_>> {
     let mut parts = Vec::with_capacity(reports.len());
     for mut report in reports {
@@ -80,7 +79,7 @@ impl Importance {
         // Custom lints and files that cannot be checked have no declaration.
         let Some(lint) = LintDeclaration::named(diagnostic.lint) else { return Self::Suspicious };
 
-        match (WarningKind::of_lint(lint), diagnostic.severity()) {
+        match (WarningKind::of_lint(lint), diagnostic.severity) {
             (WarningKind::LowPriority, _) => Self::Advice,
             (WarningKind::Caution, _) => Self::Caution,
             (WarningKind::LikelyMistake, _) if !lint.finds_errors() => Self::Suspicious,

@@ -3,31 +3,31 @@
 
 use super::snippet::{ShownFile, SnippetLabel, SnippetRenderer, last_line_of, severity};
 use super::{Style, escape, logs};
-use crate::lint::Level;
+use crate::diagnostic::Level;
 use crate::source::text::LineIndex;
 use crate::span::Span;
 use annotate_snippets::{AnnotationKind, Group, Level as Severity};
 
 /// A place in a text that a message refers to.
 #[derive(Clone, Copy, Debug)]
-pub struct LabeledSpan<'a> {
+pub(crate) struct LabeledSpan<'a> {
     /// The path of the file, as it is shown.
-    pub path: &'a str,
+    pub(crate) path: &'a str,
     /// The text of the file.
-    pub text: &'a str,
+    pub(crate) text: &'a str,
     /// The span in the text.
-    pub span: Span,
+    pub(crate) span: Span,
     /// A short label; may be empty.
-    pub label: &'a str,
+    pub(crate) label: &'a str,
 }
 
 /// Returns the line `error: SENTENCE` or `warning: SENTENCE`, with a line break.
-pub fn message(level: Level, sentence: &str, style: Style) -> String {
+pub(crate) fn message(level: Level, sentence: &str, style: Style) -> String {
     message_with_secrets(level, sentence, None, &[], None, style)
 }
 
 /// Returns the message with the source at `place` and an optional `help`.
-pub fn message_at(
+pub(crate) fn message_at(
     level: Level,
     sentence: &str,
     place: &LabeledSpan<'_>,

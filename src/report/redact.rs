@@ -7,7 +7,7 @@ use std::ops::Range;
 
 /// Returns `text` with each of the `sensitive` values, which are in order, replaced by a
 /// placeholder. Line breaks are preserved, so that line numbers do not change.
-pub fn masked<'t>(text: &'t str, sensitive: &[Span]) -> Cow<'t, str> {
+pub(crate) fn masked<'t>(text: &'t str, sensitive: &[Span]) -> Cow<'t, str> {
     masked_part(text, sensitive, 0..text.len())
 }
 

@@ -13,7 +13,7 @@ impl<'a> RelatedLines<'a> {
     /// Indexes the files that have a related place, or an edit of a fix, in `report`.
     pub(super) fn new(report: &'a FileReport<'_>) -> Self {
         let mut lines = Self(HashMap::default());
-        for (_, diagnostic) in report.full_diagnostics() {
+        for (_, diagnostic) in report.diagnostics() {
             for file in diagnostic.related.iter().filter_map(|related| related.file.as_deref()) {
                 lines.add(file);
             }

@@ -2,10 +2,10 @@
 
 use super::list::DiagnosticList;
 use super::{
-    Counts, FileReport, Format, OutputFormat, Root, Style, UncheckedParts, checkstyle, concise,
-    github, gitlab, json, junit, logs, sarif, text,
+    Counts, FileReport, Format, Root, Style, UncheckedParts, checkstyle, concise, github, gitlab,
+    json, junit, logs, sarif, text,
 };
-use crate::diagnostic::full::FullDiagnostic;
+use crate::diagnostic::Diagnostic;
 use crate::diagnostic::omission::Omission;
 use crate::diagnostic::refusal::{Refusal, VersionRefusal};
 use crate::languages::lint_files::custom::CustomLint;
@@ -18,8 +18,8 @@ use std::sync::Arc;
 
 /// Writes the diagnostics of a run in one format, file by file.
 #[derive(Clone, Debug)]
-pub struct Reporter {
-    format: OutputFormat,
+pub(crate) struct Reporter {
+    format: Format,
     style: Style,
     root: Root,
     noted_lints: NotedLints,
@@ -28,7 +28,7 @@ pub struct Reporter {
 
 /// The lints for which a note was printed, so that it is printed only once per run.
 #[derive(Clone, Default, Debug)]
-pub struct NotedLints {
+pub(crate) struct NotedLints {
     names: HashSet<&'static str>,
     has_lock_file_note: bool,
 }
@@ -41,7 +41,7 @@ impl NotedLints {
 
     /// Records the note about a diagnostic's fix, and returns whether to print it. The note about a missing lock file
     /// would be the same for every provider, so it's only printed once.
-    pub(super) fn insert_fix_note(&mut self, diagnostic: &FullDiagnostic) -> bool {
+    pub(super) fn insert_fix_note(&mut self, diagnostic: &Diagnostic) -> bool {
         let lacks_lock_file =
             diagnostic.refusal() == Some(&Refusal::Version(VersionRefusal::NotLocked));
         !lacks_lock_file || !mem::replace(&mut self.has_lock_file_note, true)
@@ -50,12 +50,7 @@ impl NotedLints {
 
 impl Reporter {
     /// Creates a reporter.
-    pub fn new(format: Format, style: Style) -> Self {
-        Self::with_output_format(format.into(), style)
-    }
-
-    /// Like [`Self::new`], with all formats.
-    pub(crate) fn with_output_format(format: OutputFormat, style: Style) -> Self {
+    pub(crate) fn new(format: Format, style: Style) -> Self {
         Self {
             format,
             style,
@@ -68,31 +63,31 @@ impl Reporter {
     /// Sets the root for the paths in formats of tools that expect them relative to a repository:
     /// `sarif`, `github`, `gitlab`, `junit` and `checkstyle`.
     #[must_use]
-    pub fn rooted(mut self, root: Root) -> Self {
+    pub(crate) fn rooted(mut self, root: Root) -> Self {
         self.root = root;
         self
     }
 
     /// Returns the start of the report.
-    pub fn begin(&self) -> Cow<'static, str> {
+    pub(crate) fn begin(&self) -> Cow<'static, str> {
         self.begin_with(&[])
     }
 
     /// Like [`Reporter::begin`], for a run with custom lints.
     pub(crate) fn begin_with(&self, custom: &[Arc<CustomLint>]) -> Cow<'static, str> {
         match self.format {
-            OutputFormat::Text | OutputFormat::Concise | OutputFormat::Github => "".into(),
-            OutputFormat::Json => json::BEGIN.into(),
-            OutputFormat::Sarif => logs::json(sarif::begin(custom)).into(),
-            OutputFormat::Gitlab => gitlab::BEGIN.into(),
-            OutputFormat::Junit => junit::BEGIN.into(),
-            OutputFormat::Checkstyle => checkstyle::BEGIN.into(),
+            Format::Text | Format::Concise | Format::Github => "".into(),
+            Format::Json => json::BEGIN.into(),
+            Format::Sarif => logs::json(sarif::begin(custom)).into(),
+            Format::Gitlab => gitlab::BEGIN.into(),
+            Format::Junit => junit::BEGIN.into(),
+            Format::Checkstyle => checkstyle::BEGIN.into(),
         }
     }
 
     /// Returns the part of the report for one file. Must be called in the order in which files are
     /// shown.
-    pub fn file(&mut self, report: &FileReport<'_>) -> String {
+    pub(crate) fn file(&mut self, report: &FileReport<'_>) -> String {
         if report.diagnostics.is_empty() {
             return String::new();
         }
@@ -100,16 +95,16 @@ impl Reporter {
         let Self { style, root, noted_lints, list, .. } = self;
         let mut out = String::new();
         match self.format {
-            OutputFormat::Text if report.is_checked => {
+            Format::Text if report.is_checked => {
                 text::render(report, *style, noted_lints, &mut out);
             }
-            OutputFormat::Text | OutputFormat::Concise => concise::render(report, *style, &mut out),
-            OutputFormat::Json => json::render(report, list, &mut out),
-            OutputFormat::Sarif => sarif::render(report, root, list, &mut out),
-            OutputFormat::Github => github::render(report, root, &mut out),
-            OutputFormat::Gitlab => gitlab::render(report, root, list, &mut out),
-            OutputFormat::Junit => junit::render(report, root, &mut out),
-            OutputFormat::Checkstyle => checkstyle::render(report, root, &mut out),
+            Format::Text | Format::Concise => concise::render(report, *style, &mut out),
+            Format::Json => json::render(report, list, &mut out),
+            Format::Sarif => sarif::render(report, root, list, &mut out),
+            Format::Github => github::render(report, root, &mut out),
+            Format::Gitlab => gitlab::render(report, root, list, &mut out),
+            Format::Junit => junit::render(report, root, &mut out),
+            Format::Checkstyle => checkstyle::render(report, root, &mut out),
         }
         self.list = DiagnosticList::Started;
 
@@ -128,7 +123,7 @@ impl Reporter {
     }
 
     /// Returns the end of the report, with the total `counts` of all files.
-    pub fn end(&self, counts: &Counts) -> String {
+    pub(crate) fn end(&self, counts: &Counts) -> String {
         self.end_with(counts, UncheckedParts::default())
     }
 
@@ -136,13 +131,13 @@ impl Reporter {
     pub(crate) fn end_with(&self, counts: &Counts, not_checked: UncheckedParts<'_>) -> String {
         let root = &self.root;
         let end = match self.format {
-            OutputFormat::Text | OutputFormat::Concise => return String::new(),
-            OutputFormat::Json => json::end(self.list, counts, not_checked.omissions, None),
-            OutputFormat::Sarif => sarif::end(self.list, &not_checked.notices(), root),
-            OutputFormat::Github => github::end(&not_checked.notices(), root),
-            OutputFormat::Gitlab => gitlab::end(self.list),
-            OutputFormat::Junit => junit::end(self.list, &not_checked.notices(), root),
-            OutputFormat::Checkstyle => checkstyle::END.to_owned(),
+            Format::Text | Format::Concise => return String::new(),
+            Format::Json => json::end(self.list, counts, not_checked.omissions, None),
+            Format::Sarif => sarif::end(self.list, &not_checked.notices(), root),
+            Format::Github => github::end(&not_checked.notices(), root),
+            Format::Gitlab => gitlab::end(self.list),
+            Format::Junit => junit::end(self.list, &not_checked.notices(), root),
+            Format::Checkstyle => checkstyle::END.to_owned(),
         };
         self.make_safe_for_logs(end)
     }
@@ -160,11 +155,11 @@ impl Reporter {
     /// Escapes the parts of `text` that the log of a CI service would run as commands.
     fn make_safe_for_logs(&self, text: String) -> String {
         match self.format {
-            OutputFormat::Text | OutputFormat::Concise => logs::without_commands(text),
-            OutputFormat::Github => logs::without_inline_commands(text),
-            OutputFormat::Json | OutputFormat::Sarif | OutputFormat::Gitlab => logs::json(text),
+            Format::Text | Format::Concise => logs::without_commands(text),
+            Format::Github => logs::without_inline_commands(text),
+            Format::Json | Format::Sarif | Format::Gitlab => logs::json(text),
             // `xml::escaped` has done so already.
-            OutputFormat::Junit | OutputFormat::Checkstyle => text,
+            Format::Junit | Format::Checkstyle => text,
         }
     }
 }

@@ -10,7 +10,7 @@ use std::path::{Component, Path, PathBuf};
 ///
 /// By default neither is known, and relative paths are not changed.
 #[derive(Clone, Default, Debug)]
-pub struct Root {
+pub(crate) struct Root {
     /// The directory that the shown paths are relative to.
     working_directory: PathBuf,
     /// The directory that paths for other tools are relative to.
@@ -37,7 +37,7 @@ pub(super) struct ReviewedPath {
 impl Root {
     /// Creates a root for paths that are relative to `here`. Other tools expect paths relative to
     /// `root`. Both must be absolute. If `here` is not inside of `root`, `here` is used for both.
-    pub fn new(here: PathBuf, root: PathBuf) -> Self {
+    pub(crate) fn new(here: PathBuf, root: PathBuf) -> Self {
         let base = if here.starts_with(&root) { root } else { here.clone() };
         Self { working_directory: here, base, repositories: Vec::new() }
     }

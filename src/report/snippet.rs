@@ -5,7 +5,7 @@
 
 use super::excerpt::{ExcerptMark, SourceExcerpt, markable_range};
 use super::{Style, escape};
-use crate::lint::Level;
+use crate::diagnostic::Level;
 use crate::source::text::{LineIndex, Position};
 use crate::span::Span;
 use annotate_snippets::{Annotation, AnnotationKind, Group, Level as Severity, Renderer, Snippet};

@@ -1,28 +1,27 @@
 //! Number of diagnostics in a run, and the summary line.
 
-use crate::diagnostic::Level;
 use crate::diagnostic::edit::Safety;
-use crate::diagnostic::full::FullDiagnostic;
+use crate::diagnostic::{Diagnostic, Level};
 use crate::text::{counted, grouped};
 use std::fmt;
 use std::ops::AddAssign;
 
 /// Numbers of diagnostics. `Display` formats the summary line.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
-pub struct Counts {
+pub(crate) struct Counts {
     /// Diagnostics at deny level.
-    pub errors: usize,
+    pub(crate) errors: usize,
     /// Diagnostics at warn level.
-    pub warnings: usize,
+    pub(crate) warnings: usize,
     /// Diagnostics with a safe fix.
-    pub fixable: usize,
+    pub(crate) fixable: usize,
     /// Diagnostics with an unsafe fix.
-    pub unsafely_fixable: usize,
+    pub(crate) unsafely_fixable: usize,
 }
 
 impl Counts {
     /// Counts one diagnostic.
-    pub(crate) fn for_diagnostic(level: Level, diagnostic: &FullDiagnostic) -> Self {
+    pub(crate) fn for_diagnostic(level: Level, diagnostic: &Diagnostic) -> Self {
         let safety = diagnostic.fix.as_ref().map(|fix| fix.safety);
         let is_fixable = safety == Some(Safety::Safe) || diagnostic.is_formatted_by_fix();
         Self {

@@ -9,9 +9,7 @@ use super::{
     FileReport, NotedLints, Style, code_for_people, escape, suggestion, unformatted, with_code,
 };
 use crate::diagnostic::edit::Fix;
-use crate::diagnostic::full::FullDiagnostic;
-use crate::diagnostic::{Diagnostic, Related, RelatedFile};
-use crate::lint::Level;
+use crate::diagnostic::{Diagnostic, Level, Related, RelatedFile};
 use crate::source::text::LineIndex;
 use crate::text::PathText;
 use annotate_snippets::{AnnotationKind, Group, Level as Severity, Message};
@@ -31,7 +29,7 @@ pub(super) fn render(
         noted_lints,
     };
 
-    for (level, diagnostic) in report.full_diagnostics() {
+    for (level, diagnostic) in report.diagnostics() {
         renderer.render(*level, diagnostic, out);
         out.push('\n');
     }
@@ -46,7 +44,7 @@ struct FileRenderer<'a> {
 }
 
 impl FileRenderer<'_> {
-    fn render(&mut self, level: Level, diagnostic: &FullDiagnostic, out: &mut String) {
+    fn render(&mut self, level: Level, diagnostic: &Diagnostic, out: &mut String) {
         let (renderer, snippets) = self.snippets(diagnostic);
 
         let title =

@@ -2,9 +2,8 @@
 //! look clean. Unlike `skipped-file`, `unchecked-file` is not a lint, and its level cannot be set.
 
 use super::FileReport;
-use crate::diagnostic::Diagnostic;
 use crate::diagnostic::omission::SkipCause;
-use crate::lint::Level;
+use crate::diagnostic::{Diagnostic, Level};
 use crate::messages::skipped_file;
 use crate::span::Span;
 use crate::text::PathText;

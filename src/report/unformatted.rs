@@ -3,7 +3,7 @@
 use super::snippet::MIN_SOURCE_WIDTH;
 use super::{Style, escape};
 use crate::diagnostic::Diagnostic;
-use crate::diagnostic::full::{FormatPreview, FullDiagnostic};
+use crate::diagnostic::facts::FormatPreview;
 use crate::fmt::canonical::Rejection;
 use crate::span::Span;
 use std::fmt::Write as _;
@@ -16,11 +16,11 @@ pub(crate) const NAME: &str = "unformatted-file";
 pub(super) const PAGE: &str = include_str!("unformatted.md");
 
 /// Returns the diagnostic for a `text` that differs from the `formatted` text.
-pub(crate) fn changed(text: &str, formatted: &str) -> FullDiagnostic {
+pub(crate) fn changed(text: &str, formatted: &str) -> Diagnostic {
     let span = first_changed_line(text, formatted);
     let diagnostic =
         Diagnostic::new(NAME, span, "the file is not formatted").label("first difference");
-    FullDiagnostic::from(diagnostic).fixed_by_formatting()
+    diagnostic.fixed_by_formatting()
 }
 
 /// Returns the span of the first line of `text` that formatting changes, without its indentation.
@@ -38,7 +38,7 @@ fn first_changed_line(text: &str, formatted: &str) -> Span {
 }
 
 /// Returns the diagnostic for a file whose formatted text has not passed a check.
-pub(crate) fn rejected(reason: &Rejection) -> FullDiagnostic {
+pub(crate) fn rejected(reason: &Rejection) -> Diagnostic {
     Diagnostic::new(NAME, Span::default(), format!("cannot format the file: {reason}")).into()
 }
 

@@ -15,17 +15,17 @@ const MAX_UNINDEXED_ITEMS: usize = 10;
 
 /// Attributes and blocks that a body can contain.
 #[derive(Clone, Default, Debug)]
-pub struct Body {
+pub(crate) struct Body {
     /// Items in canonical order.
-    pub items: Vec<Item>,
+    pub(crate) items: Vec<Item>,
     /// Whether undeclared items are allowed.
-    pub open: bool,
+    pub(crate) open: bool,
     /// Variants of the body. If there are any, exactly one of them must match.
-    pub variants: Vec<Variant>,
+    pub(crate) variants: Vec<Variant>,
     /// Groups of attributes of which at least one must be set.
-    pub groups: Vec<Group>,
+    pub(crate) groups: Vec<Group>,
     /// Location of the declaration.
-    pub origin: Option<Origin>,
+    pub(crate) origin: Option<Origin>,
     /// The deprecations of items that depend on the release of a tool. Only built-in schemas have any.
     pub(crate) tool_deprecations: Vec<ToolDeprecation>,
     /// Only built-in schemas have any.
@@ -45,7 +45,7 @@ pub(crate) struct ItemsByName {
 
 /// Attribute or block of a body.
 #[derive(Clone, Debug)]
-pub enum Item {
+pub(crate) enum Item {
     /// Attribute.
     Attribute(Attribute),
     /// Blocks of one type.
@@ -70,40 +70,40 @@ pub(crate) enum ExampleSyntax {
 
 /// Attribute of a body.
 #[derive(Clone, Debug)]
-pub struct Attribute {
+pub(crate) struct Attribute {
     /// Name of the attribute.
-    pub name: Name,
+    pub(crate) name: Name,
     /// Whether the attribute must be set.
-    pub required: bool,
+    pub(crate) required: bool,
     /// Kind of value that the attribute accepts.
-    pub value: Value,
+    pub(crate) value: Value,
     /// Additional rules from a schema document.
-    pub rules: Option<Box<AttributeRules>>,
+    pub(crate) rules: Option<Box<AttributeRules>>,
 }
 
 /// Blocks of one type in a body.
 #[derive(Clone, Debug)]
-pub struct Block {
+pub(crate) struct Block {
     /// Type of the blocks.
-    pub block_type: Name,
+    pub(crate) block_type: Name,
     /// Number of labels.
-    pub labels: Labels,
+    pub(crate) labels: Labels,
     /// Minimum number of blocks.
-    pub min: usize,
+    pub(crate) min: usize,
     /// Maximum number of blocks, if there is one.
-    pub max: Option<usize>,
+    pub(crate) max: Option<usize>,
     /// Whether the formatter keeps blocks of this type mixed with the blocks of the previously
     /// declared type. Otherwise, all blocks of the previous type come first.
-    pub mixed_with_previous: bool,
+    pub(crate) mixed_with_previous: bool,
     /// Schema of the block body.
-    pub body: BodyId,
+    pub(crate) body: BodyId,
     /// Additional rules from a schema document.
-    pub rules: Option<Box<BlockRules>>,
+    pub(crate) rules: Option<Box<BlockRules>>,
 }
 
 /// Number of labels of a block.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Labels {
+pub(crate) enum Labels {
     /// Exactly this number of labels.
     Exactly(usize),
     /// At most one label.
@@ -113,7 +113,7 @@ pub enum Labels {
 /// Kind of value that an attribute accepts. Each position of a Rootform expression has its own
 /// grammar and therefore its own variant.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Value {
+pub(crate) enum Value {
     /// Any expression.
     Any,
     /// Constant expression that evaluates to a string.
@@ -164,18 +164,18 @@ impl Body {
     }
 
     /// Returns the attribute with this name.
-    pub fn attribute(&self, name: &str) -> Option<&Attribute> {
+    pub(crate) fn attribute(&self, name: &str) -> Option<&Attribute> {
         self.find(SchemaItemKind::Attribute, name)?.as_attribute()
     }
 
     /// Returns the blocks of this type.
-    pub fn block(&self, block_type: &str) -> Option<&Block> {
+    pub(crate) fn block(&self, block_type: &str) -> Option<&Block> {
         self.find(SchemaItemKind::Block, block_type)?.as_block()
     }
 
     /// Returns the position of an attribute (or of blocks if `block` is set) in the canonical
     /// order, or `None` if it is not declared. Items with the same rank keep their written order.
-    pub fn rank(&self, name: &str, block: bool) -> Option<usize> {
+    pub(crate) fn rank(&self, name: &str, block: bool) -> Option<usize> {
         self.item_rank(SchemaItemKind::block_if(block), name)
     }
 
@@ -311,11 +311,6 @@ impl ExampleSyntax {
 }
 
 impl Attribute {
-    /// Returns an example of the attribute in JSON or native syntax, with `…` as its value.
-    pub fn written(&self, json: bool) -> String {
-        self.example(ExampleSyntax::json_if(json))
-    }
-
     /// Returns an example such as `port = …`.
     pub(crate) fn example(&self, syntax: ExampleSyntax) -> String {
         syntax.assignment(&self.name)
@@ -339,7 +334,7 @@ impl Attribute {
 impl Block {
     /// Returns an example of a block of this type in JSON or native syntax, with the label names as
     /// labels and `…` as its content.
-    pub fn written(&self, json: bool) -> String {
+    pub(crate) fn written(&self, json: bool) -> String {
         self.example(ExampleSyntax::json_if(json))
     }
 

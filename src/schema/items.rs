@@ -25,7 +25,12 @@ use std::{ptr, slice};
 impl<'t> Document<'t> {
     /// Returns the items of a body of this document, in order. `declared` is the schema of the body,
     /// which JSON needs to distinguish attributes from blocks.
-    pub fn items(self, body: BodyRef<'t>, schema: &Schema, declared: &Body) -> Vec<Item<'t>> {
+    pub(crate) fn items(
+        self,
+        body: BodyRef<'t>,
+        schema: &Schema,
+        declared: &Body,
+    ) -> Vec<Item<'t>> {
         let (attribute_count, block_count) = self.size_hint(body);
         let mut items = Vec::with_capacity(attribute_count + block_count);
         self.for_each_item(body, schema, declared, |item| items.push(item));

@@ -6,7 +6,7 @@ use std::iter;
 impl Schema {
     /// Returns all items that a body can contain, in canonical order. The items of all variants
     /// are included, since it is not known which variant is meant while a file is written.
-    pub fn all_items(&self, body: BodyId) -> Vec<&Item> {
+    pub(crate) fn all_items(&self, body: BodyId) -> Vec<&Item> {
         let mut items: Vec<&Item> = Vec::new();
         for item in self.with_variants(body).flat_map(|body| &body.items) {
             if !items.iter().any(|earlier| earlier.is(item.kind(), item.name())) {
@@ -18,7 +18,7 @@ impl Schema {
 
     /// Returns the innermost of nested blocks, whose types are given from the outside to the
     /// inside. Returns `None` if `block_types` is empty or contains a type that is not declared.
-    pub fn nested_block<'a>(
+    pub(crate) fn nested_block<'a>(
         &self,
         root: BodyId,
         block_types: impl IntoIterator<Item = &'a str>,

@@ -11,31 +11,31 @@ use std::sync::LazyLock;
 
 /// Schema of the language, with the indexes of its bodies.
 #[derive(Debug)]
-pub struct Language {
+pub(crate) struct Language {
     /// Schema with all bodies.
-    pub schema: Schema,
+    pub(crate) schema: Schema,
     /// Top level of a document.
-    pub document: BodyId,
+    pub(crate) document: BodyId,
     /// Body of a `body` block, including those in variants.
-    pub body: BodyId,
+    pub(crate) body: BodyId,
     /// Body of an `attribute` block.
-    pub attribute: BodyId,
+    pub(crate) attribute: BodyId,
     /// Body of a `block_header` block.
-    pub block_header: BodyId,
+    pub(crate) block_header: BodyId,
     /// Body of a `label` block.
-    pub label: BodyId,
+    pub(crate) label: BodyId,
     /// Body of a `one_of` block.
-    pub one_of: BodyId,
+    pub(crate) one_of: BodyId,
     /// Body of a `variant` block.
-    pub variant: BodyId,
+    pub(crate) variant: BodyId,
     /// Body of a `validation` block.
-    pub validation: BodyId,
+    pub(crate) validation: BodyId,
     /// Body of an `import` block.
-    pub import: BodyId,
+    pub(crate) import: BodyId,
 }
 
 /// Language of schema documents.
-pub static LANGUAGE: LazyLock<Language> = LazyLock::new(language);
+pub(crate) static LANGUAGE: LazyLock<Language> = LazyLock::new(language);
 
 /// How many blocks of one type a body can contain.
 #[derive(Clone, Copy)]

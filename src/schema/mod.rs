@@ -2,46 +2,34 @@
 //! and which values the attributes accept.
 //!
 //! All languages built on HCL use the same types. The grammar of Rootform is defined in source code
-//! ([`crate::rootform::grammar`]); schema documents are converted to a [`Schema`] when they are
+//! ([`crate::languages::rootform::grammar`]); schema documents are converted to a [`Schema`] when they are
 //! loaded. Bodies refer to each other by index, so that a body can contain itself.
 
 pub(crate) mod block_references;
 mod body;
 pub(crate) mod built_in;
-pub mod bundle;
+pub(crate) mod bundle;
 pub(crate) mod conversion_helps;
-pub mod docs;
-pub mod evaluate;
-pub mod find;
-pub mod infer;
+pub(crate) mod docs;
+pub(crate) mod evaluate;
+pub(crate) mod find;
+pub(crate) mod infer;
 pub(crate) mod insertion;
 mod items;
-pub mod load;
+pub(crate) mod load;
 mod lookup;
-pub mod match_body;
-pub mod meta_schema;
+pub(crate) mod match_body;
+pub(crate) mod meta_schema;
 pub(crate) mod misspellings;
-pub mod recover;
-pub mod removal;
-pub mod rules;
+pub(crate) mod recover;
+pub(crate) mod removal;
+pub(crate) mod rules;
 mod tolerance;
 pub(crate) mod tool_deprecation;
-pub mod types;
-pub mod validate;
+pub(crate) mod types;
+pub(crate) mod validate;
 
-/// Keeping sensitive values out of diagnostics.
-pub mod redact {
-    pub use crate::diagnostic::redact::hide;
-}
-
-/// The former path of [`crate::syntax::document`].
-pub mod source {
-    pub use crate::syntax::document::{
-        Attribute, Block, BodyRef, Document, Item, ValueRef, is_bodies,
-    };
-}
-
-pub use body::{Attribute, Block, Body, Item, Labels, Value};
+pub(crate) use body::{Attribute, Block, Body, Item, Labels, Value};
 pub(crate) use body::{ExampleSyntax, SchemaItemKind};
 
 use crate::diagnostic::{Diagnostic, RelatedFile};
@@ -52,17 +40,17 @@ use std::sync::{Arc, OnceLock};
 
 /// Name in a schema: borrowed from the source code of this program or owned if read from a
 /// document.
-pub type Name = Cow<'static, str>;
+pub(crate) type Name = Cow<'static, str>;
 
 /// Set of bodies that refer to each other.
 #[derive(Default, Debug)]
-pub struct Schema {
+pub(crate) struct Schema {
     bodies: Vec<Body>,
     /// Index of items in all bodies, computed on first use.
     index: OnceLock<SchemaIndex>,
     /// Documents that the schema was loaded from, with their texts. Empty for languages defined in
     /// source code.
-    pub files: Vec<Arc<RelatedFile>>,
+    pub(crate) files: Vec<Arc<RelatedFile>>,
 }
 
 /// Positions of items in the bodies of a schema, so that large schemas are only searched once.
@@ -84,11 +72,11 @@ struct ItemPosition {
 
 /// Index of a [`Body`] in its [`Schema`].
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub struct BodyId(pub(crate) usize);
+pub(crate) struct BodyId(pub(crate) usize);
 
 impl Schema {
     /// Adds a body and returns its index.
-    pub fn add(&mut self, mut body: Body) -> BodyId {
+    pub(crate) fn add(&mut self, mut body: Body) -> BodyId {
         body.rebuild_index();
         self.index = OnceLock::new();
         self.bodies.push(body);
@@ -96,12 +84,12 @@ impl Schema {
     }
 
     /// Returns the body with the index `id`, which must belong to this schema.
-    pub fn body(&self, id: BodyId) -> &Body {
+    pub(crate) fn body(&self, id: BodyId) -> &Body {
         &self.bodies[id.0]
     }
 
     /// Replaces the body with the index `id`, which must belong to this schema.
-    pub fn replace(&mut self, id: BodyId, mut body: Body) {
+    pub(crate) fn replace(&mut self, id: BodyId, mut body: Body) {
         body.rebuild_index();
         self.index = OnceLock::new();
         self.bodies[id.0] = body;
@@ -118,29 +106,27 @@ impl Schema {
     }
 
     /// Checks whether any attribute is sensitive.
-    pub fn has_secrets(&self) -> bool {
+    pub(crate) fn has_secrets(&self) -> bool {
         self.secrets().next().is_some()
     }
 
     /// Returns the names of attributes that are sensitive in at least one body.
-    pub fn secret_names(&self) -> Vec<&str> {
+    pub(crate) fn secret_names(&self) -> Vec<&str> {
         self.secrets().map(|attribute| attribute.name.as_ref()).collect()
     }
 
     /// Returns `diagnostic` with a reference to the schema rule that it is about. `label` says what
     /// the rule is, such as "limit defined here".
     #[must_use]
-    pub fn pointed(&self, diagnostic: Diagnostic, rule: Option<Origin>, label: &str) -> Diagnostic {
+    pub(crate) fn pointed(
+        &self,
+        diagnostic: Diagnostic,
+        rule: Option<Origin>,
+        label: &str,
+    ) -> Diagnostic {
         let Some(rule) = rule else { return diagnostic };
         let Some(file) = self.files.get(rule.file) else { return diagnostic };
         diagnostic.related_in(Arc::clone(file), rule.span, label)
-    }
-
-    /// Returns the types of blocks whose bodies declare the attribute `name` (or blocks of that
-    /// type if `block` is set), without duplicates. Types of blocks that use the body `excluded`
-    /// are left out.
-    pub fn parents(&self, name: &str, block: bool, excluded: &Body) -> Vec<&str> {
-        self.parents_of_item(SchemaItemKind::block_if(block), name, excluded)
     }
 
     /// Like [`Self::parents`], for an item of the given kind.
@@ -195,7 +181,7 @@ impl Schema {
     /// Checks whether blocks of this type are declared at the top level of a file, which is a body
     /// that no block uses. Always returns `false` for loaded schemas, because they can contain
     /// other unused bodies.
-    pub fn top_declares(&self, block_type: &str) -> bool {
+    pub(crate) fn top_declares(&self, block_type: &str) -> bool {
         let is_nested = |id: BodyId| self.blocks().any(|block| block.body == id);
 
         self.bodies.iter().enumerate().any(|(index, body)| {

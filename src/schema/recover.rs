@@ -20,7 +20,7 @@ use crate::syntax::token::{Token, TokenKind};
 /// Returns the spans of everything in `text` that could be a value, in order.
 ///
 /// If `json` is set, the only span is the whole text.
-pub fn values(text: &str, json: bool) -> Vec<Span> {
+pub(crate) fn values(text: &str, json: bool) -> Vec<Span> {
     if json {
         return vec![Span::new(0, text.len())];
     }

@@ -11,21 +11,21 @@ use std::fmt;
 
 /// Location in one of the documents that a schema was loaded from.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Origin {
+pub(crate) struct Origin {
     /// Index of the document in [`super::Schema::files`].
-    pub file: usize,
+    pub(crate) file: usize,
     /// Span in the document.
-    pub span: Span,
+    pub(crate) span: Span,
 }
 
 /// Value from a schema document, with its location. Values of languages defined in source code have
 /// no location.
 #[derive(Clone, Debug)]
-pub struct Located<T> {
+pub(crate) struct Located<T> {
     /// The value.
-    pub value: T,
+    pub(crate) value: T,
     /// Location of the value.
-    pub origin: Option<Origin>,
+    pub(crate) origin: Option<Origin>,
 }
 
 impl<T> Located<T> {
@@ -37,42 +37,42 @@ impl<T> Located<T> {
 
 /// Rules for an attribute.
 #[derive(Clone, Debug, Default)]
-pub struct AttributeRules {
+pub(crate) struct AttributeRules {
     /// Location of the declaration.
-    pub origin: Option<Origin>,
+    pub(crate) origin: Option<Origin>,
     /// Type of the value.
-    pub of: Type,
+    pub(crate) of: Type,
     /// Location of the type.
-    pub type_origin: Option<Origin>,
+    pub(crate) type_origin: Option<Origin>,
     /// Default value, as written in the schema.
-    pub default: Option<String>,
+    pub(crate) default: Option<String>,
     /// Description of the attribute.
-    pub description: Option<String>,
+    pub(crate) description: Option<String>,
     /// Whether the value must never be shown.
-    pub sensitive: bool,
+    pub(crate) sensitive: bool,
     /// Whether the value must be constant, as in schema documents.
-    pub constant: bool,
+    pub(crate) constant: bool,
     /// Deprecation message.
-    pub deprecated: Option<Located<String>>,
+    pub(crate) deprecated: Option<Located<String>>,
     /// Permitted values.
-    pub permitted: Option<Located<Vec<Value>>>,
+    pub(crate) permitted: Option<Located<Vec<Value>>>,
     /// Pattern that strings must match.
-    pub pattern: Option<Located<Pattern>>,
+    pub(crate) pattern: Option<Located<Pattern>>,
     /// Minimum number, length or element count.
-    pub min: Option<Located<Number>>,
+    pub(crate) min: Option<Located<Number>>,
     /// Maximum number, length or element count.
-    pub max: Option<Located<Number>>,
+    pub(crate) max: Option<Located<Number>>,
     /// Conditions that the value must satisfy.
-    pub validations: Vec<Validation>,
+    pub(crate) validations: Vec<Validation>,
     /// Siblings that must not be set together with the attribute.
-    pub conflicts_with: Vec<Located<String>>,
+    pub(crate) conflicts_with: Vec<Located<String>>,
     /// Siblings that must be set if the attribute is set.
-    pub required_with: Vec<Located<String>>,
+    pub(crate) required_with: Vec<Located<String>>,
 }
 
 impl AttributeRules {
     /// Checks whether any rule depends on the value, so that it must be evaluated.
-    pub fn constrains(&self) -> bool {
+    pub(crate) fn constrains(&self) -> bool {
         self.of != Type::Any || self.has_limits()
     }
 
@@ -98,7 +98,7 @@ impl AttributeRules {
 
     /// Returns a text representation of the rules for the value. It is the same for attributes with
     /// the same rules.
-    pub fn asked(&self) -> String {
+    pub(crate) fn asked(&self) -> String {
         let permitted = self.permitted.as_ref().map(|permitted| &permitted.value);
         let pattern = self.pattern.as_ref().map(|pattern| &pattern.value.source);
         let min = self.min.as_ref().map(|min| min.value.text());
@@ -112,16 +112,16 @@ impl AttributeRules {
 
 /// Regular expression.
 #[derive(Clone, Debug)]
-pub struct Pattern {
+pub(crate) struct Pattern {
     /// Compiled expression.
-    pub regex: Regex,
+    pub(crate) regex: Regex,
     /// Pattern as written in the schema.
-    pub source: String,
+    pub(crate) source: String,
 }
 
 impl Pattern {
     /// Checks whether the pattern matches anywhere in `text`.
-    pub fn is_match(&self, text: &str) -> bool {
+    pub(crate) fn is_match(&self, text: &str) -> bool {
         self.regex.is_match(text)
     }
 }
@@ -134,41 +134,41 @@ impl fmt::Display for Pattern {
 
 /// Condition on a value, which it refers to as `self`.
 #[derive(Clone, Debug)]
-pub struct Validation {
+pub(crate) struct Validation {
     /// Parsed condition.
-    pub condition: Expression,
+    pub(crate) condition: Expression,
     /// Text that the condition was parsed from.
-    pub source: String,
+    pub(crate) source: String,
     /// Message that is reported if the condition is false.
-    pub message: String,
+    pub(crate) message: String,
     /// Location of the condition.
-    pub origin: Option<Origin>,
+    pub(crate) origin: Option<Origin>,
 }
 
 /// Rules for blocks of one type.
 #[derive(Clone, Debug, Default)]
-pub struct BlockRules {
+pub(crate) struct BlockRules {
     /// Location of the declaration.
-    pub origin: Option<Origin>,
+    pub(crate) origin: Option<Origin>,
     /// ID that other blocks use to share the body.
-    pub id: Option<String>,
+    pub(crate) id: Option<String>,
     /// Rules for the labels, if they have names.
-    pub labels: Vec<LabelRule>,
+    pub(crate) labels: Vec<LabelRule>,
     /// Whether the labels of sibling blocks must be unique.
-    pub unique_labels: Option<Located<()>>,
+    pub(crate) unique_labels: Option<Located<()>>,
     /// Deprecation message.
-    pub deprecated: Option<Located<String>>,
+    pub(crate) deprecated: Option<Located<String>>,
     /// Description of the blocks.
-    pub description: Option<String>,
+    pub(crate) description: Option<String>,
     /// Location of the minimum count.
-    pub min_origin: Option<Origin>,
+    pub(crate) min_origin: Option<Origin>,
     /// Location of the maximum count.
-    pub max_origin: Option<Origin>,
+    pub(crate) max_origin: Option<Origin>,
 }
 
 impl BlockRules {
     /// Returns the label names, each in quotes and preceded by a space.
-    pub fn label_names(&self) -> String {
+    pub(crate) fn label_names(&self) -> String {
         let mut out = String::new();
         for label in &self.labels {
             out.extend([" \"", &label.name, "\""]);
@@ -179,15 +179,15 @@ impl BlockRules {
 
 /// Rules for a label.
 #[derive(Clone, Debug)]
-pub struct LabelRule {
+pub(crate) struct LabelRule {
     /// Name of the label.
-    pub name: String,
+    pub(crate) name: String,
     /// Pattern that the label must match.
-    pub pattern: Option<Located<Pattern>>,
+    pub(crate) pattern: Option<Located<Pattern>>,
     /// Permitted labels.
-    pub permitted: Option<Located<Vec<String>>>,
+    pub(crate) permitted: Option<Located<Vec<String>>>,
     /// Description of the label.
-    pub description: Option<String>,
+    pub(crate) description: Option<String>,
 }
 
 impl LabelRule {
@@ -199,13 +199,13 @@ impl LabelRule {
 
 /// Group of siblings of which at least one must be set.
 #[derive(Clone, Debug)]
-pub struct Group {
+pub(crate) struct Group {
     /// Names of the siblings, in written order.
-    pub names: Vec<String>,
+    pub(crate) names: Vec<String>,
     /// Whether exactly one of them must be set.
-    pub exactly_one: bool,
+    pub(crate) exactly_one: bool,
     /// Location of the first declaration of the group.
-    pub origin: Option<Origin>,
+    pub(crate) origin: Option<Origin>,
 }
 
 impl Group {
@@ -224,13 +224,13 @@ impl Group {
 
 /// Variant of a body.
 #[derive(Clone, Debug)]
-pub struct Variant {
+pub(crate) struct Variant {
     /// Name of the variant.
-    pub name: Name,
+    pub(crate) name: Name,
     /// Description of the variant.
-    pub description: Option<String>,
+    pub(crate) description: Option<String>,
     /// Enclosing body merged with the declarations of the variant.
-    pub body: BodyId,
+    pub(crate) body: BodyId,
     /// Location of the declaration.
-    pub origin: Option<Origin>,
+    pub(crate) origin: Option<Origin>,
 }

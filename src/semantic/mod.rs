@@ -4,5 +4,5 @@
 //! parts of a condition that are constant or redundant.
 
 pub(crate) mod condition;
-pub mod eval;
+pub(crate) mod eval;
 pub(crate) mod types;

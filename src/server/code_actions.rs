@@ -9,7 +9,6 @@ use super::dispatch::RequestError;
 use super::required;
 use super::session::{DocumentContext, Session};
 use crate::diagnostic::edit::{Edit, Fix, Safety, apply};
-use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::{Diagnostic, Level};
 use crate::lint::is_syntax_error;
 use crate::project::FileEdits;
@@ -120,7 +119,7 @@ impl DiagnosticId {
 
         file.diagnostics
             .into_iter()
-            .map(|(_, diagnostic)| diagnostic.into_public())
+            .map(|(_, diagnostic)| diagnostic)
             .filter(|diagnostic| diagnostic.lint == self.lint && diagnostic.span == span)
             .nth(self.number)
     }
@@ -139,7 +138,7 @@ fn is_requested(kind: CodeActionKind, requested_kinds: Option<&[CodeActionKind]>
     })
 }
 
-fn has_safe_fix(diagnostics: &[(Level, FullDiagnostic)]) -> bool {
+fn has_safe_fix(diagnostics: &[(Level, Diagnostic)]) -> bool {
     let mut fixes = diagnostics.iter().filter_map(|(_, diagnostic)| diagnostic.fix.as_ref());
     fixes.any(|fix| fix.safety == Safety::Safe)
 }
@@ -147,7 +146,7 @@ fn has_safe_fix(diagnostics: &[(Level, FullDiagnostic)]) -> bool {
 /// Returns the actions for the diagnostics that touch `range`.
 fn quick_fixes(
     document: &DocumentContext<'_>,
-    diagnostics: &[(Level, FullDiagnostic)],
+    diagnostics: &[(Level, Diagnostic)],
     range: Span,
 ) -> Vec<MenuEntry> {
     let mut menu = QuickFixMenu::new(diagnostics);
@@ -227,7 +226,7 @@ struct QuickFixMenu {
 
 impl QuickFixMenu {
     /// Creates an empty menu for a file with these diagnostics.
-    fn new(diagnostics: &[(Level, FullDiagnostic)]) -> Self {
+    fn new(diagnostics: &[(Level, Diagnostic)]) -> Self {
         let mut fix_counts = HashMap::new();
         for (_, diagnostic) in diagnostics {
             if let Some(fix) = &diagnostic.fix {

@@ -4,7 +4,6 @@ use super::pages;
 use super::positions::PositionIndex;
 use super::session::SessionView;
 use crate::config::ConfigError;
-use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::{Diagnostic, Level, Related};
 use crate::lint::{Group, LintDeclaration};
 use crate::project::CausedDiagnostic;
@@ -21,7 +20,7 @@ impl SessionView<'_> {
         path: &Path,
         positions: &PositionIndex<'_>,
         level: Level,
-        diagnostic: &FullDiagnostic,
+        diagnostic: &Diagnostic,
     ) -> gen_lsp_types::Diagnostic {
         let related: Vec<_> = diagnostic
             .related
@@ -113,7 +112,7 @@ const fn severity(level: Level) -> DiagnosticSeverity {
 }
 
 /// Returns the message with the label, the help and the note on lines of their own.
-fn full_message(diagnostic: &FullDiagnostic) -> String {
+fn full_message(diagnostic: &Diagnostic) -> String {
     let mut message = diagnostic.message.clone();
     if !diagnostic.label.is_empty() {
         message.push('\n');

@@ -51,7 +51,7 @@ use std::time::Duration;
 const IDLE_TIME: Duration = Duration::from_secs(1);
 
 /// Serves the client on standard input and output. Returns whether it has asked for the end.
-pub fn serve_stdio() -> bool {
+pub(crate) fn serve_stdio() -> bool {
     let (Connection { sender, receiver }, io_threads) = Connection::stdio();
 
     // Messages are always read, so that a cancellation is seen while other messages are handled.

@@ -2,7 +2,7 @@
 
 use super::dispatch::RequestError;
 use super::session::Session;
-use crate::lint;
+use crate::lint::LintDeclaration;
 use gen_lsp_types::{CodeDescription, TextDocumentContentParams, TextDocumentContentResult, Uri};
 
 /// The scheme of the URIs.
@@ -13,7 +13,7 @@ pub(super) fn content(
     _: &mut Session,
     params: &TextDocumentContentParams,
 ) -> Result<TextDocumentContentResult, RequestError> {
-    match lint_name(&params.uri).and_then(lint::find) {
+    match lint_name(&params.uri).and_then(LintDeclaration::named) {
         Some(lint) => Ok(TextDocumentContentResult { text: lint.page.to_owned() }),
         None => Err(RequestError::failed(format!("unknown page `{}`", params.uri))),
     }

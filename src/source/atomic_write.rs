@@ -15,7 +15,7 @@ use std::{fmt, fs};
 
 /// Replaces the files of one run.
 #[derive(Default, Debug)]
-pub struct Replacer {
+pub(crate) struct Replacer {
     /// The directories in which the temporary files of killed runs were removed.
     swept: Mutex<HashSet<PathBuf>>,
 }
@@ -43,7 +43,7 @@ impl Replacer {
     ///
     /// The new text is flushed to the disk before the rename. Extended attributes are preserved on Unix, and with them
     /// the access control lists of Linux.
-    pub fn replace(&self, source: &Source, new_text: &str) -> Result<(), ReplaceError> {
+    pub(crate) fn replace(&self, source: &Source, new_text: &str) -> Result<(), ReplaceError> {
         // No temporary file exists yet, so a signal can terminate the process while it waits for the lock.
         let old_file = self.lock(source)?;
         with_signals_delayed(|| replace_file(&old_file, &source.text, new_text))
@@ -192,7 +192,7 @@ pub struct ReplaceError {
     /// The path of the source.
     pub path: PathBuf,
     /// The reason.
-    pub kind: ReplaceErrorKind,
+    pub(crate) kind: ReplaceErrorKind,
 }
 
 impl ReplaceError {
@@ -203,7 +203,7 @@ impl ReplaceError {
 
 /// Reason why a file could not be replaced.
 #[derive(Debug)]
-pub enum ReplaceErrorKind {
+pub(crate) enum ReplaceErrorKind {
     /// It was changed since it was read.
     Changed,
     /// It was removed since it was read.

@@ -9,7 +9,7 @@ use std::sync::{Arc, PoisonError, RwLock};
 
 /// The files of a project. Reads the text that was set for a file, or else the file on the disk.
 #[derive(Debug)]
-pub struct Documents {
+pub(crate) struct Documents {
     /// The directory that relative paths are resolved against.
     current: PathBuf,
     texts: RwLock<HashMap<PathBuf, Arc<str>>>,
@@ -23,7 +23,7 @@ impl Default for Documents {
 
 impl Documents {
     /// Sets the text of the file at `path`; `None` restores the file on the disk.
-    pub fn set(&self, path: &Path, text: Option<&str>) {
+    pub(crate) fn set(&self, path: &Path, text: Option<&str>) {
         let path = absolute(&self.current, path);
         let mut texts = self.texts.write().unwrap_or_else(PoisonError::into_inner);
         match text {
@@ -33,7 +33,7 @@ impl Documents {
     }
 
     /// Returns the text that was set for the file at `path`.
-    pub fn get(&self, path: &Path) -> Option<Arc<str>> {
+    pub(crate) fn get(&self, path: &Path) -> Option<Arc<str>> {
         let texts = self.texts.read().unwrap_or_else(PoisonError::into_inner);
 
         // Fast path: without texts, the absolute path is not needed.
@@ -44,7 +44,7 @@ impl Documents {
     }
 
     /// Reads the file at `path`, which may not be a regular file; see [`Source::read`].
-    pub fn read(&self, path: &Path) -> Result<Source, ReadError> {
+    pub(crate) fn read(&self, path: &Path) -> Result<Source, ReadError> {
         match self.get(path) {
             Some(text) => Ok(Source { path: path.to_owned(), text: text.to_string() }),
             None => Source::read(path),
@@ -52,7 +52,7 @@ impl Documents {
     }
 
     /// Reads a file that is known to be a regular one; see [`Source::read_regular`].
-    pub fn read_regular(&self, path: &Path, buffer: String) -> Result<Source, ReadError> {
+    pub(crate) fn read_regular(&self, path: &Path, buffer: String) -> Result<Source, ReadError> {
         match self.get(path) {
             Some(text) => Ok(Source { path: path.to_owned(), text: text.to_string() }),
             None => Source::read_regular(path, buffer),

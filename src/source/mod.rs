@@ -2,7 +2,7 @@
 //! atomically ([`atomic_write`]).
 
 mod access;
-pub mod atomic_write;
+pub(crate) mod atomic_write;
 mod boundary;
 mod decode;
 pub(crate) mod diff;
@@ -16,12 +16,12 @@ mod read_error;
 mod signals;
 pub(crate) mod spelling;
 pub(crate) mod temp_file;
-pub mod text;
+pub(crate) mod text;
 pub(crate) mod tool_directories;
 
 pub(crate) use boundary::{is_outside, repository_of};
-pub use documents::Documents;
-pub use path::{absolute, is_url};
-pub use read::Source;
+pub(crate) use documents::Documents;
+pub(crate) use path::{absolute, is_url};
+pub(crate) use read::Source;
 pub(crate) use read_error::describe_io_error;
-pub use read_error::{ReadError, ReadErrorKind};
+pub(crate) use read_error::{ReadError, ReadErrorKind};

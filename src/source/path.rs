@@ -61,7 +61,7 @@ pub(crate) fn in_current_directory(path: &Path) -> PathBuf {
 
 /// Returns `path`, which is relative to the directory `current`, as an absolute path without `.`
 /// and `..`. Symlinks are not resolved.
-pub fn absolute(current: &Path, path: &Path) -> PathBuf {
+pub(crate) fn absolute(current: &Path, path: &Path) -> PathBuf {
     // Paths are compared as text, so both separators of Windows have to become the same.
     if !cfg!(windows) && is_plain(path) {
         // `join` allocates twice.
@@ -188,7 +188,7 @@ pub(crate) fn is_within(path: &Path, directory: &Path) -> bool {
 
 /// Compares paths byte by byte, with separators before all other bytes. This keeps the files of a
 /// directory together, before the files of directories whose names start with its name.
-pub fn by_path(a: &Path, b: &Path) -> Ordering {
+pub(crate) fn by_path(a: &Path, b: &Path) -> Ordering {
     let a = a.as_os_str().as_encoded_bytes();
     let b = b.as_os_str().as_encoded_bytes();
     let rank = |byte: u8| if is_separator(byte.into()) { 0 } else { u16::from(byte) + 1 };
@@ -214,7 +214,7 @@ pub(crate) fn file_name(path: &Path) -> Option<&OsStr> {
 }
 
 /// Checks whether the name of a file is a URL and not a path.
-pub fn is_url(name: &str) -> bool {
+pub(crate) fn is_url(name: &str) -> bool {
     let Some((scheme, _)) = name.split_once("://") else { return false };
     !scheme.is_empty() && scheme.chars().all(|c| c.is_ascii_alphanumeric() || c == '+')
 }

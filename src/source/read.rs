@@ -18,18 +18,18 @@ const FIRST_READ_SIZE: u64 = 64 * 1024;
 /// compared (see [`super::atomic_write`]). Modification times are too coarse on some systems, and
 /// can change without the content.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Source {
+pub(crate) struct Source {
     /// The path, as it was opened and is shown.
-    pub path: PathBuf,
+    pub(crate) path: PathBuf,
     /// The whole text, including a byte order mark. Bytes in comments that are not UTF-8 are
     /// private-use characters, which [`super::atomic_write`] converts back.
-    pub text: String,
+    pub(crate) text: String,
 }
 
 impl Source {
     /// Reads the file at `path`. Its type is checked before it is opened, because opening a pipe
     /// could block.
-    pub fn read(path: impl Into<PathBuf>) -> Result<Self, ReadError> {
+    pub(crate) fn read(path: impl Into<PathBuf>) -> Result<Self, ReadError> {
         let path = path.into();
         let metadata = match fs::metadata(&path) {
             Ok(metadata) => metadata,
@@ -47,7 +47,10 @@ impl Source {
     /// The content of `buffer` is discarded and its memory reused, so that a thread can read many
     /// files without allocating: pass `mem::take(&mut buffer)`, and set `buffer = source.text` when
     /// done. A small file needs four system calls: open, two reads, close.
-    pub fn read_regular(path: impl Into<PathBuf>, buffer: String) -> Result<Self, ReadError> {
+    pub(crate) fn read_regular(
+        path: impl Into<PathBuf>,
+        buffer: String,
+    ) -> Result<Self, ReadError> {
         let path = path.into();
         match read_bytes(&path, buffer.into_bytes()) {
             Ok(bytes) => Self::from_bytes(path, bytes, TextOrigin::File),
@@ -57,14 +60,14 @@ impl Source {
     }
 
     /// Reads standard input as the text of a file called `name`.
-    pub fn read_stdin(name: impl Into<PathBuf>) -> Result<Self, ReadError> {
+    pub(crate) fn read_stdin(name: impl Into<PathBuf>) -> Result<Self, ReadError> {
         let name = name.into();
         let bytes = Self::read_stdin_bytes(&name)?;
         Self::from_bytes(name, bytes, TextOrigin::Stdin)
     }
 
     /// Reads the bytes of standard input. `name` is only used for errors.
-    pub fn read_stdin_bytes(name: impl Into<PathBuf>) -> Result<Vec<u8>, ReadError> {
+    pub(crate) fn read_stdin_bytes(name: impl Into<PathBuf>) -> Result<Vec<u8>, ReadError> {
         let mut bytes = Vec::new();
         if let Err(error) = io::stdin().lock().take(MAX_FILE_SIZE + 1).read_to_end(&mut bytes) {
             return Err(ReadError { path: PathBuf::from("-"), kind: ReadErrorKind::Io(error) });

@@ -7,16 +7,16 @@ use std::{fmt, fs, io};
 
 /// Error for a file that could not be read.
 #[derive(Debug)]
-pub struct ReadError {
+pub(crate) struct ReadError {
     /// The path as it was given; `-` for standard input.
-    pub path: PathBuf,
+    pub(crate) path: PathBuf,
     /// The reason.
-    pub kind: ReadErrorKind,
+    pub(crate) kind: ReadErrorKind,
 }
 
 /// Reason why a file could not be read.
 #[derive(Debug)]
-pub enum ReadErrorKind {
+pub(crate) enum ReadErrorKind {
     /// The file does not exist.
     NotFound,
     /// It is a symlink whose target does not exist.
@@ -87,7 +87,7 @@ impl ReadError {
     }
 
     /// Returns Rootform's diagnostic code for this error.
-    pub fn code(&self) -> &'static str {
+    pub(crate) fn code(&self) -> &'static str {
         match self.kind {
             ReadErrorKind::Directory | ReadErrorKind::NotRegular => "FILE_NOT_REGULAR",
             _ => "FILE_UNREADABLE",

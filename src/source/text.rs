@@ -6,15 +6,15 @@ use std::ops::Range;
 use std::sync::OnceLock;
 
 /// The byte order mark that some editors write at the start of a file.
-pub const BOM: char = '\u{feff}';
+pub(crate) const BOM: char = '\u{feff}';
 
 /// Checks whether `text` begins with a byte order mark.
-pub fn has_bom(text: &str) -> bool {
+pub(crate) fn has_bom(text: &str) -> bool {
     text.starts_with(BOM)
 }
 
 /// Returns `text` without its byte order mark.
-pub fn strip_bom(text: &str) -> &str {
+pub(crate) fn strip_bom(text: &str) -> &str {
     text.strip_prefix(BOM).unwrap_or(text)
 }
 
@@ -30,11 +30,11 @@ pub(crate) fn ceil_char_boundary(text: &str, offset: usize) -> usize {
 
 /// A position in a text, as line and column.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-pub struct Position {
+pub(crate) struct Position {
     /// The line, starting at 1.
-    pub line: u32,
+    pub(crate) line: u32,
     /// The column, starting at 1, in characters.
-    pub column: u32,
+    pub(crate) column: u32,
 }
 
 /// Interval in bytes at which characters are counted in advance, for columns in long lines.
@@ -45,7 +45,7 @@ const STRIDE: usize = 1024;
 /// Lines end with `\n` or `\r\n`; a single `\r` does not end a line. A byte order mark does not
 /// count as a column.
 #[derive(Clone, Debug)]
-pub struct LineIndex<'t> {
+pub(crate) struct LineIndex<'t> {
     text: &'t str,
     /// The offset of the first byte of each line.
     line_starts: Vec<u32>,
@@ -57,7 +57,7 @@ pub struct LineIndex<'t> {
 
 impl<'t> LineIndex<'t> {
     /// Creates the index of `text`, which must be shorter than 4 GiB.
-    pub fn new(text: &'t str) -> Self {
+    pub(crate) fn new(text: &'t str) -> Self {
         let later_starts =
             memchr::memchr_iter(b'\n', text.as_bytes()).map(|newline| newline as u32 + 1);
         let line_starts = std::iter::once(0).chain(later_starts).collect();
@@ -70,14 +70,14 @@ impl<'t> LineIndex<'t> {
     }
 
     /// Returns the text.
-    pub fn text(&self) -> &'t str {
+    pub(crate) fn text(&self) -> &'t str {
         self.text
     }
 
     /// Returns the position of the byte at `offset`.
     ///
     /// An offset after the end is treated as the end, and an offset inside a character as its first byte.
-    pub fn position(&self, offset: u32) -> Position {
+    pub(crate) fn position(&self, offset: u32) -> Position {
         let offset = floor_char_boundary(self.text, offset as usize);
         let line = self.line_number(offset);
         let line_start = self.line_starts[line - 1] as usize;
@@ -89,7 +89,7 @@ impl<'t> LineIndex<'t> {
 
     /// Returns the byte range of the line that contains `offset`, without its line break but with a
     /// byte order mark. An offset after the end is treated as the end.
-    pub fn line_around(&self, offset: usize) -> Range<usize> {
+    pub(crate) fn line_around(&self, offset: usize) -> Range<usize> {
         let line = self.line_number(offset);
         let start = self.line_starts[line - 1] as usize;
         let Some(&next_start) = self.line_starts.get(line) else { return start..self.text.len() };
@@ -101,7 +101,7 @@ impl<'t> LineIndex<'t> {
 
     /// Returns the span of `line` (starting at 1) without its line break and byte order mark, or
     /// `None` if the line does not exist.
-    pub fn line_span(&self, line: u32) -> Option<Span> {
+    pub(crate) fn line_span(&self, line: u32) -> Option<Span> {
         let line_start = *self.line_starts.get(line.checked_sub(1)? as usize)?;
         let Range { mut start, end } = self.line_around(line_start as usize);
         if start == 0 && has_bom(self.text) {
@@ -154,7 +154,7 @@ fn count_characters(bytes: &[u8]) -> u32 {
 
 /// A line ending.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub enum LineEnding {
+pub(crate) enum LineEnding {
     /// `\n`
     Lf,
     /// `\r\n`
@@ -163,7 +163,7 @@ pub enum LineEnding {
 
 impl LineEnding {
     /// Returns the characters of the line ending.
-    pub const fn as_str(self) -> &'static str {
+    pub(crate) const fn as_str(self) -> &'static str {
         match self {
             Self::Lf => "\n",
             Self::CrLf => "\r\n",
@@ -173,22 +173,22 @@ impl LineEnding {
 
 /// The line endings of a text.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct LineEndings {
+pub(crate) struct LineEndings {
     /// The first line ending; `None` if the text has only one line.
-    pub first: Option<LineEnding>,
+    pub(crate) first: Option<LineEnding>,
     /// The first line ending that differs from it, if there are mixed line endings.
-    pub different: Option<Span>,
+    pub(crate) different: Option<Span>,
 }
 
 impl LineEndings {
     /// Checks whether the text has mixed line endings.
-    pub const fn mixed(self) -> bool {
+    pub(crate) const fn mixed(self) -> bool {
         self.different.is_some()
     }
 }
 
 /// Returns the line endings of `text`.
-pub fn line_endings(text: &str) -> LineEndings {
+pub(crate) fn line_endings(text: &str) -> LineEndings {
     let mut endings = text.match_indices('\n').map(|(newline, _)| line_ending_at(text, newline));
     let Some((first, _)) = endings.next() else {
         return LineEndings { first: None, different: None };

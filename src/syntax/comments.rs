@@ -47,7 +47,7 @@ pub(crate) fn without_comments(text: &str) -> String {
 
 /// Returns the tokens of the item at `span`, with the comment lines directly above it and the
 /// comments after it on its last line.
-pub fn with_comments(tokens: &[Token], span: Span) -> Range<usize> {
+pub(crate) fn with_comments(tokens: &[Token], span: Span) -> Range<usize> {
     let first = tokens.partition_point(|token| token.span.start < span.start);
     let mut end = tokens.partition_point(|token| token.span.end <= span.end);
 
@@ -64,7 +64,7 @@ pub fn with_comments(tokens: &[Token], span: Span) -> Range<usize> {
 
 /// Returns the first token of the comments that belong to the item whose name is token `first`: the
 /// comment lines directly above it, and the comments before it on the same line.
-pub fn above(tokens: &[Token], first: usize) -> usize {
+pub(crate) fn above(tokens: &[Token], first: usize) -> usize {
     let mut start = skip_block_comments_backwards(tokens, first);
     while let Some(line_start) = comment_line_before(tokens, start) {
         start = line_start;

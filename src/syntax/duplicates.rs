@@ -8,7 +8,6 @@ use super::outline::Outline;
 use super::token::{Token, TokenKind};
 use super::validator::{Events, check};
 use crate::diagnostic::Diagnostic;
-use crate::diagnostic::full::FullDiagnostic;
 use crate::messages::{duplicate_attribute, duplicate_object_key};
 use crate::span::Span;
 use foldhash::{HashMap, HashMapExt};
@@ -25,7 +24,11 @@ const MAX_KEY_LENGTH: usize = 60;
 const MAX_PAIRWISE_NAMES: usize = 24;
 
 /// Returns a `duplicate-attribute` diagnostic for each attribute that is already set in its body.
-pub fn duplicate_attributes(text: &str, tokens: &[Token], outline: &Outline) -> Vec<Diagnostic> {
+pub(crate) fn duplicate_attributes(
+    text: &str,
+    tokens: &[Token],
+    outline: &Outline,
+) -> Vec<Diagnostic> {
     let blocks = (0..outline.len()).filter(|&index| outline.item(index).is_block());
     let bodies = iter::once(None).chain(blocks.map(Some));
 
@@ -48,7 +51,10 @@ pub fn duplicate_attributes(text: &str, tokens: &[Token], outline: &Outline) -> 
 }
 
 /// Calls `twice` for each repeated name, with its first span and the repeated one, in order.
-pub fn for_each_twice<N: Eq + Hash>(names: &[(N, Span)], mut twice: impl FnMut(&N, Span, Span)) {
+pub(crate) fn for_each_twice<N: Eq + Hash>(
+    names: &[(N, Span)],
+    mut twice: impl FnMut(&N, Span, Span),
+) {
     // Most bodies are short.
     if names.len() <= MAX_PAIRWISE_NAMES {
         for (index, (name, span)) in names.iter().enumerate() {
@@ -71,7 +77,7 @@ pub fn for_each_twice<N: Eq + Hash>(names: &[(N, Span)], mut twice: impl FnMut(&
 }
 
 /// Finds duplicate keys of objects during the syntax check.
-pub struct ObjectKeys<'a> {
+pub(crate) struct ObjectKeys<'a> {
     text: &'a str,
     tokens: &'a [Token],
     /// Keys of all open objects.
@@ -101,20 +107,20 @@ pub(super) struct RepeatedKey {
 
 impl<'a> ObjectKeys<'a> {
     /// Creates a collector for a text and its tokens.
-    pub fn new(text: &'a str, tokens: &'a [Token]) -> Self {
+    pub(crate) fn new(text: &'a str, tokens: &'a [Token]) -> Self {
         Self { text, tokens, keys: Vec::new(), object_starts: Vec::new(), repeated: Vec::new() }
     }
 
     /// Returns the `duplicate-object-key` diagnostics.
-    pub fn diagnostics(self) -> Vec<Diagnostic> {
+    pub(crate) fn diagnostics(self) -> Vec<Diagnostic> {
         self.repeated.iter().map(RepeatedKey::diagnostic).collect()
     }
 
     /// Like [`Self::diagnostics`]. A key that's repeated with the same value loses nothing, and is harmless.
-    pub(super) fn full_diagnostics(&self) -> impl Iterator<Item = FullDiagnostic> {
+    pub(super) fn full_diagnostics(&self) -> impl Iterator<Item = Diagnostic> {
         self.repeated.iter().map(|key| {
             let is_harmless = have_same_value([key.first_span, key.span], self.tokens, self.text);
-            FullDiagnostic::from(key.diagnostic()).harmless_if(is_harmless)
+            key.diagnostic().harmless_if(is_harmless)
         })
     }
 }

@@ -4,7 +4,7 @@ use super::invisible_chars::is_unseen;
 use std::fmt::Write as _;
 
 /// Returns `string` as a quoted literal. Invisible characters and line breaks are escaped.
-pub fn in_quotes(string: &str) -> String {
+pub(crate) fn in_quotes(string: &str) -> String {
     let mut literal = String::with_capacity(string.len() + 2);
     literal.push('"');
 

@@ -2,7 +2,7 @@
 //! another one. Callers decide how to show them.
 
 /// Checks whether `c` is invisible. ASCII control characters and white space between words do not count.
-pub const fn is_unseen(c: char) -> bool {
+pub(crate) const fn is_unseen(c: char) -> bool {
     matches!(c,
         '\u{80}'..='\u{9f}'
         | '\u{ad}'

@@ -17,7 +17,7 @@ use std::sync::{Arc, OnceLock};
 
 /// Items of a document. Each comes before the items inside it.
 #[derive(Default, Debug)]
-pub struct Outline {
+pub(crate) struct Outline {
     items: Vec<Item>,
     /// The indexes of the items that are still open while the outline is built.
     open_items: Vec<usize>,
@@ -34,33 +34,33 @@ type LazyTree = OnceLock<Option<Arc<Expression>>>;
 
 /// An attribute or a block.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Item {
+pub(crate) struct Item {
     /// Index of the token of its name or block type.
-    pub name: usize,
+    pub(crate) name: usize,
     /// Index after its last token: after the value of an attribute, or after the `}` of a block.
     /// Line breaks and comments that follow are not included.
-    pub end: usize,
+    pub(crate) end: usize,
     /// Index of the `{` of a block. The labels are between name and brace.
-    pub brace: Option<usize>,
+    pub(crate) brace: Option<usize>,
     /// Index of the next item of the outline that is not inside this item.
     next: usize,
 }
 
 impl Item {
     /// Checks whether this is a block.
-    pub fn is_block(&self) -> bool {
+    pub(crate) fn is_block(&self) -> bool {
         self.brace.is_some()
     }
 
     /// Returns the range of all its tokens.
-    pub fn tokens(&self) -> Range<usize> {
+    pub(crate) fn tokens(&self) -> Range<usize> {
         self.name..self.end
     }
 
     /// Returns the tokens of the value of an attribute, with the comments before it, or the tokens
     /// between the braces of a block.
     #[inline]
-    pub fn inside(&self, tokens: &[Token]) -> Range<usize> {
+    pub(crate) fn inside(&self, tokens: &[Token]) -> Range<usize> {
         if let Some(brace) = self.brace {
             return brace + 1..self.end.saturating_sub(1).max(brace + 1);
         }
@@ -73,7 +73,7 @@ impl Item {
     }
 
     /// Returns the tokens of the labels of a block, with the comments between them.
-    pub fn labels(&self) -> Range<usize> {
+    pub(crate) fn labels(&self) -> Range<usize> {
         self.name + 1..self.brace.unwrap_or(self.name + 1)
     }
 
@@ -102,7 +102,7 @@ impl Item {
 
 impl Outline {
     /// Removes all items. The allocated memory is kept.
-    pub fn clear(&mut self) {
+    pub(crate) fn clear(&mut self) {
         self.items.clear();
         self.open_items.clear();
         self.broken_items.clear();
@@ -120,23 +120,23 @@ impl Outline {
     }
 
     /// Returns the number of items, including those inside others.
-    pub fn len(&self) -> usize {
+    pub(crate) fn len(&self) -> usize {
         self.items.len()
     }
 
     /// Checks whether there are no items.
-    pub fn is_empty(&self) -> bool {
+    pub(crate) fn is_empty(&self) -> bool {
         self.items.is_empty()
     }
 
     /// Returns the item with this index.
-    pub fn item(&self, index: usize) -> &Item {
+    pub(crate) fn item(&self, index: usize) -> &Item {
         &self.items[index]
     }
 
     /// Returns the indexes of the items of a body, in order. The body is that of the block with
     /// index `block`, or the document.
-    pub fn body(&self, block: Option<usize>) -> impl Iterator<Item = usize> + '_ {
+    pub(crate) fn body(&self, block: Option<usize>) -> impl Iterator<Item = usize> + '_ {
         let mut remaining = match block {
             Some(block) => block + 1..self.items[block].next,
             None => 0..self.items.len(),
@@ -162,7 +162,7 @@ impl Outline {
     }
 
     /// Returns the index after the item `index` and all items inside it.
-    pub fn after(&self, index: usize) -> usize {
+    pub(crate) fn after(&self, index: usize) -> usize {
         self.items[index].next
     }
 
@@ -264,14 +264,14 @@ fn called_function(before: &[Token]) -> Option<usize> {
 }
 
 /// Builds an [`Outline`] during the syntax check.
-pub struct Outliner<'a> {
+pub(crate) struct Outliner<'a> {
     outline: &'a mut Outline,
     tokens: &'a [Token],
 }
 
 impl<'a> Outliner<'a> {
     /// Clears `outline`. The check of `tokens` then fills it.
-    pub fn new(outline: &'a mut Outline, tokens: &'a [Token]) -> Self {
+    pub(crate) fn new(outline: &'a mut Outline, tokens: &'a [Token]) -> Self {
         outline.clear();
         Self { outline, tokens }
     }

@@ -13,11 +13,11 @@ pub(crate) fn is_template(content: &str) -> bool {
 
 /// Value of a JSON string as a heredoc in native syntax. The template in a heredoc has no escapes
 /// of its own either.
-pub struct JsonTemplate {
+pub(crate) struct JsonTemplate {
     /// The heredoc.
-    pub text: String,
+    pub(crate) text: String,
     /// Its tokens.
-    pub tokens: Vec<Token>,
+    pub(crate) tokens: Vec<Token>,
     /// Start of the template in `text`.
     start: usize,
     /// End of the template in `text`, before the line break that the heredoc adds.
@@ -26,7 +26,7 @@ pub struct JsonTemplate {
 
 /// Reason why a template is not a single interpolation.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum WrapperFault {
+pub(crate) enum WrapperFault {
     /// There is no `${`.
     Plain,
     /// There is text before the `${`.
@@ -43,7 +43,7 @@ pub enum WrapperFault {
 
 impl JsonTemplate {
     /// Creates the template for a JSON string with this value.
-    pub fn of(value: &str) -> Self {
+    pub(crate) fn of(value: &str) -> Self {
         let mut marker = "END".to_owned();
         while file_contains(value, &marker) {
             marker.push('_');
@@ -56,14 +56,14 @@ impl JsonTemplate {
 
     /// Returns the range of bytes in the value of the string that corresponds to `part` of the
     /// heredoc.
-    pub fn range(&self, part: Span) -> Range<usize> {
+    pub(crate) fn range(&self, part: Span) -> Range<usize> {
         let limit = self.text.len() - self.start - 1;
         let in_value = |offset: u32| (offset as usize).saturating_sub(self.start).min(limit);
         in_value(part.start)..in_value(part.end)
     }
 
     /// Returns the tokens of the expression if the template is a single interpolation.
-    pub fn interpolation(&self) -> Result<&[Token], WrapperFault> {
+    pub(crate) fn interpolation(&self) -> Result<&[Token], WrapperFault> {
         // The first token is the opening line of the heredoc.
         let template = self.tokens.get(1..).unwrap_or_default();
         let contains = |kind| template.iter().any(|token| token.kind == kind);

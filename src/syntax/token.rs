@@ -7,7 +7,7 @@ use crate::span::Span;
 /// Tokens cover the whole text except spaces and tabs between them, and a byte order mark.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 #[repr(u8)]
-pub enum TokenKind {
+pub(crate) enum TokenKind {
     /// `\n` or `\r\n`.
     Newline,
     /// `#` or `//` up to the end of its line, including the line break.
@@ -101,7 +101,7 @@ pub enum TokenKind {
 }
 
 /// All kinds, in the order of their discriminants.
-pub const KINDS: [TokenKind; 43] = [
+pub(crate) const KINDS: [TokenKind; 43] = [
     TokenKind::Newline,
     TokenKind::LineComment,
     TokenKind::BlockComment,
@@ -164,39 +164,39 @@ static NESTING: [i8; KINDS.len()] = {
 
 /// A token: its kind and the bytes it covers.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Token {
+pub(crate) struct Token {
     /// Kind of the token.
-    pub kind: TokenKind,
+    pub(crate) kind: TokenKind,
     /// Position in the source.
-    pub span: Span,
+    pub(crate) span: Span,
 }
 
 impl Token {
     /// Returns the text of the token. `source` must be the text that was lexed.
     #[inline]
-    pub fn text(self, source: &str) -> &str {
+    pub(crate) fn text(self, source: &str) -> &str {
         &source[self.span.range()]
     }
 }
 
 impl TokenKind {
     /// Checks whether this is a line comment or a block comment.
-    pub const fn is_comment(self) -> bool {
+    pub(crate) const fn is_comment(self) -> bool {
         matches!(self, Self::LineComment | Self::BlockComment)
     }
 
     /// Checks whether this ends a line. A line comment includes its line break.
-    pub const fn ends_line(self) -> bool {
+    pub(crate) const fn ends_line(self) -> bool {
         matches!(self, Self::Newline | Self::LineComment)
     }
 
     /// Checks whether this is an opening bracket or the start of a template sequence.
-    pub const fn opens(self) -> bool {
+    pub(crate) const fn opens(self) -> bool {
         self.nesting() > 0
     }
 
     /// Checks whether this is a closing bracket or the end of a template sequence.
-    pub const fn closes(self) -> bool {
+    pub(crate) const fn closes(self) -> bool {
         self.nesting() < 0
     }
 
@@ -218,12 +218,12 @@ impl TokenKind {
 
     /// Returns the change in the number of open brackets and template sequences: 1, 0 or -1.
     #[inline]
-    pub const fn nesting(self) -> i32 {
+    pub(crate) const fn nesting(self) -> i32 {
         NESTING[self as usize] as i32
     }
 
     /// Checks whether this is a binary operator. `-` can also be unary.
-    pub const fn is_binary_operator(self) -> bool {
+    pub(crate) const fn is_binary_operator(self) -> bool {
         matches!(
             self,
             Self::Star

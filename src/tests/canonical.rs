@@ -1,16 +1,12 @@
 //! Snapshots of the canonical form of Rootform sources, one for each rule, in `snapshots/`.
 
-use crate::fmt::canonical::{Options, format};
-use crate::fmt::layout::Scratch;
-use crate::syntax::native::Reader;
+use crate::fmt::canonical::Options;
+use crate::tests::helpers::memory::canonical;
 use crate::tests::helpers::snapshot::assert_snapshot;
 use indoc::{formatdoc, indoc};
 
 fn formatted(text: &str, options: Options) -> String {
-    let mut reader = Reader::default();
-    assert_eq!(reader.read(text), []);
-    let out = format(text, &mut reader, options, &mut Scratch::default()).expect("a proof");
-    out.unwrap_or_else(|| text.to_owned())
+    canonical(text, options).expect("a proof").unwrap_or_else(|| text.to_owned())
 }
 
 /// Compares `text` and its canonical form with `snapshots/canonical_NAME.snap`.

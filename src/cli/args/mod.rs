@@ -10,7 +10,7 @@ pub(super) mod wildcards;
 use super::commands::lint::LintArgs;
 use super::commands::{environments, eval, graph, migrate, providers, upgrade};
 use crate::config::{Globs, Located};
-use crate::report::OutputFormat;
+use crate::report::Format;
 use crate::source::file_types;
 use crate::span::Span;
 use clap::{Args, Parser, Subcommand, ValueEnum};
@@ -346,7 +346,7 @@ pub(super) struct SchemaCheckArgs {
 
     /// Output format
     #[arg(long, value_name = "FORMAT", default_value = "text")]
-    pub(super) format: OutputFormat,
+    pub(super) format: Format,
 }
 
 #[derive(Args, Debug)]

@@ -7,13 +7,12 @@ use crate::cli::output::CommandOutput;
 use crate::cli::output::problems::report_config_errors;
 use crate::cli::status::Status;
 use crate::config::ConfigFlags;
-use crate::diagnostic::Diagnostic;
-use crate::lint::Level;
+use crate::diagnostic::{Diagnostic, Level};
 use crate::project::terraform::environments::DeclaredEnvironment;
 use crate::project::terraform::evaluation::{
     EvalOptions, MAX_RUNS, ModuleEvaluator, RunResult, results_as_json,
 };
-use crate::project::{Overrides, Project, RunOptions};
+use crate::project::{Overrides, Project};
 use crate::report::{self, LabeledSpan, logs};
 use crate::text::{PathText, on_one_line};
 use clap::{ArgMatches, Args};
@@ -122,12 +121,12 @@ fn open(args: &EvalArgs, output: &mut CommandOutput) -> Result<Project, Status> 
         return Err(output.usage_error(&message));
     }
 
-    let options = RunOptions {
-        overrides: Overrides { config: args.config.choice(), ..Overrides::default() },
+    let options = Overrides {
+        config: args.config.choice(),
         config_flags: ConfigFlags { settings: args.config.settings(), ..ConfigFlags::default() },
-        ..RunOptions::default()
+        ..Overrides::default()
     };
-    Project::open_with(slice::from_ref(&args.directory), options)
+    Project::open(slice::from_ref(&args.directory), options)
         .map_err(|errors| report_config_errors(&errors, output))
 }
 

@@ -11,10 +11,9 @@ use crate::cli::output::diff::print_diff;
 use crate::cli::output::problems::{report_problems, suggest_exclusion, warn_of_skipped};
 use crate::cli::output::progress::with_progress;
 use crate::cli::status::Status;
-use crate::diagnostic::Diagnostic;
 use crate::diagnostic::omission::{Omission, SkipCause};
-use crate::lint::Level;
-use crate::project::{Change, FormatFailure, FormatMode, FormatResult, Project, SchemaFailure};
+use crate::diagnostic::{Diagnostic, Level};
+use crate::project::{Change, FormatFailure, FormatMode, FormatOutcome, Project, SchemaFailure};
 use crate::report::{FileReport, Format, Reporter, UncheckedParts, omissions};
 use crate::source::file_types::FileType;
 use crate::source::raw_bytes::encode;
@@ -36,7 +35,7 @@ pub(crate) fn run(args: &FmtArgs, terraform: TerraformFlags) -> Status {
 
     let mut options = files::options(&args.files);
     options.canonical = args.canonical.is_set;
-    options.overrides.schema.clone_from(&args.schema);
+    options.schema.clone_from(&args.schema);
 
     let input = files::check_schema_flag(args.schema.as_deref(), &mut output)
         .and_then(|()| files::open(&args.files, PathMeaning::Requested, options, &mut output))
@@ -48,7 +47,7 @@ pub(crate) fn run(args: &FmtArgs, terraform: TerraformFlags) -> Status {
                 output.warning(&format!("skipped `{}`: {reason}", path.with_slashes()));
             }
 
-            let results = format_files(&mut project, on_change);
+            let results = format(&mut project, on_change);
             let mut status = Status::Success;
             if on_change.action == FmtAction::Print {
                 status = print_formatted_files(&args.files.paths, &project, &results, &mut output);
@@ -73,7 +72,7 @@ pub(crate) fn run(args: &FmtArgs, terraform: TerraformFlags) -> Status {
             format_stdin(&project, on_change, &mut output)
         }
         Ok(CommandInput::Stdin(mut project)) => {
-            let mut results = project.format_files(on_change.mode());
+            let mut results = project.format(on_change.mode());
             project.find_secrets_in_diffs(&mut results);
             let is_unformatted = !changed_paths(&results).is_empty();
 
@@ -180,8 +179,8 @@ impl OnChange {
 }
 
 /// Formats or checks the files, and returns what has to be reported.
-fn format_files(project: &mut Project, on_change: OnChange) -> Vec<FormatResult> {
-    let mut results = with_progress(project, |project| project.format_files(on_change.mode()));
+fn format(project: &mut Project, on_change: OnChange) -> Vec<FormatOutcome> {
+    let mut results = with_progress(project, |project| project.format(on_change.mode()));
     if on_change.shows_diff {
         project.find_secrets_in_diffs(&mut results);
     }
@@ -189,18 +188,20 @@ fn format_files(project: &mut Project, on_change: OnChange) -> Vec<FormatResult>
     // The `-diff` of Terraform needs a second pass, which writes the files. Each file is reported once: changes by the
     // first pass, and failures by the second.
     if on_change.shows_diff && on_change.action == FmtAction::Write {
-        results.retain(|result| matches!(result, FormatResult::Diff(_)));
+        results.retain(|result| matches!(result, FormatOutcome::Diff(_)));
 
-        let mut failures = project.format_files(FormatMode::Write);
-        failures.retain(|result| !matches!(result, FormatResult::Changed(_)));
+        let mut failures = project.format(FormatMode::Write);
+        failures.retain(|result| !matches!(result, FormatOutcome::Changed(_)));
         results.extend(failures);
     }
     results
 }
 
-fn changed_paths(results: &[FormatResult]) -> Vec<PathBuf> {
-    let path_of = |result: &FormatResult| match result {
-        FormatResult::Changed(path) | FormatResult::Diff(Change { path, .. }) => Some(path.clone()),
+fn changed_paths(results: &[FormatOutcome]) -> Vec<PathBuf> {
+    let path_of = |result: &FormatOutcome| match result {
+        FormatOutcome::Changed(path) | FormatOutcome::Diff(Change { path, .. }) => {
+            Some(path.clone())
+        }
         _ => None,
     };
     results.iter().filter_map(path_of).collect()
@@ -244,11 +245,11 @@ fn explain_failed_check(
 }
 
 /// Counts the files that cannot be read or parsed.
-fn count_broken_files(results: &[FormatResult]) -> usize {
-    let is_broken = |result: &&FormatResult| {
+fn count_broken_files(results: &[FormatOutcome]) -> usize {
+    let is_broken = |result: &&FormatOutcome| {
         matches!(
             result,
-            FormatResult::Failed(FormatFailure::NotRead(_) | FormatFailure::Invalid { .. })
+            FormatOutcome::Failed(FormatFailure::NotRead(_) | FormatFailure::Invalid { .. })
         )
     };
     results.iter().filter(is_broken).count()
@@ -256,7 +257,7 @@ fn count_broken_files(results: &[FormatResult]) -> usize {
 
 /// Prints the changed files as `on_change` says, and reports the skipped files and the failures.
 fn report_results(
-    results: Vec<FormatResult>,
+    results: Vec<FormatOutcome>,
     on_change: OnChange,
     output: &mut CommandOutput,
 ) -> Status {
@@ -267,13 +268,13 @@ fn report_results(
 
     for result in results {
         let file_status = match result {
-            FormatResult::Changed(path) => {
+            FormatOutcome::Changed(path) => {
                 if on_change.shows_name {
                     output.print_path(&path);
                 }
                 on_change.status
             }
-            FormatResult::Diff(change) => {
+            FormatOutcome::Diff(change) => {
                 if on_change.shows_name {
                     output.print_path(&change.path);
                 }
@@ -282,24 +283,24 @@ fn report_results(
                 }
                 on_change.status
             }
-            FormatResult::Failed(failure) => report_failure(failure, &mut reporter, output),
-            FormatResult::Skipped(file) if file.skip.cause == SkipCause::Embedded => {
+            FormatOutcome::Failed(failure) => report_failure(failure, &mut reporter, output),
+            FormatOutcome::Skipped(file) if file.skip.cause == SkipCause::Embedded => {
                 embedded.push(file.path);
                 Status::Success
             }
-            FormatResult::Skipped(file) => {
+            FormatOutcome::Skipped(file) => {
                 warn_of_skipped(file, output);
                 Status::Success
             }
-            FormatResult::NotSorted(path, failure) => {
+            FormatOutcome::NotSorted(path, failure) => {
                 warn_of_unsorted(&path, &failure, output);
                 Status::Success
             }
-            FormatResult::IgnoredDirective { path, line, diagnostic } => {
+            FormatOutcome::IgnoredDirective { path, line, diagnostic } => {
                 warn_of_directive(&path, line, &diagnostic, output);
                 Status::Success
             }
-            FormatResult::TakenForGenerated(path) => {
+            FormatOutcome::TakenForGenerated(path) => {
                 generated.push(path);
                 Status::Success
             }
@@ -316,9 +317,9 @@ fn report_results(
 fn format_stdin(project: &Project, on_change: OnChange, output: &mut CommandOutput) -> Status {
     let path = project.paths().next().unwrap_or(Path::new(""));
 
-    for result in project.format_files(FormatMode::Diff) {
+    for result in project.format(FormatMode::Diff) {
         match result {
-            FormatResult::Diff(change) => {
+            FormatOutcome::Diff(change) => {
                 output.print_content(&encode(&change.after.text));
                 if on_change.status != Status::Success {
                     let path = path.with_slashes();
@@ -328,20 +329,20 @@ fn format_stdin(project: &Project, on_change: OnChange, output: &mut CommandOutp
                 }
                 return on_change.status;
             }
-            FormatResult::Failed(failure) => {
+            FormatOutcome::Failed(failure) => {
                 let mut reporter = Reporter::new(Format::Text, output.error_style());
                 return report_failure(failure, &mut reporter, output);
             }
-            FormatResult::Skipped(file) if file.skip.cause == SkipCause::Embedded => {
+            FormatOutcome::Skipped(file) if file.skip.cause == SkipCause::Embedded => {
                 list_embedded_files(vec![file.path], output);
             }
-            FormatResult::Skipped(file) => warn_of_skipped(file, output),
-            FormatResult::NotSorted(path, failure) => warn_of_unsorted(&path, &failure, output),
-            FormatResult::TakenForGenerated(path) => note_generated_files(&[path], output),
-            FormatResult::IgnoredDirective { path, line, diagnostic } => {
+            FormatOutcome::Skipped(file) => warn_of_skipped(file, output),
+            FormatOutcome::NotSorted(path, failure) => warn_of_unsorted(&path, &failure, output),
+            FormatOutcome::TakenForGenerated(path) => note_generated_files(&[path], output),
+            FormatOutcome::IgnoredDirective { path, line, diagnostic } => {
                 warn_of_directive(&path, line, &diagnostic, output);
             }
-            FormatResult::Changed(_) => {}
+            FormatOutcome::Changed(_) => {}
         }
     }
 

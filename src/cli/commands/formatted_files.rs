@@ -4,7 +4,7 @@
 
 use crate::cli::output::CommandOutput;
 use crate::cli::status::Status;
-use crate::project::{FormatFailure, FormatResult, Project};
+use crate::project::{FormatFailure, FormatOutcome, Project};
 use crate::source::raw_bytes::encode;
 use crate::text::PathText;
 use foldhash::HashMap;
@@ -22,7 +22,7 @@ enum FileOutcome<'a> {
 pub(super) fn print_formatted_files(
     arguments: &[PathBuf],
     project: &Project,
-    results: &[FormatResult],
+    results: &[FormatOutcome],
     output: &mut CommandOutput,
 ) -> Status {
     // A file only has one result, even if a symlink gives it a second path.
@@ -50,14 +50,14 @@ pub(super) fn print_formatted_files(
     status
 }
 
-fn outcome_of(result: &FormatResult) -> Option<(&Path, FileOutcome<'_>)> {
+fn outcome_of(result: &FormatOutcome) -> Option<(&Path, FileOutcome<'_>)> {
     Some(match result {
-        FormatResult::Diff(change) => (&change.path, FileOutcome::Changed(&change.after.text)),
-        FormatResult::Skipped(file) => (&file.path, FileOutcome::Skipped),
-        FormatResult::Failed(
+        FormatOutcome::Diff(change) => (&change.path, FileOutcome::Changed(&change.after.text)),
+        FormatOutcome::Skipped(file) => (&file.path, FileOutcome::Skipped),
+        FormatOutcome::Failed(
             FormatFailure::Invalid { path, .. } | FormatFailure::Rejected(path, _),
         ) => (path, FileOutcome::Failed),
-        FormatResult::Failed(FormatFailure::NotRead(problem)) => {
+        FormatOutcome::Failed(FormatFailure::NotRead(problem)) => {
             (&problem.path, FileOutcome::Failed)
         }
         _ => return None,

@@ -4,7 +4,7 @@ use crate::cli::args::{Color, LintsArgs, TableFormat};
 use crate::cli::files;
 use crate::cli::output::CommandOutput;
 use crate::cli::status::Status;
-use crate::project::RunOptions;
+use crate::project::Overrides;
 use crate::project::catalog::{LintRow, lint_rows};
 use crate::report::wrapped;
 use indexmap::IndexMap;
@@ -14,7 +14,7 @@ pub(crate) fn run(args: &LintsArgs) -> Status {
     let mut output = CommandOutput::new(Color::Auto);
 
     // With an invalid configuration, the built-in lints are still listed.
-    let custom_lints = files::custom_lints(RunOptions::default(), &mut output).unwrap_or_default();
+    let custom_lints = files::custom_lints(Overrides::default(), &mut output).unwrap_or_default();
     let lints = lint_rows(&custom_lints, args.language.as_deref());
 
     let text = match args.format {

@@ -7,7 +7,7 @@ use crate::cli::output::diff::{listed_name, print_diff, print_rename};
 use crate::cli::output::problems::{report_config_errors, report_problems};
 use crate::cli::output::progress::with_progress;
 use crate::cli::status::Status;
-use crate::lint::Level;
+use crate::diagnostic::Level;
 use crate::project::terraform::providers::ProviderUpgrade;
 use crate::project::terraform::upgrade::ConstraintPolicy;
 use crate::project::{Conflict, Migrated, Overrides, Project};
@@ -164,11 +164,10 @@ fn report_remaining_errors(project: &mut Project, output: &mut CommandOutput) ->
 
     let mut reporter = Reporter::new(Format::Text, output.error_style());
     let mut counts = Counts::default();
-    for mut file in project.full_diagnostics() {
+    for mut file in project.reported() {
         file.diagnostics.retain(|(level, _)| *level == Level::Deny);
         let path = file.path.with_slashes();
-        let report = FileReport::from_full_diagnostics(&path, file.text, file.diagnostics)
-            .hiding(file.sensitive);
+        let report = FileReport::new(&path, file.text, file.diagnostics).hiding(file.sensitive);
         counts += report.counts();
         output.print_error(&reporter.file(&report));
     }

@@ -18,7 +18,7 @@ pub(crate) fn run(export: &Path, args: &FileArgs, output: &mut CommandOutput) ->
         [directory] if directory.is_dir() => directory.clone(),
         _ => return output.usage_error("`--save` takes one directory, which has the lock file"),
     };
-    let project = match Project::open_with(slice::from_ref(&directory), files::options(args)) {
+    let project = match Project::open(slice::from_ref(&directory), files::options(args)) {
         Ok(project) => project,
         Err(errors) => return report_config_errors(&errors, output),
     };

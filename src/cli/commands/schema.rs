@@ -5,11 +5,11 @@ use crate::cli::args::{Color, SchemaArgs, SchemaCheckArgs, SchemaCommand, Schema
 use crate::cli::output::CommandOutput;
 use crate::cli::output::problems::{report_open_error, unreadable_entry};
 use crate::cli::status::Status;
-use crate::diagnostic::Diagnostic;
-use crate::lint::{Level, Levels};
+use crate::diagnostic::{Diagnostic, Level};
+use crate::lint::Levels;
 use crate::project::OpenError;
 use crate::project::schemas::{InferError, SchemaDocument, infer_schema, schema_documents};
-use crate::report::{Counts, FileReport, Format, OutputFormat, Reporter};
+use crate::report::{Counts, FileReport, Format, Reporter};
 use crate::source::Source;
 use crate::span::Span;
 use crate::text::{PathText, counted, listed};
@@ -43,7 +43,7 @@ fn show(language: &str, output: &mut CommandOutput) -> Status {
 
 /// Reports the errors in schema documents.
 fn check(args: &SchemaCheckArgs, output: &mut CommandOutput) -> Status {
-    let mut reporter = Reporter::with_output_format(args.format, output.style);
+    let mut reporter = Reporter::new(args.format, output.style);
     output.print(reporter.begin().as_bytes());
 
     let mut status = Status::Success;
@@ -60,7 +60,7 @@ fn check(args: &SchemaCheckArgs, output: &mut CommandOutput) -> Status {
                 unreadable_count += 1;
 
                 // In the text format, the same message is on standard error already.
-                if args.format != OutputFormat::Text {
+                if args.format != Format::Text {
                     output.print(reporter.file(&unreadable_entry(&problem, Level::Deny).report()));
                 }
             }

@@ -11,7 +11,7 @@ pub(super) mod table;
 
 use super::args::Color;
 use super::status::Status;
-use crate::lint::Level;
+use crate::diagnostic::Level;
 use crate::report::{self, Style, logs};
 use crate::source::describe_io_error;
 use diff::{DiffStyle, listed_name};

@@ -3,8 +3,8 @@
 use super::CommandOutput;
 use crate::cli::status::Status;
 use crate::config::ConfigError;
+use crate::diagnostic::Level;
 use crate::diagnostic::omission::SkipCause;
-use crate::lint::Level;
 use crate::project::{Fixes, OpenError, Problem, Project, SkippedFile, secrets_in_configuration};
 use crate::report::unchecked::UncheckedFile;
 use crate::report::{self, LabeledSpan};
@@ -103,7 +103,7 @@ pub(crate) fn report_skipped(file: &SkippedFile, output: &mut CommandOutput) {
     let message = if cause == SkipCause::Unrelated && is_markdown {
         format!("skipped `{path}`: to include its examples, set `markdown = true` under `[files]`")
     } else {
-        format!("skipped `{path}`: it {cause}")
+        format!("skipped `{path}`: {}", file.reason())
     };
 
     match file.skip.level {

@@ -7,7 +7,7 @@ use crate::config::attribute_order::{AttributeList, AttributeOrder, WILDCARD};
 use crate::config::style::{
     DEFAULT_LINE_WIDTH, FmtTable, LINE_WIDTHS, SORTABLE_BODIES, STYLE_NAMES, SortedBlockTypes,
 };
-use crate::config::{InternalSettings, Located};
+use crate::config::{Located, Settings};
 use crate::text::{is_name_part, listed};
 use indexmap::IndexSet;
 use std::collections::BTreeMap;
@@ -94,7 +94,7 @@ impl ConfigDecoder<'_> {
     }
 
     /// Reports the block types that would be sorted both by name and by a list, in `[fmt]` or in an override.
-    pub(super) fn report_conflicting_orders(&mut self, more: &InternalSettings) {
+    pub(super) fn report_conflicting_orders(&mut self, settings: &Settings) {
         for block_type in SORTABLE_BODIES {
             // A conflict among inherited settings was reported in their own file.
             let mention = self.ordered_types.iter().rfind(|named| named.value == block_type);
@@ -104,8 +104,9 @@ impl ConfigDecoder<'_> {
                 table.attribute_order.get(block_type).is_some()
                     && table.sort_attributes.is_some_and(|types| types.contains(block_type))
             };
-            let mut overrides = more.fmt_overrides.iter().map(|rule| rule.table.or(&more.fmt));
-            if has_conflict(&more.fmt) || overrides.any(|table| has_conflict(&table)) {
+            let mut overrides =
+                settings.fmt_overrides.iter().map(|rule| rule.table.or(&settings.fmt));
+            if has_conflict(&settings.fmt) || overrides.any(|table| has_conflict(&table)) {
                 let message =
                     format!("`{block_type}` is in both `attribute-order` and `sort-attributes`");
                 self.report_with_help(span, message, "remove it from one of them");

@@ -3,9 +3,9 @@
 use super::report::where_to_move;
 use super::values::{entries_in_order, located};
 use super::{ConfigDecoder, TomlValue};
+use crate::config::Located;
 use crate::config::lints::{LintOption, LintSetting, LintTable, OptionValue};
 use crate::config::style::STYLE_NAMES;
-use crate::config::{InternalSettings, Located};
 use crate::diagnostic::Level;
 use toml::de::{DeTable, DeValue};
 
@@ -19,7 +19,7 @@ impl ConfigDecoder<'_> {
     pub(super) fn lints(
         &mut self,
         value: &TomlValue<'_>,
-        more: &mut InternalSettings,
+        tables: &mut Vec<LintTable>,
     ) -> Vec<LintSetting> {
         let mut lints = Vec::new();
         for (key, value) in self.table("lints", value) {
@@ -44,7 +44,7 @@ impl ConfigDecoder<'_> {
             lints.push(lint);
         }
 
-        more.lint_tables.push(LintTable { source: self.path.to_owned(), entries: lints.clone() });
+        tables.push(LintTable { source: self.path.to_owned(), entries: lints.clone() });
         lints
     }
 

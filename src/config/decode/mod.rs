@@ -11,16 +11,14 @@ mod values;
 
 pub(crate) use secrets::variable_values;
 
-use super::required_version;
 use super::style::FmtOverride;
 use super::{
-    Config, ConfigError, Globs, InternalSettings, Located, Override, SchemaMapping, SchemaRule,
-    Settings,
+    Config, ConfigError, Globs, Located, Override, SchemaMapping, SchemaRule, Settings,
+    required_version,
 };
 use crate::diagnostic::RelatedFile;
 use crate::sort;
-use crate::source::file_types;
-use crate::source::{absolute, is_url};
+use crate::source::{absolute, file_types, is_url};
 use crate::span::Span;
 use crate::suggest::{did_you_mean, similar_name};
 use crate::text::listed;
@@ -59,7 +57,6 @@ type TomlValue<'t> = Spanned<DeValue<'t>>;
 #[derive(Default)]
 pub(super) struct DecodedConfig {
     pub(super) settings: Settings,
-    pub(super) more: InternalSettings,
     /// The absolute path of the configuration that it extends.
     pub(super) extend: Option<Located<PathBuf>>,
     /// The absolute paths of its own files with custom lints.
@@ -134,7 +131,7 @@ struct ConfigDecoder<'a> {
 impl ConfigDecoder<'_> {
     /// Decodes the top level of a file into `decoded`, which starts with the inherited settings.
     fn document(&mut self, document: &DeTable<'_>, mut decoded: DecodedConfig) -> DecodedConfig {
-        let DecodedConfig { settings, more, extend, custom_lints, .. } = &mut decoded;
+        let DecodedConfig { settings, extend, custom_lints, .. } = &mut decoded;
 
         for (key, value) in entries_in_order(document) {
             let name = key.get_ref().as_ref();
@@ -148,11 +145,8 @@ impl ConfigDecoder<'_> {
                     *custom_lints = paths.iter().map(|path| self.normalized_path(path)).collect();
                 }
                 "files" => self.settings(name, value, "in `[files]`", FILES, settings),
-                "fmt" => {
-                    more.fmt = self.fmt(value, "in `[fmt]`").or(&more.fmt);
-                    settings.fmt = more.fmt.style().into();
-                }
-                "lints" => settings.lints.extend(self.lints(value, more)),
+                "fmt" => settings.fmt = self.fmt(value, "in `[fmt]`").or(&settings.fmt),
+                "lints" => settings.lints.extend(self.lints(value, &mut settings.lint_tables)),
                 "link" => self.settings(name, value, "in `[link]`", LINK, &mut settings.link),
                 "schema" => {
                     for table in self.array_of_tables(name, value) {
@@ -160,17 +154,17 @@ impl ConfigDecoder<'_> {
                     }
                 }
                 "schema-map" => self.schema_map(value, settings),
-                "terraform" => self.terraform(value, more),
+                "terraform" => self.terraform(value, settings),
                 "overrides" => {
                     for table in self.array_of_tables(name, value) {
-                        self.override_table(table, settings, more);
+                        self.override_table(table, settings);
                     }
                 }
                 _ => self.report_unknown_key(key, value, "at the top level", &TOP_LEVEL_KEYS),
             }
         }
 
-        self.report_conflicting_orders(more);
+        self.report_conflicting_orders(settings);
         decoded
     }
 
@@ -272,19 +266,14 @@ impl ConfigDecoder<'_> {
     }
 
     /// Decodes one `[[overrides]]`.
-    fn override_table(
-        &mut self,
-        table: &TomlValue<'_>,
-        settings: &mut Settings,
-        more: &mut InternalSettings,
-    ) {
+    fn override_table(&mut self, table: &TomlValue<'_>, settings: &mut Settings) {
         let mut files = None;
         let mut lints = None;
         let mut fmt = None;
         for (key, value) in self.table("overrides", table) {
             match key.get_ref().as_ref() {
                 "files" => files = Some(self.globs("files", value, Globs::for_override)),
-                "lints" => lints = Some(self.lints(value, more)),
+                "lints" => lints = Some(self.lints(value, &mut settings.lint_tables)),
                 "fmt" => fmt = Some(self.fmt(value, "in `fmt`")),
                 // In `[fmt]`, the setting would apply to all files.
                 name if keys(FMT).contains(&name) && !lints::is_level(value) => {
@@ -311,7 +300,7 @@ impl ConfigDecoder<'_> {
 
         let Some(files) = files else { return };
         if let Some(table) = fmt {
-            more.fmt_overrides.push(FmtOverride { files: files.clone(), table });
+            settings.fmt_overrides.push(FmtOverride { files: files.clone(), table });
         }
         if let Some(lints) = lints {
             settings.overrides.push(Override { files, lints });

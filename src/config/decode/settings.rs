@@ -10,7 +10,7 @@ use crate::config::style::{
     DEFAULT_LINE_WIDTH, FmtStyle, FmtTable, LINE_WIDTHS, SORTABLE_BLOCKS, SORTABLE_BODIES,
     STYLE_NAMES,
 };
-use crate::config::{Globs, InternalSettings, LinkSettings, LoadedConfig, Settings};
+use crate::config::{Config, Globs, LinkSettings, Settings};
 use crate::source::file_types;
 use serde_json::{Value, json};
 
@@ -221,7 +221,7 @@ pub(in crate::config) const LINK: &[Setting<LinkSettings>] = &[
     },
 ];
 
-pub(in crate::config) const TERRAFORM: &[Setting<InternalSettings, LoadedConfig>] = &[
+pub(in crate::config) const TERRAFORM: &[Setting<Settings, Config>] = &[
     // `tool` and `version` depend on each other, so `ConfigDecoder::tool_pin` decodes them together.
     Setting {
         key: "tool",
@@ -236,29 +236,29 @@ pub(in crate::config) const TERRAFORM: &[Setting<InternalSettings, LoadedConfig>
         schema: || string("The tool's version, like `1.12`. It requires `tool`."),
         decode: |_, _, _, _| {},
         show: Some(|config| {
-            or_guessed(config.more.terraform.tool.as_ref().and_then(|pin| pin.version.as_ref()))
+            or_guessed(config.settings.terraform.tool.as_ref().and_then(|pin| pin.version.as_ref()))
         }),
     },
     Setting {
         key: "generated-files",
         schema: || described("Files that your build generates inside modules.", globs()),
-        decode: |decoder, _, value, more| {
+        decode: |decoder, _, value, settings| {
             let globs = decoder.generated_files(value);
-            more.terraform.generated_files.get_or_insert_default().extend(globs);
+            settings.terraform.generated_files.get_or_insert_default().extend(globs);
         },
         show: Some(|config| {
-            let globs = config.more.terraform.generated_files.as_ref();
+            let globs = config.settings.terraform.generated_files.as_ref();
             or_guessed(globs.map(|globs| list(globs.iter().map(|glob| &glob.pattern))))
         }),
     },
     Setting {
         key: "source-map",
         schema: || string_map("Maps a remote module's source to its directory in your repository."),
-        decode: |decoder, _, value, more| {
-            more.terraform.source_map.extend(decoder.source_map(value));
+        decode: |decoder, _, value, settings| {
+            settings.terraform.source_map.extend(decoder.source_map(value));
         },
         show: Some(|config| {
-            let entries = config.more.terraform.source_map.iter();
+            let entries = config.settings.terraform.source_map.iter();
             list(
                 entries.map(|entry| {
                     format!("{} = {}", entry.source, config.shown_path(&entry.directory))
@@ -269,14 +269,14 @@ pub(in crate::config) const TERRAFORM: &[Setting<InternalSettings, LoadedConfig>
     Setting {
         key: "environments",
         schema: environments,
-        decode: |decoder, _, value, more| {
+        decode: |decoder, _, value, settings| {
             for table in decoder.array_of_tables("terraform.environments", value) {
-                more.terraform.environments.push(decoder.environment_table(table).into());
+                settings.terraform.environments.push(decoder.environment_table(table).into());
             }
         },
         show: Some(|config| {
             // The values of `variables` can be secret, so only the names are shown.
-            let tables = &config.more.terraform.environments;
+            let tables = &config.settings.terraform.environments;
             let names = tables.iter().flat_map(|table| &table.names).map(|name| &name.value);
             or_guessed((!tables.is_empty()).then(|| list(names)))
         }),
@@ -289,21 +289,21 @@ pub(in crate::config) const TERRAFORM: &[Setting<InternalSettings, LoadedConfig>
                 json!({"anyOf": [{"type": "string"}, strings()]}),
             )
         },
-        decode: |decoder, key, value, more| {
+        decode: |decoder, key, value, settings| {
             for path in decoder.string_or_strings(key, value) {
-                more.provider_schemas.push(decoder.normalized_path(&path).value);
+                settings.provider_schemas.push(decoder.normalized_path(&path).value);
             }
         },
         show: Some(|config| {
-            list(config.more.provider_schemas.iter().map(|path| config.shown_path(path)))
+            list(config.settings.provider_schemas.iter().map(|path| config.shown_path(path)))
         }),
     },
     Setting {
         key: "builtin-providers",
         schema: || boolean("Use the built-in provider schemas.", true),
-        decode: |decoder, key, value, more| {
-            more.builtin_providers = decoder.boolean(key, value).unwrap_or_default();
+        decode: |decoder, key, value, settings| {
+            settings.ignores_builtin_providers = decoder.boolean(key, value) != Some(true);
         },
-        show: Some(|config| config.more.builtin_providers.to_string()),
+        show: Some(|config| (!config.settings.ignores_builtin_providers).to_string()),
     },
 ];

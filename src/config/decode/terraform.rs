@@ -8,7 +8,7 @@ use crate::config::terraform::{
     EnvironmentTable, GeneratedFileGlob, InlineVariable, PLACEHOLDERS, SourceMapping,
     TerraformTool, ToolPin,
 };
-use crate::config::{Globs, InternalSettings, Located};
+use crate::config::{Globs, Located, Settings};
 use crate::diagnostic::Location;
 use crate::span::Span;
 use crate::syntax::escape::in_quotes;
@@ -22,10 +22,10 @@ pub(super) const ENVIRONMENT_KEYS: [&str; 5] =
 
 impl ConfigDecoder<'_> {
     /// Decodes `[terraform]`.
-    pub(super) fn terraform(&mut self, table: &TomlValue<'_>, more: &mut InternalSettings) {
+    pub(super) fn terraform(&mut self, table: &TomlValue<'_>, settings: &mut Settings) {
         self.source.hide(environment_variable_values(table));
-        self.settings("terraform", table, "in `[terraform]`", TERRAFORM, more);
-        more.terraform.tool = self.tool_pin(table, more.terraform.tool.take());
+        self.settings("terraform", table, "in `[terraform]`", TERRAFORM, settings);
+        settings.terraform.tool = self.tool_pin(table, settings.terraform.tool.take());
     }
 
     /// Applies `tool` and `version` to the pin that is `inherited` from an extended configuration.

@@ -32,16 +32,40 @@ mod value;
 pub(super) mod verify;
 mod wrappers;
 
-pub use crate::config::FmtSettings as Options;
-
-use super::plan::{FormatContext, FormatPlan};
-use super::{layout, pipeline};
-use crate::source::file_types::FileType;
-use crate::syntax::native::Reader;
+use crate::config::{BlankLines, FmtStyle};
 use std::fmt;
+
+/// The parts of the canonical form that can be turned off.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct Options {
+    /// Whether items are sorted into the order of the language.
+    pub order: bool,
+    /// Whether constant strings and integers are converted to plain literals.
+    pub literals: bool,
+    /// Whether blocks are surrounded by blank lines.
+    pub blank_lines: bool,
+}
+
+impl Default for Options {
+    fn default() -> Self {
+        Self { order: true, literals: true, blank_lines: true }
+    }
+}
+
+impl Options {
+    pub(crate) fn style(self) -> FmtStyle {
+        let Self { order, literals, blank_lines } = self;
+        let blank_lines = if blank_lines { BlankLines::Everywhere } else { BlankLines::Nowhere };
+        let mut style = FmtStyle::default();
+        (style.order, style.literals, style.blank_lines) = (order, literals, blank_lines);
+        style
+    }
+}
 
 /// The reason why a formatted text is rejected. The original stays unchanged.
 #[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
 pub enum Rejection {
     /// It is not valid.
     Syntax,
@@ -91,17 +115,3 @@ impl fmt::Display for Rejection {
 }
 
 impl std::error::Error for Rejection {}
-
-/// Formats the Rootform source `text`. Returns `None` if that changes nothing.
-///
-/// `reader` must have read `text` last, without errors.
-pub fn format(
-    text: &str,
-    reader: &mut Reader,
-    options: Options,
-    scratch: &mut layout::Scratch,
-) -> Result<Option<String>, Rejection> {
-    let style = options.into();
-    let plan = FormatPlan::new(&FormatContext::new(FileType::ROOTFORM, &style));
-    pipeline::format(text, reader, plan, scratch)
-}

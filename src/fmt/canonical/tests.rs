@@ -1,7 +1,9 @@
 use super::*;
-use crate::fmt::{Formatted, Formatter};
+use crate::fmt::{Formatted, Formatter, layout};
 use crate::source::file_types::FileType;
 use crate::syntax::directives::FMT_MARK;
+use crate::syntax::native::Reader;
+use crate::tests::helpers::memory::canonical;
 use proptest::prelude::*;
 use proptest::sample::select;
 
@@ -11,7 +13,7 @@ fn formatted(text: &str) -> String {
     let mut reader = Reader::default();
     assert_eq!(reader.read(text), [], "{text:?}");
     let mut scratch = layout::Scratch::default();
-    let out = match format(text, &mut reader, options, &mut scratch) {
+    let out = match canonical(text, options) {
         Ok(out) => out.unwrap_or_else(|| text.to_owned()),
         Err(rejection) => panic!("{rejection}: {text:?}"),
     };
@@ -20,7 +22,7 @@ fn formatted(text: &str) -> String {
     if !out.contains(FMT_MARK) {
         assert_eq!(layout::layout(&out, &reader.tokens, &mut scratch), None);
     }
-    assert_eq!(format(&out, &mut reader, options, &mut scratch), Ok(None), "not stable: {out:?}");
+    assert_eq!(canonical(&out, options), Ok(None), "not stable: {out:?}");
     out
 }
 

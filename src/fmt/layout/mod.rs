@@ -24,7 +24,7 @@ use unicode_segmentation::UnicodeSegmentation;
 
 /// Buffers that [`layout`] reuses.
 #[derive(Default)]
-pub struct Scratch {
+pub(crate) struct Scratch {
     /// Number of spaces before each token.
     spaces: Vec<u32>,
     lines: Vec<LayoutLine>,
@@ -42,7 +42,7 @@ struct LayoutLine {
 ///
 /// `tokens` must be those of `text`, and `text` a valid document. A byte order mark is removed.
 /// Spaces after the last token are kept.
-pub fn layout(text: &str, tokens: &[Token], scratch: &mut Scratch) -> Option<String> {
+pub(crate) fn layout(text: &str, tokens: &[Token], scratch: &mut Scratch) -> Option<String> {
     let unit = ColumnUnit::for_text(text);
     if !text.starts_with(BYTE_ORDER_MARK)
         && check::is_laid_out(text, tokens, unit, &mut scratch.brackets)

@@ -17,7 +17,7 @@ mod unit_pass;
 pub(crate) use edge::{EdgeReason, UnitEdge};
 pub(crate) use embedding::{Embeddings, embeds_files};
 pub(crate) use options::LintOptions;
-pub use options::Options;
+pub(crate) use options::Options;
 pub(crate) use pass::{
     CountsErrors, DocumentPass, EnabledPass, EnabledPasses, ExpressionPass, Pass, TextPass,
 };

@@ -6,7 +6,7 @@ use regex::Regex;
 
 /// The options that are set for a file. All other options have their default values.
 #[derive(Clone, PartialEq, Debug, Default)]
-pub struct Options(Vec<SetOption>);
+pub(crate) struct Options(Vec<SetOption>);
 
 /// An option that the configuration sets.
 #[derive(Clone, PartialEq, Debug)]

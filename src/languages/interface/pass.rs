@@ -4,13 +4,11 @@ use super::{LintOptions, Options};
 use crate::config::OptionEntry;
 use crate::db::{Derived, Files};
 use crate::diagnostic::Diagnostic;
-use crate::diagnostic::full::FullDiagnostic;
 use crate::languages::lint_files::custom::CustomLint;
 use crate::languages::lint_files::migrations::Migration;
 use crate::source::file_types::{Family, Language};
 use crate::span::Span;
-use crate::syntax::document::Document;
-use crate::syntax::document::Expressions;
+use crate::syntax::document::{Document, Expressions};
 use std::any::{Any, TypeId};
 use std::panic::RefUnwindSafe;
 use std::path::Path;
@@ -32,9 +30,7 @@ pub(crate) struct TextPass(pub(crate) fn(&str, &[Span], &mut Vec<Diagnostic>));
 pub(crate) struct DocumentPass(pub(crate) fn(Document<'_>, &Language, &mut Vec<Diagnostic>));
 
 /// Checks the expressions in such a document.
-pub(crate) struct ExpressionPass(
-    pub(crate) fn(Expressions<'_>, &Language, &mut Vec<FullDiagnostic>),
-);
+pub(crate) struct ExpressionPass(pub(crate) fn(Expressions<'_>, &Language, &mut Vec<Diagnostic>));
 
 impl Pass for TextPass {}
 impl Pass for DocumentPass {}

@@ -2,7 +2,6 @@
 
 use super::Analyzer;
 use crate::db::{Derived, Files, ParsedFile};
-use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::omission::Omissions;
 use crate::diagnostic::{Assumptions, Diagnostic, RelatedFile};
 use crate::source::file_types::FileType;
@@ -21,7 +20,7 @@ pub(crate) struct FileReport {
     /// The text; empty if the file cannot be read.
     pub(crate) text: Arc<str>,
     /// The diagnostics of all levels, before suppressions are applied.
-    pub(crate) diagnostics: Vec<FullDiagnostic>,
+    pub(crate) diagnostics: Vec<Diagnostic>,
     /// Whether the file is a schema, or has one that isn't built in. That schema may be unreadable.
     pub(crate) has_schema: bool,
     /// What the check against its schema has left out.
@@ -52,7 +51,7 @@ impl FileReport {
 
     /// Adds the diagnostics of checks that only return their text, as the public passes do.
     pub(crate) fn add_all(&mut self, diagnostics: impl IntoIterator<Item = Diagnostic>) {
-        self.diagnostics.extend(diagnostics.into_iter().map(FullDiagnostic::from));
+        self.diagnostics.extend(diagnostics);
     }
 }
 
@@ -104,7 +103,7 @@ pub(crate) struct UnitReport {
 /// The part of a [`UnitReport`] for one file.
 #[derive(Clone, Default)]
 pub(crate) struct MemberReport {
-    pub(crate) diagnostics: Vec<FullDiagnostic>,
+    pub(crate) diagnostics: Vec<Diagnostic>,
     /// The assumptions of its diagnostics that do not hold.
     pub(crate) refuted: Assumptions,
 }
@@ -142,7 +141,7 @@ impl UnitReport {
         }
     }
 
-    pub(crate) fn add(&mut self, path: &Path, diagnostic: impl Into<FullDiagnostic>) {
+    pub(crate) fn add(&mut self, path: &Path, diagnostic: Diagnostic) {
         self.member_mut(path).diagnostics.push(diagnostic.into());
     }
 }

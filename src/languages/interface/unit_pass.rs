@@ -1,9 +1,8 @@
 //! Passes that can ask for the expressions of a unit and their types, in any language with inference.
 
 use super::{EnabledPasses, Pass};
-use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::Safety;
-use crate::diagnostic::full::UnitDiagnostic;
+use crate::diagnostic::{Diagnostic, UnitDiagnostic};
 use crate::id::FileId;
 use crate::semantic::types::{Marks, STANDARD_FUNCTIONS, Type, TypeShape};
 use crate::source::file_types::Family;

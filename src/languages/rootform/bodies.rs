@@ -1,6 +1,6 @@
 //! Bodies of a Rootform file as written, each with its schema.
 //!
-//! Used by lints that check how code is written. The model ([`crate::rootform::model`]) does not
+//! Used by lints that check how code is written. The model ([`crate::languages::rootform::model`]) does not
 //! keep those details.
 
 use super::grammar::STRUCTURE;
@@ -9,18 +9,18 @@ use crate::schema::{Body, Value};
 use crate::syntax::document::{Attribute, BodyRef, Document, Item};
 
 /// Body with its schema.
-pub struct SourceBody<'t> {
+pub(crate) struct SourceBody<'t> {
     /// The body.
-    pub body: BodyRef<'t>,
+    pub(crate) body: BodyRef<'t>,
     /// Schema of the body.
-    pub declared: &'static Body,
+    pub(crate) declared: &'static Body,
     /// Attributes and blocks in the body.
-    pub items: Vec<Item<'t>>,
+    pub(crate) items: Vec<Item<'t>>,
 }
 
 impl<'t> SourceBody<'t> {
     /// Returns the known attributes, each with the type of its value.
-    pub fn attributes(&self) -> impl Iterator<Item = (&Attribute<'t>, &'static Value)> {
+    pub(crate) fn attributes(&self) -> impl Iterator<Item = (&Attribute<'t>, &'static Value)> {
         self.items.iter().filter_map(|item| match item {
             Item::Attribute(attribute) => {
                 Some((attribute, &self.declared.attribute(&attribute.name.text)?.value))
@@ -32,7 +32,7 @@ impl<'t> SourceBody<'t> {
 
 /// Returns all bodies of `document` that are in the schema, starting with the top level of the
 /// file. Skips the `broken` blocks.
-pub fn bodies<'t>(document: Document<'t>, broken: &[Broken<'_>]) -> Vec<SourceBody<'t>> {
+pub(crate) fn bodies<'t>(document: Document<'t>, broken: &[Broken<'_>]) -> Vec<SourceBody<'t>> {
     let schema = &STRUCTURE.schema;
     let is_broken = |span| broken.iter().any(|block| block.span == span);
 

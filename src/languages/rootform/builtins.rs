@@ -1,10 +1,10 @@
 //! Built-in symbols, which have the owner `rf` and can be used in every dialect.
 
 /// Owner of the built-in symbols. A dialect cannot use this name.
-pub const OWNER: &str = "rf";
+pub(crate) const OWNER: &str = "rf";
 
 /// Built-in concepts.
-pub const CONCEPTS: &[&str] = &[
+pub(crate) const CONCEPTS: &[&str] = &[
     "kubernetes-cluster",
     "managed-database",
     "object-storage-container",
@@ -14,7 +14,7 @@ pub const CONCEPTS: &[&str] = &[
 ];
 
 /// Built-in contexts. There are no built-in relations or rules.
-pub const CONTEXTS: &[&str] = &["network", "runtime"];
+pub(crate) const CONTEXTS: &[&str] = &["network", "runtime"];
 
 /// Kinds of blocks that have instances in a plan or a state. Rules for other kinds never match.
-pub const REACHABLE_KINDS: [&str; 2] = ["resource", "data"];
+pub(crate) const REACHABLE_KINDS: [&str; 2] = ["resource", "data"];

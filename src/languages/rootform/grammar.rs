@@ -11,7 +11,7 @@ use crate::schema::{Attribute, Block, Body, BodyId, Item, Labels, Schema, Value}
 use std::sync::LazyLock;
 
 /// Valid values of `kind` in a `match` block.
-pub const MATCH_KINDS: &[&str] = &[
+pub(crate) const MATCH_KINDS: &[&str] = &[
     "resource",
     "data",
     "settings",
@@ -30,15 +30,15 @@ pub const MATCH_KINDS: &[&str] = &[
 ];
 
 /// Schema of the language.
-pub struct Structure {
+pub(crate) struct Structure {
     /// Schemas of all bodies.
-    pub schema: Schema,
+    pub(crate) schema: Schema,
     /// Schema of the top level of a file.
-    pub file: BodyId,
+    pub(crate) file: BodyId,
 }
 
 /// Schema of the Rootform language.
-pub static STRUCTURE: LazyLock<Structure> = LazyLock::new(structure);
+pub(crate) static STRUCTURE: LazyLock<Structure> = LazyLock::new(structure);
 
 #[rustfmt::skip]
 fn structure() -> Structure {

@@ -3,10 +3,11 @@
 //! `a || b || c` means `(a || b) || c`, so each operator of a chain adds a level. `||` and `&&` are
 //! associative even with unknown operands, so groups of operands have the same result.
 
-use super::condition_syntax::spans_lines;
-use super::expression::{Expr, Kind, Operator, ParsedExpr, size};
+use super::expression::{ParsedExpr, size};
 use super::typing::MAX_BYTES;
 use crate::diagnostic::edit::{Edit, Fix};
+use crate::semantic::condition::expr::{Expr, Kind, Operator};
+use crate::semantic::condition::signs::spans_lines;
 use crate::source::text::line_break;
 use crate::span::Span;
 

@@ -7,10 +7,10 @@ use crate::sort;
 use crate::span::{Name, Span};
 
 /// The kind of dialects and their owners.
-pub const DIALECT: &str = "dialect";
+pub(crate) const DIALECT: &str = "dialect";
 
 /// Returns all names in `file`, whose text is `text`, that define or refer to a symbol.
-pub fn occurrences(text: &str, file: &File<'_>) -> Vec<Occurrence> {
+pub(crate) fn occurrences(text: &str, file: &File<'_>) -> Vec<Occurrence> {
     let mut collector = OccurrenceCollector { text, occurrences: Vec::new() };
 
     for dialect in &file.dialects {
@@ -120,7 +120,7 @@ fn unowned_symbol(kind: &'static str, name: &str) -> Symbol {
 
 /// Returns the kinds of symbols that an attribute of a block can refer to, and whether references
 /// must name the dialect.
-pub fn expected_kinds(block_type: &str, attribute: &str) -> (&'static [SymbolKind], bool) {
+pub(crate) fn expected_kinds(block_type: &str, attribute: &str) -> (&'static [SymbolKind], bool) {
     use SymbolKind::{Concept, Context, Relation, Rule};
     match (block_type, attribute) {
         ("rule", "as") => (&[Concept], false),

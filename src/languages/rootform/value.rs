@@ -5,16 +5,16 @@
 use crate::text::{MAX_IDENTIFIER, invalid, listed};
 
 /// Maximum length in bytes of an identifier or an attribute name.
-pub const MAX_NAME: usize = MAX_IDENTIFIER;
+pub(crate) const MAX_NAME: usize = MAX_IDENTIFIER;
 
 /// Maximum length in bytes of a description or a message.
-pub const MAX_TEXT: usize = 1024;
+pub(crate) const MAX_TEXT: usize = 1024;
 
 /// Maximum length in bytes of a string in a policy pack, unless a lower limit applies.
-pub const MAX_STRING: usize = 4096;
+pub(crate) const MAX_STRING: usize = 4096;
 
 /// Maximum number of items in `rules` and `dialects`.
-pub const MAX_ITEMS: usize = 1024;
+pub(crate) const MAX_ITEMS: usize = 1024;
 
 /// Maximum size of a `presentation.json` in bytes.
 pub(crate) const MAX_PRESENTATION: usize = 64 * 1024;
@@ -29,7 +29,7 @@ const REMOVE_SPACES: &str = "remove the spaces around it";
 
 /// Returns why `text` is not an identifier `[a-z][a-z0-9]*(-[a-z0-9]+)*`. Does not check the
 /// length.
-pub fn identifier_fault(text: &str) -> Option<&'static str> {
+pub(crate) fn identifier_fault(text: &str) -> Option<&'static str> {
     // A single word needs only one pass.
     if !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_lowercase()) {
         return None;
@@ -47,7 +47,7 @@ pub fn identifier_fault(text: &str) -> Option<&'static str> {
 }
 
 /// Returns why `text` is not an attribute name `[A-Za-z_][A-Za-z0-9_]*`. Does not check the length.
-pub fn attribute_fault(text: &str) -> Option<&'static str> {
+pub(crate) fn attribute_fault(text: &str) -> Option<&'static str> {
     if text.is_empty() {
         Some("a name is missing")
     } else if !text.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'_') {
@@ -60,7 +60,7 @@ pub fn attribute_fault(text: &str) -> Option<&'static str> {
 }
 
 /// Returns why `text` is not an attribute path: names separated by dots, with indexes in brackets.
-pub fn attribute_path_fault(text: &str) -> Option<String> {
+pub(crate) fn attribute_path_fault(text: &str) -> Option<String> {
     // Most paths are one name.
     if text.len() <= MAX_NAME && attribute_fault(text).is_none() {
         return None;
@@ -107,7 +107,7 @@ fn has_spaces_around(text: &str) -> bool {
 }
 
 /// Returns why `text` is not a version `MAJOR.MINOR.PATCH`.
-pub fn version_fault(text: &str) -> Option<&'static str> {
+pub(crate) fn version_fault(text: &str) -> Option<&'static str> {
     if has_spaces_around(text) {
         return Some(REMOVE_SPACES);
     }
@@ -123,7 +123,7 @@ pub fn version_fault(text: &str) -> Option<&'static str> {
 }
 
 /// Returns why `text` is not a provider address `namespace/type` or `host/namespace/type`.
-pub fn provider_fault(text: &str) -> Option<String> {
+pub(crate) fn provider_fault(text: &str) -> Option<String> {
     let parts: Vec<&str> = text.split('/').collect();
     let (host, names) = match parts[..] {
         [namespace, name] => (None, [namespace, name]),
@@ -172,7 +172,7 @@ fn is_host_name(name: &str) -> bool {
 }
 
 /// Returns why `text` is not a version constraint: operators and versions, separated by commas.
-pub fn constraint_fault(text: &str) -> Option<String> {
+pub(crate) fn constraint_fault(text: &str) -> Option<String> {
     if text.trim().is_empty() {
         return Some("the version constraint must not be empty".to_owned());
     }

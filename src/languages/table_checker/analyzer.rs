@@ -4,9 +4,8 @@ use super::checker::UnitAnalysis;
 use super::units::{ToolRegistry, former_unit, members, tool_of};
 use super::{ToolLanguage, secrets};
 use crate::db::{Files, ParsedFile, Storage};
-use crate::diagnostic::full::FullDiagnostic;
-use crate::diagnostic::full::UnitDiagnostic;
 use crate::diagnostic::omission::Omissions;
+use crate::diagnostic::{Diagnostic, UnitDiagnostic};
 use crate::id::{FileId, Id};
 use crate::languages::interface::editor::LanguageEditor;
 use crate::languages::interface::{
@@ -32,7 +31,7 @@ impl TableAnalyzer {
         directory: &Path,
         path: &Path,
         files: Files<'_>,
-    ) -> Vec<FullDiagnostic> {
+    ) -> Vec<Diagnostic> {
         let original = files.get::<UnitAnalysis>(path);
         let known: HashSet<_> = original
             .diagnostics

@@ -11,11 +11,10 @@ use super::structure::has_user_schema;
 use super::units::{members, tool_of};
 use super::{NameMention, NamePattern, NameTable, TableItem, ToolLanguage, UnitItems};
 use crate::db::{Derived, Files, ParsedFile, parent};
-use crate::diagnostic::Diagnostic;
-use crate::diagnostic::full::{FullDiagnostic, UnitDiagnostic};
 use crate::diagnostic::omission::{
     BrokenFile, OmissionKind, OmissionReason, Omissions, UncheckedValues,
 };
+use crate::diagnostic::{Diagnostic, UnitDiagnostic};
 use crate::id::{FileId, Id};
 use crate::messages::wrong_type;
 use crate::schema::built_in::mark_release_dependent;
@@ -184,8 +183,7 @@ impl<'a> TableChecker<'a> {
 
             // The body of a loop is visited for each element, which repeats its diagnostics.
             if seen.insert(DuplicateKey::new(file, &diagnostic)) {
-                let diagnostic = diagnostic
-                    .map(|text| mark_release_dependent(Diagnostic { code: None, ..text }));
+                let diagnostic = mark_release_dependent(Diagnostic { code: None, ..diagnostic });
                 reported.push(UnitDiagnostic { file, diagnostic });
             }
         }
@@ -193,14 +191,14 @@ impl<'a> TableChecker<'a> {
     }
 
     /// Reports a diagnostic in the file of `item`.
-    pub(crate) fn report(&mut self, item: TableItem<'_>, diagnostic: impl Into<FullDiagnostic>) {
+    pub(crate) fn report(&mut self, item: TableItem<'_>, diagnostic: Diagnostic) {
         self.report_in(item.file, [diagnostic]);
     }
 
     pub(crate) fn report_in(
         &mut self,
         file: FileId,
-        diagnostics: impl IntoIterator<Item = impl Into<FullDiagnostic>>,
+        diagnostics: impl IntoIterator<Item = Diagnostic>,
     ) {
         for diagnostic in diagnostics {
             self.diagnostics.push(UnitDiagnostic::new(file, diagnostic));

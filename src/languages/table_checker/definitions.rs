@@ -1,8 +1,7 @@
 //! The checks of definitions: duplicates, unused definitions and cycles.
 
 use super::{NameMention, RepeatPolicy, TableChecker, TableItem, ToolNameKind};
-use crate::diagnostic::full::UnitDiagnostic;
-use crate::diagnostic::{Location, RelatedFile};
+use crate::diagnostic::{Location, RelatedFile, UnitDiagnostic};
 use crate::id::FileId;
 use crate::messages::{duplicate_definition, reference_cycle, unused_definition};
 use foldhash::HashSet;

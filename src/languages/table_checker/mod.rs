@@ -41,7 +41,7 @@ pub(crate) use values::{WrittenString, final_text, mismatches};
 pub(crate) use variables::is_default;
 
 use crate::db::{Files, ParsedFile};
-use crate::diagnostic::full::FullDiagnostic;
+use crate::diagnostic::Diagnostic;
 use crate::diagnostic::omission::Omission;
 use crate::schema::built_in::BuiltIn;
 use crate::schema::{Body, BodyId};
@@ -91,7 +91,7 @@ impl ToolLanguage {
 
 /// Adjusts a diagnostic, given the innermost item around it. Returns `None` if the tool accepts the code.
 pub(crate) type DiagnosticFilter<'a> =
-    Box<dyn Fn(Option<TableItem<'a>>, FullDiagnostic) -> Option<FullDiagnostic> + 'a>;
+    Box<dyn Fn(Option<TableItem<'a>>, Diagnostic) -> Option<Diagnostic> + 'a>;
 
 /// Hooks for the rules that the tables of a language cannot express.
 pub(crate) trait ToolRules: Sync {

@@ -2,7 +2,7 @@
 
 use super::{TableChecker, TableItem};
 use crate::db::{Files, ParsedFile};
-use crate::diagnostic::full::FullDiagnostic;
+use crate::diagnostic::Diagnostic;
 use crate::id::{FileId, Id};
 use crate::messages::{missing_attribute, unknown_block};
 use crate::schema::Labels;
@@ -70,11 +70,7 @@ impl<'a> TableChecker<'a> {
     }
 
     /// Reports a diagnostic about the structure, unless the file has a schema of the user, which then decides.
-    pub(crate) fn report_structure(
-        &mut self,
-        item: TableItem<'_>,
-        diagnostic: impl Into<FullDiagnostic>,
-    ) {
+    pub(crate) fn report_structure(&mut self, item: TableItem<'_>, diagnostic: Diagnostic) {
         if !self.has_user_schema[item.file] {
             self.report(item, diagnostic);
         }

@@ -1,7 +1,6 @@
 //! The defaults and the `validation` blocks of variables.
 
 use super::{TableChecker, TableItem, ToolNameKind, VARIABLE};
-use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::{Diagnostic, Severity};
 use crate::messages::{failed_validation, invalid_value};
 use crate::semantic::types::{Type, ValidationScope, convert, infer_attribute};
@@ -70,7 +69,7 @@ impl<'a> TableChecker<'a> {
     }
 
     /// Reports each `optional(…)` in the types of variables.
-    pub(crate) fn reject_optional(&mut self, diagnostic: impl Fn(Span) -> FullDiagnostic) {
+    pub(crate) fn reject_optional(&mut self, diagnostic: impl Fn(Span) -> Diagnostic) {
         for attribute in self.unit.select("variable.type") {
             let Some(ValueRef::Native(tokens)) = attribute.value() else { continue };
 
@@ -94,10 +93,9 @@ impl<'a> TableChecker<'a> {
                 let diagnostic = invalid_value::expected(message.span(), message.name(), expected);
                 let diagnostic = match severity {
                     Severity::Error => diagnostic.into(),
-                    Severity::Warning => FullDiagnostic::from(
-                        diagnostic.warning().label("older releases reject this message"),
-                    )
-                    .harmless(),
+                    Severity::Warning => {
+                        diagnostic.warning().label("older releases reject this message").harmless()
+                    }
                 };
                 self.report_structure(message, diagnostic);
             }

@@ -16,8 +16,8 @@ use super::item::name_span;
 use super::matching::{MatchFinder, MatchedSettings, MigrationMatch};
 use super::rewriter::{ItemRewriter, ItemRule};
 use crate::diagnostic::edit::{Fix, are_disjoint};
-use crate::diagnostic::full::{FullDiagnostic, UnitDiagnostic};
 use crate::diagnostic::refusal::{MigrationRefusal, Refusal};
+use crate::diagnostic::{Diagnostic, UnitDiagnostic};
 use crate::languages::interface::FileReport;
 use crate::languages::lint_files::custom::BlockSchema;
 use crate::languages::lint_files::migrations::Migration;
@@ -105,7 +105,7 @@ fn first_for_each_setting(mut matches: Vec<MigrationMatch<'_>>) -> Vec<Migration
 
 impl MigrationMatch<'_> {
     /// Returns a diagnostic for each item of the setting.
-    fn deprecations(&self) -> impl Iterator<Item = FullDiagnostic> {
+    fn deprecations(&self) -> impl Iterator<Item = Diagnostic> {
         let name = &self.setting.name;
         let advice = match self.migration.replacement(name) {
             Some(replacement) => deprecated_attribute::advice(Some(&replacement)),
@@ -124,7 +124,7 @@ impl MigrationMatch<'_> {
     }
 
     /// Returns the diagnostics of the setting, each with their common `fix` or the reason why it has none.
-    fn deprecations_with_fix(&self, fix: &MigrationResult<Fix>) -> Vec<FullDiagnostic> {
+    fn deprecations_with_fix(&self, fix: &MigrationResult<Fix>) -> Vec<Diagnostic> {
         let mut diagnostics: Vec<_> = self.deprecations().collect();
 
         for (index, diagnostic) in diagnostics.iter_mut().enumerate() {
@@ -132,11 +132,11 @@ impl MigrationMatch<'_> {
             diagnostic.remove_subject();
 
             match fix {
-                Ok(fix) if index < MAX_FIX_COPIES => diagnostic.text_mut().set_fix(fix.clone()),
+                Ok(fix) if index < MAX_FIX_COPIES => diagnostic.set_fix(fix.clone()),
                 Ok(_) => diagnostic.refuse_fix(MigrationRefusal::FixedByEarlierDiagnostic),
                 Err(error) => {
                     // Only one file is checked, so the obstacle is in the file of the diagnostic.
-                    error.add_place(diagnostic.text_mut(), self.block.file, |_, span| span.into());
+                    error.add_place(diagnostic, self.block.file, |_, span| span.into());
                     diagnostic.refuse_fix(error.refusal());
                 }
             }

@@ -11,7 +11,6 @@
 
 use super::setting::BlockSetting;
 use crate::diagnostic::Diagnostic;
-use crate::diagnostic::full::FullDiagnostic;
 use crate::id::{FileId, Id};
 use crate::languages::lint_files::custom::{
     BlockCondition, BlockHeader, BlockSchema, BlockWithSchema, RecordedValues, blocks_of_types,
@@ -63,10 +62,9 @@ pub(crate) struct MigrationMatch<'a> {
 
 impl MigrationMatch<'_> {
     /// Makes the setting the subject of a diagnostic.
-    pub(crate) fn attach_subject(&self, diagnostic: Diagnostic) -> FullDiagnostic {
+    pub(crate) fn attach_subject(&self, diagnostic: Diagnostic) -> Diagnostic {
         let path = [&self.nested_types[..], std::slice::from_ref(&self.setting.name)].concat();
-        FullDiagnostic::from(diagnostic)
-            .with_subject((self.block.file, self.top_level_header), &path)
+        diagnostic.with_subject((self.block.file, self.top_level_header), &path)
     }
 }
 

@@ -28,31 +28,31 @@ impl Directives {
     ///
     /// `has_run` returns whether the lint with a name was run on the text. A name is only reported as
     /// unused if all of its lints have run, and the text has no syntax errors.
-    pub(crate) fn suppress<D: Borrow<Diagnostic>>(
+    pub(crate) fn suppress(
         &self,
-        diagnostics: Vec<D>,
+        diagnostics: Vec<Diagnostic>,
         has_run: impl Fn(&str) -> bool,
-    ) -> (Vec<D>, Vec<UnusedSuppression>) {
+    ) -> (Vec<Diagnostic>, Vec<UnusedSuppression>) {
         let (mut kept, unused) = self.apply_allows(diagnostics, has_run);
 
         if !self.tflint_covers.is_empty() {
             let covers = CoversByLint::new(&self.tflint_covers);
-            kept.retain(|diagnostic| !covers.is_suppressed(diagnostic.borrow()));
+            kept.retain(|diagnostic| !covers.is_suppressed(diagnostic));
         }
         (kept, unused)
     }
 
     /// Like [`Self::suppress`], but ignores the comments for `tflint`.
-    fn apply_allows<D: Borrow<Diagnostic>>(
+    fn apply_allows(
         &self,
-        mut diagnostics: Vec<D>,
+        mut diagnostics: Vec<Diagnostic>,
         has_run: impl Fn(&str) -> bool,
-    ) -> (Vec<D>, Vec<UnusedSuppression>) {
+    ) -> (Vec<Diagnostic>, Vec<UnusedSuppression>) {
         if self.allows.is_empty() {
             return (diagnostics, Vec::new());
         }
 
-        let has_syntax_errors = diagnostics.iter().map(D::borrow).any(is_syntax_error);
+        let has_syntax_errors = diagnostics.iter().any(is_syntax_error);
         let mut tracker = UsageTracker::new(&self.allows);
         tracker.remove_suppressed(&mut diagnostics);
 

@@ -3,7 +3,6 @@
 use super::parse::AllowScope;
 use super::tflint;
 use crate::diagnostic::edit::Edit;
-use crate::lint::LintDeclaration;
 use crate::source::file_types::FileType;
 use crate::source::text::{BOM, has_bom};
 use crate::span::Span;
@@ -15,22 +14,8 @@ use crate::syntax::outline::{Item, Outline};
 use crate::syntax::token::Token;
 use crate::text::skip_blanks;
 
-/// Returns the edit that suppresses `lint` for the item that contains `span`, or for the whole file
-/// if there is none. Returns `None` if the lint cannot be suppressed.
-pub fn suppress(text: &str, file_type: FileType, lint: &str, span: Span) -> Option<Edit> {
-    if LintDeclaration::named(lint)?.fixed_level {
-        return None;
-    }
-    suppress_any(text, file_type, lint, span)
-}
-
-/// Like [`suppress`], for a name that is known to be valid.
-pub(crate) fn suppress_any(
-    text: &str,
-    file_type: FileType,
-    lint: &str,
-    span: Span,
-) -> Option<Edit> {
+/// Returns the edit that suppresses `lint` for the item that contains `span`, or for the whole file if there is none.
+pub(crate) fn suppress(text: &str, file_type: FileType, lint: &str, span: Span) -> Option<Edit> {
     if file_type == FileType::MARKDOWN {
         None
     } else if file_type.is_json {

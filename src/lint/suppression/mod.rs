@@ -26,8 +26,7 @@ mod tests;
 mod tflint;
 mod unused;
 
-pub use insert::suppress;
-pub(crate) use insert::suppress_any;
+pub(crate) use insert::suppress;
 pub(crate) use native::comment_allows;
 pub(crate) use tflint::TflintLookup;
 pub(crate) use unused::UnusedSuppression;
@@ -49,7 +48,7 @@ use tflint::LintCover;
 
 /// The suppressions in a text.
 #[derive(Clone, Default, Debug)]
-pub struct Directives {
+pub(crate) struct Directives {
     allows: Vec<Suppression>,
     /// The diagnostics about invalid comments.
     errors: Vec<Diagnostic>,
@@ -114,12 +113,7 @@ impl Directives {
     /// Collects the suppressions in the comments of a `text` in native syntax.
     ///
     /// If the text has syntax errors, the outline is incomplete and only its items can be covered.
-    pub fn native(text: &str, tokens: &[Token], outline: &Outline) -> Self {
-        Self::native_with(text, tokens, outline, &[])
-    }
-
-    /// Like [`Self::native`], but also accepts the names of custom lints.
-    pub(super) fn native_with(
+    pub(super) fn native(
         text: &str,
         tokens: &[Token],
         outline: &Outline,
@@ -135,16 +129,7 @@ impl Directives {
     }
 
     /// Collects the suppressions in the `"//"` properties of a JSON `text`.
-    pub fn json(text: &str, document: &Document) -> Self {
-        Self::json_with(text, document, &[])
-    }
-
-    /// Like [`Self::json`], but also accepts the names of custom lints.
-    pub(super) fn json_with(
-        text: &str,
-        document: &Document,
-        custom_names: &[&'static str],
-    ) -> Self {
+    pub(super) fn json(text: &str, document: &Document, custom_names: &[&'static str]) -> Self {
         if may_contain_directives(text) {
             json::collect(text, &document.value, custom_names)
         } else {
@@ -153,7 +138,7 @@ impl Directives {
     }
 
     /// Checks whether there are no suppressions, valid or invalid.
-    pub fn is_empty(&self) -> bool {
+    pub(crate) fn is_empty(&self) -> bool {
         self.allows.is_empty() && self.errors.is_empty() && self.format_errors.is_empty()
     }
 
@@ -169,7 +154,7 @@ impl Directives {
     }
 
     /// Removes and returns the diagnostics of `unknown-directive`.
-    pub fn take_faults(&mut self) -> Vec<Diagnostic> {
+    pub(crate) fn take_faults(&mut self) -> Vec<Diagnostic> {
         let mut faults = std::mem::take(&mut self.errors);
         faults.append(&mut self.format_errors);
         faults

@@ -235,7 +235,7 @@ impl DirectiveParser<'_> {
         if let Some(group) = Group::from_name(name) {
             return Some(AllowTarget::Group(group));
         }
-        if let Some((rule, _)) = lints::tflint::rules().find(|(rule, _)| *rule == name) {
+        if let Some((rule, _)) = LintDeclaration::by_tflint_rule().find(|(rule, _)| *rule == name) {
             return Some(AllowTarget::TflintRule(rule));
         }
 

@@ -242,7 +242,7 @@ fn removes_a_name_with_one_comma() {
 fn inserted_directive_keeps_other_directives_at_their_lines() {
     let inserted = |text: &str| {
         let span = text.find('!').map_or(Span::at(0), Span::at);
-        let edit = suppress_any(text, FileType::HCL, "style", span).expect("an edit");
+        let edit = suppress(text, FileType::HCL, "style", span).expect("an edit");
         apply(text, &[edit]).expect("the edit fits").replace("rf-lint: allow(style)", "ALLOW")
     };
 

@@ -19,7 +19,7 @@ use super::spans::{OuterSpans, first_byte};
 use crate::db::ParsedFile;
 use crate::diagnostic::{Diagnostic, QuotedCode, RelatedFile};
 use crate::id::FileId;
-use crate::lints::tflint::rules;
+use crate::lint::LintDeclaration;
 use crate::source::file_types::FileType;
 use crate::span::Span;
 use crate::syntax::directives::{TFLINT_MARK, TflintIgnore};
@@ -40,7 +40,7 @@ pub(super) fn parse(text: &str) -> Option<TflintComment> {
     let ignore = TflintIgnore::parse(text)?;
     let scope = if ignore.is_for_file { AllowScope::File } else { AllowScope::Item };
 
-    let ignored = rules().filter(|(rule, _)| ignore.ignores(rule));
+    let ignored = LintDeclaration::by_tflint_rule().filter(|(rule, _)| ignore.ignores(rule));
     Some(TflintComment { scope, lints: ignored.map(|(_, lint)| lint.name).collect() })
 }
 
@@ -89,7 +89,9 @@ impl CoversByLint {
         let Some(document) = parsed.document() else { return Self::default() };
 
         let directives = match document {
-            Document::Native { text, tokens, outline } => Directives::native(text, tokens, outline),
+            Document::Native { text, tokens, outline } => {
+                Directives::native(text, tokens, outline, &[])
+            }
             Document::Json { text, value } => {
                 // A comment for `tflint` cannot name a custom lint.
                 let custom_names = &[];
@@ -102,7 +104,7 @@ impl CoversByLint {
     /// Checks whether the underlined span of a diagnostic, or its wider [`Diagnostic::about`] span, begins in
     /// a cover for its lint.
     pub(super) fn is_suppressed(&self, diagnostic: &Diagnostic) -> bool {
-        if let QuotedCode::Within(about) = diagnostic.quoted_code()
+        if let QuotedCode::Within(about) = diagnostic.quoted_code
             && self.starts_in_cover(diagnostic.lint, about)
         {
             return true;
@@ -165,6 +167,9 @@ mod tests {
         ] {
             assert_eq!(parse(text), expected, "{text}");
         }
-        assert_eq!(parse("tflint-ignore: all").unwrap().lints.len(), rules().count());
+        assert_eq!(
+            parse("tflint-ignore: all").unwrap().lints.len(),
+            LintDeclaration::by_tflint_rule().count()
+        );
     }
 }

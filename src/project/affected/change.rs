@@ -1,7 +1,6 @@
 //! Decides which diagnostics of the affected files a change may have caused.
 
 use crate::db::{Files, parent};
-use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::{Diagnostic, Severity};
 use crate::languages::terraform::deployment::deployed::nearest_module;
 use crate::languages::terraform::model::{
@@ -110,7 +109,7 @@ impl ChangeIndex {
 
 /// Checks whether a diagnostic in an affected file is caused by a changed or requested file.
 pub(crate) fn is_due_to_change(
-    diagnostic: &FullDiagnostic,
+    diagnostic: &Diagnostic,
     file: &ProjectFile,
     project: &Project,
 ) -> bool {
@@ -148,11 +147,7 @@ fn is_changed_or_requested(path: &Path, project: &Project) -> bool {
 ///   tier = local.tier # a related place, although `local.tier` may be defined in a changed file
 /// }
 /// ```
-fn has_input_from_change(
-    diagnostic: &FullDiagnostic,
-    file: &ProjectFile,
-    project: &Project,
-) -> bool {
+fn has_input_from_change(diagnostic: &Diagnostic, file: &ProjectFile, project: &Project) -> bool {
     let files = project.workspace.files();
     let has_changed_inputs = |path: &Path| files.engine().has_changed_inputs(path, files);
 
@@ -161,7 +156,7 @@ fn has_input_from_change(
     }
 
     // The remaining reasons are for a mistake that only occurs with some inputs.
-    if diagnostic.severity() == Severity::Error {
+    if diagnostic.severity == Severity::Error {
         return false;
     }
 
@@ -202,6 +197,6 @@ fn is_about_changed_module(diagnostic: &Diagnostic, file: &ProjectFile, project:
 /// Checks whether a diagnostic is a mistake in a unit that reads a changed data file. It is only a warning because it
 /// depends on the text of a file, and a value does not say from which file it comes.
 fn is_about_changed_data(diagnostic: &Diagnostic, file: &ProjectFile, project: &Project) -> bool {
-    diagnostic.severity() != Severity::Error
+    diagnostic.severity != Severity::Error
         && ChangeIndex::of(project).data_readers.contains(&*file.key)
 }

@@ -8,7 +8,7 @@ mod settings;
 pub(crate) use change::{ChangeIndex, RunChange, is_due_to_change};
 
 use super::analyzers;
-use super::discovery::discover::SearchOutcome;
+use super::discovery::discover::Discovered;
 use super::discovery::error::Problem;
 use super::discovery::scope::Subdirectories;
 use super::file::{ChangeEffect, FileDiscovery, FilePurpose};
@@ -84,7 +84,7 @@ impl FileDiscovery<'_> {
             return;
         }
 
-        let discovered = self.scope.discover(&repositories, self.workspace).discovered;
+        let discovered = self.scope.discover(&repositories, self.workspace);
         let mut governed = Vec::new();
         for entry in discovered.files {
             if let Some(effect) = settings.effect_on(&entry.path, files) {
@@ -142,16 +142,16 @@ impl FileDiscovery<'_> {
         // Only the directories that lead to the paths are searched.
         let ancestors: HashSet<&OsStr> =
             paths.iter().flat_map(|path| path.ancestors()).map(Path::as_os_str).collect();
-        let SearchOutcome { discovered, duplicates, .. } =
+        let Discovered { files: found, problems, duplicates, .. } =
             self.scope.discover_in(&roots, Subdirectories::Only(&ancestors), self.workspace);
         let discovered_paths: HashSet<PathBuf> =
-            discovered.files.into_iter().chain(duplicates).map(|entry| entry.path).collect();
+            found.into_iter().chain(duplicates).map(|entry| entry.path).collect();
 
         let paths = paths
             .iter()
             .filter(|path| discovered_paths.contains(*path) || is_included_attachment(path, files))
             .collect();
-        AffectedFiles { paths, problems: discovered.problems }
+        AffectedFiles { paths, problems }
     }
 }
 

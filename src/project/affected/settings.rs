@@ -1,6 +1,6 @@
 //! Finds the files whose results depend on a changed configuration, baseline or ignore file.
 
-use crate::config::{self, LoadedConfig};
+use crate::config::{self, Config};
 use crate::db::{Files, IGNORE_FILES, parent};
 use crate::project::discovery::BASELINE_FILE;
 use crate::project::file::ChangeEffect;
@@ -86,13 +86,13 @@ fn all_configuration_sources(root: &Path, files: Files<'_>) -> HashSet<PathBuf> 
 }
 
 /// Returns the file of a configuration, and the files that are read for it.
-fn sources_of(config: &LoadedConfig, files: Files<'_>) -> impl Iterator<Item = PathBuf> {
+fn sources_of(config: &Config, files: Files<'_>) -> impl Iterator<Item = PathBuf> {
     let own_path = config.path.as_ref().map(|path| files.absolute(path));
     own_path.into_iter().chain(config.inputs.iter().cloned())
 }
 
 /// Returns the places where a removed configuration would have applied to `file`. `config` applies now.
-fn nearer_configurations(file: &Path, config: &LoadedConfig) -> impl Iterator<Item = PathBuf> {
+fn nearer_configurations(file: &Path, config: &Config) -> impl Iterator<Item = PathBuf> {
     file.ancestors()
         .filter(|directory| !config.directory.starts_with(directory))
         .map(|directory| directory.join(config::FILE_NAME))

@@ -4,6 +4,7 @@
 
 use crate::db::{EntryKind, FileText, parent};
 use crate::languages::interface::UnitReport;
+use crate::project::discovery::discover::SearchBounds;
 use crate::project::discovery::discover::{LeavesOut, discover};
 use crate::project::discovery::walk::without_leading_dot;
 use crate::project::file::{ChangeEffect, FilePurpose, is_variable_file_syntax_error};
@@ -107,7 +108,7 @@ impl Project {
         let start = if path.starts_with(unit) { unit } else { path };
         let start = Path::new(".").join(files.shown(start));
         let options = self.scope.search_options(LeavesOut::Nothing, &self.workspace);
-        let problems = discover(&[start], &options).problems;
+        let problems = discover(&[start], &options, SearchBounds::WITHIN_ROOTS).problems;
         if let Some(problem) = problems.into_iter().find(|problem| self.is_about(problem, path)) {
             return Some(problem);
         }

@@ -2,11 +2,10 @@
 
 use crate::config::literal_glob;
 use crate::db::Files;
+use crate::diagnostic::Level;
 use crate::languages::terraform::model::{LocalCalls, Module, ModuleReferences, Symbol};
-use crate::lint::Level;
 use crate::messages::unknown_symbol;
-use crate::project::Project;
-use crate::project::file::FullDiagnostics;
+use crate::project::{FileDiagnostics, Project};
 use crate::source::file_types::Semantics;
 use crate::source::path::relative_path;
 use crate::text::PathText;
@@ -28,7 +27,7 @@ impl Project {
     /// modules lack. Only searches the repository after such errors.
     pub(crate) fn find_copied_files(
         &self,
-        reported: &[FullDiagnostics<'_>],
+        reported: &[FileDiagnostics<'_>],
     ) -> Option<CopiedFileHint> {
         let files = self.workspace.files();
         let (symbols, modules) =
@@ -72,8 +71,8 @@ impl Project {
     }
 
     /// Returns the directories of the Terraform modules with an `unknown-symbol` error.
-    fn modules_with_undefined_names(&self, reported: &[FullDiagnostics<'_>]) -> BTreeSet<&Path> {
-        let has_error = |results: &&FullDiagnostics<'_>| {
+    fn modules_with_undefined_names(&self, reported: &[FileDiagnostics<'_>]) -> BTreeSet<&Path> {
+        let has_error = |results: &&FileDiagnostics<'_>| {
             let mut diagnostics = results.diagnostics.iter();
             diagnostics
                 .any(|(level, found)| *level == Level::Deny && found.lint == unknown_symbol::NAME)

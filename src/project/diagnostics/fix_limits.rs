@@ -2,7 +2,6 @@
 
 use super::renamed_blocks::why_not_renamed;
 use crate::db::parent;
-use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::refusal::Refusal;
 use crate::diagnostic::{Assumptions, Diagnostic};
 use crate::messages::{unknown_argument, unknown_attribute, unknown_symbol};
@@ -19,7 +18,7 @@ impl ProjectFile {
     /// Makes the fix of a diagnostic unsafe, or withholds it, if it may do harm.
     pub(super) fn limit_fix(
         &self,
-        diagnostic: &mut FullDiagnostic,
+        diagnostic: &mut Diagnostic,
         checked: &CheckedFile,
         project: &Project,
     ) {
@@ -43,7 +42,7 @@ impl ProjectFile {
     /// Returns the reason why the fix of a diagnostic must not be applied, if there is one.
     fn why_not_fixed(
         &self,
-        diagnostic: &FullDiagnostic,
+        diagnostic: &Diagnostic,
         checked: &CheckedFile,
         project: &Project,
     ) -> Option<Refusal> {

@@ -1,7 +1,7 @@
 //! The first lines of a file that formatting would change, for the text output of `rf check`.
 
-use crate::diagnostic::HIDDEN;
-use crate::diagnostic::full::{FormatPreview, FullDiagnostic};
+use crate::diagnostic::facts::FormatPreview;
+use crate::diagnostic::{Diagnostic, HIDDEN};
 use crate::report::masked;
 use crate::source::diff;
 use crate::span::{Span, overlapping};
@@ -24,11 +24,11 @@ struct SourceLine<'a> {
 
 /// Adds the first change to the `diagnostic` for an unformatted `text` with these sorted `secrets`.
 pub(super) fn with_first_change(
-    diagnostic: FullDiagnostic,
+    diagnostic: Diagnostic,
     text: &str,
     secrets: &[Span],
     formatted: &str,
-) -> FullDiagnostic {
+) -> Diagnostic {
     let old_lines: Vec<&str> = text.split_inclusive('\n').collect();
     let new_lines: Vec<&str> = formatted.split_inclusive('\n').collect();
     let first = old_lines.iter().zip(&new_lines).take_while(|(old, new)| old == new).count();
@@ -37,7 +37,7 @@ pub(super) fn with_first_change(
     // The first lines of a long move would read as if other code replaced the moved code.
     let is_too_long = removed.len().max(added.len()) > MAX_LINES;
     if is_too_long && is_reordered(removed, added) {
-        return diagnostic.map(|text| text.label("formatting changes the order of the items"));
+        return diagnostic.label("formatting changes the order of the items");
     }
 
     let source = with_secrets(&old_lines, secrets);

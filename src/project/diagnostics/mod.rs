@@ -17,19 +17,19 @@ mod unformatted;
 mod unmatched_patterns;
 mod unused_settings;
 
-use super::discovery::discover::by_path;
 use super::discovery::hidden::HiddenDirectory;
-use super::file::{FileDiagnostics, FullDiagnostics, ProjectFile, into_public};
+use super::file::{FileDiagnostics, ProjectFile};
 use super::secrets::Redactor;
 use super::{Project, affected};
 use crate::db::parent;
-use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::omission::{Omission, OmissionReason};
 use crate::diagnostic::program::Program;
+use crate::diagnostic::{Diagnostic, Level};
 use crate::languages::terraform::tool::program_for;
-use crate::lint::{Level, is_likely_mistake, is_syntax_error};
+use crate::lint::{is_likely_mistake, is_syntax_error};
 use crate::sort;
 use crate::source::file_types::Semantics;
+use crate::source::path::by_path;
 use crate::span::Span;
 use foldhash::HashSet;
 use std::path::{Path, PathBuf};
@@ -55,11 +55,17 @@ impl Project {
     /// Returns the diagnostics of the last check, in the order of the paths. Files without diagnostics
     /// are left out.
     pub fn diagnostics(&self) -> impl Iterator<Item = FileDiagnostics<'_>> {
-        self.full_diagnostics().map(into_public)
+        self.reported().map(|mut file| {
+            // The caller could only apply the edits in this file, which would break the code.
+            for (_, diagnostic) in &mut file.diagnostics {
+                diagnostic.describe_fix_in_other_files();
+            }
+            file
+        })
     }
 
-    /// Like [`Self::diagnostics`], with all that the engine knows about them.
-    pub(crate) fn full_diagnostics(&self) -> impl Iterator<Item = FullDiagnostics<'_>> {
+    /// Like [`Self::diagnostics`], but keeps the fixes that span several files, which a report can show.
+    pub(crate) fn reported(&self) -> impl Iterator<Item = FileDiagnostics<'_>> {
         let files: Vec<&ProjectFile> =
             self.files.iter().filter(|file| file.may_have_diagnostics()).collect();
         let results_by_file = self.map_in_parallel(&files, |file| {
@@ -90,7 +96,7 @@ impl Project {
     fn remove_repetitions(
         &self,
         file: &ProjectFile,
-        results: &mut FullDiagnostics<'_>,
+        results: &mut FileDiagnostics<'_>,
         seen: &mut HashSet<DiagnosticIdentity>,
     ) {
         let real_path = self.workspace.files().real_path(&file.key);
@@ -107,7 +113,7 @@ impl Project {
     }
 
     /// Counts the warnings in a file that are likely mistakes, unless the user has chosen a level for those.
-    pub(crate) fn count_unaddressed_mistakes(&self, results: &FullDiagnostics<'_>) -> usize {
+    pub(crate) fn count_unaddressed_mistakes(&self, results: &FileDiagnostics<'_>) -> usize {
         let checked =
             self.position(results.path).and_then(|position| self.files[position].checked());
         if !checked
@@ -153,7 +159,7 @@ impl Project {
         &self,
         file: &'f ProjectFile,
         fixes: FixTexts,
-    ) -> Option<FullDiagnostics<'f>> {
+    ) -> Option<FileDiagnostics<'f>> {
         let mut results = self.redacted_diagnostics(file, fixes)?;
         self.baselines.hide(file, &mut results, self.workspace.files());
 
@@ -177,7 +183,7 @@ impl Project {
         &self,
         file: &'f ProjectFile,
         fixes: FixTexts,
-    ) -> Option<FullDiagnostics<'f>> {
+    ) -> Option<FileDiagnostics<'f>> {
         let mut results = file.diagnostics(self)?;
         if self.hides_unrelated_warnings(file) {
             results
@@ -193,8 +199,7 @@ impl Project {
         }
 
         // This comes after the redaction, which can drop a help. It quotes no value.
-        let mut diagnostics =
-            results.diagnostics.iter_mut().map(|(_, diagnostic)| diagnostic.text_mut());
+        let mut diagnostics = results.diagnostics.iter_mut().map(|(_, diagnostic)| diagnostic);
         if let Some(first) = diagnostics.find(|found| is_syntax_error(found)) {
             let overruled = file.checked().and_then(|checked| checked.skip_cause);
             file.explain_first_syntax_error(first, results.text, overruled, self);
@@ -209,12 +214,7 @@ impl Project {
     }
 
     /// Checks whether a diagnostic in an affected file is reported.
-    fn concerns_change(
-        &self,
-        level: Level,
-        diagnostic: &FullDiagnostic,
-        file: &ProjectFile,
-    ) -> bool {
+    fn concerns_change(&self, level: Level, diagnostic: &Diagnostic, file: &ProjectFile) -> bool {
         level == Level::Deny || affected::is_due_to_change(diagnostic, file, self)
     }
 

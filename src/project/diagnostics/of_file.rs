@@ -3,25 +3,21 @@
 use super::coverage::LintCoverage;
 use super::superseded;
 use crate::db::ParsedFile;
-use crate::diagnostic::Assumptions;
-use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::refusal::Refusal;
-use crate::lint::{Level, LintDeclaration, ParenthesisCheck, ReportFilter, add_from_unit};
+use crate::diagnostic::{Assumptions, Diagnostic, Level};
+use crate::lint::{LintDeclaration, ParenthesisCheck, ReportFilter, add_from_unit};
 use crate::messages::skipped_file;
-use crate::project::Project;
 use crate::project::file::skip::FileSkip;
-use crate::project::file::{
-    CheckState, FileDiagnostics, FilePurpose, FullDiagnostics, ProjectFile,
-    is_variable_file_syntax_error,
-};
+use crate::project::file::{CheckState, FilePurpose, ProjectFile, is_variable_file_syntax_error};
 use crate::project::results::checked_file::{CheckedFile, FileCheck, OtherRelease};
+use crate::project::{FileDiagnostics, Project};
 use std::cell::LazyCell;
 use std::sync::Arc;
 
 impl ProjectFile {
     /// Returns the diagnostics, if there may be any. Secrets are not redacted yet, so the result must not
     /// be shown to the user.
-    pub(crate) fn diagnostics(&self, project: &Project) -> Option<FullDiagnostics<'_>> {
+    pub(crate) fn diagnostics(&self, project: &Project) -> Option<FileDiagnostics<'_>> {
         if let CheckState::Skipped(skip, _) = self.state {
             return self.skip_diagnostic(skip);
         }
@@ -35,7 +31,7 @@ impl ProjectFile {
         let mut diagnostics: Vec<_> = self
             .remove_unreported(candidates, checked, project)
             .into_iter()
-            .map(|diagnostic| (settings.levels.of_full(&diagnostic), diagnostic))
+            .map(|diagnostic| (settings.levels.of(&diagnostic), diagnostic))
             .collect();
         self.settle_fixes(&mut diagnostics, checked, project);
 
@@ -48,7 +44,7 @@ impl ProjectFile {
     }
 
     /// Returns the diagnostics that the checks of the file and of its unit have found, and those of an upgrade.
-    fn collect_diagnostics(&self, checked: &CheckedFile, project: &Project) -> Vec<FullDiagnostic> {
+    fn collect_diagnostics(&self, checked: &CheckedFile, project: &Project) -> Vec<Diagnostic> {
         let mut diagnostics = checked.file_check.report.diagnostics.clone();
         add_from_unit(&mut diagnostics, &checked.from_unit);
         superseded::restore_outside_of_run(&mut diagnostics, project);
@@ -66,10 +62,10 @@ impl ProjectFile {
     /// Applies the suppressions of the file and the selection of lints.
     fn remove_unreported(
         &self,
-        diagnostics: Vec<FullDiagnostic>,
+        diagnostics: Vec<Diagnostic>,
         checked: &CheckedFile,
         project: &Project,
-    ) -> Vec<FullDiagnostic> {
+    ) -> Vec<Diagnostic> {
         let FileCheck { directives, settings, .. } = &*checked.file_check;
         let coverage = LintCoverage::of(self, project);
         let filter = ReportFilter {
@@ -79,7 +75,7 @@ impl ProjectFile {
             depends_on_inputs: &|name, span| coverage.depends_on_inputs(name, span),
             refuted: checked.refuted,
         };
-        let is_suppressed_elsewhere = |diagnostic: &FullDiagnostic| {
+        let is_suppressed_elsewhere = |diagnostic: &Diagnostic| {
             superseded::superseded_place(diagnostic, self, project)
                 .is_some_and(|other| other.is_suppressed())
         };
@@ -97,7 +93,7 @@ impl ProjectFile {
     /// Withholds the fixes that must not be applied, explains each missing fix, and names the right program in the advice.
     fn settle_fixes(
         &self,
-        diagnostics: &mut [(Level, FullDiagnostic)],
+        diagnostics: &mut [(Level, Diagnostic)],
         checked: &CheckedFile,
         project: &Project,
     ) {
@@ -127,7 +123,7 @@ impl ProjectFile {
     }
 
     /// Returns the `skipped-file` diagnostic, if it is reported. An unformatted file has a result in any case.
-    fn skip_diagnostic(&self, FileSkip { cause, level }: FileSkip) -> Option<FullDiagnostics<'_>> {
+    fn skip_diagnostic(&self, FileSkip { cause, level }: FileSkip) -> Option<FileDiagnostics<'_>> {
         let unformatted = self.checked_for_format();
         if !self.is_checked_as_a_whole() || (level == Level::Allow && unformatted.is_none()) {
             return None;
@@ -144,11 +140,11 @@ impl ProjectFile {
 }
 
 /// Adjusts a diagnostic in a file that requires a newer release of its tool than our tables describe.
-fn for_newer_tool(mut diagnostic: FullDiagnostic) -> FullDiagnostic {
+fn for_newer_tool(mut diagnostic: Diagnostic) -> Diagnostic {
     if !diagnostic.assumptions.meet(Assumptions::KNOWN_RELEASE) {
         return diagnostic;
     }
-    diagnostic.text_mut().doubt();
+    diagnostic.doubt();
 
     // A name that resembles no known one was probably added in that release.
     let is_about_name =
@@ -158,7 +154,7 @@ fn for_newer_tool(mut diagnostic: FullDiagnostic) -> FullDiagnostic {
 }
 
 /// Adjusts a diagnostic in a file that only Terraform 0.14 and earlier can run.
-fn for_older_terraform(diagnostic: FullDiagnostic) -> FullDiagnostic {
+fn for_older_terraform(diagnostic: Diagnostic) -> Diagnostic {
     let still_works = diagnostic.assumptions.meet(Assumptions::TERRAFORM_0_15);
     diagnostic.harmless_if(still_works)
 }

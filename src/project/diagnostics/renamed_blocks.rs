@@ -3,7 +3,7 @@
 //! The check against the schema has already searched the block's own file.
 
 use crate::db::{Derived, EntryKind, Files, Listing, ParsedFile, parent};
-use crate::diagnostic::full::FullDiagnostic;
+use crate::diagnostic::Diagnostic;
 use crate::diagnostic::refusal::Refusal;
 use crate::languages::interface::FileReport;
 use crate::messages::deprecated_block;
@@ -51,7 +51,7 @@ impl Derived for DirectoryReferences {
 
 /// Returns a refusal if the fix of a `diagnostic` in the file at `path` renames a block type that is still in use.
 pub(super) fn why_not_renamed(
-    diagnostic: &FullDiagnostic,
+    diagnostic: &Diagnostic,
     path: &Path,
     report: &FileReport,
     files: Files<'_>,

@@ -1,11 +1,10 @@
 //! What a report needs to know about skipped files.
 
 use super::FixTexts;
-use crate::diagnostic::full::FullDiagnostic;
-use crate::lint::Level;
+use crate::diagnostic::{Diagnostic, Level};
 use crate::messages::skipped_file;
 use crate::project::file::{CheckState, SkippedFile};
-use crate::project::{FullDiagnostics, Project};
+use crate::project::{FileDiagnostics, Project};
 
 impl Project {
     /// Returns the files that the last check has skipped.
@@ -23,8 +22,8 @@ impl Project {
     }
 
     /// Returns the diagnostics of the last check, without those that say that a file is skipped.
-    pub(crate) fn diagnostics_of_checked_files(&self) -> Vec<FullDiagnostics<'_>> {
-        let mut files: Vec<_> = self.full_diagnostics().collect();
+    pub(crate) fn diagnostics_of_checked_files(&self) -> Vec<FileDiagnostics<'_>> {
+        let mut files: Vec<_> = self.reported().collect();
         files.retain_mut(|file| {
             let is_skipped = file.diagnostics.extract_if(.., |found| is_skip(found)).count() > 0;
             !is_skipped || !file.diagnostics.is_empty()
@@ -33,6 +32,6 @@ impl Project {
     }
 }
 
-fn is_skip((_, diagnostic): &(Level, FullDiagnostic)) -> bool {
+fn is_skip((_, diagnostic): &(Level, Diagnostic)) -> bool {
     diagnostic.lint == skipped_file::NAME
 }

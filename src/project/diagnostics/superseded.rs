@@ -9,8 +9,8 @@
 //! variable "port" { type = number } # superseded
 //! ```
 
-use crate::diagnostic::Location;
-use crate::diagnostic::full::{DiagnosticPrecedence, FullDiagnostic};
+use crate::diagnostic::facts::DiagnosticPrecedence;
+use crate::diagnostic::{Diagnostic, Location};
 use crate::project::Project;
 use crate::project::file::ProjectFile;
 use crate::project::results::checked_file::CheckedFile;
@@ -22,16 +22,12 @@ use std::sync::Arc;
 pub(crate) struct OtherPlace {
     pub(super) path: PathBuf,
     pub(super) checked: Arc<CheckedFile>,
-    pub(super) diagnostics: Vec<FullDiagnostic>,
+    pub(super) diagnostics: Vec<Diagnostic>,
 }
 
 impl OtherPlace {
     /// Selects among the diagnostics that the file at `path` has from its unit.
-    fn new(
-        path: PathBuf,
-        project: &Project,
-        is_at_place: impl Fn(&&FullDiagnostic) -> bool,
-    ) -> Self {
+    fn new(path: PathBuf, project: &Project, is_at_place: impl Fn(&&Diagnostic) -> bool) -> Self {
         let checked = project.workspace.files().get::<CheckedFile>(&path);
         let diagnostics = checked.from_unit.iter().filter(is_at_place).cloned().collect();
         Self { path, checked, diagnostics }
@@ -53,7 +49,7 @@ impl OtherPlace {
 /// Returns the diagnostics that a `diagnostic` of `file` supersedes. Of several places, it prefers one that is not
 /// hidden, since the mistake has to be reported for that place.
 pub(crate) fn superseded_place(
-    diagnostic: &FullDiagnostic,
+    diagnostic: &Diagnostic,
     file: &ProjectFile,
     project: &Project,
 ) -> Option<OtherPlace> {
@@ -74,7 +70,7 @@ pub(crate) fn superseded_place(
 
 /// Shows the superseded diagnostics whose better place is in a file outside of the run, or belongs to a lint that is
 /// off. The run would be silent about these mistakes otherwise.
-pub(crate) fn restore_outside_of_run(diagnostics: &mut [FullDiagnostic], project: &Project) {
+pub(crate) fn restore_outside_of_run(diagnostics: &mut [Diagnostic], project: &Project) {
     for diagnostic in diagnostics {
         if let DiagnosticPrecedence::Superseded { by: better_places } = diagnostic.precedence()
             && better_places
@@ -93,7 +89,7 @@ fn is_missed_by_run(lint: &str, path: &Path, span: Span, project: &Project) -> b
         OtherPlace::new(path.to_owned(), project, |diagnostic| span.covers(diagnostic.span));
 
     let settings = &place.checked.file_check.settings;
-    let needs_other_lint = |better: &FullDiagnostic| {
+    let needs_other_lint = |better: &Diagnostic| {
         better.lint != lint && better.span == span && !settings.reports(better.lint)
     };
     if project.position(path).is_some() && !place.diagnostics.iter().any(needs_other_lint) {

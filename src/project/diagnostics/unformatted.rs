@@ -1,9 +1,9 @@
 //! Completes the diagnostic for an unformatted file with its first change, and with a command that formats it.
 
 use super::format_preview::with_first_change;
-use crate::diagnostic::full::FullDiagnostic;
-use crate::project::Project;
-use crate::project::file::{FilePurpose, FullDiagnostics, ProjectFile};
+use crate::diagnostic::Diagnostic;
+use crate::project::file::{FilePurpose, ProjectFile};
+use crate::project::{FileDiagnostics, Project};
 use crate::report::format_advice::UnformattedFile;
 use crate::text::PathText;
 
@@ -12,8 +12,8 @@ impl Project {
     pub(super) fn unformatted_diagnostic(
         &self,
         file: &ProjectFile,
-        results: &FullDiagnostics<'_>,
-    ) -> Option<FullDiagnostic> {
+        results: &FileDiagnostics<'_>,
+    ) -> Option<Diagnostic> {
         let mut diagnostic = file.unformatted(self)?.clone();
         if !diagnostic.is_fixed_by_formatting() {
             return Some(diagnostic);
@@ -26,12 +26,12 @@ impl Project {
             None if file.purpose == FilePurpose::Requested => UnformattedFile::Requested(&path),
             None => UnformattedFile::Affected(&path),
         };
-        diagnostic.text_mut().help = self.scope.options.format_advice.help(unformatted);
+        diagnostic.help = self.scope.options.format_advice.help(unformatted);
         if file.purpose != FilePurpose::Requested {
             diagnostic = diagnostic.fixed_by_formatting_elsewhere();
         }
 
-        let FullDiagnostics { text, sensitive, .. } = *results;
+        let FileDiagnostics { text, sensitive, .. } = *results;
         Some(match self.formatted_text(&file.entry.path, text, None) {
             Some(formatted) if formatted != text => {
                 with_first_change(diagnostic, text, sensitive, &formatted)

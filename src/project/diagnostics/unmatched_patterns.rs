@@ -1,7 +1,7 @@
 //! Finds the patterns of custom lints and migrations that cannot select any block, such as
 //! `blocks = ["resource.aws_s3_buckett"]`.
 
-use crate::config::LoadedConfig;
+use crate::config::Config;
 use crate::db::{Files, ParsedFile};
 use crate::diagnostic::omission::{OmissionReason, PatternOwner, UnusedSetting};
 use crate::languages::lint_files::custom::{BlockPattern, CustomLint};
@@ -24,7 +24,7 @@ pub(super) struct UnmatchedPatterns {
 }
 
 impl UnmatchedPatterns {
-    pub(super) fn find(configs: &[Arc<LoadedConfig>], project: &Project) -> Self {
+    pub(super) fn find(configs: &[Arc<Config>], project: &Project) -> Self {
         let blocks = PossibleBlocks { project, grammars: OnceCell::new() };
 
         let mut unmatched = Self::default();

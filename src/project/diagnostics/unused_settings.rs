@@ -2,7 +2,7 @@
 //! silently leave unchecked what they are meant for.
 
 use super::unmatched_patterns::UnmatchedPatterns;
-use crate::config::LoadedConfig;
+use crate::config::Config;
 use crate::db::EntryKind;
 use crate::diagnostic::omission::{Omission, OmissionKind, OmissionReason, UnusedSetting};
 use crate::languages::terraform::environments::declared::find_unmatched_names;
@@ -51,9 +51,9 @@ pub(super) fn find_unused_settings(project: &Project) -> Vec<(PathBuf, Omission)
 }
 
 /// Returns a reason for each entry of a lint that a later entry in the same table replaces.
-fn canceled_lints(config: &LoadedConfig) -> Vec<(PathBuf, OmissionReason)> {
+fn canceled_lints(config: &Config) -> Vec<(PathBuf, OmissionReason)> {
     let mut reasons = Vec::new();
-    for table in &config.more.lint_tables {
+    for table in &config.settings.lint_tables {
         for CanceledEntry { name, part, group } in canceled_entries(&table.entries) {
             let setting = UnusedSetting::CanceledEntry {
                 name: name.to_owned(),
@@ -67,7 +67,7 @@ fn canceled_lints(config: &LoadedConfig) -> Vec<(PathBuf, OmissionReason)> {
 }
 
 /// Returns a reason for each glob of a table that matches no file, if the run has all files of the configuration.
-fn unmatched_globs(config: &LoadedConfig, project: &Project) -> Vec<(PathBuf, OmissionReason)> {
+fn unmatched_globs(config: &Config, project: &Project) -> Vec<(PathBuf, OmissionReason)> {
     let Some(source) = &config.path else { return Vec::new() };
     if config.globs_of_tables().next().is_none() {
         return Vec::new();
@@ -100,11 +100,7 @@ fn unmatched_globs(config: &LoadedConfig, project: &Project) -> Vec<(PathBuf, Om
 }
 
 /// Returns the globs of the configuration in `directory` that match none of the absolute `paths`.
-fn globs_without_match(
-    config: &LoadedConfig,
-    directory: &Path,
-    paths: &[&Path],
-) -> Vec<UnusedSetting> {
+fn globs_without_match(config: &Config, directory: &Path, paths: &[&Path]) -> Vec<UnusedSetting> {
     let mut relative_paths: Vec<String> = paths
         .iter()
         .filter_map(|path| path.strip_prefix(directory).ok())

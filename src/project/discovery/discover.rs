@@ -2,8 +2,6 @@
 //! refer to, with their types and configurations, and a list of problems. The files are not
 //! read.
 
-pub use crate::source::path::by_path;
-
 use super::error::Problem;
 use super::hidden::HiddenDirectory;
 use super::search::FileSearch;
@@ -15,7 +13,7 @@ use std::sync::Arc;
 
 /// Files that are skipped in directories, in addition to hidden files.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum LeavesOut {
+pub(crate) enum LeavesOut {
     /// The files that `.gitignore`, `.ignore` and git's global excludes match, and the files that the
     /// configuration excludes.
     IgnoredAndExcluded,
@@ -27,52 +25,46 @@ pub enum LeavesOut {
 
 /// Options of [`discover`].
 #[derive(Clone, Copy)]
-pub struct Options<'a> {
+pub(crate) struct Options<'a> {
     /// The number of threads; 0 uses all cores.
-    pub threads: usize,
+    pub(crate) threads: usize,
     /// The files that are skipped.
-    pub leaves_out: LeavesOut,
+    pub(crate) leaves_out: LeavesOut,
     /// Whether `exclude` also applies to paths on the command line, and paths in the directories of
     /// tools, such as `.terraform`, are skipped.
-    pub force_exclude: bool,
+    pub(crate) force_exclude: bool,
     /// Finds configurations. After the search, it contains the errors of all configurations that
     /// apply.
-    pub finder: &'a ConfigFinder,
+    pub(crate) finder: &'a ConfigFinder,
 }
 
 /// A file that was found.
-#[derive(Clone, Debug)]
-pub struct FileEntry {
+#[derive(Clone)]
+pub(crate) struct FileEntry {
     /// The path, as it is shown and opened. It was a regular file when it was found.
-    pub path: PathBuf,
+    pub(crate) path: PathBuf,
     /// The language, determined by its name.
-    pub file_type: FileType,
+    pub(crate) file_type: FileType,
     /// The configuration of the file.
-    pub config: Arc<Config>,
+    pub(crate) config: Arc<Config>,
     /// The index of the first path that led to it.
-    pub argument: usize,
+    pub(crate) argument: usize,
     /// Whether that path is the file itself and not a directory.
-    pub named: bool,
+    pub(crate) named: bool,
     /// The absolute path without symlinks, if there is a symlink between that path and the file.
-    pub target: Option<PathBuf>,
+    pub(crate) target: Option<PathBuf>,
     /// Whether it was also found through a symlink in another directory.
-    pub is_shared: bool,
+    pub(crate) is_shared: bool,
 }
 
 /// Result of [`discover`].
-#[derive(Debug, Default)]
-pub struct Discovered {
+pub(crate) struct Discovered {
     /// The files, in the order of [`by_path`].
-    pub files: Vec<FileEntry>,
+    pub(crate) files: Vec<FileEntry>,
     /// The problems, in the same order.
-    pub problems: Vec<Problem>,
+    pub(crate) problems: Vec<Problem>,
     /// Whether `exclude` matched anything.
-    pub excluded: bool,
-}
-
-/// Result of [`discover_with`].
-pub(crate) struct SearchOutcome {
-    pub(crate) discovered: Discovered,
+    pub(crate) excluded: bool,
     /// The paths that were left out because they lead to one of the discovered files, as through a symlink.
     pub(crate) duplicates: Vec<FileEntry>,
     /// The hidden directories with HCL files that were skipped, in order.
@@ -81,10 +73,10 @@ pub(crate) struct SearchOutcome {
     pub(crate) has_disabled_language: bool,
 }
 
-impl SearchOutcome {
+impl Discovered {
     /// Checks whether the search has found a file under this `path`.
     pub(crate) fn contains(&self, path: &Path) -> bool {
-        self.discovered.files.iter().chain(&self.duplicates).any(|entry| entry.path == path)
+        self.files.iter().chain(&self.duplicates).any(|entry| entry.path == path)
     }
 }
 
@@ -99,16 +91,11 @@ impl SearchOutcome {
 ///
 /// Symlinks are followed, and cycles are ignored. A file that is found by several paths is listed
 /// once, with a path without symlinks if possible, then the shortest, then the first.
-pub fn discover(paths: &[PathBuf], options: &Options<'_>) -> Discovered {
-    discover_with(paths, options, SearchBounds::WITHIN_ROOTS).discovered
-}
-
-/// Like [`discover`], with the given `bounds`.
-pub(crate) fn discover_with(
+pub(crate) fn discover(
     paths: &[PathBuf],
     options: &Options<'_>,
     bounds: SearchBounds<'_>,
-) -> SearchOutcome {
+) -> Discovered {
     let mut search = FileSearch::new(options);
     if paths.is_empty() {
         search.add_argument(0, Path::new("."));
@@ -130,7 +117,7 @@ pub(crate) struct SearchBounds<'a> {
 
 impl SearchBounds<'_> {
     /// Enters all subdirectories, and reads no file outside of the given directories.
-    const WITHIN_ROOTS: Self = Self { may_leave: &|_, _| false, is_entered: &|_| true };
+    pub(crate) const WITHIN_ROOTS: Self = Self { may_leave: &|_, _| false, is_entered: &|_| true };
 
     /// Enters all subdirectories, and follows symlinks to any place.
     pub(crate) const UNLIMITED: Self = Self { may_leave: &|_, _| true, is_entered: &|_| true };
@@ -175,6 +162,7 @@ fn type_by_content(path: &Path, read: impl Fn() -> Option<String>) -> Option<Fil
 mod tests {
     use super::*;
     use crate::sort;
+    use crate::source::path::by_path;
 
     #[test]
     fn files_of_a_directory_are_adjacent() {

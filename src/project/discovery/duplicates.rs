@@ -1,7 +1,8 @@
 //! Choosing one path for a file that a search has found several times, through symlinks or overlapping
 //! arguments.
 
-use super::discover::{FileEntry, by_path};
+use super::discover::FileEntry;
+use crate::source::path::by_path;
 use foldhash::HashMap;
 use std::ffi::OsString;
 use std::mem;

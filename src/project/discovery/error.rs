@@ -9,7 +9,7 @@ use std::path::{Path, PathBuf};
 use std::{fmt, io};
 
 /// The codes of these errors and of those that only Rootform reports, with their documentation.
-pub const CODE_PAGES: [(&str, &str); 6] = [
+pub(crate) const CODE_PAGES: [(&str, &str); 6] = [
     ("ARTIFACT_INVALID", include_str!("pages/artifact_invalid.md")),
     ("COMPILER_FAILED", include_str!("pages/compiler_failed.md")),
     ("FILE_NOT_REGULAR", include_str!("pages/file_not_regular.md")),
@@ -24,12 +24,12 @@ pub struct Problem {
     /// The path, as it is shown.
     pub path: PathBuf,
     /// The error.
-    pub kind: ProblemKind,
+    pub(crate) kind: ProblemKind,
 }
 
 /// Reason why a file or directory was skipped.
 #[derive(Debug)]
-pub enum ProblemKind {
+pub(crate) enum ProblemKind {
     /// It was given on the command line and does not exist.
     NotFound,
     /// It is a symlink whose target does not exist, or part of a cycle of symlinks.
@@ -105,7 +105,7 @@ impl Problem {
     }
 
     /// Returns Rootform's diagnostic code, if the compiler reports this error too.
-    pub fn code(&self) -> Option<&'static str> {
+    pub(crate) fn code(&self) -> Option<&'static str> {
         match &self.kind {
             ProblemKind::Unreadable(_) if self.is_panic() => None,
             ProblemKind::File(error) => Some(error.code()),

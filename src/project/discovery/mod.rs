@@ -2,9 +2,9 @@
 //!
 //! The [`RunScope`] is what a run was asked to cover. [`discover`] searches it, and [`super::file`] keeps the results.
 
-pub mod discover;
+pub(crate) mod discover;
 mod duplicates;
-pub mod error;
+pub(crate) mod error;
 mod go_vendor;
 pub(crate) mod hidden;
 mod ignore_files;
@@ -37,7 +37,7 @@ impl FileEntry {
     }
 
     pub(super) fn has_invalid_config(&self, workspace: &Workspace) -> bool {
-        workspace.finder.loaded_for_file(&self.path).is_invalid
+        workspace.finder.for_file(&self.path).is_invalid
     }
 }
 

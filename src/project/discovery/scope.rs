@@ -1,11 +1,11 @@
 //! What a run was asked to cover: its paths, and the options for searching them.
 
-use super::discover::{self, FileEntry, LeavesOut, SearchBounds, SearchOutcome, discover_with};
+use super::discover::{self, Discovered, FileEntry, LeavesOut, SearchBounds, discover};
 use super::error::{Problem, ProblemKind};
 use super::unrelated::{has_other_format, is_foreign_json};
 use crate::db::{EntryKind, Storage, Workspace, parent};
 use crate::languages::rootform::analyzer::is_confined;
-use crate::project::{Overrides, RunOptions};
+use crate::project::Overrides;
 use crate::source::file_types::FileType;
 use foldhash::HashSet;
 use std::ffi::OsStr;
@@ -15,7 +15,7 @@ use std::path::{Path, PathBuf};
 pub(crate) struct RunScope {
     /// The paths that the project was opened with.
     pub(crate) paths: Vec<PathBuf>,
-    pub(crate) options: RunOptions,
+    pub(crate) options: Overrides,
     /// The directories among the paths.
     pub(crate) searched_directories: Vec<SearchedDirectory>,
     /// The keys of the changed files, if the paths are those of a change. This includes removed and excluded files.
@@ -49,7 +49,7 @@ impl Subdirectories<'_> {
 }
 
 impl RunScope {
-    pub(crate) fn new(paths: &[PathBuf], options: RunOptions) -> Self {
+    pub(crate) fn new(paths: &[PathBuf], options: Overrides) -> Self {
         Self {
             paths: paths.to_vec(),
             options,
@@ -62,7 +62,7 @@ impl RunScope {
     /// Checks whether a program has chosen the paths, such as `git diff` or pre-commit.
     /// `--force-exclude` is taken as a sign of that.
     pub(crate) const fn is_list_of_changes(&self) -> bool {
-        self.changed.is_some() || self.options.overrides.force_exclude
+        self.changed.is_some() || self.options.force_exclude
     }
 
     /// Returns the keys of the changed files. There are none unless the paths are those of a change.
@@ -134,7 +134,7 @@ impl RunScope {
         };
 
         workspace.storage != Storage::Disk
-            || (!self.options.overrides.force_exclude
+            || (!self.options.force_exclude
                 && self
                     .paths_or_current()
                     .into_iter()
@@ -143,7 +143,7 @@ impl RunScope {
     }
 
     /// Returns the files that `paths` refer to, and their further paths through symlinks.
-    pub(crate) fn discover(&self, paths: &[PathBuf], workspace: &Workspace) -> SearchOutcome {
+    pub(crate) fn discover(&self, paths: &[PathBuf], workspace: &Workspace) -> Discovered {
         self.discover_in(paths, Subdirectories::All, workspace)
     }
 
@@ -153,8 +153,8 @@ impl RunScope {
         paths: &[PathBuf],
         subdirectories: Subdirectories<'_>,
         workspace: &Workspace,
-    ) -> SearchOutcome {
-        let leaves_out = if self.options.overrides.no_ignore {
+    ) -> Discovered {
+        let leaves_out = if self.options.no_ignore {
             LeavesOut::Excluded
         } else {
             LeavesOut::IgnoredAndExcluded
@@ -164,8 +164,7 @@ impl RunScope {
             may_leave: &|path, file_type| may_follow_symlink(path, file_type, workspace),
             is_entered: &|directory| subdirectories.contains(directory),
         };
-        let mut outcome = discover_with(paths, &self.search_options(leaves_out, workspace), bounds);
-        let SearchOutcome { discovered, duplicates, .. } = &mut outcome;
+        let mut discovered = discover(paths, &self.search_options(leaves_out, workspace), bounds);
 
         let is_wanted = |entry: &FileEntry| {
             // Only a glob that ends in `*` can have matched a file of another format.
@@ -175,19 +174,19 @@ impl RunScope {
             !is_other_format && !is_foreign_json(entry, self, workspace)
         };
         discovered.files.retain(is_wanted);
-        duplicates.retain(is_wanted);
+        discovered.duplicates.retain(is_wanted);
 
         discovered.problems.retain(|problem| !problem.is_expected_in_checkout(workspace));
         if leaves_out == LeavesOut::IgnoredAndExcluded {
             self.apply_configured_excludes(&mut discovered.files, workspace);
         }
-        outcome
+        discovered
     }
 
     /// Checks whether the paths have any file, if ignore files don't apply.
     pub(crate) fn has_files_with_ignored(&self, workspace: &Workspace) -> bool {
         let options = self.search_options(LeavesOut::Excluded, workspace);
-        !discover::discover(&self.paths, &options).files.is_empty()
+        !discover(&self.paths, &options, SearchBounds::WITHIN_ROOTS).files.is_empty()
     }
 
     /// Removes the files that the `core.excludesFile` of a repository ignores. A search does not read that file.
@@ -212,7 +211,7 @@ impl RunScope {
         leaves_out: LeavesOut,
         workspace: &'w Workspace,
     ) -> discover::Options<'w> {
-        let Overrides { threads, force_exclude, .. } = self.options.overrides;
+        let Overrides { threads, force_exclude, .. } = self.options;
         discover::Options { threads, leaves_out, force_exclude, finder: &workspace.finder }
     }
 }

@@ -1,13 +1,14 @@
 //! The steps of [`discover`](super::discover::discover): the given paths are sorted into files and directories, the
 //! directories are walked, and the results are merged.
 
-use super::discover::{Discovered, FileEntry, Options, SearchBounds, SearchOutcome, by_path};
+use super::discover::{Discovered, FileEntry, Options, SearchBounds};
 use super::duplicates::{ResolvedFile, deduplicate};
 use super::error::{Problem, ProblemKind};
 use super::left_out::{PathFilter, UncheckedReason};
 use super::walk::{FoundFile, OutsideFile, SearchRoot, walk};
 use crate::sort;
 use crate::source::file_types::FileType;
+use crate::source::path::by_path;
 use std::collections::{BTreeMap, HashMap};
 use std::path::{Component, Path, PathBuf};
 use std::{fs, io, mem};
@@ -57,7 +58,7 @@ impl<'a> FileSearch<'a> {
     }
 
     /// Walks the roots, and merges their files with the named files.
-    pub(super) fn finish(self, bounds: SearchBounds<'_>) -> SearchOutcome {
+    pub(super) fn finish(self, bounds: SearchBounds<'_>) -> Discovered {
         let Self { options, roots, named_files, mut problems, left_out, .. } = self;
         let walked = walk(&roots, options, bounds);
 
@@ -96,8 +97,7 @@ impl<'a> FileSearch<'a> {
         let has_disabled_language =
             walked.has_disabled_language || left_out.iter().any(is_disabled);
 
-        let discovered = Discovered { files, problems, excluded };
-        SearchOutcome { discovered, duplicates, hidden, has_disabled_language }
+        Discovered { files, problems, excluded, duplicates, hidden, has_disabled_language }
     }
 
     /// Records a path as a root or a named file. `path` is the [cleaned](clean_path) form of `given`.

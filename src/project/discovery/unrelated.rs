@@ -41,7 +41,7 @@ pub(crate) fn is_unrelated(entry: &FileEntry, scope: &RunScope, workspace: &Work
 /// settings like `A=1` are valid HCL, but formatting would break them.
 pub(crate) fn is_lookalike(entry: &FileEntry, scope: &RunScope, workspace: &Workspace) -> bool {
     let FileEntry { path, file_type, config, .. } = entry;
-    if !scope.options.overrides.force_exclude || FileType::recognize(path).is_some() {
+    if !scope.options.force_exclude || FileType::recognize(path).is_some() {
         return false;
     }
     // A list of changes has every kind of file, including backups like `main.tf.orig`.

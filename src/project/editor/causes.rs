@@ -8,8 +8,7 @@
 //! size = local.sizes[var.stage] # unknown key `prod`
 //! ```
 
-use crate::diagnostic::full::FullDiagnostic;
-use crate::diagnostic::{Level, Related};
+use crate::diagnostic::{Diagnostic, Level, Related};
 use crate::languages::terraform::model::Role;
 use crate::project::Project;
 use crate::project::file::ProjectFile;
@@ -21,7 +20,7 @@ pub(crate) struct CausedDiagnostic<'p> {
     /// The span in the variable file.
     pub(crate) cause: Span,
     pub(crate) level: Level,
-    pub(crate) diagnostic: FullDiagnostic,
+    pub(crate) diagnostic: Diagnostic,
     /// The file of the diagnostic.
     pub(crate) path: &'p Path,
     pub(crate) text: &'p str,

@@ -7,12 +7,12 @@ mod watch;
 
 pub(crate) use causes::CausedDiagnostic;
 pub(crate) use symbols::FileEdits;
-pub use symbols::FileOccurrences;
+pub(crate) use symbols::FileOccurrences;
 
 use super::diagnostics::FixTexts;
 use super::discovery::discover::FileEntry;
 use super::discovery::{PathFilter, UncheckedReason, has_other_format};
-use super::file::{FileDiagnostics, FilePurpose, FullDiagnostics, into_public};
+use super::file::{FileDiagnostics, FilePurpose};
 use super::fix::fixer::ProjectFixer;
 use super::fix::{FixFormatting, FixSelection, FixSource, format_fixed};
 use super::formatter::file_formatter::{FileFormatter, style_of};
@@ -21,11 +21,11 @@ use crate::config::FILE_NAME;
 use crate::db::ParsedFile;
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, Safety, apply};
-use crate::diagnostic::full::PathBase;
+use crate::diagnostic::facts::PathBase;
 use crate::languages::interface::Analyzer;
 use crate::languages::interface::editor::{BasicEditor, CursorBlock, EditorCursor, LanguageEditor};
 use crate::lint::fix::apply_fixes;
-use crate::lint::{custom, is_syntax_error, suppress_any};
+use crate::lint::{custom, is_syntax_error, suppress};
 use crate::schema::{BodyId, Schema};
 use crate::source::file_types::FileType;
 use crate::span::Span;
@@ -37,7 +37,7 @@ impl Project {
     /// Checks the file at `path` from now on as if it was requested, even if its name is not that
     /// of an HCL file or if it is ignored. Returns `false` if it is left out, as with `--force-exclude`, or if it
     /// has another format.
-    pub fn open_file(&mut self, path: &Path) -> bool {
+    pub(crate) fn open_file(&mut self, path: &Path) -> bool {
         let path = self.workspace.finder.absolute(path);
         if path.ends_with(FILE_NAME) || self.why_left_out(&path).is_some() {
             return false;
@@ -90,19 +90,13 @@ impl Project {
             .collect()
     }
 
-    /// Returns the diagnostics of the last check of the file at `path`, if there are any.
-    pub fn file_diagnostics(&self, path: &Path) -> Option<FileDiagnostics<'_>> {
-        let file = self.file_at(path)?;
-        self.reported_diagnostics(file, FixTexts::WithoutSecrets).map(into_public)
-    }
-
-    /// Like [`Self::file_diagnostics`], with the fixes that edit secrets, and with the environments in the messages.
-    pub(crate) fn editor_diagnostics(&self, path: &Path) -> Option<FullDiagnostics<'_>> {
+    /// Returns the diagnostics of the last check of the file at `path`, if there are any. Unlike in a report, fixes may
+    /// edit secrets, and messages name the environments.
+    pub(crate) fn editor_diagnostics(&self, path: &Path) -> Option<FileDiagnostics<'_>> {
         let file = self.file_at(path)?;
         let mut results = self.reported_diagnostics(file, FixTexts::Exact)?;
         for (_, diagnostic) in &mut results.diagnostics {
-            diagnostic.text_mut().message =
-                diagnostic.message_with_environments(PathBase::Repository);
+            diagnostic.message = diagnostic.message_with_environments(PathBase::Repository);
             diagnostic.describe_fix_in_other_files();
         }
         Some(results)
@@ -116,7 +110,7 @@ impl Project {
 
     /// Returns the text of the file at `path` with the fix of `diagnostic`, which is one of the
     /// last check. The text is formatted if it was before.
-    pub fn with_fix(&self, path: &Path, diagnostic: &Diagnostic) -> Option<String> {
+    pub(crate) fn with_fix(&self, path: &Path, diagnostic: &Diagnostic) -> Option<String> {
         let file = self.file_at(path)?;
         let text = file.text()?;
         let fixed = apply_fixes(text, [diagnostic], Safety::Unsafe)?;
@@ -133,7 +127,7 @@ impl Project {
             self.formatter(file)
         } else {
             let files = self.workspace.files();
-            style = style_of(&key, &self.workspace.finder.loaded_for_file(path), files);
+            style = style_of(&key, &self.workspace.finder.for_file(path), files);
             FileFormatter { path: &key, file_type: FileType::of(path), style: &style, files }
         };
 
@@ -143,17 +137,17 @@ impl Project {
 
     /// Returns the edit that suppresses `diagnostic`, which is one of the last check of the file at
     /// `path`, if it can be suppressed.
-    pub fn suppression(&self, path: &Path, diagnostic: &Diagnostic) -> Option<Edit> {
+    pub(crate) fn suppression(&self, path: &Path, diagnostic: &Diagnostic) -> Option<Edit> {
         if is_syntax_error(diagnostic) {
             return None;
         }
         let file = self.file_at(path)?;
-        suppress_any(file.text()?, file.entry.file_type, diagnostic.lint, diagnostic.span)
+        suppress(file.text()?, file.entry.file_type, diagnostic.lint, diagnostic.span)
     }
 
     /// Returns the text of the file at `path` after all fixes that are `allowed`, or only those of
     /// one `lint`. The project itself does not change. Returns `None` if there is nothing to fix.
-    pub fn with_all_fixes(
+    pub(crate) fn with_all_fixes(
         &mut self,
         path: &Path,
         lint: Option<&str>,
@@ -178,7 +172,7 @@ impl Project {
 
     /// Calls `read` with the schema of the file at `path`, if there is one, and its top level.
     /// `document` is the current text.
-    pub fn with_schema<T>(
+    pub(crate) fn with_schema<T>(
         &self,
         path: &Path,
         document: Document<'_>,
@@ -225,7 +219,11 @@ impl Project {
 
     /// Returns the path of the schema that the file at `path` refers to, and the span of the
     /// reference.
-    pub fn schema_link(&self, path: &Path, document: Document<'_>) -> Option<(Span, PathBuf)> {
+    pub(crate) fn schema_link(
+        &self,
+        path: &Path,
+        document: Document<'_>,
+    ) -> Option<(Span, PathBuf)> {
         let file = self.file_at(path)?;
         let (span, schema) = file.subject(&self.workspace.schemas).schema_link(document)?;
         Some((span, self.workspace.finder.absolute(&schema)))

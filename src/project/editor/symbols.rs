@@ -13,13 +13,13 @@ use std::sync::Arc;
 
 /// The occurrences of a symbol in one file.
 #[derive(Debug)]
-pub struct FileOccurrences {
+pub(crate) struct FileOccurrences {
     /// The path of the file.
-    pub path: PathBuf,
+    pub(crate) path: PathBuf,
     /// Its text.
-    pub text: String,
+    pub(crate) text: String,
     /// The occurrences, in the order of the text.
-    pub occurrences: Vec<Occurrence>,
+    pub(crate) occurrences: Vec<Occurrence>,
 }
 
 /// The edits of a rename or a quick fix in one file.
@@ -32,7 +32,7 @@ pub(crate) struct FileEdits {
 impl Project {
     /// Returns all names that define or refer to a symbol in the file at `path`, whose text is
     /// `text`.
-    pub fn symbols_in(&self, path: &Path, text: &str) -> Vec<Occurrence> {
+    pub(crate) fn symbols_in(&self, path: &Path, text: &str) -> Vec<Occurrence> {
         let path = &self.workspace.key(path);
         let files = self.workspace.files();
         let Some(analyzer) = analyzers::analyzer_for(path, files) else { return Vec::new() };
@@ -45,12 +45,17 @@ impl Project {
     }
 
     /// Returns the symbol at `offset` in the file at `path`, whose text is `text`.
-    pub fn symbol_at(&self, path: &Path, text: &str, offset: usize) -> Option<Occurrence> {
+    pub(crate) fn symbol_at(&self, path: &Path, text: &str, offset: usize) -> Option<Occurrence> {
         self.symbols_in(path, text).into_iter().find(|occurrence| occurrence.name.reaches(offset))
     }
 
     /// Returns the occurrences of a `symbol` in the file at `path`, whose text is `text`.
-    pub fn occurrences_in(&self, path: &Path, text: &str, symbol: &Symbol) -> Vec<Occurrence> {
+    pub(crate) fn occurrences_in(
+        &self,
+        path: &Path,
+        text: &str,
+        symbol: &Symbol,
+    ) -> Vec<Occurrence> {
         // The home of a symbol is the unit that defines it.
         let home_of =
             |symbol: &Symbol| home(&self.workspace.key(path), symbol, self.workspace.files());
@@ -70,7 +75,12 @@ impl Project {
 
     /// Checks whether a `symbol` of the file at `path` can be renamed to `name`. Returns the reason
     /// if not.
-    pub fn check_new_name(&self, path: &Path, symbol: &Symbol, name: &str) -> Result<(), String> {
+    pub(crate) fn check_new_name(
+        &self,
+        path: &Path,
+        symbol: &Symbol,
+        name: &str,
+    ) -> Result<(), String> {
         SymbolRename::new(&self.workspace.key(path), symbol, name, self.workspace.files())
             .map(drop)
             .map_err(|error| error.to_string())
@@ -109,7 +119,7 @@ impl Project {
     /// Returns all occurrences of a `symbol` of the file at `path`, in all files of the project.
     /// Returns `None` if it is not known which files define it, because it is built in or because
     /// several dialects have the same name.
-    pub fn occurrences(&self, path: &Path, symbol: &Symbol) -> Option<Vec<FileOccurrences>> {
+    pub(crate) fn occurrences(&self, path: &Path, symbol: &Symbol) -> Option<Vec<FileOccurrences>> {
         let uses = SymbolUses::find(&self.workspace.key(path), symbol, self.workspace.files())?;
         Some(self.group_by_file(uses))
     }
@@ -158,7 +168,7 @@ impl Project {
     }
 
     /// Returns the definitions of all symbols whose names contain `query`, ignoring case.
-    pub fn definitions(&self, query: &str) -> Vec<FileOccurrences> {
+    pub(crate) fn definitions(&self, query: &str) -> Vec<FileOccurrences> {
         let query = query.to_lowercase();
         let is_match = |occurrence: &Occurrence| {
             matches!(occurrence.role, Role::Definition(_))
@@ -176,7 +186,12 @@ impl Project {
 
     /// Returns the references that an attribute can have in a block of this type in the file at
     /// `path`, such as `concept.subnet` or `var.region`.
-    pub fn references_for(&self, path: &Path, block_type: &str, attribute: &str) -> Vec<String> {
+    pub(crate) fn references_for(
+        &self,
+        path: &Path,
+        block_type: &str,
+        attribute: &str,
+    ) -> Vec<String> {
         let path = &self.workspace.key(path);
         let files = self.workspace.files();
         let Some(analyzer) = analyzers::analyzer_for(path, files) else { return Vec::new() };

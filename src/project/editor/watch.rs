@@ -1,10 +1,9 @@
 //! Opening the folder of an editor, and keeping it up to date with the files that its results depend on.
 
-use crate::config::{ConfigChoice, ConfigError, ConfigFinder, FILE_NAME};
+use crate::config::{ConfigChoice, ConfigFinder, FILE_NAME};
 use crate::db::{FileStamps, RepositoryTree, parent};
 use crate::project::open::directory_of;
 use crate::project::{Overrides, Project};
-use std::mem;
 use std::path::{Path, PathBuf};
 
 impl Project {
@@ -34,7 +33,7 @@ impl Project {
         for directory in folders.iter().flat_map(|folder| folder.ancestors()) {
             files.watch(&directory.join(FILE_NAME));
         }
-        if let ConfigChoice::File(path) = &self.scope.options.overrides.config {
+        if let ConfigChoice::File(path) = &self.scope.options.config {
             files.watch(path);
         }
         for config in self.workspace.finder.loaded_configs() {
@@ -73,16 +72,6 @@ impl Project {
         self.workspace.poll()
     }
 
-    /// Finds the files and their configurations again, after changes of the files at `changed`.
-    /// Results that cannot have changed are kept.
-    ///
-    /// If a configuration has errors, they are returned and the project stays as it is.
-    pub fn reload(&mut self, changed: &[PathBuf]) -> Result<(), Vec<ConfigError>> {
-        self.check_configurations_on_disk()?;
-        self.refresh(changed);
-        Ok(())
-    }
-
     /// Like [`Project::reload`], but leaves out the files whose configuration has errors.
     pub(crate) fn refresh(&mut self, changed: &[PathBuf]) {
         self.forget_changed_files(changed);
@@ -92,19 +81,6 @@ impl Project {
             self.watch_inputs();
             self.read_baselines();
         }
-    }
-
-    /// Returns the errors that the configurations have now, without applying them to the project.
-    fn check_configurations_on_disk(&mut self) -> Result<(), Vec<ConfigError>> {
-        // A finder reads each configuration that a search comes across, and keeps its errors. So the search runs
-        // with a temporary finder, and the files that it finds are not needed.
-        let temporary_finder = self.new_finder();
-        let finder = mem::replace(&mut self.workspace.finder, temporary_finder);
-        self.scope.discover(&self.scope.paths, &self.workspace);
-        let result = self.check_config();
-
-        self.workspace.finder = finder;
-        result
     }
 
     /// Discards all that was read from the files at `changed`, and all configurations.
@@ -126,7 +102,7 @@ impl Project {
     /// record which results depend on such files.
     fn affects_all_results(&self, path: &Path) -> bool {
         path.ends_with(FILE_NAME)
-            || self.scope.options.overrides.config == ConfigChoice::File(path.to_owned())
+            || self.scope.options.config == ConfigChoice::File(path.to_owned())
             || self.is_configured_by(path)
             || self.workspace.schemas.may_depend_on(path)
     }

@@ -5,6 +5,7 @@ use std::path::PathBuf;
 
 /// A changed file.
 #[derive(Debug)]
+#[non_exhaustive]
 pub struct Change {
     /// The path, as it is shown.
     pub path: PathBuf,
@@ -22,5 +23,5 @@ pub struct Text {
     /// The text.
     pub text: String,
     /// The spans, in order.
-    pub sensitive: Vec<Span>,
+    pub(crate) sensitive: Vec<Span>,
 }

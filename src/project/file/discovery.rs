@@ -4,10 +4,11 @@ use super::list::FileList;
 use super::{CheckState, FilePurpose, FileSkip};
 use crate::config::ConfigError;
 use crate::db::Workspace;
+use crate::diagnostic::Level;
 use crate::diagnostic::omission::SkipCause;
 use crate::languages::terraform::environments::declared::{all_tables, missing_file_errors};
-use crate::lint::{Directives, Level};
-use crate::project::discovery::discover::{Discovered, FileEntry, SearchOutcome};
+use crate::lint::Directives;
+use crate::project::discovery::discover::{Discovered, FileEntry};
 use crate::project::discovery::scope::RunScope;
 use crate::project::discovery::unrelated::{is_lookalike, is_unrelated};
 use std::path::{Path, PathBuf};
@@ -24,9 +25,14 @@ impl FileDiscovery<'_> {
     pub(crate) fn search_paths(&mut self) {
         self.scope.prepare(self.workspace);
 
-        let SearchOutcome { discovered, duplicates, hidden, has_disabled_language } =
-            self.scope.discover(&self.scope.paths, self.workspace);
-        let Discovered { mut files, mut problems, excluded } = discovered;
+        let Discovered {
+            mut files,
+            mut problems,
+            excluded,
+            duplicates,
+            hidden,
+            has_disabled_language,
+        } = self.scope.discover(&self.scope.paths, self.workspace);
 
         // Opening a file in an editor doesn't override `exclude` the way naming it on the command line does.
         // `Project::open_file` decides whether to add it.

@@ -99,7 +99,7 @@ impl FileList {
         let style = if entry.config.is_default() {
             FmtStyle::default().with_canonical(has_canonical_flag(workspace.files()))
         } else {
-            style_of(&key, &workspace.finder.loaded_for_file(&entry.path), workspace.files())
+            style_of(&key, &workspace.finder.for_file(&entry.path), workspace.files())
         };
 
         self.unchecked.push(index);

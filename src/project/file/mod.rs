@@ -10,17 +10,17 @@ pub(crate) mod skip;
 pub(crate) use change::Change;
 pub(crate) use discovery::{FileDiscovery, config_errors};
 pub(crate) use fix_id::FixId;
-pub(crate) use skip::{FileSkip, SkippedFile};
+pub(crate) use skip::FileSkip;
+pub use skip::SkippedFile;
 
 use super::Project;
 use super::discovery::RunScope;
 use super::discovery::discover::FileEntry;
 use super::results::checked_file::CheckedFile;
 use crate::config::FmtStyle;
-use crate::diagnostic::Diagnostic;
-use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::omission::SkipCause;
-use crate::lint::{Level, is_error, is_syntax_error};
+use crate::diagnostic::{Diagnostic, Level};
+use crate::lint::{is_error, is_syntax_error};
 use crate::messages::unknown_block;
 use crate::schema::find::{Schemas, Subject};
 use crate::source::file_types::is_backend_file;
@@ -44,7 +44,7 @@ pub(crate) struct ProjectFile {
     /// The fixes that are not applied again, each with an error that it has caused.
     pub(super) rejected_fixes: BTreeMap<FixId, String>,
     /// The diagnostics of an upgrade about code that `rf` cannot change, such as an installed module that the file calls.
-    pub(super) obstacles: Vec<FullDiagnostic>,
+    pub(super) obstacles: Vec<Diagnostic>,
 }
 
 /// The reason why a file is part of a project.
@@ -111,28 +111,16 @@ pub(super) fn is_variable_file_syntax_error(diagnostic: &Diagnostic) -> bool {
 }
 
 /// The diagnostics of one file.
-pub struct FileDiagnostics<'p, D = Diagnostic> {
+#[non_exhaustive]
+pub struct FileDiagnostics<'p> {
     /// The path, as it is shown.
     pub path: &'p Path,
     /// The text that the diagnostics refer to.
     pub text: &'p str,
     /// The diagnostics that are reported, with their levels.
-    pub diagnostics: Vec<(Level, D)>,
+    pub diagnostics: Vec<(Level, Diagnostic)>,
     /// The spans of sensitive values, in order.
-    pub sensitive: &'p [Span],
-}
-
-/// The diagnostics of one file, with all that the engine knows about them.
-pub(crate) type FullDiagnostics<'p> = FileDiagnostics<'p, FullDiagnostic>;
-
-/// Converts the diagnostics of a file to those of the public API.
-pub(super) fn into_public(file: FullDiagnostics<'_>) -> FileDiagnostics<'_> {
-    let FileDiagnostics { path, text, diagnostics, sensitive } = file;
-    let diagnostics = diagnostics
-        .into_iter()
-        .map(|(level, diagnostic)| (level, diagnostic.into_public()))
-        .collect();
-    FileDiagnostics { path, text, diagnostics, sensitive }
+    pub(crate) sensitive: &'p [Span],
 }
 
 impl ProjectFile {
@@ -206,12 +194,12 @@ impl ProjectFile {
     }
 
     /// Returns the diagnostic for a file that `rf fmt` would change, if the run checks that.
-    pub(super) fn unformatted(&self, project: &Project) -> Option<&FullDiagnostic> {
+    pub(super) fn unformatted(&self, project: &Project) -> Option<&Diagnostic> {
         self.formatting_difference(&project.scope).filter(|_| !self.is_kept_for_embedding(project))
     }
 
     /// Like [`Self::unformatted`], but also for an embedded file, which `rf fmt` leaves alone.
-    pub(super) fn formatting_difference(&self, scope: &RunScope) -> Option<&FullDiagnostic> {
+    pub(super) fn formatting_difference(&self, scope: &RunScope) -> Option<&Diagnostic> {
         if !self.is_checked_as_a_whole() || self.is_only_linted(scope) {
             return None;
         }
@@ -227,7 +215,7 @@ impl ProjectFile {
     }
 
     /// Returns the errors that the check of its unit has found in this file.
-    pub(super) fn unit_errors(&self) -> impl Iterator<Item = &FullDiagnostic> {
+    pub(super) fn unit_errors(&self) -> impl Iterator<Item = &Diagnostic> {
         self.checked()
             .into_iter()
             .flat_map(|checked| &checked.from_unit)

@@ -2,10 +2,10 @@
 
 use super::{FilePurpose, ProjectFile};
 use crate::db::Workspace;
-use crate::diagnostic::Diagnostic;
 use crate::diagnostic::omission::SkipCause;
+use crate::diagnostic::{Diagnostic, Level};
+use crate::lint::Directives;
 use crate::lint::settings::FileLintSettings;
-use crate::lint::{Directives, Level};
 use crate::messages::{skipped_file, syntax_error};
 use crate::project::Project;
 use crate::project::discovery::RunScope;
@@ -23,12 +23,19 @@ pub(crate) struct FileSkip {
     pub(crate) level: Level,
 }
 
-/// A file that is skipped.
+/// A file that is left alone, like a template or a file that Terraform embeds.
 #[derive(Debug)]
-pub(crate) struct SkippedFile {
+pub struct SkippedFile {
     /// The path, as it is shown.
-    pub(crate) path: PathBuf,
+    pub path: PathBuf,
     pub(crate) skip: FileSkip,
+}
+
+impl SkippedFile {
+    /// Returns why the file is skipped, as in "it is a template".
+    pub fn reason(&self) -> String {
+        format!("it {}", self.skip.cause)
+    }
 }
 
 impl FileSkip {

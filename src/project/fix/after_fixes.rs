@@ -1,10 +1,10 @@
 //! The last step of `rf check --fix`: formats the fixed files in memory.
 
 use crate::diagnostic::edit::Safety;
-use crate::project::discovery::discover::by_path;
 use crate::project::file::{FilePurpose, ProjectFile};
 use crate::project::{Change, Fixes, Project, Text};
 use crate::sort;
+use crate::source::path::by_path;
 use foldhash::HashSet;
 use std::path::PathBuf;
 

@@ -9,8 +9,7 @@
 use super::round::PendingFile;
 use crate::db::Files;
 use crate::diagnostic::edit::Safety;
-use crate::diagnostic::full::FullDiagnostic;
-use crate::diagnostic::{Assumptions, Severity};
+use crate::diagnostic::{Assumptions, Diagnostic, Severity};
 use crate::lint::{LintDeclaration, is_error, is_syntax_error};
 use crate::messages::legacy_syntax;
 use crate::project::file::ProjectFile;
@@ -70,7 +69,7 @@ enum ErrorCounter {
 struct CountedError {
     file: PathBuf,
     /// `None` if the check of the file has failed, or if the file is skipped.
-    diagnostic: Option<FullDiagnostic>,
+    diagnostic: Option<Diagnostic>,
 }
 
 /// The counters that a round of fixes has increased.
@@ -316,7 +315,7 @@ fn errors_in_file(path: &Path, project: &Project) -> Vec<(ErrorCounter, CountedE
             continue;
         }
 
-        let counter = match diagnostic.severity() {
+        let counter = match diagnostic.severity {
             _ if is_reviewed(diagnostic.span) => continue,
             Severity::Error if lint.finds_errors() => ErrorCounter::Errors(lint.name),
             _ if counts_warnings => ErrorCounter::Warnings(lint.name),

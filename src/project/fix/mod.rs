@@ -16,7 +16,6 @@ use crate::config::{BlankLines, FmtStyle};
 use crate::db::Files;
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::Safety;
-use crate::diagnostic::full::FullDiagnostic;
 use crate::fmt::Formatted;
 use crate::languages::rootform::value::is_plain_reference;
 use crate::languages::terraform::upgrade::is_about_upgrade;
@@ -34,7 +33,7 @@ pub struct Fixes {
     /// The changed files, in the order of their paths.
     pub changes: Vec<Change>,
     /// Lints whose fixes caused errors and were undone, by file.
-    pub undone: BTreeMap<PathBuf, BTreeSet<&'static str>>,
+    pub(crate) undone: BTreeMap<PathBuf, BTreeSet<&'static str>>,
 }
 
 /// The fixes to apply.
@@ -65,12 +64,7 @@ impl<'a> FixSelection<'a> {
     }
 
     /// Checks whether the fix of a diagnostic in a file with this `text` is selected.
-    pub(super) fn includes(
-        self,
-        diagnostic: &FullDiagnostic,
-        text: &str,
-        files: Files<'_>,
-    ) -> bool {
+    pub(super) fn includes(self, diagnostic: &Diagnostic, text: &str, files: Files<'_>) -> bool {
         let is_selected = match self.source {
             FixSource::All => true,
             FixSource::Lint(lint) => diagnostic.lint == lint,

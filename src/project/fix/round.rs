@@ -3,10 +3,10 @@
 use super::bisection::{FixBatch, FixInFile};
 use super::{FixFormatting, FixSelection, FixSource, format_fixed};
 use crate::diagnostic::edit::{Edit, Safety, apply};
-use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::redact::SecretSource;
+use crate::diagnostic::{Diagnostic, Level};
 use crate::lint::fix::{FixCandidate, choose_compatible};
-use crate::lint::{Level, is_of_error_lint};
+use crate::lint::is_of_error_lint;
 use crate::project::file::FixId;
 use crate::project::secrets::carried_secrets;
 use crate::project::{Problem, Project, Text};
@@ -44,7 +44,7 @@ impl PendingFile {
 struct SelectedFix {
     /// The index of the file with the diagnostic.
     file: usize,
-    diagnostic: FullDiagnostic,
+    diagnostic: Diagnostic,
 }
 
 /// A selected fix with its edits in each file.

@@ -9,22 +9,19 @@ use super::discovery::discover::FileEntry;
 use super::discovery::error::ProblemKind;
 use super::file::{CheckState, FilePurpose, FileSkip, ProjectFile, SkippedFile};
 use super::formatter::skip_cause::why_not_formatted;
-use super::not_hcl::closest_format;
 use super::secrets::Redactor;
 use super::{Change, Problem, Project, Text};
 use crate::db::ParsedFile;
-use crate::diagnostic::Diagnostic;
-use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::omission::SkipCause;
+use crate::diagnostic::{Diagnostic, Level};
 use crate::fmt::canonical::Rejection;
 use crate::fmt::{Formatted, Formatter};
-use crate::lint::{Directives, Level, collect_directives};
+use crate::lint::{Directives, collect_directives};
 use crate::schema::find::SchemaFailure;
 use crate::source::Source;
 use crate::source::atomic_write::{ReplaceError, Replacer};
 use crate::source::text::LineIndex;
 use crate::syntax::directives::mentions_formatter;
-use crate::syntax::other_format::OtherFormat;
 use crate::text::PathText;
 use std::mem;
 use std::path::{Path, PathBuf};
@@ -32,6 +29,7 @@ use std::sync::atomic::Ordering;
 
 /// The action for files that are not formatted.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
 pub enum FormatMode {
     /// Write the files.
     Write,
@@ -41,38 +39,15 @@ pub enum FormatMode {
     Diff,
 }
 
-/// Result of formatting a file that was not formatted already.
+/// What happened to a file that was not formatted already.
 #[derive(Debug)]
+#[non_exhaustive]
 pub enum FormatOutcome {
     /// It was written, or would be with [`FormatMode::Write`].
     Changed(PathBuf),
     /// It would change, with [`FormatMode::Diff`].
     Diff(Change),
-    /// It has syntax errors and was left unchanged.
-    Invalid {
-        /// The path, as it is shown.
-        path: PathBuf,
-        /// The text with the places of its sensitive values.
-        text: Text,
-        /// The syntax errors.
-        errors: Vec<Diagnostic>,
-    },
-    /// It was skipped because it is not HCL, although it is named like it.
-    Skipped(PathBuf, OtherFormat),
-    /// The formatted text failed a check, and the file was left unchanged.
-    Rejected(PathBuf, Rejection),
-    /// It could not be written.
-    NotWritten(ReplaceError),
-    /// It could not be read.
-    NotRead(Problem),
-}
-
-/// What happened to a file that was not formatted already. [`FormatOutcome`] is its public form.
-pub(crate) enum FormatResult {
-    /// It was written, or would be with [`FormatMode::Write`].
-    Changed(PathBuf),
-    /// It would change, with [`FormatMode::Diff`].
-    Diff(Change),
+    /// Formatting could damage it, so it's left alone.
     Skipped(SkippedFile),
     /// It keeps its order, because its schema can't be used. The file can also have another result.
     NotSorted(PathBuf, SchemaFailure),
@@ -80,53 +55,41 @@ pub(crate) enum FormatResult {
     TakenForGenerated(PathBuf),
     /// It has a comment that fails to turn off the formatter. It can also have another result.
     IgnoredDirective {
+        /// The path, as it is shown.
         path: PathBuf,
+        /// The line of the comment, from 1.
         line: u32,
+        /// What is wrong with the comment.
         diagnostic: Box<Diagnostic>,
     },
+    /// It should have been formatted, but is unchanged.
     Failed(FormatFailure),
 }
 
 /// Why a file was left unchanged, although it should have been formatted.
-pub(crate) enum FormatFailure {
+#[derive(Debug)]
+#[non_exhaustive]
+pub enum FormatFailure {
     /// It has syntax errors.
     Invalid {
+        /// The path, as it is shown.
         path: PathBuf,
+        /// The text that the errors refer to.
         text: Text,
+        /// The syntax errors.
         errors: Vec<Diagnostic>,
     },
     /// The formatted text failed a check.
     Rejected(PathBuf, Rejection),
+    /// It couldn't be replaced.
     NotWritten(ReplaceError),
+    /// It couldn't be read.
     NotRead(Problem),
 }
 
-impl From<FormatFailure> for FormatResult {
+impl From<FormatFailure> for FormatOutcome {
     fn from(failure: FormatFailure) -> Self {
         Self::Failed(failure)
-    }
-}
-
-impl FormatResult {
-    fn into_public(self) -> Option<FormatOutcome> {
-        Some(match self {
-            Self::NotSorted(..) | Self::TakenForGenerated(_) | Self::IgnoredDirective { .. } => {
-                return None;
-            }
-            Self::Changed(path) => FormatOutcome::Changed(path),
-            Self::Diff(change) => FormatOutcome::Diff(change),
-            Self::Skipped(file) => {
-                FormatOutcome::Skipped(file.path, closest_format(file.skip.cause))
-            }
-            Self::Failed(failure) => match failure {
-                FormatFailure::Invalid { path, text, errors } => {
-                    FormatOutcome::Invalid { path, text, errors }
-                }
-                FormatFailure::Rejected(path, reason) => FormatOutcome::Rejected(path, reason),
-                FormatFailure::NotWritten(error) => FormatOutcome::NotWritten(error),
-                FormatFailure::NotRead(problem) => FormatOutcome::NotRead(problem),
-            },
-        })
     }
 }
 
@@ -138,25 +101,18 @@ struct FormatBuffers {
 }
 
 impl Project {
-    /// Formats every requested file. Returns the files that were not formatted already and those
-    /// with errors, in the order of their paths.
-    pub fn format(&mut self, mode: FormatMode) -> Vec<FormatOutcome> {
-        let mut results = self.format_files(mode);
-        self.find_secrets_in_diffs(&mut results);
-        results.into_iter().filter_map(FormatResult::into_public).collect()
-    }
-
     /// Marks the secrets on both sides of each change among the `results`, before they are shown as diffs.
-    pub(crate) fn find_secrets_in_diffs(&mut self, results: &mut [FormatResult]) {
+    pub(crate) fn find_secrets_in_diffs(&mut self, results: &mut [FormatOutcome]) {
         let changes = results.iter_mut().filter_map(|result| match result {
-            FormatResult::Diff(change) => Some(change),
+            FormatOutcome::Diff(change) => Some(change),
             _ => None,
         });
         self.find_secrets_in_formatting(&mut Vec::from_iter(changes));
     }
 
-    /// Like [`Project::format`], with the causes of skipped files. The secrets in changes aren't marked yet.
-    pub(crate) fn format_files(&self, mode: FormatMode) -> Vec<FormatResult> {
+    /// Formats every requested file. Returns the files that were not formatted already and those
+    /// with errors, in the order of their paths.
+    pub fn format(&self, mode: FormatMode) -> Vec<FormatOutcome> {
         let replacer = Replacer::default();
         let files: Vec<&ProjectFile> = self.files_to_format().collect();
 
@@ -180,7 +136,7 @@ impl Project {
         self.files.requested().filter(|file| !file.is_only_linted(&self.scope))
     }
 
-    /// Returns the files that [`Self::format_files`] reads.
+    /// Returns the files that [`Self::format`] reads.
     pub(crate) fn entries_to_format(&self) -> impl Iterator<Item = &FileEntry> {
         self.files_to_format().map(|file| &file.entry)
     }
@@ -205,13 +161,13 @@ impl Project {
     fn not_sorted(
         &self,
         file: &ProjectFile,
-        result: Option<&FormatResult>,
-    ) -> Option<FormatResult> {
-        if matches!(result, Some(FormatResult::Skipped(_) | FormatResult::Failed(_))) {
+        result: Option<&FormatOutcome>,
+    ) -> Option<FormatOutcome> {
+        if matches!(result, Some(FormatOutcome::Skipped(_) | FormatOutcome::Failed(_))) {
             return None;
         }
         let failure = self.formatter(file).schema_failure()?;
-        Some(FormatResult::NotSorted(file.entry.path.clone(), failure))
+        Some(FormatOutcome::NotSorted(file.entry.path.clone(), failure))
     }
 
     /// Formats a file. Returns `None` if it is formatted already. Further results are added to `notes`.
@@ -221,8 +177,8 @@ impl Project {
         buffers: &mut FormatBuffers,
         mode: FormatMode,
         replacer: &Replacer,
-        notes: &mut Vec<FormatResult>,
-    ) -> Option<FormatResult> {
+        notes: &mut Vec<FormatOutcome>,
+    ) -> Option<FormatOutcome> {
         // A file that has nothing to do with HCL, such as a script, was marked when the project was opened.
         if let CheckState::Skipped(mut skip, _) = file.state
             && matches!(skip.cause, SkipCause::Unrelated | SkipCause::Lookalike)
@@ -231,7 +187,7 @@ impl Project {
             if skip.cause == SkipCause::Lookalike {
                 skip.level = Level::Warn;
             }
-            return Some(FormatResult::Skipped(SkippedFile {
+            return Some(FormatOutcome::Skipped(SkippedFile {
                 path: file.entry.path.clone(),
                 skip,
             }));
@@ -244,7 +200,7 @@ impl Project {
                 if error.is_git_crypt()
                     && let Some(skipped_file) = self.try_skip(file, SkipCause::GIT_CRYPT)
                 {
-                    return Some(FormatResult::Skipped(skipped_file));
+                    return Some(FormatOutcome::Skipped(skipped_file));
                 }
                 return Some(FormatFailure::NotRead(error.into()).into());
             }
@@ -257,11 +213,11 @@ impl Project {
         if let Some(cause) = skip_cause
             && let Some(skipped_file) = self.try_skip(file, cause)
         {
-            return Some(FormatResult::Skipped(skipped_file));
+            return Some(FormatOutcome::Skipped(skipped_file));
         }
 
         if exemption == Some(CanonicalExemption::Generated) {
-            notes.push(FormatResult::TakenForGenerated(file.entry.path.clone()));
+            notes.push(FormatOutcome::TakenForGenerated(file.entry.path.clone()));
         }
         if !matches!(result, Formatted::Invalid(_)) {
             notes.extend(find_ignored_directive(&file.entry, &source.text));
@@ -313,10 +269,10 @@ impl Project {
         text: String,
         mode: FormatMode,
         replacer: &Replacer,
-    ) -> FormatResult {
+    ) -> FormatOutcome {
         let path = file.entry.path.clone();
         match mode {
-            FormatMode::Check => FormatResult::Changed(path),
+            FormatMode::Check => FormatOutcome::Changed(path),
             // The file is a symlink whose target is outside of the searched directories.
             FormatMode::Write if file.purpose == FilePurpose::ReadOnly => {
                 let root = self.scope.paths.get(file.entry.argument).cloned().unwrap_or(".".into());
@@ -325,13 +281,13 @@ impl Project {
                 FormatFailure::NotRead(Problem { path, kind }).into()
             }
             FormatMode::Write => match replacer.replace(source, &text) {
-                Ok(()) => FormatResult::Changed(path),
+                Ok(()) => FormatOutcome::Changed(path),
                 Err(error) => FormatFailure::NotWritten(error).into(),
             },
             FormatMode::Diff => {
                 let before = Text { text: source.text.clone(), sensitive: Vec::new() };
                 let after = Text { text, sensitive: Vec::new() };
-                FormatResult::Diff(Change { path, fixes: 0, before, after })
+                FormatOutcome::Diff(Change { path, fixes: 0, before, after })
             }
         }
     }
@@ -341,18 +297,15 @@ impl Project {
         &self,
         file: &ProjectFile,
         source: &Source,
-        errors: Vec<Diagnostic>,
+        mut errors: Vec<Diagnostic>,
         overruled: Option<SkipCause>,
-    ) -> FormatResult {
+    ) -> FormatOutcome {
         let text = Text { text: source.text.clone(), sensitive: self.secrets(file) };
         let files = self.workspace.files();
         let mut redactor = Redactor::new(&file.key, &text.text, &text.sensitive, files);
-        let redact = |error: Diagnostic| {
-            let mut error = FullDiagnostic::from(error);
-            redactor.redact(&mut error);
-            error.into_public()
-        };
-        let mut errors: Vec<Diagnostic> = errors.into_iter().map(redact).collect();
+        for error in &mut errors {
+            redactor.redact(error);
+        }
 
         if let Some(first) = errors.first_mut() {
             file.explain_first_syntax_error(first, &text.text, overruled, self);
@@ -362,7 +315,7 @@ impl Project {
 }
 
 /// Returns the first comment in the `text` of a file that is meant for the formatter, but has no effect.
-fn find_ignored_directive(file: &FileEntry, text: &str) -> Option<FormatResult> {
+fn find_ignored_directive(file: &FileEntry, text: &str) -> Option<FormatOutcome> {
     // Fast path: most files have no such comment, and don't have to be parsed again.
     if !mentions_formatter(text) {
         return None;
@@ -371,5 +324,5 @@ fn find_ignored_directive(file: &FileEntry, text: &str) -> Option<FormatResult> 
     let directives = collect_directives(&ParsedFile::new(text.into(), file.file_type), &[]);
     let diagnostic = Box::new(directives.first_format_error()?.clone());
     let line = LineIndex::new(text).position(diagnostic.span.start).line;
-    Some(FormatResult::IgnoredDirective { path: file.path.clone(), line, diagnostic })
+    Some(FormatOutcome::IgnoredDirective { path: file.path.clone(), line, diagnostic })
 }

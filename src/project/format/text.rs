@@ -1,8 +1,8 @@
 //! Formats a text in memory, for an editor or after fixes.
 
-use crate::config::{FmtSettings, FmtStyle};
 use crate::db::ParsedFile;
 use crate::fmt::Formatted;
+use crate::fmt::canonical::Options;
 use crate::project::Project;
 use crate::project::file::ProjectFile;
 use crate::project::formatter::file_formatter::FileFormatter;
@@ -12,14 +12,14 @@ impl Project {
     /// Returns the formatted `text`, which is all or a part of the text of the file at `path`.
     /// `settings` replace those of the configuration. Returns `None` if it is formatted already or
     /// has syntax errors.
-    pub fn formatted_text(
+    pub(crate) fn formatted_text(
         &self,
         path: &Path,
         text: &str,
-        settings: Option<FmtSettings>,
+        settings: Option<Options>,
     ) -> Option<String> {
         let file = self.file_at(path)?;
-        let style = &settings.map_or_else(|| file.style.clone(), FmtStyle::from);
+        let style = &settings.map_or_else(|| file.style.clone(), Options::style);
         self.changed_text(file, text, FileFormatter { style, ..self.formatter(file) }.format(text))
     }
 

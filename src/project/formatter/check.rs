@@ -4,7 +4,7 @@ use super::file_formatter::FileFormatter;
 use super::skip_cause::why_not_formatted;
 use crate::config::FmtStyle;
 use crate::db::{Files, ParsedFile};
-use crate::diagnostic::full::FullDiagnostic;
+use crate::diagnostic::Diagnostic;
 use crate::diagnostic::omission::{OmissionKind, OmissionReason, Omissions};
 use crate::fmt::{Formatted, Formatter};
 use crate::report::unformatted;
@@ -19,7 +19,7 @@ pub(crate) fn check_formatting(
     style: &FmtStyle,
     omissions: &mut Omissions,
     files: Files<'_>,
-) -> Option<Box<FullDiagnostic>> {
+) -> Option<Box<Diagnostic>> {
     thread_local! {
         static FORMATTER: RefCell<Formatter> = RefCell::default();
     }

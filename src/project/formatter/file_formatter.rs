@@ -1,29 +1,25 @@
 //! Formats a text with everything that the project knows about its file.
 
-use crate::config::{FmtStyle, LoadedConfig};
+use crate::config::{Config, FmtStyle};
 use crate::db::{Files, ParsedFile, Storage};
 use crate::fmt::{FileSchema, FormatContext, Formatted, Formatter, VariableFile, WrapperRules};
 use crate::languages::interface::Analyzer;
 use crate::languages::terraform::purpose::has_variable_file_name;
 use crate::languages::terragrunt::Terragrunt;
-use crate::project::RunOptions;
+use crate::project::Overrides;
 use crate::project::not_hcl::needs_its_quotes;
 use crate::schema::find::{SchemaFailure, Subject, UsableSchema};
 use crate::source::file_types::{FileType, Semantics};
 use std::path::Path;
 
 /// Returns the formatter's settings for the file at the absolute `path`. `--canonical` wins over the configuration.
-pub(in crate::project) fn style_of(
-    path: &Path,
-    config: &LoadedConfig,
-    files: Files<'_>,
-) -> FmtStyle {
+pub(in crate::project) fn style_of(path: &Path, config: &Config, files: Files<'_>) -> FmtStyle {
     let style = config.style_for(path);
     if has_canonical_flag(files) { style.with_canonical(true) } else { style }
 }
 
 pub(in crate::project) fn has_canonical_flag(files: Files<'_>) -> bool {
-    files.option::<RunOptions>().is_some_and(|options| options.canonical)
+    files.option::<Overrides>().is_some_and(|options| options.canonical)
 }
 
 /// Returns what the name of the file at `path` says about its being a variable file.

@@ -26,7 +26,6 @@ use crate::source::file_types::{FileType, Semantics, is_template};
 use crate::source::text::LineIndex;
 use crate::span::Span;
 use crate::syntax::comments::without_comments;
-use crate::syntax::other_format::OtherFormat;
 use crate::syntax::{conflict, hcl1, json, tags};
 use crate::text::file_contains;
 use old_terraform::TerraformGeneration;
@@ -43,16 +42,6 @@ const HEADERS: [(&str, SkipCause); 5] = [
 
 /// The start of a value that SOPS has encrypted.
 const SOPS_VALUE: &str = "ENC[AES256_GCM,";
-
-/// Returns the variant of the public [`OtherFormat`] that is closest to a cause.
-pub(super) const fn closest_format(cause: SkipCause) -> OtherFormat {
-    match cause {
-        SkipCause::Hcl1 { .. } | SkipCause::Slips { .. } | SkipCause::OldTerraform => {
-            OtherFormat::Hcl1
-        }
-        _ => OtherFormat::Template,
-    }
-}
 
 /// Checks whether the file at `path` can be valid HCL 2 without being read as such: `templatefile` renders it, or it
 /// belongs to a module for Terraform 0.11.

@@ -7,7 +7,6 @@
 //! 3. A [`CheckedFile`] adds the diagnostics from the unit, such as a `var.zone` that no file of the module declares.
 
 use crate::db::{Derived, FileText, Files};
-use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::omission::{Omissions, SkipCause};
 use crate::diagnostic::{Assumptions, Diagnostic};
 use crate::languages::interface::{Analyzer, FileReport, UnitFileSummary, UnitReport};
@@ -30,7 +29,7 @@ use std::sync::Arc;
 pub(crate) struct FileCheck {
     pub(crate) report: Arc<FileReport>,
     /// The diagnostic for a file that is not formatted, if the run checks that.
-    pub(crate) unformatted: Option<Box<FullDiagnostic>>,
+    pub(crate) unformatted: Option<Box<Diagnostic>>,
     /// The checks of this file alone that could not run. The report of the unit has its own list.
     pub(crate) omissions: Omissions,
     /// Its suppression comments.
@@ -65,7 +64,7 @@ pub(crate) struct CheckedFile {
     /// The report of the unit that it was checked with.
     pub(crate) unit: Option<Arc<UnitReport>>,
     /// The diagnostics of the check of its unit.
-    pub(crate) from_unit: Vec<FullDiagnostic>,
+    pub(crate) from_unit: Vec<Diagnostic>,
     /// The assumptions that the check of the unit has refuted. Diagnostics that rely on them are dropped.
     pub(crate) refuted: Assumptions,
     /// Whether it has suppressions and several paths. A suppression that is unused in this unit may then be
@@ -103,7 +102,7 @@ impl FixHazards {
     fn find(
         path: &Path,
         file_check: &FileCheck,
-        from_unit: &[FullDiagnostic],
+        from_unit: &[Diagnostic],
         files: Files<'_>,
     ) -> Self {
         let has_fix = has_fix(file_check, from_unit);
@@ -124,7 +123,7 @@ impl CheckedFile {
     }
 
     /// Returns the diagnostics that are not shown, since their mistakes are reported at better places.
-    pub(crate) fn superseded(&self) -> impl Iterator<Item = FullDiagnostic> {
+    pub(crate) fn superseded(&self) -> impl Iterator<Item = Diagnostic> {
         self.from_unit.iter().filter(|diagnostic| diagnostic.is_superseded()).cloned()
     }
 }
@@ -196,12 +195,12 @@ fn check_unit(path: &Path, file_check: &FileCheck, files: Files<'_>) -> Option<A
 /// Returns the diagnostics that a file has on its own, followed by the diagnostics from its unit.
 fn all_diagnostics<'a>(
     file_check: &'a FileCheck,
-    from_unit: &'a [FullDiagnostic],
+    from_unit: &'a [Diagnostic],
 ) -> impl Iterator<Item = &'a Diagnostic> {
-    file_check.report.diagnostics.iter().chain(from_unit).map(FullDiagnostic::text)
+    file_check.report.diagnostics.iter().chain(from_unit)
 }
 
-fn has_fix(file_check: &FileCheck, from_unit: &[FullDiagnostic]) -> bool {
+fn has_fix(file_check: &FileCheck, from_unit: &[Diagnostic]) -> bool {
     all_diagnostics(file_check, from_unit).any(|diagnostic| diagnostic.fix.is_some())
 }
 
@@ -210,7 +209,7 @@ fn has_fix(file_check: &FileCheck, from_unit: &[FullDiagnostic]) -> bool {
 fn other_release(
     path: &Path,
     file_check: &FileCheck,
-    from_unit: &[FullDiagnostic],
+    from_unit: &[Diagnostic],
     files: Files<'_>,
 ) -> Option<OtherRelease> {
     let assumes = |assumption| {
@@ -233,7 +232,7 @@ fn other_release(
 fn why_not_linted(
     path: &Path,
     file_check: &FileCheck,
-    from_unit: &[FullDiagnostic],
+    from_unit: &[Diagnostic],
     files: Files<'_>,
 ) -> Option<SkipCause> {
     let FileReport { file_type, text, .. } = &*file_check.report;

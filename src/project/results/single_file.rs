@@ -1,9 +1,9 @@
 //! The checks that need no other file: built-in lints, custom lints, migrations and the formatter.
 
 use super::checked_file::{FileCheck, SingleCheck};
-use crate::config::LoadedConfig;
+use crate::config::Config;
 use crate::db::{Derived, Files, ParsedFile};
-use crate::diagnostic::full::FullDiagnostic;
+use crate::diagnostic::Diagnostic;
 use crate::diagnostic::omission::{OmissionKind, Omissions, UncheckedValues};
 use crate::languages::interface::{Analyzer, FileReport};
 use crate::languages::lint_files::custom::{BlockSchema, CustomCheck, RecordedValues};
@@ -14,7 +14,7 @@ use crate::lint::{Directives, check_file, migration};
 use crate::messages::interpolation_only;
 use crate::project::formatter::check::check_formatting;
 use crate::project::formatter::file_formatter::{FileFormatter, style_of};
-use crate::project::{RunOptions, analyzers};
+use crate::project::{Overrides, analyzers};
 use crate::schema::find::Subject;
 use crate::schema::{BodyId, Schema};
 use crate::semantic::types::StepBudget;
@@ -54,7 +54,7 @@ struct SingleFileChecker<'a> {
     path: &'a Path,
     parsed: &'a ParsedFile,
     analyzer: Option<&'static dyn Analyzer>,
-    config: &'a LoadedConfig,
+    config: &'a Config,
     settings: Arc<FileLintSettings>,
     files: Files<'a>,
 }
@@ -187,8 +187,8 @@ impl SingleFileChecker<'_> {
     }
 
     /// Returns the diagnostic for a file that is not formatted, if the run checks that.
-    fn check_format(&self, omissions: &mut Omissions) -> Option<Box<FullDiagnostic>> {
-        let options = self.files.option::<RunOptions>()?;
+    fn check_format(&self, omissions: &mut Omissions) -> Option<Box<Diagnostic>> {
+        let options = self.files.option::<Overrides>()?;
         if !options.checks_format {
             return None;
         }

@@ -25,7 +25,7 @@ pub(crate) enum DialectGraphError {
 
 impl Project {
     /// Returns the dialects that contain requested files, with their directories.
-    pub fn dialect_roots(&self) -> Vec<(PathBuf, Arc<Root>)> {
+    pub(crate) fn dialect_roots(&self) -> Vec<(PathBuf, Arc<Root>)> {
         dialects(self.workspace.files())
     }
 

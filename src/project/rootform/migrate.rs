@@ -14,27 +14,27 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 /// The result of updating the sources of a project.
-pub struct Migration {
+pub(crate) struct Migration {
     /// The changed files, in the order of their new paths.
-    pub files: Vec<Migrated>,
+    pub(crate) files: Vec<Migrated>,
     /// Files that cannot be renamed.
-    pub conflicts: Vec<Conflict>,
+    pub(crate) conflicts: Vec<Conflict>,
 }
 
 /// A changed file.
-pub struct Migrated {
+pub(crate) struct Migrated {
     /// The old path, if the file is renamed.
-    pub renamed_from: Option<PathBuf>,
+    pub(crate) renamed_from: Option<PathBuf>,
     /// The old and new text, with the new path.
-    pub change: Change,
+    pub(crate) change: Change,
 }
 
 /// A file that cannot be renamed.
-pub struct Conflict {
+pub(crate) struct Conflict {
     /// The path of the file.
-    pub from: PathBuf,
+    pub(crate) from: PathBuf,
     /// The path of the existing file with the new name; `None` if a symlink refers to the file.
-    pub existing: Option<PathBuf>,
+    pub(crate) existing: Option<PathBuf>,
 }
 
 impl Migrated {
@@ -133,12 +133,12 @@ fn rename_legacy_files(project: &mut Project, files: &mut [ProjectFile]) -> Lega
 
 impl Project {
     /// Updates the requested Rootform sources in memory. Other files are removed from the project.
-    pub fn migrate(&mut self) -> Migration {
+    pub(crate) fn migrate(&mut self) -> Migration {
         update_sources(self)
     }
 
     /// Writes and renames a file of a migration.
-    pub fn write_migrated(&self, file: &Migrated) -> Result<(), ReplaceError> {
+    pub(crate) fn write_migrated(&self, file: &Migrated) -> Result<(), ReplaceError> {
         file.write()
     }
 }

@@ -3,13 +3,11 @@
 
 use super::{FileSecrets, spans_to_hide, whole_text_spans, with_hidden};
 use crate::db::Files;
-use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::name_remedies::{ESCAPE_HELP, starts_interpolation};
 use crate::diagnostic::redact::{SecretSource, hide_related_labels};
 use crate::diagnostic::refusal::Refusal;
 use crate::diagnostic::{Diagnostic, QuotedCode, RelatedFile};
-use crate::lint::LintDeclaration;
-use crate::lint::is_syntax_error;
+use crate::lint::{LintDeclaration, is_syntax_error};
 use crate::messages::{unknown_attribute, unknown_function, unknown_symbol};
 use crate::span::{Span, merged, overlapping};
 use crate::syntax::lexer::lex;
@@ -67,26 +65,26 @@ impl<'a> Redactor<'a> {
     }
 
     /// Removes all that may show a secret from a diagnostic.
-    pub(crate) fn redact(&mut self, diagnostic: &mut FullDiagnostic) {
-        for related in &mut diagnostic.text_mut().related {
+    pub(crate) fn redact(&mut self, diagnostic: &mut Diagnostic) {
+        for related in &mut diagnostic.related {
             if let Some(file) = &mut related.file {
                 *file = self.redacted_copy(file);
             }
         }
-        hide_related_labels(diagnostic.text_mut());
-        let rewrites_secret = self.hide_rewritten_code(diagnostic.text_mut());
+        hide_related_labels(diagnostic);
+        let rewrites_secret = self.hide_rewritten_code(diagnostic);
 
         if self.is_about_name(diagnostic) {
             if !rewrites_secret {
                 return;
             }
         } else if self.quotes_secret(diagnostic) {
-            self.source.hide_texts(diagnostic.text_mut());
+            self.source.hide_texts(diagnostic);
         }
 
         // The title of a migration only has names.
         if !diagnostic.has_migration() {
-            self.source.hide_title(diagnostic.text_mut());
+            self.source.hide_title(diagnostic);
         }
         if !self.keeps_fixes && self.shows_secret_in_fix(diagnostic) {
             diagnostic.refuse_fix_quietly(Refusal::ShowsSecret);
@@ -96,7 +94,7 @@ impl<'a> Redactor<'a> {
             && diagnostic.fix.is_none()
             && let Some(help) = self.quoting_help(diagnostic)
         {
-            diagnostic.text_mut().set_help(help);
+            diagnostic.set_help(help);
         }
     }
 
@@ -174,19 +172,19 @@ impl<'a> Redactor<'a> {
 
     /// Withholds only the help if it repeats a secret, as in "write `join("secret", var.list)`". Returns whether it did.
     fn hide_rewritten_code(&self, diagnostic: &mut Diagnostic) -> bool {
-        if let QuotedCode::Within(code) = diagnostic.quoted_code()
+        if let QuotedCode::Within(code) = diagnostic.quoted_code
             && code != diagnostic.span
             && LintDeclaration::named(diagnostic.lint).is_some_and(|lint| lint.quotes_code_in_help)
             && !overlapping(self.source.secrets, code).is_empty()
         {
             diagnostic.help = None;
-            diagnostic.set_quoted_code(QuotedCode::Within(diagnostic.span));
+            diagnostic.quoted_code = QuotedCode::Within(diagnostic.span);
             return true;
         }
         false
     }
 
-    fn shows_secret_in_fix(&mut self, diagnostic: &FullDiagnostic) -> bool {
+    fn shows_secret_in_fix(&mut self, diagnostic: &Diagnostic) -> bool {
         if let Some(fix) = &diagnostic.fix
             && self.source.is_shown_by(&fix.edits)
         {

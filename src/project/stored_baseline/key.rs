@@ -1,10 +1,9 @@
 //! The key that identifies a diagnostic in a baseline. It does not depend on positions, layout or
 //! sensitive values. Any change of how it is computed needs a new version of the file.
 
-use crate::diagnostic::Level;
-use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::lint_aliases::current_lint_name;
 use crate::diagnostic::redact::message_about_secret;
+use crate::diagnostic::{Diagnostic, Level};
 use crate::lint::is_syntax_error;
 use crate::lints::split::SPLIT_LINTS;
 use crate::span::Span;
@@ -41,7 +40,7 @@ impl BaselineKey {
     /// Returns the key of each diagnostic of a file, or `None` for a syntax error, which cannot be
     /// in a baseline. `sensitive` are the spans of the sensitive values, in order.
     pub(crate) fn for_diagnostics(
-        diagnostics: &[(Level, FullDiagnostic)],
+        diagnostics: &[(Level, Diagnostic)],
         text: &str,
         document: Option<Document<'_>>,
         sensitive: &[Span],
@@ -81,7 +80,7 @@ impl BaselineKey {
     }
 
     /// Creates the key of a diagnostic in the item with these `names`.
-    fn new(diagnostic: &FullDiagnostic, text: &str, names: &[Span], sensitive: &[Span]) -> Self {
+    fn new(diagnostic: &Diagnostic, text: &str, names: &[Span], sensitive: &[Span]) -> Self {
         let Span { start, end } = diagnostic.span;
 
         // Baselines are committed, so no text from the next sensitive value on is used.

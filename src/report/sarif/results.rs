@@ -6,20 +6,17 @@ use super::objects::{
     PhysicalLocation, ResultProperties, SarifFix, SarifLocation, SarifMessage, SarifRegion,
     SarifReplacement, SarifResult, SarifText, TextRegion,
 };
-use crate::diagnostic::Related;
 use crate::diagnostic::edit::{Edit, Fix};
-use crate::diagnostic::full::FullDiagnostic;
-use crate::lint::Level;
-use crate::lints;
+use crate::diagnostic::{Diagnostic, Level, Related};
 use crate::report::fingerprint::Fingerprinter;
 use crate::report::line_hash::LineHashes;
 use crate::report::list::DiagnosticList;
 use crate::report::related::RelatedLines;
 use crate::report::{FileReport, Root, further_lines, headline, masked, safety_name};
-use crate::sort;
 use crate::source::text::{BOM, LineIndex, has_bom, strip_bom};
 use crate::span::Span;
 use crate::text::PathText;
+use crate::{lints, sort};
 
 /// Appends the results of `report`.
 pub(in crate::report) fn render(
@@ -38,7 +35,7 @@ pub(in crate::report) fn render(
         root,
     };
 
-    for (level, diagnostic) in report.full_diagnostics() {
+    for (level, diagnostic) in report.diagnostics() {
         // A file that was not checked has no text to hash.
         let line = index.position(diagnostic.span.start).line;
         let line_hash = if report.is_checked { line_hashes.get(line) } else { None };
@@ -64,7 +61,7 @@ impl ResultBuilder<'_> {
     fn result<'d>(
         &self,
         level: Level,
-        diagnostic: &'d FullDiagnostic,
+        diagnostic: &'d Diagnostic,
         partial_fingerprints: PartialFingerprints,
     ) -> SarifResult<'d> {
         let mut text = headline(diagnostic);

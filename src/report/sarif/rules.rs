@@ -3,8 +3,9 @@
 use super::objects::{
     MultiformatMessage, ReportingConfiguration, ReportingDescriptor, RuleProperties, SarifText,
 };
+use crate::diagnostic::Level;
 use crate::languages::lint_files::custom::CustomLint;
-use crate::lint::{Level, LintDeclaration};
+use crate::lint::LintDeclaration;
 use crate::lints;
 use crate::report::list::to_json;
 use crate::report::{unchecked, unformatted};

@@ -20,10 +20,10 @@ use std::collections::{HashMap, HashSet};
 use writer::BlockWriter;
 
 /// Value of `__schema` in generated documents.
-pub const META_SCHEMA: &str = "https://raw.githubusercontent.com/avestura/hcl-schema/refs/heads/main/schema/draft/2026-09/.schema.hcl";
+pub(crate) const META_SCHEMA: &str = "https://raw.githubusercontent.com/avestura/hcl-schema/refs/heads/main/schema/draft/2026-09/.schema.hcl";
 
 /// Returns `schema` with the body `root` as the text of a single document with the given `id`.
-pub fn bundle(schema: &Schema, root: BodyId, id: Option<&str>) -> String {
+pub(crate) fn bundle(schema: &Schema, root: BodyId, id: Option<&str>) -> String {
     let mut bundler = SchemaBundler {
         schema,
         shared_ids: shared_body_ids(schema, root),
@@ -252,7 +252,7 @@ fn needs_label_block(label: &LabelRule) -> bool {
 }
 
 /// Formats a value as an HCL expression.
-pub fn literal(value: &Value) -> String {
+pub(crate) fn literal(value: &Value) -> String {
     match value {
         Value::Null(_) => "null".to_owned(),
         Value::Bool(value) => value.to_string(),

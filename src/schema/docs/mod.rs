@@ -7,7 +7,7 @@ mod markup;
 
 pub(crate) use descriptions::{block_sentences, describe_attribute};
 
-use super::rules::{AttributeRules, BlockRules};
+use super::rules::BlockRules;
 use super::{Block, Body, BodyId, Schema};
 use crate::quoting::{code_list, code_span};
 use crate::text::with_single_spaces;
@@ -16,7 +16,7 @@ use std::collections::{HashMap, HashSet};
 use std::fmt::Write as _;
 
 /// Returns the reference of `schema` with the body `root` and the heading `title`.
-pub fn markdown(schema: &Schema, root: BodyId, title: &str) -> String {
+pub(crate) fn markdown(schema: &Schema, root: BodyId, title: &str) -> String {
     let mut writer = ReferenceWriter {
         schema,
         out: format!("# {title}\n"),
@@ -35,16 +35,6 @@ pub fn markdown(schema: &Schema, root: BodyId, title: &str) -> String {
     }
 
     writer.finish()
-}
-
-/// Returns the description of an attribute and the rules for its value.
-pub fn description(rules: &AttributeRules) -> String {
-    describe_attribute(rules)
-}
-
-/// Returns the description of a block and the rules for its labels, as sentences.
-pub fn sentences(block: &Block) -> Vec<String> {
-    block_sentences(block)
 }
 
 /// Body that needs a section.

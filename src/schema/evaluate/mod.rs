@@ -20,7 +20,7 @@ const MAX_DEPTH: usize = 128;
 
 /// Returns the value of `value` in the document `text`, or `None` if it is not constant or cannot
 /// be evaluated.
-pub fn value_of(text: &str, value: ValueRef<'_>) -> Option<Value> {
+pub(crate) fn value_of(text: &str, value: ValueRef<'_>) -> Option<Value> {
     let tokens = match value {
         ValueRef::Native(tokens) => trimmed(tokens),
         ValueRef::Json(value) => return evaluate_json(text, value, evaluate_template, 0),

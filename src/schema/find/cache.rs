@@ -12,7 +12,7 @@ use std::sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError};
 
 /// Schemas of a run.
 #[derive(Default)]
-pub struct Schemas {
+pub(crate) struct Schemas {
     /// Schema for all files except schema documents and Rootform sources.
     pub(super) given: Option<PathBuf>,
     /// Whether every schema is read as one of the latest draft.
@@ -44,12 +44,12 @@ pub(super) struct CachedSchema {
 impl Schemas {
     /// Creates the schemas of a run. `given` is the schema for all files. If `strict` is set, every
     /// schema is read as one of the latest draft.
-    pub fn new(given: Option<PathBuf>, strict: bool, documents: Arc<Documents>) -> Self {
+    pub(crate) fn new(given: Option<PathBuf>, strict: bool, documents: Arc<Documents>) -> Self {
         Self { given, strict, documents, cache: Mutex::default() }
     }
 
     /// Loads the document `text`, whose path is `path`.
-    pub fn load(&self, path: &Path, text: &str, config: &Config) -> Loaded {
+    pub(crate) fn load(&self, path: &Path, text: &str, config: &Config) -> Loaded {
         let options = load::Options {
             strict: self.strict,
             local: &|url| config.local_schema(url),
@@ -59,12 +59,12 @@ impl Schemas {
     }
 
     /// Discards all loaded documents, so that they are loaded again when needed.
-    pub fn reload(&mut self) {
+    pub(crate) fn reload(&mut self) {
         self.cache = Mutex::default();
     }
 
     /// Checks whether the file at `path` was loaded as a schema or imported by a schema.
-    pub fn has_loaded(&self, path: &Path) -> bool {
+    pub(crate) fn has_loaded(&self, path: &Path) -> bool {
         self.loaded_paths().contains(&in_current_directory(path))
     }
 

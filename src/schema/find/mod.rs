@@ -8,17 +8,17 @@ mod reference;
 mod selection;
 mod usable;
 
-pub use cache::Schemas;
-pub(crate) use usable::{SchemaFailure, UsableSchema};
+pub(crate) use cache::Schemas;
+pub use usable::SchemaFailure;
+pub(crate) use usable::UsableSchema;
 
 use super::load::Loaded;
 use super::meta_schema::LANGUAGE;
 use super::rules::Origin;
-use super::validate::{Checked, SchemaReport, check_with_omissions};
+use super::validate::{Checked, check_document};
 use super::{BodyId, Schema, recover};
 use crate::config::Config;
 use crate::diagnostic::Diagnostic;
-use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::omission::Omissions;
 use crate::messages::{invalid_schema, unresolved_schema};
 use crate::source::file_types::{FileType, Semantics};
@@ -35,30 +35,22 @@ const MAIN_DOCUMENT: usize = 0;
 
 /// File that is checked in a run.
 #[derive(Clone, Copy)]
-pub struct Subject<'a> {
+pub(crate) struct Subject<'a> {
     /// Schemas of the run.
-    pub schemas: &'a Schemas,
+    pub(crate) schemas: &'a Schemas,
     /// Path of the file as displayed.
-    pub path: &'a Path,
+    pub(crate) path: &'a Path,
     /// Type of the file.
-    pub file_type: FileType,
+    pub(crate) file_type: FileType,
     /// Configuration that applies to the file.
-    pub config: &'a Config,
+    pub(crate) config: &'a Config,
 }
 
 impl Subject<'_> {
     /// Checks a document without syntax errors against the schema that applies to it, if there is
-    /// one. Schema documents are checked against the schema language.
-    pub fn check(&self, document: Document<'_>) -> Checked {
-        self.check_with_omissions(document, &mut Omissions::default()).into_public()
-    }
-
-    /// Like [`Self::check`], and records the attributes whose rules could not be applied.
-    pub(crate) fn check_with_omissions(
-        &self,
-        document: Document<'_>,
-        omissions: &mut Omissions,
-    ) -> SchemaReport {
+    /// one. Schema documents are checked against the schema language. Records the attributes whose rules could
+    /// not be applied.
+    pub(crate) fn check(&self, document: Document<'_>, omissions: &mut Omissions) -> Checked {
         if self.is_schema_document(document.text()) {
             return self.check_schema_document(document.text());
         }
@@ -66,8 +58,8 @@ impl Subject<'_> {
         let reference = SchemaReference::of(document);
         let SchemaSelection { schemas, unresolved } = self.select(&reference);
 
-        let mut result = SchemaReport {
-            diagnostics: unresolved.into_iter().map(FullDiagnostic::from).collect(),
+        let mut result = Checked {
+            diagnostics: unresolved,
             sensitive: Vec::new(),
             has_schema: !schemas.is_empty(),
         };
@@ -116,7 +108,7 @@ impl Subject<'_> {
     }
 
     /// Calls `read` with the schema that applies to the document, if there is one, and its top level.
-    pub fn with_schema<T>(
+    pub(crate) fn with_schema<T>(
         &self,
         document: Document<'_>,
         read: impl FnOnce(&Schema, BodyId) -> T,
@@ -137,7 +129,7 @@ impl Subject<'_> {
 
     /// Returns the path of the schema that the document itself refers to, and the span of the
     /// reference.
-    pub fn schema_link(&self, document: Document<'_>) -> Option<(Span, PathBuf)> {
+    pub(crate) fn schema_link(&self, document: Document<'_>) -> Option<(Span, PathBuf)> {
         let name = SchemaReference::of(document).name()?;
         let path = self.resolve(&name.text?)?;
         Some((name.span, path))
@@ -145,7 +137,7 @@ impl Subject<'_> {
 
     /// Returns the spans of possibly sensitive values in `text`, which has syntax errors, in order.
     /// These are all values if the schema of the file has sensitive attributes.
-    pub fn secrets_of_unread(&self, text: &str) -> Vec<Span> {
+    pub(crate) fn secrets_of_unread(&self, text: &str) -> Vec<Span> {
         let may_have_secrets = if self.is_schema_document(text) {
             recover::may_declare_secrets(text)
         } else {
@@ -170,7 +162,7 @@ impl Subject<'_> {
         cached.is_ok_and(|cached| cached.loaded.schema.has_secrets())
     }
 
-    fn check_schema_document(&self, text: &str) -> SchemaReport {
+    fn check_schema_document(&self, text: &str) -> Checked {
         let cached = self.schemas.get_or_load(self.path, self.config, || Ok(text.to_owned()));
         if let Ok(cached) = cached
             && cached.loaded.text() == Some(text)
@@ -188,7 +180,7 @@ impl Subject<'_> {
         selected: &SelectedSchema,
         reference: &SchemaReference<'_>,
         omissions: &mut Omissions,
-    ) -> SchemaReport {
+    ) -> Checked {
         let cached = match self.schemas.get(&selected.path, self.config) {
             Ok(cached) => cached,
             Err(reason) => {
@@ -199,18 +191,15 @@ impl Subject<'_> {
                 } else {
                     unresolved_schema::unreadable(selected.span, &reason)
                 };
-                return SchemaReport {
-                    diagnostics: vec![unreadable.into()],
-                    ..SchemaReport::default()
-                };
+                return Checked { diagnostics: vec![unreadable.into()], ..Checked::default() };
             }
         };
         let loaded = &cached.loaded;
 
         // The check also runs for a schema that cannot be used, so that sensitive values are hidden.
         let mut checked = match loaded.root {
-            Some(root) => check_with_omissions(reference.document, &loaded.schema, root, omissions),
-            None => SchemaReport::default(),
+            Some(root) => check_document(reference.document, &loaded.schema, root, omissions),
+            None => Checked::default(),
         };
 
         if let Some(wrong_digest) = selected.check_digest(reference, &cached.digest) {
@@ -287,9 +276,9 @@ fn with_cause(
 }
 
 /// Returns the diagnostics about a schema document itself, without the diagnostics in its imports.
-fn results_for_main_document(loaded: &Loaded) -> SchemaReport {
+fn results_for_main_document(loaded: &Loaded) -> Checked {
     let faults = loaded.faults.iter().filter(|(file, _)| *file == MAIN_DOCUMENT);
-    SchemaReport {
+    Checked {
         diagnostics: faults.map(|(_, diagnostic)| diagnostic.clone().into()).collect(),
         sensitive: loaded.secrets().to_vec(),
         has_schema: true,

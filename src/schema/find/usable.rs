@@ -26,7 +26,9 @@ impl UsableSchema {
 
 /// The reason why a file's schema can't be used.
 #[derive(Debug, Error)]
-pub(crate) enum SchemaFailure {
+#[non_exhaustive]
+#[expect(missing_docs, reason = "the messages describe the variants")]
+pub enum SchemaFailure {
     #[error("{reason}")]
     Unavailable { reason: String },
     #[error("`__schema_sha256` does not match `{path}`")]

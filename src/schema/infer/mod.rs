@@ -22,7 +22,7 @@ const MAX_DEPTH: usize = 90;
 /// Contents of a body in all samples. Samples are added by [`SampleBody::add`]; [`SampleBody::schema`]
 /// generates the schema.
 #[derive(Clone, Debug, Default)]
-pub struct SampleBody {
+pub(crate) struct SampleBody {
     /// Number of bodies in the samples.
     body_count: usize,
     /// Whether any of the bodies was nested too deeply to be analyzed.
@@ -91,13 +91,13 @@ impl<'t> SampleContext<'t, '_> {
 impl SampleBody {
     /// Adds a sample. `native_schema` is a schema inferred from the native samples, which distinguishes
     /// blocks from objects in JSON. Without it, the shape of a value decides.
-    pub fn add(&mut self, document: Document<'_>, native_schema: Option<(&Schema, BodyId)>) {
+    pub(crate) fn add(&mut self, document: Document<'_>, native_schema: Option<(&Schema, BodyId)>) {
         self.add_body(document.root(), SampleContext { document, native_schema, depth: 0 });
     }
 
     /// Returns the text of a schema document that all samples match. If `required` is set,
     /// attributes and blocks that are in every body of a kind are required.
-    pub fn schema(&self, required: bool) -> String {
+    pub(crate) fn schema(&self, required: bool) -> String {
         SampleWriter { out: String::new(), infers_required: required }.write_document(self)
     }
 

@@ -31,7 +31,6 @@ use std::sync::Arc;
 
 /// What has been read from a document so far.
 pub(super) struct DocumentState {
-    pub(super) draft: Draft,
     /// The value of `__id`.
     pub(super) id: Option<String>,
     pub(super) root: Option<BodyId>,
@@ -55,7 +54,6 @@ impl SchemaLoader<'_> {
         let file = self.schema.files.len();
         self.schema.files.push(Arc::new(RelatedFile::new(path, text)));
         self.documents.push(DocumentState {
-            draft: Draft::D2025,
             id: None,
             root: None,
             shared_bodies: HashMap::new(),
@@ -124,7 +122,6 @@ impl SchemaLoader<'_> {
             file.tolerances = settings.tolerances();
         }
 
-        self.documents[index].draft = file.draft;
         self.documents[index].id = settings.string("__id").map(|id| id.value);
 
         for import in settings.contents.blocks("import") {

@@ -7,7 +7,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 /// Returns the SHA-256 digest of `bytes` in lower-case hexadecimal digits.
-pub fn digest(bytes: &[u8]) -> String {
+pub(crate) fn digest(bytes: &[u8]) -> String {
     let mut hex = String::new();
     for byte in Sha256::digest(bytes) {
         // Writing to a string cannot fail.
@@ -18,7 +18,7 @@ pub fn digest(bytes: &[u8]) -> String {
 
 /// Returns the path of `name` relative to `directory`. Removes `..` components if the result is the
 /// same file.
-pub fn beside(directory: &Path, name: &str) -> PathBuf {
+pub(crate) fn beside(directory: &Path, name: &str) -> PathBuf {
     let path = directory.join(name);
     if !name.contains("..") {
         return path;

@@ -12,9 +12,9 @@
 //!
 //! A `file` is the index of the importing document, and `imported` is the index of the imported document.
 
+use super::SchemaLoader;
 use super::files::{beside, digest};
 use super::settings::{ParsedSchemaFile, SchemaSettings};
-use super::{Import, SchemaLoader};
 use crate::diagnostic::{Related, Severity};
 use crate::messages::{invalid_schema, unresolved_schema};
 use crate::schema::meta_schema::LANGUAGE;
@@ -57,9 +57,6 @@ impl SchemaLoader<'_> {
         }
 
         let imported = self.load_import(&file.settings(block.body, LANGUAGE.import));
-        if let Some(imported) = imported {
-            self.imports.push(Import { by: file.index, alias: alias.clone(), of: imported });
-        }
         self.documents[file.index].aliases.insert(alias, imported);
     }
 
@@ -133,7 +130,7 @@ impl SchemaLoader<'_> {
     fn find_failure(&self, imported: usize, first_fault: usize) -> Option<FailedImport> {
         let (position, (_, error)) =
             self.faults.iter().enumerate().skip(first_fault).find(|(_, (file, diagnostic))| {
-                *file == imported && diagnostic.severity() == Severity::Error
+                *file == imported && diagnostic.severity == Severity::Error
             })?;
         let error_with_label = |message| Related {
             file: Some(Arc::clone(&self.schema.files[imported])),

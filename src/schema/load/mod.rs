@@ -22,7 +22,7 @@ mod settings;
 mod tool_deprecation;
 mod variants;
 
-pub use files::{beside, digest};
+pub(crate) use files::{beside, digest};
 
 use super::{BodyId, Schema};
 use crate::diagnostic::redact::SecretSource;
@@ -38,54 +38,39 @@ use std::path::{Path, PathBuf};
 
 /// Loaded schema, which is incomplete if there are errors.
 #[derive(Debug)]
-pub struct Loaded {
+pub(crate) struct Loaded {
     /// Bodies of the document and its imports.
-    pub schema: Schema,
+    pub(crate) schema: Schema,
     /// Root body of the document.
-    pub root: Option<BodyId>,
+    pub(crate) root: Option<BodyId>,
     /// Diagnostics about the documents, each with the index of its document in [`Schema::files`].
     /// The index of the main document is 0.
-    pub faults: Vec<(usize, Diagnostic)>,
-    /// Draft of the schema language that the document uses.
-    pub draft: Draft,
+    pub(crate) faults: Vec<(usize, Diagnostic)>,
     /// ID of the document.
-    pub id: Option<String>,
-    /// Imports of all documents.
-    pub imports: Vec<Import>,
-}
-
-/// Import of one document by another.
-#[derive(Debug)]
-pub struct Import {
-    /// Index of the importing document.
-    pub by: usize,
-    /// Name of the import in the importing document.
-    pub alias: String,
-    /// Index of the imported document.
-    pub of: usize,
+    pub(crate) id: Option<String>,
 }
 
 impl Loaded {
     /// Returns the diagnostics that prevent the schema from being used.
-    pub fn errors(&self) -> impl Iterator<Item = &(usize, Diagnostic)> {
-        self.faults.iter().filter(|(_, diagnostic)| diagnostic.severity() == Severity::Error)
+    pub(crate) fn errors(&self) -> impl Iterator<Item = &(usize, Diagnostic)> {
+        self.faults.iter().filter(|(_, diagnostic)| diagnostic.severity == Severity::Error)
     }
 
     /// Returns the text of the main document.
-    pub fn text(&self) -> Option<&str> {
+    pub(crate) fn text(&self) -> Option<&str> {
         self.schema.files.first().map(|file| file.text.as_str())
     }
 
     /// Returns the spans in the main document that can reveal values of sensitive attributes, in
     /// order.
-    pub fn secrets(&self) -> &[Span] {
+    pub(crate) fn secrets(&self) -> &[Span] {
         self.schema.files.first().map_or(&[], |file| file.hidden())
     }
 }
 
 /// Version of the schema language.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
-pub enum Draft {
+pub(crate) enum Draft {
     /// `draft/2025-10/`, which is the default.
     D2025,
     /// `draft/2026-09/`
@@ -94,18 +79,18 @@ pub enum Draft {
 
 /// Options for loading documents.
 #[derive(Clone, Copy)]
-pub struct Options<'a> {
+pub(crate) struct Options<'a> {
     /// Whether every document is read as one of the latest draft.
-    pub strict: bool,
+    pub(crate) strict: bool,
     /// Returns the path of the local copy of a URL, if there is one.
-    pub local: &'a dyn Fn(&str) -> Option<PathBuf>,
+    pub(crate) local: &'a dyn Fn(&str) -> Option<PathBuf>,
     /// Source of imported documents.
-    pub documents: &'a Documents,
+    pub(crate) documents: &'a Documents,
 }
 
 /// Loads the document `text`. Imports are resolved relative to `path`, which does not have to
 /// exist.
-pub fn load(path: &Path, text: &str, options: Options<'_>) -> Loaded {
+pub(crate) fn load(path: &Path, text: &str, options: Options<'_>) -> Loaded {
     load_from(SchemaAuthor::User, path, text, options)
 }
 
@@ -141,9 +126,7 @@ pub(super) fn load_from(
         schema: loader.schema,
         root: main_document.root,
         faults: loader.faults,
-        draft: main_document.draft,
         id: main_document.id,
-        imports: loader.imports,
     }
 }
 
@@ -157,7 +140,6 @@ struct SchemaLoader<'a> {
     /// The diagnostics, each with its file.
     faults: Vec<(usize, Diagnostic)>,
     documents: Vec<DocumentState>,
-    imports: Vec<Import>,
     /// The files that have been read, by canonical path.
     files_by_path: HashMap<PathBuf, usize>,
     /// Canonical paths of the current document and of the documents that import it.
@@ -179,7 +161,6 @@ impl<'a> SchemaLoader<'a> {
             schema: Schema::default(),
             faults: Vec::new(),
             documents: Vec::new(),
-            imports: Vec::new(),
             files_by_path: HashMap::new(),
             import_stack: Vec::new(),
             import_failures: HashMap::new(),

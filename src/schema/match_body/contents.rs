@@ -16,15 +16,15 @@ const MAX_UNINDEXED_ITEMS: usize = 16;
 
 /// Contents of a body.
 #[derive(Clone, Debug)]
-pub struct BodyContents<'t, 's> {
+pub(crate) struct BodyContents<'t, 's> {
     /// Declared attributes without duplicates, in written order.
-    pub attributes: Vec<(&'s AttributeSchema, Attribute<'t>)>,
+    pub(crate) attributes: Vec<(&'s AttributeSchema, Attribute<'t>)>,
     /// Declared blocks, in written order.
-    pub blocks: Vec<(&'s BlockSchema, Block<'t>)>,
+    pub(crate) blocks: Vec<(&'s BlockSchema, Block<'t>)>,
     /// Faults in the order of their spans, followed by missing items.
-    pub faults: Vec<Fault<'t, 's>>,
+    pub(crate) faults: Vec<Fault<'t, 's>>,
     /// Schema of the body.
-    pub declared: &'s Body,
+    pub(crate) declared: &'s Body,
     attribute_index: PositionsByName<'s>,
     block_index: PositionsByName<'s>,
     /// Names of misspelled or wrongly used items, computed on first use.
@@ -92,7 +92,7 @@ impl<'t, 's> BodyContents<'t, 's> {
 
     /// Returns the attribute with this name.
     #[inline]
-    pub fn attribute(&self, name: &str) -> Option<&Attribute<'t>> {
+    pub(crate) fn attribute(&self, name: &str) -> Option<&Attribute<'t>> {
         self.find_attribute(name, |declared| declared.name == name)
     }
 
@@ -115,7 +115,7 @@ impl<'t, 's> BodyContents<'t, 's> {
     }
 
     /// Returns the blocks of this type.
-    pub fn blocks(&self, block_type: &str) -> impl Iterator<Item = &Block<'t>> {
+    pub(crate) fn blocks(&self, block_type: &str) -> impl Iterator<Item = &Block<'t>> {
         self.blocks
             .iter()
             .filter(move |(declared, _)| declared.block_type == block_type)
@@ -145,14 +145,14 @@ impl<'t, 's> BodyContents<'t, 's> {
 
     /// Checks whether the body contains an item with this name, including misspelled items and
     /// items of the wrong kind. Such an item is not reported as missing.
-    pub fn mentions(&self, name: &str) -> bool {
+    pub(crate) fn mentions(&self, name: &str) -> bool {
         self.attribute(name).is_some() || self.block_count(name) > 0 || self.is_misread(name)
     }
 
     /// Checks whether the body contains a misspelled or wrongly used item that is meant to have
     /// this name.
     #[inline]
-    pub fn is_misread(&self, name: &str) -> bool {
+    pub(crate) fn is_misread(&self, name: &str) -> bool {
         !self.faults.is_empty() && self.intended_names().contains(name)
     }
 
@@ -185,7 +185,7 @@ impl<'t, 's> BodyContents<'t, 's> {
 
     /// Returns the undeclared attributes (or blocks if `of_blocks` is set) that are not similar to
     /// a declared name.
-    pub fn foreign_names(&self, of_blocks: bool) -> impl Iterator<Item = &Name<'t>> {
+    pub(crate) fn foreign_names(&self, of_blocks: bool) -> impl Iterator<Item = &Name<'t>> {
         let wanted_kind = SchemaItemKind::block_if(of_blocks);
         self.faults
             .iter()
@@ -199,7 +199,7 @@ impl<'t, 's> BodyContents<'t, 's> {
     /// Returns the names that must not be suggested for misspelled items: attributes that are
     /// already set, block types that have reached their maximum, and names that several misspelled
     /// items are similar to.
-    pub fn taken_names(&self) -> Vec<&'s str> {
+    pub(crate) fn taken_names(&self) -> Vec<&'s str> {
         let mut taken: IndexSet<&str> =
             self.attributes.iter().map(|(declared, _)| &*declared.name).collect();
 

@@ -16,20 +16,20 @@ use crate::syntax::token::TokenKind;
 
 /// Context of a fault in a body, from which its diagnostic is created.
 #[derive(Clone, Copy, Debug)]
-pub struct FaultContext<'s> {
+pub(crate) struct FaultContext<'s> {
     /// Type of the enclosing block, or `None` for the top level of a file.
-    pub block_type: Option<&'s str>,
+    pub(crate) block_type: Option<&'s str>,
     /// Span for diagnostics about the whole body.
-    pub header: Span,
+    pub(crate) header: Span,
     /// Schema of the body.
-    pub body: &'s Body,
+    pub(crate) body: &'s Body,
     /// Schema that contains the schema of the body.
-    pub schema: &'s Schema,
+    pub(crate) schema: &'s Schema,
     /// Names that must not be suggested, because no more items with these names are allowed. See
     /// [`BodyContents::taken_names`](super::BodyContents::taken_names).
-    pub full: &'s [&'s str],
+    pub(crate) full: &'s [&'s str],
     /// Whether names are written in quotes, as in JSON.
-    pub quoted: bool,
+    pub(crate) quoted: bool,
 }
 
 impl FaultContext<'_> {
@@ -40,7 +40,7 @@ impl FaultContext<'_> {
 
 impl Fault<'_, '_> {
     /// Returns the diagnostic for the fault. Callers can change its lint and code.
-    pub fn diagnostic(&self, context: FaultContext) -> Diagnostic {
+    pub(crate) fn diagnostic(&self, context: FaultContext) -> Diagnostic {
         let FaultContext { block_type: parent, header, .. } = context;
 
         match self {

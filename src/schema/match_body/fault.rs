@@ -6,7 +6,7 @@ use crate::syntax::document::{Attribute, Block};
 
 /// Fault in a body.
 #[derive(Clone, Debug)]
-pub enum Fault<'t, 's> {
+pub(crate) enum Fault<'t, 's> {
     /// Attribute that is not declared.
     UnknownAttribute(Attribute<'t>),
     /// Block whose type is not declared.
@@ -54,7 +54,7 @@ impl<'t> Fault<'t, '_> {
     }
 
     /// Returns the undeclared name, and whether it is a block type.
-    pub fn unknown_name(&self) -> Option<(&Name<'t>, bool)> {
+    pub(crate) fn unknown_name(&self) -> Option<(&Name<'t>, bool)> {
         let (kind, name) = self.unknown_item()?;
         Some((name, kind == SchemaItemKind::Block))
     }

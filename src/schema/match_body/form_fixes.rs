@@ -12,6 +12,7 @@ use crate::span::Span;
 use crate::syntax::document::{Attribute, Block, Document, Item, ValueRef};
 use crate::syntax::native::Reader;
 use crate::syntax::token::TokenKind;
+use crate::syntax::validator::Vocabulary;
 
 /// Returns the edit that turns a `block` into an attribute whose value is an object.
 pub(crate) fn block_to_attribute(block: &Block<'_>, document: Document<'_>) -> Option<[Edit; 1]> {
@@ -45,7 +46,7 @@ pub(crate) fn attribute_to_block(
     // An object can have commas, colons, and quoted keys, which a block can't.
     let code = format!("block {}\n", &text[attribute.value.span().range()]);
     let mut reader = Reader::default();
-    if !reader.lint(&code).is_empty() {
+    if !reader.lint(&code, Vocabulary::Full).is_empty() {
         return None;
     }
 

@@ -7,9 +7,9 @@ mod diagnostics;
 mod fault;
 pub(crate) mod form_fixes;
 
-pub use contents::BodyContents;
-pub use diagnostics::FaultContext;
-pub use fault::Fault;
+pub(crate) use contents::BodyContents;
+pub(crate) use diagnostics::FaultContext;
+pub(crate) use fault::Fault;
 
 use super::{
     Attribute as AttributeSchema, Block as BlockSchema, Body, BodyId, Item as ItemSchema, Schema,
@@ -18,7 +18,7 @@ use super::{
 use crate::syntax::document::{Attribute, Block, BodyRef, Document, Item};
 
 /// Checks one body of `document` against the body `id` of `schema`.
-pub fn check<'t, 's>(
+pub(crate) fn check<'t, 's>(
     document: Document<'t>,
     body: BodyRef<'t>,
     schema: &'s Schema,
@@ -36,7 +36,7 @@ pub fn check<'t, 's>(
 }
 
 /// Returns the names of the attributes (or blocks if `of_blocks` is set) that a body declares.
-pub fn names(body: &Body, of_blocks: bool) -> Vec<&str> {
+pub(crate) fn names(body: &Body, of_blocks: bool) -> Vec<&str> {
     body.names(SchemaItemKind::block_if(of_blocks))
 }
 

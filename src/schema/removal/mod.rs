@@ -19,7 +19,7 @@ use without_comments::native_span_to_remove;
 
 /// Returns the edit that removes the item at `span` from its body. Returns `None` if the item has
 /// comments or shares its line with other items.
-pub fn removal(document: Document<'_>, span: Span) -> Option<Edit> {
+pub(crate) fn removal(document: Document<'_>, span: Span) -> Option<Edit> {
     match document {
         Document::Native { text, tokens, .. } => {
             if is_repeated_attribute(text, tokens, span) {
@@ -49,7 +49,7 @@ pub(crate) fn element_removal(elements: &[ValueRef<'_>], span: Span) -> Option<E
 
 /// Checks whether the attribute at `span` is set more than once in its body. Such attributes are
 /// not removed automatically, because another value could take effect.
-pub fn is_set_again(document: Document<'_>, span: Span) -> bool {
+pub(crate) fn is_set_again(document: Document<'_>, span: Span) -> bool {
     match document {
         Document::Native { text, tokens, .. } => is_repeated_attribute(text, tokens, span),
         Document::Json { text, value } => {

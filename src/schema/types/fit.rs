@@ -7,18 +7,18 @@ use std::sync::Arc;
 
 /// Mismatch between a part of a value and its type.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Misfit {
+pub(crate) struct Misfit {
     /// Path to the part. Empty for the whole value.
-    pub path: Vec<Step>,
+    pub(crate) path: Vec<Step>,
     /// Expected and found type, such as "expected a number, found a list".
-    pub reason: String,
+    pub(crate) reason: String,
     /// Name of the missing attribute, if the part is an object without a required attribute.
-    pub missing: Option<String>,
+    pub(crate) missing: Option<String>,
 }
 
 /// Step from a value to one of its parts.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Step {
+pub(crate) enum Step {
     /// Element with this index.
     Index(usize),
     /// Attribute or map element with this name.
@@ -33,7 +33,7 @@ impl Misfit {
     }
 
     /// Returns the path to the part as written in an expression, such as `[0].port`.
-    pub fn steps(&self) -> String {
+    pub(crate) fn steps(&self) -> String {
         let keys: Vec<PathKey> = self.path.iter().map(Step::to_key).collect();
         PathKey::format_path(&keys)
     }
@@ -64,7 +64,7 @@ impl Step {
 impl Type {
     /// Converts `value` to this type, or returns a mismatch for each part that cannot be converted.
     /// `null` matches every type.
-    pub fn fit(&self, value: Value) -> Result<Value, Vec<Misfit>> {
+    pub(crate) fn fit(&self, value: Value) -> Result<Value, Vec<Misfit>> {
         let needs_no_conversion = matches!(
             (self, &value),
             (Self::Any, _)

@@ -1,7 +1,7 @@
 //! Types of attributes in a schema, and parsing and formatting of type expressions. [`fit`]
 //! converts values to types.
 
-pub mod fit;
+pub(crate) mod fit;
 #[cfg(test)]
 mod tests;
 
@@ -14,7 +14,7 @@ use std::fmt;
 
 /// Type of an attribute value.
 #[derive(Clone, PartialEq, Eq, Default, Debug)]
-pub enum Type {
+pub(crate) enum Type {
     /// Any value.
     #[default]
     Any,
@@ -38,13 +38,13 @@ pub enum Type {
 
 /// Attribute of an object type.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Field {
+pub(crate) struct Field {
     /// Name of the attribute.
-    pub name: String,
+    pub(crate) name: String,
     /// Type of the attribute.
-    pub of: Type,
+    pub(crate) of: Type,
     /// Whether the attribute is optional.
-    pub optional: bool,
+    pub(crate) optional: bool,
 }
 
 impl Field {
@@ -56,7 +56,7 @@ impl Field {
 impl Type {
     /// Returns the type that `expr` represents, or a diagnostic whose span is relative to the
     /// parsed text.
-    pub fn read(expr: &Expression) -> Result<Self, Box<Diagnostic>> {
+    pub(crate) fn read(expr: &Expression) -> Result<Self, Box<Diagnostic>> {
         if let Expression::Parenthesis(inner) = expr {
             return Self::read(inner.inner());
         }
@@ -85,7 +85,7 @@ impl Type {
     }
 
     /// Returns the type as a noun phrase for messages.
-    pub const fn noun(&self) -> &'static str {
+    pub(crate) const fn noun(&self) -> &'static str {
         match self {
             Self::Any => "a value",
             Self::String => "a string",

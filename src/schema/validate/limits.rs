@@ -265,7 +265,7 @@ fn evaluate_condition(validation: &Validation, value: &Value) -> Constant {
 
     let error = problems.into_iter().find(|problem| problem.certainty > Certainty::Possible);
     if let Some(error) = error {
-        let reason = error.diagnostic.into_text().message;
+        let reason = error.diagnostic.message;
         return Constant::Error(EvalError { reason, span: None });
     }
     result.to_value().map_or(exact_result, Constant::Known)

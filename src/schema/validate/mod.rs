@@ -30,7 +30,6 @@ use super::built_in::{BodyCallback, VisitedBody};
 use super::match_body::{self, BodyContents};
 use super::{Block as BlockSchema, BodyId, Schema};
 use crate::diagnostic::Diagnostic;
-use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::omission::{OmissionKind, Omissions, UncheckedValues};
 use crate::diagnostic::refusal::{OrRefusal, Refusal};
 use crate::messages::nesting_too_deep;
@@ -46,38 +45,17 @@ use std::rc::Rc;
 const MAX_DEPTH: usize = 200;
 
 /// Top-level attributes with information about schemas. They are allowed in every file.
-pub const OWN_ATTRIBUTES: [&str; 3] = ["__schema", "__id", "__schema_sha256"];
+pub(crate) const OWN_ATTRIBUTES: [&str; 3] = ["__schema", "__id", "__schema_sha256"];
 
-/// Result of checking a document.
+/// The result of checking a document.
 #[derive(Default, Debug)]
-pub struct Checked {
-    /// Diagnostics, in the order in which bodies are checked.
-    pub diagnostics: Vec<Diagnostic>,
-    /// Spans of sensitive values, in order.
-    pub sensitive: Vec<Span>,
-    /// Whether a schema is set for the document.
-    pub has_schema: bool,
-}
-
-/// The result of a check as the engine keeps it. [`Checked`] is its public view.
-#[derive(Default)]
-pub(crate) struct SchemaReport {
-    pub(crate) diagnostics: Vec<FullDiagnostic>,
+pub(crate) struct Checked {
+    /// The diagnostics, in the order in which bodies are checked.
+    pub(crate) diagnostics: Vec<Diagnostic>,
+    /// The spans of sensitive values, in order.
     pub(crate) sensitive: Vec<Span>,
+    /// Whether a schema is set for the document.
     pub(crate) has_schema: bool,
-}
-
-impl SchemaReport {
-    pub(super) fn into_public(self) -> Checked {
-        let Self { diagnostics, sensitive, has_schema } = self;
-        let diagnostics = diagnostics.into_iter().map(FullDiagnostic::into_text).collect();
-        Checked { diagnostics, sensitive, has_schema }
-    }
-}
-
-/// Checks `document` against the body `root` of `schema`.
-pub fn check_document(document: Document<'_>, schema: &Schema, root: BodyId) -> Checked {
-    check_with_omissions(document, schema, root, &mut Omissions::default()).into_public()
 }
 
 /// Checks a schema document against the body `root` of the schema `language`.
@@ -87,16 +65,15 @@ pub(super) fn check_schema_document(
     root: BodyId,
 ) -> Checked {
     check_in_role(document, language, root, SchemaRole::SchemaLanguage, &mut Omissions::default())
-        .into_public()
 }
 
-/// Like [`check_document`], and records the attributes whose rules could not be applied.
-pub(super) fn check_with_omissions(
+/// Checks `document` against the body `root` of `schema`, and records the attributes whose rules could not be applied.
+pub(crate) fn check_document(
     document: Document<'_>,
     schema: &Schema,
     root: BodyId,
     omissions: &mut Omissions,
-) -> SchemaReport {
+) -> Checked {
     check_in_role(document, schema, root, SchemaRole::User, omissions)
 }
 
@@ -106,7 +83,7 @@ fn check_in_role<'t, 's>(
     root: BodyId,
     role: SchemaRole<'t, 's>,
     omissions: &mut Omissions,
-) -> SchemaReport {
+) -> Checked {
     let mut validator = SchemaValidator::new(document, schema, role);
     let diagnostics =
         validator.check_body(document.root(), root, BodyPosition::top_level(document));
@@ -116,7 +93,7 @@ fn check_in_role<'t, 's>(
     }
 
     let with_refusal = |diagnostic: Diagnostic| {
-        let mut diagnostic = FullDiagnostic::from(diagnostic);
+        let mut diagnostic = diagnostic;
         if let Some(refusal) = validator.refusals.get(&(diagnostic.lint, diagnostic.span)) {
             diagnostic.refuse_fix(refusal.clone());
         }
@@ -128,7 +105,7 @@ fn check_in_role<'t, 's>(
     sensitive.sort_unstable();
     sensitive.dedup();
 
-    SchemaReport { diagnostics, sensitive, has_schema: true }
+    Checked { diagnostics, sensitive, has_schema: true }
 }
 
 /// Checks a whole document against the body `root` of a built-in schema, and calls `callback` for

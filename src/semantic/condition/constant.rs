@@ -7,7 +7,7 @@ use super::verdict::{is_length, verdict};
 ///
 /// `x && false` is false even if `x` is unknown. `x == x` is not constant, because it is unknown if
 /// `x` is unknown.
-pub fn constant(expr: &Expr) -> Option<bool> {
+pub(crate) fn constant(expr: &Expr) -> Option<bool> {
     let expr = expr.bare();
     match &expr.kind {
         Kind::Bool(value) => Some(*value),

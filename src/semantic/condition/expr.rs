@@ -8,16 +8,16 @@ use std::cmp::Ordering;
 /// Expression with its span in the file. Inside a JSON string, the span is that of the escaped
 /// source.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Expr<'t> {
+pub(crate) struct Expr<'t> {
     /// Span in the file.
-    pub span: Span,
+    pub(crate) span: Span,
     /// Kind of the node.
-    pub kind: Kind<'t>,
+    pub(crate) kind: Kind<'t>,
 }
 
 /// Kind of an expression.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Kind<'t> {
+pub(crate) enum Kind<'t> {
     /// String without interpolation, with its escapes resolved.
     String(Cow<'t, str>),
     /// `true` or `false`.
@@ -42,20 +42,20 @@ pub enum Kind<'t> {
 
 /// Binary operation.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Binary<'t> {
+pub(crate) struct Binary<'t> {
     /// The operator.
-    pub operator: Operator,
+    pub(crate) operator: Operator,
     /// Span of the operator.
-    pub operator_span: Span,
+    pub(crate) operator_span: Span,
     /// Left operand.
-    pub left: Expr<'t>,
+    pub(crate) left: Expr<'t>,
     /// Right operand.
-    pub right: Expr<'t>,
+    pub(crate) right: Expr<'t>,
 }
 
 /// Binary operator that Rootform supports.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub enum Operator {
+pub(crate) enum Operator {
     /// `||`
     Or,
     /// `&&`
@@ -76,25 +76,25 @@ pub enum Operator {
 
 /// Traversal: a name followed by attributes and indexes.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Traversal<'t> {
+pub(crate) struct Traversal<'t> {
     /// First name.
-    pub root: Name<'t>,
+    pub(crate) root: Name<'t>,
     /// Steps after the first name.
-    pub steps: Vec<Step<'t>>,
+    pub(crate) steps: Vec<Step<'t>>,
 }
 
 /// Step of a traversal.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Step<'t> {
+pub(crate) struct Step<'t> {
     /// Span with the dot or the brackets.
-    pub span: Span,
+    pub(crate) span: Span,
     /// Kind of the step.
-    pub kind: StepKind<'t>,
+    pub(crate) kind: StepKind<'t>,
 }
 
 /// Kind of a step.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum StepKind<'t> {
+pub(crate) enum StepKind<'t> {
     /// `.name`
     Attribute(Name<'t>),
     /// `[0]`
@@ -105,13 +105,13 @@ pub enum StepKind<'t> {
 
 /// Function call.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Call<'t> {
+pub(crate) struct Call<'t> {
     /// Name of the function, with its namespaces.
-    pub name: Name<'t>,
+    pub(crate) name: Name<'t>,
     /// The arguments.
-    pub arguments: Vec<Expr<'t>>,
+    pub(crate) arguments: Vec<Expr<'t>>,
     /// The `...` after the last argument.
-    pub expanded: Option<Span>,
+    pub(crate) expanded: Option<Span>,
 }
 
 impl Step<'_> {
@@ -137,7 +137,7 @@ impl Step<'_> {
 
 impl Operator {
     /// Returns the operator as written in source.
-    pub const fn as_str(self) -> &'static str {
+    pub(crate) const fn as_str(self) -> &'static str {
         match self {
             Self::Or => "||",
             Self::And => "&&",
@@ -151,18 +151,18 @@ impl Operator {
     }
 
     /// Checks whether this is a logical operator: `&&` or `||`.
-    pub const fn is_logical(self) -> bool {
+    pub(crate) const fn is_logical(self) -> bool {
         matches!(self, Self::Or | Self::And)
     }
 
     /// Checks whether this is an ordering comparison: `<`, `<=`, `>` or `>=`.
-    pub const fn is_ordering(self) -> bool {
+    pub(crate) const fn is_ordering(self) -> bool {
         matches!(self, Self::Less | Self::LessEqual | Self::Greater | Self::GreaterEqual)
     }
 
     /// Returns the result of the comparison for two operands in this order, or `None` for a logical
     /// operator.
-    pub const fn holds(self, order: Ordering) -> Option<bool> {
+    pub(crate) const fn holds(self, order: Ordering) -> Option<bool> {
         Some(match self {
             Self::Equal => order.is_eq(),
             Self::NotEqual => order.is_ne(),
@@ -176,7 +176,7 @@ impl Operator {
 
     /// Returns the operator that gives the same result with swapped operands.
     #[must_use]
-    pub const fn mirrored(self) -> Self {
+    pub(crate) const fn mirrored(self) -> Self {
         match self {
             Self::Less => Self::Greater,
             Self::LessEqual => Self::GreaterEqual,
@@ -189,7 +189,7 @@ impl Operator {
 
 impl<'t> Expr<'t> {
     /// Returns the expression without surrounding parentheses and wrappers.
-    pub fn bare(&self) -> &Self {
+    pub(crate) fn bare(&self) -> &Self {
         let mut expr = self;
         while let Kind::Paren(inner) | Kind::Wrapper(inner) = &expr.kind {
             expr = inner;
@@ -198,7 +198,7 @@ impl<'t> Expr<'t> {
     }
 
     /// Returns the expression without surrounding parentheses.
-    pub fn inside_parentheses(&self) -> &Self {
+    pub(crate) fn inside_parentheses(&self) -> &Self {
         let mut expr = self;
         while let Kind::Paren(inner) = &expr.kind {
             expr = inner;
@@ -208,19 +208,11 @@ impl<'t> Expr<'t> {
 
     /// Returns the expression without surrounding wrappers and the parentheses outside of them.
     /// Parentheses inside the innermost wrapper are kept.
-    pub fn unwrapped(&self) -> &Self {
+    pub(crate) fn unwrapped(&self) -> &Self {
         let mut expr = self;
         while let Kind::Wrapper(inner) = &expr.inside_parentheses().kind {
             expr = inner;
         }
         expr
-    }
-
-    /// Returns the traversal if this is one, ignoring wrappers.
-    pub fn as_traversal(&self) -> Option<&Traversal<'t>> {
-        match &self.unwrapped().kind {
-            Kind::Traversal(traversal) => Some(traversal),
-            _ => None,
-        }
     }
 }

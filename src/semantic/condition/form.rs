@@ -4,7 +4,7 @@ use crate::syntax::template::WrapperFault;
 
 /// Unsupported form of an expression.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Form {
+pub(crate) enum Form {
     /// `+`, `-`, `*`, `/` or `%` between two operands.
     Arithmetic,
     /// `-x`
@@ -47,7 +47,7 @@ pub enum Form {
 
 impl Form {
     /// Checks whether this is a traversal with one unsupported part.
-    pub const fn is_in_path(self) -> bool {
+    pub(crate) const fn is_in_path(self) -> bool {
         matches!(
             self,
             Self::For

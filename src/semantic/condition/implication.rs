@@ -5,7 +5,7 @@ use super::junction::direct_operands;
 use super::{same, verdict};
 
 /// Checks whether `b` is true whenever `a` is true. Returns `false` if that is not certain.
-pub fn implies(a: &Expr, b: &Expr) -> bool {
+pub(crate) fn implies(a: &Expr, b: &Expr) -> bool {
     let a = a.bare();
     let b = b.bare();
     if is_special_case(a, b) {

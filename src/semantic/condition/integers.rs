@@ -4,7 +4,7 @@ use super::expr::Operator;
 
 /// Set of integers.
 #[derive(Clone, PartialEq, Eq, Default, Debug)]
-pub struct Integers {
+pub(crate) struct Integers {
     /// Inclusive bounds of each interval, in ascending order. Adjacent intervals are merged, so
     /// that equal sets have equal representations.
     intervals: Vec<(i64, i64)>,
@@ -13,13 +13,13 @@ pub struct Integers {
 impl Integers {
     /// Returns the integers from `first` to `last`, both included. The set is empty if `first` is
     /// greater than `last`.
-    pub fn interval(first: i64, last: i64) -> Self {
+    pub(crate) fn interval(first: i64, last: i64) -> Self {
         Self { intervals: if first <= last { vec![(first, last)] } else { Vec::new() } }
     }
 
     /// Returns the integers `x >= floor` for which `x operator number` is true. The set is empty
     /// for logical operators.
-    pub fn satisfying(operator: Operator, number: i64, floor: i64) -> Self {
+    pub(crate) fn satisfying(operator: Operator, number: i64, floor: i64) -> Self {
         match operator {
             Operator::Equal => Self::interval(number.max(floor), number),
             Operator::NotEqual => {
@@ -37,7 +37,7 @@ impl Integers {
     }
 
     /// Checks whether the set is empty.
-    pub fn is_empty(&self) -> bool {
+    pub(crate) fn is_empty(&self) -> bool {
         self.intervals.is_empty()
     }
 
@@ -50,7 +50,7 @@ impl Integers {
 
     /// Returns the intersection of both sets.
     #[must_use]
-    pub fn intersection(&self, other: &Self) -> Self {
+    pub(crate) fn intersection(&self, other: &Self) -> Self {
         let mut intervals = Vec::new();
         let mut left = self.intervals.iter().peekable();
         let mut right = other.intervals.iter().peekable();
@@ -76,7 +76,7 @@ impl Integers {
 
     /// Returns the union of both sets.
     #[must_use]
-    pub fn union(&self, other: &Self) -> Self {
+    pub(crate) fn union(&self, other: &Self) -> Self {
         let mut sorted = [self.intervals.as_slice(), &other.intervals].concat();
         sorted.sort_unstable();
 
@@ -93,7 +93,7 @@ impl Integers {
 
     /// Returns the integers that are in this set but not in `other`.
     #[must_use]
-    pub fn without(&self, other: &Self) -> Self {
+    pub(crate) fn without(&self, other: &Self) -> Self {
         self.intersection(&other.complement())
     }
 

@@ -5,11 +5,11 @@ use crate::span::Span;
 
 /// Operand that can be removed from its expression.
 #[derive(Clone, Copy, Debug)]
-pub struct Part<'e, 't> {
+pub(crate) struct Part<'e, 't> {
     /// Operand with its parentheses.
-    pub expr: &'e Expr<'t>,
+    pub(crate) expr: &'e Expr<'t>,
     /// Span to remove: the operand and the operator next to it.
-    pub removal: Span,
+    pub(crate) removal: Span,
 }
 
 /// Operand of a chain of `&&` or `||`.

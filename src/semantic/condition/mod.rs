@@ -36,21 +36,21 @@ mod values;
 mod verdict;
 
 pub(crate) use causes::{ConstantCause, has_leading_zero, has_more_than_its_value};
-pub use constant::constant;
+pub(crate) use constant::constant;
 pub(crate) use hcl::{
     LOGICAL_OPERATORS, OPERATORS, exact_span, is_boolean, visit_conditions, visit_observations,
 };
-pub use implication::implies;
+pub(crate) use implication::implies;
 pub(crate) use independent::is_independent;
-pub use integers::Integers;
-pub use junction::Part;
+pub(crate) use integers::Integers;
+pub(crate) use junction::Part;
 pub(crate) use lower::{is_null_test, lower};
 pub(crate) use null_guards::review_except_null_guards;
-pub use observation::{Observation, Term};
+pub(crate) use observation::{Observation, Term};
 pub(crate) use overlap::Cases;
-pub use review::review;
-pub use same::{same, spelling};
-pub use text::quote;
+pub(crate) use review::review;
+pub(crate) use same::{same, spelling};
+pub(crate) use text::quote;
 pub(crate) use text::{ConditionText, UNQUOTE_REFERENCE, may_spell_reference};
-pub use values::{Booleans, Strings, Values};
-pub use verdict::{Subject, Verdict, verdict};
+pub(crate) use values::{Booleans, Strings, Values};
+pub(crate) use verdict::{Subject, verdict};

@@ -5,7 +5,7 @@ use super::junction::Part;
 
 /// Problem in a condition. Each problem is reported once.
 #[derive(Clone, Debug)]
-pub enum Observation<'e, 't> {
+pub(crate) enum Observation<'e, 't> {
     /// Condition, or part of one, that has the same value for all evidence, such as `1 < 2`.
     Constant {
         /// The part.
@@ -61,9 +61,9 @@ pub enum Observation<'e, 't> {
 
 /// Part of a condition, or its negation.
 #[derive(Clone, Copy, Debug)]
-pub struct Term<'e, 't> {
+pub(crate) struct Term<'e, 't> {
     /// The part.
-    pub expr: &'e Expr<'t>,
+    pub(crate) expr: &'e Expr<'t>,
     /// Whether the condition contains the negation of the part.
-    pub negated: bool,
+    pub(crate) negated: bool,
 }

@@ -21,7 +21,7 @@ use super::{constant, same};
 ///
 /// Implied and repeated operands can be removed without changing the result for any evidence, known
 /// or unknown.
-pub fn review<'e, 't>(expr: &'e Expr<'t>) -> Vec<Observation<'e, 't>> {
+pub(crate) fn review<'e, 't>(expr: &'e Expr<'t>) -> Vec<Observation<'e, 't>> {
     let mut checker = ConditionChecker { observations: Vec::new() };
     checker.check_without_scope(expr, None);
     checker.observations

@@ -8,7 +8,7 @@ use crate::syntax::escape::in_quotes;
 /// Checks whether `a` and `b` are the same expression, ignoring whitespace, comments, parentheses
 /// and the notation of literals. Unsupported forms are never equal, because their content is not
 /// kept.
-pub fn same(a: &Expr, b: &Expr) -> bool {
+pub(crate) fn same(a: &Expr, b: &Expr) -> bool {
     match (&a.bare().kind, &b.bare().kind) {
         (Kind::String(a), Kind::String(b)) => a == b,
         (Kind::Bool(a), Kind::Bool(b)) => a == b,
@@ -54,7 +54,7 @@ fn same_step(a: &Step, b: &Step) -> bool {
 /// Conditions have the same canonical form if they differ only in layout, parentheses, the notation
 /// of literals, the order of the operands of `&&` or `||`, and the order of the operands of
 /// comparisons.
-pub fn spelling(expr: &Expr) -> Option<String> {
+pub(crate) fn spelling(expr: &Expr) -> Option<String> {
     canonical_form(expr).ok()
 }
 

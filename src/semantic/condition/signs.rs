@@ -8,7 +8,7 @@ use crate::span::Span;
 
 /// Parent of an expression.
 #[derive(Clone, Copy)]
-pub enum Parent<'e, 't> {
+pub(crate) enum Parent<'e, 't> {
     /// The expression has no parent.
     None,
     /// Parentheses with this span.
@@ -22,7 +22,7 @@ pub enum Parent<'e, 't> {
 }
 
 /// Calls `visit` for `expr` and all its subexpressions, parents first.
-pub fn walk<'e, 't>(
+pub(crate) fn walk<'e, 't>(
     expr: &'e Expr<'t>,
     parent: Parent<'e, 't>,
     visit: &mut impl FnMut(&'e Expr<'t>, Parent<'e, 't>),
@@ -53,7 +53,7 @@ pub fn walk<'e, 't>(
 const ESCAPE_LENGTH: usize = 6;
 
 /// Returns the span of the first character of the expression at `span` and the whitespace after it.
-pub fn first_sign(text: &str, span: Span) -> Span {
+pub(crate) fn first_sign(text: &str, span: Span) -> Span {
     let start = span.start as usize;
     let is_escaped = text.get(start..).unwrap_or_default().starts_with('\\');
     let sign_end = start + if is_escaped { ESCAPE_LENGTH } else { 1 };
@@ -65,7 +65,7 @@ pub fn first_sign(text: &str, span: Span) -> Span {
 
 /// Returns the span of the last character of the expression at `span` and the whitespace before it,
 /// except for the indentation of a line.
-pub fn last_sign(text: &str, span: Span) -> Span {
+pub(crate) fn last_sign(text: &str, span: Span) -> Span {
     let end = span.end as usize;
     let is_escaped = !text.get(..end).unwrap_or_default().ends_with(')');
     let sign_start = end.saturating_sub(if is_escaped { ESCAPE_LENGTH } else { 1 });
@@ -77,13 +77,13 @@ pub fn last_sign(text: &str, span: Span) -> Span {
 }
 
 /// Returns the edits that remove the parentheses at `span` and the whitespace inside them.
-pub fn without_parentheses(text: &str, span: Span) -> [Edit; 2] {
+pub(crate) fn without_parentheses(text: &str, span: Span) -> [Edit; 2] {
     [Edit::delete(first_sign(text, span)), Edit::delete(last_sign(text, span))]
 }
 
 /// Returns the spans of the parentheses around `expr`, outermost first, and the expression inside
 /// them.
-pub fn parentheses<'e, 't>(expr: &'e Expr<'t>) -> (Vec<Span>, &'e Expr<'t>) {
+pub(crate) fn parentheses<'e, 't>(expr: &'e Expr<'t>) -> (Vec<Span>, &'e Expr<'t>) {
     let mut spans = Vec::new();
     let mut inner = expr;
     while let Kind::Paren(next) = &inner.kind {
@@ -96,6 +96,6 @@ pub fn parentheses<'e, 't>(expr: &'e Expr<'t>) -> (Vec<Span>, &'e Expr<'t>) {
 /// Checks whether `span` contains line breaks. In native syntax, parentheses may be needed to
 /// continue an expression on the next line. In JSON they are not, because expressions are inside
 /// `${…}`.
-pub fn spans_lines(text: &str, span: Span) -> bool {
+pub(crate) fn spans_lines(text: &str, span: Span) -> bool {
     text.get(span.range()).is_some_and(|text| text.contains('\n'))
 }

@@ -84,7 +84,7 @@ impl<'t> ConditionText<'t> {
 
 /// Returns the source at `span` for a message: on one line, shortened, and without the escapes of a
 /// JSON string.
-pub fn quote(document: Document<'_>, span: Span) -> String {
+pub(crate) fn quote(document: Document<'_>, span: Span) -> String {
     shorten(&unescaped_source(document, span))
 }
 

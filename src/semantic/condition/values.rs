@@ -4,18 +4,18 @@ use super::Integers;
 
 /// Set of integers, strings and Booleans.
 #[derive(Clone, PartialEq, Eq, Default, Debug)]
-pub struct Values<'e> {
+pub(crate) struct Values<'e> {
     /// Integers in the set.
-    pub integers: Integers,
+    pub(crate) integers: Integers,
     /// Strings in the set.
-    pub strings: Strings<'e>,
+    pub(crate) strings: Strings<'e>,
     /// Booleans in the set.
-    pub booleans: Booleans,
+    pub(crate) booleans: Booleans,
 }
 
 /// Finite set of strings, or the complement of one.
 #[derive(Clone, PartialEq, Eq, Default, Debug)]
-pub struct Strings<'e> {
+pub(crate) struct Strings<'e> {
     /// Listed strings, sorted and without duplicates.
     listed: Vec<&'e str>,
     /// Whether the set contains all strings except the listed strings.
@@ -24,43 +24,43 @@ pub struct Strings<'e> {
 
 /// Set of Booleans.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
-pub struct Booleans {
+pub(crate) struct Booleans {
     /// Whether the set contains `true`.
-    pub yes: bool,
+    pub(crate) yes: bool,
     /// Whether the set contains `false`.
-    pub no: bool,
+    pub(crate) no: bool,
 }
 
 impl<'e> Strings<'e> {
     /// Returns the set that contains only `string`.
-    pub fn only(string: &'e str) -> Self {
+    pub(crate) fn only(string: &'e str) -> Self {
         Self { listed: vec![string], is_complement: false }
     }
 
     /// Returns the set of all strings except `string`.
-    pub fn all_but(string: &'e str) -> Self {
+    pub(crate) fn all_but(string: &'e str) -> Self {
         Self { listed: vec![string], is_complement: true }
     }
 
     /// Checks whether the set is empty.
-    pub fn is_empty(&self) -> bool {
+    pub(crate) fn is_empty(&self) -> bool {
         !self.is_complement && self.listed.is_empty()
     }
 
     /// Checks whether the set contains `string`.
-    pub fn contains(&self, string: &str) -> bool {
+    pub(crate) fn contains(&self, string: &str) -> bool {
         self.listed.binary_search(&string).is_ok() != self.is_complement
     }
 
     /// Returns the intersection of both sets.
     #[must_use]
-    pub fn intersection(&self, other: &Self) -> Self {
+    pub(crate) fn intersection(&self, other: &Self) -> Self {
         self.combine(other, |in_self, in_other| in_self && in_other)
     }
 
     /// Returns the union of both sets.
     #[must_use]
-    pub fn union(&self, other: &Self) -> Self {
+    pub(crate) fn union(&self, other: &Self) -> Self {
         self.combine(other, |in_self, in_other| in_self || in_other)
     }
 
@@ -83,35 +83,35 @@ impl<'e> Strings<'e> {
 
 impl Booleans {
     /// Returns the set that contains only `value`.
-    pub const fn only(value: bool) -> Self {
+    pub(crate) const fn only(value: bool) -> Self {
         Self { yes: value, no: !value }
     }
 }
 
 impl<'e> Values<'e> {
     /// Returns a set that contains only integers.
-    pub fn integers(integers: Integers) -> Self {
+    pub(crate) fn integers(integers: Integers) -> Self {
         Self { integers, ..Self::default() }
     }
 
     /// Returns a set that contains only strings.
-    pub fn strings(strings: Strings<'e>) -> Self {
+    pub(crate) fn strings(strings: Strings<'e>) -> Self {
         Self { strings, ..Self::default() }
     }
 
     /// Returns the set that contains only the Boolean `value`.
-    pub fn boolean(value: bool) -> Self {
+    pub(crate) fn boolean(value: bool) -> Self {
         Self { booleans: Booleans::only(value), ..Self::default() }
     }
 
     /// Checks whether the set is empty.
-    pub fn is_empty(&self) -> bool {
+    pub(crate) fn is_empty(&self) -> bool {
         self.integers.is_empty() && self.strings.is_empty() && self.booleans == Booleans::default()
     }
 
     /// Returns the intersection of both sets.
     #[must_use]
-    pub fn intersection(&self, other: &Self) -> Self {
+    pub(crate) fn intersection(&self, other: &Self) -> Self {
         Self {
             integers: self.integers.intersection(&other.integers),
             strings: self.strings.intersection(&other.strings),
@@ -124,7 +124,7 @@ impl<'e> Values<'e> {
 
     /// Returns the union of both sets.
     #[must_use]
-    pub fn union(&self, other: &Self) -> Self {
+    pub(crate) fn union(&self, other: &Self) -> Self {
         Self {
             integers: self.integers.union(&other.integers),
             strings: self.strings.union(&other.strings),
@@ -136,7 +136,7 @@ impl<'e> Values<'e> {
     }
 
     /// Checks whether the set is a subset of `other`.
-    pub fn is_within(&self, other: &Self) -> bool {
+    pub(crate) fn is_within(&self, other: &Self) -> bool {
         self.intersection(other) == *self
     }
 }

@@ -6,7 +6,7 @@ use std::mem;
 
 /// Returns the subject and the verdict of `expr`, or `None` if it has several subjects or a
 /// constant part.
-pub fn verdict<'e, 't>(expr: &'e Expr<'t>) -> Option<(Subject<'e, 't>, Verdict<'e>)> {
+pub(crate) fn verdict<'e, 't>(expr: &'e Expr<'t>) -> Option<(Subject<'e, 't>, Verdict<'e>)> {
     let expr = expr.bare();
     match &expr.kind {
         Kind::Not(inner) => verdict(inner).map(|(subject, verdict)| (subject, verdict.negated())),
@@ -24,7 +24,7 @@ pub fn verdict<'e, 't>(expr: &'e Expr<'t>) -> Option<(Subject<'e, 't>, Verdict<'
 
 /// Subject of a condition.
 #[derive(Clone, Copy, Debug)]
-pub enum Subject<'e, 't> {
+pub(crate) enum Subject<'e, 't> {
     /// Traversal, call, or other expression with a value.
     Value(&'e Expr<'t>),
     /// Order or equality of two expressions whose values are not known. The expressions are sorted,
@@ -34,7 +34,7 @@ pub enum Subject<'e, 't> {
 
 impl Subject<'_, '_> {
     /// Checks whether both subjects are the same.
-    pub fn is(&self, other: &Subject) -> bool {
+    pub(crate) fn is(&self, other: &Subject) -> bool {
         match (self, other) {
             // `exists(q)` and `length(q)` are both about the facts that `q` finds.
             (Self::Value(a), Subject::Value(b)) => match (query_of(a), query_of(b)) {
@@ -58,29 +58,29 @@ impl Subject<'_, '_> {
 ///
 /// The condition is unknown for all other values, and if the value is unknown.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Verdict<'e> {
+pub(crate) struct Verdict<'e> {
     /// Values for which the condition is true.
-    pub holds: Values<'e>,
+    pub(crate) holds: Values<'e>,
     /// Values for which the condition is false.
-    pub fails: Values<'e>,
+    pub(crate) fails: Values<'e>,
 }
 
 impl<'e> Verdict<'e> {
     /// Returns the verdict of the negated condition.
     #[must_use]
-    pub fn negated(mut self) -> Self {
+    pub(crate) fn negated(mut self) -> Self {
         mem::swap(&mut self.holds, &mut self.fails);
         self
     }
 
     /// Returns the verdict of both conditions joined by `&&`.
     #[must_use]
-    pub fn and(&self, other: &Self) -> Self {
+    pub(crate) fn and(&self, other: &Self) -> Self {
         Self { holds: self.holds.intersection(&other.holds), fails: self.fails.union(&other.fails) }
     }
 
     /// Checks whether the condition is never true.
-    pub fn never_holds(&self) -> bool {
+    pub(crate) fn never_holds(&self) -> bool {
         self.holds.is_empty()
     }
 
@@ -91,17 +91,17 @@ impl<'e> Verdict<'e> {
 
     /// Checks whether the condition is true for all values in `known`, the values for which at
     /// least one of its comparisons is known.
-    pub fn always_holds(&self, known: &Values) -> bool {
+    pub(crate) fn always_holds(&self, known: &Values) -> bool {
         self.never_fails() && self.holds == *known
     }
 
     /// Checks whether `self && other` is equivalent to `self`, also for unknown values.
-    pub fn implies(&self, other: &Self) -> bool {
+    pub(crate) fn implies(&self, other: &Self) -> bool {
         self.holds.is_within(&other.holds) && other.fails.is_within(&self.fails)
     }
 
     /// Returns the values for which the condition is true or false.
-    pub fn known(&self) -> Values<'e> {
+    pub(crate) fn known(&self) -> Values<'e> {
         self.holds.union(&self.fails)
     }
 

@@ -9,7 +9,7 @@ use std::collections::BTreeMap;
 use unicode_normalization::UnicodeNormalization;
 
 /// Reason why a value cannot be converted, such as "expected a number, found a list".
-pub type Unfit = String;
+pub(crate) type Unfit = String;
 
 /// Returns a string value with `text` in Unicode normal form C.
 pub(super) fn string(text: &str) -> Value {
@@ -20,7 +20,7 @@ impl Value {
     /// Converts the value to a string. Numbers are formatted with the fewest digits that keep their
     /// value and without an exponent. `null` becomes a null string. Fails for lists and objects,
     /// and for numbers with more than about 20,000 digits.
-    pub fn to_string_value(self) -> Result<Self, Unfit> {
+    pub(crate) fn to_string_value(self) -> Result<Self, Unfit> {
         match self {
             Self::String(_) => Ok(self),
             Self::Null(_) => Ok(Self::Null(Type::String)),
@@ -35,7 +35,7 @@ impl Value {
 
     /// Converts the value to a number. Strings are parsed with [`Number::parse`], and `null`
     /// becomes a null number. Fails for all other values.
-    pub fn to_number(self) -> Result<Self, Unfit> {
+    pub(crate) fn to_number(self) -> Result<Self, Unfit> {
         match self {
             Self::Number(_) => Ok(self),
             Self::Null(_) => Ok(Self::Null(Type::Number)),
@@ -49,7 +49,7 @@ impl Value {
     /// Converts the value to a Boolean. The strings `true` and `1` become `true`, `false` and `0`
     /// become `false`, and `null` becomes a null Boolean. Fails for all other values, including
     /// numbers.
-    pub fn to_bool(self) -> Result<Self, Unfit> {
+    pub(crate) fn to_bool(self) -> Result<Self, Unfit> {
         match self {
             Self::Bool(_) => Ok(self),
             Self::Null(_) => Ok(Self::Null(Type::Bool)),
@@ -65,7 +65,7 @@ impl Value {
     /// Converts the value to the type `target`. Tuples can be converted to lists, objects to maps,
     /// and `null` to a null of any type. A [`Type::Dynamic`] inside `target` accepts any type, but
     /// all elements of a list or map must have the same one.
-    pub fn convert(self, target: &Type) -> Result<Self, Unfit> {
+    pub(crate) fn convert(self, target: &Type) -> Result<Self, Unfit> {
         match (self, target) {
             (value, Type::Dynamic) => Ok(value),
             (Self::Null(_), _) => Ok(Self::Null(target.clone())),

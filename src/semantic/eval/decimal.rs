@@ -25,7 +25,7 @@ impl Number {
     /// Parses a decimal number: an optional sign, digits with an optional decimal point, and an
     /// optional exponent (of ten after `e`, of two after `p`). `inf` and `Inf` are also accepted.
     /// Returns `None` for any other text, and for exponents that do not fit in 32 bits.
-    pub fn parse(text: &str) -> Option<Self> {
+    pub(crate) fn parse(text: &str) -> Option<Self> {
         let (sign, unsigned) = match text.as_bytes().first()? {
             b'-' => (Sign::Negative, &text[1..]),
             b'+' => (Sign::Positive, &text[1..]),
@@ -42,7 +42,7 @@ impl Number {
     }
 
     /// Checks whether [`text`](Self::text) can convert the number.
-    pub fn has_text(&self) -> bool {
+    pub(crate) fn has_text(&self) -> bool {
         match &self.magnitude {
             Magnitude::Finite { mantissa, exponent } => {
                 (exponent + mantissa.bits() as i64).abs() <= WRITABLE_BITS
@@ -54,7 +54,7 @@ impl Number {
     /// Returns the number as HCL formats it: without an exponent, and with the fewest digits that
     /// are parsed as the same number. Infinities are `+Inf` and `-Inf`. Returns `None` for numbers
     /// with more than about 20,000 digits.
-    pub fn text(&self) -> Option<String> {
+    pub(crate) fn text(&self) -> Option<String> {
         let Magnitude::Finite { mantissa, exponent } = &self.magnitude else {
             let infinity = if self.is_negative() { "-Inf" } else { "+Inf" };
             return Some(infinity.to_owned());

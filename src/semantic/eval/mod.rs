@@ -25,13 +25,11 @@ mod tests;
 mod unify;
 mod value;
 
-pub use convert::Unfit;
 pub(crate) use evaluate::number_literal;
-pub use number::Number;
+pub(crate) use number::Number;
 pub(crate) use spelling::as_literal;
-pub use static_string::{StaticFault, source_string, static_string};
-pub use unify::unify;
-pub use value::{Type, Value};
+pub(crate) use static_string::{StaticFault, source_string, static_string};
+pub(crate) use value::{Type, Value};
 
 use crate::span::Span;
 use evaluate::ConstantEvaluator;
@@ -40,7 +38,7 @@ use hcl_edit::expr::Expression;
 
 /// Result of the evaluation of an expression.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Constant {
+pub(crate) enum Constant {
     /// Value of a constant expression.
     Known(Value),
     /// The expression depends on a variable or a function.
@@ -51,23 +49,23 @@ pub enum Constant {
 
 /// First variable or function that was evaluated in an expression that is not constant.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct NotConstant {
+pub(crate) struct NotConstant {
     /// Name of the variable without attributes, or of the function with its namespaces (`a::b`).
-    pub name: String,
+    pub(crate) name: String,
     /// Whether this is a function.
-    pub is_function: bool,
+    pub(crate) is_function: bool,
     /// Span of the variable or the function call in the parsed text.
-    pub span: Option<Span>,
+    pub(crate) span: Option<Span>,
 }
 
 /// Evaluation error.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct EvalError {
+pub(crate) struct EvalError {
     /// Description of the error: a clause in lower case without a period, with source in
     /// backticks.
-    pub reason: String,
+    pub(crate) reason: String,
     /// Span of the error in the parsed text.
-    pub span: Option<Span>,
+    pub(crate) span: Option<Span>,
 }
 
 /// Evaluates `expr`, which was parsed from `text`.
@@ -79,12 +77,16 @@ pub struct EvalError {
 /// This function never panics. Expressions that take more than about a million steps and bytes
 /// result in an error, and so does converting a number with more than about 20,000 digits to a
 /// string.
-pub fn evaluate(expr: &Expression, text: &str) -> Constant {
+pub(crate) fn evaluate(expr: &Expression, text: &str) -> Constant {
     evaluate_with(expr, text, &[])
 }
 
 /// Like [`evaluate()`], with the given variables defined.
-pub fn evaluate_with(expr: &Expression, text: &str, variables: &[(&str, Value)]) -> Constant {
+pub(crate) fn evaluate_with(
+    expr: &Expression,
+    text: &str,
+    variables: &[(&str, Value)],
+) -> Constant {
     let mut evaluator = ConstantEvaluator::new(text);
     for (name, value) in variables {
         evaluator.bind(name, Ok(value.clone()));

@@ -19,7 +19,7 @@ pub(super) const PRECISION: u64 = 512;
 
 /// HCL number: `± mantissa * 2^exponent`, or infinity. Numbers are compared by value, so `-0 == 0`.
 #[derive(Clone, Debug)]
-pub struct Number {
+pub(crate) struct Number {
     pub(super) sign: Sign,
     pub(super) magnitude: Magnitude,
 }
@@ -127,7 +127,7 @@ impl Number {
     }
 
     /// Returns the number as an index, or `None` if it is negative, not an integer, or too large.
-    pub fn as_index(&self) -> Option<usize> {
+    pub(crate) fn as_index(&self) -> Option<usize> {
         if self.is_zero() {
             return Some(0);
         }
@@ -140,22 +140,22 @@ impl Number {
     }
 
     /// Checks whether the number is a finite integer.
-    pub fn is_whole(&self) -> bool {
+    pub(crate) fn is_whole(&self) -> bool {
         matches!(&self.magnitude, Magnitude::Finite { exponent, .. } if *exponent >= 0)
     }
 
     /// Checks whether the number is zero, of either sign.
-    pub fn is_zero(&self) -> bool {
+    pub(crate) fn is_zero(&self) -> bool {
         matches!(&self.magnitude, Magnitude::Finite { mantissa, .. } if mantissa.bits() == 0)
     }
 
     /// Checks whether the sign is negative, which is also true for a negative zero.
-    pub const fn is_negative(&self) -> bool {
+    pub(crate) const fn is_negative(&self) -> bool {
         matches!(self.sign, Sign::Negative)
     }
 
     /// Checks whether the number is infinite, of either sign.
-    pub const fn is_infinite(&self) -> bool {
+    pub(crate) const fn is_infinite(&self) -> bool {
         matches!(self.magnitude, Magnitude::Infinite)
     }
 

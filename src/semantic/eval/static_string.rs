@@ -8,7 +8,7 @@ use hcl_edit::expr::Expression;
 
 /// Reason why an expression is not a static string.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum StaticFault {
+pub(crate) enum StaticFault {
     /// Template with several parts, even if it is constant.
     SeveralParts {
         /// Span of the template in the parsed text.
@@ -29,7 +29,7 @@ pub enum StaticFault {
 
 impl StaticFault {
     /// Returns the span of the error in the parsed text.
-    pub const fn span(&self) -> Option<Span> {
+    pub(crate) const fn span(&self) -> Option<Span> {
         match self {
             Self::SeveralParts { span } | Self::NotString { span, .. } => *span,
             Self::NotConstant(reason) => reason.span,
@@ -43,7 +43,7 @@ impl StaticFault {
 /// Any expression whose value is a constant string is allowed, except a template with several
 /// parts, also in parentheses or in a `"${…}"` wrapper. Such a template is allowed as a part of
 /// another expression, for example as an operand or as the branch of a conditional.
-pub fn static_string(expr: &Expression, text: &str) -> Result<String, StaticFault> {
+pub(crate) fn static_string(expr: &Expression, text: &str) -> Result<String, StaticFault> {
     let inner = parse::unwrapped(expr);
     if has_several_parts(inner) {
         return Err(StaticFault::SeveralParts { span: span_of(inner) });
@@ -60,7 +60,7 @@ pub fn static_string(expr: &Expression, text: &str) -> Result<String, StaticFaul
 /// Returns the value of the static string with the source `source`, as [`static_string`] does.
 /// `source` must be one expression without syntax errors, and can contain line breaks. Spans in
 /// errors are relative to `source`.
-pub fn source_string(source: &str) -> Result<String, StaticFault> {
+pub(crate) fn source_string(source: &str) -> Result<String, StaticFault> {
     let Some(expr) = parse::expression(source) else {
         let reason = "unsupported heredoc or index, or more than 64 nested levels".to_owned();
         let span = Some(Span::new(0, source.len()));

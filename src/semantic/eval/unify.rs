@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 
 impl Type {
     /// Checks whether any part of the type is unknown.
-    pub fn is_open(&self) -> bool {
+    pub(crate) fn is_open(&self) -> bool {
         match self {
             Self::Dynamic => true,
             Self::Bool | Self::Number | Self::String => false,
@@ -25,7 +25,7 @@ impl Type {
 /// Strings unify with numbers and Booleans. Tuples of the same length and objects with the same
 /// keys are unified element by element, and others become a list or a map. [`Type::Dynamic`]
 /// unifies with primitive types; with all others, the result is [`Type::Dynamic`].
-pub fn unify(types: &[Type]) -> Option<Type> {
+pub(crate) fn unify(types: &[Type]) -> Option<Type> {
     let known_types: Vec<&Type> = types.iter().filter(|&input| *input != Type::Dynamic).collect();
     let Some((&first, others)) = known_types.split_first() else {
         return Some(Type::Dynamic);

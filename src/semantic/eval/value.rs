@@ -6,7 +6,7 @@ use std::fmt;
 
 /// Type of a value.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Type {
+pub(crate) enum Type {
     /// Unknown type, such as that of a literal `null`.
     Dynamic,
     /// Boolean.
@@ -61,7 +61,7 @@ impl fmt::Display for Type {
 /// `==` in Rust compares values of the same type. For the `==` operator of HCL, see
 /// [`Value::equals`].
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Value {
+pub(crate) enum Value {
     /// `null` with its type. For example, `true ? null : "a"` is a null string.
     Null(Type),
     /// Boolean.
@@ -82,7 +82,7 @@ pub enum Value {
 
 impl Value {
     /// Returns the type of the value.
-    pub fn type_of(&self) -> Type {
+    pub(crate) fn type_of(&self) -> Type {
         match self {
             Self::Null(null_type) => null_type.clone(),
             Self::Bool(_) => Type::Bool,
@@ -98,14 +98,14 @@ impl Value {
     }
 
     /// Checks whether this is `null`, of any type.
-    pub const fn is_null(&self) -> bool {
+    pub(crate) const fn is_null(&self) -> bool {
         matches!(self, Self::Null(_))
     }
 
     /// Returns the kind of the value: `null`, `bool`, `number`, `string`, `tuple`, `object`, `list`
     /// or `map`.
     #[cfg(test)]
-    pub fn kind(&self) -> &'static str {
+    pub(crate) fn kind(&self) -> &'static str {
         match self {
             Self::Null(_) => "null",
             Self::Bool(_) => "bool",
@@ -119,7 +119,7 @@ impl Value {
     }
 
     /// Returns the name of the value's kind with an article, as in "found a list".
-    pub const fn noun(&self) -> &'static str {
+    pub(crate) const fn noun(&self) -> &'static str {
         match self {
             Self::Null(_) => "`null`",
             Self::Bool(_) => "a boolean",
@@ -132,7 +132,7 @@ impl Value {
 
     /// Compares two values like the `==` operator of HCL: nulls are equal regardless of their
     /// types, and other values are equal if both their types and their values are equal.
-    pub fn equals(&self, other: &Self) -> bool {
+    pub(crate) fn equals(&self, other: &Self) -> bool {
         if self.is_null() && other.is_null() {
             return true;
         }

@@ -11,7 +11,6 @@ use super::value::Type;
 use super::value::marks::Marks;
 use super::{AnswerSettings, StepBudget};
 use crate::diagnostic::Diagnostic;
-use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::omission::UncheckedValues;
 use crate::span::Span;
 use crate::syntax::fingerprint::Fingerprint;
@@ -341,7 +340,7 @@ impl Certainty {
 /// code is evaluated, or a [mistake](Self::mistake) such as `lenght([])`.
 #[derive(Clone, Debug)]
 pub(crate) struct TypeProblem {
-    pub(crate) diagnostic: FullDiagnostic,
+    pub(crate) diagnostic: Diagnostic,
     pub(crate) certainty: Certainty,
     /// Whether it is reported even where failures are intended, as an unknown function is in `try`.
     pub(crate) is_reported_in_try: bool,
@@ -350,13 +349,13 @@ pub(crate) struct TypeProblem {
 impl TypeProblem {
     /// Returns the failure of an evaluation, which `try` catches.
     #[cold]
-    pub(crate) fn failure(certainty: Certainty, diagnostic: impl Into<FullDiagnostic>) -> Self {
+    pub(crate) fn failure(certainty: Certainty, diagnostic: Diagnostic) -> Self {
         Self { diagnostic: diagnostic.into(), certainty, is_reported_in_try: false }
     }
 
     /// Returns a mistake that the tool finds without an evaluation.
     #[cold]
-    pub(crate) fn mistake(diagnostic: impl Into<FullDiagnostic>) -> Self {
+    pub(crate) fn mistake(diagnostic: Diagnostic) -> Self {
         Self {
             diagnostic: diagnostic.into(),
             certainty: Certainty::Always,
@@ -366,7 +365,7 @@ impl TypeProblem {
 
     /// Returns the diagnostic, which is a warning unless the tool certainly fails. `is_evaluated`
     /// says whether the tool evaluates the value for all inputs.
-    pub(crate) fn into_diagnostic(self, is_evaluated: bool) -> FullDiagnostic {
+    pub(crate) fn into_diagnostic(self, is_evaluated: bool) -> Diagnostic {
         let needed = if is_evaluated { Certainty::Evaluated } else { Certainty::Always };
         if self.certainty >= needed { self.diagnostic } else { self.diagnostic.warning() }
     }

@@ -30,7 +30,7 @@ use std::path::Path;
 use std::ptr;
 
 /// All languages. If several match the name of a file, the first one applies.
-pub static ALL: [&Language; 10] = [
+pub(crate) static ALL: [&Language; 10] = [
     &rootform::ROOTFORM,
     &rootform::LEGACY,
     &terraform::TERRAFORM,
@@ -45,26 +45,26 @@ pub static ALL: [&Language; 10] = [
 
 /// An HCL-based language.
 #[derive(Debug)]
-pub struct Language {
+pub(crate) struct Language {
     /// The name in the configuration.
-    pub name: &'static str,
+    pub(crate) name: &'static str,
     /// The names of its files in native syntax. A `*` at the start matches any text.
-    pub files: &'static [&'static str],
+    pub(crate) files: &'static [&'static str],
     /// The names of its files in JSON.
-    pub json_files: &'static [&'static str],
+    pub(crate) json_files: &'static [&'static str],
     /// The canonical form of files in native syntax.
-    pub form: Form,
+    pub(crate) form: Form,
     /// Whether JSON files are formatted.
-    pub formats_json: bool,
+    pub(crate) formats_json: bool,
     /// The meaning of the blocks.
-    pub semantics: Semantics,
+    pub(crate) semantics: Semantics,
     /// Checks whether another program replaces `"${…}"` with this content before or instead of HCL.
-    pub is_placeholder: fn(&str) -> bool,
+    pub(crate) is_placeholder: fn(&str) -> bool,
 }
 
 /// The canonical form of files in native syntax. It includes the layout.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Form {
+pub(crate) enum Form {
     /// Only layout.
     Layout,
     /// The form of Rootform sources: order, literals and blank lines.
@@ -76,7 +76,7 @@ pub enum Form {
 /// The meaning of the blocks of a language. It determines which files are checked together and
 /// which schema applies.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Semantics {
+pub(crate) enum Semantics {
     /// Unknown. A schema can be set for the file, and each file is checked on its own.
     Unknown,
     /// Rootform sources, which form source roots.
@@ -93,9 +93,9 @@ pub enum Semantics {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct FileType {
     /// The language.
-    pub language: &'static Language,
+    pub(crate) language: &'static Language,
     /// Whether the file is JSON.
-    pub is_json: bool,
+    pub(crate) is_json: bool,
 }
 
 impl PartialEq for Language {
@@ -107,7 +107,7 @@ impl PartialEq for Language {
 impl Eq for Language {}
 
 /// Returns the names of all languages.
-pub fn names() -> Vec<&'static str> {
+pub(crate) fn names() -> Vec<&'static str> {
     let mut names: Vec<_> = ALL.iter().map(|language| language.name).collect();
     names.dedup();
     names
@@ -115,17 +115,18 @@ pub fn names() -> Vec<&'static str> {
 
 impl FileType {
     /// HCL without a known language.
-    pub const HCL: Self = Self { language: &hcl::HCL, is_json: false };
+    pub(crate) const HCL: Self = Self { language: &hcl::HCL, is_json: false };
     /// JSON without a known language.
-    pub const HCL_JSON: Self = Self { language: &hcl::HCL, is_json: true };
+    pub(crate) const HCL_JSON: Self = Self { language: &hcl::HCL, is_json: true };
     /// A Rootform source.
-    pub const ROOTFORM: Self = Self { language: &rootform::ROOTFORM, is_json: false };
+    pub(crate) const ROOTFORM: Self = Self { language: &rootform::ROOTFORM, is_json: false };
     /// A Rootform source in JSON.
-    pub const ROOTFORM_JSON: Self = Self { language: &rootform::ROOTFORM, is_json: true };
+    #[cfg(any(test, fuzzing))]
+    pub(crate) const ROOTFORM_JSON: Self = Self { language: &rootform::ROOTFORM, is_json: true };
     /// A Rootform source with the old extension `*.rf`, which Rootform no longer reads.
-    pub const LEGACY_ROOTFORM: Self = Self { language: &rootform::LEGACY, is_json: false };
+    pub(crate) const LEGACY_ROOTFORM: Self = Self { language: &rootform::LEGACY, is_json: false };
     /// A Terraform file.
-    pub const TERRAFORM: Self = Self { language: &terraform::TERRAFORM, is_json: false };
+    pub(crate) const TERRAFORM: Self = Self { language: &terraform::TERRAFORM, is_json: false };
 
     /// A Terragrunt configuration.
     pub(crate) const TERRAGRUNT: Self = Self { language: &terragrunt::TERRAGRUNT, is_json: false };
@@ -174,7 +175,7 @@ impl FileType {
     }
 
     /// Returns the type of the file at `path`, or `None` if no language has files with this name.
-    pub fn recognize(path: &Path) -> Option<Self> {
+    pub(crate) fn recognize(path: &Path) -> Option<Self> {
         let name = crate::source::path::file_name(path)?.as_encoded_bytes();
         let is_json = name.ends_with(b".json");
 
@@ -194,7 +195,7 @@ impl FileType {
     }
 
     /// Returns the meaning of the blocks.
-    pub fn semantics(self) -> Semantics {
+    pub(crate) fn semantics(self) -> Semantics {
         self.language.semantics
     }
 }

@@ -9,7 +9,7 @@ use std::borrow::Cow;
 
 /// Attribute or block in a document.
 #[derive(Clone, Debug)]
-pub enum Item<'t> {
+pub(crate) enum Item<'t> {
     /// Attribute.
     Attribute(Attribute<'t>),
     /// Block.
@@ -18,31 +18,31 @@ pub enum Item<'t> {
 
 /// Attribute in a document.
 #[derive(Clone, Debug)]
-pub struct Attribute<'t> {
+pub(crate) struct Attribute<'t> {
     /// Name of the attribute. In JSON, its span includes the quotes.
-    pub name: Name<'t>,
+    pub(crate) name: Name<'t>,
     /// Span from the name to the end of the value.
-    pub span: Span,
+    pub(crate) span: Span,
     /// Value of the attribute.
-    pub value: ValueRef<'t>,
+    pub(crate) value: ValueRef<'t>,
 }
 
 /// Block in a document.
 #[derive(Clone, Debug)]
-pub struct Block<'t> {
+pub(crate) struct Block<'t> {
     /// Type of the block. In JSON, its span includes the quotes.
-    pub block_type: Name<'t>,
+    pub(crate) block_type: Name<'t>,
     /// Labels of the block. Their spans include the quotes, if there are any.
-    pub labels: Vec<Name<'t>>,
+    pub(crate) labels: Vec<Name<'t>>,
     /// Span from the type to the last label. In JSON, the name of the innermost property that
     /// contains the block, or the opening brace of the body if the property contains an array of
     /// several blocks.
-    pub header: Span,
+    pub(crate) header: Span,
     /// Span of the whole block. In JSON, the innermost property that contains the block, or only
     /// the body if it is in an array.
-    pub span: Span,
+    pub(crate) span: Span,
     /// Body of the block.
-    pub body: BodyRef<'t>,
+    pub(crate) body: BodyRef<'t>,
 }
 
 impl<'t> Item<'t> {
@@ -69,7 +69,7 @@ impl<'t> Item<'t> {
 impl Block<'_> {
     /// Checks whether the block is an empty JSON object without labels. If a label is missing, such
     /// an object does not contain a body.
-    pub fn is_bare(&self, text: &str) -> bool {
+    pub(crate) fn is_bare(&self, text: &str) -> bool {
         matches!(self.body, BodyRef::Json(value) if json::is_empty(text, value))
             && self.labels.is_empty()
     }

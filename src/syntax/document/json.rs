@@ -30,7 +30,7 @@ pub(crate) fn is_empty(text: &str, value: &Value) -> bool {
 }
 
 /// Checks whether `value` can contain bodies: it is an object or an array of objects.
-pub fn is_bodies(value: &Value) -> bool {
+pub(crate) fn is_bodies(value: &Value) -> bool {
     match &value.kind {
         Kind::Object(_) => true,
         Kind::Array(elements) => elements.iter().all(|element| element.as_object().is_some()),

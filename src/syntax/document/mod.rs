@@ -10,12 +10,12 @@ mod value;
 
 pub(crate) use expressions::Expressions;
 pub(crate) use item::native_item;
-pub use item::{Attribute, Block, Item};
-pub use json::is_bodies;
+pub(crate) use item::{Attribute, Block, Item};
+pub(crate) use json::is_bodies;
 pub(crate) use node::{BodyItems, DynamicNode, Node, NodeId};
 pub(crate) use plain_text::PlainText;
 pub(crate) use tree::ValueTree;
-pub use value::ValueRef;
+pub(crate) use value::ValueRef;
 
 use crate::span::{Name, Span};
 use crate::syntax::json::Value as JsonValue;
@@ -27,7 +27,7 @@ use hcl_edit::expr::Expression;
 
 /// Parsed file.
 #[derive(Clone, Copy)]
-pub enum Document<'t> {
+pub(crate) enum Document<'t> {
     /// File in native syntax.
     Native {
         /// Text of the file.
@@ -48,7 +48,7 @@ pub enum Document<'t> {
 
 /// Reference to a body in a [`Document`].
 #[derive(Clone, Copy, Debug)]
-pub enum BodyRef<'t> {
+pub(crate) enum BodyRef<'t> {
     /// Index of the block in the outline, or `None` for the whole file.
     Native(Option<usize>),
     /// Object, or array of objects that together form one body.
@@ -57,19 +57,19 @@ pub enum BodyRef<'t> {
 
 impl<'t> Document<'t> {
     /// Returns the text of the file.
-    pub fn text(self) -> &'t str {
+    pub(crate) fn text(self) -> &'t str {
         match self {
             Self::Native { text, .. } | Self::Json { text, .. } => text,
         }
     }
 
     /// Checks whether the document is JSON.
-    pub fn is_json(self) -> bool {
+    pub(crate) fn is_json(self) -> bool {
         matches!(self, Self::Json { .. })
     }
 
     /// Returns the body of the whole file.
-    pub fn root(self) -> BodyRef<'t> {
+    pub(crate) fn root(self) -> BodyRef<'t> {
         match self {
             Self::Native { .. } => BodyRef::Native(None),
             Self::Json { value, .. } => BodyRef::Json(value),
@@ -78,7 +78,7 @@ impl<'t> Document<'t> {
 
     /// Checks quickly whether the document can contain `fragment`. Always returns `true` for JSON,
     /// where any character can be escaped.
-    pub fn may_hold(self, fragment: &str) -> bool {
+    pub(crate) fn may_hold(self, fragment: &str) -> bool {
         self.is_json() || contains_rare(self.text(), fragment)
     }
 

@@ -7,7 +7,7 @@ use crate::syntax::token::{Token, TokenKind};
 
 /// Value of an attribute.
 #[derive(Clone, Copy, Debug)]
-pub enum ValueRef<'t> {
+pub(crate) enum ValueRef<'t> {
     /// Tokens of the value, including comments around and inside it.
     Native(&'t [Token]),
     /// JSON value.
@@ -17,7 +17,7 @@ pub enum ValueRef<'t> {
 impl ValueRef<'_> {
     /// Returns the span of the value without surrounding comments.
     #[inline]
-    pub fn span(self) -> Span {
+    pub(crate) fn span(self) -> Span {
         match self {
             Self::Json(value) => value.span,
             Self::Native(tokens) => span_of(tokens),
@@ -50,7 +50,7 @@ impl ValueRef<'_> {
     }
 
     /// Returns the elements of a list, or `None` if the value is not a list.
-    pub fn elements(self, text: &str) -> Option<Vec<Self>> {
+    pub(crate) fn elements(self, text: &str) -> Option<Vec<Self>> {
         match self {
             Self::Json(value) => Some(value.as_array()?.iter().map(Self::Json).collect()),
             Self::Native(tokens) => {
@@ -76,7 +76,7 @@ impl ValueRef<'_> {
 
     /// Returns the value inside of `"${…}"`, if it is a native value with such wrappers.
     #[must_use]
-    pub fn unwrapped(self) -> Self {
+    pub(crate) fn unwrapped(self) -> Self {
         let Self::Native(tokens) = self else { return self };
 
         let mut tokens = trimmed(tokens);

@@ -10,7 +10,6 @@
 
 use super::tree::{Document, Kind, Property, Value};
 use crate::diagnostic::Diagnostic;
-use crate::diagnostic::full::FullDiagnostic;
 use crate::messages::{duplicate_attribute, duplicate_object_key};
 use crate::sort;
 use crate::span::Span;
@@ -24,7 +23,7 @@ const MAX_NAME_LENGTH: usize = 60;
 
 /// How a JSON text is interpreted.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Dialect {
+pub(crate) enum Dialect {
     /// A Rootform file, where every object is a body.
     Rootform,
     /// Any other HCL file, where objects below the top level are either bodies or values of
@@ -33,17 +32,8 @@ pub enum Dialect {
 }
 
 /// Returns a diagnostic for each duplicate name, in source order: `duplicate-attribute` in a body,
-/// and `duplicate-object-key` in other objects.
-pub fn duplicates(text: &str, document: &Document, dialect: Dialect) -> Vec<Diagnostic> {
-    full_duplicates(text, document, dialect).into_iter().map(FullDiagnostic::into_text).collect()
-}
-
-/// Like [`duplicates`]. A key that's repeated with the same value loses nothing, and is harmless.
-pub(crate) fn full_duplicates(
-    text: &str,
-    document: &Document,
-    dialect: Dialect,
-) -> Vec<FullDiagnostic> {
+/// and `duplicate-object-key` in other objects. A key that's repeated with the same value loses nothing, and is harmless.
+pub(crate) fn duplicates(text: &str, document: &Document, dialect: Dialect) -> Vec<Diagnostic> {
     let tokens = LazyCell::new(|| lex(text));
     let nested_role = match dialect {
         Dialect::Rootform => ObjectRole::Body,
@@ -71,7 +61,7 @@ pub(crate) fn full_duplicates(
                 for_each_twice(&names, |name, first, repeated| {
                     let is_harmless = matches!(role, ObjectRole::BodyOrValue)
                         && have_same_value([first, repeated], &tokens, text);
-                    let diagnostic = FullDiagnostic::from(duplicate(name, role, first, repeated));
+                    let diagnostic = duplicate(name, role, first, repeated);
                     diagnostics.push(diagnostic.harmless_if(is_harmless));
                 });
             }

@@ -20,21 +20,20 @@ mod tree;
 #[cfg(test)]
 mod tests;
 
-pub(crate) use duplicates::full_duplicates;
-pub use duplicates::{Dialect, duplicates};
+pub(crate) use duplicates::{Dialect, duplicates};
 pub(crate) use embedded::point_to_error;
 pub(crate) use removal::removal;
-pub use string::{Decoded, JsonString};
+pub(crate) use string::{Decoded, JsonString};
 pub(crate) use tokens::visit_tokens;
-pub use tree::{Document, Kind, Property, Value};
+pub(crate) use tree::{Document, Kind, Property, Value};
 
 use crate::diagnostic::Diagnostic;
 
 /// Maximum number of open brackets, as in the JSON decoder of Go.
-pub const MAX_DEPTH: usize = 10_000;
+pub(crate) const MAX_DEPTH: usize = 10_000;
 
 /// Parses `text`, or returns its first error. See `visit_tokens`.
-pub fn parse(text: &str) -> Result<Document, Vec<Diagnostic>> {
+pub(crate) fn parse(text: &str) -> Result<Document, Vec<Diagnostic>> {
     let mut builder = build::TreeBuilder::default();
     visit_tokens(text, |token| builder.add(text, token))?;
     Ok(Document { value: builder.finish() })

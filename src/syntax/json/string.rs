@@ -8,26 +8,26 @@ use std::ops::Range;
 
 /// Position of a string in the source.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct JsonString {
+pub(crate) struct JsonString {
     /// Span of the string, including its quotes.
-    pub span: Span,
+    pub(crate) span: Span,
     /// Whether it contains escapes, so that its value differs from its source.
-    pub escaped: bool,
+    pub(crate) escaped: bool,
 }
 
 impl JsonString {
     /// Returns the span of the text between the quotes.
-    pub fn inner(&self) -> Span {
+    pub(crate) fn inner(&self) -> Span {
         Span { start: self.span.start + 1, end: self.span.end - 1 }
     }
 
     /// Returns the source between the quotes. `text` must be the text that was parsed.
-    pub fn raw<'t>(&self, text: &'t str) -> &'t str {
+    pub(crate) fn raw<'t>(&self, text: &'t str) -> &'t str {
         text.get(self.inner().range()).unwrap_or_default()
     }
 
     /// Returns the value of the string. Lone surrogates become U+FFFD.
-    pub fn value<'t>(&self, text: &'t str) -> Cow<'t, str> {
+    pub(crate) fn value<'t>(&self, text: &'t str) -> Cow<'t, str> {
         let raw = self.raw(text);
         if !self.escaped {
             return Cow::Borrowed(raw);
@@ -44,7 +44,7 @@ impl JsonString {
     }
 
     /// Returns the value of the string with a mapping back to the source.
-    pub fn decode<'t>(&self, text: &'t str) -> Decoded<'t> {
+    pub(crate) fn decode<'t>(&self, text: &'t str) -> Decoded<'t> {
         let escapes = if self.escaped { self.escape_positions(text) } else { Vec::new() };
         Decoded { value: self.value(text), start: self.inner().start, escapes }
     }
@@ -76,9 +76,9 @@ impl JsonString {
 
 /// Value of a string with a mapping from its bytes to the source.
 #[derive(Clone, Debug)]
-pub struct Decoded<'t> {
+pub(crate) struct Decoded<'t> {
     /// Value of the string.
-    pub value: Cow<'t, str>,
+    pub(crate) value: Cow<'t, str>,
     /// The offset in the source after the opening quote.
     start: u32,
     /// The escapes, in order.
@@ -95,7 +95,7 @@ struct EscapePosition {
 impl Decoded<'_> {
     /// Returns the source offset of the byte at offset `at` of the value. For a byte of an escaped
     /// character, this is the backslash. For the end of the value, it is the closing quote.
-    pub fn offset(&self, at: usize) -> usize {
+    pub(crate) fn offset(&self, at: usize) -> usize {
         let offset = at.min(self.value.len()) as u32;
         let next_escape = self.escapes.partition_point(|escape| escape.in_value.start <= offset);
 
@@ -109,7 +109,7 @@ impl Decoded<'_> {
 
     /// Returns the source span of the bytes `range` of the value. Escapes are always included as a
     /// whole.
-    pub fn span(&self, range: Range<usize>) -> Span {
+    pub(crate) fn span(&self, range: Range<usize>) -> Span {
         let start = self.offset(range.start);
         let mut end = range.end;
         while !self.value.is_char_boundary(end) && end < self.value.len() {

@@ -7,22 +7,22 @@ use std::{fmt, mem};
 
 /// A valid JSON text.
 #[derive(Debug)]
-pub struct Document {
+pub(crate) struct Document {
     /// The top-level value.
-    pub value: Value,
+    pub(crate) value: Value,
 }
 
 /// A value and its position.
-pub struct Value {
+pub(crate) struct Value {
     /// Span of the value, including quotes or brackets.
-    pub span: Span,
+    pub(crate) span: Span,
     /// Kind of the value.
-    pub kind: Kind,
+    pub(crate) kind: Kind,
 }
 
 /// Kind of a JSON value.
 #[derive(Debug)]
-pub enum Kind {
+pub(crate) enum Kind {
     /// `{…}`, in source order, including duplicate names.
     Object(Box<[Property]>),
     /// `[…]`
@@ -39,28 +39,28 @@ pub enum Kind {
 
 /// A name and its value in an object.
 #[derive(Debug)]
-pub struct Property {
+pub(crate) struct Property {
     /// The name.
-    pub name: JsonString,
+    pub(crate) name: JsonString,
     /// The value.
-    pub value: Value,
+    pub(crate) value: Value,
 }
 
 impl Property {
     /// Returns the span from the start of the name to the end of the value.
-    pub fn span(&self) -> Span {
+    pub(crate) fn span(&self) -> Span {
         self.name.span.to(self.value.span)
     }
 }
 
 impl Value {
     /// Returns the source of the value. `text` must be the text that was parsed.
-    pub fn spelling<'t>(&self, text: &'t str) -> &'t str {
+    pub(crate) fn spelling<'t>(&self, text: &'t str) -> &'t str {
         text.get(self.span.range()).unwrap_or_default()
     }
 
     /// Returns the properties if this is an object.
-    pub fn as_object(&self) -> Option<&[Property]> {
+    pub(crate) fn as_object(&self) -> Option<&[Property]> {
         match &self.kind {
             Kind::Object(properties) => Some(properties),
             _ => None,
@@ -68,7 +68,7 @@ impl Value {
     }
 
     /// Returns the elements if this is an array.
-    pub fn as_array(&self) -> Option<&[Value]> {
+    pub(crate) fn as_array(&self) -> Option<&[Value]> {
         match &self.kind {
             Kind::Array(elements) => Some(elements),
             _ => None,
@@ -76,7 +76,7 @@ impl Value {
     }
 
     /// Returns the string if this is one.
-    pub fn as_string(&self) -> Option<&JsonString> {
+    pub(crate) fn as_string(&self) -> Option<&JsonString> {
         match &self.kind {
             Kind::String(string) => Some(string),
             _ => None,
@@ -103,12 +103,12 @@ impl Value {
     }
 
     /// Checks whether this is neither an object nor an array.
-    pub fn is_scalar(&self) -> bool {
+    pub(crate) fn is_scalar(&self) -> bool {
         !matches!(self.kind, Kind::Object(_) | Kind::Array(_))
     }
 
     /// Describes the kind of the value for messages: `an object`, `a string`.
-    pub fn noun(&self) -> &'static str {
+    pub(crate) fn noun(&self) -> &'static str {
         match self.kind {
             Kind::Object(_) => "an object",
             Kind::Array(_) => "an array",

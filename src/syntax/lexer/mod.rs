@@ -16,12 +16,12 @@ use classes::{BYTE_CLASSES, ByteClass, continue_identifier, identifier_end};
 use memchr::memchr;
 
 /// Byte order mark, which is allowed at the start of a text and is not part of any token.
-pub const BYTE_ORDER_MARK: &str = "\u{feff}";
+pub(crate) const BYTE_ORDER_MARK: &str = "\u{feff}";
 
 /// Lexes `text` into `tokens`, which is cleared first, so that it can be reused.
 ///
 /// `text` must be shorter than 4 GiB.
-pub fn lex_into(text: &str, tokens: &mut Vec<Token>) {
+pub(crate) fn lex_into(text: &str, tokens: &mut Vec<Token>) {
     tokens.clear();
 
     let offset = if text.starts_with(BYTE_ORDER_MARK) { BYTE_ORDER_MARK.len() } else { 0 };
@@ -31,7 +31,7 @@ pub fn lex_into(text: &str, tokens: &mut Vec<Token>) {
 }
 
 /// Lexes `text` like [`lex_into`], into a new vector.
-pub fn lex(text: &str) -> Vec<Token> {
+pub(crate) fn lex(text: &str) -> Vec<Token> {
     let mut tokens = Vec::new();
     lex_into(text, &mut tokens);
     tokens

@@ -5,22 +5,22 @@ mod number;
 mod string;
 mod wrappers;
 
-pub use number::{decimal, number_as_text};
-pub use string::{quoted, unescape};
-pub use wrappers::{Layer, bare, layers, wrapped};
+pub(crate) use number::{decimal, number_as_text};
+pub(crate) use string::{quoted, unescape};
+pub(crate) use wrappers::{Layer, bare, layers, wrapped};
 
 use super::token::{Token, TokenKind};
 use crate::span::Span;
 use std::ops::Range;
 
 /// Checks whether a token is insignificant inside an expression: a comment or a line break.
-pub const fn is_trivia(kind: TokenKind) -> bool {
+pub(crate) const fn is_trivia(kind: TokenKind) -> bool {
     kind.is_comment() || matches!(kind, TokenKind::Newline)
 }
 
 /// Removes comments and line breaks from both ends.
 #[inline]
-pub fn trimmed(tokens: &[Token]) -> &[Token] {
+pub(crate) fn trimmed(tokens: &[Token]) -> &[Token] {
     &tokens[trimmed_range(tokens)]
 }
 
@@ -35,7 +35,7 @@ fn trimmed_range(tokens: &[Token]) -> Range<usize> {
 
 /// Returns the span of the tokens, without comments and line breaks at either end.
 #[inline]
-pub fn span_of(tokens: &[Token]) -> Span {
+pub(crate) fn span_of(tokens: &[Token]) -> Span {
     match trimmed(tokens) {
         [first, .., last] => first.span.to(last.span),
         [token] => token.span,
@@ -45,7 +45,7 @@ pub fn span_of(tokens: &[Token]) -> Span {
 
 /// Returns the number of tokens in the bracket pair or template at the start of `tokens`, including
 /// the delimiters.
-pub fn group(tokens: &[Token]) -> Option<usize> {
+pub(crate) fn group(tokens: &[Token]) -> Option<usize> {
     let mut depth = 0_usize;
     for (index, token) in tokens.iter().enumerate() {
         if token.kind.opens_group() {
@@ -64,7 +64,7 @@ pub fn group(tokens: &[Token]) -> Option<usize> {
 /// Returns the ranges of tokens of the elements if `tokens` are a list, possibly in wrappers and
 /// parentheses. Returns `None` for anything else, such as a `for` expression. `text` must be the
 /// text that was lexed.
-pub fn elements(text: &str, tokens: &[Token]) -> Option<Vec<Range<usize>>> {
+pub(crate) fn elements(text: &str, tokens: &[Token]) -> Option<Vec<Range<usize>>> {
     let list = bare(tokens);
     let [open, inside @ .., _] = list else { return None };
 
@@ -100,7 +100,7 @@ pub fn elements(text: &str, tokens: &[Token]) -> Option<Vec<Range<usize>>> {
 /// Checks whether `tokens` contain a line break that is only valid if there are parentheses around
 /// them: outside of all brackets and templates, or in a splat `[*]` that is not inside other
 /// brackets.
-pub fn breaks_line(tokens: &[Token]) -> bool {
+pub(crate) fn breaks_line(tokens: &[Token]) -> bool {
     let mut depth = 0;
     for (index, token) in tokens.iter().enumerate() {
         depth += token.kind.nesting();

@@ -8,7 +8,7 @@ const MAX_EXACT_DIGITS: i64 = 150;
 /// Parses the number literal `spelling` as `digits * 10^exponent`. The digits have no zeros at
 /// either end, and are empty for zero. Returns `None` if it is not a number, or if the exponent
 /// does not fit into 64 bits.
-pub fn decimal(spelling: &str) -> Option<(String, i64)> {
+pub(crate) fn decimal(spelling: &str) -> Option<(String, i64)> {
     let (mantissa, exponent) = spelling.split_once(['e', 'E']).unwrap_or((spelling, "0"));
     let (whole, fraction) = mantissa.split_once('.').unwrap_or((mantissa, ""));
     let all_digits = [whole, fraction].concat();
@@ -31,7 +31,7 @@ pub fn decimal(spelling: &str) -> Option<(String, i64)> {
 
 /// Returns the string that HCL converts the number literal `spelling` to: its digits, without an
 /// exponent. Returns `None` if it is not a number, or has so many digits that HCL may round it.
-pub fn number_as_text(spelling: &str) -> Option<Cow<'_, str>> {
+pub(crate) fn number_as_text(spelling: &str) -> Option<Cow<'_, str>> {
     // Most numbers are small integers, which stay as they are.
     let is_integer = spelling.bytes().all(|byte| byte.is_ascii_digit());
     if is_integer && !spelling.starts_with('0') && spelling.len() <= 18 {

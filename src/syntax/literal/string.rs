@@ -7,7 +7,7 @@ use unicode_normalization::{UnicodeNormalization, is_nfc};
 /// Returns the value of `tokens` if they are a single quoted string without interpolations or
 /// directives. `text` must be the text that was lexed. The value is in Unicode normalization form
 /// C, as in HCL.
-pub fn quoted<'t>(text: &'t str, tokens: &[Token]) -> Option<Cow<'t, str>> {
+pub(crate) fn quoted<'t>(text: &'t str, tokens: &[Token]) -> Option<Cow<'t, str>> {
     let [open, content @ .., close] = tokens else { return None };
     if open.kind != TokenKind::OpenQuote || close.kind != TokenKind::CloseQuote {
         return None;
@@ -22,7 +22,7 @@ pub fn quoted<'t>(text: &'t str, tokens: &[Token]) -> Option<Cow<'t, str>> {
 
 /// Returns the value of a string without interpolations. `raw` is the text between its quotes.
 #[inline]
-pub fn unescape(raw: &str) -> Cow<'_, str> {
+pub(crate) fn unescape(raw: &str) -> Cow<'_, str> {
     // All other bytes are rare, and include those of escapes and of characters beyond ASCII.
     let is_plain_byte = |byte: u8| byte < b'{' && byte != b'\\';
 

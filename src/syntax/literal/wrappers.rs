@@ -8,18 +8,18 @@ use std::ops::Range;
 
 /// A wrapper or a pair of parentheses around a whole value.
 #[derive(Clone, Debug)]
-pub struct Layer {
+pub(crate) struct Layer {
     /// Whether this is a wrapper `"${…}"` instead of parentheses.
-    pub is_wrapper: bool,
+    pub(crate) is_wrapper: bool,
     /// Its range of tokens.
-    pub tokens: Range<usize>,
+    pub(crate) tokens: Range<usize>,
     /// The range of tokens inside it, without comments and line breaks at either end.
-    pub inside: Range<usize>,
+    pub(crate) inside: Range<usize>,
 }
 
 /// Returns the tokens inside the interpolation if `tokens` are a quoted template that contains
 /// nothing else.
-pub fn wrapped(tokens: &[Token]) -> Option<&[Token]> {
+pub(crate) fn wrapped(tokens: &[Token]) -> Option<&[Token]> {
     let [open, interpolation, .., close] = tokens else { return None };
     if open.kind != TokenKind::OpenQuote
         || interpolation.kind != TokenKind::OpenInterpolation
@@ -38,7 +38,7 @@ pub fn wrapped(tokens: &[Token]) -> Option<&[Token]> {
 
 /// Removes the wrappers and parentheses around a whole value. They have no meaning in the
 /// attributes of Rootform files.
-pub fn bare(tokens: &[Token]) -> &[Token] {
+pub(crate) fn bare(tokens: &[Token]) -> &[Token] {
     // Most values are lists or references.
     if let Some(first) = tokens.first()
         && matches!(first.kind, TokenKind::OpenBracket | TokenKind::Identifier)
@@ -54,7 +54,7 @@ pub fn bare(tokens: &[Token]) -> &[Token] {
 
 /// Returns the wrappers and parentheses around the whole value `tokens`, in any combination,
 /// starting with the outermost.
-pub fn layers(tokens: &[Token]) -> Vec<Layer> {
+pub(crate) fn layers(tokens: &[Token]) -> Vec<Layer> {
     let first_code = tokens.iter().position(|token| !is_trivia(token.kind));
     if first_code.is_none_or(|first| LayerKind::opened_by(&tokens[first..]).is_none()) {
         return Vec::new();

@@ -7,7 +7,7 @@ use hcl_edit::expr::{Expression, FuncCall, ObjectKey, TraversalOperator};
 use hcl_edit::template::Element;
 
 /// Removes the parentheses and the wrappers `"${…}"` around a whole expression.
-pub fn unwrapped(expr: &Expression) -> &Expression {
+pub(crate) fn unwrapped(expr: &Expression) -> &Expression {
     match expr {
         Expression::Parenthesis(inner) => unwrapped(inner.inner()),
         Expression::StringTemplate(template) => match template.as_single_element() {

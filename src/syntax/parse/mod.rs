@@ -12,7 +12,7 @@ mod accessors;
 mod limits;
 mod simplify;
 
-pub use accessors::unwrapped;
+pub(crate) use accessors::unwrapped;
 pub(crate) use accessors::{
     builtin_call, builtin_name, calls_any, first_argument, is_call_of, key_name, keys,
     qualified_function_name, step_name, without_parentheses,
@@ -26,7 +26,7 @@ use simplify::simplify;
 
 /// Reason why hcl-edit rejects a valid expression.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Refusal {
+pub(crate) enum Refusal {
     /// It has more than 64 nested levels, or 128 operators in a row.
     TooDeep,
     /// An object has duplicate keys, or more than 2,000 keys.
@@ -51,12 +51,12 @@ impl Refusal {
 
 /// Parses `text` as a single expression, which may span lines. Returns `None` if hcl-edit rejects
 /// it.
-pub fn expression(text: &str) -> Option<Expression> {
+pub(crate) fn expression(text: &str) -> Option<Expression> {
     parse(text).ok()
 }
 
 /// Parses `text` like [`expression`], and returns the reason if hcl-edit rejects it.
-pub fn parse(text: &str) -> Result<Expression, Refusal> {
+pub(crate) fn parse(text: &str) -> Result<Expression, Refusal> {
     let text = text.trim_end_matches([' ', '\t', '\r', '\n']);
     if has_large_object(text) {
         return Err(Refusal::Keys);

@@ -6,7 +6,7 @@ use std::ops::Range;
 ///
 /// Positions are token indexes. By default, every method does nothing. Each `open_*` call has a
 /// matching `close_*` call, even if the document is invalid.
-pub trait Events {
+pub(crate) trait Events {
     /// Called at the start of a block, with the tokens of its type and its `{`.
     fn open_block(&mut self, _name: usize, _brace: usize) {}
 

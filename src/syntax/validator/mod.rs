@@ -29,7 +29,7 @@ mod unbalanced;
 mod unclosed;
 mod value_messages;
 
-pub use events::Events;
+pub(crate) use events::Events;
 
 use super::conflict;
 use super::token::{Token, TokenKind};
@@ -40,10 +40,10 @@ use crate::span::Span;
 use frame::{Frame, FrameKind, LineBreaks};
 
 /// Maximum nesting depth of brackets, blocks, templates and conditionals.
-pub const MAX_NESTING: usize = 10_000;
+pub(crate) const MAX_NESTING: usize = 10_000;
 
 /// Maximum number of errors in a file. The check stops there, since the file is probably not HCL.
-pub const MAX_ERRORS: usize = 500;
+pub(crate) const MAX_ERRORS: usize = 500;
 
 /// What a language has besides the syntax, and a help can therefore suggest.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -59,7 +59,7 @@ pub(crate) enum Vocabulary {
 ///
 /// `tokens` must be the result of [`super::lexer::lex`] for `text`. The diagnostics are of the
 /// lints `syntax-error` and `nesting-too-deep`.
-pub fn check(text: &str, tokens: &[Token], events: &mut impl Events) -> Vec<Diagnostic> {
+pub(crate) fn check(text: &str, tokens: &[Token], events: &mut impl Events) -> Vec<Diagnostic> {
     check_with(text, tokens, events, Vocabulary::Full)
 }
 
@@ -84,7 +84,11 @@ fn find_errors(text: &str, tokens: &[Token], events: &mut impl Events) -> Vec<Di
 }
 
 /// Like [`check`], but for the tokens of the value of an attribute instead of a document.
-pub fn check_value(text: &str, tokens: &[Token], events: &mut impl Events) -> Vec<Diagnostic> {
+pub(crate) fn check_value(
+    text: &str,
+    tokens: &[Token],
+    events: &mut impl Events,
+) -> Vec<Diagnostic> {
     let mut checker = SyntaxChecker::new(text, tokens, events);
     checker.push(FrameKind::Attribute, 0, LineBreaks::Significant);
     checker.run(CheckerState::Operand)

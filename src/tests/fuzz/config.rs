@@ -40,7 +40,12 @@ pub(crate) fn assert_config_is_read(text: &str) {
     // A search of directories also matches the globs, but a project in memory has none.
     let documents = Arc::new(Documents::default());
     documents.set(CONFIG.as_ref(), Some(text));
-    let finder = ConfigFinder::new(ConfigChoice::File(CONFIG.into()), documents, |_| Vec::new());
+    let finder = ConfigFinder::new(
+        ConfigChoice::File(CONFIG.into()),
+        documents,
+        |_| Vec::new(),
+        <_>::default(),
+    );
     let config = finder.for_file(FILES[0].0.as_ref());
     for path in FILES.map(|(path, _)| path).into_iter().chain(["/project"]) {
         let path = path.as_ref();

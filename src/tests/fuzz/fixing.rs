@@ -3,12 +3,11 @@
 //! does not depend on whether the text is formatted before or after them.
 
 use super::comments::lasting_comments;
-use crate::diagnostic::Diagnostic;
-use crate::diagnostic::Level;
 use crate::diagnostic::edit::Safety;
+use crate::diagnostic::{Diagnostic, Level};
 use crate::fmt::canonical::{Options, Rejection};
 use crate::fmt::{Formatted, Formatter};
-use crate::lint::settings::LintOverrides;
+use crate::lint::LintOverrides;
 use crate::project::Overrides;
 use crate::source::file_types::FileType;
 use crate::source::text::line_endings;

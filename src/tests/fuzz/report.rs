@@ -14,7 +14,7 @@ pub(crate) fn assert_reports_are_valid(text: &str) {
         None => (Vec::new(), &[][..]),
     };
 
-    for &format in Format::all() {
+    for &format in <Format as clap::ValueEnum>::value_variants() {
         let style =
             Style { color: format == Format::Text && text.len().is_multiple_of(2), width: 60 };
         let report = FileReport::new("a.rf.hcl", text, diagnostics.clone()).hiding(sensitive);

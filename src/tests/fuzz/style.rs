@@ -41,8 +41,7 @@ fn in_full_style(text: &str, line_width: usize) -> Option<String> {
     let config = format!("[fmt]\nstyle = \"full\"\nline-width = {line_width}\n");
     let files =
         [("/memory/a.hcl".into(), text.to_owned()), ("/memory/rf-lint.toml".into(), config)];
-    let mut project =
-        Project::in_memory(files, Overrides::default()).expect("a valid configuration");
+    let project = Project::in_memory(files, Overrides::default()).expect("a valid configuration");
 
     match project.format(FormatMode::Diff).pop()? {
         FormatOutcome::Diff(change) => Some(change.after.text),

@@ -1,6 +1,8 @@
 //! Projects in memory.
 
 use crate::diagnostic::{Diagnostic, Level};
+use crate::fmt::canonical::{Options, Rejection};
+use crate::fmt::{Formatted, Formatter};
 use crate::project::{Overrides, Project};
 use crate::source::file_types::FileType;
 use std::collections::BTreeMap;
@@ -74,4 +76,14 @@ pub(crate) fn lint_sources(sources: &Sources) -> BTreeMap<PathBuf, Vec<Diagnosti
         found.insert(path.to_owned(), diagnostics.collect());
     }
     found
+}
+
+/// Returns the canonical form of a valid Rootform source, or `None` if it has that form already.
+pub(crate) fn canonical(text: &str, options: Options) -> Result<Option<String>, Rejection> {
+    match Formatter::default().format(text, FileType::ROOTFORM, options) {
+        Formatted::Unchanged => Ok(None),
+        Formatted::Changed(text) => Ok(Some(text)),
+        Formatted::Rejected(rejection) => Err(rejection),
+        Formatted::Invalid(errors) => panic!("{errors:?}"),
+    }
 }

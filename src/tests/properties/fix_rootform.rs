@@ -336,9 +336,6 @@ fn sound_documents_are_mostly_valid_and_fixable() {
 fn generated_documents_are_mostly_fixable() {
     use proptest::strategy::ValueTree;
 
-    // The generator writes single files, which need not be valid source roots.
-    const OF_ROOTS: [&str; 3] = ["duplicate-manifest", "misplaced-policy", "unknown-symbol"];
-
     let mut runner = proptest::test_runner::TestRunner::deterministic();
     let (mut valid, mut fixable) = (0, 0);
     for _ in 0..200 {

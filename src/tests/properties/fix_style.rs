@@ -5,13 +5,11 @@
 use super::hcl_documents;
 use super::rootform_documents::Maker;
 use super::rootform_packs::Writer;
-use crate::diagnostic::Diagnostic;
-use crate::diagnostic::Level;
 use crate::diagnostic::edit::Safety;
+use crate::diagnostic::{Diagnostic, Level};
 use crate::fmt::canonical::Options;
 use crate::fmt::{Formatted, Formatter};
-use crate::lint::settings::LintOverrides;
-use crate::lint::{Group, LintDeclaration, Selection};
+use crate::lint::{Group, LintDeclaration, LintOverrides};
 use crate::properties::config;
 use crate::source::file_types::FileType;
 use crate::syntax::literal::span_of;
@@ -44,8 +42,7 @@ fn fixed(text: &str, file_type: FileType, allowed: Safety) -> Fixed {
     let names = |names: &[&str]| names.iter().map(|name| (*name).to_owned()).collect::<Vec<_>>();
     let selected = names(&["style", "pedantic", "deprecated"]);
     let ignored = names(&["mixed-line-endings", "byte-order-mark"]);
-    let selection = Selection::new(&selected, &ignored).expect("they exist");
-    let lints = LintOverrides::new(Vec::new(), selection).expect("no levels are set");
+    let lints = LintOverrides::new(Vec::new(), selected, ignored).expect("no levels are set");
     fixed_with(text, file_type, allowed, lints)
 }
 

@@ -2,20 +2,21 @@
 //! documents.
 
 use super::rootform_documents::Maker;
-use crate::fmt::canonical::{Options, format};
+use crate::fmt::canonical::Options;
 use crate::fmt::layout::{Scratch, layout};
 use crate::fmt::{Formatted, Formatter};
 use crate::properties::config;
 use crate::source::file_types::FileType;
 use crate::syntax::native::Reader;
 use crate::tests::fuzz::comments::comments;
+use crate::tests::helpers::memory::canonical;
 use proptest::prelude::*;
 
 fn check_canonical_form(text: &str, options: Options, skips: bool) -> Result<(), TestCaseError> {
     let mut reader = Reader::default();
     let mut scratch = Scratch::default();
     prop_assert_eq!(reader.read(text), [], "the generator makes valid documents: {:?}", text);
-    let out = match format(text, &mut reader, options, &mut scratch) {
+    let out = match canonical(text, options) {
         Ok(out) => out.unwrap_or_else(|| text.to_owned()),
         Err(failure) => return Err(TestCaseError::fail(format!("{failure}\n{text:?}"))),
     };
@@ -26,7 +27,7 @@ fn check_canonical_form(text: &str, options: Options, skips: bool) -> Result<(),
         let again = layout(&out, &reader.tokens, &mut scratch);
         prop_assert_eq!(again, None, "layout changes it: {:?}", out);
     }
-    let again = format(&out, &mut reader, options, &mut scratch);
+    let again = canonical(&out, options);
     prop_assert_eq!(again, Ok(None), "not stable: {:?}", out);
     prop_assert!(
         out.is_empty() || (out.ends_with('\n') && !(options.blank_lines && out.ends_with("\n\n")))

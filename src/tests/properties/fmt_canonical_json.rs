@@ -10,8 +10,7 @@ use proptest::prelude::*;
 
 /// Returns the file `name` after `rf fmt`.
 fn formatted(name: &str, text: &str) -> String {
-    let mut project =
-        project([(name, text)], "[fmt]\ncanonical-json = true\n", Overrides::default());
+    let project = project([(name, text)], "[fmt]\ncanonical-json = true\n", Overrides::default());
     match project.format(FormatMode::Diff).pop() {
         None => text.to_owned(),
         Some(FormatOutcome::Diff(change)) => change.after.text,

@@ -2,9 +2,8 @@
 
 use super::hcl_documents::documents;
 use crate::diagnostic::edit::Safety;
-use crate::lint::Selection;
-use crate::lint::settings::LintOverrides;
-use crate::project::{FormatMode, FormatOutcome, Overrides, Project};
+use crate::lint::LintOverrides;
+use crate::project::{FormatFailure, FormatMode, FormatOutcome, Overrides, Project};
 use crate::properties::config;
 use crate::source::file_types::FileType;
 use crate::tests::fuzz::comments::comments;
@@ -121,8 +120,10 @@ fn formatted(name: &str, text: &str, settings: &str) -> String {
     for outcome in project(name, text, settings).format(FormatMode::Diff) {
         match outcome {
             FormatOutcome::Diff(change) if change.path.ends_with(name) => return change.after.text,
-            FormatOutcome::Rejected(_, reason) => panic!("{reason}\n{text}"),
-            FormatOutcome::Invalid { path, errors, .. } if path.ends_with(name) => {
+            FormatOutcome::Failed(FormatFailure::Rejected(_, reason)) => panic!("{reason}\n{text}"),
+            FormatOutcome::Failed(FormatFailure::Invalid { path, errors, .. })
+                if path.ends_with(name) =>
+            {
                 panic!("{errors:?}\n{text}")
             }
             _ => {}
@@ -196,8 +197,8 @@ fn parse(text: &str) -> Body {
 
 /// Returns a text after the safe fixes of `interpolation-only`.
 fn without_fixable_wrappers(name: &str, text: &str) -> String {
-    let only_wrappers = Selection::new(&["interpolation-only".to_owned()], &[]).unwrap();
-    let lints = LintOverrides::new(Vec::new(), only_wrappers).unwrap();
+    let only_wrappers = vec!["interpolation-only".to_owned()];
+    let lints = LintOverrides::new(Vec::new(), only_wrappers, Vec::new()).unwrap();
     let files = [(name, text), ("app.schema.hcl", SCHEMA)];
     let files = files.map(|(name, text)| (Path::new("/memory").join(name), text.to_owned()));
 

@@ -112,7 +112,7 @@ fn open(dir: &TempDir, path: &str) -> Project {
 
 fn diagnostics(project: &Project, dir: &TempDir, path: &str) -> Vec<String> {
     let found = project
-        .file_diagnostics(&dir.path().join(path))
+        .editor_diagnostics(&dir.path().join(path))
         .into_iter()
         .flat_map(|file| file.diagnostics);
     let mut found: Vec<_> = found

@@ -2,8 +2,7 @@
 
 use crate::diagnostic::Level;
 use crate::diagnostic::edit::Safety;
-use crate::lint::Selection;
-use crate::lint::settings::LintOverrides;
+use crate::lint::LintOverrides;
 use crate::project::Overrides;
 use crate::properties::config;
 use crate::tests::helpers::memory::{path_of, project};
@@ -148,8 +147,7 @@ impl Choices {
 /// Returns the dialect and the pack after `--fix`, which has to leave no error.
 fn fixed(extension: &str, [dialect, pack]: &[String; 2]) -> [String; 2] {
     let paths = ["farm/farm", "care/care"].map(|path| format!("{path}.rf.{extension}"));
-    let selection = Selection::new(&["correctness".to_owned()], &[]).unwrap();
-    let lints = LintOverrides::new(Vec::new(), selection).unwrap();
+    let lints = LintOverrides::new(Vec::new(), vec!["correctness".to_owned()], Vec::new()).unwrap();
     let files = [(&paths[0], dialect), (&paths[1], pack)];
     let mut project = project(files, "", Overrides { lints, ..Overrides::default() });
 

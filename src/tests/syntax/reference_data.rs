@@ -6,12 +6,12 @@
 //! may be constant strings (`static_strings.jsonl`), and Terraform files with the output of
 //! `terraform fmt` (`terraform.jsonl`).
 
-use crate::fmt::canonical::{Options, format};
+use crate::fmt::canonical::Options;
 use crate::fmt::layout::{Scratch, layout};
 use crate::fmt::{Formatted, Formatter};
 use crate::source::file_types::FileType;
 use crate::syntax::native::Reader;
-use crate::tests::helpers::memory::lint_text;
+use crate::tests::helpers::memory::{canonical, lint_text};
 use indoc::formatdoc;
 use serde_json::Value;
 use std::path::Path;
@@ -134,7 +134,7 @@ fn accepted_constants_are_replaced_with_their_literals() {
         let mut scratch = Scratch::default();
         assert_eq!(reader.read(&text), [], "{expr}");
         let plain = layout(&text, &reader.tokens, &mut scratch).unwrap_or_else(|| text.clone());
-        let out = format(&text, &mut reader, Options::default(), &mut scratch).expect("a proof");
+        let out = canonical(&text, Options::default()).expect("a proof");
         let out = out.unwrap_or_else(|| text.clone());
         let value = case["value"].as_str().filter(|value| !value.contains('\n'));
         let literal = expr.starts_with('"') && !expr[1..expr.len() - 1].contains('"');

@@ -1,7 +1,7 @@
 //! Diagnostics depend on what code means, and not on how it is spelled: spaces, comments, redundant
 //! parentheses and unrelated strings change none of them.
 
-use crate::helpers::lint_sources::{Sources, lint};
+use crate::helpers::lint_sources::{Sources, lint_with_levels};
 use crate::helpers::mdtest::variants_of;
 use crate::helpers::tokens::code_tokens;
 use hcl_edit::Span as _;
@@ -193,13 +193,13 @@ fn respelled(path: &Path, text: &str, rng: &mut TestRng) -> String {
     text
 }
 
-/// Returns the path, the lint and the severity of each diagnostic. Messages can quote the source.
+/// Returns the path, the lint and the level of each diagnostic. Messages can quote the source.
 fn findings(sources: &Sources) -> Vec<String> {
     let mut all = Vec::new();
-    for (path, diagnostics) in lint(sources) {
-        for found in diagnostics {
+    for (path, diagnostics) in lint_with_levels(sources) {
+        for (level, found) in diagnostics {
             if !ABOUT_SPELLING.contains(&found.lint) && !found.message.contains("decoy_") {
-                all.push(format!("{}: {} {:?}", path.display(), found.lint, found.mild));
+                all.push(format!("{}: {} {level:?}", path.display(), found.lint));
             }
         }
     }

@@ -313,13 +313,13 @@ fn quick_fixes_give_what_the_command_line_gives() {
         let Ok(mut project) = Project::open(&[client.dir.path("")], Overrides::default()) else {
             panic!("the configuration is valid")
         };
-        project.fix(Safety::Unsafe);
+        let changes = project.fix(Safety::Unsafe).changes;
         client.open_file(name);
         // The last two write placeholders, which only an editor offers.
         let others = ["Allow `", "Fix all `", "Add the required arguments", "Declare the "];
         apply_all(&mut client, name, |title| !others.iter().any(|start| title.starts_with(start)));
-        let fixed = project.text(&client.dir.path(name)).map(|text| text.to_string());
-        let expected = fixed.unwrap_or_else(|| client.dir.read(name));
+        let fixed = changes.into_iter().find(|change| change.path == client.dir.path(name));
+        let expected = fixed.map_or_else(|| client.dir.read(name), |change| change.after.text);
         if client.texts[name] != expected {
             different.push(formatdoc!(
                 "

@@ -8,7 +8,7 @@
 
 use crate::cli::output::table;
 use crate::cli::output::table::Align;
-use crate::lint::Level;
+use crate::diagnostic::Level;
 use crate::report::{FileReport, logs, order};
 use crate::sort;
 use crate::source::text::LineIndex;

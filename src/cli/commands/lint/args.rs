@@ -5,9 +5,10 @@ use crate::cli::args::environment_flags::EnvironmentFlags;
 use crate::cli::args::{FileArgs, parse_count};
 use crate::cli::commands::providers::ProviderFlags;
 use crate::config::terraform::SourceMapping;
+use crate::diagnostic::Level;
 use crate::diagnostic::omission::OmissionKind;
-use crate::lint::{Level, MISTAKES};
-use crate::report::OutputFormat;
+use crate::lint::MISTAKES;
+use crate::report::Format;
 use clap::{ArgGroup, ArgMatches, Args, ValueEnum};
 use std::collections::BTreeMap;
 use std::path::PathBuf;
@@ -87,7 +88,7 @@ pub(crate) struct LintArgs {
     /// Output format
     #[arg(help_heading = "Output", long, value_name = "FORMAT", default_value = "text")]
     #[arg(aliases = ["output-format", "message-format"])]
-    pub(super) format: OutputFormat,
+    pub(super) format: Format,
 
     /// Don't print the fixed files or the last line with the counts
     #[arg(help_heading = "Output", short, long)]

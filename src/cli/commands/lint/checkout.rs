@@ -1,6 +1,6 @@
 //! The directories that the paths in reports for other services are relative to.
 
-use crate::report::{OutputFormat, Root};
+use crate::report::{Format, Root};
 use crate::source::absolute;
 use crate::source::spelling::spelled_like;
 use std::collections::HashSet;
@@ -15,7 +15,7 @@ const CHECKOUT_VARIABLES: [&str; 2] = ["GITHUB_WORKSPACE", "CI_PROJECT_DIR"];
 /// It is the root of the repository of each file. Without a repository, it is the checkout directory
 /// of the CI service if that is known, and otherwise the current directory.
 pub(super) fn report_root<'p>(
-    mut formats: impl Iterator<Item = OutputFormat>,
+    mut formats: impl Iterator<Item = Format>,
     paths: impl Iterator<Item = &'p Path>,
 ) -> Root {
     if !formats.any(needs_root) {
@@ -33,8 +33,8 @@ pub(super) fn report_root<'p>(
     Root::new(current, project).with_repositories(repositories)
 }
 
-const fn needs_root(format: OutputFormat) -> bool {
-    !matches!(format, OutputFormat::Text | OutputFormat::Concise | OutputFormat::Json)
+const fn needs_root(format: Format) -> bool {
+    !matches!(format, Format::Text | Format::Concise | Format::Json)
 }
 
 /// Returns the checkout directory of the CI service, if it contains `directory`.

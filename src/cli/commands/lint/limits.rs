@@ -3,7 +3,7 @@
 use super::statistics::Statistics;
 use crate::cli::output::CommandOutput;
 use crate::cli::status::Status;
-use crate::lint::Level;
+use crate::diagnostic::Level;
 use crate::report::omissions::{OmissionNotice, describe_at};
 use crate::report::{Counts, UncheckedParts};
 use crate::text::{counted, grouped};

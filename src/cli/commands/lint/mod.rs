@@ -19,9 +19,10 @@ use crate::cli::files::{CommandInput, PathMeaning};
 use crate::cli::output::CommandOutput;
 use crate::cli::output::problems::{unreadable_entry, unused_tflint_config};
 use crate::cli::status::Status;
+use crate::diagnostic::Level;
 use crate::diagnostic::omission::OmissionKind;
-use crate::lint::{Level, MISTAKES, Selection, known_names};
-use crate::project::{LintOverrides, Project, RunOptions};
+use crate::lint::{LintOverrides, MISTAKES, Selection, known_names};
+use crate::project::{Overrides, Project};
 use crate::report::format_advice::{FormatAdvice, SuggestedFiles};
 use crate::report::unformatted;
 use crate::suggest::{did_you_mean, similar_name};
@@ -97,8 +98,8 @@ fn try_run(
     }
     options.ignores_baseline = args.no_baseline;
     options.source_map.clone_from(&args.source_map);
-    options.overrides.schema.clone_from(&args.schema);
-    options.overrides.strict_schemas = args.strict_schemas;
+    options.schema.clone_from(&args.schema);
+    options.strict_schemas = args.strict_schemas;
     files::check_schema_flag(args.schema.as_deref(), output)?;
 
     // A checkout that has failed in CI must not pass as a run without problems.
@@ -110,9 +111,8 @@ fn try_run(
     }
 
     let levels = levels_in_order(matches);
-    options.overrides.lints =
-        LintOverrides::with_custom(levels, args.select.clone(), args.ignore.clone())
-            .map_err(|error| output.usage_error(&error.to_string()))?;
+    options.lints = LintOverrides::new(levels, args.select.clone(), args.ignore.clone())
+        .map_err(|error| output.usage_error(&error.to_string()))?;
 
     if let Some(path) = &args.show_settings {
         return Ok(settings::show(path, options, output));
@@ -156,7 +156,7 @@ fn advice_of_check(args: &LintArgs, canonical: bool) -> FormatAdvice {
 /// Opens the input, with the schemas of its providers and its baselines.
 fn open(
     args: &LintArgs,
-    options: RunOptions,
+    options: Overrides,
     output: &mut CommandOutput,
 ) -> Result<CommandInput, Status> {
     let meaning = if args.affected { PathMeaning::Changed } else { PathMeaning::Requested };

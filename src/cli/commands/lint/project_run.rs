@@ -9,8 +9,8 @@ use crate::cli::output::problems::{
 };
 use crate::cli::output::progress::with_progress;
 use crate::cli::status::Status;
+use crate::diagnostic::Level;
 use crate::diagnostic::edit::Safety;
-use crate::lint::Level;
 use crate::project::{BaselineChanges, Change, Project};
 use crate::source::raw_bytes::encode;
 use crate::text::{PathText, counted, grouped};
@@ -159,7 +159,7 @@ impl ProjectRun<'_, '_> {
             }
         }
 
-        unchecked.extend(project.other_formats().map(|(path, _)| path));
+        unchecked.extend(project.skipped_paths());
         self.report.summary.checked_files =
             project.checked_paths().filter(|path| !unchecked.contains(path)).count();
 

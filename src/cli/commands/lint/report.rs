@@ -12,10 +12,10 @@ use super::{FixMode, LintArgs};
 use crate::cli::output::CommandOutput;
 use crate::cli::output::problems::report_skipped;
 use crate::cli::status::Status;
-use crate::lint::Level;
-use crate::project::{FullDiagnostics, Project, SkippedFile};
+use crate::diagnostic::Level;
+use crate::project::{FileDiagnostics, Project, SkippedFile};
 use crate::report::unchecked::UncheckedFile;
-use crate::report::{Counts, FileReport, OutputFormat, Reporter, UncheckedParts, order};
+use crate::report::{Counts, FileReport, Format, Reporter, UncheckedParts, order};
 use crate::text::PathText;
 use std::borrow::Cow;
 use std::collections::HashSet;
@@ -64,7 +64,7 @@ impl<'args> LintReport<'args> {
         let report = Self {
             args,
             mode,
-            reporter: Reporter::with_output_format(args.format, style).rooted(root),
+            reporter: Reporter::new(args.format, style).rooted(root),
             statistics: args.statistics.then(Statistics::default),
             report_files,
             counts_in_report_files: Counts::default(),
@@ -89,7 +89,7 @@ impl<'args> LintReport<'args> {
         }
 
         // In the text format, the same message is on standard error already.
-        if self.shows_diagnostics() && self.args.format != OutputFormat::Text {
+        if self.shows_diagnostics() && self.args.format != Format::Text {
             let text = self.reporter.file(&report);
             self.print(&text, output);
         }
@@ -166,9 +166,9 @@ impl<'args> LintReport<'args> {
             self.print(&advice.render(project.has_baseline()), output);
         }
         let reports = match self.args.format {
-            OutputFormat::Text if output.is_terminal() => order::for_terminal(reports),
-            OutputFormat::Text => order::for_log(reports),
-            OutputFormat::Github => order::for_annotations(reports),
+            Format::Text if output.is_terminal() => order::for_terminal(reports),
+            Format::Text => order::for_log(reports),
+            Format::Github => order::for_annotations(reports),
             _ => reports,
         };
 
@@ -203,9 +203,9 @@ impl<'args> LintReport<'args> {
         }
 
         let report_files = mem::take(&mut self.report_files);
-        if report_files.has_format(OutputFormat::Sarif) {
+        if report_files.has_format(Format::Sarif) {
             warn_of_sarif_limits(total_in_report_files, output);
-        } else if self.args.format == OutputFormat::Sarif {
+        } else if self.args.format == Format::Sarif {
             warn_of_sarif_limits(total, output);
         }
         let status = status.max(report_files.end(&total_in_report_files, not_checked, output));
@@ -230,8 +230,7 @@ impl<'args> LintReport<'args> {
 
     /// Checks whether any report consists of annotations for GitHub.
     pub(super) fn has_annotations(&self) -> bool {
-        self.args.format == OutputFormat::Github
-            || self.report_files.has_format(OutputFormat::Github)
+        self.args.format == Format::Github || self.report_files.has_format(Format::Github)
     }
 
     /// Checks whether advice is counted in a table, and not shown.
@@ -239,7 +238,7 @@ impl<'args> LintReport<'args> {
         let LintArgs { format, show_all, select, .. } = self.args;
         let wants_everything = *show_all || !select.is_empty();
         output.is_terminal()
-            && *format == OutputFormat::Text
+            && *format == Format::Text
             && !wants_everything
             && self.summary.is_long()
     }
@@ -269,15 +268,14 @@ fn summary_style(args: &LintArgs, mode: FixMode) -> SummaryStyle {
 
 /// Prepares the diagnostics of `files` for a reporter. `paths` has the path of each file as text.
 fn file_reports<'a>(
-    files: Vec<FullDiagnostics<'a>>,
+    files: Vec<FileDiagnostics<'a>>,
     paths: &'a [Cow<'_, str>],
 ) -> Vec<FileReport<'a>> {
     files
         .into_iter()
         .zip(paths)
         .map(|(file, path)| {
-            FileReport::from_full_diagnostics(path, file.text, file.diagnostics)
-                .hiding(file.sensitive)
+            FileReport::new(path, file.text, file.diagnostics).hiding(file.sensitive)
         })
         .collect()
 }

@@ -6,9 +6,7 @@
 use crate::cli::output::CommandOutput;
 use crate::cli::status::Status;
 use crate::project::catalog::CustomLint;
-use crate::report::{
-    Counts, FileReport, OutputFormat, Reporter, Root, Style, UncheckedParts, order,
-};
+use crate::report::{Counts, FileReport, Format, Reporter, Root, Style, UncheckedParts, order};
 use crate::source::describe_io_error;
 use crate::source::temp_file::{directory_of, write_whole};
 use crate::text::PathText;
@@ -21,7 +19,7 @@ use std::sync::Arc;
 /// A value of `--report`.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(super) struct ReportRequest {
-    pub(super) format: OutputFormat,
+    pub(super) format: Format,
     path: PathBuf,
 }
 
@@ -31,7 +29,7 @@ impl ReportRequest {
         let Some((name, path)) = value.split_once('=') else {
             return Err(format!("expected FORMAT=FILE, where FORMAT is one of {}", format_names()));
         };
-        let Ok(format) = OutputFormat::from_str(name, false) else {
+        let Ok(format) = Format::from_str(name, false) else {
             return Err(format!("unknown format `{name}`: expected one of {}", format_names()));
         };
 
@@ -45,7 +43,7 @@ impl ReportRequest {
 
 /// Returns the names of all formats, separated by commas.
 fn format_names() -> String {
-    let names: Vec<_> = OutputFormat::value_variants()
+    let names: Vec<_> = Format::value_variants()
         .iter()
         .filter_map(ValueEnum::to_possible_value)
         .map(|format| format.get_name().to_owned())
@@ -86,7 +84,7 @@ impl ReportFiles {
         Ok(Self { files })
     }
 
-    pub(super) fn has_format(&self, format: OutputFormat) -> bool {
+    pub(super) fn has_format(&self, format: Format) -> bool {
         self.files.iter().any(|file| file.format == format)
     }
 
@@ -94,8 +92,8 @@ impl ReportFiles {
     pub(super) fn write(&mut self, reports: &[FileReport<'_>], output: &mut CommandOutput) {
         for file in &mut self.files {
             let result = match file.format {
-                OutputFormat::Text => file.write(&order::for_log(reports.to_vec())),
-                OutputFormat::Github => file.write(&order::for_annotations(reports.to_vec())),
+                Format::Text => file.write(&order::for_log(reports.to_vec())),
+                Format::Github => file.write(&order::for_annotations(reports.to_vec())),
                 _ => file.write(reports),
             };
 
@@ -129,7 +127,7 @@ impl ReportFiles {
 struct ReportFile {
     /// The path, as the user has given it.
     path: PathBuf,
-    format: OutputFormat,
+    format: Format,
     reporter: Reporter,
     target: ReportTarget,
 }
@@ -142,8 +140,7 @@ impl ReportFile {
         custom_lints: &[Arc<CustomLint>],
         output: &mut CommandOutput,
     ) -> Self {
-        let reporter =
-            Reporter::with_output_format(request.format, Style::default()).rooted(root.clone());
+        let reporter = Reporter::new(request.format, Style::default()).rooted(root.clone());
         let opened = ReportTarget::open(&request.path).and_then(|mut target| {
             target.write(&reporter.begin_with(custom_lints))?;
             Ok(target)
@@ -285,7 +282,7 @@ mod tests {
     #[test]
     fn report_consists_of_format_and_file() {
         let request = ReportRequest::parse("sarif=out/a=b.sarif").unwrap();
-        assert_eq!((request.format, request.path), (OutputFormat::Sarif, "out/a=b.sarif".into()));
+        assert_eq!((request.format, request.path), (Format::Sarif, "out/a=b.sarif".into()));
     }
 
     #[test]
@@ -303,7 +300,7 @@ mod tests {
 
     #[test]
     fn two_names_of_one_file_are_detected() {
-        let request = |path: &str| ReportRequest { format: OutputFormat::Json, path: path.into() };
+        let request = |path: &str| ReportRequest { format: Format::Json, path: path.into() };
         assert!(find_repeated_file(&[request("a"), request("src/../a")]).is_some());
         assert!(
             find_repeated_file(&[request("Cargo.toml"), request("src/../Cargo.toml")]).is_some()

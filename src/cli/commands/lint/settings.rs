@@ -7,11 +7,11 @@ use crate::cli::status::Status;
 use crate::text::PathText;
 
 use crate::config::shown::ShownSetting;
-use crate::project::{FileSettings, Project, RunOptions};
+use crate::project::{FileSettings, Overrides, Project};
 use std::path::Path;
 
 /// Prints the settings of the file at `path`.
-pub(super) fn show(path: &Path, mut options: RunOptions, output: &mut CommandOutput) -> Status {
+pub(super) fn show(path: &Path, mut options: Overrides, output: &mut CommandOutput) -> Status {
     if path.is_dir() {
         return output.usage_error(&format!(
             "`--show-settings` needs a file, but `{}` is a directory",
@@ -20,8 +20,8 @@ pub(super) fn show(path: &Path, mut options: RunOptions, output: &mut CommandOut
     }
 
     // An excluded file has to be opened too, to say that it is excluded.
-    options.overrides.force_exclude = false;
-    let mut project = match Project::open_with(&[path.to_owned()], options) {
+    options.force_exclude = false;
+    let mut project = match Project::open(&[path.to_owned()], options) {
         Ok(project) => project,
         Err(errors) => return report_config_errors(&errors, output),
     };

@@ -2,7 +2,7 @@
 
 use crate::cli::output::table::Align;
 use crate::cli::output::{CommandOutput, table};
-use crate::lint::Level;
+use crate::diagnostic::Level;
 use crate::report::{Counts, FileReport};
 use crate::sort;
 use std::cmp::Reverse;
@@ -19,7 +19,7 @@ pub(super) struct Statistics {
 impl Statistics {
     /// Counts the diagnostics of one file.
     pub(super) fn add(&mut self, report: &FileReport<'_>) {
-        for (level, diagnostic) in report.full_diagnostics() {
+        for (level, diagnostic) in report.diagnostics() {
             *self.lints.entry(diagnostic.lint).or_default() +=
                 Counts::for_diagnostic(*level, diagnostic);
             self.paths.entry(*level).or_default().insert(report.path.to_owned());

@@ -63,7 +63,7 @@ pub(super) struct SummaryStyle {
 impl RunSummary {
     /// Counts the diagnostics of a checked file.
     pub(super) fn add(&mut self, report: &FileReport<'_>) {
-        let diagnostics = || report.full_diagnostics().iter().map(|(_, diagnostic)| diagnostic);
+        let diagnostics = || report.diagnostics().iter().map(|(_, diagnostic)| diagnostic);
 
         self.counts += report.counts();
         self.unformatted_files +=

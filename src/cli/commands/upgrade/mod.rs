@@ -11,9 +11,10 @@ use crate::cli::output::problems::{report_leftovers, report_problems};
 use crate::cli::output::progress::with_progress;
 use crate::cli::status::Status;
 use crate::config::Globs;
+use crate::lint::LintOverrides;
+use crate::project::Project;
 use crate::project::terraform::providers::{ProviderOptions, ProviderUpgrade};
 use crate::project::terraform::upgrade::{ConstraintPolicy, UPGRADE_LINT_GROUPS};
-use crate::project::{LintOverrides, Project};
 use clap::Args;
 use report::UpgradeReport;
 use std::path::{Path, PathBuf};
@@ -150,9 +151,8 @@ impl<'a> UpgradeRequest<'a> {
         let file_args = self.flags.to_file_args(&self.paths);
         let selected_lints = UPGRADE_LINT_GROUPS.map(str::to_owned).into();
         let mut options = files::options(&file_args);
-        options.overrides.lints =
-            LintOverrides::with_custom(Vec::new(), selected_lints, Vec::new())
-                .map_err(|error| output.usage_error(&error.to_string()))?;
+        options.lints = LintOverrides::new(Vec::new(), selected_lints, Vec::new())
+            .map_err(|error| output.usage_error(&error.to_string()))?;
 
         let input = files::open(&file_args, PathMeaning::Requested, options, output)?;
         let CommandInput::Files(mut project) = input else {

@@ -8,7 +8,7 @@ use crate::cli::output::problems::warn_of_skipped;
 use crate::diagnostic::omission::{Omission, OmissionKind, OmissionReason, UncheckedUpgradeStep};
 use crate::project::Project;
 use crate::project::terraform::upgrade::{ConstraintPolicy, UpgradeOutcome};
-use crate::report::{Counts, FileReport, OutputFormat, Reporter, UncheckedParts, logs, omissions};
+use crate::report::{Counts, FileReport, Format, Reporter, UncheckedParts, logs, omissions};
 use crate::sort;
 use crate::text::{PathText, counted, grouped};
 use indexmap::IndexMap;
@@ -31,18 +31,15 @@ impl UpgradeReport<'_> {
     /// Prints the changes and the remaining diagnostics. Returns the numbers of the diagnostics.
     pub(super) fn print_changes_and_diagnostics(&self, output: &mut CommandOutput) -> Counts {
         let mut reporter = match self.request.format {
-            TextOrJson::Text => {
-                Reporter::with_output_format(OutputFormat::Text, output.error_style())
-            }
-            TextOrJson::Json => Reporter::with_output_format(OutputFormat::Json, output.style),
+            TextOrJson::Text => Reporter::new(Format::Text, output.error_style()),
+            TextOrJson::Json => Reporter::new(Format::Json, output.style),
         };
 
         let mut diagnostics = reporter.begin().into_owned();
         let mut counts = Counts::default();
         for file in self.upgraded.leftover_diagnostics(self.project) {
             let path = file.path.with_slashes();
-            let report = FileReport::from_full_diagnostics(&path, file.text, file.diagnostics)
-                .hiding(file.sensitive);
+            let report = FileReport::new(&path, file.text, file.diagnostics).hiding(file.sensitive);
             counts += report.counts();
             diagnostics += &reporter.file(&report);
         }

@@ -6,7 +6,7 @@
 mod occurrence;
 mod rename;
 
-pub use occurrence::{Occurrence, Role, Symbol};
+pub(crate) use occurrence::{Occurrence, Role, Symbol};
 pub(crate) use rename::{RenameError, SymbolRename};
 
 use crate::db::{Files, ParsedFile, parent};

@@ -4,39 +4,39 @@ use crate::span::Span;
 
 /// A name in a file that defines or refers to a symbol.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Occurrence {
+pub(crate) struct Occurrence {
     /// The symbol.
-    pub symbol: Symbol,
+    pub(crate) symbol: Symbol,
     /// The span of the name, without quotes. It is replaced when the symbol is renamed.
-    pub name: Span,
+    pub(crate) name: Span,
     /// What the occurrence does.
-    pub role: Role,
+    pub(crate) role: Role,
 }
 
 /// A symbol, as a file refers to it.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Symbol {
+pub(crate) struct Symbol {
     /// The kind for users, such as `concept`. Symbols of different kinds can have the same name.
-    pub kind: &'static str,
+    pub(crate) kind: &'static str,
     /// The type of a Terraform resource, which is a part of its address.
-    pub type_name: Option<String>,
+    pub(crate) type_name: Option<String>,
     /// The name.
-    pub name: String,
+    pub(crate) name: String,
     /// What the symbol belongs to, unless that is the same as for the file: the name of a dialect, or
     /// of a call of a Terraform module.
-    pub owner: Option<String>,
+    pub(crate) owner: Option<String>,
 }
 
 impl Symbol {
     /// Checks whether the symbols are the same if they belong to the same files.
-    pub fn has_same_name(&self, other: &Self) -> bool {
+    pub(crate) fn has_same_name(&self, other: &Self) -> bool {
         self.kind == other.kind && self.type_name == other.type_name && self.name == other.name
     }
 }
 
 /// What an occurrence of a symbol does.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Role {
+pub(crate) enum Role {
     /// It defines the symbol, with this item.
     Definition(Span),
     /// It refers to the symbol, and defines it if nothing else does.
@@ -47,7 +47,7 @@ pub enum Role {
 
 impl Role {
     /// Returns the span of the item that defines the symbol.
-    pub const fn definition(self) -> Option<Span> {
+    pub(crate) const fn definition(self) -> Option<Span> {
         match self {
             Self::Definition(span) | Self::Introduction(span) => Some(span),
             Self::Reference => None,

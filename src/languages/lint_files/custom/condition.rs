@@ -56,7 +56,7 @@ impl BlockCondition {
     ) -> Self {
         let mut scope = AnyBlockScope { functions, read_items: ReadItems::Named(Vec::new()) };
         let InferredValue { value: result, problems } = infer_tree(&mut scope, tree);
-        errors.extend(problems.into_iter().map(|problem| problem.diagnostic.into_public()));
+        errors.extend(problems.into_iter().map(|problem| problem.diagnostic.with_note_in_help()));
 
         if let Err(mismatches) = convert(&result, &Type::BOOL) {
             let span = tree.span_of(tree.expression());
@@ -101,7 +101,7 @@ impl BlockCondition {
         // A problem that only some inputs would cause is not a violation.
         let mut problems = problems.into_iter();
         if let Some(problem) = problems.find(|problem| problem.certainty > Certainty::Possible) {
-            return Verdict::Failed(Violation::Fails(problem.diagnostic.into_text().message));
+            return Verdict::Failed(Violation::Fails(problem.diagnostic.message));
         }
 
         let result = match convert(&result, &Type::BOOL) {

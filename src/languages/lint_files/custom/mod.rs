@@ -20,10 +20,9 @@ pub(crate) use condition::BlockCondition;
 pub(crate) use pattern::{BlockHeader, BlockPattern};
 pub(crate) use reader::{LintFileReader, normalize_text};
 
-use crate::diagnostic::full::UnitDiagnostic;
 use crate::diagnostic::omission::{OmissionKind, Omissions, UncheckedValues, UndecidedCondition};
 use crate::diagnostic::verdict::Verdict;
-use crate::diagnostic::{Diagnostic, Level};
+use crate::diagnostic::{Diagnostic, Level, UnitDiagnostic};
 use crate::id::FileId;
 use crate::quoting::code_block;
 use crate::semantic::types::{NoScope, StepBudget, Type, infer_attribute};

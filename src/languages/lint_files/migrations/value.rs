@@ -34,7 +34,7 @@ impl MigrationValue {
         errors: &mut Vec<Diagnostic>,
     ) -> Option<Self> {
         let problems = infer_tree(&mut OldValueScope(&Type::UNKNOWN), tree).problems;
-        errors.extend(problems.into_iter().map(|problem| problem.diagnostic.into_public()));
+        errors.extend(problems.into_iter().map(|problem| problem.diagnostic.with_note_in_help()));
 
         // The value is parsed again, so that all spans refer to `source`.
         let source = attribute.text(attribute.value_span()).replace('\r', "");

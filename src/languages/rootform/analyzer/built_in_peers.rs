@@ -4,7 +4,7 @@ use super::dialects::DialectSet;
 use super::lock_file::RootformLock;
 use super::roots::SourceRoot;
 use crate::db::Files;
-use crate::diagnostic::FileDiagnostic;
+use crate::diagnostic::UnitDiagnostic;
 use crate::diagnostic::omission::{OmissionKind, Omissions, UnknownDialect};
 use crate::diagnostic::verdict::Verdict;
 use crate::languages::interface::EnabledPasses;
@@ -21,7 +21,7 @@ pub(super) fn check_built_in_peers(
     passes: &EnabledPasses,
     files: Files<'_>,
     omissions: &mut Omissions,
-) -> Vec<FileDiagnostic> {
+) -> Vec<UnitDiagnostic> {
     let deselected =
         LazyCell::new(|| RootformLock::nearest(unit, files).map(RootformLock::deselected_dialects));
     let mut diagnostics = Vec::new();

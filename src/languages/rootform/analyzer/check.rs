@@ -14,10 +14,9 @@ use super::policies::PolicyReferences;
 use super::roots::{EnclosingRoot, SourceRoot};
 use super::{Rootform, presentation_path};
 use crate::db::Files;
-use crate::diagnostic::full::UnitDiagnostic;
 use crate::diagnostic::omission::{OmissionKind, OmissionReason, Omissions};
-use crate::diagnostic::{Assumptions, Diagnostic, FileDiagnostic};
-use crate::id::Id;
+use crate::diagnostic::{Assumptions, Diagnostic, UnitDiagnostic};
+use crate::id::{FileId, Id};
 use crate::languages::interface::{Analyzer, UnitReport};
 use crate::languages::rootform::evidence::{self, DialectProviders};
 use crate::languages::rootform::passes::{Peer, RootContext, check_presentation, check_root};
@@ -65,8 +64,8 @@ fn check_without_manifest(source: &SourceRoot, files: Files<'_>) -> Vec<UnitDiag
     let mut diagnostics =
         source.root.check(is_manifest_expected, &|file| files.get(&source.paths[file]));
     diagnostics
-        .retain(|FileDiagnostic { diagnostic, .. }| diagnostic.lint == missing_manifest::NAME);
-    diagnostics.into_iter().map(UnitDiagnostic::from).collect()
+        .retain(|UnitDiagnostic { diagnostic, .. }| diagnostic.lint == missing_manifest::NAME);
+    diagnostics
 }
 
 /// Returns the diagnostics of a source root, and records in `report` what could not be checked.
@@ -92,7 +91,7 @@ fn check_with_manifest(
         }
         RootKind::Pack => link_pack(unit, source, files, &mut diagnostics, report),
     };
-    all.extend(diagnostics.into_iter().map(UnitDiagnostic::from));
+    all.extend(diagnostics);
 
     record_refuted_assumptions(source, refuted_by_dialects, &all, files, report);
     all
@@ -130,19 +129,19 @@ fn run_passes(
 
     let mut diagnostics = check_root(root, &context, &passes);
     let from_peers = check_built_in_peers(unit, source, &passes, files, omissions);
-    diagnostics.extend(from_peers.into_iter().map(UnitDiagnostic::from));
+    diagnostics.extend(from_peers);
     diagnostics
 }
 
 /// Reports a manifest in a file with the legacy extension `.rf`, which Rootform does not read.
-fn check_manifest_extension(source: &SourceRoot) -> Option<FileDiagnostic> {
+fn check_manifest_extension(source: &SourceRoot) -> Option<UnitDiagnostic> {
     let (file, header) = source.root.manifest()?;
     if FileType::of(&source.paths[file]) != FileType::LEGACY_ROOTFORM {
         return None;
     }
 
     let diagnostic = missing_manifest::unread(header, source.root.kind.block_type());
-    Some(FileDiagnostic { file, diagnostic })
+    Some(UnitDiagnostic { file: FileId::new(file), diagnostic })
 }
 
 /// Visits the other dialects that share a provider with the source root in `unit`.
@@ -163,7 +162,7 @@ fn visit_peers(unit: &Path, files: Files<'_>, visit: &mut dyn FnMut(&Peer<'_>)) 
 }
 
 /// Reports a root that Rootform also reads as a part of an outer root.
-fn check_nesting(unit: &Path, root: &Root, files: Files<'_>) -> Option<FileDiagnostic> {
+fn check_nesting(unit: &Path, root: &Root, files: Files<'_>) -> Option<UnitDiagnostic> {
     let parent = unit.parent()?;
     if files.is_git_root(unit) {
         return None;
@@ -178,7 +177,10 @@ fn check_nesting(unit: &Path, root: &Root, files: Files<'_>) -> Option<FileDiagn
 
     let (file, header) = root.manifest()?;
     let outer_manifest = files.get::<SourceRoot>(&outer_directory).manifest_location(files)?;
-    Some(FileDiagnostic { file, diagnostic: nested_root::nested(header, outer_manifest) })
+    Some(UnitDiagnostic {
+        file: FileId::new(file),
+        diagnostic: nested_root::nested(header, outer_manifest),
+    })
 }
 
 /// Checks a dialect against the identities in other dialects, and against the schemas of its providers.
@@ -186,7 +188,7 @@ fn check_dialect(
     unit: &Path,
     source: &SourceRoot,
     files: Files<'_>,
-    diagnostics: &mut Vec<FileDiagnostic>,
+    diagnostics: &mut Vec<UnitDiagnostic>,
     report: &mut UnitReport,
 ) {
     let SourceRoot { root, paths, .. } = source;
@@ -210,7 +212,7 @@ fn check_dialect(
             } else {
                 continue;
             };
-            diagnostics.push(FileDiagnostic { file, diagnostic });
+            diagnostics.push(UnitDiagnostic { file: FileId::new(file), diagnostic });
         }
     }
 }

@@ -6,7 +6,7 @@ use super::qualify::report_unqualified_references;
 use super::roots::{EnclosingRoot, SourceRoot, file_index};
 use crate::db::Files;
 use crate::diagnostic::omission::{OmissionKind, OmissionReason, Omissions, UnknownDialect};
-use crate::diagnostic::{Assumptions, FileDiagnostic};
+use crate::diagnostic::{Assumptions, UnitDiagnostic};
 use crate::languages::interface::UnitReport;
 use crate::languages::rootform::built_in_dialects::{BuiltInDialect, RELEASE};
 use crate::languages::rootform::root::{Linked, Root, RootKind};
@@ -18,7 +18,7 @@ pub(super) fn link_pack(
     unit: &Path,
     pack: &SourceRoot,
     files: Files<'_>,
-    diagnostics: &mut Vec<FileDiagnostic>,
+    diagnostics: &mut Vec<UnitDiagnostic>,
     report: &mut UnitReport,
 ) -> Assumptions {
     let path = &pack.paths[0];

@@ -3,7 +3,8 @@
 use super::dialects::DialectSet;
 use super::roots::{SourceRoot, file_index};
 use crate::db::Files;
-use crate::diagnostic::{Assumptions, Diagnostic, FileDiagnostic};
+use crate::diagnostic::{Assumptions, Diagnostic, UnitDiagnostic};
+use crate::id::{FileId, Id};
 use crate::languages::rootform::typing::SymbolKind;
 use crate::messages::unqualified_reference::unqualified;
 use crate::span::Span;
@@ -17,7 +18,7 @@ use std::path::Path;
 pub(super) fn report_unqualified_references(
     pack: &SourceRoot,
     files: Files<'_>,
-    out: &mut Vec<FileDiagnostic>,
+    out: &mut Vec<UnitDiagnostic>,
 ) {
     for (file, path) in pack.paths.iter().enumerate() {
         if pack.unread.contains(path) {
@@ -29,10 +30,10 @@ pub(super) fn report_unqualified_references(
                 continue;
             }
 
-            let mut diagnostic = check_reference(original.span, path, files)
-                .unwrap_or_else(|| original.text().clone());
+            let mut diagnostic =
+                check_reference(original.span, path, files).unwrap_or_else(|| original.clone());
             diagnostic.assumptions = Assumptions::NONE;
-            out.push(FileDiagnostic { file, diagnostic });
+            out.push(UnitDiagnostic { file: FileId::new(file), diagnostic });
         }
     }
 }

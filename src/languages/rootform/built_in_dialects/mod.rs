@@ -12,7 +12,7 @@ pub(crate) use table::{DialectTable, IdentityScope, TableLink, TableRule, TableS
 
 use crate::diagnostic::omission::UnknownDialect;
 use crate::diagnostic::verdict::Verdict;
-use crate::diagnostic::{Diagnostic, FileDiagnostic};
+use crate::diagnostic::{Diagnostic, UnitDiagnostic};
 use crate::languages::interface::Pass;
 use crate::languages::rootform::root::Root;
 use std::sync::OnceLock;
@@ -145,7 +145,7 @@ impl BuiltInDialect {
 
 /// Checks a dialect against a built-in dialect that shares a provider with it, and that the project selects.
 pub(crate) struct BuiltInPeerPass(
-    pub(crate) fn(&Root, &BuiltInDialect) -> Verdict<FileDiagnostic, UnknownDialect>,
+    pub(crate) fn(&Root, &BuiltInDialect) -> Verdict<UnitDiagnostic, UnknownDialect>,
 );
 
 impl Pass for BuiltInPeerPass {

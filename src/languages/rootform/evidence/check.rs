@@ -6,7 +6,8 @@ use super::type_check::check_unknown_type;
 use super::{DialectProviders, Evidence, PathRead, StoredText};
 use crate::db::ParsedFile;
 use crate::diagnostic::omission::{OmissionKind, Omissions, SchemaLimit};
-use crate::diagnostic::{FileDiagnostic, RelatedFile, Texts};
+use crate::diagnostic::{RelatedFile, Texts, UnitDiagnostic};
+use crate::id::{FileId, Id};
 use crate::languages::rootform::root::Root;
 use crate::source::file_types::FileType;
 use crate::span::Span;
@@ -21,7 +22,7 @@ pub(crate) fn check(
     root: &Root,
     providers: &DialectProviders,
     texts: Texts<'_>,
-    out: &mut Vec<FileDiagnostic>,
+    out: &mut Vec<UnitDiagnostic>,
     omissions: &mut Omissions,
 ) {
     let mut budget = SuggestionBudget::default();
@@ -55,7 +56,7 @@ impl<'a> EvidenceContext<'a> {
     fn resolve_types(
         &self,
         budget: &mut SuggestionBudget,
-        out: &mut Vec<FileDiagnostic>,
+        out: &mut Vec<UnitDiagnostic>,
         omissions: &mut Omissions,
     ) -> Vec<Vec<TypeDefinition<'a>>> {
         let mut definitions_by_type = Vec::with_capacity(self.evidence.matched_types.len());
@@ -66,7 +67,7 @@ impl<'a> EvidenceContext<'a> {
 
             if definitions.is_empty() {
                 if let Some(diagnostic) = check_unknown_type(self, matched_type, budget) {
-                    out.push(FileDiagnostic { file: self.file, diagnostic });
+                    out.push(UnitDiagnostic { file: FileId::new(self.file), diagnostic });
                 } else if let Some(reason) = self.providers.why_schema_is_missing(name) {
                     omissions.add(OmissionKind::Rules, reason, [name.to_owned()]);
                 }
@@ -79,13 +80,16 @@ impl<'a> EvidenceContext<'a> {
     fn check_paths(
         &self,
         definitions_by_type: &[Vec<TypeDefinition<'_>>],
-        out: &mut Vec<FileDiagnostic>,
+        out: &mut Vec<UnitDiagnostic>,
         omissions: &mut Omissions,
     ) {
         for read in &self.evidence.reads {
             match check_path(self, read, &definitions_by_type[read.matched_type]) {
                 Some(PathObjection::Certain(diagnostic)) => {
-                    out.push(FileDiagnostic { file: self.file, diagnostic: *diagnostic });
+                    out.push(UnitDiagnostic {
+                        file: FileId::new(self.file),
+                        diagnostic: *diagnostic,
+                    });
                 }
                 Some(PathObjection::Doubtful) => {
                     let name =

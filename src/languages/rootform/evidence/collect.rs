@@ -14,12 +14,13 @@ use super::{
     CompositionMember, Evidence, InvalidPath, MatchedType, PathRead, PathUsage, ScalarType,
     StoredText, TemplateOperand, type_kind,
 };
-use crate::languages::rootform::condition_syntax::{Parent, walk};
-use crate::languages::rootform::expression::{Binary, Expr, Form, Kind, Operator, Step};
 use crate::languages::rootform::model::{
     Composition, Field, File, Identity, Match, Rule, Traversal,
 };
 use crate::languages::rootform::typing::{Path, PathPosition, is_match_attribute};
+use crate::semantic::condition::expr::{Binary, Expr, Kind, Operator, Step};
+use crate::semantic::condition::form::Form;
+use crate::semantic::condition::signs::{Parent, walk};
 use crate::sort;
 use crate::span::Span;
 use foldhash::HashMap;

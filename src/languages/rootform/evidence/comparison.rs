@@ -1,7 +1,7 @@
 //! Finds comparisons in `where` that are false for all values that the provider allows.
 
-use crate::languages::rootform::expression::{Expr, Kind, Operator};
 use crate::providers::{Flags, SchemaMember};
+use crate::semantic::condition::expr::{Expr, Kind, Operator};
 use crate::span::Span;
 use crate::text::listed;
 use std::ops::RangeInclusive;

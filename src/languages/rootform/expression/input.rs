@@ -2,10 +2,11 @@
 //! positions in the file.
 
 use super::lower::{ExprSource, parse_number};
-use super::{Binary, Expr, Form, Kind, Name, Operator, Step, StepKind, Traversal};
 use crate::diagnostic::Diagnostic;
 use crate::languages::rootform::typing::{MAX_BYTES, MAX_DEPTH};
-use crate::span::Span;
+use crate::semantic::condition::expr::{Binary, Expr, Kind, Operator, Step, StepKind, Traversal};
+use crate::semantic::condition::form::Form;
+use crate::span::{Name, Span};
 use crate::syntax::json::{self, JsonString};
 use crate::syntax::literal::{Layer, layers, span_of, trimmed};
 use crate::syntax::parse::{Refusal, parse};
@@ -16,17 +17,17 @@ use std::convert::identity;
 
 /// Parsed expression.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct ParsedExpr<'t> {
+pub(crate) struct ParsedExpr<'t> {
     /// Syntax tree.
-    pub expr: Expr<'t>,
+    pub(crate) expr: Expr<'t>,
     /// Number of bytes of the source, without wrapper and surrounding whitespace. For a JSON
     /// string, the length of its unescaped value.
-    pub bytes: usize,
+    pub(crate) bytes: usize,
     /// Whether the expression is in a JSON file.
-    pub json: bool,
+    pub(crate) json: bool,
     /// Syntax error in a JSON string that makes it [`Form::Malformed`]. The syntax of native files
     /// is checked before.
-    pub error: Option<Box<Diagnostic>>,
+    pub(crate) error: Option<Box<Diagnostic>>,
 }
 
 /// Maximum number of nested wrappers.
@@ -41,7 +42,7 @@ const CHAIN_OPERATORS: [&[(TokenKind, Operator)]; 3] = [
 
 /// Parses the expression in `tokens`, which were created from `text`: the value of an attribute
 /// ([`crate::syntax::outline::Item::inside`]) or an element of a list.
-pub fn parse_native<'t>(text: &'t str, tokens: &[Token]) -> ParsedExpr<'t> {
+pub(crate) fn parse_native<'t>(text: &'t str, tokens: &[Token]) -> ParsedExpr<'t> {
     let name_at = |span: Span| Name { text: text[span.range()].into(), span };
     if let Some(expr) = parse_plain_path(text, tokens, name_at, identity)
         && expr.span.len() <= MAX_BYTES
@@ -56,7 +57,7 @@ pub fn parse_native<'t>(text: &'t str, tokens: &[Token]) -> ParsedExpr<'t> {
 
 /// Parses the expression in a value of the JSON file `text`: a string of the form `"${…}"`, a
 /// Boolean or a number.
-pub fn parse_json<'t>(text: &'t str, value: &json::Value) -> ParsedExpr<'t> {
+pub(crate) fn parse_json<'t>(text: &'t str, value: &json::Value) -> ParsedExpr<'t> {
     let kind = match &value.kind {
         json::Kind::Bool(value) => Kind::Bool(*value),
         json::Kind::Number => parse_number(value.spelling(text)),

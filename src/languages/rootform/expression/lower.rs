@@ -1,8 +1,11 @@
 //! Conversion of hcl-edit expressions to [`Expr`]. The content of unsupported forms is not kept.
 
-use super::{Binary, Call, Expr, Form, Kind, Name, Operator, Step, StepKind, Traversal};
+use crate::semantic::condition::expr::{
+    Binary, Call, Expr, Kind, Operator, Step, StepKind, Traversal,
+};
+use crate::semantic::condition::form::Form;
 use crate::semantic::eval::static_string;
-use crate::span::Span;
+use crate::span::{Name, Span};
 use crate::syntax::lexer::lex;
 use crate::syntax::literal::{decimal, unescape};
 use crate::syntax::token::TokenKind;

@@ -1,15 +1,15 @@
 //! Size of expressions, as limited by Rootform.
 
-use super::{Expr, Kind};
+use crate::semantic::condition::expr::{Expr, Kind};
 
 /// Depth and number of nodes of an expression, without parentheses and wrappers. Each literal,
 /// traversal, `!`, operator and call is one node, and a single literal has depth 1.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
-pub struct Size {
+pub(crate) struct Size {
     /// Number of nodes on the longest path from the root to a leaf.
-    pub depth: usize,
+    pub(crate) depth: usize,
     /// Total number of nodes.
-    pub nodes: usize,
+    pub(crate) nodes: usize,
 }
 
 impl Size {
@@ -25,7 +25,7 @@ impl Size {
 }
 
 /// Returns the size of `expr`. An unsupported form counts as one node.
-pub fn size(expr: &Expr) -> Size {
+pub(crate) fn size(expr: &Expr) -> Size {
     match &expr.bare().kind {
         Kind::Not(inner) => Size::of_node([size(inner)]),
         Kind::Binary(binary) => Size::of_node([size(&binary.left), size(&binary.right)]),

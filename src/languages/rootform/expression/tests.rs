@@ -1,6 +1,7 @@
 //! Tests of parsing in native syntax and JSON. Any text must be parsed without a panic.
 
 use super::*;
+use crate::semantic::condition::expr::{Binary, Expr, Kind, StepKind};
 use crate::syntax::lexer::lex;
 use crate::syntax::literal::elements;
 use proptest::prelude::*;

@@ -11,7 +11,7 @@ const HEADER: &str = r#"digraph {
 "#;
 
 /// Returns the graph in the DOT language.
-pub fn dot(graph: &Graph) -> String {
+pub(crate) fn dot(graph: &Graph) -> String {
     let mut out = String::from(HEADER);
     out.extend(graph.nodes.iter().map(node_line));
     out.push('\n');

@@ -5,7 +5,7 @@ use crate::languages::rootform::model::EmissionKind;
 use std::fmt::Write as _;
 
 /// Returns the graph as a Mermaid flowchart.
-pub fn mermaid(graph: &Graph) -> String {
+pub(crate) fn mermaid(graph: &Graph) -> String {
     let mut out = String::from("flowchart LR\n");
     out.extend(graph.nodes.iter().map(node_line));
     out.extend(graph.edges.iter().map(|edge| edge_line(graph, edge)));

@@ -4,8 +4,8 @@ mod builder;
 mod dot;
 mod mermaid;
 
-pub use dot::dot;
-pub use mermaid::mermaid;
+pub(crate) use dot::dot;
+pub(crate) use mermaid::mermaid;
 
 use super::model::EmissionKind;
 use super::root::Root;
@@ -15,7 +15,7 @@ const RED: &str = "#c0392b";
 
 /// Graph that can be printed with [`dot()`] or [`mermaid()`].
 #[derive(Debug)]
-pub struct Graph {
+pub(crate) struct Graph {
     nodes: Vec<GraphNode>,
     edges: Vec<GraphEdge>,
 }
@@ -23,7 +23,7 @@ pub struct Graph {
 impl Graph {
     /// Creates the graph of a dialect. With the name of a rule, it only contains this rule and its
     /// neighbors. Returns `None` if there is no such rule.
-    pub fn new(root: &Root, rule: Option<&str>) -> Option<Self> {
+    pub(crate) fn new(root: &Root, rule: Option<&str>) -> Option<Self> {
         builder::build(root, rule)
     }
 }

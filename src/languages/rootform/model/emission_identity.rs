@@ -15,7 +15,7 @@ use std::borrow::Cow;
 /// Parts of an emission that must be unique in a rule: its kind, its name, its target, its path
 /// and its settings.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
-pub struct EmissionIdentity<'e> {
+pub(crate) struct EmissionIdentity<'e> {
     kind: EmissionKind,
     /// The label, or the symbol in `as`. A contribution has no name.
     name: Option<SymbolName<'e>>,
@@ -34,7 +34,7 @@ pub struct EmissionIdentity<'e> {
 
 impl<'e> EmissionIdentity<'e> {
     /// Returns the identity of an emission, or `None` if a part of it is missing or invalid.
-    pub fn of(emission: &'e Emission<'_>) -> Option<Self> {
+    pub(crate) fn of(emission: &'e Emission<'_>) -> Option<Self> {
         let name = match (&emission.label, &emission.symbol) {
             (Some(label), None) => Some(SymbolName::unqualified(&label.text)),
             (None, Some(field)) => Some(SymbolName::of(field.value.symbol.as_ref()?)),
@@ -72,7 +72,7 @@ impl<'e> EmissionIdentity<'e> {
 
     /// Removes `owner` from the names, because the owner is optional inside its own dialect.
     #[must_use]
-    pub fn in_dialect(self, owner: &str) -> Self {
+    pub(crate) fn in_dialect(self, owner: &str) -> Self {
         Self {
             name: self.name.map(|name| name.in_dialect(owner)),
             to: self.to.in_dialect(owner),
@@ -81,7 +81,7 @@ impl<'e> EmissionIdentity<'e> {
     }
 
     /// Converts the identity so that it no longer borrows from the emission.
-    pub fn into_owned(self) -> EmissionIdentity<'static> {
+    pub(crate) fn into_owned(self) -> EmissionIdentity<'static> {
         EmissionIdentity {
             kind: self.kind,
             name: self.name.map(SymbolName::into_owned),
@@ -98,7 +98,7 @@ impl<'e> EmissionIdentity<'e> {
     }
 
     /// Returns the diagnostic for a duplicate emission.
-    pub fn twice(&self, first: Span, again: Span) -> Diagnostic {
+    pub(crate) fn twice(&self, first: Span, again: Span) -> Diagnostic {
         duplicate_definition::emission(again, self.kind.word(), first)
     }
 }

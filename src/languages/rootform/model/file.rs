@@ -16,7 +16,7 @@ use crate::syntax::document::{Block, BodyRef, Document, is_bodies};
 ///
 /// `errors` are the diagnostics of the syntax check. Top-level blocks that contain a syntax error
 /// are skipped and listed in [`File::broken`].
-pub fn decode<'t>(
+pub(crate) fn decode<'t>(
     document: Document<'t>,
     errors: &[Diagnostic],
     diagnostics: &mut Vec<Diagnostic>,

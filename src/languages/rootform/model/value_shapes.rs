@@ -1,10 +1,10 @@
 //! Guesses what a value is meant to be from its syntax alone, to give better advice for a mistake.
 
 use super::decoder::FileDecoder;
-use crate::languages::rootform::expression::{Kind, StepKind, Traversal};
 use crate::languages::rootform::typing::{PATH_ROOTS, SymbolKind};
 use crate::languages::rootform::value::is_plain_reference;
 use crate::schema::Value;
+use crate::semantic::condition::expr::{Kind, StepKind, Traversal};
 use crate::syntax::document::ValueRef;
 use std::iter;
 

@@ -2,23 +2,20 @@
 //!
 //! An assertion that is always true has a wrong operator or bound. Such a fix would erase what it was meant to test.
 
+use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, apply};
-use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::refusal::Refusal;
-use crate::languages::rootform::condition::constant;
-use crate::languages::rootform::expression::{Expr, Kind, parse_native};
+use crate::languages::rootform::expression::parse_native;
 use crate::languages::rootform::model::{Field, File};
+use crate::semantic::condition::constant;
+use crate::semantic::condition::expr::{Expr, Kind};
 use crate::span::Span;
 use crate::syntax::lexer::lex;
 use crate::syntax::literal::is_trivia;
 use crate::syntax::token::TokenKind;
 
 /// Removes such fixes from the diagnostics of a file.
-pub(super) fn withhold_erasing_fixes(
-    text: &str,
-    file: &File<'_>,
-    diagnostics: &mut [FullDiagnostic],
-) {
+pub(super) fn withhold_erasing_fixes(text: &str, file: &File<'_>, diagnostics: &mut [Diagnostic]) {
     for diagnostic in diagnostics {
         let Some(fix) = &diagnostic.fix else { continue };
 
@@ -28,7 +25,7 @@ pub(super) fn withhold_erasing_fixes(
         });
         if erases_assertion {
             diagnostic.withhold_fix(Refusal::PolicyNeverFails);
-            diagnostic.text_mut().help = Some("correct the assertion".to_owned());
+            diagnostic.help = Some("correct the assertion".to_owned());
         }
     }
 }

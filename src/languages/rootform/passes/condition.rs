@@ -4,23 +4,23 @@
 use super::{Source, removal};
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Fix, Safety};
-use crate::languages::rootform::condition::{Observation, Part, Term, is_independent, review};
-use crate::languages::rootform::expression::{Binary, Expr, Kind, ParsedExpr};
+use crate::languages::rootform::expression::ParsedExpr;
 use crate::languages::rootform::model::{Field, File};
 use crate::languages::rootform::typing::MAX_BYTES;
 use crate::schema::removal::removal as without_item;
-use crate::semantic::condition::ConditionText;
+use crate::semantic::condition::expr::{Binary, Expr, Kind};
+use crate::semantic::condition::{ConditionText, Observation, is_independent, review};
 use crate::span::Span;
 use smallvec::{SmallVec, smallvec};
 use std::cell::OnceCell;
 
 /// The conditions of a source, computed on demand.
 #[derive(Default)]
-pub struct Conditions<'a, 't>(OnceCell<Vec<Condition<'a, 't>>>);
+pub(crate) struct Conditions<'a, 't>(OnceCell<Vec<Condition<'a, 't>>>);
 
 /// Attribute whose value is a condition.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum ConditionKind {
+pub(crate) enum ConditionKind {
     /// `where` of a rule or a member.
     Where,
     /// `assert` of a policy.
@@ -28,15 +28,15 @@ pub enum ConditionKind {
 }
 
 /// A condition that is valid at its position. Invalid conditions are not checked further.
-pub struct Condition<'a, 't> {
+pub(crate) struct Condition<'a, 't> {
     /// The attribute.
-    pub kind: ConditionKind,
+    pub(crate) kind: ConditionKind,
     /// The span of the attribute, from its name to the end of its value.
-    pub attribute: Span,
+    pub(crate) attribute: Span,
     /// The expression.
-    pub parsed: &'a ParsedExpr<'t>,
+    pub(crate) parsed: &'a ParsedExpr<'t>,
     /// The suspicious parts.
-    pub observations: Vec<Observation<'a, 't>>,
+    pub(crate) observations: Vec<Observation<'a, 't>>,
 }
 
 impl<'a, 't> Condition<'a, 't> {
@@ -47,17 +47,17 @@ impl<'a, 't> Condition<'a, 't> {
     }
 
     /// Checks whether the condition can grow by this number of bytes.
-    pub const fn has_room_for(&self, bytes: usize) -> bool {
+    pub(crate) const fn has_room_for(&self, bytes: usize) -> bool {
         self.parsed.bytes + bytes <= MAX_BYTES
     }
 
     /// Checks whether `expr` is the whole condition.
-    pub fn is_whole(&self, expr: &Expr) -> bool {
+    pub(crate) fn is_whole(&self, expr: &Expr) -> bool {
         std::ptr::eq(self.parsed.expr.bare(), expr.bare())
     }
 
     /// Calls `visit` with every comparison in the condition.
-    pub fn comparisons(&self, mut visit: impl FnMut(&'a Expr<'t>, &'a Binary<'t>)) {
+    pub(crate) fn comparisons(&self, mut visit: impl FnMut(&'a Expr<'t>, &'a Binary<'t>)) {
         let mut stack: SmallVec<[_; 8]> = smallvec![&self.parsed.expr];
         while let Some(expr) = stack.pop() {
             let expr = expr.bare();
@@ -77,7 +77,7 @@ impl<'a, 't> Condition<'a, 't> {
 
 impl<'a, 't> Source<'a, 't> {
     /// Returns the conditions, in the order of rules and policies.
-    pub fn conditions(&self) -> &[Condition<'a, 't>] {
+    pub(crate) fn conditions(&self) -> &[Condition<'a, 't>] {
         self.conditions.0.get_or_init(|| valid_conditions(self.file))
     }
 
@@ -92,44 +92,13 @@ impl<'a, 't> Source<'a, 't> {
     }
 
     /// Returns the source of `expr` for a message.
-    pub fn quote(&self, expr: &Expr) -> String {
+    pub(crate) fn quote(&self, expr: &Expr) -> String {
         self.text().quote(expr)
-    }
-
-    /// Returns a part of a condition for a message, with the negation that applies to it.
-    pub fn said(&self, term: &Term) -> String {
-        self.text().quote_term(term)
-    }
-
-    /// Adds a fix to `diagnostic` that removes a part of its condition, with this `title`. It
-    /// is unsafe if the part contains comments, which are preserved. If they cannot be, the title
-    /// becomes the help.
-    pub fn without(
-        &self,
-        diagnostic: Diagnostic,
-        part: &Part,
-        title: String,
-        safety: Safety,
-    ) -> Diagnostic {
-        self.replaced(diagnostic, part.removal, "", title, safety)
-    }
-
-    /// Like [`Source::without`], but replaces the source at `span` with `text`.
-    #[expect(clippy::needless_pass_by_value, reason = "the signature is released")]
-    pub fn replaced(
-        &self,
-        diagnostic: Diagnostic,
-        span: Span,
-        text: &str,
-        title: String,
-        safety: Safety,
-    ) -> Diagnostic {
-        self.text().with_replacements(diagnostic, &[(span, text)], &title, safety)
     }
 
     /// Adds a fix to `diagnostic` that removes a whole attribute. It is unsafe if comments
     /// around the attribute could end up next to another attribute.
-    pub fn without_attribute(
+    pub(crate) fn without_attribute(
         &self,
         diagnostic: Diagnostic,
         attribute: Span,

@@ -9,7 +9,7 @@ use crate::syntax::document::{BodyRef, Document};
 use crate::syntax::token::Token;
 
 /// Returns how to add a comment that explains the attribute at `span`, or `None` if there is one.
-pub fn without_comment(source: &Source<'_, '_>, span: Span) -> Option<&'static str> {
+pub(crate) fn without_comment(source: &Source<'_, '_>, span: Span) -> Option<&'static str> {
     match source.document {
         Document::Native { text, tokens, .. } => {
             if has_explaining_comment(text, tokens, span) {

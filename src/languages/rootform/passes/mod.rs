@@ -5,19 +5,17 @@ mod assumptions;
 mod condition;
 mod explanation;
 mod one_line;
-pub mod removal;
+pub(crate) mod removal;
 
-pub use crate::semantic::condition::quote;
-pub use condition::{Condition, ConditionKind, Conditions};
-pub use explanation::without_comment;
+pub(crate) use condition::{Condition, ConditionKind, Conditions};
+pub(crate) use explanation::without_comment;
 
 use super::bodies::{SourceBody, bodies};
 use super::evidence::ProviderBinding;
 use super::model::{File, decode_with_keywords};
 use super::root::{FileIndex, Root};
 use super::typing::SymbolKind;
-use crate::diagnostic::full::UnitDiagnostic;
-use crate::diagnostic::{Diagnostic, Texts};
+use crate::diagnostic::{Diagnostic, Texts, UnitDiagnostic};
 use crate::languages::interface::{EnabledPasses, FileReport, Options, Pass, SingleFile};
 use crate::source::file_types::FileType;
 use crate::syntax::document::Document;
@@ -46,15 +44,6 @@ impl Pass for PresentationPass {
     }
 }
 
-/// What a lint gets in addition to files that are checked together.
-#[derive(Clone, Copy)]
-pub struct Context<'a> {
-    /// Returns the texts of the files.
-    pub texts: Texts<'a>,
-    /// The options of the file that contains the manifest, or of the first file.
-    pub options: &'a Options,
-}
-
 /// A function that calls its argument with each [`Peer`] of a source root.
 pub(crate) type VisitPeers<'a> = &'a dyn Fn(&mut dyn FnMut(&Peer<'_>));
 
@@ -68,18 +57,6 @@ pub(crate) struct RootContext<'a> {
     /// Checks whether a policy may refer to the symbol of this dialect with a kind and a name. Searches the
     /// repository.
     pub(crate) is_in_policy: &'a dyn Fn(SymbolKind, &str) -> bool,
-}
-
-impl<'a> RootContext<'a> {
-    /// Creates a context in which there are no other dialects and no policies.
-    pub(crate) fn without_repository(context: &Context<'a>) -> Self {
-        Self {
-            texts: context.texts,
-            options: context.options,
-            visit_peers: &|_| {},
-            is_in_policy: &|_, _| false,
-        }
-    }
 }
 
 /// Another dialect that binds a provider of the checked dialect.
@@ -96,24 +73,24 @@ pub(crate) struct Presentation<'a> {
 }
 
 /// A Rootform source, as it is passed to lints.
-pub struct Source<'a, 't> {
+pub(crate) struct Source<'a, 't> {
     /// The document.
-    pub document: Document<'t>,
+    pub(crate) document: Document<'t>,
     /// The type of the file.
-    pub file_type: FileType,
+    pub(crate) file_type: FileType,
     /// The model.
-    pub file: &'a File<'t>,
+    pub(crate) file: &'a File<'t>,
     /// The options of lints for this file.
-    pub options: &'a Options,
+    pub(crate) options: &'a Options,
     /// Cache for [`Source::conditions`].
-    pub conditions: Conditions<'a, 't>,
+    pub(crate) conditions: Conditions<'a, 't>,
     /// Cache for [`Source::bodies`].
-    pub bodies: OnceCell<Vec<SourceBody<'t>>>,
+    pub(crate) bodies: OnceCell<Vec<SourceBody<'t>>>,
 }
 
 impl<'t> Source<'_, 't> {
     /// Returns all bodies that the language declares; see [`bodies`]. Computed once for all lints.
-    pub fn bodies(&self) -> &[SourceBody<'t>] {
+    pub(crate) fn bodies(&self) -> &[SourceBody<'t>] {
         self.bodies.get_or_init(|| bodies(self.document, &self.file.broken))
     }
 }
@@ -148,7 +125,7 @@ pub(crate) fn check_source(input: &SingleFile<'_>, report: &mut FileReport) -> F
         one_line::mark_unsafe_fixes(text, tokens, outline, &mut report.diagnostics);
     }
 
-    let mut index = FileIndex::with_keywords(&file, &keywords);
+    let mut index = FileIndex::of(&file, &keywords);
     if !file.dialects.is_empty() {
         index.bindings = ProviderBinding::read_all(document).unwrap_or_default();
     }
@@ -161,8 +138,7 @@ pub(crate) fn check_root(
     context: &RootContext<'_>,
     passes: &EnabledPasses,
 ) -> Vec<UnitDiagnostic> {
-    let mut out: Vec<_> =
-        root.check(false, context.texts).into_iter().map(UnitDiagnostic::from).collect();
+    let mut out: Vec<_> = root.check(false, context.texts);
     for (_, RootPass(check)) in passes.of_type() {
         check(root, context, &mut out);
     }

@@ -10,8 +10,8 @@
 //! around blocks with several lines, so the result would depend on whether the fix or the formatter
 //! is applied first. These fixes are therefore unsafe.
 
+use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, Safety};
-use crate::diagnostic::full::FullDiagnostic;
 use crate::syntax::outline::Outline;
 use crate::syntax::token::{Token, TokenKind};
 
@@ -20,9 +20,9 @@ pub(super) fn mark_unsafe_fixes(
     text: &str,
     tokens: &[Token],
     outline: &Outline,
-    diagnostics: &mut [FullDiagnostic],
+    diagnostics: &mut [Diagnostic],
 ) {
-    for fix in diagnostics.iter_mut().filter_map(|diagnostic| diagnostic.text_mut().fix.as_mut()) {
+    for fix in diagnostics.iter_mut().filter_map(|diagnostic| diagnostic.fix.as_mut()) {
         if let Some(edit) = fix.edits.iter().find(|edit| joins_lines(text, edit))
             && is_in_one_line_block(tokens, outline, edit.span.start)
         {

@@ -1,6 +1,6 @@
 //! Edits that remove parts of a source and keep the comments.
 
-use crate::diagnostic::edit::{Edit, Safety};
+use crate::diagnostic::edit::Edit;
 use crate::schema::removal::is_set_again;
 use crate::semantic::condition::comments::{self, comments_in};
 use crate::source::text::strip_bom;
@@ -9,21 +9,10 @@ use crate::syntax::document::Document;
 use crate::syntax::json;
 use crate::syntax::token::{Token, TokenKind};
 
-/// Returns the edit that replaces a part of an expression and keeps the comments in it, and whether
-/// there are any. Returns `None` if they cannot be kept.
-pub fn keeping_comments(
-    document: Document<'_>,
-    span: Span,
-    replacement: &str,
-) -> Option<(Edit, bool)> {
-    let replacement = comments::keeping_comments(document, span, replacement)?;
-    Some((replacement.edit, replacement.safety == Safety::Unsafe))
-}
-
 /// Returns the edit that removes the attribute at `span` and keeps the comments next to and inside
 /// it. Its line is removed if nothing else is on it; in JSON, a comma is removed too. Returns `None` if the
 /// attribute is set twice.
-pub fn attribute(document: Document<'_>, span: Span) -> Option<Edit> {
+pub(crate) fn attribute(document: Document<'_>, span: Span) -> Option<Edit> {
     if is_set_again(document, span) {
         return None;
     }

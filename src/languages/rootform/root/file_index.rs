@@ -14,7 +14,7 @@ use crate::span::Span;
 
 /// Names that a file defines and uses.
 #[derive(Clone, Default, Debug)]
-pub struct FileIndex {
+pub(crate) struct FileIndex {
     /// `dialect` blocks.
     pub(super) dialects: Vec<ManifestIndex>,
     /// `policy_pack` blocks.
@@ -39,7 +39,7 @@ pub struct FileIndex {
     pub(crate) bindings: Box<[ProviderBinding]>,
     pub(super) pack_size: PackSize,
     /// Whether the file may contain blocks that were not found because of a syntax error.
-    pub incomplete: bool,
+    pub(crate) incomplete: bool,
 }
 
 /// Manifest of a dialect or a policy pack.
@@ -79,13 +79,8 @@ pub(super) struct BrokenBlock {
 }
 
 impl FileIndex {
-    /// Creates the index of `file`.
-    pub fn of(file: &File) -> Self {
-        Self::with_keywords(file, &EmissionKeywords::default())
-    }
-
-    /// Like [`Self::of`], with the keywords that can distinguish two emissions.
-    pub(crate) fn with_keywords(file: &File, keywords: &EmissionKeywords<'_>) -> Self {
+    /// Creates the index of `file`, with the keywords that can distinguish two emissions.
+    pub(crate) fn of(file: &File, keywords: &EmissionKeywords<'_>) -> Self {
         // Many indexes are in memory at once, so the lists are allocated with the exact capacity.
         let mut index = Self {
             dialects: file.dialects.iter().map(ManifestIndex::of).collect(),
@@ -124,12 +119,12 @@ impl FileIndex {
     }
 
     /// Creates the index of a file that could not be read.
-    pub fn unread() -> Self {
+    pub(crate) fn unread() -> Self {
         Self { incomplete: true, ..Self::default() }
     }
 
     /// Checks whether the file has a manifest, even one that could not be read.
-    pub fn has_manifest(&self) -> bool {
+    pub(crate) fn has_manifest(&self) -> bool {
         !self.dialects.is_empty()
             || !self.packs.is_empty()
             || self.has_broken("dialect")
@@ -149,11 +144,6 @@ impl FileIndex {
         }
     }
 
-    /// Returns the name of the first dialect that the file declares.
-    pub fn dialect(&self) -> Option<&str> {
-        self.dialects.first()?.name.as_ref().map(|name| &*name.name)
-    }
-
     /// Checks whether the file has blocks of an unknown type that is not similar to a known type.
     /// Such a block may be meant as any block.
     pub(super) fn has_unknown_blocks(&self) -> bool {
@@ -162,7 +152,7 @@ impl FileIndex {
     }
 
     /// Checks whether the file contains blocks that are only valid in a dialect.
-    pub fn is_of_dialect(&self) -> bool {
+    pub(crate) fn is_of_dialect(&self) -> bool {
         !self.definitions.is_empty() || !self.rules.is_empty()
     }
 
@@ -172,7 +162,7 @@ impl FileIndex {
     }
 
     /// Returns all references to symbols in rules.
-    pub fn references(&self) -> impl Iterator<Item = &Key> {
+    pub(crate) fn references(&self) -> impl Iterator<Item = &Key> {
         self.rules.iter().flat_map(|rule| {
             let in_links = rule.links.iter().flat_map(|link| link.symbol.iter().chain(&link.to));
             rule.concept.iter().chain(in_links)

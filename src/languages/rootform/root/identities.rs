@@ -18,7 +18,8 @@
 
 use super::{Emitted, FileSpan, Key, Root, RootChecker, RuleIndex, SpannedName};
 use crate::diagnostic::edit::Edit;
-use crate::diagnostic::{Diagnostic, FileDiagnostic};
+use crate::diagnostic::{Diagnostic, UnitDiagnostic};
+use crate::id::{FileId, Id};
 use crate::languages::rootform::built_in_dialects::BUILT_IN_DIALECTS;
 use crate::languages::rootform::builtins;
 use crate::languages::rootform::typing::SymbolKind;
@@ -148,7 +149,7 @@ impl Root {
     pub(crate) fn check_built_in_identities(
         &self,
         others: impl FnOnce() -> Vec<Arc<Self>>,
-        out: &mut Vec<FileDiagnostic>,
+        out: &mut Vec<UnitDiagnostic>,
     ) {
         let others = LazyCell::new(others);
         let mut attributes_by_concept = HashMap::new();
@@ -190,7 +191,7 @@ impl Root {
                 &to.name.name,
                 own_attributes,
             );
-            out.push(FileDiagnostic { file, diagnostic });
+            out.push(UnitDiagnostic { file: FileId::new(file), diagnostic });
         }
     }
 

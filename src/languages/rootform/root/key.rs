@@ -8,26 +8,26 @@ use std::borrow::Cow;
 
 /// Name with its span.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct SpannedName {
+pub(crate) struct SpannedName {
     /// The name.
-    pub name: Box<str>,
+    pub(crate) name: Box<str>,
     /// Span of the name in the file.
-    pub span: Span,
+    pub(crate) span: Span,
 }
 
 /// Reference to a symbol, such as `aws.rule.subnet`.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Key {
+pub(crate) struct Key {
     /// Owner, if it is specified.
-    pub owner: Option<SpannedName>,
+    pub(crate) owner: Option<SpannedName>,
     /// Kind of the symbol.
-    pub kind: SymbolKind,
+    pub(crate) kind: SymbolKind,
     /// Span of the keyword for the kind.
-    pub kind_span: Span,
+    pub(crate) kind_span: Span,
     /// The name.
-    pub name: SpannedName,
+    pub(crate) name: SpannedName,
     /// Span of the whole reference.
-    pub span: Span,
+    pub(crate) span: Span,
 }
 
 impl SpannedName {
@@ -57,7 +57,7 @@ impl Key {
     }
 
     /// Returns the name of the owner, if it is specified.
-    pub fn owner(&self) -> Option<&str> {
+    pub(crate) fn owner(&self) -> Option<&str> {
         self.owner.as_ref().map(|owner| &*owner.name)
     }
 

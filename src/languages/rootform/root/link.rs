@@ -10,7 +10,8 @@
 
 use super::policy_index::PolicyIndex;
 use super::{Key, Root, RootKind, SpannedName};
-use crate::diagnostic::{Assumptions, Diagnostic, FileDiagnostic, Location};
+use crate::diagnostic::{Assumptions, Diagnostic, Location, UnitDiagnostic};
+use crate::id::{FileId, Id};
 use crate::languages::rootform::built_in_dialects::{BuiltInDialect, as_of_release};
 use crate::languages::rootform::builtins;
 use crate::languages::rootform::typing::SymbolKind;
@@ -25,10 +26,10 @@ use std::collections::BTreeSet;
 const MAX_SHOWN: usize = 3;
 
 /// Function that returns the location of the manifest of a dialect. Called at most once per dialect.
-pub type Locate<'a> = &'a dyn Fn(&Root) -> Option<Location>;
+pub(crate) type Locate<'a> = &'a dyn Fn(&Root) -> Option<Location>;
 
 /// Available dialects by owner.
-pub struct Linked<'a> {
+pub(crate) struct Linked<'a> {
     /// Several dialects can have the same owner, such as a copy. Only what is wrong for all of them
     /// is reported.
     pub(super) dialects: HashMap<&'a str, Vec<LinkedDialect<'a>>>,
@@ -39,7 +40,7 @@ pub struct Linked<'a> {
     /// Whether the project selects a dialect that is not available.
     pub(super) lacks_selected_dialect: bool,
     /// Assumptions made when checking packs that do not hold.
-    pub refuted: Assumptions,
+    pub(crate) refuted: Assumptions,
     locate: Locate<'a>,
 }
 
@@ -53,7 +54,7 @@ impl<'a> Linked<'a> {
     /// Creates an index of the dialects.
     ///
     /// If the owner of a dialect is unknown, it may be any, so the index is not `complete`.
-    pub fn new(
+    pub(crate) fn new(
         roots: impl IntoIterator<Item = &'a Root>,
         complete: bool,
         locate: Locate<'a>,
@@ -95,7 +96,7 @@ impl<'a> Linked<'a> {
 
     /// Reports references in `pack` to symbols that the dialects do not define, targets that
     /// cannot match any rule, and queries that are always unknown.
-    pub fn check(&self, pack: &Root) -> Vec<FileDiagnostic> {
+    pub(crate) fn check(&self, pack: &Root) -> Vec<UnitDiagnostic> {
         if pack.kind != RootKind::Pack {
             return Vec::new();
         }
@@ -103,7 +104,7 @@ impl<'a> Linked<'a> {
         let mut diagnostics = Vec::new();
         for (file, index) in pack.files.iter().enumerate() {
             for diagnostic in index.policies.iter().flat_map(|policy| self.check_policy(policy)) {
-                diagnostics.push(FileDiagnostic { file, diagnostic });
+                diagnostics.push(UnitDiagnostic { file: FileId::new(file), diagnostic });
             }
         }
         diagnostics

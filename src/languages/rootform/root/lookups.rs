@@ -10,55 +10,55 @@ use std::collections::BTreeMap;
 
 /// Definition in a source root.
 #[derive(Clone, Copy, Debug)]
-pub struct Defined<'a> {
+pub(crate) struct Defined<'a> {
     /// The file, as an index into [`Root::files`].
-    pub file: usize,
+    pub(crate) file: usize,
     /// Kind of the defined symbol.
-    pub kind: SymbolKind,
+    pub(crate) kind: SymbolKind,
     /// Name, with its span.
-    pub name: &'a SpannedName,
+    pub(crate) name: &'a SpannedName,
     /// Span of the block type and the label.
-    pub header: Span,
+    pub(crate) header: Span,
 }
 
 /// Named rule with a valid `match`.
 #[derive(Clone, Copy, Debug)]
-pub struct RuleRef<'a> {
+pub(crate) struct RuleRef<'a> {
     /// The file, as an index into [`Root::files`].
-    pub file: usize,
+    pub(crate) file: usize,
     /// Name, with its span.
-    pub name: &'a SpannedName,
+    pub(crate) name: &'a SpannedName,
     /// Span of the block type and the label.
-    pub header: Span,
+    pub(crate) header: Span,
     /// Instances that the rule matches.
-    pub matching: &'a Matched,
+    pub(crate) matching: &'a Matched,
 }
 
 /// Emission with a valid target.
 #[derive(Clone, Copy, Debug)]
-pub struct Emitted<'a> {
+pub(crate) struct Emitted<'a> {
     /// The file, as an index into [`Root::files`].
-    pub file: usize,
+    pub(crate) file: usize,
     /// Rule that contains the emission.
-    pub rule: &'a RuleIndex,
+    pub(crate) rule: &'a RuleIndex,
     /// The emission.
-    pub link: &'a Link,
+    pub(crate) link: &'a Link,
     /// Its target.
-    pub to: &'a Key,
+    pub(crate) to: &'a Key,
 }
 
 /// Target of emissions.
 #[derive(Debug)]
-pub struct LinkTarget<'a> {
+pub(crate) struct LinkTarget<'a> {
     /// Reference to the target in the first emission.
-    pub to: &'a Key,
+    pub(crate) to: &'a Key,
     /// Rules of this dialect that it resolves to, each with the index of its file.
-    pub rules: Vec<(usize, &'a RuleIndex)>,
+    pub(crate) rules: Vec<(usize, &'a RuleIndex)>,
     /// Emissions to the target.
-    pub links: Vec<Emitted<'a>>,
+    pub(crate) links: Vec<Emitted<'a>>,
     /// Whether the target belongs to this dialect. Other dialects can also have rules for built-in
     /// concepts.
-    pub is_own: bool,
+    pub(crate) is_own: bool,
     /// Whether the target belongs to this dialect, and none of its rules has an `endpoint`.
     lacks_endpoint: bool,
 }
@@ -66,7 +66,7 @@ pub struct LinkTarget<'a> {
 impl LinkTarget<'_> {
     /// Checks whether an emission never finds this target, because there is nothing to compare:
     /// neither a `match` block nor an `endpoint`.
-    pub fn is_unreachable(&self, link: &Link) -> bool {
+    pub(crate) fn is_unreachable(&self, link: &Link) -> bool {
         self.lacks_endpoint && link.by.is_none()
     }
 }
@@ -74,7 +74,7 @@ impl LinkTarget<'_> {
 impl Root {
     /// Checks whether all blocks of the root could be read and none is misplaced. Only then is a
     /// symbol that was not found known to be undefined.
-    pub fn is_whole(&self) -> bool {
+    pub(crate) fn is_whole(&self) -> bool {
         let has_broken_blocks = self.files.iter().any(|file| !file.broken.is_empty());
         let has_misplaced_policies = self.kind == RootKind::Dialect
             && self.files.iter().any(|file| !file.policies.is_empty());
@@ -84,7 +84,7 @@ impl Root {
 
     /// Checks whether this is a dialect in which all references are valid. Only then is a symbol
     /// without references known to be unused.
-    pub fn names_are_known(&self) -> bool {
+    pub(crate) fn names_are_known(&self) -> bool {
         self.kind == RootKind::Dialect
             && self.is_whole()
             && !self.files.iter().any(|file| file.unread_reference)
@@ -99,7 +99,7 @@ impl Root {
     }
 
     /// Returns the file index and the header of the first manifest.
-    pub fn manifest(&self) -> Option<(usize, Span)> {
+    pub(crate) fn manifest(&self) -> Option<(usize, Span)> {
         self.files.iter().enumerate().find_map(|(file, index)| {
             let manifest = index.packs.first().or(index.dialects.first())?;
             Some((file, manifest.header))
@@ -107,7 +107,7 @@ impl Root {
     }
 
     /// Returns the concepts, contexts and relations that have a valid name.
-    pub fn definitions(&self) -> impl Iterator<Item = Defined<'_>> {
+    pub(crate) fn definitions(&self) -> impl Iterator<Item = Defined<'_>> {
         self.files.iter().enumerate().flat_map(|(file, index)| {
             index.definitions.iter().filter_map(move |definition| {
                 let name = definition.name.as_ref()?;
@@ -117,17 +117,17 @@ impl Root {
     }
 
     /// Returns all references to symbols in the dialect.
-    pub fn references(&self) -> impl Iterator<Item = &Key> {
+    pub(crate) fn references(&self) -> impl Iterator<Item = &Key> {
         self.files.iter().flat_map(|file| file.references())
     }
 
     /// Returns the names that are defined by labels of emissions.
-    pub fn introduced(&self) -> impl Iterator<Item = (SymbolKind, &str)> {
+    pub(crate) fn introduced(&self) -> impl Iterator<Item = (SymbolKind, &str)> {
         self.files.iter().flat_map(|file| &file.introduced).map(|(kind, name)| (*kind, &**name))
     }
 
     /// Returns the rules, each with the index of its file.
-    pub fn all_rules(&self) -> impl Iterator<Item = (usize, &RuleIndex)> {
+    pub(crate) fn all_rules(&self) -> impl Iterator<Item = (usize, &RuleIndex)> {
         self.files
             .iter()
             .enumerate()
@@ -144,7 +144,7 @@ impl Root {
     }
 
     /// Returns the emissions that have a valid target.
-    pub fn emitted(&self) -> impl Iterator<Item = Emitted<'_>> {
+    pub(crate) fn emitted(&self) -> impl Iterator<Item = Emitted<'_>> {
         self.all_rules().flat_map(|(file, rule)| {
             rule.links
                 .iter()
@@ -154,7 +154,7 @@ impl Root {
 
     /// Returns the targets of all emissions. Each target is listed once, so that its rules are not
     /// searched for every emission.
-    pub fn link_targets(&self) -> Vec<LinkTarget<'_>> {
+    pub(crate) fn link_targets(&self) -> Vec<LinkTarget<'_>> {
         let mut links_by_target: BTreeMap<_, Vec<Emitted<'_>>> = BTreeMap::new();
 
         for emitted in self.emitted() {
@@ -178,7 +178,7 @@ impl Root {
     }
 
     /// Returns the rules of this dialect that `to` resolves to, each with the index of its file.
-    pub fn rules_of(&self, to: &Key) -> Vec<(usize, &RuleIndex)> {
+    pub(crate) fn rules_of(&self, to: &Key) -> Vec<(usize, &RuleIndex)> {
         let name = &to.name.name;
         let is_own = self.names.is_own(to.owner());
 
@@ -194,12 +194,12 @@ impl Root {
     }
 
     /// Checks whether some rule has this concept in its `as`, or may have it.
-    pub fn may_establish(&self, concept: &str) -> bool {
+    pub(crate) fn may_establish(&self, concept: &str) -> bool {
         self.names.unread_concept || !self.names.establishing(concept).is_empty()
     }
 
     /// Returns the rules that have a valid name and a valid `match`.
-    pub fn rules(&self) -> impl Iterator<Item = RuleRef<'_>> {
+    pub(crate) fn rules(&self) -> impl Iterator<Item = RuleRef<'_>> {
         self.all_rules().filter_map(|(file, rule)| {
             let name = rule.name.as_ref()?;
             let matching = rule.matching.as_ref()?;

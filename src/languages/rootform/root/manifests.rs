@@ -24,7 +24,7 @@ impl RootKind {
 impl Root {
     /// Returns, for each file, the assumptions made when it was checked alone that do not hold in
     /// this root.
-    pub fn refuted(&self) -> Vec<Assumptions> {
+    pub(crate) fn refuted(&self) -> Vec<Assumptions> {
         let mut refuted_everywhere = Assumptions::NONE;
         if self.names.has_reserved_owner {
             refuted_everywhere = refuted_everywhere.and(Assumptions::BUILT_IN);

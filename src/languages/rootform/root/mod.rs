@@ -8,7 +8,6 @@
 mod built_in;
 mod duplicates;
 mod file_index;
-mod group;
 mod identities;
 mod key;
 mod link;
@@ -27,18 +26,15 @@ mod unknown_dialects;
 #[cfg(test)]
 mod tests;
 
-pub use file_index::FileIndex;
-pub use group::Membership;
-#[expect(deprecated)]
-pub use group::group;
-pub use key::{Key, SpannedName};
-pub use link::{Linked, Locate};
-pub use lookups::{Defined, Emitted, LinkTarget, RuleRef};
-pub use pack_limits::Total;
-pub use rule_index::{Link, Matched, RuleIndex};
-pub use symbol_table::Names;
+pub(crate) use file_index::FileIndex;
+pub(crate) use key::{Key, SpannedName};
+pub(crate) use link::Linked;
+pub(crate) use lookups::{Emitted, LinkTarget, RuleRef};
+pub(crate) use rule_index::{Link, Matched, RuleIndex};
+pub(crate) use symbol_table::Names;
 
-use crate::diagnostic::{Diagnostic, FileDiagnostic, Location, RelatedFile, Texts};
+use crate::diagnostic::{Diagnostic, Location, RelatedFile, Texts, UnitDiagnostic};
+use crate::id::{FileId, Id};
 use crate::sort;
 use crate::span::Span;
 use std::cell::OnceCell;
@@ -46,7 +42,7 @@ use std::sync::{Arc, OnceLock};
 
 /// Kind of a source root.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum RootKind {
+pub(crate) enum RootKind {
     /// A dialect.
     Dialect,
     /// A policy pack.
@@ -55,7 +51,7 @@ pub enum RootKind {
 
 impl RootKind {
     /// Returns the type of the block that the root must contain.
-    pub const fn block_type(self) -> &'static str {
+    pub(crate) const fn block_type(self) -> &'static str {
         match self {
             Self::Dialect => "dialect",
             Self::Pack => "policy_pack",
@@ -65,15 +61,15 @@ impl RootKind {
 
 /// Source root: its files in order, and the names that they define.
 #[derive(Debug)]
-pub struct Root {
+pub(crate) struct Root {
     /// Indexes of the files.
-    pub files: Vec<Arc<FileIndex>>,
+    pub(crate) files: Vec<Arc<FileIndex>>,
     /// Whether the root is a dialect or a policy pack.
-    pub kind: RootKind,
+    pub(crate) kind: RootKind,
     /// Names defined in the root.
-    pub names: Names,
+    pub(crate) names: Names,
     /// Whether some names may be unknown because of syntax errors.
-    pub incomplete: bool,
+    pub(crate) incomplete: bool,
     /// Whether the root contains rules that could not be read.
     has_broken_rules: bool,
     /// Whether this is a built-in dialect whose table only has the links of the rules with a concept of `rf`.
@@ -87,7 +83,7 @@ impl Root {
     ///
     /// Always pass the files in the same order, such as sorted by path: of two conflicting
     /// definitions, the second is reported.
-    pub fn new(files: impl IntoIterator<Item = impl Into<Arc<FileIndex>>>) -> Self {
+    pub(crate) fn new(files: impl IntoIterator<Item = impl Into<Arc<FileIndex>>>) -> Self {
         let files: Vec<Arc<FileIndex>> = files.into_iter().map(Into::into).collect();
         let kind = RootKind::of(&files);
 
@@ -106,7 +102,7 @@ impl Root {
     ///
     /// `manifest_expected` is true if the directory was explicitly named as a root, so that a
     /// missing manifest is an error.
-    pub fn check(&self, manifest_expected: bool, texts: Texts) -> Vec<FileDiagnostic> {
+    pub(crate) fn check(&self, manifest_expected: bool, texts: Texts) -> Vec<UnitDiagnostic> {
         let mut checker = RootChecker {
             root: self,
             texts,
@@ -130,7 +126,7 @@ impl Root {
         }
 
         let mut diagnostics = checker.diagnostics;
-        sort::by_key(&mut diagnostics, |FileDiagnostic { file, diagnostic }| {
+        sort::by_key(&mut diagnostics, |UnitDiagnostic { file, diagnostic }| {
             (*file, diagnostic.span, diagnostic.lint)
         });
         diagnostics
@@ -151,12 +147,12 @@ struct RootChecker<'a> {
     texts: Texts<'a>,
     /// The results of `texts`, so that diagnostics that refer to the same file share its text.
     cached_texts: Vec<OnceCell<Arc<RelatedFile>>>,
-    diagnostics: Vec<FileDiagnostic>,
+    diagnostics: Vec<UnitDiagnostic>,
 }
 
 impl RootChecker<'_> {
     fn push(&mut self, file: usize, diagnostic: Diagnostic) {
-        self.diagnostics.push(FileDiagnostic { file, diagnostic });
+        self.diagnostics.push(UnitDiagnostic { file: FileId::new(file), diagnostic });
     }
 
     /// Returns the location of `target`, for use in a diagnostic in `file`.

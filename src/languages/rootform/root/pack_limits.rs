@@ -7,18 +7,18 @@ use std::collections::BTreeSet;
 
 /// Total size that has a limit.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Total {
+pub(crate) struct Total {
     /// What is counted, in the plural.
-    pub what: &'static str,
+    pub(crate) what: &'static str,
     /// Actual count.
-    pub count: usize,
+    pub(crate) count: usize,
     /// Maximum count.
-    pub limit: usize,
+    pub(crate) limit: usize,
 }
 
 impl Root {
     /// Returns the totals of a policy pack.
-    pub fn totals(&self) -> [Total; 4] {
+    pub(crate) fn totals(&self) -> [Total; 4] {
         let mut policies = 0;
         let mut owners = BTreeSet::new();
         let mut nodes = 0;

@@ -2,70 +2,71 @@
 
 use super::{Key, SpannedName};
 use crate::languages::rootform::builtins;
-use crate::languages::rootform::condition::{self, verdict};
-use crate::languages::rootform::expression::{Expr, ParsedExpr, parse_native};
+use crate::languages::rootform::expression::{ParsedExpr, parse_native};
 use crate::languages::rootform::model::{
     Emission, EmissionIdentity, EmissionKeywords, EmissionKind, Rule,
 };
+use crate::semantic::condition::expr::Expr;
+use crate::semantic::condition::{self, verdict};
 use crate::span::Span;
 use crate::syntax::lexer::lex;
 
 /// Parts of a rule.
 #[derive(Clone, Debug)]
-pub struct RuleIndex {
+pub(crate) struct RuleIndex {
     /// The name, if it is valid.
-    pub name: Option<SpannedName>,
+    pub(crate) name: Option<SpannedName>,
     /// Span of the block type and the label.
-    pub header: Span,
+    pub(crate) header: Span,
     /// Concept in `as`, if it is valid.
-    pub concept: Option<Key>,
+    pub(crate) concept: Option<Key>,
     /// Span of the attribute `as`.
-    pub concept_span: Option<Span>,
+    pub(crate) concept_span: Option<Span>,
     /// Whether the rule has an `as`, valid or not.
-    pub has_concept: bool,
+    pub(crate) has_concept: bool,
     /// Header and attributes of the `identity` block. The attributes are `None` if they are
     /// invalid.
-    pub identity: Option<(Span, Option<Vec<Box<str>>>)>,
+    pub(crate) identity: Option<(Span, Option<Vec<Box<str>>>)>,
     /// Whether there is an `endpoint` block.
-    pub has_endpoint: bool,
+    pub(crate) has_endpoint: bool,
     /// Whether there is a `composition` block.
-    pub has_composition: bool,
+    pub(crate) has_composition: bool,
     /// Emissions with their headers. Empty unless one of them refers to an owner that may be the
     /// dialect's own.
     pub(super) emissions: Vec<(EmissionIdentity<'static>, Span)>,
     /// Emissions and their targets.
-    pub links: Vec<Link>,
+    pub(crate) links: Vec<Link>,
     /// Instances that the rule matches, if its `match` is valid.
-    pub matching: Option<Matched>,
+    pub(crate) matching: Option<Matched>,
 }
 
 /// Emission with its target.
 #[derive(Clone, Debug)]
-pub struct Link {
+pub(crate) struct Link {
     /// Span of the block type and the label.
-    pub header: Span,
+    pub(crate) header: Span,
     /// Kind of the emission.
-    pub kind: EmissionKind,
+    pub(crate) kind: EmissionKind,
     /// The label, which defines a new name.
-    pub label: Option<Box<str>>,
+    pub(crate) label: Option<Box<str>>,
     /// Reference in `as`, if it is valid.
-    pub symbol: Option<Key>,
+    pub(crate) symbol: Option<Key>,
     /// Reference in `to`, if it is valid.
-    pub to: Option<Key>,
+    pub(crate) to: Option<Key>,
     /// Valid paths in `by`. `None` if the emission has no `match` block.
-    pub by: Option<Vec<SpannedName>>,
+    pub(crate) by: Option<Vec<SpannedName>>,
 }
 
 /// Instances that a rule matches.
 #[derive(Clone, Debug)]
-pub struct Matched {
+pub(crate) struct Matched {
     /// Kind of the blocks, such as `resource`.
-    pub kind: Box<str>,
+    pub(crate) kind: Box<str>,
     /// Type of the blocks.
-    pub of_type: Box<str>,
+    pub(crate) of_type: Box<str>,
     /// Normalized text of the `where` condition, so that conditions that differ only in layout are
     /// equal. `None` if there is no condition.
-    pub test: Option<Box<str>>,
+    pub(crate) test: Option<Box<str>>,
 }
 
 impl RuleIndex {
@@ -158,7 +159,7 @@ impl Matched {
     }
 
     /// Returns the `where` condition.
-    pub fn condition(&self) -> Option<ParsedExpr<'_>> {
+    pub(crate) fn condition(&self) -> Option<ParsedExpr<'_>> {
         let test = self.test.as_deref()?;
         Some(parse_native(test, &lex(test)))
     }

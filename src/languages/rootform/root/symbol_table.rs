@@ -17,9 +17,9 @@ pub(super) struct RuleId {
 
 /// Names defined in a source root.
 #[derive(Clone, Default, Debug)]
-pub struct Names {
+pub(crate) struct Names {
     /// Owner of the dialect, if there is exactly one `dialect` block and its label is valid.
-    pub owner: Option<Box<str>>,
+    pub(crate) owner: Option<Box<str>>,
     /// Whether a `dialect` block has a reserved name.
     pub(super) has_reserved_owner: bool,
     /// Defined names, indexed by [`SymbolKind`]. Valid rules are in `rules` instead.
@@ -115,19 +115,19 @@ impl Names {
     }
 
     /// Checks whether a symbol with this owner belongs to the root. Symbols without an owner do.
-    pub fn is_own(&self, owner: Option<&str>) -> bool {
+    pub(crate) fn is_own(&self, owner: Option<&str>) -> bool {
         owner.is_none_or(|owner| self.owner.as_deref() == Some(owner))
     }
 
     /// Checks whether a symbol with this owner may belong to the root. A dialect can only refer to
     /// its own symbols and those of `rf`, so any other owner is probably a mistake.
-    pub fn may_be_own(&self, owner: Option<&str>) -> bool {
+    pub(crate) fn may_be_own(&self, owner: Option<&str>) -> bool {
         self.is_own(owner) || owner != Some(builtins::OWNER)
     }
 
     /// Checks whether the root defines a symbol, or may define it because some names could not be
     /// read.
-    pub fn may_define(&self, kind: SymbolKind, name: &str) -> bool {
+    pub(crate) fn may_define(&self, kind: SymbolKind, name: &str) -> bool {
         self.unnamed.contains(&kind)
             || self.of_unknown_kind.contains(name)
             || (kind == SymbolKind::Rule && self.rules.contains_key(name))
@@ -135,7 +135,7 @@ impl Names {
     }
 
     /// Returns all names of a kind, sorted.
-    pub fn of_kind(&self, kind: SymbolKind) -> Vec<&str> {
+    pub(crate) fn of_kind(&self, kind: SymbolKind) -> Vec<&str> {
         let mut names: Vec<&str> = self.defined[kind as usize].iter().map(|name| &**name).collect();
         if kind == SymbolKind::Rule {
             names.extend(self.rules.keys().map(|name| &**name));

@@ -10,7 +10,7 @@ fn faulty(text: &str) -> FileIndex {
     let mut reader = Reader::default();
     let errors = reader.read(text);
     let document = Document::Native { text, tokens: &reader.tokens, outline: &reader.outline };
-    FileIndex::of(&decode(document, &errors, &mut Vec::new()))
+    FileIndex::of(&decode(document, &errors, &mut Vec::new()), &<_>::default())
 }
 
 fn index(text: &str) -> FileIndex {
@@ -20,7 +20,7 @@ fn index(text: &str) -> FileIndex {
     let document = Document::Native { text, tokens: &reader.tokens, outline: &reader.outline };
     let file = decode(document, &errors, &mut diagnostics);
     assert!(diagnostics.is_empty(), "{diagnostics:?}");
-    FileIndex::of(&file)
+    FileIndex::of(&file, &<_>::default())
 }
 
 fn root(files: &[&str]) -> Root {
@@ -29,12 +29,13 @@ fn root(files: &[&str]) -> Root {
 
 /// Formats diagnostics as `file CODE source`, followed by `< file source` for each related
 /// location.
-fn shown(files: &[&str], diagnostics: &[FileDiagnostic]) -> Vec<String> {
+fn shown(files: &[&str], diagnostics: &[UnitDiagnostic]) -> Vec<String> {
     diagnostics
         .iter()
-        .map(|FileDiagnostic { file, diagnostic }| {
+        .map(|UnitDiagnostic { file, diagnostic }| {
             let place = &files[*file][diagnostic.span.range()];
-            let mut line = format!("{file} {} {place}", diagnostic.code.unwrap_or(diagnostic.lint));
+            let mut line =
+                format!("{} {} {place}", file.index(), diagnostic.code.unwrap_or(diagnostic.lint));
             for related in &diagnostic.related {
                 let text = related.file.as_ref().map_or(files[*file], |file| &file.text);
                 line += " < ";

@@ -8,40 +8,38 @@
 //! Queries are only allowed as arguments of `exists` and `length`.
 
 use super::chain::{as_comparison, unchained};
-use super::habits;
 use super::operand::noun;
 use super::punctuation::Expected;
 use super::reference::{Position, check_symbol, not_a_reference, starts_path};
 use super::symbol::{Symbol, SymbolKind};
-use super::{Report, fits, form, limits};
+use super::{Report, fits, form, habits, limits};
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, Fix};
-use crate::languages::rootform::condition_syntax::{parentheses, without_parentheses};
-use crate::languages::rootform::expression::{
-    Binary, Call, Expr, Kind, Operator, ParsedExpr, Size, StepKind, Traversal,
-};
+use crate::languages::rootform::expression::{ParsedExpr, Size};
 use crate::messages::invalid_policy::{self, CODE};
 use crate::messages::unresolved_predicate;
+use crate::semantic::condition::expr::{Binary, Call, Expr, Kind, Operator, StepKind, Traversal};
+use crate::semantic::condition::signs::{parentheses, without_parentheses};
 use crate::span::Span;
 
 /// Result of the check of an assertion. It is incomplete if the assertion has errors.
 #[derive(Clone, PartialEq, Eq, Default, Debug)]
-pub struct Assertion<'t> {
+pub(crate) struct Assertion<'t> {
     /// Size of the expression, if it is within the limits.
-    pub size: Option<Size>,
+    pub(crate) size: Option<Size>,
     /// Whether Rootform accepts the assertion.
-    pub fits: bool,
+    pub(crate) fits: bool,
     /// Queries in source order.
-    pub queries: Vec<Query<'t>>,
+    pub(crate) queries: Vec<Query<'t>>,
 }
 
 /// Query for facts.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Query<'t> {
+pub(crate) struct Query<'t> {
     /// Span of the call.
-    pub span: Span,
+    pub(crate) span: Span,
     /// Symbols that the query refers to.
-    pub symbols: Vec<Symbol<'t>>,
+    pub(crate) symbols: Vec<Symbol<'t>>,
 }
 
 /// The type of a part of an assertion.
@@ -68,7 +66,7 @@ pub(super) const FUNCTIONS: [&str; 5] =
 const QUERIES: [&str; 3] = ["contexts", "relations", "contributions"];
 
 /// Reports errors in an assertion and returns what it contains.
-pub fn assertion<'t>(parsed: &ParsedExpr<'t>, report: &mut Report) -> Assertion<'t> {
+pub(crate) fn assertion<'t>(parsed: &ParsedExpr<'t>, report: &mut Report) -> Assertion<'t> {
     let first_diagnostic = report.diagnostics.len();
     let Some(size) = limits::check_condition_size(parsed, CODE, report) else {
         return Assertion::default();

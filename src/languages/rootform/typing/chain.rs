@@ -2,7 +2,7 @@
 //! intended.
 
 use super::Report;
-use crate::languages::rootform::expression::{Binary, Expr, Kind};
+use crate::semantic::condition::expr::{Binary, Expr, Kind};
 
 /// Returns the two comparisons that were probably intended, joined by `&&`. The left side of
 /// `outer` is the comparison `inner`. Literals are moved to the right side.

@@ -3,10 +3,12 @@
 use super::Report;
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, Fix};
-use crate::languages::rootform::expression::{Expr, Form, Kind, ParsedExpr};
+use crate::languages::rootform::expression::ParsedExpr;
 use crate::languages::rootform::value::attribute_fault;
 use crate::messages::invalid_expression::{malformed, not_wrapped, plain_text, unsupported};
 use crate::messages::invalid_reference::mismatch;
+use crate::semantic::condition::expr::{Expr, Kind};
+use crate::semantic::condition::form::Form;
 use crate::span::Span;
 use crate::syntax::template::WrapperFault;
 

@@ -2,30 +2,23 @@
 
 use super::Report;
 use crate::diagnostic::Diagnostic;
-use crate::languages::rootform::expression::{Form, Kind, Name, ParsedExpr, Size, size};
+use crate::languages::rootform::expression::{ParsedExpr, Size, size};
 use crate::languages::rootform::regroup::regrouping;
 use crate::languages::rootform::value::MAX_NAME;
 use crate::messages::invalid_reference;
 use crate::messages::limit_exceeded::{self, ExpressionMeasure, RootformLimit, exceeded};
+use crate::semantic::condition::expr::Kind;
+use crate::semantic::condition::form::Form;
+use crate::span::Name;
 
 /// Maximum number of bytes of the source of an expression.
-pub const MAX_BYTES: usize = 4096;
+pub(crate) const MAX_BYTES: usize = 4096;
 
 /// Maximum depth of an expression.
-pub const MAX_DEPTH: usize = 64;
+pub(crate) const MAX_DEPTH: usize = 64;
 
 /// Maximum number of nodes of an expression.
-pub const MAX_NODES: usize = 1024;
-
-/// Returns the size of an expression if it is within the limits, and reports it with `code` if not.
-///
-/// The expression is taken for a condition, unless `code` is the code for invalid references.
-pub fn within(parsed: &ParsedExpr, code: &'static str, report: &mut Report) -> Option<Size> {
-    match code {
-        invalid_reference::CODE => check_traversal_size(parsed, report),
-        _ => check_condition_size(parsed, code, report),
-    }
-}
+pub(crate) const MAX_NODES: usize = 1024;
 
 /// Returns the size of a reference or a path, or reports the limit that it exceeds.
 pub(super) fn check_traversal_size(parsed: &ParsedExpr, report: &mut Report) -> Option<Size> {

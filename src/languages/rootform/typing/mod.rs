@@ -20,17 +20,17 @@ mod symbol;
 #[cfg(test)]
 mod tests;
 
-pub use assertion::{Assertion, Query, assertion};
-pub use limits::{MAX_BYTES, MAX_DEPTH, MAX_NODES, within};
+pub(crate) use assertion::{Assertion, assertion};
+pub(crate) use limits::{MAX_BYTES, MAX_DEPTH, MAX_NODES};
 pub(crate) use path::{PATH_ROOTS, is_match_attribute};
-pub use path::{Path, PathPosition, path};
-pub use predicate::predicate;
+pub(crate) use path::{Path, PathPosition, path};
+pub(crate) use predicate::predicate;
 pub(crate) use punctuation::Expected;
 pub(crate) use reference::is_reference;
-pub use reference::{Position, reference};
+pub(crate) use reference::{Position, reference};
 pub(crate) use statics::refers_to_name;
-pub use statics::{Static, Written, static_json, static_native};
-pub use symbol::{Symbol, SymbolKind};
+pub(crate) use statics::{Static, Written, static_json, static_native};
+pub(crate) use symbol::{Symbol, SymbolKind};
 
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::Edit;
@@ -39,17 +39,17 @@ use crate::syntax::lexer::lex;
 use crate::text::shorten;
 
 /// Collected diagnostics, with the text of the file that their spans refer to.
-pub struct Report<'a> {
+pub(crate) struct Report<'a> {
     /// Text of the file.
-    pub text: &'a str,
+    pub(crate) text: &'a str,
     /// Diagnostics reported so far.
-    pub diagnostics: &'a mut Vec<Diagnostic>,
+    pub(crate) diagnostics: &'a mut Vec<Diagnostic>,
 }
 
 impl<'a> Report<'a> {
     /// Adds a diagnostic. If its fix would delete a comment, the fix is replaced by a description.
     #[cold]
-    pub fn push(&mut self, mut diagnostic: Diagnostic) {
+    pub(crate) fn push(&mut self, mut diagnostic: Diagnostic) {
         let changes_comments =
             |edit: &Edit| comments(self.source(edit.span)) != comments(&edit.text);
         if diagnostic.fix.iter().flat_map(|fix| &fix.edits).any(changes_comments) {
@@ -59,12 +59,12 @@ impl<'a> Report<'a> {
     }
 
     /// Returns the source at `span`.
-    pub fn source(&self, span: Span) -> &'a str {
+    pub(crate) fn source(&self, span: Span) -> &'a str {
         self.text.get(span.range()).unwrap_or_default()
     }
 
     /// Returns the source at `span` for a message, shortened and on one line.
-    pub fn quote(&self, span: Span) -> String {
+    pub(crate) fn quote(&self, span: Span) -> String {
         shorten(self.source(span))
     }
 }

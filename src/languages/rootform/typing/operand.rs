@@ -1,7 +1,7 @@
 //! Names of expressions for messages.
 
 use super::{PATH_ROOTS, form};
-use crate::languages::rootform::expression::{Expr, Kind};
+use crate::semantic::condition::expr::{Expr, Kind};
 
 /// Returns the name of an expression, as in "found a number".
 pub(super) fn noun(expr: &Expr) -> String {

@@ -7,13 +7,13 @@ use super::{Report, form, limits};
 use crate::diagnostic::edit::{Edit, Fix, Safety};
 use crate::diagnostic::{Assumptions, Diagnostic};
 use crate::languages::rootform::builtins;
-use crate::languages::rootform::expression::{
-    Form, Kind, Name, ParsedExpr, Step, StepKind, Traversal,
-};
+use crate::languages::rootform::expression::ParsedExpr;
 use crate::languages::rootform::value::{attribute_fault, attribute_path_fault};
 use crate::messages::invalid_composition;
 use crate::messages::invalid_reference::{self, CODE, mismatch, short_path};
-use crate::span::Span;
+use crate::semantic::condition::expr::{Kind, Step, StepKind, Traversal};
+use crate::semantic::condition::form::Form;
+use crate::span::{Name, Span};
 use crate::suggest::similar_name;
 use crate::text::listed;
 
@@ -25,7 +25,7 @@ pub(super) const MATCH_ATTRIBUTES: [&str; 2] = ["kind", "type"];
 
 /// Position of a path.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum PathPosition {
+pub(crate) enum PathPosition {
     /// Operand in `where`.
     Where,
     /// `via` of an emission, with or without a `match` block.
@@ -41,15 +41,15 @@ pub enum PathPosition {
 
 /// Valid path.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Path<'t> {
+pub(crate) struct Path<'t> {
     /// Span of the path.
-    pub span: Span,
+    pub(crate) span: Span,
     /// `source`, `provider`, `target` or `member`.
-    pub root: Name<'t>,
+    pub(crate) root: Name<'t>,
     /// Name of the member, if the path starts with `member`.
-    pub member: Option<Name<'t>>,
+    pub(crate) member: Option<Name<'t>>,
     /// Steps without whitespace and without the first dot.
-    pub steps: String,
+    pub(crate) steps: String,
 }
 
 impl PathPosition {
@@ -102,7 +102,7 @@ impl PathPosition {
 }
 
 /// Returns the path in an expression, or reports why it is not valid.
-pub fn path<'t>(
+pub(crate) fn path<'t>(
     parsed: &ParsedExpr<'t>,
     position: PathPosition,
     report: &mut Report,

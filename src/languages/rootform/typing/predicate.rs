@@ -6,23 +6,23 @@
 
 use super::assertion::FUNCTIONS;
 use super::chain::{as_comparison, unchained};
-use super::habits;
 use super::operand::noun;
 use super::path::{PATH_ROOTS, PathPosition, check_path, corrected_root, lacks_root, missing_root};
 use super::punctuation::Expected;
-use super::{Report, SymbolKind, fits, form, limits};
+use super::{Report, SymbolKind, fits, form, habits, limits};
 use crate::diagnostic::edit::{Edit, Fix};
 use crate::diagnostic::{Assumptions, Diagnostic};
-use crate::languages::rootform::expression::{
-    Binary, Call, Expr, Kind, Operator, ParsedExpr, Size, Step, StepKind, Traversal,
-};
+use crate::languages::rootform::expression::{ParsedExpr, Size};
 use crate::messages::invalid_expression::{self, CODE};
 use crate::messages::{invalid_reference, unresolved_predicate};
+use crate::semantic::condition::expr::{
+    Binary, Call, Expr, Kind, Operator, Step, StepKind, Traversal,
+};
 use crate::span::Span;
 
 /// Reports errors in a condition. Returns its size if it is within the limits, and whether Rootform
 /// accepts it.
-pub fn predicate(parsed: &ParsedExpr, report: &mut Report) -> (Option<Size>, bool) {
+pub(crate) fn predicate(parsed: &ParsedExpr, report: &mut Report) -> (Option<Size>, bool) {
     let Some(size) = limits::check_condition_size(parsed, CODE, report) else {
         return (None, false);
     };

@@ -10,9 +10,11 @@
 use super::{PathPosition, Position, Report, assertion, fits, path, predicate, reference};
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Fix, Safety};
-use crate::languages::rootform::expression::{Form, Kind, ParsedExpr, parse_json, parse_native};
+use crate::languages::rootform::expression::{ParsedExpr, parse_json, parse_native};
 use crate::languages::rootform::value::attribute_fault;
 use crate::messages::invalid_expression::wrap_in_interpolation;
+use crate::semantic::condition::expr::Kind;
+use crate::semantic::condition::form::Form;
 use crate::span::Span;
 use crate::syntax::json;
 use crate::syntax::lexer::lex;

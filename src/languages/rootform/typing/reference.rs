@@ -8,11 +8,12 @@ use super::symbol::{Symbol, SymbolKind};
 use super::{PATH_ROOTS, Report, form, limits};
 use crate::diagnostic::{Assumptions, Diagnostic};
 use crate::languages::rootform::builtins;
-use crate::languages::rootform::expression::{Expr, Kind, Name, ParsedExpr, StepKind, Traversal};
+use crate::languages::rootform::expression::ParsedExpr;
 use crate::languages::rootform::value::identifier_fault;
 use crate::messages::invalid_reference::{self, CODE, mismatch};
 use crate::messages::legacy_syntax;
-use crate::span::Span;
+use crate::semantic::condition::expr::{Expr, Kind, StepKind, Traversal};
+use crate::span::{Name, Span};
 use crate::text::listed;
 use smallvec::{SmallVec, smallvec};
 
@@ -21,7 +22,7 @@ const TERRAFORM_ROOTS: [&str; 6] = ["var", "local", "data", "module", "each", "s
 
 /// Position of a reference.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Position {
+pub(crate) enum Position {
     /// `as` of a rule.
     RuleAs,
     /// `as` of a context emission.
@@ -54,7 +55,7 @@ impl Position {
     }
 
     /// Checks whether the position is in a policy, where references must include the dialect.
-    pub const fn in_policy(self) -> bool {
+    pub(crate) const fn in_policy(self) -> bool {
         !matches!(self, Self::RuleAs | Self::ContextAs | Self::RelationAs | Self::To)
     }
 
@@ -118,7 +119,7 @@ impl Position {
 }
 
 /// Returns the symbol that an expression refers to, or reports why it is not a valid reference.
-pub fn reference<'t>(
+pub(crate) fn reference<'t>(
     parsed: &ParsedExpr<'t>,
     position: Position,
     report: &mut Report,

@@ -5,11 +5,10 @@ use super::reference::{Position, is_kind, starts_path};
 use super::symbol::Symbol;
 use crate::diagnostic::{Assumptions, Diagnostic};
 use crate::languages::rootform::builtins;
-use crate::languages::rootform::expression::Name;
 use crate::languages::rootform::value::identifier_fault;
 use crate::messages::unknown_symbol::UndefinedSymbol;
 use crate::messages::{invalid_reference, unlinked_reference, unqualified_reference};
-use crate::span::Span;
+use crate::span::{Name, Span};
 use crate::suggest::similar_name;
 use crate::text::{shorten, to_identifier};
 

@@ -17,7 +17,7 @@ use std::fmt::Arguments;
 
 /// Notation of a constant string.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Written {
+pub(crate) enum Written {
     /// Quoted string.
     Quoted,
     /// Heredoc.
@@ -28,18 +28,18 @@ pub enum Written {
 
 /// Constant string and its source.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Static<'t> {
+pub(crate) struct Static<'t> {
     /// Span of the expression, including quotes.
-    pub span: Span,
+    pub(crate) span: Span,
     /// Value of the string.
-    pub value: Cow<'t, str>,
+    pub(crate) value: Cow<'t, str>,
     /// Notation in the source.
-    pub written: Written,
+    pub(crate) written: Written,
 }
 
 impl Static<'_> {
     /// Returns the span of the content, without quotes.
-    pub fn inner(&self) -> Span {
+    pub(crate) fn inner(&self) -> Span {
         if self.written == Written::Quoted && self.span.len() >= 2 {
             return Span { start: self.span.start + 1, end: self.span.end - 1 };
         }
@@ -49,7 +49,7 @@ impl Static<'_> {
 
 /// Returns the value of the constant string in `tokens` of a native file, or reports why it is not
 /// one. `what` is the name of the attribute or item in messages.
-pub fn static_native<'t>(
+pub(crate) fn static_native<'t>(
     text: &'t str,
     tokens: &[Token],
     what: Arguments<'_>,
@@ -156,7 +156,7 @@ pub(super) fn constant_template(source: &str) -> Option<String> {
 }
 
 /// Returns the constant string in a value of the JSON file `text`, or reports why it is not one.
-pub fn static_json<'t>(
+pub(crate) fn static_json<'t>(
     text: &'t str,
     value: &json::Value,
     what: Arguments<'_>,

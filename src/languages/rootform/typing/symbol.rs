@@ -1,12 +1,11 @@
 //! Symbols that Rootform files define and refer to, and the codes for unknown names.
 
 use crate::languages::rootform::builtins;
-use crate::languages::rootform::expression::Name;
-use crate::span::Span;
+use crate::span::{Name, Span};
 
 /// Kind of a symbol.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-pub enum SymbolKind {
+pub(crate) enum SymbolKind {
     /// Concept.
     Concept,
     /// Context.
@@ -19,7 +18,7 @@ pub enum SymbolKind {
 
 impl SymbolKind {
     /// Returns the keyword of the kind.
-    pub const fn word(self) -> &'static str {
+    pub(crate) const fn word(self) -> &'static str {
         match self {
             Self::Concept => "concept",
             Self::Context => "context",
@@ -29,14 +28,14 @@ impl SymbolKind {
     }
 
     /// Returns the kind with the keyword `word`.
-    pub fn from_word(word: &str) -> Option<Self> {
+    pub(crate) fn from_word(word: &str) -> Option<Self> {
         [Self::Concept, Self::Context, Self::Relation, Self::Rule]
             .into_iter()
             .find(|kind| kind.word() == word)
     }
 
     /// Returns the code for a name that no dialect defines.
-    pub const fn unknown_code(self) -> &'static str {
+    pub(crate) const fn unknown_code(self) -> &'static str {
         match self {
             Self::Concept => "CONCEPT_UNKNOWN",
             Self::Context => "CONTEXT_UNKNOWN",
@@ -46,7 +45,7 @@ impl SymbolKind {
     }
 
     /// Returns the code for an unknown name in a policy.
-    pub const fn unlinked_code(self) -> &'static str {
+    pub(crate) const fn unlinked_code(self) -> &'static str {
         match self {
             Self::Concept => "POLICY_CONCEPT_UNKNOWN",
             Self::Context => "POLICY_CONTEXT_UNKNOWN",
@@ -56,7 +55,7 @@ impl SymbolKind {
     }
 
     /// Returns the names of this kind that the built-in dialect `rf` defines.
-    pub const fn built_in(self) -> &'static [&'static str] {
+    pub(crate) const fn built_in(self) -> &'static [&'static str] {
         match self {
             Self::Concept => builtins::CONCEPTS,
             Self::Context => builtins::CONTEXTS,
@@ -67,22 +66,22 @@ impl SymbolKind {
 
 /// Reference to a symbol: `owner.kind.name`, or `kind.name` in the dialect that defines it.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Symbol<'t> {
+pub(crate) struct Symbol<'t> {
     /// Span of the reference.
-    pub span: Span,
+    pub(crate) span: Span,
     /// Dialect that defines the symbol, if it is specified.
-    pub owner: Option<Name<'t>>,
+    pub(crate) owner: Option<Name<'t>>,
     /// Kind of the symbol.
-    pub kind: SymbolKind,
+    pub(crate) kind: SymbolKind,
     /// Span of the kind.
-    pub kind_span: Span,
+    pub(crate) kind_span: Span,
     /// Name of the symbol.
-    pub name: Name<'t>,
+    pub(crate) name: Name<'t>,
 }
 
 impl Symbol<'_> {
     /// Returns the reference without whitespace and comments.
-    pub fn written(&self) -> String {
+    pub(crate) fn written(&self) -> String {
         let kind = self.kind.word();
         let name = &self.name.text;
         match &self.owner {

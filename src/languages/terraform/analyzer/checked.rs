@@ -7,9 +7,8 @@
 
 use super::module_check::ModuleCheck;
 use crate::db::{Derived, Files};
-use crate::diagnostic::Diagnostic;
-use crate::diagnostic::full::{FullDiagnostic, UnitDiagnostic};
 use crate::diagnostic::omission::{OmissionKind, Omissions, UncheckedValues};
+use crate::diagnostic::{Diagnostic, UnitDiagnostic};
 use crate::languages::interface::{EnabledPasses, MemberReport};
 use crate::languages::terraform::deployment::deployed;
 use crate::languages::terraform::evaluation::{ScenarioResults, evaluated_callers};
@@ -155,7 +154,7 @@ impl CheckedModule {
                 .into_iter()
                 .filter(|diagnostic| !sites.contains(&(diagnostic.lint, diagnostic.span)));
 
-            member.diagnostics.extend(new_diagnostics.map(FullDiagnostic::in_mapped_checkout));
+            member.diagnostics.extend(new_diagnostics.map(Diagnostic::in_mapped_checkout));
             sort::by_key(&mut member.diagnostics, |diagnostic| diagnostic.span);
         }
         self.omissions = mapped.omissions;
@@ -185,7 +184,7 @@ impl CheckedModule {
         self.is_refutable(diagnostic) || diagnostic.fix.is_some()
     }
 
-    fn diagnostics(&self) -> impl Iterator<Item = &FullDiagnostic> {
+    fn diagnostics(&self) -> impl Iterator<Item = &Diagnostic> {
         self.members.iter().flat_map(|member| &member.diagnostics)
     }
 }

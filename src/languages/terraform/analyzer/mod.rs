@@ -26,7 +26,6 @@ use super::model::{
 use super::providers::LockedProviders;
 use super::{grammar, providers};
 use crate::db::Files;
-use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::omission::{OmissionKind, SchemaLimit};
 use crate::diagnostic::{Assumptions, Diagnostic};
 use crate::languages::interface::editor::LanguageEditor;
@@ -194,7 +193,7 @@ pub(crate) fn index_terraform_file(path: &Path, files: Files<'_>) {
 /// Checks whether a file has a diagnostic that only holds from Terraform 1.7 on.
 fn assumes_terraform_1_7(
     file: &ModuleFile,
-    module_diagnostics: &[FullDiagnostic],
+    module_diagnostics: &[Diagnostic],
     files: Files<'_>,
 ) -> bool {
     let assumes_release =

@@ -3,18 +3,16 @@
 use super::omissions;
 use super::queries::CachedQueries;
 use crate::db::Files;
-use crate::diagnostic::Diagnostic;
-use crate::diagnostic::Location;
-use crate::diagnostic::full::UnitDiagnostic;
 use crate::diagnostic::omission::{GapReason, Omissions};
+use crate::diagnostic::{Diagnostic, Location, UnitDiagnostic};
 use crate::id::{FileId, Id};
 use crate::languages::interface::{EnabledPass, EnabledPasses, LintOptions, UnitFile};
 use crate::languages::lint_files::custom::CustomCheck;
 use crate::languages::terraform::evaluation::ScenarioResults;
 use crate::languages::terraform::model::{
-    Module, ModuleFile, ModuleGap, NameAbsence, Symbol, SymbolKind,
+    Module, ModuleFile, ModuleGap, ModuleReferences, NameAbsence, Symbol, SymbolKind,
+    missing_generated_files,
 };
-use crate::languages::terraform::model::{ModuleReferences, missing_generated_files};
 use crate::languages::terraform::pass::{
     ModuleAnalysis, ModuleContext, ModuleFixer, ModulePass, ModuleQueries,
 };

@@ -6,7 +6,6 @@
 use super::CheckedModule;
 use crate::db::{Derived, Files};
 use crate::diagnostic::Diagnostic;
-use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::omission::{OmissionKind, OmissionReason, Omissions};
 use crate::diagnostic::refusal::Refusal;
 use crate::languages::terraform::deployment::orchestrator;
@@ -24,7 +23,7 @@ use std::sync::Arc;
 pub(super) fn reconcile(
     checked: &CheckedModule,
     file: &ModuleFile,
-    diagnostics: &mut Vec<FullDiagnostic>,
+    diagnostics: &mut Vec<Diagnostic>,
     omissions: &mut Omissions,
     files: Files<'_>,
 ) {
@@ -79,7 +78,7 @@ fn is_run_itself(module: &Module, files: Files<'_>) -> bool {
 }
 
 /// Lists the unknown names in a file that Terragrunt copies as not checked.
-fn add_unchecked_names(diagnostics: &[FullDiagnostic], text: &str, omissions: &mut Omissions) {
+fn add_unchecked_names(diagnostics: &[Diagnostic], text: &str, omissions: &mut Omissions) {
     let unknown_names =
         diagnostics.iter().filter(|diagnostic| diagnostic.lint == unknown_symbol::NAME);
     let names: BTreeSet<_> =
@@ -102,7 +101,7 @@ impl SharedDiagnosticKey {
     }
 }
 
-type DiagnosticsByKey = HashMap<SharedDiagnosticKey, FullDiagnostic>;
+type DiagnosticsByKey = HashMap<SharedDiagnosticKey, Diagnostic>;
 
 /// The diagnostics on which all modules that contain a file agree.
 #[derive(Default)]
@@ -115,7 +114,7 @@ struct SharedDiagnostics {
 
 impl SharedDiagnostics {
     /// Withholds each fix that the modules do not all offer, since a fix has to be right in all of them.
-    fn withhold_differing_fixes(&self, diagnostics: &mut [FullDiagnostic]) {
+    fn withhold_differing_fixes(&self, diagnostics: &mut [Diagnostic]) {
         for diagnostic in diagnostics {
             let common = self.common.get(&SharedDiagnosticKey::of(diagnostic));
             if common.is_none_or(|common| common.fix != diagnostic.fix) {
@@ -152,7 +151,7 @@ struct CheckedAlias {
 
 impl CheckedAlias {
     /// Returns the diagnostics that the file has in this module.
-    fn diagnostics(&self) -> &[FullDiagnostic] {
+    fn diagnostics(&self) -> &[Diagnostic] {
         let CheckedModule { module, members, .. } = &*self.module;
         match module.files.iter().position(|file| file.path == self.path) {
             Some(index) => &members[index].diagnostics,
@@ -163,7 +162,7 @@ impl CheckedAlias {
 
 /// Returns the diagnostics that each of the modules has.
 fn find_common_diagnostics<'a>(
-    mut diagnostics_by_module: impl Iterator<Item = &'a [FullDiagnostic]>,
+    mut diagnostics_by_module: impl Iterator<Item = &'a [Diagnostic]>,
 ) -> DiagnosticsByKey {
     let first = diagnostics_by_module.next().unwrap_or_default();
     diagnostics_by_module.fold(index_by_key(first), intersect)
@@ -171,7 +170,7 @@ fn find_common_diagnostics<'a>(
 
 /// Returns the headers of the definitions that each of the modules reports as unused.
 fn find_unused_everywhere<'a>(
-    mut diagnostics_by_module: impl Iterator<Item = &'a [FullDiagnostic]>,
+    mut diagnostics_by_module: impl Iterator<Item = &'a [Diagnostic]>,
 ) -> HashSet<Span> {
     let first = diagnostics_by_module.next().unwrap_or_default();
     let mut unused: HashSet<Span> = unused_spans(first).collect();
@@ -182,14 +181,14 @@ fn find_unused_everywhere<'a>(
 }
 
 /// Returns the headers of the definitions that `diagnostics` report as unused.
-fn unused_spans(diagnostics: &[FullDiagnostic]) -> impl Iterator<Item = Span> {
+fn unused_spans(diagnostics: &[Diagnostic]) -> impl Iterator<Item = Span> {
     diagnostics
         .iter()
         .filter(|diagnostic| diagnostic.lint == unused_definition::NAME)
         .map(|diagnostic| diagnostic.span)
 }
 
-fn index_by_key(diagnostics: &[FullDiagnostic]) -> DiagnosticsByKey {
+fn index_by_key(diagnostics: &[Diagnostic]) -> DiagnosticsByKey {
     diagnostics
         .iter()
         .map(|diagnostic| (SharedDiagnosticKey::of(diagnostic), diagnostic.clone()))
@@ -200,7 +199,7 @@ fn index_by_key(diagnostics: &[FullDiagnostic]) -> DiagnosticsByKey {
 /// next module offers the same fix.
 fn intersect(
     mut earlier_diagnostics: DiagnosticsByKey,
-    next_diagnostics: &[FullDiagnostic],
+    next_diagnostics: &[Diagnostic],
 ) -> DiagnosticsByKey {
     let mut common = HashMap::default();
     for diagnostic in next_diagnostics {

@@ -6,7 +6,7 @@
 use super::BuiltInChecks;
 use crate::db::{Files, ParsedFile};
 use crate::diagnostic::Diagnostic;
-use crate::diagnostic::full::{EnvironmentKind, FailingEnvironment, FullDiagnostic};
+use crate::diagnostic::facts::{EnvironmentKind, FailingEnvironment};
 use crate::languages::terraform::deployment::{DeclaredEnvironment, ValueSource};
 use crate::languages::terraform::environments::declared::DeclaredEnvironments;
 use crate::languages::terraform::environments::guess::EnvironmentGuess;
@@ -91,14 +91,14 @@ fn only_environment_without<'a>(
 fn missing_variable_diagnostic(
     variable: &Declaration,
     environment: &DeclaredEnvironment,
-) -> FullDiagnostic {
+) -> Diagnostic {
     let name = variable.symbol.name();
     let message = format!("one environment does not set the required variable `{name}`");
     let warning = Diagnostic::new(missing_argument::NAME, variable.header, message)
         .label("the others do")
         .warning();
 
-    let mut diagnostic = FullDiagnostic::from(warning);
+    let mut diagnostic = warning;
     let failing = FailingEnvironment::named(environment.name.clone(), EnvironmentKind::Declared);
     diagnostic.add_inputs(&[failing], &BTreeSet::new());
     diagnostic

@@ -20,8 +20,7 @@ mod versions;
 use super::model::{Module, ModuleSources};
 use super::pass::ModuleQueries;
 use crate::db::Files;
-use crate::diagnostic::Location;
-use crate::diagnostic::full::{FullDiagnostic, UnitDiagnostic};
+use crate::diagnostic::{Diagnostic, Location, UnitDiagnostic};
 use crate::id::FileId;
 use crate::languages::terraform::tool::Toolchain;
 use crate::span::Span;
@@ -70,7 +69,7 @@ struct ModuleSpan {
 }
 
 impl BuiltInChecks<'_> {
-    fn report(&mut self, file: FileId, diagnostic: impl Into<FullDiagnostic>) {
+    fn report(&mut self, file: FileId, diagnostic: Diagnostic) {
         self.diagnostics.push(UnitDiagnostic::new(file, diagnostic));
     }
 

@@ -11,9 +11,8 @@ use super::model::SymbolKind;
 use super::typing::inputs::find_dropped_attributes;
 use super::typing::{ModuleInterface, ValueSite};
 use crate::db::{Files, ParsedFile};
-use crate::diagnostic::Severity;
-use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::refusal::Refusal;
+use crate::diagnostic::{Diagnostic, Severity};
 use crate::languages::interface::symbols::{Occurrence, Symbol, SymbolResolver};
 use crate::languages::interface::{Analyzer, EdgeReason, UnitEdge, UnitReport};
 use crate::messages::{failed_validation, unknown_argument, unknown_attribute, wrong_type};
@@ -99,7 +98,7 @@ fn check_argument(
     example: &ExampleCall<'_>,
     budget: &Rc<StepBudget>,
     files: Files<'_>,
-) -> Vec<FullDiagnostic> {
+) -> Vec<Diagnostic> {
     let name = argument.name();
     let child = &example.child;
 
@@ -134,16 +133,16 @@ fn check_argument(
     }
 
     let attribute_diagnostics = find_dropped_attributes(&name, argument, &input.constraint);
-    diagnostics.extend(attribute_diagnostics.into_iter().map(FullDiagnostic::from));
+    diagnostics.extend(attribute_diagnostics);
     diagnostics
 }
 
 /// Converts a diagnostic whose spans are relative to an example into a diagnostic for the Markdown file.
-fn move_to_file(diagnostic: &mut FullDiagnostic, example: &ExampleCall<'_>) {
+fn move_to_file(diagnostic: &mut Diagnostic, example: &ExampleCall<'_>) {
     // Only the main span is converted, so the fix and the related places in the example are dropped.
     diagnostic.refuse_fix_quietly(Refusal::MarkdownExample);
-    diagnostic.text_mut().related.retain(|related| related.file.is_some());
-    diagnostic.text_mut().span = example.span_in_file(diagnostic.span);
+    diagnostic.related.retain(|related| related.file.is_some());
+    diagnostic.span = example.span_in_file(diagnostic.span);
 }
 
 /// Returns the value of an argument. Its placeholders are unknown, and a value for a secret variable is hidden.

@@ -37,7 +37,7 @@ static PROVISIONERS: BuiltIn = BuiltIn::new(include_str!("provisioners.schema.hc
 const BYTE_ORDER_MARK: char = '\u{feff}';
 
 /// Checks the structure of the file at `path`, as far as it does not depend on other files.
-pub fn check_blocks(document: Document<'_>, path: &Path) -> Vec<Diagnostic> {
+pub(crate) fn check_blocks(document: Document<'_>, path: &Path) -> Vec<Diagnostic> {
     let role = Role::of_file(path);
 
     let mut diagnostics = Vec::new();

@@ -59,7 +59,7 @@ pub(crate) fn missing_generated_files(
     files: Files<'_>,
 ) -> Option<Vec<GeneratedFileGlob>> {
     let config = files.config_in(directory);
-    let generated_files = config.more.terraform.generated_files.as_ref()?;
+    let generated_files = config.settings.terraform.generated_files.as_ref()?;
 
     let exists = |file: &GeneratedFileGlob| {
         let AllEntries(entries) = &*files.get::<AllEntries>(directory);

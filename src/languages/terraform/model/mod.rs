@@ -51,7 +51,7 @@ pub(crate) use definition::{
 pub(crate) use directories::{
     has_configuration, is_hidden_code, is_lone_backend_file, module_directory, module_paths,
 };
-pub(crate) use file_definitions::{FileDefinitions, RequiredProvider, label_count};
+pub(crate) use file_definitions::{FileDefinitions, label_count};
 pub(crate) use files::{FileAudience, ModuleFile};
 pub(crate) use gaps::ModuleGap;
 pub(crate) use generated_files::{GeneratedSource, UNKNOWN_NAME, unknown_parts};
@@ -62,12 +62,12 @@ pub(crate) use module_source::{ModuleSource, SourceKind};
 pub(crate) use originals::{changed_originals, originals_of_missing_files, possible_originals};
 pub(crate) use pinned::{ToolPins, pinned_version};
 pub(crate) use referenced_address::{AddressForm, ReferenceRoot, ReferencedAddress};
-pub(crate) use references::{CallSelector, CallUse, FileReferences, ModuleReferences};
+pub(crate) use references::{CallSelector, FileReferences, ModuleReferences};
 pub(crate) use requirements::{ModuleRequirements, VersionDemand};
-pub use role::Role;
+pub(crate) use role::Role;
 pub(crate) use role::{LOCK_FILE, is_loaded_automatically, load_order};
 pub(crate) use source_parts::SourceParts;
 pub(crate) use sources::ModuleSources;
-pub use symbol::{Place, Reference, Symbol, SymbolKind, Usage, Variable};
+pub(crate) use symbol::{Place, Reference, Symbol, SymbolKind, Usage, Variable};
 pub(crate) use unique_setting::UniqueSetting;
 pub(crate) use version_files::VersionFiles;

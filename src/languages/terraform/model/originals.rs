@@ -29,7 +29,7 @@ impl Derived for OriginalsByName {
         let tree = files.tree(directory);
 
         let mut by_name = HashMap::default();
-        for glob in config.more.terraform.generated_files.iter().flatten() {
+        for glob in config.settings.terraform.generated_files.iter().flatten() {
             by_name.entry(glob.name.clone()).or_insert_with(|| {
                 let paths = tree.files().map(|entry| &entry.path);
                 let matches =

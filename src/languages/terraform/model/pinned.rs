@@ -51,7 +51,7 @@ impl Derived for ToolPins {
         let in_files = VersionFiles::of(directory, files).and_then(read_pins).or_else(inherited);
 
         Self {
-            configured_pin: files.config_in(directory).more.terraform.tool.clone(),
+            configured_pin: files.config_in(directory).settings.terraform.tool.clone(),
             version_file_pins: in_files.unwrap_or_default(),
         }
     }

@@ -6,7 +6,7 @@ use std::path::Path;
 
 /// Role of a file in its module.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
-pub enum Role {
+pub(crate) enum Role {
     /// Configuration: `*.tf`.
     #[default]
     Terraform,
@@ -39,7 +39,7 @@ impl Role {
     }
 
     /// Returns the role of the file at `path`, and its name without extensions.
-    pub fn of(path: &Path) -> (Self, &str) {
+    pub(crate) fn of(path: &Path) -> (Self, &str) {
         let name = file_name(path).unwrap_or_default().to_str().unwrap_or_default();
         let name_without_json = name.strip_suffix(".json").unwrap_or(name);
 

@@ -4,7 +4,7 @@ use crate::span::Span;
 
 /// Kind of a symbol.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub enum SymbolKind {
+pub(crate) enum SymbolKind {
     /// An input variable.
     Variable,
     /// A local value.
@@ -25,7 +25,7 @@ pub enum SymbolKind {
 
 impl SymbolKind {
     /// Returns the name for messages.
-    pub const fn noun(self) -> &'static str {
+    pub(crate) const fn noun(self) -> &'static str {
         match self {
             Self::Variable => "variable",
             Self::Local => "local value",
@@ -80,12 +80,12 @@ impl SymbolKind {
 
 /// A symbol of a module.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
-pub struct Symbol {
+pub(crate) struct Symbol {
     /// The kind.
-    pub kind: SymbolKind,
+    pub(crate) kind: SymbolKind,
     /// The address, such as `var.region` or `data.aws_ami.linux`. The addresses of outputs and providers
     /// begin with `output.` and `provider.`, which is not valid in an expression.
-    pub address: Box<str>,
+    pub(crate) address: Box<str>,
 }
 
 impl Symbol {
@@ -131,18 +131,18 @@ impl Symbol {
     }
 
     /// Returns the address without the prefix of the kind, such as `aws_ami.linux`.
-    pub fn full_name(&self) -> &str {
+    pub(crate) fn full_name(&self) -> &str {
         &self.address[self.kind.prefix().len()..]
     }
 
     /// Returns the last part of the address, such as `linux` in `data.aws_ami.linux`.
-    pub fn name(&self) -> &str {
+    pub(crate) fn name(&self) -> &str {
         let (_, name) = self.parts();
         name
     }
 
     /// Returns the type of a resource or data source, or the name of a provider with an alias.
-    pub fn type_name(&self) -> Option<&str> {
+    pub(crate) fn type_name(&self) -> Option<&str> {
         let (type_name, _) = self.parts();
         type_name
     }
@@ -161,44 +161,44 @@ impl Symbol {
 
 /// A name and its span, without quotes.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Place {
+pub(crate) struct Place {
     /// The name.
-    pub name: Box<str>,
+    pub(crate) name: Box<str>,
     /// The span in the file.
-    pub span: Span,
+    pub(crate) span: Span,
 }
 
 /// Properties of a variable.
 #[derive(Clone, Copy, Default, Debug)]
-pub struct Variable {
+pub(crate) struct Variable {
     /// Whether there is a type.
-    pub has_type: bool,
+    pub(crate) has_type: bool,
     /// The word for its type, if that is a list, set or map.
-    pub collection: Option<&'static str>,
+    pub(crate) collection: Option<&'static str>,
     /// Whether there is a default value. Otherwise the variable is required.
-    pub has_default: bool,
+    pub(crate) has_default: bool,
     /// Whether there is a description.
-    pub has_description: bool,
+    pub(crate) has_description: bool,
 }
 
 /// A reference to a symbol.
 #[derive(Clone, Debug)]
-pub struct Reference {
+pub(crate) struct Reference {
     /// The symbol.
-    pub symbol: Symbol,
+    pub(crate) symbol: Symbol,
     /// The span of the address.
-    pub span: Span,
+    pub(crate) span: Span,
     /// The span of the name, which is the last part of the address.
-    pub name: Span,
+    pub(crate) name: Span,
     /// The output that is selected from a module call, such as `id` in `module.network.id`.
-    pub output: Option<Place>,
+    pub(crate) output: Option<Place>,
     /// How the reference is used.
-    pub usage: Usage,
+    pub(crate) usage: Usage,
 }
 
 /// Use of a reference.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Usage {
+pub(crate) enum Usage {
     /// Its value is used.
     Value,
     /// Its value is used in `try` or `can`, where an output may be missing.

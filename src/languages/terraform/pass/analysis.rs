@@ -2,7 +2,7 @@
 
 use super::policies::ModulePolicies;
 use crate::db::Files;
-use crate::diagnostic::full::FullDiagnostic;
+use crate::diagnostic::Diagnostic;
 use crate::id::{DeclarationId, FileId, Id};
 use crate::languages::terraform::deployment::deployed::nearest_module;
 use crate::languages::terraform::environments::declared::find_file_users;
@@ -103,7 +103,7 @@ impl<'a> ModuleAnalysis<'a> {
     }
 
     /// Returns the mistakes in a variable file that the modules in other directories find.
-    pub(crate) fn variable_file_mistakes(&self, file: &ModuleFile) -> Vec<FullDiagnostic> {
+    pub(crate) fn variable_file_mistakes(&self, file: &ModuleFile) -> Vec<Diagnostic> {
         let mut directories = Arc::unwrap_or_clone(find_file_users(&file.path, self.files));
         directories.extend(self.module_of_values(file).map(Path::to_owned));
 

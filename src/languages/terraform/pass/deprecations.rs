@@ -12,8 +12,8 @@
 
 use super::ModuleContext;
 use crate::config::terraform::TerraformTool;
+use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::Fix;
-use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::refusal::{OrRefusal, Refusal};
 use crate::id::FileId;
 use crate::languages::terraform::grammar;
@@ -44,7 +44,7 @@ pub(crate) fn check_backends(context: &ModuleContext<'_>, lint: &str) {
     }
 }
 
-fn check_backend(backend: Node<'_>, context: &ModuleContext<'_>) -> Vec<FullDiagnostic> {
+fn check_backend(backend: Node<'_>, context: &ModuleContext<'_>) -> Vec<Diagnostic> {
     let mut diagnostics = Vec::new();
     let Some(backends) = grammar::schemas_by_label("backend") else { return diagnostics };
     let Some(label) = backend.label() else { return diagnostics };
@@ -61,7 +61,7 @@ fn check_backend(backend: Node<'_>, context: &ModuleContext<'_>) -> Vec<FullDiag
             continue;
         };
 
-        let mut diagnostic = FullDiagnostic::from(setting.diagnostic());
+        let mut diagnostic = setting.diagnostic();
         if let Some(replacement) = &setting.deprecation.replacement {
             match fix(setting, replacement, since, backend.file, context) {
                 Ok(fix) => diagnostic.set_fix_in(None, fix),

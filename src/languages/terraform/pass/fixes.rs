@@ -1,8 +1,8 @@
 //! Adds fixes to the diagnostics of a module, in the files that people edit by hand.
 
 use super::{ModuleContext, ModuleFixer};
+use crate::diagnostic::UnitDiagnostic;
 use crate::diagnostic::edit::Fix;
-use crate::diagnostic::full::UnitDiagnostic;
 use crate::diagnostic::refusal::{OrRefusal, Refusal};
 use crate::id::FileId;
 use crate::languages::terraform::deployment::orchestrator;

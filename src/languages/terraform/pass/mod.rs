@@ -25,9 +25,8 @@ use super::typing::analysis::legacy;
 use super::typing::reporter::ModuleReporter;
 use super::typing::{ModuleInterface, Typing};
 use crate::db::Files;
-use crate::diagnostic::full::{FullDiagnostic, UnitDiagnostic};
 use crate::diagnostic::omission::Omissions;
-use crate::diagnostic::{Location, RelatedFile, Severity};
+use crate::diagnostic::{Diagnostic, Location, RelatedFile, Severity, UnitDiagnostic};
 use crate::id::FileId;
 use crate::languages::interface::{LintOptions, Pass};
 use crate::languages::lint_files::migrations::Migration;
@@ -267,7 +266,7 @@ impl<'a> ModuleContext<'a> {
         self.reporter.borrow_mut().report_together(mistakes, |file| self.as_related_file(file));
     }
 
-    pub(crate) fn report(&self, file: FileId, diagnostic: impl Into<FullDiagnostic>) {
+    pub(crate) fn report(&self, file: FileId, diagnostic: Diagnostic) {
         self.reporter.borrow_mut().report(file, diagnostic);
     }
 

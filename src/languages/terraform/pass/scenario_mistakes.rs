@@ -1,7 +1,6 @@
 //! Reports mistakes in the values of an instance, with notes that point to the inputs behind these values.
 
 use super::{InstanceId, InstanceValue, ModuleContext};
-use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::{Diagnostic, QuotedCode};
 use crate::id::FileId;
 use crate::languages::terraform::typing::reporter::MistakeCause;
@@ -18,12 +17,11 @@ impl ModuleContext<'_> {
     pub(crate) fn report_conflicting_values(
         &self,
         values: &[&InstanceValue],
-        diagnostic: Diagnostic,
+        mut diagnostic: Diagnostic,
     ) {
         let places: Vec<_> = values.iter().map(|value| (value.file, value.span)).collect();
-        let mut diagnostic = FullDiagnostic::from(diagnostic);
         if values.iter().any(|value| value.is_secret()) {
-            diagnostic.text_mut().set_quoted_code(QuotedCode::NoSecret);
+            diagnostic.quoted_code = QuotedCode::NoSecret;
         }
 
         let InstanceValue { instance, file, .. } = *values[0];
@@ -38,9 +36,8 @@ impl ModuleContext<'_> {
         &self,
         instance: InstanceId,
         file: FileId,
-        diagnostic: impl Into<FullDiagnostic>,
+        diagnostic: Diagnostic,
     ) {
-        let diagnostic = diagnostic.into();
         let span = diagnostic.span;
         self.report_due_to_values(instance, file, diagnostic, &[(file, span)]);
     }
@@ -50,7 +47,7 @@ impl ModuleContext<'_> {
         &self,
         instance: InstanceId,
         file: FileId,
-        diagnostic: impl Into<FullDiagnostic>,
+        mut diagnostic: Diagnostic,
         places: &[(FileId, Span)],
     ) {
         // A mistake that occurs for all inputs needs no notes about its inputs.
@@ -59,7 +56,6 @@ impl ModuleContext<'_> {
             return;
         };
 
-        let mut diagnostic = diagnostic.into();
         let runs = self.scenario_values().runs_with_values_of(instance.declaration, scenario);
         diagnostic.set_failing_runs(runs);
 

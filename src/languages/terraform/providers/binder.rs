@@ -17,9 +17,9 @@ use super::{
     is_provider_used,
 };
 use crate::db::Files;
-use crate::diagnostic::full::{FullDiagnostic, UnitDiagnostic};
 use crate::diagnostic::omission::{OmissionKind, Omissions, SchemaLimit};
 use crate::diagnostic::verdict::Verdict;
+use crate::diagnostic::{Diagnostic, UnitDiagnostic};
 use crate::id::FileId;
 use crate::languages::terraform::model::{Module, ModuleSources, Role, WrittenDefinition};
 use crate::messages::{unknown_block, unresolved_schema};
@@ -86,7 +86,7 @@ impl<'m> SchemaBinder<'m> {
         binder
     }
 
-    pub(super) fn report(&mut self, file: FileId, diagnostic: FullDiagnostic) {
+    pub(super) fn report(&mut self, file: FileId, diagnostic: Diagnostic) {
         self.diagnostics.push(UnitDiagnostic { file, diagnostic });
     }
 
@@ -262,7 +262,7 @@ impl<'m> SchemaBinder<'m> {
             Some(label) => block.document().without_quotes(label.span),
             None => definition.header,
         };
-        let with_block_as_subject = |diagnostic: FullDiagnostic| {
+        let with_block_as_subject = |diagnostic: Diagnostic| {
             let path_in_block: &[&str] = &[];
             diagnostic.with_subject((block.file, definition.header), path_in_block)
         };

@@ -7,10 +7,9 @@ use super::binder::SchemaBinder;
 use super::bound_members::{MemberBinding, NamePosition};
 use super::secret_definitions::BodyValidity;
 use super::unknown_names::SchemaVerdict;
-use crate::diagnostic::Severity;
-use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::omission::{OmissionKind, SchemaLimit};
 use crate::diagnostic::verdict::Verdict;
+use crate::diagnostic::{Diagnostic, Severity};
 use crate::id::FileId;
 use crate::messages::{deprecated_block, unknown_attribute, unknown_block};
 use crate::providers::{DefinitionKind, Flags, SchemaMember, VersionFit};
@@ -132,13 +131,13 @@ impl<'a, 'm> BodyChecker<'a, 'm> {
     }
 
     /// Reports a diagnostic about the item `name` of the current body.
-    pub(super) fn report_item(&mut self, name: &str, diagnostic: FullDiagnostic) {
+    pub(super) fn report_item(&mut self, name: &str, diagnostic: Diagnostic) {
         let path = [&self.path[1..], &[name]].concat();
         self.report(diagnostic.with_subject((self.file, self.header), &path));
     }
 
     /// Reports a diagnostic with at most the severity of the current body.
-    pub(super) fn report(&mut self, diagnostic: FullDiagnostic) {
+    pub(super) fn report(&mut self, diagnostic: Diagnostic) {
         let severity = self.max_severity.min(Severity::error_if((self.is_validated)()));
         self.binder.report(self.file, diagnostic.at_most(severity));
     }

@@ -4,7 +4,7 @@
 //! definition `aws_instance`.
 
 use super::SchemaFit;
-use crate::diagnostic::full::FullDiagnostic;
+use crate::diagnostic::Diagnostic;
 use crate::id::FileId;
 use crate::languages::terraform::model::Declaration;
 use crate::providers::{DefinitionKind, SchemaMember};
@@ -23,7 +23,7 @@ pub(crate) struct SchemaBindings {
     /// The schemas that lack the type of a resource, by the position of the name of the resource.
     pub(super) unknown_types: HashMap<NamePosition, SchemaFit>,
     /// The diagnostic of each resource whose type is deprecated, by the position of its name.
-    pub(super) deprecated_types: HashMap<NamePosition, Box<FullDiagnostic>>,
+    pub(super) deprecated_types: HashMap<NamePosition, Box<Diagnostic>>,
 }
 
 impl SchemaBindings {
@@ -66,10 +66,10 @@ impl SchemaBindings {
         &self,
         resource: &Declaration,
         reference: Span,
-    ) -> Option<FullDiagnostic> {
+    ) -> Option<Diagnostic> {
         let position = NamePosition::new(resource.file, resource.name);
-        let mut diagnostic = FullDiagnostic::clone(self.deprecated_types.get(&position)?);
-        diagnostic.text_mut().span = reference;
+        let mut diagnostic = Diagnostic::clone(self.deprecated_types.get(&position)?);
+        diagnostic.span = reference;
         Some(diagnostic.superseded())
     }
 

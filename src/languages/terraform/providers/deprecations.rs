@@ -1,7 +1,7 @@
 //! Diagnostics for the resource types and attributes that a provider deprecates.
 
 use super::SchemaFit;
-use crate::diagnostic::full::FullDiagnostic;
+use crate::diagnostic::Diagnostic;
 use crate::diagnostic::omission::SchemaLimit;
 use crate::languages::lint_files::migrations::{Migration, member_migrations};
 use crate::messages::{deprecated_attribute, deprecated_block};
@@ -60,7 +60,7 @@ impl SchemaFit {
         &self,
         span: impl FnOnce() -> Span,
         definition: &SchemaMember,
-    ) -> Option<FullDiagnostic> {
+    ) -> Option<Diagnostic> {
         let name = &*definition.name;
         if self.kind == DefinitionKind::Configuration || !definition.is(Flags::DEPRECATED) {
             return None;
@@ -86,7 +86,7 @@ impl SchemaFit {
         span: Span,
         name: &str,
         replacement: Option<&str>,
-    ) -> FullDiagnostic {
+    ) -> Diagnostic {
         let advice = deprecated_attribute::advice(replacement);
         self.with_newest_schema(deprecated_attribute::attribute(span, name, &advice))
     }

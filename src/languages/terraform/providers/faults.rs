@@ -145,7 +145,7 @@ impl<'m> BodyChecker<'_, 'm> {
             };
 
             if let Fault::UnknownAttribute(attribute) = fault {
-                self.record_suggestion(attribute, diagnostic.text_mut(), matched_body.member);
+                self.record_suggestion(attribute, &mut diagnostic, matched_body.member);
             }
             match fault.misplaced_name() {
                 Some(name) => self.report_item(&name.text, diagnostic),

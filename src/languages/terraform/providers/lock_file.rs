@@ -9,7 +9,6 @@
 //! ```
 
 use crate::db::{Derived, Files, ParsedFile};
-use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::{Diagnostic, Severity};
 use crate::languages::terraform::model::{LOCK_FILE, VersionDemand};
 use crate::messages::{duplicate_attribute, invalid_source, invalid_value, invalid_version};
@@ -66,12 +65,11 @@ impl Derived for LockedProviders {
 
         // The warnings of the grammar are about names that a newer release may write.
         let mut errors = LOCK_GRAMMAR.check(document, &|_, _| {});
-        errors.retain(|diagnostic| diagnostic.severity() == Severity::Error);
+        errors.retain(|diagnostic| diagnostic.severity == Severity::Error);
 
         let duplicates = file
             .diagnostics
             .iter()
-            .map(FullDiagnostic::text)
             .filter(|diagnostic| diagnostic.lint == duplicate_attribute::NAME);
         errors.extend(duplicates.cloned());
 

@@ -6,8 +6,8 @@
 //! value: `root_block_device` is an object in one layer, a list.
 
 use super::SchemaFit;
+use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, Fix};
-use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::name_remedies::name_remedy;
 use crate::diagnostic::omission::SchemaLimit;
 use crate::diagnostic::verdict::Verdict;
@@ -25,14 +25,14 @@ pub(crate) struct PathStart {
     /// Without a span, no fix wraps the reference in `tolist(…)`.
     pub(crate) span: Option<Span>,
     /// The diagnostic for a deprecated resource type, which takes the place of any for its members.
-    pub(crate) deprecation: Option<FullDiagnostic>,
+    pub(crate) deprecation: Option<Diagnostic>,
 }
 
 /// The result of following a path.
 pub(crate) struct PathOutcome {
     pub(crate) end: PathEnd,
     /// The diagnostic for the first deprecated name on the path.
-    pub(crate) deprecation: Option<FullDiagnostic>,
+    pub(crate) deprecation: Option<Diagnostic>,
     /// The path up to each name that the schema cannot judge, with the reason.
     pub(crate) unchecked: Vec<(String, SchemaLimit)>,
     /// Whether the path ends at an object that has deprecated members at any depth.
@@ -41,7 +41,7 @@ pub(crate) struct PathOutcome {
 
 impl PathOutcome {
     /// Returns the diagnostic for the step that the schema does not allow, if there is such a step.
-    pub(crate) fn into_mistake(self) -> Option<FullDiagnostic> {
+    pub(crate) fn into_mistake(self) -> Option<Diagnostic> {
         match self.end {
             PathEnd::Mistake(diagnostic) | PathEnd::Failure(diagnostic) => Some(*diagnostic),
             PathEnd::Typed(_) | PathEnd::Untyped => None,
@@ -56,10 +56,10 @@ pub(crate) enum PathEnd {
     /// The path is not known to be invalid, but the type in the schema is not reliable for it.
     Untyped,
     /// A step is invalid, and Terraform finds this before it evaluates anything.
-    Mistake(Box<FullDiagnostic>),
+    Mistake(Box<Diagnostic>),
     /// A step is invalid, but Terraform only finds this if it evaluates the path. The path has a splat or a computed
     /// index, such as `[var.i]`, up to that step.
-    Failure(Box<FullDiagnostic>),
+    Failure(Box<Diagnostic>),
 }
 
 /// The result of one step of a path.
@@ -70,7 +70,7 @@ enum StepOutcome {
     /// The schema does not describe the rest of the path.
     Undescribed,
     /// The schema does not allow the step.
-    Mistake(FullDiagnostic),
+    Mistake(Diagnostic),
     /// The schema lacks the name in the step, but a newer version may have it.
     Unchecked,
 }
@@ -103,7 +103,7 @@ struct SchemaCursor<'a> {
     /// Whether the path has passed a splat or a computed index.
     has_computed_step: bool,
     /// See [`PathOutcome::deprecation`].
-    deprecation: Option<FullDiagnostic>,
+    deprecation: Option<Diagnostic>,
     /// See [`PathOutcome::unchecked`].
     unchecked: Vec<(String, SchemaLimit)>,
 }
@@ -239,8 +239,7 @@ impl<'a> SchemaCursor<'a> {
 
     /// Rejects the index in `metadata[0].name`, after the list has become a single object.
     fn reject_former_index(&self, span: Span) -> StepOutcome {
-        let mut diagnostic =
-            FullDiagnostic::from(invalid_index::index_on_former_list(span, &self.member.name));
+        let mut diagnostic = invalid_index::index_on_former_list(span, &self.member.name);
         diagnostic.set_migration(Fix::risky("remove the index", [Edit::delete(span)]), Vec::new());
         self.reject(diagnostic)
     }
@@ -252,13 +251,13 @@ impl<'a> SchemaCursor<'a> {
     }
 
     /// Makes the member at a `path` of the schema the subject of a diagnostic.
-    fn with_subject(&self, path: &[&str], diagnostic: FullDiagnostic) -> FullDiagnostic {
+    fn with_subject(&self, path: &[&str], diagnostic: Diagnostic) -> Diagnostic {
         // The path starts with the type of the resource, which its header already contains.
         diagnostic.with_subject((self.resource.file, self.resource.header), &path[1..])
     }
 
     /// Returns the outcome for a step that the schema does not allow.
-    fn reject(&self, diagnostic: impl Into<FullDiagnostic>) -> StepOutcome {
+    fn reject(&self, diagnostic: Diagnostic) -> StepOutcome {
         StepOutcome::Mistake(self.schema_fit.adjust_error(diagnostic))
     }
 

@@ -6,7 +6,6 @@
 //!
 //! Each message ends with the name of the schema, such as `(hashicorp/aws 6.46.0)`.
 
-use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::omission::{SchemaLabel, SchemaLimit};
 use crate::diagnostic::{Diagnostic, Severity};
 use crate::providers::{CORE, DefinitionKind, ProviderSchema, VersionFit};
@@ -54,12 +53,12 @@ impl SchemaFit {
     }
 
     /// Appends the name of the newest schema to a diagnostic that may not apply to older versions.
-    pub(super) fn with_newest_schema(&self, diagnostic: Diagnostic) -> FullDiagnostic {
+    pub(super) fn with_newest_schema(&self, diagnostic: Diagnostic) -> Diagnostic {
         self.with_schema(diagnostic, &self.provider.newest_label())
     }
 
     /// Appends the name of the schema to a diagnostic. Makes it a warning if the version is uncertain.
-    pub(crate) fn adjust_error(&self, diagnostic: impl Into<FullDiagnostic>) -> FullDiagnostic {
+    pub(crate) fn adjust_error(&self, diagnostic: Diagnostic) -> Diagnostic {
         self.with_schema(diagnostic, &self.provider.label)
             .at_most(Severity::warning_if(self.is_uncertain()))
     }
@@ -68,10 +67,7 @@ impl SchemaFit {
     ///
     /// Providers usually only change shapes with a major version, so an uncertain version alone does not make
     /// the diagnostic a warning.
-    pub(crate) fn adjust_shape_error(
-        &self,
-        diagnostic: impl Into<FullDiagnostic>,
-    ) -> FullDiagnostic {
+    pub(crate) fn adjust_shape_error(&self, diagnostic: Diagnostic) -> Diagnostic {
         self.with_schema(diagnostic, &self.provider.label)
             .at_most(Severity::warning_if(self.may_have_other_shapes()))
     }
@@ -95,7 +91,7 @@ impl SchemaFit {
     }
 
     /// Like [`Self::adjust_error`], for a violated rule. It is a warning unless the rules are certain.
-    pub(crate) fn adjust_rule_violation(&self, diagnostic: Diagnostic) -> FullDiagnostic {
+    pub(crate) fn adjust_rule_violation(&self, diagnostic: Diagnostic) -> Diagnostic {
         self.with_schema(diagnostic, &self.provider.label)
             .at_most(Severity::warning_if(!self.has_certain_rules()))
     }
@@ -104,14 +100,13 @@ impl SchemaFit {
     /// messages have the codes of Rootform.
     pub(super) fn with_schema(
         &self,
-        diagnostic: impl Into<FullDiagnostic>,
+        mut diagnostic: Diagnostic,
         label: &SchemaLabel,
-    ) -> FullDiagnostic {
+    ) -> Diagnostic {
         let label = on_one_line(label.name_in_message());
 
-        let mut diagnostic = diagnostic.into();
-        diagnostic.text_mut().message = format!("{} ({label})", diagnostic.message);
-        diagnostic.text_mut().code = None;
+        diagnostic.message = format!("{} ({label})", diagnostic.message);
+        diagnostic.code = None;
         diagnostic.set_provider(&self.address);
         diagnostic
     }

@@ -5,8 +5,7 @@
 
 use super::SchemaBinder;
 use super::bodies::BodyChecker;
-use crate::diagnostic::Diagnostic;
-use crate::diagnostic::full::UnitDiagnostic;
+use crate::diagnostic::{Diagnostic, UnitDiagnostic};
 use crate::languages::terraform::model::ModuleSources;
 use crate::providers::{Flags, SchemaMember};
 use crate::semantic::types::{TypeTable, convert, infer_constant, is_known_to_fit};
@@ -68,10 +67,10 @@ impl SchemaBinder<'_> {
 
             let expected_type = member.constraint();
             if convert(&value, &expected_type).is_err() {
-                diagnostic.text_mut().fix_in_words();
+                diagnostic.fix_in_words();
             } else if is_known_to_fit(&value, &expected_type) {
                 let unknown_name = document.text()[diagnostic.span.range()].trim_matches('"');
-                diagnostic.text_mut().confirm_suggestion(unknown_name, &member.name);
+                diagnostic.confirm_suggestion(unknown_name, &member.name);
             }
         }
     }

@@ -9,7 +9,6 @@
 //! A `path` is the name of a definition, followed by the names of members: `["aws_instance", "amii"]`.
 
 use super::SchemaFit;
-use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::omission::SchemaLimit;
 use crate::diagnostic::verdict::Verdict;
 use crate::diagnostic::{Assumptions, Diagnostic};
@@ -22,13 +21,13 @@ use crate::span::{Name, Span};
 use std::sync::Arc;
 
 /// The verdict of a schema on a name.
-pub(crate) type SchemaVerdict = Verdict<FullDiagnostic, UncheckedName>;
+pub(crate) type SchemaVerdict = Verdict<Diagnostic, UncheckedName>;
 
 /// A name that the schema can't judge conclusively.
 pub(crate) struct UncheckedName {
     pub(crate) limit: SchemaLimit,
     /// The warning to report if the name is a type, an argument, or a block. Attribute reads and functions get none.
-    pub(crate) warning: Option<FullDiagnostic>,
+    pub(crate) warning: Option<Diagnostic>,
 }
 
 impl From<SchemaLimit> for UncheckedName {
@@ -120,7 +119,7 @@ impl SchemaFit {
         &self,
         mut diagnostic: Diagnostic,
         path: &[&str],
-    ) -> Option<FullDiagnostic> {
+    ) -> Option<Diagnostic> {
         diagnostic.fix_in_words();
 
         Some(match self.provider.history_of(self.kind, path, &self.constraints) {

@@ -57,7 +57,7 @@ pub(super) fn has_evidence(directory: &Path, search: EvidenceSearch, files: File
 /// Returns the program to suggest for the module in `directory`. Unlike a check, advice can do without a search for
 /// syntax.
 pub(crate) fn program_for(directory: &Path, files: Files<'_>) -> Program {
-    let is_opentofu = match &files.config_in(directory).more.terraform.tool {
+    let is_opentofu = match &files.config_in(directory).settings.terraform.tool {
         Some(pin) => pin.tool == TerraformTool::OpenTofu,
         None => has_evidence(directory, EvidenceSearch::Files, files),
     };
@@ -123,7 +123,7 @@ fn has_marker(directory: &Path, files: Files<'_>) -> bool {
     }
 
     let config = files.config_in(directory);
-    config.more.terraform.tool.as_ref().is_some_and(|pin| pin.tool == TerraformTool::OpenTofu)
+    config.settings.terraform.tool.as_ref().is_some_and(|pin| pin.tool == TerraformTool::OpenTofu)
 }
 
 /// Checks whether a file has one of the items that only OpenTofu has.

@@ -12,7 +12,6 @@
 use super::{Typing, infer_for_run};
 use crate::db::{Files, ParsedFile};
 use crate::diagnostic::Diagnostic;
-use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::omission::{OmissionKind, OmissionReason, UncheckedValues};
 use crate::id::FileId;
 use crate::languages::terraform::deployment::deployed::changed_children;
@@ -35,7 +34,7 @@ pub(crate) struct CheckedCode {
     /// The mistakes for which Terraform rejects the file when it loads it.
     pub(crate) in_grammar: Vec<Diagnostic>,
     /// The mistakes that only show if Terraform evaluates their block.
-    pub(crate) in_values: Vec<FullDiagnostic>,
+    pub(crate) in_values: Vec<Diagnostic>,
     /// The names and the values of the arguments that are secret in any file, such as the `password` of a provider.
     pub(crate) secrets: Vec<Span>,
     pub(crate) omissions: Vec<UncheckedValues>,
@@ -66,7 +65,6 @@ impl CodeContext<'_> {
             let repeats = parsed
                 .diagnostics
                 .iter()
-                .map(FullDiagnostic::text)
                 .filter(|diagnostic| diagnostic.lint == duplicate_attribute::NAME);
             checked.in_grammar.extend(
                 repeats.chain(diagnostics).filter(|diagnostic| is_wanted(diagnostic)).cloned(),

@@ -16,8 +16,8 @@ use super::Typing;
 use super::analysis::context::Occasions;
 use super::analysis::legacy;
 use crate::db::Files;
-use crate::diagnostic::full::{FailingEnvironment, FullDiagnostic, UnitDiagnostic};
-use crate::diagnostic::{Diagnostic, QuotedCode, Related, RelatedFile, Severity};
+use crate::diagnostic::facts::FailingEnvironment;
+use crate::diagnostic::{Diagnostic, QuotedCode, Related, RelatedFile, Severity, UnitDiagnostic};
 use crate::id::{DeclarationId, FileId, ScenarioId};
 use crate::languages::terraform::model::{Module, has_callers};
 use crate::languages::terraform::purpose::{is_certain_root, is_library};
@@ -38,7 +38,7 @@ pub(crate) const ENOUGH_RELATED: usize = 10;
 /// A mistake in a value.
 pub(crate) struct ValueFinding {
     pub(crate) file: FileId,
-    pub(crate) diagnostic: FullDiagnostic,
+    pub(crate) diagnostic: Diagnostic,
     /// The [keys](super::analysis::context::ValueContext::known_keys) of the instance with the mistake.
     pub(crate) keys: Vec<Type>,
     /// Whether the value is only a mistake in a root module.
@@ -46,7 +46,7 @@ pub(crate) struct ValueFinding {
 }
 
 impl ValueFinding {
-    pub(crate) fn new(file: FileId, diagnostic: impl Into<FullDiagnostic>) -> Self {
+    pub(crate) fn new(file: FileId, diagnostic: Diagnostic) -> Self {
         Self { file, diagnostic: diagnostic.into(), keys: Vec::new(), is_only_in_root: false }
     }
 
@@ -147,7 +147,7 @@ impl FindingOrigin {
 impl ModuleReporter {
     /// Reports a mistake that is there for all inputs. A repeat with the same place and message only adds its
     /// related places: a loop or a local value can be checked several times.
-    pub(crate) fn report(&mut self, file: FileId, diagnostic: impl Into<FullDiagnostic>) {
+    pub(crate) fn report(&mut self, file: FileId, diagnostic: Diagnostic) {
         self.insert(ValueFinding::new(file, diagnostic), FindingOrigin::AllInputs);
     }
 
@@ -168,7 +168,7 @@ impl ModuleReporter {
                 span: diagnostic.span,
                 message: "also here".to_owned(),
             };
-            add_related(first.diagnostic.text_mut(), vec![place]);
+            add_related(&mut first.diagnostic, vec![place]);
             self.report(file, diagnostic.superseded());
         }
         self.report(first.file, first.diagnostic);
@@ -179,7 +179,7 @@ impl ModuleReporter {
         &mut self,
         instance: InstanceId,
         file: FileId,
-        diagnostic: FullDiagnostic,
+        diagnostic: Diagnostic,
         causes: impl FnOnce() -> MistakeCause,
     ) {
         self.report_in_scenario(
@@ -199,9 +199,9 @@ impl ModuleReporter {
     ) {
         // An exposed value keeps its severity, since a value is sensitive whatever its content is.
         if finding.diagnostic.lint != exposed_value::NAME {
-            finding.diagnostic.text_mut().set_severity(Severity::Warning);
+            finding.diagnostic.severity = Severity::Warning;
         }
-        finding.diagnostic.text_mut().fix_in_words();
+        finding.diagnostic.fix_in_words();
         self.report_with_causes(finding, origin, causes);
     }
 
@@ -286,7 +286,7 @@ impl ModuleReporter {
             let may_be_valid_in_child = finding.is_only_in_root && !is_root;
 
             // The version of Terraform that runs a legacy module has different rules.
-            let is_error = finding.diagnostic.severity() == Severity::Error
+            let is_error = finding.diagnostic.severity == Severity::Error
                 && !may_be_valid_in_child
                 && !*is_legacy;
             let diagnostic = finding.diagnostic.clone().at_most(Severity::error_if(is_error));
@@ -355,27 +355,26 @@ impl Extend<UnitDiagnostic> for ModuleReporter {
 }
 
 /// Adds the inputs and the related places of a `repeat` to the `first` diagnostic with its message.
-fn merge_repeat(first: &mut FullDiagnostic, repeat: FullDiagnostic) {
+fn merge_repeat(first: &mut Diagnostic, repeat: Diagnostic) {
     first.add_inputs(repeat.environments(), repeat.input_files());
     first.add_superseders(&repeat);
     first.add_failing_runs(&repeat);
-    add_related(first.text_mut(), repeat.into_text().related);
+    add_related(first, repeat.related);
 }
 
 /// Adds the environment, the files and the places of the inputs that cause a mistake.
 fn add_cause(
-    diagnostic: &mut FullDiagnostic,
+    diagnostic: &mut Diagnostic,
     MistakeCause { related_notes: places, environment, input_files }: MistakeCause,
 ) {
     diagnostic.add_inputs(environment.as_slice(), &input_files);
 
-    let diagnostic = diagnostic.text_mut();
     // The inputs are only named, and not quoted.
     if !places.is_empty()
         && !diagnostic.span.is_empty()
-        && diagnostic.quoted_code() == QuotedCode::MarkedPlaces
+        && diagnostic.quoted_code == QuotedCode::MarkedPlaces
     {
-        diagnostic.set_quoted_code(QuotedCode::Within(diagnostic.span));
+        diagnostic.quoted_code = QuotedCode::Within(diagnostic.span);
     }
     add_related(diagnostic, places);
 }

@@ -11,8 +11,8 @@ use super::UpgradeRun;
 use super::raised_constraint::{RaisedConstraint, raise};
 use crate::db::parent;
 use crate::diagnostic::edit::{Edit, Fix};
-use crate::diagnostic::full::{FullDiagnostic, UnitDiagnostic};
 use crate::diagnostic::refusal::{Refusal, UpgradeRefusal};
+use crate::diagnostic::{Diagnostic, UnitDiagnostic};
 use crate::id::FileId;
 use crate::languages::terraform::model::VersionDemand;
 use crate::languages::terraform::pass::ModuleContext;
@@ -95,16 +95,16 @@ fn describe_fault(
     fault: ConstraintFault<'_>,
     demand: &VersionDemand,
     upgrade: &ProviderUpgrade,
-) -> FullDiagnostic {
+) -> Diagnostic {
     let VersionDemand { constraint, span, .. } = demand;
-    let mut diagnostic = FullDiagnostic::from(match fault {
+    let mut diagnostic = match fault {
         ConstraintFault::ExcludesNewVersion => {
             invalid_version::excludes_upgrade(*span, constraint, &upgrade.address, &upgrade.first)
         }
         ConstraintFault::AllowsTooOld { needed } => {
             invalid_version::allows_too_old(*span, constraint, &upgrade.address, needed)
         }
-    });
+    };
     diagnostic.set_provider(&upgrade.address);
     diagnostic
 }
@@ -128,7 +128,7 @@ fn find_fault<'a>(
 
 /// Gives a diagnostic the fix that replaces the constraint at `span`.
 fn set_fix(
-    diagnostic: &mut FullDiagnostic,
+    diagnostic: &mut Diagnostic,
     span: Span,
     raised: RaisedConstraint,
     upgrade: &ProviderUpgrade,

@@ -14,8 +14,9 @@ use super::model::{GeneratedSource, Module, ModuleFile, ModuleSources};
 use super::pass::ModuleContext;
 use super::providers::{ModuleProviders, RootVersion, SchemaBinder};
 use crate::db::Files;
-use crate::diagnostic::full::{FullDiagnostic, ProviderRelease, UnitDiagnostic};
+use crate::diagnostic::facts::ProviderRelease;
 use crate::diagnostic::refusal::WaitReason;
+use crate::diagnostic::{Diagnostic, UnitDiagnostic};
 use crate::providers::{CatalogOptions, ProviderUpgrade};
 use crate::version::Version;
 use foldhash::{HashMap, HashSet};
@@ -96,7 +97,7 @@ pub(crate) fn upgrades(files: Files<'_>) -> &[ProviderUpgrade] {
 }
 
 /// Checks whether a diagnostic depends on the version of a provider that the run upgrades.
-pub(crate) fn is_about_upgrade(diagnostic: &FullDiagnostic, files: Files<'_>) -> bool {
+pub(crate) fn is_about_upgrade(diagnostic: &Diagnostic, files: Files<'_>) -> bool {
     upgrades(files).iter().any(|upgrade| diagnostic.provider() == Some(&upgrade.address))
 }
 
@@ -151,7 +152,7 @@ fn needed_release<'a>(
 
 /// Returns the first release of the provider of an upgrade that the fix of a diagnostic works with.
 pub(crate) fn release_needed_by_fix<'d>(
-    diagnostic: &'d FullDiagnostic,
+    diagnostic: &'d Diagnostic,
     upgrade: &ProviderUpgrade,
 ) -> Option<&'d Version> {
     let ProviderRelease { address, version } = diagnostic.fix_needs()?;
@@ -170,7 +171,7 @@ pub(crate) fn check_generated(
     generated: &GeneratedSource,
     directory: &Path,
     files: Files<'_>,
-) -> (Module, Vec<FullDiagnostic>) {
+) -> (Module, Vec<Diagnostic>) {
     let file = ModuleFile::generated(generated, files);
     let module = Module::new(directory.to_owned(), vec![file], Vec::new());
     let sources = ModuleSources::new(&module, files);

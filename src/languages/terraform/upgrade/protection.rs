@@ -5,7 +5,7 @@
 
 use super::{UpgradeRun, excludes_new_version, release_needed_by_fix, roots_before};
 use crate::db::Files;
-use crate::diagnostic::full::UnitDiagnostic;
+use crate::diagnostic::UnitDiagnostic;
 use crate::diagnostic::refusal::UpgradeRefusal;
 use crate::languages::terraform::model::Module;
 use crate::languages::terraform::pass::ModuleContext;

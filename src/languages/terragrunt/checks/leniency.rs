@@ -6,7 +6,6 @@
 use super::{include_label, merge_switch};
 use crate::db::Files;
 use crate::diagnostic::Diagnostic;
-use crate::diagnostic::full::FullDiagnostic;
 use crate::languages::table_checker::TableItem;
 use crate::languages::terragrunt::ConfigReaders;
 use crate::languages::terragrunt::model::settings::required_version;
@@ -22,9 +21,9 @@ const REMOVAL_RELEASE: MinorRelease = MinorRelease::new(0, 93);
 /// the diagnostic.
 pub(super) fn adjust_diagnostic(
     item: TableItem<'_>,
-    diagnostic: FullDiagnostic,
+    diagnostic: Diagnostic,
     files: Files<'_>,
-) -> Option<FullDiagnostic> {
+) -> Option<Diagnostic> {
     let is_top_level = item.parent().is_none();
     let is_about_name = item.key().span == diagnostic.span;
 
@@ -37,7 +36,7 @@ pub(super) fn adjust_diagnostic(
             Some(deprecation.fix_if_any(include_label::fix(item)).into())
         }
         deprecated_attribute::NAME if item.name() == merge_switch::MERGE_SWITCH => {
-            Some(diagnostic.map(|text| text.fix_if_any(merge_switch::fix(item, files))))
+            Some(diagnostic.fix_if_any(merge_switch::fix(item, files)))
         }
         deprecated_attribute::NAME
             if is_top_level
@@ -45,7 +44,7 @@ pub(super) fn adjust_diagnostic(
                 && required_version(item.path(), files).is_at_least(REMOVAL_RELEASE) =>
         {
             let error = unknown_attribute::not_allowed(item.key(), "the required version");
-            Some(error.help(diagnostic.into_text().message).into())
+            Some(error.help(diagnostic.message).into())
         }
         missing_attribute::NAME
             if is_top_level && may_get_path_from_merge(item, &diagnostic, files) =>

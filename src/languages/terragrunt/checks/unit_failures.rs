@@ -4,8 +4,7 @@ use super::handover::HandoverMistakes;
 use super::instances::{InstanceMistakes, has_reported_values};
 use super::merged_files::MergeMistakes;
 use crate::db::{Files, ParsedFile, parent};
-use crate::diagnostic::full::EnvironmentKind;
-use crate::diagnostic::full::{DiagnosticPrecedence, FailingEnvironment, FullDiagnostic};
+use crate::diagnostic::facts::{DiagnosticPrecedence, EnvironmentKind, FailingEnvironment};
 use crate::diagnostic::omission::OmissionKind;
 use crate::diagnostic::run_names::RunNames;
 use crate::diagnostic::{Diagnostic, Location};
@@ -31,7 +30,7 @@ use std::sync::Arc;
 
 /// Adds the failures in the configuration at `path` to its `report`.
 pub(crate) fn report_unit_failures(path: &Path, report: &mut UnitReport, files: Files<'_>) {
-    let mut diagnostics: BTreeMap<MistakeKey, (FullDiagnostic, usize)> = BTreeMap::new();
+    let mut diagnostics: BTreeMap<MistakeKey, (Diagnostic, usize)> = BTreeMap::new();
     let mut in_other_files = BTreeMap::new();
 
     for unit in units_evaluating(path, files).values() {
@@ -81,7 +80,7 @@ pub(crate) fn report_unit_failures(path: &Path, report: &mut UnitReport, files: 
             if diagnostic.lint == unknown_argument::NAME && path.ends_with(UNIT_FILE) {
                 continue;
             }
-            diagnostic.text_mut().doubt();
+            diagnostic.doubt();
         }
         report.add(path, diagnostic);
     }
@@ -141,7 +140,7 @@ fn failures_of(
         if !is_known || failure.diagnostic.is_superseded() {
             // It is a warning and has no fix, like a mistake that only shows with some inputs of a module.
             let mut failure = failure.clone();
-            failure.diagnostic.text_mut().doubt();
+            failure.diagnostic.doubt();
             failures.push(failure);
         }
     }
@@ -233,14 +232,13 @@ fn diagnostic_in_unit(
     unit: &TerragruntUnit,
     result: &UnitFailures,
     files: Files<'_>,
-) -> FullDiagnostic {
+) -> Diagnostic {
     let unit_file = unit.evaluated_files().next().unwrap_or(&failure.file);
     let mut diagnostic = failure.diagnostic.clone();
-    let text = diagnostic.text_mut();
 
     if let Some(lacking_file) = &failure.lacking_file {
         let place = place_in(lacking_file, "locals", files);
-        text.add_related(place, "it is not among these local values");
+        diagnostic.add_related(place, "it is not among these local values");
     }
 
     // A diagnostic in a unit file needs no note on its unit.
@@ -251,7 +249,7 @@ fn diagnostic_in_unit(
     if let Some(instance) = &unit.instance {
         let StackInstance { stack_file, header, .. } = instance.outermost();
         let file = (*stack_file != failure.file).then(|| files.get(stack_file));
-        text.add_related(
+        diagnostic.add_related(
             Location { file, span: *header },
             &format!("it fails for `{}`", instance.labels),
         );
@@ -260,9 +258,9 @@ fn diagnostic_in_unit(
         if let Some(file) = unit.merged.iter().find(|file| file.path == failure.file) {
             include.span = file.include.unwrap_or(include.span);
         }
-        let is_input = text.lint == unknown_argument::NAME;
+        let is_input = diagnostic.lint == unknown_argument::NAME;
         let label = if is_input { "this unit ignores it" } else { "fails for this unit" };
-        text.add_related(include, label);
+        diagnostic.add_related(include, label);
     }
 
     let environment = failing_environment(unit, unit_file, files);
@@ -294,13 +292,13 @@ fn failing_environment(
 }
 
 /// Adds a further unit to a diagnostic. `repeat` is the diagnostic for that unit alone.
-fn add_unit(diagnostic: &mut FullDiagnostic, repeat: FullDiagnostic) {
+fn add_unit(diagnostic: &mut Diagnostic, repeat: Diagnostic) {
     diagnostic.add_inputs(repeat.environments(), repeat.input_files());
     diagnostic.add_failing_runs(&repeat);
     diagnostic.add_superseded_places(&repeat);
 
-    let notes = &mut diagnostic.text_mut().related;
-    for note in repeat.into_text().related {
+    let notes = &mut diagnostic.related;
+    for note in repeat.related {
         if notes.len() < ENOUGH_RELATED && !notes.contains(&note) {
             notes.push(note);
         }
@@ -314,7 +312,7 @@ fn diagnostic_at_unit(
     unit: &TerragruntUnit,
     result: &UnitFailures,
     files: Files<'_>,
-) -> FullDiagnostic {
+) -> Diagnostic {
     let unit_span = match &unit.instance {
         Some(instance) => instance.outermost().header,
         None => place_in(unit.evaluated_files().next().unwrap_or(file), "include", files).span,
@@ -323,7 +321,7 @@ fn diagnostic_at_unit(
     let text = Diagnostic::new(failure.lint, unit_span, failure.message.clone())
         .related_at(Location { file: Some(files.get(file)), span }, "this fails for the unit");
 
-    let mut diagnostic = FullDiagnostic::from(text.warning()).harmless_if(failure.is_harmless());
+    let mut diagnostic = text.warning().harmless_if(failure.is_harmless());
     diagnostic.add_inputs(&[], &result.input_files);
     diagnostic.set_precedence(DiagnosticPrecedence::Superseded { by: vec![(file.clone(), span)] });
     diagnostic

@@ -40,8 +40,8 @@ use super::MAX_FIX_COPIES;
 use super::custom::custom_matches;
 use super::error::{MigrationError, MigrationResult};
 use crate::diagnostic::edit::{Edit, Fix};
-use crate::diagnostic::full::{FullDiagnostic, UnitDiagnostic};
 use crate::diagnostic::refusal::MigrationRefusal;
+use crate::diagnostic::{Diagnostic, UnitDiagnostic};
 use crate::id::FileId;
 use crate::languages::lint_files::migrations::Migration;
 use crate::languages::terraform::model::{Declaration, NameAbsence};
@@ -155,7 +155,7 @@ impl<'a> MigrationFixer<'a> {
         &self,
         patch: &MigrationPatch,
         file: FileId,
-        diagnostic: &mut FullDiagnostic,
+        diagnostic: &mut Diagnostic,
     ) -> MigrationResult<()> {
         self.check_rewritable(file, diagnostic.span)?;
 
@@ -183,12 +183,12 @@ impl<'a> MigrationFixer<'a> {
         error: &MigrationError,
         target: &FixTarget<'_>,
         file: FileId,
-        diagnostic: &mut FullDiagnostic,
+        diagnostic: &mut Diagnostic,
     ) {
         let advice = target.advice();
         if let Some(advice) = advice {
-            diagnostic.text_mut().fix = None;
-            diagnostic.text_mut().help = Some(advice.to_owned());
+            diagnostic.fix = None;
+            diagnostic.help = Some(advice.to_owned());
         }
 
         // The diagnostic keeps a fix of its own, such as the correction of a typo.
@@ -200,13 +200,13 @@ impl<'a> MigrationFixer<'a> {
         let lacks_expected_migration = target.is_deprecated() && advice.is_none();
         if error.is_obstacle() || lacks_expected_migration {
             let locate = |obstacle_file, span| self.context.location(obstacle_file, span, file);
-            error.add_place(diagnostic.text_mut(), file, locate);
+            error.add_place(diagnostic, file, locate);
             diagnostic.refuse_fix(error.refusal());
         }
     }
 
     /// Records the first release that accepts the fix of a diagnostic in an upgrade.
-    fn record_needed_release(&self, target: &FixTarget<'_>, diagnostic: &mut FullDiagnostic) {
+    fn record_needed_release(&self, target: &FixTarget<'_>, diagnostic: &mut Diagnostic) {
         if !diagnostic.has_migration() {
             return;
         }

@@ -1,6 +1,6 @@
 //! The code and the schema that the subject of a diagnostic stands for.
 
-use crate::diagnostic::full::DiagnosticSubject;
+use crate::diagnostic::facts::DiagnosticSubject;
 use crate::languages::lint_files::migrations::Migration;
 use crate::languages::terraform::model::Declaration;
 use crate::languages::terraform::pass::ModuleContext;

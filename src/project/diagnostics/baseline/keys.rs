@@ -1,10 +1,9 @@
 //! Computes the keys of the diagnostics of a checked file, and matches them with the entries of a baseline.
 
 use crate::db::ParsedFile;
-use crate::diagnostic::full::FullDiagnostic;
+use crate::diagnostic::{Diagnostic, Level};
 use crate::languages::interface::FileReport;
-use crate::lint::Level;
-use crate::project::file::{FileDiagnostics, FullDiagnostics, ProjectFile};
+use crate::project::file::{FileDiagnostics, ProjectFile};
 use crate::project::results::checked_file::CheckedFile;
 use crate::project::stored_baseline::{BaselineKey, BaselineStatus, EntryPairing, pair_entries};
 use crate::span::Span;
@@ -15,7 +14,7 @@ use std::sync::Arc;
 /// Returns the key of each diagnostic, without the `secrets`. A syntax error has no key.
 pub(super) fn compute_keys(
     checked: Option<&CheckedFile>,
-    results: &FullDiagnostics<'_>,
+    results: &FileDiagnostics<'_>,
     secrets: &[Span],
 ) -> Vec<Option<BaselineKey>> {
     let keys_with = |document: Option<Document<'_>>| {
@@ -37,7 +36,7 @@ pub(super) fn compute_keys(
 
 /// Returns the keys of [superseded](crate::project::diagnostics::superseded) diagnostics in a file.
 pub(super) fn superseded_keys(
-    superseded: impl IntoIterator<Item = FullDiagnostic>,
+    superseded: impl IntoIterator<Item = Diagnostic>,
     checked: &CheckedFile,
 ) -> Vec<Option<BaselineKey>> {
     // Neither the level nor the path is a part of a key.
@@ -61,7 +60,7 @@ pub(super) fn match_entries<'k>(
     entries: &'k [BaselineKey],
     keys: &[Option<BaselineKey>],
     file: &ProjectFile,
-    results: &FullDiagnostics<'_>,
+    results: &FileDiagnostics<'_>,
 ) -> EntryPairing<'k> {
     let mut pairing = pair_entries(entries, keys);
 

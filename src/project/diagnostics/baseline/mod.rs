@@ -10,12 +10,12 @@ pub(crate) use update::BaselineChanges;
 
 use super::superseded::OtherPlace;
 use crate::db::{Files, parent};
-use crate::diagnostic::full::FullDiagnostic;
-use crate::project::Project;
+use crate::diagnostic::Diagnostic;
 use crate::project::discovery::BASELINE_FILE;
-use crate::project::file::{FullDiagnostics, ProjectFile};
+use crate::project::file::ProjectFile;
 use crate::project::secrets::Redactor;
 use crate::project::stored_baseline::{Baseline, BaselineKey, BaselineStatus, pair_entries};
+use crate::project::{FileDiagnostics, Project};
 use crate::source::Source;
 use crate::source::atomic_write::{FileUpdate, ReplaceError, ReplaceErrorKind};
 use crate::text::{PathText, listed};
@@ -150,7 +150,7 @@ impl Baselines {
     pub(super) fn hide(
         &self,
         file: &ProjectFile,
-        results: &mut FullDiagnostics<'_>,
+        results: &mut FileDiagnostics<'_>,
         files: Files<'_>,
     ) {
         let entries = self.entries_for(&file.key);
@@ -163,8 +163,7 @@ impl Baselines {
         results.diagnostics.retain_mut(|(_, diagnostic)| match statuses.next() {
             Some(BaselineStatus::Known) => false,
             Some(BaselineStatus::NewIn(runs)) => {
-                if let Some(failure) = diagnostic.failure_in(&runs) {
-                    *diagnostic.text_mut() = failure;
+                if diagnostic.describe_failure_in(&runs) {
                     Redactor::new(&file.key, results.text, results.sensitive, files)
                         .redact(diagnostic);
                 }
@@ -238,13 +237,13 @@ fn repository_on_disk(directory: &Path, project: &Project) -> PathBuf {
 }
 
 /// Says why a diagnostic is reported despite its entry.
-fn name_new_failures(diagnostic: &mut FullDiagnostic, runs: &[String]) {
+fn name_new_failures(diagnostic: &mut Diagnostic, runs: &[String]) {
     let (first_runs, others) = runs.split_at(runs.len().min(MAX_NAMED_FAILURES));
     let names = listed(first_runs, "and");
     let more =
         if others.is_empty() { String::new() } else { format!(", and {} more", others.len()) };
 
-    let message = &mut diagnostic.text_mut().message;
+    let message = &mut diagnostic.message;
     *message =
         format!("{message}; it also fails in {names}{more}, which the baseline does not list");
 }

@@ -3,7 +3,7 @@
 use crate::config::{ConfigChoice, ConfigFinder, ConfigFlags};
 use crate::diagnostic::Level;
 use crate::lint::settings::check_config;
-use crate::project::discovery::discover::{LeavesOut, Options, discover};
+use crate::project::discovery::discover::{LeavesOut, Options, SearchBounds, discover};
 use crate::tests::helpers::disk::tree;
 use indoc::indoc;
 use std::path::Path;
@@ -11,7 +11,7 @@ use std::sync::Arc;
 use tempfile::TempDir;
 
 fn finder_for(choice: ConfigChoice) -> ConfigFinder {
-    ConfigFinder::with_flags(choice, Arc::default(), Box::new(check_config), ConfigFlags::default())
+    ConfigFinder::new(choice, Arc::default(), check_config, ConfigFlags::default())
 }
 
 fn nearest() -> ConfigFinder {
@@ -31,7 +31,7 @@ fn walk_at(dir: &TempDir, at: &[&str], force: bool, finder: &ConfigFinder) -> Ve
         finder,
     };
     let paths: Vec<_> = at.iter().map(|at| dir.path().join(at)).collect();
-    let found = discover(&paths, &options);
+    let found = discover(&paths, &options, SearchBounds::WITHIN_ROOTS);
     assert!(found.problems.is_empty(), "{:?}", found.problems);
     let below =
         |path: &Path| path.strip_prefix(dir.path()).unwrap().to_string_lossy().replace('\\', "/");
@@ -62,7 +62,7 @@ fn only_the_nearest_configuration_applies() {
     assert_eq!(level(&dir, "a.rf.hcl", &finder), Some(Level::Deny));
     assert_eq!(level(&dir, "sub/deep/er/a.rf.hcl", &finder), Some(Level::Warn));
     let config = finder.for_file(&dir.path().join("sub/deep/er/a.rf.hcl"));
-    assert!(config.settings.fmt.order, "nothing is taken from further up");
+    assert!(config.style_for(dir.path()).order, "nothing is taken from further up");
 }
 
 #[test]

@@ -2,7 +2,7 @@
 //! concurrent changes.
 
 use crate::config::{Config, ConfigChoice, ConfigError, ConfigFinder};
-use crate::project::discovery::discover::{Discovered, LeavesOut, Options, discover};
+use crate::project::discovery::discover::{Discovered, LeavesOut, Options, SearchBounds, discover};
 use crate::tests::helpers::rerun::{is_alone, is_unprivileged};
 use std::fs;
 use std::os::unix::fs::symlink;
@@ -38,7 +38,7 @@ fn no_check(_: &Config) -> Vec<ConfigError> {
 }
 
 fn finder() -> ConfigFinder {
-    ConfigFinder::new(ConfigChoice::Nearest, Arc::default(), no_check)
+    ConfigFinder::new(ConfigChoice::Nearest, Arc::default(), no_check, <_>::default())
 }
 
 fn options(finder: &ConfigFinder) -> Options<'_> {
@@ -55,7 +55,7 @@ fn find_with(dir: &TempDir, paths: &[&str], options: &Options<'_>) -> Discovered
         .iter()
         .map(|path| if path.is_empty() { dir.path().into() } else { dir.path().join(path) })
         .collect();
-    discover(&paths, options)
+    discover(&paths, options, SearchBounds::WITHIN_ROOTS)
 }
 
 fn files(dir: &TempDir, found: &Discovered) -> Vec<String> {
@@ -308,7 +308,11 @@ fn relative_paths_are_shown_as_given() {
     let finder = finder();
     let shown = |paths: &[&str]| -> Vec<PathBuf> {
         let paths: Vec<PathBuf> = paths.iter().map(PathBuf::from).collect();
-        discover(&paths, &options(&finder)).files.into_iter().map(|file| file.path).collect()
+        discover(&paths, &options(&finder), SearchBounds::WITHIN_ROOTS)
+            .files
+            .into_iter()
+            .map(|file| file.path)
+            .collect()
     };
     let paths = |paths: &[&str]| paths.iter().map(PathBuf::from).collect::<Vec<_>>();
     assert_eq!(shown(&[]), paths(&["-/c.rf.hcl", "a/b.rf.hcl", "d.rf.hcl"]));

@@ -13,8 +13,8 @@
 
 use super::options::{ConvertedOption, lint_options};
 use super::settings::TflintSettings;
-use crate::lint::{Group, Level, LintDeclaration};
-use crate::lints::tflint::rules;
+use crate::diagnostic::Level;
+use crate::lint::{Group, LintDeclaration};
 use crate::lints::{
     full_module_clone, legacy_provider_requirement, missing_required_version, unpinned_provider,
 };
@@ -48,7 +48,8 @@ pub(super) fn lint_lines(settings: &mut TflintSettings) -> String {
     }
 
     let enabled_lints = enabled_lints(settings, &enabled_rules);
-    let group_by_lint: BTreeMap<_, _> = rules().map(|(_, lint)| (lint.name, lint.group)).collect();
+    let group_by_lint: BTreeMap<_, _> =
+        LintDeclaration::by_tflint_rule().map(|(_, lint)| (lint.name, lint.group)).collect();
 
     let mut lines = String::new();
     for (name, group) in group_by_lint {
@@ -105,7 +106,7 @@ fn enabled_rules(settings: &mut TflintSettings) -> BTreeSet<&'static str> {
     };
 
     // A setting can only be taken once, so a rule with two lints is only visited with the last one.
-    let lint_by_rule: BTreeMap<_, _> = rules().collect();
+    let lint_by_rule: BTreeMap<_, _> = LintDeclaration::by_tflint_rule().collect();
 
     let mut enabled = BTreeSet::new();
     for (rule, lint) in lint_by_rule {
@@ -124,7 +125,7 @@ fn enabled_lints(
     settings: &mut TflintSettings,
     enabled_rules: &BTreeSet<&str>,
 ) -> BTreeSet<&'static str> {
-    let mut lints: BTreeSet<_> = rules()
+    let mut lints: BTreeSet<_> = LintDeclaration::by_tflint_rule()
         .filter(|(rule, _)| enabled_rules.contains(rule))
         .map(|(_, lint)| lint.name)
         .collect();

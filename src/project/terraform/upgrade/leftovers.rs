@@ -5,12 +5,12 @@
 
 use super::UpgradeOutcome;
 use crate::db::parent;
-use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::refusal::MigrationRefusal;
+use crate::diagnostic::{Diagnostic, Level};
 use crate::languages::terraform::upgrade::is_about_upgrade;
-use crate::lint::{Level, is_error, is_of_error_lint};
+use crate::lint::{is_error, is_of_error_lint};
 use crate::lints::{changed_default, invalid_value, wrong_identifier, wrong_type};
-use crate::project::{FullDiagnostics, Project};
+use crate::project::{FileDiagnostics, Project};
 use foldhash::HashSet;
 use std::mem;
 use std::path::{Path, PathBuf};
@@ -31,10 +31,10 @@ impl UpgradeOutcome {
     pub(crate) fn leftover_diagnostics<'p>(
         &self,
         project: &'p Project,
-    ) -> Vec<FullDiagnostics<'p>> {
+    ) -> Vec<FileDiagnostics<'p>> {
         let mut files = Vec::new();
 
-        for mut file in project.full_diagnostics() {
+        for mut file in project.reported() {
             for (level, diagnostic) in mem::take(&mut file.diagnostics) {
                 let Some(kind) = self.classify(level, &diagnostic, &file, project) else {
                     continue;
@@ -57,8 +57,8 @@ impl UpgradeOutcome {
     fn classify(
         &self,
         level: Level,
-        diagnostic: &FullDiagnostic,
-        file: &FullDiagnostics<'_>,
+        diagnostic: &Diagnostic,
+        file: &FileDiagnostics<'_>,
         project: &Project,
     ) -> Option<LeftoverKind> {
         let key = DiagnosticKey::new(diagnostic, file.path, file.text);
@@ -76,12 +76,7 @@ impl UpgradeOutcome {
     }
 
     /// Checks whether a diagnostic that is due to the upgrade has to fail the run, whatever its level is.
-    fn is_blocker(
-        &self,
-        diagnostic: &FullDiagnostic,
-        key: &DiagnosticKey,
-        project: &Project,
-    ) -> bool {
+    fn is_blocker(&self, diagnostic: &Diagnostic, key: &DiagnosticKey, project: &Project) -> bool {
         // The old default is not written into a module that was not requested. Once a person raises the constraints,
         // nothing shows that the module still needs that default.
         if diagnostic.lint == changed_default::NAME {
@@ -107,10 +102,10 @@ impl UpgradeOutcome {
 }
 
 /// Adds the reason why the upgrade has not fixed a diagnostic, unless the diagnostic already gives a reason.
-fn explain_missing_fix(mut diagnostic: FullDiagnostic) -> FullDiagnostic {
+fn explain_missing_fix(mut diagnostic: Diagnostic) -> Diagnostic {
     if !diagnostic.explains_missing_fix() {
         // An upgrade only applies migrations. The title of any other fix becomes the help.
-        diagnostic.text_mut().fix_in_words();
+        diagnostic.fix_in_words();
         diagnostic.refuse_fix(MigrationRefusal::Unknown);
     }
     diagnostic
@@ -127,7 +122,7 @@ pub(super) struct EarlierDiagnostics {
 impl EarlierDiagnostics {
     pub(super) fn from_last_check(project: &Project) -> Self {
         let mut earlier = Self::default();
-        for file in project.full_diagnostics() {
+        for file in project.reported() {
             for (_, diagnostic) in &file.diagnostics {
                 let key = DiagnosticKey::new(diagnostic, file.path, file.text);
                 if diagnostic.provider().is_some() {
@@ -150,7 +145,7 @@ struct DiagnosticKey {
 }
 
 impl DiagnosticKey {
-    fn new(diagnostic: &FullDiagnostic, path: &Path, text: &str) -> Self {
+    fn new(diagnostic: &Diagnostic, path: &Path, text: &str) -> Self {
         let code = text.get(diagnostic.span.range()).unwrap_or_default();
         Self {
             path: path.to_owned(),

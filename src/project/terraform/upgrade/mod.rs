@@ -220,7 +220,7 @@ fn uses_provider(module: &Module, address: &str) -> bool {
 /// Returns the advice on each old default that a fix of the last check writes.
 fn notes_on_old_defaults(project: &Project) -> Vec<String> {
     let mut notes = Vec::new();
-    for file in project.full_diagnostics() {
+    for file in project.reported() {
         for (_, diagnostic) in &file.diagnostics {
             if diagnostic.lint == changed_default::NAME
                 && let Some(fix) = &diagnostic.fix

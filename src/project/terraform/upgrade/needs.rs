@@ -63,7 +63,7 @@ pub(super) fn find_needs_of_fixes(
     project: &Project,
 ) -> Vec<ModuleNeed> {
     let mut needs = Vec::new();
-    for file in project.full_diagnostics() {
+    for file in project.reported() {
         let path = project.workspace.key(file.path);
         for (_, diagnostic) in &file.diagnostics {
             for upgrade in upgrades {
@@ -168,7 +168,7 @@ enum RejectedPlace {
 pub(super) fn find_rejected_code(project: &Project) -> HashSet<RejectedCode> {
     let mut rejected = HashSet::default();
 
-    for file in project.full_diagnostics() {
+    for file in project.reported() {
         let path = project.workspace.key(file.path);
         for (_, diagnostic) in &file.diagnostics {
             if let Some(provider) = diagnostic.provider()

@@ -2,7 +2,6 @@
 //! the providers of tests.
 
 use crate::db::{Files, parent};
-use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::refusal::UpgradeRefusal;
 use crate::diagnostic::{Diagnostic, Location};
 use crate::languages::interface::Analyzer;
@@ -51,7 +50,7 @@ pub(super) fn add_obstacles(project: &mut Project, run: &UpgradeRun) {
 /// A diagnostic that a person has to resolve, with the path of its file.
 struct Obstacle {
     path: PathBuf,
-    diagnostic: FullDiagnostic,
+    diagnostic: Diagnostic,
 }
 
 /// A place in an installed module that the new version breaks.
@@ -221,7 +220,7 @@ impl ObstacleSearch<'_> {
         &self,
         generated: &GeneratedSource,
         directory: &Path,
-    ) -> Vec<FullDiagnostic> {
+    ) -> Vec<Diagnostic> {
         let (module, mut diagnostics) = check_generated(generated, directory, self.files);
 
         if self.run.raises_constraints {
@@ -249,7 +248,7 @@ impl ObstacleSearch<'_> {
     }
 
     fn add_obstacle(&mut self, path: &Path, diagnostic: Diagnostic, refusal: UpgradeRefusal) {
-        let mut diagnostic = FullDiagnostic::from(diagnostic);
+        let mut diagnostic = diagnostic;
         diagnostic.refuse_fix(refusal);
         self.obstacles.push(Obstacle { path: path.to_owned(), diagnostic });
     }

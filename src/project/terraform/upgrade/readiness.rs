@@ -7,7 +7,7 @@
 //! shared module would break `prod`. The module stays as it is, and `staging` waits.
 
 use crate::db::{Files, Listing, parent};
-use crate::diagnostic::full::FullDiagnostic;
+use crate::diagnostic::Diagnostic;
 use crate::diagnostic::refusal::WaitReason;
 use crate::languages::terraform::edges::call_edges;
 use crate::languages::terraform::model::{Declaration, Module, SymbolKind};
@@ -25,7 +25,7 @@ use std::path::{Path, PathBuf};
 struct PendingMigration<'p> {
     /// The directory of the module with the diagnostic.
     directory: &'p Path,
-    diagnostic: FullDiagnostic,
+    diagnostic: Diagnostic,
 }
 
 /// Returns the [`UpgradeRun::waiting_roots`]. The project must have been checked with the new versions.
@@ -122,10 +122,7 @@ impl WaitingRootSearch<'_> {
 }
 
 /// Returns the diagnostics of a file that are about the new versions.
-fn upgrade_diagnostics(
-    file: &ProjectFile,
-    project: &Project,
-) -> impl Iterator<Item = FullDiagnostic> {
+fn upgrade_diagnostics(file: &ProjectFile, project: &Project) -> impl Iterator<Item = Diagnostic> {
     let diagnostics = file.diagnostics(project).map(|results| results.diagnostics);
     diagnostics
         .unwrap_or_default()

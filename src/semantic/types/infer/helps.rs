@@ -71,7 +71,7 @@ impl<'a> Inference<'a> {
 
         let name_span = self.problems[index].diagnostic.span;
         let whole = call.args.iter().fold(name_span, |span, argument| span.to(self.span(argument)));
-        self.problems[index].diagnostic.text_mut().fix = None;
+        self.problems[index].diagnostic.fix = None;
         // `provider::text::unique(…)` is the provider's own function, not a borrowed name.
         let operation = call.name.namespace.is_empty().then(|| self.span(call));
         self.set_remedy(index, &remedy, whole, operation);
@@ -111,7 +111,7 @@ impl<'a> Inference<'a> {
         let replaceable =
             operation.and_then(|span| Some((span, self.replaceable_code(index, span)?)));
 
-        let text = self.problems[index].diagnostic.text_mut();
+        let text = &mut self.problems[index].diagnostic;
         if text.fix.is_some() {
             return;
         }
@@ -121,7 +121,7 @@ impl<'a> Inference<'a> {
             None => text.set_help(&remedy.help),
         }
         if shows_literals {
-            text.set_quoted_code(QuotedCode::Within(whole));
+            text.quoted_code = QuotedCode::Within(whole);
         }
     }
 
@@ -187,7 +187,7 @@ impl<'a> Inference<'a> {
             StepAccess::Attribute(name) => {
                 if let Some(remedy) = self.find_one_level_off(traversal, position, value) {
                     // An exact name one level off is more likely meant than a similar name.
-                    self.problems[start].diagnostic.text_mut().fix = None;
+                    self.problems[start].diagnostic.fix = None;
                     let operation = self.span_if_plain(traversal, traversal.steps);
                     return self.set_remedy(start, &remedy, traversal.span(), operation);
                 }

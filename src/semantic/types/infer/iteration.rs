@@ -142,7 +142,7 @@ impl<'a> Inference<'a> {
         self.run_iteration(variables, resource, Type::string("id"), Type::STRING, body);
 
         for problem in &mut self.problems[start..] {
-            let text = problem.diagnostic.text_mut();
+            let text = &mut problem.diagnostic;
             text.fix = None;
             text.help = Some("the loop visits the attributes of a single object".into());
         }

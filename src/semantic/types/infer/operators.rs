@@ -145,12 +145,11 @@ impl<'a> Inference<'a> {
         let continues_sum = operator == Op::Plus
             && operation.lhs_expr.is_binary_op()
             && self.problems[inner_start..].iter().all(|problem| {
-                problem.diagnostic.quoted_code()
-                    == QuotedCode::Within(self.span(&operation.lhs_expr))
+                problem.diagnostic.quoted_code == QuotedCode::Within(self.span(&operation.lhs_expr))
             });
         let start = if continues_sum { inner_start } else { self.problems.len() };
         for problem in &mut self.problems[start..] {
-            problem.diagnostic.text_mut().fix_in_words();
+            problem.diagnostic.fix_in_words();
         }
 
         let operator = operator.as_str();

@@ -22,7 +22,6 @@ mod variables;
 
 use super::BuiltInChecks;
 use crate::db::Files;
-use crate::diagnostic::full::FullDiagnostic;
 use crate::languages::terraform::environments::test_run::TestRun;
 use crate::languages::terraform::model::{Module, has_finite_calls};
 use crate::languages::terraform::typing::{ModuleInterface, Typing};
@@ -73,7 +72,7 @@ impl BuiltInChecks<'_> {
                 );
             }
 
-            let other_diagnostics = other_diagnostics.into_iter().map(FullDiagnostic::from);
+            let other_diagnostics = other_diagnostics;
             for diagnostic in value_diagnostics.into_iter().chain(other_diagnostics) {
                 if reported_spans.insert((file, diagnostic.span)) {
                     self.report(file, diagnostic);

@@ -1,7 +1,7 @@
 //! Checks the values that a run gives to variables against the types and the validations of the variables.
 
 use super::RunChecker;
-use crate::diagnostic::full::FullDiagnostic;
+use crate::diagnostic::Diagnostic;
 use crate::languages::terraform::environments::test_run::runs_own_module;
 use crate::languages::terraform::typing::ValueSite;
 use crate::messages::failed_validation;
@@ -44,7 +44,7 @@ impl RunChecker<'_, '_> {
     /// Returns the diagnostics for values of the wrong type, and for failed validations that are not expected.
     ///
     /// A shared value only has to be validated once, so this removes the values that it validates from `shared_values`.
-    pub(super) fn check_values(&self, shared_values: &mut Vec<Node<'_>>) -> Vec<FullDiagnostic> {
+    pub(super) fn check_values(&self, shared_values: &mut Vec<Node<'_>>) -> Vec<Diagnostic> {
         let scope = self.scope();
 
         // A value in the run replaces the shared value with the same name.
@@ -78,7 +78,7 @@ impl RunChecker<'_, '_> {
         &self,
         attribute: Node<'_>,
         mode: ValidationMode,
-    ) -> Option<FullDiagnostic> {
+    ) -> Option<Diagnostic> {
         let name = attribute.name();
         let input = self.interface.variable(&name)?;
 
@@ -100,7 +100,7 @@ impl RunChecker<'_, '_> {
 
         if mode == ValidationMode::ExpectedInApply && diagnostic.lint == failed_validation::NAME {
             let help = "add `command = plan`, since an apply cannot expect this failure";
-            return Some(diagnostic.map(|text| text.help(help)));
+            return Some(diagnostic.help(help));
         }
         Some(diagnostic)
     }

@@ -64,7 +64,7 @@ impl DeclaredEnvironments {
 
     /// Returns the environments that the configuration declares for a module, or `None` if no table matches it.
     pub(crate) fn from_configuration(directory: &Path, files: Files<'_>) -> Option<Arc<Self>> {
-        if files.config_in(directory).more.terraform.environments.is_empty() {
+        if files.config_in(directory).settings.terraform.environments.is_empty() {
             return None;
         }
 
@@ -110,5 +110,5 @@ pub(crate) fn takes_inputs(module: &Module, files: Files<'_>) -> bool {
 /// Checks whether the command line or the configuration of a directory declares any environment.
 fn has_declarations(directory: &Path, files: Files<'_>) -> bool {
     files.option::<FlagEnvironment>().is_some()
-        || !files.config_in(directory).more.terraform.environments.is_empty()
+        || !files.config_in(directory).settings.terraform.environments.is_empty()
 }

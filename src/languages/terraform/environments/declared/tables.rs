@@ -6,7 +6,7 @@ use super::DeclaredEnvironments;
 use crate::config::terraform::{
     EnvironmentTable, InlineVariable, NAME_PLACEHOLDER, has_placeholder,
 };
-use crate::config::{LoadedConfig, Located};
+use crate::config::{Config, Located};
 use crate::db::{Derived, EntryKind, Files, parent};
 use crate::diagnostic::Location;
 use crate::diagnostic::omission::FileUnavailability;
@@ -21,11 +21,11 @@ use std::sync::Arc;
 /// Returns each table with the directory of a configuration that has it. A table that several `configs` inherit is
 /// only returned once.
 pub(crate) fn all_tables(
-    configs: &[Arc<LoadedConfig>],
+    configs: &[Arc<Config>],
 ) -> impl Iterator<Item = (&EnvironmentTable, &Path)> {
     let mut tables_by_location = BTreeMap::new();
     for config in configs {
-        for table in &config.more.terraform.environments {
+        for table in &config.settings.terraform.environments {
             tables_by_location
                 .insert((&table.source.path, table.span), (&**table, &*config.directory));
         }
@@ -39,7 +39,7 @@ impl Derived for DeclaredEnvironments {
 
         // A later table replaces an environment with the same name.
         let mut tables_by_name = IndexMap::new();
-        for table in &config.more.terraform.environments {
+        for table in &config.settings.terraform.environments {
             if table.modules.matches(directory) {
                 tables_by_name.extend(table.names.iter().map(|name| (&name.value, (table, name))));
             }

@@ -6,7 +6,7 @@ use super::missing_files::similar_file_name;
 use super::tables::all_tables;
 use super::{DeclaredEnvironments, FlagEnvironment};
 use crate::config::terraform::{EnvironmentTable, InlineVariable};
-use crate::config::{LoadedConfig, Located};
+use crate::config::{Config, Located};
 use crate::db::Files;
 use crate::diagnostic::omission::{OmissionReason, UnusedSetting, VariableSetting};
 use crate::languages::terraform::deployment::ValueSource;
@@ -20,7 +20,7 @@ use std::sync::Arc;
 /// Returns a reason for each unused name, with the path of its configuration. `units` are the directories of the
 /// run.
 pub(crate) fn find_unmatched_names(
-    configs: &[Arc<LoadedConfig>],
+    configs: &[Arc<Config>],
     units: &[&Path],
     files: Files<'_>,
 ) -> Vec<(PathBuf, OmissionReason)> {

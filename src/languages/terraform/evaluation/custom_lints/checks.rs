@@ -12,7 +12,7 @@
 use super::decisions::CustomDecisions;
 use super::default_tags::DefaultTags;
 use crate::db::Files;
-use crate::diagnostic::full::UnitDiagnostic;
+use crate::diagnostic::UnitDiagnostic;
 use crate::diagnostic::omission::{Omissions, UndecidedCondition};
 use crate::diagnostic::verdict::Verdict;
 use crate::id::{DeclarationId, FileId};

@@ -2,7 +2,7 @@
 
 use super::planner::Planner;
 use crate::db::Files;
-use crate::diagnostic::full::UnitDiagnostic;
+use crate::diagnostic::UnitDiagnostic;
 use crate::id::{DeclarationId, Id};
 use crate::languages::interface::cycles::{TopologicalOrder, dependencies_first};
 use crate::languages::terraform::environments::guess::EnvironmentGuess;

@@ -331,7 +331,7 @@ impl Question<'_> {
 
         let mut mistakes = Vec::new();
         for finding in problems.findings {
-            let mut mistake = finding.diagnostic.into_public();
+            let mut mistake = finding.diagnostic.with_note_in_help();
             mistake.fix_in_words();
             mistakes.push(self.file.relocate(mistake));
         }

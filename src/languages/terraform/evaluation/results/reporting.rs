@@ -124,7 +124,7 @@ impl Planner<'_> {
 
         // No input in the repository leads to this finding, so it is not an error.
         finding.diagnostic = finding.diagnostic.at_most(Severity::Warning);
-        finding.diagnostic.text_mut().message.extend([", ", message_suffix]);
+        finding.diagnostic.message.extend([", ", message_suffix]);
         reporter.report_in_scenario(finding, FindingOrigin::Plan, MistakeCause::default);
     }
 

@@ -1,8 +1,8 @@
 //! What remains of the evaluation of a module after its syntax is freed.
 
 use crate::db::{Derived, Files};
-use crate::diagnostic::full::{FullDiagnostic, UnitDiagnostic};
 use crate::diagnostic::omission::{OmissionReason, Omissions};
+use crate::diagnostic::{Diagnostic, UnitDiagnostic};
 use crate::id::{DeclarationId, FileId, Id};
 use crate::languages::terraform::evaluation::ScenarioValues;
 use crate::languages::terraform::evaluation::custom_lints::decisions::CustomDecisions;
@@ -64,7 +64,7 @@ impl ScenarioResults {
     }
 
     /// Returns the mistakes in a variable file in another directory, if it is checked against the module.
-    pub(crate) fn mistakes_in(&self, path: &Path) -> Option<&[FullDiagnostic]> {
+    pub(crate) fn mistakes_in(&self, path: &Path) -> Option<&[Diagnostic]> {
         self.checked_files.get(path).map(Vec::as_slice)
     }
 

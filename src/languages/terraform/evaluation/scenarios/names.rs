@@ -3,7 +3,7 @@
 use super::layers::InputLayer;
 use super::scenario::Scenario;
 use crate::db::{Files, parent};
-use crate::diagnostic::full::{EnvironmentKind, FailingEnvironment};
+use crate::diagnostic::facts::{EnvironmentKind, FailingEnvironment};
 use crate::languages::terraform::model::Declaration;
 use crate::quoting::code_span;
 use crate::text::PathText;

@@ -12,7 +12,7 @@
 use super::layers::InputLayer;
 use super::scenario::{Scenario, UnsetVariables};
 use crate::db::{Files, ParsedFile, parent};
-use crate::diagnostic::full::FullDiagnostic;
+use crate::diagnostic::Diagnostic;
 use crate::languages::terraform::environments::declared::{DeclaredEnvironments, find_file_users};
 use crate::languages::terraform::environments::guess::{EnvironmentGuess, GuessedEnvironment};
 use crate::languages::terraform::model::{
@@ -31,7 +31,7 @@ use std::rc::Rc;
 use std::sync::Arc;
 
 /// The variable files in other directories that were checked against a module, with the mistakes in them.
-pub(crate) type CheckedFiles = BTreeMap<PathBuf, Vec<FullDiagnostic>>;
+pub(crate) type CheckedFiles = BTreeMap<PathBuf, Vec<Diagnostic>>;
 
 /// Whether the check of a variable file knows that the file is for a module.
 #[derive(Clone, Copy, PartialEq, Eq)]

@@ -26,7 +26,7 @@ pub(crate) struct SourceMap {
 /// The source map of the configuration in a directory.
 impl Derived for SourceMap {
     fn derive(directory: &Path, files: Files<'_>) -> Self {
-        Self::new(&files.config_in(directory).more.terraform.source_map)
+        Self::new(&files.config_in(directory).settings.terraform.source_map)
     }
 }
 
@@ -51,7 +51,7 @@ impl SourceMap {
 pub(crate) fn has_source_map(directory: &Path, files: Files<'_>) -> bool {
     let has_flags =
         files.option().is_some_and(|SourceMapFlags(flags)| !flags.directories.is_empty());
-    has_flags || !files.config_in(directory).more.terraform.source_map.is_empty()
+    has_flags || !files.config_in(directory).settings.terraform.source_map.is_empty()
 }
 
 /// Returns the directory to which the source map sends a `source` in `directory`, or `None` if no entry matches.
@@ -74,7 +74,7 @@ pub(super) fn find(
     }
 
     let config = files.config_in(directory);
-    if config.more.terraform.source_map.is_empty() {
+    if config.settings.terraform.source_map.is_empty() {
         return None;
     }
     let source_map = files.get::<SourceMap>(&config.directory);

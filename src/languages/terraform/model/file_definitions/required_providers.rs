@@ -31,12 +31,6 @@ pub(crate) struct RequiredProvider {
 }
 
 impl RequiredProvider {
-    /// Creates an entry with an unknown source. With `has_version`, it has a version whose text is unknown.
-    pub(crate) fn with_unknown_source(name: Place, has_version: bool) -> Self {
-        let version = if has_version { Some(VersionText::default()) } else { None };
-        Self { name, source: ProviderSource::Unknown, version }
-    }
-
     pub(crate) fn lacks_source(&self) -> bool {
         self.source == ProviderSource::Implied
     }

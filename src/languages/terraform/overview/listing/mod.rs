@@ -5,7 +5,7 @@ mod changed_files;
 pub(crate) use changed_files::{AffectingFile, FileUse};
 
 use super::{EnvironmentSummary, is_uncalled_library, summarize_environments};
-use crate::config::LoadedConfig;
+use crate::config::Config;
 use crate::db::{Files, parent};
 use crate::languages::terraform::deployment::deployed::nearest_module;
 use crate::languages::terraform::environments::declared::{all_tables, find_all_file_users};
@@ -52,7 +52,7 @@ enum EnvironmentFilter<'a> {
 impl EnvironmentOverview {
     /// Lists all environments of the roots that contain the files at `paths`. `configs` are the configurations of
     /// these files.
-    pub(crate) fn of(paths: &[&Path], configs: &[Arc<LoadedConfig>], files: Files<'_>) -> Self {
+    pub(crate) fn of(paths: &[&Path], configs: &[Arc<Config>], files: Files<'_>) -> Self {
         let filters = paths.iter().map(|path| (parent(path), EnvironmentFilter::All)).collect();
         Self {
             unmatched_tables: find_unmatched_tables(configs, files),
@@ -158,7 +158,7 @@ fn find_unused_files(
 }
 
 /// Returns the place of each `[[terraform.environments]]` table that matches no module, as `PATH:LINE`.
-fn find_unmatched_tables(configs: &[Arc<LoadedConfig>], files: Files<'_>) -> Vec<String> {
+fn find_unmatched_tables(configs: &[Arc<Config>], files: Files<'_>) -> Vec<String> {
     let mut places = Vec::new();
     for (table, directory) in all_tables(configs) {
         let matches_module = files.tree(directory).directories.iter().any(|(path, _)| {

@@ -8,8 +8,7 @@
 
 use super::{ANY, FIELD, IamPolicy, PolicyPlace};
 use crate::db::{Derived, Files, SMALL_FILE};
-use crate::diagnostic::RelatedFile;
-use crate::diagnostic::full::FullDiagnostic;
+use crate::diagnostic::{Diagnostic, RelatedFile};
 use crate::id::DeclarationId;
 use crate::languages::terraform::evaluation::ScenarioResults;
 use crate::languages::terraform::model::{Declaration, SymbolKind, callers, reachable_directories};
@@ -41,13 +40,12 @@ impl ModuleContext<'_> {
         policy: &IamPolicy,
         place: PolicyPlace,
         text: &str,
-        diagnostic: impl Into<FullDiagnostic>,
+        mut diagnostic: Diagnostic,
     ) {
-        let mut diagnostic = diagnostic.into();
         if place.is_secret
             && let Some((file, span)) = self.find_in_policy_files(place, text)
         {
-            diagnostic = diagnostic.map(|text| text.related_in(file, span, "written here"));
+            diagnostic = diagnostic.related_in(file, span, "written here");
         }
         self.report_in_instance(policy.instance, place.file, diagnostic);
     }

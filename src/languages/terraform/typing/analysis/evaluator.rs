@@ -16,7 +16,6 @@ use super::context::{BlockSection, ValueContext};
 use super::facts::{ModuleFacts, ModuleValues};
 use super::functions::FUNCTIONS;
 use super::walk::{ModuleWalk, WalkEvent};
-use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::omission::{OmissionKind, Omissions, SchemaLimit, UncheckedValues};
 use crate::diagnostic::{Diagnostic, QuotedCode};
 use crate::id::FileId;
@@ -258,16 +257,12 @@ impl BlockEvaluator<'_> {
 /// Reports of problems, and of values that cannot be checked.
 impl BlockEvaluator<'_> {
     /// Reports that the current value fails when it is evaluated.
-    pub(crate) fn report_failure(
-        &mut self,
-        certainty: Certainty,
-        diagnostic: impl Into<FullDiagnostic>,
-    ) {
+    pub(crate) fn report_failure(&mut self, certainty: Certainty, diagnostic: Diagnostic) {
         self.report_problem(TypeProblem::failure(certainty, diagnostic));
     }
 
     /// Reports a mistake that Terraform finds without evaluating the current value.
-    pub(crate) fn report_mistake(&mut self, diagnostic: impl Into<FullDiagnostic>) {
+    pub(crate) fn report_mistake(&mut self, diagnostic: Diagnostic) {
         self.report_problem(TypeProblem::mistake(diagnostic));
     }
 
@@ -300,7 +295,7 @@ impl BlockEvaluator<'_> {
     ///
     /// The argument becomes the subject of the diagnostic, unless the problem is only in a part of its value.
     pub(crate) fn report_in_argument(&mut self, argument: Node<'_>, mut problem: TypeProblem) {
-        problem.diagnostic.text_mut().set_quoted_code(QuotedCode::NoSecret);
+        problem.diagnostic.quoted_code = QuotedCode::NoSecret;
 
         let is_about_whole_argument =
             [argument.name_span(), argument.value_span()].contains(&problem.diagnostic.span);

@@ -7,9 +7,8 @@ use super::facts::ModuleFacts;
 use super::recorder::validate_and_record;
 use super::validation::ValidatedModule;
 use crate::db::Files;
-use crate::diagnostic::Severity;
-use crate::diagnostic::full::UnitDiagnostic;
 use crate::diagnostic::omission::{OmissionKind, SchemaLimit, UncheckedValues};
+use crate::diagnostic::{Severity, UnitDiagnostic};
 use crate::languages::terraform::model::{Module, ModuleSources};
 use crate::languages::terraform::providers::{
     ModuleProviders, RootRun, SchemaBinder, SingleVersion,
@@ -207,9 +206,9 @@ fn is_deprecation(finding: &ValueFinding) -> bool {
 fn into_version_warning(mut finding: ValueFinding, version: &SingleVersion) -> ValueFinding {
     finding.diagnostic.remove_subject();
 
-    let diagnostic = finding.diagnostic.text_mut();
+    let diagnostic = &mut finding.diagnostic;
     diagnostic.fix_in_words();
-    diagnostic.set_severity(Severity::Warning);
+    diagnostic.severity = Severity::Warning;
     diagnostic.label = format!("the module is also run with version `{}`", version.constraint);
     finding
 }

@@ -80,7 +80,7 @@ impl<'a> ValueSite<'a> {
 
             let mut problem = TypeProblem::failure(certainty, diagnostic);
             if is_secret {
-                problem.diagnostic.text_mut().set_quoted_code(QuotedCode::NoSecret);
+                problem.diagnostic.quoted_code = QuotedCode::NoSecret;
             }
             problems.push(problem);
         }

@@ -14,8 +14,8 @@ pub(super) mod validation_blocks;
 mod variable_file;
 
 use crate::db::Files;
-use crate::diagnostic::Location;
-use crate::diagnostic::full::{DiagnosticPrecedence, FullDiagnostic, UnitDiagnostic};
+use crate::diagnostic::facts::DiagnosticPrecedence;
+use crate::diagnostic::{Diagnostic, Location, UnitDiagnostic};
 use crate::id::DeclarationId;
 use crate::languages::terraform::model::Module;
 use crate::semantic::types::{StepBudget, Type, TypeProblem};
@@ -95,11 +95,7 @@ impl CheckedValue {
 
     /// Takes the mistakes as warnings, for a file that is not part of the configuration of `module`. They
     /// supersede the diagnostic at the variable.
-    pub(crate) fn take_warnings(
-        &mut self,
-        module: &Module,
-        files: Files<'_>,
-    ) -> Vec<FullDiagnostic> {
+    pub(crate) fn take_warnings(&mut self, module: &Module, files: Files<'_>) -> Vec<Diagnostic> {
         let mut warnings = Vec::new();
         for problem in self.problems.drain(..) {
             let mut warning = problem.diagnostic.warning();

@@ -2,8 +2,7 @@
 
 use super::validation_blocks::ValidationBlock;
 use super::{CheckedValue, ValueSite, first_failure};
-use crate::diagnostic::QuotedCode;
-use crate::diagnostic::full::{FullDiagnostic, UnitDiagnostic};
+use crate::diagnostic::{Diagnostic, QuotedCode, UnitDiagnostic};
 use crate::id::{DeclarationId, FileId};
 use crate::languages::terraform::typing::{FUNCTIONS, ModuleInterface};
 use crate::messages::{failed_validation, wrong_type};
@@ -84,9 +83,9 @@ impl VariableInput {
     }
 
     /// Returns a diagnostic about a value, moved to the name of the variable.
-    pub(crate) fn rejection(&self, mut diagnostic: FullDiagnostic) -> Arc<UnitDiagnostic> {
+    pub(crate) fn rejection(&self, mut diagnostic: Diagnostic) -> Arc<UnitDiagnostic> {
         let (file, span) = self.declared_at;
-        diagnostic.text_mut().move_away_from_value(span);
+        diagnostic.move_away_from_value(span);
         Arc::new(UnitDiagnostic { file, diagnostic })
     }
 
@@ -120,7 +119,7 @@ fn diagnose_violation(site: &ValueSite<'_>, value: &Type, message: &str) -> Type
         TypeProblem::failure(certainty, failed_validation::failed(site.span, &site.name, message));
 
     // The message is about the condition, and not about the value.
-    problem.diagnostic.text_mut().set_quoted_code(QuotedCode::NoSecret);
+    problem.diagnostic.quoted_code = QuotedCode::NoSecret;
     problem
 }
 

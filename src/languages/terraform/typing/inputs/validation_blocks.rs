@@ -9,7 +9,7 @@
 
 use super::requirements::VariableInput;
 use crate::db::ParsedFile;
-use crate::diagnostic::full::UnitDiagnostic;
+use crate::diagnostic::UnitDiagnostic;
 use crate::id::FileId;
 use crate::languages::terraform::typing::FUNCTIONS;
 use crate::messages::failed_validation;

@@ -13,7 +13,6 @@ use super::requirements::VariableInput;
 use super::{CheckedValue, GivenValue, ValueSite, first_failure};
 use crate::db::Files;
 use crate::diagnostic::Diagnostic;
-use crate::diagnostic::full::FullDiagnostic;
 use crate::id::{DeclarationId, FileId, Id};
 use crate::languages::terraform::environments::declared::DeclaredEnvironments;
 use crate::languages::terraform::environments::placeholders::{EmptyValues, without_placeholders};
@@ -63,7 +62,7 @@ pub(crate) struct CheckedVariableFile {
     /// The mistakes for [`MistakePlacement::WithModule`].
     findings: Vec<ValueFinding>,
     /// The mistakes for [`MistakePlacement::OwnDirectory`].
-    pub(crate) warnings: Vec<FullDiagnostic>,
+    pub(crate) warnings: Vec<Diagnostic>,
 }
 
 impl VariableFile<'_> {
@@ -168,7 +167,7 @@ impl VariableFile<'_> {
         let (variable_file, variable_span) = input.declared_at;
         let file_name = self.interface.module.files[file].name();
 
-        let diagnostic = problem.diagnostic.text_mut();
+        let diagnostic = &mut problem.diagnostic;
         diagnostic.label = format!("set in `{}`", shorten(&file_name));
         diagnostic.move_away_from_value(variable_span);
         ValueFinding::for_problem(variable_file, problem, occasions)

@@ -7,7 +7,6 @@ use super::bare_names::diagnose_bare_name;
 use super::block_references::resolve_block;
 use super::built_in_names::{resolve_built_in, resolve_self};
 use crate::diagnostic::Diagnostic;
-use crate::diagnostic::full::FullDiagnostic;
 use crate::languages::terraform::model::{
     AddressForm, Declaration, ReferenceRoot, ReferencedAddress, SymbolKind,
 };
@@ -93,10 +92,7 @@ pub(crate) fn resolve_reference(
 }
 
 /// Reports an invalid reference, and returns its type.
-pub(super) fn report_invalid(
-    evaluator: &mut BlockEvaluator<'_>,
-    diagnostic: impl Into<FullDiagnostic>,
-) -> Type {
+pub(super) fn report_invalid(evaluator: &mut BlockEvaluator<'_>, diagnostic: Diagnostic) -> Type {
     evaluator.report_mistake(diagnostic);
     Type::UNKNOWN
 }

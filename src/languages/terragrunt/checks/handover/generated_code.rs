@@ -155,7 +155,7 @@ impl FileCheck<'_> {
 
             // The diagnostic moves to the `generate` block, where its provider, subject, and fix don't apply. So only
             // its text is kept, with the reason for a missing fix in its help.
-            let text = diagnostic.into_public();
+            let text = diagnostic.with_note_in_help();
             mistakes.push(CodeMistake::in_item(text, is_certain, version, files));
         }
 

@@ -55,7 +55,7 @@ impl Derived for HandoverMistakes {
         }
         for failure in &mut mistakes.failures {
             let module = files.get::<UnitModule>(directory);
-            failure.diagnostic = failure.diagnostic.clone().map(|text| module.qualify(text));
+            failure.diagnostic = module.qualify(failure.diagnostic.clone());
             failure.involved_units = vec![directory.to_owned()];
         }
         mistakes

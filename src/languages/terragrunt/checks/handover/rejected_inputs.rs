@@ -2,7 +2,7 @@
 
 use super::HandoverMistakes;
 use crate::db::{Files, ParsedFile};
-use crate::diagnostic::full::FullDiagnostic;
+use crate::diagnostic::Diagnostic;
 use crate::diagnostic::omission::UncheckedValues;
 use crate::languages::terraform::deployment::unit_files::UnitFiles;
 use crate::languages::terraform::deployment::{InputEntry, InputsObject};
@@ -103,7 +103,7 @@ fn find_rejected_inputs<'a>(
     failures
 }
 
-fn find_unparsable_text(input: &InputEntry, declared: &DeclaredType) -> Option<FullDiagnostic> {
+fn find_unparsable_text(input: &InputEntry, declared: &DeclaredType) -> Option<Diagnostic> {
     declared.cannot_parse(&input.value).then(|| {
         wrong_type::unparsable_input(input.value_span, &input.name, input.value.is_primitive())
             .into()
@@ -115,7 +115,7 @@ fn find_wrong_type(
     input: &InputEntry,
     value: &Type,
     declared: &DeclaredType,
-) -> Option<FullDiagnostic> {
+) -> Option<Diagnostic> {
     let DeclaredType::Written(constraint) = declared else { return None };
     let site = ValueSite { name: Cow::Borrowed(&input.name), span: input.value_span, syntax: None };
 
@@ -134,7 +134,7 @@ fn is_type_checked_here(object: &InputsObject, unit: &TerragruntUnit) -> bool {
     !object.needs_type_check && !unit.may_merge_deeply
 }
 
-pub(crate) fn first_failure(checked: CheckedValue) -> Option<FullDiagnostic> {
+pub(crate) fn first_failure(checked: CheckedValue) -> Option<Diagnostic> {
     let failure = checked.problems.into_iter().find(|problem| !problem.is_reported_in_try)?;
     Some(failure.diagnostic)
 }
@@ -146,7 +146,7 @@ fn find_misspelled_value(
     unit: &TerragruntUnit,
     objects: &[InputsObject],
     files: Files<'_>,
-) -> Option<FullDiagnostic> {
+) -> Option<Diagnostic> {
     let instance = unit.instance.as_ref()?;
     instance.values.field(&input.name)?;
 

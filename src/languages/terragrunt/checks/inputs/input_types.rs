@@ -5,8 +5,7 @@
 
 use super::input_override::InputOverride;
 use crate::db::Files;
-use crate::diagnostic::Severity;
-use crate::diagnostic::full::FullDiagnostic;
+use crate::diagnostic::{Diagnostic, Severity};
 use crate::languages::table_checker::{TableChecker, TableItem};
 use crate::languages::terraform::deployment::unit_files::UnitFiles;
 use crate::languages::terraform::model::module_paths;
@@ -25,7 +24,7 @@ pub(super) fn check<'a>(
     inputs: TableItem<'a>,
     unit: &TerragruntUnit,
     module_directory: &Path,
-) -> Vec<FullDiagnostic> {
+) -> Vec<Diagnostic> {
     let files = checker.files;
     let interface = ModuleInterface::of(module_directory, files);
     let module = files.get::<UnitModule>(&unit.directory);

@@ -10,7 +10,7 @@ mod unset_variables;
 
 use super::CHECKED_FILE;
 use crate::db::{Files, parent};
-use crate::diagnostic::full::FullDiagnostic;
+use crate::diagnostic::Diagnostic;
 use crate::diagnostic::omission::{OmissionReason, UncheckedCall};
 use crate::languages::table_checker::{TableChecker, TableItem};
 use crate::languages::terraform::model::copies::ModuleLocation;
@@ -57,7 +57,7 @@ pub(super) fn check(checker: &mut TableChecker<'_>, unit: &TerragruntUnit) {
     if !diagnostics.is_empty() && is_run(unit, files) {
         checker.report_in(
             CHECKED_FILE,
-            diagnostics.into_iter().map(|diagnostic| diagnostic.map(|text| module.qualify(text))),
+            diagnostics.into_iter().map(|diagnostic| module.qualify(diagnostic)),
         );
     }
 }
@@ -70,7 +70,7 @@ fn check_names<'a>(
     module_directory: &Path,
     document: Document<'_>,
     inputs: Option<TableItem<'a>>,
-) -> Vec<FullDiagnostic> {
+) -> Vec<Diagnostic> {
     let files = checker.files;
     let path = &checker.unit.paths[CHECKED_FILE];
     let mut diagnostics = Vec::new();
@@ -98,11 +98,10 @@ fn check_names<'a>(
 
         // Renaming the key would replace the value from an include or a merged local.
         if suggestion.is_some_and(|variable| is_input(variable, unit, files)) {
-            diagnostic.text_mut().fix_in_words();
+            diagnostic.fix_in_words();
         }
         let module_path = files.shown_with_dots(module_directory).with_slashes();
-        diagnostics
-            .push(diagnostic.map(|text| text.label(unknown_argument::ignored_by(&module_path))));
+        diagnostics.push(diagnostic.label(unknown_argument::ignored_by(&module_path)));
 
         // A misspelled input is reported in place of the variable that it leaves without a value.
         unset_variables.retain(|variable| Some(*variable) != suggestion);

@@ -59,7 +59,7 @@ pub(crate) fn check(
             let input = PassedOutput { file, site, dependency, output, interface, copy };
             if module.keeps_variable(key.name) && input.reaches_module(unit) {
                 for mut failure in input.check_output().into_iter().chain(input.check_mock()) {
-                    failure.diagnostic = failure.diagnostic.map(|text| module.qualify(text));
+                    failure.diagnostic = module.qualify(failure.diagnostic);
                     let units = dependency.target.iter().chain([&unit.directory]);
                     failures.push(failure.involving(units.cloned().collect()));
                 }
@@ -147,11 +147,9 @@ impl PassedOutput<'_> {
         let (file, span) = mocks.locate(self.output, files)?;
         let input =
             Location { file: (file != self.file).then(|| files.get(self.file)), span: site.span };
-        let diagnostic = diagnostic.map(|text| {
-            Diagnostic { span, ..text }
-                .label("a plan fails with this mock until the dependency is applied")
-                .related_at(input, "passed to the module here")
-        });
+        let diagnostic = Diagnostic { span, ..diagnostic }
+            .label("a plan fails with this mock until the dependency is applied")
+            .related_at(input, "passed to the module here");
         Some(ConfigFailure::new(file, diagnostic))
     }
 }

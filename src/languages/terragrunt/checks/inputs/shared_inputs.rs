@@ -6,7 +6,7 @@
 use super::may_be_read;
 use super::unset_variables::{diagnose_unset, find_unset_variables, retain_unset};
 use crate::db::{Derived, Files, ParsedFile};
-use crate::diagnostic::full::DiagnosticPrecedence;
+use crate::diagnostic::facts::DiagnosticPrecedence;
 use crate::languages::terragrunt::checks::unit_failures::place_in;
 use crate::languages::terragrunt::input_keys::InputKeys;
 use crate::languages::terragrunt::known_inputs::UnitInputs;
@@ -58,7 +58,7 @@ pub(crate) fn check(unit: &TerragruntUnit, files: Files<'_>) -> Vec<ConfigFailur
     // The superseded warning keeps the suppressions and the baseline entries of the unit working.
     if !places.is_empty() {
         // Only the text is kept: after a typo, a missing input is never harmless, even a sensitive one.
-        let text = diagnose_unset(inputs.span, &missing, unit, files).into_text();
+        let text = diagnose_unset(inputs.span, &missing, unit, files).without_facts();
         let mut failure = ConfigFailure::new(unit_file, module.qualify(text));
 
         let by = if is_only_cause { places } else { Vec::new() };

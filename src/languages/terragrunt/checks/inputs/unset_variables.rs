@@ -1,7 +1,7 @@
 //! Finds the variables of a module that a unit leaves without a value.
 
 use crate::db::Files;
-use crate::diagnostic::full::FullDiagnostic;
+use crate::diagnostic::Diagnostic;
 use crate::languages::terraform::scripts::RepositoryScripts;
 use crate::languages::terraform::typing::ModuleInterface;
 use crate::languages::terragrunt::TerragruntUnit;
@@ -61,7 +61,7 @@ pub(super) fn diagnose_unset(
     names: &[&str],
     unit: &TerragruntUnit,
     files: Files<'_>,
-) -> FullDiagnostic {
+) -> Diagnostic {
     let interface =
         unit.locate_module(files).ok().map(|module| ModuleInterface::of(&module.directory, files));
     let is_sensitive = |name: &str| {
@@ -78,5 +78,5 @@ pub(super) fn diagnose_unset(
         ),
     };
     let diagnostic = missing_argument::missing(span, "input", names).help(help).warning();
-    FullDiagnostic::from(diagnostic).harmless_if(ordinary.is_none())
+    diagnostic.harmless_if(ordinary.is_none())
 }

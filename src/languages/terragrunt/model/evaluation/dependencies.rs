@@ -59,7 +59,7 @@ impl ConfigScope<'_, '_> {
             ReferenceVerdict::Mistake(mistake) => {
                 self.trace
                     .typos
-                    .extend((mistake.severity() == Severity::Error).then_some(mistake.span));
+                    .extend((mistake.severity == Severity::Error).then_some(mistake.span));
                 problems.push(failure(mistake));
                 None
             }

@@ -12,7 +12,6 @@ use super::scope::{ConfigScope, EvaluationState};
 use super::{EvaluationGoal, SecretValues, UnitEvaluator, local_attributes};
 use crate::db::{Derived, Files, ParsedFile};
 use crate::diagnostic::Diagnostic;
-use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::omission::{OmissionReason, UncheckedValues};
 use crate::languages::table_checker::TableAnalyzer;
 use crate::languages::terragrunt::TerragruntUnit;
@@ -31,7 +30,7 @@ use std::path::{Path, PathBuf};
 pub(crate) struct ConfigFailure {
     /// The configuration with the expression.
     pub(crate) file: PathBuf,
-    pub(crate) diagnostic: FullDiagnostic,
+    pub(crate) diagnostic: Diagnostic,
     /// The configuration whose `locals` lack the name that the expression selects, if that is the cause.
     pub(crate) lacking_file: Option<PathBuf>,
     /// Whether the cause is a name that `values` lacks.
@@ -43,7 +42,7 @@ pub(crate) struct ConfigFailure {
 }
 
 impl ConfigFailure {
-    pub(crate) fn new(file: &Path, diagnostic: impl Into<FullDiagnostic>) -> Self {
+    pub(crate) fn new(file: &Path, diagnostic: Diagnostic) -> Self {
         Self {
             file: file.to_owned(),
             diagnostic: diagnostic.into(),

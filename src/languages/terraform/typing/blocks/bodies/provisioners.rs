@@ -174,7 +174,7 @@ fn check_argument(evaluator: &mut BlockEvaluator<'_>, block: &str, item: Node<'_
 
     let Some(value) = evaluator.try_infer(item) else { return };
     for mut problem in ValueSite::of(item).convert(&value, &expected.constraint()).problems {
-        problem.diagnostic.text_mut().help = Some(expected.help(item, &value));
+        problem.diagnostic.help = Some(expected.help(item, &value));
         evaluator.report_problem(problem);
     }
 }

@@ -8,7 +8,7 @@
 //! variable "port" { type = number }
 //! ```
 
-use super::FullDiagnostic;
+use crate::diagnostic::Diagnostic;
 use crate::diagnostic::Location;
 use crate::span::Span;
 use std::path::PathBuf;
@@ -30,45 +30,48 @@ pub(crate) enum DiagnosticPrecedence {
     },
 }
 
-impl FullDiagnostic {
-    pub(crate) const fn precedence(&self) -> &DiagnosticPrecedence {
-        &self.precedence
+impl Diagnostic {
+    pub(crate) fn precedence(&self) -> &DiagnosticPrecedence {
+        &self.facts.precedence
     }
 
     pub(crate) fn set_precedence(&mut self, precedence: DiagnosticPrecedence) {
-        self.precedence = precedence;
+        self.facts.precedence = precedence;
     }
 
-    pub(crate) const fn is_superseded(&self) -> bool {
-        matches!(self.precedence, DiagnosticPrecedence::Superseded { .. })
+    pub(crate) fn is_superseded(&self) -> bool {
+        matches!(self.facts.precedence, DiagnosticPrecedence::Superseded { .. })
     }
 
     /// Marks it as [superseded](DiagnosticPrecedence::Superseded).
     #[must_use]
-    pub(crate) fn superseded(self) -> Self {
-        Self { precedence: DiagnosticPrecedence::Superseded { by: Vec::new() }, ..self }
+    pub(crate) fn superseded(mut self) -> Self {
+        self.facts.precedence = DiagnosticPrecedence::Superseded { by: Vec::new() };
+        self
     }
 
     /// Makes it supersede the diagnostic at `place`, and adds that place as a related place.
     #[must_use]
     pub(crate) fn superseding(mut self, place: Location, label: &str) -> Self {
-        self.precedence = DiagnosticPrecedence::Supersedes(vec![place.clone()]);
-        self.map(|text| text.related_at(place, label))
+        self.facts.precedence = DiagnosticPrecedence::Supersedes(vec![place.clone()]);
+        self.related_at(place, label)
     }
 
     /// Adds the places that `repeat` supersedes, which is another diagnostic about the same mistake.
     pub(crate) fn add_superseded_places(&mut self, repeat: &Self) {
-        let DiagnosticPrecedence::Supersedes(further_places) = &repeat.precedence else { return };
-        match &mut self.precedence {
+        let DiagnosticPrecedence::Supersedes(further_places) = &repeat.facts.precedence else {
+            return;
+        };
+        match &mut self.facts.precedence {
             DiagnosticPrecedence::Supersedes(places) => places.extend_from_slice(further_places),
-            precedence => precedence.clone_from(&repeat.precedence),
+            precedence => precedence.clone_from(&repeat.facts.precedence),
         }
     }
 
     /// Adds the diagnostics that supersede `repeat`, which is another diagnostic about the same mistake.
     pub(crate) fn add_superseders(&mut self, repeat: &Self) {
-        if let DiagnosticPrecedence::Superseded { by } = &mut self.precedence
-            && let DiagnosticPrecedence::Superseded { by: superseders } = &repeat.precedence
+        if let DiagnosticPrecedence::Superseded { by } = &mut self.facts.precedence
+            && let DiagnosticPrecedence::Superseded { by: superseders } = &repeat.facts.precedence
         {
             by.extend_from_slice(superseders);
         }

@@ -1,6 +1,6 @@
 //! How a diagnostic is resolved: by edits in one or several files, by the formatter, or only by a person.
 
-use super::FullDiagnostic;
+use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, Fix, Safety};
 use crate::diagnostic::program::Program;
 use crate::diagnostic::refusal::Refusal;
@@ -14,9 +14,10 @@ use std::{mem, slice};
 const OLD_TERRAFORM_NOTE: &str = "unsafe because this module might still run on Terraform 0.11: a variable has a `type` in quotes";
 
 /// What there is to know about the fix of a diagnostic, besides the edits in its own file.
-#[derive(Clone, PartialEq, Eq, Debug)]
+#[derive(Clone, Default, PartialEq, Eq, Debug)]
 pub(super) enum Remedy {
     /// The fix, if there is any, only has edits in the file of the diagnostic.
+    #[default]
     InText,
     /// The fix edits the text of the template at this span, and is only known to be right by itself.
     InTemplate(Span),
@@ -59,31 +60,31 @@ pub(crate) struct FormatPreview {
     pub(crate) added: Vec<String>,
 }
 
-impl FullDiagnostic {
+impl Diagnostic {
     /// Sets the fix of a migration. `fix` has the edits in the file of the diagnostic.
     pub(crate) fn set_migration(&mut self, fix: Fix, other_files: Vec<Arc<OtherFileEdits>>) {
         for other in &other_files {
             let place = Location { file: Some(Arc::clone(&other.file)), span: other.edits[0].span };
-            self.text.add_related(place, "this has to change with it");
+            self.add_related(place, "this has to change with it");
         }
 
-        self.text.set_fix(fix);
-        self.text.assumptions.remove(Assumptions::TYPO);
-        self.remedy = Remedy::Migration(other_files);
+        self.set_fix(fix);
+        self.assumptions.remove(Assumptions::TYPO);
+        self.facts.remedy = Remedy::Migration(other_files);
     }
 
     /// Checks whether it has a fix that comes from a migration.
-    pub(crate) const fn has_migration(&self) -> bool {
-        self.text.fix.is_some() && matches!(self.remedy, Remedy::Migration(_))
+    pub(crate) fn has_migration(&self) -> bool {
+        self.fix.is_some() && matches!(self.facts.remedy, Remedy::Migration(_))
     }
 
     /// Sets a fix whose edits are in `other_file`, or else in the file of the diagnostic.
     pub(crate) fn set_fix_in(&mut self, other_file: Option<Arc<RelatedFile>>, mut fix: Fix) {
         if let Some(file) = other_file {
             let edits = mem::take(&mut fix.edits);
-            self.remedy = Remedy::Elsewhere(Arc::new(OtherFileEdits { file, edits }));
+            self.facts.remedy = Remedy::Elsewhere(Arc::new(OtherFileEdits { file, edits }));
         }
-        self.text.set_fix(fix);
+        self.set_fix(fix);
     }
 
     /// Returns the parts of its fix in other files. They must be applied in all files, or in none.
@@ -92,7 +93,7 @@ impl FullDiagnostic {
             return &[];
         }
 
-        match &self.remedy {
+        match &self.facts.remedy {
             Remedy::Migration(other_files) => other_files,
             Remedy::Elsewhere(other_file) => slice::from_ref(other_file),
             _ => &[],
@@ -101,12 +102,12 @@ impl FullDiagnostic {
 
     /// Records that its fix edits the text of the template at `span`.
     pub(crate) fn set_edited_template(&mut self, span: Span) {
-        self.remedy = Remedy::InTemplate(span);
+        self.facts.remedy = Remedy::InTemplate(span);
     }
 
     /// Returns the span of the template whose text its fix edits.
-    pub(crate) const fn edited_template(&self) -> Option<Span> {
-        match self.remedy {
+    pub(crate) fn edited_template(&self) -> Option<Span> {
+        match self.facts.remedy {
             Remedy::InTemplate(span) => Some(span),
             _ => None,
         }
@@ -114,41 +115,41 @@ impl FullDiagnostic {
 
     /// Returns the first release of a provider that accepts the result of its fix.
     pub(crate) fn fix_needs(&self) -> Option<&ProviderRelease> {
-        self.fix_needs.as_deref()
+        self.facts.fix_needs.as_deref()
     }
 
     pub(crate) fn set_fix_needs(&mut self, address: &str, version: &Version) {
         let release = ProviderRelease { address: address.to_owned(), version: version.clone() };
-        self.fix_needs = Some(Arc::new(release));
+        self.facts.fix_needs = Some(Arc::new(release));
     }
 
     /// Removes the fix, if there is one, and says why.
     pub(crate) fn withhold_fix(&mut self, refusal: impl Into<Refusal>) {
         if self.fix.is_some() {
-            self.text.fix_in_words();
+            self.fix_in_words();
             self.refuse_fix(refusal);
         }
     }
 
     /// Records why there is no fix, for a [note](Self::fix_note).
     pub(crate) fn refuse_fix(&mut self, refusal: impl Into<Refusal>) {
-        self.remedy = Remedy::Refused(Arc::new(refusal.into()));
+        self.facts.remedy = Remedy::Refused(Arc::new(refusal.into()));
     }
 
     /// Turns the fix into the help, if there is a fix, and records the reason without showing a note.
     pub(crate) fn refuse_fix_quietly(&mut self, refusal: Refusal) {
-        self.text.fix_in_words();
-        self.remedy = Remedy::QuietlyRefused(Arc::new(refusal));
+        self.fix_in_words();
+        self.facts.remedy = Remedy::QuietlyRefused(Arc::new(refusal));
     }
 
     /// Checks whether the reason why there is no fix is meant for people.
-    pub(crate) const fn explains_missing_fix(&self) -> bool {
-        matches!(self.remedy, Remedy::Refused(_))
+    pub(crate) fn explains_missing_fix(&self) -> bool {
+        matches!(self.facts.remedy, Remedy::Refused(_))
     }
 
     /// Returns the note that says why there is no fix, unless it would tell the user nothing.
     pub(super) fn missing_fix_note(&self) -> Option<String> {
-        let Remedy::Refused(refusal) = &self.remedy else { return None };
+        let Remedy::Refused(refusal) = &self.facts.remedy else { return None };
         if self.fix.is_some() || !refusal.is_worth_a_note() {
             return None;
         }
@@ -157,7 +158,7 @@ impl FullDiagnostic {
 
     /// Returns the text of its [refusal](Self::refusal).
     pub(crate) fn why_no_fix(&self) -> Option<String> {
-        Some(self.program.adapt(self.refusal()?.to_string()))
+        Some(self.facts.program.adapt(self.refusal()?.to_string()))
     }
 
     /// Checks whether its advice has a command that depends on the [`Program`].
@@ -167,22 +168,22 @@ impl FullDiagnostic {
     }
 
     pub(crate) fn set_program(&mut self, program: Program) {
-        self.program = program;
-        self.text.help = self.text.help.take().map(|help| program.adapt(help));
+        self.facts.program = program;
+        self.help = self.help.take().map(|help| program.adapt(help));
     }
 
     /// Makes a safe fix unsafe, since Terraform 0.11 may have to read its result.
     pub(crate) fn mark_unsafe_for_old_terraform(&mut self) {
-        let Some(fix) = &mut self.text.fix else { return };
-        if fix.safety == Safety::Safe && self.remedy == Remedy::InText {
-            self.remedy = Remedy::UnsafeForOldTerraform;
+        let Some(fix) = &mut self.fix else { return };
+        if fix.safety == Safety::Safe && self.facts.remedy == Remedy::InText {
+            self.facts.remedy = Remedy::UnsafeForOldTerraform;
         }
         fix.safety = Safety::Unsafe;
     }
 
-    /// Returns the note that says why the fix is missing or unsafe.
-    pub(crate) fn fix_note(&self) -> Option<String> {
-        if self.fix.is_some() && self.remedy == Remedy::UnsafeForOldTerraform {
+    /// Returns the note that says why the fix is missing or unsafe, if there is a reason to name.
+    pub fn fix_note(&self) -> Option<String> {
+        if self.fix.is_some() && self.facts.remedy == Remedy::UnsafeForOldTerraform {
             return Some(OLD_TERRAFORM_NOTE.to_owned());
         }
         self.missing_fix_note()
@@ -190,7 +191,7 @@ impl FullDiagnostic {
 
     /// Returns the reason why there is no fix, whether or not a note has it.
     pub(crate) fn refusal(&self) -> Option<&Refusal> {
-        match &self.remedy {
+        match &self.facts.remedy {
             Remedy::Refused(refusal) | Remedy::QuietlyRefused(refusal) => Some(refusal),
             _ => None,
         }
@@ -198,31 +199,34 @@ impl FullDiagnostic {
 
     /// Records that formatting the file resolves it.
     #[must_use]
-    pub(crate) fn fixed_by_formatting(self) -> Self {
-        Self { remedy: Remedy::Formatting, ..self }
+    pub(crate) fn fixed_by_formatting(mut self) -> Self {
+        self.facts.remedy = Remedy::Formatting;
+        self
     }
 
     /// Records that formatting the file resolves it, but only in a run on other paths.
     #[must_use]
-    pub(crate) fn fixed_by_formatting_elsewhere(self) -> Self {
-        Self { remedy: Remedy::FormattingElsewhere, ..self }
+    pub(crate) fn fixed_by_formatting_elsewhere(mut self) -> Self {
+        self.facts.remedy = Remedy::FormattingElsewhere;
+        self
     }
 
-    pub(crate) const fn is_fixed_by_formatting(&self) -> bool {
-        matches!(self.remedy, Remedy::Formatting | Remedy::FormattingElsewhere)
+    pub(crate) fn is_fixed_by_formatting(&self) -> bool {
+        matches!(self.facts.remedy, Remedy::Formatting | Remedy::FormattingElsewhere)
     }
 
     /// Checks whether `--fix` would resolve it by formatting its file.
-    pub(crate) const fn is_formatted_by_fix(&self) -> bool {
-        matches!(self.remedy, Remedy::Formatting)
+    pub(crate) fn is_formatted_by_fix(&self) -> bool {
+        matches!(self.facts.remedy, Remedy::Formatting)
     }
 
     pub(crate) fn format_preview(&self) -> Option<&FormatPreview> {
-        self.format_preview.as_deref()
+        self.facts.format_preview.as_deref()
     }
 
     #[must_use]
-    pub(crate) fn with_format_preview(self, preview: FormatPreview) -> Self {
-        Self { format_preview: Some(Arc::new(preview)), ..self }
+    pub(crate) fn with_format_preview(mut self, preview: FormatPreview) -> Self {
+        self.facts.format_preview = Some(Arc::new(preview));
+        self
     }
 }

@@ -1,7 +1,8 @@
 //! Tests that compare the results of `review` with a brute-force evaluation in three-valued logic.
 
-use super::*;
-use crate::languages::rootform::expression::{Binary, Expr, Kind, Operator, parse_native};
+use crate::languages::rootform::expression::parse_native;
+use crate::semantic::condition::expr::{Binary, Expr, Kind, Operator};
+use crate::semantic::condition::{Observation, Term, is_independent, review, same};
 use crate::syntax::lexer::lex;
 use proptest::prelude::*;
 

@@ -1,0 +1,3 @@
+//! Tests of the shared analyses on Rootform expressions.
+
+mod conditions;

@@ -1,0 +1,40 @@
+//! Prints the results of a check, for users of the library. The command line streams its report instead.
+
+use super::Project;
+use crate::diagnostic::Level;
+use crate::report::unchecked::UncheckedFile;
+use crate::report::{Counts, FileReport, Format, Reporter, Style, UncheckedParts};
+use crate::text::PathText;
+
+impl Project {
+    /// Returns the results of the last check as `rf lint --format` prints them, without colors or a summary.
+    ///
+    /// Secrets are hidden. The files that couldn't be read are included as errors.
+    pub fn report(&self, format: Format) -> String {
+        let mut reporter = Reporter::new(format, Style::default());
+        let mut text = reporter.begin_with(&self.custom_lints()).into_owned();
+        let mut counts = Counts::default();
+        let mut add = |report: &FileReport<'_>| {
+            counts += report.counts();
+            text += &reporter.file(report);
+        };
+
+        for problem in self.problems() {
+            add(&UncheckedFile::failed(
+                &problem.path,
+                Level::Deny,
+                problem.to_string(),
+                problem.code(),
+            )
+            .report());
+        }
+        for file in self.reported() {
+            let path = file.path.with_slashes();
+            add(&FileReport::new(&path, file.text, file.diagnostics).hiding(file.sensitive));
+        }
+
+        let not_checked =
+            UncheckedParts { omissions: &self.omissions(), ..UncheckedParts::default() };
+        text + &reporter.end_with(&counts, not_checked)
+    }
+}

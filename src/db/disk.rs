@@ -95,7 +95,7 @@ impl FileText {
         Self {
             text: None,
             other_encoding,
-            is_git_crypt: error.is_git_crypt(),
+            is_git_crypt: matches!(error.kind, ReadErrorKind::GitCrypt),
             hash: OnceLock::new(),
             error: Mutex::new(Some(Box::new(error))),
         }

@@ -221,6 +221,12 @@ pub(crate) enum ReplaceErrorKind {
         /// The group, if a new file would have another one.
         group: Option<u32>,
     },
+    /// Its fixes only work together with those in a `file` that could not be written.
+    DependsOnUnwritten {
+        file: PathBuf,
+        /// Whether it has its old text.
+        is_restored: bool,
+    },
     /// No file can be created in its directory.
     Directory(io::Error),
     /// Any other error of the operating system.
@@ -264,6 +270,14 @@ impl fmt::Display for ReplaceError {
                 };
                 write!(f, "cannot preserve its ownership by {owner}; run the command as its owner")
             }
+            ReplaceErrorKind::DependsOnUnwritten { file, is_restored: true } => {
+                write!(f, "its fixes depend on those in `{}`", file.with_slashes())
+            }
+            ReplaceErrorKind::DependsOnUnwritten { file, is_restored: false } => write!(
+                f,
+                "it has fixes that depend on those in `{}`, and could not be restored",
+                file.with_slashes(),
+            ),
             ReplaceErrorKind::Directory(error) => {
                 write!(f, "cannot create a file in its directory: {}", describe_io_error(error))
             }

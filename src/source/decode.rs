@@ -22,7 +22,7 @@ pub(super) fn decode(
     origin: TextOrigin,
 ) -> Result<String, ReadErrorKind> {
     if bytes.starts_with(b"\0GITCRYPT\0") {
-        return Err(ReadErrorKind::git_crypt());
+        return Err(ReadErrorKind::GitCrypt);
     }
 
     match String::from_utf8(bytes) {

@@ -38,36 +38,13 @@ pub(crate) enum ReadErrorKind {
         /// Whether the file is UTF-16.
         utf16: bool,
     },
+    /// git-crypt has not decrypted it.
+    GitCrypt,
     /// Any other error of the operating system.
     Io(io::Error),
 }
 
-impl ReadErrorKind {
-    /// Returns the reason for an encrypted file. This enum is public, so it cannot get a variant for that.
-    pub(super) fn git_crypt() -> Self {
-        Self::Io(io::Error::other(GitCryptError))
-    }
-}
-
-/// The error for a file that git-crypt has not decrypted.
-#[derive(Debug)]
-struct GitCryptError;
-
-impl fmt::Display for GitCryptError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str("it is encrypted with git-crypt; unlock or exclude it")
-    }
-}
-
-impl std::error::Error for GitCryptError {}
-
 impl ReadError {
-    /// Checks whether the file is encrypted with git-crypt.
-    pub(crate) fn is_git_crypt(&self) -> bool {
-        let ReadErrorKind::Io(error) = &self.kind else { return false };
-        error.get_ref().is_some_and(<dyn std::error::Error + Send + Sync>::is::<GitCryptError>)
-    }
-
     /// Converts an error of the operating system.
     pub(super) fn from_io(path: PathBuf, error: io::Error) -> Self {
         let kind = match error.kind() {
@@ -115,6 +92,9 @@ impl fmt::Display for ReadError {
                 "invalid UTF-8 at line {}, column {} (byte {offset})",
                 position.line, position.column,
             ),
+            ReadErrorKind::GitCrypt => {
+                f.write_str("it is encrypted with git-crypt; unlock or exclude it")
+            }
             ReadErrorKind::Io(error) => f.write_str(&describe_io_error(error)),
         }
     }

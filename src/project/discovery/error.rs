@@ -57,6 +57,8 @@ pub(crate) enum ProblemKind {
     RootUnreadable(io::Error),
     /// It is a file that could not be read.
     File(ReadError),
+    /// Processing it panicked with this message.
+    Panic(String),
 }
 
 impl ProblemKind {
@@ -83,8 +85,7 @@ impl Problem {
                 Some(message) => message.as_str(),
                 None => panic.downcast_ref::<&str>().copied().unwrap_or("unknown cause"),
             };
-            let error = io::Error::other(PanicError(message.to_owned()));
-            Self { path: path.to_owned(), kind: ProblemKind::Unreadable(error) }
+            Self { path: path.to_owned(), kind: ProblemKind::Panic(message.to_owned()) }
         })
     }
 
@@ -99,17 +100,15 @@ impl Problem {
     }
 
     /// Checks whether the cause is a bug in `rf`.
-    pub(crate) fn is_panic(&self) -> bool {
-        let ProblemKind::Unreadable(error) = &self.kind else { return false };
-        error.get_ref().is_some_and(<dyn std::error::Error + Send + Sync>::is::<PanicError>)
+    pub(crate) const fn is_panic(&self) -> bool {
+        matches!(self.kind, ProblemKind::Panic(_))
     }
 
     /// Returns Rootform's diagnostic code, if the compiler reports this error too.
     pub(crate) fn code(&self) -> Option<&'static str> {
         match &self.kind {
-            ProblemKind::Unreadable(_) if self.is_panic() => None,
             ProblemKind::File(error) => Some(error.code()),
-            ProblemKind::NotFound | ProblemKind::IgnoreFile(_) => None,
+            ProblemKind::NotFound | ProblemKind::IgnoreFile(_) | ProblemKind::Panic(_) => None,
             ProblemKind::OutsideRoot { .. } => Some("SYMLINK_OUTSIDE_ROOT"),
             ProblemKind::NotRegular => Some("FILE_NOT_REGULAR"),
             ProblemKind::Dangling | ProblemKind::Unreadable(_) => Some("FILE_UNREADABLE"),
@@ -123,9 +122,10 @@ impl fmt::Display for Problem {
         let path = self.path.with_slashes();
         match &self.kind {
             ProblemKind::File(error) => error.fmt(f),
-            ProblemKind::Unreadable(error) if self.is_panic() => {
-                write!(f, "cannot process `{path}`: {error}")
-            }
+            ProblemKind::Panic(message) => write!(
+                f,
+                "cannot process `{path}`: internal error: {message}; this is a bug in rf, please report it",
+            ),
             ProblemKind::NotFound => write!(f, "`{path}` does not exist"),
             ProblemKind::Dangling => {
                 write!(f, "`{path}` is a broken symlink; restore its target or remove it")
@@ -162,18 +162,6 @@ impl fmt::Display for Problem {
 }
 
 impl std::error::Error for Problem {}
-
-/// The message of a panic.
-#[derive(Debug)]
-struct PanicError(String);
-
-impl fmt::Display for PanicError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "internal error: {}; this is a bug in rf, please report it", self.0)
-    }
-}
-
-impl std::error::Error for PanicError {}
 
 #[cfg(test)]
 mod tests {

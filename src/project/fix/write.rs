@@ -131,16 +131,10 @@ fn errors_for_whole_group(group: &[&Change], mut errors: Vec<ReplaceError>) -> V
     // The first error is the cause. The other errors are for files that could not be restored.
     let cause = errors[0].path.clone();
     for change in group.iter().filter(|change| change.path != cause) {
-        let cause = cause.with_slashes();
         let failed_restore = errors.iter().position(|error| error.path == change.path);
-        let reason = if let Some(position) = failed_restore {
-            errors.remove(position);
-            format!("it has fixes that depend on those in `{cause}`, and could not be restored")
-        } else {
-            format!("its fixes depend on those in `{cause}`")
-        };
+        let is_restored = failed_restore.map(|position| errors.remove(position)).is_none();
 
-        let kind = ReplaceErrorKind::Io(io::Error::other(reason));
+        let kind = ReplaceErrorKind::DependsOnUnwritten { file: cause.clone(), is_restored };
         errors.push(ReplaceError { path: change.path.clone(), kind });
     }
     errors

@@ -4,6 +4,7 @@ mod attribute_order;
 mod text;
 
 use super::formatter::file_formatter::{CanonicalExemption, FileFormatter};
+use crate::source::ReadErrorKind;
 
 use super::discovery::discover::FileEntry;
 use super::discovery::error::ProblemKind;
@@ -197,7 +198,7 @@ impl Project {
         let source = match self.workspace.documents.read_regular(&file.entry.path, buffer) {
             Ok(source) => source,
             Err(error) => {
-                if error.is_git_crypt()
+                if matches!(error.kind, ReadErrorKind::GitCrypt)
                     && let Some(skipped_file) = self.try_skip(file, SkipCause::GIT_CRYPT)
                 {
                     return Some(FormatOutcome::Skipped(skipped_file));

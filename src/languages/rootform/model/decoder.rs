@@ -1,8 +1,8 @@
 //! The state that is shared while the blocks of one file are decoded.
 
+use super::Broken;
 use super::bodies::ExcessBlock;
 use super::misplaced_items::EnclosingBody;
-use super::{Broken, EmissionKeywords};
 use crate::diagnostic::Diagnostic;
 use crate::languages::rootform::grammar::{STRUCTURE, Structure};
 use crate::languages::rootform::typing::Report;
@@ -21,7 +21,6 @@ pub(super) struct FileDecoder<'a, 't> {
     pub(super) recovered_blocks: Vec<Broken<'t>>,
     /// Whether a reference may have been missed, such as in an attribute with a misspelled name.
     pub(super) has_unread_reference: bool,
-    pub(super) keywords: EmissionKeywords<'t>,
     /// The bodies around the current body that contain misplaced items, from the outside in.
     pub(super) enclosing_bodies: Vec<EnclosingBody>,
     pub(super) excess_blocks: Vec<ExcessBlock>,
@@ -35,7 +34,6 @@ impl<'a, 't> FileDecoder<'a, 't> {
             diagnostics,
             recovered_blocks: Vec::new(),
             has_unread_reference: false,
-            keywords: EmissionKeywords::default(),
             enclosing_bodies: Vec::new(),
             excess_blocks: Vec::new(),
         }

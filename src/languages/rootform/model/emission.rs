@@ -16,7 +16,6 @@
 
 use super::bodies::unchanged;
 use super::decoder::{CheckedBody, FileDecoder};
-use super::emission_identity::KeywordValues;
 use super::null_policies::NULL_POLICIES;
 use super::{Emission, EmissionIdentity, EmissionKind, FactMatch, Field, Traversal};
 use crate::diagnostic::Diagnostic;
@@ -31,14 +30,6 @@ use crate::schema::removal::element_removal;
 use crate::syntax::document::{Block, ValueRef};
 use crate::syntax::duplicates::for_each_twice;
 use std::borrow::Cow;
-
-/// The `match` block of an emission, with the `strategy` that [`FactMatch`] does not contain.
-#[derive(Default)]
-struct EmissionMatch<'t> {
-    /// `None` if the emission has no `match` block.
-    block: Option<FactMatch<'t>>,
-    strategy: Option<Cow<'t, str>>,
-}
 
 impl<'t> FileDecoder<'_, 't> {
     pub(super) fn decode_emission(
@@ -68,8 +59,7 @@ impl<'t> FileDecoder<'_, 't> {
         let disclose = self.string_field(&body, "disclose");
         let prefix = self.string_field(&body, "prefix");
 
-        let EmissionMatch { block: matching, strategy } = self.decode_emission_match(&body);
-        self.keywords.insert(block.span, KeywordValues { on_null, on_empty, strategy });
+        let matching = self.decode_emission_match(&body);
 
         let emission = Emission {
             kind,
@@ -79,6 +69,8 @@ impl<'t> FileDecoder<'_, 't> {
             symbol,
             to,
             via,
+            on_null,
+            on_empty,
             external,
             disclose,
             prefix,
@@ -97,7 +89,7 @@ impl<'t> FileDecoder<'_, 't> {
 
         let mut identities = Vec::new();
         for emission in emissions {
-            if let Some(identity) = EmissionIdentity::with_keywords(emission, &self.keywords) {
+            if let Some(identity) = EmissionIdentity::of(emission) {
                 identities.push((identity, emission.header));
             }
         }
@@ -159,21 +151,18 @@ impl<'t> FileDecoder<'_, 't> {
     }
 
     /// Checks all `match` blocks in the body of an emission, and returns the first.
-    fn decode_emission_match(&mut self, parent: &CheckedBody<'t>) -> EmissionMatch<'t> {
-        let mut first = EmissionMatch::default();
+    fn decode_emission_match(&mut self, parent: &CheckedBody<'t>) -> Option<FactMatch<'t>> {
+        let mut first = None;
         for (declared, block) in &parent.blocks {
             let body = self.check_block(declared, block, unchanged);
             let by = self.decode_by(&body);
             let strategy = self.keyword(&body, "strategy");
-
-            if first.block.is_none() {
-                first = EmissionMatch { block: Some(FactMatch { by }), strategy };
-            }
+            first.get_or_insert(FactMatch { by, strategy });
         }
 
         // A misspelled or misplaced `match` counts as a block without paths.
-        if first.block.is_none() && self.may_have_block(parent, "match") {
-            first.block = Some(FactMatch { by: None });
+        if first.is_none() && self.may_have_block(parent, "match") {
+            first = Some(FactMatch { by: None, strategy: None });
         }
         first
     }

@@ -1,15 +1,13 @@
 //! Identity of emissions, used to detect duplicates.
 //!
 //! An emission is a `context`, `relation` or `contribution` block. A rule must not have two emissions that agree in
-//! all their attributes, with `external = "deny"` as the default. The *keywords* of an emission are the values of
-//! `on_null`, `on_empty` and `strategy`, which are stored beside the model.
+//! all their attributes, with `external = "deny"` as the default.
 
 use super::{Emission, EmissionKind, FactMatch, Field};
 use crate::diagnostic::Diagnostic;
 use crate::languages::rootform::typing::{Static, Symbol, SymbolKind};
 use crate::messages::duplicate_definition;
 use crate::span::Span;
-use foldhash::HashMap;
 use std::borrow::Cow;
 
 /// Parts of an emission that must be unique in a rule: its kind, its name, its target, its path
@@ -28,8 +26,9 @@ pub(crate) struct EmissionIdentity<'e> {
     prefix: Option<Cow<'e, str>>,
     /// The steps of the paths in `by`.
     by: Vec<Cow<'e, str>>,
-    /// Only [`Self::with_keywords`] knows the keywords.
-    keywords: Option<KeywordValues<'e>>,
+    on_null: Option<Cow<'e, str>>,
+    on_empty: Option<Cow<'e, str>>,
+    strategy: Option<Cow<'e, str>>,
 }
 
 impl<'e> EmissionIdentity<'e> {
@@ -43,6 +42,7 @@ impl<'e> EmissionIdentity<'e> {
         };
         let to = emission.to.as_ref()?.value.symbol.as_ref()?;
         let via = emission.via.as_ref()?.value.path.as_ref()?;
+        let strategy = emission.matching.as_ref().and_then(|matching| matching.strategy.as_deref());
         let text_of = |field: &'e Field<Static<'_>>| Cow::Borrowed(&*field.value.value);
 
         Some(Self {
@@ -56,18 +56,10 @@ impl<'e> EmissionIdentity<'e> {
             disclose: emission.disclose.as_ref().map(text_of),
             prefix: emission.prefix.as_ref().map(text_of),
             by: by_paths(emission)?,
-            keywords: None,
+            on_null: emission.on_null.as_deref().map(Cow::Borrowed),
+            on_empty: emission.on_empty.as_deref().map(Cow::Borrowed),
+            strategy: strategy.map(Cow::Borrowed),
         })
-    }
-
-    /// Like [`Self::of`], and also distinguishes emissions by their keywords.
-    pub(crate) fn with_keywords(
-        emission: &'e Emission<'_>,
-        keywords: &'e EmissionKeywords<'_>,
-    ) -> Option<Self> {
-        let identity = Self::of(emission)?;
-        let keywords = keywords.by_block.get(&emission.span).map(KeywordValues::borrowed);
-        Some(Self { keywords, ..identity })
     }
 
     /// Removes `owner` from the names, because the owner is optional inside its own dialect.
@@ -93,7 +85,9 @@ impl<'e> EmissionIdentity<'e> {
             disclose: self.disclose.map(owned),
             prefix: self.prefix.map(owned),
             by: self.by.into_iter().map(owned).collect(),
-            keywords: self.keywords.map(KeywordValues::into_owned),
+            on_null: self.on_null.map(owned),
+            on_empty: self.on_empty.map(owned),
+            strategy: self.strategy.map(owned),
         }
     }
 
@@ -105,47 +99,8 @@ impl<'e> EmissionIdentity<'e> {
 
 /// Returns the steps of the paths in `by`, or `None` if a path is invalid.
 fn by_paths<'e>(emission: &'e Emission<'_>) -> Option<Vec<Cow<'e, str>>> {
-    let Some(FactMatch { by: Some(by) }) = &emission.matching else { return Some(Vec::new()) };
+    let Some(FactMatch { by: Some(by), .. }) = &emission.matching else { return Some(Vec::new()) };
     by.value.iter().map(|traversal| Some(Cow::Borrowed(&*traversal.path.as_ref()?.steps))).collect()
-}
-
-/// The keywords of all emissions in a file.
-#[derive(Default)]
-pub(crate) struct EmissionKeywords<'t> {
-    by_block: HashMap<Span, KeywordValues<'t>>,
-}
-
-impl<'t> EmissionKeywords<'t> {
-    /// Records the keywords of the emission with the span `block`.
-    pub(super) fn insert(&mut self, block: Span, values: KeywordValues<'t>) {
-        self.by_block.insert(block, values);
-    }
-}
-
-/// The attributes of an emission that [`Emission`] does not contain.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
-pub(super) struct KeywordValues<'t> {
-    pub(super) on_null: Option<Cow<'t, str>>,
-    pub(super) on_empty: Option<Cow<'t, str>>,
-    pub(super) strategy: Option<Cow<'t, str>>,
-}
-
-impl KeywordValues<'_> {
-    fn borrowed(&self) -> KeywordValues<'_> {
-        KeywordValues {
-            on_null: self.on_null.as_deref().map(Cow::Borrowed),
-            on_empty: self.on_empty.as_deref().map(Cow::Borrowed),
-            strategy: self.strategy.as_deref().map(Cow::Borrowed),
-        }
-    }
-
-    fn into_owned(self) -> KeywordValues<'static> {
-        KeywordValues {
-            on_null: self.on_null.map(owned),
-            on_empty: self.on_empty.map(owned),
-            strategy: self.strategy.map(owned),
-        }
-    }
 }
 
 /// The name of a symbol, with its owner if the owner is specified.

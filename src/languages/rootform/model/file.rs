@@ -1,16 +1,15 @@
 //! Decoding of the top level of a file.
 
+use super::File;
 use super::bodies::BodyOwner;
 use super::decoder::{CheckedBody, FileDecoder};
 use super::syntax_errors::BrokenItems;
-use super::{EmissionKeywords, File};
 use crate::diagnostic::Diagnostic;
 use crate::languages::rootform::typing::SymbolKind;
 use crate::messages::syntax_error;
-use crate::schema;
 use crate::schema::match_body::{Fault, names};
-use crate::sort;
 use crate::syntax::document::{Block, BodyRef, Document, is_bodies};
+use crate::{schema, sort};
 
 /// Decodes `document` and reports all errors that can be found without other files.
 ///
@@ -21,19 +20,7 @@ pub(crate) fn decode<'t>(
     errors: &[Diagnostic],
     diagnostics: &mut Vec<Diagnostic>,
 ) -> File<'t> {
-    let (file, _) = decode_with_keywords(document, errors, diagnostics);
-    file
-}
-
-/// Like [`decode`], and also returns the keywords of the emissions, which [`File`] does not contain.
-pub(crate) fn decode_with_keywords<'t>(
-    document: Document<'t>,
-    errors: &[Diagnostic],
-    diagnostics: &mut Vec<Diagnostic>,
-) -> (File<'t>, EmissionKeywords<'t>) {
-    let mut decoder = FileDecoder::new(document, diagnostics);
-    let file = decoder.decode_file(errors);
-    (file, decoder.keywords)
+    FileDecoder::new(document, diagnostics).decode_file(errors)
 }
 
 impl<'t> FileDecoder<'_, 't> {

@@ -30,13 +30,12 @@ mod tests;
 mod value_shapes;
 
 pub(crate) use emission_identity::EmissionIdentity;
-pub(crate) use emission_identity::EmissionKeywords;
 pub(crate) use file::decode;
-pub(crate) use file::decode_with_keywords;
 
 use crate::languages::rootform::expression::{ParsedExpr, Size};
 use crate::languages::rootform::typing::{Assertion, Path, Static, Symbol, SymbolKind};
 use crate::span::{Name, Span};
+use std::borrow::Cow;
 
 /// Contents of a Rootform file.
 #[derive(Clone, Default, Debug)]
@@ -217,6 +216,10 @@ pub(crate) struct Emission<'t> {
     pub(crate) to: Option<Field<Reference<'t>>>,
     /// `via`
     pub(crate) via: Option<Field<Traversal<'t>>>,
+    /// `on_null`
+    pub(crate) on_null: Option<Cow<'t, str>>,
+    /// `on_empty`
+    pub(crate) on_empty: Option<Cow<'t, str>>,
     /// `external`
     pub(crate) external: Option<Field<Static<'t>>>,
     /// `disclose`
@@ -232,6 +235,8 @@ pub(crate) struct Emission<'t> {
 pub(crate) struct FactMatch<'t> {
     /// `by`: one or more paths.
     pub(crate) by: Option<Field<Vec<Traversal<'t>>>>,
+    /// `strategy`
+    pub(crate) strategy: Option<Cow<'t, str>>,
 }
 
 /// `composition` block.

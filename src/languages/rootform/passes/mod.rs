@@ -12,7 +12,7 @@ pub(crate) use explanation::without_comment;
 
 use super::bodies::{SourceBody, bodies};
 use super::evidence::ProviderBinding;
-use super::model::{File, decode_with_keywords};
+use super::model::{File, decode};
 use super::root::{FileIndex, Root};
 use super::typing::SymbolKind;
 use crate::diagnostic::{Diagnostic, Texts, UnitDiagnostic};
@@ -100,7 +100,7 @@ pub(crate) fn check_source(input: &SingleFile<'_>, report: &mut FileReport) -> F
     let SingleFile { document, file_type, syntax_errors, passes, .. } = *input;
 
     let mut out = Vec::new();
-    let (file, keywords) = decode_with_keywords(document, syntax_errors, &mut out);
+    let file = decode(document, syntax_errors, &mut out);
 
     let passes_start = out.len();
     let source = Source {
@@ -125,7 +125,7 @@ pub(crate) fn check_source(input: &SingleFile<'_>, report: &mut FileReport) -> F
         one_line::mark_unsafe_fixes(text, tokens, outline, &mut report.diagnostics);
     }
 
-    let mut index = FileIndex::of(&file, &keywords);
+    let mut index = FileIndex::of(&file);
     if !file.dialects.is_empty() {
         index.bindings = ProviderBinding::read_all(document).unwrap_or_default();
     }

@@ -6,9 +6,7 @@ use super::rule_index::{Link, RuleIndex};
 use super::{Key, RootKind, SpannedName};
 use crate::languages::rootform::evidence::{Evidence, ProviderBinding};
 use crate::languages::rootform::grammar::STRUCTURE;
-use crate::languages::rootform::model::{
-    Emission, EmissionKeywords, Field, File, Manifest, Reference, Rule,
-};
+use crate::languages::rootform::model::{Emission, Field, File, Manifest, Reference, Rule};
 use crate::languages::rootform::typing::SymbolKind;
 use crate::span::Span;
 
@@ -79,8 +77,8 @@ pub(super) struct BrokenBlock {
 }
 
 impl FileIndex {
-    /// Creates the index of `file`, with the keywords that can distinguish two emissions.
-    pub(crate) fn of(file: &File, keywords: &EmissionKeywords<'_>) -> Self {
+    /// Creates the index of `file`.
+    pub(crate) fn of(file: &File) -> Self {
         // Many indexes are in memory at once, so the lists are allocated with the exact capacity.
         let mut index = Self {
             dialects: file.dialects.iter().map(ManifestIndex::of).collect(),
@@ -106,7 +104,7 @@ impl FileIndex {
             });
         }
         for rule in &file.rules {
-            index.add_rule(rule, keywords);
+            index.add_rule(rule);
         }
         for block in &file.broken {
             index.broken.push(BrokenBlock {
@@ -186,7 +184,7 @@ impl FileIndex {
         self.policies.iter().any(|policy| !policy.allows(owner))
     }
 
-    fn add_rule(&mut self, rule: &Rule, keywords: &EmissionKeywords<'_>) {
+    fn add_rule(&mut self, rule: &Rule) {
         let mut concept = self.read_reference(rule.concept.as_ref());
         if rule.unread.concept {
             concept = None;
@@ -196,7 +194,7 @@ impl FileIndex {
         if rule.name.is_none() {
             self.unnamed.push(SymbolKind::Rule);
         }
-        self.rules.push(RuleIndex::new(rule, concept, links, keywords));
+        self.rules.push(RuleIndex::new(rule, concept, links));
     }
 
     /// Returns the link of an emission, and records the name that its label defines.

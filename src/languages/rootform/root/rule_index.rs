@@ -3,9 +3,7 @@
 use super::{Key, SpannedName};
 use crate::languages::rootform::builtins;
 use crate::languages::rootform::expression::{ParsedExpr, parse_native};
-use crate::languages::rootform::model::{
-    Emission, EmissionIdentity, EmissionKeywords, EmissionKind, Rule,
-};
+use crate::languages::rootform::model::{Emission, EmissionIdentity, EmissionKind, Rule};
 use crate::semantic::condition::expr::Expr;
 use crate::semantic::condition::{self, verdict};
 use crate::span::Span;
@@ -70,16 +68,11 @@ pub(crate) struct Matched {
 }
 
 impl RuleIndex {
-    pub(super) fn new(
-        rule: &Rule,
-        concept: Option<Key>,
-        links: Vec<Link>,
-        keywords: &EmissionKeywords<'_>,
-    ) -> Self {
+    pub(super) fn new(rule: &Rule, concept: Option<Key>, links: Vec<Link>) -> Self {
         let mut emissions = Vec::new();
         if rule.emissions.len() > 1 && rule.emissions.iter().any(may_name_own_dialect) {
             for emission in &rule.emissions {
-                if let Some(identity) = EmissionIdentity::with_keywords(emission, keywords) {
+                if let Some(identity) = EmissionIdentity::of(emission) {
                     emissions.push((identity.into_owned(), emission.header));
                 }
             }

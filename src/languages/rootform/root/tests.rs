@@ -10,7 +10,7 @@ fn faulty(text: &str) -> FileIndex {
     let mut reader = Reader::default();
     let errors = reader.read(text);
     let document = Document::Native { text, tokens: &reader.tokens, outline: &reader.outline };
-    FileIndex::of(&decode(document, &errors, &mut Vec::new()), &<_>::default())
+    FileIndex::of(&decode(document, &errors, &mut Vec::new()))
 }
 
 fn index(text: &str) -> FileIndex {
@@ -20,7 +20,7 @@ fn index(text: &str) -> FileIndex {
     let document = Document::Native { text, tokens: &reader.tokens, outline: &reader.outline };
     let file = decode(document, &errors, &mut diagnostics);
     assert!(diagnostics.is_empty(), "{diagnostics:?}");
-    FileIndex::of(&file, &<_>::default())
+    FileIndex::of(&file)
 }
 
 fn root(files: &[&str]) -> Root {

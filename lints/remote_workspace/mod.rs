@@ -12,13 +12,11 @@
 //! }
 //! ```
 
-use crate::db::ParsedFile;
 use crate::diagnostic::Diagnostic;
 use crate::id::FileId;
 use crate::languages::terraform::model::{Module, ModuleFile};
 use crate::languages::terraform::pass::{ModuleContext, ModulePass};
 use crate::lint::declare_lint;
-use crate::source::file_types::FileType;
 use crate::span::Span;
 use crate::syntax::lexer::lex;
 use crate::syntax::selections::Selections;
@@ -45,11 +43,8 @@ fn check(context: &ModuleContext<'_>) {
         return;
     }
 
-    for (file_id, file) in module.configuration_files() {
-        // The file is read again, because the public view of a module has no syntax.
-        let file_type = FileType { is_json: file.is_json(), ..FileType::TERRAFORM };
-        let parsed = ParsedFile::new(context.text(file_id), file_type);
-        let Some(document) = parsed.document() else { continue };
+    for (file_id, _) in module.configuration_files() {
+        let Some(document) = context.sources().parsed(file_id).document() else { continue };
 
         // `terraform.workspace` or `terraform["workspace"]`
         for selection in Selections::with_name(document, "workspace").chains {

@@ -96,7 +96,7 @@ impl UndefinedReference<'_, '_> {
     /// Returns the help for a reference whose block has a misspelled type, like `aws_vcp.main` for `aws_vpc.main`.
     pub(super) fn as_misdeclared(&self) -> Option<String> {
         let symbol = self.symbol();
-        let type_name = symbol.type_name().filter(|_| self.context.has_analysis())?;
+        let type_name = symbol.type_name()?;
         let last_word = |name| str::rsplit(name, '_').next();
         let is_similar = |other| {
             similar_name(type_name, &[other]).is_some() || last_word(other) == last_word(type_name)

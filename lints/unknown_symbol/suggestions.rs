@@ -33,13 +33,6 @@ pub(super) fn unknown_with_suggestion(
         return diagnostic.help_if_any(how_to_define(symbol));
     }
 
-    if !undefined.context.has_analysis() {
-        return match module.suggest_symbol(symbol) {
-            Some(intended) => suggest_symbol(diagnostic, reference, intended),
-            None => diagnostic.help_if_any(how_to_define(symbol)),
-        };
-    }
-
     if let Some(help) = undefined.as_subtraction().or_else(|| undefined.as_misdeclared()) {
         return diagnostic.help(help);
     }

@@ -159,7 +159,7 @@ fn is_pinned_by_callers(context: &ModuleContext<'_>, name: &str) -> bool {
 /// Returns the providers that have a `tflint-ignore` comment at any of their uses. Any use counts, because
 /// `tflint` can report a different use of a provider than this lint does.
 fn providers_with_tflint_comment(context: &ModuleContext<'_>) -> HashSet<Box<str>> {
-    // Fast path: few modules have such a comment, and finding all uses can parse files again.
+    // Fast path: few modules have such a comment, and finding all uses reads every expression.
     let may_have_comment = |file| file_contains(&context.text(file), "tflint-ignore");
     if !context.module.file_ids().any(may_have_comment) {
         return HashSet::default();

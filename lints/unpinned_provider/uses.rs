@@ -1,11 +1,9 @@
 //! The places at which a module uses its providers. Other lints about providers need them too.
 
-use crate::db::ParsedFile;
 use crate::id::FileId;
 use crate::languages::terraform::constructs::provider_functions::provider_calls;
 use crate::languages::terraform::model::{Reference, SymbolKind};
 use crate::languages::terraform::pass::ModuleContext;
-use crate::source::file_types::FileType;
 use crate::span::Span;
 use crate::syntax::document::PlainText;
 use crate::text::file_contains;
@@ -53,11 +51,7 @@ pub(super) fn provider_uses(context: &ModuleContext<'_>) -> Vec<ProviderUse> {
             continue;
         }
 
-        // The file is read again, because the public view of a module has no syntax.
-        let file_type =
-            FileType { is_json: context.module.files[file].is_json(), ..FileType::TERRAFORM };
-        let parsed = ParsedFile::new(text, file_type);
-        let Some(document) = parsed.document() else { continue };
+        let Some(document) = context.sources().parsed(file).document() else { continue };
         for call in provider_calls(document.expressions(PlainText::Terraform)) {
             add(&call.provider.text, file, call.namespace);
         }

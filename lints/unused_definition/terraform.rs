@@ -46,7 +46,7 @@ pub(super) fn check(context: &ModuleContext<'_>) {
         }
 
         // The modules that get a copy of the file may use it.
-        if context.has_analysis() && is_listed_original(&module.files[file].path, context.files()) {
+        if is_listed_original(&module.files[file].path, context.files()) {
             continue;
         }
 

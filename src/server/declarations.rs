@@ -37,7 +37,7 @@ impl MissingDeclaration {
         let Occurrence { symbol, name, .. } =
             project.symbol_at(path, text, diagnostic.span.end as usize)?;
         let can_be_declared = BLOCK_KINDS.contains(&symbol.kind) || symbol.kind == LOCAL_VALUE;
-        if !can_be_declared || symbol.owner.is_some() {
+        if !can_be_declared || symbol.owner.is_some() || !symbol.call_path.is_empty() {
             return None;
         }
 

@@ -70,7 +70,8 @@ impl<'t> LoopScopes<'t> {
     pub(super) fn occurrences(&self, offset: usize) -> Option<Vec<Occurrence>> {
         let variable = self.variable_named_at(offset)?;
         let name = self.name(variable).to_owned();
-        let symbol = Symbol { kind: SYMBOL_KIND, type_name: None, name, owner: None };
+        let symbol =
+            Symbol { kind: SYMBOL_KIND, type_name: None, name, owner: None, call_path: Vec::new() };
         let occurrence = |name, role| Occurrence { symbol: symbol.clone(), name, role };
 
         let mut occurrences = vec![occurrence(variable, Role::Definition(variable))];

@@ -18,7 +18,13 @@ impl NameMention {
             Some((type_name, name)) => (Some(type_name.to_owned()), name),
             None => (None, &*self.name),
         };
-        Symbol { kind: self.kind.noun, type_name, name: name.to_owned(), owner: None }
+        Symbol {
+            kind: self.kind.noun,
+            type_name,
+            name: name.to_owned(),
+            owner: None,
+            call_path: Vec::new(),
+        }
     }
 }
 

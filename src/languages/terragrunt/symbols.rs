@@ -112,8 +112,13 @@ impl InterfaceUses {
     fn add(&mut self, kind: SymbolKind, name: &str, span: Span, modules: &[PathBuf]) {
         for module in modules {
             let owner = Some(module.to_string_lossy().into_owned());
-            let symbol =
-                Symbol { kind: kind.noun(), type_name: None, name: name.to_owned(), owner };
+            let symbol = Symbol {
+                kind: kind.noun(),
+                type_name: None,
+                name: name.to_owned(),
+                owner,
+                call_path: Vec::new(),
+            };
             self.occurrences.push(Occurrence { symbol, name: span, role: Role::Reference });
         }
     }

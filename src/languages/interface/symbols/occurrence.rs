@@ -22,9 +22,11 @@ pub(crate) struct Symbol {
     pub(crate) type_name: Option<String>,
     /// The name.
     pub(crate) name: String,
-    /// What the symbol belongs to, unless that is the same as for the file: the name of a dialect, or
-    /// of a call of a Terraform module.
+    /// What the symbol belongs to, unless that is the same as for the file: the name of a dialect, or the path of a unit.
     pub(crate) owner: Option<String>,
+    /// The calls that lead to the Terraform module that defines it, each a name or a relative source. For `id` in
+    /// `module.db.id`, that's only `db`.
+    pub(crate) call_path: Vec<String>,
 }
 
 impl Symbol {

@@ -120,12 +120,12 @@ impl<'a> ModuleCheck<'a> {
             let local = module.find_by_names(SymbolKind::Local, &[reference.symbol.name()]);
             let local = local.map(|local| &*local.symbol.address);
             // A file that a build generates may declare the variables.
-            let value = value.filter(|_| module.missing_files().is_empty());
+            let value = value.filter(|_| module.missing_files.is_empty());
             self.reporter.report(file, unknown_symbol::fragment(reference.span, local, value));
         }
 
         let mut fragment = Module::clone(module);
-        fragment.add_gap(ModuleGap::unknown(GapReason::Fragment));
+        fragment.add_missing_file(ModuleGap::unknown(GapReason::Fragment));
         Some(fragment)
     }
 

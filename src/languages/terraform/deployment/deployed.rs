@@ -55,7 +55,7 @@ pub(crate) fn with_added_files(module: &Module, files: Files<'_>) -> Option<Modu
     let units: Vec<_> = deployments.iter().map(Arc::as_ref).collect();
     extended.changed_children = changed_children(directory, &units, files);
     for gap in gaps {
-        extended.add_gap(gap);
+        extended.add_missing_file(gap);
     }
     Some(extended)
 }
@@ -136,7 +136,7 @@ impl UnitAdditions {
             if deployment.home() != module.directory {
                 let unit_module = files.get::<Module>(deployment.home());
                 added_files.extend(copy.copied_files());
-                for gap in unit_module.missing_files().iter().filter(|gap| !copy.fills(gap)) {
+                for gap in unit_module.missing_files.iter().filter(|gap| !copy.fills(gap)) {
                     if seen_gaps.insert(gap.reason.clone()) {
                         gaps.push(gap.clone());
                     }

@@ -64,7 +64,7 @@ pub(crate) fn definition_in_module(
     directory: &Path,
     files: Files<'_>,
 ) -> Option<EditorTarget> {
-    let symbol = ModuleSymbol::from_public(symbol)?;
+    let symbol = ModuleSymbol::from_symbol(symbol)?;
     let module = files.get::<Module>(directory);
     let declaration = module
         .declarations
@@ -99,7 +99,7 @@ fn name_in_called_module(cursor: &EditorCursor<'_>, module: &Module) -> Option<E
         .into_iter()
         .find(|occurrence| occurrence.name.reaches(*offset))?;
 
-    let [call_name] = ModuleSymbol::from_public(&occurrence.symbol)?.call_path[..] else {
+    let [call_name] = ModuleSymbol::from_symbol(&occurrence.symbol)?.call_path[..] else {
         return None;
     };
     let call = module.find_by_names(SymbolKind::Module, &[call_name])?;

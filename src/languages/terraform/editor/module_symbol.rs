@@ -1,13 +1,9 @@
 //! A Terraform symbol as the editor code sees it.
 //!
-//! The public [`Symbol`] serves every language, so it stores the kind as a display name and the path to another
-//! module as one string. The rest of the Terraform editor never sees that encoding.
+//! [`Symbol`] serves every language, so it stores the kind as a display name.
 
 use crate::languages::interface::symbols::Symbol;
 use crate::languages::terraform::model::{self, SymbolKind};
-
-/// Separates the steps in [`Symbol::owner`].
-const STEP_SEPARATOR: &str = "\n";
 
 const KINDS: [SymbolKind; 8] = [
     SymbolKind::Variable,
@@ -42,22 +38,23 @@ impl<'a> ModuleSymbol<'a> {
         Self { type_name: symbol.type_name(), ..Self::new(symbol.kind, symbol.name(), Vec::new()) }
     }
 
-    /// Decodes a public symbol. Returns `None` if its kind isn't one of Terraform's.
-    pub(super) fn from_public(symbol: &'a Symbol) -> Option<Self> {
+    /// Converts the symbol of an occurrence. Returns `None` if its kind isn't one of Terraform's.
+    pub(super) fn from_symbol(symbol: &'a Symbol) -> Option<Self> {
         Some(Self {
             kind: kind_of(symbol)?,
             type_name: symbol.type_name.as_deref(),
             name: &symbol.name,
-            call_path: symbol.owner.iter().flat_map(|owner| owner.split(STEP_SEPARATOR)).collect(),
+            call_path: symbol.call_path.iter().map(String::as_str).collect(),
         })
     }
 
-    pub(super) fn to_public(&self) -> Symbol {
+    pub(super) fn to_symbol(&self) -> Symbol {
         Symbol {
             kind: self.kind.noun(),
             type_name: self.type_name.map(str::to_owned),
             name: self.name.to_owned(),
-            owner: (!self.call_path.is_empty()).then(|| self.call_path.join(STEP_SEPARATOR)),
+            owner: None,
+            call_path: self.call_path.iter().copied().map(str::to_owned).collect(),
         }
     }
 
@@ -67,7 +64,7 @@ impl<'a> ModuleSymbol<'a> {
     }
 }
 
-/// Returns the kind of a public symbol, if it is one of Terraform's.
+/// Returns the kind of a symbol, if it is one of Terraform's.
 pub(crate) fn kind_of(symbol: &Symbol) -> Option<SymbolKind> {
     KINDS.into_iter().find(|kind| kind.noun() == symbol.kind)
 }

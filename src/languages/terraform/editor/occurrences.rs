@@ -18,7 +18,7 @@ pub(crate) fn occurrences(
     let mut occurrences = Vec::new();
     let mut add = |symbol: ModuleSymbol<'_>, name: Span, role| {
         if symbol.kind != SymbolKind::Provider {
-            occurrences.push(Occurrence { symbol: symbol.to_public(), name, role });
+            occurrences.push(Occurrence { symbol: symbol.to_symbol(), name, role });
         }
     };
 

@@ -45,7 +45,7 @@ impl SymbolResolver for Terraform {
 
     fn home(&self, path: &Path, symbol: &Symbol, files: Files<'_>) -> Option<PathBuf> {
         let mut directory = owning_module(path, files)?;
-        for step in ModuleSymbol::from_public(symbol)?.call_path {
+        for step in ModuleSymbol::from_symbol(symbol)?.call_path {
             directory = follow_module_step(&directory, step, files)?;
         }
         Some(directory)

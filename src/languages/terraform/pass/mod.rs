@@ -68,14 +68,10 @@ pub(crate) trait ModuleQueries {
     /// the repository.
     ///
     /// This suits version constraints, since a constraint in any module of a chain applies to the whole chain.
-    fn holds_on_all_call_chains(&self, _test: &dyn Fn(&Module) -> bool) -> bool {
-        false
-    }
+    fn holds_on_all_call_chains(&self, test: &dyn Fn(&Module) -> bool) -> bool;
 
     /// Returns the modules that call this module. Searches the repository.
-    fn callers(&self) -> Vec<Arc<Module>> {
-        Vec::new()
-    }
+    fn callers(&self) -> Vec<Arc<Module>>;
 
     fn text(&self, file: FileId) -> Arc<str>;
 
@@ -86,20 +82,11 @@ pub(crate) trait ModuleQueries {
     /// evaluate, such as those in a `dynamic` block without elements.
     fn severity_at(&self, file: FileId, span: Span) -> Severity;
 
-    /// Checks whether syntax and types are available. The deprecated views of the library only have names.
-    fn has_analysis(&self) -> bool {
-        true
-    }
-
     /// Returns the module in another directory that a variable file is checked against.
-    fn module_of_values(&self, _file: &ModuleFile) -> Option<Arc<Module>> {
-        None
-    }
+    fn module_of_values(&self, file: &ModuleFile) -> Option<Arc<Module>>;
 
     /// Returns the modules whose declared environments load a variable file.
-    fn modules_that_load(&self, _file: &ModuleFile) -> Vec<Arc<Module>> {
-        Vec::new()
-    }
+    fn modules_that_load(&self, file: &ModuleFile) -> Vec<Arc<Module>>;
 
     /// Returns the types and the values of the module, which are computed on demand.
     fn analysis(&self) -> &ModuleAnalysis<'_>;

@@ -135,7 +135,7 @@ impl DefaultTags {
         let is_complete = is_uncalled
             && module.has_backend()
             && with_added_files(module, files).is_none()
-            && module.missing_files().is_empty();
+            && module.missing_files.is_empty();
         if is_complete {
             for name in module.declarations.iter().filter_map(|block| block.provider_name()) {
                 tags.by_configuration

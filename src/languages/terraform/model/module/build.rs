@@ -60,6 +60,7 @@ impl Module {
             declarations: Vec::with_capacity(definition_count),
             requirements: Arc::new(ModuleRequirements::new(&files)),
             gaps: Vec::new(),
+            missing_files: gaps.clone(),
             // If there are only overrides, variable files or tests, the definitions must be somewhere else.
             is_complete: has_base_file,
             is_excerpt: false,
@@ -71,7 +72,6 @@ impl Module {
             ids: HashMap::with_capacity(definition_count),
         };
 
-        // `missing_files` relies on the gaps of broken files being last.
         for gap in gaps.into_iter().chain(files.iter().filter_map(ModuleFile::gap)) {
             module.add_gap(gap);
         }
@@ -92,20 +92,20 @@ impl Module {
         files: Vec<ModuleFile>,
         is_filled: impl Fn(&ModuleGap) -> bool,
     ) -> Self {
-        let gaps = self.missing_files().iter().filter(|gap| !is_filled(gap)).cloned().collect();
+        let gaps = self.missing_files.iter().filter(|gap| !is_filled(gap)).cloned().collect();
         let mut module = Self::new(self.directory.clone(), files, gaps);
         module.is_excerpt = self.is_excerpt;
         module.with_computed_sources(self.computed_sources.clone())
     }
 
-    /// Returns the gaps that stand for missing files, without the gaps of broken files.
-    pub(crate) fn missing_files(&self) -> &[ModuleGap] {
-        let broken_count = self.files.iter().filter_map(ModuleFile::gap).count();
-        &self.gaps[..self.gaps.len() - broken_count]
+    /// Adds the gap for a file that is missing.
+    pub(crate) fn add_missing_file(&mut self, gap: ModuleGap) {
+        self.missing_files.push(gap.clone());
+        self.add_gap(gap);
     }
 
     /// Adds a gap. The module becomes incomplete, unless the file of the gap probably does not exist.
-    pub(crate) fn add_gap(&mut self, gap: ModuleGap) {
+    fn add_gap(&mut self, gap: ModuleGap) {
         self.is_complete &= gap.is_doubtful();
         self.gaps.push(gap);
     }

@@ -30,6 +30,8 @@ pub(crate) struct Module {
     pub(crate) requirements: Arc<ModuleRequirements>,
     /// The parts that cannot be read.
     pub(crate) gaps: Vec<ModuleGap>,
+    /// The gaps that stand for missing files, without those of broken files.
+    pub(crate) missing_files: Vec<ModuleGap>,
     /// Whether all definitions are known, so that any other name is undefined.
     pub(crate) is_complete: bool,
     /// Whether it is standard input without a path, so that most names are defined elsewhere.

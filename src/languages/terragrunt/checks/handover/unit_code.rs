@@ -101,7 +101,7 @@ impl<'a> UnitCode<'a> {
             && copy
                 .files
                 .get::<Module>(copy.unit.home())
-                .missing_files()
+                .missing_files
                 .iter()
                 .all(|gap| copy.fills(gap))
             && !copy.generated_files().any(|source| source.name.has_root())

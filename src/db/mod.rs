@@ -51,7 +51,6 @@ use foldhash::HashMap;
 use indexmap::IndexMap;
 use options::WorkspaceOptions;
 use requests::GivenPaths;
-use std::any::Any;
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -124,12 +123,6 @@ impl Workspace {
         Files { workspace: self, reader: None }
     }
 
-    /// Sets the option of the run that has this type. Reads of options aren't recorded, so a caller that sets one after
-    /// checks have run must outdate the values that depend on it.
-    pub(crate) fn set_option<T: Any + Send + Sync>(&mut self, option: T) {
-        self.options.insert(option);
-    }
-
     /// Returns the key that identifies a file: its absolute path, without symlinks to directories.
     pub(crate) fn key(&self, path: &Path) -> PathBuf {
         let path = self.finder.absolute(path);
@@ -145,7 +138,7 @@ impl Workspace {
 /// Access to the files of a workspace. All paths are absolute.
 ///
 /// Only [`Self::get`], and the methods that call it, record a read. The methods in this file record nothing: when a
-/// configuration, a schema or an option changes, the project has to discard the affected values itself.
+/// configuration or a schema changes, the project has to discard the affected values itself.
 #[derive(Clone, Copy)]
 pub(crate) struct Files<'a> {
     workspace: &'a Workspace,
@@ -160,11 +153,6 @@ impl<'a> Files<'a> {
 
     pub(crate) fn schemas(self) -> &'a Schemas {
         &self.workspace.schemas
-    }
-
-    /// Returns the option of the run that has this type.
-    pub(crate) fn option<T: Any>(self) -> Option<&'a T> {
-        self.workspace.options.get()
     }
 
     /// Returns the configuration of the file at `path`.

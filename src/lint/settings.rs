@@ -94,7 +94,7 @@ impl Derived for FileLintSettings {
         let custom = CustomLints::of(&config, files);
         let no_overrides = LintOverrides::default();
         let command_line = files.option().unwrap_or(&no_overrides);
-        let counts_errors = CountsErrors::is_set(files);
+        let counts_errors = files.option::<CountsErrors>().is_some();
         let path = in_current_directory(path);
 
         let levels = command_line.levels_for(&config, &custom.lints, &path);

@@ -68,9 +68,9 @@ impl Engine for ProjectEngine {
 
 /// Connects the languages with each other and with the lints.
 pub(super) fn install(workspace: &mut Workspace) {
-    workspace.set_option::<&dyn Engine>(&ProjectEngine);
-    workspace.set_option::<&dyn Orchestrator>(&Terragrunt);
-    workspace.set_option(ToolRegistry { standalone: TOOLS, of_other_file: terragrunt::tool_of });
+    workspace.install::<&dyn Engine>(&ProjectEngine);
+    workspace.install::<&dyn Orchestrator>(&Terragrunt);
+    workspace.install(ToolRegistry { standalone: TOOLS, of_other_file: terragrunt::tool_of });
 
     if let Some(directory) = std::env::var_os("TF_DATA_DIR")
         && !directory.is_empty()

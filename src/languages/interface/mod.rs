@@ -152,7 +152,7 @@ pub(crate) trait Engine: Sync {
 
 impl Files<'_> {
     pub(crate) fn engine(self) -> &'static dyn Engine {
-        *self.option().expect("a project gives its workspace the engine")
+        *self.service()
     }
 
     /// Returns the type of a file. The file is only read if its name does not determine the type.

@@ -15,7 +15,7 @@ use std::path::Path;
 use std::sync::Arc;
 
 /// A check function of a lint. Its type determines its arguments, and which part of the engine runs it.
-pub(crate) trait Pass: Any + Sync + RefUnwindSafe {
+pub(crate) trait Pass: Any + Sync {
     /// Checks whether it gets all files of a unit, and not one at a time.
     fn reads_unit(&self) -> bool {
         false
@@ -70,22 +70,7 @@ pub(crate) struct EnabledPasses {
 
 /// The option of a workspace that runs the lints which find errors, even if they are not reported. It is set
 /// before fixes are applied, since a fix must not cause an error.
-#[derive(Clone, Copy)]
-pub(crate) struct CountsErrors {
-    pub(crate) is_set: bool,
-}
-
-impl Derived for CountsErrors {
-    fn derive(_: &Path, files: Files<'_>) -> Self {
-        files.option().copied().unwrap_or(Self { is_set: false })
-    }
-}
-
-impl CountsErrors {
-    pub(crate) fn is_set(files: Files<'_>) -> bool {
-        files.get_global::<Self>().is_set
-    }
-}
+pub(crate) struct CountsErrors;
 
 impl EnabledPasses {
     /// Returns the passes of one type.

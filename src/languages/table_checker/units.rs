@@ -19,7 +19,7 @@ pub(crate) struct ToolRegistry {
 
 impl ToolRegistry {
     pub(super) fn of(files: Files<'_>) -> &Self {
-        files.option().expect("a project gives its workspace the tools")
+        files.service()
     }
 
     /// Returns the standalone tool for a type of file.

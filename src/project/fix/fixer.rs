@@ -100,8 +100,7 @@ impl<'p> ProjectFixer<'p> {
     fn enable_error_checks(&mut self) {
         let workspace = &mut self.project.workspace;
         if workspace.files().option::<CountsErrors>().is_none() {
-            workspace.set_option(CountsErrors { is_set: true });
-            workspace.outdate_global::<CountsErrors>();
+            workspace.set_option(CountsErrors);
         }
     }
 

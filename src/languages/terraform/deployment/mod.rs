@@ -254,5 +254,5 @@ pub(crate) trait Orchestrator: Sync {
 
 /// Returns the orchestrator that the engine has passed to the workspace.
 pub(crate) fn orchestrator(files: Files<'_>) -> &'static dyn Orchestrator {
-    *files.option().expect("a project gives its workspace the orchestrator")
+    *files.service()
 }

@@ -165,14 +165,13 @@ impl Project {
         modules
     }
 
-    /// Discards all results, and checks all files with the versions in `upgrades` and a copy of `run`.
+    /// Checks all files with the versions in `upgrades` and a copy of `run`.
     fn check_with(&mut self, upgrades: &[ProviderUpgrade], run: &UpgradeRun) {
         self.workspace.set_option(CatalogOptions {
             upgrades: upgrades.to_vec(),
             ..CatalogOptions::default()
         });
         self.workspace.set_option(run.clone());
-        self.workspace.outdate_all();
         self.check();
     }
 }

@@ -9,7 +9,7 @@ use foldhash::{HashMap, HashSet};
 use smallvec::SmallVec;
 use std::any::{Any, TypeId, type_name};
 use std::mem;
-use std::panic::{AssertUnwindSafe, RefUnwindSafe, UnwindSafe, catch_unwind};
+use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError, TryLockError, Weak};
 
@@ -48,11 +48,6 @@ pub(super) struct ComputedValues {
     /// The nodes whose inputs have changed since the last call of [`Workspace::apply_changes`].
     pub(super) outdated: Vec<Arc<CacheNode>>,
 }
-
-// The public `Project` is unwind safe. A panic in a computation leaves its node without a value, and the next reader
-// computes the value again.
-impl UnwindSafe for ComputedValues {}
-impl RefUnwindSafe for ComputedValues {}
 
 impl ComputedValues {
     pub(super) fn new() -> Self {

@@ -94,7 +94,7 @@ pub(crate) use rootform::migrate::{Conflict, Migrated};
 pub(crate) use secrets::secrets_in_configuration;
 pub(crate) use settings::FileSettings;
 
-use crate::db::{STACK_SIZE, Storage, Workspace, parent};
+use crate::db::{Storage, Workspace, parent};
 use affected::ChangeIndex;
 use diagnostics::baseline::Baselines;
 use discovery::RunScope;
@@ -106,7 +106,6 @@ use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 use std::sync::atomic::AtomicU64;
 use std::sync::{Arc, OnceLock};
-use std::time::Duration;
 use threads::{MAX_SEQUENTIAL_ITEMS, Threads};
 
 /// A set of HCL files and the results of checking them.
@@ -287,19 +286,9 @@ impl Project {
         Arc::clone(&self.threads.progress)
     }
 
-    /// Frees the memory in the background, so that a program that is about to end does not wait.
-    pub(crate) fn close(self: Box<Self>) {
-        if self.files.len() <= MAX_SEQUENTIAL_ITEMS {
-            return;
-        }
-
-        // The thread waits first, or it would compete with the end of the program.
-        let free = || {
-            std::thread::sleep(Duration::from_millis(250));
-            drop(self);
-        };
-        // If no thread can be started, the project is freed here.
-        let _ = std::thread::Builder::new().stack_size(STACK_SIZE).spawn(free);
+    /// Checks whether it has enough files for their cleanup to take noticeable time.
+    pub(crate) fn is_large(&self) -> bool {
+        self.files.len() > MAX_SEQUENTIAL_ITEMS
     }
 
     /// Applies `work` to all `items`, with the requested number of threads.

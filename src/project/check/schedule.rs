@@ -185,7 +185,7 @@ impl<'p> Scheduler<'p> {
             )
         {
             let is_unformatted = checked.file_check.unformatted.is_some();
-            let kept = is_unformatted.then_some(AssertUnwindSafe(checked));
+            let kept = is_unformatted.then_some(checked);
             return (CheckState::Skipped(skip, kept), None);
         }
 
@@ -195,7 +195,7 @@ impl<'p> Scheduler<'p> {
         } else {
             None
         };
-        (CheckState::Checked(AssertUnwindSafe(checked)), problem)
+        (CheckState::Checked(checked), problem)
     }
 }
 

@@ -27,7 +27,6 @@ use crate::source::file_types::is_backend_file;
 use crate::source::path::SharedPath;
 use crate::span::Span;
 use std::collections::BTreeMap;
-use std::panic::AssertUnwindSafe;
 use std::path::Path;
 use std::sync::Arc;
 
@@ -83,9 +82,9 @@ pub(super) enum ChangeEffect {
 pub(super) enum CheckState {
     /// It was not checked yet, or the result is outdated.
     Unchecked,
-    Checked(AssertUnwindSafe<Arc<CheckedFile>>),
+    Checked(Arc<CheckedFile>),
     /// It is not HCL 2, so it isn't linted. The result is kept if the formatter can still read it, and would change it.
-    Skipped(FileSkip, Option<AssertUnwindSafe<Arc<CheckedFile>>>),
+    Skipped(FileSkip, Option<Arc<CheckedFile>>),
     /// The check has panicked.
     Failed,
 }

@@ -134,7 +134,7 @@ fn serve() -> io::Result<()> {
         let args = iter::once("rf".to_owned()).chain(request.args).map(OsString::from);
 
         env::set_current_dir(request.directory)?;
-        let exit_code = ExitCode::from(rf_lint::cli::run(args));
+        let exit_code = rf_lint::cli::run(args);
         // Windows cannot remove the current directory of a process.
         env::set_current_dir(env::temp_dir())?;
 

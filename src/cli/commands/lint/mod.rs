@@ -269,8 +269,11 @@ fn lint(
     };
     let status = report.end(status, output);
 
-    if let CommandInput::Files(project) | CommandInput::Stdin(project) = input {
-        project.close();
+    // The program is about to end, which frees the memory much faster.
+    if let CommandInput::Files(project) = input
+        && project.is_large()
+    {
+        std::mem::forget(project);
     }
     Ok(status)
 }

@@ -36,7 +36,7 @@ pub(crate) fn without_registry(span: Span, source: Span) -> Diagnostic {
 /// Reports a value in a lock file that is not a version.
 pub(crate) fn not_exact(span: Span) -> Diagnostic {
     Diagnostic::new(NAME, span, "expected an exact version, such as `\"1.2.3\"`")
-        .help("remove this block, and run `terraform init`")
+        .help_with_command("remove this block, and run", "init")
 }
 
 /// Reports a version or a constraint in a lock file that Terraform would write as `normalized`.
@@ -73,7 +73,7 @@ pub(crate) fn excluded_lock(
     let message = format!(
         "the locked version {locked} of provider `{provider}` does not satisfy `{constraint}`"
     );
-    Diagnostic::new(NAME, span, message).help("run `terraform init -upgrade`").warning()
+    Diagnostic::new(NAME, span, message).help_with_command("run", "init -upgrade").warning()
 }
 
 /// Reports a constraint that only allows versions before `first`, to which the run upgrades.

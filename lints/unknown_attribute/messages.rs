@@ -4,6 +4,7 @@ pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::Edit;
 use crate::diagnostic::name_remedies::name_remedy;
+use crate::diagnostic::program::CommandAdvice;
 use crate::span::{Name, Span};
 use crate::suggest::{did_you_mean, similar_name, suggest_related};
 use crate::text::{MAX_LISTED, in_body, listed, on_one_line, quoted};
@@ -204,9 +205,8 @@ pub(crate) fn possibly_new(mut unknown: Diagnostic, newest: impl Display) -> Dia
         Some(help) => format!("{help}; "),
         None => String::new(),
     };
-    unknown.help(format!(
-        "{lead}if your release has it (`rf` knows {newest}), run `terraform providers schema -json | rf providers --save -`"
-    ))
+    let advice = format!("{lead}if your release has it (`rf` knows {newest}), run");
+    unknown.help_with_command(advice, CommandAdvice::SAVE_SCHEMAS)
 }
 
 /// Reports an access to an attribute of a value that is not an object. `noun` describes the value, such as

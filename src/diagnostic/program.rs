@@ -1,19 +1,9 @@
 //! The program in the commands that `rf` suggests for a Terraform module.
 //!
-//! Helps and reasons are written for Terraform, like "run `terraform get`". Finding a module's tool takes a search, so
-//! they are adapted on their way out, and only if they have such a command.
+//! Finding a module's tool takes a search. So advice like "run `terraform get`" is kept as a [`CommandAdvice`], and the
+//! program is only looked up once the advice is shown.
 
-/// The starts of the commands that OpenTofu has too. Other text can start with the same word, like Terragrunt's
-/// `terraform { … }` block.
-const COMMANDS: [&str; 7] = [
-    "`terraform fmt",
-    "`terraform get",
-    "`terraform init",
-    "`terraform plan",
-    "`terraform providers",
-    "`terraform test",
-    "`terraform validate",
-];
+use std::borrow::Cow;
 
 /// The executable of Terraform or OpenTofu.
 #[derive(Clone, Copy, Default, PartialEq, Eq, Debug)]
@@ -30,19 +20,31 @@ impl Program {
             Self::Tofu => "tofu",
         }
     }
+}
 
-    /// Checks whether a `text` has a command that depends on the program.
-    pub(crate) fn is_named_in(text: &str) -> bool {
-        COMMANDS.iter().any(|command| text.contains(command))
+/// Advice with a command that both programs have.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub(crate) struct CommandAdvice {
+    before: Cow<'static, str>,
+    arguments: &'static str,
+    after: &'static str,
+}
+
+impl CommandAdvice {
+    /// The arguments that save the schemas of a root module's providers.
+    pub(crate) const SAVE_SCHEMAS: &str = "providers schema -json | rf providers --save -";
+
+    /// Creates the advice that has the command with these `arguments` between two texts.
+    pub(crate) fn new(
+        before: impl Into<Cow<'static, str>>,
+        arguments: &'static str,
+        after: &'static str,
+    ) -> Self {
+        Self { before: before.into(), arguments, after }
     }
 
-    /// Writes the commands in a `text` for this program.
-    pub(crate) fn adapt(self, text: String) -> String {
-        match self {
-            Self::Terraform => text,
-            Self::Tofu => COMMANDS.iter().fold(text, |text, command| {
-                text.replace(command, &command.replace("terraform", "tofu"))
-            }),
-        }
+    pub(crate) fn text(&self, program: Program) -> String {
+        let Self { before, arguments, after } = self;
+        format!("{before} `{} {arguments}`{after}", program.name())
     }
 }

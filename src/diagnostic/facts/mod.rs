@@ -14,9 +14,10 @@ pub(crate) use precedence::DiagnosticPrecedence;
 pub(crate) use remedy::{FormatPreview, OtherFileEdits, ProviderRelease};
 
 use crate::diagnostic::Diagnostic;
-use crate::diagnostic::program::Program;
+use crate::diagnostic::program::{CommandAdvice, Program};
 use crate::diagnostic::run_names::RunNames;
 use crate::id::FileId;
+use crate::messages::legacy_syntax;
 use crate::span::Span;
 use remedy::Remedy;
 use smol_str::SmolStr;
@@ -67,6 +68,10 @@ pub(crate) struct Facts {
     fix_needs: Option<Arc<ProviderRelease>>,
     /// The lines to show, if it is about a file that is not formatted.
     format_preview: Option<Arc<FormatPreview>>,
+    /// Whether the code was valid in an early version of Rootform, although its lint isn't `legacy-syntax`.
+    is_old_syntax: bool,
+    /// Its help, if that ends in a command.
+    command: Option<CommandAdvice>,
     /// The program in the commands that it suggests.
     program: Program,
 }
@@ -173,6 +178,18 @@ impl Diagnostic {
     #[must_use]
     pub(crate) fn harmless_if(self, condition: bool) -> Self {
         if condition { self.harmless() } else { self }
+    }
+
+    /// Records that the code was valid in an early version of Rootform, so that `rf migrate` applies its fix.
+    #[must_use]
+    pub(crate) fn old_syntax(mut self) -> Self {
+        self.facts.is_old_syntax = true;
+        self
+    }
+
+    /// Checks whether it's about code for an early version of Rootform.
+    pub(crate) fn is_old_syntax(&self) -> bool {
+        self.lint == legacy_syntax::NAME || self.facts.is_old_syntax
     }
 
     pub(crate) fn environments(&self) -> &[FailingEnvironment] {

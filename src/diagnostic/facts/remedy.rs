@@ -2,7 +2,7 @@
 
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, Fix, Safety};
-use crate::diagnostic::program::Program;
+use crate::diagnostic::program::{CommandAdvice, Program};
 use crate::diagnostic::refusal::Refusal;
 use crate::diagnostic::{Assumptions, Location, RelatedFile};
 use crate::span::Span;
@@ -158,18 +158,39 @@ impl Diagnostic {
 
     /// Returns the text of its [refusal](Self::refusal).
     pub(crate) fn why_no_fix(&self) -> Option<String> {
-        Some(self.facts.program.adapt(self.refusal()?.to_string()))
+        let refusal = self.refusal()?;
+        Some(match refusal.command() {
+            Some(command) => format!("{refusal}; {}", command.text(self.facts.program)),
+            None => refusal.to_string(),
+        })
+    }
+
+    /// Sets a help that ends in the command of Terraform or OpenTofu with these `arguments`.
+    #[must_use]
+    pub(crate) fn help_with_command(
+        mut self,
+        before: impl Into<String>,
+        arguments: &'static str,
+    ) -> Self {
+        let command = CommandAdvice::new(before.into(), arguments, "");
+        self.set_help(command.text(self.facts.program));
+        self.facts.command = Some(command);
+        self
     }
 
     /// Checks whether its advice has a command that depends on the [`Program`].
     pub(crate) fn suggests_command(&self) -> bool {
-        self.help.as_deref().is_some_and(Program::is_named_in)
-            || matches!(self.refusal(), Some(Refusal::Version(_)))
+        self.facts.command.is_some() || self.refusal().and_then(Refusal::command).is_some()
     }
 
     pub(crate) fn set_program(&mut self, program: Program) {
+        // The help may have been withheld or replaced since.
+        if let Some(command) = &self.facts.command
+            && self.help == Some(command.text(self.facts.program))
+        {
+            self.help = Some(command.text(program));
+        }
         self.facts.program = program;
-        self.help = self.help.take().map(|help| program.adapt(help));
     }
 
     /// Makes a safe fix unsafe, since Terraform 0.11 may have to read its result.

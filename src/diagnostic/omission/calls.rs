@@ -2,6 +2,7 @@
 
 use super::reason::CHECK_OUT_SUBMODULES;
 use super::{GapReason, GapReasons};
+use crate::diagnostic::program::CommandAdvice;
 use thiserror::Error;
 
 /// Reason why the directory of the module that a call runs is not known.
@@ -39,13 +40,21 @@ impl UnknownTarget {
     pub(super) const fn remedy(&self) -> Option<&'static str> {
         match self {
             Self::MissingSubmodule => Some(CHECK_OUT_SUBMODULES),
-            Self::NotInstalled => Some("run `terraform get` in each root module"),
-            Self::MissingManifest => Some("fix the errors that `terraform get` prints"),
             Self::NotCached => Some("run `terragrunt init` in each unit"),
             Self::OwnRemote { .. } => Some("add this repository to `[terraform.source-map]`"),
             Self::MissingInCheckout => Some("correct the path in the source map"),
             Self::MappedOutside => Some("pass `--source-map`"),
-            Self::ComputedSource | Self::MissingDirectory { .. } | Self::ChangedByUnit => None,
+            _ => None,
+        }
+    }
+
+    pub(super) fn command(&self) -> Option<CommandAdvice> {
+        match self {
+            Self::NotInstalled => Some(CommandAdvice::new("run", "get", " in each root module")),
+            Self::MissingManifest => {
+                Some(CommandAdvice::new("fix the errors that", "get", " prints"))
+            }
+            _ => None,
         }
     }
 }

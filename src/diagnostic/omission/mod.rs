@@ -173,12 +173,12 @@ impl Omission {
 
     /// Returns the cause, followed by its remedy if there is one.
     pub(crate) fn explanation(&self) -> String {
-        self.program.adapt(self.reason.with_remedy())
+        self.reason.with_remedy(self.program)
     }
 
     /// Returns the text that follows the count in the summary of a run, if it deserves a line there.
     pub(crate) fn summary(&self) -> Option<String> {
-        Some(self.program.adapt(self.reason.summary()?.into_owned()))
+        Some(self.reason.summary(self.program)?.into_owned())
     }
 
     /// Compares two omissions of one path by the order in which reports list them.

@@ -5,6 +5,7 @@ use super::{
     UncheckedExample, UncheckedInputs, UncheckedUpgradeStep, UncheckedValues, UndecidedCondition,
     UnknownTarget, UnknownUnitInputs, UnusedSetting,
 };
+use crate::diagnostic::program::{CommandAdvice, Program};
 use crate::quoting::toml_array;
 use crate::suggest::did_you_mean;
 use std::borrow::Cow;
@@ -144,8 +145,17 @@ impl OmissionReason {
         }
     }
 
+    /// Like [`Self::remedy`], for a command of Terraform or OpenTofu.
+    pub(crate) fn command(&self) -> Option<CommandAdvice> {
+        match self {
+            Self::Schema(reason) => reason.command(),
+            Self::Target(reason) => reason.command(),
+            _ => None,
+        }
+    }
+
     /// See [`Omission::summary`](super::Omission::summary).
-    pub(super) fn summary(&self) -> Option<Cow<'static, str>> {
+    pub(super) fn summary(&self, program: Program) -> Option<Cow<'static, str>> {
         match self {
             Self::HiddenDirectory { .. } => {
                 Some("list hidden directories under `[files] include` in `rf-lint.toml`".into())
@@ -154,7 +164,7 @@ impl OmissionReason {
             | Self::UnlinkedSchemaOfJson { .. }
             | Self::PlainStdin
             | Self::NoManifest => Some(self.to_string().into()),
-            Self::Values(UncheckedValues::UnknownRelease) => Some(self.with_remedy().into()),
+            Self::Values(UncheckedValues::UnknownRelease) => Some(self.with_remedy(program).into()),
             Self::IncompleteModule { gaps } if gaps.is_fragment() => {
                 Some("is `variables.tf` missing?".into())
             }
@@ -164,13 +174,17 @@ impl OmissionReason {
             Self::IncompleteModule { gaps } if gaps.are_syntax_errors() => {
                 Some("fix the syntax errors first".into())
             }
+            Self::Target(reason) if reason.remedy().is_none() => {
+                Some(reason.command()?.text(program).into())
+            }
             _ => self.remedy().map(Cow::from),
         }
     }
 
     /// Returns the cause, followed by the [remedy](Self::remedy) if there is one.
-    pub(super) fn with_remedy(&self) -> String {
-        match self.remedy() {
+    pub(super) fn with_remedy(&self, program: Program) -> String {
+        let command = self.command().map(|command| command.text(program));
+        match command.as_deref().or(self.remedy()) {
             Some(remedy) => format!("{self}; {remedy}"),
             None => self.to_string(),
         }

@@ -1,12 +1,10 @@
 //! Why code is not checked against the schema of its provider.
 
 use super::{CORE, SchemaLabel, SchemaSource};
+use crate::diagnostic::program::CommandAdvice;
 use crate::version::Version;
 use std::path::PathBuf;
 use thiserror::Error;
-
-/// The action that replaces a nearby release with the version in use.
-const SAVE_SCHEMA: &str = "; to check, save your version's schema with `terraform providers schema -json | rf providers --save -`";
 
 /// Reason why the schema of a provider cannot judge some code.
 #[derive(Clone, PartialEq, Eq, Debug, Error)]
@@ -23,17 +21,16 @@ pub(crate) enum SchemaLimit {
     #[error("{provider}: exported schemas do not list allowed values")]
     ExportWithoutRules { provider: String },
     #[error(
-        "`rf` only knows the rules for argument values of {provider} from version {first_major}; run `terraform validate`"
+        "`rf` only knows the rules for argument values of {provider} from version {first_major}"
     )]
     MajorWithoutRules { provider: String, first_major: u64 },
 
     // The version in use may differ from the schema.
     /// The schema lacks an argument, an attribute, a type or a function.
     #[error(
-        "not found in {}, but {} might support it{}",
+        "not found in {}, but {} might support it",
         list_releases(.schema),
-        .variant.as_deref().unwrap_or("your version"),
-        if .schema.address == CORE { "" } else { SAVE_SCHEMA }
+        .variant.as_deref().unwrap_or("your version")
     )]
     UnknownName {
         schema: SchemaLabel,
@@ -41,21 +38,17 @@ pub(crate) enum SchemaLimit {
         variant: Option<String>,
     },
     /// Like [`Self::UnknownName`], for a schema of the right version that is only known from bindings.
-    #[error("not found in {}, whose built-in schema is incomplete{SAVE_SCHEMA}", list_releases(.schema))]
+    #[error("not found in {}, whose built-in schema is incomplete", list_releases(.schema))]
     UnknownNameInBindings { schema: SchemaLabel },
-    #[error("valid in {}, but possibly not in your version{SAVE_SCHEMA}", list_releases(.schema))]
+    #[error("valid in {}, but possibly not in your version", list_releases(.schema))]
     MaybeTooNew { schema: SchemaLabel },
-    #[error(
-        "the schema of {schema} does not show whether this can be written as a block{SAVE_SCHEMA}"
-    )]
+    #[error("the schema of {schema} does not show whether this can be written as a block")]
     UncertainBlockSyntax { schema: SchemaLabel },
     #[error("{schema} requires other arguments here, but you use a variant of that provider")]
     RequirementInVariant { schema: SchemaLabel },
-    #[error(
-        "deprecated in {schema}, but your version might not have the replacement yet{SAVE_SCHEMA}"
-    )]
+    #[error("deprecated in {schema}, but your version might not have the replacement yet")]
     UncertainDeprecation { schema: SchemaLabel },
-    #[error("{} rejects this, but your version may accept it; run `terraform validate`", list_releases(.schema))]
+    #[error("{} rejects this, but your version may accept it", list_releases(.schema))]
     UncertainRule { schema: SchemaLabel },
     #[error("only the first {limit} provider versions are checked individually")]
     TooManyVersions { limit: usize },
@@ -65,6 +58,27 @@ pub(crate) enum SchemaLimit {
     UnknownTypeInRule,
     #[error("the schema lacks this path or value, but a newer provider version might have it")]
     UnknownPathInRule,
+}
+
+impl SchemaLimit {
+    /// Returns the command that checks the code, or that lets `rf` check it.
+    pub(super) fn command(&self) -> Option<CommandAdvice> {
+        match self {
+            Self::MajorWithoutRules { .. } | Self::UncertainRule { .. } => {
+                Some(CommandAdvice::new("run", "validate", ""))
+            }
+            Self::UnknownName { schema, .. } if schema.address == CORE => None,
+            Self::UnknownName { .. }
+            | Self::UnknownNameInBindings { .. }
+            | Self::MaybeTooNew { .. }
+            | Self::UncertainBlockSyntax { .. }
+            | Self::UncertainDeprecation { .. } => {
+                let advice = "to check, save your version's schema with";
+                Some(CommandAdvice::new(advice, CommandAdvice::SAVE_SCHEMAS, ""))
+            }
+            _ => None,
+        }
+    }
 }
 
 /// Reason why a provider has no schema.

@@ -75,7 +75,7 @@ pub(crate) enum TypeRefusal {
 pub(crate) enum VersionRefusal {
     #[error("`.terraform.lock.hcl` has errors")]
     BrokenLockFile,
-    #[error("this provider has no locked version; run `terraform init` in the root module")]
+    #[error("this provider has no locked version")]
     NotLocked,
     #[error("the locked version is a pre-release")]
     LockedPreRelease,

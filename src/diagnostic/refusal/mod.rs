@@ -15,6 +15,7 @@ pub(crate) use migration::{
     ItemProblem, MigrationRefusal, NewForm, TestProblem, UpgradeRefusal, WaitReason,
 };
 
+use super::program::CommandAdvice;
 use crate::diagnostic::omission::GapReason;
 use crate::quoting::path_for_shell;
 use thiserror::Error;
@@ -124,6 +125,12 @@ pub(crate) enum Refusal {
 }
 
 impl Refusal {
+    /// Returns the command that removes the reason.
+    pub(crate) fn command(&self) -> Option<CommandAdvice> {
+        let lacks_lock_file = *self == Self::Version(VersionRefusal::NotLocked);
+        lacks_lock_file.then(|| CommandAdvice::new("run", "init", " in the root module"))
+    }
+
     /// Checks whether the reason tells the user more than that there is no fix.
     pub(crate) const fn is_worth_a_note(&self) -> bool {
         !matches!(

@@ -61,7 +61,7 @@ pub(super) fn collect_omissions(project: &Project) -> Vec<(PathBuf, Omission)> {
 
 /// Words an omission for the language and the tool of a file.
 fn in_terms_of(file: &ProjectFile, mut omission: Omission, project: &Project) -> Omission {
-    if Program::is_named_in(&omission.explanation()) {
+    if omission.reason.command().is_some() {
         omission.program = project.program_of(file);
     }
 

@@ -63,12 +63,12 @@ impl<'a> FixSelection<'a> {
         Self { allowed, file: None, source }
     }
 
-    /// Checks whether the fix of a diagnostic in a file with this `text` is selected.
-    pub(super) fn includes(self, diagnostic: &Diagnostic, text: &str, files: Files<'_>) -> bool {
+    /// Checks whether the fix of a diagnostic is selected.
+    pub(super) fn includes(self, diagnostic: &Diagnostic, files: Files<'_>) -> bool {
         let is_selected = match self.source {
             FixSource::All => true,
             FixSource::Lint(lint) => diagnostic.lint == lint,
-            FixSource::LegacySyntax => is_old_syntax(diagnostic, text),
+            FixSource::LegacySyntax => diagnostic.is_old_syntax(),
             FixSource::Upgrade => is_about_upgrade(diagnostic, files) && diagnostic.has_migration(),
         };
         if !is_selected {
@@ -165,16 +165,4 @@ fn styles_to_keep(file_type: FileType, style: FmtStyle) -> Vec<FmtStyle> {
     // This style leaves most blank lines to the author. If the author has put them where the formatter would, the
     // formatter also arranges them after the fix.
     vec![style.clone().with_blank_lines(BlankLines::Everywhere), style]
-}
-
-/// Checks whether a diagnostic in a file with this `text` is about code for an early version of the language.
-pub(super) fn is_old_syntax(diagnostic: &Diagnostic, text: &str) -> bool {
-    if diagnostic.lint == legacy_syntax::NAME {
-        return true;
-    }
-
-    // In JSON, early versions wrote `"concept.subnet"` for `"${concept.subnet}"`.
-    let Some(fix) = &diagnostic.fix else { return false };
-    let wraps_in_interpolation = fix.edits.iter().any(|edit| edit.text.starts_with("\"${"));
-    wraps_in_interpolation && is_plain_reference(&text[diagnostic.span.range()])
 }

@@ -105,8 +105,7 @@ impl RoundBuilder<'_> {
             if level == Level::Allow
                 || !self.selection.includes(
                     &diagnostic,
-                    results.text,
-                    self.project.workspace.files(),
+self.project.workspace.files(),
                 )
             {
                 continue;

@@ -5,6 +5,7 @@ use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, Fix};
 use crate::languages::rootform::expression::ParsedExpr;
 use crate::languages::rootform::value::attribute_fault;
+use crate::languages::rootform::value::is_plain_reference;
 use crate::messages::invalid_expression::{malformed, not_wrapped, plain_text, unsupported};
 use crate::messages::invalid_reference::mismatch;
 use crate::semantic::condition::expr::{Expr, Kind};
@@ -92,7 +93,11 @@ impl<'a> Report<'a> {
             Form::NotWrapped(WrapperFault::Plain) => {
                 let source = self.source(span);
                 let text = source.get(1..source.len().saturating_sub(1)).unwrap_or_default();
-                return Some(plain_text(span, attribute, text));
+                let diagnostic = plain_text(span, attribute, text);
+
+                // Early versions wrote `"concept.subnet"` for `"${concept.subnet}"`.
+                let is_old = is_plain_reference(source);
+                return Some(if is_old { diagnostic.old_syntax() } else { diagnostic });
             }
             Form::NotWrapped(WrapperFault::Before) => "text before `${`",
             Form::NotWrapped(WrapperFault::After) => "text after `}`",

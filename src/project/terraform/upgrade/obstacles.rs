@@ -148,7 +148,10 @@ impl ObstacleSearch<'_> {
         let location = Location { file: Some(self.files.get(&first.path)), span: first.span };
         let diagnostic = Diagnostic::new(first.lint, call.header, message)
             .related_at(location, "the first one")
-            .help("use a release of the module that supports the new version, and run `terraform get`");
+            .help_with_command(
+                "use a release of the module that supports the new version, and run",
+                "get",
+            );
 
         self.add_obstacle(
             &caller.files[call.file].path,

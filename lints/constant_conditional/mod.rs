@@ -29,7 +29,7 @@ use crate::languages::rootform::passes::SourcePass;
 use crate::languages::terraform::pass::ModulePass;
 use crate::lint::declare_lint;
 use crate::semantic::condition::ConstantCause;
-use crate::source::file_types::{Language, Semantics};
+use crate::source::file_types::{FileType, Semantics};
 use crate::span::Span;
 use crate::syntax::document::{Document, Expressions, ValueTree};
 use crate::syntax::parse::unwrapped;
@@ -63,9 +63,9 @@ const CONDITION_WORDS: &[&str] =
 /// whole template again, and needs a round of its own.
 const MAX_FIXES_IN_TEMPLATE: usize = 100;
 
-fn check(expressions: Expressions<'_>, language: &Language, out: &mut Vec<Diagnostic>) {
+fn check(expressions: Expressions<'_>, file_type: FileType, out: &mut Vec<Diagnostic>) {
     // The pass for Rootform knows which parts of a source are expressions.
-    if language.semantics == Semantics::Rootform {
+    if file_type.semantics() == Semantics::Rootform {
         return;
     }
 

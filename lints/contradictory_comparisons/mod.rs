@@ -11,7 +11,7 @@ use crate::lint::declare_lint;
 use crate::semantic::condition::{
     ConditionText, LOGICAL_OPERATORS, Observation, visit_observations,
 };
-use crate::source::file_types::Language;
+use crate::source::file_types::FileType;
 use crate::syntax::document::Expressions;
 
 declare_lint! {
@@ -28,8 +28,8 @@ fn check_rootform(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
     }
 }
 
-fn check_expressions(expressions: Expressions<'_>, language: &Language, out: &mut Vec<Diagnostic>) {
-    visit_observations(expressions, language, LOGICAL_OPERATORS, |observation| {
+fn check_expressions(expressions: Expressions<'_>, file_type: FileType, out: &mut Vec<Diagnostic>) {
+    visit_observations(expressions, file_type, LOGICAL_OPERATORS, |observation| {
         let text = ConditionText::new(expressions.document);
         out.extend(check(text, observation));
     });

@@ -19,7 +19,7 @@ use crate::semantic::condition::signs::{
     Parent, first_sign, parentheses, spans_lines, walk, without_parentheses,
 };
 use crate::semantic::condition::visit_conditions;
-use crate::source::file_types::{Language, Semantics};
+use crate::source::file_types::{FileType, Semantics};
 use crate::span::Span;
 use crate::syntax::document::{Document, Expressions};
 use std::ptr;
@@ -48,8 +48,8 @@ fn check_rootform(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
 }
 
 /// Reports the double negations that are redundant whatever the type of their operand is.
-fn check_expressions(expressions: Expressions<'_>, language: &Language, out: &mut Vec<Diagnostic>) {
-    if language.semantics == Semantics::Rootform {
+fn check_expressions(expressions: Expressions<'_>, file_type: FileType, out: &mut Vec<Diagnostic>) {
+    if file_type.semantics() == Semantics::Rootform {
         return;
     }
 

@@ -40,12 +40,12 @@ const MESSAGE: &str = "unnecessary interpolation around a single expression";
 /// Checks HCL other than Rootform. The meaning of a template then depends on the program that reads the file.
 fn check(
     document: Document<'_>,
-    language: &Language,
+    file_type: FileType,
     rules: LazyWrapperRules<'_>,
     out: &mut Vec<Diagnostic>,
 ) {
     // `rootform::check` checks these files, since it knows which parts of them are expressions.
-    if language.semantics == Semantics::Rootform {
+    if file_type.semantics() == Semantics::Rootform {
         return;
     }
 
@@ -59,7 +59,7 @@ fn check(
         }
 
         let hazard = analysis.hazard(&wrapper);
-        if hazard == Some(FixHazard::NeedsQuotes) && is_placeholder(&wrapper, language) {
+        if hazard == Some(FixHazard::NeedsQuotes) && is_placeholder(&wrapper, file_type) {
             continue;
         }
 
@@ -74,7 +74,7 @@ fn check(
 }
 
 /// Checks whether another program most likely replaces the `${…}`, as Nomad does for `${attr.cpu.arch}`.
-fn is_placeholder(wrapper: &Wrapper<'_>, language: &Language) -> bool {
+fn is_placeholder(wrapper: &Wrapper<'_>, file_type: FileType) -> bool {
     let text = wrapper.around.text;
     let starts_runtime_name = |tokens: &[Token]| {
         tokens[0].kind != T::Dot
@@ -82,8 +82,8 @@ fn is_placeholder(wrapper: &Wrapper<'_>, language: &Language) -> bool {
             && matches!(tokens[2].kind, T::Dot | T::OpenBracket)
     };
 
-    (language.is_placeholder)(&text[span_of(wrapper.expression).range()])
-        || (language == FileType::HCL.language
+    (file_type.kind.is_placeholder)(&text[span_of(wrapper.expression).range()])
+        || (file_type.language() == Language::Hcl
             && wrapper.tokens.windows(3).any(starts_runtime_name))
 }
 

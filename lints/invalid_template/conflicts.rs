@@ -2,7 +2,7 @@
 
 use super::NAME;
 use crate::diagnostic::Diagnostic;
-use crate::source::file_types::Language;
+use crate::source::file_types::FileType;
 use crate::syntax::conflict;
 use crate::syntax::document::Document;
 use crate::syntax::token::TokenKind;
@@ -10,7 +10,7 @@ use crate::syntax::token::TokenKind;
 /// The start of the line with which Git opens a conflict. A longer row of `<` is decoration.
 const FIRST_MARKER: &str = "<<<<<<< ";
 
-pub(super) fn check(document: Document<'_>, _: &Language, out: &mut Vec<Diagnostic>) {
+pub(super) fn check(document: Document<'_>, _: FileType, out: &mut Vec<Diagnostic>) {
     let Document::Native { text, tokens, .. } = document else { return };
 
     // Fast path: most files have no marker.

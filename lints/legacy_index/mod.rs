@@ -14,7 +14,7 @@ use crate::languages::interface::ExpressionPass;
 use crate::languages::rootform::passes::{Source, SourcePass};
 use crate::lint::declare_lint;
 use crate::schema::Value;
-use crate::source::file_types::{Language, Semantics};
+use crate::source::file_types::{FileType, Semantics};
 use crate::span::Span;
 use crate::syntax::document::{Document, Expressions, ValueRef};
 use crate::syntax::literal::is_trivia;
@@ -56,9 +56,9 @@ fn check_rootform(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
 }
 
 /// Checks HCL other than Rootform.
-fn check(expressions: Expressions<'_>, language: &Language, out: &mut Vec<Diagnostic>) {
+fn check(expressions: Expressions<'_>, file_type: FileType, out: &mut Vec<Diagnostic>) {
     // `check_rootform` checks these files, since it knows which parts of them are expressions.
-    if language.semantics == Semantics::Rootform {
+    if file_type.semantics() == Semantics::Rootform {
         return;
     }
 
@@ -67,9 +67,9 @@ fn check(expressions: Expressions<'_>, language: &Language, out: &mut Vec<Diagno
     match document {
         Document::Native { text, tokens, .. } => {
             if has_number_after_dot(document, tokens) {
-                check_native(text, tokens, language, &mut diagnostics);
+                check_native(text, tokens, file_type, &mut diagnostics);
             }
-            if language.semantics == Semantics::Terraform {
+            if file_type.semantics() == Semantics::Terraform {
                 splats::check(document, tokens, &mut diagnostics);
             }
         }
@@ -79,14 +79,14 @@ fn check(expressions: Expressions<'_>, language: &Language, out: &mut Vec<Diagno
 }
 
 /// Checks the indexes in native syntax, except in placeholders.
-fn check_native(text: &str, tokens: &[Token], language: &Language, out: &mut Vec<Diagnostic>) {
+fn check_native(text: &str, tokens: &[Token], file_type: FileType, out: &mut Vec<Diagnostic>) {
     let mut diagnostics = Vec::new();
     indexes::check(text, tokens, &identity, &mut diagnostics);
 
-    let placeholders = LazyCell::new(|| find_placeholders(text, tokens, language));
+    let placeholders = LazyCell::new(|| find_placeholders(text, tokens, file_type));
     let is_in_placeholder = |span: Span| {
         placeholders.around(span).is_some()
-            || traversal_up_to(text, tokens, span).is_some_and(language.is_placeholder)
+            || traversal_up_to(text, tokens, span).is_some_and(file_type.kind.is_placeholder)
     };
     out.extend(diagnostics.into_iter().filter(|diagnostic| !is_in_placeholder(diagnostic.span)));
 }

@@ -4,13 +4,13 @@
 //! attribute = "${meta.rack.0}" # Nomad replaces this when it runs the job
 //! ```
 
-use crate::source::file_types::Language;
+use crate::source::file_types::FileType;
 use crate::span::{Areas, Span};
 use crate::syntax::literal::span_of;
 use crate::syntax::token::{Token, TokenKind as T};
 
 /// Returns the contents of the placeholders in a file.
-pub(super) fn find_placeholders(text: &str, tokens: &[Token], language: &Language) -> Areas {
+pub(super) fn find_placeholders(text: &str, tokens: &[Token], file_type: FileType) -> Areas {
     // The positions of each `${` and `%{` that is not closed yet.
     let mut openings = Vec::new();
     let mut contents = Vec::new();
@@ -29,7 +29,7 @@ pub(super) fn find_placeholders(text: &str, tokens: &[Token], language: &Languag
         }
     }
 
-    contents.retain(|content| (language.is_placeholder)(&text[content.range()]));
+    contents.retain(|content| (file_type.kind.is_placeholder)(&text[content.range()]));
     Areas::of(contents)
 }
 

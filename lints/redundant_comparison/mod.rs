@@ -14,7 +14,7 @@ use crate::semantic::condition::expr::Operator;
 use crate::semantic::condition::{
     ConditionText, LOGICAL_OPERATORS, Observation, Part, Term, is_null_test, visit_observations,
 };
-use crate::source::file_types::Language;
+use crate::source::file_types::FileType;
 use crate::syntax::document::Expressions;
 
 declare_lint! {
@@ -34,8 +34,8 @@ fn check_rootform(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
     }
 }
 
-fn check_expressions(expressions: Expressions<'_>, language: &Language, out: &mut Vec<Diagnostic>) {
-    visit_observations(expressions, language, LOGICAL_OPERATORS, |observation| {
+fn check_expressions(expressions: Expressions<'_>, file_type: FileType, out: &mut Vec<Diagnostic>) {
+    visit_observations(expressions, file_type, LOGICAL_OPERATORS, |observation| {
         let Observation::Implied { part, by, operator } = observation else { return };
 
         // In `var.tier != null && var.tier == "gold"`, the first test tells the reader that `null` is expected.

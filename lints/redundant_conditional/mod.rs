@@ -33,12 +33,12 @@ declare_lint! {
 }
 
 /// Reports the conditionals for which the type of the condition does not matter, or cannot be known.
-fn check_expressions(expressions: Expressions<'_>, language: &Language, out: &mut Vec<Diagnostic>) {
+fn check_expressions(expressions: Expressions<'_>, file_type: FileType, out: &mut Vec<Diagnostic>) {
     // Rootform accepts no conditional whose condition is not constant.
-    if language.semantics == Semantics::Rootform {
+    if file_type.semantics() == Semantics::Rootform {
         return;
     }
-    let has_types = language != FileType::HCL.language;
+    let has_types = file_type.language() != Language::Hcl;
 
     expressions.visit_trees_with(&["?"], |tree| {
         visit_conditionals(tree, |conditional| {

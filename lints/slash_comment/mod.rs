@@ -9,7 +9,7 @@ use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, Fix};
 use crate::languages::interface::DocumentPass;
 use crate::lint::declare_lint;
-use crate::source::file_types::{Language, Semantics};
+use crate::source::file_types::{FileType, Semantics};
 use crate::span::Span;
 use crate::syntax::document::Document;
 use crate::syntax::token::{Token, TokenKind};
@@ -24,9 +24,9 @@ declare_lint! {
     passes: [DocumentPass(check)],
 }
 
-fn check(document: Document<'_>, language: &Language, out: &mut Vec<Diagnostic>) {
+fn check(document: Document<'_>, file_type: FileType, out: &mut Vec<Diagnostic>) {
     let Document::Native { text, tokens, .. } = document else { return };
-    if language.semantics == Semantics::Terraform {
+    if file_type.semantics() == Semantics::Terraform {
         check_block_comments(text, tokens, out);
     }
     check_line_comments(text, tokens, out);

@@ -7,7 +7,7 @@
 use crate::diagnostic::Diagnostic;
 use crate::languages::interface::DocumentPass;
 use crate::lint::declare_lint;
-use crate::source::file_types::{Language, Semantics};
+use crate::source::file_types::{FileType, Semantics};
 use crate::span::Span;
 use crate::syntax::document::Document;
 
@@ -19,9 +19,9 @@ declare_lint! {
     passes: [DocumentPass(check)],
 }
 
-fn check(document: Document<'_>, language: &Language, out: &mut Vec<Diagnostic>) {
+fn check(document: Document<'_>, file_type: FileType, out: &mut Vec<Diagnostic>) {
     if let Document::Json { value, .. } = document
-        && language.semantics == Semantics::Terraform
+        && file_type.semantics() == Semantics::Terraform
         && value.as_array().is_some()
     {
         let bracket = Span { end: value.span.start + 1, ..value.span };

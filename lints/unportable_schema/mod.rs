@@ -18,7 +18,7 @@ mod patterns;
 use crate::diagnostic::Diagnostic;
 use crate::languages::interface::DocumentPass;
 use crate::lint::declare_lint;
-use crate::source::file_types::{Language, Semantics};
+use crate::source::file_types::{FileType, Semantics};
 use crate::span::Span;
 use crate::syntax::document::{BodyItems, Document, Node};
 use attributes::difference_in;
@@ -43,8 +43,8 @@ const BLOCKS: [(&str, usize); 8] = [
     ("variant", 1),
 ];
 
-fn check(document: Document<'_>, language: &Language, out: &mut Vec<Diagnostic>) {
-    if language.semantics != Semantics::Schema {
+fn check(document: Document<'_>, file_type: FileType, out: &mut Vec<Diagnostic>) {
+    if file_type.semantics() != Semantics::Schema {
         return;
     }
 

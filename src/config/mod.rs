@@ -95,7 +95,7 @@ pub(crate) struct Settings {
     /// `[files] exclude`: files and directories to skip.
     pub(crate) exclude: Globs,
     /// `[files] languages`: the languages whose files are found in directories; `None` for all.
-    pub(crate) languages: Option<Vec<&'static str>>,
+    pub(crate) languages: Option<Vec<Language>>,
     /// `[fmt]`
     fmt: FmtTable,
     /// `[lints]`, in the order of the file.
@@ -167,8 +167,8 @@ pub(crate) struct Override {
 
 impl Settings {
     /// Checks whether files of `language` are found in directories.
-    pub(crate) fn has_language(&self, language: &Language) -> bool {
-        self.languages.as_ref().is_none_or(|names| names.contains(&language.name))
+    pub(crate) fn has_language(&self, language: Language) -> bool {
+        self.languages.as_ref().is_none_or(|languages| languages.contains(&language))
     }
 }
 

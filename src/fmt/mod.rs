@@ -73,7 +73,7 @@ impl Formatter {
             return Formatted::Unchanged;
         }
 
-        if errors.is_empty() && file_type.language.form != Form::Rootform {
+        if errors.is_empty() && file_type.kind.form != Form::Rootform {
             errors = self.reader.duplicate_attributes(text);
         }
         if !errors.is_empty() {
@@ -128,8 +128,7 @@ impl Formatted {
 
 fn format_json(text: &str, context: &FormatContext) -> Formatted {
     let FormatContext { file_type, style, .. } = *context;
-    let language = file_type.language;
-    if !language.formats_json {
+    if !file_type.kind.formats_json {
         return Formatted::Unchanged;
     }
 
@@ -137,7 +136,7 @@ fn format_json(text: &str, context: &FormatContext) -> Formatted {
         Ok(laid_out) => laid_out,
         Err(errors) => return Formatted::Invalid(errors),
     };
-    if !style.has_canonical_json() || language.form != Form::Rootform {
+    if !style.has_canonical_json() || file_type.kind.form != Form::Rootform {
         return Formatted::from_result(Ok(laid_out));
     }
 

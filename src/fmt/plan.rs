@@ -88,7 +88,7 @@ pub(super) enum ItemOrder<'s> {
 impl<'s> FormatPlan<'s> {
     pub(super) fn new(context: &FormatContext<'s>) -> Self {
         let FormatContext { file_type, style, .. } = *context;
-        let form = file_type.language.form;
+        let form = file_type.kind.form;
 
         let common = Self {
             form,
@@ -143,7 +143,7 @@ impl<'s> ItemOrder<'s> {
     fn of(context: &FormatContext<'s>) -> Self {
         let style = context.style;
 
-        match context.file_type.language.form {
+        match context.file_type.kind.form {
             Form::Rootform if style.order => Self::Rootform,
             Form::Terraform if style.has_canonical_order() || style.terraform_order => {
                 Self::General(GeneralOrder::of_terraform(style))

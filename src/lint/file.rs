@@ -9,7 +9,7 @@ use crate::languages::interface::{
 };
 use crate::messages::{duplicate_attribute, duplicate_object_key, syntax_error};
 use crate::schema::find::Subject;
-use crate::source::file_types::{FileType, Language};
+use crate::source::file_types::FileType;
 use crate::source::text::BOM;
 use crate::span::Span;
 use crate::syntax::document::{Document, PlainText, is_bodies};
@@ -21,7 +21,7 @@ use std::path::Path;
 
 /// Like [`DocumentPass`], with a function that tells which wrappers the formatter removes in the file.
 pub(crate) struct WrapperPass(
-    pub(crate) fn(Document<'_>, &Language, LazyWrapperRules<'_>, &mut Vec<Diagnostic>),
+    pub(crate) fn(Document<'_>, FileType, LazyWrapperRules<'_>, &mut Vec<Diagnostic>),
 );
 
 impl Pass for WrapperPass {}
@@ -172,13 +172,13 @@ impl DocumentChecker<'_> {
     }
 
     fn run_passes(&self, document: Document<'_>, report: &mut FileReport) {
-        let language = report.file_type.language;
+        let file_type = report.file_type;
         let mut diagnostics = Vec::new();
         for (_, DocumentPass(check)) in self.passes.of_type() {
-            check(document, language, &mut diagnostics);
+            check(document, file_type, &mut diagnostics);
         }
         for (_, WrapperPass(check)) in self.passes.of_type() {
-            check(document, language, self.wrapper_rules, &mut diagnostics);
+            check(document, file_type, self.wrapper_rules, &mut diagnostics);
         }
         report.add_all(diagnostics);
 
@@ -187,7 +187,7 @@ impl DocumentChecker<'_> {
             None => document.expressions(PlainText::None),
         };
         for (_, ExpressionPass(check)) in self.passes.of_type() {
-            check(expressions, language, &mut report.diagnostics);
+            check(expressions, file_type, &mut report.diagnostics);
         }
     }
 }

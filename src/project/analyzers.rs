@@ -13,7 +13,7 @@ use crate::languages::terraform::example_calls::ExampleCalls;
 use crate::languages::terraform::grammar;
 use crate::languages::terragrunt::{STACK, TERRAGRUNT, Terragrunt};
 use crate::schema::built_in::BuiltIn;
-use crate::source::file_types::FileType;
+use crate::source::file_types::{FileType, Language};
 use std::path::{Path, PathBuf};
 
 /// The first analyzer that handles a file applies.
@@ -23,24 +23,36 @@ pub(super) static ALL: &[&dyn Analyzer] =
 /// The languages that only consist of tables and rules. A new one only needs an entry here.
 pub(crate) static TOOLS: &[&ToolLanguage] = &[&NOMAD, &PACKER, &BAKE];
 
+/// The blocks and attributes of one kind of file.
+pub(super) struct BuiltInGrammar {
+    /// The name, like `terraform-test`.
+    pub(super) name: &'static str,
+    pub(super) language: Language,
+    pub(super) schema: &'static BuiltIn,
+}
+
 /// Returns the built-in grammars with their names. A name is the name of a language, with a suffix after a
 /// `-` if the grammar is for a special kind of file, as in `terraform-test`.
-pub(super) fn grammars() -> Vec<(&'static str, &'static BuiltIn)> {
+pub(super) fn grammars() -> Vec<BuiltInGrammar> {
     let mut grammars = Vec::new();
     for (name, file) in [("terraform", "main.tf"), ("terraform-test", "main.tftest.hcl")] {
         if let Some(grammar) = grammar::grammar_of_file(file.as_ref()) {
-            grammars.push((name, grammar));
+            grammars.push(BuiltInGrammar { name, language: Language::Terraform, schema: grammar });
         }
     }
     for tool in TOOLS.iter().copied().chain([&TERRAGRUNT, &STACK]) {
-        grammars.push((tool.language, &tool.schema));
+        grammars.push(BuiltInGrammar {
+            name: tool.name,
+            language: tool.language,
+            schema: &tool.schema,
+        });
     }
     grammars
 }
 
 /// Returns the names and texts of the built-in schema documents.
 pub(crate) fn schema_documents() -> Vec<(&'static str, String)> {
-    grammars().into_iter().map(|(name, grammar)| (name, grammar.portable_text())).collect()
+    grammars().into_iter().map(|grammar| (grammar.name, grammar.schema.portable_text())).collect()
 }
 
 /// Returns the analyzer of the file at `path`, if it has one.
@@ -57,13 +69,13 @@ pub(super) fn analyzer_for_type(
     ALL.iter().copied().find(|analyzer| analyzer.handles(path, file_type, files))
 }
 
-/// Returns the name of the language of a file. Files that Terragrunt units read count as Terragrunt.
-pub(super) fn language_of(path: &Path, files: Files<'_>) -> &'static str {
+/// Returns the language of a file. Files that Terragrunt units read count as Terragrunt.
+pub(super) fn language_of(path: &Path, files: Files<'_>) -> Language {
     let file_type = files.file_type(path);
     if Terragrunt.handles(path, file_type, files) {
-        TERRAGRUNT.language
+        Language::Terragrunt
     } else {
-        file_type.language.name
+        file_type.language()
     }
 }
 

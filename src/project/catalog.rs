@@ -7,7 +7,7 @@ use crate::config::{Config, ConfigError, FILE_NAME};
 use crate::lint::LintDeclaration;
 use crate::lint::custom::CustomLints;
 use crate::lints::CATALOG;
-use crate::source::file_types::Family;
+use crate::source::file_types::{Family, Language};
 use crate::text::on_one_line;
 use serde::Serialize;
 use std::path::Path;
@@ -59,21 +59,19 @@ pub(crate) struct LintRow<'a> {
 /// `language`, only the lints that check its files are returned.
 pub(crate) fn lint_rows<'a>(
     custom: &'a [Arc<CustomLint>],
-    language: Option<&str>,
+    language: Option<Language>,
 ) -> Vec<LintRow<'a>> {
     let mut rows = Vec::new();
     for lint in CATALOG {
-        if language.is_none_or(|name| lint.languages.iter().any(|family| family.includes(name))) {
+        if language
+            .is_none_or(|language| lint.languages.iter().any(|family| family.includes(language)))
+        {
             rows.push(LintRow::built_in(lint));
         }
     }
 
     for lint in custom {
-        let is_wanted = match (language, &lint.languages) {
-            (Some(wanted), Some(names)) => names.iter().any(|name| name == wanted),
-            _ => true,
-        };
-        if is_wanted {
+        if language.is_none_or(|language| lint.applies_to(language)) {
             rows.push(LintRow::custom(lint));
         }
     }
@@ -97,7 +95,7 @@ impl<'a> LintRow<'a> {
 
     fn custom(lint: &'a CustomLint) -> Self {
         let languages: Vec<_> = match &lint.languages {
-            Some(names) => names.iter().map(String::as_str).collect(),
+            Some(languages) => languages.iter().map(|language| language.name()).collect(),
             None => vec![Family::All.name()],
         };
         Self {

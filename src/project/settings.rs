@@ -13,12 +13,12 @@ use crate::diagnostic::Level;
 use crate::diagnostic::omission::SkipCause;
 use crate::lint::settings::FileLintSettings;
 use crate::lints::CATALOG;
-use crate::source::file_types::Family;
+use crate::source::file_types::{Family, Language};
 use std::path::{Path, PathBuf};
 
 /// The effective settings of a file.
 pub(crate) struct FileSettings {
-    pub(crate) language: &'static str,
+    pub(crate) language: Language,
     /// Its configuration, followed by the configurations that this one extends.
     pub(crate) configurations: Vec<PathBuf>,
     pub(crate) skip_explanation: Option<UncheckedReason>,
@@ -41,7 +41,7 @@ impl Project {
 
         let fmt = style_of(&self.workspace.key(path), &config, self.workspace.files()).shown();
         let terraform = match language {
-            "terraform" | "terragrunt" => config.shown_terraform_settings(),
+            Language::Terraform | Language::Terragrunt => config.shown_terraform_settings(),
             _ => Vec::new(),
         };
 
@@ -53,13 +53,11 @@ impl Project {
     fn lint_levels(
         &self,
         path: &Path,
-        language: &'static str,
+        language: Language,
         config: &Config,
     ) -> Vec<(&'static str, Level)> {
-        let includes_language = |family: &Family| {
-            family.name().eq_ignore_ascii_case(language)
-                || matches!(family, Family::All | Family::WithSchema)
-        };
+        let includes_language =
+            |family: &Family| family.includes(language) || *family == Family::WithSchema;
         let built_in_names = CATALOG
             .iter()
             .filter(|lint| lint.languages.iter().any(includes_language))

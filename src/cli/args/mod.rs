@@ -12,6 +12,7 @@ use super::commands::{environments, eval, graph, migrate, providers, upgrade};
 use crate::config::{Globs, Located};
 use crate::report::Format;
 use crate::source::file_types;
+use crate::source::file_types::Language;
 use crate::span::Span;
 use clap::{Args, Parser, Subcommand, ValueEnum};
 use config_flag::ConfigFlag;
@@ -369,7 +370,7 @@ pub(super) struct ExplainArgs {
 #[derive(Args, Debug)]
 pub(super) struct LintsArgs {
     /// Only list lints for this language
-    #[arg(long, value_name = "NAME", value_parser = file_types::names())]
+    #[arg(long, value_name = "NAME", value_parser = Language::names())]
     pub(super) language: Option<String>,
 
     /// Output format

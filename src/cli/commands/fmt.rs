@@ -113,7 +113,7 @@ fn guessed_kind(project: &Project) -> String {
     if path.extension().is_some_and(|extension| extension == "tfvars") {
         return "a variable file".to_owned();
     }
-    format!("`{}`", FileType::of(path).language.name)
+    format!("`{}`", FileType::of(path).language())
 }
 
 /// What happens to a file that is not formatted.

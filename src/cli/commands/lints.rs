@@ -7,6 +7,7 @@ use crate::cli::status::Status;
 use crate::project::Overrides;
 use crate::project::catalog::{LintRow, lint_rows};
 use crate::report::wrapped;
+use crate::source::file_types::Language;
 use indexmap::IndexMap;
 
 /// Runs the command.
@@ -15,7 +16,7 @@ pub(crate) fn run(args: &LintsArgs) -> Status {
 
     // With an invalid configuration, the built-in lints are still listed.
     let custom_lints = files::custom_lints(Overrides::default(), &mut output).unwrap_or_default();
-    let lints = lint_rows(&custom_lints, args.language.as_deref());
+    let lints = lint_rows(&custom_lints, args.language.as_deref().and_then(Language::named));
 
     let text = match args.format {
         TableFormat::Text => text_table(&lints, output.terminal_width()),

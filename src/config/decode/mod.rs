@@ -18,6 +18,7 @@ use super::{
 };
 use crate::diagnostic::RelatedFile;
 use crate::sort;
+use crate::source::file_types::Language;
 use crate::source::{absolute, file_types, is_url};
 use crate::span::Span;
 use crate::suggest::{did_you_mean, similar_name};
@@ -199,16 +200,16 @@ impl ConfigDecoder<'_> {
     }
 
     /// Returns the names of the listed languages, or `None` if the list contains `all`.
-    fn languages(&mut self, value: &TomlValue<'_>) -> Option<Vec<&'static str>> {
-        let language_names = file_types::names();
+    fn languages(&mut self, value: &TomlValue<'_>) -> Option<Vec<Language>> {
+        let language_names = Language::names();
 
         let mut selected = Vec::new();
         for Located { value: name, span } in self.strings("languages", value) {
             if name == ALL_LANGUAGES {
                 return None;
             }
-            if let Some(language) = language_names.iter().find(|language| **language == name) {
-                selected.push(*language);
+            if let Some(language) = Language::named(name) {
+                selected.push(language);
                 continue;
             }
 

@@ -11,7 +11,7 @@ use crate::config::style::{
     STYLE_NAMES,
 };
 use crate::config::{Config, Globs, LinkSettings, Settings};
-use crate::source::file_types;
+use crate::source::file_types::Language;
 use serde_json::{Value, json};
 
 /// A key that's decoded into a `Target`. Its effective value is read from a `Resolved`.
@@ -53,7 +53,7 @@ pub(in crate::config) const FILES: &[Setting<Settings>] = &[
     Setting {
         key: "languages",
         schema: || {
-            let names = [vec![ALL_LANGUAGES], file_types::names()].concat();
+            let names = [&[ALL_LANGUAGES][..], &Language::names()].concat();
             some_of("The languages to check and format.", &names, &[ALL_LANGUAGES])
         },
         decode: |decoder, _, value, settings| settings.languages = decoder.languages(value),

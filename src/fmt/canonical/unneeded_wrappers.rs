@@ -15,7 +15,7 @@ use crate::fmt::document::TokenDocument;
 use crate::fmt::plan::{FileSchema, FormatContext, VariableFile};
 use crate::semantic::eval::static_string;
 use crate::sort;
-use crate::source::file_types::{Form, Semantics};
+use crate::source::file_types::{Form, Language, Semantics};
 use crate::span::{Name, Span};
 use crate::syntax::document::{Document, ValueTree};
 use crate::syntax::hcl1;
@@ -51,18 +51,18 @@ pub(crate) enum WrapperRules {
 
 impl WrapperRules {
     pub(crate) fn of(context: &FormatContext) -> Self {
-        let language = context.file_type.language;
+        let kind = context.file_type.kind;
         let has_schema = !matches!(context.schema, FileSchema::None);
 
-        match language.name {
+        match kind.language {
             _ if context.variable_file == VariableFile::ByName => Self::VariableFile,
             _ if context.variable_file == VariableFile::Guessed => Self::TerraformExcerpt,
-            _ if language.form == Form::Terraform => Self::Terraform,
-            "terragrunt" => Self::Terragrunt,
-            "packer" => Self::Packer,
-            "bake" => Self::Bake,
-            "nomad" => Self::Nomad,
-            _ if has_schema || language.semantics == Semantics::Schema => Self::Hcl2,
+            _ if kind.form == Form::Terraform => Self::Terraform,
+            Language::Terragrunt => Self::Terragrunt,
+            Language::Packer => Self::Packer,
+            Language::Bake => Self::Bake,
+            Language::Nomad => Self::Nomad,
+            _ if has_schema || kind.language == Language::Schema => Self::Hcl2,
             _ if context.file_type.is_terraform_stack() => Self::Hcl2,
             _ => Self::Unknown,
         }

@@ -16,7 +16,7 @@ use crate::messages::{unknown_attribute, unknown_block, unknown_symbol};
 use crate::schema::built_in::BuiltIn;
 use crate::schema::match_body::names;
 use crate::semantic::types::{FunctionTable, ResolvedSymbol, Type, TypeProblem, ValueReference};
-use crate::source::file_types::Family;
+use crate::source::file_types::{Family, Language};
 use foldhash::HashSet;
 use matrix::MatrixLookup;
 use other_files::{RepositoryNames, are_separate, is_compose_service, is_default_file};
@@ -24,7 +24,8 @@ use std::path::Path;
 use std::sync::LazyLock;
 
 pub(crate) static BAKE: ToolLanguage = ToolLanguage {
-    language: "bake",
+    name: "bake",
+    language: Language::Bake,
     family: Family::Bake,
     schema: BuiltIn::new(include_str!("bake.schema.hcl")),
     functions: &FUNCTIONS,

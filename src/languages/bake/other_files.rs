@@ -3,7 +3,7 @@
 use super::BAKE;
 use crate::db::{Derived, Files, ParsedFile, SMALL_FILE, parent};
 use crate::semantic::types::decode_yaml;
-use crate::source::file_types::FileType;
+use crate::source::file_types::{FileType, Language};
 use crate::syntax::document::Document;
 use crate::syntax::token::TokenKind;
 use foldhash::HashMap;
@@ -132,7 +132,7 @@ impl RepositoryNames {
 }
 
 fn can_be_bake_file(file_type: FileType) -> bool {
-    file_type == FileType::HCL || file_type.language.name == BAKE.language
+    file_type == FileType::HCL || file_type.language() == Language::Bake
 }
 
 /// The files in which each name occurs.

@@ -2,16 +2,13 @@
 
 use super::{LintOptions, Options};
 use crate::config::OptionEntry;
-use crate::db::{Derived, Files};
 use crate::diagnostic::Diagnostic;
 use crate::languages::lint_files::custom::CustomLint;
 use crate::languages::lint_files::migrations::Migration;
-use crate::source::file_types::{Family, Language};
+use crate::source::file_types::{Family, FileType};
 use crate::span::Span;
 use crate::syntax::document::{Document, Expressions};
 use std::any::{Any, TypeId};
-use std::panic::RefUnwindSafe;
-use std::path::Path;
 use std::sync::Arc;
 
 /// A check function of a lint. Its type determines its arguments, and which part of the engine runs it.
@@ -27,10 +24,10 @@ pub(crate) trait Pass: Any + Sync {
 pub(crate) struct TextPass(pub(crate) fn(&str, &[Span], &mut Vec<Diagnostic>));
 
 /// Checks a document of any language that has no syntax errors.
-pub(crate) struct DocumentPass(pub(crate) fn(Document<'_>, &Language, &mut Vec<Diagnostic>));
+pub(crate) struct DocumentPass(pub(crate) fn(Document<'_>, FileType, &mut Vec<Diagnostic>));
 
 /// Checks the expressions in such a document.
-pub(crate) struct ExpressionPass(pub(crate) fn(Expressions<'_>, &Language, &mut Vec<Diagnostic>));
+pub(crate) struct ExpressionPass(pub(crate) fn(Expressions<'_>, FileType, &mut Vec<Diagnostic>));
 
 impl Pass for TextPass {}
 impl Pass for DocumentPass {}

@@ -3,12 +3,11 @@
 //! Nomad itself reads one file, so nothing shows that the files are joined. A name that a *part* declares is therefore
 //! still reported, but not as a mistake. A part is an HCL file without a job, in the job's directory or below.
 
-use super::NOMAD;
 use crate::db::{Derived, EntryKind, Files, Listing, ParsedFile, parent};
 use crate::languages::table_checker::{DiagnosticFilter, TableChecker, TableItem, ToolNameKind};
 use crate::messages::{too_few_blocks, unknown_symbol, unused_definition};
 use crate::semantic::types::{ResolvedSymbol, TypeProblem, ValueReference};
-use crate::source::file_types::FileType;
+use crate::source::file_types::{FileType, Language};
 use crate::syntax::document::Node;
 use crate::text::PathText;
 use foldhash::HashMap;
@@ -137,5 +136,5 @@ impl FileNames {
 }
 
 fn is_plain_or_nomad(file_type: FileType) -> bool {
-    file_type == FileType::HCL || (file_type.language.name == NOMAD.language && !file_type.is_json)
+    file_type == FileType::HCL || (file_type.language() == Language::Nomad && !file_type.is_json)
 }

@@ -16,14 +16,15 @@ use crate::schema::built_in::BuiltIn;
 use crate::semantic::types::{
     CollectionKind, FunctionTable, ResolvedSymbol, Type, TypeProblem, ValueReference,
 };
-use crate::source::file_types::{Family, FileType};
+use crate::source::file_types::{Family, FileType, Language};
 use crate::suggest::similar_name;
 use crate::syntax::document::Node;
 use std::path::Path;
 use std::sync::LazyLock;
 
 pub(crate) static NOMAD: ToolLanguage = ToolLanguage {
-    language: "nomad",
+    name: "nomad",
+    language: Language::Nomad,
     family: Family::Nomad,
     schema: BuiltIn::new(include_str!("nomad.schema.hcl")),
     functions: &FUNCTIONS,

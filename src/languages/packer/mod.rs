@@ -22,7 +22,7 @@ use crate::messages::{
 use crate::schema::Body;
 use crate::schema::built_in::BuiltIn;
 use crate::semantic::types::{FunctionTable, ResolvedSymbol, Type, TypeProblem, ValueReference};
-use crate::source::file_types::Family;
+use crate::source::file_types::{Family, Language};
 use crate::span::Span;
 use crate::version::{MinorRelease, VersionConstraint};
 use foldhash::HashSet;
@@ -30,7 +30,8 @@ use std::path::{Path, PathBuf};
 use std::sync::LazyLock;
 
 pub(crate) static PACKER: ToolLanguage = ToolLanguage {
-    language: "packer",
+    name: "packer",
+    language: Language::Packer,
     family: Family::Packer,
     schema: BuiltIn::new(include_str!("packer.schema.hcl")),
     functions: &FUNCTIONS,

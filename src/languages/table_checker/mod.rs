@@ -46,15 +46,16 @@ use crate::diagnostic::omission::Omission;
 use crate::schema::built_in::BuiltIn;
 use crate::schema::{Body, BodyId};
 use crate::semantic::types::{FunctionTable, ResolvedSymbol, TypeProblem, ValueReference};
-use crate::source::file_types::Family;
+use crate::source::file_types::{Family, Language};
 use crate::version::VersionConstraint;
 use std::path::{Path, PathBuf};
 use std::sync::LazyLock;
 
 /// Description of a language.
 pub(crate) struct ToolLanguage {
-    /// The name in [`crate::source::file_types`].
-    pub(crate) language: &'static str,
+    /// The name of its grammar, as in `rf schema show nomad`. A language can have several.
+    pub(crate) name: &'static str,
+    pub(crate) language: Language,
     pub(crate) family: Family,
     pub(crate) schema: BuiltIn,
     pub(crate) functions: &'static LazyLock<FunctionTable>,

@@ -102,7 +102,7 @@ impl<'a> TableChecker<'a> {
             return Some(did_you_mean(defined));
         }
 
-        name_remedy(&format!("{}-{}", self.tool.language, kind.root()?), name)
+        name_remedy(&format!("{}-{}", self.tool.name, kind.root()?), name)
     }
 }
 

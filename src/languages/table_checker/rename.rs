@@ -18,8 +18,7 @@ use super::units::{members, tool_of};
 use super::{ReferenceForm, ToolLanguage, ToolNameKind, VARIABLE};
 use crate::db::{Files, ParsedFile, parent};
 use crate::id::{FileId, Id};
-use crate::languages::interface::symbols::SymbolRename;
-use crate::languages::interface::symbols::{RenameError, Symbol};
+use crate::languages::interface::symbols::{RenameError, Symbol, SymbolRename};
 use crate::source::file_types::is_markdown;
 use crate::span::Span;
 use crate::syntax::token::TokenKind;
@@ -204,7 +203,7 @@ pub(super) fn check_other_files(
             continue;
         };
 
-        let is_relevant = if files.file_type(&path).language.name == tool.language {
+        let is_relevant = if files.file_type(&path).language() == tool.language {
             !tool.rules.is_separate(home, &path, &files.get(&path))
         } else {
             may_pass_names(&path, &text, tool, rename.symbol)
@@ -245,7 +244,7 @@ fn may_pass_names(path: &Path, text: &str, tool: &ToolLanguage, symbol: &Symbol)
         && [".hcl", "var", ".env", "compose"].iter().any(|part| file_name.contains(part));
     let may_have_value_as_data =
         VARIABLE.is_kind_of(symbol) && matches!(&*extension, "yml" | "yaml" | "json");
-    let may_run_tool = text.contains("_VAR_") || text.contains(tool.language);
+    let may_run_tool = text.contains("_VAR_") || text.contains(tool.name);
 
     is_named_like_variable_file || may_have_value_as_data || may_run_tool
 }

@@ -170,7 +170,7 @@ impl CheckerScope<'_, '_> {
         if self.attribute.name() == "contents" && escape.is_some() {
             return escape;
         }
-        name_remedy(&format!("{}-root", tool.language), root).or(escape)
+        name_remedy(&format!("{}-root", tool.name), root).or(escape)
     }
 }
 

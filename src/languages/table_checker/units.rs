@@ -5,6 +5,7 @@
 use super::ToolLanguage;
 use crate::db::{Derived, Files, Listing, parent};
 use crate::source::file_types::FileType;
+use crate::source::file_types::Language;
 use foldhash::HashMap;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -24,7 +25,7 @@ impl ToolRegistry {
 
     /// Returns the standalone tool for a type of file.
     pub(super) fn for_file_type(&self, file_type: FileType) -> Option<&'static ToolLanguage> {
-        self.standalone.iter().copied().find(|tool| tool.language == file_type.language.name)
+        self.standalone.iter().copied().find(|tool| tool.language == file_type.language())
     }
 }
 
@@ -60,12 +61,12 @@ fn siblings(path: &Path, files: Files<'_>) -> Option<Arc<[PathBuf]>> {
     if !tool.reads_directory {
         return None;
     }
-    files.get::<FilesByLanguage>(parent(path)).0.get(tool.language).cloned()
+    files.get::<FilesByLanguage>(parent(path)).0.get(&tool.language).cloned()
 }
 
 /// The files of a directory, by the name of their language.
 #[derive(PartialEq, Eq)]
-struct FilesByLanguage(HashMap<&'static str, Arc<[PathBuf]>>);
+struct FilesByLanguage(HashMap<Language, Arc<[PathBuf]>>);
 
 impl Derived for FilesByLanguage {
     const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
@@ -75,7 +76,7 @@ impl Derived for FilesByLanguage {
 
         let mut by_language: HashMap<_, Vec<_>> = HashMap::default();
         for entry in listing.entries.iter().filter(|entry| entry.file_type.is_some()) {
-            let language = files.file_type(&entry.path).language.name;
+            let language = files.file_type(&entry.path).language();
             by_language.entry(language).or_default().push(entry.path.clone());
         }
 

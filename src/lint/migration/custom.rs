@@ -23,7 +23,7 @@ use crate::languages::lint_files::custom::BlockSchema;
 use crate::languages::lint_files::migrations::Migration;
 use crate::languages::terraform::pass::{ModuleContext, is_written_by_hand};
 use crate::messages::{deprecated_attribute, deprecated_block};
-use crate::source::file_types::FileType;
+use crate::source::file_types::Language;
 use crate::syntax::document::Document;
 use foldhash::HashSet;
 use std::sync::Arc;
@@ -45,7 +45,7 @@ pub(crate) fn custom_deprecations(context: &ModuleContext<'_>, lint: &str) -> Ve
 
 /// Returns the settings of a Terraform module that custom migrations replace.
 pub(super) fn custom_matches<'a>(context: &ModuleContext<'a>) -> Vec<MigrationMatch<'a>> {
-    let migrations = for_language(context.migrations, FileType::TERRAFORM.language.name);
+    let migrations = for_language(context.migrations, Language::Terraform);
     if migrations.is_empty() {
         return Vec::new();
     }
@@ -57,7 +57,7 @@ pub(super) fn custom_matches<'a>(context: &ModuleContext<'a>) -> Vec<MigrationMa
 /// Adds the diagnostics for a file in another language than Terraform to its report, with their fixes.
 pub(crate) fn check_file(
     migrations: &[Arc<Migration>],
-    language: &str,
+    language: Language,
     document: Document<'_>,
     schema: BlockSchema<'_>,
     report: &mut FileReport,
@@ -85,7 +85,7 @@ pub(crate) fn check_file(
     report.diagnostics.extend(deprecations);
 }
 
-fn for_language<'a>(migrations: &'a [Arc<Migration>], language: &str) -> Vec<&'a Migration> {
+fn for_language<'a>(migrations: &'a [Arc<Migration>], language: Language) -> Vec<&'a Migration> {
     migrations
         .iter()
         .map(Arc::as_ref)

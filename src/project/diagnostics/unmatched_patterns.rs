@@ -9,6 +9,7 @@ use crate::lint::custom::{CustomLints, lint_file_grammar};
 use crate::project::file::ProjectFile;
 use crate::project::{Project, analyzers};
 use crate::schema::{BodyId, Schema};
+use crate::source::file_types::Language;
 use std::cell::OnceCell;
 use std::collections::BTreeSet;
 use std::path::Path;
@@ -76,7 +77,11 @@ struct PossibleBlocks<'p> {
 
 impl<'p> PossibleBlocks<'p> {
     /// Checks whether a pattern can select a block in a language that `is_for_language` accepts.
-    fn can_match(&self, pattern: &BlockPattern, is_for_language: &dyn Fn(&str) -> bool) -> bool {
+    fn can_match(
+        &self,
+        pattern: &BlockPattern,
+        is_for_language: &dyn Fn(Language) -> bool,
+    ) -> bool {
         if pattern.corrected_provider_name().is_some() {
             return false;
         }
@@ -99,18 +104,19 @@ impl<'p> PossibleBlocks<'p> {
 }
 
 /// Checks whether a built-in language that `is_for_language` accepts has a block that a pattern selects.
-fn is_in_built_in_language(pattern: &BlockPattern, is_for_language: &dyn Fn(&str) -> bool) -> bool {
-    analyzers::grammars().into_iter().any(|(name, grammar)| {
-        // The grammar `terraform-test` also belongs to the language `terraform`.
-        let language = name.split('-').next().unwrap_or(name);
-        (is_for_language(name) || is_for_language(language)) && pattern.can_match(grammar.root())
+fn is_in_built_in_language(
+    pattern: &BlockPattern,
+    is_for_language: &dyn Fn(Language) -> bool,
+) -> bool {
+    analyzers::grammars().iter().any(|grammar| {
+        is_for_language(grammar.language) && pattern.can_match(grammar.schema.root())
     })
 }
 
 /// The blocks that a requested file can have.
 struct FileGrammar<'p> {
     path: &'p Path,
-    language: &'static str,
+    language: Language,
     /// `None` for a file without an analyzer.
     built_in: Option<(&'static Schema, BodyId)>,
 }
@@ -160,7 +166,7 @@ fn correction(pattern: &BlockPattern) -> Option<String> {
     // Terraform's grammar comes first, so its `output` is no misspelling of Terragrunt's `outputs`.
     analyzers::grammars()
         .into_iter()
-        .find_map(|(_, grammar)| pattern.nearest_block_type(grammar.root()))
+        .find_map(|grammar| pattern.nearest_block_type(grammar.schema.root()))
         .filter(|block_type| !pattern.starts_with(block_type))
         .map(str::to_owned)
 }

@@ -7,7 +7,7 @@ use super::hidden::HiddenDirectory;
 use super::search::FileSearch;
 use crate::config::{Config, ConfigFinder};
 use crate::source::Source;
-use crate::source::file_types::{FileType, is_backend_file, needs_content};
+use crate::source::file_types::{FileType, Language, is_backend_file, needs_content};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
@@ -135,13 +135,14 @@ pub(crate) fn selected_type_with(
     read: impl Fn() -> Option<String> + Copy,
 ) -> Option<FileType> {
     if is_backend_file(path) {
-        return config.settings.has_language(FileType::TERRAFORM.language).then_some(FileType::HCL);
+        return config.settings.has_language(Language::Terraform).then_some(FileType::HCL);
     }
 
     let file_type = FileType::recognize(path).or_else(|| type_by_content(path, read))?;
 
     let settings = &config.settings;
-    if settings.languages.is_some() && !settings.has_language(file_type.with_text(read).language) {
+    if settings.languages.is_some() && !settings.has_language(file_type.with_text(read).language())
+    {
         return None;
     }
     Some(file_type)

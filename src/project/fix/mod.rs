@@ -17,9 +17,7 @@ use crate::db::Files;
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::Safety;
 use crate::fmt::Formatted;
-use crate::languages::rootform::value::is_plain_reference;
 use crate::languages::terraform::upgrade::is_about_upgrade;
-use crate::messages::legacy_syntax;
 use crate::source::atomic_write::ReplaceError;
 use crate::source::file_types::{FileType, Form};
 use crate::source::text::strip_bom;
@@ -152,7 +150,7 @@ pub(super) fn format_fixed(
 
 /// Returns the styles that a file keeps through a fix if it had them before, starting with the strictest.
 fn styles_to_keep(file_type: FileType, style: FmtStyle) -> Vec<FmtStyle> {
-    let is_rootform = file_type.language.form == Form::Rootform;
+    let is_rootform = file_type.kind.form == Form::Rootform;
 
     // A file that isn't in the canonical form yet should still pass `terraform fmt -check`.
     if !is_rootform && style.canonical {

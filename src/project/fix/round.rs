@@ -103,10 +103,7 @@ impl RoundBuilder<'_> {
         let mut selected = Vec::new();
         for (level, diagnostic) in results.diagnostics {
             if level == Level::Allow
-                || !self.selection.includes(
-                    &diagnostic,
-self.project.workspace.files(),
-                )
+                || !self.selection.includes(&diagnostic, self.project.workspace.files())
             {
                 continue;
             }

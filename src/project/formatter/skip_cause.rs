@@ -29,7 +29,7 @@ pub(crate) fn why_not_formatted(
             // For Terraform, the formatter turns `"${var.a}"` into `var.a` and `type = "string"` into
             // `type = string`. This would break a template or a module for Terraform 0.11. It unwraps in Rootform too.
             candidate.has_suspect_interpolations =
-                file_type.language.form != Form::Layout && differs_beyond_layout(formatted, text);
+                file_type.kind.form != Form::Layout && differs_beyond_layout(formatted, text);
             candidate
                 .skip_cause(files)
                 .or_else(|| has_placeholders(path, files).then_some(SkipCause::Placeholders))

@@ -18,7 +18,7 @@ use crate::languages::{packer, terraform, terragrunt};
 use crate::project::analyzers::language_of;
 use crate::project::not_hcl::is_rendered;
 use crate::semantic::types::is_gap;
-use crate::source::file_types::{FileType, Semantics};
+use crate::source::file_types::{FileType, Language, Semantics};
 use crate::syntax::lexer::lex;
 use crate::syntax::literal::is_trivia;
 use crate::syntax::named_values::value_at_start;
@@ -31,7 +31,7 @@ use std::path::{Path, PathBuf};
 
 /// Checks whether the file at `path` is plain HCL or a Nomad job, and other code embeds it. Searches the repository.
 pub(in crate::project) fn is_embedded(path: &Path, files: Files<'_>) -> bool {
-    if !matches!(language_of(path, files), "hcl" | "nomad") {
+    if !matches!(language_of(path, files), Language::Hcl | Language::Nomad) {
         return false;
     }
 
@@ -128,8 +128,10 @@ impl Derived for Embeddings {
         for entry in &files.get::<Listing>(directory).entries {
             let (path, Some(file_type)) = (&entry.path, entry.file_type) else { continue };
             match language_of(path, files) {
-                "packer" => packer::add_embeddings(path, &mut found, files),
-                "terragrunt" => terragrunt::edges::add_config_embeddings(path, &mut found, files),
+                Language::Packer => packer::add_embeddings(path, &mut found, files),
+                Language::Terragrunt => {
+                    terragrunt::edges::add_config_embeddings(path, &mut found, files)
+                }
                 _ => has_module |= file_type.semantics() == Semantics::Terraform,
             }
         }
@@ -286,6 +288,6 @@ impl Resolver<'_> {
     fn has_no_code(&self, directory: &Path) -> bool {
         let listing = self.files.get::<Listing>(directory);
         let mut types = listing.entries.iter().filter_map(|entry| entry.file_type);
-        types.all(|file_type| matches!(file_type.language.name, "hcl" | "nomad"))
+        types.all(|file_type| matches!(file_type.language(), Language::Hcl | Language::Nomad))
     }
 }

@@ -6,7 +6,7 @@
 //! zones = [[ var.zone ]]  # a nested list
 //! ```
 
-use crate::source::file_types::{Family, FileType};
+use crate::source::file_types::{FileType, Language};
 use crate::syntax::lexer::lex;
 use crate::syntax::misquoted::loop_variables;
 use crate::syntax::token::{Token, TokenKind};
@@ -34,7 +34,7 @@ pub(super) fn is_job_with_tags(file_type: FileType, text: &str) -> bool {
 }
 
 fn is_nomad(file_type: FileType) -> bool {
-    Family::Nomad.includes(file_type.language.name) && !file_type.is_json
+    file_type.language() == Language::Nomad && !file_type.is_json
 }
 
 /// Returns the first name in each `[[ name ]]`, `[[ name.key ]]`, `[[ name[0] ]]`, and `[[ name | filter ]]` outside

@@ -143,7 +143,7 @@ impl SingleFileChecker<'_> {
 
         let lints = &self.settings.passes.custom;
         let budget = || StepBudget::for_size(self.parsed.text.len()).into();
-        let Some(custom) = CustomCheck::new(lints, file_type.language.name, budget) else { return };
+        let Some(custom) = CustomCheck::new(lints, file_type.language(), budget) else { return };
         let Some(document) = self.parsed.valid_document() else { return };
 
         let check_with = |grammar: Option<(&Schema, BodyId)>| {
@@ -183,7 +183,7 @@ impl SingleFileChecker<'_> {
 
         let Some(document) = self.parsed.valid_document() else { return };
         let schema = BlockSchema::of(self.grammar());
-        migration::check_file(migrations, file_type.language.name, document, schema, report);
+        migration::check_file(migrations, file_type.language(), document, schema, report);
     }
 
     /// Returns the diagnostic for a file that is not formatted, if the run checks that.

@@ -6,10 +6,9 @@ use super::expr::{Expr, Operator};
 use super::lower::{lower, operator_of};
 use super::{Observation, is_independent, review_except_null_guards};
 use crate::semantic::types::{FunctionSignature, STANDARD_FUNCTIONS};
-use crate::source::file_types::{Language, Semantics};
+use crate::source::file_types::{FileType, Semantics};
 use crate::span::Span;
-use crate::syntax::document::Expressions;
-use crate::syntax::document::ValueTree;
+use crate::syntax::document::{Expressions, ValueTree};
 use crate::syntax::parse::{unwrapped, without_parentheses};
 use crate::syntax::reach::{ExpressionReach, visit_parts};
 use hcl_edit::expr::{Expression, UnaryOperator};
@@ -25,12 +24,12 @@ pub(crate) const OPERATORS: &[&str] = &["&&", "||", "==", "!=", "<", "<=", ">", 
 /// `operators`.
 pub(crate) fn visit_observations(
     expressions: Expressions<'_>,
-    language: &Language,
+    file_type: FileType,
     operators: &[&str],
     mut visit: impl FnMut(&Observation<'_, '_>),
 ) {
     // Rootform gives its operators another meaning, and has passes of its own.
-    if language.semantics == Semantics::Rootform {
+    if file_type.semantics() == Semantics::Rootform {
         return;
     }
 

@@ -1,10 +1,11 @@
 //! Docker Bake.
 
-use super::{Form, Language, Semantics};
+use super::Language;
+use super::{FileKind, Form, Semantics};
 
 /// Build definitions of `docker buildx bake`.
-pub(super) static BAKE: Language = Language {
-    name: "bake",
+pub(super) static BAKE: FileKind = FileKind {
+    language: Language::Bake,
     files: &["docker-bake.hcl", "docker-bake.override.hcl"],
     json_files: &["docker-bake.json", "docker-bake.override.json"],
     form: Form::Layout,

@@ -92,26 +92,25 @@ const STDIN_NAMES: [(&[BlockShape<'_>], &str); 8] = [
 impl FileType {
     /// Checks whether the content of a file can change the type that its name implies.
     pub(crate) fn is_uncertain(self) -> bool {
-        !self.is_json
-            && [Self::HCL.language, &bake::BAKE, &terragrunt::TERRAGRUNT].contains(&self.language)
+        !self.is_json && [Self::HCL.kind, &bake::BAKE, &terragrunt::TERRAGRUNT].contains(&self.kind)
     }
 
     /// Returns the type of a file whose name implies `self`, and whose `text` the `reader` has read.
     pub(crate) fn with_content(self, text: &str, reader: &Reader) -> Self {
         if self == Self::HCL {
             if has_any_block(text, reader, NOMAD_BLOCKS) {
-                return Self { language: &nomad::NOMAD, ..self };
+                return Self { kind: &nomad::NOMAD, ..self };
             }
             if is_bake(text, reader) {
-                return Self { language: &bake::BAKE, ..self };
+                return Self { kind: &bake::BAKE, ..self };
             }
         }
 
         // Other programs also use names such as `bake.hcl` and `root.hcl`.
-        if *self.language == bake::BAKE && has_only_blocks_unlike_bake(text, reader) {
+        if *self.kind == bake::BAKE && has_only_blocks_unlike_bake(text, reader) {
             return Self::HCL;
         }
-        if *self.language == terragrunt::TERRAGRUNT && has_any_block(text, reader, POLICY_BLOCKS) {
+        if *self.kind == terragrunt::TERRAGRUNT && has_any_block(text, reader, POLICY_BLOCKS) {
             return Self::HCL;
         }
         self

@@ -1,6 +1,6 @@
 //! The kinds of files that lints are declared for.
 
-use super::{hcl, schema};
+use super::Language;
 
 /// A language with all of its kinds of files, or a set of languages.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -17,12 +17,17 @@ pub(crate) enum Family {
 }
 
 impl Family {
-    /// Checks whether it has files of the language with this [name](super::names).
-    pub(crate) fn includes(self, language: &str) -> bool {
+    /// Checks whether it has files of this `language`.
+    pub(crate) fn includes(self, language: Language) -> bool {
         match self {
             Self::All => true,
-            Self::WithSchema => [hcl::HCL.name, schema::SCHEMA.name].contains(&language),
-            _ => self.name().eq_ignore_ascii_case(language),
+            Self::Rootform => language == Language::Rootform,
+            Self::Terraform => language == Language::Terraform,
+            Self::Nomad => language == Language::Nomad,
+            Self::Packer => language == Language::Packer,
+            Self::Bake => language == Language::Bake,
+            Self::Terragrunt => language == Language::Terragrunt,
+            Self::WithSchema => matches!(language, Language::Hcl | Language::Schema),
         }
     }
 

@@ -1,10 +1,11 @@
 //! HCL in files without a more specific name.
 
-use super::{Form, Language, Semantics};
+use super::Language;
+use super::{FileKind, Form, Semantics};
 
 /// Any other HCL.
-pub(super) static HCL: Language = Language {
-    name: "hcl",
+pub(super) static HCL: FileKind = FileKind {
+    language: Language::Hcl,
     files: &["*.hcl"],
     json_files: &["*.hcl.json"],
     form: Form::Layout,
@@ -14,8 +15,12 @@ pub(super) static HCL: Language = Language {
 };
 
 /// Markdown with blocks of HCL. It is not among the languages, since its files are only found with a setting.
-pub(super) static MARKDOWN: Language =
-    Language { name: "markdown", files: &["*.md", "*.markdown"], json_files: &[], ..HCL };
+pub(super) static MARKDOWN: FileKind = FileKind {
+    language: Language::Markdown,
+    files: &["*.md", "*.markdown"],
+    json_files: &[],
+    ..HCL
+};
 
 /// Checks whether the content is a single name. Such files are usually templates that are rendered
 /// before they are read as HCL.

@@ -4,6 +4,7 @@ mod bake;
 mod content;
 mod family;
 mod hcl;
+mod language;
 mod nomad;
 mod packer;
 mod rootform;
@@ -18,6 +19,7 @@ pub(crate) use content::{
     PLAIN_STDIN, UNNAMED, is_backend_file, is_template, name_of_stdin, needs_content,
 };
 pub(crate) use family::Family;
+pub(crate) use language::Language;
 pub(crate) use scripts::may_run_terraform;
 pub(crate) use unrelated::{has_hcl_name, has_unrelated_name, is_environment, is_ini, is_script};
 pub(crate) use version_files::{
@@ -29,8 +31,8 @@ use crate::syntax::validator::Vocabulary;
 use std::path::Path;
 use std::ptr;
 
-/// All languages. If several match the name of a file, the first one applies.
-pub(crate) static ALL: [&Language; 10] = [
+/// All kinds of files. If several match the name of a file, the first one applies.
+pub(crate) static ALL: [&FileKind; 10] = [
     &rootform::ROOTFORM,
     &rootform::LEGACY,
     &terraform::TERRAFORM,
@@ -43,11 +45,10 @@ pub(crate) static ALL: [&Language; 10] = [
     &hcl::HCL,
 ];
 
-/// An HCL-based language.
+/// A kind of files in one language. Most languages have a single kind, but Terraform's stacks differ from its modules.
 #[derive(Debug)]
-pub(crate) struct Language {
-    /// The name in the configuration.
-    pub(crate) name: &'static str,
+pub(crate) struct FileKind {
+    pub(crate) language: Language,
     /// The names of its files in native syntax. A `*` at the start matches any text.
     pub(crate) files: &'static [&'static str],
     /// The names of its files in JSON.
@@ -92,47 +93,39 @@ pub(crate) enum Semantics {
 /// The language and syntax of a file, determined by its name.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct FileType {
-    /// The language.
-    pub(crate) language: &'static Language,
+    pub(crate) kind: &'static FileKind,
     /// Whether the file is JSON.
     pub(crate) is_json: bool,
 }
 
-impl PartialEq for Language {
+impl PartialEq for FileKind {
     fn eq(&self, other: &Self) -> bool {
         ptr::eq(self, other)
     }
 }
 
-impl Eq for Language {}
-
-/// Returns the names of all languages.
-pub(crate) fn names() -> Vec<&'static str> {
-    let mut names: Vec<_> = ALL.iter().map(|language| language.name).collect();
-    names.dedup();
-    names
-}
+impl Eq for FileKind {}
 
 impl FileType {
     /// HCL without a known language.
-    pub(crate) const HCL: Self = Self { language: &hcl::HCL, is_json: false };
+    pub(crate) const HCL: Self = Self { kind: &hcl::HCL, is_json: false };
     /// JSON without a known language.
-    pub(crate) const HCL_JSON: Self = Self { language: &hcl::HCL, is_json: true };
+    pub(crate) const HCL_JSON: Self = Self { kind: &hcl::HCL, is_json: true };
     /// A Rootform source.
-    pub(crate) const ROOTFORM: Self = Self { language: &rootform::ROOTFORM, is_json: false };
+    pub(crate) const ROOTFORM: Self = Self { kind: &rootform::ROOTFORM, is_json: false };
     /// A Rootform source in JSON.
     #[cfg(any(test, fuzzing))]
-    pub(crate) const ROOTFORM_JSON: Self = Self { language: &rootform::ROOTFORM, is_json: true };
+    pub(crate) const ROOTFORM_JSON: Self = Self { kind: &rootform::ROOTFORM, is_json: true };
     /// A Rootform source with the old extension `*.rf`, which Rootform no longer reads.
-    pub(crate) const LEGACY_ROOTFORM: Self = Self { language: &rootform::LEGACY, is_json: false };
+    pub(crate) const LEGACY_ROOTFORM: Self = Self { kind: &rootform::LEGACY, is_json: false };
     /// A Terraform file.
-    pub(crate) const TERRAFORM: Self = Self { language: &terraform::TERRAFORM, is_json: false };
+    pub(crate) const TERRAFORM: Self = Self { kind: &terraform::TERRAFORM, is_json: false };
 
     /// A Terragrunt configuration.
-    pub(crate) const TERRAGRUNT: Self = Self { language: &terragrunt::TERRAGRUNT, is_json: false };
+    pub(crate) const TERRAGRUNT: Self = Self { kind: &terragrunt::TERRAGRUNT, is_json: false };
 
     /// Markdown, which can contain blocks of HCL.
-    pub(crate) const MARKDOWN: Self = Self { language: &hcl::MARKDOWN, is_json: false };
+    pub(crate) const MARKDOWN: Self = Self { kind: &hcl::MARKDOWN, is_json: false };
 
     /// Returns the rules for repeated properties in JSON.
     pub(crate) fn json_dialect(self) -> json::Dialect {
@@ -154,7 +147,7 @@ impl FileType {
 
     /// Checks whether the file belongs to a Terraform stack, such as `app.tfcomponent.hcl`.
     pub(crate) fn is_terraform_stack(self) -> bool {
-        *self.language == terraform::STACKS
+        *self.kind == terraform::STACKS
     }
 
     /// Returns the type of the file at `path`. An unknown name is treated as HCL, in JSON if it
@@ -179,8 +172,8 @@ impl FileType {
         let name = crate::source::path::file_name(path)?.as_encoded_bytes();
         let is_json = name.ends_with(b".json");
 
-        let language = ALL.into_iter().find(|language| {
-            let patterns = if is_json { language.json_files } else { language.files };
+        let kind = ALL.into_iter().find(|kind| {
+            let patterns = if is_json { kind.json_files } else { kind.files };
             patterns.iter().any(|pattern| matches_pattern(name, pattern))
         })?;
         if is_template(path) {
@@ -188,19 +181,23 @@ impl FileType {
         }
 
         // A name such as `bake-web.hcl` only stands for Bake if no other language has it.
-        if *language == hcl::HCL && !is_json && bake::is_usual_name(name) {
-            return Some(Self { language: &bake::BAKE, is_json });
+        if *kind == hcl::HCL && !is_json && bake::is_usual_name(name) {
+            return Some(Self { kind: &bake::BAKE, is_json });
         }
-        Some(Self { language, is_json })
+        Some(Self { kind, is_json })
+    }
+
+    pub(crate) const fn language(self) -> Language {
+        self.kind.language
     }
 
     /// Returns the meaning of the blocks.
     pub(crate) fn semantics(self) -> Semantics {
-        self.language.semantics
+        self.kind.semantics
     }
 }
 
-/// Checks whether the `name` of a file matches one of the patterns in [`Language::files`].
+/// Checks whether the `name` of a file matches one of the patterns in [`FileKind::files`].
 #[inline]
 fn matches_pattern(name: &[u8], pattern: &str) -> bool {
     match pattern.as_bytes() {
@@ -221,7 +218,7 @@ mod tests {
 
     fn name_of(path: &str) -> Option<(&'static str, bool)> {
         let file_type = FileType::recognize(Path::new(path))?;
-        Some((file_type.language.name, file_type.is_json))
+        Some((file_type.language().name(), file_type.is_json))
     }
 
     #[test]
@@ -265,7 +262,7 @@ mod tests {
 
     #[test]
     fn names_of_stacks_do_not_match_those_of_terraform() {
-        let form_of = |name: &str| FileType::of(Path::new(name)).language.form;
+        let form_of = |name: &str| FileType::of(Path::new(name)).kind.form;
         assert_eq!(form_of("app.tfstack.hcl"), Form::Layout);
         assert_eq!(form_of("app.tofu"), Form::Terraform);
     }

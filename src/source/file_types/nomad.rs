@@ -1,10 +1,11 @@
 //! Nomad.
 
-use super::{Form, Language, Semantics};
+use super::Language;
+use super::{FileKind, Form, Semantics};
 
 /// Job specifications of Nomad.
-pub(super) static NOMAD: Language = Language {
-    name: "nomad",
+pub(super) static NOMAD: FileKind = FileKind {
+    language: Language::Nomad,
     files: &["*.nomad", "*.nomad.hcl"],
     json_files: &[],
     form: Form::Layout,

@@ -1,10 +1,11 @@
 //! Packer.
 
-use super::{Form, Language, Semantics};
+use super::Language;
+use super::{FileKind, Form, Semantics};
 
 /// Templates and variables of Packer.
-pub(super) static PACKER: Language = Language {
-    name: "packer",
+pub(super) static PACKER: FileKind = FileKind {
+    language: Language::Packer,
     files: &["*.pkr.hcl", "*.pkrvars.hcl"],
     json_files: &["*.pkr.json", "*.pkrvars.json"],
     form: Form::Layout,

@@ -1,10 +1,11 @@
 //! Rootform.
 
-use super::{Form, Language, Semantics};
+use super::Language;
+use super::{FileKind, Form, Semantics};
 
 /// Rootform dialects and policy packs.
-pub(super) static ROOTFORM: Language = Language {
-    name: "rootform",
+pub(super) static ROOTFORM: FileKind = FileKind {
+    language: Language::Rootform,
     files: &["*.rf.hcl"],
     json_files: &["*.rf.json"],
     form: Form::Rootform,
@@ -14,4 +15,4 @@ pub(super) static ROOTFORM: Language = Language {
 };
 
 /// Rootform sources with the old extension, which Rootform no longer reads.
-pub(super) static LEGACY: Language = Language { files: &["*.rf"], json_files: &[], ..ROOTFORM };
+pub(super) static LEGACY: FileKind = FileKind { files: &["*.rf"], json_files: &[], ..ROOTFORM };

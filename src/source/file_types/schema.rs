@@ -1,10 +1,11 @@
 //! Schemas for HCL.
 
-use super::{Form, Language, Semantics};
+use super::Language;
+use super::{FileKind, Form, Semantics};
 
 /// Schema documents.
-pub(super) static SCHEMA: Language = Language {
-    name: "schema",
+pub(super) static SCHEMA: FileKind = FileKind {
+    language: Language::Schema,
     files: &["*.schema.hcl"],
     json_files: &["*.schema.hcl.json"],
     form: Form::Layout,

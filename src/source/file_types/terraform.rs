@@ -1,10 +1,11 @@
 //! Terraform and OpenTofu.
 
-use super::{Form, Language, Semantics};
+use super::Language;
+use super::{FileKind, Form, Semantics};
 
 /// Modules, variables and tests. `terraform fmt` does not format the JSON files.
-pub(super) static TERRAFORM: Language = Language {
-    name: "terraform",
+pub(super) static TERRAFORM: FileKind = FileKind {
+    language: Language::Terraform,
     files: &[
         "*.tf",
         "*.tofu",
@@ -30,7 +31,7 @@ pub(super) static TERRAFORM: Language = Language {
 };
 
 /// Stacks, whose components are not modules.
-pub(super) static STACKS: Language = Language {
+pub(super) static STACKS: FileKind = FileKind {
     files: &["*.tfcomponent.hcl", "*.tfdeploy.hcl", "*.tfstack.hcl"],
     json_files: &["*.tfcomponent.json", "*.tfdeploy.json", "*.tfstack.json"],
     form: Form::Layout,

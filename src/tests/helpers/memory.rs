@@ -23,8 +23,8 @@ pub(crate) fn path_of(name: impl AsRef<Path>) -> PathBuf {
 }
 
 /// Returns a file name that selects this type.
-pub(crate) fn name_for(FileType { language, is_json }: FileType) -> String {
-    let names = if is_json { language.json_files } else { language.files };
+pub(crate) fn name_for(FileType { kind, is_json }: FileType) -> String {
+    let names = if is_json { kind.json_files } else { kind.files };
     names[0].replace('*', "a")
 }
 

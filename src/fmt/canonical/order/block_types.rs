@@ -25,7 +25,7 @@ impl BlockTypes {
         if file_type.is_json || file_type == FileType::MARKDOWN {
             return types;
         }
-        let order = match file_type.language.form {
+        let order = match file_type.kind.form {
             Form::Rootform => return types,
             Form::Terraform => GeneralOrder::of_terraform(style),
             Form::Layout => GeneralOrder::of_other_file(style),

@@ -26,6 +26,7 @@ use crate::diagnostic::{Diagnostic, Level, UnitDiagnostic};
 use crate::id::FileId;
 use crate::quoting::code_block;
 use crate::semantic::types::{NoScope, StepBudget, Type, infer_attribute};
+use crate::source::file_types::Language;
 use crate::span::Span;
 use crate::syntax::document::{BodyItems, Node};
 use condition::Violation;
@@ -41,7 +42,7 @@ pub(crate) struct CustomLint {
     /// The patterns of the blocks that it checks.
     pub(crate) blocks: Vec<BlockPattern>,
     /// The names of the languages whose files it checks; `None` for all.
-    pub(crate) languages: Option<Vec<String>>,
+    pub(crate) languages: Option<Vec<Language>>,
     pub(crate) condition: BlockCondition,
     pub(crate) message: String,
     pub(crate) help: Option<String>,
@@ -54,9 +55,8 @@ impl CustomLint {
     pub(crate) const GROUP: &str = "custom";
 
     /// Checks whether it is for the files of the language with this name.
-    pub(crate) fn applies_to(&self, language: &str) -> bool {
-        let Some(names) = &self.languages else { return true };
-        names.iter().any(|name| name == language)
+    pub(crate) fn applies_to(&self, language: Language) -> bool {
+        self.languages.as_ref().is_none_or(|languages| languages.contains(&language))
     }
 
     /// Returns the documentation in Markdown.
@@ -144,7 +144,7 @@ impl<'l> CustomCheck<'l> {
     /// conditions spends the `budget`.
     pub(crate) fn new(
         lints: &'l [Arc<CustomLint>],
-        language: &str,
+        language: Language,
         budget: impl FnOnce() -> Rc<StepBudget>,
     ) -> Option<Self> {
         let mut candidates = Vec::new();

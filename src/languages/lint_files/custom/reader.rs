@@ -5,7 +5,7 @@ use crate::diagnostic::Diagnostic;
 use crate::messages::invalid_value;
 use crate::semantic::eval::{Constant, Value, evaluate};
 use crate::semantic::types::{STANDARD_FUNCTIONS, infer_constant};
-use crate::source::file_types;
+use crate::source::file_types::Language;
 use crate::syntax::document::Node;
 use crate::text::listed;
 
@@ -21,13 +21,9 @@ impl LintFileReader {
     }
 
     /// Reads `languages = ["terraform"]`. Returns `None` if it is missing or invalid.
-    pub(crate) fn read_languages(&mut self, block: Node<'_>) -> Option<Vec<String>> {
+    pub(crate) fn read_languages(&mut self, block: Node<'_>) -> Option<Vec<Language>> {
         block.attribute("languages")?;
-
-        let valid_names = file_types::names();
-        self.read_list(block, "languages", &listed(&valid_names, "or"), |name| {
-            if valid_names.contains(&name) { Some(name.to_owned()) } else { None }
-        })
+        self.read_list(block, "languages", &listed(&Language::names(), "or"), Language::named)
     }
 
     /// Reads an attribute whose value is a condition on a block.

@@ -23,6 +23,7 @@ pub(crate) use reader::EarlierMigrations;
 pub(crate) use value::MigrationValue;
 
 use crate::languages::lint_files::custom::{BlockCondition, BlockHeader, BlockPattern};
+use crate::source::file_types::Language;
 use crate::version::Version;
 
 /// A `migration` block.
@@ -31,7 +32,7 @@ pub(crate) struct Migration {
     /// The patterns of the blocks that it applies to.
     pub(crate) blocks: Vec<BlockPattern>,
     /// The names of the languages that it applies to; `None` for all.
-    pub(crate) languages: Option<Vec<String>>,
+    pub(crate) languages: Option<Vec<Language>>,
     /// The `where`, which must be known to be true for a block.
     pub(crate) condition: Option<BlockCondition>,
     /// The old attributes or types of nested blocks. It is empty if the type of the block itself is old.
@@ -165,9 +166,8 @@ impl Migration {
         self.blocks.iter().any(|pattern| pattern.matches(headers))
     }
 
-    pub(crate) fn is_for_language(&self, language: &str) -> bool {
-        let Some(names) = &self.languages else { return true };
-        names.iter().any(|name| name == language)
+    pub(crate) fn is_for_language(&self, language: Language) -> bool {
+        self.languages.as_ref().is_none_or(|languages| languages.contains(&language))
     }
 
     /// Returns the attribute that an argument needs in place of another, if the name of the argument stays.

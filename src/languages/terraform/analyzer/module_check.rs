@@ -22,7 +22,7 @@ use crate::languages::terraform::{checks, upgrade};
 use crate::messages::{invalid_index, unknown_attribute, unknown_symbol};
 use crate::semantic::types::StepBudget;
 use crate::sort;
-use crate::source::file_types::{Family, FileType};
+use crate::source::file_types::{Family, FileType, Language};
 use crate::span::Span;
 use std::cell::LazyCell;
 use std::collections::BTreeSet;
@@ -225,7 +225,7 @@ impl<'a> ModuleCheck<'a> {
     /// Adds the diagnostics of custom lints.
     fn run_custom_lints(&mut self) {
         let ModuleAnalysis { module, sources, files, .. } = *self.analysis;
-        let language = FileType::TERRAFORM.language.name;
+        let language = Language::Terraform;
         let budget = || StepBudget::for_size(sources.size()).into();
         let Some(check) = CustomCheck::new(&self.passes.custom, language, budget) else { return };
 

@@ -26,7 +26,7 @@ use crate::languages::terraform::model::{
 };
 use crate::languages::terraform::purpose::{is_initialized_root, may_be_root, may_be_run_by_unit};
 use crate::languages::terraform::scripts::find_passing_script;
-use crate::source::file_types::{FileType, Semantics};
+use crate::source::file_types::{FileType, Language, Semantics};
 use crate::span::Span;
 use crate::syntax::selections::Selections;
 use crate::text::find_word;
@@ -154,7 +154,7 @@ impl UseSearch<'_> {
         }
 
         // The files of stacks count as Terraform, but are not analyzed, so any mention may be a use.
-        let is_stack_file = file_type.language.name == FileType::TERRAFORM.language.name;
+        let is_stack_file = file_type.language() == Language::Terraform;
         if is_stack_file && self.is_in_interface() {
             return self.refuse_if_name_is_in(path, "a stack may use it");
         }

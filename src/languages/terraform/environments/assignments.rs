@@ -8,7 +8,7 @@ use crate::languages::terraform::model::{
     CallDetails, CallingFiles, FileDefinitions, FileReferences, Role, SymbolKind, VariableArgument,
     follow_module_step,
 };
-use crate::source::file_types::{FileType, Semantics};
+use crate::source::file_types::{Language, Semantics};
 use foldhash::HashMap;
 use std::ffi::OsString;
 use std::path::{Path, PathBuf};
@@ -94,7 +94,7 @@ impl Derived for DirectoryAssignments {
 
         for entry in &files.get::<Listing>(directory).entries {
             let Some(file_type) = entry.file_type else { continue };
-            if file_type.language.name != FileType::TERRAFORM.language.name {
+            if file_type.language() != Language::Terraform {
                 continue;
             }
 

@@ -47,7 +47,7 @@ use crate::languages::table_checker::{
 use crate::messages::invalid_label;
 use crate::schema::built_in::BuiltIn;
 use crate::semantic::types::{ResolvedSymbol, TypeProblem, ValueReference, is_assertion};
-use crate::source::file_types::Family;
+use crate::source::file_types::{Family, Language};
 use crate::syntax::parse::{calls_any, unwrapped};
 use crate::version::{MinorRelease, VersionConstraint};
 use exported_locals::ExportedLocals;
@@ -92,12 +92,13 @@ const FUNCTIONS_WITH_EFFECTS: [&str; 3] = ["run_cmd", "mark_as_read", "mark_glob
 
 /// Returns a language with the functions and the rules of Terragrunt.
 const fn tool(
-    language: &'static str,
+    name: &'static str,
     schema: &'static str,
     kinds: &'static [&'static ToolNameKind],
 ) -> ToolLanguage {
     ToolLanguage {
-        language,
+        name,
+        language: Language::Terragrunt,
         family: Family::Terragrunt,
         schema: BuiltIn::new(schema),
         functions: &FUNCTIONS,

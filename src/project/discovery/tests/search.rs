@@ -111,7 +111,7 @@ fn files_are_found_in_a_fixed_order() {
     ];
     assert_files(&dir, &found, &expected.map(|(path, _)| path));
     for (file, (path, language)) in found.files.iter().zip(expected) {
-        assert_eq!(file.file_type.language.name, language, "{path}");
+        assert_eq!(file.file_type.language().name(), language, "{path}");
     }
     assert!(!found.files[0].named);
 }

@@ -32,7 +32,7 @@ use crate::languages::terraform::typing::Typing;
 use crate::languages::terraform::typing::analysis::legacy::is_untyped;
 use crate::languages::terraform::typing::reporter::MistakeCause;
 use crate::semantic::types::{StepBudget, Type};
-use crate::source::file_types::FileType;
+use crate::source::file_types::Language;
 use crate::span::Span;
 use foldhash::HashMap;
 use std::path::Path;
@@ -141,7 +141,7 @@ impl ScenarioValues {
         let mut planner = Planner::new(&typing, &sources, purpose, files);
         if purpose == EvaluationPurpose::Mistakes {
             let budget = Rc::clone(planner.budget());
-            let language = FileType::TERRAFORM.language.name;
+            let language = Language::Terraform;
             let check = CustomCheck::new(&passes.custom, language, || budget);
             planner.custom_lints =
                 check.map(|check| CustomLintState::new(check, &typing, &sources, files));

@@ -1,0 +1,62 @@
+//! The languages, with the names that users write in settings and flags.
+
+use std::fmt;
+
+/// An HCL-based language, or Markdown with examples in one.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+pub(crate) enum Language {
+    Rootform,
+    Terraform,
+    Terragrunt,
+    Nomad,
+    Packer,
+    Bake,
+    /// Schema documents.
+    Schema,
+    /// Any other HCL.
+    Hcl,
+    Markdown,
+}
+
+impl Language {
+    /// The languages that a setting can name.
+    pub(crate) const ALL: [Self; 8] = [
+        Self::Rootform,
+        Self::Terraform,
+        Self::Terragrunt,
+        Self::Nomad,
+        Self::Packer,
+        Self::Bake,
+        Self::Schema,
+        Self::Hcl,
+    ];
+
+    pub(crate) const fn name(self) -> &'static str {
+        match self {
+            Self::Rootform => "rootform",
+            Self::Terraform => "terraform",
+            Self::Terragrunt => "terragrunt",
+            Self::Nomad => "nomad",
+            Self::Packer => "packer",
+            Self::Bake => "bake",
+            Self::Schema => "schema",
+            Self::Hcl => "hcl",
+            Self::Markdown => "markdown",
+        }
+    }
+
+    /// Returns the names of [all](Self::ALL) languages.
+    pub(crate) fn names() -> [&'static str; 8] {
+        Self::ALL.map(Self::name)
+    }
+
+    pub(crate) fn named(name: &str) -> Option<Self> {
+        Self::ALL.into_iter().find(|language| language.name() == name)
+    }
+}
+
+impl fmt::Display for Language {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(self.name())
+    }
+}

@@ -30,9 +30,13 @@ pub(crate) fn argument(span: Span, subject: &str, reason: &str) -> Diagnostic {
 }
 
 /// Reports a function that reads the file `name` as text, although the file has another encoding than UTF-8.
-pub(crate) fn not_utf8(span: Span, name: &str, found: &str) -> Diagnostic {
-    Diagnostic::new(NAME, span, format!("expected UTF-8 in `{}`, found {found}", spelled(name)))
-        .help("save the file as UTF-8")
+pub(crate) fn not_utf8(span: Span, name: &str) -> Diagnostic {
+    Diagnostic::new(
+        NAME,
+        span,
+        format!("expected UTF-8 in `{}`, found another encoding", spelled(name)),
+    )
+    .help("save the file as UTF-8 (Windows PowerShell writes UTF-16)")
 }
 
 /// Reports a call of `try` without an argument that can succeed.

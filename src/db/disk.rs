@@ -3,7 +3,7 @@
 use super::cache::lock;
 use super::{Derived, EntryKind, Files, Listing, Storage, parent};
 use crate::diagnostic::omission::FileProblem;
-use crate::semantic::types::{FileLookup, OtherEncoding};
+use crate::semantic::types::FileLookup;
 use crate::source::{ReadError, ReadErrorKind, Source, raw_bytes};
 use crate::text::file_contains;
 use std::borrow::Cow;
@@ -22,8 +22,8 @@ pub(crate) struct FileText {
     pub(crate) text: Option<Arc<str>>,
     /// Whether the file is encrypted with git-crypt.
     pub(crate) is_git_crypt: bool,
-    /// The encoding of the file, if that is the reason why it has no text.
-    other_encoding: Option<OtherEncoding>,
+    /// Whether it has no text because it isn't UTF-8.
+    pub(crate) is_not_utf8: bool,
     /// The hash of the text, which is computed when equal files are searched.
     pub(super) hash: OnceLock<u64>,
     /// The reason why the file could not be read, until [`Self::take_error`] is called.
@@ -39,7 +39,7 @@ impl Derived for FileText {
     const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(|old, new| {
         old.text == new.text
             && old.is_git_crypt == new.is_git_crypt
-            && old.other_encoding == new.other_encoding
+            && old.is_not_utf8 == new.is_not_utf8
     });
 
     fn derive(path: &Path, files: Files<'_>) -> Self {
@@ -86,15 +86,9 @@ impl FileText {
     }
 
     fn unreadable(error: ReadError) -> Self {
-        let other_encoding = match error.kind {
-            ReadErrorKind::NotUtf8 { utf16: true, .. } => Some(OtherEncoding::Utf16),
-            ReadErrorKind::NotUtf8 { .. } => Some(OtherEncoding::Unknown),
-            _ => None,
-        };
-
         Self {
             text: None,
-            other_encoding,
+            is_not_utf8: matches!(error.kind, ReadErrorKind::NotUtf8 { .. }),
             is_git_crypt: matches!(error.kind, ReadErrorKind::GitCrypt),
             hash: OnceLock::new(),
             error: Mutex::new(Some(Box::new(error))),
@@ -157,20 +151,17 @@ impl Files<'_> {
         Some(self.shown_name(path))
     }
 
-    /// Returns the encoding of a file that a function such as `file` reads, if it is known not to be UTF-8.
-    pub(crate) fn other_encoding(self, path: &Path) -> Option<OtherEncoding> {
-        if self.size(path)? > FileLookup::MAX_TEXT_SIZE as u64 {
-            return None;
+    /// Checks whether a file that a function such as `file` reads is known not to be UTF-8.
+    pub(crate) fn has_other_encoding(self, path: &Path) -> bool {
+        if self.size(path).is_none_or(|size| size > FileLookup::MAX_TEXT_SIZE as u64) {
+            return false;
         }
 
         let file = self.get::<FileText>(path);
-        let Some(text) = &file.text else { return file.other_encoding };
+        let Some(text) = &file.text else { return file.is_not_utf8 };
 
         // The reader keeps invalid bytes that are in an HCL comment, so a file with a text can still be invalid.
-        match raw_bytes::encode(text) {
-            Cow::Owned(bytes) if str::from_utf8(&bytes).is_err() => Some(OtherEncoding::Unknown),
-            _ => None,
-        }
+        matches!(raw_bytes::encode(text), Cow::Owned(bytes) if str::from_utf8(&bytes).is_err())
     }
 
     /// Returns the text of one of the [`Listing::scripts`] if it is small. The text is not kept.

@@ -4,7 +4,7 @@ use super::ReadErrorKind;
 use super::raw_bytes::{self, ByteEscapes};
 use super::read::MAX_FILE_SIZE;
 use super::text::LineIndex;
-use crate::source::file_types::{FileType, Semantics, is_markdown};
+use crate::source::file_types::{FileType, Semantics};
 use std::path::Path;
 
 /// The place that the bytes of a text were read from.
@@ -26,24 +26,11 @@ pub(super) fn decode(
     }
 
     match String::from_utf8(bytes) {
-        // Without a byte order mark, UTF-16 can be valid UTF-8, and even a single comment.
-        Ok(text) if is_utf16(text.as_bytes()) => Err(encoding_error(text.as_bytes(), 0)),
         Ok(text) if ByteEscapes::of(&text).is_empty() => Ok(text),
         // The comments contain characters that would be taken for escapes, so these are escaped too.
         Ok(text) => decode_with_escapes(text.as_bytes()),
-        Err(error) => {
-            let bytes = error.as_bytes();
-
-            // Markdown without a fence has nothing to read.
-            if is_markdown(path) && !may_have_fence(bytes) {
-                return Ok(String::new());
-            }
-
-            if !allows_raw_comments(path, origin) || is_utf16(bytes) {
-                return Err(encoding_error(bytes, error.utf8_error().valid_up_to()));
-            }
-            decode_with_escapes(bytes)
-        }
+        Err(error) if allows_raw_comments(path, origin) => decode_with_escapes(error.as_bytes()),
+        Err(error) => Err(encoding_error(error.as_bytes(), error.utf8_error().valid_up_to())),
     }
 }
 
@@ -62,7 +49,7 @@ fn encoding_error(bytes: &[u8], offset: usize) -> ReadErrorKind {
 
     let text_before = String::from_utf8_lossy(&bytes[..offset]);
     let position = LineIndex::new(&text_before).position(text_before.len() as u32);
-    ReadErrorKind::NotUtf8 { position, offset: offset as u32, utf16: is_utf16(bytes) }
+    ReadErrorKind::NotUtf8 { position, offset: offset as u32 }
 }
 
 /// Checks whether the text could exceed the maximum size. Escapes and replacement characters make it up to three
@@ -71,15 +58,10 @@ fn is_too_large_to_convert(bytes: &[u8]) -> bool {
     bytes.len() as u64 > MAX_FILE_SIZE / 3
 }
 
-/// Checks whether Markdown can contain a fenced code block. The search would miss a fence in UTF-16.
-fn may_have_fence(bytes: &[u8]) -> bool {
-    is_utf16(bytes) || bytes.windows(3).any(|window| matches!(window, b"```" | b"~~~"))
-}
-
 /// Checks whether the program that reads the file accepts any bytes in comments.
 fn allows_raw_comments(path: &Path, origin: TextOrigin) -> bool {
     let file_type = FileType::of(path);
-    if file_type.is_json {
+    if file_type.is_json || file_type == FileType::MARKDOWN {
         return false;
     }
 
@@ -91,16 +73,4 @@ fn allows_raw_comments(path: &Path, origin: TextOrigin) -> bool {
         // The language may depend on the text, so it is not known yet.
         TextOrigin::Stdin => true,
     }
-}
-
-/// Checks whether `bytes` start with the byte order mark of UTF-16, or with two of its ASCII
-/// characters.
-const fn is_utf16(bytes: &[u8]) -> bool {
-    matches!(
-        bytes,
-        [0xff, 0xfe, ..]
-            | [0xfe, 0xff, ..]
-            | [1..0x80, 0, 1..0x80, 0, ..]
-            | [0, 1..0x80, 0, 1..0x80, ..]
-    )
 }

@@ -194,11 +194,9 @@ mod tests {
     #[test]
     fn invalid_utf8_is_reported_with_its_position() {
         let error = read(b"a = 1\n\xc3\xa9 = \xff").unwrap_err();
-        let ReadErrorKind::NotUtf8 { position, offset, utf16 } = error.kind else {
-            panic!("{error}")
-        };
-        assert_eq!((position.line, position.column, offset, utf16), (2, 5, 11, false));
-        assert!(error.to_string().ends_with("a.hcl`: invalid UTF-8 at line 2, column 5 (byte 11)"));
+        let ReadErrorKind::NotUtf8 { position, offset } = error.kind else { panic!("{error}") };
+        assert_eq!((position.line, position.column, offset), (2, 5, 11));
+        assert!(error.to_string().contains("a.hcl`: invalid UTF-8 at line 2, column 5 (byte 11)"));
     }
 
     #[test]
@@ -208,9 +206,9 @@ mod tests {
     }
 
     #[test]
-    fn utf16_is_detected() {
+    fn the_error_for_utf16_names_its_usual_source() {
         let error = read(b"\xff\xfea\0").unwrap_err();
-        assert!(error.to_string().ends_with("expected UTF-8, found UTF-16"));
+        assert!(error.to_string().ends_with("(Windows PowerShell writes UTF-16)"));
     }
 
     #[test]

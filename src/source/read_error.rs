@@ -35,8 +35,6 @@ pub(crate) enum ReadErrorKind {
         position: Position,
         /// The offset of that byte, starting at 0.
         offset: u32,
-        /// Whether the file is UTF-16.
-        utf16: bool,
     },
     /// git-crypt has not decrypted it.
     GitCrypt,
@@ -84,12 +82,9 @@ impl fmt::Display for ReadError {
             ReadErrorKind::NotRegular => f.write_str("it is not a regular file"),
             ReadErrorKind::PermissionDenied => f.write_str("permission denied"),
             ReadErrorKind::TooLarge => f.write_str("it must be smaller than 4 GiB"),
-            ReadErrorKind::NotUtf8 { utf16: true, .. } => {
-                f.write_str("expected UTF-8, found UTF-16")
-            }
-            ReadErrorKind::NotUtf8 { position, offset, .. } => write!(
+            ReadErrorKind::NotUtf8 { position, offset } => write!(
                 f,
-                "invalid UTF-8 at line {}, column {} (byte {offset})",
+                "invalid UTF-8 at line {}, column {} (byte {offset}); save it as UTF-8 (Windows PowerShell writes UTF-16)",
                 position.line, position.column,
             ),
             ReadErrorKind::GitCrypt => {

@@ -31,6 +31,9 @@ pub(crate) enum SkipCause {
     Rendered { program: &'static str },
     #[error("is encrypted with {program}")]
     Encrypted { program: &'static str },
+    /// It is Markdown, which may have no HCL at all, so its encoding is no error.
+    #[error("is not UTF-8")]
+    MarkdownEncoding,
     #[error("is a Git LFS pointer; run `git lfs pull`")]
     LfsPointer,
     /// It is a schema whose text a hash pins. Only the formatter skips it.

@@ -88,8 +88,8 @@ impl InferenceScope for CheckerScope<'_, '_> {
                 FileLookup::Template(files.get(&path), Marks::OF_FILE)
             }
             Some((path, EntryKind::File)) if request == FileRequest::Text => {
-                if let Some(encoding) = files.other_encoding(&path) {
-                    return FileLookup::NotUtf8(encoding);
+                if files.has_other_encoding(&path) {
+                    return FileLookup::NotUtf8;
                 }
                 if let Some(problem) = files.why_unread(&path, FileLookup::MAX_TEXT_SIZE) {
                     self.record_omission(unchecked_file(path_value, problem));

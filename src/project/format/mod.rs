@@ -5,6 +5,7 @@ mod text;
 
 use super::formatter::file_formatter::{CanonicalExemption, FileFormatter};
 use crate::source::ReadErrorKind;
+use crate::source::file_types::FileType;
 
 use super::discovery::discover::FileEntry;
 use super::discovery::error::ProblemKind;
@@ -198,9 +199,15 @@ impl Project {
         let source = match self.workspace.documents.read_regular(&file.entry.path, buffer) {
             Ok(source) => source,
             Err(error) => {
-                if matches!(error.kind, ReadErrorKind::GitCrypt)
-                    && let Some(skipped_file) = self.try_skip(file, SkipCause::GIT_CRYPT)
-                {
+                let is_markdown = file.entry.file_type == FileType::MARKDOWN;
+                let cause = match error.kind {
+                    ReadErrorKind::GitCrypt => Some(SkipCause::GIT_CRYPT),
+                    ReadErrorKind::NotUtf8 { .. } if is_markdown => {
+                        Some(SkipCause::MarkdownEncoding)
+                    }
+                    _ => None,
+                };
+                if let Some(skipped_file) = cause.and_then(|cause| self.try_skip(file, cause)) {
                     return Some(FormatOutcome::Skipped(skipped_file));
                 }
                 return Some(FormatFailure::NotRead(error.into()).into());

@@ -19,6 +19,7 @@ use crate::messages::syntax_error;
 use crate::project::not_hcl::{SkipCandidate, may_be_for_0_11};
 use crate::project::pinned::is_pinned;
 use crate::project::secrets::FileSecrets;
+use crate::source::file_types::FileType;
 use crate::source::file_types::Semantics;
 use crate::span::Span;
 use crate::version::MinorRelease;
@@ -238,6 +239,9 @@ fn why_not_linted(
     let FileReport { file_type, text, .. } = &*file_check.report;
     if text.is_empty() && files.get::<FileText>(path).is_git_crypt {
         return Some(SkipCause::GIT_CRYPT);
+    }
+    if *file_type == FileType::MARKDOWN && files.get::<FileText>(path).is_not_utf8 {
+        return Some(SkipCause::MarkdownEncoding);
     }
 
     let errors: Vec<&Diagnostic> =

@@ -45,8 +45,8 @@ pub(crate) use misspellings::misspelled_attributes;
 pub(crate) use passed::{PassedReference, passed_references};
 pub(crate) use remedies::{FailedOperation, Operand};
 pub(crate) use scope::{
-    Certainty, FileLookup, FileRequest, InferenceScope, NoScope, OtherEncoding, ResolvedSymbol,
-    StepAccess, TraversalStep, TypeProblem, ValueReference, Witness,
+    Certainty, FileLookup, FileRequest, InferenceScope, NoScope, ResolvedSymbol, StepAccess,
+    TraversalStep, TypeProblem, ValueReference, Witness,
 };
 pub(crate) use source::{
     InferredValue, constant_bool, infer, infer_attribute, infer_constant, infer_tree, infer_value,

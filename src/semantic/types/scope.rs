@@ -235,27 +235,11 @@ pub(crate) enum FileLookup {
         wider_root: Option<String>,
     },
     /// The file has an encoding that no function for text accepts.
-    NotUtf8(OtherEncoding),
+    NotUtf8,
     /// The content, with the marks that it gets.
     Text(Arc<str>, Marks),
     /// The parsed template, with the marks that its text gets.
     Template(Arc<TemplateFile>, Marks),
-}
-
-/// The encoding of a file that is not UTF-8.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum OtherEncoding {
-    Utf16,
-    Unknown,
-}
-
-impl OtherEncoding {
-    pub(super) const fn name(self) -> &'static str {
-        match self {
-            Self::Utf16 => "UTF-16",
-            Self::Unknown => "another encoding",
-        }
-    }
 }
 
 impl FileLookup {

@@ -84,19 +84,15 @@ fn data_files_and_templates_must_be_utf8() {
     };
     let inputs = |call: &str| format!("inputs = {{ a = {call} }}\n");
 
-    for (bytes, found) in [
-        (&b"\xff\xfea\0:\0"[..], "UTF-16"),
-        (b"a: caf\xe9\n", "another encoding"),
-        (b"# caf\xe9\na: 1\n", "another encoding"),
-    ] {
+    for bytes in [&b"\xff\xfea\0:\0"[..], b"a: caf\xe9\n", b"# caf\xe9\na: 1\n"] {
         for call in ["yamldecode(file(\"a.yaml\"))", "templatefile(\"a.yaml\", {})"] {
             for (name, text) in [("main.tf", output(call)), ("terragrunt.hcl", inputs(call))] {
                 let dir = TestDir::new(&[(name, &text)]);
                 dir.write("a.yaml", bytes);
 
                 let report = dir.rf(&["lint", "--format", "concise"]).out;
-                let message = format!("expected UTF-8 in `a.yaml`, found {found}");
-                assert!(report.contains(&message), "{name}: {call}: {report}");
+                let message = "expected UTF-8 in `a.yaml`, found another encoding";
+                assert!(report.contains(message), "{name}: {call}: {report}");
             }
         }
     }

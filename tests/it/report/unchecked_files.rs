@@ -44,8 +44,7 @@ fn assert_everywhere(dir: &TestDir, paths: &[&str], status: i32, cause: &str) {
 #[test]
 fn other_encodings_and_formats() {
     for (bytes, status, cause) in [
-        (UTF16, 4, "found UTF-16"),
-        (b"#\0a\0", 4, "found UTF-16"),
+        (UTF16, 4, "writes UTF-16"),
         (b"# \xf6\na = \"\xf6\"\n", 4, "invalid UTF-8 at line 2, column 6 (byte 9)"),
         (b"\"a\" = 1\n", 0, "looks like HCL 1"),
         (b"a = {{ b }}\n", 0, "looks like a template"),
@@ -61,7 +60,7 @@ fn other_encodings_and_formats() {
 fn missing_files_and_standard_input() {
     let dir = TestDir::new(&[]);
     assert_everywhere(&dir, &["odd.hcl"], 4, "does not exist");
-    assert_everywhere(&dir, &["--stdin-filename", "odd.hcl"], 4, "found UTF-16");
+    assert_everywhere(&dir, &["--stdin-filename", "odd.hcl"], 4, "writes UTF-16");
     let run = dir.rf(&["schema", "check", "--format", "junit", "odd.hcl"]).status(4);
     assert_reported("junit", &run.out, "odd.hcl", "does not exist");
 }

@@ -27,7 +27,10 @@ impl Project {
 
 /// Returns the text of each schema in an export, by the address of its provider.
 fn read_export(path: &Path) -> Result<BTreeMap<String, String>, String> {
-    let text = decode(&read_bytes(path)?);
+    // A byte order mark selects the UTF-16 to which PowerShell redirects. Only descriptions have other characters than
+    // ASCII, so nothing is lost if some are invalid.
+    let bytes = read_bytes(path)?;
+    let (text, ..) = encoding_rs::UTF_8.decode(&bytes);
 
     let reason = match split_export(&text) {
         Ok(schemas) if !schemas.is_empty() => return Ok(schemas),
@@ -69,19 +72,4 @@ fn may_block(path: &Path) -> bool {
         return false;
     }
     path.metadata().is_ok_and(|metadata| !metadata.is_file() && !metadata.is_dir())
-}
-
-/// Decodes UTF-8, or the UTF-16 to which PowerShell redirects. Only descriptions have other characters than ASCII,
-/// so nothing is lost if some are invalid.
-fn decode(bytes: &[u8]) -> String {
-    // UTF-16 starts with a byte order mark, or with the two bytes of the opening brace.
-    let to_code_unit = match bytes {
-        [0xFF, 0xFE, ..] | [b'{', 0, ..] => u16::from_le_bytes,
-        [0xFE, 0xFF, ..] | [0, b'{', ..] => u16::from_be_bytes,
-        _ => return String::from_utf8_lossy(bytes).into_owned(),
-    };
-
-    let (pairs, _) = bytes.as_chunks();
-    let code_units: Vec<u16> = pairs.iter().copied().map(to_code_unit).collect();
-    String::from_utf16_lossy(&code_units)
 }

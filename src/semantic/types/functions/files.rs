@@ -137,16 +137,13 @@ impl Inference<'_> {
                 None
             }
             // A function such as `filemd5` takes any bytes.
-            FileLookup::NotUtf8(_) if matches!(reader, FileReader::Encoded { .. }) => None,
-            FileLookup::NotUtf8(encoding) => {
+            FileLookup::NotUtf8 if matches!(reader, FileReader::Encoded { .. }) => None,
+            FileLookup::NotUtf8 => {
                 // Without inputs, the tool may never get to this call.
                 let certainty =
                     if self.is_planning { Certainty::Evaluated } else { Certainty::Possible };
                 let span = self.argument_span(call, 0);
-                self.fail(
-                    certainty,
-                    invalid_call::not_utf8(span, display_name(path), encoding.name()),
-                );
+                self.fail(certainty, invalid_call::not_utf8(span, display_name(path)));
                 None
             }
             FileLookup::Text(text, marks) => {

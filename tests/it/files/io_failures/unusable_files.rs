@@ -32,7 +32,10 @@ fn not_utf_8() {
     for (bytes, why) in [
         (&b"a = \"\xff\"\n"[..], "invalid UTF-8 at line 1, column 6 (byte 5)"),
         (b"a = 1\n# \xc3\xa9 \xc3(\n", "invalid UTF-8 at line 2, column 5 (byte 11)"),
-        (b"\xff\xfea\0=\0", "expected UTF-8, found UTF-16"),
+        (
+            b"\xff\xfea\0=\0",
+            "invalid UTF-8 at line 1, column 1 (byte 0); save it as UTF-8 (Windows PowerShell writes UTF-16)",
+        ),
     ] {
         let dir = beside(|dir| dir.write("a.rf.hcl", bytes));
         assert_said(&dir, &format!("cannot read `a.rf.hcl`: {why} (FILE_UNREADABLE)"));

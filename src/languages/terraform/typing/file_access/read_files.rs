@@ -106,8 +106,8 @@ pub(crate) fn find_file(
         evaluator.walk.on_event(WalkEvent::ReadFile(owner.id, &file));
     }
 
-    if let Some(encoding) = files.other_encoding(&file) {
-        return Some(FileLookup::NotUtf8(encoding));
+    if files.has_other_encoding(&file) {
+        return Some(FileLookup::NotUtf8);
     }
 
     let marks = EvalRequest::marks_of_file(&file, files);

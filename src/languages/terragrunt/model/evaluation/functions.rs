@@ -131,7 +131,7 @@ impl ConfigScope<'_, '_> {
     fn read_text(&self, path: &str) -> Option<FileContent> {
         let UnitConfig { evaluator, files, .. } = self.config;
         let path = self.find_file(path)?;
-        if files.other_encoding(&path).is_some() {
+        if files.has_other_encoding(&path) {
             return None;
         }
 

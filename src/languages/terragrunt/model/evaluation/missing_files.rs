@@ -90,8 +90,8 @@ impl ConfigScope<'_, '_> {
         if request == FileRequest::Existence {
             return None;
         }
-        if let Some(encoding) = files.other_encoding(&file) {
-            return Some(FileLookup::NotUtf8(encoding));
+        if files.has_other_encoding(&file) {
+            return Some(FileLookup::NotUtf8);
         }
 
         if request == FileRequest::Template {

@@ -1,6 +1,5 @@
 //! Quotes users' text for the shell, TOML, and Markdown, so that no part of it is read as syntax.
 
-use std::path::MAIN_SEPARATOR;
 use toml_writer::{ToTomlValue as _, TomlStringBuilder};
 
 /// Minimum number of backticks around a code block in Markdown.
@@ -8,11 +7,8 @@ pub(crate) const MIN_FENCE_LENGTH: usize = 3;
 
 /// Returns a `word` of a suggested command, in quotes if a shell would split or expand it.
 pub(crate) fn quote_for_shell(word: &str) -> String {
-    let is_plain = |c: char| c.is_alphanumeric() || "-_./=:,".contains(c) || c == MAIN_SEPARATOR;
-    if !word.is_empty() && word.chars().all(is_plain) {
-        return word.to_owned();
-    }
-    format!("'{}'", word.replace('\'', r"'\''"))
+    let quoted = shlex::Quoter::new().allow_nul(true).quote(word);
+    quoted.expect("only NUL can't be quoted").into_owned()
 }
 
 /// Returns a path in a form that can't be mistaken for a flag.

@@ -4,11 +4,11 @@ use super::{FileReport, Style, code_for_people, escape, logs, with_code};
 use crate::diagnostic::Level;
 use crate::diagnostic::facts::PathBase;
 use crate::source::text::{LineIndex, Position};
+use anstyle::AnsiColor;
 use std::fmt::Write as _;
 
-const BOLD_RED: &str = "\x1b[1m\x1b[91m";
-const BOLD_YELLOW: &str = "\x1b[1m\x1b[33m";
-const RESET: &str = "\x1b[0m";
+const ERROR: anstyle::Style = AnsiColor::BrightRed.on_default().bold();
+const WARNING: anstyle::Style = AnsiColor::Yellow.on_default().bold();
 
 /// Appends the diagnostics of `report`.
 pub(super) fn render(report: &FileReport<'_>, style: Style, out: &mut String) {
@@ -24,16 +24,16 @@ pub(super) fn render(report: &FileReport<'_>, style: Style, out: &mut String) {
             &diagnostic.message_with_environments(PathBase::CurrentDirectory).replace('\n', " "),
         );
         let message = with_code(message, code_for_people(diagnostic, report.path));
-        let (color, reset) = match level {
-            _ if !style.color => ("", ""),
-            Level::Deny => (BOLD_RED, RESET),
-            Level::Allow | Level::Warn => (BOLD_YELLOW, RESET),
+        let color = match level {
+            _ if !style.color => anstyle::Style::new(),
+            Level::Deny => ERROR,
+            Level::Allow | Level::Warn => WARNING,
         };
 
         // Writing to a string cannot fail.
         let _ = writeln!(
             out,
-            "{path}:{line}:{column}: {color}{}[{}]{reset} {message}",
+            "{path}:{line}:{column}: {color}{}[{}]{color:#} {message}",
             level.word(),
             diagnostic.lint,
         );

@@ -6,6 +6,7 @@ use crate::diagnostic::Diagnostic;
 use crate::diagnostic::facts::FormatPreview;
 use crate::fmt::canonical::Rejection;
 use crate::span::Span;
+use anstyle::AnsiColor;
 use std::fmt::Write as _;
 use unicode_width::UnicodeWidthChar;
 
@@ -51,9 +52,8 @@ pub(crate) fn rejected(reason: &Rejection) -> Diagnostic {
 ///   |
 /// ```
 pub(super) fn render_preview(preview: &FormatPreview, style: Style, out: &mut String) {
-    const RED: &str = "\x1b[91m";
-    const GREEN: &str = "\x1b[92m";
-    const RESET: &str = "\x1b[0m";
+    const RED: anstyle::Style = AnsiColor::BrightRed.on_default();
+    const GREEN: anstyle::Style = AnsiColor::BrightGreen.on_default();
 
     let FormatPreview { first_line, removed, added } = preview;
     let last_line = first_line + removed.len().max(added.len()) - 1;
@@ -70,7 +70,7 @@ pub(super) fn render_preview(preview: &FormatPreview, style: Style, out: &mut St
             let row = row.trim_end();
 
             let _ = if style.color {
-                writeln!(out, "{number:digits$} {color}{row}{RESET}")
+                writeln!(out, "{number:digits$} {color}{row}{color:#}")
             } else {
                 writeln!(out, "{number:digits$} {row}")
             };

@@ -11,7 +11,6 @@ use super::commands::lint::LintArgs;
 use super::commands::{environments, eval, graph, migrate, providers, upgrade};
 use crate::config::{Globs, Located};
 use crate::report::Format;
-use crate::source::file_types;
 use crate::source::file_types::Language;
 use crate::span::Span;
 use clap::{Args, Parser, Subcommand, ValueEnum};
@@ -212,7 +211,7 @@ pub(super) struct FileArgs {
 
     /// When to use colors [default: auto]
     ///
-    /// `auto` uses colors on a terminal, unless `NO_COLOR` is set.
+    /// `auto` uses colors on a terminal, unless `NO_COLOR` is set. `CLICOLOR_FORCE` turns them on anywhere.
     #[arg(long, value_name = "WHEN", default_value = "auto", hide_default_value = true)]
     pub(super) color: Color,
 

@@ -6,6 +6,7 @@ use crate::report::{logs, masked};
 use crate::source::diff::operations;
 use crate::source::raw_bytes::ByteEscapes;
 use crate::text::PathText;
+use anstyle::{AnsiColor, Style};
 use similar::udiff::UnifiedHunkHeader;
 use similar::{ChangeTag, group_diff_ops};
 use std::borrow::Cow;
@@ -15,11 +16,10 @@ use std::path::Path;
 /// Number of unchanged lines to show around a change.
 const CONTEXT: usize = 3;
 
-const BOLD: &str = "\x1b[1m";
-const RED: &str = "\x1b[31m";
-const GREEN: &str = "\x1b[32m";
-const CYAN: &str = "\x1b[36m";
-const RESET: &str = "\x1b[0m";
+const BOLD: Style = Style::new().bold();
+const RED: Style = AnsiColor::Red.on_default();
+const GREEN: Style = AnsiColor::Green.on_default();
+const CYAN: Style = AnsiColor::Cyan.on_default();
 
 /// How a diff is written.
 #[derive(Clone, Copy, Default)]
@@ -158,7 +158,7 @@ fn shown_line<'a>(
 }
 
 /// Appends a line of a diff.
-fn push_line(text: &str, color: Option<&str>, style: DiffStyle, out: &mut String) {
+fn push_line(text: &str, color: Option<Style>, style: DiffStyle, out: &mut String) {
     let text = if style.is_terminal { logs::for_terminal(text) } else { text.into() };
     let (content, end) = match text.strip_suffix('\n') {
         Some(content) => (content, "\n"),
@@ -166,7 +166,7 @@ fn push_line(text: &str, color: Option<&str>, style: DiffStyle, out: &mut String
     };
 
     match color {
-        Some(color) if style.color => out.extend([color, content, RESET]),
+        Some(color) if style.color => *out += &format!("{color}{content}{color:#}"),
         _ => out.push_str(content),
     }
     out.push_str(end);

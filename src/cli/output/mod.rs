@@ -14,6 +14,8 @@ use super::status::Status;
 use crate::diagnostic::Level;
 use crate::report::{self, Style, logs};
 use crate::source::describe_io_error;
+use anstream::stream::RawStream;
+use anstream::{AutoStream, ColorChoice};
 use diff::{DiffStyle, listed_name};
 use std::io::{self, ErrorKind, IsTerminal, Write};
 use std::path::Path;
@@ -49,12 +51,11 @@ impl CommandOutput {
             Some((width, _)) => usize::from(width.0),
             None => DEFAULT_WIDTH,
         };
-        let style = |stream: &dyn IsTerminal| Style { color: uses_color(color, stream), width };
 
         Self {
             stdout: io::BufWriter::new(io::stdout()),
-            style: style(&io::stdout()),
-            error_style: style(&io::stderr()),
+            style: Style { color: uses_color(color, &io::stdout()), width },
+            error_style: Style { color: uses_color(color, &io::stderr()), width },
             is_terminal: io::stdout().is_terminal(),
             error_width: io::stderr().is_terminal().then_some(width),
             failure: None,
@@ -197,27 +198,23 @@ impl CommandOutput {
     }
 }
 
-/// Checks whether to use colors for an output stream.
-fn uses_color(color: Color, stream: &dyn IsTerminal) -> bool {
+/// Checks whether to use colors for an output stream. Output doesn't pass through `anstream`, which would change the
+/// escapes in a file or a patch.
+fn uses_color(color: Color, stream: &impl RawStream) -> bool {
+    let is_wanted = match color {
+        Color::Always => true,
+        Color::Never => false,
+        Color::Auto => AutoStream::choice(stream) != ColorChoice::Never,
+    };
+
     // The classic console of Windows prints the codes of colors, unless it is asked to act on them.
     #[cfg(windows)]
-    if !matches!(color, Color::Never)
+    if is_wanted
         && stream.is_terminal()
         && anstyle_query::windows::enable_ansi_colors() != Some(true)
         && std::env::var_os("TERM").is_none()
     {
         return matches!(color, Color::Always);
     }
-
-    match color {
-        Color::Always => true,
-        Color::Never => false,
-        Color::Auto => stream.is_terminal() && environment_allows_color(),
-    }
-}
-
-fn environment_allows_color() -> bool {
-    let has_no_color = std::env::var_os("NO_COLOR").is_some_and(|value| !value.is_empty());
-    let is_dumb_terminal = std::env::var_os("TERM").is_some_and(|terminal| terminal == "dumb");
-    !has_no_color && !is_dumb_terminal
+    is_wanted
 }

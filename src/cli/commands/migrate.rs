@@ -1,20 +1,17 @@
 //! `rf migrate`: updates Rootform sources from before language 0.1.0.
 
-use super::upgrade::{MigrationFlags, UpgradeRequest};
-use crate::cli::args::TextOrJson;
+use crate::cli::args::Color;
 use crate::cli::output::CommandOutput;
 use crate::cli::output::diff::{listed_name, print_diff, print_rename};
 use crate::cli::output::problems::{report_config_errors, report_problems};
 use crate::cli::output::progress::with_progress;
 use crate::cli::status::Status;
 use crate::diagnostic::Level;
-use crate::project::terraform::providers::ProviderUpgrade;
-use crate::project::terraform::upgrade::ConstraintPolicy;
 use crate::project::{Conflict, Migrated, Overrides, Project};
 use crate::report::{Counts, FileReport, Format, Reporter};
 use crate::source::file_types::{FileType, Semantics};
 use crate::text::{PathText, counted};
-use clap::{Arg, Args};
+use clap::Args;
 use std::path::PathBuf;
 
 pub(crate) const EXAMPLES: &str = "\
@@ -22,11 +19,7 @@ Examples:
   rf migrate --diff dialects/  show what would change
   rf migrate dialects/         update Rootform sources";
 
-/// The flags that only apply with `--provider-version`.
-const FOR_PROVIDERS: [&str; 4] = ["exclude", "no_ignore", "config", "no_config"];
-
 #[derive(Args, Debug)]
-#[command(mut_args = tie_to_provider_version)]
 pub(crate) struct MigrateArgs {
     /// Files and directories [default: the current directory]
     ///
@@ -36,38 +29,23 @@ pub(crate) struct MigrateArgs {
     #[arg(value_name = "PATH")]
     pub(in crate::cli) paths: Vec<PathBuf>,
 
-    /// The former spelling of `rf upgrade --keep-constraints`
-    #[arg(long, value_name = "NAME=VERSION", value_delimiter = ',', value_parser = ProviderUpgrade::parse, hide = true)]
-    provider_version: Vec<ProviderUpgrade>,
+    /// Print a diff instead of writing files, and exit with 1 if it isn't empty
+    #[arg(long)]
+    diff: bool,
 
-    #[command(flatten)]
-    flags: MigrationFlags,
-}
+    /// List every unchecked item
+    #[arg(long)]
+    show_all: bool,
 
-/// Hides a flag that only applies with `--provider-version`, and rejects it without that flag.
-fn tie_to_provider_version(flag: Arg) -> Arg {
-    if FOR_PROVIDERS.contains(&flag.get_id().as_str()) {
-        flag.requires("provider_version").hide(true)
-    } else {
-        flag
-    }
+    /// When to use colors [default: auto]
+    #[arg(long, value_name = "WHEN", default_value = "auto", hide_default_value = true)]
+    color: Color,
 }
 
 /// Runs the command.
 pub(crate) fn run(args: &MigrateArgs) -> Status {
-    let mut output = CommandOutput::new(args.flags.color);
-    let status = if args.provider_version.is_empty() {
-        migrate_rootform(args, &mut output)
-    } else {
-        let request = UpgradeRequest {
-            upgrades: args.provider_version.clone(),
-            paths: args.paths.clone(),
-            constraints: ConstraintPolicy::Keep,
-            format: TextOrJson::Text,
-            flags: &args.flags,
-        };
-        request.run(&mut output)
-    };
+    let mut output = CommandOutput::new(args.color);
+    let status = migrate_rootform(args, &mut output);
     output.finish(status)
 }
 
@@ -85,7 +63,7 @@ fn migrate_rootform(args: &MigrateArgs, output: &mut CommandOutput) -> Status {
 
     let summary = if migration.files.is_empty() {
         "no files to migrate".to_owned()
-    } else if args.flags.diff {
+    } else if args.diff {
         print_diffs(&migration.files, output);
         status = status.max(Status::Diagnostics);
         format!("{} would change", counted(migration.files.len(), "file"))

@@ -48,12 +48,9 @@ fn hooks_are_the_listed_ones() {
 #[test]
 fn spellings_that_the_help_omits_are_accepted() {
     let dir = TestDir::new(&[("a.hcl", "a = 1\n")]);
-    for command in [
-        "format --all",
-        "lint --quiet --output-format json",
-        "check -q --message-format json",
-        "migrate --provider-version aws=6 --help",
-    ] {
+    for command in
+        ["format --all", "lint --quiet --output-format json", "check -q --message-format json"]
+    {
         dir.rf(&command.split(' ').collect::<Vec<_>>()).status(0);
     }
 }

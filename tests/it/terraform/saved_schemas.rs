@@ -197,7 +197,7 @@ fn a_saved_release_can_be_migrated_to() {
           }
         }"#};
     let dir = TestDir::new(&[("main.tf", &module(source, "~> 1.0", code))]);
-    dir.rf(&["migrate", "--provider-version", "shop=2"])
+    dir.rf(&["upgrade", "--keep-constraints", "shop=2"])
         .status(2)
         .err_contains(&["rf providers --save"]);
 
@@ -210,6 +210,6 @@ fn a_saved_release_can_be_migrated_to() {
     );
     assert!(dir.path(".rf/providers/registry.example.com/team/shop/2.1.0.json").exists());
 
-    dir.rf(&["migrate", "--provider-version", "shop=2"]).status(0);
+    dir.rf(&["upgrade", "--keep-constraints", "shop=2"]).status(0);
     assert!(dir.read("main.tf").contains("size = {"));
 }

@@ -27,6 +27,7 @@ Examples:
   rf upgrade google=7 google-beta=7  upgrade two providers";
 
 #[derive(Args, Debug)]
+#[expect(clippy::struct_excessive_bools, reason = "each is a flag of the command line")]
 pub(crate) struct UpgradeArgs {
     /// Provider versions (`aws=6`), followed by files and directories [default: the current directory]
     ///
@@ -42,17 +43,9 @@ pub(crate) struct UpgradeArgs {
     #[arg(long, value_name = "FORMAT", default_value = "text")]
     format: TextOrJson,
 
-    #[command(flatten)]
-    flags: MigrationFlags,
-}
-
-/// The flags that `rf migrate` has too.
-#[derive(Args, Debug)]
-#[expect(clippy::struct_excessive_bools, reason = "each is a flag of the command line")]
-pub(super) struct MigrationFlags {
     /// Print a diff instead of writing files, and exit with 1 if it isn't empty
     #[arg(long)]
-    pub(super) diff: bool,
+    diff: bool,
 
     /// List every unchecked item
     #[arg(long)]
@@ -75,10 +68,10 @@ pub(super) struct MigrationFlags {
 
     /// When to use colors [default: auto]
     #[arg(long, value_name = "WHEN", default_value = "auto", hide_default_value = true)]
-    pub(super) color: Color,
+    color: Color,
 }
 
-impl MigrationFlags {
+impl UpgradeArgs {
     /// Returns the arguments with which `rf lint` would select the same files.
     fn to_file_args(&self, paths: &[PathBuf]) -> FileArgs {
         FileArgs {
@@ -97,7 +90,7 @@ impl MigrationFlags {
 
 /// Runs the command.
 pub(crate) fn run(args: &UpgradeArgs) -> Status {
-    let mut output = CommandOutput::new(args.flags.color);
+    let mut output = CommandOutput::new(args.color);
     let status = match UpgradeRequest::from_args(args) {
         Ok(request) => request.run(&mut output),
         Err(error) => output.usage_error(&error),
@@ -105,13 +98,13 @@ pub(crate) fn run(args: &UpgradeArgs) -> Status {
     output.finish(status)
 }
 
-/// An upgrade as `rf upgrade` or `rf migrate --provider-version` asks for it.
-pub(super) struct UpgradeRequest<'a> {
-    pub(super) upgrades: Vec<ProviderUpgrade>,
-    pub(super) paths: Vec<PathBuf>,
-    pub(super) constraints: ConstraintPolicy,
-    pub(super) format: TextOrJson,
-    pub(super) flags: &'a MigrationFlags,
+/// An upgrade as the arguments ask for it.
+struct UpgradeRequest<'a> {
+    upgrades: Vec<ProviderUpgrade>,
+    paths: Vec<PathBuf>,
+    constraints: ConstraintPolicy,
+    format: TextOrJson,
+    args: &'a UpgradeArgs,
 }
 
 impl<'a> UpgradeRequest<'a> {
@@ -136,10 +129,10 @@ impl<'a> UpgradeRequest<'a> {
 
         let constraints =
             if args.keep_constraints { ConstraintPolicy::Keep } else { ConstraintPolicy::Raise };
-        Ok(Self { upgrades, paths, constraints, format: args.format, flags: &args.flags })
+        Ok(Self { upgrades, paths, constraints, format: args.format, args })
     }
 
-    pub(super) fn run(&self, output: &mut CommandOutput) -> Status {
+    fn run(&self, output: &mut CommandOutput) -> Status {
         match self.open(output) {
             Ok(mut project) => self.upgrade(&mut project, output),
             Err(status) => status,
@@ -148,7 +141,7 @@ impl<'a> UpgradeRequest<'a> {
 
     /// Opens the paths, with the lints of an upgrade and the schemas of the new versions.
     fn open(&self, output: &mut CommandOutput) -> Result<Box<Project>, Status> {
-        let file_args = self.flags.to_file_args(&self.paths);
+        let file_args = self.args.to_file_args(&self.paths);
         let selected_lints = UPGRADE_LINT_GROUPS.map(str::to_owned).into();
         let mut options = files::options(&file_args);
         options.lints = LintOverrides::new(Vec::new(), selected_lints, Vec::new())
@@ -179,7 +172,7 @@ impl<'a> UpgradeRequest<'a> {
         let mut upgraded = with_progress(project, |project| project.upgrade(self.constraints));
 
         let mut status = Status::Success;
-        if !self.flags.diff {
+        if !self.args.diff {
             for error in project.write(&mut upgraded.fixes) {
                 output.error(&error.to_string());
                 status = Status::Io;

@@ -62,7 +62,7 @@ impl UpgradeReport<'_> {
 
     fn print_changes(&self, output: &mut CommandOutput) {
         for change in &self.upgraded.fixes.changes {
-            if self.request.flags.diff {
+            if self.request.args.diff {
                 print_diff(change, output);
             } else {
                 output.print_path(&change.path);
@@ -80,7 +80,7 @@ impl UpgradeReport<'_> {
         let omissions = self.upgraded.omissions(self.project);
         warn_of_unchecked_calls(&omissions, output);
         let not_checked = UncheckedParts { omissions: &omissions, ..UncheckedParts::default() };
-        output.print_error(&omissions::footer(not_checked, self.request.flags.show_all));
+        output.print_error(&omissions::footer(not_checked, self.request.args.show_all));
         note_unchecked_steps(&omissions, output);
 
         let arguments = self.project.arguments_to_recheck_defaults(self.upgraded);
@@ -119,7 +119,7 @@ impl UpgradeReport<'_> {
     pub(super) fn print_summary(&self, remaining: Counts, output: &mut CommandOutput) {
         let files = match self.upgraded.fixes.changes.len() {
             0 => "no files to upgrade".to_owned(),
-            count if self.request.flags.diff => format!("{} would change", counted(count, "file")),
+            count if self.request.args.diff => format!("{} would change", counted(count, "file")),
             count => format!("migrated {}", counted(count, "file")),
         };
 
@@ -138,7 +138,7 @@ impl UpgradeReport<'_> {
         }
         let has_changes = !self.upgraded.fixes.changes.is_empty();
         match self.request.constraints {
-            _ if has_changes && self.request.flags.diff => {
+            _ if has_changes && self.request.args.diff => {
                 output.note("to make these changes, run the command again without `--diff`");
             }
             ConstraintPolicy::Keep => self.advise_to_raise_constraints(output),
@@ -180,7 +180,7 @@ impl UpgradeReport<'_> {
     }
 
     fn print_directories(&self, directories: &[String], output: &mut CommandOutput) {
-        let limit = if self.request.flags.show_all { usize::MAX } else { MAX_DIRECTORIES };
+        let limit = if self.request.args.show_all { usize::MAX } else { MAX_DIRECTORIES };
         let (listed, others) = directories.split_at(directories.len().min(limit));
 
         for directory in listed {

@@ -35,7 +35,6 @@ mod semantic;
 #[cfg(not(target_family = "wasm"))]
 #[doc(hidden)]
 pub mod server;
-mod sort;
 mod source;
 pub mod span;
 mod suggest;

@@ -1,6 +1,5 @@
 //! Byte ranges of a source text.
 
-use crate::sort;
 use std::borrow::Cow;
 use std::cmp::Reverse;
 use std::ops::Range;
@@ -117,7 +116,7 @@ impl Areas {
     /// Creates the set of these spans.
     pub(crate) fn of(mut spans: Vec<Span>) -> Self {
         // Only the outermost spans are kept. In this order, each comes before the spans that it encloses.
-        sort::by_key(&mut spans, |span| (span.start, Reverse(span.end)));
+        spans.sort_by_key(|span| (span.start, Reverse(span.end)));
         spans.dedup_by(|span, outer| span.end <= outer.end);
         Self(spans)
     }

@@ -1,6 +1,5 @@
 //! Suggestions for misspelled names.
 
-use crate::sort;
 use crate::text::listed;
 
 /// Maximum number of candidates that a name is compared with. A file can contain very many names.
@@ -55,7 +54,7 @@ pub(crate) fn nearest_names<'c>(word: &str, candidates: &[&'c str]) -> Vec<&'c s
         _ => strsim::levenshtein(&word, &candidate.to_lowercase()) as u64,
     };
     let mut by_distance: Vec<_> = candidates.iter().map(|name| (distance(name), *name)).collect();
-    sort::by_key(&mut by_distance, |(distance, _)| *distance);
+    by_distance.sort_by_key(|(distance, _)| *distance);
     by_distance.into_iter().take(MAX_NEAREST).map(|(_, name)| name).collect()
 }
 

@@ -22,7 +22,6 @@ use super::NAME;
 use crate::diagnostic::Diagnostic;
 use crate::languages::terraform::model::{Declaration, SymbolKind};
 use crate::languages::terraform::pass::{ArgumentKey, EqualPair, ModuleContext, ScenarioInstance};
-use crate::sort;
 use indexmap::IndexMap;
 use std::borrow::Cow;
 
@@ -63,7 +62,7 @@ pub(super) fn check(context: &ModuleContext<'_>) {
     for mut resources in by_object_type.into_values() {
         // Each resource is paired with the first resource for the same object or role, so the widest scope
         // has to come first.
-        sort::by_key(&mut resources, |resource| scope_of(resource));
+        resources.sort_by_key(|resource| scope_of(resource));
         check_scope(IamScope::Policy, &resources, context);
 
         // A binding with a condition is separate from other bindings for its role. Conditions are not compared.

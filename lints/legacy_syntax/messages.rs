@@ -3,7 +3,6 @@
 pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, Fix};
-use crate::sort;
 use crate::span::{Name, Span};
 use crate::text::listed;
 
@@ -87,7 +86,7 @@ pub(crate) fn formerly_shared(
 ) -> Diagnostic {
     let mut edits = Vec::from_iter(definitions);
     edits.push(Edit::replace(span, format!("{kind}.{name}")));
-    sort::by_key(&mut edits, |edit| edit.span);
+    edits.sort_by_key(|edit| edit.span);
 
     not_built_in(span, kind, name)
         .fix(Fix::risky(format!("make it a {kind} of this dialect"), edits))

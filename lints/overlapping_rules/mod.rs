@@ -31,7 +31,6 @@ use crate::lint::declare_lint;
 use crate::messages::unknown_match_type::is_impossible;
 use crate::semantic::condition::expr::Expr;
 use crate::semantic::condition::{Cases, implies};
-use crate::sort;
 use crate::text::counted;
 use foldhash::{HashSet, HashSetExt};
 use std::collections::BTreeMap;
@@ -56,7 +55,7 @@ const MAX_COMPARED: usize = 200;
 
 fn check(root: &Root, context: &RootContext<'_>, out: &mut Vec<UnitDiagnostic>) {
     let mut rules = rules_with_shared_type(root);
-    sort::by_key(&mut rules, |rule| (&rule.matching.of_type, &rule.matching.kind));
+    rules.sort_by_key(|rule| (&rule.matching.of_type, &rule.matching.kind));
 
     let groups = rules.chunk_by(|left, right| {
         left.matching.of_type == right.matching.of_type && left.matching.kind == right.matching.kind

@@ -5,7 +5,6 @@ use super::decode::settings::{self, Setting};
 use super::style::{BlankLines, FmtStyle};
 use super::terraform::TerraformTool;
 use crate::config::Config;
-use crate::sort;
 use crate::source::path::relative_path;
 use crate::text::PathText;
 use std::fmt::Display;
@@ -67,7 +66,7 @@ fn show_all<T, R>(settings: &[Setting<T, R>], resolved: &R) -> Vec<ShownSetting>
             Some(ShownSetting { key: setting.key, value: setting.show?(resolved) })
         })
         .collect();
-    sort::by_key(&mut shown, |setting| setting.key);
+    shown.sort_by_key(|setting| setting.key);
     shown
 }
 

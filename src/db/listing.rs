@@ -2,7 +2,6 @@
 
 use super::ignored::IGNORE_FILES;
 use super::{Derived, Files, Storage};
-use crate::sort;
 use crate::source::absolute;
 use crate::source::file_types::{FileType, may_lead_to_version_file, may_run_terraform};
 use crate::source::path::is_same_path;
@@ -130,9 +129,9 @@ impl Listing {
     fn sort(&mut self) {
         let by_path =
             |a: &ListingEntry, b: &ListingEntry| a.path.as_os_str().cmp(b.path.as_os_str());
-        sort::by(&mut self.entries, by_path);
-        sort::by(&mut self.hidden, by_path);
-        sort::by(&mut self.scripts, |a, b| a.as_os_str().cmp(b.as_os_str()));
+        self.entries.sort_by(by_path);
+        self.hidden.sort_by(by_path);
+        self.scripts.sort_by(|a, b| a.as_os_str().cmp(b.as_os_str()));
         self.scripts.dedup_by(|a, b| is_same_path(a, b));
     }
 

@@ -3,7 +3,6 @@
 use super::{
     AllEntries, Derived, EntryKind, Files, Listing, ListingEntry, SMALL_FILE, Storage, parent,
 };
-use crate::sort;
 use crate::source::file_types::FileType;
 use crate::source::path::{by_path, is_hidden, is_within};
 use crate::source::tool_directories::DirectoryTrait;
@@ -196,7 +195,7 @@ impl Files<'_> {
             }
         }
 
-        sort::by(&mut directories, |(a, _), (b, _)| by_path(a, b));
+        directories.sort_by(|(a, _), (b, _)| by_path(a, b));
         directories
     }
 }

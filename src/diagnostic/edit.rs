@@ -1,7 +1,6 @@
 //! Changes to a text as byte-range edits: [`Edit`], [`Fix`] with its [`Safety`], and applying them.
 //! Independent of HCL.
 
-use crate::sort;
 use crate::span::Span;
 use crate::suggest::did_you_mean;
 
@@ -96,7 +95,7 @@ impl Fix {
 /// the start of a replaced span comes before the replacement.
 pub(crate) fn apply(text: &str, edits: &[Edit]) -> Option<String> {
     let mut sorted_edits: Vec<&Edit> = edits.iter().collect();
-    sort::by_key(&mut sorted_edits, |edit| edit.span);
+    sorted_edits.sort_by_key(|edit| edit.span);
 
     let mut output = String::with_capacity(text.len());
     let mut last_end = 0;

@@ -10,7 +10,6 @@ use crate::languages::lint_files::migrations::{EarlierMigrations, Migration};
 use crate::messages::invalid_label;
 use crate::schema::built_in::BuiltIn;
 use crate::schema::{BodyId, Schema};
-use crate::sort;
 use crate::source::file_types::FileType;
 use crate::span::{Name, Span};
 use crate::syntax::document::{Document, Node};
@@ -102,7 +101,7 @@ impl CustomLints {
             self.errors.push(ConfigError::new(path, text, Span::at(offset), message));
         }
 
-        sort::by_key(&mut errors, |error| error.span);
+        errors.sort_by_key(|error| error.span);
         self.errors.extend(errors.into_iter().map(|error| ConfigError {
             help: error.help.or(error.fix.map(|fix| fix.message)),
             ..ConfigError::new(path, text, error.span, error.message)

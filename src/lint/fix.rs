@@ -2,7 +2,6 @@
 
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, Safety, apply};
-use crate::sort;
 use crate::span::Span;
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
@@ -55,7 +54,7 @@ pub(crate) fn choose_compatible<T>(
     mut candidates: Vec<FixCandidate<'_, T>>,
 ) -> Vec<FixCandidate<'_, T>> {
     candidates.retain(|candidate| !candidate.parts.is_empty());
-    sort::by_key(&mut candidates, |candidate| {
+    candidates.sort_by_key(|candidate| {
         let is_in_one_file = candidate.parts.len() == 1;
         let FixPart { file, extent, .. } = candidate.parts[0];
         (is_in_one_file, file, extent.start, Reverse(extent.end), candidate.lint)

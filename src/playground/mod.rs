@@ -12,7 +12,6 @@ use crate::lint::LintDeclaration;
 use crate::project::{
     FileDiagnostics, FormatFailure, FormatMode, FormatOutcome, Overrides, Project, SkippedFile,
 };
-use crate::sort;
 use crate::text::PathText;
 use offsets::Utf16Offsets;
 use serde::{Deserialize, Serialize};
@@ -65,7 +64,7 @@ fn problems(project: &Project) -> Vec<PlaygroundProblem> {
 /// Returns the diagnostics in the order of their files and positions.
 fn sorted_diagnostics(project: &Project) -> impl Iterator<Item = FileDiagnostics<'_>> {
     project.diagnostics().map(|mut file| {
-        sort::by_key(&mut file.diagnostics, |(_, diagnostic)| diagnostic.span.start);
+        file.diagnostics.sort_by_key(|(_, diagnostic)| diagnostic.span.start);
         file
     })
 }

@@ -13,7 +13,6 @@ use crate::config::{self, ConfigChoice, ConfigError, ConfigFinder};
 use crate::db::{Storage, Workspace, parent};
 use crate::languages::terraform::model::copies::{SourceMap, SourceMapFlags};
 use crate::schema::find::Schemas;
-use crate::sort;
 use crate::source::file_types::{PLAIN_STDIN, Semantics, UNNAMED, is_template, name_of_stdin};
 use crate::source::path::by_path;
 use crate::source::spelling::PathSpeller;
@@ -175,7 +174,7 @@ impl Project {
         storage: Storage,
     ) -> Result<Self, Vec<ConfigError>> {
         self.workspace.storage = storage;
-        sort::by(&mut texts, |(left, _), (right, _)| by_path(left, right));
+        texts.sort_by(|(left, _), (right, _)| by_path(left, right));
         for (path, text) in &texts {
             self.set_text(path, Some(text));
         }

@@ -3,7 +3,6 @@
 use super::release::SchemaRelease;
 use super::store::StoredRelease;
 use super::{DefinitionKind, SchemaMember};
-use crate::sort;
 use crate::version::Version;
 use std::borrow::Cow;
 use std::sync::{Arc, LazyLock};
@@ -40,7 +39,7 @@ pub(super) static RELEASES: LazyLock<Vec<Arc<SchemaRelease>>> = LazyLock::new(||
         .into_iter()
         .map(|stored| Arc::new(SchemaRelease::from(stored)))
         .collect();
-    sort::by(&mut releases, |a, b| (&a.address, &a.version).cmp(&(&b.address, &b.version)));
+    releases.sort_by(|a, b| (&a.address, &a.version).cmp(&(&b.address, &b.version)));
     releases
 });
 

@@ -6,7 +6,6 @@
 use super::Flags;
 use super::member::{MemberBody, MemberLeaf, SchemaMember};
 use crate::semantic::types::Type;
-use crate::sort;
 use foldhash::HashMap;
 use std::sync::Arc;
 
@@ -131,7 +130,7 @@ impl MemberMerger {
                 None => as_optional(new_member),
             });
         }
-        sort::by(&mut members, |a, b| a.name.cmp(&b.name));
+        members.sort_by(|a, b| a.name.cmp(&b.name));
 
         let merged = Arc::new(MemberBody::new(members));
         self.merged_bodies.insert(key, Arc::clone(&merged));

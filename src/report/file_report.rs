@@ -3,7 +3,6 @@
 use super::Counts;
 use crate::diagnostic::{Diagnostic, Level};
 use crate::messages::no_matching_variant;
-use crate::sort;
 use crate::span::{Span, merged};
 use std::cmp::Reverse;
 
@@ -30,7 +29,7 @@ impl<'a> FileReport<'a> {
         mut diagnostics: Vec<(Level, Diagnostic)>,
     ) -> Self {
         diagnostics.retain(|(level, _)| *level != Level::Allow);
-        sort::by(&mut diagnostics, |(_, a), (_, b)| sort_key(a).cmp(&sort_key(b)));
+        diagnostics.sort_by(|(_, a), (_, b)| sort_key(a).cmp(&sort_key(b)));
 
         Self { path, text, diagnostics, hidden: Vec::new(), is_checked: true }
     }

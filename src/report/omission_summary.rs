@@ -8,7 +8,6 @@
 
 use super::logs;
 use crate::diagnostic::omission::{Omission, OmissionKind, OmissionReason};
-use crate::sort;
 use crate::text::{PathText, counted, quoted};
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
@@ -39,7 +38,7 @@ pub(super) fn summary(omissions: &[(PathBuf, Omission)]) -> String {
     }
 
     let mut groups = Vec::from_iter(by_advice);
-    sort::by_key(&mut groups, |(_, group)| group.kinds().first().copied().map(importance));
+    groups.sort_by_key(|(_, group)| group.kinds().first().copied().map(importance));
     if groups.len() + usize::from(!rest.members.is_empty()) > MAX_LINES {
         rest.members.extend(groups.drain(MAX_LINES - 1..).flat_map(|(_, group)| group.members));
     }
@@ -72,7 +71,7 @@ impl OmissionGroup<'_> {
         }
 
         let mut kinds = Vec::from_iter(counts);
-        sort::by_key(&mut kinds, |entry| importance(*entry));
+        kinds.sort_by_key(|entry| importance(*entry));
         kinds
     }
 

@@ -3,7 +3,6 @@
 use super::{FileReport, unformatted};
 use crate::diagnostic::{Diagnostic, Level, Severity};
 use crate::lint::{LintDeclaration, WarningKind};
-use crate::sort;
 use std::mem;
 
 /// Sorts diagnostics for a log. Its reader wants to know why the run has failed, so all errors come last.
@@ -53,7 +52,7 @@ fn sort_diagnostics<Rank: Ord + Copy>(
         }
     }
 
-    sort::by_key(&mut parts, |(rank, _)| *rank);
+    parts.sort_by_key(|(rank, _)| *rank);
     parts.into_iter().map(|(_, part)| part).collect()
 }
 

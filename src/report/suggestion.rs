@@ -7,7 +7,6 @@ use super::escape;
 use super::excerpt::{ExcerptMark, SourceExcerpt};
 use super::snippet::ShownFile;
 use crate::diagnostic::edit::{Edit, Fix, Safety};
-use crate::sort;
 use crate::source::text::BOM;
 use crate::text::strip_line_break;
 use annotate_snippets::{Patch, Snippet};
@@ -42,7 +41,7 @@ pub(super) fn patch(
     for edit in fix.edits.iter().take(MAX_EDITS + 1) {
         edits.push(PatchEdit::new(edit, text)?);
     }
-    sort::by_key(&mut edits, |edit| (edit.range.start, edit.range.end));
+    edits.sort_by_key(|edit| (edit.range.start, edit.range.end));
     if !suits_patch(&edits, text) {
         return None;
     }

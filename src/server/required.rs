@@ -12,7 +12,6 @@ use crate::messages::{
 };
 use crate::schema::types::Type;
 use crate::schema::{Item, Labels};
-use crate::sort;
 use crate::span::Span;
 
 /// The depth up to which new blocks are filled. A schema can require a block inside of itself.
@@ -111,7 +110,7 @@ fn required_items(
     declared.retain(|item| !is_written(item.name()));
 
     // Attributes come before blocks.
-    sort::by_key(&mut declared, |item| matches!(item, Item::Block(_)));
+    declared.sort_by_key(|item| matches!(item, Item::Block(_)));
     declared.iter().filter_map(|item| placeholder(item, context)).collect()
 }
 

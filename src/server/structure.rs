@@ -3,7 +3,6 @@
 use super::positions::PositionIndex;
 use super::session::Session;
 use super::syntax::DocumentSyntax;
-use crate::sort;
 use crate::span::Span;
 use crate::syntax::token::TokenKind;
 use gen_lsp_types::{
@@ -110,7 +109,7 @@ fn selectable_spans(syntax: &DocumentSyntax<'_>) -> Vec<Span> {
 
 /// Returns the smallest of the spans around a position, with the larger spans as its parents.
 fn nest(mut spans: Vec<Span>, positions: &PositionIndex<'_>) -> SelectionRange {
-    sort::by_key(&mut spans, |span| Reverse(span.len()));
+    spans.sort_by_key(|span| Reverse(span.len()));
     spans.drain(..spans.len().saturating_sub(MAX_DEPTH));
 
     // Each range has to be inside its parent, and smaller.

@@ -17,9 +17,8 @@ use super::{
     required_version,
 };
 use crate::diagnostic::RelatedFile;
-use crate::sort;
 use crate::source::file_types::Language;
-use crate::source::{absolute, file_types, is_url};
+use crate::source::{absolute, is_url};
 use crate::span::Span;
 use crate::suggest::{did_you_mean, similar_name};
 use crate::text::listed;
@@ -101,7 +100,7 @@ pub(super) fn decode(
     if errors.is_empty() {
         return Ok(config);
     }
-    sort::by_key(&mut errors, |error| error.span);
+    errors.sort_by_key(|error| error.span);
     Err(errors)
 }
 
@@ -208,7 +207,7 @@ impl ConfigDecoder<'_> {
             if name == ALL_LANGUAGES {
                 return None;
             }
-            if let Some(language) = Language::named(name) {
+            if let Some(language) = Language::named(&name) {
                 selected.push(language);
                 continue;
             }

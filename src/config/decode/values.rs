@@ -3,7 +3,6 @@
 
 use super::{ConfigDecoder, TomlKey, TomlValue};
 use crate::config::{BadGlobs, Globs, Located};
-use crate::sort;
 use crate::source::absolute;
 use std::path::{Path, PathBuf};
 use toml::Spanned;
@@ -116,7 +115,7 @@ pub(super) fn entries_in_order<'t>(
     table: &'t DeTable<'t>,
 ) -> Vec<(&'t TomlKey<'t>, &'t TomlValue<'t>)> {
     let mut entries: Vec<_> = table.iter().collect();
-    sort::by_key(&mut entries, |(key, _)| key.span().start);
+    entries.sort_by_key(|(key, _)| key.span().start);
     entries
 }
 

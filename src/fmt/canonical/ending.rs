@@ -3,7 +3,6 @@
 
 use crate::fmt::document::TokenDocument;
 use crate::fmt::skip::line_bytes;
-use crate::sort;
 use crate::source::text::{LineEnding, has_bom, line_endings};
 use crate::syntax::token::TokenKind;
 use memchr::memchr;
@@ -65,7 +64,7 @@ fn convert_line_breaks(doc: &TokenDocument) -> String {
 fn verbatim_ranges(doc: &TokenDocument) -> Vec<Range<usize>> {
     let mut ranges = heredocs(doc);
     ranges.extend(doc.skipped_lines().iter().map(|lines| line_bytes(doc, lines)));
-    sort::by_key(&mut ranges, |range| range.start);
+    ranges.sort_by_key(|range| range.start);
 
     // Skipped lines can contain a heredoc, and an interpolation in a heredoc can contain skipped lines.
     let mut merged: Vec<Range<usize>> = Vec::new();

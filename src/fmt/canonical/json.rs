@@ -11,7 +11,6 @@ use crate::fmt::plan::{FormatContext, FormatPlan};
 use crate::fmt::{MAX_CHANGES, apply_if_any, pipeline};
 use crate::languages::rootform::bodies::{SourceBody, bodies};
 use crate::schema::{Body, Value};
-use crate::sort;
 use crate::source::file_types::FileType;
 use crate::span::Span;
 use crate::syntax::document::{BodyRef, Document, ValueRef};
@@ -107,7 +106,7 @@ fn sorted_properties<'a>(
         groups.push((rank, group));
     }
 
-    sort::by_key(&mut groups, |(rank, _)| *rank);
+    groups.sort_by_key(|(rank, _)| *rank);
     heading.iter().chain(groups.into_iter().flat_map(|(_, group)| group))
 }
 

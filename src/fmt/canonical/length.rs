@@ -8,7 +8,6 @@ use crate::languages::rootform::expression::parse_native;
 use crate::languages::rootform::grammar::STRUCTURE;
 use crate::languages::rootform::typing::MAX_BYTES;
 use crate::schema::{BodyId, Value};
-use crate::sort;
 use crate::span::Span;
 use crate::syntax::document::ValueRef;
 use crate::syntax::literal::span_of;
@@ -86,7 +85,7 @@ impl LengthGuard<'_> {
 
 fn items_by_name(doc: &TokenDocument, block: Option<usize>) -> Vec<usize> {
     let mut items: Vec<usize> = doc.outline.body(block).collect();
-    sort::by_key(&mut items, |&item| (doc.name(item), doc.is_block(item)));
+    items.sort_by_key(|&item| (doc.name(item), doc.is_block(item)));
     items
 }
 

@@ -14,8 +14,7 @@ use crate::diagnostic::refusal::FixHazard;
 use crate::fmt::document::TokenDocument;
 use crate::fmt::plan::{FileSchema, FormatContext, VariableFile};
 use crate::semantic::eval::static_string;
-use crate::sort;
-use crate::source::file_types::{Form, Language, Semantics};
+use crate::source::file_types::{Form, Language};
 use crate::span::{Name, Span};
 use crate::syntax::document::{Document, ValueTree};
 use crate::syntax::hcl1;
@@ -260,7 +259,7 @@ impl ValueFacts {
             selections(tree).into_iter().filter_map(|chain| chain.root).collect();
         let has_references = !free_names.is_empty();
         free_names.retain(|name| !iterators.contains(&&*name.text));
-        sort::by_key(&mut free_names, |name| name.span.start);
+        free_names.sort_by_key(|name| name.span.start);
 
         let mut object_parts = HashMap::default();
         let mut has_call = false;

@@ -23,7 +23,6 @@ use super::lines::{CodeLine, skip_template};
 use super::row::{self, RowParent, SplitRow, TokenColumns};
 use super::splitter::LineSplitter;
 use crate::diagnostic::edit::Edit;
-use crate::sort;
 use crate::syntax::literal::is_trivia;
 use crate::syntax::token::{Token, TokenKind};
 use foldhash::HashSet;
@@ -203,7 +202,7 @@ fn find_split_points(attribute: &StyledAttribute, lines: &[LongLine]) -> SplitPo
     }
 
     // A root that is inside of another root is parsed with it.
-    sort::by_key(&mut roots, |root| (root.tokens.start, Reverse(root.tokens.end)));
+    roots.sort_by_key(|root| (root.tokens.start, Reverse(root.tokens.end)));
     let mut points = SplitPoints::default();
     let mut parsed_end = 0;
     for ParseRoot { tokens, context } in roots {

@@ -41,7 +41,13 @@ pub(super) fn occurrences(document: Document<'_>) -> Vec<Occurrence> {
 
         for entry in section.items().iter() {
             let name = entry.name().into_owned();
-            let symbol = Symbol { kind: kind.word(), type_name: None, name, owner: None };
+            let symbol = Symbol {
+                kind: kind.word(),
+                type_name: None,
+                name,
+                owner: None,
+                call_path: Vec::new(),
+            };
             occurrences.push(Occurrence { symbol, name: entry.name_span(), role: Role::Reference });
         }
     }

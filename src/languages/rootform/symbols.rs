@@ -3,7 +3,6 @@
 use super::model::{Field, File, Policy, Reference, Rule, Target};
 use super::typing::{self, SymbolKind};
 use crate::languages::interface::symbols::{Occurrence, Role, Symbol};
-use crate::sort;
 use crate::span::{Name, Span};
 
 /// The kind of dialects and their owners.
@@ -31,7 +30,7 @@ pub(crate) fn occurrences(text: &str, file: &File<'_>) -> Vec<Occurrence> {
     }
 
     let mut occurrences = collector.occurrences;
-    sort::by_key(&mut occurrences, |occurrence| occurrence.name);
+    occurrences.sort_by_key(|occurrence| occurrence.name);
     occurrences
 }
 
@@ -115,7 +114,7 @@ impl OccurrenceCollector<'_> {
 }
 
 fn unowned_symbol(kind: &'static str, name: &str) -> Symbol {
-    Symbol { kind, type_name: None, name: name.to_owned(), owner: None }
+    Symbol { kind, type_name: None, name: name.to_owned(), owner: None, call_path: Vec::new() }
 }
 
 /// Returns the kinds of symbols that an attribute of a block can refer to, and whether references

@@ -7,7 +7,6 @@ use super::{NameMention, ReferenceForm, TableAnalyzer};
 use crate::db::{Files, ParsedFile};
 use crate::languages::interface::symbols::{Occurrence, RenameError, Role, Symbol};
 use crate::languages::interface::symbols::{SymbolRename, SymbolResolver};
-use crate::sort;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
@@ -61,7 +60,7 @@ impl SymbolResolver for TableAnalyzer {
             add(&imported.mention, Role::Reference, Some(&imported.home));
         }
 
-        sort::by_key(&mut occurrences, |occurrence| occurrence.name);
+        occurrences.sort_by_key(|occurrence| occurrence.name);
         occurrences.dedup();
         occurrences
     }

@@ -9,7 +9,6 @@ use crate::db::{Files, ParsedFile};
 use crate::languages::interface::symbols::{Occurrence, Role, Symbol};
 use crate::languages::terraform::editor::kind_of;
 use crate::languages::terraform::model::SymbolKind;
-use crate::sort;
 use crate::span::Span;
 use crate::syntax::document::{Document, Node};
 use crate::syntax::parse::keys;
@@ -61,7 +60,7 @@ fn collect_uses(
     uses.add_inputs(document, &modules_of(unit, files));
     uses.add_mock_outputs(document, dependency_modules);
     uses.add_used_outputs(document, dependency_modules);
-    sort::by_key(&mut uses.occurrences, |occurrence| occurrence.name);
+    uses.occurrences.sort_by_key(|occurrence| occurrence.name);
     uses
 }
 

@@ -1,7 +1,6 @@
 //! Groups the files to check by their units, such as Terraform modules, and orders the groups.
 
 use crate::languages::interface::Analyzer;
-use crate::sort;
 use foldhash::HashMap;
 use std::any::Any;
 use std::path::PathBuf;
@@ -75,7 +74,7 @@ pub(super) fn set_prerequisites(batches: &mut [UnitBatch], by_batch: Vec<Vec<usi
 pub(super) fn in_dependency_order(batches: &[UnitBatch]) -> Vec<&UnitBatch> {
     // Starting at the batches that no other batch needs keeps prerequisites next to their readers.
     let mut starts: Vec<usize> = (0..batches.len()).collect();
-    sort::by_key(&mut starts, |position| batches[*position].is_prerequisite());
+    starts.sort_by_key(|position| batches[*position].is_prerequisite());
 
     let mut is_visited = vec![false; batches.len()];
     let mut ordered = Vec::with_capacity(batches.len());

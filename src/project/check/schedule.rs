@@ -14,7 +14,6 @@ use crate::project::file::{CheckState, FileSkip, ProjectFile};
 use crate::project::results::checked_file::{CheckedFile, SingleCheck};
 use crate::project::threads::{MAX_SEQUENTIAL_ITEMS, Threads};
 use crate::project::{Problem, Project, analyzers};
-use crate::sort;
 use foldhash::HashMap;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::path::Path;
@@ -77,7 +76,7 @@ impl<'p> Scheduler<'p> {
         });
 
         let mut outcomes = outcomes.into_inner().unwrap_or_else(PoisonError::into_inner);
-        sort::by_key(&mut outcomes, |outcome| outcome.file);
+        outcomes.sort_by_key(|outcome| outcome.file);
         outcomes
     }
 

@@ -27,7 +27,6 @@ use crate::diagnostic::program::Program;
 use crate::diagnostic::{Diagnostic, Level};
 use crate::languages::terraform::tool::program_for;
 use crate::lint::{is_likely_mistake, is_syntax_error};
-use crate::sort;
 use crate::source::file_types::Semantics;
 use crate::source::path::by_path;
 use crate::span::Span;
@@ -85,7 +84,7 @@ impl Project {
             }
         }
 
-        sort::by(&mut reported, |a, b| by_path(a.path, b.path));
+        reported.sort_by(|a, b| by_path(a.path, b.path));
         reported.into_iter()
     }
 

@@ -3,12 +3,10 @@
 use super::missing_schemas::find_missing_schemas;
 use super::unused_settings::find_unused_settings;
 use crate::diagnostic::omission::{Omission, OmissionKind, OmissionReason, UncheckedInputs};
-use crate::diagnostic::program::Program;
 use crate::languages::terraform::model::Module;
 use crate::project::file::{CheckState, ProjectFile};
 use crate::project::graph::{modules_behind, modules_with_values_in};
 use crate::project::{Project, analyzers};
-use crate::sort;
 use crate::source::file_types::{FileType, Semantics};
 use crate::source::path::{by_path, is_hidden};
 use crate::text::PathText;
@@ -53,7 +51,7 @@ pub(super) fn collect_omissions(project: &Project) -> Vec<(PathBuf, Omission)> {
     omissions.extend(removed_units(project));
     omissions.extend(find_unused_settings(project));
 
-    sort::by(&mut omissions, |(left_path, left), (right_path, right)| {
+    omissions.sort_by(|(left_path, left), (right_path, right)| {
         by_path(left_path, right_path).then_with(|| left.compare_for_report(right))
     });
     omissions

@@ -9,7 +9,6 @@ use crate::languages::terraform::environments::declared::find_unmatched_names;
 use crate::lint::{CanceledEntry, canceled_entries};
 use crate::project::Project;
 use crate::project::file::ProjectFile;
-use crate::sort;
 use crate::text::PathText;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -32,7 +31,7 @@ pub(super) fn find_unused_settings(project: &Project) -> Vec<(PathBuf, Omission)
     reasons.extend(unmatched.reasons.into_iter().map(|reason| (PathBuf::from("."), reason)));
 
     // Several configurations can contain the same table or the same lint.
-    sort::by_key(&mut reasons, |(path, reason)| (path.clone(), reason.to_string()));
+    reasons.sort_by_key(|(path, reason)| (path.clone(), reason.to_string()));
     reasons.dedup();
 
     let mut omissions: Vec<_> = reasons

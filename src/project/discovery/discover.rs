@@ -162,13 +162,12 @@ fn type_by_content(path: &Path, read: impl Fn() -> Option<String>) -> Option<Fil
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::sort;
     use crate::source::path::by_path;
 
     #[test]
     fn files_of_a_directory_are_adjacent() {
         let mut paths = ["a.rf", "a-b/x", "a/y", "a/b/x", "/a", "a/b.rf", "a"].map(Path::new);
-        sort::by(&mut paths, |a, b| by_path(a, b));
+        paths.sort_by(|a, b| by_path(a, b));
         let expected = ["/a", "a", "a/b/x", "a/b.rf", "a/y", "a-b/x", "a.rf"].map(Path::new);
         assert_eq!(paths, expected);
 

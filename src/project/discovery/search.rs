@@ -6,7 +6,6 @@ use super::duplicates::{ResolvedFile, deduplicate};
 use super::error::{Problem, ProblemKind};
 use super::left_out::{PathFilter, UncheckedReason};
 use super::walk::{FoundFile, OutsideFile, SearchRoot, walk};
-use crate::sort;
 use crate::source::file_types::FileType;
 use crate::source::path::by_path;
 use std::collections::{BTreeMap, HashMap};
@@ -64,7 +63,7 @@ impl<'a> FileSearch<'a> {
 
         problems.extend(walked.problems);
         problems.extend(outside_root_problems(walked.outside, &roots));
-        sort::by(&mut problems, |a, b| by_path(&a.path, &b.path));
+        problems.sort_by(|a, b| by_path(&a.path, &b.path));
 
         // Nested roots report the same problem twice.
         problems.dedup_by(|a, b| {
@@ -84,8 +83,8 @@ impl<'a> FileSearch<'a> {
             walked.files.into_iter().map(|file| into_entry(file, &roots)).collect()
         };
 
-        sort::by(&mut files, |a, b| by_path(&a.path, &b.path));
-        sort::by(&mut duplicates, |a, b| by_path(&a.path, &b.path));
+        files.sort_by(|a, b| by_path(&a.path, &b.path));
+        duplicates.sort_by(|a, b| by_path(&a.path, &b.path));
         // A hidden directory is searched if it is one of the given paths.
         let mut hidden = walked.hidden;
         hidden.retain(|directory| roots.iter().all(|root| root.path != directory.path));

@@ -3,7 +3,6 @@
 use crate::diagnostic::edit::Safety;
 use crate::project::file::{FilePurpose, ProjectFile};
 use crate::project::{Change, Fixes, Project, Text};
-use crate::sort;
 use crate::source::path::by_path;
 use foldhash::HashSet;
 use std::path::PathBuf;
@@ -83,7 +82,7 @@ fn merge_changes(changes: &mut Vec<Change>, later: Vec<Change>) {
     changes.extend(later);
 
     // The sort is stable, so the changes of a file stay in their order.
-    sort::by(changes, |a, b| by_path(&a.path, &b.path));
+    changes.sort_by(|a, b| by_path(&a.path, &b.path));
     changes.dedup_by(|second, first| {
         let is_same_file = second.path == first.path;
         if is_same_file {

@@ -2,14 +2,11 @@
 
 use super::round::PendingFile;
 use crate::project::Change;
-use crate::sort;
 use crate::source::Source;
 use crate::source::atomic_write::{ReplaceError, ReplaceErrorKind, Replacer};
-use crate::text::PathText;
 use foldhash::HashMap;
 use indexmap::IndexMap;
 use std::collections::BTreeSet;
-use std::io;
 use std::path::{Path, PathBuf};
 
 /// The units whose fixed files have to be written together.
@@ -77,7 +74,7 @@ impl WriteGroups {
         // Constraints are written last. If the process is killed, the old constraints still tell the next run what is
         // left to do.
         for group in groups.values_mut() {
-            sort::by_key(group, |change| self.has_constraint(change));
+            group.sort_by_key(|change| self.has_constraint(change));
         }
 
         let replacer = Replacer::default();

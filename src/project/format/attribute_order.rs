@@ -74,7 +74,7 @@ impl Project {
 
 /// Checks whether any built-in language has a block of this type.
 fn is_built_in(block_type: &str) -> bool {
-    let grammars = analyzers::grammars().into_iter().map(|(_, grammar)| grammar.root().0);
+    let grammars = analyzers::grammars().into_iter().map(|grammar| grammar.schema.root().0);
     iter::once(&STRUCTURE.schema)
         .chain(grammars)
         .any(|schema| schema.all_bodies().any(|body| body.block(block_type).is_some()))

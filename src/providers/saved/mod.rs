@@ -20,7 +20,6 @@ use super::{
     VersionFit, builtin,
 };
 use crate::db::{AllEntries, Derived, EntryKind, Files, parent};
-use crate::sort;
 use crate::version::{Version, VersionConstraint};
 use foldhash::HashMap;
 use layout::DefinitionIndex;
@@ -107,7 +106,7 @@ impl SavedFiles {
 
         // The sort is stable, so a saved release stays before the built-in release with its version.
         candidates.extend(built_in);
-        sort::by_key(&mut candidates, |candidate| candidate.version());
+        candidates.sort_by_key(|candidate| candidate.version());
         candidates.dedup_by_key(|candidate| candidate.version());
         candidates
     }

@@ -8,6 +8,7 @@ use super::objects::{
 };
 use crate::diagnostic::edit::{Edit, Fix};
 use crate::diagnostic::{Diagnostic, Level, Related};
+use crate::lints;
 use crate::report::fingerprint::Fingerprinter;
 use crate::report::line_hash::LineHashes;
 use crate::report::list::DiagnosticList;
@@ -16,7 +17,6 @@ use crate::report::{FileReport, Root, further_lines, headline, masked, safety_na
 use crate::source::text::{BOM, LineIndex, has_bom, strip_bom};
 use crate::span::Span;
 use crate::text::PathText;
-use crate::{lints, sort};
 
 /// Appends the results of `report`.
 pub(in crate::report) fn render(
@@ -131,7 +131,7 @@ impl SarifFile<'_> {
     fn fix(&self, fix: &Fix, hidden: &[Span]) -> Option<SarifFix> {
         // Edits at the same position keep their order.
         let mut edits: Vec<&Edit> = fix.edits.iter().collect();
-        sort::by_key(&mut edits, |edit| (edit.span.start, edit.span.end));
+        edits.sort_by_key(|edit| (edit.span.start, edit.span.end));
         let span = edits.first()?.span.to(edits.last()?.span);
 
         let next_hidden = hidden.get(hidden.partition_point(|secret| secret.end <= span.start));

@@ -12,7 +12,6 @@ use super::settings::{ParsedSchemaFile, SchemaSettings};
 use crate::messages::invalid_schema;
 use crate::schema::meta_schema::LANGUAGE;
 use crate::schema::rules::LabelRule;
-use crate::sort;
 use crate::syntax::document::Block;
 use std::collections::HashSet;
 
@@ -39,7 +38,7 @@ impl SchemaLoader<'_> {
 
         // Use the order of `label_names` if both contain the same names.
         if names.iter().all(|name| rules.iter().any(|rule| rule.name == *name)) {
-            sort::by_key(&mut rules, |rule| names.iter().position(|name| *name == rule.name));
+            rules.sort_by_key(|rule| names.iter().position(|name| *name == rule.name));
         }
         rules
     }

@@ -12,7 +12,6 @@
 use super::convert::convert;
 use super::value::marks::Marks;
 use super::value::{CollectionKind, ObjectField, Type, TypeShape};
-use crate::sort;
 use std::mem::discriminant;
 use std::sync::Arc;
 
@@ -217,7 +216,7 @@ fn unify_by_conversion(types: &[&Type]) -> Option<Type> {
 
     // Lists and maps are tried first.
     let mut candidates: Vec<Type> = types.iter().map(|value| value.erased()).collect();
-    sort::by_key(&mut candidates, |value| {
+    candidates.sort_by_key(|value| {
         !matches!(value.kind(), Some(CollectionKind::List | CollectionKind::Map))
     });
 

@@ -8,7 +8,6 @@ use crate::server::expected_type::type_of_current_element;
 use crate::server::hover::abridged;
 use crate::server::loops::LoopScopes;
 use crate::server::syntax::DocumentSyntax;
-use crate::sort;
 use crate::syntax::escape::in_quotes;
 use crate::syntax::token::TokenKind;
 use gen_lsp_types::CompletionItemKind;
@@ -36,7 +35,7 @@ pub(super) fn object_keys(
 
     let mut missing_fields: Vec<_> =
         fields.iter().filter(|field| !object.finished_keys.contains(&&*field.name)).collect();
-    sort::by_key(&mut missing_fields, |field| field.optional);
+    missing_fields.sort_by_key(|field| field.optional);
 
     let completions = missing_fields.into_iter().map(|field| Completion {
         text: format!("{} = ", field.name),

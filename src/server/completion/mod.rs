@@ -10,7 +10,6 @@ use super::session::Session;
 use super::syntax::DocumentSyntax;
 use crate::languages::interface::editor::ForeignNames;
 use crate::lint::{MISTAKES, known_names};
-use crate::sort;
 use crate::span::Span;
 use crate::syntax::directives::MARK;
 use gen_lsp_types::{
@@ -32,7 +31,7 @@ pub(super) fn complete(
     let Completions { start, mut candidates } = find_completions(&context);
     let foreign_names = context.editor.foreign_names(&context.cursor);
     candidates.retain(|candidate| !candidate.is_foreign(&foreign_names));
-    sort::by_key(&mut candidates, |candidate| candidate.is_deprecated);
+    candidates.sort_by_key(|candidate| candidate.is_deprecated);
 
     let range = document.positions.range(Span::new(start, offset));
     let items = candidates

@@ -9,7 +9,6 @@ use crate::semantic::types::FunctionSignature;
 use crate::server::cursor_context::{CursorContext, GroupKind};
 use crate::server::loops::LoopScopes;
 use crate::server::signatures::innermost_call;
-use crate::sort;
 use gen_lsp_types::CompletionItemKind;
 
 /// Returns the completions in the value of `attribute`. `word_start` is the offset of the word before the cursor.
@@ -133,7 +132,7 @@ fn complete_expression(
     candidates.retain(|candidate| editor.fits_position(&candidate.label, attribute, argument));
     if let Some(argument) = argument {
         let likely = editor.likely_references(cursor, argument);
-        sort::by_key(&mut candidates, |candidate| !likely.contains(&candidate.label));
+        candidates.sort_by_key(|candidate| !likely.contains(&candidate.label));
     }
     Completions { start, candidates }
 }
@@ -167,7 +166,7 @@ fn add_keywords_and_functions(context: &CursorContext<'_>, candidates: &mut Vec<
     candidates.extend(plain(keywords, CompletionItemKind::Keyword));
 
     let mut signatures: Vec<&FunctionSignature> = functions.signatures().collect();
-    sort::by_key(&mut signatures, |signature| signature.name);
+    signatures.sort_by_key(|signature| signature.name);
     for signature in signatures {
         let completion = function_completion(context, signature.name, signature.label);
         candidates

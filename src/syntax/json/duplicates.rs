@@ -11,7 +11,6 @@
 use super::tree::{Document, Kind, Property, Value};
 use crate::diagnostic::Diagnostic;
 use crate::messages::{duplicate_attribute, duplicate_object_key};
-use crate::sort;
 use crate::span::Span;
 use crate::syntax::duplicates::for_each_twice;
 use crate::syntax::lexer::lex;
@@ -73,7 +72,7 @@ pub(crate) fn duplicates(text: &str, document: &Document, dialect: Dialect) -> V
         }
     }
 
-    sort::by_key(&mut diagnostics, |diagnostic| diagnostic.span);
+    diagnostics.sort_by_key(|diagnostic| diagnostic.span);
     diagnostics
 }
 

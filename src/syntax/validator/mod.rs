@@ -35,7 +35,6 @@ use super::conflict;
 use super::token::{Token, TokenKind};
 use crate::diagnostic::Diagnostic;
 use crate::messages::nesting_too_deep;
-use crate::sort;
 use crate::span::Span;
 use frame::{Frame, FrameKind, LineBreaks};
 
@@ -172,7 +171,7 @@ impl<'a, E: Events> SyntaxChecker<'a, E> {
         }
 
         self.pop_all();
-        sort::by_key(&mut self.errors, |error| error.span);
+        self.errors.sort_by_key(|error| error.span);
         self.errors
     }
 

@@ -84,20 +84,6 @@ fn messages_import_only_basic_modules() {
     }
 }
 
-#[test]
-fn closures_do_not_compile_the_sort_again() {
-    let package = Path::new(env!("CARGO_MANIFEST_DIR"));
-    for path in sources(&package.join("src")).into_iter().chain(sources(&package.join("lints"))) {
-        let code = code(&path);
-        let has_own_sort = code.contains(".sort_by") || code.contains(".sort_unstable_by");
-        assert!(
-            !has_own_sort || path.ends_with("src/sort.rs"),
-            "use `crate::sort` in {}",
-            path.display()
-        );
-    }
-}
-
 /// On Windows, `Path::display` would put `\` next to the `/` of other paths.
 #[test]
 fn paths_are_shown_with_slashes() {

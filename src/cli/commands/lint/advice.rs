@@ -10,7 +10,6 @@ use crate::cli::output::table;
 use crate::cli::output::table::Align;
 use crate::diagnostic::Level;
 use crate::report::{FileReport, logs, order};
-use crate::sort;
 use crate::source::text::LineIndex;
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
@@ -63,7 +62,7 @@ impl AdviceTable {
         }
 
         let mut rows = Vec::from_iter(&self.rows);
-        sort::by_key(&mut rows, |(_, row)| Reverse(row.count));
+        rows.sort_by_key(|(_, row)| Reverse(row.count));
         let mut cells = Vec::new();
         for (lint, AdviceRow { level, count, first_place }) in rows {
             cells.push([

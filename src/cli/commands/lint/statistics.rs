@@ -4,7 +4,6 @@ use crate::cli::output::table::Align;
 use crate::cli::output::{CommandOutput, table};
 use crate::diagnostic::Level;
 use crate::report::{Counts, FileReport};
-use crate::sort;
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -41,7 +40,7 @@ impl Statistics {
         }
 
         let mut lints: Vec<_> = self.lints.iter().collect();
-        sort::by_key(&mut lints, |(_, counts)| Reverse(counts.errors + counts.warnings));
+        lints.sort_by_key(|(_, counts)| Reverse(counts.errors + counts.warnings));
         let mut rows =
             vec![["lint", "count", "safe fixes", "unsafe fixes", "level"].map(str::to_owned)];
         for (lint, &Counts { errors, warnings, fixable, unsafely_fixable }) in lints {

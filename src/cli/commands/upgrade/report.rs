@@ -9,7 +9,6 @@ use crate::diagnostic::omission::{Omission, OmissionKind, OmissionReason, Unchec
 use crate::project::Project;
 use crate::project::terraform::upgrade::{ConstraintPolicy, UpgradeOutcome};
 use crate::report::{Counts, FileReport, Format, Reporter, UncheckedParts, logs, omissions};
-use crate::sort;
 use crate::text::{PathText, counted, grouped};
 use indexmap::IndexMap;
 use std::path::PathBuf;
@@ -222,7 +221,7 @@ fn note_unchecked_steps(omissions: &[(PathBuf, Omission)], output: &mut CommandO
     }
 
     let mut steps = Vec::from_iter(roots_by_step);
-    sort::by_key(&mut steps, |(step, _)| step.to_string());
+    steps.sort_by_key(|(step, _)| step.to_string());
     for (step, roots) in steps {
         let roots = abbreviated_list(&roots);
         output.note(&match step {

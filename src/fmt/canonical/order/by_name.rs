@@ -23,7 +23,6 @@ use crate::config::SortedBlockTypes;
 use crate::fmt::document::TokenDocument;
 use crate::fmt::gap::{BodyItem, BodyItems, ItemGap};
 use crate::fmt::markers::is_paired_marker;
-use crate::sort;
 use crate::syntax::literal::unescape;
 use crate::syntax::token::TokenKind;
 use std::borrow::Cow;
@@ -92,7 +91,7 @@ fn sort_sections(doc: &TokenDocument, items: &[NamedItem]) -> Option<String> {
     let mut copied_end = 0;
     for section in items.chunk_by(|above, below| are_in_one_section(doc, above, below)) {
         let mut sorted: Vec<&NamedItem> = section.iter().collect();
-        sort::by(&mut sorted, |a, b| a.names.cmp(&b.names));
+        sorted.sort_by(|a, b| a.names.cmp(&b.names));
 
         for (replaced, item) in section.iter().zip(sorted) {
             if replaced.index != item.index {

@@ -6,7 +6,6 @@ use crate::fmt::document::TokenDocument;
 use crate::fmt::gap::{BodyItem, BodyItems, ItemGap};
 use crate::languages::rootform::grammar::STRUCTURE;
 use crate::schema::Body;
-use crate::sort;
 
 /// The attributes of an emission that may also follow its `match` block.
 const MAY_FOLLOW_MATCH: [&str; 3] = ["external", "disclose", "prefix"];
@@ -130,7 +129,7 @@ impl BodyOrder for RootformOrder {
         let tokens = ranked.first()?.placed.tokens.start..ranked.last()?.placed.tokens.end;
 
         for run in ranked.split_mut(|item| doc.is_skipped(item.placed.index)) {
-            sort::by_key(run, |item| item.rank);
+            run.sort_by_key(|item| item.rank);
         }
         ranked[0].placed.blank_lines = 0;
 

@@ -17,7 +17,6 @@ use super::tables::{Group, OrderRules, SortKey};
 use super::{PlacedItem, SortedSection};
 use crate::fmt::document::TokenDocument;
 use crate::fmt::gap::BodyItems;
-use crate::sort;
 use crate::syntax::token::TokenKind;
 use foldhash::HashSet;
 
@@ -83,7 +82,7 @@ fn sorted<'a>(
         keep_paragraphs_together(doc, &mut items);
     }
     mark_joining_items(doc, &mut items);
-    sort::by_key(&mut items, |keyed| keyed.key);
+    items.sort_by_key(|keyed| keyed.key);
     items
 }
 

@@ -7,7 +7,6 @@ pub(super) use json::json_shape;
 pub(super) use native::native_shape;
 
 use super::meaning::ValueMeaning;
-use crate::sort;
 
 /// The rank of an item that the schema does not know. Such items come last.
 const UNKNOWN_RANK: usize = usize::MAX;
@@ -39,7 +38,7 @@ pub(super) struct ItemShape {
 impl BodyShape {
     /// Sorts the items and the comments, so that their order in the source does not matter.
     fn sorted(mut self) -> Self {
-        sort::by_key(&mut self.items, |item| item.rank);
+        self.items.sort_by_key(|item| item.rank);
         self.comments.sort();
         self
     }

@@ -10,7 +10,6 @@ pub(crate) use occurrence::{Occurrence, Role, Symbol};
 pub(crate) use rename::{RenameError, SymbolRename};
 
 use crate::db::{Files, ParsedFile, parent};
-use crate::sort;
 use crate::syntax::lexer::lex;
 use crate::syntax::token::TokenKind;
 use std::collections::{BTreeMap, BTreeSet};
@@ -113,7 +112,7 @@ fn files_to_search(path: &Path, home: &Path, files: Files<'_>) -> Vec<PathBuf> {
     paths.extend(unit_members(path, files));
     paths.extend(members_of_home(path, home, files));
 
-    sort::by(&mut paths, |a, b| a.as_os_str().cmp(b.as_os_str()));
+    paths.sort_by(|a, b| a.as_os_str().cmp(b.as_os_str()));
     paths.dedup();
     paths
 }
@@ -215,7 +214,7 @@ impl SymbolUses {
         for (path, occurrences) in self.occurrences_by_path {
             let in_file = by_file.entry(files.real_path(&path)).or_default();
             in_file.extend(occurrences);
-            sort::by_key(in_file, |occurrence| occurrence.name);
+            in_file.sort_by_key(|occurrence| occurrence.name);
             in_file.dedup_by_key(|occurrence| occurrence.name);
         }
         by_file

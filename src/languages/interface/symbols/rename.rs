@@ -4,7 +4,6 @@ use super::{SymbolUses, files_to_search, home, unit_members};
 use crate::db::{Files, ParsedFile, parent};
 use crate::diagnostic::edit::Edit;
 use crate::languages::interface::symbols::Symbol;
-use crate::sort;
 use crate::source::text::LineIndex;
 use crate::span::Span;
 use crate::text::PathText;
@@ -167,7 +166,7 @@ impl<'a> SymbolRename<'a> {
 
         by_file.retain(|_, edits| !edits.is_empty());
         for edits in by_file.values_mut() {
-            sort::by_key(edits, |edit| edit.span);
+            edits.sort_by_key(|edit| edit.span);
         }
         by_file
     }

@@ -21,7 +21,6 @@ use crate::languages::rootform::typing::{Path, PathPosition, is_match_attribute}
 use crate::semantic::condition::expr::{Binary, Expr, Kind, Operator, Step};
 use crate::semantic::condition::form::Form;
 use crate::semantic::condition::signs::{Parent, walk};
-use crate::sort;
 use crate::span::Span;
 use foldhash::HashMap;
 
@@ -45,7 +44,7 @@ impl Evidence {
             evidence.add_rule(rule);
             evidence.add_invalid_paths(rule);
         }
-        sort::by_key(&mut evidence.invalid_paths, |path| path.span);
+        evidence.invalid_paths.sort_by_key(|path| path.span);
         evidence
     }
 

@@ -7,9 +7,9 @@ use super::syntax_errors::BrokenItems;
 use crate::diagnostic::Diagnostic;
 use crate::languages::rootform::typing::SymbolKind;
 use crate::messages::syntax_error;
+use crate::schema;
 use crate::schema::match_body::{Fault, names};
 use crate::syntax::document::{Block, BodyRef, Document, is_bodies};
-use crate::{schema, sort};
 
 /// Decodes `document` and reports all errors that can be found without other files.
 ///
@@ -48,7 +48,7 @@ impl<'t> FileDecoder<'_, 't> {
         file.broken.append(&mut self.recovered_blocks);
         file.unread_reference = self.has_unread_reference;
         file.refused = self.report_excess_blocks(first_diagnostic);
-        sort::by_key(&mut self.diagnostics[first_diagnostic..], |diagnostic| diagnostic.span);
+        self.diagnostics[first_diagnostic..].sort_by_key(|diagnostic| diagnostic.span);
         file
     }
 

@@ -2,7 +2,6 @@
 
 use super::{FileIndex, FileSpan, Root, RootChecker, RootKind, SpannedName};
 use crate::messages::duplicate_definition;
-use crate::sort;
 use crate::span::Span;
 use foldhash::{HashMap, HashMapExt};
 use std::collections::hash_map::Entry;
@@ -63,6 +62,6 @@ fn named_blocks<'a>(file: &'a FileIndex, root: &Root) -> Vec<NamedBlock<'a>> {
         }
     }
 
-    sort::by_key(&mut blocks, |block| block.header);
+    blocks.sort_by_key(|block| block.header);
     blocks
 }

@@ -35,7 +35,6 @@ pub(crate) use symbol_table::Names;
 
 use crate::diagnostic::{Diagnostic, Location, RelatedFile, Texts, UnitDiagnostic};
 use crate::id::{FileId, Id};
-use crate::sort;
 use crate::span::Span;
 use std::cell::OnceCell;
 use std::sync::{Arc, OnceLock};
@@ -126,7 +125,7 @@ impl Root {
         }
 
         let mut diagnostics = checker.diagnostics;
-        sort::by_key(&mut diagnostics, |UnitDiagnostic { file, diagnostic }| {
+        diagnostics.sort_by_key(|UnitDiagnostic { file, diagnostic }| {
             (*file, diagnostic.span, diagnostic.lint)
         });
         diagnostics

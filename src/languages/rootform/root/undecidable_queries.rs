@@ -17,7 +17,6 @@ use crate::languages::rootform::builtins;
 use crate::languages::rootform::model::EmissionKind;
 use crate::languages::rootform::typing::SymbolKind;
 use crate::messages::undecidable_query::{self, QueryRemedy};
-use crate::sort;
 use crate::span::Span;
 use std::collections::BTreeSet;
 use std::fmt::{self, Display, Formatter};
@@ -215,7 +214,7 @@ impl Linked<'_> {
                 return Vec::new();
             }
 
-            sort::by_key(&mut rules, |rule| rule.label);
+            rules.sort_by_key(|rule| rule.label);
             common_rules = Some(rules);
         }
 

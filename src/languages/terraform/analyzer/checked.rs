@@ -16,7 +16,6 @@ use crate::languages::terraform::model::{Module, ModuleSources};
 use crate::languages::terraform::pass::ModuleAnalysis;
 use crate::languages::terraform::purpose::may_be_run_by_unit;
 use crate::languages::terraform::typing::ModuleInterface;
-use crate::sort;
 use crate::source::file_types::Family;
 use crate::span::Span;
 use foldhash::HashSet;
@@ -155,7 +154,7 @@ impl CheckedModule {
                 .filter(|diagnostic| !sites.contains(&(diagnostic.lint, diagnostic.span)));
 
             member.diagnostics.extend(new_diagnostics.map(Diagnostic::in_mapped_checkout));
-            sort::by_key(&mut member.diagnostics, |diagnostic| diagnostic.span);
+            member.diagnostics.sort_by_key(|diagnostic| diagnostic.span);
         }
         self.omissions = mapped.omissions;
         self.secrets = mapped.secrets;

@@ -21,8 +21,7 @@ use crate::languages::terraform::typing::reporter::ModuleReporter;
 use crate::languages::terraform::{checks, upgrade};
 use crate::messages::{invalid_index, unknown_attribute, unknown_symbol};
 use crate::semantic::types::StepBudget;
-use crate::sort;
-use crate::source::file_types::{Family, FileType, Language};
+use crate::source::file_types::{Family, Language};
 use crate::span::Span;
 use std::cell::LazyCell;
 use std::collections::BTreeSet;
@@ -258,7 +257,7 @@ impl<'a> ModuleCheck<'a> {
 
         let mut diagnostics = reporter.into_diagnostics();
         diagnostics.retain(|diagnostic| module.files[diagnostic.file].is_own());
-        sort::by_key(&mut diagnostics, |UnitDiagnostic { diagnostic, .. }| diagnostic.span);
+        diagnostics.sort_by_key(|UnitDiagnostic { diagnostic, .. }| diagnostic.span);
 
         // A pass that has run for several sets of options has registered its fixer each time.
         fixers.dedup_by_key(|(enabled, _)| enabled.lint);

@@ -18,7 +18,6 @@ use crate::languages::terraform::model::{
 };
 use crate::languages::terraform::pass::ModuleQueries;
 use crate::languages::terraform::purpose::has_backend_settings;
-use crate::sort;
 use foldhash::HashSet;
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
@@ -152,7 +151,7 @@ fn why_values_are_unchecked(
 /// Adds the calls of modules that cannot be read completely.
 fn add_unchecked_calls(module: &Module, queries: &dyn ModuleQueries, omissions: &mut Omissions) {
     let mut calls: Vec<_> = module.symbols(SymbolKind::Module).collect();
-    sort::by_key(&mut calls, |call| &call.symbol.address);
+    calls.sort_by_key(|call| &call.symbol.address);
 
     for call in calls {
         if let Some(child) = queries.child_module_of(call)

@@ -5,7 +5,6 @@ use crate::languages::interface::symbols::{Occurrence, Role};
 use crate::languages::terraform::model::{
     CallSelector, FileDefinitions, FileReferences, Module, SymbolKind,
 };
-use crate::sort;
 use crate::span::Span;
 
 /// Returns the definitions and references in a file of `module`, sorted by position. Provider
@@ -62,7 +61,7 @@ pub(crate) fn occurrences(
         add(symbol, mention.name, Role::Reference);
     }
 
-    sort::by_key(&mut occurrences, |occurrence| occurrence.name);
+    occurrences.sort_by_key(|occurrence| occurrence.name);
     occurrences.dedup_by_key(|occurrence| occurrence.name);
     occurrences
 }

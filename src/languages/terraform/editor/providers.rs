@@ -6,7 +6,6 @@ use crate::languages::interface::editor::{CursorBlock, EditorCursor, PluginFunct
 use crate::languages::terraform::providers::ModuleProviders;
 use crate::providers::{DefinitionKind, Flags};
 use crate::schema::Item;
-use crate::sort;
 use foldhash::HashMap;
 
 /// Returns the arguments and blocks that the provider defines for the body at the cursor.
@@ -97,7 +96,7 @@ pub(super) fn provider_functions(cursor: &EditorCursor<'_>) -> Vec<PluginFunctio
         }
     }
 
-    sort::by(&mut functions, |a, b| a.name.cmp(&b.name));
+    functions.sort_by(|a, b| a.name.cmp(&b.name));
     functions
 }
 

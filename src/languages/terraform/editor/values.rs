@@ -13,7 +13,6 @@ use crate::languages::terraform::model::{
 };
 use crate::languages::terraform::typing::Typing;
 use crate::semantic::types::Type;
-use crate::sort;
 use crate::span::Span;
 use crate::syntax::document::{Node, ValueRef};
 use crate::syntax::token::TokenKind;
@@ -135,7 +134,7 @@ fn computed_arguments(
             }
         }
     }
-    sort::by_key(&mut arguments, |argument| argument.name_span);
+    arguments.sort_by_key(|argument| argument.name_span);
     arguments
 }
 

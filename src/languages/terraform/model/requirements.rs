@@ -13,7 +13,6 @@ use super::file_definitions::ProviderSource;
 use super::{FileAudience, Module, ModuleFile, Role, VersionText, WrittenDefinition};
 use crate::db::{Derived, Files};
 use crate::providers::{CORE, address};
-use crate::sort;
 use crate::span::Span;
 use crate::version::{Version, VersionConstraint, VersionOperator};
 use std::collections::BTreeMap;
@@ -183,7 +182,7 @@ impl ModuleRequirements {
         let mut files: Vec<_> =
             files.into_iter().filter(|file| file.role.is_configuration()).collect();
         // A later file replaces the entries of earlier files, so override files come last.
-        sort::by_key(&mut files, |file| (file.role == Role::Override, !file.is_own()));
+        files.sort_by_key(|file| (file.role == Role::Override, !file.is_own()));
 
         let mut requirements = Self::default();
         let mut constraints = ConstraintCollector::default();

@@ -16,7 +16,6 @@ use crate::languages::terraform::tool::Toolchain;
 use crate::languages::terraform::typing::Typing;
 use crate::languages::terraform::typing::reporter::{InstanceId, MistakeCause};
 use crate::semantic::types::{StepBudget, Type};
-use crate::sort;
 use crate::span::Span;
 use std::cell::OnceCell;
 use std::path::{Path, PathBuf};
@@ -214,6 +213,6 @@ fn index_blocks(module: &Module) -> Vec<IndexedBlock> {
         }
     }
 
-    sort::by_key(&mut blocks, |block| (block.file, block.span.start));
+    blocks.sort_by_key(|block| (block.file, block.span.start));
     blocks
 }

@@ -14,7 +14,6 @@ use crate::languages::terraform::model::{LOCK_FILE, VersionDemand};
 use crate::messages::{duplicate_attribute, invalid_source, invalid_value, invalid_version};
 use crate::providers::address;
 use crate::schema::built_in::BuiltIn;
-use crate::sort;
 use crate::syntax::document::{Node, ValueRef};
 use crate::version::{Version, VersionClause, VersionConstraint, VersionOperator};
 use std::path::Path;
@@ -143,9 +142,7 @@ fn normalize(mut clauses: Vec<VersionClause>) -> String {
         clause.precision = if keeps_two_numbers { 2 } else { 3 };
     }
 
-    sort::by_key(&mut clauses, |clause| {
-        (clause.version.clone(), clause.operator, clause.precision == 2)
-    });
+    clauses.sort_by_key(|clause| (clause.version.clone(), clause.operator, clause.precision == 2));
     clauses.dedup();
 
     let text = VersionConstraint { clauses }.to_string();

@@ -20,7 +20,6 @@ use crate::languages::terraform;
 use crate::schema::types::Field;
 use crate::schema::{self, Item};
 use crate::semantic::types::{FunctionTable, Type};
-use crate::sort;
 use crate::span::Span;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -38,7 +37,7 @@ impl SymbolResolver for Terragrunt {
         let unit = files.get::<TerragruntUnit>(parent(path));
         if unit.is_configured_by(path) && Arc::ptr_eq(file, &files.get(path)) {
             occurrences.extend(find_interface_uses(&unit, path, files).occurrences);
-            sort::by_key(&mut occurrences, |occurrence| occurrence.name);
+            occurrences.sort_by_key(|occurrence| occurrence.name);
         }
         occurrences
     }

@@ -10,7 +10,6 @@ use crate::languages::lint_files::migrations::{Migration, provider_migrations};
 use crate::languages::terraform::pass::ModuleContext;
 use crate::languages::terraform::providers::SchemaFit;
 use crate::lint::migration::matching::{MigrationMatch, migration_matches};
-use crate::sort;
 
 /// A setting to which a built-in migration of a new version applies.
 pub(crate) struct VersionDemand<'a> {
@@ -59,7 +58,7 @@ fn schemas_of_new_versions<'a>(context: &ModuleContext<'a>) -> Vec<&'a SchemaFit
         .filter(|schema_fit| schema_fit.upgrade.is_some() || schema_fit.provider.is_new_major())
         .collect();
 
-    sort::by_key(&mut schema_fits, |schema_fit| schema_fit.provider.address());
+    schema_fits.sort_by_key(|schema_fit| schema_fit.provider.address());
     schema_fits.dedup_by_key(|schema_fit| schema_fit.provider.address());
     schema_fits
 }

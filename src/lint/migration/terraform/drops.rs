@@ -14,7 +14,6 @@ use crate::languages::terraform::origins::ValueOrigin;
 use crate::lint::migration::error::{MigrationError, MigrationResult};
 use crate::lint::migration::rewriter::{ItemRewriter, ItemRule};
 use crate::lint::migration::setting::BlockSetting;
-use crate::sort;
 use crate::syntax::document::Node;
 use crate::syntax::fingerprint::Fingerprint;
 
@@ -47,7 +46,7 @@ impl<'a> MigrationFixer<'a> {
         if arguments.is_empty() {
             return Ok(Vec::new());
         }
-        sort::by_key(&mut arguments, |argument| argument.extent());
+        arguments.sort_by_key(|argument| argument.extent());
 
         let removal = ItemChange { to: ItemDestination::Nowhere, ..ItemChange::default() };
         let rewriter = ItemRewriter::new(setting.parent, Some(self.context));

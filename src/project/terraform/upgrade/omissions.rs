@@ -7,7 +7,6 @@ use crate::languages::terraform::providers::RootVersion;
 use crate::languages::terraform::upgrade::crosses_major;
 use crate::project::Project;
 use crate::providers::ProviderUpgrade;
-use crate::sort;
 use std::path::PathBuf;
 
 impl UpgradeOutcome {
@@ -25,7 +24,7 @@ impl UpgradeOutcome {
             }
         }
 
-        sort::by_key(&mut unchecked_steps, |(path, reason)| (path.clone(), reason.to_string()));
+        unchecked_steps.sort_by_key(|(path, reason)| (path.clone(), reason.to_string()));
         unchecked_steps.dedup();
 
         let mut omissions = project.omissions();

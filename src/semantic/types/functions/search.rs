@@ -4,7 +4,6 @@ use super::rule::{RuleResult, invalid_value};
 use super::sequences::EXPECTED_SEQUENCE;
 use crate::semantic::types::value::Type;
 use crate::semantic::types::value::constant::{compare, equals};
-use crate::sort;
 
 pub(super) fn apply_contains(items: &Type, value: &Type) -> RuleResult {
     if !items.is_unknown() && !items.is_sequence() {
@@ -62,7 +61,7 @@ pub(super) struct SortedConstants<'t>(Vec<&'t Type>);
 impl<'t> SortedConstants<'t> {
     pub(super) fn new(collection: &'t Type) -> Self {
         let mut elements: Vec<&Type> = collection.parts().collect();
-        sort::by(&mut elements, |a, b| compare(a, b));
+        elements.sort_by(|a, b| compare(a, b));
         Self(elements)
     }
 

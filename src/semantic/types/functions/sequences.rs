@@ -20,7 +20,6 @@ use crate::semantic::types::value::constant::compare;
 use crate::semantic::types::value::marks::Marks;
 use crate::semantic::types::value::partial::known_parts;
 use crate::semantic::types::value::{CollectionKind, Type};
-use crate::sort;
 
 pub(super) const EXPECTED_SEQUENCE: &str = "a list or a set";
 
@@ -163,7 +162,7 @@ fn sorted_items(items: &Type) -> Option<Vec<Type>> {
     }
 
     let mut sorted = elements.to_vec();
-    sort::by(&mut sorted, compare);
+    sorted.sort_by(compare);
     Some(sorted)
 }
 
@@ -172,9 +171,9 @@ fn distinct_items(items: &Type) -> Option<Vec<Type>> {
     let mut kept: Vec<(usize, &Type)> = constant_items(items)?.iter().enumerate().collect();
 
     // Sorting makes equal elements adjacent. The indexes then restore their order.
-    sort::by(&mut kept, |(_, a), (_, b)| compare(a, b));
+    kept.sort_by(|(_, a), (_, b)| compare(a, b));
     kept.dedup_by(|(_, a), (_, b)| compare(a, b).is_eq());
-    sort::by_key(&mut kept, |(index, _)| *index);
+    kept.sort_by_key(|(index, _)| *index);
     Some(kept.into_iter().map(|(_, item)| item.clone()).collect())
 }
 

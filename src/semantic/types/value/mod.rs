@@ -24,7 +24,6 @@ pub(crate) mod set_order;
 use super::Marks;
 use super::causes::CauseId;
 use crate::semantic::eval::Number;
-use crate::sort;
 use crate::text::compare_names;
 use knowledge::Knowledge;
 use smol_str::SmolStr;
@@ -257,7 +256,7 @@ impl Type {
         if !fields.is_sorted_by(|a, b| by_name(a, b).is_lt()) {
             // The sort is stable, and `dedup_by` keeps the first of equal names.
             fields.reverse();
-            sort::by(&mut fields, by_name);
+            fields.sort_by(by_name);
             fields.dedup_by(|a, b| a.name == b.name);
         }
         Self::object_of_sorted(&fields.into())

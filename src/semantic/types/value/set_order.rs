@@ -6,7 +6,6 @@
 use super::constant::compare;
 use super::{CollectionKind, Type, TypeShape};
 use crate::semantic::types::convert::convert;
-use crate::sort;
 
 /// Maximum number of digits of a number whose text for the hash is its usual decimal form.
 const MAX_DIGITS: usize = 10;
@@ -17,7 +16,7 @@ struct UnknownSpelling;
 /// Sorts constants of the same type in the order of a set, and removes duplicates. Returns `None`
 /// if that order is not known.
 pub(crate) fn set_elements(mut elements: Vec<Type>) -> Option<Vec<Type>> {
-    sort::by(&mut elements, compare);
+    elements.sort_by(compare);
     elements.dedup_by(|a, b| compare(a, b).is_eq());
     if elements.len() < 2 || elements[0].is_primitive() {
         return Some(elements);
@@ -30,7 +29,7 @@ pub(crate) fn set_elements(mut elements: Vec<Type>) -> Option<Vec<Type>> {
         keyed.push((text, element));
     }
 
-    sort::by(&mut keyed, |(a, _), (b, _)| a.cmp(b));
+    keyed.sort_by(|(a, _), (b, _)| a.cmp(b));
     Some(keyed.into_iter().map(|(_, element)| element).collect())
 }
 

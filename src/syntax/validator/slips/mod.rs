@@ -18,7 +18,6 @@ mod table;
 use super::{MAX_ERRORS, Vocabulary, find_errors, template_messages};
 use crate::diagnostic::Diagnostic;
 use crate::messages::nesting_too_deep;
-use crate::sort;
 use crate::span::Span;
 use crate::syntax::lexer::lex;
 use crate::syntax::token::{Token, TokenKind};
@@ -44,7 +43,7 @@ pub(super) fn explain(
     }
 
     errors.extend(interpolations_with_comments(text, tokens));
-    sort::by_key(&mut errors, |error| error.span);
+    errors.sort_by_key(|error| error.span);
 
     let mut matcher = SlipMatcher::new(text, tokens);
     let mut is_follow_up = vec![false; errors.len()];

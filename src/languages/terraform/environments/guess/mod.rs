@@ -23,7 +23,6 @@ use crate::languages::terraform::model::{
     Declaration, FileDefinitions, Module, Role, is_loaded_automatically, load_order,
 };
 use crate::languages::terraform::purpose::{is_initialized_root, is_root_without_terragrunt};
-use crate::sort;
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -96,7 +95,7 @@ impl EnvironmentGuess {
             }
         }
 
-        sort::by(&mut guess.automatic, |a, b| load_order(a).cmp(&load_order(b)));
+        guess.automatic.sort_by(|a, b| load_order(a).cmp(&load_order(b)));
         guess.add_candidates(keep_plausible(candidates));
         guess
     }

@@ -11,7 +11,6 @@ use crate::languages::terraform::model::{Declaration, ModuleSources, SymbolKind}
 use crate::languages::terraform::typing::dependencies::cycles::DeclarationGraph;
 use crate::languages::terraform::typing::reporter::MistakeCause;
 use crate::semantic::types::{StepBudget, Type};
-use crate::sort;
 use crate::span::Span;
 use foldhash::HashSet;
 
@@ -90,7 +89,7 @@ impl CauseFinder<'_> {
         variables.retain(|dependency| dependency.symbol.kind == SymbolKind::Variable);
 
         // A value that is written for this scenario explains more than a default, so the defaults come last.
-        sort::by_key(&mut variables, |variable| !self.scenario.sets(variable.id));
+        variables.sort_by_key(|variable| !self.scenario.sets(variable.id));
         variables.truncate(MAX_CAUSES);
         variables
     }

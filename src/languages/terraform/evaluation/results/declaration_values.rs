@@ -2,7 +2,6 @@
 
 use crate::id::{FileId, ScenarioId};
 use crate::semantic::types::{Type, common_type};
-use crate::sort;
 use crate::span::Span;
 use std::sync::OnceLock;
 
@@ -133,7 +132,7 @@ impl ObservedValues {
         let key_at = |position: &usize| self.expressions[*position].sort_key();
         let sorted_positions = self.sorted_positions.get_or_init(|| {
             let mut positions: Vec<usize> = (0..self.expressions.len()).collect();
-            sort::by_key(&mut positions, key_at);
+            positions.sort_by_key(key_at);
             positions
         });
 

@@ -24,7 +24,6 @@ use crate::languages::terraform::typing::reporter::{
 };
 use crate::messages::late_repetition;
 use crate::semantic::types::Type;
-use crate::sort;
 use crate::span::Span;
 use crate::syntax::document::Node;
 use foldhash::HashMap;
@@ -209,7 +208,7 @@ impl Planner<'_> {
         }
 
         results.findings = self.results.reporter.into_findings();
-        sort::by_key(&mut results.findings, |finding| (finding.file, finding.diagnostic.span));
+        results.findings.sort_by_key(|finding| (finding.file, finding.diagnostic.span));
         if let Some(lints) = self.custom_lints {
             results.custom_diagnostics = lints.reporter.into_diagnostics();
             results.custom_decisions = lints.decisions;

@@ -7,7 +7,6 @@ use crate::languages::terraform::typing::ModuleInterface;
 use crate::languages::terraform::typing::inputs::GivenValue;
 use crate::languages::terraform::typing::secrets::secrets_in_shared_file;
 use crate::semantic::types::Type;
-use crate::sort;
 use std::path::PathBuf;
 use std::sync::Arc;
 
@@ -36,7 +35,7 @@ impl InputLayer {
             }
         }
 
-        sort::by_key(&mut values, |given| given.variable);
+        values.sort_by_key(|given| given.variable);
         Self { path, call: None, values: values.into() }
     }
 

@@ -11,7 +11,6 @@ use crate::languages::terraform::environments::guess::EnvironmentGuess;
 use crate::languages::terraform::model::{SymbolKind, load_order};
 use crate::languages::terraform::typing::inputs::GivenValue;
 use crate::languages::terraform::typing::unit_inputs::check_input;
-use crate::sort;
 use std::path::PathBuf;
 
 impl Scenario {
@@ -96,7 +95,7 @@ fn automatic_layers_in_copy(
         layers.push(reader.read_layer(&path, association));
     }
 
-    sort::by(&mut layers, |a, b| load_order(&a.path).cmp(&load_order(&b.path)));
+    layers.sort_by(|a, b| load_order(&a.path).cmp(&load_order(&b.path)));
     layers
 }
 

@@ -12,7 +12,6 @@ use crate::db::{AllEntries, Files};
 use crate::diagnostic::omission::UnknownTarget;
 use crate::languages::terraform::model::Module;
 use crate::languages::terraform::model::SourceParts;
-use crate::sort;
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
@@ -111,7 +110,7 @@ fn normalize_query(parts: SourceParts<'_>) -> String {
     };
 
     let mut pairs: Vec<_> = parts.parameters().collect();
-    sort::by_key(&mut pairs, |(key, _)| *key);
+    pairs.sort_by_key(|(key, _)| *key);
 
     let encoded: Vec<String> =
         pairs.iter().map(|(key, value)| format!("{}={}", escape(key), escape(value))).collect();

@@ -11,7 +11,6 @@ use crate::id::{DeclarationId, FileId};
 use crate::languages::interface::cycles::dependencies_first;
 use crate::languages::terraform::model::{Declaration, ModuleReferences, Reference, SymbolKind};
 use crate::languages::terraform::typing::analysis::facts::ModuleFacts;
-use crate::sort;
 use crate::span::Span;
 use std::cell::LazyCell;
 
@@ -62,7 +61,7 @@ impl<'a> LocalReferences<'a> {
             .all()
             .filter(|(_, reference)| reference.symbol.kind == SymbolKind::Local)
             .collect();
-        sort::by_key(&mut sorted, |(file, reference)| (*file, reference.span.start));
+        sorted.sort_by_key(|(file, reference)| (*file, reference.span.start));
         Self { sorted }
     }
 

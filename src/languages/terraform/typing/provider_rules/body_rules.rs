@@ -22,7 +22,6 @@ use crate::messages::{
 };
 use crate::providers::{Flags, MemberRules, SchemaMember};
 use crate::semantic::types::Certainty;
-use crate::sort;
 use crate::span::Span;
 use crate::syntax::document::{DynamicNode, Node};
 
@@ -364,7 +363,7 @@ fn infer_group_presence(
     if are_all_absent {
         return GroupPresence::AllAbsent;
     }
-    sort::by_key(&mut set_members, |member| member.name_span);
+    set_members.sort_by_key(|member| member.name_span);
     GroupPresence::MayBeSet(set_members)
 }
 

@@ -8,7 +8,7 @@ use crate::cli::output::progress::with_progress;
 use crate::cli::status::Status;
 use crate::diagnostic::Level;
 use crate::project::{Conflict, Migrated, Overrides, Project};
-use crate::report::{Counts, FileReport, Format, Reporter};
+use crate::report::{Counts, FileReport, Format, Reporter, UncheckedParts, omissions};
 use crate::source::file_types::{FileType, Semantics};
 use crate::text::{PathText, counted};
 use clap::Args;
@@ -81,6 +81,11 @@ fn migrate_rootform(args: &MigrateArgs, output: &mut CommandOutput) -> Status {
     }
 
     let error_count = report_remaining_errors(&mut project, output);
+    if args.show_all {
+        let not_checked =
+            UncheckedParts { omissions: &project.omissions(), ..UncheckedParts::default() };
+        output.print_error(&omissions::footer(not_checked, args.show_all));
+    }
     if error_count == 0 {
         output.print_error(&format!("{summary}\n"));
         return status;

@@ -71,7 +71,7 @@ mod tests {
     #[test]
     fn path_is_one_argument() {
         for (path, argument) in
-            [("a/b.hcl", "a/b.hcl"), ("-a b", "'./-a b'"), ("it's $(x)", r"'it'\''s $(x)'")]
+            [("a/b.hcl", "a/b.hcl"), ("-a b", "'./-a b'"), ("it's $(x)", r#""it's "'$(x)'"#)]
         {
             assert_eq!(path_for_shell(path), argument);
         }

@@ -144,8 +144,8 @@ fn note_misused_config_flag(args: &FileArgs, output: &mut CommandOutput) {
         output
             .note(&format!("`--config` takes an `{FILE_NAME}`, so {}", unused_tflint_config(path)));
     } else if may_be_key {
-        let setting = quote_for_shell(&format!("{}=VALUE", path.with_slashes()));
-        output.note(&format!("if this is a setting, give it a value: `--config {setting}`"));
+        let key = quote_for_shell(&path.with_slashes());
+        output.note(&format!("if this is a setting, give it a value: `--config {key}=VALUE`"));
     }
 }
 

@@ -7,11 +7,13 @@ use crate::source::Documents;
 
 const DIRECTORY: &str = "/project";
 
-/// Reads a configuration in [`DIRECTORY`], without checking the names and options of its lints.
+/// Reads a configuration in [`DIRECTORY`], without checking the names and options of its lints. It can extend an
+/// empty one in the directory above.
 fn parse(text: &str) -> Result<Arc<Config>, Vec<ConfigError>> {
     let path = Path::new(DIRECTORY).join(FILE_NAME);
     let documents = Arc::new(Documents::default());
     documents.set(&path, Some(text));
+    documents.set(&Path::new("/").join(FILE_NAME), Some(""));
 
     let choice = ConfigChoice::File(path.clone());
     let finder = ConfigFinder::new(choice, documents, |_| Vec::new(), ConfigFlags::default());
@@ -349,6 +351,6 @@ fn one_line_error_contains_file_position_and_help() {
     let error = parse("[fmt]\n  ordr = true").err().expect("it has errors").remove(0);
     assert_eq!(
         error.to_string(),
-        "rf-lint.toml:2:3: unknown key `ordr` in `[fmt]`; did you mean `order`?"
+        "/project/rf-lint.toml:2:3: unknown key `ordr` in `[fmt]`; did you mean `order`?"
     );
 }

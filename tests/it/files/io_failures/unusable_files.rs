@@ -32,13 +32,11 @@ fn not_utf_8() {
     for (bytes, why) in [
         (&b"a = \"\xff\"\n"[..], "invalid UTF-8 at line 1, column 6 (byte 5)"),
         (b"a = 1\n# \xc3\xa9 \xc3(\n", "invalid UTF-8 at line 2, column 5 (byte 11)"),
-        (
-            b"\xff\xfea\0=\0",
-            "invalid UTF-8 at line 1, column 1 (byte 0); save it as UTF-8 (Windows PowerShell writes UTF-16)",
-        ),
+        (b"\xff\xfea\0=\0", "invalid UTF-8 at line 1, column 1 (byte 0)"),
     ] {
         let dir = beside(|dir| dir.write("a.rf.hcl", bytes));
-        assert_said(&dir, &format!("cannot read `a.rf.hcl`: {why} (FILE_UNREADABLE)"));
+        let advice = "save it as UTF-8 (Windows PowerShell writes UTF-16)";
+        assert_said(&dir, &format!("cannot read `a.rf.hcl`: {why}; {advice} (FILE_UNREADABLE)"));
         assert_eq!(fs::read(dir.path("a.rf.hcl")).unwrap(), bytes, "it is as it was");
     }
     let dir = TestDir::new(&[]);

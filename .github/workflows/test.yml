@@ -50,18 +50,6 @@ jobs:
           apt-get update && apt-get install --yes python3-venv valgrind
       - run: .ci/run ${{ matrix.part }}
 
-  api:
-    runs-on: ubuntu-24.04
-    timeout-minutes: 45
-    steps:
-      - uses: actions/checkout@v7
-        with:
-          # The released commit is the baseline.
-          fetch-depth: 0
-      - run: rustup toolchain install ${{ env.RUSTUP_TOOLCHAIN }} --profile minimal --no-self-update
-      - run: cargo install --locked cargo-semver-checks --version 0.51.0
-      - run: .ci/api
-
   others:
     strategy:
       fail-fast: false

@@ -94,12 +94,10 @@ impl ModuleTree {
 
 impl Module {
     fn read(code: &str) -> Self {
-        // The macros of `compat` only give items their released paths.
-        static IGNORED: LazyLock<Regex> = LazyLock::new(|| {
-            Regex::new(r"(?m)(^|\s)//.*|\$crate::compat|pub\(in [^)]*\)").unwrap()
-        });
+        static IGNORED: LazyLock<Regex> =
+            LazyLock::new(|| Regex::new(r"(?m)(^|\s)//.*|pub\(in [^)]*\)").unwrap());
         static PATHS: LazyLock<Regex> = LazyLock::new(|| {
-            let declaration = r"^ *(?<visibility>pub\S* )?use (?<tree>[^;]*);";
+            let declaration = r"^ *(pub\S* )?use (?<tree>[^;]*);";
             Regex::new(&format!(r"(?m){declaration}|[[:word:]]+(::[[:word:]]+)+")).unwrap()
         });
 
@@ -110,16 +108,13 @@ impl Module {
                 continue;
             };
 
-            let is_released = found.name("visibility").is_some_and(|it| it.as_str() == "pub ");
             for import in flatten(tree.as_str()) {
                 let (path, alias) = import.split_once(" as ").unwrap_or((&import, ""));
                 let path = split_path(path.trim_end_matches("::self"));
                 let name = if alias.is_empty() { path.last().unwrap() } else { alias };
 
                 module.imports.insert(name.to_owned(), path.clone());
-                if !is_released {
-                    module.references.push(path);
-                }
+                module.references.push(path);
             }
         }
         module

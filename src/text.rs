@@ -131,6 +131,18 @@ pub(crate) fn grouped(number: usize) -> String {
     grouped
 }
 
+/// The units of sizes, from the largest to the smallest.
+pub(crate) const BYTE_UNITS: [(&str, u64); 3] =
+    [("GiB", 1 << 30), ("MiB", 1 << 20), ("KiB", 1 << 10)];
+
+/// Formats a size in the largest unit that keeps it exact: "8 MiB", "1,000 bytes".
+pub(crate) fn byte_size(bytes: u64) -> String {
+    match BYTE_UNITS.into_iter().find(|(_, size)| bytes.is_multiple_of(*size)) {
+        Some((unit, size)) => format!("{} {unit}", bytes / size),
+        None => counted(bytes as usize, "byte"),
+    }
+}
+
 /// Returns `text` on one line for a message, truncated after about 60 characters.
 pub(crate) fn shorten(text: &str) -> String {
     excerpt(&with_single_spaces(text))

@@ -6,6 +6,16 @@ use crate::source::text::strip_bom;
 use crate::syntax::lexer::lex;
 use crate::syntax::token::Token;
 
+/// Maximum number of bytes in a formatted text. One long name can pad every line, and each level indents its lines.
+const MAX_FORMATTED_SIZE: usize = 64 << 20;
+
+/// Checks the `size` that the `original` has, or will have, once it's formatted.
+pub(super) fn check_size(original: &str, size: usize) -> Result<(), Rejection> {
+    // A file for which the user has raised `max-size` may still grow a little.
+    let limit = MAX_FORMATTED_SIZE.max(original.len().saturating_mul(2));
+    if size > limit { Err(Rejection::TooLarge { limit }) } else { Ok(()) }
+}
+
 /// Checks that `laid_out` has the same tokens as `original`. Removing spaces can join two tokens: `a.1 .5`.
 pub(super) fn check_same_tokens(original: &TokenDocument, laid_out: &str) -> Result<(), Rejection> {
     let new_tokens = lex(laid_out);

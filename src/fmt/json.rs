@@ -1,26 +1,38 @@
 //! Formatter for JSON: two spaces for each level, one property or element per line. Tokens are
 //! never changed.
 
-use crate::diagnostic::Diagnostic;
+use super::Formatted;
+use super::checks::check_size;
 use crate::source::text::line_break;
+use crate::span::Span;
 use crate::syntax::json::visit_tokens;
 
 const INDENT: &str = "  ";
 
-/// Formats `text`. Returns `None` if that changes nothing, or the first error of the text.
+/// Formats `text`. If it is invalid, only its first error is returned.
 ///
 /// All line breaks become the same as the first one.
-pub(crate) fn format(text: &str) -> Result<Option<String>, Vec<Diagnostic>> {
+pub(crate) fn format(text: &str) -> Formatted {
     let line_break = line_break(text);
     let mut printer = JsonPrinter {
         output: LazyOutput { original: text, same_length: 0, changed: None },
         new_line: line_break.to_owned(),
         previous: None,
     };
-    visit_tokens(text, |span| printer.print(&text[span.range()]))?;
+
+    let mut size = Ok(());
+    let print = |span: Span| {
+        if size.is_ok() {
+            printer.print(&text[span.range()]);
+            size = check_size(text, printer.output.changed.as_ref().map_or(0, String::len));
+        }
+    };
+    if let Err(errors) = visit_tokens(text, print) {
+        return Formatted::Invalid(errors);
+    }
 
     printer.output.push(line_break);
-    Ok(printer.output.finish())
+    Formatted::from_result(size.map(|()| printer.output.finish()))
 }
 
 /// A writer of tokens that puts the right white space between them.
@@ -85,11 +97,11 @@ impl LazyOutput<'_> {
 
 #[cfg(test)]
 mod tests {
-    use super::*;
+    use crate::tests::helpers::memory::lay_out_json;
 
     fn laid_out(text: &str) -> String {
-        let out = format(text).unwrap().expect("the text is formatted already");
-        assert_eq!(format(&out), Ok(None), "not stable: {out}");
+        let out = lay_out_json(text).unwrap().expect("the text is formatted already");
+        assert_eq!(lay_out_json(&out), Ok(None), "not stable: {out}");
         out
     }
 
@@ -117,7 +129,7 @@ mod tests {
     fn scalars_end_with_one_line_break() {
         assert_eq!(laid_out("1"), "1\n");
         assert_eq!(laid_out("\n\"a\"\n\n"), "\"a\"\n");
-        assert_eq!(format("null\n"), Ok(None));
+        assert_eq!(lay_out_json("null\n"), Ok(None));
         assert_eq!(laid_out("{\n}"), "{}\n");
     }
 
@@ -131,7 +143,7 @@ mod tests {
     fn line_endings_follow_the_first_line() {
         assert_eq!(laid_out("[\r\n1,\n2]\n"), "[\r\n  1,\r\n  2\r\n]\r\n");
         assert_eq!(laid_out("[\n1,\r\n2]\r\n"), "[\n  1,\n  2\n]\n");
-        assert_eq!(format("[\r\n  1\r\n]\r\n"), Ok(None));
+        assert_eq!(lay_out_json("[\r\n  1\r\n]\r\n"), Ok(None));
         assert_eq!(laid_out("[\r1]"), "[\n  1\n]\n", "a lone `\\r` is space, not a line break");
         assert_eq!(laid_out("\n[\r\n]"), "[]\n");
     }
@@ -148,7 +160,7 @@ mod tests {
     #[test]
     fn invalid_text_is_not_changed() {
         for text in ["", " ", "[1", "1]", "[1 2]", "[01]", "{'a': 1}", "[1] // x", "[\"a]", "[a]"] {
-            assert!(format(text).is_err(), "{text}");
+            assert!(lay_out_json(text).is_err(), "{text}");
         }
     }
 
@@ -157,6 +169,6 @@ mod tests {
         let deep = "[".repeat(3000) + &"]".repeat(3000);
         assert_eq!(laid_out(&deep).lines().count(), 5999);
         let too_deep = "[".repeat(100_000) + &"]".repeat(100_000);
-        assert_eq!(format(&too_deep).unwrap_err()[0].lint, "nesting-too-deep");
+        assert_eq!(lay_out_json(&too_deep).unwrap_err()[0].lint, "nesting-too-deep");
     }
 }

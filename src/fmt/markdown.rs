@@ -1,6 +1,7 @@
 //! Formats the blocks of HCL in a Markdown file. Everything outside of them keeps its bytes.
 
 use super::canonical::Rejection;
+use super::checks::check_size;
 use super::{FormatContext, Formatted, Formatter, VariableFile};
 use crate::config::FmtStyle;
 use crate::source::file_types::{FileType, name_of_stdin};
@@ -17,17 +18,26 @@ pub(super) fn format(text: &str, style: &FmtStyle, formatter: &mut Formatter) ->
     let mut copied_end = 0;
     let mut expected_blocks = Vec::new();
     for (block, is_skipped) in markdown.blocks.iter().zip(skipped) {
+        let result = if is_skipped {
+            Formatted::Unchanged
+        } else {
+            formatter.format_in_context(&block.code, &context_of(block, style))
+        };
+        if let Formatted::Rejected(Rejection::TooLarge { .. }) = result {
+            return result;
+        }
+
         // Examples have `...` and placeholders, so an invalid block is not an error.
-        if !is_skipped
-            && let Formatted::Changed(code) =
-                formatter.format_in_context(&block.code, &context_of(block, style))
-        {
+        if let Formatted::Changed(code) = result {
             out += &text[copied_end..block.lines.start as usize];
             write_lines(&code, block, text, &mut out);
             copied_end = block.lines.end as usize;
             expected_blocks.push(code);
         } else {
             expected_blocks.push(block.code.clone());
+        }
+        if let Err(rejection) = check_size(text, out.len()) {
+            return Formatted::Rejected(rejection);
         }
     }
     if copied_end == 0 {

@@ -59,7 +59,12 @@ pub(super) fn format(
     plan: FormatPlan,
     scratch: &mut layout::Scratch,
 ) -> Result<Option<String>, Rejection> {
-    let pipeline = Pipeline { plan, scratch, sorted_blocks: Vec::new() };
+    let mut pipeline = Pipeline { plan, scratch, sorted_blocks: Vec::new() };
+    let doc = TokenDocument::new(text, reader);
+    if plan.stops_at_first_change && !(plan.form == Form::Rootform && length::may_restore(&doc)) {
+        return pipeline.any_change(&doc);
+    }
+
     let mut formatted = pipeline.run(text, reader)?;
 
     if plan.form == Form::Rootform
@@ -89,8 +94,7 @@ impl Pipeline<'_> {
 
         for _ in 0..=MAX_CHANGES {
             let doc = TokenDocument::new(&current, reader);
-            let change = STEPS.into_iter().find_map(|step| Some((step, self.apply(step, &doc)?)));
-            let Some((step, next)) = change else { return Ok(current) };
+            let Some((step, next)) = self.first_change(STEPS, &doc)? else { return Ok(current) };
 
             if step == Step::Layout && !self.plan.continues_after_layout() {
                 check_same_tokens(&doc, &next)?;
@@ -102,15 +106,38 @@ impl Pipeline<'_> {
         Err(Rejection::Unstable)
     }
 
-    /// Returns the text after one step, or `None` if the step has nothing to change.
-    fn apply(&mut self, step: Step, doc: &TokenDocument) -> Option<String> {
-        let plan = &self.plan;
-        match step {
-            Step::LineEndings if plan.form == Form::Rootform => ending::normalize(doc),
-            Step::GeneralOrder => order::sort_file(doc, plan.general_order()?),
-            Step::GroupSpacing if plan.spaces_groups => {
-                apply_if_any(doc.text, &order::space_groups(doc, plan.general_order()?))
+    /// Returns the unchecked result of any step that changes the text. The layout is the cheapest to ask.
+    fn any_change(&mut self, doc: &TokenDocument) -> Result<Option<String>, Rejection> {
+        let others = STEPS.into_iter().filter(|step| *step != Step::Layout);
+        let change = self.first_change([Step::Layout].into_iter().chain(others), doc)?;
+        Ok(change.map(|(_, text)| text))
+    }
+
+    /// Returns the first of the `steps` that changes the text, with its result.
+    fn first_change(
+        &mut self,
+        steps: impl IntoIterator<Item = Step>,
+        doc: &TokenDocument,
+    ) -> Result<Option<(Step, String)>, Rejection> {
+        for step in steps {
+            if let Some(text) = self.apply(step, doc)? {
+                return Ok(Some((step, text)));
             }
+        }
+        Ok(None)
+    }
+
+    /// Returns the text after one step, or `None` if the step has nothing to change.
+    fn apply(&mut self, step: Step, doc: &TokenDocument) -> Result<Option<String>, Rejection> {
+        let plan = &self.plan;
+        Ok(match step {
+            Step::LineEndings if plan.form == Form::Rootform => ending::normalize(doc),
+            Step::GeneralOrder => {
+                plan.general_order().and_then(|order| order::sort_file(doc, order))
+            }
+            Step::GroupSpacing if plan.spaces_groups => plan
+                .general_order()
+                .and_then(|order| apply_if_any(doc.text, &order::space_groups(doc, order))),
             Step::LineEndings | Step::GroupSpacing => None,
             Step::AttributesByName => order::sort_attributes(doc, plan.sort_attributes),
             Step::LanguageForm => match plan.form {
@@ -122,15 +149,15 @@ impl Pipeline<'_> {
                     apply_if_any(doc.text, &terraform::edits(doc, plan.keeps_bare_names))
                 }
             },
-            Step::GeneralForm => {
-                apply_if_any(doc.text, &general::edits(doc, plan.wrappers?, plan.writes_literals))
-            }
+            Step::GeneralForm => plan.wrappers.and_then(|wrappers| {
+                apply_if_any(doc.text, &general::edits(doc, wrappers, plan.writes_literals))
+            }),
             Step::RootformOrder => self.sort_rootform(doc),
             Step::BlocksByName => order::sort_blocks(doc, plan.sort_blocks),
             Step::BlankLines => self.set_blank_lines(doc),
-            Step::Layout => skip::lay_out_unskipped(doc, self.scratch),
-            Step::FullStyle => full::step(doc, plan.full_style?),
-        }
+            Step::Layout => skip::lay_out_unskipped(doc, self.scratch)?,
+            Step::FullStyle => plan.full_style.and_then(|width| full::step(doc, width)),
+        })
     }
 
     fn sort_rootform(&mut self, doc: &TokenDocument) -> Option<String> {

@@ -22,6 +22,8 @@ pub(crate) struct FormatContext<'s> {
     /// Whether the text is only some of the file's top-level items. They keep their order, because the text may lack
     /// comments that have to move with them.
     pub(crate) is_excerpt: bool,
+    /// Whether the caller only asks if the text is formatted. A changed text is then unfinished, and must not be used.
+    pub(crate) stops_at_first_change: bool,
 }
 
 /// Whether a text only assigns constants to variables, so that any reference in it is a placeholder.
@@ -52,6 +54,7 @@ impl<'s> FormatContext<'s> {
             schema: FileSchema::None,
             variable_file: VariableFile::No,
             is_excerpt: false,
+            stops_at_first_change: false,
         }
     }
 }
@@ -75,6 +78,8 @@ pub(super) struct FormatPlan<'s> {
     pub(super) blank_lines: BlankLines,
     /// The line width, if the file gets the full style.
     pub(super) full_style: Option<usize>,
+    /// See [`FormatContext::stops_at_first_change`].
+    pub(super) stops_at_first_change: bool,
 }
 
 /// The order of the items in blocks.
@@ -100,6 +105,7 @@ impl<'s> FormatPlan<'s> {
             sort_attributes: SortedBlockTypes::default(),
             sort_blocks: SortedBlockTypes::default(),
             blank_lines: BlankLines::Nowhere,
+            stops_at_first_change: context.stops_at_first_change,
             full_style: style.is_full.then_some(style.line_width),
         };
 

@@ -17,6 +17,7 @@
 //!
 //! `rf-fmt: skip-file` before the first item keeps the whole file unchanged.
 
+use super::canonical::Rejection;
 use super::document::TokenDocument;
 use super::layout::{Scratch, layout};
 use crate::syntax::comments::comment_text;
@@ -163,18 +164,21 @@ fn with_bracketed_lines(tokens: &[Token], line_start: usize) -> Range<usize> {
 }
 
 /// Applies the layout to all lines except the skipped lines. Returns `None` if that changes nothing.
-pub(super) fn lay_out_unskipped(doc: &TokenDocument, scratch: &mut Scratch) -> Option<String> {
-    let laid_out = layout(doc.text, doc.tokens, scratch)?;
+pub(super) fn lay_out_unskipped(
+    doc: &TokenDocument,
+    scratch: &mut Scratch,
+) -> Result<Option<String>, Rejection> {
+    let Some(laid_out) = layout(doc.text, doc.tokens, scratch)? else { return Ok(None) };
     let skipped = doc.skipped_lines();
     if skipped.is_empty() {
-        return Some(laid_out);
+        return Ok(Some(laid_out));
     }
 
     // Both texts have the same tokens, unless removing spaces has joined two tokens. Such a text is rejected later.
     let mut reader = Reader::default();
     reader.read(&laid_out);
     if reader.tokens.len() != doc.tokens.len() {
-        return Some(laid_out);
+        return Ok(Some(laid_out));
     }
 
     let laid_out_doc = TokenDocument::new(&laid_out, &reader);
@@ -188,7 +192,7 @@ pub(super) fn lay_out_unskipped(doc: &TokenDocument, scratch: &mut Scratch) -> O
     }
     out.push_str(&laid_out[copied_end..]);
 
-    if out == doc.text { None } else { Some(out) }
+    Ok((out != doc.text).then_some(out))
 }
 
 /// Returns the bytes of the tokens of some `lines`, with the first indentation and without the last line break.

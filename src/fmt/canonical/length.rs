@@ -18,14 +18,23 @@ pub(in crate::fmt) fn restore_long_values(
     before: &TokenDocument,
     after: &TokenDocument,
 ) -> Option<String> {
-    let has_long_value = (0..after.outline.len())
-        .any(|item| !after.is_block(item) && span_of(after.value(item)).len() > MAX_BYTES);
-    if !has_long_value {
+    if !has_value_longer_than(MAX_BYTES, after) {
         return None;
     }
 
     let edits = LengthGuard { before, after }.edits_in(None, STRUCTURE.file);
     apply_if_any(after.text, &edits)
+}
+
+/// Checks whether a value is long enough that formatting may push it over the limit. A step can then have something to
+/// change although the text is formatted.
+pub(in crate::fmt) fn may_restore(doc: &TokenDocument) -> bool {
+    has_value_longer_than(MAX_BYTES / 4, doc)
+}
+
+fn has_value_longer_than(length: usize, doc: &TokenDocument) -> bool {
+    (0..doc.outline.len())
+        .any(|item| !doc.is_block(item) && span_of(doc.value(item)).len() > length)
 }
 
 /// A source before and after formatting.

@@ -33,6 +33,7 @@ pub(super) mod verify;
 mod wrappers;
 
 use crate::config::{BlankLines, FmtStyle};
+use crate::text::byte_size;
 use std::fmt;
 
 /// The parts of the canonical form that can be turned off.
@@ -81,6 +82,11 @@ pub enum Rejection {
     },
     /// Formatting it again changes it.
     Unstable,
+    /// Indentation or alignment makes it far larger than the original.
+    TooLarge {
+        /// The maximum number of bytes.
+        limit: usize,
+    },
     /// Removing spaces joins tokens of a line.
     Tokens {
         /// The line, from 1.
@@ -102,6 +108,13 @@ impl fmt::Display for Rejection {
             }
             Self::Meaning { item } => write!(f, "the meaning of {} would change", describe(item))?,
             Self::Unstable => f.write_str("formatting twice would give a different result")?,
+            Self::TooLarge { limit } => {
+                return write!(
+                    f,
+                    "the formatted text would be larger than {}; shorten the longest names, or reduce the nesting",
+                    byte_size(*limit as u64)
+                );
+            }
             Self::Tokens { line } => {
                 return write!(
                     f,

@@ -5,6 +5,7 @@ use super::Rejection;
 use super::shape::{BodyShape, ItemShape, json_shape, native_shape};
 use crate::fmt::document::TokenDocument;
 use crate::syntax::document::Document;
+use std::borrow::Cow;
 
 /// Checks that `after` has the same comments and meaning as `before`.
 pub(in crate::fmt) fn check(
@@ -20,7 +21,11 @@ pub(super) fn check_json(before: Document<'_>, after: Document<'_>) -> Result<()
 }
 
 /// Compares the bodies of the block with this `header`, which is empty for the file.
-fn check_body(before: &BodyShape, after: &BodyShape, header: &[String]) -> Result<(), Rejection> {
+fn check_body<'a>(
+    before: &BodyShape<'a>,
+    after: &BodyShape<'a>,
+    header: &[Cow<'_, str>],
+) -> Result<(), Rejection> {
     if before.items.len() != after.items.len() {
         return Err(Rejection::Meaning { item: header.join(" ") });
     }
@@ -34,12 +39,15 @@ fn check_body(before: &BodyShape, after: &BodyShape, header: &[String]) -> Resul
     Ok(())
 }
 
-fn check_item(before: &ItemShape, after: &ItemShape) -> Result<(), Rejection> {
+fn check_item<'a>(before: &ItemShape<'a>, after: &ItemShape<'a>) -> Result<(), Rejection> {
     let header = &before.header;
     if before.comments != after.comments {
         return Err(Rejection::Comments { item: header.join(" ") });
     }
-    if before.header != after.header || before.value != after.value {
+    if before.header != after.header
+        || before.attribute != after.attribute
+        || before.value != after.value
+    {
         return Err(Rejection::Meaning { item: header.join(" ") });
     }
 

@@ -15,6 +15,8 @@ mod check;
 mod indent;
 mod spacing;
 
+use super::canonical::Rejection;
+use super::checks::check_size;
 use crate::syntax::lexer::BYTE_ORDER_MARK;
 use crate::syntax::token::{Token, TokenKind};
 use indent::{LineNesting, OpenBrackets};
@@ -42,12 +44,16 @@ struct LayoutLine {
 ///
 /// `tokens` must be those of `text`, and `text` a valid document. A byte order mark is removed.
 /// Spaces after the last token are kept.
-pub(crate) fn layout(text: &str, tokens: &[Token], scratch: &mut Scratch) -> Option<String> {
+pub(crate) fn layout(
+    text: &str,
+    tokens: &[Token],
+    scratch: &mut Scratch,
+) -> Result<Option<String>, Rejection> {
     let unit = ColumnUnit::for_text(text);
     if !text.starts_with(BYTE_ORDER_MARK)
         && check::is_laid_out(text, tokens, unit, &mut scratch.brackets)
     {
-        return None;
+        return Ok(None);
     }
 
     scratch.spaces.clear();
@@ -60,7 +66,14 @@ pub(crate) fn layout(text: &str, tokens: &[Token], scratch: &mut Scratch) -> Opt
 
     scratch.align(text, tokens, unit, |line| line.assign);
     scratch.align(text, tokens, unit, |line| line.comment);
-    Some(write(text, tokens, &scratch.spaces))
+
+    let sizes = tokens
+        .iter()
+        .zip(&scratch.spaces)
+        .map(|(token, &spaces)| token.span.len() + spaces as usize);
+    let size = sizes.fold(0, usize::saturating_add);
+    check_size(text, size)?;
+    Ok(Some(write(text, tokens, &scratch.spaces, size)))
 }
 
 impl Scratch {
@@ -170,8 +183,8 @@ fn count_graphemes(text: &str) -> u32 {
 }
 
 /// Writes the tokens of `text` with `spaces` before them.
-fn write(text: &str, tokens: &[Token], spaces: &[u32]) -> String {
-    let mut out = String::with_capacity(text.len() + text.len() / 8);
+fn write(text: &str, tokens: &[Token], spaces: &[u32], size: usize) -> String {
+    let mut out = String::with_capacity(size);
     let mut copied_end = if text.starts_with(BYTE_ORDER_MARK) { BYTE_ORDER_MARK.len() } else { 0 };
     for (token, &count) in tokens.iter().zip(spaces) {
         out.extend(std::iter::repeat_n(' ', count as usize));

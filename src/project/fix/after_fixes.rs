@@ -1,7 +1,8 @@
-//! The last step of `rf check --fix`: formats the fixed files in memory.
+//! `rf check --fix`: alternates between fixing and formatting the files in memory.
 
 use crate::diagnostic::edit::Safety;
 use crate::project::file::{FilePurpose, ProjectFile};
+use crate::project::formatter::check::FormattingFollows;
 use crate::project::{Change, Fixes, Project, Text};
 use crate::source::path::by_path;
 use foldhash::HashSet;
@@ -11,13 +12,20 @@ use std::path::PathBuf;
 const MAX_ALTERNATIONS: usize = 10;
 
 impl Project {
+    /// Like [`Self::fix`], but also formats the files if the run checks that. Returns the paths of those files too.
+    pub(crate) fn fix_and_format(&mut self, allowed: Safety) -> (Fixes, HashSet<PathBuf>) {
+        self.workspace.set_option(FormattingFollows(true));
+        let mut fixes = self.fix(allowed);
+        let formatted_paths = self.format_after_fixes(&mut fixes, allowed);
+
+        self.workspace.set_option(FormattingFollows(false));
+        self.check();
+        (fixes, formatted_paths)
+    }
+
     /// Formats, in memory, the files that the last check has reported as unformatted, and adds the
     /// changes to `fixes`. Returns the paths of these files.
-    pub(crate) fn format_after_fixes(
-        &mut self,
-        fixes: &mut Fixes,
-        allowed: Safety,
-    ) -> HashSet<PathBuf> {
+    fn format_after_fixes(&mut self, fixes: &mut Fixes, allowed: Safety) -> HashSet<PathBuf> {
         let mut paths = HashSet::default();
         for _ in 0..MAX_ALTERNATIONS {
             let changes = self.formatting_changes();

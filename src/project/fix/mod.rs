@@ -135,26 +135,28 @@ pub(super) fn format_fixed(
     formatting: FixFormatting<'_>,
     fixed: String,
 ) -> String {
-    for style in &styles_to_keep(formatter.file_type, formatter.style.clone()) {
-        let formatter = FileFormatter { style, ..formatter };
-        let Formatted::Changed(new_text) = formatter.format(&fixed) else { return fixed };
-        let FixFormatting::IfFormatted { original } = formatting else { return new_text };
-
-        let had_style = formatter.format(strip_bom(original)) == Formatted::Unchanged;
-        if had_style {
-            return new_text;
+    let styles = styles_to_keep(formatter.file_type, formatter.style.clone());
+    let had_style = |style: &&FmtStyle| match formatting {
+        FixFormatting::Always => true,
+        FixFormatting::IfFormatted { original } => {
+            FileFormatter { style, ..formatter }.is_formatted(strip_bom(original))
         }
+    };
+
+    let Some(style) = styles.iter().take_while(had_style).last() else { return fixed };
+    match (FileFormatter { style, ..formatter }).format(&fixed) {
+        Formatted::Changed(formatted) => formatted,
+        _ => fixed,
     }
-    fixed
 }
 
-/// Returns the styles that a file keeps through a fix if it had them before, starting with the strictest.
+/// Returns the styles that a file keeps through a fix if it had them before. Each includes the one before it.
 fn styles_to_keep(file_type: FileType, style: FmtStyle) -> Vec<FmtStyle> {
     let is_rootform = file_type.kind.form == Form::Rootform;
 
     // A file that isn't in the canonical form yet should still pass `terraform fmt -check`.
     if !is_rootform && style.canonical {
-        return vec![style.clone(), style.with_canonical(false)];
+        return vec![style.clone().with_canonical(false), style];
     }
     if !is_rootform || style.blank_lines != BlankLines::InSortedBlocks {
         return vec![style];
@@ -162,5 +164,5 @@ fn styles_to_keep(file_type: FileType, style: FmtStyle) -> Vec<FmtStyle> {
 
     // This style leaves most blank lines to the author. If the author has put them where the formatter would, the
     // formatter also arranges them after the fix.
-    vec![style.clone().with_blank_lines(BlankLines::Everywhere), style]
+    vec![style.clone(), style.with_blank_lines(BlankLines::Everywhere)]
 }

@@ -59,6 +59,16 @@ impl<'a> FileFormatter<'a> {
         self.format_with(|context| formatter.format_in_context(text, &context))
     }
 
+    /// Checks whether [`Self::format`] would leave `text` unchanged, which is much faster than formatting it.
+    pub(in crate::project) fn is_formatted(self, text: &str) -> bool {
+        let mut formatter = Formatter::default();
+        let result = self.format_with(|context| {
+            formatter
+                .format_in_context(text, &FormatContext { stops_at_first_change: true, ..context })
+        });
+        result == Formatted::Unchanged
+    }
+
     /// Formats a `text` with some of the file's top-level items.
     pub(in crate::project) fn format_excerpt(self, text: &str) -> Formatted {
         let mut formatter = Formatter::default();

@@ -80,8 +80,8 @@ impl ProjectRun<'_, '_> {
     /// Applies the fixes, and writes them or prints their diff if the mode says so.
     fn fix(&mut self) -> Status {
         let safety = if self.args.unsafe_fixes { Safety::Unsafe } else { Safety::Safe };
-        let mut fixes = with_progress(self.project, |project| project.fix(safety));
-        let formatted_paths = self.project.format_after_fixes(&mut fixes, safety);
+        let (mut fixes, formatted_paths) =
+            with_progress(self.project, |project| project.fix_and_format(safety));
 
         let mut status = Status::Success;
         if self.mode == FixMode::Write {

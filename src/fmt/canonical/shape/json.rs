@@ -9,11 +9,11 @@ use crate::syntax::document::{BodyRef, Document, Item};
 use crate::syntax::json;
 
 /// Returns the shape of a file.
-pub(in crate::fmt::canonical) fn json_shape(document: Document<'_>) -> BodyShape {
+pub(in crate::fmt::canonical) fn json_shape(document: Document<'_>) -> BodyShape<'static> {
     body_shape(document, document.root(), STRUCTURE.file)
 }
 
-fn body_shape(document: Document<'_>, body: BodyRef<'_>, id: BodyId) -> BodyShape {
+fn body_shape(document: Document<'_>, body: BodyRef<'_>, id: BodyId) -> BodyShape<'static> {
     let text = document.text();
     let declared = STRUCTURE.schema.body(id);
 
@@ -31,18 +31,18 @@ fn body_shape(document: Document<'_>, body: BodyRef<'_>, id: BodyId) -> BodyShap
     shape.sorted()
 }
 
-fn item_shape(document: Document<'_>, item: &Item<'_>, declared: &Body) -> ItemShape {
+fn item_shape(document: Document<'_>, item: &Item<'_>, declared: &Body) -> ItemShape<'static> {
     let mut shape = ItemShape::default();
     match item {
         Item::Block(block) => {
-            shape.header.push(block.block_type.text.to_string());
-            shape.header.extend(block.labels.iter().map(|label| label.text.to_string()));
+            shape.header.push(block.block_type.text.to_string().into());
+            shape.header.extend(block.labels.iter().map(|label| label.text.to_string().into()));
             if let Some(inner) = declared.block(&block.block_type.text) {
                 shape.body = Some(body_shape(document, block.body, inner.body));
             }
         }
         Item::Attribute(attribute) => {
-            shape.header.push(attribute.name.text.to_string());
+            shape.header.push(attribute.name.text.to_string().into());
             let kind = match declared.attribute(&attribute.name.text) {
                 Some(declaration) => &declaration.value,
                 None => &Value::Any,

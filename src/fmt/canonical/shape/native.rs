@@ -7,19 +7,22 @@ use crate::fmt::document::TokenDocument;
 use crate::fmt::gap::{BodyItem, BodyItems, line_end};
 use crate::languages::rootform::grammar::STRUCTURE;
 use crate::schema::Body;
+use crate::schema::Value;
 use crate::syntax::literal::is_trivia;
 use crate::syntax::token::{Token, TokenKind};
+use smallvec::smallvec;
+use std::borrow::Cow;
 use std::ops::Range;
 
 /// The separator of the tokens in [`ValueMeaning::Code`].
 const SEPARATOR: &str = "\0";
 
 /// Returns the shape of a file. Its top-level items keep their order.
-pub(in crate::fmt::canonical) fn native_shape(doc: &TokenDocument) -> BodyShape {
+pub(in crate::fmt::canonical) fn native_shape<'a>(doc: &'a TokenDocument) -> BodyShape<'a> {
     multiline_body_shape(doc, BodyItems::of_file(doc), STRUCTURE.schema.body(STRUCTURE.file))
 }
 
-fn block_shape(doc: &TokenDocument, block: usize, declared: &Body) -> BodyShape {
+fn block_shape<'a>(doc: &'a TokenDocument, block: usize, declared: &'a Body) -> BodyShape<'a> {
     let Some(items) = BodyItems::of_block(doc, block) else {
         return one_line_body_shape(doc, block, declared).sorted();
     };
@@ -31,7 +34,11 @@ fn block_shape(doc: &TokenDocument, block: usize, declared: &Body) -> BodyShape 
     shape.sorted()
 }
 
-fn multiline_body_shape(doc: &TokenDocument, mut items: BodyItems, declared: &Body) -> BodyShape {
+fn multiline_body_shape<'a>(
+    doc: &'a TokenDocument,
+    mut items: BodyItems,
+    declared: &'a Body,
+) -> BodyShape<'a> {
     let mut shape = BodyShape::default();
     for BodyItem { index, gap, end } in &mut items {
         let start = gap.attached_start(doc);
@@ -44,7 +51,11 @@ fn multiline_body_shape(doc: &TokenDocument, mut items: BodyItems, declared: &Bo
 }
 
 /// Returns the shape of the inside of `a { b = 1 }`. All comments in it belong to its attribute, if it has one.
-fn one_line_body_shape(doc: &TokenDocument, block: usize, declared: &Body) -> BodyShape {
+fn one_line_body_shape<'a>(
+    doc: &'a TokenDocument,
+    block: usize,
+    declared: &'a Body,
+) -> BodyShape<'a> {
     let inside = doc.outline.item(block).inside(doc.tokens);
 
     let mut shape = BodyShape::default();
@@ -58,16 +69,16 @@ fn one_line_body_shape(doc: &TokenDocument, block: usize, declared: &Body) -> Bo
 }
 
 /// Returns the shape of an item in a body. `extent` has its tokens and the comments around it that belong to it.
-fn item_shape(
-    doc: &TokenDocument,
+fn item_shape<'a>(
+    doc: &'a TokenDocument,
     index: usize,
     extent: Range<usize>,
-    declared: &Body,
-) -> ItemShape {
+    declared: &'a Body,
+) -> ItemShape<'a> {
     let item = doc.outline.item(index);
     let name = doc.name(index);
     let mut shape = ItemShape {
-        header: vec![name.to_owned()],
+        header: smallvec![name.into()],
         comments: comment_texts(doc, extent.start..item.name).collect(),
         rank: declared.rank(name, item.is_block()).unwrap_or(UNKNOWN_RANK),
         ..ItemShape::default()
@@ -77,7 +88,7 @@ fn item_shape(
         let source = &doc.text[item.span(doc.tokens).range()];
         shape.value.push(ValueMeaning::Code(source.to_owned()));
     } else if item.is_block() {
-        shape.header.extend(label_texts(doc, item.labels()));
+        shape.header.extend(label_texts(doc, item.labels()).map(Cow::from));
         if let Some(block) = declared.block(name) {
             shape.comments.extend(comment_texts(doc, item.labels()));
             shape.body = Some(block_shape(doc, index, STRUCTURE.schema.body(block.body)));
@@ -87,24 +98,47 @@ fn item_shape(
         }
     } else {
         shape.comments.extend(comment_texts(doc, item.tokens()));
-        shape.value.push(attribute_meaning(doc, index, declared));
+        let kind = declared.attribute(name).map(|attribute| &attribute.value);
+        shape.attribute = Some(AttributeValue { doc, tokens: item.inside(doc.tokens), kind });
     }
 
     shape.comments.extend(comment_texts(doc, item.end..extent.end));
     shape
 }
 
-/// Returns the meaning of the value of an attribute, or its tokens if the schema or hcl-edit does not know it.
-fn attribute_meaning(doc: &TokenDocument, index: usize, declared: &Body) -> ValueMeaning {
-    let value = doc.outline.item(index).inside(doc.tokens);
+/// The value of an attribute. Two are equal if they have the same meaning.
+pub(in crate::fmt::canonical) struct AttributeValue<'a> {
+    doc: &'a TokenDocument<'a>,
+    tokens: Range<usize>,
+    /// What the schema expects, if it knows the attribute.
+    kind: Option<&'a Value>,
+}
 
-    if let Some(attribute) = declared.attribute(doc.name(index))
-        && let Some(span) = span_if_any(&doc.tokens[value.clone()])
-        && let Some(meaning) = ValueMeaning::parse(&doc.text[span.range()], &attribute.value)
-    {
-        return meaning;
+impl PartialEq for AttributeValue<'_> {
+    fn eq(&self, other: &Self) -> bool {
+        // Most values keep their tokens, and parsing them would take half of the formatter's time.
+        self.token_texts().eq(other.token_texts()) || self.meaning() == other.meaning()
     }
-    ValueMeaning::Code(code_texts(doc, value).collect::<Vec<_>>().join(SEPARATOR))
+}
+
+impl AttributeValue<'_> {
+    fn token_texts(&self) -> impl Iterator<Item = (TokenKind, &str)> {
+        let tokens = &self.doc.tokens[self.tokens.clone()];
+        tokens.iter().map(|token| (token.kind, token.text(self.doc.text)))
+    }
+
+    /// Returns its meaning, or its tokens if the schema or hcl-edit does not know it.
+    fn meaning(&self) -> ValueMeaning {
+        let Self { doc, tokens, kind } = self;
+
+        if let Some(kind) = kind
+            && let Some(span) = span_if_any(&doc.tokens[tokens.clone()])
+            && let Some(meaning) = ValueMeaning::parse(&doc.text[span.range()], kind)
+        {
+            return meaning;
+        }
+        ValueMeaning::Code(code_texts(doc, tokens.clone()).collect::<Vec<_>>().join(SEPARATOR))
+    }
 }
 
 /// Returns the tokens of a block that the schema does not know. The formatter may quote the labels at any depth in
@@ -127,22 +161,22 @@ fn unknown_block_meaning(doc: &TokenDocument, block: usize) -> ValueMeaning {
 }
 
 /// Returns the texts of `tokens`, without comments and line breaks.
-fn code_texts(doc: &TokenDocument, tokens: Range<usize>) -> impl Iterator<Item = String> {
+fn code_texts<'a>(doc: &'a TokenDocument, tokens: Range<usize>) -> impl Iterator<Item = &'a str> {
     let code = doc.tokens[tokens].iter().filter(|token| !is_trivia(token.kind));
     code.map(|token| match token.kind {
         // The line break after `<<EOT` is not a part of the value, unlike the line breaks in the text of the heredoc.
-        TokenKind::OpenHeredoc => token.text(doc.text).trim_end().to_owned(),
-        _ => token.text(doc.text).to_owned(),
+        TokenKind::OpenHeredoc => token.text(doc.text).trim_end(),
+        _ => token.text(doc.text),
     })
 }
 
 /// Returns the texts of `labels`, without their quotes.
-fn label_texts(doc: &TokenDocument, labels: Range<usize>) -> impl Iterator<Item = String> {
+fn label_texts<'a>(doc: &'a TokenDocument, labels: Range<usize>) -> impl Iterator<Item = &'a str> {
     let is_text = |token: &&Token| {
         !is_trivia(token.kind)
             && !matches!(token.kind, TokenKind::OpenQuote | TokenKind::CloseQuote)
     };
-    doc.tokens[labels].iter().filter(is_text).map(|token| token.text(doc.text).to_owned())
+    doc.tokens[labels].iter().filter(is_text).map(|token| token.text(doc.text))
 }
 
 /// Returns the comments among `tokens`, with `\n` between their lines and no line break at their end.

@@ -33,6 +33,7 @@ pub(crate) use lints::LintTable;
 pub(crate) use loaded::LintFile;
 pub(crate) use style::{BlankLines, FmtStyle, SortedBlockTypes};
 
+use crate::source::DEFAULT_MAX_SIZE;
 use crate::source::file_types::Language;
 use crate::span::Span;
 use std::path::{Path, PathBuf};
@@ -96,6 +97,8 @@ pub(crate) struct Settings {
     pub(crate) exclude: Globs,
     /// `[files] languages`: the languages whose files are found in directories; `None` for all.
     pub(crate) languages: Option<Vec<Language>>,
+    /// `[files] max-size`; see [`Config::max_size`].
+    max_size: Option<u64>,
     /// `[fmt]`
     fmt: FmtTable,
     /// `[lints]`, in the order of the file.
@@ -173,6 +176,11 @@ impl Settings {
 }
 
 impl Config {
+    /// Returns the maximum size of a source in bytes.
+    pub(crate) fn max_size(&self) -> u64 {
+        self.settings.max_size.unwrap_or(DEFAULT_MAX_SIZE)
+    }
+
     /// Checks whether neither a file nor the command line has set anything.
     pub(crate) fn is_default(&self) -> bool {
         self.path.is_none() && self.directory.as_os_str().is_empty()

@@ -4,7 +4,8 @@ use super::cache::lock;
 use super::{Derived, EntryKind, Files, Listing, Storage, parent};
 use crate::diagnostic::omission::FileProblem;
 use crate::semantic::types::FileLookup;
-use crate::source::{ReadError, ReadErrorKind, Source, raw_bytes};
+use crate::source::{ContentFault, MAX_FILE_SIZE, check_size};
+use crate::source::{ReadError, Source, raw_bytes};
 use crate::text::file_contains;
 use std::borrow::Cow;
 use std::cell::Cell;
@@ -20,10 +21,8 @@ pub(crate) const SMALL_FILE: usize = 1 << 20;
 pub(crate) struct FileText {
     /// The text, unless the file cannot or must not be read.
     pub(crate) text: Option<Arc<str>>,
-    /// Whether the file is encrypted with git-crypt.
-    pub(crate) is_git_crypt: bool,
-    /// Whether it has no text because it isn't UTF-8.
-    pub(crate) is_not_utf8: bool,
+    /// The reason why it has no text, if that lies in its content.
+    pub(crate) fault: Option<ContentFault>,
     /// The hash of the text, which is computed when equal files are searched.
     pub(super) hash: OnceLock<u64>,
     /// The reason why the file could not be read, until [`Self::take_error`] is called.
@@ -36,16 +35,20 @@ thread_local! {
 }
 
 impl Derived for FileText {
-    const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(|old, new| {
-        old.text == new.text
-            && old.is_git_crypt == new.is_git_crypt
-            && old.is_not_utf8 == new.is_not_utf8
-    });
+    const IS_SAME: Option<fn(&Self, &Self) -> bool> =
+        Some(|old, new| old.text == new.text && old.fault == new.fault);
 
     fn derive(path: &Path, files: Files<'_>) -> Self {
         let documents = &files.workspace.documents;
+        let max_size = files.config(path).max_size();
         if let Some(text) = documents.get(path) {
-            return Self::new(text);
+            // A file that was within the limit may outgrow it while it's fixed or formatted.
+            return match check_size(text.len() as u64, max_size) {
+                Err(kind) if files.workspace.users_texts.contains(path) => {
+                    Self::unreadable(ReadError { path: files.shown(path).to_owned(), kind })
+                }
+                _ => Self::new(text),
+            };
         }
         if files.storage() != Storage::Disk {
             return Self::default();
@@ -63,10 +66,12 @@ impl Derived for FileText {
 
         files.watch(path);
         let source = match entry.map(|entry| entry.kind) {
-            Some(EntryKind::File) => documents.read_regular(files.shown(path), READ_BUFFER.take()),
+            Some(EntryKind::File) => {
+                documents.read_regular(files.shown(path), READ_BUFFER.take(), max_size)
+            }
             // The symlink may leave the repository, so it is not followed.
             Some(_) if path.is_symlink() => return Self::default(),
-            _ => documents.read(files.shown(path)),
+            _ => documents.read_up_to(files.shown(path), max_size),
         };
 
         match source {
@@ -88,8 +93,7 @@ impl FileText {
     fn unreadable(error: ReadError) -> Self {
         Self {
             text: None,
-            is_not_utf8: matches!(error.kind, ReadErrorKind::NotUtf8 { .. }),
-            is_git_crypt: matches!(error.kind, ReadErrorKind::GitCrypt),
+            fault: error.content_fault(),
             hash: OnceLock::new(),
             error: Mutex::new(Some(Box::new(error))),
         }
@@ -122,6 +126,18 @@ impl Files<'_> {
     /// Returns the text of a file. `path` has to come from a [`Listing`] or from [`Files::file`].
     pub(crate) fn text(self, path: &Path) -> Option<Arc<str>> {
         self.get::<FileText>(path).text.clone()
+    }
+
+    /// Like [`Self::text`], for a file that `rf` has written, which may be larger than a source.
+    pub(crate) fn stored_text(self, path: &Path) -> Option<Arc<str>> {
+        let file = self.get::<FileText>(path);
+        if file.fault != Some(ContentFault::TooLarge) {
+            return file.text.clone();
+        }
+
+        // Reading the size records the dependency.
+        self.size(path)?;
+        Some(self.workspace.documents.read(path).ok()?.text.into())
     }
 
     /// Like [`Self::text`], but does not read a file with more than `limit` bytes.
@@ -158,7 +174,7 @@ impl Files<'_> {
         }
 
         let file = self.get::<FileText>(path);
-        let Some(text) = &file.text else { return file.is_not_utf8 };
+        let Some(text) = &file.text else { return file.fault == Some(ContentFault::NotUtf8) };
 
         // The reader keeps invalid bytes that are in an HCL comment, so a file with a text can still be invalid.
         matches!(raw_bytes::encode(text), Cow::Owned(bytes) if str::from_utf8(&bytes).is_err())
@@ -173,7 +189,7 @@ impl Files<'_> {
 
         // The extra byte is for the read that finds the end.
         let buffer = String::with_capacity(size as usize + 1);
-        let source = self.workspace.documents.read_regular(path, buffer).ok()?;
+        let source = self.workspace.documents.read_regular(path, buffer, MAX_FILE_SIZE).ok()?;
         Some(source.text)
     }
 

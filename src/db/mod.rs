@@ -47,7 +47,7 @@ use crate::source::Documents;
 use crate::source::path::{SharedPath, relative_path, split_plain};
 use crate::text::PathText;
 use cache::{CacheNode, ComputedValues};
-use foldhash::HashMap;
+use foldhash::{HashMap, HashSet};
 use indexmap::IndexMap;
 use options::WorkspaceOptions;
 use requests::GivenPaths;
@@ -70,6 +70,8 @@ pub(crate) enum Storage {
 pub(crate) struct Workspace {
     /// The texts that replace files on the disk.
     pub(crate) documents: Arc<Documents>,
+    /// The files whose texts in `documents` come from an editor or a caller, and not from a fix.
+    pub(crate) users_texts: HashSet<PathBuf>,
     pub(crate) finder: ConfigFinder,
     pub(crate) schemas: Schemas,
     pub(crate) storage: Storage,
@@ -106,6 +108,7 @@ impl Workspace {
     pub(crate) fn new(documents: Arc<Documents>, finder: ConfigFinder, schemas: Schemas) -> Self {
         Self {
             documents,
+            users_texts: HashSet::default(),
             finder,
             schemas,
             storage: Storage::Disk,

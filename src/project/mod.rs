@@ -125,6 +125,9 @@ impl Project {
     /// Sets the text of the file at `path`; `None` restores the file on the disk.
     pub(crate) fn set_text(&mut self, path: &Path, text: Option<&str>) {
         self.set_document(path, text);
+        if text.is_some() {
+            self.workspace.users_texts.insert(self.workspace.key(path));
+        }
         self.mark_outdated_files();
     }
 
@@ -140,6 +143,7 @@ impl Project {
         let key = self.workspace.key(path);
         let real_path = self.workspace.files().real_path(&key);
         self.workspace.set_text(&key, text);
+        self.workspace.users_texts.remove(&key);
 
         let has_symlink = real_path != self.workspace.finder.absolute(path);
         if has_symlink {

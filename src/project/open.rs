@@ -13,6 +13,7 @@ use crate::config::{self, ConfigChoice, ConfigError, ConfigFinder};
 use crate::db::{Storage, Workspace, parent};
 use crate::languages::terraform::model::copies::{SourceMap, SourceMapFlags};
 use crate::schema::find::Schemas;
+use crate::source::MAX_FILE_SIZE;
 use crate::source::file_types::{PLAIN_STDIN, Semantics, UNNAMED, is_template, name_of_stdin};
 use crate::source::path::by_path;
 use crate::source::spelling::PathSpeller;
@@ -119,11 +120,12 @@ impl Project {
 
         if is_template(name) || project.leaves_out_stdin(path) {
             project.check_config()?;
-            let bytes = Source::read_stdin_bytes(name).map_err(Problem::from)?;
+            let bytes = Source::read_stdin_bytes(name, MAX_FILE_SIZE).map_err(Problem::from)?;
             return Ok(Stdin::Excluded(bytes));
         }
 
-        let text = Source::read_stdin(name).map_err(Problem::from)?.text;
+        let max_size = project.workspace.finder.for_file(name).max_size();
+        let text = Source::read_stdin(name, max_size).map_err(Problem::from)?.text;
         let (name, storage) = match path {
             Some(path) => (path.to_owned(), Storage::Disk),
             None if project.scope.options.schema.is_some() => {

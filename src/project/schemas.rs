@@ -33,9 +33,9 @@ impl SchemaDocument {
     pub(crate) fn open(path: &Path, strict: bool) -> Result<Self, OpenError> {
         let documents = Arc::new(Documents::default());
         let finder = Overrides::default().finder(&documents);
-        let source = documents.read(path).map_err(Problem::from)?;
-
         let config = finder.for_file(path);
+        let source = documents.read_up_to(path, config.max_size()).map_err(Problem::from)?;
+
         let errors = finder.errors();
         if !errors.is_empty() {
             return Err(errors.into());

@@ -238,8 +238,11 @@ impl Session {
             }
             warnings.extend(project.baseline_errors().iter().map(|error| format!("rf: {error}")));
 
-            let panics = project.problems().iter().filter(|problem| problem.is_panic());
-            warnings.extend(panics.map(|problem| format!("rf: {problem}")));
+            let unchecked = project
+                .problems()
+                .iter()
+                .filter(|problem| problem.is_panic() || problem.is_too_large());
+            warnings.extend(unchecked.map(|problem| format!("rf: {problem}")));
         }
 
         for new_warning in &warnings - &self.shown_warnings.skipped_files {

@@ -2,7 +2,6 @@
 
 use super::ReadErrorKind;
 use super::raw_bytes::{self, ByteEscapes};
-use super::read::MAX_FILE_SIZE;
 use super::text::LineIndex;
 use crate::source::file_types::{FileType, Semantics};
 use std::path::Path;
@@ -35,27 +34,14 @@ pub(super) fn decode(
 }
 
 fn decode_with_escapes(bytes: &[u8]) -> Result<String, ReadErrorKind> {
-    if is_too_large_to_convert(bytes) {
-        return Err(ReadErrorKind::TooLarge);
-    }
     raw_bytes::decode(bytes).map_err(|offset| encoding_error(bytes, offset))
 }
 
 /// Returns the error for `bytes` that cannot be decoded from `offset` on.
 fn encoding_error(bytes: &[u8], offset: usize) -> ReadErrorKind {
-    if is_too_large_to_convert(bytes) {
-        return ReadErrorKind::TooLarge;
-    }
-
     let text_before = String::from_utf8_lossy(&bytes[..offset]);
     let position = LineIndex::new(&text_before).position(text_before.len() as u32);
     ReadErrorKind::NotUtf8 { position, offset: offset as u32 }
-}
-
-/// Checks whether the text could exceed the maximum size. Escapes and replacement characters make it up to three
-/// times as long as its `bytes`.
-fn is_too_large_to_convert(bytes: &[u8]) -> bool {
-    bytes.len() as u64 > MAX_FILE_SIZE / 3
 }
 
 /// Checks whether the program that reads the file accepts any bytes in comments.

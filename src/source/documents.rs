@@ -1,7 +1,7 @@
 //! Texts that replace files on the disk: unsaved texts of an editor, and fixed texts that are not
 //! written yet.
 
-use super::{ReadError, Source, absolute};
+use super::{MAX_FILE_SIZE, ReadError, Source, absolute, check_size};
 use crate::source::path::current_directory;
 use std::collections::HashMap;
 use std::path::{Path, PathBuf};
@@ -45,18 +45,32 @@ impl Documents {
 
     /// Reads the file at `path`, which may not be a regular file; see [`Source::read`].
     pub(crate) fn read(&self, path: &Path) -> Result<Source, ReadError> {
-        match self.get(path) {
-            Some(text) => Ok(Source { path: path.to_owned(), text: text.to_string() }),
-            None => Source::read(path),
-        }
+        self.read_up_to(path, MAX_FILE_SIZE)
+    }
+
+    /// Like [`Self::read`], for a source with at most `max_size` bytes.
+    pub(crate) fn read_up_to(&self, path: &Path, max_size: u64) -> Result<Source, ReadError> {
+        self.source(path, max_size).unwrap_or_else(|| Source::read_up_to(path, max_size))
     }
 
     /// Reads a file that is known to be a regular one; see [`Source::read_regular`].
-    pub(crate) fn read_regular(&self, path: &Path, buffer: String) -> Result<Source, ReadError> {
-        match self.get(path) {
-            Some(text) => Ok(Source { path: path.to_owned(), text: text.to_string() }),
-            None => Source::read_regular(path, buffer),
-        }
+    pub(crate) fn read_regular(
+        &self,
+        path: &Path,
+        buffer: String,
+        max_size: u64,
+    ) -> Result<Source, ReadError> {
+        self.source(path, max_size).unwrap_or_else(|| Source::read_regular(path, buffer, max_size))
+    }
+
+    /// Returns a copy of the text that was set for the file at `path`.
+    fn source(&self, path: &Path, max_size: u64) -> Option<Result<Source, ReadError>> {
+        let text = self.get(path)?;
+        let path = path.to_owned();
+        Some(match check_size(text.len() as u64, max_size) {
+            Ok(()) => Ok(Source { path, text: text.to_string() }),
+            Err(kind) => Err(ReadError { path, kind }),
+        })
     }
 }
 

@@ -22,6 +22,6 @@ pub(crate) mod tool_directories;
 pub(crate) use boundary::{is_outside, repository_of};
 pub(crate) use documents::Documents;
 pub(crate) use path::{absolute, is_url};
-pub(crate) use read::Source;
+pub(crate) use read::{DEFAULT_MAX_SIZE, MAX_FILE_SIZE, Source, check_size};
 pub(crate) use read_error::describe_io_error;
-pub(crate) use read_error::{ReadError, ReadErrorKind};
+pub(crate) use read_error::{ContentFault, ReadError, ReadErrorKind};

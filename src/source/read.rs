@@ -6,8 +6,11 @@ use std::fs::{self, File, OpenOptions};
 use std::io::{self, Read};
 use std::path::{Path, PathBuf};
 
-/// Maximum size of a file in bytes: offsets are 32 bits.
-pub(super) const MAX_FILE_SIZE: u64 = u32::MAX as u64;
+/// Maximum size of any file in bytes. Offsets have 32 bits, and escapes can make a text three times as long.
+pub(crate) const MAX_FILE_SIZE: u64 = 1 << 30;
+
+/// Maximum size of a source in bytes, unless `max-size` says otherwise. Checking it takes up to 100 times as much memory.
+pub(crate) const DEFAULT_MAX_SIZE: u64 = 8 << 20;
 
 /// Number of bytes that are read before the type and size of a file are checked.
 const FIRST_READ_SIZE: u64 = 64 * 1024;
@@ -30,6 +33,11 @@ impl Source {
     /// Reads the file at `path`. Its type is checked before it is opened, because opening a pipe
     /// could block.
     pub(crate) fn read(path: impl Into<PathBuf>) -> Result<Self, ReadError> {
+        Self::read_up_to(path, MAX_FILE_SIZE)
+    }
+
+    /// Like [`Self::read`], for a source with at most `max_size` bytes.
+    pub(crate) fn read_up_to(path: impl Into<PathBuf>, max_size: u64) -> Result<Self, ReadError> {
         let path = path.into();
         let metadata = match fs::metadata(&path) {
             Ok(metadata) => metadata,
@@ -39,7 +47,7 @@ impl Source {
             return Err(ReadError { path, kind });
         }
 
-        Self::read_regular(path, String::new())
+        Self::read_regular(path, String::new(), max_size)
     }
 
     /// Reads the file at `path`, which is known to be a regular one, into `buffer`.
@@ -50,9 +58,10 @@ impl Source {
     pub(crate) fn read_regular(
         path: impl Into<PathBuf>,
         buffer: String,
+        max_size: u64,
     ) -> Result<Self, ReadError> {
         let path = path.into();
-        match read_bytes(&path, buffer.into_bytes()) {
+        match read_bytes(&path, buffer.into_bytes(), max_size) {
             Ok(bytes) => Self::from_bytes(path, bytes, TextOrigin::File),
             Err(ReadFailure::Io(error)) => Err(ReadError::from_io(path, error)),
             Err(ReadFailure::Rejected(kind)) => Err(ReadError { path, kind }),
@@ -60,21 +69,23 @@ impl Source {
     }
 
     /// Reads standard input as the text of a file called `name`.
-    pub(crate) fn read_stdin(name: impl Into<PathBuf>) -> Result<Self, ReadError> {
+    pub(crate) fn read_stdin(name: impl Into<PathBuf>, max_size: u64) -> Result<Self, ReadError> {
         let name = name.into();
-        let bytes = Self::read_stdin_bytes(&name)?;
+        let bytes = Self::read_stdin_bytes(&name, max_size)?;
         Self::from_bytes(name, bytes, TextOrigin::Stdin)
     }
 
     /// Reads the bytes of standard input. `name` is only used for errors.
-    pub(crate) fn read_stdin_bytes(name: impl Into<PathBuf>) -> Result<Vec<u8>, ReadError> {
+    pub(crate) fn read_stdin_bytes(
+        name: impl Into<PathBuf>,
+        max_size: u64,
+    ) -> Result<Vec<u8>, ReadError> {
         let mut bytes = Vec::new();
-        if let Err(error) = io::stdin().lock().take(MAX_FILE_SIZE + 1).read_to_end(&mut bytes) {
+        if let Err(error) = io::stdin().lock().take(max_size + 1).read_to_end(&mut bytes) {
             return Err(ReadError { path: PathBuf::from("-"), kind: ReadErrorKind::Io(error) });
         }
-        if bytes.len() as u64 > MAX_FILE_SIZE {
-            return Err(ReadError { path: name.into(), kind: ReadErrorKind::TooLarge });
-        }
+        check_size(bytes.len() as u64, max_size)
+            .map_err(|kind| ReadError { path: name.into(), kind })?;
         Ok(bytes)
     }
 
@@ -90,38 +101,39 @@ impl Source {
 ///
 /// Most files are small. For them, a second read that finds the end is faster than asking for the
 /// size.
-fn read_bytes(path: &Path, mut buffer: Vec<u8>) -> Result<Vec<u8>, ReadFailure> {
+fn read_bytes(path: &Path, mut buffer: Vec<u8>, max_size: u64) -> Result<Vec<u8>, ReadFailure> {
     buffer.clear();
     let file = without_blocking(OpenOptions::new().read(true)).open(path)?;
     let length = (&file).take(FIRST_READ_SIZE).read_to_end(&mut buffer)?;
 
     if length as u64 == FIRST_READ_SIZE {
-        read_rest(&file, &mut buffer)?;
+        read_rest(&file, &mut buffer, max_size)?;
     } else if length == 0 {
         // A pipe without a writer looks like an empty file.
         check_regular(&file.metadata()?).map_err(ReadFailure::Rejected)?;
     }
+    check_size(buffer.len() as u64, max_size).map_err(ReadFailure::Rejected)?;
     Ok(buffer)
 }
 
 /// Appends the rest of a `file` to the `buffer`, which contains its first [`FIRST_READ_SIZE`] bytes.
-fn read_rest(file: &File, buffer: &mut Vec<u8>) -> Result<(), ReadFailure> {
+fn read_rest(file: &File, buffer: &mut Vec<u8>, max_size: u64) -> Result<(), ReadFailure> {
     let metadata = file.metadata()?;
     check_regular(&metadata).map_err(ReadFailure::Rejected)?;
-    if metadata.len() > MAX_FILE_SIZE {
-        return Err(ReadFailure::Rejected(ReadErrorKind::TooLarge));
-    }
+    check_size(metadata.len(), max_size).map_err(ReadFailure::Rejected)?;
 
     // The extra byte is for the read that finds the end.
     let capacity = metadata.len().saturating_sub(FIRST_READ_SIZE) + 1;
     buffer.reserve_exact(usize::try_from(capacity).map_err(io::Error::other)?);
 
     // The file may have grown, or report a size of 0, such as files in /proc.
-    file.take(MAX_FILE_SIZE + 1 - FIRST_READ_SIZE).read_to_end(buffer)?;
-    if buffer.len() as u64 > MAX_FILE_SIZE {
-        return Err(ReadFailure::Rejected(ReadErrorKind::TooLarge));
-    }
+    file.take(max_size).read_to_end(buffer)?;
     Ok(())
+}
+
+/// Rejects a text of `size` bytes if it's larger than `max_size`.
+pub(crate) const fn check_size(size: u64, max_size: u64) -> Result<(), ReadErrorKind> {
+    if size > max_size { Err(ReadErrorKind::TooLarge { max_size }) } else { Ok(()) }
 }
 
 /// Reason why the bytes of a file could not be read.
@@ -186,7 +198,7 @@ mod tests {
         fs::write(&path, "short").unwrap();
         let buffer = "x".repeat(100);
         let address = buffer.as_ptr();
-        let source = Source::read_regular(path, buffer).unwrap();
+        let source = Source::read_regular(path, buffer, MAX_FILE_SIZE).unwrap();
         assert_eq!(source.text, "short");
         assert_eq!(source.text.as_ptr(), address);
     }
@@ -231,12 +243,12 @@ mod tests {
 
     #[test]
     #[cfg(target_os = "linux")]
-    fn files_of_four_gibibytes_are_rejected() {
+    fn files_over_a_gibibyte_are_rejected() {
         let dir = tempfile::tempdir().unwrap();
         let path = dir.path().join("a.hcl");
         // A sparse file, which uses no disk space.
         File::create(&path).unwrap().set_len(MAX_FILE_SIZE + 1).unwrap();
         let error = Source::read(path).unwrap_err();
-        assert!(matches!(error.kind, ReadErrorKind::TooLarge), "{error}");
+        assert!(matches!(error.kind, ReadErrorKind::TooLarge { .. }), "{error}");
     }
 }

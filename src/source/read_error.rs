@@ -1,7 +1,9 @@
 //! Errors for files that cannot be read.
 
+use super::MAX_FILE_SIZE;
 use super::text::Position;
 use crate::text::PathText;
+use crate::text::byte_size;
 use std::path::PathBuf;
 use std::{fmt, fs, io};
 
@@ -27,8 +29,8 @@ pub(crate) enum ReadErrorKind {
     NotRegular,
     /// Permission was denied.
     PermissionDenied,
-    /// It is 4 GiB or larger.
-    TooLarge,
+    /// It has more than `max_size` bytes.
+    TooLarge { max_size: u64 },
     /// It is not UTF-8.
     NotUtf8 {
         /// The position of the first byte that is not UTF-8.
@@ -42,7 +44,24 @@ pub(crate) enum ReadErrorKind {
     Io(io::Error),
 }
 
+/// The reason why the bytes of an accessible file don't become a text.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum ContentFault {
+    GitCrypt,
+    NotUtf8,
+    TooLarge,
+}
+
 impl ReadError {
+    pub(crate) const fn content_fault(&self) -> Option<ContentFault> {
+        match self.kind {
+            ReadErrorKind::GitCrypt => Some(ContentFault::GitCrypt),
+            ReadErrorKind::NotUtf8 { .. } => Some(ContentFault::NotUtf8),
+            ReadErrorKind::TooLarge { .. } => Some(ContentFault::TooLarge),
+            _ => None,
+        }
+    }
+
     /// Converts an error of the operating system.
     pub(super) fn from_io(path: PathBuf, error: io::Error) -> Self {
         let kind = match error.kind() {
@@ -81,7 +100,13 @@ impl fmt::Display for ReadError {
             ReadErrorKind::Directory => f.write_str("it is a directory"),
             ReadErrorKind::NotRegular => f.write_str("it is not a regular file"),
             ReadErrorKind::PermissionDenied => f.write_str("permission denied"),
-            ReadErrorKind::TooLarge => f.write_str("it must be smaller than 4 GiB"),
+            ReadErrorKind::TooLarge { max_size } => {
+                write!(f, "it is larger than {}", byte_size(*max_size))?;
+                if *max_size < MAX_FILE_SIZE {
+                    f.write_str("; exclude it, or raise `max-size` under `[files]`")?;
+                }
+                Ok(())
+            }
             ReadErrorKind::NotUtf8 { position, offset } => write!(
                 f,
                 "invalid UTF-8 at line {}, column {} (byte {offset}); save it as UTF-8 (Windows PowerShell writes UTF-16)",

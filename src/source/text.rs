@@ -56,7 +56,7 @@ pub(crate) struct LineIndex<'t> {
 }
 
 impl<'t> LineIndex<'t> {
-    /// Creates the index of `text`, which must be shorter than 4 GiB.
+    /// Creates the index of `text`, whose offsets must fit into 32 bits.
     pub(crate) fn new(text: &'t str) -> Self {
         let later_starts =
             memchr::memchr_iter(b'\n', text.as_bytes()).map(|newline| newline as u32 + 1);

@@ -17,11 +17,13 @@ use super::{
     required_version,
 };
 use crate::diagnostic::RelatedFile;
+use crate::source::MAX_FILE_SIZE;
 use crate::source::file_types::Language;
 use crate::source::{absolute, is_url};
 use crate::span::Span;
 use crate::suggest::{did_you_mean, similar_name};
 use crate::text::listed;
+use crate::text::{BYTE_UNITS, byte_size};
 use settings::{FILES, FMT, LINK, Setting, keys};
 use std::borrow::Cow;
 use std::path::{Path, PathBuf};
@@ -196,6 +198,26 @@ impl ConfigDecoder<'_> {
                 None => self.report_unknown_key(key, value, place, &keys(settings)),
             }
         }
+    }
+
+    /// Decodes `max-size`, which is a number of bytes or a string like `"16 MiB"`.
+    fn max_size(&mut self, value: &TomlValue<'_>) -> Option<u64> {
+        let bytes = match value.get_ref() {
+            DeValue::Integer(number) => u64::from_str_radix(number.as_str(), number.radix()).ok(),
+            DeValue::String(text) => BYTE_UNITS.into_iter().find_map(|(unit, size)| {
+                text.strip_suffix(unit)?.trim_end().parse::<u64>().ok()?.checked_mul(size)
+            }),
+            _ => None,
+        };
+
+        let bytes = bytes.filter(|bytes| (1..=MAX_FILE_SIZE).contains(bytes));
+        if bytes.is_none() {
+            let message =
+                format!("`max-size` must be a size of at most {}", byte_size(MAX_FILE_SIZE));
+            let help = "write a number of bytes, or a string with `KiB`, `MiB`, or `GiB`, like `\"16 MiB\"`";
+            self.report_with_help(value.span().into(), message, help);
+        }
+        bytes
     }
 
     /// Returns the names of the listed languages, or `None` if the list contains `all`.

@@ -12,6 +12,8 @@ use crate::config::style::{
 };
 use crate::config::{Config, Globs, LinkSettings, Settings};
 use crate::source::file_types::Language;
+use crate::source::{DEFAULT_MAX_SIZE, MAX_FILE_SIZE};
+use crate::text::byte_size;
 use serde_json::{Value, json};
 
 /// A key that's decoded into a `Target`. Its effective value is read from a `Resolved`.
@@ -70,6 +72,24 @@ pub(in crate::config) const FILES: &[Setting<Settings>] = &[
         decode: |decoder, key, value, settings| {
             settings.include.has_markdown = decoder.boolean(key, value).unwrap_or_default();
         },
+        show: None,
+    },
+    Setting {
+        key: "max-size",
+        schema: || {
+            let size = json!({
+                "type": ["integer", "string"],
+                "minimum": 1,
+                "maximum": MAX_FILE_SIZE,
+                "pattern": "^[0-9]+ *(KiB|MiB|GiB)$",
+                "default": byte_size(DEFAULT_MAX_SIZE),
+            });
+            described(
+                "The size of the largest source file to read, in bytes or with a unit. At most 1 GiB.",
+                size,
+            )
+        },
+        decode: |decoder, _, value, settings| settings.max_size = decoder.max_size(value),
         show: None,
     },
 ];

@@ -34,6 +34,9 @@ pub(crate) enum SkipCause {
     /// It is Markdown, which may have no HCL at all, so its encoding is no error.
     #[error("is not UTF-8")]
     MarkdownEncoding,
+    /// Its name is also used for other formats, so its size is no error.
+    #[error("is larger than `max-size`, and might not be HCL")]
+    TooLarge,
     #[error("is a Git LFS pointer; run `git lfs pull`")]
     LfsPointer,
     /// It is a schema whose text a hash pins. Only the formatter skips it.

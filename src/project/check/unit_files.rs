@@ -9,6 +9,7 @@ use crate::project::discovery::discover::{LeavesOut, discover};
 use crate::project::discovery::walk::without_leading_dot;
 use crate::project::file::{ChangeEffect, FilePurpose, is_variable_file_syntax_error};
 use crate::project::{Problem, Project};
+use crate::source::ContentFault;
 use crate::source::is_outside;
 use std::path::{Path, PathBuf};
 
@@ -100,7 +101,7 @@ impl Project {
     /// with git-crypt is not a problem.
     fn find_read_problem(&self, path: &Path, unit: &Path) -> Option<Problem> {
         let files = self.workspace.files();
-        if path.is_file() && files.get::<FileText>(path).is_git_crypt {
+        if path.is_file() && files.get::<FileText>(path).fault == Some(ContentFault::GitCrypt) {
             return None;
         }
 

@@ -125,7 +125,13 @@ impl SearchBounds<'_> {
 
 /// Returns the type of the file at `path`, if it has a language that the configuration selects.
 pub(super) fn selected_type(path: &Path, config: &Config) -> Option<FileType> {
-    selected_type_with(path, config, || Some(Source::read(path).ok()?.text))
+    // Only the content could rule out such a file. It's selected so that the run can say that it was skipped.
+    if needs_content(path) && path.metadata().is_ok_and(|file| file.len() > config.max_size()) {
+        return config.settings.has_language(Language::Nomad).then_some(FileType::HCL);
+    }
+    selected_type_with(path, config, || {
+        Some(Source::read_up_to(path, config.max_size()).ok()?.text)
+    })
 }
 
 /// Like [`selected_type`], for a file whose text `read` returns.

@@ -1,6 +1,7 @@
 //! Errors about files and directories that could not be read, with Rootform's codes.
 
 use crate::quoting::path_for_shell;
+use crate::source::ContentFault;
 use crate::source::file_types::has_hcl_name;
 use crate::source::{ReadError, describe_io_error};
 use crate::text::PathText;
@@ -102,6 +103,11 @@ impl Problem {
     /// Checks whether the cause is a bug in `rf`.
     pub(crate) const fn is_panic(&self) -> bool {
         matches!(self.kind, ProblemKind::Panic(_))
+    }
+
+    /// Checks whether the file is larger than `max-size`.
+    pub(crate) fn is_too_large(&self) -> bool {
+        matches!(&self.kind, ProblemKind::File(error) if error.content_fault() == Some(ContentFault::TooLarge))
     }
 
     /// Returns Rootform's diagnostic code, if the compiler reports this error too.

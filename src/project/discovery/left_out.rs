@@ -109,7 +109,7 @@ impl<'a> PathFilter<'a> {
         }
 
         let config = self.finder.for_file(path);
-        let read = || Some(self.finder.documents().read(path).ok()?.text);
+        let read = || Some(self.finder.documents().read_up_to(path, config.max_size()).ok()?.text);
         if selected_type_with(path, &config, read).is_some() || config.takes(config.for_globs(path))
         {
             return None;

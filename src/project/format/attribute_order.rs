@@ -59,8 +59,11 @@ impl Project {
         let files: Vec<_> = self.files_to_format().collect();
         let by_file = self.map_in_parallel(&files, |file| {
             // The command itself reports a file that can't be read.
-            let source =
-                self.workspace.documents.read_regular(&file.entry.path, String::new()).ok()?;
+            let source = self
+                .workspace
+                .documents
+                .read_regular(&file.entry.path, String::new(), file.entry.config.max_size())
+                .ok()?;
             Some(BlockTypes::of(&source.text, file.entry.file_type, &file.style))
         });
 

@@ -4,8 +4,7 @@ mod attribute_order;
 mod text;
 
 use super::formatter::file_formatter::{CanonicalExemption, FileFormatter};
-use crate::source::ReadErrorKind;
-use crate::source::file_types::FileType;
+use super::not_hcl::why_unread_is_skipped;
 
 use super::discovery::discover::FileEntry;
 use super::discovery::error::ProblemKind;
@@ -195,18 +194,13 @@ impl Project {
             }));
         }
 
-        let buffer = mem::take(&mut buffers.text);
-        let source = match self.workspace.documents.read_regular(&file.entry.path, buffer) {
+        let (buffer, max_size) = (mem::take(&mut buffers.text), file.entry.config.max_size());
+        let source = match self.workspace.documents.read_regular(&file.entry.path, buffer, max_size)
+        {
             Ok(source) => source,
             Err(error) => {
-                let is_markdown = file.entry.file_type == FileType::MARKDOWN;
-                let cause = match error.kind {
-                    ReadErrorKind::GitCrypt => Some(SkipCause::GIT_CRYPT),
-                    ReadErrorKind::NotUtf8 { .. } if is_markdown => {
-                        Some(SkipCause::MarkdownEncoding)
-                    }
-                    _ => None,
-                };
+                let cause =
+                    error.content_fault().and_then(|fault| why_unread_is_skipped(&file.key, fault));
                 if let Some(skipped_file) = cause.and_then(|cause| self.try_skip(file, cause)) {
                     return Some(FormatOutcome::Skipped(skipped_file));
                 }

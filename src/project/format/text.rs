@@ -1,6 +1,6 @@
 //! Formats a text in memory, for an editor or after fixes.
 
-use crate::db::ParsedFile;
+use crate::db::{FileText, ParsedFile};
 use crate::fmt::Formatted;
 use crate::fmt::canonical::Options;
 use crate::project::Project;
@@ -18,7 +18,7 @@ impl Project {
         text: &str,
         settings: Option<Options>,
     ) -> Option<String> {
-        let file = self.file_at(path)?;
+        let file = self.readable_file_at(path)?;
         let style = &settings.map_or_else(|| file.style.clone(), Options::style);
         self.changed_text(file, text, FileFormatter { style, ..self.formatter(file) }.format(text))
     }
@@ -26,8 +26,14 @@ impl Project {
     /// Like [`Self::formatted_text`], for some top-level items of the file. They keep their order, since `text` may
     /// lack comments that have to move with them.
     pub(crate) fn formatted_items(&self, path: &Path, text: &str) -> Option<String> {
-        let file = self.file_at(path)?;
+        let file = self.readable_file_at(path)?;
         self.changed_text(file, text, self.formatter(file).format_excerpt(text))
+    }
+
+    /// Returns the file at `path`, unless its content was refused, for example because of its size.
+    fn readable_file_at(&self, path: &Path) -> Option<&ProjectFile> {
+        self.file_at(path)
+            .filter(|file| self.workspace.files().get::<FileText>(&file.key).fault.is_none())
     }
 
     /// Returns the new text in the `result` of formatting `text`, unless the file has to be left alone.

@@ -22,7 +22,9 @@ use crate::diagnostic::omission::SkipCause;
 use crate::languages::terragrunt::ConfigReaders;
 use crate::messages::syntax_error;
 use crate::schema::find::Subject;
+use crate::source::ContentFault;
 use crate::source::file_types::{FileType, Semantics, is_template};
+use crate::source::file_types::{is_markdown, needs_content};
 use crate::source::text::LineIndex;
 use crate::span::Span;
 use crate::syntax::comments::without_comments;
@@ -42,6 +44,18 @@ const HEADERS: [(&str, SkipCause); 5] = [
 
 /// The start of a value that SOPS has encrypted.
 const SOPS_VALUE: &str = "ENC[AES256_GCM,";
+
+/// Returns why a file whose content can't be read is skipped. Returns `None` if that's an error, because the file is
+/// certainly meant to be readable HCL.
+pub(super) fn why_unread_is_skipped(path: &Path, fault: ContentFault) -> Option<SkipCause> {
+    match fault {
+        ContentFault::GitCrypt => Some(SkipCause::GIT_CRYPT),
+        ContentFault::NotUtf8 => is_markdown(path).then_some(SkipCause::MarkdownEncoding),
+        ContentFault::TooLarge => {
+            (is_markdown(path) || needs_content(path)).then_some(SkipCause::TooLarge)
+        }
+    }
+}
 
 /// Checks whether the file at `path` can be valid HCL 2 without being read as such: `templatefile` renders it, or it
 /// belongs to a module for Terraform 0.11.

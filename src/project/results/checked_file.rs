@@ -16,6 +16,7 @@ use crate::languages::terraform::upgrade::UpgradeRun;
 use crate::lint::settings::FileLintSettings;
 use crate::lint::{Directives, is_error};
 use crate::messages::syntax_error;
+use crate::project::not_hcl::why_unread_is_skipped;
 use crate::project::not_hcl::{SkipCandidate, may_be_for_0_11};
 use crate::project::pinned::is_pinned;
 use crate::project::secrets::FileSecrets;
@@ -237,11 +238,10 @@ fn why_not_linted(
     files: Files<'_>,
 ) -> Option<SkipCause> {
     let FileReport { file_type, text, .. } = &*file_check.report;
-    if text.is_empty() && files.get::<FileText>(path).is_git_crypt {
-        return Some(SkipCause::GIT_CRYPT);
-    }
-    if *file_type == FileType::MARKDOWN && files.get::<FileText>(path).is_not_utf8 {
-        return Some(SkipCause::MarkdownEncoding);
+    if text.is_empty()
+        && let Some(fault) = files.get::<FileText>(path).fault
+    {
+        return why_unread_is_skipped(path, fault);
     }
 
     let errors: Vec<&Diagnostic> =

@@ -120,7 +120,8 @@ fn rename_legacy_files(project: &mut Project, files: &mut [ProjectFile]) -> Lega
         }
 
         // A file that cannot be read is reported by the check.
-        let Ok(source) = project.workspace.documents.read(&from) else { continue };
+        let max_size = project.workspace.finder.for_file(&from).max_size();
+        let Ok(source) = project.workspace.documents.read_up_to(&from, max_size) else { continue };
 
         project.set_document(&to, Some(&source.text));
         project.workspace.hide_file(&file.key);

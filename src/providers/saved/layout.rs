@@ -121,7 +121,7 @@ pub(super) struct DefinitionIndex {
 impl DefinitionIndex {
     /// Reads the file at `path`. Returns `None` if it is not an export of the provider with this address.
     pub(super) fn read(path: &Path, provider: &str, files: Files<'_>) -> Option<Self> {
-        let text = files.text(path)?;
+        let text = files.stored_text(path)?;
         if let Some(index) = Self::parse(Arc::clone(&text), provider) {
             return Some(index);
         }

@@ -89,9 +89,11 @@ impl Schemas {
 
     /// Returns the schema at `path`, which is read on first use.
     pub(super) fn get(&self, path: &Path, config: &Config) -> SchemaOrReason {
-        self.get_or_load(path, config, || match self.documents.read(path) {
-            Ok(source) => Ok(source.text),
-            Err(error) => Err(error.to_string()),
+        self.get_or_load(path, config, || {
+            match self.documents.read_up_to(path, config.max_size()) {
+                Ok(source) => Ok(source.text),
+                Err(error) => Err(error.to_string()),
+            }
         })
     }
 

@@ -20,7 +20,7 @@ pub(crate) const BYTE_ORDER_MARK: &str = "\u{feff}";
 
 /// Lexes `text` into `tokens`, which is cleared first, so that it can be reused.
 ///
-/// `text` must be shorter than 4 GiB.
+/// The offsets in `text` must fit into 32 bits.
 pub(crate) fn lex_into(text: &str, tokens: &mut Vec<Token>) {
     tokens.clear();
 

@@ -4,6 +4,7 @@ use crate::languages::terraform::providers::save::SchemaFile;
 use crate::project::Project;
 use crate::providers::InvalidExport;
 use crate::providers::saved::split_export;
+use crate::source::MAX_FILE_SIZE;
 use crate::source::{Source, describe_io_error};
 use crate::text::PathText;
 use std::collections::BTreeMap;
@@ -53,7 +54,7 @@ fn read_export(path: &Path) -> Result<BTreeMap<String, String>, String> {
 
 fn read_bytes(path: &Path) -> Result<Vec<u8>, String> {
     if path == Path::new("-") {
-        return Source::read_stdin_bytes(path).map_err(|error| error.to_string());
+        return Source::read_stdin_bytes(path, MAX_FILE_SIZE).map_err(|error| error.to_string());
     }
 
     let shown = path.with_slashes();

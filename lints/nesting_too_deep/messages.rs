@@ -10,5 +10,5 @@ pub(crate) fn too_deep(span: Span, max: usize) -> Diagnostic {
     let message = format!("more than {} levels of nesting", grouped(max));
     Diagnostic::new(NAME, span, message)
         .code("NESTING_TOO_DEEP")
-        .help("reduce the nesting; not all of the file was checked")
+        .help("reduce the nesting; this is the limit of `rf`, so not all of the file was checked")
 }

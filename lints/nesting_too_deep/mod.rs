@@ -11,7 +11,7 @@ use crate::lint::declare_lint;
 declare_lint! {
     name: "nesting-too-deep",
     group: Correctness,
-    summary: "code nested more than 10,000 levels deep",
+    summary: "code nested more than 256 levels deep",
     languages: [All],
     codes: ["NESTING_TOO_DEEP"],
     fixed_level: true,

@@ -6,7 +6,7 @@
 //! remaining work for a valid text is too small for another parser: `jsonc-parser` supports at most
 //! 256 nested objects, rejects lone surrogates, and takes four times as long. A byte order mark at
 //! the start is accepted. A lone surrogate (`\ud800`), which the grammar allows, becomes U+FFFD, as
-//! in Go. No function here is recursive, not even the drop of a document.
+//! in Go.
 
 mod build;
 mod duplicates;
@@ -28,9 +28,6 @@ pub(crate) use tokens::visit_tokens;
 pub(crate) use tree::{Document, Kind, Property, Value};
 
 use crate::diagnostic::Diagnostic;
-
-/// Maximum number of open brackets, as in the JSON decoder of Go.
-pub(crate) const MAX_DEPTH: usize = 10_000;
 
 /// Parses `text`, or returns its first error. See `visit_tokens`.
 pub(crate) fn parse(text: &str) -> Result<Document, Vec<Diagnostic>> {

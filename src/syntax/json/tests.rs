@@ -1,7 +1,8 @@
 //! Tests of error messages and nesting limits.
 
-use super::{MAX_DEPTH, parse};
+use super::parse;
 use crate::diagnostic::Diagnostic;
+use crate::syntax::validator::MAX_NESTING;
 
 /// Returns the syntax error of `text`.
 fn error(text: &str) -> Diagnostic {
@@ -61,14 +62,14 @@ fn common_mistakes_have_a_help() {
 fn nesting_is_allowed_up_to_the_limit() {
     for (open, close) in [("[", "]"), ("{\"a\":", "}")] {
         let nested = |depth: usize| open.repeat(depth - 1) + "[]" + &close.repeat(depth - 1);
-        assert!(parse(&nested(MAX_DEPTH)).is_ok());
-        for depth in [MAX_DEPTH + 1, 100_000] {
+        assert!(parse(&nested(MAX_NESTING)).is_ok());
+        for depth in [MAX_NESTING + 1, 100_000] {
             let errors = parse(&nested(depth)).unwrap_err();
             assert_eq!(
                 (errors[0].lint, errors[0].code),
                 ("nesting-too-deep", Some("NESTING_TOO_DEEP"))
             );
-            assert_eq!(errors[0].span.start as usize, open.len() * MAX_DEPTH);
+            assert_eq!(errors[0].span.start as usize, open.len() * MAX_NESTING);
         }
     }
 }

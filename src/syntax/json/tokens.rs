@@ -1,16 +1,17 @@
 //! Tokens of a JSON text. The parser and the formatter use them.
 
-use super::{MAX_DEPTH, error};
+use super::error;
 use crate::diagnostic::Diagnostic;
 use crate::messages::nesting_too_deep;
 use crate::span::Span;
 use crate::syntax::lexer::BYTE_ORDER_MARK;
+use crate::syntax::validator::MAX_NESTING;
 use crate::syntax::{byte_scan, conflict};
 use memchr::memchr2;
 use serde::de::IgnoredAny;
 
 /// Calls `visit` with the span of each token of `text`. Returns the first error, if there is one: a
-/// `syntax-error`, or `nesting-too-deep` if there are more than [`MAX_DEPTH`] open brackets.
+/// `syntax-error`, or `nesting-too-deep` if there are more than [`MAX_NESTING`] open brackets.
 pub(crate) fn visit_tokens(text: &str, mut visit: impl FnMut(Span)) -> Result<(), Vec<Diagnostic>> {
     let json = text.strip_prefix(BYTE_ORDER_MARK).unwrap_or(text);
     let json_start = text.len() - json.len();
@@ -36,8 +37,8 @@ pub(crate) fn visit_tokens(text: &str, mut visit: impl FnMut(Span)) -> Result<()
 
         let span = Span::new(start, end);
         match first_byte {
-            b'{' | b'[' if depth == MAX_DEPTH => {
-                return Err(vec![nesting_too_deep::too_deep(span, MAX_DEPTH)]);
+            b'{' | b'[' if depth == MAX_NESTING => {
+                return Err(vec![nesting_too_deep::too_deep(span, MAX_NESTING)]);
             }
             b'{' | b'[' => depth += 1,
             b'}' | b']' => depth -= 1,

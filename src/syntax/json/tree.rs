@@ -3,7 +3,6 @@
 
 use super::string::JsonString;
 use crate::span::Span;
-use std::{fmt, mem};
 
 /// A valid JSON text.
 #[derive(Debug)]
@@ -13,6 +12,7 @@ pub(crate) struct Document {
 }
 
 /// A value and its position.
+#[derive(Debug)]
 pub(crate) struct Value {
     /// Span of the value, including quotes or brackets.
     pub(crate) span: Span,
@@ -120,58 +120,6 @@ impl Value {
     }
 }
 
-/// Prints only one level, since a deep tree would overflow the stack.
-impl fmt::Debug for Value {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Span { start, end } = self.span;
-        match &self.kind {
-            Kind::Object(properties) => write!(f, "{start}..{end} Object({})", properties.len()),
-            Kind::Array(elements) => write!(f, "{start}..{end} Array({})", elements.len()),
-            scalar => write!(f, "{start}..{end} {scalar:?}"),
-        }
-    }
-}
-
-/// Drops nested values in a loop, since the default implementation is recursive and could overflow
-/// the stack.
-impl Drop for Value {
-    fn drop(&mut self) {
-        let is_flat = match &self.kind {
-            Kind::Object(properties) => {
-                properties.iter().all(|property| property.value.is_scalar())
-            }
-            Kind::Array(elements) => elements.iter().all(Value::is_scalar),
-            _ => true,
-        };
-        if is_flat {
-            return;
-        }
-
-        // Each container is dropped after the containers inside it were moved to this list.
-        let mut pending = vec![mem::replace(&mut self.kind, Kind::Null)];
-        while let Some(mut kind) = pending.pop() {
-            match &mut kind {
-                Kind::Object(properties) => {
-                    let values = properties.iter_mut().map(|property| &mut property.value);
-                    pending.extend(values.filter_map(take_container));
-                }
-                Kind::Array(elements) => {
-                    pending.extend(elements.iter_mut().filter_map(take_container));
-                }
-                _ => {}
-            }
-        }
-    }
-}
-
-/// Moves an object or an array out of `value`, and leaves `null` in its place.
-fn take_container(value: &mut Value) -> Option<Kind> {
-    if value.is_scalar() {
-        return None;
-    }
-    Some(mem::replace(&mut value.kind, Kind::Null))
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -180,12 +128,6 @@ mod tests {
     fn tree_nodes_are_small() {
         assert_eq!(size_of::<Value>(), 32);
         assert!(size_of::<Property>() <= 48);
-    }
-
-    #[test]
-    fn debug_shows_one_level() {
-        let document = super::super::parse("[[1], {\"a\": 2}]").unwrap();
-        assert_eq!(format!("{:?}", document.value), "0..15 Array(2)");
     }
 
     #[test]

@@ -39,7 +39,7 @@ use crate::span::Span;
 use frame::{Frame, FrameKind, LineBreaks};
 
 /// Maximum nesting depth of brackets, blocks, templates and conditionals.
-pub(crate) const MAX_NESTING: usize = 10_000;
+pub(crate) const MAX_NESTING: usize = 256;
 
 /// Maximum number of errors in a file. The check stops there, since the file is probably not HCL.
 pub(crate) const MAX_ERRORS: usize = 500;

@@ -360,8 +360,8 @@ fn excessive_nesting_is_reported_once() {
             "a = [" => format!("a = {}{}\n", "[".repeat(levels), "]".repeat(levels)),
             _ => open.repeat(levels) + &close.repeat(levels),
         };
-        assert_eq!(Reader::default().read(&nested(10_000)), []);
-        let over = Reader::default().read(&nested(10_001));
+        assert_eq!(Reader::default().read(&nested(256)), []);
+        let over = Reader::default().read(&nested(257));
         assert_eq!((over.len(), over[0].lint), (1, "nesting-too-deep"), "{open}");
     }
 }

@@ -3,6 +3,7 @@
 use super::rule::{CallFailure, CallFailureKind, Rule, RuleResult, RuleTable, invalid_value};
 use super::yaml::YamlRefusal;
 use super::{csv, encode_json, yaml, yaml_writer};
+use crate::messages::nesting_too_deep;
 use crate::semantic::types::json::{ConflictingKey, decode_json_value};
 use crate::semantic::types::value::Type;
 use crate::syntax::json;
@@ -60,6 +61,10 @@ fn decode_json(text: &str) -> RuleResult {
     let line_of = |offset: u32| text[..offset as usize].matches('\n').count() + 1;
     let document = match json::parse(text) {
         Ok(document) => document,
+        // Terraform reads JSON that is too deep for `rf`.
+        Err(errors) if errors.iter().any(|error| error.lint == nesting_too_deep::NAME) => {
+            return Ok(None);
+        }
         Err(errors) => {
             let line = errors.first().map_or(1, |error| line_of(error.span.start));
             return invalid_value(

@@ -10,6 +10,7 @@ mod level;
 pub(crate) mod lint_aliases;
 pub(crate) mod name_remedies;
 pub(crate) mod omission;
+pub(crate) mod overflow;
 pub(crate) mod program;
 pub(crate) mod redact;
 pub(crate) mod refusal;

@@ -70,6 +70,8 @@ pub(crate) struct Facts {
     format_preview: Option<Arc<FormatPreview>>,
     /// Whether the code was valid in an early version of Rootform, although its lint isn't `legacy-syntax`.
     is_old_syntax: bool,
+    /// See [`Diagnostic::is_overflow`].
+    is_overflow: bool,
     /// Its help, if that ends in a command.
     command: Option<CommandAdvice>,
     /// The program in the commands that it suggests.
@@ -190,6 +192,18 @@ impl Diagnostic {
     /// Checks whether it's about code for an early version of Rootform.
     pub(crate) fn is_old_syntax(&self) -> bool {
         self.lint == legacy_syntax::NAME || self.facts.is_old_syntax
+    }
+
+    #[must_use]
+    pub(super) fn overflow(mut self) -> Self {
+        self.facts.is_overflow = true;
+        self
+    }
+
+    /// Checks whether it stands for the diagnostics of its lint beyond the [limit](super::overflow). It's an error unless
+    /// the lint is allowed, because nobody has seen those.
+    pub(crate) fn is_overflow(&self) -> bool {
+        self.facts.is_overflow
     }
 
     pub(crate) fn environments(&self) -> &[FailingEnvironment] {

@@ -31,7 +31,10 @@ impl ProjectFile {
         let mut diagnostics: Vec<_> = self
             .remove_unreported(candidates, checked, project)
             .into_iter()
-            .map(|diagnostic| (settings.levels.of(&diagnostic), diagnostic))
+            .map(|diagnostic| match settings.levels.of(&diagnostic) {
+                Level::Warn if diagnostic.is_overflow() => (Level::Deny, diagnostic),
+                level => (level, diagnostic),
+            })
             .collect();
         self.settle_fixes(&mut diagnostics, checked, project);
 
@@ -68,10 +71,14 @@ impl ProjectFile {
     ) -> Vec<Diagnostic> {
         let FileCheck { directives, settings, .. } = &*checked.file_check;
         let coverage = LintCoverage::of(self, project);
+        let overflows = diagnostics.iter().filter(|diagnostic| diagnostic.is_overflow());
+        let overflowing_lints: Vec<&str> = overflows.map(|diagnostic| diagnostic.lint).collect();
         let filter = ReportFilter {
             directives,
             is_wanted: &|name| settings.reports(name) || settings.unselected.contains(&name),
-            is_conclusive: &|name| coverage.is_conclusive(name),
+            is_conclusive: &|name| {
+                coverage.is_conclusive(name) && !overflowing_lints.contains(&name)
+            },
             depends_on_inputs: &|name, span| coverage.depends_on_inputs(name, span),
             refuted: checked.refuted,
         };

@@ -8,6 +8,7 @@
 
 use crate::db::{Derived, FileText, Files};
 use crate::diagnostic::omission::{Omissions, SkipCause};
+use crate::diagnostic::overflow::within_limit;
 use crate::diagnostic::{Assumptions, Diagnostic};
 use crate::languages::interface::{Analyzer, FileReport, UnitFileSummary, UnitReport};
 use crate::languages::terraform::analyzer::runs_before;
@@ -20,7 +21,6 @@ use crate::project::not_hcl::why_unread_is_skipped;
 use crate::project::not_hcl::{SkipCandidate, may_be_for_0_11};
 use crate::project::pinned::is_pinned;
 use crate::project::secrets::FileSecrets;
-use crate::source::file_types::FileType;
 use crate::source::file_types::Semantics;
 use crate::span::Span;
 use crate::version::MinorRelease;
@@ -137,7 +137,10 @@ impl Derived for CheckedFile {
 
         let member = unit.as_ref().and_then(|report| report.member(path));
         let refuted = member.map_or(Assumptions::NONE, |member| member.refuted);
-        let mut from_unit = member.map(|member| member.diagnostics.clone()).unwrap_or_default();
+        let mut from_unit = within_limit(
+            member.into_iter().flat_map(|member| &member.diagnostics),
+            Diagnostic::clone,
+        );
 
         // A file with a merge conflict contains two versions of its code, so only syntax errors are kept.
         if file_check.has_conflict {

@@ -5,6 +5,7 @@ use crate::config::Config;
 use crate::db::{Derived, Files, ParsedFile};
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::omission::{OmissionKind, Omissions, UncheckedValues};
+use crate::diagnostic::overflow::within_limit;
 use crate::languages::interface::{Analyzer, FileReport};
 use crate::languages::lint_files::custom::{BlockSchema, CustomCheck, RecordedValues};
 use crate::languages::rootform::analyzer::check_file_name;
@@ -97,6 +98,7 @@ impl SingleFileChecker<'_> {
             unformatted = self.check_format(&mut omissions);
         }
 
+        report.diagnostics = within_limit(report.diagnostics, |diagnostic| diagnostic);
         let summary = report.summary.take();
         let file_check = FileCheck {
             report: Arc::new(report),

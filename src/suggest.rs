@@ -213,7 +213,12 @@ impl SuggestionBudget {
     /// Counts a search, and returns whether it is allowed.
     pub(crate) fn spend(&mut self) -> bool {
         self.searches += 1;
-        self.searches <= MAX_SEARCHES
+        !self.is_spent()
+    }
+
+    /// Checks whether the last search was refused.
+    pub(crate) const fn is_spent(&self) -> bool {
+        self.searches > MAX_SEARCHES
     }
 
     /// Calls [`similar_name`] if another search is allowed.

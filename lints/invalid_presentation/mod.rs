@@ -181,7 +181,7 @@ impl PresentationChecker<'_> {
             return;
         }
 
-        let candidates = self.root.names.of_kind(kind);
+        let candidates = self.root.names.candidates(kind);
         let word = kind.word();
         let help = format!("use the name of a {word} of this dialect");
         self.report_unknown(name, format!("unknown {word} `{text}`"), &candidates, siblings, help);

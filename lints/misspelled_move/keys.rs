@@ -11,7 +11,7 @@
 //! }
 //! ```
 
-use super::{NAME, address_in, from_addresses};
+use super::{MovedAway, NAME, address_in};
 use crate::db::Files;
 use crate::diagnostic::Diagnostic;
 use crate::languages::terraform::constructs::address::{AddressStep, ObjectAddress};
@@ -23,37 +23,46 @@ use crate::languages::terraform::typing::Typing;
 use crate::semantic::types::{Marks, Type};
 use crate::span::Span;
 use crate::suggest::{did_you_mean, similar_name};
+use foldhash::HashSet;
 use std::sync::Arc;
 
-/// The `from` of a `moved` or `removed` block.
-pub(super) struct MoveStart {
-    address: ObjectAddress,
-    /// Whether the block is about a whole resource or call. With `to = a[0]`, `from = a` only means one instance.
-    takes_all_instances: bool,
+/// The addresses in the `from` of all `moved` and `removed` blocks of a module.
+#[derive(Default)]
+pub(super) struct MoveStarts {
+    /// The addresses, and all of their starts.
+    prefixes: HashSet<Vec<AddressStep>>,
+    /// The addresses of whole resources and calls. With `to = a[0]`, `from = a` only means one instance.
+    with_all_instances: HashSet<Vec<AddressStep>>,
 }
 
-impl MoveStart {
-    pub(super) fn all(sources: &ModuleSources<'_>) -> Vec<Self> {
+impl MoveStarts {
+    pub(super) fn of(sources: &ModuleSources<'_>) -> Self {
         let blocks = ["moved", "removed"]
             .into_iter()
             .flat_map(|block_type| sources.blocks(block_type, ModuleFile::is_primary));
 
-        let mut starts = Vec::new();
+        let mut starts = Self::default();
         for block in blocks {
-            let Some(address) = block.attribute("from").and_then(address_in) else { continue };
+            let Some(from) = block.attribute("from").and_then(address_in) else { continue };
+            starts.prefixes.extend(prefixes(&from.steps).map(<[_]>::to_vec));
+
             let to = block.attribute("to").and_then(address_in);
-            let takes_all_instances =
-                !address.is_instance() && !to.is_some_and(|to| to.is_instance());
-            starts.push(Self { address, takes_all_instances });
+            if !from.is_instance() && !to.is_some_and(|to| to.is_instance()) {
+                starts.with_all_instances.insert(from.steps);
+            }
         }
         starts
     }
 
-    /// Checks whether the block moves an `instance`, or the whole resource or call around it.
-    fn covers(&self, instance: &[AddressStep]) -> bool {
-        let steps = &self.address.steps;
-        steps.starts_with(instance) || (self.takes_all_instances && instance.starts_with(steps))
+    /// Checks whether a block moves an `instance`, or the whole resource or call around it.
+    fn cover(&self, instance: &[AddressStep]) -> bool {
+        self.prefixes.contains(instance)
+            || prefixes(instance).any(|outer| self.with_all_instances.contains(outer))
     }
+}
+
+fn prefixes(steps: &[AddressStep]) -> impl Iterator<Item = &[AddressStep]> {
+    (1..=steps.len()).map(|length| &steps[..length])
 }
 
 /// The two addresses of a `moved` block.
@@ -68,7 +77,7 @@ pub(super) struct Move<'a> {
 /// in the module with the `moved` block.
 pub(super) fn check_keys(
     block: &Move<'_>,
-    starts: &[MoveStart],
+    starts: &MoveStarts,
     context: &ModuleContext<'_>,
 ) -> Option<Diagnostic> {
     let Move { to, to_span, .. } = *block;
@@ -85,10 +94,10 @@ pub(super) fn check_keys(
         }
 
         // Another block may move the instance on, in this module or in the called module.
-        if starts.iter().any(|start| start.covers(&to.steps[..object.end])) {
+        if starts.cover(&to.steps[..object.end]) {
             return None;
         }
-        if child.is_some() && from_addresses(&ModuleSources::new(module, files)).contains(&symbol) {
+        if child.is_some() && files.get::<MovedAway>(&module.directory).0.contains(&symbol) {
             return None;
         }
 

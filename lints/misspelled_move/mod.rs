@@ -12,6 +12,7 @@
 mod generic_names;
 mod keys;
 
+use crate::db::Derived;
 use crate::db::Files;
 use crate::diagnostic::Diagnostic;
 use crate::languages::terraform::constructs::address::{AddressedObject, ObjectAddress};
@@ -22,7 +23,8 @@ use crate::suggest::{SuggestionBudget, are_siblings, did_you_mean, similar_name}
 use crate::syntax::document::Node;
 use foldhash::HashSet;
 use generic_names::suggest_only_resource;
-use keys::{Move, MoveStart, check_keys};
+use keys::{Move, MoveStarts, check_keys};
+use std::path::Path;
 use std::sync::Arc;
 
 declare_lint! {
@@ -46,7 +48,7 @@ fn check(context: &ModuleContext<'_>) {
         files: context.files(),
     };
 
-    let starts = MoveStart::all(context.sources());
+    let starts = MoveStarts::of(context.sources());
 
     for block in context.sources().blocks("moved", ModuleFile::is_primary) {
         let Some(to) = block.attribute("to") else { continue };
@@ -152,6 +154,15 @@ fn from_addresses(sources: &ModuleSources<'_>) -> HashSet<String> {
         }
     }
     addresses
+}
+
+/// The [`from_addresses`] of a called module, into which many blocks can move something.
+struct MovedAway(HashSet<String>);
+
+impl Derived for MovedAway {
+    fn derive(directory: &Path, files: Files<'_>) -> Self {
+        Self(from_addresses(&ModuleSources::new(&files.get::<Module>(directory), files)))
+    }
 }
 
 /// Returns an address up to one of its objects, without instance keys.

@@ -38,7 +38,7 @@ pub(super) fn resolve<'a>(
 
 /// Returns the filter for the file of a `checker`. A part needs no job, and shares its names with the job that uses it.
 pub(super) fn filter<'a>(checker: &TableChecker<'a>) -> DiagnosticFilter<'a> {
-    let is_part = checker.unit.select("job").is_empty()
+    let is_part = !checker.unit.has("job")
         && checker.unit.paths.iter().any(|path| is_used_by_job(path, checker.files));
 
     Box::new(move |_, diagnostic| match diagnostic.lint {

@@ -125,7 +125,7 @@ fn check_against_schema(
 ) -> Vec<Diagnostic> {
     // An `override`, or a `source` block in a build, can add settings.
     let may_be_set_elsewhere = block.attribute("override").is_some()
-        || (block.name() == "source" && !checker.unit.select("build.source").is_empty());
+        || (block.name() == "source" && checker.unit.has("build.source"));
 
     let mut diagnostics =
         COMPONENTS.check_block(settings, block.node.document(), &block.node.to_block());

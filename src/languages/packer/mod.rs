@@ -190,7 +190,7 @@ impl ToolRules for PackerRules {
     }
 
     fn diagnostic_filter<'a>(&self, checker: &TableChecker<'a>) -> DiagnosticFilter<'a> {
-        let is_fragment = checker.unit.select("build").is_empty();
+        let is_fragment = !checker.unit.has("build");
         let used_sources = checker.names.used(&SOURCE);
 
         Box::new(move |item, diagnostic| {

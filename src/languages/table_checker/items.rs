@@ -22,10 +22,13 @@ use crate::schema::rules::AttributeRules;
 use crate::schema::{BodyId, Labels};
 use crate::span::{Name, Span};
 use crate::syntax::document::{BodyItems, DynamicNode, Node, ValueRef};
+use foldhash::HashMap;
 use std::borrow::Cow;
+use std::cell::RefCell;
 use std::iter::successors;
 use std::ops::Deref;
 use std::path::{Path, PathBuf};
+use std::rc::Rc;
 use std::sync::Arc;
 
 /// Maximum nesting depth of the blocks that are read.
@@ -42,6 +45,8 @@ pub(crate) struct UnitItems<'t> {
     entries: Vec<ItemData<'t>>,
     /// The ids of the items at the top level of all files.
     top_level: Vec<usize>,
+    /// The ids of the items at each path that was selected. Some checks ask once for each item.
+    selections: RefCell<HashMap<&'static str, Rc<[usize]>>>,
 }
 
 /// The data of a [`TableItem`]. It refers to other items by their ids.
@@ -97,6 +102,7 @@ impl<'t> UnitItems<'t> {
             tool,
             entries: Vec::new(),
             top_level: Vec::new(),
+            selections: RefCell::default(),
         };
 
         let (_, root) = tool.schema.root();
@@ -227,8 +233,18 @@ impl<'t> UnitItems<'t> {
     }
 
     /// Returns the items at a path of names from the top level, such as `job.group`.
-    pub(crate) fn select(&'t self, path: &str) -> Vec<TableItem<'t>> {
-        select(self.top_level(), path)
+    pub(crate) fn select(&'t self, path: &'static str) -> Vec<TableItem<'t>> {
+        self.selected_ids(path).iter().map(|id| self.item(*id)).collect()
+    }
+
+    /// Checks whether there is an item at a [path](Self::select).
+    pub(crate) fn has(&'t self, path: &'static str) -> bool {
+        !self.selected_ids(path).is_empty()
+    }
+
+    fn selected_ids(&'t self, path: &'static str) -> Rc<[usize]> {
+        let search = || select(self.top_level(), path).iter().map(|item| item.id).collect();
+        Rc::clone(self.selections.borrow_mut().entry(path).or_insert_with(search))
     }
 
     /// Returns the innermost item in which a span of a file starts.

@@ -98,7 +98,9 @@ impl<'a> TableChecker<'a> {
         let label = name.rsplit('.').next()?;
         let has_label =
             |defined: &&str| defined.split_once('.').is_some_and(|(_, own)| own == label);
-        if let Some(defined) = self.names.defined(kind).filter(has_label).min() {
+        if !self.similar_name_budget.is_spent()
+            && let Some(defined) = self.names.defined(kind).filter(has_label).min()
+        {
             return Some(did_you_mean(defined));
         }
 

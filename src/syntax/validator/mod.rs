@@ -37,6 +37,8 @@ use crate::diagnostic::Diagnostic;
 use crate::messages::nesting_too_deep;
 use crate::span::Span;
 use frame::{Frame, FrameKind, LineBreaks};
+use std::collections::BTreeMap;
+use unbalanced::Balance;
 
 /// Maximum nesting depth of brackets, blocks, templates and conditionals.
 pub(crate) const MAX_NESTING: usize = 256;
@@ -104,6 +106,8 @@ struct SyntaxChecker<'a, E> {
     /// The open constructs, starting with the outermost.
     stack: Vec<Frame>,
     errors: Vec<Diagnostic>,
+    /// The balance of the top-level items that have errors, by their first tokens.
+    balances: BTreeMap<usize, Balance>,
     events: &'a mut E,
 }
 
@@ -138,6 +142,7 @@ impl<'a, E: Events> SyntaxChecker<'a, E> {
             line_breaks: LineBreaks::Significant,
             stack: Vec::new(),
             errors: Vec::new(),
+            balances: BTreeMap::new(),
             events,
         }
     }

@@ -15,6 +15,17 @@ use super::{Events, SyntaxChecker};
 use crate::syntax::misquoted::end_of_multiline_string;
 use crate::syntax::token::TokenKind;
 
+/// Whether the quotes and brackets of a top-level item pair up.
+#[derive(Clone, Copy)]
+pub(super) enum Balance {
+    Paired,
+    Unpaired,
+    /// They do up to a string that is still open at the token `line_end`.
+    OpenString {
+        line_end: usize,
+    },
+}
+
 impl<E: Events> SyntaxChecker<'_, E> {
     /// Moves to the next top-level item if the one with the last error is unbalanced, and returns whether it did.
     #[cold]
@@ -42,7 +53,20 @@ impl<E: Events> SyntaxChecker<'_, E> {
 
     /// Checks whether all quotes and brackets pair up in the top-level item at `start`, as far as they can have
     /// caused the last error.
-    fn is_balanced(&self, start: usize) -> bool {
+    fn is_balanced(&mut self, start: usize) -> bool {
+        // A file of another format can be a single item with hundreds of errors.
+        let balance = self.balances.get(&start).copied().unwrap_or_else(|| self.balance_of(start));
+        self.balances.insert(start, balance);
+
+        match balance {
+            Balance::Paired => true,
+            Balance::Unpaired => false,
+            // A string that's left open on a later line is a separate mistake.
+            Balance::OpenString { line_end } => line_end > self.end_of_line(),
+        }
+    }
+
+    fn balance_of(&self, start: usize) -> Balance {
         let mut open: Vec<usize> = Vec::new();
         for (position, token) in self.tokens.iter().enumerate().skip(start) {
             if open.is_empty() && position > start && self.is_unindented_name(position) {
@@ -55,13 +79,12 @@ impl<E: Events> SyntaxChecker<'_, E> {
             } else if Some(token.kind) == expected {
                 open.pop();
             } else if token.kind.closes_group() {
-                return false;
+                return Balance::Unpaired;
             } else if expected == Some(TokenKind::CloseQuote) && token.kind.ends_line() {
-                // A string that's left open on a later line is a separate mistake.
-                return position > self.end_of_line();
+                return Balance::OpenString { line_end: position };
             }
         }
-        open.is_empty()
+        if open.is_empty() { Balance::Paired } else { Balance::Unpaired }
     }
 
     /// Returns the position of the next newline.

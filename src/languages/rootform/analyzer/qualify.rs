@@ -82,7 +82,7 @@ fn defining_dialects(
     let mut owners = BTreeSet::new();
     for directory in DialectSet::available(path, files).roots.keys() {
         let dialect = &files.get::<SourceRoot>(directory).root;
-        if dialect.names.of_kind(kind).contains(&name) {
+        if dialect.names.defines(kind, name) {
             owners.insert(dialect.names.owner.as_deref()?.to_owned());
         } else if dialect.incomplete || dialect.names.may_define(kind, name) {
             return None;

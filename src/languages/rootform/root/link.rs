@@ -216,10 +216,9 @@ impl<'a> Linked<'a> {
         owner: &str,
         dialects: &[LinkedDialect<'_>],
     ) -> Diagnostic {
-        let defined_names: BTreeSet<&str> =
-            dialects.iter().flat_map(|dialect| dialect.root.names.of_kind(key.kind)).collect();
-        let diagnostic = unknown_symbol(key, owner, &Vec::from_iter(defined_names))
-            .fix_if_any(key.to_built_in());
+        let defined_names: Vec<&str> =
+            dialects.iter().flat_map(|dialect| dialect.root.names.candidates(key.kind)).collect();
+        let diagnostic = unknown_symbol(key, owner, &defined_names).fix_if_any(key.to_built_in());
 
         let manifests = dialects.iter().filter_map(|dialect| self.manifest_location(dialect));
         manifests.take(MAX_SHOWN).fold(diagnostic, unlinked_reference::with_dialect)
@@ -275,7 +274,7 @@ fn check_built_in_symbol(key: &Key, dialect: &BuiltInDialect) -> Option<Diagnost
         }
     }
 
-    let similar = similar_name(name, &names.of_kind(key.kind))?;
+    let similar = similar_name(name, &names.candidates(key.kind))?;
     if are_siblings(name, similar) {
         return None;
     }

@@ -141,7 +141,7 @@ impl<'a> RootChecker<'a> {
             name: &key.name.as_name(),
             code: key.kind.unknown_code(),
         };
-        Some(unknown.in_dialect(&self.root.names.of_kind(key.kind), key.to_built_in()))
+        Some(unknown.in_dialect(&self.root.names.candidates(key.kind), key.to_built_in()))
     }
 
     /// Returns the edit that defines the adoptable symbols in `file` that have no definition yet, and adds them to

@@ -4,6 +4,7 @@ use super::file_index::BrokenBlock;
 use super::{FileIndex, RootKind, RuleIndex};
 use crate::languages::rootform::builtins;
 use crate::languages::rootform::typing::SymbolKind;
+use crate::suggest;
 use foldhash::{HashMap, HashSet};
 use std::sync::Arc;
 
@@ -130,20 +131,30 @@ impl Names {
     pub(crate) fn may_define(&self, kind: SymbolKind, name: &str) -> bool {
         self.unnamed.contains(&kind)
             || self.of_unknown_kind.contains(name)
-            || (kind == SymbolKind::Rule && self.rules.contains_key(name))
+            || self.defines(kind, name)
+    }
+
+    pub(crate) fn defines(&self, kind: SymbolKind, name: &str) -> bool {
+        (kind == SymbolKind::Rule && self.rules.contains_key(name))
             || self.defined[kind as usize].contains(name)
     }
 
     /// Returns all names of a kind, sorted.
     pub(crate) fn of_kind(&self, kind: SymbolKind) -> Vec<&str> {
-        let mut names: Vec<&str> = self.defined[kind as usize].iter().map(|name| &**name).collect();
-        if kind == SymbolKind::Rule {
-            names.extend(self.rules.keys().map(|name| &**name));
-        }
-
+        let mut names: Vec<&str> = self.all(kind).collect();
         names.sort_unstable();
         names.dedup();
         names
+    }
+
+    /// Returns the names to compare with a misspelled one, in any order. One above the limit shows that there are too many.
+    pub(crate) fn candidates(&self, kind: SymbolKind) -> Vec<&str> {
+        self.all(kind).take(suggest::MOST + 1).collect()
+    }
+
+    fn all(&self, kind: SymbolKind) -> impl Iterator<Item = &str> {
+        let rules = (kind == SymbolKind::Rule).then(|| self.rules.keys());
+        self.defined[kind as usize].iter().chain(rules.into_iter().flatten()).map(|name| &**name)
     }
 
     /// Returns the rules whose `as` is the concept `name`.

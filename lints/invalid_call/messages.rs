@@ -36,7 +36,7 @@ pub(crate) fn not_utf8(span: Span, name: &str) -> Diagnostic {
         span,
         format!("expected UTF-8 in `{}`, found another encoding", spelled(name)),
     )
-    .help("save the file as UTF-8 (Windows PowerShell writes UTF-16)")
+    .help("save the file as UTF-8")
 }
 
 /// Reports a call of `try` without an argument that can succeed.

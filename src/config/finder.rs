@@ -89,10 +89,14 @@ impl ConfigFinder {
             return Arc::clone(config);
         }
 
-        // Directories are compared as text, so a slash at the end is removed.
-        let directory = directory.components().as_path();
         if let Some(config) = self.searched_directories().get(directory.as_os_str()) {
             return Arc::clone(config);
+        }
+
+        // Directories are compared as text, so a slash at the end is removed.
+        let trimmed = directory.components().as_path();
+        if trimmed.as_os_str() != directory.as_os_str() {
+            return self.for_directory(trimmed);
         }
 
         let config = self.search(directory);
@@ -160,7 +164,7 @@ impl ConfigFinder {
         let mut configs = Vec::new();
         for (directory, config) in self.searched_directories().iter() {
             // Subdirectories repeat a configuration. An invalid configuration may not know its own directory.
-            if config.is_invalid || config.directory == Path::new(directory) {
+            if config.is_invalid || config.directory.as_os_str() == directory {
                 configs.push(Arc::clone(config));
             }
         }

@@ -232,6 +232,7 @@ impl<'a> Files<'a> {
 }
 
 /// Returns the directory that contains `path`, or `path` itself if it has no parent.
+#[inline]
 pub(crate) fn parent(path: &Path) -> &Path {
     match split_plain(path) {
         Some((directory, _)) => directory,

@@ -55,13 +55,14 @@ pub(crate) fn is_named_like_secret(name: &str) -> bool {
 
     // `password_wo` is the write-only form of `password`.
     let name = name.strip_suffix("_wo").unwrap_or(name).as_bytes();
-    let Some(last_letter) = name.last().map(u8::to_ascii_lowercase) else { return false };
+    let Some(last_letters) = name.last_chunk::<2>() else { return false };
+    let last_letters = last_letters.map(|letter| letter.to_ascii_lowercase());
 
-    // The last letter rules out most suffixes.
+    // The last letters rule out most suffixes.
     SECRET_SUFFIXES
         .iter()
         .map(|suffix| suffix.as_bytes())
-        .filter(|suffix| suffix.last() == Some(&last_letter))
+        .filter(|suffix| suffix.ends_with(&last_letters))
         .any(|suffix| {
             let mut letters = letters_from_end(name);
             letters_from_end(suffix).all(|letter| letters.next() == Some(letter))

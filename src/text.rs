@@ -2,7 +2,6 @@
 
 use crate::quoting::code_list;
 use std::borrow::Cow;
-use std::cmp::Ordering;
 use std::ops::Range;
 use std::path::Path;
 use std::slice;
@@ -223,22 +222,6 @@ fn needs_escape(character: char) -> bool {
     character.is_control() || matches!(character, '\u{2028}' | '\u{2029}')
 }
 
-/// Like [`str::contains`], but faster if the first character of `part` is rare.
-pub(crate) fn contains_rare(text: &str, part: &str) -> bool {
-    let Some(first_byte) = part.bytes().next() else { return true };
-    let Some(start) = memchr::memchr(first_byte, text.as_bytes()) else { return false };
-    text[start..].contains(part)
-}
-
-/// Like [`str::contains`], but faster for a text of the size of a file.
-pub(crate) fn file_contains(text: &str, part: &str) -> bool {
-    // Setting up the faster search takes as long as searching 2 KB without it.
-    if text.len() < 2048 {
-        return text.contains(part);
-    }
-    memchr::memmem::find(text.as_bytes(), part.as_bytes()).is_some()
-}
-
 /// A set of bytes. A test of one byte is faster than a search in a list.
 pub(crate) struct ByteSet([bool; 256]);
 
@@ -258,12 +241,6 @@ impl FromIterator<u8> for ByteSet {
         }
         Self(members)
     }
-}
-
-/// Like [`str::cmp`], but faster for names, most of which differ in their first letters.
-#[inline]
-pub(crate) fn compare_names(a: &str, b: &str) -> Ordering {
-    a.as_bytes().first().cmp(&b.as_bytes().first()).then_with(|| a.cmp(b))
 }
 
 /// Returns the first occurrence of `word` that is not a part of a longer name.
@@ -337,16 +314,6 @@ mod tests {
     fn article_before_vowels_is_an() {
         assert_eq!(with_article("endpoint"), "an endpoint");
         assert_eq!(with_article("fact match"), "a fact match");
-    }
-
-    #[test]
-    fn search_for_rare_text_agrees_with_the_standard_library() {
-        let texts = ["", "<", "<<", "a < b <<", "< <", "é", "èé", "è"];
-        for text in texts {
-            for part in texts {
-                assert_eq!(contains_rare(text, part), text.contains(part), "{part} in {text}");
-            }
-        }
     }
 
     #[test]

@@ -20,7 +20,6 @@ use crate::languages::terraform::model::{Module, WrittenDefinition};
 use crate::languages::terraform::pass::{ModuleContext, ModulePass};
 use crate::lint::{TflintLookup, declare_lint};
 use crate::span::Span;
-use crate::text::file_contains;
 use foldhash::HashSet;
 use std::cell::LazyCell;
 use uses::{ProviderUse, provider_uses};
@@ -160,7 +159,7 @@ fn is_pinned_by_callers(context: &ModuleContext<'_>, name: &str) -> bool {
 /// `tflint` can report a different use of a provider than this lint does.
 fn providers_with_tflint_comment(context: &ModuleContext<'_>) -> HashSet<Box<str>> {
     // Fast path: few modules have such a comment, and finding all uses reads every expression.
-    let may_have_comment = |file| file_contains(&context.text(file), "tflint-ignore");
+    let may_have_comment = |file| context.text(file).contains("tflint-ignore");
     if !context.module.file_ids().any(may_have_comment) {
         return HashSet::default();
     }

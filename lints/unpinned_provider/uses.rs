@@ -6,7 +6,6 @@ use crate::languages::terraform::model::{Reference, SymbolKind};
 use crate::languages::terraform::pass::ModuleContext;
 use crate::span::Span;
 use crate::syntax::document::PlainText;
-use crate::text::file_contains;
 use foldhash::HashSet;
 
 /// A place that uses or configures a provider.
@@ -47,7 +46,7 @@ pub(super) fn provider_uses(context: &ModuleContext<'_>) -> Vec<ProviderUse> {
     for file in context.module.file_ids() {
         // Fast path: a file without these parts has no such call.
         let text = context.text(file);
-        if !file_contains(&text, "::") || !file_contains(&text, "provider") {
+        if !text.contains("::") || !text.contains("provider") {
             continue;
         }
 

@@ -10,7 +10,7 @@
 
 use super::decode::{DecodedConfig, decode, extended_path};
 use super::{Config, ConfigError, InlineSetting, LintFile, Located, required_version};
-use crate::source::path::{canonical_path, is_same_path};
+use crate::source::path::canonical_path;
 use crate::source::{Documents, ReadError, Source, absolute, is_outside, repository_of};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -166,7 +166,7 @@ impl<'a> ConfigLoader<'a> {
     fn complete(&mut self, mut config: Config, decoded: DecodedConfig) -> Option<Config> {
         for path in &decoded.custom_lints {
             let file = self.read_lint_file(&config, path)?;
-            if !config.lint_files.iter().any(|other| is_same_path(&other.path, &file.path)) {
+            if !config.lint_files.iter().any(|other| other.path == file.path) {
                 config.lint_files.push(file);
             }
         }

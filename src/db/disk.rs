@@ -4,9 +4,7 @@ use super::cache::lock;
 use super::{Derived, EntryKind, Files, Listing, Storage, parent};
 use crate::diagnostic::omission::FileProblem;
 use crate::semantic::types::FileLookup;
-use crate::source::{ContentFault, MAX_FILE_SIZE, check_size};
-use crate::source::{ReadError, Source, raw_bytes};
-use crate::text::file_contains;
+use crate::source::{ContentFault, MAX_FILE_SIZE, ReadError, Source, check_size, raw_bytes};
 use std::borrow::Cow;
 use std::cell::Cell;
 use std::fs;
@@ -203,6 +201,6 @@ impl Files<'_> {
 
         // JSON can escape any character, as in `"\u0076ar"`.
         let is_json = path.as_os_str().as_encoded_bytes().ends_with(b".json");
-        file_contains(&text, word) || (is_json && text.contains("\\u"))
+        text.contains(word) || (is_json && text.contains("\\u"))
     }
 }

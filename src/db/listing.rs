@@ -4,7 +4,6 @@ use super::ignored::IGNORE_FILES;
 use super::{Derived, Files, Storage};
 use crate::source::absolute;
 use crate::source::file_types::{FileType, may_lead_to_version_file, may_run_terraform};
-use crate::source::path::is_same_path;
 use std::fs;
 use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
@@ -132,7 +131,7 @@ impl Listing {
         self.entries.sort_by(by_path);
         self.hidden.sort_by(by_path);
         self.scripts.sort_by(|a, b| a.as_os_str().cmp(b.as_os_str()));
-        self.scripts.dedup_by(|a, b| is_same_path(a, b));
+        self.scripts.dedup_by(|a, b| a == b);
     }
 
     /// Returns the position of `path` in [`Self::entries`].

@@ -3,7 +3,6 @@
 use super::lexer::lex;
 use super::token::{Token, TokenKind};
 use crate::span::Span;
-use crate::text::file_contains;
 use std::ops::Range;
 
 /// Checks whether the content of a JSON string can have interpolations or directives.
@@ -45,7 +44,7 @@ impl JsonTemplate {
     /// Creates the template for a JSON string with this value.
     pub(crate) fn of(value: &str) -> Self {
         let mut marker = "END".to_owned();
-        while file_contains(value, &marker) {
+        while value.contains(&marker) {
             marker.push('_');
         }
 

@@ -15,7 +15,6 @@ use crate::syntax::directives::{
 use crate::syntax::literal::is_trivia;
 use crate::syntax::token::Token;
 use crate::syntax::unwrap::Wrapper;
-use crate::text::{contains_rare, file_contains};
 use std::ops::Range;
 
 /// The lints that report what the canonical form replaces.
@@ -31,7 +30,7 @@ pub(super) struct SuppressedValues(Vec<Range<usize>>);
 impl SuppressedValues {
     pub(super) fn find(doc: &TokenDocument) -> Self {
         // This only saves time: most files have no directive.
-        if !contains_rare(doc.text, MARK) {
+        if !doc.text.contains(MARK) {
             return Self(Vec::new());
         }
 
@@ -58,7 +57,7 @@ pub(super) struct IgnoredWrappers(Vec<Range<usize>>);
 impl IgnoredWrappers {
     pub(super) fn find(doc: &TokenDocument) -> Self {
         let mut ranges = Vec::new();
-        if !file_contains(doc.text, TFLINT_MARK) {
+        if !doc.text.contains(TFLINT_MARK) {
             return Self(ranges);
         }
 

@@ -2,9 +2,13 @@ use super::*;
 use crate::syntax::lexer::lex;
 
 fn laid_out(text: &str) -> String {
-    let result = layout(text, &lex(text), &mut Scratch::default());
+    let result = layout(text, &lex(text), &mut Scratch::default()).unwrap();
     let out = result.unwrap_or_else(|| text.to_owned());
-    assert_eq!(layout(&out, &lex(&out), &mut Scratch::default()), None, "not stable: {out:?}");
+    assert_eq!(
+        layout(&out, &lex(&out), &mut Scratch::default()).unwrap(),
+        None,
+        "not stable: {out:?}"
+    );
     out
 }
 

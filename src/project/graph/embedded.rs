@@ -23,7 +23,7 @@ use crate::syntax::lexer::lex;
 use crate::syntax::literal::is_trivia;
 use crate::syntax::named_values::value_at_start;
 use crate::syntax::token::{Token, TokenKind};
-use crate::text::{PathText, file_contains};
+use crate::text::PathText;
 use globset::{GlobBuilder, GlobSet};
 use indexmap::IndexSet;
 use std::collections::BTreeSet;
@@ -86,7 +86,7 @@ fn reading_directories(listing: &Listing, extension: &str, files: Files<'_>) -> 
 /// Checks whether a `text` has a call that may embed a file with this `extension`. This only saves evaluating the many
 /// modules that embed nothing, or only scripts and data.
 fn may_embed(text: &str, file_type: FileType, extension: &str) -> bool {
-    if !file_contains(text, "file") {
+    if !text.contains("file") {
         return false;
     }
     if file_type.is_json {

@@ -11,7 +11,6 @@ use crate::syntax::lexer::lex;
 use crate::syntax::misquoted::loop_variables;
 use crate::syntax::token::{Token, TokenKind};
 use crate::syntax::unwrap::RUNTIME_ROOTS;
-use crate::text::contains_rare;
 use foldhash::HashSet;
 use std::cell::LazyCell;
 
@@ -21,7 +20,7 @@ const PREDEFINED_NAMES: [&str; 5] = ["true", "false", "null", "var", "local"];
 /// Checks whether a file is a Nomad job in which doubled brackets start with a name that nothing defines.
 pub(super) fn is_job_with_tags(file_type: FileType, text: &str) -> bool {
     let may_be_job = file_type == FileType::HCL || is_nomad(file_type);
-    if !may_be_job || !contains_rare(text, "[[") {
+    if !may_be_job || !text.contains("[[") {
         return false;
     }
 

@@ -23,13 +23,11 @@ use crate::languages::terragrunt::ConfigReaders;
 use crate::messages::syntax_error;
 use crate::schema::find::Subject;
 use crate::source::ContentFault;
-use crate::source::file_types::{FileType, Semantics, is_template};
-use crate::source::file_types::{is_markdown, needs_content};
+use crate::source::file_types::{FileType, Semantics, is_markdown, is_template, needs_content};
 use crate::source::text::LineIndex;
 use crate::span::Span;
 use crate::syntax::comments::without_comments;
 use crate::syntax::{conflict, hcl1, json, tags};
-use crate::text::file_contains;
 use old_terraform::TerraformGeneration;
 use std::path::Path;
 
@@ -145,7 +143,7 @@ impl SkipCandidate<'_> {
     fn is_sops(&self) -> bool {
         let text = self.text;
         if text.starts_with('{') {
-            return file_contains(text, SOPS_VALUE) && has_top_level_sops_property(text);
+            return text.contains(SOPS_VALUE) && has_top_level_sops_property(text);
         }
 
         // SOPS also writes YAML and dotenv files, which have errors when they are read as HCL. In a file with

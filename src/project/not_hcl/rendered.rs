@@ -10,7 +10,6 @@ use crate::syntax::lexer::lex;
 use crate::syntax::literal::{group, is_trivia};
 use crate::syntax::token::{Token, TokenKind};
 use crate::text::PathText;
-use crate::text::file_contains;
 use globset::{GlobBuilder, GlobSet};
 use std::path::Path;
 use std::sync::Arc;
@@ -71,8 +70,8 @@ impl Derived for DirectoryTemplates {
         // The searches of the texts only avoid reading the tokens of files that cannot render such a path.
         let texts = texts_with_known_language(directory, files);
         let mut candidate_texts = texts.clone();
-        candidate_texts.retain(|text| file_contains(text, &path_end));
-        if candidate_texts.is_empty() || !texts.iter().any(|text| file_contains(text, "template")) {
+        candidate_texts.retain(|text| text.contains(&path_end));
+        if candidate_texts.is_empty() || !texts.iter().any(|text| text.contains("template")) {
             return Self { globs: Vec::new() };
         }
 
@@ -83,7 +82,7 @@ impl Derived for DirectoryTemplates {
         } else {
             &["templatefile"]
         };
-        candidate_texts.retain(|text| functions.iter().any(|name| file_contains(text, name)));
+        candidate_texts.retain(|text| functions.iter().any(|name| text.contains(name)));
 
         Self { globs: globs_of_calls(directory, &candidate_texts, functions) }
     }
@@ -103,7 +102,7 @@ fn texts_with_known_language(directory: &Path, files: Files<'_>) -> Vec<Arc<str>
 /// Checks whether `text` has a data source `template_file`, or calls `templatestring`.
 fn uses_text_renderer(text: &str) -> bool {
     // This only avoids reading the tokens of most files.
-    if !file_contains(text, "template_file") && !file_contains(text, "templatestring") {
+    if !text.contains("template_file") && !text.contains("templatestring") {
         return false;
     }
 

@@ -20,7 +20,6 @@ use crate::syntax::document::{Document, ValueRef};
 use crate::syntax::json::Value as JsonValue;
 use crate::syntax::lexer::lex;
 use crate::syntax::token::Token;
-use crate::text::contains_rare;
 use std::ops::Range;
 
 const SCHEMA_ATTRIBUTE: &str = "__schema";
@@ -113,7 +112,7 @@ pub(super) fn names_draft(text: &str, is_json: bool) -> bool {
     const DRAFTS: [&str; 2] = ["/draft/2025-10/.schema.hcl", "/draft/2026-09/.schema.hcl"];
 
     // Fast path: most files mention no draft.
-    if !contains_rare(text, "/draft/") {
+    if !text.contains("/draft/") {
         return false;
     }
 

@@ -2,7 +2,6 @@
 
 use crate::syntax::lexer::lex;
 use crate::syntax::token::TokenKind;
-use crate::text::contains_rare;
 use memchr::{memchr_iter, memchr2_iter};
 
 /// Maximum number of keys in a parsed object, since hcl-edit takes quadratic time for them.
@@ -40,7 +39,7 @@ pub(crate) fn has_large_object(text: &str) -> bool {
 #[inline]
 pub(super) fn has_misread_heredoc(text: &str) -> bool {
     // Most texts are ruled out without lexing them.
-    if !contains_rare(text, "<<") {
+    if !text.contains("<<") {
         return false;
     }
 

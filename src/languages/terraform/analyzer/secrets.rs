@@ -20,7 +20,6 @@ use crate::languages::terraform::typing::secrets::{find_secret_inputs, find_valu
 use crate::providers::DefinitionKind;
 use crate::schema::recover;
 use crate::source::file_types::{FileType, is_backend_file};
-use crate::source::path::is_same_path;
 use crate::span::Span;
 use crate::syntax::document::{Document, Node};
 use crate::syntax::named_values::{named_values, revealing_values_in_broken};
@@ -153,8 +152,7 @@ fn find_provider_secrets(test: Document<'_>, path: &Path, files: Files<'_>) -> V
 fn find_inferred_secrets(path: &Path, files: Files<'_>) -> Vec<Span> {
     let directory = module_directory(path, files);
     let checked = files.get::<CheckedModule>(directory);
-    let Some(index) = checked.module.files.iter().position(|file| is_same_path(&file.path, path))
-    else {
+    let Some(index) = checked.module.files.iter().position(|file| file.path == path) else {
         return Vec::new();
     };
 

@@ -2,7 +2,6 @@
 
 use super::{LocalCalls, Module, SymbolKind};
 use crate::db::{Derived, Files};
-use crate::source::path::is_same_path;
 use foldhash::{HashMap, HashSet};
 use std::collections::{BTreeSet, VecDeque};
 use std::iter;
@@ -107,11 +106,7 @@ pub(crate) fn child_directories(caller: &Path, files: Files<'_>) -> ModuleDirect
 
 /// Checks whether the module in `caller` calls the module in `directory`, after overrides are applied.
 pub(crate) fn calls_directory(caller: &Path, directory: &Path, files: Files<'_>) -> bool {
-    files
-        .get::<CallTargets>(caller)
-        .directories
-        .iter()
-        .any(|target| is_same_path(target, directory))
+    files.get::<CallTargets>(caller).directories.iter().any(|target| target == directory)
 }
 
 /// The cached result of [`child_directories`].

@@ -11,7 +11,7 @@ use super::backends::is_backend_setting;
 use super::{FileDefinitions, FileReferences, Role};
 use crate::db::{Derived, EntryKind, Files, Listing, ListingEntry, ParsedFile, parent};
 use crate::source::file_types::{FileType, Semantics};
-use crate::source::path::{is_hidden, is_same_path};
+use crate::source::path::is_hidden;
 use std::iter;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -134,7 +134,7 @@ pub(crate) fn module_paths(directory: &Path, files: Files<'_>) -> Vec<PathBuf> {
     iter::once(&listing)
         .chain(&test_listings)
         .flat_map(|listing| terraform_files(listing))
-        .filter(|path| is_same_path(module_directory(path, files), directory))
+        .filter(|path| module_directory(path, files) == directory)
         .filter(|path| backend_file.as_deref() != Some(path))
         .map(Path::to_owned)
         .collect()

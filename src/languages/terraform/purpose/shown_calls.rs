@@ -6,7 +6,6 @@ use crate::semantic::types::Type;
 use crate::span::Span;
 use crate::syntax::lexer::lex;
 use crate::syntax::token::TokenKind;
-use crate::text::file_contains;
 
 /// A `module` block in a README or in a similar text.
 pub(crate) struct ShownCall {
@@ -21,7 +20,7 @@ impl ShownCall {
     /// Returns the `module` blocks in a text.
     pub(crate) fn find_all(text: &str) -> Vec<Self> {
         // Fast path: most READMEs have no call.
-        if !file_contains(text, "module ") {
+        if !text.contains("module ") {
             return Vec::new();
         }
 

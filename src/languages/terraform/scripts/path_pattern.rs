@@ -2,7 +2,7 @@
 
 use crate::db::{Files, parent};
 use crate::semantic::types::may_equal;
-use crate::source::path::{file_name, is_same_path};
+use crate::source::path::file_name;
 use std::ffi::OsStr;
 use std::path::Path;
 
@@ -42,7 +42,7 @@ impl<'a> ScriptPathPattern<'a> {
 
     /// Checks whether the script may mean the file at `path`.
     pub(super) fn matches(&self, path: &Path) -> bool {
-        if self.directory.is_some_and(|directory| !is_same_path(directory, parent(path))) {
+        if self.directory.is_some_and(|directory| directory != parent(path)) {
             return false;
         }
 

@@ -8,7 +8,6 @@ use crate::languages::terraform::environments::declared::takes_inputs;
 use crate::languages::terraform::evaluation::{EvaluationPurpose, ScenarioResults, ScenarioValues};
 use crate::languages::terraform::model::{Module, callers, calls_directory, has_finite_calls};
 use crate::languages::terraform::typing::Typing;
-use crate::source::path::is_same_path;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
@@ -44,7 +43,7 @@ impl ModuleScenarios {
             }
 
             for call in &caller_results.calls {
-                if !is_same_path(&call.directory, &module.directory) {
+                if call.directory != module.directory {
                     continue;
                 }
                 if let Some(arguments) = call.scenario.layers.last()

@@ -23,7 +23,6 @@ use crate::languages::terraform::typing::inputs::{GivenValue, MistakePlacement, 
 use crate::messages::invalid_value;
 use crate::semantic::types::StepBudget;
 use crate::source::is_outside;
-use crate::source::path::is_same_path;
 use crate::syntax::document::{Document, Node};
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
@@ -165,7 +164,7 @@ impl<'a> ValueReader<'a> {
 
         // A file of the module itself has been checked with the module.
         let module = &self.typing.interface.module;
-        if let Some(id) = module.file_ids().find(|id| is_same_path(&module.files[*id].path, path))
+        if let Some(id) = module.file_ids().find(|id| module.files[*id].path == path)
             && let Some(values) = self.typing.given_values.files.get(&id)
         {
             return values.clone();

@@ -7,7 +7,6 @@ use crate::languages::terraform::environments::declared::{FlagEnvironment, find_
 use crate::languages::terraform::environments::owner::owning_module;
 use crate::languages::terraform::environments::request::EvalRequest;
 use crate::languages::terraform::model::{FileDefinitions, Role};
-use crate::source::path::is_same_path;
 use crate::span::Span;
 use crate::syntax::document::Node;
 use crate::syntax::named_values::named_values;
@@ -17,7 +16,7 @@ use std::path::Path;
 pub(crate) fn secrets_in_shared_file(path: &Path, files: Files<'_>) -> Vec<Span> {
     // A symlink has the secrets of its target.
     if let Some(target) = files.file(parent(path), path)
-        && !is_same_path(&target, path)
+        && target != path
     {
         return find_secret_inputs(&target, files);
     }

@@ -20,7 +20,7 @@ fn formatted(text: &str) -> String {
 
     assert_eq!(reader.read(&out), []);
     if !out.contains(FMT_MARK) {
-        assert_eq!(layout::layout(&out, &reader.tokens, &mut scratch), None);
+        assert_eq!(layout::layout(&out, &reader.tokens, &mut scratch).unwrap(), None);
     }
     assert_eq!(canonical(&out, options), Ok(None), "not stable: {out:?}");
     out

@@ -4,13 +4,14 @@
 use super::sound::diagnostics_are_sound;
 use crate::fmt::json::format;
 use crate::syntax::json::{Dialect, duplicates, parse};
+use crate::tests::helpers::memory::lay_out_json;
 use serde::de::IgnoredAny;
 
 /// Checks all of these properties for `text`.
 pub(crate) fn assert_json_follows_rfc(text: &str) {
     let json = text.strip_prefix('\u{feff}').unwrap_or(text);
     let valid = serde_json::from_str::<IgnoredAny>(json).is_ok();
-    let formatted = format(text);
+    let formatted = lay_out_json(text);
     match parse(text) {
         Err(errors) => {
             assert!(!valid || errors[0].lint == "nesting-too-deep", "{errors:?}");
@@ -25,7 +26,7 @@ pub(crate) fn assert_json_follows_rfc(text: &str) {
             let changed = formatted.expect("it is read without fault");
             let out = changed.as_deref().unwrap_or(text);
             assert_ne!(changed.as_deref(), Some(text), "said to be changed");
-            assert_eq!(format(out), Ok(None), "laid out twice is not laid out once: {out:?}");
+            assert_eq!(lay_out_json(out), Ok(None), "laid out twice is not laid out once: {out:?}");
             assert_eq!(packed(out), packed(text));
             assert!(out.lines().all(|line| !line.ends_with([' ', '\t'])), "{out:?}");
         }

@@ -32,11 +32,11 @@ pub(crate) fn assert_layout_keeps_tokens(text: &str) {
             assert!(matches!(formatted, Formatted::Invalid(_)), "{formatted:?}");
             return;
         }
-        let out = layout(text, &buffers.reader.tokens, &mut buffers.scratch);
+        let out = layout(text, &buffers.reader.tokens, &mut buffers.scratch).unwrap();
         // A text with a byte order mark always changes.
         let marked = format!("{BYTE_ORDER_MARK}{}", strip_bom(text));
         lex_into(&marked, &mut buffers.tokens);
-        let written = layout(&marked, &buffers.tokens, &mut buffers.scratch);
+        let written = layout(&marked, &buffers.tokens, &mut buffers.scratch).unwrap();
         let written = written.expect("the mark is taken out");
         assert_eq!(out.is_none(), written == text, "the deciding pass and the writing pass differ");
         if let Some(out) = &out {
@@ -46,7 +46,7 @@ pub(crate) fn assert_layout_keeps_tokens(text: &str) {
         if !joins_numbers(&buffers.reader.tokens, text) {
             tokens_are_kept(text, &buffers.reader.tokens, &written);
             lex_into(&written, &mut buffers.tokens);
-            let again = layout(&written, &buffers.tokens, &mut buffers.scratch);
+            let again = layout(&written, &buffers.tokens, &mut buffers.scratch).unwrap();
             assert_eq!(again, None, "laid out twice is not laid out once: {written:?}");
             assert!(buffers.reader.read(&written).is_empty());
             formatting_agrees(&written, &written, buffers);

@@ -87,3 +87,13 @@ pub(crate) fn canonical(text: &str, options: Options) -> Result<Option<String>, 
         Formatted::Invalid(errors) => panic!("{errors:?}"),
     }
 }
+
+/// Returns JSON with the standard layout, `None` if it has that already, or its errors.
+pub(crate) fn lay_out_json(text: &str) -> Result<Option<String>, Vec<Diagnostic>> {
+    match crate::fmt::json::format(text) {
+        Formatted::Unchanged => Ok(None),
+        Formatted::Changed(text) => Ok(Some(text)),
+        Formatted::Invalid(errors) => Err(errors),
+        Formatted::Rejected(rejection) => panic!("{rejection}"),
+    }
+}

@@ -24,7 +24,7 @@ fn check_canonical_form(text: &str, options: Options, skips: bool) -> Result<(),
     let kept = |text: &str| comments(text, FileType::ROOTFORM);
     prop_assert_eq!(kept(text), kept(&out), "{:?}\n{:?}", text, out);
     if !skips {
-        let again = layout(&out, &reader.tokens, &mut scratch);
+        let again = layout(&out, &reader.tokens, &mut scratch).unwrap();
         prop_assert_eq!(again, None, "layout changes it: {:?}", out);
     }
     let again = canonical(&out, options);

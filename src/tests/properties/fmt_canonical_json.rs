@@ -3,6 +3,7 @@
 use super::rootform_documents::Maker;
 use crate::project::{FormatMode, FormatOutcome, Overrides};
 use crate::properties::config;
+use crate::tests::helpers::memory::lay_out_json;
 use crate::tests::helpers::memory::project;
 use crate::tests::helpers::to_json::to_json;
 use indoc::formatdoc;
@@ -20,7 +21,7 @@ fn formatted(name: &str, text: &str) -> String {
 
 /// Returns the lines of a JSON text, in the layout of the formatter.
 fn lines(json: &str) -> Vec<String> {
-    let laid_out = crate::fmt::json::format(json).unwrap();
+    let laid_out = lay_out_json(json).unwrap();
     laid_out.as_deref().unwrap_or(json).lines().map(str::to_owned).collect()
 }
 

@@ -4,6 +4,7 @@ use crate::fmt::json::format;
 use crate::properties::config;
 use crate::syntax::json::parse;
 use crate::tests::fuzz::json::assert_json_follows_rfc;
+use crate::tests::helpers::memory::lay_out_json;
 use indoc::indoc;
 use proptest::prelude::*;
 
@@ -80,7 +81,7 @@ proptest! {
     #[test]
     fn formatting_keeps_values_and_line_endings(text in json()) {
         assert_json_follows_rfc(&text);
-        let out = format(&text).unwrap().unwrap_or_else(|| text.clone());
+        let out = lay_out_json(&text).unwrap().unwrap_or_else(|| text.clone());
         let read = |text: &str| serde_json::from_str::<serde_json::Value>(text).ok();
         prop_assert_eq!(read(&out), read(&text));
         let crlf = text.split_once('\n').is_some_and(|(line, _)| line.ends_with('\r'));

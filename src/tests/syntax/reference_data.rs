@@ -133,7 +133,8 @@ fn accepted_constants_are_replaced_with_their_literals() {
         let mut reader = Reader::default();
         let mut scratch = Scratch::default();
         assert_eq!(reader.read(&text), [], "{expr}");
-        let plain = layout(&text, &reader.tokens, &mut scratch).unwrap_or_else(|| text.clone());
+        let plain =
+            layout(&text, &reader.tokens, &mut scratch).unwrap().unwrap_or_else(|| text.clone());
         let out = canonical(&text, Options::default()).expect("a proof");
         let out = out.unwrap_or_else(|| text.clone());
         let value = case["value"].as_str().filter(|value| !value.contains('\n'));

@@ -199,6 +199,23 @@ INPUTS: dict[str, Callable[[Input], Files]] = {
     "migrations": lambda n: own_rules(n.text(MIGRATION), "app { old1 = 1 }\n"),
     "migrated-blocks": lambda n: own_rules(MIGRATION.replace("#", ""), n.text("app { old = # }\n")),
     "references": lambda n: {"main.tf": n.text(VARIABLE) + f'output "all" {{ value = [{n.text("var.v#, ")}] }}\n'},
+    "unknown-concepts": lambda n: {
+        "dialect.rf.hcl": DIALECT.replace("#", ""),
+        "rules.rf.hcl": n.text('concept "c#" {}\nrule "r#" {\nmatch { type = "aws_vpc" }\nas = concept.cc#\n}\n'),
+    },
+    "unknown-nomad-names": lambda n: {
+        "web.nomad.hcl": n.text('variable "value#" {\ndefault = "x"\n}\n')
+        + 'job "web" {\ngroup "all" {\n'
+        + n.text('task "t#" {\ndriver = var.valu#\n}\n')
+        + "}\n}\n"
+    },
+    "packer-sources": lambda n: {
+        "image.pkr.hcl": n.text('source "null" "s#" {}\nbuild {\nsource "source.null.s#" {}\n}\n')
+    },
+    "moved-blocks": lambda n: {
+        "main.tf": n.text('resource "terraform_data" "n#" {}\n')
+        + n.text("moved {\nfrom = terraform_data.o#\nto = terraform_data.n#\n}\n")
+    },
     "test-runs": lambda n: {
         "main.tf": n.text(VARIABLE),
         "main.tftest.hcl": "variables {\n" + n.text('v# = "a"\n') + "}\n" + n.text('run "r#" {}\n'),

@@ -9,6 +9,7 @@ import argparse
 import os
 import pathlib
 import re
+import shutil
 import subprocess
 import sys
 import tempfile
@@ -21,7 +22,7 @@ BASELINE = pathlib.Path("benches/instructions.toml")
 # More than so much of a count is a regression, or worth a new baseline. Hash tables have other
 # seeds in every run, and so other counts by a little.
 TOLERANCE_PERCENT = 3
-# A run ends while a thread frees its memory, and that thread gets further in some runs. So the lowest count is taken.
+# The lowest count of several runs is taken, for the same reason.
 RUNS = 3
 TEAMS = 150
 KEYS = 60
@@ -52,6 +53,9 @@ def inputs(program, root):
         path.write_text(untidy(path.read_text()))
     for path in root.glob("f/**/*.rf.hcl"):
         path.write_text(re.sub("where = (.*)", r"where = !(!(\1))", path.read_text()))
+    careless_fixable = str(shutil.copytree(fixable, root / "u"))
+    for path in root.glob("u/**/*.rf.hcl"):
+        path.write_text(untidy(path.read_text()))
     for index in range(10):
         for sample in SAMPLES:
             path = root / "j" / str(index) / os.path.basename(sample)
@@ -78,6 +82,9 @@ def inputs(program, root):
         "lint-plain": (["lint", "-j1", "."], plain, 0),
         "lint-rootform": (["lint", "-j1", "."], rootform, 0),
         "fix-rootform": (["lint", "--fix", "--diff", "-j1", "."], fixable, 1),
+        "lint-rootform-untidy": (["lint", "-j1", "."], careless_fixable, 0),
+        "fix-rootform-untidy": (["lint", "--fix", "--diff", "-j1", "."], careless_fixable, 1),
+        "check-fix-rootform-untidy": (["check", "--fix", "--diff", "-j1", "."], careless_fixable, 1),
         "lint-one-file": (["lint", "-j1", "main.tf"], str(root / "s"), 0),
         "lint-repository": (["lint", "--format", "concise", "-j1", "."], teams, 0),
         "hook": (["check", "--affected", "-j1", changed], teams, 0),

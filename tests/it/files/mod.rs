@@ -5,6 +5,7 @@ mod entry_points;
 #[cfg(target_os = "linux")]
 mod io_failures;
 mod selection;
+mod size_limits;
 mod skipped;
 mod spellings;
 mod types;

@@ -156,10 +156,22 @@ fn the_program_speaks_over_standard_input_and_output() {
 }
 
 #[test]
-#[ignore = "slow: a file of 10 MB"]
-fn a_file_of_10_megabytes_can_be_edited() {
+fn a_document_over_the_size_limit_is_refused_until_it_shrinks() {
+    let mut client = Client::new(&[("rf-lint.toml", "files.max-size = 100\n")]);
+    let text = format!("a=b.0 # {}\n", "x".repeat(100));
+    client.open("a.hcl", &text);
+    assert!(client.lints("a.hcl").is_empty());
+    assert_eq!(client.shown_messages().len(), 1);
+
+    client.edit("a.hcl", 5..text.len(), "\n");
+    assert_eq!(client.lints("a.hcl"), ["legacy-index"]);
+}
+
+#[test]
+#[ignore = "slow: a file of 8 MB"]
+fn a_file_of_8_megabytes_can_be_edited() {
     let mut client = Client::new(&[]);
-    let text = "a = [1, 2, 3] # é🦀\n".repeat(10_000_000 / 24);
+    let text = "a = [1, 2, 3] # é🦀\n".repeat(8_000_000 / 24);
     client.open("a.tf", &text);
     assert!(!client.lints("a.tf").is_empty(), "the attribute is set several times");
     let place = json!({"line": 9, "character": 0});

@@ -248,8 +248,8 @@ fn thousands_of_directives_and_fixes() {
 
 #[test]
 #[ignore = "takes long; .ci/run long-tests runs it"]
-fn ten_megabytes_on_one_line() {
-    let list = "1 ,".repeat(10_000_000 / 3);
+fn eight_megabytes_on_one_line() {
+    let list = "1 ,".repeat(8_000_000 / 3);
     let dir = TestDir::new(&[("a.hcl", &format!("a = [{list}]\n"))]);
     rf(&dir, &["fmt", "a.hcl"]).status(0).out("a.hcl\n").err("");
     let wanted = format!("a = [{}]\n", list.replace(" ,", ", "));
@@ -264,8 +264,8 @@ fn ten_megabytes_on_one_line() {
 
 #[test]
 #[ignore = "takes long; .ci/run long-tests runs it"]
-fn a_list_of_a_million_strings() {
-    let strings: Vec<_> = (0..1_000_000).map(|n| format!("\"a{n}\"")).collect();
+fn a_list_of_half_a_million_strings() {
+    let strings: Vec<_> = (0..500_000).map(|n| format!("\"a{n}\"")).collect();
     let list = strings.join(", ");
     let policy = formatdoc! {r#"
         policy "p" {{
@@ -281,6 +281,6 @@ fn a_list_of_a_million_strings() {
     let dir = TestDir::new(&[("a.rf.hcl", &policy)]);
     rf(&dir, &["fmt", "a.rf.hcl"]).status(0).out("").err("");
     let run = rf(&dir, &["lint", "--format", "concise", "a.rf.hcl"]).status(1);
-    let said = "`dialects` must have at most 1,024 items, found 1,000,000";
+    let said = "`dialects` must have at most 1,024 items, found 500,000";
     assert!(run.out.contains(said) && run.out.len() < 500, "{}", run.out);
 }

@@ -48,8 +48,8 @@ fn native_syntax() {
         let lines = handle("a.hcl", &format!("{}{}", open.repeat(DEPTH), close.repeat(DEPTH)));
         assert!(!lines.is_empty() && lines.len() <= 600);
     }
-    // This is close to the maximum depth. The indentation makes the result very large.
-    let depth = 2000;
+    // This is the maximum depth.
+    let depth = 256;
     assert!(
         handle("a.hcl", &format!("{}{}", "b {\n".repeat(depth), "}\n".repeat(depth))).is_empty()
     );

@@ -13,7 +13,7 @@ rule "instance" {
   }
 
   endpoint {
-    attributes = ["private_dns", "public_dns"]
+    attributes = ["id", "arn"]
   }
 
   context {
@@ -320,7 +320,7 @@ rule "task-definition" {
 
   relation {
     as       = relation.assumes
-    to       = rf.concept.service-identity
+    to       = concept.role
     via      = source.task_role_arn
     on_null  = "absent"
     on_empty = "absent"
@@ -332,7 +332,7 @@ rule "task-definition" {
   }
 
   relation "starts-with" {
-    to       = rf.concept.service-identity
+    to       = concept.role
     via      = source.execution_role_arn
     on_null  = "absent"
     on_empty = "absent"
@@ -371,7 +371,7 @@ rule "eks-cluster" {
   }
 
   endpoint {
-    attributes = ["endpoint"]
+    attributes = ["arn", "name", "endpoint"]
   }
 
   context {
@@ -402,7 +402,7 @@ rule "eks-cluster" {
 
   relation {
     as       = relation.assumes
-    to       = rf.concept.service-identity
+    to       = concept.role
     via      = source.role_arn
     on_null  = "indeterminate"
     on_empty = "indeterminate"
@@ -466,7 +466,7 @@ rule "image-repository" {
   }
 
   endpoint {
-    attributes = ["repository_url"]
+    attributes = ["arn", "repository_url"]
   }
 
   context {
@@ -514,7 +514,7 @@ rule "packaged-function" {
 
   relation {
     as       = relation.assumes
-    to       = rf.concept.service-identity
+    to       = concept.role
     via      = source.role
     on_null  = "indeterminate"
     on_empty = "indeterminate"
@@ -557,7 +557,7 @@ rule "container-function" {
 
   relation {
     as       = relation.assumes
-    to       = rf.concept.service-identity
+    to       = concept.role
     via      = source.role
     on_null  = "indeterminate"
     on_empty = "indeterminate"

@@ -14,7 +14,7 @@ rule "s3-bucket" {
   }
 
   endpoint {
-    attributes = ["bucket_regional_domain_name"]
+    attributes = ["arn", "bucket", "id"]
   }
 }
 
@@ -100,7 +100,7 @@ rule "rds-instance" {
   }
 
   endpoint {
-    attributes = ["address"]
+    attributes = ["arn", "identifier"]
   }
 
   context {
@@ -156,7 +156,7 @@ rule "aurora-cluster" {
   }
 
   endpoint {
-    attributes = ["endpoint", "reader_endpoint"]
+    attributes = ["arn", "cluster_identifier"]
   }
 
   context {
@@ -287,7 +287,7 @@ rule "redis-replication-group" {
   }
 
   endpoint {
-    attributes = ["primary_endpoint_address", "reader_endpoint_address"]
+    attributes = ["arn", "replication_group_id"]
   }
 
   context {
@@ -436,7 +436,7 @@ rule "efs-file-system" {
   }
 
   endpoint {
-    attributes = ["dns_name"]
+    attributes = ["arn", "id"]
   }
 }
 

@@ -5,11 +5,10 @@ rule "iam-role" {
     type = "aws_iam_role"
   }
 
-  as = rf.concept.service-identity
+  as = concept.role
 
   identity {
     attributes = ["arn", "name"]
-    scope      = "global"
   }
 
   endpoint {
@@ -40,11 +39,10 @@ rule "iam-role-lookup" {
     type = "aws_iam_role"
   }
 
-  as = rf.concept.service-identity
+  as = concept.role
 
   identity {
     attributes = ["arn", "name"]
-    scope      = "global"
   }
 
   endpoint {
@@ -61,7 +59,6 @@ rule "iam-policy" {
 
   identity {
     attributes = ["arn", "name"]
-    scope      = "global"
   }
 
   endpoint {
@@ -92,7 +89,7 @@ rule "role-policy-attachment" {
   }
 
   contribution {
-    to       = rf.concept.service-identity
+    to       = concept.role
     via      = source.role
     on_null  = "indeterminate"
     on_empty = "indeterminate"
@@ -148,7 +145,6 @@ rule "stored-secret" {
 
   identity {
     attributes = ["arn", "name"]
-    scope      = "global"
   }
 
   endpoint {
@@ -180,7 +176,6 @@ rule "secure-parameter" {
 
   identity {
     attributes = ["arn", "name"]
-    scope      = "global"
   }
 
   endpoint {

@@ -40,10 +40,6 @@ rule "vpc" {
     via      = provider.region
     on_null  = "indeterminate"
     on_empty = "indeterminate"
-    # Most plans do not contain a data source for the region.
-    external = "allow"
-    # The name of a region is public.
-    disclose = "report"
   }
 }
 
@@ -173,7 +169,7 @@ rule "nat-gateway" {
   }
 
   endpoint {
-    attributes = ["public_ip", "private_ip"]
+    attributes = ["id"]
   }
 
   context {

@@ -14,7 +14,7 @@ rule "application-load-balancer" {
   }
 
   endpoint {
-    attributes = ["dns_name"]
+    attributes = ["arn", "dns_name"]
   }
 
   context {
@@ -75,7 +75,7 @@ rule "network-load-balancer" {
   }
 
   endpoint {
-    attributes = ["dns_name"]
+    attributes = ["arn", "dns_name"]
   }
 
   context {
@@ -318,7 +318,7 @@ rule "cloudfront-distribution" {
   }
 
   endpoint {
-    attributes = ["domain_name"]
+    attributes = ["arn", "domain_name"]
   }
 
   relation {

@@ -105,6 +105,10 @@ concept "subnet-group" {
 
 # Identity
 
+concept "role" {
+  description = "A set of permissions that a workload or a person can assume."
+}
+
 concept "permission-set" {
   description = "A reusable list of permissions."
 }

@@ -3,13 +3,13 @@ policy "functions-have-a-role" {
     concept = aws.concept.function
   }
 
-  assert  = length(relations(aws.relation.assumes, rf.concept.service-identity)) == 1
+  assert  = length(relations(aws.relation.assumes, aws.concept.role)) == 1
   message = "Define the role in the same configuration as the function, so that changes to the role are tested with it."
 }
 
 policy "roles-are-bounded" {
   target {
-    concept = rf.concept.service-identity
+    concept = aws.concept.role
     rules   = [aws.rule.iam-role]
   }
 

@@ -18,13 +18,9 @@ rule "namespace" {
   context {
     as       = rf.context.runtime
     to       = rf.concept.kubernetes-cluster
-    via      = provider.config_context
+    via      = provider.host
     on_null  = "indeterminate"
     on_empty = "indeterminate"
-    # The cluster is defined in another configuration, often in another cloud account.
-    external = "allow"
-    # The name of the cluster is not confidential.
-    disclose = "report"
   }
 }
 

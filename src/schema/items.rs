@@ -18,7 +18,9 @@
 use super::{Block as BlockSchema, Body, Labels, Schema};
 use crate::span::{Name, Span};
 use crate::syntax::document::json::{self, is_bodies, properties, property_name};
-use crate::syntax::document::{Attribute, Block, BodyRef, Document, Item, ValueRef, native_item};
+use crate::syntax::document::{
+    Attribute, Block, BodyRef, Document, Item, Node, ValueRef, native_item,
+};
 use crate::syntax::json::{Kind, Property, Value};
 use std::{ptr, slice};
 
@@ -57,6 +59,20 @@ impl<'t> Document<'t> {
             }
             _ => {}
         }
+    }
+}
+
+impl Node<'_> {
+    /// Checks whether the names in a JSON object are labels, for a block type whose label is optional.
+    pub(crate) fn holds_optional_labels(self, schema: &Schema, declared: &BlockSchema) -> bool {
+        let Some(ValueRef::Json(value)) = self.value() else { return false };
+        let reader = JsonBlockReader {
+            text: self.document().text(),
+            block_type: self.key(),
+            body_schemas: body_schemas(schema, Some(declared)),
+            items: &mut Vec::new(),
+        };
+        reader.has_optional_labels(value)
     }
 }
 

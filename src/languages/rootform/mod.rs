@@ -4,6 +4,7 @@ pub(crate) mod analyzer;
 pub(crate) mod bodies;
 pub(crate) mod built_in_dialects;
 pub(crate) mod builtins;
+pub(crate) mod custom_lints;
 pub(crate) mod evidence;
 pub(crate) mod expression;
 pub(crate) mod grammar;

@@ -9,6 +9,7 @@ use crate::diagnostic::overflow::within_limit;
 use crate::languages::interface::{Analyzer, FileReport};
 use crate::languages::lint_files::custom::{BlockSchema, CustomCheck, RecordedValues};
 use crate::languages::rootform::analyzer::check_file_name;
+use crate::languages::rootform::custom_lints::symbolic_value;
 use crate::languages::terraform::purpose::VariableFileTemplate;
 use crate::lint::settings::FileLintSettings;
 use crate::lint::{Directives, check_file, migration};
@@ -20,7 +21,7 @@ use crate::schema::find::Subject;
 use crate::schema::{BodyId, Schema};
 use crate::semantic::types::StepBudget;
 use crate::source::file_types::{FileType, Semantics};
-use crate::syntax::document::Document;
+use crate::syntax::document::{Document, Node};
 use crate::syntax::parse::MAX_KEYS;
 use std::mem;
 use std::path::Path;
@@ -139,7 +140,8 @@ impl SingleFileChecker<'_> {
     ) {
         // All analyzers except that of Rootform run the custom lints themselves, with the values that they infer.
         let file_type = self.parsed.file_type;
-        if self.analyzer.is_some() && file_type.semantics() != Semantics::Rootform {
+        let is_rootform = file_type.semantics() == Semantics::Rootform;
+        if self.analyzer.is_some() && !is_rootform {
             return;
         }
 
@@ -149,12 +151,17 @@ impl SingleFileChecker<'_> {
         let Some(document) = self.parsed.valid_document() else { return };
 
         let check_with = |grammar: Option<(&Schema, BodyId)>| {
-            let mut no_values = RecordedValues(|_| None);
+            let mut values =
+                RecordedValues(
+                    |attribute: Node<'_>| {
+                        if is_rootform { symbolic_value(attribute) } else { None }
+                    },
+                );
             let mut undecided = Omissions::default();
             let findings = custom.check_file(
                 document.top_level(),
                 BlockSchema::of(grammar),
-                &mut no_values,
+                &mut values,
                 &mut undecided,
             );
             (findings, undecided)

@@ -57,6 +57,15 @@ impl<'a> BlockSchema<'a> {
         value
     }
 
+    /// Checks whether a nested block in JSON is really a group of labeled blocks: `"relation": { "reads": { … } }`.
+    fn holds_optional_labels(self, block: Node<'_>) -> bool {
+        let Some((schema, body)) = self.grammar else { return false };
+        schema.body(body).block(&block.name()).is_some_and(|declared| {
+            matches!(declared.labels, Labels::Optional)
+                && block.holds_optional_labels(schema, declared)
+        })
+    }
+
     /// Returns the type of nested blocks with this name, from the grammar or else from the provider.
     fn block_type(self, name: &str) -> Option<BlockType<'a>> {
         if let Some((schema, body)) = self.grammar
@@ -118,7 +127,12 @@ pub(crate) fn blocks_of_types<'a>(
         if item.is_block() && is_wanted(&name) {
             let block_type = schema.block_type(&name).unwrap_or_default();
             for block in item.blocks(block_type.label_count) {
-                blocks.push(BlockWithSchema::new(block, block_type.schema));
+                let with_schema = |block| BlockWithSchema::new(block, block_type.schema);
+                if schema.holds_optional_labels(block) {
+                    blocks.extend(block.blocks(1).into_iter().map(with_schema));
+                } else {
+                    blocks.push(with_schema(block));
+                }
             }
         }
     };

@@ -3,6 +3,7 @@
 pub(crate) mod split;
 
 // The macro below could declare these modules, but `cargo fmt` would not find them.
+pub(crate) mod accidental_definition;
 pub(crate) mod attribute_group;
 pub(crate) mod byte_order_mark;
 pub(crate) mod changed_default;
@@ -102,6 +103,7 @@ pub(crate) mod redundant_conditional;
 pub(crate) mod redundant_default;
 pub(crate) mod redundant_ignore_changes;
 pub(crate) mod redundant_parentheses;
+pub(crate) mod redundant_policy;
 pub(crate) mod redundant_rule;
 pub(crate) mod reference_cycle;
 pub(crate) mod reference_in_string;
@@ -244,7 +246,7 @@ catalog! {
     // suspicious
     contradictory_schema + messages
     constant_conditional + messages
-    constant_condition
+    constant_condition + messages
     same_operands
     contradictory_comparisons
     redundant_comparison
@@ -288,6 +290,8 @@ catalog! {
     misspelled_move
     lost_leading_zero
     skipped_file + messages
+    accidental_definition
+    redundant_policy
     // deprecated
     deprecated_block + messages
     deprecated_attribute + messages

@@ -1,6 +1,8 @@
 //! Suggestions for misspelled names.
 
 use crate::text::listed;
+use foldhash::fast::FixedState;
+use std::hash::BuildHasher;
 
 /// Maximum number of candidates that a name is compared with. A file can contain very many names.
 pub(crate) const MOST: usize = 1000;
@@ -56,6 +58,39 @@ pub(crate) fn nearest_names<'c>(word: &str, candidates: &[&'c str]) -> Vec<&'c s
     let mut by_distance: Vec<_> = candidates.iter().map(|name| (distance(name), *name)).collect();
     by_distance.sort_by_key(|(distance, _)| *distance);
     by_distance.into_iter().take(MAX_NEAREST).map(|(_, name)| name).collect()
+}
+
+/// Returns the pairs of `names` that are one typo apart and aren't [siblings](are_siblings). Each pair starts with its
+/// later name, and pairs are in the order of `names`.
+pub(crate) fn pairs_with_one_typo<'n>(names: &[&'n str]) -> Vec<(&'n str, &'n str)> {
+    // Such names become equal if each loses at most one character, which finds them without comparing all pairs.
+    let hasher = FixedState::default();
+    let mut variants = Vec::new();
+    let mut shortened = String::new();
+    for (position, name) in names.iter().enumerate().filter(|(_, name)| name.len() <= MAX_LENGTH) {
+        variants.push((hasher.hash_one(name), position));
+        for (start, removed) in name.match_indices(|c: char| !c.is_ascii_digit()) {
+            shortened.clear();
+            shortened.extend([&name[..start], &name[start + removed.len()..]]);
+            variants.push((hasher.hash_one(&shortened), position));
+        }
+    }
+    variants.sort_unstable();
+
+    let mut pairs = Vec::new();
+    for group in variants.chunk_by(|a, b| a.0 == b.0) {
+        for (index, &(_, later)) in group.iter().enumerate() {
+            pairs.extend(group[..index].iter().map(|&(_, earlier)| (later, earlier)));
+        }
+    }
+    pairs.sort_unstable();
+    pairs.dedup();
+
+    pairs
+        .into_iter()
+        .map(|(later, earlier)| (names[later], names[earlier]))
+        .filter(|(a, b)| a != b && count_typos(a, b) == Some(1) && !are_siblings(a, b))
+        .collect()
 }
 
 /// Returns the help for a misspelled name.

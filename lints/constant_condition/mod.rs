@@ -5,6 +5,12 @@
 //! where = source.enabled == true && 1 < 2
 //! where = source.port != 80 || source.port != 443
 //! ```
+//!
+//! Counts that no targeted rule reaches are reported by:
+//!
+//! - `src/languages/rootform/root/unreachable_counts.rs`
+
+pub(crate) mod messages;
 
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::Safety;
@@ -21,6 +27,7 @@ declare_lint! {
     languages: [Rootform],
     fix: Either,
     no_fix: "removing this part could change what the condition tests",
+    reported_for: Unit,
     passes: [SourcePass(check)],
 }
 

@@ -4,9 +4,11 @@
 //! count = var.tier == "gold" && var.tier == "silver" ? 1 : 0
 //! ```
 
+mod policies;
+
 use crate::diagnostic::Diagnostic;
 use crate::languages::interface::ExpressionPass;
-use crate::languages::rootform::passes::{Source, SourcePass};
+use crate::languages::rootform::passes::{RootPass, Source, SourcePass};
 use crate::lint::declare_lint;
 use crate::semantic::condition::{
     ConditionText, LOGICAL_OPERATORS, Observation, visit_observations,
@@ -19,7 +21,9 @@ declare_lint! {
     group: Suspicious,
     summary: "mutually exclusive comparisons joined with `&&`",
     languages: [All],
-    passes: [SourcePass(check_rootform), ExpressionPass(check_expressions)],
+    is_self_contained: true,
+    reads_only_names: true,
+    passes: [SourcePass(check_rootform), RootPass(policies::check), ExpressionPass(check_expressions)],
 }
 
 fn check_rootform(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {

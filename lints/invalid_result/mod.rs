@@ -14,10 +14,10 @@
 //! }
 //! ```
 
-use crate::diagnostic::{Diagnostic, Location, UnitDiagnostic};
+use crate::diagnostic::{Diagnostic, UnitDiagnostic};
 use crate::id::{FileId, Id};
 use crate::languages::rootform::model::Rule;
-use crate::languages::rootform::passes::{RootContext, RootPass, Source, SourcePass};
+use crate::languages::rootform::passes::{RootContext, RootPass, Source, SourcePass, locate};
 use crate::languages::rootform::root::Root;
 use crate::languages::rootform::typing::SymbolKind;
 use crate::lint::declare_lint;
@@ -28,7 +28,7 @@ declare_lint! {
     group: Suspicious,
     summary: "composition or external target that makes Rootform's result invalid",
     languages: [Rootform],
-    passes: [SourcePass(check_compositions), RootPass(check_external_targets)],
+    passes: [SourcePass(check_compositions), SourcePass(check_provider_links), RootPass(check_external_targets)],
 }
 
 /// Reports the `composition` blocks in rules for data sources.
@@ -61,6 +61,28 @@ fn composes_data_source(rule: &Rule<'_>) -> bool {
     rule.composition.is_some() && kind.is_some_and(|kind| kind.value.value == "data")
 }
 
+/// Reports `external = "allow"` in links with `via = provider.…`. Only a known value can name an external target.
+fn check_provider_links(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
+    for link in source.file.rules.iter().flat_map(|rule| &rule.emissions) {
+        let (Some(external), Some(via)) = (&link.external, &link.via) else { continue };
+        let Some(path) = &via.value.path else { continue };
+        if external.value.value != "allow" || path.root.text != "provider" {
+            continue;
+        }
+
+        let settings =
+            if link.disclose.is_some() { "`external` and `disclose`" } else { "`external`" };
+        let diagnostic = Diagnostic::new(
+            NAME,
+            external.span,
+            "`external` has no effect on a link through `provider`",
+        )
+        .related(path.span, "Rootform follows a reference here, but never reads a value")
+        .help(format!("remove {settings}"));
+        out.push(diagnostic.harmless());
+    }
+}
+
 /// Reports `external = "allow"` in the links to a rule without a concept.
 fn check_external_targets(root: &Root, context: &RootContext<'_>, out: &mut Vec<UnitDiagnostic>) {
     for (file, index) in root.files.iter().enumerate() {
@@ -73,9 +95,7 @@ fn check_external_targets(root: &Root, context: &RootContext<'_>, out: &mut Vec<
                 continue;
             }
 
-            let other_file =
-                if target_file == file { None } else { Some((context.texts)(target_file)) };
-            let location = Location { file: other_file, span: target.header };
+            let location = locate(target_file, target.header, file, context.texts);
 
             let name = &to.name.name;
             let message = format!("an external target needs a concept, but rule `{name}` has none");

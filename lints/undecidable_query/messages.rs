@@ -36,6 +36,14 @@ fn unknown_for(span: Span, rules: &str, query_count: usize) -> Diagnostic {
     Diagnostic::new(NAME, span, message).label(label)
 }
 
+/// Reports a test that needs a link to be absent, which it never is in the `rules`.
+pub(crate) fn never_absent(span: Span, rules: &[String]) -> Diagnostic {
+    let message = format!("this test can fail but never pass for {}", listed(rules, "and"));
+    Diagnostic::new(NAME, span, message)
+        .label("the link is never absent, because `on_null` and `on_empty` are both `\"indeterminate\"`")
+        .help("set `on_null` or `on_empty` to `\"absent\"` in the link, if such a value means that there is no target")
+}
+
 /// Returns the help for a context or relation that the rules do not have. They have the `other_links`.
 pub(crate) fn no_link(name: &str, other_links: &[String]) -> String {
     if other_links.is_empty() {

@@ -1,6 +1,7 @@
 //! The declaration of `undecidable-query`. Its texts are in `messages.rs`, and it is reported by:
 //!
 //! - `src/languages/rootform/root/undecidable_queries.rs`
+//! - `src/languages/rootform/root/unreachable_counts.rs`
 
 pub(crate) mod messages;
 

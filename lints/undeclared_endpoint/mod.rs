@@ -18,11 +18,12 @@
 //! }
 //! ```
 
+mod compared_attributes;
 mod fix;
 
-use crate::diagnostic::{Diagnostic, Location, Texts, UnitDiagnostic};
+use crate::diagnostic::{Diagnostic, Texts, UnitDiagnostic};
 use crate::id::{FileId, Id};
-use crate::languages::rootform::passes::{RootContext, RootPass};
+use crate::languages::rootform::passes::{ProviderPass, RootContext, RootPass, locate};
 use crate::languages::rootform::root::{Emitted, LinkTarget, Root, RuleIndex};
 use crate::lint::declare_lint;
 use crate::text::listed;
@@ -34,7 +35,7 @@ declare_lint! {
     summary: "link target with no `identity` or `endpoint`",
     languages: [Rootform],
     fix: Unsafe,
-    passes: [RootPass(check)],
+    passes: [RootPass(check), ProviderPass(compared_attributes::check)],
 }
 
 fn check(root: &Root, context: &RootContext<'_>, out: &mut Vec<UnitDiagnostic>) {
@@ -149,10 +150,9 @@ fn undeclared_endpoint(name: &str, linked: &LinkedRule<'_>, texts: Texts<'_>) ->
     let help = format!("add {} with the attributes that identify it", listed(&missing, "and"));
 
     let Emitted { file: link_file, link, .. } = linked.first_link;
-    let other_file = if link_file == linked.file { None } else { Some(texts(link_file)) };
 
     Diagnostic::new(NAME, linked.rule.header, message)
-        .related_at(Location { file: other_file, span: link.header }, "link to this rule")
+        .related_at(locate(link_file, link.header, linked.file, texts), "link to this rule")
         .help(help)
         .fix_if_any(fix::add_blocks(linked, &missing, &texts(linked.file).text))
 }

@@ -15,9 +15,10 @@
 //! }
 //! ```
 
-use crate::diagnostic::{Diagnostic, Location, Texts, UnitDiagnostic};
+use crate::diagnostic::{Diagnostic, Texts, UnitDiagnostic};
 use crate::id::{FileId, Id};
-use crate::languages::rootform::passes::{RootContext, RootPass};
+use crate::languages::rootform::evidence::DialectProviders;
+use crate::languages::rootform::passes::{ProviderPass, RootContext, RootPass, locate};
 use crate::languages::rootform::root::{Emitted, LinkTarget, Root};
 use crate::languages::rootform::typing::SymbolKind;
 use crate::lint::declare_lint;
@@ -27,7 +28,7 @@ declare_lint! {
     group: Suspicious,
     summary: "link that can never find its target",
     languages: [Rootform],
-    passes: [RootPass(check)],
+    passes: [RootPass(check), ProviderPass(check_read_only_paths)],
 }
 
 /// Maximum number of rules that a diagnostic refers to.
@@ -74,9 +75,32 @@ fn unreachable_target(
         .help("add an `endpoint` block to the rule, or a `match` block here");
 
     for &(rule_file, rule) in target.rules.iter().take(MAX_SHOWN) {
-        let other_file = if rule_file == emitted.file { None } else { Some(texts(rule_file)) };
-        let location = Location { file: other_file, span: rule.header };
+        let location = locate(rule_file, rule.header, emitted.file, texts);
         diagnostic = diagnostic.related_at(location, "rule without `endpoint`");
     }
     diagnostic
+}
+
+/// Reports links without `match` whose `via` is read-only, so that no configuration has a reference there.
+fn check_read_only_paths(
+    root: &Root,
+    providers: &DialectProviders,
+    _: Texts<'_>,
+    out: &mut Vec<UnitDiagnostic>,
+) {
+    for Emitted { file, rule, link, .. } in root.emitted() {
+        if link.by.is_none()
+            && let Some(via) = &link.via
+            && providers.describe(rule, &via.name).is_some_and(|path| path.is_read_only)
+        {
+            let message = format!(
+                "unreachable target: `{}` is read-only, and the link has no `match`",
+                via.name
+            );
+            let diagnostic = Diagnostic::new(NAME, via.span, message)
+                .label("a configuration cannot refer to the target here")
+                .help("add a `match` block to compare the value, or use an argument that refers to the target");
+            out.push(UnitDiagnostic::new(FileId::new(file), diagnostic));
+        }
+    }
 }

@@ -10,16 +10,18 @@ mod changed;
 mod changed_report;
 mod group_names;
 mod identifiers;
+mod links;
 mod references;
 
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::Fix;
+use crate::languages::rootform::passes::ProviderPass;
 use crate::languages::terraform::constructs::nested_blocks::attributes_in;
 use crate::languages::terraform::environments::placeholders::is_placeholder;
 use crate::languages::terraform::model::Declaration;
 use crate::languages::terraform::pass::{ModuleContext, ModulePass};
 use crate::lint::declare_lint;
-use crate::providers::{SchemaMember, StringFormat};
+use crate::providers::SchemaMember;
 use crate::semantic::types::{Type, known_parts};
 use crate::syntax::document::Node;
 use identifiers::AwsIdentifier;
@@ -29,9 +31,9 @@ declare_lint! {
     name: "wrong-identifier",
     group: Suspicious,
     summary: "mix-up between a resource's name, ID, and ARN",
-    languages: [Terraform],
+    languages: [Terraform, Rootform],
     fix: Unsafe,
-    passes: [ModulePass(check)],
+    passes: [ModulePass(check), ProviderPass(links::check)],
 }
 
 fn check(context: &ModuleContext<'_>) {
@@ -94,7 +96,7 @@ fn check_arn_argument(argument: Node<'_>, name: &str, context: &ModuleContext<'_
     if !argument.text(argument.value_span()).contains("name") {
         return;
     }
-    if !context.schema_of_argument(argument).is_some_and(needs_arn) {
+    if !context.schema_of_argument(argument).is_some_and(SchemaMember::needs_arn) {
         return;
     }
 
@@ -103,10 +105,6 @@ fn check_arn_argument(argument: Node<'_>, name: &str, context: &ModuleContext<'_
             context.report(argument.file, wrong_attribute(reference, "arn", name));
         }
     });
-}
-
-fn needs_arn(member: &SchemaMember) -> bool {
-    member.rules().is_some_and(|rules| rules.format == Some(StringFormat::Arn))
 }
 
 /// Reports a known value that is a name such as `"private"`, or the ID of a different resource type.

@@ -77,6 +77,11 @@ impl SchemaMember {
         self.flags.intersects(flags)
     }
 
+    /// Checks whether the provider only accepts ARNs for it.
+    pub(crate) fn needs_arn(&self) -> bool {
+        self.rules().is_some_and(|rules| rules.format == Some(super::StringFormat::Arn))
+    }
+
     pub(crate) fn remove_flags(&mut self, flags: Flags) {
         self.flags.remove(flags);
     }

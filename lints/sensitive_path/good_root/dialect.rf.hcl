@@ -22,5 +22,10 @@ rule "key" {
     via      = source.secret
     on_null  = "absent"
     on_empty = "absent"
+
+    match {
+      by       = target.id
+      strategy = "exact"
+    }
   }
 }

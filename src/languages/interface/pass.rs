@@ -17,6 +17,11 @@ pub(crate) trait Pass: Any + Sync {
     fn reads_unit(&self) -> bool {
         false
     }
+
+    /// Checks whether it gets the provider schemas of a Rootform dialect.
+    fn reads_dialect_schemas(&self) -> bool {
+        false
+    }
 }
 
 /// Checks the text of a file. It also gets the spans of the contents of heredocs, in order, where whitespace

@@ -226,7 +226,8 @@ fn can_hide_mistakes(omission: OmissionKind, lint: &LintDeclaration) -> bool {
         OmissionKind::File | OmissionKind::Names => true,
         OmissionKind::Format => false,
         _ if lint.reads_only_names || lint.is_self_contained => false,
-        // The passes of Rootform get neither schemas nor linked dialects.
+        OmissionKind::Rules if lint.passes.iter().any(|pass| pass.reads_dialect_schemas()) => true,
+        // The other passes of Rootform get neither schemas nor linked dialects.
         OmissionKind::Rules | OmissionKind::Dialect => lint.reported_for == Some(ReportedFor::Unit),
         _ => true,
     }

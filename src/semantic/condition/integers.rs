@@ -41,6 +41,16 @@ impl Integers {
         self.intervals.is_empty()
     }
 
+    /// Returns the least and the greatest integer, unless the set is empty.
+    pub(crate) fn bounds(&self) -> Option<(i64, i64)> {
+        Some((self.intervals.first()?.0, self.intervals.last()?.1))
+    }
+
+    /// Checks whether both sets have an integer in common.
+    pub(crate) fn intersects(&self, other: &Self) -> bool {
+        !self.intersection(other).is_empty()
+    }
+
     /// Checks whether the set contains `number`.
     #[cfg(test)]
     fn contains(&self, number: i64) -> bool {

@@ -11,13 +11,13 @@ use super::built_in_peers::check_built_in_peers;
 use super::dialects::DialectSet;
 use super::link::link_pack;
 use super::policies::PolicyReferences;
+use super::presentation_path;
 use super::roots::{EnclosingRoot, SourceRoot};
-use super::{Rootform, presentation_path};
 use crate::db::Files;
 use crate::diagnostic::omission::{OmissionKind, OmissionReason, Omissions};
 use crate::diagnostic::{Assumptions, Diagnostic, UnitDiagnostic};
 use crate::id::{FileId, Id};
-use crate::languages::interface::{Analyzer, UnitReport};
+use crate::languages::interface::UnitReport;
 use crate::languages::rootform::evidence::{self, DialectProviders};
 use crate::languages::rootform::passes::{Peer, RootContext, check_presentation, check_root};
 use crate::languages::rootform::root::{Root, RootKind};
@@ -80,13 +80,14 @@ fn check_with_manifest(
         report.omissions.add(OmissionKind::Names, OmissionReason::BrokenUnit, None);
     }
 
-    let mut all = run_passes(unit, source, files, &mut report.omissions);
+    let providers = DialectProviders::new(source.providers(files));
+    let mut all = run_passes(unit, source, &providers, files, &mut report.omissions);
     let mut diagnostics = Vec::from_iter(check_manifest_extension(source));
     diagnostics.extend(check_nesting(unit, &source.root, files));
 
     let refuted_by_dialects = match source.root.kind {
         RootKind::Dialect => {
-            check_dialect(unit, source, files, &mut diagnostics, report);
+            check_dialect(source, &providers, files, &mut diagnostics, report);
             Assumptions::UNKNOWN_SCHEMA.and(Assumptions::UNKNOWN_PROVIDERS)
         }
         RootKind::Pack => link_pack(unit, source, files, &mut diagnostics, report),
@@ -101,6 +102,7 @@ fn check_with_manifest(
 fn run_passes(
     unit: &Path,
     source: &SourceRoot,
+    providers: &DialectProviders,
     files: Files<'_>,
     omissions: &mut Omissions,
 ) -> Vec<UnitDiagnostic> {
@@ -127,7 +129,7 @@ fn run_passes(
         },
     };
 
-    let mut diagnostics = check_root(root, &context, &passes);
+    let mut diagnostics = check_root(root, &context, providers, &passes);
     let from_peers = check_built_in_peers(unit, source, &passes, files, omissions);
     diagnostics.extend(from_peers);
     diagnostics
@@ -185,8 +187,8 @@ fn check_nesting(unit: &Path, root: &Root, files: Files<'_>) -> Option<UnitDiagn
 
 /// Checks a dialect against the identities in other dialects, and against the schemas of its providers.
 fn check_dialect(
-    unit: &Path,
     source: &SourceRoot,
+    providers: &DialectProviders,
     files: Files<'_>,
     diagnostics: &mut Vec<UnitDiagnostic>,
     report: &mut UnitReport,
@@ -194,9 +196,8 @@ fn check_dialect(
     let SourceRoot { root, paths, .. } = source;
     root.check_built_in_identities(|| available_dialects(&paths[0], files), diagnostics);
 
-    let providers = DialectProviders::new(Rootform.providers(unit, files));
     let texts = |file: usize| files.get(&paths[file]);
-    evidence::check(root, &providers, &texts, diagnostics, &mut report.omissions);
+    evidence::check(root, providers, &texts, diagnostics, &mut report.omissions);
 
     // The check of a single file cannot know the schemas, so these diagnostics are reported again.
     for (file, (path, index)) in paths.iter().zip(&root.files).enumerate() {
@@ -206,7 +207,7 @@ fn check_dialect(
         let file_report = files.engine().file_report(path, files);
         for original in &file_report.diagnostics {
             let diagnostic = if original.assumptions.meet(Assumptions::UNKNOWN_SCHEMA) {
-                evidence::review_fix(original, &index.evidence, &providers)
+                evidence::review_fix(original, &index.evidence, providers)
             } else if original.assumptions.meet(Assumptions::UNKNOWN_PROVIDERS) {
                 review_bare_type(original, &file_report.text, root)
             } else {

@@ -9,6 +9,7 @@ use crate::diagnostic::omission::{OmissionKind, OmissionReason, Omissions, Unkno
 use crate::diagnostic::{Assumptions, UnitDiagnostic};
 use crate::languages::interface::UnitReport;
 use crate::languages::rootform::built_in_dialects::{BuiltInDialect, RELEASE};
+use crate::languages::rootform::evidence::DialectProviders;
 use crate::languages::rootform::root::{Linked, Root, RootKind};
 use std::path::Path;
 use std::sync::Arc;
@@ -35,11 +36,16 @@ pub(super) fn link_pack(
         report.omissions.add(OmissionKind::Dialect, OmissionReason::BrokenUnit, name);
     }
 
-    let locate_manifest = |root: &Root| {
-        let dialect =
-            dialects.iter().find(|dialect| std::ptr::eq(Arc::as_ptr(&dialect.root), root))?;
-        dialect.manifest_location(files)
+    let source_of = |root: &Root| {
+        dialects.iter().find(|dialect| std::ptr::eq(Arc::as_ptr(&dialect.root), root))
     };
+    let locate_manifest = |root: &Root| source_of(root)?.manifest_location(files);
+    let load_providers = |root: &Root| {
+        DialectProviders::new(
+            source_of(root).map_or_else(Vec::new, |source| source.providers(files)),
+        )
+    };
+
     // A lock file that cannot be read probably selects the built-in dialects, and may select any other dialect.
     let lock = RootformLock::nearest(unit, files);
     let why_undecided = if lock.is_some() {
@@ -53,6 +59,7 @@ pub(super) fn link_pack(
             .is_none_or(|lock| lock.selects_other_than(&|name| available.contains(name)));
     let linked =
         Linked::new(dialects.iter().map(|dialect| &*dialect.root), is_complete, &locate_manifest)
+            .with_providers(&load_providers)
             .in_project(lock.unwrap_or_default().deselected_dialects(), lacks_selected_dialect);
     diagnostics.extend(linked.check(&pack.root));
 

@@ -124,9 +124,7 @@ impl Analyzer for Rootform {
     }
 
     fn providers(&self, unit: &Path, files: Files<'_>) -> Vec<UsedProvider> {
-        let SourceRoot { root, paths, .. } = &*files.get(unit);
-        let Some((manifest, _)) = root.manifest() else { return Vec::new() };
-        root.bindings().iter().map(|binding| binding.resolve(&paths[manifest], files)).collect()
+        files.get::<SourceRoot>(unit).providers(files)
     }
 
     fn editor(&self) -> &'static dyn LanguageEditor {

@@ -11,6 +11,7 @@
 use crate::db::{Derived, EntryKind, Files, Listing, ListingEntry, parent};
 use crate::diagnostic::Location;
 use crate::languages::rootform::root::{FileIndex, Root, RootKind};
+use crate::providers::UsedProvider;
 use crate::source::file_types::{FileType, Semantics};
 use crate::source::path::is_hidden;
 use std::path::{Path, PathBuf};
@@ -32,6 +33,16 @@ impl SourceRoot {
     pub(super) fn manifest_location(&self, files: Files<'_>) -> Option<Location> {
         let (file, span) = self.root.manifest()?;
         Some(Location { file: Some(files.get(&self.paths[file])), span })
+    }
+
+    /// Returns the providers that the manifest declares, with their schemas.
+    pub(super) fn providers(&self, files: Files<'_>) -> Vec<UsedProvider> {
+        let Some((manifest, _)) = self.root.manifest() else { return Vec::new() };
+        self.root
+            .bindings()
+            .iter()
+            .map(|binding| binding.resolve(&self.paths[manifest], files))
+            .collect()
     }
 }
 

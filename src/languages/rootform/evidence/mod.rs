@@ -17,6 +17,7 @@ mod collect;
 mod comparison;
 mod kind;
 mod path_check;
+mod path_facts;
 mod path_fixes;
 mod providers;
 mod steps;

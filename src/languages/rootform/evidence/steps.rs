@@ -10,7 +10,8 @@ pub(super) fn follow<'m>(
     start: &'m SchemaMember,
     path: &str,
 ) -> Result<ValueAtPath<'m>, InvalidStep<'m>> {
-    let mut value = ValueAtPath { member: start, layers: &[], is_sensitive: false };
+    let mut value =
+        ValueAtPath { member: start, layers: &[], is_sensitive: false, is_read_only: false };
     let mut offset = 0;
 
     // The parts of `a[0].b` are `a`, `0]` and `b`.
@@ -64,6 +65,8 @@ pub(super) struct ValueAtPath<'m> {
     layers: &'m [CollectionKind],
     /// Whether any member on the path is sensitive.
     pub(super) is_sensitive: bool,
+    /// Whether any member on the path is set by the provider alone.
+    pub(super) is_read_only: bool,
 }
 
 impl<'m> ValueAtPath<'m> {
@@ -128,7 +131,9 @@ impl<'m> ValueAtPath<'m> {
             [] => {
                 let member = self.member.get(name)?;
                 let is_sensitive = self.is_sensitive || member.is(Flags::SENSITIVE);
-                Some(Self { member, layers: &member.layers, is_sensitive })
+                let is_read_only =
+                    self.is_read_only || member.is(Flags::READ_ONLY | Flags::ADDED_BY_SDK);
+                Some(Self { member, layers: &member.layers, is_sensitive, is_read_only })
             }
             [outer, layers @ ..] if outer.is_keyed() => Some(Self { layers, ..self }),
             _ => None,

@@ -74,6 +74,7 @@ impl<'t> FileDecoder<'_, 't> {
             external,
             disclose,
             prefix,
+            may_have_prefix: self.may_have_attribute(&body, "prefix"),
             matching,
         };
         self.check_disclosure(&emission, &body);

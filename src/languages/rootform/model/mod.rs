@@ -226,6 +226,8 @@ pub(crate) struct Emission<'t> {
     pub(crate) disclose: Option<Field<Static<'t>>>,
     /// `prefix`
     pub(crate) prefix: Option<Field<Static<'t>>>,
+    /// Whether there is a `prefix`, even an invalid or misspelled one.
+    pub(crate) may_have_prefix: bool,
     /// First `match` block.
     pub(crate) matching: Option<FactMatch<'t>>,
 }

@@ -11,13 +11,14 @@ pub(crate) use condition::{Condition, ConditionKind, Conditions};
 pub(crate) use explanation::without_comment;
 
 use super::bodies::{SourceBody, bodies};
-use super::evidence::ProviderBinding;
+use super::evidence::{DialectProviders, ProviderBinding};
 use super::model::{File, decode};
 use super::root::{FileIndex, Root};
 use super::typing::SymbolKind;
-use crate::diagnostic::{Diagnostic, Texts, UnitDiagnostic};
+use crate::diagnostic::{Diagnostic, Location, Texts, UnitDiagnostic};
 use crate::languages::interface::{EnabledPasses, FileReport, Options, Pass, SingleFile};
 use crate::source::file_types::FileType;
+use crate::span::Span;
 use crate::syntax::document::Document;
 use std::cell::OnceCell;
 
@@ -27,6 +28,11 @@ pub(crate) struct SourcePass(pub(crate) fn(&Source<'_, '_>, &mut Vec<Diagnostic>
 /// Checks all files of a source root together.
 pub(crate) struct RootPass(pub(crate) fn(&Root, &RootContext<'_>, &mut Vec<UnitDiagnostic>));
 
+/// Checks the rules of a dialect against the schemas of its providers.
+pub(crate) struct ProviderPass(
+    pub(crate) fn(&Root, &DialectProviders, Texts<'_>, &mut Vec<UnitDiagnostic>),
+);
+
 /// Checks the `presentation.json` of a dialect.
 pub(crate) struct PresentationPass(pub(crate) fn(&Presentation<'_>, &mut Vec<Diagnostic>));
 
@@ -34,6 +40,16 @@ impl Pass for SourcePass {}
 
 impl Pass for RootPass {
     fn reads_unit(&self) -> bool {
+        true
+    }
+}
+
+impl Pass for ProviderPass {
+    fn reads_unit(&self) -> bool {
+        true
+    }
+
+    fn reads_dialect_schemas(&self) -> bool {
         true
     }
 }
@@ -57,6 +73,16 @@ pub(crate) struct RootContext<'a> {
     /// Checks whether a policy may refer to the symbol of this dialect with a kind and a name. Searches the
     /// repository.
     pub(crate) is_in_policy: &'a dyn Fn(SymbolKind, &str) -> bool,
+}
+
+/// Returns the location of `span` in `file`, for a diagnostic in `diagnostic_file` of the same source root.
+pub(crate) fn locate(
+    file: usize,
+    span: Span,
+    diagnostic_file: usize,
+    texts: Texts<'_>,
+) -> Location {
+    Location { file: (file != diagnostic_file).then(|| texts(file)), span }
 }
 
 /// Another dialect that binds a provider of the checked dialect.
@@ -136,11 +162,17 @@ pub(crate) fn check_source(input: &SingleFile<'_>, report: &mut FileReport) -> F
 pub(crate) fn check_root(
     root: &Root,
     context: &RootContext<'_>,
+    providers: &DialectProviders,
     passes: &EnabledPasses,
 ) -> Vec<UnitDiagnostic> {
     let mut out: Vec<_> = root.check(false, context.texts);
     for (_, RootPass(check)) in passes.of_type() {
         check(root, context, &mut out);
+    }
+    if !providers.with_schema.is_empty() {
+        for (_, ProviderPass(check)) in passes.of_type() {
+            check(root, providers, context.texts, &mut out);
+        }
     }
     out
 }

@@ -54,6 +54,7 @@ fn rule(rule: &TableRule) -> RuleIndex {
         has_concept: rule.concept.is_some(),
         identity,
         has_endpoint: false,
+        endpoints: Vec::new(),
         has_composition: rule.has_composition,
         emissions: Vec::new(),
         links: rule.links.iter().map(link).collect(),
@@ -69,6 +70,10 @@ fn link(link: &TableLink) -> Link {
         symbol: link.symbol.map(key),
         to: Some(key(link.to)),
         by: None,
+        via: None,
+        is_exact: false,
+        may_have_prefix: true,
+        is_indeterminate_if_unset: false,
     }
 }
 

@@ -30,6 +30,9 @@ pub(crate) struct Key {
     pub(crate) span: Span,
 }
 
+/// The owner, kind, and name in a [`Key`].
+pub(crate) type SymbolId<'a> = (Option<&'a str>, SymbolKind, &'a str);
+
 impl SpannedName {
     pub(super) fn of(name: &Name) -> Self {
         Self { name: name.text.as_ref().into(), span: name.span }
@@ -59,6 +62,11 @@ impl Key {
     /// Returns the name of the owner, if it is specified.
     pub(crate) fn owner(&self) -> Option<&str> {
         self.owner.as_ref().map(|owner| &*owner.name)
+    }
+
+    /// Returns the reference without its spans, for comparing it with others.
+    pub(crate) fn id(&self) -> SymbolId<'_> {
+        (self.owner(), self.kind, &self.name.name)
     }
 
     /// Checks whether the reference has the legacy form `kind.owner.name`.

@@ -14,6 +14,7 @@ use crate::diagnostic::{Assumptions, Diagnostic, Location, UnitDiagnostic};
 use crate::id::{FileId, Id};
 use crate::languages::rootform::built_in_dialects::{BuiltInDialect, as_of_release};
 use crate::languages::rootform::builtins;
+use crate::languages::rootform::evidence::DialectProviders;
 use crate::languages::rootform::typing::SymbolKind;
 use crate::messages::{legacy_syntax, unlinked_reference};
 use crate::suggest::{are_siblings, similar_name};
@@ -27,6 +28,9 @@ const MAX_SHOWN: usize = 3;
 
 /// Function that returns the location of the manifest of a dialect. Called at most once per dialect.
 pub(crate) type Locate<'a> = &'a dyn Fn(&Root) -> Option<Location>;
+
+/// Function that returns the providers of a dialect. Called at most once per dialect.
+type LoadProviders<'a> = &'a dyn Fn(&Root) -> DialectProviders;
 
 /// Available dialects by owner.
 pub(crate) struct Linked<'a> {
@@ -42,12 +46,14 @@ pub(crate) struct Linked<'a> {
     /// Assumptions made when checking packs that do not hold.
     pub(crate) refuted: Assumptions,
     locate: Locate<'a>,
+    load_providers: LoadProviders<'a>,
 }
 
 pub(super) struct LinkedDialect<'a> {
     pub(super) root: &'a Root,
     /// Cached location of its manifest.
     manifest: OnceCell<Option<Location>>,
+    providers: OnceCell<DialectProviders>,
 }
 
 impl<'a> Linked<'a> {
@@ -66,6 +72,7 @@ impl<'a> Linked<'a> {
             lacks_selected_dialect: false,
             refuted: Assumptions::UNLINKED,
             locate,
+            load_providers: &|_| DialectProviders::default(),
         };
 
         for root in roots {
@@ -74,7 +81,8 @@ impl<'a> Linked<'a> {
             }
 
             if let Some(owner) = root.names.owner.as_deref() {
-                let dialect = LinkedDialect { root, manifest: OnceCell::new() };
+                let dialect =
+                    LinkedDialect { root, manifest: OnceCell::new(), providers: OnceCell::new() };
                 linked.dialects.entry(owner).or_default().push(dialect);
             } else {
                 linked.complete = false;
@@ -92,6 +100,11 @@ impl<'a> Linked<'a> {
         lacks_selected_dialect: bool,
     ) -> Self {
         Self { deselected, lacks_selected_dialect, ..self }
+    }
+
+    /// Enables the checks that need the provider schemas of the dialects.
+    pub(crate) fn with_providers(self, load_providers: LoadProviders<'a>) -> Self {
+        Self { load_providers, ..self }
     }
 
     /// Reports references in `pack` to symbols that the dialects do not define, targets that
@@ -136,6 +149,13 @@ impl<'a> Linked<'a> {
         found.chain(self.built_in(owner).map(BuiltInDialect::root))
     }
 
+    /// Returns the providers of a dialect, unless it is built in.
+    pub(super) fn providers_of(&self, root: &Root) -> Option<&DialectProviders> {
+        let copies = self.dialects.get(root.names.owner.as_deref()?)?;
+        let dialect = copies.iter().find(|dialect| std::ptr::eq(dialect.root, root))?;
+        Some(dialect.providers.get_or_init(|| (self.load_providers)(root)))
+    }
+
     /// Returns the built-in dialect that the name `owner` stands for, unless it is replaced or excluded.
     fn built_in(&self, owner: &str) -> Option<&'static BuiltInDialect> {
         if self.dialects.contains_key(owner) || self.deselected.contains(owner) {
@@ -171,6 +191,7 @@ impl<'a> Linked<'a> {
         if diagnostics.is_empty() {
             diagnostics.extend(self.check_target(policy));
             diagnostics.extend(self.check_queries(policy));
+            diagnostics.extend(self.check_counts(policy));
         }
         diagnostics
     }

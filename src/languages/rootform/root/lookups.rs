@@ -1,11 +1,12 @@
 //! Queries that lints make about a source root.
 
 use super::symbol_table::RuleId;
-use super::{Key, Link, Matched, Root, RootKind, RuleIndex, SpannedName};
+use super::{Key, Link, Matched, PolicyIndex, Root, RootKind, RuleIndex, SpannedName};
 use crate::languages::rootform::builtins;
 use crate::languages::rootform::evidence::ProviderBinding;
 use crate::languages::rootform::typing::SymbolKind;
 use crate::span::Span;
+use foldhash::HashMap;
 use std::collections::BTreeMap;
 
 /// Definition in a source root.
@@ -132,6 +133,26 @@ impl Root {
             .iter()
             .enumerate()
             .flat_map(|(file, index)| index.rules.iter().map(move |rule| (file, rule)))
+    }
+
+    /// Returns each group of several policies that have the same valid target, with the indexes of their files.
+    pub(crate) fn policies_by_target(&self) -> Vec<Vec<(usize, &PolicyIndex)>> {
+        let mut positions = HashMap::default();
+        let mut groups: Vec<Vec<_>> = Vec::new();
+
+        for (file, index) in self.files.iter().enumerate() {
+            for policy in &index.policies {
+                let Some(target) = policy.target_id() else { continue };
+                let position = *positions.entry(target).or_insert_with(|| {
+                    groups.push(Vec::new());
+                    groups.len() - 1
+                });
+                groups[position].push((file, policy));
+            }
+        }
+
+        groups.retain(|group| group.len() > 1);
+        groups
     }
 
     pub(super) fn rule_at(&self, id: RuleId) -> &RuleIndex {

@@ -6,6 +6,7 @@
 //! names.
 
 mod built_in;
+mod count_tests;
 mod duplicates;
 mod file_index;
 mod identities;
@@ -22,14 +23,17 @@ mod symbol_table;
 mod targets;
 mod undecidable_queries;
 mod unknown_dialects;
+mod unreachable_counts;
 
 #[cfg(test)]
 mod tests;
 
+pub(crate) use count_tests::{CountSubject, CountTest};
 pub(crate) use file_index::FileIndex;
-pub(crate) use key::{Key, SpannedName};
+pub(crate) use key::{Key, SpannedName, SymbolId};
 pub(crate) use link::Linked;
 pub(crate) use lookups::{Emitted, LinkTarget, RuleRef};
+pub(crate) use policy_index::PolicyIndex;
 pub(crate) use rule_index::{Link, Matched, RuleIndex};
 pub(crate) use symbol_table::Names;
 

@@ -1,18 +1,21 @@
 //! Index of a policy: what the checks against the dialects need.
 
-use super::{Key, SpannedName};
+use super::count_tests::CountTests;
+use super::{CountSubject, CountTest, Key, SpannedName, SymbolId};
 use crate::languages::rootform::builtins;
 use crate::languages::rootform::model::{Field, Policy, Target};
 use crate::languages::rootform::typing::Static;
+use crate::semantic::condition::spelling;
 use crate::span::Span;
+use smallvec::SmallVec;
 use std::ops::Range;
 
 /// The name of a policy, and the references in its target and its assertion.
 #[derive(Clone, Default, Debug)]
-pub(super) struct PolicyIndex {
+pub(crate) struct PolicyIndex {
     /// The name, if it is valid.
-    pub(super) name: Option<SpannedName>,
-    pub(super) header: Span,
+    pub(crate) name: Option<SpannedName>,
+    pub(crate) header: Span,
     /// `concept` in the target, if it is valid.
     pub(super) concept: Option<Key>,
     /// The valid items of `rules` in the target.
@@ -27,6 +30,18 @@ pub(super) struct PolicyIndex {
     pub(super) query_arguments: Vec<Key>,
     /// Empty if the policy has errors.
     pub(super) queries: Vec<QueryIndex>,
+    /// The [`spelling`] of the assertion, unless the policy has errors.
+    pub(crate) assertion: Option<String>,
+    /// Empty if the policy has errors.
+    pub(crate) count_tests: CountTests,
+}
+
+/// The filters of a target, with sorted lists.
+#[derive(PartialEq, Eq, Hash)]
+pub(super) struct TargetId<'a> {
+    concept: Option<SymbolId<'a>>,
+    rules: SmallVec<[SymbolId<'a>; 2]>,
+    dialects: SmallVec<[&'a str; 2]>,
 }
 
 /// A query such as `contexts(rf.context.network, aws.concept.vpc)`.
@@ -46,7 +61,9 @@ impl PolicyIndex {
             index.add_target(target);
         }
 
-        let Some(Field { value: (_, assertion), .. }) = &policy.assertion else { return index };
+        let Some(Field { value: (parsed, assertion), .. }) = &policy.assertion else {
+            return index;
+        };
         for query in &assertion.queries {
             let start = index.query_arguments.len();
             index.query_arguments.extend(query.symbols.iter().map(Key::of));
@@ -57,7 +74,44 @@ impl PolicyIndex {
             }
         }
 
+        if index.has_valid_target && assertion.fits {
+            index.assertion = spelling(&parsed.expr);
+            index.count_tests = CountTests::of(&parsed.expr, &index.queries);
+        }
         index
+    }
+
+    /// Returns a value that is equal for policies with the same target, unless the target is invalid.
+    pub(super) fn target_id(&self) -> Option<TargetId<'_>> {
+        if !self.has_valid_target || self.selectors().is_empty() {
+            return None;
+        }
+
+        let mut target = TargetId {
+            concept: self.concept.as_ref().map(Key::id),
+            rules: self.rules.iter().map(Key::id).collect(),
+            dialects: self.dialects.iter().flatten().map(|dialect| &*dialect.name).collect(),
+        };
+        target.rules.sort_unstable();
+        target.dialects.sort_unstable();
+        Some(target)
+    }
+
+    /// Returns what one of its tests counts.
+    pub(crate) fn subject_of(&self, test: &CountTest) -> CountSubject<'_> {
+        let query_id = |query: usize| {
+            let arguments = self.arguments_of(query);
+            [0, 1].map(|position| arguments.get(position).map(Key::id))
+        };
+        CountSubject {
+            query: query_id(test.query),
+            compared_with: test.compared_with.map(query_id),
+        }
+    }
+
+    /// Returns the arguments of the query at an index into [`Self::queries`].
+    pub(super) fn arguments_of(&self, query: usize) -> &[Key] {
+        &self.query_arguments[self.queries[query].arguments.clone()]
     }
 
     /// Returns the references in the target and in the assertion.

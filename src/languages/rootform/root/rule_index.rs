@@ -3,7 +3,8 @@
 use super::{Key, SpannedName};
 use crate::languages::rootform::builtins;
 use crate::languages::rootform::expression::{ParsedExpr, parse_native};
-use crate::languages::rootform::model::{Emission, EmissionIdentity, EmissionKind, Rule};
+use crate::languages::rootform::model::{Emission, EmissionIdentity, EmissionKind, Identity, Rule};
+use crate::languages::rootform::typing::Path;
 use crate::semantic::condition::expr::Expr;
 use crate::semantic::condition::{self, verdict};
 use crate::span::Span;
@@ -27,6 +28,8 @@ pub(crate) struct RuleIndex {
     pub(crate) identity: Option<(Span, Option<Vec<Box<str>>>)>,
     /// Whether there is an `endpoint` block.
     pub(crate) has_endpoint: bool,
+    /// Valid attributes of the `endpoint` block.
+    pub(crate) endpoints: Vec<Box<str>>,
     /// Whether there is a `composition` block.
     pub(crate) has_composition: bool,
     /// Emissions with their headers. Empty unless one of them refers to an owner that may be the
@@ -53,6 +56,13 @@ pub(crate) struct Link {
     pub(crate) to: Option<Key>,
     /// Valid paths in `by`. `None` if the emission has no `match` block.
     pub(crate) by: Option<Vec<SpannedName>>,
+    /// Steps of `via`, if it is a valid path that starts with `source`.
+    pub(crate) via: Option<SpannedName>,
+    /// Whether it has `strategy = "exact"`.
+    pub(crate) is_exact: bool,
+    pub(crate) may_have_prefix: bool,
+    /// Whether `on_null` and `on_empty` are both `"indeterminate"`.
+    pub(super) is_indeterminate_if_unset: bool,
 }
 
 /// Instances that a rule matches.
@@ -86,11 +96,18 @@ impl RuleIndex {
             has_concept: rule.concept.is_some() || rule.unread.concept,
             identity: index_identity(rule),
             has_endpoint: rule.endpoint.is_some(),
+            endpoints: rule.endpoint.as_ref().and_then(attribute_paths).unwrap_or_default(),
             has_composition: rule.composition.is_some(),
             emissions,
             links,
             matching: Matched::of(rule),
         }
+    }
+
+    /// Checks whether the `identity` block lists `attribute`.
+    pub(crate) fn is_identified_by(&self, attribute: &str) -> bool {
+        let Some((_, Some(attributes))) = &self.identity else { return false };
+        attributes.iter().any(|listed| **listed == *attribute)
     }
 }
 
@@ -102,9 +119,11 @@ impl Link {
                 .iter()
                 .flat_map(|by| &by.value)
                 .filter_map(|traversal| traversal.path.as_ref())
-                .map(|path| SpannedName { name: path.steps.as_str().into(), span: path.span })
+                .map(steps_of)
                 .collect()
         });
+        let via = emission.via.as_ref().and_then(|via| via.value.path.as_ref());
+        let strategy = emission.matching.as_ref().and_then(|matching| matching.strategy.as_deref());
 
         Self {
             header: emission.header,
@@ -113,7 +132,18 @@ impl Link {
             symbol,
             to,
             by,
+            via: via.filter(|path| path.root.text == "source").map(steps_of),
+            is_exact: strategy == Some("exact"),
+            may_have_prefix: emission.may_have_prefix,
+            is_indeterminate_if_unset: [&emission.on_null, &emission.on_empty]
+                .iter()
+                .all(|outcome| outcome.as_deref() == Some("indeterminate")),
         }
+    }
+
+    /// Returns the paths in `by`. There are none without a `match` block.
+    pub(crate) fn compared_paths(&self) -> &[SpannedName] {
+        self.by.as_deref().unwrap_or_default()
     }
 }
 
@@ -166,11 +196,17 @@ fn index_identity(rule: &Rule) -> Option<(Span, Option<Vec<Box<str>>>)> {
     }
 
     let identity = rule.identity.as_ref()?;
-    let attributes = identity
-        .attributes
-        .as_ref()
-        .map(|field| field.value.iter().map(|path| path.value.as_ref().into()).collect());
-    Some((identity.header, attributes))
+    Some((identity.header, attribute_paths(identity)))
+}
+
+/// Returns the `attributes` of an `identity` or `endpoint` block.
+fn attribute_paths(block: &Identity) -> Option<Vec<Box<str>>> {
+    let attributes = &block.attributes.as_ref()?.value;
+    Some(attributes.iter().map(|path| path.value.as_ref().into()).collect())
+}
+
+fn steps_of(path: &Path) -> SpannedName {
+    SpannedName { name: path.steps.as_str().into(), span: path.span }
 }
 
 /// Checks whether an emission refers to an owner other than `rf`, which may be the dialect itself.

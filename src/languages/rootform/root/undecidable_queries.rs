@@ -145,7 +145,7 @@ impl Linked<'_> {
     }
 
     /// Returns the sorted names of the dialects whose rules a policy can select.
-    fn targeted_dialects<'a>(&'a self, policy: &'a PolicyIndex) -> Vec<&'a str> {
+    pub(super) fn targeted_dialects<'a>(&'a self, policy: &'a PolicyIndex) -> Vec<&'a str> {
         let mut owners: Vec<&str> = if policy.targets_built_in_concept() {
             // A built-in dialect only counts if the policy names it, since no plan has the resources of all providers.
             self.dialects.keys().copied().chain(policy.named_dialects()).collect()
@@ -168,7 +168,7 @@ impl Linked<'_> {
     }
 
     /// Returns the query with these `arguments`, unless they refer to a dialect or a symbol that is not known.
-    fn read_query<'k>(&self, arguments: &'k [Key]) -> Option<LinkQuery<'k>> {
+    pub(super) fn read_query<'k>(&self, arguments: &'k [Key]) -> Option<LinkQuery<'k>> {
         let subject = arguments.first()?;
 
         let is_available = |owner: &str| owner == builtins::OWNER || self.is_available(owner);
@@ -225,7 +225,7 @@ impl Linked<'_> {
     fn may_decide(&self, rule: TargetedRule<'_>, query: LinkQuery<'_>) -> bool {
         let subject = QualifiedName::in_policy(query.subject);
         if subject.is_context_or_relation() {
-            rule.destinations(subject).any(|to| query.to.is_none_or(|wanted| wanted == to))
+            rule.queried_links(query).next().is_some()
         } else {
             self.may_have_contribution(rule, query.subject)
         }
@@ -341,7 +341,7 @@ impl Root {
 
 /// The arguments of a query such as `relations(cloud.relation.reads, cloud.concept.topic)`.
 #[derive(Clone, Copy)]
-struct LinkQuery<'a> {
+pub(super) struct LinkQuery<'a> {
     /// A context, a relation, or the concept or rule of a contributor.
     subject: &'a Key,
     /// The destination that the link must have.
@@ -350,7 +350,7 @@ struct LinkQuery<'a> {
 
 impl<'a> LinkQuery<'a> {
     /// Returns `cloud` for `contributions(cloud.rule.policy)`, and `None` for a context or a relation.
-    fn contributor_owner(self) -> Option<&'a str> {
+    pub(super) fn contributor_owner(self) -> Option<&'a str> {
         let subject = QualifiedName::in_policy(self.subject);
         if subject.is_context_or_relation() { None } else { Some(subject.owner) }
     }
@@ -358,7 +358,7 @@ impl<'a> LinkQuery<'a> {
 
 /// A symbol with its owner, such as `aws.rule.subnet`.
 #[derive(Clone, Copy, PartialEq, Eq)]
-struct QualifiedName<'a> {
+pub(super) struct QualifiedName<'a> {
     owner: &'a str,
     kind: SymbolKind,
     name: &'a str,
@@ -387,7 +387,7 @@ impl Display for QualifiedName<'_> {
 }
 
 /// Returns the rules of the dialect `root` that the target of a policy selects.
-fn targeted_rules<'a>(
+pub(super) fn targeted_rules<'a>(
     policy: &PolicyIndex,
     root: &'a Root,
     owner: &'a str,
@@ -422,16 +422,16 @@ fn link_names(rules: &[TargetedRule<'_>]) -> Vec<String> {
 
 /// A rule that a policy applies to.
 #[derive(Clone, Copy)]
-struct TargetedRule<'a> {
+pub(super) struct TargetedRule<'a> {
     /// The dialect of the rule, whose name is `owner`.
-    root: &'a Root,
+    pub(super) root: &'a Root,
     owner: &'a str,
     label: &'a str,
-    index: &'a RuleIndex,
+    pub(super) index: &'a RuleIndex,
 }
 
 impl<'a> TargetedRule<'a> {
-    fn name(self) -> QualifiedName<'a> {
+    pub(super) fn name(self) -> QualifiedName<'a> {
         QualifiedName { owner: self.owner, kind: SymbolKind::Rule, name: self.label }
     }
 
@@ -446,6 +446,15 @@ impl<'a> TargetedRule<'a> {
             .iter()
             .filter(move |link| self.name_of_link(link) == Some(wanted))
             .filter_map(move |link| Some(QualifiedName::in_dialect(link.to.as_ref()?, self.owner)))
+    }
+
+    /// Returns the links of the rule that a query for a context or relation asks for.
+    pub(super) fn queried_links(self, query: LinkQuery<'_>) -> impl Iterator<Item = &'a Link> {
+        let subject = QualifiedName::in_policy(query.subject);
+        self.index.links.iter().filter(move |link| {
+            let to = link.to.as_ref().map(|to| QualifiedName::in_dialect(to, self.owner));
+            self.name_of_link(link) == Some(subject) && (query.to.is_none() || query.to == to)
+        })
     }
 
     /// Returns the link of the rule that has the name of a `shared` context, but belongs to the dialect of the rule.

@@ -46,8 +46,7 @@ fn check(context: &ModuleContext<'_>) {
     let Some((file, span)) = location else { return };
 
     // A `tflint-ignore` comment is where `tflint` reports the problem, which can differ from `span`.
-    let texts = |file| context.as_related_file(file);
-    let mut comments = TflintLookup::new(&texts);
+    let mut comments = TflintLookup::new(context);
     for (file, span) in tflint_locations {
         if comments.would_suppress(NAME, file, span) {
             return;

@@ -94,6 +94,12 @@ pub(crate) fn not_allowable(span: Span, name: &str) -> Diagnostic {
         .help("remove the name; a file with this error cannot be parsed")
 }
 
+/// Reports a comment that tries to suppress the lint `name`, which a `setting` forbids.
+pub(crate) fn forbidden(span: Span, name: &str, setting: &str) -> Diagnostic {
+    Diagnostic::new(NAME, span, format!("`{name}` cannot be allowed because of `{setting}`"))
+        .help("remove the suppression, and fix the code instead")
+}
+
 /// Reports an `allow-file`, `skip-file` or `schema` directive below the first item.
 pub(crate) fn too_late(span: Span, directive: &str) -> Diagnostic {
     let message = format!("`{directive}` must be above the first item of the file");

@@ -45,8 +45,7 @@ fn check(context: &ModuleContext<'_>) {
     let revisions = RevisionPolicy::from_option(context.options.text("revisions"));
     let branches = context.options.pattern("branches");
 
-    let texts = |file| context.as_related_file(file);
-    let mut comments = TflintLookup::new(&texts);
+    let mut comments = TflintLookup::new(context);
 
     for block in context.module.call_blocks() {
         if versions == VersionPolicy::Exact

@@ -164,8 +164,7 @@ fn providers_with_tflint_comment(context: &ModuleContext<'_>) -> HashSet<Box<str
         return HashSet::default();
     }
 
-    let texts = |file| context.as_related_file(file);
-    let mut comments = TflintLookup::new(&texts);
+    let mut comments = TflintLookup::new(context);
 
     let mut suppressed_providers = HashSet::default();
     for ProviderUse { provider, file, span } in provider_uses(context) {

@@ -133,7 +133,7 @@ fn definitions(leveled: &[Leveled<'_>]) -> Value {
         "built-in": {"propertyNames": {"enum": names}},
         "fix": boolean("Whether the fixes are offered and applied.", true),
         "globs": strings(),
-        "level": level(&[Level::Allow, Level::Warn, Level::Deny]),
+        "level": level(&Level::ALL),
         "lints": {
             "type": "object",
             "additionalProperties": {"anyOf": [{"$ref": "#/definitions/level"}, {"type": "object"}]},
@@ -144,8 +144,11 @@ fn definitions(leveled: &[Leveled<'_>]) -> Value {
 
 /// Returns the schema for the setting of a lint or group: a level, or a table with a level and options.
 fn lint_setting(lint: &Leveled<'_>) -> Value {
-    let level =
-        if lint.fixed { level(&[Level::Deny]) } else { json!({"$ref": "#/definitions/level"}) };
+    let level = if lint.fixed {
+        level(&[Level::Deny, Level::Forbid])
+    } else {
+        json!({"$ref": "#/definitions/level"})
+    };
 
     let mut properties = Map::new();
     properties.insert("level".to_owned(), level.clone());

@@ -215,10 +215,10 @@ impl Config {
     }
 
     /// Returns an error for each of the `fixed` lints, whose level is always deny, that is set to
-    /// another level.
+    /// a lower level.
     pub(crate) fn check_levels(&self, fixed: &[&str]) -> Vec<ConfigError> {
         self.all_lints()
-            .filter(|lint| lint.level.is_some_and(|level| level != Level::Deny))
+            .filter(|lint| lint.level.is_some_and(|level| level < Level::Deny))
             .filter(|lint| fixed.contains(&lint.name.value.as_str()))
             .map(|lint| {
                 let message = format!("`{}` is always reported as an error", lint.name.value);

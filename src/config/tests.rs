@@ -252,7 +252,7 @@ fn levels_are_checked() {
     );
     assert_eq!(
         only_error("[lints]\na = { level = \"error\" }").help,
-        "use `allow`, `warn` or `deny`"
+        "use `allow`, `warn`, `deny` or `forbid`"
     );
 }
 

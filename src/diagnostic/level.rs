@@ -10,27 +10,37 @@ pub enum Level {
     Warn,
     /// Diagnostics are reported and make the run fail.
     Deny,
+    /// Like [`Self::Deny`], but no comment can suppress the diagnostics. They are reported at the level `Deny`.
+    Forbid,
 }
 
 impl Level {
-    /// Returns the name used in configurations: `allow`, `warn` or `deny`.
+    pub(crate) const ALL: [Self; 4] = [Self::Allow, Self::Warn, Self::Deny, Self::Forbid];
+
+    /// Returns the name used in configurations: `allow`, `warn`, `deny` or `forbid`.
     pub(crate) const fn name(self) -> &'static str {
         match self {
             Self::Allow => "allow",
             Self::Warn => "warn",
             Self::Deny => "deny",
+            Self::Forbid => "forbid",
         }
     }
 
     /// Returns the level with this name.
     pub(crate) fn from_name(name: &str) -> Option<Self> {
-        [Self::Allow, Self::Warn, Self::Deny].into_iter().find(|level| level.name() == name)
+        Self::ALL.into_iter().find(|level| level.name() == name)
     }
 
-    /// Returns the word for diagnostics of this level: `error` for deny, `warning` for warn and allow.
+    /// Returns the level in reports, which do not tell forbid from deny.
+    pub(crate) fn as_reported(self) -> Self {
+        self.min(Self::Deny)
+    }
+
+    /// Returns the word for diagnostics of this level: `error` for deny and forbid, `warning` for warn and allow.
     pub(crate) const fn word(self) -> &'static str {
         match self {
-            Self::Deny => "error",
+            Self::Deny | Self::Forbid => "error",
             Self::Allow | Self::Warn => "warning",
         }
     }

@@ -28,7 +28,7 @@ body {
       attribute "level" {
         description = "Level, unless the configuration sets another."
         type        = string
-        enum        = ["allow", "warn", "deny"]
+        enum        = ["allow", "warn", "deny", "forbid"]
         default     = "warn"
       }
       attribute "help" {

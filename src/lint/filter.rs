@@ -1,11 +1,12 @@
 //! Selecting the diagnostics of a file that are reported: those of enabled lints that are not
 //! suppressed.
 
+use super::settings::FileLintSettings;
 use super::{Directives, UnusedSuppression};
 use crate::diagnostic::edit::Safety;
 use crate::diagnostic::{Assumptions, Diagnostic};
-use crate::messages::{duplicate_attribute, duplicate_object_key};
-use crate::span::Span;
+use crate::messages::{duplicate_attribute, duplicate_object_key, unknown_directive};
+use crate::span::{Span, merged, overlapping};
 use foldhash::HashMap;
 use std::cell::RefCell;
 use std::collections::BTreeSet;
@@ -30,6 +31,7 @@ pub(crate) fn add_from_unit(diagnostics: &mut Vec<Diagnostic>, from_unit: &[Diag
 /// The criteria for reporting the diagnostics of a file.
 pub(crate) struct ReportFilter<'a> {
     pub(crate) directives: &'a Directives,
+    pub(crate) settings: &'a FileLintSettings,
     /// Checks whether the lint with a name is reported.
     pub(crate) is_wanted: &'a dyn Fn(&str) -> bool,
     /// Checks whether the lint with a name had all that it needs. If not, its suppressions are not
@@ -51,7 +53,12 @@ impl ReportFilter<'_> {
         };
 
         diagnostics.retain(|diagnostic| (self.is_wanted)(diagnostic.lint));
-        let (mut reported, unused) = self.directives.suppress(diagnostics, has_run);
+        let overruled = self.overruled_comments(&diagnostics);
+        let overruled_names = merged(overruled.iter().map(|error| error.span).collect());
+        diagnostics.extend(overruled);
+
+        let (mut reported, unused) =
+            self.directives.suppress(diagnostics, &self.settings.levels, has_run);
 
         // These are only dropped now, so that their suppressions count as used.
         reported.retain(|diagnostic| {
@@ -59,11 +66,34 @@ impl ReportFilter<'_> {
         });
 
         for suppression in unused {
-            if (self.is_wanted)(suppression.diagnostic.lint) {
+            let Diagnostic { lint, span, .. } = suppression.diagnostic;
+            if (self.is_wanted)(lint) && overlapping(&overruled_names, span).is_empty() {
                 reported.push(self.report_unused(suppression));
             }
         }
         reported
+    }
+
+    /// Returns the errors for the comments that try to suppress a forbidden lint.
+    fn overruled_comments(&self, diagnostics: &[Diagnostic]) -> Vec<Diagnostic> {
+        let levels = &self.settings.levels;
+        let forbidden = diagnostics.iter().filter(|diagnostic| {
+            levels.forbids(diagnostic) && !diagnostic.assumptions.meet(self.refuted)
+        });
+        let is_forbidden = |lint: &str| levels.forbids_lint(lint) && (self.is_wanted)(lint);
+
+        self.directives
+            .forbidden_suppressions(forbidden, is_forbidden)
+            .into_iter()
+            .map(|found| {
+                unknown_directive::forbidden(
+                    found.span,
+                    found.lint,
+                    self.settings.forbidding_setting(found.lint),
+                )
+            })
+            .filter(|error| (self.is_wanted)(error.lint))
+            .collect()
     }
 
     /// Checks whether a lint would have reported its diagnostics, if there were any.

@@ -165,7 +165,7 @@ impl Levels {
         if let Some(lint) = LintDeclaration::named(name)
             && lint.fixed_level
         {
-            return if level == Level::Deny { Ok(()) } else { Err(LevelError::Fixed(lint.name)) };
+            return if level >= Level::Deny { Ok(()) } else { Err(LevelError::Fixed(lint.name)) };
         }
 
         if !self.is_known(name) {
@@ -257,9 +257,26 @@ impl Levels {
         self.level(name) != Level::Allow
     }
 
+    /// Checks whether all diagnostics of the lint `name` are at forbid. `mistakes` and `warnings` only forbid some.
+    pub(super) fn forbids_lint(&self, name: &str) -> bool {
+        self.level(name) == Level::Forbid
+            && LintDeclaration::position(name)
+                .is_none_or(|position| self.built_in[position].warnings == Level::Forbid)
+    }
+
+    /// Checks whether no comment can suppress a diagnostic.
+    pub(crate) fn forbids(&self, diagnostic: &Diagnostic) -> bool {
+        self.configured_for(diagnostic) == Level::Forbid
+    }
+
+    /// Returns the level at which a diagnostic is reported.
+    pub(crate) fn of(&self, diagnostic: &Diagnostic) -> Level {
+        self.configured_for(diagnostic).as_reported()
+    }
+
     /// Returns the level of a diagnostic, which is usually the level of its lint. For a
     /// [warning](Diagnostic::warning) it is at most warn, unless the level of the lint or of `mistakes` was set.
-    pub(crate) fn of(&self, diagnostic: &Diagnostic) -> Level {
+    fn configured_for(&self, diagnostic: &Diagnostic) -> Level {
         let Some(position) = LintDeclaration::position(diagnostic.lint) else {
             return self.level(diagnostic.lint);
         };

@@ -67,6 +67,11 @@ impl LintOverrides {
         levels
     }
 
+    /// Returns the names that `-F` forbids, in order.
+    pub(super) fn forbidden_names(&self) -> impl Iterator<Item = &str> {
+        self.levels.iter().filter(|(_, level)| *level == Level::Forbid).map(|(name, _)| &**name)
+    }
+
     /// Returns the built-in lints that are both selected and enabled.
     pub(super) fn reported_lints(&self, levels: &Levels) -> LintSet {
         let selected = self.selection.lints();

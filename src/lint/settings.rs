@@ -24,6 +24,8 @@ pub(crate) struct FileLintSettings {
     pub(crate) levels: Levels,
     /// The entries of the configuration that set `fix`. A later entry takes precedence.
     fix_entries: Vec<FixEntry>,
+    /// The entries of the configuration and the flags that set the level forbid, in order.
+    forbidding_settings: Vec<ForbiddingSetting>,
     /// The built-in lints whose diagnostics are reported.
     pub(crate) reported: LintSet,
     /// The lints that only run for `unused-allow`.
@@ -39,6 +41,13 @@ struct FixEntry {
     /// The name of a lint or of a group.
     name: String,
     allows_fix: bool,
+}
+
+/// A setting such as `style = "forbid"` or `-F style`.
+struct ForbiddingSetting {
+    /// The name of a lint or of a group.
+    name: String,
+    written: String,
 }
 
 impl FileLintSettings {
@@ -74,6 +83,22 @@ impl FileLintSettings {
         self.passes.custom.iter().any(|lint| lint.name == name)
             && !self.unselected.contains(&name)
             && self.levels.is_enabled(name)
+    }
+
+    /// Checks whether a setting may forbid a built-in lint.
+    pub(crate) fn has_forbidding_setting(&self) -> bool {
+        !self.forbidding_settings.is_empty()
+    }
+
+    /// Returns the setting that forbids `lint`, as the user wrote it.
+    pub(super) fn forbidding_setting(&self, lint: &str) -> &str {
+        let settings = || self.forbidding_settings.iter().rev();
+        let setting = settings()
+            .find(|setting| refers_to(&setting.name, lint))
+            .or_else(|| settings().find(|setting| [WARNINGS, MISTAKES].contains(&&*setting.name)));
+
+        // Without a setting, it is a custom lint that declares this level.
+        setting.map_or("level = \"forbid\"", |setting| &setting.written)
     }
 
     /// Checks whether the configuration allows the fix of a diagnostic at `level`.
@@ -118,7 +143,16 @@ impl Derived for FileLintSettings {
             .collect();
 
         let fix_entries = fix_entries(&config, &path);
-        Self { levels, fix_entries, reported, unselected, running, passes: Arc::new(passes) }
+        let forbidding_settings = forbidding_settings(&config, command_line, &path);
+        Self {
+            levels,
+            fix_entries,
+            forbidding_settings,
+            reported,
+            unselected,
+            running,
+            passes: Arc::new(passes),
+        }
     }
 }
 
@@ -151,6 +185,27 @@ fn fix_entries(config: &Config, path: &Path) -> Vec<FixEntry> {
         }
     }
     entries
+}
+
+/// Returns the settings of the level forbid for the file at the absolute `path`.
+fn forbidding_settings(
+    config: &Config,
+    command_line: &LintOverrides,
+    path: &Path,
+) -> Vec<ForbiddingSetting> {
+    let mut settings = Vec::new();
+    let mut add =
+        |name: &str, written| settings.push(ForbiddingSetting { name: name.to_owned(), written });
+
+    for (name, level) in config.levels_for(path) {
+        if level == Level::Forbid {
+            add(name, format!("{name} = \"forbid\""));
+        }
+    }
+    for name in command_line.forbidden_names() {
+        add(name, format!("-F {name}"));
+    }
+    settings
 }
 
 /// Returns errors in a configuration about unknown or invalid lints.

@@ -26,7 +26,7 @@ pub(super) fn render(report: &FileReport<'_>, style: Style, out: &mut String) {
         let message = with_code(message, code_for_people(diagnostic, report.path));
         let color = match level {
             _ if !style.color => anstyle::Style::new(),
-            Level::Deny => ERROR,
+            Level::Deny | Level::Forbid => ERROR,
             Level::Allow | Level::Warn => WARNING,
         };
 

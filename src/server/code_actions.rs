@@ -10,7 +10,6 @@ use super::required;
 use super::session::{DocumentContext, Session};
 use crate::diagnostic::edit::{Edit, Fix, Safety, apply};
 use crate::diagnostic::{Diagnostic, Level};
-use crate::lint::is_syntax_error;
 use crate::project::FileEdits;
 use crate::span::Span;
 use gen_lsp_types::{
@@ -173,7 +172,9 @@ fn quick_fixes(
         }
         menu.add_required_items(document, &target);
         menu.add_declaration(document, &target);
-        menu.add_suppression(&target);
+        if document.project.can_suppress(&document.path, diagnostic) {
+            menu.add_suppression(&target);
+        }
     }
 
     menu.into_entries()
@@ -288,7 +289,7 @@ impl QuickFixMenu {
 
     fn add_suppression(&mut self, target: &QuickFixTarget<'_>) {
         let line = (target.diagnostic.lint, target.converted.range.start.line);
-        if is_syntax_error(target.diagnostic) || !self.suppressed_lines.insert(line) {
+        if !self.suppressed_lines.insert(line) {
             return;
         }
 

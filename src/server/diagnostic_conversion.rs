@@ -106,7 +106,7 @@ impl SessionView<'_> {
 
 const fn severity(level: Level) -> DiagnosticSeverity {
     match level {
-        Level::Deny => DiagnosticSeverity::Error,
+        Level::Deny | Level::Forbid => DiagnosticSeverity::Error,
         Level::Allow | Level::Warn => DiagnosticSeverity::Warning,
     }
 }

@@ -109,7 +109,7 @@ pub(crate) fn report_skipped(file: &SkippedFile, output: &mut CommandOutput) {
     match file.skip.level {
         Level::Allow => {}
         Level::Warn => output.warning(&message),
-        Level::Deny => output.error(&message),
+        Level::Deny | Level::Forbid => output.error(&message),
     }
 }
 

@@ -64,7 +64,7 @@ impl ConfigDecoder<'_> {
         let name = self.string("level", value)?;
         let level = Level::from_name(&name.value);
         if level.is_none() {
-            let level_names = [Level::Allow, Level::Warn, Level::Deny].map(Level::name);
+            let level_names = Level::ALL.map(Level::name);
             self.report_unknown_word("level", &name.value, name.span, &level_names);
         }
         level

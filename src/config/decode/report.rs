@@ -102,7 +102,7 @@ impl ConfigDecoder<'_> {
                 self.report_with_help(value.span().into(), message, help);
             }
             _ if expected.starts_with("a level") => {
-                let help = r#"use `"allow"`, `"warn"` or `"deny"`"#;
+                let help = r#"use `"allow"`, `"warn"`, `"deny"` or `"forbid"`"#;
                 self.report_with_help(value.span().into(), message, help);
             }
             _ => self.report(value.span().into(), message),

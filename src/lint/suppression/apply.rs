@@ -16,7 +16,7 @@ use super::target::AllowTarget;
 use super::tflint::CoversByLint;
 use super::{Directives, Suppression, UnusedSuppression};
 use crate::diagnostic::Diagnostic;
-use crate::lint::is_syntax_error;
+use crate::lint::{Levels, is_syntax_error};
 use crate::messages::unused_allow;
 use crate::span::Span;
 use std::borrow::Borrow;
@@ -24,20 +24,23 @@ use std::collections::HashMap;
 
 impl Directives {
     /// Returns the `diagnostics` that are not suppressed, and a diagnostic of `unused-allow` for
-    /// each suppression with unused names.
+    /// each suppression with unused names. Diagnostics that `levels` forbids are never suppressed.
     ///
     /// `has_run` returns whether the lint with a name was run on the text. A name is only reported as
     /// unused if all of its lints have run, and the text has no syntax errors.
     pub(crate) fn suppress(
         &self,
         diagnostics: Vec<Diagnostic>,
+        levels: &Levels,
         has_run: impl Fn(&str) -> bool,
     ) -> (Vec<Diagnostic>, Vec<UnusedSuppression>) {
-        let (mut kept, unused) = self.apply_allows(diagnostics, has_run);
+        let (mut kept, unused) = self.apply_allows(diagnostics, levels, has_run);
 
         if !self.tflint_covers.is_empty() {
             let covers = CoversByLint::new(&self.tflint_covers);
-            kept.retain(|diagnostic| !covers.is_suppressed(diagnostic));
+            kept.retain(|diagnostic| {
+                !covers.is_suppressed(diagnostic) || levels.forbids(diagnostic)
+            });
         }
         (kept, unused)
     }
@@ -46,6 +49,7 @@ impl Directives {
     fn apply_allows(
         &self,
         mut diagnostics: Vec<Diagnostic>,
+        levels: &Levels,
         has_run: impl Fn(&str) -> bool,
     ) -> (Vec<Diagnostic>, Vec<UnusedSuppression>) {
         if self.allows.is_empty() {
@@ -53,7 +57,7 @@ impl Directives {
         }
 
         let has_syntax_errors = diagnostics.iter().any(is_syntax_error);
-        let mut tracker = UsageTracker::new(&self.allows);
+        let mut tracker = UsageTracker::new(&self.allows, levels);
         tracker.remove_suppressed(&mut diagnostics);
 
         let unused = if has_syntax_errors { Vec::new() } else { tracker.into_unused(&has_run) };
@@ -64,11 +68,12 @@ impl Directives {
 /// The suppressions of a file, with a record of which names have suppressed a diagnostic.
 struct UsageTracker<'a> {
     allows: Vec<TrackedAllow<'a>>,
+    levels: &'a Levels,
 }
 
 impl<'a> UsageTracker<'a> {
-    fn new(suppressions: &'a [Suppression]) -> Self {
-        Self { allows: suppressions.iter().map(TrackedAllow::new).collect() }
+    fn new(suppressions: &'a [Suppression], levels: &'a Levels) -> Self {
+        Self { allows: suppressions.iter().map(TrackedAllow::new).collect(), levels }
     }
 
     /// Removes the suppressed `diagnostics`, and marks the names that suppress them as used.
@@ -89,8 +94,9 @@ impl<'a> UsageTracker<'a> {
         }
 
         diagnostics.retain(|diagnostic| {
-            let Diagnostic { lint, span, .. } = diagnostic.borrow();
-            !covers_by_lint[lint].any_around(first_byte(*span))
+            let diagnostic = diagnostic.borrow();
+            !covers_by_lint[diagnostic.lint].any_around(first_byte(diagnostic.span))
+                || self.levels.forbids(diagnostic)
         });
     }
 
@@ -128,7 +134,9 @@ impl<'a> UsageTracker<'a> {
             reported.insert(allow.suppression.span);
 
             // A suppression does not suppress the diagnostic about itself.
-            if !covers.any_other_around(allow.suppression.span, index) {
+            if !covers.any_other_around(allow.suppression.span, index)
+                || self.levels.forbids(&diagnostic.diagnostic)
+            {
                 unused.push(diagnostic);
             }
         }

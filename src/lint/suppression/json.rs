@@ -73,7 +73,7 @@ impl CommentedObject<'_> {
                 && let Some(ignore) = tflint::parse(content)
                 && ignore.scope == AllowScope::File
             {
-                directives.add_tflint_ignore(&ignore, whole_file);
+                directives.add_tflint_ignore(&ignore, string.span, whole_file);
             }
 
             let find_cover = |scope| match scope {

@@ -7,10 +7,12 @@
 //!
 //! `parse` parses a suppression, and `native`, `json` and `markdown` determine its cover. `apply` filters the
 //! diagnostics, and `unused` reports the suppressions that have filtered none. `format` checks the comments
-//! for the formatter, and `guessed` reports suppressions in the syntax of other tools.
+//! for the formatter, and `guessed` reports suppressions in the syntax of other tools. `forbidden` reports those
+//! that the level forbid overrules.
 
 mod apply;
 mod cursor;
+mod forbidden;
 mod format;
 mod guessed;
 mod insert;
@@ -140,6 +142,10 @@ impl Directives {
     /// Checks whether there are no suppressions, valid or invalid.
     pub(crate) fn is_empty(&self) -> bool {
         self.allows.is_empty() && self.errors.is_empty() && self.format_errors.is_empty()
+    }
+
+    pub(crate) fn has_tflint_comments(&self) -> bool {
+        !self.tflint_covers.is_empty()
     }
 
     /// Moves the suppressions into an `Arc`. Most files have none, and share one allocation.

@@ -73,7 +73,7 @@ fn collect_in_comment(
     if let Some(ignore) = tflint::parse(content)
         && let Cover::Span(cover) = locator.tflint_cover(comment, ignore.scope)
     {
-        directives.add_tflint_ignore(&ignore, cover);
+        directives.add_tflint_ignore(&ignore, to_span(0..content.trim_end().len()), cover);
     }
 
     for parsed in parse::parse_comment(content, position, &to_span, custom_names) {

@@ -3,6 +3,7 @@
 use super::*;
 use crate::db::ParsedFile;
 use crate::diagnostic::edit::apply;
+use crate::lint::Levels;
 use crate::lint::{Group, LintDeclaration, collect_directives};
 use crate::source::file_types::FileType;
 
@@ -16,8 +17,9 @@ fn suppress_with(
     diagnostics: Vec<Diagnostic>,
     has_run: impl Fn(&LintDeclaration) -> bool,
 ) -> (Vec<Diagnostic>, Vec<Diagnostic>) {
-    let (kept, unused) =
-        directives.suppress(diagnostics, |name| LintDeclaration::named(name).is_some_and(&has_run));
+    let (kept, unused) = directives.suppress(diagnostics, &Levels::default(), |name| {
+        LintDeclaration::named(name).is_some_and(&has_run)
+    });
     (kept, unused.into_iter().map(|unused| unused.diagnostic).collect())
 }
 

@@ -17,15 +17,16 @@ use super::Directives;
 use super::parse::AllowScope;
 use super::spans::{OuterSpans, first_byte};
 use crate::db::ParsedFile;
-use crate::diagnostic::{Diagnostic, QuotedCode, RelatedFile};
+use crate::diagnostic::{Diagnostic, Level, QuotedCode, RelatedFile};
 use crate::id::FileId;
+use crate::languages::terraform::pass::ModuleContext;
 use crate::lint::LintDeclaration;
+use crate::lint::settings::FileLintSettings;
 use crate::source::file_types::FileType;
 use crate::span::Span;
 use crate::syntax::directives::{TFLINT_MARK, TflintIgnore};
 use crate::syntax::document::Document;
 use std::collections::HashMap;
-use std::sync::Arc;
 
 /// A `tflint-ignore:` or `tflint-ignore-file:` comment.
 #[derive(PartialEq, Eq, Debug)]
@@ -47,15 +48,20 @@ pub(super) fn parse(text: &str) -> Option<TflintComment> {
 /// The span in which a comment for `tflint` suppresses one lint.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct LintCover {
-    lint: &'static str,
-    span: Span,
+    pub(super) lint: &'static str,
+    pub(super) span: Span,
+    /// The span of the comment itself.
+    pub(super) comment: Span,
 }
 
 impl Directives {
-    /// Records that the lints of a comment for `tflint` are suppressed in `cover`.
-    pub(super) fn add_tflint_ignore(&mut self, comment: &TflintComment, cover: Span) {
-        self.tflint_covers
-            .extend(comment.lints.iter().map(|&lint| LintCover { lint, span: cover }));
+    /// Records that the lints of the comment for `tflint` at `span` are suppressed in `cover`.
+    pub(super) fn add_tflint_ignore(&mut self, comment: &TflintComment, span: Span, cover: Span) {
+        self.tflint_covers.extend(comment.lints.iter().map(|&lint| LintCover {
+            lint,
+            span: cover,
+            comment: span,
+        }));
     }
 }
 
@@ -101,15 +107,9 @@ impl CoversByLint {
         Self::new(&directives.tflint_covers)
     }
 
-    /// Checks whether the underlined span of a diagnostic, or its wider [`Diagnostic::about`] span, begins in
-    /// a cover for its lint.
+    /// Checks whether one of the [spans](reported_spans) of a diagnostic begins in a cover for its lint.
     pub(super) fn is_suppressed(&self, diagnostic: &Diagnostic) -> bool {
-        if let QuotedCode::Within(about) = diagnostic.quoted_code
-            && self.starts_in_cover(diagnostic.lint, about)
-        {
-            return true;
-        }
-        self.starts_in_cover(diagnostic.lint, diagnostic.span)
+        reported_spans(diagnostic).any(|span| self.starts_in_cover(diagnostic.lint, span))
     }
 
     fn starts_in_cover(&self, lint: &str, span: Span) -> bool {
@@ -117,25 +117,39 @@ impl CoversByLint {
     }
 }
 
+/// Returns the underlined span of a diagnostic, and its wider [`Diagnostic::about`] span.
+pub(super) fn reported_spans(diagnostic: &Diagnostic) -> impl Iterator<Item = Span> {
+    let about =
+        if let QuotedCode::Within(about) = diagnostic.quoted_code { Some(about) } else { None };
+    about.into_iter().chain([diagnostic.span])
+}
+
 /// The comments in the files of a module, for lints that report a problem at a different place than
 /// `tflint` does. Files are read on demand.
 pub(crate) struct TflintLookup<'a> {
-    /// Returns the path and the text of a file.
-    texts: &'a dyn Fn(FileId) -> Arc<RelatedFile>,
+    context: &'a ModuleContext<'a>,
     /// The covers in the files that were read so far.
     files: HashMap<FileId, CoversByLint>,
 }
 
 impl<'a> TflintLookup<'a> {
-    pub(crate) fn new(texts: &'a dyn Fn(FileId) -> Arc<RelatedFile>) -> Self {
-        Self { texts, files: HashMap::new() }
+    pub(crate) fn new(context: &'a ModuleContext<'a>) -> Self {
+        Self { context, files: HashMap::new() }
     }
 
     /// Checks whether a diagnostic of `lint` at this place would be suppressed.
     pub(crate) fn would_suppress(&mut self, lint: &str, file: FileId, span: Span) -> bool {
-        let covers =
-            self.files.entry(file).or_insert_with(|| CoversByLint::read(&(self.texts)(file)));
-        covers.starts_in_cover(lint, span)
+        let context = self.context;
+        let covers = self
+            .files
+            .entry(file)
+            .or_insert_with(|| CoversByLint::read(&context.as_related_file(file)));
+        if !covers.starts_in_cover(lint, span) {
+            return false;
+        }
+
+        let (path, files) = (&context.module.files[file].path, context.files());
+        FileLintSettings::of(path, &files.config(path), files).levels.level(lint) != Level::Forbid
     }
 }
 

@@ -75,6 +75,7 @@ impl ProjectFile {
         let overflowing_lints: Vec<&str> = overflows.map(|diagnostic| diagnostic.lint).collect();
         let filter = ReportFilter {
             directives,
+            settings,
             is_wanted: &|name| settings.reports(name) || settings.unselected.contains(&name),
             is_conclusive: &|name| {
                 coverage.is_conclusive(name) && !overflowing_lints.contains(&name)

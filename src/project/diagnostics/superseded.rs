@@ -13,7 +13,7 @@ use crate::diagnostic::facts::DiagnosticPrecedence;
 use crate::diagnostic::{Diagnostic, Location};
 use crate::project::Project;
 use crate::project::file::ProjectFile;
-use crate::project::results::checked_file::CheckedFile;
+use crate::project::results::checked_file::{CheckedFile, FileCheck};
 use crate::span::Span;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -35,8 +35,9 @@ impl OtherPlace {
 
     /// Checks whether a comment suppresses any of the diagnostics.
     pub(crate) fn is_suppressed(&self) -> bool {
-        let directives = &self.checked.file_check.directives;
-        let (unsuppressed, _) = directives.suppress(self.diagnostics.clone(), |_| false);
+        let FileCheck { directives, settings, .. } = &*self.checked.file_check;
+        let (unsuppressed, _) =
+            directives.suppress(self.diagnostics.clone(), &settings.levels, |_| false);
         unsuppressed.len() < self.diagnostics.len()
     }
 

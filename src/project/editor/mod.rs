@@ -135,10 +135,17 @@ impl Project {
         Some(format_fixed(formatter, formatting, apply(text, edits)?))
     }
 
+    /// Checks whether a comment can suppress a `diagnostic` of the file at `path`.
+    pub(crate) fn can_suppress(&self, path: &Path, diagnostic: &Diagnostic) -> bool {
+        let checked = self.file_at(path).and_then(|file| file.checked());
+        !is_syntax_error(diagnostic)
+            && checked.is_none_or(|checked| !checked.file_check.settings.levels.forbids(diagnostic))
+    }
+
     /// Returns the edit that suppresses `diagnostic`, which is one of the last check of the file at
     /// `path`, if it can be suppressed.
     pub(crate) fn suppression(&self, path: &Path, diagnostic: &Diagnostic) -> Option<Edit> {
-        if is_syntax_error(diagnostic) {
+        if !self.can_suppress(path, diagnostic) {
             return None;
         }
         let file = self.file_at(path)?;

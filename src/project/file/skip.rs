@@ -57,10 +57,13 @@ impl FileSkip {
         }
 
         let settings = FileLintSettings::of(&file.key, &file.entry.config, workspace.files());
-        let is_reported =
-            settings.reported.has(skipped_file::NAME) && !is_suppressed(cause, directives);
-        let level =
-            if is_reported { settings.levels.level(skipped_file::NAME) } else { Level::Allow };
+        let is_reported = settings.reported.has(skipped_file::NAME)
+            && !is_suppressed(cause, directives, &settings);
+        let level = if is_reported {
+            settings.levels.level(skipped_file::NAME).as_reported()
+        } else {
+            Level::Allow
+        };
         Some(Self { cause, level })
     }
 }
@@ -76,12 +79,13 @@ fn is_accepted(
     let FileCheck { settings, directives, .. } = &*files.get::<SingleCheck>(&file.key).file_check;
 
     settings.is_turned_off(skipped_file::NAME, files)
-        || is_suppressed(cause, directives)
+        || is_suppressed(cause, directives, settings)
         || (!scope.options.ignores_baseline && is_recorded_as_skipped(&file.key, files))
 }
 
-fn is_suppressed(cause: SkipCause, directives: &Directives) -> bool {
-    let (remaining, _) = directives.suppress(vec![skipped_file::skipped(cause)], |_| false);
+fn is_suppressed(cause: SkipCause, directives: &Directives, settings: &FileLintSettings) -> bool {
+    let (remaining, _) =
+        directives.suppress(vec![skipped_file::skipped(cause)], &settings.levels, |_| false);
     remaining.is_empty()
 }
 

@@ -150,6 +150,8 @@ impl Derived for CheckedFile {
         let has_suppressions = !file_check.directives.is_empty();
         let may_be_reported = !file_check.report.diagnostics.is_empty()
             || has_suppressions
+            || (file_check.directives.has_tflint_comments()
+                && file_check.settings.has_forbidding_setting())
             || file_check.unformatted.is_some()
             || !from_unit.is_empty()
             || files.option::<UpgradeRun>().is_some();

@@ -118,7 +118,8 @@ fn json_schema_agrees_with_the_configuration_parser() {
                 syntax-error = { level = "allow" }"#},
             false,
         ),
-        ("[lints]\nstyle = \"forbid\"", false),
+        ("[lints]\nstyle = \"forbid\"", true),
+        ("[lints]\nstyle = \"error\"", false),
         ("[lints]\nno-such-lint = \"deny\"", false),
         (
             indoc! {r#"

@@ -148,6 +148,19 @@ fn edits_are_resolved_later_if_the_client_can() {
 }
 
 #[test]
+fn a_forbidden_lint_cannot_be_allowed() {
+    let mut client = Client::new(&[("rf-lint.toml", "[lints]\nlegacy-index = \"forbid\"\n")]);
+    client.open("a.hcl", "a = b.0\n");
+
+    let actions = client.actions("a.hcl", None);
+    let titles = Vec::from_iter(actions.iter().map(|action| action["title"].as_str().unwrap()));
+    assert!(
+        !titles.is_empty() && titles.iter().all(|title| !title.starts_with("Allow")),
+        "{titles:?}"
+    );
+}
+
+#[test]
 fn a_lint_can_be_allowed_where_it_is_reported() {
     let mut client = Client::new(&[]);
     client.open(

@@ -48,7 +48,7 @@ pub(crate) struct LintArgs {
     #[arg(help_heading = "Lints", long, value_name = "NAME", value_delimiter = ',')]
     pub(super) ignore: Vec<String>,
 
-    /// Turn off a lint, a group, `mistakes`, `warnings`, or `all`; the last -A, -W, or -D wins
+    /// Turn off a lint, a group, `mistakes`, `warnings`, or `all`; the last -A, -W, -D, or -F wins
     #[arg(help_heading = "Lints", short = 'A', long = "allow", value_name = "NAME")]
     pub(super) allow: Vec<String>,
 
@@ -61,6 +61,10 @@ pub(crate) struct LintArgs {
     /// Run `rf explain mistakes` to see which warnings those are. `-D warnings` fails on every warning.
     #[arg(help_heading = "Lints", short = 'D', long = "deny", value_name = "NAME")]
     pub(super) deny: Vec<String>,
+
+    /// Report a lint or group as an error that no comment can suppress
+    #[arg(help_heading = "Lints", short = 'F', long = "forbid", value_name = "NAME")]
+    pub(super) forbid: Vec<String>,
 
     /// Exit with 1 if there are more than N warnings
     #[arg(help_heading = "Lints", long, value_name = "N", value_parser = parse_count)]
@@ -151,11 +155,11 @@ pub(crate) struct LintArgs {
 }
 
 impl LintArgs {
-    /// Returns the names in the flags that have to be lints or groups. `-A`, `-W` and `-D` also take
+    /// Returns the names in the flags that have to be lints or groups. `-A`, `-W`, `-D` and `-F` also take
     /// `mistakes` and `warnings`.
     pub(super) fn lint_names(&self) -> impl Iterator<Item = &str> {
         let selected = self.select.iter().chain(&self.ignore);
-        let with_level = self.allow.iter().chain(&self.warn).chain(&self.deny);
+        let with_level = self.allow.iter().chain(&self.warn).chain(&self.deny).chain(&self.forbid);
         let with_level = with_level.filter(|name| *name != MISTAKES && *name != "warnings");
         selected.chain(with_level).map(String::as_str)
     }
@@ -170,10 +174,11 @@ impl LintArgs {
     }
 }
 
-/// Returns the levels of -A, -W and -D in the order of the command line.
+/// Returns the levels of -A, -W, -D and -F in the order of the command line.
 pub(super) fn levels_in_order(matches: &ArgMatches) -> Vec<(String, Level)> {
     let mut by_position = BTreeMap::new();
-    for (flag, level) in [("allow", Level::Allow), ("warn", Level::Warn), ("deny", Level::Deny)] {
+    for level in Level::ALL {
+        let flag = level.name();
         let names = matches.get_many::<String>(flag).unwrap_or_default();
         let positions = matches.indices_of(flag).unwrap_or_default();
         for (position, name) in positions.zip(names) {

@@ -48,6 +48,7 @@ pub(super) fn lint_lines(settings: &mut TflintSettings) -> String {
     }
 
     let enabled_lints = enabled_lints(settings, &enabled_rules);
+    let forbidden_lints = forbidden_lints(settings, &enabled_rules);
     let group_by_lint: BTreeMap<_, _> =
         LintDeclaration::by_tflint_rule().map(|(_, lint)| (lint.name, lint.group)).collect();
 
@@ -55,7 +56,12 @@ pub(super) fn lint_lines(settings: &mut TflintSettings) -> String {
     for (name, group) in group_by_lint {
         let default = group.default_level();
         let line = if enabled_lints.contains(name) {
-            lint_line(name, default.max(Level::Warn), default, &options)
+            let level = if forbidden_lints.contains(name) {
+                Level::Forbid
+            } else {
+                default.max(Level::Warn)
+            };
+            lint_line(name, level, default, &options)
         } else {
             lint_line(name, Level::Allow, default, &[])
         };
@@ -136,6 +142,23 @@ fn enabled_lints(
         }
     }
     lints
+}
+
+/// Returns the names of the lints for the enabled rules that have `ignorable = false`.
+fn forbidden_lints(
+    settings: &mut TflintSettings,
+    enabled_rules: &BTreeSet<&str>,
+) -> BTreeSet<&'static str> {
+    let mut rules: BTreeSet<_> = LintDeclaration::by_tflint_rule().map(|(rule, _)| rule).collect();
+    rules.retain(|rule| {
+        settings.take_flag(&format!("rule.{rule}.ignorable")) == Some(false)
+            && enabled_rules.contains(rule)
+    });
+
+    LintDeclaration::by_tflint_rule()
+        .filter(|(rule, _)| rules.contains(rule))
+        .map(|(_, lint)| lint.name)
+        .collect()
 }
 
 /// Returns the line for a lint, unless it would only repeat the default. `options` can be those of any lint.

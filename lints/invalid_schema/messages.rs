@@ -124,6 +124,13 @@ pub(crate) fn unknown_sibling(span: Span, name: &str, candidates: &[&str]) -> Di
     with_suggestion(diagnostic, name, candidates)
 }
 
+/// Reports a deprecation message whose replacement `name` is a typo of a `declared` name.
+pub(crate) fn misspelled_replacement(span: Span, name: &str, declared: &str) -> Diagnostic {
+    error(span, format!("unknown replacement `{name}` in this body"))
+        .help(did_you_mean(declared))
+        .warning()
+}
+
 /// Reports a `replaced_by` that has no effect.
 pub(crate) fn replacement_without_deprecation(span: Span) -> Diagnostic {
     error(span, "`replaced_by` has no effect without `deprecated`")

@@ -10,10 +10,12 @@ use crate::schema::meta_schema::LANGUAGE;
 use crate::schema::rules::{Group, Located, Origin};
 use crate::schema::tolerance::Tolerances;
 use crate::schema::tool_deprecation::ToolDeprecation;
+use crate::schema::validate::successors::stated_replacements;
 use crate::schema::{BodyId, Item, SchemaItemKind};
 use crate::span::Span;
+use crate::suggest::{are_siblings, is_plural_of, similar_name};
 use crate::syntax::document::BodyRef;
-use std::collections::{BTreeMap, HashMap};
+use std::collections::{BTreeMap, HashMap, HashSet};
 
 /// Maximum nesting depth of bodies that are read.
 const MAX_DEPTH: usize = 200;
@@ -122,6 +124,7 @@ impl SchemaLoader<'_> {
     fn check_sibling_names(&mut self, file: usize, body: &RawBody) {
         let mut sibling_names = Vec::new();
         let mut successors = Vec::new();
+        let mut items = Vec::new();
         let mut declared_names: Vec<&str> = Vec::new();
         let mut attribute_names: Vec<&str> = Vec::new();
 
@@ -135,6 +138,7 @@ impl SchemaLoader<'_> {
             sibling_names.extend(&body.sibling_names);
             declared_names.extend(body.items.iter().map(|item| item.name().as_ref()));
             successors.extend(&body.successors);
+            items.extend(&body.items);
             attribute_names.extend(
                 body.items.iter().filter_map(Item::as_attribute).map(|attribute| &*attribute.name),
             );
@@ -164,6 +168,35 @@ impl SchemaLoader<'_> {
             };
             self.report(file, diagnostic.warning());
         }
+
+        if self.author != SchemaAuthor::BuiltIn {
+            self.check_stated_replacements(file, &items, &declared_names);
+        }
+    }
+
+    /// Reports a typo in `deprecated = "use NAME instead"`. Any other name may be something outside of the schema.
+    fn check_stated_replacements(&mut self, file: usize, items: &[&Item], names: &[&str]) {
+        let declared: HashSet<&str> = names.iter().copied().collect();
+        for item in items {
+            let message = match item {
+                Item::Attribute(attribute) => attribute.deprecation(),
+                Item::Block(block) => block.deprecation(),
+            };
+            let Some(message) = message else { continue };
+
+            for name in stated_replacements(&message.value) {
+                if !declared.contains(&*name)
+                    && let Some(similar) = similar_name(&name, names)
+                    && similar != &**item.name()
+                    && is_typo_in_prose(&name, similar)
+                {
+                    self.report(
+                        file,
+                        invalid_schema::misspelled_replacement(message.span(), &name, similar),
+                    );
+                }
+            }
+        }
     }
 
     /// Corrects the help of the error about `replaced_by` in a `block_header`, which only attributes can have.
@@ -182,6 +215,24 @@ impl SchemaLoader<'_> {
             }
         }
     }
+}
+
+/// Checks whether a `word` in a sentence is one typo from `name`, and is unlikely to be meant as written, as in
+/// "use it", "use queues", or "use `api_v3`".
+fn is_typo_in_prose(word: &str, name: &str) -> bool {
+    // In `qeueu`, one letter has moved.
+    let letters = |text: &str| {
+        let mut letters = Vec::from(text);
+        letters.sort_unstable();
+        letters
+    };
+    let is_one_typo = (strsim::damerau_levenshtein(word, name) == 1 && !are_siblings(word, name))
+        || letters(word) == letters(name);
+
+    is_one_typo
+        && word.len().max(name.len()) > 3
+        && !word.eq_ignore_ascii_case(name)
+        && !is_plural_of(word, name)
 }
 
 /// Reports the declaration at `again`, which repeats the declaration at `first`.

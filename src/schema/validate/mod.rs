@@ -20,7 +20,7 @@ mod missing_attributes;
 mod notes;
 mod secrets;
 mod siblings;
-mod successors;
+pub(super) mod successors;
 mod units;
 mod variants;
 

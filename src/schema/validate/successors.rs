@@ -55,19 +55,19 @@ pub(super) fn mentioned_block<'s>(declared: &Block, parent: &'s Body) -> Option<
 /// Checks whether a deprecation `message` states that `name` is the replacement, without a negation
 /// or a condition.
 pub(super) fn states_replacement(message: &str, name: &str) -> bool {
-    for clause in message.split(". ").flat_map(|sentence| sentence.split(';')) {
+    stated_replacements(message).any(|stated| stated == name)
+}
+
+/// Returns the names that a deprecation `message` [states](states_replacement) as replacements.
+pub(in crate::schema) fn stated_replacements(message: &str) -> impl Iterator<Item = String> {
+    let clauses = message.split(". ").flat_map(|sentence| sentence.split(';'));
+    clauses.filter_map(|clause| {
         let words: Vec<&str> = clause.split_whitespace().collect();
         if words.iter().any(|word| is_qualifier(word)) {
-            continue;
+            return None;
         }
-
-        if let Some(captures) = REPLACEMENT_STATEMENT.captures(&words.join(" "))
-            && &captures[1] == name
-        {
-            return true;
-        }
-    }
-    false
+        Some(REPLACEMENT_STATEMENT.captures(&words.join(" "))?[1].to_owned())
+    })
 }
 
 fn is_qualifier(word: &str) -> bool {

@@ -30,6 +30,8 @@ pub(super) struct FixGuard {
     errors_before: ErrorCounts,
     /// `None` if all fixes are safe. A safe fix keeps the meaning, so it needs no search for dependent units.
     unsafe_fixes: Option<UnsafeFixes>,
+    /// The Rootform units in which the round repairs punctuation, and applies no unsafe fix.
+    repaired_units: HashSet<PathBuf>,
 }
 
 /// The files with unsafe fixes, which can break other units too.
@@ -103,7 +105,8 @@ impl FixGuard {
             .then(|| watch_dependents(units_by_unsafe_file, &mut units, files));
 
         let errors_before = count_errors(&units, project);
-        Self { units, errors_before, unsafe_fixes }
+        let repaired_units = repaired_units(round, &errors_before, project);
+        Self { units, errors_before, unsafe_fixes, repaired_units }
     }
 
     /// Compares the current errors with the errors before the round.
@@ -122,7 +125,12 @@ impl FixGuard {
             let before = self.errors_before.get(&key).map(Vec::as_slice).unwrap_or_default();
             let Some(new_error) = find_new_error(before, &after) else { continue };
 
-            if self.is_revealed(&key) {
+            // The code in `match = { … }` or `"concept.tree"` is checked for the first time, but its errors are not new.
+            let is_uncovered = self.repaired_units.contains(&key.unit)
+                && after.iter().all(|error| {
+                    error.diagnostic.as_ref().is_some_and(|found| !is_syntax_error(found))
+                });
+            if is_uncovered || self.is_revealed(&key) {
                 continue;
             }
 
@@ -213,6 +221,34 @@ impl CountedError {
         Redactor::new(&self.file, &text, &secrets.hidden, files).redact(&mut diagnostic);
         format!("{} (in `{path}`)", diagnostic.message)
     }
+}
+
+/// Returns the value of [`FixGuard::repaired_units`]. In Rootform, an error only has a safe fix if it is a slip in
+/// punctuation or legacy syntax.
+fn repaired_units(
+    round: &[PendingFile],
+    errors: &ErrorCounts,
+    project: &Project,
+) -> HashSet<PathBuf> {
+    let is_slip = |error: &CountedError| {
+        error.fix_safety() == Some(Safety::Safe)
+            && error.diagnostic.as_ref().is_some_and(|found| found.lint != legacy_syntax::NAME)
+    };
+
+    let mut units = HashSet::default();
+    for file in round.iter().map(|pending| &project.files[pending.file]) {
+        let unit = file.unit_or_self().to_owned();
+        let key = UnitCounter { unit, counter: ErrorCounter::File(file.key.to_path_buf()) };
+        if file.entry.file_type.semantics() == Semantics::Rootform
+            && errors.get(&key).is_some_and(|errors| errors.iter().any(is_slip))
+        {
+            units.insert(key.unit);
+        }
+    }
+    for pending in round.iter().filter(|pending| pending.has_unsafe_fix) {
+        units.remove(project.files[pending.file].unit_or_self());
+    }
+    units
 }
 
 /// Adds the unit of a fixed file to the watched `units`.

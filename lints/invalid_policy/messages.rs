@@ -128,6 +128,12 @@ pub(crate) fn not_a_query(span: Span, function: &str, found: &str) -> Diagnostic
         .help("call `contexts()`, `relations()` or `contributions()`")
 }
 
+/// Reports the closing parenthesis in `length(q >= 1)`, which belongs before the `operator`.
+pub(crate) fn late_parenthesis(span: Span, operator: &str) -> Diagnostic {
+    error(span, "expected a query in `length()`, found a comparison".to_owned())
+        .help(format!("move this `)` before `{operator}`"))
+}
+
 /// Reports a `reference` that is passed to `function` directly, and not to the `query` for its kind.
 pub(crate) fn missing_query(
     span: Span,

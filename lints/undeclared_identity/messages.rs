@@ -7,11 +7,13 @@ use crate::span::Span;
 use crate::suggest::similar_name;
 use crate::text::listed;
 
+const CODE: &str = "MATCH_IDENTITY_UNDECLARED";
+
 /// Reports an attribute `path` that no `identity` of its `target`, such as "rule `bucket`", contains.
 /// `declared` are the paths that the rules for the target declare.
 pub(crate) fn undeclared(span: Span, path: &str, target: &str, declared: &[&str]) -> Diagnostic {
     let message = format!("`{path}` is not declared in the `identity` of {target}");
-    let diagnostic = Diagnostic::new(NAME, span, message).code("MATCH_IDENTITY_UNDECLARED");
+    let diagnostic = Diagnostic::new(NAME, span, message).code(CODE);
 
     if let Some(suggestion) = similar_name(path, declared) {
         let edit = Edit::replace(span, format!("target.{suggestion}"));
@@ -24,6 +26,17 @@ pub(crate) fn undeclared(span: Span, path: &str, target: &str, declared: &[&str]
         format!("use {}, or add `\"{path}\"` to `attributes`", listed(declared, "or"))
     };
     diagnostic.help(help)
+}
+
+/// Reports an `identity` block with an `item` like `source.id`, whose links compare the `path` without that first name.
+pub(crate) fn item_with_root(span: Span, item: &str, path: &str) -> Diagnostic {
+    Diagnostic::new(
+        NAME,
+        span,
+        format!("links compare `{path}`, which this `identity` does not declare"),
+    )
+    .code(CODE)
+    .help(format!("write `\"{path}\"` instead of `\"{item}\"`"))
 }
 
 /// Adds the location of the `identity` block of a rule.

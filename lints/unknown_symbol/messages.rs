@@ -21,8 +21,14 @@ pub(crate) struct UndefinedSymbol<'a> {
 
 impl UndefinedSymbol<'_> {
     /// Reports a symbol that the dialect does not define. `defined` are the symbols that it defines.
-    /// `built_in` replaces the reference with the built-in symbol of this name, if there is one.
-    pub(crate) fn in_dialect(&self, defined: &[&str], built_in: Option<Fix>) -> Diagnostic {
+    /// `built_in` replaces the reference with the built-in symbol of this name, if there is one. `unused` is a
+    /// definition that may have had this name before.
+    pub(crate) fn in_dialect(
+        &self,
+        defined: &[&str],
+        built_in: Option<Fix>,
+        unused: Option<&str>,
+    ) -> Diagnostic {
         let kind = self.kind;
         let name = &self.name.text;
         let diagnostic =
@@ -31,7 +37,15 @@ impl UndefinedSymbol<'_> {
         match (similar_name(name, defined), built_in) {
             (Some(suggestion), _) => diagnostic.suggest(self.name.span, suggestion),
             (None, Some(fix)) => diagnostic.fix(fix),
-            (None, None) => diagnostic.help(format!("define it with `{kind} \"{name}\" {{ … }}`")),
+            (None, None) => {
+                let define = format!("define it with `{kind} \"{name}\" {{ … }}`");
+                diagnostic.help(match unused {
+                    Some(unused) => {
+                        format!("did you mean `{unused}`, which is unused? if not, {define}")
+                    }
+                    None => define,
+                })
+            }
         }
     }
 

@@ -28,7 +28,17 @@ pub(crate) fn insert_into(
     code: &str,
     position: Position,
 ) -> OrRefusal<Vec<Edit>> {
-    let body = BracedBody::of(parent).ok_or(Refusal::UnusualLayout)?;
+    insert_into_item(parent.document(), parent.extent(), code, position)
+}
+
+/// Like [`insert_into`], for the item of a `document` with this `extent`.
+pub(crate) fn insert_into_item(
+    document: Document<'_>,
+    extent: Span,
+    code: &str,
+    position: Position,
+) -> OrRefusal<Vec<Edit>> {
+    let body = BracedBody::of(document, extent).ok_or(Refusal::UnusualLayout)?;
 
     if body.is_multiline() {
         body.insert_lines(code, position)
@@ -49,9 +59,9 @@ struct BracedBody<'t> {
 }
 
 impl<'t> BracedBody<'t> {
-    fn of(parent: Node<'t>) -> Option<Self> {
-        let Document::Native { text, tokens, .. } = parent.document() else { return None };
-        let parent_tokens = tokens_in(tokens, parent.extent());
+    fn of(document: Document<'t>, extent: Span) -> Option<Self> {
+        let Document::Native { text, tokens, .. } = document else { return None };
+        let parent_tokens = tokens_in(tokens, extent);
 
         let open = parent_tokens.iter().find(|token| token.kind == TokenKind::OpenBrace)?;
         let close = parent_tokens.last()?;

@@ -3,6 +3,7 @@
 
 mod fuzz_corpus;
 mod hcl_documents;
+mod rootform_conditions;
 mod rootform_documents;
 mod rootform_packs;
 mod rootform_punctuation;

@@ -17,7 +17,9 @@ use super::{
 use crate::languages::rootform::model::{
     Composition, Field, File, Identity, Match, Rule, Traversal,
 };
-use crate::languages::rootform::typing::{Path, PathPosition, is_match_attribute};
+use crate::languages::rootform::typing::{
+    Path, PathPosition, is_match_attribute, is_unquoted_string,
+};
 use crate::semantic::condition::expr::{Binary, Expr, Kind, Operator, Step};
 use crate::semantic::condition::form::Form;
 use crate::semantic::condition::signs::{Parent, walk};
@@ -178,8 +180,8 @@ impl Evidence {
             if let Some(Field { value: predicate, .. }) = &matching.predicate
                 && !predicate.fits
             {
-                walk(&predicate.parsed.expr, Parent::None, &mut |expr, _| {
-                    self.add_invalid_path(matching, expr, PathPosition::Where);
+                walk(&predicate.parsed.expr, Parent::None, &mut |expr, parent| {
+                    self.add_invalid_path(matching, expr, parent, PathPosition::Where);
                     self.add_template(matching, expr);
                 });
             }
@@ -190,13 +192,24 @@ impl Evidence {
                 && valid_path(Some(via)).is_none()
             {
                 let position = PathPosition::Via { matched: emission.matching.is_some() };
-                self.add_invalid_path(matching, via.value.parsed.expr.bare(), position);
+                self.add_invalid_path(
+                    matching,
+                    via.value.parsed.expr.bare(),
+                    Parent::None,
+                    position,
+                );
             }
         }
     }
 
     /// Adds a part of an invalid expression, if it is a traversal. It starts at the type that `matching` selects.
-    fn add_invalid_path(&mut self, matching: &Match, expr: &Expr, position: PathPosition) {
+    fn add_invalid_path(
+        &mut self,
+        matching: &Match,
+        expr: &Expr,
+        parent: Parent<'_, '_>,
+        position: PathPosition,
+    ) {
         let Kind::Traversal(traversal) = &expr.kind else { return };
         let Some(matched_type) = self.read_type(matching) else { return };
 
@@ -209,6 +222,7 @@ impl Evidence {
             steps: steps.into(),
             may_read_provider: position == PathPosition::Via { matched: false },
             is_match_attribute: is_match_attribute(traversal, position),
+            may_be_string: matches!(parent, Parent::Operator(comparison) if is_unquoted_string(traversal, comparison)),
         });
     }
 

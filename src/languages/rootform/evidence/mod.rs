@@ -101,6 +101,8 @@ struct InvalidPath {
     may_read_provider: bool,
     /// Whether it may be meant as the `kind` or `type` of its `match` block.
     is_match_attribute: bool,
+    /// Whether it may be meant as a string, like the last word in `source.mode == active`.
+    may_be_string: bool,
 }
 
 /// A template such as `"${source.size}"` in a `where`, which Rootform rejects.

@@ -54,6 +54,8 @@ pub(crate) fn review_fix(
 
     if original.lint == unresolved_predicate::NAME {
         review_comparison(&mut diagnostic, path, definition);
+    } else if path.may_be_string {
+        review_quoting(&mut diagnostic, path, definition);
     } else if &*path.root == "source" {
         rename_step(&mut diagnostic, path, definition);
     } else if !PATH_ROOTS.contains(&&*path.root) {
@@ -87,6 +89,21 @@ fn review_comparison(
     {
         diagnostic.fix = None;
         diagnostic.help = Some(unresolved_predicate::not_a_boolean(&value.noun()));
+    }
+}
+
+/// Withholds the quotes around a word if the type has an attribute with that name.
+fn review_quoting(
+    diagnostic: &mut Diagnostic,
+    path: &InvalidPath,
+    definition: &TypeDefinition<'_>,
+) {
+    let word = &path.root;
+    if follow(&definition.schema, word).is_ok() {
+        diagnostic.fix = None;
+        diagnostic.set_help(format!(
+            "write `source.{word}` for the attribute, or `\"{word}\"` for a string"
+        ));
     }
 }
 

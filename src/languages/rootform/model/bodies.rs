@@ -115,6 +115,8 @@ impl<'t> FileDecoder<'_, 't> {
             let mut diagnostic = self.with_advice(describe_fault(fault, context), fault, owner);
             diagnostic = self.with_synonym(diagnostic, fault, context, intended_names);
 
+            diagnostic = diagnostic.fix_if_any(self.repair_item(fault, body));
+
             // Rootform has no object values, so `match = { … }` can only be the block.
             if let Some(edits) = body.form_fix(fault, context.schema, self.document) {
                 diagnostic = diagnostic.fix_from_help(Some(edits));

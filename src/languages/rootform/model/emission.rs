@@ -17,7 +17,7 @@
 use super::bodies::unchanged;
 use super::decoder::{CheckedBody, FileDecoder};
 use super::null_policies::NULL_POLICIES;
-use super::{Emission, EmissionIdentity, EmissionKind, FactMatch, Field, Traversal};
+use super::{Emission, EmissionIdentity, EmissionKind, FactMatch, Field, Reference, Traversal};
 use crate::diagnostic::Diagnostic;
 use crate::languages::rootform::typing::{PathPosition, Position};
 use crate::messages::{
@@ -44,12 +44,7 @@ impl<'t> FileDecoder<'_, 't> {
         self.check_has_one_name(kind, block, &body);
         self.has_unread_reference |= may_hide_reference(kind, block, &body);
 
-        let symbol = match kind {
-            EmissionKind::Context => self.reference_field(&body, "as", Position::ContextAs),
-            EmissionKind::Relation => self.reference_field(&body, "as", Position::RelationAs),
-            EmissionKind::Contribution => None,
-        };
-        let to = self.reference_field(&body, "to", Position::To);
+        let [symbol, to] = self.decode_references(kind, &body);
         let has_match = body.blocks("match").next().is_some();
         let via = self.path_field(&body, "via", PathPosition::Via { matched: has_match });
 
@@ -80,6 +75,33 @@ impl<'t> FileDecoder<'_, 't> {
         self.check_disclosure(&emission, &body);
         self.check_prefix(&emission);
         emission
+    }
+
+    /// Decodes `as` and `to`. If their values are swapped, that is one mistake.
+    fn decode_references(
+        &mut self,
+        kind: EmissionKind,
+        body: &CheckedBody<'t>,
+    ) -> [Option<Field<Reference<'t>>>; 2] {
+        let position = match kind {
+            EmissionKind::Context => Position::ContextAs,
+            EmissionKind::Relation => Position::RelationAs,
+            EmissionKind::Contribution => {
+                return [None, self.reference_field(body, "to", Position::To)];
+            }
+        };
+
+        let first_diagnostic = self.diagnostics.len();
+        let symbol = self.reference_field(body, "as", position);
+        let to = self.reference_field(body, "to", Position::To);
+
+        if self.diagnostics.len() > first_diagnostic
+            && let Some(fix) = self.swap_references(body, position)
+        {
+            self.diagnostics.truncate(first_diagnostic + 1);
+            self.add_fix(first_diagnostic, fix);
+        }
+        [symbol, to]
     }
 
     /// Reports the emissions of a rule that have the same identity.

@@ -73,6 +73,9 @@ impl<'t> FileDecoder<'_, 't> {
             if let Some(diagnostic) = self.diagnostics.get_mut(first_diagnostic) {
                 refine_advice(diagnostic, declared, source);
             }
+            if let Some(fix) = self.unwrap_string(attribute.value, declared) {
+                self.add_fix(first_diagnostic, fix);
+            }
             return None;
         };
 
@@ -146,11 +149,8 @@ impl<'t> FileDecoder<'_, 't> {
 
         if traversal.path.is_none()
             && let Some(fix) = self.remove_brackets(attribute.value, Expected::Path(position))
-            && self.diagnostics.len() > first_diagnostic
         {
-            // The report drops a fix that would delete a comment.
-            let diagnostic = self.diagnostics.remove(first_diagnostic);
-            self.report().push(diagnostic.fix(fix));
+            self.add_fix(first_diagnostic, fix);
         }
         Some(Field::new(attribute, traversal))
     }

@@ -66,7 +66,7 @@ impl<'t> FileDecoder<'_, 't> {
     }
 
     /// Returns the edit that converts `name = value` to `name { inner = value }`.
-    fn convert_to_block(&self, attribute: &Attribute<'t>, inner: &str) -> Option<Edit> {
+    pub(super) fn convert_to_block(&self, attribute: &Attribute<'t>, inner: &str) -> Option<Edit> {
         let value_span = attribute.value.span();
         let value = self.text().get(value_span.range())?;
 

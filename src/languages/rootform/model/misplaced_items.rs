@@ -77,7 +77,7 @@ impl<'t> FileDecoder<'_, 't> {
         let mut explained_names = Vec::new();
         for missing in body.faults.iter().filter_map(missing_item) {
             let name = missing.text();
-            if self.is_misplaced(body, name) {
+            if self.is_misplaced(body, name) || (name == "match" && self.has_bare_type(body)) {
                 explained_names.push(name);
                 continue;
             }
@@ -94,6 +94,14 @@ impl<'t> FileDecoder<'_, 't> {
             missing_item(fault).is_none_or(|missing| !explained_names.contains(&missing.text()))
         });
         intended_names
+    }
+
+    /// Checks whether a body has a `type` that lacks the `match` block around it.
+    fn has_bare_type(&self, body: &CheckedBody<'t>) -> bool {
+        body.faults.iter().any(|fault| {
+            matches!(fault, Fault::UnknownAttribute(attribute)
+                if attribute.name.text == "type" && self.belongs_in_match(attribute, body.declared))
+        })
     }
 
     /// Checks whether a body may contain this attribute, even if it is misspelled or misplaced.

@@ -23,6 +23,7 @@ mod null_policies;
 mod policy;
 mod providers;
 mod recovered_blocks;
+mod repairs;
 mod rule;
 mod syntax_errors;
 #[cfg(test)]

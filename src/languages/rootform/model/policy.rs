@@ -115,7 +115,14 @@ impl<'t> FileDecoder<'_, 't> {
 
     fn decode_target(&mut self, declared: &'static schema::Block, block: &Block<'t>) -> Target<'t> {
         let body = self.check_block(declared, block, unchanged);
+
+        let first_diagnostic = self.diagnostics.len();
         let concept = self.reference_field(&body, "concept", Position::TargetConcept);
+        if self.diagnostics.len() > first_diagnostic
+            && let Some(fix) = self.select_rule(&body)
+        {
+            self.add_fix(first_diagnostic, fix);
+        }
 
         let rules = self.decode_rules(&body);
         let has_invalid_rules = rules.is_none() && body.mentions("rules");

@@ -26,7 +26,7 @@ use crate::languages::rootform::typing::SymbolKind;
 use crate::messages::{undeclared_identity, unmatched_identity};
 use crate::source::text::line_break;
 use crate::span::Span;
-use foldhash::{HashMap, HashMapExt};
+use foldhash::{HashMap, HashMapExt, HashSet};
 use std::cell::LazyCell;
 use std::sync::Arc;
 
@@ -41,6 +41,28 @@ struct TargetRules<'a> {
     attributes: Vec<&'a str>,
 }
 
+impl<'a> TargetRules<'a> {
+    /// Returns the attribute that is `path` with a needless first name, such as `source.id` for `id`.
+    fn item_with_root(&self, path: &str) -> Option<&'a str> {
+        ["source", "target"].iter().find_map(|root| {
+            let position = self.attributes.binary_search(&&*format!("{root}.{path}")).ok()?;
+            Some(self.attributes[position])
+        })
+    }
+
+    /// Returns the header of the first `identity` block that has this `item`.
+    fn identity_with(&self, item: &str) -> Option<FileSpan> {
+        self.rules.iter().find_map(|&(file, rule)| {
+            let (span, attributes) = rule.identity.as_ref()?;
+            attributes
+                .as_ref()?
+                .iter()
+                .any(|path| **path == *item)
+                .then_some(FileSpan { file, span: *span })
+        })
+    }
+}
+
 impl<'a> RootChecker<'a> {
     /// Reports the `by` paths that no target in this dialect declares as an identity attribute.
     pub(super) fn check_identities(&mut self) {
@@ -51,6 +73,7 @@ impl<'a> RootChecker<'a> {
 
         // Many emissions can refer to the same concept.
         let mut targets_by_symbol = HashMap::new();
+        let mut items_with_root = HashSet::default();
 
         for Emitted { file, link, to, .. } in root.emitted() {
             let Some(paths) = &link.by else { continue };
@@ -64,8 +87,19 @@ impl<'a> RootChecker<'a> {
             let Some(targets) = targets else { continue };
 
             for path in paths {
-                if targets.attributes.binary_search(&&*path.name).is_err() {
+                if targets.attributes.binary_search(&&*path.name).is_ok() {
+                    continue;
+                }
+
+                // After `attributes = ["source.id"]`, the mistake is there, and not in each link.
+                let Some(item) = targets.item_with_root(&path.name) else {
                     self.push(file, self.undeclared_identity(file, to, path, targets));
+                    continue;
+                };
+                if let Some(FileSpan { file, span }) = targets.identity_with(item)
+                    && items_with_root.insert((file, span, item))
+                {
+                    self.push(file, undeclared_identity::item_with_root(span, item, &path.name));
                 }
             }
         }

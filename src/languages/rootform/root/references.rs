@@ -23,7 +23,8 @@ use crate::source::text::{line_break, strip_bom};
 use crate::span::Span;
 use crate::suggest::similar_name;
 use crate::syntax::duplicates::for_each_twice;
-use foldhash::{HashSet, HashSetExt};
+use foldhash::{HashMap, HashSet, HashSetExt};
+use std::cell::LazyCell;
 
 /// What a reference in a dialect refers to.
 enum ReferenceTarget<'a> {
@@ -51,6 +52,7 @@ impl<'a> RootChecker<'a> {
     pub(super) fn check_references(&mut self) {
         let root = self.root;
         let mut adopted = AdoptedSymbols::new();
+        let unused = LazyCell::new(|| root.only_unused_definitions());
 
         for (file, index) in root.files.iter().enumerate() {
             // The first fix in a file adds the definitions for the whole file, so that no edits overlap.
@@ -59,7 +61,9 @@ impl<'a> RootChecker<'a> {
             for key in index.references() {
                 let diagnostic = match root.classify_reference(key) {
                     ReferenceTarget::BuiltIn | ReferenceTarget::Unknown => None,
-                    ReferenceTarget::Own => self.check_defined(key),
+                    ReferenceTarget::Own => {
+                        self.check_defined(key, || unused.get(&key.kind).copied().flatten())
+                    }
                     ReferenceTarget::OwnKindFirst { owner } => Some(own_kind_first(key, owner)),
                     ReferenceTarget::BuiltInWithFormerOwner { owner } => {
                         Some(legacy_syntax::former_owner(owner.span, invalid_reference::CODE))
@@ -129,8 +133,12 @@ impl<'a> RootChecker<'a> {
         diagnostic.fix_if_any(key.to_built_in())
     }
 
-    /// Checks that a symbol of this dialect is defined.
-    fn check_defined(&self, key: &Key) -> Option<Diagnostic> {
+    /// Checks that a symbol of this dialect is defined. `unused` returns the only unused definition of its kind.
+    fn check_defined(
+        &self,
+        key: &Key,
+        unused: impl FnOnce() -> Option<&'a str>,
+    ) -> Option<Diagnostic> {
         if self.root.incomplete || self.root.names.may_define(key.kind, &key.name.name) {
             return None;
         }
@@ -141,7 +149,7 @@ impl<'a> RootChecker<'a> {
             name: &key.name.as_name(),
             code: key.kind.unknown_code(),
         };
-        Some(unknown.in_dialect(&self.root.names.candidates(key.kind), key.to_built_in()))
+        Some(unknown.in_dialect(&self.root.names.candidates(key.kind), key.to_built_in(), unused()))
     }
 
     /// Returns the edit that defines the adoptable symbols in `file` that have no definition yet, and adds them to
@@ -234,6 +242,30 @@ impl Root {
         } else {
             ReferenceTarget::Foreign { owner, dialect }
         }
+    }
+
+    /// Returns the name of the definition of each kind that nothing uses, or `None` if there are several. Rules do not
+    /// count, since they have an effect without being used.
+    fn only_unused_definitions(&self) -> HashMap<SymbolKind, Option<&str>> {
+        let referenced = self.references().filter(|key| self.names.is_own(key.owner()));
+        let labels = self.files.iter().flat_map(|file| &file.introduced);
+        let used: HashSet<(SymbolKind, &str)> = referenced
+            .map(|key| (key.kind, &*key.name.name))
+            .chain(labels.map(|(kind, name)| (*kind, &**name)))
+            .collect();
+
+        let mut unused = HashMap::default();
+        for definition in self.files.iter().flat_map(|file| &file.definitions) {
+            if let Some(SpannedName { name, .. }) = &definition.name
+                && !used.contains(&(definition.kind, &**name))
+            {
+                unused
+                    .entry(definition.kind)
+                    .and_modify(|only| *only = None)
+                    .or_insert(Some(&**name));
+            }
+        }
+        unused
     }
 
     /// Checks whether all rules and links of the dialect were read, and all references resolve.

@@ -233,6 +233,18 @@ impl<'t> AssertionChecker<'_, '_, 't> {
             }
         };
 
+        // length(facts >= 1)
+        if function == "length"
+            && let [argument] = call.arguments.as_slice()
+            && let Some(comparison) = leading_comparison(argument)
+            && is_call_of_query(&comparison.left)
+        {
+            let parenthesis = Span { start: argument.span.end, end: span.end };
+            self.report
+                .push(invalid_policy::late_parenthesis(parenthesis, comparison.operator.as_str()));
+            return None;
+        }
+
         if let Some(ellipsis) = call.expanded {
             self.report.push(invalid_policy::expanded(ellipsis, function));
         } else if let [argument] = call.arguments.as_slice() {
@@ -363,6 +375,14 @@ impl<'t> AssertionChecker<'_, '_, 't> {
             .flat_map(|pair| without_parentheses(self.report.text, pair))
             .collect();
         invalid_policy::parentheses(argument.span).fix_from_help(Some(removals))
+    }
+}
+
+/// Returns the comparison that `expr` starts with, as in `a >= 1 && b`.
+fn leading_comparison<'e, 't>(expr: &'e Expr<'t>) -> Option<&'e Binary<'t>> {
+    match &expr.kind {
+        Kind::Binary(binary) if binary.operator.is_logical() => leading_comparison(&binary.left),
+        _ => as_comparison(expr),
     }
 }
 

@@ -281,9 +281,18 @@ pub(super) fn lacks_root(traversal: &Traversal, position: PathPosition) -> bool 
         starts_path(&root.text) || root.text == builtins::OWNER || is_kind(root);
 
     !is_other_reference
+        && !is_upper_case_word(traversal)
         && similar_name(&root.text, position.roots()).is_none()
         && check_attribute_name(root).is_none()
         && check_steps(&traversal.steps).is_none()
+}
+
+/// Checks for a word like `INGRESS`. Attributes are in lowercase, so it is meant as a value.
+fn is_upper_case_word(traversal: &Traversal) -> bool {
+    let word = &traversal.root.text;
+    traversal.steps.is_empty()
+        && word.contains(char::is_uppercase)
+        && !word.contains(char::is_lowercase)
 }
 
 /// Checks for `kind` in `where = kind == "data"`, which is probably meant as the attribute of the `match` block. With
@@ -340,6 +349,16 @@ fn wrong_root(traversal: &Traversal, position: PathPosition) -> Diagnostic {
 
     if is_match_attribute(traversal, position) {
         return diagnostic.help(invalid_reference::match_attribute_help(&root.text));
+    }
+
+    if is_upper_case_word(traversal) {
+        return diagnostic.help(match position {
+            PathPosition::Where => {
+                "write a number or a quoted string, since Rootform has no named constants"
+                    .to_owned()
+            }
+            _ => format!("write {}", position.expected()),
+        });
     }
 
     // `subnet_id` probably means `source.subnet_id`.

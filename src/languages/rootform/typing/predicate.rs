@@ -18,6 +18,7 @@ use crate::messages::{invalid_reference, unresolved_predicate};
 use crate::semantic::condition::expr::{
     Binary, Call, Expr, Kind, Operator, Step, StepKind, Traversal,
 };
+use crate::semantic::condition::form::Form;
 use crate::span::Span;
 
 /// Reports errors in a condition. Returns its size if it is within the limits, and whether Rootform
@@ -95,7 +96,17 @@ impl PredicateChecker<'_, '_> {
                 if let Some(boolean) = boolean_in_other_case(traversal) {
                     self.report.push(invalid_expression::boolean_case(&traversal.root, boolean));
                 } else if is_unquoted_string(traversal, comparison) {
-                    self.report.push(invalid_reference::unquoted_string(&traversal.root));
+                    self.report.push(
+                        invalid_reference::unquoted_string(&traversal.root)
+                            .given(Assumptions::UNKNOWN_SCHEMA),
+                    );
+                } else if traversal.steps.is_empty()
+                    && traversal.root.text.eq_ignore_ascii_case("null")
+                {
+                    self.report_unsupported(&Expr {
+                        span: operand.span,
+                        kind: Kind::Rejected(Form::Null),
+                    });
                 } else if is_compared_with_literal(comparison)
                     && lacks_root(traversal, PathPosition::Where)
                 {
@@ -286,15 +297,19 @@ fn boolean_in_other_case(traversal: &Traversal) -> Option<&'static str> {
     ["true", "false"].into_iter().find(|literal| traversal.root.text.eq_ignore_ascii_case(literal))
 }
 
-/// Checks for `ACTIVE` in `source.mode == ACTIVE`: a single name whose equality with a path is tested.
-fn is_unquoted_string(operand: &Traversal, comparison: &Binary) -> bool {
+/// Checks for `ACTIVE` in `source.mode == ACTIVE`: a single name whose equality with a path is tested. In
+/// `mode == ACTIVE`, the case of the names tells the value from the attribute.
+pub(crate) fn is_unquoted_string(operand: &Traversal, comparison: &Binary) -> bool {
     let is_single_name = operand.steps.is_empty() && !PATH_ROOTS.contains(&&*operand.root.text);
     // `NULL` is probably meant as the keyword.
     let is_keyword =
         ["null", "true", "false"].iter().any(|word| operand.root.text.eq_ignore_ascii_case(word));
     let tests_equality = matches!(comparison.operator, Operator::Equal | Operator::NotEqual);
-    let is_path =
-        |side: &Expr| matches!(&side.kind, Kind::Traversal(path) if !path.steps.is_empty());
+    let is_capitalized = |name: &Traversal| name.root.text.starts_with(char::is_uppercase);
+    let is_path = |side: &Expr| {
+        matches!(&side.kind, Kind::Traversal(path)
+            if !path.steps.is_empty() || (is_capitalized(operand) && !is_capitalized(path)))
+    };
 
     is_single_name
         && !is_keyword

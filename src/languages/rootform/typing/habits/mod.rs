@@ -9,6 +9,8 @@
 //!
 //! Such code has no value that a fix could keep. So a fix is safe if the code can only be read in one way.
 
+mod rewrites;
+
 use super::path::MATCH_ATTRIBUTES;
 use super::statics::constant_template;
 use super::{Expected, Report};
@@ -54,6 +56,8 @@ pub(super) fn add_fixes(
             && MATCH_ATTRIBUTES.contains(&part.unwrapped_source())
         {
             diagnostic.set_help(invalid_reference::match_attribute_help(part.unwrapped_source()));
+        } else if let Some(fix) = rewrites::second_comparison(expr, parent, text, kind) {
+            diagnostic.set_fix(fix);
         } else if let Some(fix) = part.fix(expr, parent, kind) {
             diagnostic.set_fix(fix);
 
@@ -128,8 +132,12 @@ impl ConditionPart {
             Kind::Rejected(Form::Template) | Kind::Wrapper(_) => {
                 self.unwrap(expr, parent).or_else(|| self.join_template())
             }
-            Kind::Rejected(Form::Conditional) => self.drop_branches(),
+            Kind::Rejected(Form::Conditional) => {
+                self.drop_branches().or_else(|| self.join_branches(kind))
+            }
             Kind::String(content) if is_place_of_condition(parent) => self.unquote(content, kind),
+            Kind::Call(_) if kind == Expected::Where => self.expand_contains(expr, parent),
+            Kind::Traversal(word) if kind == Expected::Where => self.quote_word(word, parent),
             _ => None,
         }
     }

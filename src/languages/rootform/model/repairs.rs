@@ -1,0 +1,181 @@
+//! The unsafe fixes for a valid value in the wrong place or shape.
+//!
+//! ```hcl
+//! rule "dock" {
+//!   type     = "harbor_dock" # match { type = "harbor_dock" }
+//!   identity = ["id"]        # identity { attributes = ["id"] }
+//! }
+//! ```
+//!
+//! Each fix checks the value first, so that it does not trade one error for another.
+
+use super::decoder::{CheckedBody, FileDecoder};
+use crate::diagnostic::edit::{Edit, Fix};
+use crate::languages::rootform::typing::{Expected, Position};
+use crate::schema::insertion::{self, block_around, insert_into_item};
+use crate::schema::match_body::Fault;
+use crate::schema::removal::removal;
+use crate::schema::{self, Value};
+use crate::source::text::{indent_at, line_break};
+use crate::syntax::document::{Attribute, Block, BodyRef, ValueRef};
+
+impl<'t> FileDecoder<'_, 't> {
+    /// Returns the fix for a `fault` of `body` that has a valid value.
+    pub(super) fn repair_item(
+        &self,
+        fault: &Fault<'t, 'static>,
+        body: &CheckedBody<'t>,
+    ) -> Option<Fix> {
+        match fault {
+            Fault::UnknownAttribute(attribute)
+                if self.belongs_in_match(attribute, body.declared) =>
+            {
+                let edits = match body.blocks("match").collect::<Vec<_>>()[..] {
+                    // A `where` follows when the block exists.
+                    [] if attribute.name.text == "type" && !body.mentions("match") => {
+                        self.wrap_in_match(attribute)
+                    }
+                    [block] => self.move_into(block, attribute),
+                    _ => None,
+                };
+                Some(Fix::risky("move it into the `match` block", edits?))
+            }
+            Fault::NotAnAttribute(attribute, declared)
+                if matches!(&*declared.block_type, "identity" | "endpoint")
+                    && self.is_list_of_strings(attribute.value)
+                    && body.is_only_item_with_its_name(fault) =>
+            {
+                let title = format!("write `{} {{ attributes = […] }}`", declared.block_type);
+                Some(Fix::risky(title, [self.convert_to_block(attribute, "attributes")?]))
+            }
+            _ => None,
+        }
+    }
+
+    /// Checks for a valid `type` or `where` in the `parent` of a `match` block that takes it.
+    pub(super) fn belongs_in_match(
+        &self,
+        attribute: &Attribute<'t>,
+        parent: &schema::Body,
+    ) -> bool {
+        let name = &*attribute.name.text;
+        let Some(block) = parent.block("match") else { return false };
+
+        self.structure.schema.body(block.body).declares(name)
+            && match name {
+                "type" => self.is_plain_string(attribute.value),
+                "where" => Expected::Where.accepts(&self.parse(attribute.value), self.text()),
+                _ => false,
+            }
+    }
+
+    /// Returns the edit that puts a new `match` block around an attribute.
+    fn wrap_in_match(&self, attribute: &Attribute<'t>) -> Option<Vec<Edit>> {
+        // An attribute that cannot be removed has a comment, a duplicate, or no line of its own.
+        removal(self.document, attribute.span)?;
+
+        let text = self.text();
+        let source = &text[attribute.span.range()];
+        let block = if self.document.is_json() {
+            format!("\"match\": {{ {source} }}")
+        } else {
+            let next_line =
+                format!("{}{}", line_break(text), indent_at(text, attribute.span.start));
+            block_around("match", source).replace('\n', &next_line)
+        };
+        Some(vec![Edit::replace(attribute.span, block)])
+    }
+
+    /// Returns the edits that move an attribute into a `block`, unless that has one with its name.
+    fn move_into(&self, block: &Block<'t>, attribute: &Attribute<'t>) -> Option<Vec<Edit>> {
+        let items = self.document.plain_items(block.body);
+        if items.iter().any(|item| item.name().text == attribute.name.text) {
+            return None;
+        }
+
+        let source = &self.text()[attribute.span.range()];
+        let mut edits = match block.body {
+            // Indenting a heredoc would change its value.
+            BodyRef::Native(_) if source.contains("<<") => return None,
+            BodyRef::Native(_) => {
+                let code = source.replace("\r\n", "\n");
+                insert_into_item(self.document, block.span, &code, insertion::Position::Last)
+                    .ok()?
+            }
+            BodyRef::Json(object) => vec![match object.as_object()?.last() {
+                Some(last) => Edit::insert(last.span().end as usize, format!(", {source}")),
+                None => Edit::insert(object.span.start as usize + 1, source),
+            }],
+        };
+        edits.push(removal(self.document, attribute.span)?);
+        Some(edits)
+    }
+
+    /// Returns the fix for `type = ["one"]`, a list whose only item is valid for the `declared` attribute.
+    pub(super) fn unwrap_string(
+        &self,
+        list: ValueRef<'t>,
+        declared: &schema::Attribute,
+    ) -> Option<Fix> {
+        let text = self.text();
+        let [item] = list.elements(text)?[..] else { return None };
+
+        let is_valid = match declared.value {
+            Value::Enum(keywords) => {
+                item.string(text).is_some_and(|word| keywords.contains(&&*word.text))
+            }
+            _ => self.is_plain_string(item),
+        };
+        let edit = Edit::replace(list.span(), &text[item.span().range()]);
+        is_valid.then(|| Fix::risky("remove the brackets", [edit]))
+    }
+
+    /// Returns the fix for a link whose `as` and `to` have each other's values. `name` is the position of its `as`.
+    pub(super) fn swap_references(&self, body: &CheckedBody<'t>, name: Position) -> Option<Fix> {
+        let (first, second) = (body.attribute("as")?.value, body.attribute("to")?.value);
+        if !self.is_reference(first, Position::To) || !self.is_reference(second, name) {
+            return None;
+        }
+
+        let edits = [(first, second), (second, first)]
+            .map(|(old, new)| Edit::replace(old.span(), &self.text()[new.span().range()]));
+        Some(Fix::risky("swap the values of `as` and `to`", edits))
+    }
+
+    /// Returns the fix for `concept = aws.rule.subnet` in the `body` of a target.
+    pub(super) fn select_rule(&self, body: &CheckedBody<'t>) -> Option<Fix> {
+        let attribute = body.attribute("concept")?;
+        if !self.is_reference(attribute.value, Position::TargetRule)
+            || self.may_have_attribute(body, "rules")
+        {
+            return None;
+        }
+
+        let rename = Edit::replace(self.document.without_quotes(attribute.name.span), "rules");
+        let [open, close] = Edit::around(attribute.value.span(), "[", "]");
+        Some(Fix::risky("select a rule with `rules = […]`", [rename, open, close]))
+    }
+
+    /// Gives a `fix` to the diagnostic at this `index`, unless it would delete a comment.
+    pub(super) fn add_fix(&mut self, index: usize, fix: Fix) {
+        if index < self.diagnostics.len() {
+            let diagnostic = self.diagnostics.remove(index);
+            self.report().push(diagnostic.fix(fix));
+        }
+    }
+
+    fn is_reference(&self, value: ValueRef<'t>, position: Position) -> bool {
+        Expected::Reference(position).accepts(&self.parse(value), self.text())
+    }
+
+    /// Checks for a string without interpolations that is not empty.
+    fn is_plain_string(&self, value: ValueRef<'t>) -> bool {
+        value.string(self.text()).is_some_and(|string| !string.text.is_empty())
+    }
+
+    fn is_list_of_strings(&self, value: ValueRef<'t>) -> bool {
+        value.elements(self.text()).is_some_and(|items| {
+            !items.is_empty() && items.into_iter().all(|item| self.is_plain_string(item))
+        })
+    }
+}

@@ -118,8 +118,8 @@ rule "emissions" {
   }
 
   relation {
-    as       = concept.queue
-    to       = relation.reads-from
+    as       = relation.reads-from
+    to       = concept.queue
     via      = provider.account
     on_null  = "absent"
     on_empty = "absent"

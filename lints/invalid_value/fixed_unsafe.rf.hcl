@@ -25,7 +25,7 @@ concept "object" {
 }
 
 concept "file" {
-  description = ["a file"]
+  description = "a file"
 }
 
 concept "folder" {

@@ -75,7 +75,9 @@ rule "queue" {
 
 rule "topic" {
   as       = concept.queue
-  identity = ["arn"]
+  identity {
+    attributes = ["arn"]
+  }
 
   match {
     type = "aws_sns_topic"

@@ -18,3 +18,7 @@ pub(crate) fn set_in_source(name: &Name<'_>, first: Location) -> Diagnostic {
         .related_at(first, "first set here")
         .help("a build cannot override its source; remove it from the source, and set it in each build")
 }
+
+/// The help for a repeated top-level object in a file for Consul.
+pub(crate) const CONSUL_HELP: &str =
+    "Consul reads all of them; remove the `=` from each, since blocks can be repeated";

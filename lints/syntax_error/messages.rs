@@ -42,6 +42,10 @@ pub(crate) fn with_hcl1_note(help: Option<&str>) -> String {
     }
 }
 
+/// The help for a file that has a signature of HCL 1, and is only checked because it was passed by name.
+pub(crate) const HCL1_HELP: &str =
+    "the file is valid HCL 1, so leave it as it is if its program reads HCL 1";
+
 /// The help for a variable file that is only checked because a module loads it.
 pub(crate) const IGNORED_FILE_HELP: &str =
     "Git ignores this file, but Terraform loads it; pass it on the command line to see the line";

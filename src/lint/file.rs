@@ -10,12 +10,15 @@ use crate::languages::interface::{
 use crate::messages::{duplicate_attribute, duplicate_object_key, syntax_error};
 use crate::schema::find::Subject;
 use crate::source::file_types::FileType;
+use crate::source::file_types::Semantics;
 use crate::source::text::BOM;
 use crate::span::Span;
 use crate::syntax::document::{Document, PlainText, is_bodies};
+use crate::syntax::hcl1;
 use crate::syntax::json;
 use crate::syntax::native::Reader;
 use foldhash::HashSet;
+use std::cell::LazyCell;
 use std::path::Path;
 
 /// Like [`DocumentPass`], with a function that tells which wrappers the formatter removes in the file.
@@ -50,6 +53,9 @@ pub(crate) fn check_file(
     if let Some(tree) = &file.json {
         report.diagnostics.extend(check_json(file, tree));
     }
+    if file.file_type == FileType::HCL {
+        explain_repeated_objects(&file.text, &mut report.diagnostics);
+    }
     DocumentChecker { subject, analyzer, passes, wrapper_rules }.check(file, &mut report);
     report.add_all(run_text_passes(file, passes));
     report.add_all(directives.take_faults());
@@ -66,10 +72,10 @@ pub(crate) fn check_file(
     // This comes last, so that the fix for the mark stays.
     if file.text.starts_with(BOM)
         && let Some(subject) = subject
-        && rejects_byte_order_mark(subject.path)
+        && let Some(reader) = reader_rejecting_byte_order_mark(file, subject.path)
     {
         let mark = Span::new(0, BOM.len_utf8());
-        report.add_all([syntax_error::byte_order_mark(mark, "the HCL library")]);
+        report.add_all([syntax_error::byte_order_mark(mark, reader)]);
     }
 
     (report, directives)
@@ -102,11 +108,27 @@ fn run_text_passes(file: &ParsedFile, passes: &EnabledPasses) -> Vec<Diagnostic>
     diagnostics
 }
 
-/// Checks whether the HCL library reads the file at `path` as JSON, which must not start with a byte order mark.
-/// The files of Terraform are left out, since its grammar reports the mark itself.
-fn rejects_byte_order_mark(path: &Path) -> bool {
+/// Returns the program that reads the file at `path` as JSON, which must not start with a byte order mark.
+fn reader_rejecting_byte_order_mark(file: &ParsedFile, path: &Path) -> Option<&'static str> {
+    if file.json.is_some() && file.file_type.semantics() == Semantics::Terraform {
+        return Some("Terraform");
+    }
+
     let path = path.to_string_lossy();
-    path.ends_with(".rf.json") || path.ends_with(".hcl.json")
+    (path.ends_with(".rf.json") || path.ends_with(".hcl.json")).then_some("the HCL library")
+}
+
+/// Replaces the help for the duplicate attributes that Consul accepts, since removing one would lose a value.
+fn explain_repeated_objects(text: &str, diagnostics: &mut [Diagnostic]) {
+    let repeatable = LazyCell::new(|| hcl1::repeatable_objects(text));
+    for diagnostic in diagnostics {
+        if diagnostic.lint == duplicate_attribute::NAME
+            && repeatable.binary_search(&diagnostic.span).is_ok()
+        {
+            diagnostic.fix = None;
+            diagnostic.help = Some(duplicate_attribute::CONSUL_HELP.into());
+        }
+    }
 }
 
 /// Reports duplicate properties, and a text that is not an object or an array of objects.

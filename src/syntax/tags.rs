@@ -3,6 +3,8 @@
 //! Doubled brackets are also a typo, and strings often hold templates for other programs. Only the
 //! content of a tag shows which of these it is.
 
+use super::lexer::lex;
+use super::token::TokenKind;
 use crate::span::Span;
 
 /// Maximum length of a tag in bytes, and its maximum distance from the error that it causes.
@@ -48,6 +50,8 @@ pub(crate) struct TemplateTag {
     pub(crate) syntax: TagSyntax,
     /// Whether it is in a string, or between two quotes that are meant to be in one.
     pub(crate) is_quoted: bool,
+    /// Whether HCL reads it as ordinary text of a string that starts at the error or after it.
+    pub(crate) is_plain_text: bool,
 }
 
 /// Checks whether a text contains the start of a tag of any syntax.
@@ -93,14 +97,52 @@ pub(crate) fn at_error(text: &str, error: Span) -> Option<TemplateTag> {
             tag_end > error_start || (syntax == TagSyntax::Token && !ends_in_string(before));
         if causes_error {
             let is_between_quotes = before.ends_with('"') && text[tag_end..].starts_with('"');
+            let is_in_string = ends_in_string(before);
+            let has_hcl_syntax = text[offset..tag_end].contains(['"', '\\', '\n', '$', '%']);
             return Some(TemplateTag {
                 syntax,
-                is_quoted: is_between_quotes || ends_in_string(before),
+                is_quoted: is_between_quotes || is_in_string,
+                is_plain_text: is_in_string && error_start < offset && !has_hcl_syntax,
             });
         }
         offset = tag_end;
     }
     None
+}
+
+/// Checks whether the line of `error` lacks a quote even after rendering, as in `address = "{{ GetPrivateIP }}`.
+pub(crate) fn lacks_quote_when_rendered(text: &str, error: Span) -> bool {
+    let Some(before) = text.get(..error.start as usize) else { return false };
+    let mut rest = &text[before.rfind('\n').map_or(0, |line_break| line_break + 1)..];
+
+    let mut rendered = String::new();
+    let mut last_tag = "";
+    while let Some(next) = rest.chars().next().filter(|next| *next != '\n') {
+        if rendered.len() > MAX_LENGTH {
+            return false;
+        }
+
+        if let Some((_, length)) = parse_tag(rest) {
+            (last_tag, rest) = rest.split_at(length);
+            rendered.push('x');
+        } else {
+            rest = &rest[next.len_utf8()..];
+            rendered.push(next);
+        }
+    }
+
+    // These tags can remove the newline next to them, and the string then continues.
+    if ["-}}", "%}", "-%>"].iter().any(|end| last_tag.ends_with(end))
+        || ["{{-", "{%-"].iter().any(|start| rest.trim_start().starts_with(start))
+    {
+        return false;
+    }
+
+    // An interpolation can span lines.
+    let tokens = lex(&rendered);
+    let count = |kind| tokens.iter().filter(|token| token.kind == kind).count();
+    count(TokenKind::OpenQuote) > count(TokenKind::CloseQuote)
+        && count(TokenKind::OpenInterpolation) <= count(TokenKind::CloseSequence)
 }
 
 /// Checks whether a string is open at the end of the first part of a line.

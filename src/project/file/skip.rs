@@ -13,6 +13,7 @@ use crate::project::graph::is_embedded;
 use crate::project::not_hcl::target_of_link_stub;
 use crate::project::results::checked_file::{FileCheck, SingleCheck};
 use crate::project::stored_baseline::is_recorded_as_skipped;
+use crate::syntax::hcl1;
 use std::path::PathBuf;
 
 /// The reason for skipping a file, and the level at which that is reported.
@@ -122,6 +123,12 @@ impl ProjectFile {
 
         if self.purpose == FilePurpose::IgnoredValues {
             first.help.get_or_insert_with(|| syntax_error::IGNORED_FILE_HELP.into());
+            return;
+        }
+
+        // The usual help, like writing `%%{`, can change what a program reads in HCL 1.
+        if matches!(overruled, Some(SkipCause::Hcl1 { .. })) && hcl1::is_for_known_program(text) {
+            first.help = Some(syntax_error::HCL1_HELP.into());
             return;
         }
 

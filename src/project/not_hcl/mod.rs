@@ -20,7 +20,7 @@ use crate::db::{Files, ParsedFile, parent};
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::omission::SkipCause;
 use crate::languages::terragrunt::ConfigReaders;
-use crate::messages::syntax_error;
+use crate::messages::{duplicate_attribute, syntax_error};
 use crate::schema::find::Subject;
 use crate::source::ContentFault;
 use crate::source::file_types::{FileType, Semantics, is_markdown, is_template, needs_content};
@@ -190,16 +190,41 @@ impl SkipCandidate<'_> {
         if self.has_known_reader(files) { None } else { Some(cause) }
     }
 
-    /// Tells HCL 1 from HCL 2 with typos. Returns `None` unless HCL 1 explains the syntax `errors`.
+    /// Tells HCL 1 from HCL 2 with typos. Returns `None` unless HCL 1 explains the syntax `errors`, or there are none
+    /// and it explains the duplicate attributes.
     fn guess_hcl1(&self, errors: &[Span]) -> Option<SkipCause> {
-        let first = errors.first()?;
-        let items = hcl1::parse(self.text, errors)?;
-        let line = LineIndex::new(self.text).position(first.start).line;
+        let line_of = |error: &Span| LineIndex::new(self.text).position(error.start).line;
 
-        if !hcl1::has_signature(&items) && hcl1::are_typical_slips(self.text, errors) {
+        let Some(first) = errors.first() else {
+            return self
+                .first_accepted_repeat()
+                .map(|span| SkipCause::Hcl1 { line: line_of(&span) });
+        };
+        let line = line_of(first);
+
+        // HCL 1 reads any file that starts with `{` as JSON.
+        let is_json = self.text.trim_start().starts_with('{') && json::parse(self.text).is_ok();
+        if is_json || hcl1::is_for_known_program(self.text) {
+            return Some(SkipCause::Hcl1 { line });
+        }
+
+        if !hcl1::explains(self.text, errors) {
+            return None;
+        }
+        if hcl1::are_typical_slips(self.text, errors) {
             return Some(SkipCause::Slips { line });
         }
         Some(SkipCause::Hcl1 { line })
+    }
+
+    /// Returns the first duplicate attribute, if Consul accepts all of them.
+    fn first_accepted_repeat(&self) -> Option<Span> {
+        let duplicates = self.errors.iter().filter(|error| error.lint == duplicate_attribute::NAME);
+        let mut spans = duplicates.map(|error| error.span);
+        let first = spans.clone().min()?;
+
+        let repeatable = hcl1::repeatable_objects(self.text);
+        spans.all(|span| repeatable.binary_search(&span).is_ok()).then_some(first)
     }
 
     /// Checks whether a file without a language is known to be read as HCL 2: it has a schema or

@@ -40,6 +40,17 @@ pub(super) fn are_due_to_tags(file: &SkipCandidate<'_>) -> bool {
 fn find_origin(error: &Diagnostic, file: &SkipCandidate<'_>) -> ErrorOrigin {
     let Some(tag) = tags::at_error(file.text, error.span) else { return ErrorOrigin::Typo };
 
+    // A tag only explains a syntax error that rendering could remove.
+    if error.lint == syntax_error::NAME {
+        if tags::lacks_quote_when_rendered(file.text, error.span) {
+            return ErrorOrigin::Typo;
+        }
+        // The file can still be a template for a program that reads HCL 1, as with `"{{ .Key }}" = 1`.
+        if tag.is_plain_text {
+            return ErrorOrigin::TagOrTypo;
+        }
+    }
+
     match tag.syntax {
         // `<%= name %>` and `<CLUSTER_NAME>` explain an error of any lint.
         TagSyntax::Erb | TagSyntax::Token => ErrorOrigin::Tag,

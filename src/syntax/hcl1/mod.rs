@@ -8,6 +8,7 @@
 //! ```
 
 mod signatures;
+mod strings;
 
 pub(crate) use signatures::has_signature;
 
@@ -16,6 +17,9 @@ use super::literal::is_trivia;
 use super::token::{Token, TokenKind};
 use super::validator::MAX_ERRORS;
 use crate::span::Span;
+use foldhash::HashSet;
+use signatures::has_consul_signature;
+use strings::with_plain_strings;
 
 /// Maximum nesting depth of a text that is recognized.
 const MAX_DEPTH: usize = 64;
@@ -24,7 +28,10 @@ const MAX_DEPTH: usize = 64;
 pub(crate) struct Item<'a> {
     /// The name without quotes.
     name: &'a str,
+    name_span: Span,
     has_labels: bool,
+    /// Whether its value is in braces.
+    is_object: bool,
     /// The content of its value, if that is a quoted string.
     string: Option<&'a str>,
     /// The items in its braces. For a list, these are the items of all its objects.
@@ -54,8 +61,28 @@ pub(crate) fn is_valid(text: &str) -> bool {
     parse(text, &[]).is_some()
 }
 
+/// Checks whether `text` is valid HCL 1 and has a signature. Its strings may have anything that HCL 1 accepts.
+pub(crate) fn is_for_known_program(text: &str) -> bool {
+    let Some(text) = with_plain_strings(text) else { return false };
+    parse(&text, &[]).is_some_and(|items| has_signature(&items))
+}
+
+/// Returns the sorted name spans of the top-level objects that may be repeated, as in `services = { … }`. Only Consul
+/// reads all of them: Vault and Nomad reject a repeated attribute.
+pub(crate) fn repeatable_objects(text: &str) -> Vec<Span> {
+    let items = parse(text, &[]).filter(|items| has_consul_signature(items)).unwrap_or_default();
+    let other_names: HashSet<&str> =
+        items.iter().filter(|item| !item.is_object).map(|item| item.name).collect();
+    items
+        .iter()
+        .filter(|item| !other_names.contains(item.name))
+        .map(|item| item.name_span)
+        .collect()
+}
+
 /// Checks whether all `errors` in HCL 2 are slips that HCL 1 happens to accept: a stray comma, two attributes on a
-/// line, or a `{` or a value on the line below its name. Several items in a one-line block are usual in HCL 1.
+/// line, needless quotes around a name, or a `{` or a value on the line below its name. Several items in a one-line
+/// block are usual in HCL 1.
 pub(crate) fn are_typical_slips(text: &str, errors: &[Span]) -> bool {
     let mut tokens = lex(text);
     tokens.retain(|token| token.kind != TokenKind::BlockComment);
@@ -80,22 +107,31 @@ pub(crate) fn are_typical_slips(text: &str, errors: &[Span]) -> bool {
 
     positions.iter().all(|&position| {
         precedes_rejected_brace(position)
-            || (is_slip_at(&tokens, position) && !is_in_one_line_block[position])
+            || (is_slip_at(text, &tokens, position) && !is_in_one_line_block[position])
     })
 }
 
-fn is_slip_at(tokens: &[Token], position: usize) -> bool {
-    use TokenKind::{Comma, Equal, Identifier, OpenBrace};
+fn is_slip_at(text: &str, tokens: &[Token], position: usize) -> bool {
+    use TokenKind::{CloseQuote, Comma, Equal, Identifier, OpenBrace, OpenQuote};
 
     let previous = tokens[..position].last().map(|token| token.kind);
     match &tokens[position..] {
         [Token { kind: Comma, .. }, ..]
         | [Token { kind: Identifier, .. }, Token { kind: Equal, .. }, ..] => true,
+        // A name like `"driver.allowlist"` needs its quotes. After another name, this is a label inside an object.
+        [Token { kind: OpenQuote, .. }, name, Token { kind: CloseQuote, .. }, next, ..] => {
+            let starts_item = next.kind == Equal || previous.is_none_or(TokenKind::ends_line);
+            starts_item && is_identifier(name.text(text))
+        }
         // On the line of its name, a rejected `{` starts a block inside an object.
         [Token { kind: OpenBrace, .. }, ..] => previous.is_some_and(TokenKind::ends_line),
         [next, ..] => next.kind.ends_line() && previous == Some(Equal),
         [] => false,
     }
+}
+
+fn is_identifier(name: &str) -> bool {
+    matches!(lex(name)[..], [token] if token.kind == TokenKind::Identifier && token.text(name) == name)
 }
 
 /// Returns for each token whether the innermost bracket around it has code after it on the same line.
@@ -157,7 +193,9 @@ impl<'a> Hcl1Parser<'a, '_> {
 
         let mut item = Item {
             name: self.unquoted(name),
+            name_span: name,
             has_labels: header != name,
+            is_object: self.peek() == Some(TokenKind::OpenBrace),
             string: None,
             children: Vec::new(),
         };
@@ -165,17 +203,24 @@ impl<'a> Hcl1Parser<'a, '_> {
         Ok(item)
     }
 
-    /// Checks `"name"` or `dotted.name`, and returns its span.
+    /// Checks `"name"`, `dotted.name`, or `version_1.9`, and returns its span.
     fn check_name(&mut self) -> Result<Span, NotHcl1> {
+        use TokenKind::{Dot, Identifier, Minus, Number};
+
         if self.peek() == Some(TokenKind::OpenQuote) {
             return self.check_quoted_string();
         }
 
-        let mut name = self.expect(TokenKind::Identifier)?.span;
-        while self.eat(TokenKind::Dot) {
-            name = name.to(self.expect(TokenKind::Identifier)?.span);
+        let mut name = self.expect(Identifier)?.span;
+        while let Some(next) = self.rest.first()
+            && next.span.start == name.end
+            && matches!(next.kind, Dot | Identifier | Minus | Number)
+        {
+            name = name.to(self.bump()?.span);
         }
-        Ok(name)
+
+        // HCL 1 accepts a trailing dot, but that is always a typo.
+        if self.text[name.range()].ends_with('.') { Err(NotHcl1) } else { Ok(name) }
     }
 
     /// Parses the value of an `item`, or an element of that value.

@@ -22,7 +22,23 @@ enum Condition {
     StartsWith(&'static str),
 }
 
-const SIGNATURES: [Signature; 11] = [
+const CONSUL: [Signature; 4] = [
+    // Agents
+    Signature {
+        names: &["bootstrap_expect", "client_addr", "retry_join"],
+        condition: Condition::None,
+    },
+    // Services
+    Signature {
+        names: &["service", "services"],
+        condition: Condition::UnlabeledContains(&["name"]),
+    },
+    // Config entries
+    Signature { names: &["Kind"], condition: Condition::None },
+    Signature { names: &["kind"], condition: Condition::StartsWith("service-") },
+];
+
+const OTHER_PROGRAMS: [Signature; 7] = [
     // Policies of Vault, OpenBao, Consul, and Nomad
     Signature {
         names: &["path", "namespace", "key_prefix", "node_prefix", "service_prefix"],
@@ -34,19 +50,6 @@ const SIGNATURES: [Signature; 11] = [
         condition: Condition::Contains(&["tls_disable", "tls_cert_file"]),
     },
     Signature { names: &["seal", "auto_auth", "disable_mlock"], condition: Condition::None },
-    // Consul agents
-    Signature {
-        names: &["bootstrap_expect", "client_addr", "retry_join"],
-        condition: Condition::None,
-    },
-    // Consul services
-    Signature {
-        names: &["service", "services"],
-        condition: Condition::UnlabeledContains(&["name"]),
-    },
-    // Consul config entries
-    Signature { names: &["Kind"], condition: Condition::None },
-    Signature { names: &["kind"], condition: Condition::StartsWith("service-") },
     // Nomad agents and volumes
     Signature { names: &["client"], condition: Condition::Contains(&["enabled"]) },
     Signature { names: &["server"], condition: Condition::Contains(&["bootstrap_expect"]) },
@@ -57,7 +60,15 @@ const SIGNATURES: [Signature; 11] = [
 
 /// Checks whether the top-level `items` of a file show that its program reads HCL 1.
 pub(crate) fn has_signature(items: &[Item<'_>]) -> bool {
-    items.iter().any(|item| SIGNATURES.iter().any(|signature| signature.matches(item)))
+    has_consul_signature(items) || has_any(items, &OTHER_PROGRAMS)
+}
+
+pub(super) fn has_consul_signature(items: &[Item<'_>]) -> bool {
+    has_any(items, &CONSUL)
+}
+
+fn has_any(items: &[Item<'_>], signatures: &[Signature]) -> bool {
+    items.iter().any(|item| signatures.iter().any(|signature| signature.matches(item)))
 }
 
 impl Signature {

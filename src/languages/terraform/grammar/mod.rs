@@ -14,10 +14,9 @@ mod requirements;
 
 use super::model::{BACKENDS, Role};
 use crate::diagnostic::Diagnostic;
-use crate::messages::{missing_attribute, syntax_error, unknown_block};
+use crate::messages::{missing_attribute, unknown_block};
 use crate::schema::built_in::{BuiltIn, VisitedBody, mark_release_dependent};
 use crate::source::path::file_name;
-use crate::span::Span;
 use crate::syntax::document::{Attribute, Block, Document};
 use address_forms::AddressForm;
 use blocks::{RESERVED_IN_PROVIDER, RESERVED_IN_RESOURCE};
@@ -34,8 +33,6 @@ static TEST: BuiltIn = BuiltIn::new(include_str!("test.schema.hcl"));
 static QUERY: BuiltIn = BuiltIn::new(include_str!("query.schema.hcl"));
 static PROVISIONERS: BuiltIn = BuiltIn::new(include_str!("provisioners.schema.hcl"));
 
-const BYTE_ORDER_MARK: char = '\u{feff}';
-
 /// Checks the structure of the file at `path`, as far as it does not depend on other files.
 pub(crate) fn check_blocks(document: Document<'_>, path: &Path) -> Vec<Diagnostic> {
     let role = Role::of_file(path);
@@ -49,11 +46,6 @@ pub(crate) fn check_blocks(document: Document<'_>, path: &Path) -> Vec<Diagnosti
     } else if role == Role::Values {
         let mut rules = GrammarRules { document, role, diagnostics: &mut diagnostics };
         rules.check_only_attributes(document.root());
-    }
-
-    if document.is_json() && document.text().starts_with(BYTE_ORDER_MARK) {
-        let span = Span::new(0, BYTE_ORDER_MARK.len_utf8());
-        diagnostics.push(syntax_error::byte_order_mark(span, "Terraform"));
     }
 
     // An override can omit a required attribute, since the block that it overrides can set it.

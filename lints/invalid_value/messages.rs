@@ -96,3 +96,24 @@ pub(crate) fn cannot_evaluate(span: Span, subject: Arguments<'_>, reason: &str) 
 pub(crate) fn expected(span: Span, name: &str, expected: &str) -> Diagnostic {
     Diagnostic::new(NAME, span, format!("invalid value for `{name}`: expected {expected}"))
 }
+
+/// Reports a runtime name of Nomad, with this `placeholder`, in a comparison that always has the same `result`.
+pub(crate) fn compared_runtime_name(span: Span, placeholder: &str, result: bool) -> Diagnostic {
+    let message = format!(
+        "this comparison is always {result}: it uses the text `{}`, not its value",
+        shorten(placeholder)
+    );
+    too_early(span, message)
+}
+
+/// Reports a runtime name of Nomad whose `placeholder` doesn't survive a call to `function`.
+pub(crate) fn computed_runtime_name(span: Span, placeholder: &str, function: &str) -> Diagnostic {
+    too_early(span, format!("`{function}` gets the text `{}`, not its value", shorten(placeholder)))
+}
+
+fn too_early(span: Span, message: String) -> Diagnostic {
+    Diagnostic::new(NAME, span, message)
+        .label("Nomad only fills this in at runtime")
+        .help("use a `variable`, or compute the value in a `template` block")
+        .warning()
+}

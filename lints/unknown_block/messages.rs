@@ -21,12 +21,23 @@ pub(crate) fn unknown(
     hint.add_to(diagnostic, UnknownItem::Block, name, body)
 }
 
-/// Reports an experimental block in a Terragrunt file whose version constraint excludes all releases that have it.
+/// Reports an experimental block in a Terragrunt file that only runs with releases that lack it.
 pub(crate) fn too_new_for_terragrunt(name: &Name<'_>) -> Diagnostic {
     let message = format!("unknown block `{}` {}", name.text, in_body(None));
     Diagnostic::new(NAME, name.span, message).help(
-        "it is an experiment of Terragrunt 1.2, which `terragrunt_version_constraint` excludes",
+        "it is an experiment of Terragrunt 1.2, which the pinned or required version excludes",
     )
+}
+
+/// Reports a `dynamic` block in the `config` of a Nomad task. Only the driver rejects it, when the task starts.
+pub(crate) fn dynamic_in_driver_config(name: &Name<'_>, label: &str) -> Diagnostic {
+    let label = spelled(label);
+    Diagnostic::new(NAME, name.span, "Nomad does not expand `dynamic` blocks in `config`")
+        .label("the driver gets this block as it is written")
+        .help(format!(
+            "write each `{label}` block out, or use `{label} = [for item in … : {{ … }}]`"
+        ))
+        .warning()
 }
 
 /// Reports a block with the name of an attribute.

@@ -2,6 +2,7 @@
 
 mod groups;
 mod job_parts;
+mod placeholders;
 mod runtime_names;
 
 use crate::db::ParsedFile;
@@ -11,7 +12,7 @@ use crate::languages::table_checker::{
     AttributeCall, COMMON_FUNCTIONS, DiagnosticFilter, DuplicateScope, LOCAL, TableChecker,
     TableItem, ToolLanguage, ToolRules, VARIABLE, failure, functions, is_default,
 };
-use crate::messages::{duplicate_block, invalid_type, non_constant_value};
+use crate::messages::{duplicate_block, invalid_type, non_constant_value, unknown_block};
 use crate::schema::built_in::BuiltIn;
 use crate::semantic::types::{
     CollectionKind, FunctionTable, ResolvedSymbol, Type, TypeProblem, ValueReference,
@@ -153,6 +154,11 @@ impl ToolRules for NomadRules {
         }
         list_driver_settings(checker);
 
+        for item in checker.unit.all() {
+            placeholders::check(checker, item);
+            check_dynamic_block(checker, item);
+        }
+
         for block in checker.unit.all().filter(|item| item.body.is_some()) {
             match block.name() {
                 "env" | "meta" | "canary_meta" | "tagged_addresses" | "options" | "headers" => {
@@ -189,6 +195,20 @@ fn check_map<'a>(checker: &mut TableChecker<'a>, block: TableItem<'a>, element_t
             block.span(),
         );
         checker.report_structure(block, diagnostic);
+    }
+}
+
+/// Reports a `dynamic` block at any depth of a task's `config`, which Nomad passes to the driver unexpanded.
+fn check_dynamic_block(checker: &mut TableChecker<'_>, item: TableItem<'_>) {
+    let is_driver_config = |block: TableItem<'_>| {
+        block.name() == "config" && (block.is_in("task") || block.is_in("sidecar_task"))
+    };
+
+    if item.name() == "dynamic"
+        && let Some(label) = item.label()
+        && item.ancestors().any(is_driver_config)
+    {
+        checker.report(item, unknown_block::dynamic_in_driver_config(item.key(), label));
     }
 }
 

@@ -16,14 +16,17 @@ use crate::syntax::literal::bare;
 use crate::syntax::token::{Token, TokenKind};
 use crate::syntax::unwrap::RUNTIME_ROOTS;
 
+/// Checks whether the references that start with `root` are filled in at runtime.
+pub(super) fn is_runtime_name(root: &str) -> bool {
+    RUNTIME_ROOTS.contains(&root) || root.starts_with("NOMAD_")
+}
+
 /// Reports a `reference` to a runtime name that a numeric `attribute` is computed from.
 pub(super) fn check_as_number(
     attribute: TableItem<'_>,
     reference: &ValueReference<'_>,
 ) -> Option<Diagnostic> {
-    let is_runtime_name =
-        RUNTIME_ROOTS.contains(&reference.root) || reference.root.starts_with("NOMAD_");
-    if !is_runtime_name || !matches!(attribute.rules?.of, SchemaType::Number) {
+    if !is_runtime_name(reference.root) || !matches!(attribute.rules?.of, SchemaType::Number) {
         return None;
     }
 

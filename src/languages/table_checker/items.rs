@@ -61,7 +61,7 @@ pub(crate) struct ItemData<'t> {
     /// The declaration of the body of a block.
     pub(crate) body: Option<BodyId>,
     /// For a `dynamic` block and its content, the name of the current element.
-    pub(super) iterator: Option<Cow<'t, str>>,
+    pub(crate) iterator: Option<Cow<'t, str>>,
     key: Name<'t>,
     labels: Vec<Name<'t>>,
     /// The `dynamic` block whose content it is.

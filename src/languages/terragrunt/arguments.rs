@@ -139,6 +139,27 @@ pub(super) fn may_pass_variable(unit: &TerragruntUnit, name: &str, files: Files<
     }
 }
 
+/// Checks whether `init` gets `-upgrade` in a unit. Returns `None` if that depends on something unknown.
+pub(super) fn upgrades_on_init(unit: &TerragruntUnit, files: Files<'_>) -> Option<bool> {
+    let evaluator = UnitEvaluator::new(files);
+
+    // A block replaces an included block with the same label.
+    let mut answers_by_label = IndexMap::new();
+    for MergedFile { path, .. } in unit.merged.iter().rev() {
+        let file = files.get::<ParsedFile>(path);
+        for block in file.document().into_iter().flat_map(extra_arguments) {
+            let config = evaluator.config(path, UnitPlace::of(unit));
+            let arguments = ExtraArguments { block, config, copy: UnitFiles::of(unit, files) };
+            answers_by_label.insert(block.label()?.text.into_owned(), arguments.upgrades_on_init());
+        }
+    }
+
+    if answers_by_label.values().any(|answer| *answer == Some(true)) {
+        return Some(true);
+    }
+    answers_by_label.values().all(Option::is_some).then_some(false)
+}
+
 /// Checks whether an `extra_arguments` block in the file at `path` may have [`OPTIONAL_FILES`].
 fn may_have_optional_files(path: &Path, files: Files<'_>) -> bool {
     // This search only skips the files that cannot have the attribute.
@@ -252,6 +273,28 @@ impl ExtraArguments<'_> {
         Some(sources)
     }
 
+    fn upgrades_on_init(&self) -> Option<bool> {
+        let is_init = |command: &str| command == "init";
+        let applies =
+            self.evaluate_setting("commands").and_then(|list| any_word(list.parts(), is_init));
+
+        match (applies, self.has_upgrade_flag()) {
+            (Some(false), _) | (_, Some(false)) => Some(false),
+            (applies, has_flag) => applies.and(has_flag),
+        }
+    }
+
+    /// Looks for `-upgrade` in `arguments`, and in the environment variables from which `init` takes flags.
+    fn has_upgrade_flag(&self) -> Option<bool> {
+        let arguments = self.evaluate_setting("arguments")?;
+        let environment = self.evaluate_setting("env_vars")?;
+        let variables = ["TF_CLI_ARGS", "TF_CLI_ARGS_init"].map(|name| environment.field(name));
+
+        any_word(arguments.parts().chain(variables.into_iter().flatten()), |word| {
+            matches!(word.trim_start_matches('-'), "upgrade" | "upgrade=true")
+        })
+    }
+
     fn applies_to_plan(&self) -> bool {
         let Some(commands) = self.evaluate_setting("commands") else { return false };
         commands.parts().any(|command| command.as_str() == Some("plan"))
@@ -289,6 +332,24 @@ impl ExtraArguments<'_> {
             }),
         }
     }
+}
+
+/// Checks whether any word in the `strings` is wanted. Returns `None` if only an unknown one may be.
+fn any_word<'t>(
+    strings: impl Iterator<Item = &'t Type>,
+    is_wanted: impl Fn(&str) -> bool,
+) -> Option<bool> {
+    let mut answer = Some(false);
+    for word in strings.flat_map(|string| string.text().unwrap_or(UNKNOWN).split_whitespace()) {
+        if is_wanted(word) {
+            return Some(true);
+        }
+        // In `-backend-config=${…}`, the flag is known.
+        if word.split('=').next().is_some_and(|name| name.contains(UNKNOWN)) {
+            answer = None;
+        }
+    }
+    answer
 }
 
 /// Parses the `name=value` after `-var`, if all of it is known.

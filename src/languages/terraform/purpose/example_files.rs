@@ -1,8 +1,10 @@
 //! Finds the files that show how to use a module: READMEs, and samples such as `terraform.tfvars.example`.
 
-use super::values::is_sample_name;
-use crate::db::{AllEntries, Derived, Files, Listing, parent};
-use crate::languages::terraform::model::Role;
+use super::values::{is_sample_name, name_of_copy};
+use crate::db::{AllEntries, Derived, EntryKind, Files, Listing, ParsedFile, parent};
+use crate::languages::terraform::model::{Role, is_loaded_automatically};
+use crate::source::file_types::FileType;
+use foldhash::HashSet;
 use std::path::{Path, PathBuf};
 
 /// The start of the name of a README, in lower case.
@@ -68,6 +70,39 @@ impl Derived for LooseSamples {
 
         let tree = files.tree(root);
         Self { paths: tree.with_derived_names.iter().filter(is_loose_sample).cloned().collect() }
+    }
+}
+
+/// A committed sample of a variable file that Terraform would load, but that's missing because Git ignores it.
+pub(crate) struct IgnoredFileSample {
+    pub(crate) path: PathBuf,
+    /// The path of the missing file.
+    pub(crate) copy: PathBuf,
+    /// The variables that the sample sets.
+    pub(crate) variables: HashSet<String>,
+}
+
+impl IgnoredFileSample {
+    pub(crate) fn all_in(directory: &Path, files: Files<'_>) -> Vec<Self> {
+        let AllEntries(entries) = &*files.get::<AllEntries>(directory);
+        entries.keys().filter_map(|name| Self::read(directory, name.to_str()?, files)).collect()
+    }
+
+    fn read(directory: &Path, name: &str, files: Files<'_>) -> Option<Self> {
+        let copy = directory.join(name_of_copy(name)?);
+        let path = files.file(directory, name)?;
+        if !is_loaded_automatically(&copy)
+            || files.file(directory, &copy).is_some()
+            || !files.is_ignored(&copy, EntryKind::File)
+            || files.is_ignored(&path, EntryKind::File)
+        {
+            return None;
+        }
+
+        let file = ParsedFile::new(files.text(&path)?, FileType::of(&copy));
+        let items = file.document()?.top_level();
+        let variables = items.iter().map(|item| item.name().into_owned()).collect();
+        Some(Self { path, copy, variables })
     }
 }
 

@@ -9,6 +9,7 @@ pub(crate) mod running_roots;
 mod shown_calls;
 mod values;
 
+pub(crate) use example_files::IgnoredFileSample;
 pub(crate) use examples::ModuleExamples;
 pub(crate) use roots::{
     has_state, is_certain_root, is_deployed_in_place, is_initialized_root, is_root,

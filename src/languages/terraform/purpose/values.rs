@@ -122,6 +122,17 @@ pub(crate) fn is_sample_name(name: &str) -> bool {
     name.contains("tfvars") && !name.ends_with("tfvars") && !name.ends_with("tfvars.json")
 }
 
+/// Returns the name that a copy of a sample gets: `terraform.tfvars` for `terraform.tfvars.example` or
+/// `example.tfvars`. Returns `None` for any other file.
+pub(super) fn name_of_copy(sample: &str) -> Option<String> {
+    let (stem, suffix) = sample.rsplit_once(".tfvars")?;
+    let words: Vec<&str> = stem.split('.').filter(|word| !SAMPLE_WORDS.contains(word)).collect();
+    let new_stem = if words.is_empty() { "terraform".to_owned() } else { words.join(".") };
+    let extension = if suffix.starts_with(".json") { "tfvars.json" } else { "tfvars" };
+
+    (is_sample_name(sample) || new_stem != stem).then(|| format!("{new_stem}.{extension}"))
+}
+
 /// How certain it is that a variable file with a string such as `"${PROJECT}"` is a template. Terraform allows no
 /// references in a variable file, so another program has to replace them first.
 #[derive(Clone, Copy, PartialEq, Eq)]

@@ -16,7 +16,7 @@ use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, Fix};
 use crate::languages::table_checker::{AttributeCall, TableChecker, TableItem};
 use crate::languages::terragrunt::UNIT_FILE;
-use crate::languages::terragrunt::model::settings::required_version;
+use crate::languages::terragrunt::model::settings::allowed_releases_at;
 use crate::messages::deprecated_attribute;
 use crate::version::MinorRelease;
 use std::path::Path;
@@ -35,7 +35,7 @@ pub(super) fn check_root_search(
     if call.expression.args.get(0).is_some_and(|name| name.as_str() != Some(UNIT_FILE)) {
         return None;
     }
-    if required_version(call.attribute.path(), files).is_before(ROOT_NAME_DEPRECATION) {
+    if allowed_releases_at(call.attribute.path(), files).is_before(ROOT_NAME_DEPRECATION) {
         return None;
     }
     // The search fails, and that error says to pass the new name.

@@ -8,7 +8,7 @@ use crate::db::Files;
 use crate::diagnostic::Diagnostic;
 use crate::languages::table_checker::TableItem;
 use crate::languages::terragrunt::ConfigReaders;
-use crate::languages::terragrunt::model::settings::required_version;
+use crate::languages::terragrunt::model::settings::allowed_releases_at;
 use crate::messages::{
     deprecated_attribute, invalid_label, missing_attribute, unknown_attribute, unlabeled_include,
 };
@@ -41,7 +41,7 @@ pub(super) fn adjust_diagnostic(
         deprecated_attribute::NAME
             if is_top_level
                 && is_about_name
-                && required_version(item.path(), files).is_at_least(REMOVAL_RELEASE) =>
+                && allowed_releases_at(item.path(), files).is_at_least(REMOVAL_RELEASE) =>
         {
             let error = unknown_attribute::not_allowed(item.key(), "the required version");
             Some(error.help(diagnostic.message).into())

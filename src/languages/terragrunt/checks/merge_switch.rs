@@ -10,7 +10,7 @@ use crate::db::{Files, ParsedFile};
 use crate::diagnostic::edit::{Edit, Fix};
 use crate::languages::table_checker::TableItem;
 use crate::languages::terragrunt::ConfigReaders;
-use crate::languages::terragrunt::model::settings::required_version;
+use crate::languages::terragrunt::model::settings::allowed_releases_at;
 use crate::schema::tool_deprecation::AffectedReleases;
 use crate::semantic::types::constant_bool;
 use std::path::Path;
@@ -42,13 +42,13 @@ pub(super) fn fix(switch: TableItem<'_>, files: Files<'_>) -> Option<Fix> {
     Some(Fix::risky(format!("write `{MERGE_STRATEGY} = {strategy}`"), edits))
 }
 
-/// Checks whether the version constraint only allows releases that have [`MERGE_STRATEGY`].
+/// Checks whether all allowed releases have [`MERGE_STRATEGY`].
 fn all_releases_have_strategy(switch: TableItem<'_>, files: Files<'_>) -> bool {
     let Some(body) = switch.parent().and_then(|block| block.body) else { return false };
     let Some(deprecation) = TERRAGRUNT.body(body).tool_deprecation(MERGE_SWITCH) else {
         return false;
     };
-    deprecation.affected_among(&required_version(switch.path(), files)) == AffectedReleases::All
+    deprecation.affected_among(&allowed_releases_at(switch.path(), files)) == AffectedReleases::All
 }
 
 /// Checks whether a unit may deeply merge the file at `path` with another file that sets [`MERGE_STRATEGY`].

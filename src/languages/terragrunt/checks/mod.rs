@@ -35,7 +35,7 @@ pub(super) use unit_failures::report_unit_failures;
 
 use super::model::evaluation::native_tree;
 use super::model::functions::FUNCTIONS;
-use super::model::settings::required_version;
+use super::model::settings::allowed_releases_at;
 use super::model::unit::unit_evaluating;
 use super::{STACK_FILE, TerragruntUnit, VALUES_FILE};
 use crate::db::{Files, ParsedFile};
@@ -190,7 +190,7 @@ impl ToolRules for TerragruntRules {
     }
 
     fn allowed_versions(&self, paths: &[PathBuf], files: Files<'_>) -> VersionConstraint {
-        required_version(&paths[CHECKED_FILE], files)
+        allowed_releases_at(&paths[CHECKED_FILE], files)
     }
 
     fn needs_newer_tool(&self, paths: &[PathBuf], files: Files<'_>) -> bool {

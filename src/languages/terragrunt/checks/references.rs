@@ -7,7 +7,7 @@ use crate::db::Files;
 use crate::diagnostic::Severity;
 use crate::languages::table_checker::{LOCAL, TableChecker, TableItem, failure, uniform_object};
 use crate::languages::terragrunt::model::experiments::{EXPERIMENTAL_BLOCKS, FIRST_RELEASE};
-use crate::languages::terragrunt::model::settings::required_version;
+use crate::languages::terragrunt::model::settings::allowed_releases_at;
 use crate::languages::terragrunt::{ConfigReaders, STACK_FILE};
 use crate::messages::unknown_symbol;
 use crate::semantic::types::{ResolvedSymbol, Type, TypeProblem, ValueReference};
@@ -65,7 +65,7 @@ fn may_be_path_variable(
     files: Files<'_>,
 ) -> bool {
     !matches!(reference.name(0), Some("module" | "root" | "cwd"))
-        && required_version(item.path(), files).is_at_least(FIRST_RELEASE)
+        && allowed_releases_at(item.path(), files).is_at_least(FIRST_RELEASE)
 }
 
 /// Accepts a name other than `local` in a stack, or returns `None` if a stack does not define it.

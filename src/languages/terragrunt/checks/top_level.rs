@@ -4,7 +4,7 @@ use super::{CHECKED_FILE, deprecations, remote_state};
 use crate::diagnostic::omission::{OmissionKind, UncheckedValues};
 use crate::languages::table_checker::TableChecker;
 use crate::languages::terragrunt::model::experiments::{EXPERIMENTAL_BLOCKS, FIRST_RELEASE};
-use crate::languages::terragrunt::model::settings::required_version;
+use crate::languages::terragrunt::model::settings::allowed_releases_at;
 use crate::languages::terragrunt::{ConfigReaders, TerragruntUnit};
 use crate::messages::unknown_block;
 use crate::semantic::types::Type;
@@ -37,7 +37,7 @@ pub(super) fn check(checker: &mut TableChecker<'_>, unit: Option<&TerragruntUnit
                 checker.report(item, diagnostic);
             }
             name if item.is_block && EXPERIMENTAL_BLOCKS.contains(&name) => {
-                if required_version(path, files).is_before(FIRST_RELEASE) {
+                if allowed_releases_at(path, files).is_before(FIRST_RELEASE) {
                     checker.report(item, unknown_block::too_new_for_terragrunt(item.key()));
                 } else {
                     let reason = UncheckedValues::ExperimentalBlock;

@@ -3,7 +3,7 @@
 use super::evaluation::step_name;
 use super::experiments::{OUTPUTS_BLOCK, has_block};
 use super::possible_names::fitting_names;
-use super::settings::required_version;
+use super::settings::allowed_releases_at;
 use super::unit::{MissingOutputs, TerragruntUnit, UnitDependencies, UnitDependency};
 use super::unit_module::{UnitModule, reason_for_unknown_module, type_in_state};
 use crate::db::{Files, ParsedFile};
@@ -152,7 +152,7 @@ pub(crate) fn check_section(
 /// Returns the diagnostic for the step `inputs` in `dependency.vpc.inputs`, in the file at `path`.
 fn unavailable_inputs(step: NamedStep<'_>, path: &Path, files: Files<'_>) -> Diagnostic {
     let help = "Terragrunt 0.91 and later cannot read the inputs of a dependency; use an output";
-    let is_removed = required_version(path, files).is_at_least(INPUTS_REMOVAL);
+    let is_removed = allowed_releases_at(path, files).is_at_least(INPUTS_REMOVAL);
     unknown_symbol::unavailable(step.span, "inputs", help).at_most(Severity::error_if(is_removed))
 }
 

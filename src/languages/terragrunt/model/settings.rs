@@ -2,12 +2,12 @@
 
 use super::merge_strategy::MergedFile;
 use super::unit::unit_configured_by;
-use crate::db::{Derived, Files, ParsedFile};
+use crate::db::{Derived, Files, ParsedFile, parent};
 use crate::languages::terraform::model::VersionFiles;
 use crate::languages::terragrunt::TerragruntUnit;
 use crate::semantic::types::constant_bool;
 use crate::syntax::document::Node;
-use crate::version::{MinorRelease, VersionConstraint};
+use crate::version::{Version, VersionConstraint};
 use std::path::Path;
 
 /// Checks whether a block has a `bool` setting that may be true.
@@ -15,17 +15,35 @@ pub(crate) fn may_be_true(block: Node<'_>, setting: &str) -> bool {
     block.attribute(setting).is_some_and(|attribute| constant_bool(attribute) != Some(false))
 }
 
-/// Returns the `terragrunt_version_constraint` that applies to the configuration at `path`.
-pub(crate) fn required_version(path: &Path, files: Files<'_>) -> VersionConstraint {
+/// Returns the releases of Terragrunt that may run the unit with these `merged` files in `directory`. Both its
+/// `terragrunt_version_constraint` and a file like `.terragrunt-version` limit them.
+pub(crate) fn allowed_releases(
+    directory: &Path,
+    merged: &[MergedFile],
+    files: Files<'_>,
+) -> VersionConstraint {
+    let text = literal_setting(merged, "terragrunt_version_constraint", files);
+    let mut allowed =
+        text.and_then(|text| VersionConstraint::parse(&text).ok()).unwrap_or_default();
+
+    if let Some(pinned) = &files.get::<PinnedRelease>(directory).0 {
+        allowed.clauses.extend(VersionConstraint::exactly(pinned).clauses);
+    }
+    allowed
+}
+
+/// Returns the [`allowed_releases`] for the configuration at `path`.
+pub(crate) fn allowed_releases_at(path: &Path, files: Files<'_>) -> VersionConstraint {
     match unit_configured_by(path, files) {
-        Some(unit) => version_constraint(&unit.merged, files),
-        None => version_constraint(&[MergedFile::unit_file(path.to_owned())], files),
+        Some(unit) => unit.allowed_releases(files),
+        None => allowed_releases(parent(path), &[MergedFile::unit_file(path.to_owned())], files),
     }
 }
 
-fn version_constraint(merged: &[MergedFile], files: Files<'_>) -> VersionConstraint {
-    let text = literal_setting(merged, "terragrunt_version_constraint", files);
-    text.and_then(|text| VersionConstraint::parse(&text).ok()).unwrap_or_default()
+impl TerragruntUnit {
+    pub(crate) fn allowed_releases(&self, files: Files<'_>) -> VersionConstraint {
+        allowed_releases(&self.directory, &self.merged, files)
+    }
 }
 
 /// Returns the text of a top-level attribute in the first of the `merged` files of a unit that has it.
@@ -40,26 +58,9 @@ pub(crate) fn literal_setting(
     })
 }
 
-/// Checks whether the unit with these `merged` files certainly runs with a `release` of Terragrunt, or a later one.
-pub(crate) fn is_at_least(
-    release: MinorRelease,
-    directory: &Path,
-    merged: &[MergedFile],
-    files: Files<'_>,
-) -> bool {
-    version_constraint(merged, files).is_at_least(release)
-        || files.get::<PinnedRelease>(directory).0.is_some_and(|pinned| pinned >= release)
-}
-
-/// Checks whether a unit certainly runs with an earlier release of Terragrunt than `release`.
-pub(crate) fn is_before(release: MinorRelease, unit: &TerragruntUnit, files: Files<'_>) -> bool {
-    version_constraint(&unit.merged, files).is_before(release)
-        || files.get::<PinnedRelease>(&unit.directory).0.is_some_and(|pinned| pinned < release)
-}
-
 /// The release of Terragrunt that a version manager selects for a directory.
 #[derive(PartialEq, Eq)]
-struct PinnedRelease(Option<MinorRelease>);
+struct PinnedRelease(Option<Version>);
 
 impl Derived for PinnedRelease {
     const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
@@ -70,8 +71,8 @@ impl Derived for PinnedRelease {
                 .in_own_file("terragrunt")
                 .or_else(|| version_files.in_shared_file("terragrunt"))
         {
-            return Self(request.version.as_ref().map(MinorRelease::of));
+            return Self(request.version.clone());
         }
-        Self(files.ancestors(directory).nth(1).and_then(|above| files.get::<Self>(above).0))
+        Self(files.ancestors(directory).nth(1).and_then(|above| files.get::<Self>(above).0.clone()))
     }
 }

@@ -26,7 +26,6 @@ use crate::languages::terraform::model::{ModuleFile, Role};
 use crate::languages::terragrunt::TerragruntUnit;
 use crate::languages::terragrunt::arguments::ExtraValues;
 use crate::languages::terragrunt::model::evaluation::{ConfigFailure, UnitEvaluator};
-use crate::languages::terragrunt::model::settings::is_before;
 use crate::languages::terragrunt::model::unit::COPY_OF_EVERY_UNIT;
 use crate::messages::{invalid_source, missing_file};
 use crate::source::absolute;
@@ -114,7 +113,7 @@ fn needs_to_run_in_place(
     unit.source_location.is_none()
         && unit.copy.root.is_none()
         && needed_paths.0.iter().any(is_left_out)
-        && !is_before(COPY_OF_EVERY_UNIT, unit, files)
+        && !unit.allowed_releases(files).is_before(COPY_OF_EVERY_UNIT)
 }
 
 /// Checks whether a file that the unit adds may have a path, or override one. Most only configure providers.

@@ -1,12 +1,15 @@
 //! Reports a provider in a unit's lock file whose version the unit's module doesn't allow.
 //!
 //! Terragrunt copies the lock file into the module, where `init` rejects it. A lock file that is already next to the
-//! module is left to Terraform's own check.
+//! module is left to Terraform's own check. With `-upgrade`, `init` ignores the locked versions.
 
 use super::unit_code::UnitCode;
 use super::{HandoverMistakes, place_of_source};
+use crate::languages::terraform::deployment::unit_files::CopiedEntry;
+use crate::languages::terraform::model::LOCK_FILE;
 use crate::languages::terraform::providers::LockedProviders;
 use crate::languages::terragrunt::TerragruntUnit;
+use crate::languages::terragrunt::arguments::upgrades_on_init;
 use crate::languages::terragrunt::model::evaluation::ConfigFailure;
 use crate::messages::invalid_version;
 
@@ -17,6 +20,12 @@ pub(super) fn check(unit: &TerragruntUnit, code: &UnitCode<'_>, mistakes: &mut H
         return;
     }
 
+    let is_copy_certain = match code.copy.entry(LOCK_FILE.as_ref()) {
+        CopiedEntry::FromUnit(_) => true,
+        CopiedEntry::Generated | CopiedEntry::Unknown => false,
+        CopiedEntry::FromSource(_) | CopiedEntry::LeftOut(_) | CopiedEntry::Absent => return,
+    };
+
     for lock in &locks.providers {
         let Some(demand) = code
             .run()
@@ -26,10 +35,16 @@ pub(super) fn check(unit: &TerragruntUnit, code: &UnitCode<'_>, mistakes: &mut H
             continue;
         };
 
+        let upgrades = upgrades_on_init(unit, files);
+        if upgrades == Some(true) {
+            return;
+        }
+        let is_certain = is_copy_certain && upgrades.is_some() && code.has_known_requirements();
+
         let (file, span) = place_of_source(unit, files);
         let (version, constraint) = (lock.version.to_string(), demand.constraint.to_string());
         let diagnostic = invalid_version::excluded_lock(span, &lock.address, &version, &constraint)
             .help("run `terragrunt init -upgrade` in the unit");
-        mistakes.add(ConfigFailure::new(&file, diagnostic), code.has_known_requirements());
+        mistakes.add(ConfigFailure::new(&file, diagnostic), is_certain);
     }
 }

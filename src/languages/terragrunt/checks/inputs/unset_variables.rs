@@ -2,6 +2,7 @@
 
 use crate::db::Files;
 use crate::diagnostic::Diagnostic;
+use crate::languages::terraform::purpose::IgnoredFileSample;
 use crate::languages::terraform::scripts::RepositoryScripts;
 use crate::languages::terraform::typing::ModuleInterface;
 use crate::languages::terragrunt::TerragruntUnit;
@@ -11,6 +12,7 @@ use crate::languages::terragrunt::model::unit_module::UnitModule;
 use crate::messages::missing_argument;
 use crate::semantic::types::Marks;
 use crate::span::Span;
+use crate::text::PathText;
 use foldhash::HashSet;
 
 /// Returns the required variables that no input, variable file, argument or script may set.
@@ -55,24 +57,34 @@ pub(super) fn retain_unset<'m>(
 }
 
 /// Reports the required variables with these `names`. It's only a warning, because the environment or `-var-file` can
-/// set them. For a sensitive variable, that's to be expected.
+/// set them. That's to be expected for a sensitive variable, and for one in the sample of an ignored variable file.
 pub(super) fn diagnose_unset(
     span: Span,
     names: &[&str],
     unit: &TerragruntUnit,
     files: Files<'_>,
 ) -> Diagnostic {
-    let interface =
-        unit.locate_module(files).ok().map(|module| ModuleInterface::of(&module.directory, files));
+    let module = unit.locate_module(files).ok().map(|module| module.directory);
+    let interface = module.as_ref().map(|module| ModuleInterface::of(module, files));
     let is_sensitive = |name: &str| {
         let variable = interface.as_ref().and_then(|interface| interface.variable(name));
         variable.is_some_and(|variable| variable.marks.has(Marks::SENSITIVE))
     };
 
-    let ordinary = names.iter().find(|name| !is_sensitive(name));
-    let help = match ordinary {
-        Some(name) => format!("add `{name} = …`"),
-        None => format!(
+    let directories = [unit.home()].into_iter().chain(module.as_deref());
+    let samples: Vec<_> =
+        directories.flat_map(|directory| IgnoredFileSample::all_in(directory, files)).collect();
+    let sample_with = |name: &str| samples.iter().find(|sample| sample.variables.contains(name));
+
+    let ordinary = names.iter().find(|name| !is_sensitive(name) && sample_with(name).is_none());
+    let help = match (ordinary, sample_with(names[0])) {
+        (Some(name), _) => format!("add `{name} = …`"),
+        (None, Some(IgnoredFileSample { path, copy, .. })) => format!(
+            "copy `{}` to `{}`, which Git ignores",
+            files.shown(path).with_slashes(),
+            files.shown(copy).with_slashes()
+        ),
+        (None, None) => format!(
             "set `TF_VAR_{}` in the environment, which keeps the secret out of Git",
             names[0]
         ),

@@ -1,7 +1,6 @@
 //! The functions that a configuration can call. A template only has those that Terragrunt takes from Terraform or
 //! OpenTofu.
 
-use super::settings::{is_at_least, is_before};
 use crate::db::Files;
 use crate::languages::table_checker::functions;
 use crate::languages::terragrunt::TerragruntUnit;
@@ -28,7 +27,7 @@ pub(crate) fn template_functions(
     unit: Option<&TerragruntUnit>,
     files: Files<'_>,
 ) -> &'static FunctionTable {
-    if unit.is_some_and(|unit| is_before(SWITCH_TO_OPENTOFU, unit, files)) {
+    if unit.is_some_and(|unit| unit.allowed_releases(files).is_before(SWITCH_TO_OPENTOFU)) {
         &OLDER
     } else {
         &NEWER
@@ -42,8 +41,9 @@ pub(crate) fn depends_on_release(
     files: Files<'_>,
 ) -> bool {
     let is_newer = |name: &str| OLDER.get(name).is_none() && NEWER.get(name).is_some();
+    let releases = unit.allowed_releases(files);
 
     template.tree().is_some_and(|tree| calls_any(tree.expression(), &is_newer))
-        && !is_before(SWITCH_TO_OPENTOFU, unit, files)
-        && !is_at_least(SWITCH_TO_OPENTOFU, &unit.directory, &unit.merged, files)
+        && !releases.is_before(SWITCH_TO_OPENTOFU)
+        && !releases.is_at_least(SWITCH_TO_OPENTOFU)
 }

@@ -17,7 +17,7 @@ use crate::languages::terraform::model::SourceParts;
 use crate::languages::terragrunt::STACK_FILE;
 use crate::languages::terragrunt::model::evaluation::{UnitConfig, UnitEvaluator};
 use crate::languages::terragrunt::model::merge_strategy::{MergeStrategy, MergedFile};
-use crate::languages::terragrunt::model::settings::{is_at_least, may_be_true};
+use crate::languages::terragrunt::model::settings::{allowed_releases, may_be_true};
 use crate::languages::terragrunt::model::stacks::{find_stack_file, instance_at};
 use crate::semantic::types::Type;
 use crate::syntax::document::{Document, Node};
@@ -151,7 +151,8 @@ impl UnitReader<'_> {
 
     /// Checks whether the unit certainly runs with [`COPY_OF_EVERY_UNIT`] or a later release.
     fn copies_every_unit(&self) -> bool {
-        is_at_least(COPY_OF_EVERY_UNIT, &self.deployment.directory, &self.unit.merged, self.files)
+        allowed_releases(&self.deployment.directory, &self.unit.merged, self.files)
+            .is_at_least(COPY_OF_EVERY_UNIT)
     }
 
     /// Adds the files that the unit file includes. Terragrunt allows only one level.

@@ -104,11 +104,12 @@ impl GitConfigReader {
                 line = rest;
             }
 
-            let Some((key, value)) = line.split_once('=') else { continue };
+            // A key without a value is true.
+            let (key, value) = line.split_once('=').unwrap_or((without_comment(line), "true"));
             let is_core = section.eq_ignore_ascii_case("core");
             match key.trim().to_lowercase().as_str() {
                 "excludesfile" if is_core => self.excludes_file = Some(parse_path(value)),
-                "ignorecase" if is_core => self.ignores_case = value.trim() == "true",
+                "ignorecase" if is_core => self.ignores_case = is_true(value),
                 "url" if section.starts_with("remote") && value.contains(':') => {
                     self.remotes.push(value.trim().to_owned());
                 }
@@ -147,11 +148,21 @@ fn read_small_file(path: &Path, files: Files<'_>) -> Option<String> {
     Some(String::from_utf8_lossy(&bytes).into_owned())
 }
 
+fn without_comment(text: &str) -> &str {
+    text.split(['#', ';']).next().unwrap_or_default().trim()
+}
+
+/// Checks whether a value is one of Git's spellings of `true`.
+fn is_true(value: &str) -> bool {
+    let word = without_comment(value).trim_matches('"').to_ascii_lowercase();
+    matches!(&*word, "true" | "yes" | "on") || word.parse().is_ok_and(|number: i64| number != 0)
+}
+
 /// Parses the path in a value, which can be quoted, start with `~/` and be followed by a comment.
 fn parse_path(value: &str) -> PathBuf {
     let escaped_path = match value.trim().strip_prefix('"') {
         Some(quoted) => quoted.split('"').next(),
-        None => value.split(['#', ';']).next().map(str::trim),
+        None => Some(without_comment(value)),
     };
     let path = escaped_path.unwrap_or_default().replace(r"\\", r"\");
 

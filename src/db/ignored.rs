@@ -41,9 +41,28 @@ impl Files<'_> {
             && !self.is_ignored_in_own_repository(from)
     }
 
-    /// Checks whether the repository of `directory` sets `core.excludesFile`, which a search does not read.
-    pub(crate) fn has_configured_excludes(self, directory: &Path) -> bool {
-        self.get::<GitConfig>(&self.repository(directory)).configured_excludes.is_some()
+    /// Returns the settings of the Git repository around `directory`, or `None` outside a repository.
+    pub(crate) fn ignore_settings(self, directory: &Path) -> Option<IgnoreSettings> {
+        let root = self.repository(directory);
+        self.is_git_root(&root).then(|| IgnoreSettings::of(&self.get::<GitConfig>(&root)))
+    }
+}
+
+/// The settings of Git that affect which ignore rules match.
+#[derive(Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct IgnoreSettings {
+    /// The value of `core.ignoreCase`.
+    pub(crate) ignores_case: bool,
+    /// Whether `core.excludesFile` replaces the user's default ignore file.
+    pub(crate) has_excludes_file: bool,
+}
+
+impl IgnoreSettings {
+    const fn of(config: &GitConfig) -> Self {
+        Self {
+            ignores_case: config.ignores_case,
+            has_excludes_file: config.configured_excludes.is_some(),
+        }
     }
 }
 
@@ -96,11 +115,14 @@ impl IgnoreRules {
 
     /// Adds the rules that Git keeps outside of the working tree of the repository at `root`.
     fn add_git_excludes(&mut self, root: &Path, files: Files<'_>) {
-        let (global_rules, _) = GitignoreBuilder::new(root).build_global();
-        self.add_level(global_rules);
-
         let config = files.get::<GitConfig>(root);
         self.ignores_case = config.ignores_case;
+
+        if config.configured_excludes.is_none() {
+            let mut builder = GitignoreBuilder::new(root);
+            let _ = builder.case_insensitive(self.ignores_case);
+            self.add_level(builder.build_global().0);
+        }
         for text in config.configured_excludes.iter().chain(&config.info_excludes) {
             self.add_text(root, text);
         }

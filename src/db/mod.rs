@@ -34,6 +34,7 @@ pub(crate) use all_entries::AllEntries;
 pub(crate) use cache::{Derived, GLOBAL_KEY, lock};
 pub(crate) use disk::{FileText, SMALL_FILE};
 pub(crate) use ignored::IGNORE_FILES;
+pub(crate) use ignored::IgnoreSettings;
 pub(crate) use listing::{EntryKind, Listing, ListingEntry};
 pub(crate) use parallel::STACK_SIZE;
 pub(crate) use parsed::ParsedFile;

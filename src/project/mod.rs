@@ -271,7 +271,7 @@ impl Project {
     /// Returns what has hidden files from a search that found none. This searches again, without the ignore files.
     pub(crate) fn why_empty(&self) -> impl Iterator<Item = UncheckedReason> {
         let has_ignored_files =
-            !self.scope.options.no_ignore && self.scope.has_files_with_ignored(&self.workspace);
+            !self.scope.options.no_ignore && self.scope.has_ignored_files(&self.workspace);
         let reasons = [
             self.files.has_excluded_paths.then_some(UncheckedReason::Excluded),
             self.files.has_disabled_language.then_some(UncheckedReason::DisabledLanguage),

@@ -6,6 +6,7 @@ use super::error::Problem;
 use super::hidden::HiddenDirectory;
 use super::search::FileSearch;
 use crate::config::{Config, ConfigFinder};
+use crate::db::IgnoreSettings;
 use crate::source::Source;
 use crate::source::file_types::{FileType, Language, is_backend_file, needs_content};
 use std::path::{Path, PathBuf};
@@ -113,14 +114,20 @@ pub(crate) struct SearchBounds<'a> {
     pub(crate) may_leave: &'a (dyn Fn(&Path, FileType) -> bool + Sync),
     /// Checks whether a subdirectory of a given directory is searched.
     pub(crate) is_entered: &'a (dyn Fn(&Path) -> bool + Sync),
+    /// Returns Git's settings for a given directory, by its absolute path.
+    pub(crate) ignore_settings: &'a (dyn Fn(&Path) -> IgnoreSettings + Sync),
 }
 
 impl SearchBounds<'_> {
     /// Enters all subdirectories, and reads no file outside of the given directories.
-    pub(crate) const WITHIN_ROOTS: Self = Self { may_leave: &|_, _| false, is_entered: &|_| true };
+    pub(crate) const WITHIN_ROOTS: Self = Self {
+        may_leave: &|_, _| false,
+        is_entered: &|_| true,
+        ignore_settings: &|_| IgnoreSettings::default(),
+    };
 
     /// Enters all subdirectories, and follows symlinks to any place.
-    pub(crate) const UNLIMITED: Self = Self { may_leave: &|_, _| true, is_entered: &|_| true };
+    pub(crate) const UNLIMITED: Self = Self { may_leave: &|_, _| true, ..Self::WITHIN_ROOTS };
 }
 
 /// Returns the type of the file at `path`, if it has a language that the configuration selects.

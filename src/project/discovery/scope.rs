@@ -7,6 +7,7 @@ use crate::db::{EntryKind, Storage, Workspace, parent};
 use crate::languages::rootform::analyzer::is_confined;
 use crate::project::Overrides;
 use crate::source::file_types::FileType;
+use crate::source::path::strip_directory;
 use foldhash::HashSet;
 use std::ffi::OsStr;
 use std::path::{Path, PathBuf};
@@ -159,10 +160,23 @@ impl RunScope {
         } else {
             LeavesOut::IgnoredAndExcluded
         };
+        self.search(paths, subdirectories, leaves_out, workspace)
+    }
 
+    fn search(
+        &self,
+        paths: &[PathBuf],
+        subdirectories: Subdirectories<'_>,
+        leaves_out: LeavesOut,
+        workspace: &Workspace,
+    ) -> Discovered {
         let bounds = SearchBounds {
             may_leave: &|path, file_type| may_follow_symlink(path, file_type, workspace),
             is_entered: &|directory| subdirectories.contains(directory),
+            ignore_settings: &|directory| {
+                let files = workspace.files();
+                files.ignore_settings(&files.real_path(directory)).unwrap_or_default()
+            },
         };
         let mut discovered = discover(paths, &self.search_options(leaves_out, workspace), bounds);
 
@@ -178,32 +192,17 @@ impl RunScope {
 
         discovered.problems.retain(|problem| !problem.is_expected_in_checkout(workspace));
         if leaves_out == LeavesOut::IgnoredAndExcluded {
-            self.apply_configured_excludes(&mut discovered.files, workspace);
+            discovered.files.retain(|entry| !is_ignored(entry, paths, workspace));
         }
         discovered
     }
 
-    /// Checks whether the paths have any file, if ignore files don't apply.
-    pub(crate) fn has_files_with_ignored(&self, workspace: &Workspace) -> bool {
-        let options = self.search_options(LeavesOut::Excluded, workspace);
-        !discover(&self.paths, &options, SearchBounds::WITHIN_ROOTS).files.is_empty()
-    }
-
-    /// Removes the files that the `core.excludesFile` of a repository ignores. A search does not read that file.
-    fn apply_configured_excludes(&self, entries: &mut Vec<FileEntry>, workspace: &Workspace) {
-        let files = workspace.files();
-
-        for SearchedDirectory { real: directory, .. } in &self.searched_directories {
-            if !files.has_configured_excludes(directory) || files.is_ignored_or_excluded(directory)
-            {
-                continue;
-            }
-
-            let is_ignored = |path: &Path| {
-                path.starts_with(directory) && files.is_ignored(path, EntryKind::File)
-            };
-            entries.retain(|entry| entry.named || !is_ignored(&workspace.key(&entry.path)));
-        }
+    /// Checks whether an ignore file hides any file that the run would otherwise check.
+    pub(crate) fn has_ignored_files(&self, workspace: &Workspace) -> bool {
+        let count = |leaves_out| {
+            self.search(&self.paths, Subdirectories::All, leaves_out, workspace).files.len()
+        };
+        count(LeavesOut::Excluded) > count(LeavesOut::IgnoredAndExcluded)
     }
 
     pub(crate) fn search_options<'w>(
@@ -214,6 +213,28 @@ impl RunScope {
         let Overrides { threads, force_exclude, .. } = self.options;
         discover::Options { threads, leaves_out, force_exclude, finder: &workspace.finder }
     }
+}
+
+/// Checks whether Git ignores a file that was found in one of the `paths`. The walk only avoids most of these files: it
+/// doesn't know `core.excludesFile`, or the settings of a nested repository.
+fn is_ignored(entry: &FileEntry, paths: &[PathBuf], workspace: &Workspace) -> bool {
+    if entry.named {
+        return false;
+    }
+
+    let Workspace { finder, .. } = workspace;
+    let root = finder.absolute(paths.get(entry.argument).map_or(Path::new("."), PathBuf::as_path));
+    let path = finder.absolute(&entry.path);
+    let Some(relative) = strip_directory(&path, &root) else { return false };
+
+    let files = workspace.files();
+    let root = files.real_path(&root);
+    let path = root.join(relative);
+
+    // A user who names an ignored directory asks for its files.
+    files.is_ignored(&path, EntryKind::File)
+        && files.ignore_settings(parent(&path)).is_some()
+        && !files.is_ignored_or_excluded(&root)
 }
 
 /// Checks whether a symlink may lead out of the searched directory: its target has to be a file in the same

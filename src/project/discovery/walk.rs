@@ -13,10 +13,11 @@ use super::left_out::PathFilter;
 use super::symlinks::{DirectoryLinks, SymlinkedFile};
 use super::visited_directory::VisitedDirectory;
 use crate::config::Config;
+use crate::db::IgnoreSettings;
 use crate::source::file_types::FileType;
 use crate::source::path::{file_name, is_hidden, strip_directory};
 use ignore::{DirEntry, ParallelVisitor, ParallelVisitorBuilder, WalkBuilder, WalkState};
-use std::collections::HashMap;
+use std::collections::{BTreeMap, HashMap};
 use std::ffi::OsStr;
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, Mutex, PoisonError};
@@ -91,9 +92,6 @@ pub(super) fn walk(
     bounds: SearchBounds<'_>,
 ) -> WalkResult {
     let ignore_files = IgnoreFiles::default();
-    let Some(builder) = configure_walker(roots, options, &ignore_files) else {
-        return WalkResult { problems: ignore_files.take_problems(), ..WalkResult::default() };
-    };
 
     let root_indexes =
         roots.iter().enumerate().map(|(index, root)| (root.path.as_path(), index)).collect();
@@ -105,7 +103,17 @@ pub(super) fn walk(
         links: DirectoryLinks::default(),
         result: Mutex::default(),
     };
-    builder.build_parallel().visit(&mut &shared);
+
+    // The roots can be in repositories with different settings.
+    let mut groups: BTreeMap<IgnoreSettings, Vec<&SearchRoot>> = BTreeMap::new();
+    for root in roots {
+        groups.entry((bounds.ignore_settings)(&root.absolute)).or_default().push(root);
+    }
+    for (settings, group) in groups {
+        if let Some(builder) = configure_walker(&group, options, settings, &ignore_files) {
+            builder.build_parallel().visit(&mut &shared);
+        }
+    }
 
     let mut result = shared.result.into_inner().unwrap_or_else(PoisonError::into_inner);
     result.problems.extend(ignore_files.take_problems());
@@ -114,8 +122,9 @@ pub(super) fn walk(
 
 /// Sets up the walker of the `ignore` crate. Returns `None` if no root can be searched.
 fn configure_walker(
-    roots: &[SearchRoot],
+    roots: &[&SearchRoot],
     options: &Options<'_>,
+    settings: IgnoreSettings,
     ignore_files: &IgnoreFiles,
 ) -> Option<WalkBuilder> {
     let uses_ignore_files = options.leaves_out == LeavesOut::IgnoredAndExcluded;
@@ -139,7 +148,8 @@ fn configure_walker(
         .ignore(uses_ignore_files)
         .git_ignore(uses_ignore_files)
         .git_exclude(uses_ignore_files)
-        .git_global(uses_ignore_files);
+        .git_global(uses_ignore_files && !settings.has_excludes_file)
+        .ignore_case_insensitive(settings.ignores_case);
     Some(builder)
 }
 

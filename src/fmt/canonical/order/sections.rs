@@ -80,6 +80,7 @@ fn sorted<'a>(
     // A tie decides whether the body is sorted at all, and that must not depend on its paragraphs.
     if !section.iter().any(|item| item.is_tied) {
         keep_paragraphs_together(doc, &mut items);
+        move_stranded_attributes(doc, &mut items);
     }
     mark_joining_items(doc, &mut items);
     items.sort_by_key(|keyed| keyed.key);
@@ -102,6 +103,35 @@ fn keep_paragraphs_together(doc: &TokenDocument, items: &mut [KeyedItem]) {
             continue;
         }
         if key.group < Group::Blocks {
+            moving_paragraph = Some(item.paragraph);
+        } else if key.group == Group::Blocks && moving_paragraph == Some(item.paragraph) {
+            *key = SortKey::unranked(Group::Attributes);
+        }
+    }
+}
+
+/// Takes an attribute that may follow the blocks along with the start of its paragraph, if it would otherwise be left
+/// between two blocks.
+///
+/// ```hcl
+/// disk {}
+///
+/// vpc_id = var.vpc
+/// tags   = local.tags
+///
+/// network {}
+/// ```
+fn move_stranded_attributes(doc: &TokenDocument, items: &mut [KeyedItem]) {
+    let is_nested_block =
+        |keyed: &KeyedItem| keyed.key.group == Group::Blocks && doc.is_block(keyed.item.index);
+    let Some(first) = items.iter().position(is_nested_block) else { return };
+    let Some(last) = items.iter().rposition(is_nested_block) else { return };
+
+    let mut moving_paragraph = None;
+    for KeyedItem { item, key, .. } in &mut items[first..last] {
+        if doc.is_block(item.index) {
+            moving_paragraph = None;
+        } else if key.group < Group::Blocks {
             moving_paragraph = Some(item.paragraph);
         } else if key.group == Group::Blocks && moving_paragraph == Some(item.paragraph) {
             *key = SortKey::unranked(Group::Attributes);

@@ -144,7 +144,7 @@ pub(crate) fn byte_size(bytes: u64) -> String {
 
 /// Returns `text` on one line for a message, truncated after about 60 characters.
 pub(crate) fn shorten(text: &str) -> String {
-    excerpt(&with_single_spaces(text))
+    excerpt(&join_lines(text))
 }
 
 /// Like [`shorten`], but shows a trailing newline. A heredoc ends with one, which can be all that is wrong with its
@@ -160,7 +160,7 @@ pub(crate) fn shorten_pair(first: &str, second: &str) -> [String; 2] {
     /// Number of characters that are kept before the difference.
     const CONTEXT: usize = MAX_EXCERPT / 2;
 
-    let texts = [first, second].map(with_single_spaces);
+    let texts = [first, second].map(join_lines);
     let common_length = texts[0].chars().zip(texts[1].chars()).take_while(|(a, b)| a == b).count();
     let is_too_long = texts.iter().any(|text| text.chars().count() > MAX_EXCERPT);
     if !is_too_long || common_length <= CONTEXT {
@@ -171,6 +171,14 @@ pub(crate) fn shorten_pair(first: &str, second: &str) -> [String; 2] {
         let rest: String = text.chars().skip(common_length - CONTEXT).collect();
         format!("…{}", excerpt(&rest))
     })
+}
+
+/// Replaces each newline and the whitespace around it with one space. Other spaces stay, since they can be the mistake.
+fn join_lines(text: &str) -> String {
+    if !text.contains('\n') {
+        return text.to_owned();
+    }
+    text.lines().map(str::trim).filter(|line| !line.is_empty()).collect::<Vec<_>>().join(" ")
 }
 
 pub(crate) fn with_single_spaces(text: &str) -> String {

@@ -64,9 +64,8 @@ fn check_comparison(
 
     // `length` fails for `null`.
     let can_fix = context.is_never_null(file, operand_span, comparison.operand);
-    let empty = if unwrapped(comparison.literal).is_array() { "[]" } else { "{}" };
-    let mut diagnostic =
-        never_equal(operand_span, operand_type.noun(), literal_span, empty, can_fix);
+    let message = describe(comparison, operand_type.noun());
+    let mut diagnostic = never_equal(operand_span, literal_span, message, can_fix);
 
     // In `count` and `for_each`, a corrected comparison can destroy instances that were created with the
     // wrong result. So the fix is only described in the help.
@@ -78,17 +77,21 @@ fn check_comparison(
     Some(diagnostic)
 }
 
-/// Reports a comparison of `operand` with `literal`. `noun` describes the operand, such as "a list", and
-/// `empty` is `[]` or `{}`. The fix turns `x == []` into `length(x) == 0`.
-pub(crate) fn never_equal(
-    operand: Span,
-    noun: &str,
-    literal: Span,
-    empty: &str,
-    can_fix: bool,
-) -> Diagnostic {
-    let diagnostic = Diagnostic::new(NAME, literal, format!("{noun} is never equal to `{empty}`"))
-        .about(operand.to(literal));
+/// Returns the message for a comparison whose operand is a `noun`, such as "a list".
+fn describe(comparison: &EmptyLiteralComparison<'_>, noun: &str) -> String {
+    let result = comparison.operator == BinaryOperator::NotEq;
+    let collection = noun.trim_start_matches("a ");
+    let reason = if unwrapped(comparison.literal).is_array() {
+        "`[]` is a tuple"
+    } else {
+        "`{}` is an object"
+    };
+    format!("this is always {result}, even for an empty {collection}: {reason}")
+}
+
+/// Reports a comparison of `operand` with `literal`. The fix turns `x == []` into `length(x) == 0`.
+fn never_equal(operand: Span, literal: Span, message: String, can_fix: bool) -> Diagnostic {
+    let diagnostic = Diagnostic::new(NAME, literal, message).about(operand.to(literal));
     if !can_fix {
         return diagnostic.help("compare the length with 0, after a test for `null`");
     }
@@ -102,6 +105,7 @@ pub(crate) fn never_equal(
 pub(crate) struct EmptyLiteralComparison<'e> {
     pub(crate) operand: &'e Expression,
     pub(crate) literal: &'e Expression,
+    operator: BinaryOperator,
 }
 
 /// Calls `visit` for each comparison with `[]` or `{}` in an expression.
@@ -114,14 +118,15 @@ pub(crate) fn find_comparisons(
         else {
             return;
         };
-        if !matches!(operator.value(), BinaryOperator::Eq | BinaryOperator::NotEq) {
+        let operator = *operator.value();
+        if !matches!(operator, BinaryOperator::Eq | BinaryOperator::NotEq) {
             return;
         }
 
         if is_empty_literal(right) {
-            visit(EmptyLiteralComparison { operand: left, literal: right });
+            visit(EmptyLiteralComparison { operand: left, literal: right, operator });
         } else if is_empty_literal(left) {
-            visit(EmptyLiteralComparison { operand: right, literal: left });
+            visit(EmptyLiteralComparison { operand: right, literal: left, operator });
         }
     });
 }

@@ -1,6 +1,6 @@
 //! The limits of Rootform for texts, expressions, lists, policy packs and `presentation.json`.
 
-use super::{DECLARATION, is_near, near_limit, percent_option};
+use super::{DECLARATION, NAME, is_near, near_limit, percent_option};
 use crate::diagnostic::{Diagnostic, UnitDiagnostic};
 use crate::id::{FileId, Id};
 use crate::languages::rootform::expression::{ParsedExpr, Size};
@@ -120,14 +120,9 @@ impl LimitChecker<'_> {
 
         let Some(Size { depth, nodes }) = size else { return };
         if is_near(depth, MAX_DEPTH, self.percent) {
-            let diagnostic = near_limit(
-                span,
-                "this expression",
-                depth,
-                MAX_DEPTH,
-                ExpressionMeasure::Depth.unit(),
-            )
-            .label(format!("nested {depth} levels deep; Rootform's limit is {MAX_DEPTH}"));
+            let message =
+                format!("this expression is nested {depth} levels deep; the limit is {MAX_DEPTH}");
+            let diagnostic = Diagnostic::new(NAME, span, message);
 
             // The fix adds parentheses to a long chain of `&&` or `||`, if that lowers the depth enough.
             let is_low_enough =

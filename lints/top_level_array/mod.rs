@@ -25,7 +25,9 @@ fn check(document: Document<'_>, file_type: FileType, out: &mut Vec<Diagnostic>)
         && value.as_array().is_some()
     {
         let bracket = Span { end: value.span.start + 1, ..value.span };
-        let diagnostic = Diagnostic::new(NAME, bracket, "expected an object, found an array");
+        let message =
+            "this file is an array of objects; Terraform accepts that, but one object is usual";
+        let diagnostic = Diagnostic::new(NAME, bracket, message);
         out.push(diagnostic.help("merge the elements into one object"));
     }
 }

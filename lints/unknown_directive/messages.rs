@@ -91,7 +91,7 @@ pub(crate) fn mistakes_in_comment(span: Span) -> Diagnostic {
 /// Reports a lint that cannot be suppressed.
 pub(crate) fn not_allowable(span: Span, name: &str) -> Diagnostic {
     Diagnostic::new(NAME, span, format!("`{name}` cannot be allowed"))
-        .help("remove the name; a file with this error cannot be parsed")
+        .help("remove this comment, or exclude the file")
 }
 
 /// Reports a comment that tries to suppress the lint `name`, which a `setting` forbids.

@@ -39,6 +39,6 @@ fn check_match(matching: &Match<'_>) -> Option<Diagnostic> {
         return None;
     }
 
-    let message = format!("`match` never finds blocks of the kind `{}`", kind.value);
-    Some(Diagnostic::new(NAME, kind.span, message).help("use `resource` or `data`"))
+    let message = "this rule never matches: `kind` must be `resource` or `data`";
+    Some(Diagnostic::new(NAME, kind.span, message))
 }

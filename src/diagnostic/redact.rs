@@ -157,8 +157,25 @@ pub(crate) fn hide_related_labels(diagnostic: &mut Diagnostic) {
 
 /// Returns the message that replaces any message of a lint that may quote a secret.
 pub(crate) fn message_about_secret(lint: &str) -> String {
-    let problem = lint.replace('-', " ").replace(" iam ", " IAM ");
-    format!("{problem} in a sensitive value")
+    // Most names read well as a noun phrase, as in "syntax error in a sensitive value".
+    let predicate = match lint {
+        "failed-validation" => "fails a validation",
+        "interpolation-only" => "has an unnecessary interpolation",
+        "invalid-value" => "is invalid",
+        "limit-exceeded" => "exceeds a limit",
+        "lost-leading-zero" => "loses its leading zero",
+        "missing-file" => "refers to a file that does not exist",
+        "near-limit" => "is close to a limit",
+        "non-constant-value" => "must be a constant",
+        "out-of-bounds" => "is out of bounds",
+        "pattern-mismatch" => "does not match the required pattern",
+        "value-not-permitted" => "is not one of the allowed values",
+        _ => {
+            let problem = lint.replace('-', " ").replace(" iam ", " IAM ");
+            return format!("{problem} in a sensitive value");
+        }
+    };
+    format!("this sensitive value {predicate}")
 }
 
 #[cfg(test)]

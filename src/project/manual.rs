@@ -1,11 +1,14 @@
 //! The pages that `rf explain` prints for built-in lints, groups and diagnostic codes.
 
+use super::catalog::CustomLint;
 use super::discovery::error::CODE_PAGES;
 use crate::diagnostic::lint_aliases;
 use crate::languages::rootform::run_time_codes;
 use crate::lint::{Group, LintDeclaration, WarningKind};
 use crate::lints::CATALOG;
 use crate::report::page_of;
+use crate::text::on_one_line;
+use std::sync::Arc;
 
 /// Returns the page of a lint, a group or a code. A code or a former name can stand for several lints.
 pub(crate) fn built_in_page(name: &str) -> Option<String> {
@@ -61,6 +64,21 @@ fn group_page(group: Group) -> String {
     );
     let members = CATALOG.iter().filter(|lint| lint.group == group);
     page.extend(members.map(|lint| format!("- `{}`: {}\n", lint.name, lint.summary)));
+    page
+}
+
+/// Returns the page of the group of custom lints, with a line for each of the `lints`.
+pub(crate) fn custom_group_page(lints: &[Arc<CustomLint>]) -> String {
+    let mut page = format!(
+        "# {}\n\nThe group for the lints in the files that `custom-lints` lists in `rf-lint.toml`.\n\n",
+        CustomLint::GROUP
+    );
+    if lints.is_empty() {
+        page.push_str("There are none in this directory.\n");
+    }
+    for lint in lints {
+        page.extend(["- `", lint.name, "`: ", &on_one_line(lint.message.clone()), "\n"]);
+    }
     page
 }
 

@@ -28,6 +28,7 @@ pub(crate) mod recent_trees;
 mod repeated_keys;
 pub(crate) mod secret_names;
 pub(crate) mod selections;
+pub(crate) mod stray_chars;
 pub(crate) mod tags;
 pub(crate) mod template;
 pub(crate) mod template_parts;

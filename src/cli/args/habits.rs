@@ -2,7 +2,7 @@
 
 use crate::lint::known_names;
 use crate::quoting::path_for_shell;
-use clap::error::{ContextKind, ContextValue};
+use clap::error::{ContextKind, ContextValue, ErrorKind};
 use clap::{Arg, Command, Error};
 use std::ffi::OsString;
 use std::path::Path;
@@ -71,14 +71,23 @@ fn needs_value(flag: &str, command: &Command) -> bool {
 
 /// Adds the right spelling to an error about a command or a flag of another tool.
 pub(crate) fn suggest_spelling(error: &mut Error, arguments: &[OsString], program: &Command) {
-    let context = error.get(ContextKind::InvalidSubcommand).or(error.get(ContextKind::InvalidArg));
-    let Some(unknown) = context.map(ToString::to_string) else { return };
     let command = arguments.get(1).and_then(|name| program.find_subcommand(name));
 
-    let tip = command
-        .and_then(|command| flag_with_one_dash(&unknown, arguments, command))
-        .map(|name| format!("use `--{name}`, with two dashes"))
-        .or_else(|| tip_for(command.map(Command::get_name), &unknown).map(str::to_owned))
+    // Clap splits such a flag into letters, so its error would quote text that nobody typed.
+    if error.use_stderr()
+        && let Some((flag, tip)) = flag_with_one_dash(arguments, command)
+    {
+        *error = Error::new(ErrorKind::UnknownArgument).with_cmd(program);
+        error.insert(ContextKind::InvalidArg, ContextValue::String(flag.to_owned()));
+        error.insert(ContextKind::Suggested, ContextValue::StyledStrs(vec![tip.into()]));
+        return;
+    }
+
+    let context = error.get(ContextKind::InvalidSubcommand).or(error.get(ContextKind::InvalidArg));
+    let Some(unknown) = context.map(ToString::to_string) else { return };
+
+    let tip = tip_for(command.map(Command::get_name), &unknown)
+        .map(str::to_owned)
         .or_else(|| command.is_none().then(|| tip_for_path(&unknown, program)).flatten());
     if let Some(tip) = tip {
         error.remove(ContextKind::SuggestedSubcommand);
@@ -104,18 +113,23 @@ fn tip_for_path(unknown: &str, program: &Command) -> Option<String> {
     Some(format!("run `rf fmt {path}` to format it, or `rf lint {path}` to lint it"))
 }
 
-/// Finds a long flag spelled Terraform's way, like `-var-file=x`. Clap reports its first letter as `unknown`.
-fn flag_with_one_dash<'c>(
-    unknown: &str,
-    arguments: &[OsString],
-    command: &'c Command,
-) -> Option<&'c str> {
-    let argument = arguments
-        .iter()
-        .filter_map(|argument| argument.to_str())
-        .find(|argument| argument.starts_with(unknown))?;
-    let name = argument.strip_prefix('-')?.split('=').next()?;
-    command.get_arguments().filter_map(Arg::get_long).find(|long| *long == name)
+/// Finds a long flag spelled Terraform's way, like `-var-file=x`. Returns it without its value, and a tip.
+fn flag_with_one_dash<'a>(
+    arguments: &'a [OsString],
+    command: Option<&Command>,
+) -> Option<(&'a str, String)> {
+    arguments.iter().take_while(|argument| *argument != SEPARATOR).find_map(|argument| {
+        let flag = argument.to_str()?.split('=').next()?;
+        let name = flag.strip_prefix('-')?;
+
+        let mut own_flags = command.into_iter().flat_map(Command::get_arguments);
+        let tip = if own_flags.any(|own| own.get_long() == Some(name)) {
+            format!("use `--{name}`, with two dashes")
+        } else {
+            tip_for(command.map(Command::get_name), &format!("--{name}"))?.to_owned()
+        };
+        Some((flag, tip))
+    })
 }
 
 /// Returns what to write instead of an `unknown` command or flag that another tool has, or about a missing flag.
@@ -130,10 +144,11 @@ fn tip_for(command: Option<&str>, unknown: &str) -> Option<&'static str> {
         (None, "validate") => {
             "run `rf lint` to check the code, or `rf check` to check its formatting too"
         }
+        (None, "console") => "run `rf eval EXPRESSION` to print a value",
         (None, "rules") => "run `rf lints` to list all lints",
         (None, "version") => "run `rf --version`",
         (None, "config") => {
-            "run `rf init` to create `rf-lint.toml`, or `rf lint --show-settings` to see the settings"
+            "run `rf init` to create `rf-lint.toml`, or `rf lint --show-settings FILE` to see a file's settings"
         }
         (None, "clean") | (Some("fmt" | "lint" | "check"), "--no-cache") => {
             "omit this: `rf` keeps no cache"
@@ -158,6 +173,15 @@ fn tip_for(command: Option<&str>, unknown: &str) -> Option<&'static str> {
         }
         (None | Some("fmt" | "lint" | "check"), "--chdir") => {
             "pass the directory as an argument, as in `rf lint envs/prod`"
+        }
+        (Some("lint" | "check" | "lints" | "eval" | "environments" | "providers"), "--json") => {
+            "use `--format json`"
+        }
+        (None | Some("fmt"), "--json") => "run `rf check --format json`",
+        (Some("lint" | "check"), "--no-color") => "use `--color never`",
+        (Some("fmt" | "lint" | "check"), "--isolated") => "use `--no-config`",
+        (Some("lint" | "check"), "--baseline") => {
+            "omit this flag: `rf` finds `rf-baseline.jsonl` by itself; `--write-baseline` creates it"
         }
         (Some("lint" | "check"), "--init") => {
             "omit this step: `rf` has no plugins to install; `rf init` converts `.tflint.hcl`"

@@ -30,6 +30,9 @@ Everyday commands:
   rf lint --fix  apply safe fixes, and report what's left
   rf check       lint and check formatting without changing anything, for CI";
 
+const FURTHER_READING: &str = "\
+Run `rf help COMMAND` for details. The manual is in the `docs` directory of the source code.";
+
 const CHECK_EXAMPLES: &str = "\
 Examples:
   rf check                  report diagnostics and unformatted files
@@ -85,10 +88,13 @@ Initialization options:
                   set to `false` to turn the feature off
   environment     show inlay hints for this environment only";
 
-/// A formatter and linter for HCL.
+/// A formatter and linter for Terraform, OpenTofu, Terragrunt, Nomad, Packer, Docker Bake, Rootform, and other HCL.
 #[derive(Parser, Debug)]
 #[command(name = "rf", bin_name = "rf", version, max_term_width = 100)]
-#[command(after_help = format!("{STATUSES}\n\n{EVERYDAY_COMMANDS}"))]
+#[command(help_template = format!(
+    "{{about}}\n\n{EVERYDAY_COMMANDS}\n\n{{usage-heading}} {{usage}}\n\n{{all-args}}{{after-help}}"
+))]
+#[command(after_help = format!("{STATUSES}\n\n{FURTHER_READING}"))]
 pub(super) struct Cli {
     /// The command to run
     #[command(subcommand)]

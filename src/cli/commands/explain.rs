@@ -33,6 +33,7 @@ fn find_page(name: &str, output: &mut CommandOutput) -> Result<String, Status> {
     let custom_lints = files::custom_lints(Overrides::default(), output)?;
     match custom_lints.iter().find(|lint| lint.name == name) {
         Some(lint) => Ok(lint.page()),
+        None if name == CustomLint::GROUP => Ok(manual::custom_group_page(&custom_lints)),
         // A custom lint can have this name, so it comes last.
         None if name == MISTAKES => Ok(manual::mistakes_page()),
         None => Err(output.usage_error(&unknown_name_message(name, &custom_lints))),
@@ -41,7 +42,7 @@ fn find_page(name: &str, output: &mut CommandOutput) -> Result<String, Status> {
 
 fn unknown_name_message(name: &str, custom_lints: &[Arc<CustomLint>]) -> String {
     let mut candidates = manual::names_and_codes();
-    candidates.push(MISTAKES);
+    candidates.extend([MISTAKES, CustomLint::GROUP]);
     candidates.extend(custom_lints.iter().map(|lint| lint.name));
     candidates.sort_unstable();
     candidates.dedup();

@@ -6,6 +6,7 @@ mod lints;
 mod report;
 mod secrets;
 pub(super) mod settings;
+mod syntax;
 mod terraform;
 mod values;
 
@@ -20,7 +21,6 @@ use crate::diagnostic::RelatedFile;
 use crate::source::MAX_FILE_SIZE;
 use crate::source::file_types::Language;
 use crate::source::{absolute, is_url};
-use crate::span::Span;
 use crate::suggest::{did_you_mean, similar_name};
 use crate::text::listed;
 use crate::text::{BYTE_UNITS, byte_size};
@@ -78,11 +78,7 @@ pub(super) fn decode(
 ) -> Result<DecodedConfig, Vec<ConfigError>> {
     let document = match DeTable::parse(text) {
         Ok(document) => document.into_inner(),
-        Err(error) => {
-            let span = error.span().map_or(Span::at(text.len()), Span::from);
-            let message = format!("invalid TOML: {}", error.message());
-            return Err(vec![ConfigError::new(path, text, span, message)]);
-        }
+        Err(error) => return Err(vec![syntax::invalid_toml(path, text, &error)]),
     };
 
     let awaits_extended = document.contains_key("extend") && !inherited.is_inherited;

@@ -83,7 +83,9 @@ pub(crate) enum VersionRefusal {
     OtherLockFile,
     #[error("the module has several `required_providers` blocks")]
     SeveralRequiredProviders,
-    #[error("your Terraform version is unknown; run `terraform version` to find it")]
+    #[error(
+        "your Terraform version is unknown; add `required_version = \">= X\"`, where X is the number that `terraform version` prints"
+    )]
     NoSelectedRelease,
     #[error("the module may also be run with another tool or an older release")]
     OtherToolOrRelease,

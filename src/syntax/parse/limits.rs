@@ -51,10 +51,16 @@ pub(super) fn has_misread_heredoc(text: &str) -> bool {
     let mut markers = Vec::new();
     for (index, token) in tokens.iter().enumerate() {
         let is_misread = match token.kind {
-            // The heredoc has no lines.
+            // The heredoc has no lines, so a later line with its marker would be taken for its end.
             TokenKind::OpenHeredoc => {
-                markers.push(token.text(&text).trim_start_matches(['<', '-']).trim_end());
-                tokens.get(index + 1).is_some_and(|next| next.kind == TokenKind::CloseHeredoc)
+                let marker = token.text(&text).trim_start_matches(['<', '-']).trim_end();
+                markers.push(marker);
+                tokens.get(index + 1).is_some_and(|next| {
+                    next.kind == TokenKind::CloseHeredoc && {
+                        let rest = &text[next.span.end as usize..];
+                        rest.contains("<<") || rest.contains(marker)
+                    }
+                })
             }
             // A line starts with the marker and continues.
             TokenKind::HeredocText => {

@@ -3,6 +3,7 @@
 use super::frame::FrameKind;
 use super::messages::CONTINUATION_HELP;
 use super::{Events, SyntaxChecker};
+use crate::syntax::stray_chars::{QUOTES_HELP, StrayChar};
 use crate::syntax::token::TokenKind;
 
 impl<E: Events> SyntaxChecker<'_, E> {
@@ -76,9 +77,7 @@ impl<E: Events> SyntaxChecker<'_, E> {
             is_before(TokenKind::Identifier) && self.kind_at(after + 1) != Some(TokenKind::Dot);
 
         Some(match self.text_at(self.position).chars().next()? {
-            '\'' | '`' | '“' | '”' | '„' | '‘' | '’' => {
-                "use double quotes for strings: `\"…\"`"
-            }
+            '\'' | '`' => QUOTES_HELP,
             ';' if self.is_at_last_token_of_line() || is_before(TokenKind::CloseBrace) => {
                 "remove the `;`"
             }
@@ -93,11 +92,7 @@ impl<E: Events> SyntaxChecker<'_, E> {
             '\\' if is_before(TokenKind::OpenQuote) => {
                 "remove the backslash; only the text of a string needs escapes, and `${…}` does not"
             }
-            '\u{feff}' => "remove the byte-order mark",
-            '\u{a0}' | '\u{2000}'..='\u{200b}' | '\u{202f}' | '\u{3000}' => {
-                "replace it with a normal space"
-            }
-            _ => return None,
+            other => StrayChar::of(other)?.help,
         })
     }
 }

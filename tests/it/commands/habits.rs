@@ -114,7 +114,7 @@ fn the_help_shows_the_everyday_commands_and_the_comments() {
     let dir = TestDir::new(&[]);
     for flag in ["-h", "--help"] {
         let help = dir.rf(&[flag]).status(0).out;
-        assert!(help.rsplit("\n\n").next().unwrap().starts_with("Everyday commands:"), "{help}");
+        assert!(help.split("\n\n").nth(1).unwrap().starts_with("Everyday commands:"), "{help}");
 
         assert!(dir.rf(&["lint", flag]).out.contains("`# rf-lint: allow(NAME)`"));
         assert!(dir.rf(&["fmt", flag]).out.contains("`# rf-fmt: skip`"));

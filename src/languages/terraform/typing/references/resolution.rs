@@ -178,7 +178,13 @@ fn resolve_symbol(
         resolve_block(evaluator, declaration, reference, address_steps, problems)
     };
 
+    let is_inferred =
+        kind.is_named_value() && evaluator.values.by_declaration[declaration.id].is_some();
     let reason = || {
+        if is_inferred {
+            return format!("`rf` cannot evaluate {}", evaluator.facts.name_of(declaration));
+        }
+
         let names: Vec<&str> = (address_steps..reference.steps.len())
             .filter_map(|step| reference.name(step))
             .collect();

@@ -51,7 +51,7 @@ const OTHER_PROGRAMS: [Signature; 7] = [
     },
     Signature { names: &["seal", "auto_auth", "disable_mlock"], condition: Condition::None },
     // Nomad agents and volumes
-    Signature { names: &["client"], condition: Condition::Contains(&["enabled"]) },
+    Signature { names: &["client"], condition: Condition::Contains(&["enabled", "meta"]) },
     Signature { names: &["server"], condition: Condition::Contains(&["bootstrap_expect"]) },
     Signature { names: &["plugin_id"], condition: Condition::None },
     // consul-template

@@ -4,6 +4,7 @@ use crate::diagnostic::Diagnostic;
 use crate::messages::syntax_error;
 use crate::span::Span;
 use crate::syntax::invisible_chars::is_unseen;
+use crate::syntax::stray_chars::StrayChar;
 use crate::text::spelled;
 
 /// Returns the diagnostic for an error of `serde_json`, which has read `text` from `json_start` on.
@@ -139,7 +140,7 @@ fn help(kind: JsonErrorKind, before: &str, unexpected: &str) -> Option<&'static 
         (InvalidEscape, _) => "write `\\\\` for a backslash",
         _ if matches!(unexpected, "True" | "False") => "write `true` or `false` in lowercase",
         _ if matches!(unexpected, "None" | "nil" | "undefined") => "write `null`",
-        _ => return None,
+        (_, first) => StrayChar::of(first)?.help,
     })
 }
 

@@ -81,11 +81,11 @@ def print_command(rf: str, words: list[str], described: Described) -> None:
     text = subprocess.run([rf, "help", *words], capture_output=True, text=True, check=True).stdout
     opening, *rest = HEADING.split(text)
     sections = dict(zip(rest[::2], rest[1::2], strict=True))
-    about, usage = opening.split("Usage: ")
     subcommands = [name for name in re.findall(r"^  (\w+)", sections.pop("Commands", ""), re.MULTILINE) if name != "help"]
 
     command = " ".join(["rf", *words])
     if words:
+        about, usage = opening.split("Usage: ")
         print(f"\n{'#' * (len(words) + 1)} `{command}`\n")
         print("\n\n".join(paragraphs(about)))
         print(f"\n```text\n{usage.strip()}\n```")

@@ -105,6 +105,7 @@ visit("a broken or huge link gets a message and the first example", PAGE, async 
     [named("a", "a/b.tf"), "A file and a directory"],
     [named(...Array.from({ length: 51 }, (_, index) => `${index}.tf`)), "at most 50 files"],
     [`${PAGE}?example=constructor`, "does not exist"],
+    [`${PAGE}?draft=elsewhere`, "aren't stored in this tab"],
   ]) {
     await page.goto("about:blank");
     await page.goto(base + link);
@@ -173,10 +174,89 @@ visit("edits survive an anchor, another example, Back and Reload", PAGE, async (
   await page.keyboard.insertText(" too");
   await page.reload();
   await page.locator(".cm-line", { hasText: "# mine too" }).waitFor();
-  assert.equal(page.url(), base + PAGE);
   await page.goto(`${base}index.html`);
   await page.goto(base + PAGE);
   await page.locator(".cm-line", { hasText: "# mine too" }).waitFor();
+});
+
+const expectLine = (page, text) => page.locator(".cm-line", { hasText: text }).waitFor();
+
+async function chooseExample(page, title, firstFile) {
+  await page.getByLabel("Example").selectOption(title);
+  await page.getByRole("textbox", { name: `Text of ${firstFile}` }).waitFor();
+}
+
+async function searchSite(page) {
+  await page.getByRole("button", { name: "Toggle Searchbar" }).click();
+  await page.getByRole("searchbox").pressSequentially("neovim");
+  return page.getByRole("link", { name: "Editor setup » Neovim" });
+}
+
+for (const [subject, path, typed] of [["edits", PAGE, "# mine"], ["shared files", withMain("# mine"), ""]]) {
+  visit(`${subject} survive the site's search`, path, async (page) => {
+    await typeAtEnd(page, typed);
+    await (await searchSite(page)).click();
+    await page.getByRole("heading", { name: "Neovim" }).waitFor();
+    await page.goBack();
+    await expectLine(page, "# mine");
+    await page.reload();
+    await expectLine(page, "# mine");
+  });
+}
+
+visit("Back returns to files that were reopened through the sidebar", PAGE, async (page) => {
+  await typeAtEnd(page, "# mine");
+  const sidebar = page.getByRole("navigation", { name: "Table of contents" });
+  await sidebar.getByRole("link", { name: "FAQ" }).click();
+  await sidebar.getByRole("link", { name: "Playground" }).click();
+  await expectLine(page, "# mine");
+  await chooseExample(page, "Nomad", "web.nomad.hcl");
+  await expectMessage(page, "returns to your files");
+  await typeAtEnd(page, "# other");
+  await page.goBack();
+  await expectLine(page, "# mine");
+  await page.goForward();
+  await expectLine(page, "# other");
+});
+
+visit("an example that was chosen after a click on the heading keeps its edits", PAGE, async (page) => {
+  await expectStatus(page, "Checked 3 files");
+  await page.locator("h1 a").click();
+  await chooseExample(page, "Nomad", "web.nomad.hcl");
+  await typeAtEnd(page, "# mine");
+  await page.reload();
+  await expectLine(page, "# mine");
+});
+
+visit("going back to a shared link doesn't overwrite later edits", withMain("# shared"), async (page) => {
+  await expectLine(page, "# shared");
+  await page.locator("h1 a").click();
+  await typeAtEnd(page, " and edited");
+  await page.goBack();
+  await expectLine(page, /^# shared$/);
+  await page.goForward();
+  await expectLine(page, "# shared and edited");
+});
+
+visit("without storage, the page warns, keeps the files at a heading, and promises nothing", PAGE, async (page) => {
+  await page.evaluate('Storage.prototype.setItem = () => { throw new Error("full"); }');
+  await typeAtEnd(page, "# mine");
+  await expectMessage(page, "cannot store your files");
+  await page.locator("h1 a").click();
+  await typeAtEnd(page, " too");
+  await expectLine(page, "# mine too");
+  await chooseExample(page, "Nomad", "web.nomad.hcl");
+  assert.equal(await page.getByRole("alert").textContent(), "");
+});
+
+visit("files that the editor cannot open get a message and the first example", PAGE, async (page) => {
+  await typeAtEnd(page, "# mine");
+  await page.evaluate(`for (const [key, value] of Object.entries(sessionStorage)) {
+    if (value.includes("# mine")) sessionStorage.setItem(key, '[{"text": ""}]');
+  }`);
+  await page.reload();
+  await expectMessage(page, "The editor cannot open these files");
+  await expectStatus(page, "Checked 3 files");
 });
 
 visit("a file with CRLF keeps it while it is edited and fixed", withMain('output "a" {\r\n  value = [\r\n  ]\r\n}\r\n'), async (page) => {

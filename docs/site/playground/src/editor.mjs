@@ -88,12 +88,16 @@ export class Editor {
   }
 
   /**
-   * Replaces all files, and shows the first.
+   * Replaces all files and shows the first, or throws an error with a message for the visitor.
    * @param {File[]} files
    */
   open(files) {
-    this.#files = files.map((file) => ({ name: file.name, state: newState(file) }));
-    this.#showAt(0);
+    try {
+      this.#files = files.map((file) => ({ name: file.name, state: newState(file) }));
+      this.#showAt(0);
+    } catch (error) {
+      throw new Error(`The editor cannot open these files (${error}).`, { cause: error });
+    }
   }
 
   /** @param {string} name */

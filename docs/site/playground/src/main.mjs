@@ -5,7 +5,7 @@
 import { Client } from "./client.mjs";
 import { part } from "./dom.mjs";
 import { Editor } from "./editor.mjs";
-import { goToExample, isNewAnchor, readLocation, remember, share } from "./location.mjs";
+import { goToExample, isOutdated, readFallback, readLocation, saveDraft, setShown, share } from "./location.mjs";
 import { showDiff, showProblems, toDiagnostic } from "./results.mjs";
 import { Tabs } from "./tabs.mjs";
 
@@ -20,7 +20,6 @@ let revision = 0;
 /** @type {{revision: number, answer: Answer} | undefined} */
 let lastCheck;
 let isChecking = false;
-let isExampleShown = false;
 
 /** @type {Handlers} */
 const handlers = {
@@ -61,8 +60,7 @@ function render() {
 }
 
 function onChange() {
-  tell(remember(editor.files) ? "" : "The browser cannot store your files. Copy the link before you leave.");
-  isExampleShown = false;
+  tell(saveDraft(editor.files) ? "" : "The browser cannot store your files. Copy the link before you leave.");
   exampleMenu.value = "";
   check();
 }
@@ -118,17 +116,34 @@ async function apply(action, ifUnchanged) {
   else if (answer.changes.length === 0) tell(ifUnchanged);
 }
 
-/** @param {string} [message] */
-async function open(message) {
-  const { files, example, error } = await readLocation();
-  editor.open(files);
+/**
+ * Shows the files that the address refers to.
+ * @param {string} [message]
+ * @param {typeof readLocation} [read]
+ */
+async function open(message = "", read = readLocation) {
+  const before = (revision += 1);
+  try {
+    const content = await read();
+    // An edit or another address takes precedence over a slow download.
+    if (revision !== before) return;
+    editor.open(content.files);
+    setShown(content);
+    exampleMenu.value = content.example ?? "";
+    // The examples of lints are not in the menu.
+    exampleMenu.value ||= "";
+  } catch (error) {
+    if (read === readFallback) throw error;
+    if (revision === before) await open(/** @type {Error} */ (error).message, readFallback);
+    return;
+  }
   root.hidden = false;
-  exampleMenu.value = example ?? "";
-  // The examples of lints are not in the menu.
-  exampleMenu.value ||= "";
-  isExampleShown = example !== undefined;
-  tell(error ?? message ?? "");
+  tell(message);
   check();
+}
+
+function followHistory() {
+  if (isOutdated()) open();
 }
 
 async function copyLink() {
@@ -142,8 +157,8 @@ async function copyLink() {
 }
 
 exampleMenu.onchange = () => {
-  const followsOwnFiles = goToExample(exampleMenu.value, isExampleShown);
-  open(followsOwnFiles ? "The Back button of the browser returns to your files." : "");
+  const followsDraft = goToExample(exampleMenu.value);
+  open(followsDraft ? "The Back button of the browser returns to your files." : "");
 };
 part("format", HTMLButtonElement).onclick = () => apply({ kind: "format" }, "There is nothing to format.");
 part("fix-all", HTMLButtonElement).onclick = () => {
@@ -153,5 +168,7 @@ part("fix-all", HTMLButtonElement).onclick = () => {
 part("share", HTMLButtonElement).onclick = copyLink;
 // mdBook uses letters and arrows as shortcuts.
 root.addEventListener("keydown", (event) => event.stopPropagation());
-addEventListener("popstate", () => (isNewAnchor() ? remember(editor.files) : open()));
+addEventListener("popstate", followHistory);
+// The browser may restore the page from memory after a later visit has edited its draft.
+addEventListener("pageshow", ({ persisted }) => persisted && followHistory());
 open();

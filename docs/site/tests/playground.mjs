@@ -287,6 +287,29 @@ visit("Format says which files it cannot format", linkTo([
   assert.equal(await shownText(page), "a = 1\n");
 });
 
+visit("a new file has the focus, and keeps its undo history when it's renamed", withMain(""), async (page) => {
+  await button(page, "New file").click();
+  await page.keyboard.type("a.tf\na = 1");
+  assert.equal(await shownText(page), "a = 1");
+  await button(page, "Rename").click();
+  await page.getByLabel("File name").fill("b.hcl");
+  await button(page, "Save").click();
+  await page.getByRole("textbox", { name: "Text of b.hcl" }).press("Control+z");
+  assert.equal(await shownText(page), "");
+});
+
+visit("a double click applies one fix", withMain('output "a" {\n  value = ["${path.root}", "${path.cwd}"]\n}\n'), async (page) => {
+  await expectStatus(page, "2 warnings");
+  await button(page, "Fix: ").first().click();
+  await expectStatus(page, "1 warning");
+  await page.mouse.down({ clickCount: 2 });
+  await page.mouse.up({ clickCount: 2 });
+  // The engine answers in order, so a second fix would arrive before this message.
+  await button(page, "Format").click();
+  await expectMessage(page, /nothing to format|in the meantime/);
+  assert.match(await shownText(page), /\[path.root, "\${path.cwd}"]/);
+});
+
 visit("the keyboard reaches the tabs, the files and the fixes", linkTo([
   { name: "main.tf", text: "" },
   { name: "b.tf", text: 'output "b" {\n  value = "${path.root}"\n}\n' },
@@ -305,11 +328,11 @@ visit("the keyboard reaches the tabs, the files and the fixes", linkTo([
   await press("Home");
   await page.keyboard.type("sub/\n");
   await expectStatus(page, "Checked 3 files");
-  await press("Tab", "Enter", "Control+a");
+  await press("Tab", "Tab", "Enter", "Control+a");
   await page.keyboard.type("c.tf\n");
   assert.deepEqual(await tabNames(page), ["main.tf", "b.tf", "c.tf"]);
   page.once("dialog", (dialog) => dialog.accept());
-  await press("Tab", "Enter");
+  await press("Tab", "Tab", "Tab", "Enter");
   await expectStatus(page, "Checked 2 files");
 
   await press("Tab", "Tab", "Tab", "Enter");

@@ -9,7 +9,7 @@ import { json } from "@codemirror/lang-json";
 import { StreamLanguage, bracketMatching, indentOnInput, syntaxHighlighting } from "@codemirror/language";
 import { toml } from "@codemirror/legacy-modes/mode/toml";
 import { nextDiagnostic, previousDiagnostic, setDiagnostics } from "@codemirror/lint";
-import { EditorState } from "@codemirror/state";
+import { Compartment, EditorState } from "@codemirror/state";
 import { EditorView, highlightSpecialChars, keymap, lineNumbers } from "@codemirror/view";
 import { classHighlighter } from "@lezer/highlight";
 import { hcl } from "codemirror-lang-hcl";
@@ -44,11 +44,16 @@ function language(name) {
  */
 const lineBreakOf = (text) => (text.includes("\r\n") && !/(?<!\r)\n/.test(text) ? "\r\n" : "\n");
 
+/** The extensions that depend on a file's name. Replacing only these preserves the undo history. */
+const BY_NAME = new Compartment();
+
+/** @param {string} name */
+const extensionsFor = (name) => [language(name), EditorView.contentAttributes.of({ "aria-label": `Text of ${name}` })];
+
 /** @param {File} file */
 function newState({ name, text }) {
-  const label = EditorView.contentAttributes.of({ "aria-label": `Text of ${name}` });
   const lineBreak = EditorState.lineSeparator.of(lineBreakOf(text));
-  return EditorState.create({ doc: text, extensions: [EXTENSIONS, language(name), label, lineBreak] });
+  return EditorState.create({ doc: text, extensions: [EXTENSIONS, BY_NAME.of(extensionsFor(name)), lineBreak] });
 }
 
 export class Editor {
@@ -115,13 +120,15 @@ export class Editor {
   add(name) {
     this.#files.push({ name, state: newState({ name, text: "" }) });
     this.show(name);
+    this.#view.focus();
     this.#onChange();
   }
 
   /** @param {string} name */
   renameShown(name) {
-    this.#files[this.#shown] = { name, state: newState({ name, text: this.#view.state.sliceDoc() }) };
-    this.show(name);
+    this.#files[this.#shown].name = name;
+    this.#view.dispatch({ effects: BY_NAME.reconfigure(extensionsFor(name)) });
+    this.#view.focus();
     this.#onChange();
   }
 

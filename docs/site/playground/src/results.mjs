@@ -85,7 +85,13 @@ function problemItem(problem, handlers) {
   );
   const item = element("li", { className: `level-${level}` }, heading, element("p", {}, ...withCode(message)));
   if (help) item.append(element("p", { className: "note" }, ...withCode(`help: ${help}`)));
-  if (fix) item.append(element("button", { onclick: () => handlers.fix(problem) }, ...withCode(fixLabel(fix))));
+  if (fix) {
+    // By the second click of a double click, the next problem's button has moved under the pointer.
+    const onclick = (/** @type {MouseEvent} */ { detail: clicks }) => {
+      if (clicks <= 1) handlers.fix(problem);
+    };
+    item.append(element("button", { onclick }, ...withCode(fixLabel(fix))));
+  }
   return item;
 }
 

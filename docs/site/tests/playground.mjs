@@ -346,3 +346,9 @@ visit("the playground fits a narrow screen, and follows the dark theme", PAGE, a
   const color = await page.evaluate('getComputedStyle(document.querySelector(".tok-string")).color');
   assert.equal(color, "rgb(152, 208, 127)");
 }, { viewport: { width: 400, height: 800 }, colorScheme: "dark" });
+
+visit("the buttons for files fit a laptop's screen, even below a message", `${PAGE}?example=gone`, async (page) => {
+  await expectMessage(page, "does not exist");
+  const { y, height } = await button(page, "New file").boundingBox();
+  assert.ok(y + height <= 800, `the button ends at ${y + height}`);
+}, { viewport: { width: 1280, height: 800 } });

@@ -34,6 +34,10 @@ const summary = readFileSync("docs/site/SUMMARY.md", "utf8").replace(/\]\((.+)\)
     text = text.replace(/<!-- lints -->.*/s, () => lintList(lints));
     entry += lints.map((lint) => `\n  - [${lint.name}](${lint.path})`).join("");
   }
+  if (path === "docs/site/SUMMARY.md") {
+    // mdBook needs the title of each part as a top-level heading, but a page has only one.
+    text = text.replaceAll("\n# ", "\n## ").replace(/^- \[Installing\].*/m, "$&\n- [Playground](../playground.md)");
+  }
   if (path === "docs/installing.md") {
     pages.set("docs/playground.md", playgroundPage(text));
     text = text.replace(INSTRUCTIONS, "[Open the playground](playground.md).");

@@ -82,6 +82,18 @@ visit("the search of the whole site finds the manual", "index.html?search=neovim
   await page.getByRole("heading", { name: "Neovim" }).waitFor();
 });
 
+visit("a search for CI has the page on continuous integration among its first results", "index.html?search=CI", async (page) => {
+  const results = page.locator("#mdbook-searchresults a");
+  await results.first().waitFor();
+  assert.match((await results.allTextContents()).slice(0, 5).join(), /Continuous integration/);
+});
+
+visit("the front page links to a list of all pages", "index.html", async (page) => {
+  await page.locator("main").getByRole("link", { name: "all pages" }).click();
+  await page.locator("main").getByRole("link", { name: "Playground" }).click();
+  await page.getByRole("heading", { name: "Playground" }).waitFor();
+});
+
 for (const path of [LIST, "SECURITY.html", "docs/providers.html"]) {
   visit(`${path} fits a narrow screen`, path, async (page) => {
     assert.equal(await page.locator("main").evaluate((main) => main.scrollWidth - main.clientWidth), 0);

@@ -4,6 +4,7 @@
 /** @import { Answer, File } from "./src/protocol.mjs" */
 import { readFileSync, readdirSync, statSync } from "node:fs";
 import { basename, dirname, join } from "node:path/posix";
+import { expand, surround } from "./surroundings.mjs";
 
 /** @typedef {(files: File[]) => Answer} Check */
 
@@ -71,27 +72,56 @@ export function withConfig(files, lint) {
 }
 
 /**
- * Returns files of which the lint reports the first, with the fewest other problems and the least text.
- * The code on its page can be an excerpt, so it is tried in the place of each file of the fixtures.
+ * Returns the first example on a lint's page, with the schema and the files that its introduction gives it.
+ * @param {Lint} lint
+ */
+export function codeOnPage(lint) {
+  const section = lint.page.split("\n## Example\n")[1].split("\n## ")[0];
+  const [first, second] = Array.from(section.matchAll(/^```\w+\n(.*?)^```/gms), ([, code]) => code);
+  const sentences = section.matchAll(/^With a file `(.+?)` that contains `(.+?)`/gm);
+  const mentioned = Array.from(sentences, ([, name, text]) => ({ name, text }));
+  const hasSchema = section.trimStart().startsWith("With the schema");
+  return hasSchema ? { code: second, schema: first, mentioned } : { code: first, mentioned };
+}
+
+/**
+ * Returns the first candidate that shows the lint in its first file, with the fewest other problems.
+ * @param {File[][]} candidates
+ * @param {Lint} lint
+ * @param {Check} check
+ */
+function bestOf(candidates, lint, check) {
+  let best;
+  for (const candidate of candidates) {
+    const files = withConfig(candidate, lint);
+    const { problems } = check(files);
+    if (!problems.some((problem) => problem.lint === lint.name && problem.file === files[0].name)) continue;
+    const unrelated = problems.filter((problem) => problem.lint !== lint.name).length;
+    if (unrelated === 0) return files;
+    if (!best || unrelated < best.unrelated) best = { files, unrelated };
+  }
+  return best?.files;
+}
+
+/**
+ * Returns the example on a lint's page with the lines that it needs around it, or else one of the lint's fixtures.
  * @param {Lint} lint
  * @param {Check} check
  */
 function exampleOf(lint, check) {
-  const code = lint.page.split("\n## Example\n")[1].split("\n## ")[0].match(/^```\w+\n(.*?)^```/ms)?.[1];
-  const candidates = readFixtures(lint, "bad").flatMap(({ files }) =>
-    files.flatMap((first) => {
-      const others = files.filter((file) => file !== first);
-      return [code ?? first.text, first.text].map((text) => withConfig([{ ...first, text }, ...others], lint));
-    }),
+  const { code, schema, mentioned } = codeOnPage(lint);
+  const text = expand(code);
+  // Each file of a fixture gets a turn as the first.
+  const fixtures = readFixtures(lint, "bad").flatMap(({ files }) =>
+    files.map((first) => [first, ...files.filter((file) => file !== first)]),
   );
-  const rated = candidates.flatMap((files) => {
-    const { problems } = check(files);
-    if (!problems.some((problem) => problem.lint === lint.name && problem.file === files[0].name)) return [];
-    const unrelated = problems.filter((problem) => problem.lint !== lint.name).length;
-    return [{ files, unrelated, isJson: Number(files[0].name.endsWith(".json")), length: JSON.stringify(files).length }];
-  });
-  if (rated.length === 0) throw new Error(`no fixture of ${lint.name} is reported in the playground`);
-  return rated.sort((a, b) => a.unrelated - b.unrelated || a.isJson - b.isJson || a.length - b.length)[0].files;
+  const isJson = (/** @type {File[]} */ [{ name }]) => Number(name.endsWith(".json"));
+  fixtures.sort((a, b) => isJson(a) - isJson(b) || JSON.stringify(a).length - JSON.stringify(b).length);
+  const inFixtures = fixtures.map(([{ name }, ...others]) => [{ name, text }, ...others]);
+  const surrounded = surround(text, schema).map((files) => [...files, ...mentioned]);
+  const files = bestOf(surrounded, lint, check) ?? bestOf(inFixtures, lint, check) ?? bestOf(fixtures, lint, check);
+  if (!files) throw new Error(`no fixture of ${lint.name} is reported in the playground`);
+  return files;
 }
 
 /**

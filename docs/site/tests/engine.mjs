@@ -9,7 +9,8 @@ import { test } from "node:test";
 import { fileURLToPath } from "node:url";
 import { gzipSync } from "node:zlib";
 import { readLints } from "../lints.mjs";
-import { TITLES, readFixtures, withConfig } from "../playground/examples.mjs";
+import { TITLES, codeOnPage, readFixtures, withConfig } from "../playground/examples.mjs";
+import { expand } from "../playground/surroundings.mjs";
 import { startEngine } from "../playground/src/engine.mjs";
 import { fromFragment, toFragment } from "../playground/src/link.mjs";
 
@@ -100,6 +101,24 @@ test("the example of each lint shows that lint in its first file, and can be sha
     const files = examples[name];
     assert.ok(check(files).problems.some(({ lint, file }) => lint === name && file === files[0].name), name);
     assert.deepEqual(await fromFragment(await toFragment(files)), files);
+  }
+});
+
+test("the example of each lint is the code on its page, with only a few lines around it", () => {
+  const lines = (text) => text.split("\n").map((line) => line.trim());
+  const isOnPage = (lint) => {
+    const opened = examples[lint.name].flatMap(({ text }) => lines(text));
+    let next = 0;
+    return lines(expand(codeOnPage(lint).code)).every((line) => line === "" || (next = opened.indexOf(line, next) + 1) > 0);
+  };
+  const withExample = lints.filter((lint) => lint.hasExample);
+  assert.deepEqual(withExample.filter((lint) => !isOnPage(lint)).map(({ name }) => name), [
+    // These pages abbreviate code that is too large to show.
+    "invalid-definition",
+    "nesting-too-deep",
+  ]);
+  for (const { name } of withExample) {
+    assert.ok(examples[name].flatMap(({ text }) => lines(text)).length <= 60, name);
   }
 });
 

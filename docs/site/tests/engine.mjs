@@ -40,14 +40,20 @@ function runProgram(files, ...args) {
   return { stdout, changes: after.filter(({ text }, index) => text !== files[index].text) };
 }
 
-function problemsOfProgram(files) {
-  const { diagnostics } = JSON.parse(runProgram(files, "lint", "--format", "json").stdout);
-  return diagnostics.map(({ path, span, level, lint, message, help, fix }) => {
+/** Returns the program's problems and its notes on what was not checked, in the form of the engine. */
+function checkWithProgram(files) {
+  const report = JSON.parse(runProgram(files, "lint", "--format", "json").stdout);
+  const omissions = report.not_checked.map(({ path, names, reason }) => {
+    const place = path === "." ? "this directory" : `\`${path}\``;
+    return `${place}${names.length > 0 ? ` (\`${names.join("`, `")}\`)` : ""}: ${reason}`;
+  });
+  const problems = report.diagnostics.map(({ path, span, level, lint, message, help, fix }) => {
     const bytes = Buffer.from(files.find(({ name }) => name === path).text);
     const [from, to] = [span.start, span.end].map(({ offset }) => bytes.subarray(0, offset).toString().length);
     const quickFix = fix && { title: fix.message, isUnsafe: fix.safety === "unsafe" };
     return { file: path, from, to, line: span.start.line, level, lint, message, help, fix: quickFix };
   });
+  return { problems, omissions };
 }
 
 /** Removes the reason for a missing fix, which has a field of its own in the JSON of the program. */
@@ -57,13 +63,16 @@ function withoutReason(help) {
 
 function assertSameAsProgram(name, files) {
   const sorted = (items) => items.map((item) => JSON.stringify(item)).sort();
-  const problems = check(files).problems.map((problem) => ({
+  const answer = check(files);
+  const expected = checkWithProgram(files);
+  const problems = answer.problems.map((problem) => ({
     ...problem,
     // In the program's JSON, the title of a fix stands in for a missing help.
     help: withoutReason(problem.help) ?? problem.fix?.title ?? null,
     hasPage: undefined,
   }));
-  assert.deepEqual(sorted(problems), sorted(problemsOfProgram(files)), name);
+  assert.deepEqual(sorted(problems), sorted(expected.problems), name);
+  assert.deepEqual(answer.omissions, expected.omissions, name);
   for (const [action, ...args] of [
     [{ kind: "format" }, "fmt"],
     [{ kind: "fix-all", isUnsafe: true }, "lint", "--fix", "--unsafe-fixes"],
@@ -72,7 +81,7 @@ function assertSameAsProgram(name, files) {
   }
 }
 
-test("the fixtures of all lints have the diagnostics, fixes and format of the program", (context) => {
+test("the fixtures of all lints have the diagnostics, notes, fixes and format of the program", (context) => {
   const differences = [];
   let count = 0;
   for (const lint of lints) {
@@ -120,6 +129,12 @@ test("the example of each lint is the code on its page, with only a few lines ar
   for (const { name } of withExample) {
     assert.ok(examples[name].flatMap(({ text }) => lines(text)).length <= 60, name);
   }
+});
+
+test("plain HCL has the notes of the program, with and without an unlinked schema", () => {
+  const plain = { name: "app.hcl", text: "port = 80\n" };
+  assertSameAsProgram("alone", [plain]);
+  assertSameAsProgram("with a schema", [plain, { name: "app.schema.hcl", text: "body {}\n" }]);
 });
 
 test("the help says why there is no fix", () => {

@@ -287,6 +287,16 @@ visit("Format says which files it cannot format", linkTo([
   assert.equal(await shownText(page), "a = 1\n");
 });
 
+visit("plain HCL only gets a note if a schema is not linked", linkTo([{ name: "app.hcl", text: "a = 1\n" }]), async (page) => {
+  const notes = () => page.locator("#playground-problems li.note").allTextContents();
+  await expectStatus(page, "Checked 1 file");
+  assert.deepEqual(await notes(), []);
+  await button(page, "New file").click();
+  await page.keyboard.type("app.schema.hcl\nbody {}");
+  await expectStatus(page, "Checked 2 files: no problems found");
+  assert.match((await notes()).join(), /^Not checked: app.hcl: no file uses app.schema.hcl; to link it, add # rf-lint: schema/);
+});
+
 visit("a new file has the focus, and keeps its undo history when it's renamed", withMain(""), async (page) => {
   await button(page, "New file").click();
   await page.keyboard.type("a.tf\na = 1");

@@ -1,6 +1,6 @@
 //! Finds the plain HCL files that were probably meant to have a schema. Without one, they pass almost unchecked.
 
-use crate::db::{ParsedFile, parent};
+use crate::db::{ParsedFile, Storage, parent};
 use crate::diagnostic::omission::{Omission, OmissionKind, OmissionReason};
 use crate::lint::custom::lint_file_grammar;
 use crate::project::Project;
@@ -21,7 +21,7 @@ pub(super) fn find_missing_schemas(project: &Project) -> Vec<(PathBuf, Omission)
         (file.entry.path.clone(), Omission::new(OmissionKind::Schema, reason))
     };
 
-    if !project.is_on_disk() {
+    if project.workspace.storage == Storage::Excerpt {
         return plain_files
             .iter()
             .map(|file| omission_for(file, OmissionReason::PlainStdin))
@@ -126,4 +126,29 @@ fn nearest_to<'p>(file: &ProjectFile, schemas: &[&'p ProjectFile]) -> Option<&'p
         let pairs = schema.key.as_os_str().as_encoded_bytes().iter().zip(path);
         pairs.take_while(|(left, right)| left == right).count()
     })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::project::Overrides;
+
+    fn reasons_in_memory(files: &[(&str, &str)]) -> Vec<OmissionReason> {
+        let texts = files.iter().map(|&(path, text)| (path.into(), text.to_owned()));
+        let mut project = Project::in_memory(texts, Overrides::default()).unwrap();
+        project.check();
+        find_missing_schemas(&project).into_iter().map(|(_, omission)| omission.reason).collect()
+    }
+
+    #[test]
+    fn files_in_memory_are_not_standard_input() {
+        let plain = ("app.hcl", "port = 80\n");
+        assert_eq!(reasons_in_memory(&[plain]), []);
+
+        let schema = "app.schema.hcl";
+        assert_eq!(
+            reasons_in_memory(&[plain, (schema, "body {}\n")]),
+            [OmissionReason::UnlinkedSchema { schema: schema.into(), link: schema.into() }]
+        );
+    }
 }

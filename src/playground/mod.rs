@@ -10,7 +10,7 @@ use crate::diagnostic::edit::Safety;
 use crate::diagnostic::{Diagnostic, Level};
 use crate::lint::LintDeclaration;
 use crate::project::{
-    FileDiagnostics, FormatFailure, FormatMode, FormatOutcome, Overrides, Project, SkippedFile,
+    Change, FileDiagnostics, FormatFailure, FormatMode, FormatOutcome, Overrides, Project,
 };
 use crate::text::PathText;
 use offsets::Utf16Offsets;
@@ -34,14 +34,27 @@ fn answer(request: &PlaygroundRequest) -> PlaygroundAnswer {
 
     // Format first, since a check appends files that `rf fmt` leaves alone, such as `presentation.json`.
     let outcomes = project.format(FormatMode::Diff);
-    let formatted_count = project.paths().count();
+    let formattable: Vec<PathBuf> = project
+        .entries_to_format()
+        .filter(|entry| !entry.file_type.is_json || entry.file_type.kind.formats_json)
+        .map(|entry| entry.path.clone())
+        .collect();
     project.check();
+
+    let with_flag = Overrides { canonical: true, ..Overrides::default() };
+    let canonical_outcomes = Project::in_directory(&texts, with_flag)
+        .map(|project| project.format(FormatMode::Diff))
+        .unwrap_or_default();
 
     let problems = problems(&project);
     let mut sources = Vec::new();
-    for (index, path) in project.paths().enumerate() {
-        let diff = if index < formatted_count { format_diff(path, &outcomes) } else { None };
-        sources.push(PlaygroundSource { name: path.to_owned(), diff });
+    for path in project.paths() {
+        let form = if formattable.iter().any(|formattable| formattable == path) {
+            canonical_form(path, &outcomes, &canonical_outcomes)
+        } else {
+            PlaygroundForm::Exempt
+        };
+        sources.push(PlaygroundSource { name: path.to_owned(), form });
     }
     let omissions = omissions(&project);
 
@@ -69,25 +82,49 @@ fn sorted_diagnostics(project: &Project) -> impl Iterator<Item = FileDiagnostics
     })
 }
 
-/// Returns the changes of the formatter to a file. The diff is empty if the file is already formatted, and
-/// `None` if the file cannot be formatted.
-fn format_diff(file: &Path, outcomes: &[FormatOutcome]) -> Option<String> {
+/// Returns a file's canonical form, given the outcomes of formatting without and with `--canonical`.
+fn canonical_form(
+    file: &Path,
+    outcomes: &[FormatOutcome],
+    canonical_outcomes: &[FormatOutcome],
+) -> PlaygroundForm {
+    let configured = match format_change(file, outcomes) {
+        Ok(change) => change,
+        Err(reason) => return PlaygroundForm::Failed { reason },
+    };
+    let canonical = format_change(file, canonical_outcomes).unwrap_or(configured);
+
+    let diff = canonical.map(|Change { before, after, .. }| {
+        TextDiff::from_lines(&before.text, &after.text).unified_diff().to_string()
+    });
+    let [configured, canonical] =
+        [configured, canonical].map(|change| change.map(|change| &change.after.text));
+    PlaygroundForm::Diff { diff: diff.unwrap_or_default(), needs_setting: configured != canonical }
+}
+
+/// Returns the formatter's change to a file, if any, or why the file cannot be formatted.
+fn format_change<'o>(
+    file: &Path,
+    outcomes: &'o [FormatOutcome],
+) -> Result<Option<&'o Change>, String> {
     for outcome in outcomes {
         match outcome {
-            FormatOutcome::Diff(change) if change.path == file => {
-                let diff = TextDiff::from_lines(&change.before.text, &change.after.text);
-                return Some(diff.unified_diff().to_string());
+            FormatOutcome::Diff(change) if change.path == file => return Ok(Some(change)),
+            FormatOutcome::Skipped(skipped) if skipped.path == file => {
+                return Err(format!("the file {}", skipped.skip.cause));
             }
-            FormatOutcome::Skipped(SkippedFile { path, .. })
-            | FormatOutcome::Failed(
-                FormatFailure::Invalid { path, .. } | FormatFailure::Rejected(path, _),
-            ) if path == file => {
-                return None;
+            FormatOutcome::Failed(FormatFailure::Rejected(path, rejection)) if path == file => {
+                return Err(rejection.to_string());
+            }
+            FormatOutcome::Failed(FormatFailure::Invalid { path, text, errors }) if path == file => {
+                let first = &errors[0];
+                let line = Utf16Offsets::new(&text.text).line(first.span.start);
+                return Err(format!("line {line} has an error: {}", first.message));
             }
             _ => {}
         }
     }
-    Some(String::new())
+    Ok(None)
 }
 
 /// Returns a sentence for each part of the project that was not checked.
@@ -190,8 +227,24 @@ struct PlaygroundAnswer {
 #[derive(Serialize)]
 struct PlaygroundSource {
     name: PathBuf,
-    /// The changes of the formatter as a unified diff, or `None` if the file cannot be formatted.
-    diff: Option<String>,
+    form: PlaygroundForm,
+}
+
+/// A file's canonical form, or why it has none.
+#[derive(Serialize)]
+#[serde(tag = "kind", rename_all = "kebab-case", rename_all_fields = "camelCase")]
+enum PlaygroundForm {
+    Diff {
+        /// The changes as a unified diff, which is empty if there are none.
+        diff: String,
+        /// Whether the formatter only makes all of these changes with `canonical = true`.
+        needs_setting: bool,
+    },
+    /// The formatter never changes this kind of file, like `*.tf.json`.
+    Exempt,
+    Failed {
+        reason: String,
+    },
 }
 
 /// A diagnostic, or an error in the configuration.

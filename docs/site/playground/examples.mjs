@@ -9,7 +9,7 @@ import { expand, surround } from "./surroundings.mjs";
 /** @typedef {(files: File[]) => Answer} Check */
 
 const CONFIG = "rf-lint.toml";
-const EMPTY_CONFIG = '[lints]\n# Levels are "allow", "warn" and "deny".\n# pedantic = "warn"\n';
+const EMPTY_CONFIG = '[fmt]\n# canonical = true\n\n[lints]\n# Levels are "allow", "warn" and "deny".\n# pedantic = "warn"\n';
 
 /** The titles of the directories in `examples/`, in the order of the menu. */
 export const TITLES = {

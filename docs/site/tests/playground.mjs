@@ -1,8 +1,9 @@
 // Uses the playground in headless Chromium.
 
 import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
 import { deflateRawSync } from "node:zlib";
-import { base } from "../chromium.mjs";
+import { ROOT, base } from "../chromium.mjs";
 import { fromFragment } from "../playground/src/link.mjs";
 import { visit } from "./support/visit.mjs";
 
@@ -272,7 +273,7 @@ visit("a file with CRLF keeps it while it is edited and fixed", withMain('output
   assert.match(text, /^output "a" {\r\n {2}value = \[\r\n *path.root,\r\n {2}]\r\n}\r\n$/);
 });
 
-visit("Format says which files it cannot format", linkTo([
+visit("Format says which files it cannot format, and why", linkTo([
   { name: "a.hcl", text: "a=1\n" },
   { name: "b.hcl", text: "a = {" },
   { name: "rf-lint.toml", text: "[lints" },
@@ -282,7 +283,7 @@ visit("Format says which files it cannot format", linkTo([
   await page.getByRole("tab", { name: "rf-lint.toml" }).click();
   await typeAtEnd(page, "]");
   await button(page, "Format").click();
-  await expectMessage(page, "Cannot format b.hcl.");
+  await expectMessage(page, /^Cannot format b.hcl: line 1 has an error: { is never closed/);
   await page.getByRole("tab", { name: "a.hcl" }).click();
   assert.equal(await shownText(page), "a = 1\n");
 });
@@ -295,6 +296,39 @@ visit("plain HCL only gets a note if a schema is not linked", linkTo([{ name: "a
   await page.keyboard.type("app.schema.hcl\nbody {}");
   await expectStatus(page, "Checked 2 files: no problems found");
   assert.match((await notes()).join(), /^Not checked: app.hcl: no file uses app.schema.hcl; to link it, add # rf-lint: schema/);
+});
+
+const panel = (page) => page.getByRole("region", { name: "Canonical form" });
+
+visit("the panel shows the canonical form, and names the setting until Format applies it", linkTo([
+  { name: "service.hcl", text: readFileSync(new URL("samples/untidy/service.hcl", ROOT), "utf8") },
+  { name: "rf-lint.toml", text: "[fmt]\n" },
+]), async (page) => {
+  await expectStatus(page, "Checked 1 file");
+  assert.match(await panel(page).textContent(), /With canonical = true under \[fmt].*\+service "web" {.*\+ {2}kind = "http"/s);
+  await page.getByRole("tab", { name: "rf-lint.toml" }).click();
+  await typeAtEnd(page, "canonical = true");
+  await page.getByRole("tab", { name: "service.hcl" }).click();
+  await panel(page).getByText(/^Format would change this/).waitFor();
+  await button(page, "Format").click();
+  await panel(page).getByText("Format would change nothing").waitFor();
+  assert.match(await shownText(page), /^service "web" {\n {2}# Shown in logs.\n {2}name = var.name\n/);
+});
+
+visit("the panel says why a file is not formatted", linkTo([
+  { name: "a.hcl", text: "a = 1\nb = [" },
+  { name: "b.tf.json", text: '{"locals":' },
+  { name: "c/main.tf", text: "locals {\n{% if a %}\n  b = 1\n{% endif %}\n}\n" },
+]), async (page) => {
+  await expectStatus(page, "Checked");
+  for (const [name, note] of [
+    ["a.hcl", /Cannot format this file: line 2 has an error: \[ is never closed/],
+    ["b.tf.json", /rf checks this kind of file, but doesn't format it/],
+    ["c/main.tf", /Cannot format this file: the file looks like a template/],
+  ]) {
+    await page.getByRole("tab", { name }).click();
+    assert.match(await panel(page).textContent(), note);
+  }
 });
 
 visit("a new file has the focus, and keeps its undo history when it's renamed", withMain(""), async (page) => {

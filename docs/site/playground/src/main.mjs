@@ -3,7 +3,7 @@
 /** @import { Action, Answer } from "./protocol.mjs" */
 /** @import { Handlers } from "./results.mjs" */
 import { Client } from "./client.mjs";
-import { part } from "./dom.mjs";
+import { part, withCode } from "./dom.mjs";
 import { Editor } from "./editor.mjs";
 import { goToExample, isOutdated, readFallback, readLocation, saveDraft, setShown, share } from "./location.mjs";
 import { showDiff, showProblems, toDiagnostic } from "./results.mjs";
@@ -41,7 +41,7 @@ const currentAnswer = () => (lastCheck?.revision === revision ? lastCheck.answer
 
 /** @param {string} message */
 function tell(message) {
-  part("message", HTMLElement).textContent = message;
+  part("message", HTMLElement).replaceChildren(...withCode(message).filter((piece) => piece !== ""));
 }
 
 /** @param {string} name */
@@ -110,9 +110,11 @@ async function apply(action, ifUnchanged) {
   if (!answer) return;
   if (revision !== before) return tell("The files have changed in the meantime. Try again.");
   for (const file of answer.changes) editor.setText(file);
-  const unformatted = answer.sources.filter(({ diff }) => diff === null).map(({ name }) => name);
+  const failures = answer.sources.flatMap(({ name, form }) =>
+    form.kind === "failed" ? [`Cannot format \`${name}\`: ${form.reason}.`] : [],
+  );
   if (answer.sources.length === 0) tell("No file could be checked.");
-  else if (action.kind === "format" && unformatted.length > 0) tell(`Cannot format ${unformatted.join(", ")}.`);
+  else if (action.kind === "format" && failures.length > 0) tell(failures.join(" "));
   else if (answer.changes.length === 0) tell(ifUnchanged);
 }
 

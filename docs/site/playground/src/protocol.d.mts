@@ -29,9 +29,14 @@ export interface Problem {
   fix: { title: string; isUnsafe: boolean } | null;
 }
 
+export type Form =
+  | { kind: "diff"; diff: string; needsSetting: boolean }
+  | { kind: "exempt" }
+  | { kind: "failed"; reason: string };
+
 export interface Source {
   name: string;
-  diff: string | null;
+  form: Form;
 }
 
 export interface Answer {

@@ -1,6 +1,6 @@
 // Shows the problems and the canonical form.
 
-/** @import { Answer, Problem, Source } from "./protocol.mjs" */
+/** @import { Answer, Form, Problem, Source } from "./protocol.mjs" */
 /** @import { Diagnostic } from "@codemirror/lint" */
 import { element, part, withCode } from "./dom.mjs";
 
@@ -100,8 +100,8 @@ function problemItem(problem, handlers) {
  * @param {string} shownName
  */
 export function showDiff(sources, shownName) {
-  const source = sources.find(({ name }) => name === shownName);
-  const lines = source?.diff ? source.diff.replace(/\n$/, "").split("\n") : [];
+  const form = sources.find(({ name }) => name === shownName)?.form;
+  const lines = form?.kind === "diff" && form.diff ? form.diff.replace(/\n$/, "").split("\n") : [];
   const rows = lines.slice(0, MAX_DIFF_LINES).map((line) => {
     const tag = line.startsWith("+") ? "ins" : line.startsWith("-") ? "del" : "span";
     return element(tag, {}, line);
@@ -109,16 +109,19 @@ export function showDiff(sources, shownName) {
   const diff = part("diff", HTMLElement);
   diff.replaceChildren(...rows);
   diff.hidden = rows.length === 0;
-  part("diff-note", HTMLElement).textContent = sources.length > 0 ? diffNote(source, lines.length) : "";
+  part("diff-note", HTMLElement).replaceChildren(...withCode(sources.length > 0 ? diffNote(form, lines.length) : ""));
 }
 
 /**
- * @param {Source | undefined} source
+ * @param {Form | undefined} form
  * @param {number} lines
  */
-function diffNote(source, lines) {
-  if (!source) return "This file is not formatted or checked as HCL.";
-  if (source.diff === null) return "This file cannot be formatted.";
+function diffNote(form, lines) {
+  if (!form) return "This file is not formatted or checked as HCL.";
+  if (form.kind === "exempt") return "`rf` checks this kind of file, but doesn't format it.";
+  if (form.kind === "failed") return `Cannot format this file: ${form.reason}.`;
   if (lines === 0) return "Format would change nothing in this file.";
-  return lines > MAX_DIFF_LINES ? `The first ${MAX_DIFF_LINES} lines of the changes:` : "Format would change this:";
+  const changes = lines > MAX_DIFF_LINES ? `this (only the first ${MAX_DIFF_LINES} lines are shown)` : "this";
+  const condition = form.needsSetting ? "With `canonical = true` under `[fmt]` in `rf-lint.toml`, " : "";
+  return `${condition}Format would change ${changes}:`;
 }

@@ -1,6 +1,7 @@
 // Measures the time from a key in a file of 300 lines until its results are on the page of the built site.
 
-import { base, browser } from "../chromium.mjs";
+import { browser } from "../chromium.mjs";
+import { base } from "../server.mjs";
 import { toFragment } from "./src/link.mjs";
 
 const RESOURCES = 30;

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { readFile, readdir } from "node:fs/promises";
 import { extname } from "node:path";
-import { ROOT, base } from "../chromium.mjs";
+import { ROOT, base } from "../server.mjs";
 import { visit } from "./support/visit.mjs";
 
 const LIST = "docs/lints.html";

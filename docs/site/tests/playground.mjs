@@ -3,8 +3,8 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { deflateRawSync } from "node:zlib";
-import { ROOT, base } from "../chromium.mjs";
 import { fromFragment } from "../playground/src/link.mjs";
+import { ROOT, base } from "../server.mjs";
 import { visit } from "./support/visit.mjs";
 
 const PAGE = "docs/playground.html";

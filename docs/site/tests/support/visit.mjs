@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
-import { base, browser } from "../../chromium.mjs";
+import { browser } from "../../chromium.mjs";
+import { base } from "../../server.mjs";
 
 after(() => browser.close());
 

@@ -250,11 +250,22 @@ visit("without storage, the page warns, keeps the files at a heading, and promis
   assert.equal(await page.getByRole("alert").textContent(), "");
 });
 
+/** Changes the stored draft that contains `# mine`, as another visit to the page in the same tab could. */
+const replaceDraft = (page, files) => page.evaluate(`for (const [key, value] of Object.entries(sessionStorage)) {
+  if (value.includes("# mine")) sessionStorage.setItem(key, ${JSON.stringify(JSON.stringify(files))});
+}`);
+
+visit("a page that is restored from memory shows the edits of a later visit", PAGE, async (page) => {
+  await typeAtEnd(page, "# mine");
+  await replaceDraft(page, [{ name: "main.tf", text: "# later" }]);
+  // Playwright turns off the back/forward cache.
+  await page.evaluate('dispatchEvent(new PageTransitionEvent("pageshow", { persisted: true }))');
+  await expectLine(page, "# later");
+});
+
 visit("files that the editor cannot open get a message and the first example", PAGE, async (page) => {
   await typeAtEnd(page, "# mine");
-  await page.evaluate(`for (const [key, value] of Object.entries(sessionStorage)) {
-    if (value.includes("# mine")) sessionStorage.setItem(key, '[{"text": ""}]');
-  }`);
+  await replaceDraft(page, [{ text: "" }]);
   await page.reload();
   await expectMessage(page, "The editor cannot open these files");
   await expectStatus(page, "Checked 3 files");

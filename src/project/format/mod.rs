@@ -108,7 +108,7 @@ impl Project {
             FormatOutcome::Diff(change) => Some(change),
             _ => None,
         });
-        self.find_secrets_in_formatting(&mut Vec::from_iter(changes));
+        self.find_secrets_in_formatting(&mut changes.collect::<Vec<_>>());
     }
 
     /// Formats every requested file. Returns the files that were not formatted already and those

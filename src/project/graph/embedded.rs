@@ -152,7 +152,7 @@ fn globs_of(directory: &Path, extension: &str, files: Files<'_>) -> Vec<String> 
     let mut globs = Vec::new();
     for start in if in_module { vec![directory.to_owned()] } else { users_of(directory, files) } {
         let passed = files.get::<Embeddings>(&start);
-        let strings = Vec::from_iter(own.strings.union(&passed.strings).map(String::as_str));
+        let strings: Vec<_> = own.strings.union(&passed.strings).map(String::as_str).collect();
         let resolver = Resolver { start: &start, strings: &strings, extension, files };
 
         for pattern in &patterns {

@@ -116,7 +116,9 @@ fn format_change<'o>(
             FormatOutcome::Failed(FormatFailure::Rejected(path, rejection)) if path == file => {
                 return Err(rejection.to_string());
             }
-            FormatOutcome::Failed(FormatFailure::Invalid { path, text, errors }) if path == file => {
+            FormatOutcome::Failed(FormatFailure::Invalid { path, text, errors })
+                if path == file =>
+            {
                 let first = &errors[0];
                 let line = Utf16Offsets::new(&text.text).line(first.span.start);
                 return Err(format!("line {line} has an error: {}", first.message));
@@ -283,7 +285,7 @@ impl PlaygroundProblem {
             lint: Some(diagnostic.lint),
             has_page: LintDeclaration::named(diagnostic.lint).is_some(),
             message: diagnostic.message.clone(),
-            help: diagnostic.help.clone(),
+            help: diagnostic.clone().with_note_in_help().help,
             fix: diagnostic.fix.as_ref().map(|fix| QuickFix {
                 title: fix.message.clone(),
                 is_unsafe: fix.safety == Safety::Unsafe,

@@ -2,7 +2,6 @@
 //! keeps every token, and therefore the order, duplicates and spelling.
 
 use super::sound::diagnostics_are_sound;
-use crate::fmt::json::format;
 use crate::syntax::json::{Dialect, duplicates, parse};
 use crate::tests::helpers::memory::lay_out_json;
 use serde::de::IgnoredAny;

@@ -1,6 +1,5 @@
 //! Properties of valid and damaged JSON texts: those of the JSON fuzz target, and of the layout.
 
-use crate::fmt::json::format;
 use crate::properties::config;
 use crate::syntax::json::parse;
 use crate::tests::fuzz::json::assert_json_follows_rfc;

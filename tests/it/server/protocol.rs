@@ -161,7 +161,8 @@ fn a_document_over_the_size_limit_is_refused_until_it_shrinks() {
     let text = format!("a=b.0 # {}\n", "x".repeat(100));
     client.open("a.hcl", &text);
     assert!(client.lints("a.hcl").is_empty());
-    assert_eq!(client.shown_messages().len(), 1);
+    let warnings = client.received.iter().filter(|sent| sent["method"] == "window/showMessage");
+    assert_eq!(warnings.count(), 1);
 
     client.edit("a.hcl", 5..text.len(), "\n");
     assert_eq!(client.lints("a.hcl"), ["legacy-index"]);

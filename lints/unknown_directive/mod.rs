@@ -1,5 +1,6 @@
 //! The declaration of `unknown-directive`. Its texts are in `messages.rs`, and it is reported by:
 //!
+//! - `src/lint/filter.rs`
 //! - `src/lint/suppression/`
 
 pub(crate) mod messages;

@@ -8,7 +8,10 @@
 use super::QuotedCode;
 use crate::diagnostic::edit::Edit;
 use crate::diagnostic::{Diagnostic, RelatedFile};
-use crate::messages::syntax_error;
+use crate::messages::{
+    failed_validation, interpolation_only, invalid_value, limit_exceeded, missing_file,
+    non_constant_value, out_of_bounds, pattern_mismatch, syntax_error, value_not_permitted,
+};
 use crate::span::{Span, overlapping};
 
 /// The label that replaces a label at a secret.
@@ -157,25 +160,25 @@ pub(crate) fn hide_related_labels(diagnostic: &mut Diagnostic) {
 
 /// Returns the message that replaces any message of a lint that may quote a secret.
 pub(crate) fn message_about_secret(lint: &str) -> String {
-    // Most names read well as a noun phrase, as in "syntax error in a sensitive value".
     let predicate = match lint {
-        "failed-validation" => "fails a validation",
-        "interpolation-only" => "has an unnecessary interpolation",
-        "invalid-value" => "is invalid",
-        "limit-exceeded" => "exceeds a limit",
-        "lost-leading-zero" => "loses its leading zero",
-        "missing-file" => "refers to a file that does not exist",
-        "near-limit" => "is close to a limit",
-        "non-constant-value" => "must be a constant",
-        "out-of-bounds" => "is out of bounds",
-        "pattern-mismatch" => "does not match the required pattern",
-        "value-not-permitted" => "is not one of the allowed values",
-        _ => {
-            let problem = lint.replace('-', " ").replace(" iam ", " IAM ");
-            return format!("{problem} in a sensitive value");
-        }
+        failed_validation::NAME => "fails a validation",
+        interpolation_only::NAME => "has an unnecessary interpolation",
+        invalid_value::NAME => "is invalid",
+        limit_exceeded::NAME => "exceeds a limit",
+        missing_file::NAME => "refers to a file that does not exist",
+        non_constant_value::NAME => "must be a constant",
+        out_of_bounds::NAME => "is out of bounds",
+        pattern_mismatch::NAME => "does not match the required pattern",
+        value_not_permitted::NAME => "is not one of the allowed values",
+        _ => return generic_message_about_secret(lint),
     };
     format!("this sensitive value {predicate}")
+}
+
+/// Returns a message like "syntax error in a sensitive value", since most lint names read well as a noun phrase.
+pub(crate) fn generic_message_about_secret(lint: &str) -> String {
+    let problem = lint.replace('-', " ").replace(" iam ", " IAM ");
+    format!("{problem} in a sensitive value")
 }
 
 #[cfg(test)]

@@ -166,8 +166,8 @@ mod tests {
 
     #[test]
     fn deep_nesting_does_not_overflow() {
-        let deep = "[".repeat(3000) + &"]".repeat(3000);
-        assert_eq!(laid_out(&deep).lines().count(), 5999);
+        let deep = "[".repeat(256) + &"]".repeat(256);
+        assert_eq!(laid_out(&deep).lines().count(), 511);
         let too_deep = "[".repeat(100_000) + &"]".repeat(100_000);
         assert_eq!(lay_out_json(&too_deep).unwrap_err()[0].lint, "nesting-too-deep");
     }

@@ -2,7 +2,6 @@
 //! sensitive values. Any change of how it is computed needs a new version of the file.
 
 use crate::diagnostic::lint_aliases::current_lint_name;
-use crate::diagnostic::redact::message_about_secret;
 use crate::diagnostic::{Diagnostic, Level};
 use crate::lint::is_syntax_error;
 use crate::lints::split::SPLIT_LINTS;
@@ -74,9 +73,9 @@ impl BaselineKey {
         self.lint = split.map_or(current_lint_name(&self.lint), |split| split.name).to_owned();
     }
 
-    /// Returns the key with the message that its diagnostic has if it is about a secret.
-    pub(crate) fn about_secret(&self) -> Self {
-        Self { message: hash(&message_about_secret(&self.lint)), ..self.clone() }
+    /// Returns the key that its diagnostic would have with another message.
+    pub(crate) fn with_message(&self, message: &str) -> Self {
+        Self { message: hash(message), ..self.clone() }
     }
 
     /// Creates the key of a diagnostic in the item with these `names`.

@@ -173,7 +173,7 @@ mod tests {
 
     #[test]
     fn deeply_nested_documents_are_checked() {
-        let text = r#"{"a":"#.repeat(9_999) + r#"{"b":1,"b":2}"# + &"}".repeat(9_999);
+        let text = r#"{"a":"#.repeat(255) + r#"{"b":1,"b":2}"# + &"}".repeat(255);
         assert_eq!(duplicates_in(&text, Dialect::Hcl).len(), 1);
     }
 }

@@ -29,7 +29,7 @@ fn named(dir: &TestDir, args: &[&str]) -> Vec<String> {
 fn other_formats_are_skipped_in_a_walk() {
     let hcl1 = indoc! {r#"
         service "web" {
-          "port" = 80
+          "port.http" = 80
         }
     "#};
     let dir = TestDir::new(&[("a.hcl", hcl1), ("b.hcl", "url = ${url}\n")]);

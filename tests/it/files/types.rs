@@ -71,7 +71,7 @@ fn hooks_skip_what_a_search_skips() {
             "old.hcl",
             indoc! {r#"
                 a {
-                  "b" = 1
+                  "b.c" = 1
                 }
             "#},
         ),

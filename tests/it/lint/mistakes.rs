@@ -190,6 +190,6 @@ fn rf_explain_lists_the_lints_that_are_exceptions() {
     let page = TestDir::new(&[]).rf(&["explain", "mistakes"]).status(0).out;
     let lints = page.lines().filter(|line| line.starts_with("- `"));
 
-    assert_eq!(lints.count(), 8, "{page}");
+    assert_eq!(lints.count(), 9, "{page}");
     assert!(page.contains("- `unused-definition`") && page.contains("- `missing-file`"), "{page}");
 }

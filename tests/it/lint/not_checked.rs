@@ -303,7 +303,7 @@ fn the_summary_counts_what_the_json_output_lists() {
     "#};
     let files = [
         ("main.tf", main),
-        ("a.hcl", "\"a\" = 1\n"),
+        ("a.hcl", "\"a.b\" = 1\n"),
         ("d/a.rf.hcl", dialect),
         ("u/terragrunt.hcl", unit),
     ];

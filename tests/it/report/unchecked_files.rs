@@ -46,7 +46,7 @@ fn other_encodings_and_formats() {
     for (bytes, status, cause) in [
         (UTF16, 4, "writes UTF-16"),
         (b"# \xf6\na = \"\xf6\"\n", 4, "invalid UTF-8 at line 2, column 6 (byte 9)"),
-        (b"\"a\" = 1\n", 0, "looks like HCL 1"),
+        (b"\"a.b\" = 1\n", 0, "looks like HCL 1"),
         (b"a = {{ b }}\n", 0, "looks like a template"),
     ] {
         let dir = TestDir::new(&[("good.hcl", "a = 1\n")]);

@@ -49,9 +49,10 @@ fn rule(condition: &str, more: &str) -> String {
 #[test]
 fn a_pack_near_the_limit_of_policies_is_reported() {
     let with = |count: usize| {
-        let assertion = "exists(contexts(rf.context.network))";
-        let policies: String =
-            (0..count).map(|n| policy(n, "concept = rf.concept.subnet", assertion)).collect();
+        let assertion = |n| format!("length(contexts(rf.context.network)) != {n}");
+        let policies: String = (0..count)
+            .map(|n| policy(n, "concept = rf.concept.subnet", &assertion(n + 2)))
+            .collect();
         TestDir::new(&[("pack.rf.hcl", &format!("{PACK}{policies}"))]).rf(&["lint"]).status(0).out
     };
     assert_eq!(with(819), "");

@@ -1,6 +1,7 @@
 //! Computes the keys of the diagnostics of a checked file, and matches them with the entries of a baseline.
 
 use crate::db::ParsedFile;
+use crate::diagnostic::redact::{generic_message_about_secret, message_about_secret};
 use crate::diagnostic::{Diagnostic, Level};
 use crate::languages::interface::FileReport;
 use crate::project::file::{FileDiagnostics, ProjectFile};
@@ -70,10 +71,14 @@ pub(super) fn match_entries<'k>(
         pairing = pair_the_rest(pairing, compute_keys(file.checked(), results, &[]));
     }
 
-    // An entry can also be from a time when the value still counted as secret.
-    if !pairing.unmatched.is_empty() {
-        let hidden_keys = keys.iter().map(|key| key.as_ref().map(BaselineKey::about_secret));
-        pairing = pair_the_rest(pairing, hidden_keys.collect());
+    // An entry can also be from a time when the value still counted as secret. Baselines from before 0.2.0 have the
+    // generic message for every lint.
+    for message_of in [message_about_secret, generic_message_about_secret] {
+        if !pairing.unmatched.is_empty() {
+            let hide = |key: &BaselineKey| key.with_message(&message_of(&key.lint));
+            pairing =
+                pair_the_rest(pairing, keys.iter().map(|key| key.as_ref().map(hide)).collect());
+        }
     }
     pairing
 }

@@ -2,7 +2,6 @@
 //!
 //! - `src/languages/rootform/model/file.rs`
 //! - `src/languages/terraform/evaluation/questions/expression_file.rs`
-//! - `src/languages/terraform/grammar/mod.rs`
 //! - `src/lint/file.rs`
 //! - `src/project/file/skip.rs`
 //! - `src/project/terraform/upgrade/obstacles.rs`

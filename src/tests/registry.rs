@@ -9,9 +9,8 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-/// The sections of every page. "Options" follows them if there are any.
-const HEADINGS: [&str; 5] =
-    ["What it does", "Why", "Example", "What to write instead", "Fix safety"];
+/// The sections of every page. "Fix safety" and "Options" follow them if the lint has any.
+const HEADINGS: [&str; 4] = ["What it does", "Why", "Example", "What to write instead"];
 
 fn folder(lint: &LintDeclaration) -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("lints").join(lint.name.replace('-', "_"))
@@ -87,19 +86,22 @@ fn pages_have_the_same_sections() {
             }
         }
         assert!(!in_code, "{name}: a block of code is not closed");
-        assert_eq!(headings.strip_suffix(&["Options"]).unwrap_or(&headings), HEADINGS, "{name}");
+        let headings = headings.strip_suffix(&["Options"]).unwrap_or(&headings);
+        let safety = (headings.last() == Some(&"Fix safety")).then(|| &*sections[HEADINGS.len()]);
+        assert_eq!(headings.strip_suffix(&["Fix safety"]).unwrap_or(headings), HEADINGS, "{name}");
         assert!(sections.iter().all(|text| !text.is_empty()), "{name}: an empty section");
-        let [_, _, example, instead, safety, ..] = &sections[..] else { unreachable!() };
+        let [_, _, example, instead, ..] = &sections[..] else { unreachable!() };
         let has_code = |text: &str| text.contains("```hcl") || text.contains("```json");
         assert!(has_code(example), "{name}: no example");
         assert!(has_code(instead), "{name}: nothing to write instead");
-        let begins = match lint.fix {
-            FixKind::None => "There is no fix",
-            FixKind::Safe => "Safe.",
-            FixKind::Unsafe => "Unsafe.",
-            FixKind::Either => "",
+        let is_explained = match lint.fix {
+            // The section can say why there is no fix.
+            FixKind::None => safety.is_none_or(|text| text.starts_with("There is no fix")),
+            FixKind::Safe => safety.is_some_and(|text| text.starts_with("Safe.")),
+            FixKind::Unsafe => safety.is_some_and(|text| text.starts_with("Unsafe.")),
+            FixKind::Either => safety.is_some(),
         };
-        assert!(safety.starts_with(begins), "{name}: {safety}");
+        assert!(is_explained, "{name}: {safety:?}");
     }
 }
 

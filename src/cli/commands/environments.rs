@@ -17,6 +17,10 @@ use serde_json::json;
 #[derive(Args, Debug)]
 pub(crate) struct EnvironmentsArgs {
     /// Output format
+    ///
+    /// JSON has `roots`, `unused_files`, and `unmatched_tables`. With --affected, each root lists the changed files
+    /// that it's `affected_by`, `unplaced` has the files that belong to no module or unit, and `removed_roots` has the
+    /// deleted roots, whose resources may still exist.
     #[arg(long, value_name = "FORMAT", default_value = "text")]
     format: TextOrJson,
 

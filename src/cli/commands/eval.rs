@@ -56,6 +56,9 @@ pub(crate) struct EvalArgs {
     show_files: bool,
 
     /// Output format
+    ///
+    /// JSON has `results`, each with an `environment`, `caller`, `value`, `notes`, and `errors`. Unknown and redacted
+    /// parts of a value are `null`, and their paths are listed in `unknown` and `hidden`.
     #[arg(long, value_name = "FORMAT", default_value = "text")]
     format: TextOrJson,
 

@@ -32,40 +32,41 @@ use clap::ValueEnum;
 use std::cmp::Ordering;
 use std::sync::Arc;
 
-/// Kind of code that was not checked. `--deny-unchecked` takes the same names as the JSON output.
+/// Kind of code that was not checked. `--deny-unchecked` takes the same names as the JSON output, and its
+/// help shows the comments on the variants.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, ValueEnum, Debug)]
 pub(crate) enum OmissionKind {
-    /// A file that is not HCL 2.
+    /// A file that isn't HCL 2.
     File,
-    /// A hidden directory with HCL files.
+    /// HCL files in a hidden directory.
     HiddenDirectory,
-    /// The names in a module that can have definitions which are not known.
+    /// References in an incomplete module, or in a Rootform file with no manifest.
     Names,
     /// The names in Rootform sources. Programs know this kind as `names`.
     #[value(skip)]
     RootformNames,
-    /// A plain HCL file that was probably meant to have a schema or a language.
+    /// Plain HCL on stdin, or in a run with an unused schema.
     Schema,
-    /// The arguments and outputs of a call whose module is not known.
+    /// Arguments and outputs of a module call or Terragrunt unit whose module isn't installed.
     ModuleCall,
     /// The inputs of a Terragrunt unit. Programs know this kind as `module-call`.
     #[value(skip)]
     Unit,
     /// A `module` block in Markdown.
     Example,
-    /// Resources without a schema.
+    /// Resources with no provider schema.
     Resources,
-    /// Arguments that a newer version of a provider may have.
+    /// Arguments that your provider version might not support.
     Arguments,
-    /// The settings of a driver of Nomad or a plugin of Packer.
+    /// Nomad driver and Packer plugin settings.
     Plugin,
-    /// Rootform rules without a schema.
+    /// Provider types and paths in Rootform rules with no schema.
     Rules,
-    /// The references of a policy pack to a dialect that is not known.
+    /// A Rootform policy pack's references to a missing dialect.
     Dialect,
-    /// What the known facts about a dialect that is built into Rootform cannot decide.
+    /// Rootform code that relies on unknown details of a built-in dialect.
     BuiltInDialect,
-    /// Values whose types were not inferred.
+    /// Values past a limit or with unknown inputs, inputs to modules outside the run, and unused variable files.
     Values,
     /// The inputs to a module that isn't in the run. Programs know this kind as `values`.
     #[value(skip)]
@@ -73,19 +74,19 @@ pub(crate) enum OmissionKind {
     /// A variable file that no module is known to use. Programs know this kind as `values`.
     #[value(skip)]
     VariableFile,
-    /// A condition of a custom lint or a test that could not be decided.
+    /// Conditions in custom lints, tests, and policies that depend on unknown values.
     Condition,
-    /// A custom lint that no block can match.
+    /// A custom lint whose `blocks` can't occur in any checked file.
     CustomLint,
-    /// A flag or a setting that applies to nothing, and so is probably misspelled.
+    /// A flag, setting, or glob that matches nothing.
     Setting,
-    /// A file of Terraform Stacks, of which only the syntax is checked.
+    /// Everything but syntax in Terraform Stacks files.
     Stack,
-    /// A file with a `job` block that may not be for Nomad.
+    /// A file with a `job` block that might not be Nomad's.
     Job,
-    /// The format of a file that must not change.
+    /// Formatting in an embedded file, a pinned schema, or a variable file with placeholders.
     Format,
-    /// The changes of one major version of a provider, for one root module.
+    /// In `rf upgrade`, changed defaults or a version with no migrations.
     Upgrade,
 }
 

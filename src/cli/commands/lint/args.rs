@@ -73,7 +73,7 @@ pub(crate) struct LintArgs {
     /// Exit with 1 if anything wasn't checked
     ///
     /// To fail on certain kinds only, list them: `--deny-unchecked=module-call,resources`.
-    #[arg(help_heading = "Lints", long, value_name = "KIND", hide_possible_values = true)]
+    #[arg(help_heading = "Lints", long, value_name = "KIND")]
     #[arg(num_args = 0..=1, require_equals = true, value_delimiter = ',')]
     pub(super) deny_unchecked: Option<Vec<OmissionKind>>,
 

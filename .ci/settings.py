@@ -96,7 +96,7 @@ def main() -> None:
 
     print("\n## Lint options\n")
     print('You can also set options alongside the level: `near-limit = { level = "warn", percent = 90 }`.')
-    print("Every lint and group accepts [`fix`](fixes.md#limiting-fixes) too.")
+    print("Every lint and group accepts [`fix`](linter.md#fixes) too.")
     for name, lint in schema["definitions"]["lints"]["properties"].items():
         table = lint["anyOf"][1]
         is_tflint_alias = "_" in name

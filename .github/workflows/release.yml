@@ -1,4 +1,4 @@
-# A tag publishes the packages. A manual run only builds and tests them. See docs/releasing.md.
+# A tag publishes the packages. A manual run only builds and tests them. See docs/dev/releasing.md.
 name: Release
 
 on:

@@ -1,4 +1,4 @@
-# Publishes the documentation site with the playground on GitHub Pages. See docs/releasing.md.
+# Publishes the documentation site with the playground on GitHub Pages. See docs/dev/releasing.md.
 name: Site
 
 on:

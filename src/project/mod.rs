@@ -5,7 +5,7 @@
 
 // The layers, from bottom to top. They are private, so this is not a doc comment.
 //
-// Of its siblings, a module may only import those listed before it. `docs/architecture.md` says what it may import from
+// Of its siblings, a module may only import those listed before it. `docs/dev/architecture.md` says what it may import from
 // the rest of the crate, and a test enforces both.
 // Only `init` and this file may import `terraform` and `rootform`, which keeps their commands out of the core.
 //

@@ -6,7 +6,7 @@ use std::fs;
 
 #[test]
 fn the_documentation_lists_the_files_of_all_languages() {
-    let page = include_str!("../../docs/files.md");
+    let page = include_str!("../../docs/configuration.md");
     for language in ALL {
         for name in language.files {
             assert!(page.contains(&format!("`{name}`")), "{name}");

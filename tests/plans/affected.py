@@ -17,7 +17,7 @@ from typing import NamedTuple
 
 from compare import WORKERS, run
 
-MANUAL = Path(__file__).resolve().parents[2] / "docs" / "planning.md"
+MANUAL = Path(__file__).resolve().parents[2] / "docs" / "ci.md"
 
 # Each file has this text in a value, and a change replaces it.
 MARKER = "before"

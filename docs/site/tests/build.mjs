@@ -39,11 +39,11 @@ test("a page that is not listed fails the build", (context) => {
 
 test("only broken links and foreign resources fail the build", (context) => {
   const good = "[a](../README.md) [a](#faq) [a](../lints/wrong_type/page.md#why) [a](../deny.toml) [a](../src/)";
-  const bad = "[a](gone.md) [a](terraform-checks.md#gone) [a](#gone) [a](../..) ![a](https://example.com/a.png)";
+  const bad = "[a](gone.md) [a](terraform.md#gone) [a](#gone) [a](../..) ![a](https://example.com/a.png)";
   const { copy, status, stderr } = buildWith(context, "faq.md", `\n${good} ${bad}\n\n~~~rust\nfn main() {}\n~~~\n`);
   assert.deepEqual([...new Set(stderr.match(/(?<=^docs\/faq.html: ).*/gm))], [
     "broken link: gone.html",
-    "broken link: terraform-checks.html#gone",
+    "broken link: terraform.html#gone",
     "broken link: #gone",
     "broken link: ../..",
     "resource on another host: https://example.com/a.png",

@@ -5,7 +5,7 @@
 //!
 //! # Layers
 //!
-//! From bottom to top. Of its siblings, a module may only import those listed before it. `docs/architecture.md` says
+//! From bottom to top. Of its siblings, a module may only import those listed before it. `docs/dev/architecture.md` says
 //! what it may import from the rest of the crate, and a test enforces both.
 //!
 //! | Layer | Job |

@@ -42,7 +42,7 @@ fn hides_diagnostics(repository: &Repository) -> bool {
 }
 
 /// Checks whether an answer needs an assumption that lints do not make: that CI does not replace an empty default, or
-/// that no build adds files. `docs/eval.md` lists these assumptions.
+/// that no build adds files. `docs/terraform.md` lists these assumptions.
 fn rests_on_assumption(expression: &str, answer: &Value) -> bool {
     let uses_empty_default = answer["notes"].to_string().contains("uses its empty default");
     let lacks_built_file = answer["errors"].to_string().contains(".pub` does not exist");

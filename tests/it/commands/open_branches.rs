@@ -4,7 +4,7 @@ use crate::helpers::program::TestDir;
 use crate::helpers::recipes::{init_git, run, try_run};
 use indoc::indoc;
 
-const PAGE: &str = include_str!("../../../docs/canonical-form.md");
+const PAGE: &str = include_str!("../../../docs/formatter.md");
 
 /// The canonical form moves `count` up, past lines that Git then takes for the ones that have moved.
 const ORIGINAL: &str = indoc! {r#"
@@ -26,12 +26,15 @@ const CHANGES: [&str; 2] = [
     "sed -i '8,9d' main.tf", // Deletes it, with the blank line above.
 ];
 
-/// Returns the scripts under "Open branches": the one that updates a branch, and the one that squashes it.
-fn recipes() -> [&'static str; 2] {
+/// Returns the scripts under "Open branches": the one that updates a branch, and the one that rebases it.
+fn recipes() -> [String; 2] {
     let (_, section) = PAGE.split_once("### Open branches").expect("the page has the section");
     let mut scripts =
         section.split("```sh\n").skip(1).map(|rest| rest.split("```").next().unwrap());
-    [scripts.next().unwrap(), scripts.next().unwrap()]
+
+    // The commit has the tag `F`.
+    [scripts.next(), scripts.next()]
+        .map(|script| format!("F=F\n{}", script.unwrap().trim_start_matches("F=HASH\n")))
 }
 
 /// Creates a repository with the commit `F` on `main`, between two others, and checks out a branch with a `change`.
@@ -67,7 +70,7 @@ fn a_merge_keeps_the_change_of_the_branch() {
     let [update, _] = recipes();
     for change in CHANGES {
         let dir = repository(change);
-        run(&dir, update);
+        run(&dir, &update);
         run(&dir, "git switch main && git merge feature");
         assert_main_has(change, &dir);
     }
@@ -79,9 +82,9 @@ fn a_rebase_keeps_the_change_of_the_squashed_branch() {
     let [update, squash] = recipes();
     for change in CHANGES {
         let dir = repository(change);
-        run(&dir, update);
-        run(&dir, squash);
-        run(&dir, "git rebase main && git switch main && git merge --ff-only feature");
+        run(&dir, &update);
+        run(&dir, &squash);
+        run(&dir, "git switch main && git merge --ff-only feature");
         assert_main_has(change, &dir);
     }
 }
@@ -93,7 +96,7 @@ fn a_branch_cannot_be_squashed_before_it_is_updated() {
     let [_, squash] = recipes();
     let dir = repository(CHANGES[1]);
 
-    assert!(!try_run(&dir, squash).status.success());
+    assert!(!try_run(&dir, &squash).status.success());
     run(&dir, "! git merge-base --is-ancestor F HEAD");
 }
 
@@ -104,10 +107,26 @@ fn the_remaining_commands_finish_the_update_after_a_conflict() {
     let dir = repository(CHANGES[1]);
     dir.write("rf-lint.toml", "[lints]\nmistakes = \"deny\"\n");
     run(&dir, "git add --all && git commit");
-    assert!(!try_run(&dir, update).status.success());
+    assert!(!try_run(&dir, &update).status.success());
 
     dir.write("rf-lint.toml", "[fmt]\ncanonical = true\n\n[lints]\nmistakes = \"deny\"\n");
     run(&dir, update.split_once("git apply -3 &&").unwrap().1);
+    run(&dir, "git switch main && git merge feature");
+    assert_main_has(CHANGES[1], &dir);
+}
+
+#[test]
+#[ignore = "needs git"]
+fn the_update_can_be_repeated_after_a_conflict_in_the_first_merge() {
+    let [update, _] = recipes();
+    let dir = repository(CHANGES[1]);
+    dir.write("before.tf", "variable \"a\" {}\n");
+    run(&dir, "git add --all && git commit");
+    assert!(!try_run(&dir, &update).status.success());
+
+    dir.write("before.tf", "locals {}\n");
+    run(&dir, "git commit --all");
+    run(&dir, &update);
     run(&dir, "git switch main && git merge feature");
     assert_main_has(CHANGES[1], &dir);
 }
@@ -120,7 +139,7 @@ fn a_deleted_attribute_comes_back_without_the_recipes() {
     for shortcut in [
         "git switch main && git merge feature",
         "rf fmt --canonical && git commit --all --allow-empty && git switch main && git merge feature",
-        &format!("{update} git rebase main"),
+        &format!("{update}git rebase main"),
     ] {
         let dir = repository(CHANGES[1]);
         run(&dir, shortcut);

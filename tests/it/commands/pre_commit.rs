@@ -1,9 +1,8 @@
 //! Runs the hooks of the manual with the real Git and pre-commit, and compares them with the CI of the guide.
 
 use crate::helpers::program::TestDir;
-use crate::helpers::recipes::{file_in, init_git, run, try_run};
+use crate::helpers::recipes::{file_in, init_git, recommended_settings, run, try_run};
 
-const GUIDE: &str = include_str!("../../../docs/getting-started.md");
 const HOOKS: &str = include_str!("../../../docs/hooks.md");
 
 const ROOT_MODULE: &str = r#"module "disk" {
@@ -69,17 +68,14 @@ fn repository_without_commit() -> TestDir {
 #[test]
 #[ignore = "needs git and pre-commit"]
 fn the_hooks_stop_exactly_the_commits_that_ci_rejects() {
-    let (_, workflow) = file_in(GUIDE, ".github/workflows/rf.yml");
-    let (_, last_step) = workflow.rsplit_once("- run: ").unwrap();
-
     for (changes, passes) in [(&REJECTED[..], false), (&ACCEPTED[..], true)] {
         for change in changes {
             let dir = repository();
-            let (name, settings) = file_in(GUIDE, "rf-lint.toml");
+            let (name, settings) = recommended_settings();
             dir.write(name, settings);
             run(&dir, &format!("{change} && git add --all"));
 
-            for gate in [last_step, "git commit --message change"] {
+            for gate in ["rf check", "git commit --message change"] {
                 let output = try_run(&dir, gate);
                 assert_eq!(output.status.success(), passes, "{change}; {gate}: {output:?}");
             }
@@ -101,6 +97,21 @@ fn the_hooks_reject_the_mistakes_in_the_picture_of_the_readme() {
     for lint in ["out-of-bounds", "misspelled-move", "ineffective-iam-action", "unknown-block"] {
         assert!(shown.contains(&format!("error[{lint}]")), "{lint}: {shown}");
     }
+}
+
+#[test]
+#[ignore = "needs git and pre-commit"]
+fn the_hooks_reject_a_merge_of_two_valid_branches_that_is_broken() {
+    let dir = repository();
+    run(&dir, "git switch --create small && sed -i s/silver/bronze/ live/main.tf && git commit -a");
+    run(
+        &dir,
+        "git switch main && sed -i 's/bronze = 10, //' modules/disk/main.tf && git commit -a",
+    );
+
+    let output = try_run(&dir, "git merge small 2>&1");
+    let shown = String::from_utf8_lossy(&output.stdout);
+    assert!(!output.status.success() && shown.contains("error[invalid-index]"), "{shown}");
 }
 
 #[test]
@@ -142,6 +153,7 @@ fn the_plain_hook_checks_what_is_staged_and_changes_nothing() {
         ),
     ] {
         let dir = repository_without_commit();
+        dir.write("rf-lint.toml", recommended_settings().1);
         dir.write(name, format!("#!/bin/sh{hook}"));
         run(
             &dir,

@@ -5,7 +5,10 @@ use crate::server::client::Client;
 use indoc::{formatdoc, indoc};
 use serde_json::json;
 
-const MANUAL: &str = include_str!("../../../docs/custom-lints.md");
+const MANUAL: &str = concat!(
+    include_str!("../../../docs/custom-lints.md"),
+    include_str!("../../../samples/custom-lints.md")
+);
 const CONFIG: &str = "custom-lints = [\"team.lint.hcl\"]\n";
 const UNTAGGED: &str = "resource \"aws_vpc\" \"a\" {}\n";
 

@@ -1,14 +1,14 @@
-//! Runs the commands of the CI job in "Getting started", with the release that the job installs.
+//! Runs the commands of the CI job in the manual, with the release that the job installs.
 
 use crate::helpers::program::TestDir;
-use crate::helpers::recipes::{file_in, init_git, run, try_run};
+use crate::helpers::recipes::{file_in, init_git, recommended_settings, run, try_run};
 use indoc::formatdoc;
 
-const GUIDE: &str = include_str!("../../../docs/getting-started.md");
+const GUIDE: &str = include_str!("../../../docs/ci.md");
 
 /// Returns the `run` steps of the job as one script, with this `program` instead of `terraform`.
 fn job(program: &str) -> String {
-    let (_, workflow) = file_in(GUIDE, ".github/workflows/rf.yml");
+    let (_, workflow) = file_in(GUIDE, "instead of the last step");
     let steps = workflow.lines().filter_map(|line| line.trim().strip_prefix("- run: "));
     let script =
         steps.collect::<Vec<_>>().join(" && ").replace(" terraform ", &format!(" {program} "));
@@ -33,7 +33,7 @@ fn run_job(program: &str, file: &str, constraint: &str, argument: &str) -> Resul
           {argument} = "orders"
         }}
     "#};
-    let dir = TestDir::new(&[file_in(GUIDE, "rf-lint.toml"), (file, &root)]);
+    let dir = TestDir::new(&[recommended_settings(), (file, &root)]);
 
     let output = try_run(&dir, &job(program));
     let text = String::from_utf8_lossy(&[output.stdout, output.stderr].concat()).into_owned();

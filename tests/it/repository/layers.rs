@@ -1,6 +1,6 @@
 //! Checks that a layer only imports the layers below it.
 //!
-//! `docs/architecture.md` lists the layers of `src`. The largest of them list their own layers in their `mod.rs`.
+//! `docs/dev/architecture.md` lists the layers of `src`. The largest of them list their own layers in their `mod.rs`.
 
 use super::module_tree::{ItemPath, MODULES, ModuleTree, split_path};
 use regex::Regex;
@@ -8,7 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::Path;
 
-/// The directories that the command line may import. `docs/architecture.md` says what it needs them for.
+/// The directories that the command line may import. `docs/dev/architecture.md` says what it needs them for.
 const CLI_IMPORTS: [&str; 7] =
     ["config", "diagnostic", "lint", "project", "report", "server", "source"];
 
@@ -43,9 +43,9 @@ fn imports() -> BTreeMap<String, BTreeSet<String>> {
     imports
 }
 
-/// Returns the position of each layer in the tree of `docs/architecture.md`, from the top.
+/// Returns the position of each layer in the tree of `docs/dev/architecture.md`, from the top.
 fn layers() -> BTreeMap<String, usize> {
-    let guide = Path::new(env!("CARGO_MANIFEST_DIR")).join("docs/architecture.md");
+    let guide = Path::new(env!("CARGO_MANIFEST_DIR")).join("docs/dev/architecture.md");
     let guide = fs::read_to_string(guide).unwrap();
     let (_, section) = guide.split_once("## Layers").expect("the guide describes the layers");
     let tree = section.split("```").nth(1).expect("the section starts with the tree");

@@ -10,16 +10,7 @@ use std::path::Path;
 /// The pages with examples whose first line names their file, as in `# main.tf`.
 ///
 /// The examples of a section are one repository. A comment such as `# error[wrong-type]` marks each report.
-const PAGES: [&str; 8] = [
-    "environments",
-    "from-tflint",
-    "modules",
-    "nomad-packer-bake",
-    "providers",
-    "suppressions",
-    "terraform-checks",
-    "terragrunt",
-];
+const PAGES: [&str; 5] = ["from-tflint", "linter", "other-tools", "providers", "terraform"];
 
 #[test]
 fn examples_have_the_reports_in_their_comments() {
@@ -144,7 +135,7 @@ fn in_block(header: &str, items: &str) -> String {
 
 #[test]
 fn the_table_of_rewrites_is_true() {
-    let page = include_str!("../../../docs/canonical-form.md");
+    let page = include_str!("../../../src/fmt/README.md");
     let lines = page.lines().skip_while(|line| !line.starts_with("| Before |"));
     let table: Vec<Vec<&str>> = lines
         .take_while(|line| !line.is_empty())
@@ -160,7 +151,7 @@ fn the_table_of_rewrites_is_true() {
                 "always" => [&after, &after],
                 "yes" => [&before, &after],
                 "no" => [&before, &before],
-                other if other == "n/a" || other.starts_with('[') => continue,
+                "n/a" | "its own order" => continue,
                 other => panic!("unknown answer `{other}`"),
             };
 
@@ -181,9 +172,9 @@ fn the_extension_has_the_version_of_the_crate_and_documented_settings() {
         assert_eq!(version, env!("CARGO_PKG_VERSION"), "run `npm version` in editors/vscode");
     }
 
-    let page = include_str!("../../../docs/editor-features.md");
+    let page = include_str!("../../../docs/editors.md");
     let settings = manifest["contributes"]["configuration"]["properties"].as_object().unwrap();
     for name in settings.keys() {
-        assert!(page.contains(&format!("`{name}`")), "add `{name}` to docs/editor-features.md");
+        assert!(page.contains(&format!("`{name}`")), "add `{name}` to docs/editors.md");
     }
 }

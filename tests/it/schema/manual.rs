@@ -37,8 +37,11 @@ fn every_key_is_documented() {
     let keys: Vec<_> =
         key.captures_iter(include_str!("../../../src/schema/meta_schema.rs")).collect();
     assert!(keys.len() > 30);
+
+    // Some keys are only for the built-in schemas.
+    let pages = [MANUAL, include_str!("../../../docs/dev/maintenance.md")].concat();
     for key in keys {
-        assert!(MANUAL.contains(&format!("`{}`", &key[1])), "{}", &key[1]);
+        assert!(pages.contains(&format!("`{}`", &key[1])), "{}", &key[1]);
     }
 }
 

@@ -22,7 +22,7 @@
 //!
 //! # Terms
 //!
-//! `docs/terraform-internals.md` defines scenarios, environments, runs, layers and witnesses.
+//! `docs/dev/terraform-internals.md` defines scenarios, environments, runs, layers and witnesses.
 //!
 //! - To *plan* a declaration is to evaluate it in a scenario, as `terraform plan` would.
 //! - A declaration is *refined* in a scenario if its value is more precise than without a scenario. With

@@ -125,3 +125,16 @@ proptest! {
         prop_assert_eq!(fs::read(dir.path("a.tf")).unwrap(), file(&comment, "a = 1"));
     }
 }
+
+/// `>>` in Windows PowerShell 5.1 appends UTF-16 to any file.
+#[test]
+fn appended_utf_16_is_named_as_the_cause() {
+    for (path, first_line, appended) in
+        [("prod.tfvars", "size = 2\r\n", "region = \"north\"\r\n"), ("a.hcl", "a = 1\n", "b = 2\n")]
+    {
+        let wide: String = appended.chars().flat_map(|letter| [letter, '\0']).collect();
+        let dir = TestDir::new(&[(path, &format!("{first_line}{wide}"))]);
+        let run = dir.rf(&["lint"]).status(1);
+        assert!(run.out.contains("this looks like UTF-16"), "{}", run.out);
+    }
+}

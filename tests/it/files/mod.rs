@@ -3,6 +3,7 @@
 mod encodings;
 mod entry_points;
 #[cfg(target_os = "linux")]
+mod git_ignores;
 mod io_failures;
 mod selection;
 mod size_limits;

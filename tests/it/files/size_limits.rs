@@ -47,7 +47,9 @@ fn an_invalid_size_is_a_configuration_error() {
             ("rf-lint.toml", &format!("files.max-size = {setting}\n")),
             ("a.hcl", ""),
         ]);
-        dir.rf(&["lint"]).status(2).err_contains(&["`max-size` must be a size of at most 1 GiB"]);
+        dir.rf(&["lint"])
+            .status(2)
+            .err_contains(&["`max-size` must be a size between 1 byte and 1 GiB"]);
     }
 }
 

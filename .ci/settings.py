@@ -24,7 +24,8 @@ def values(setting: Schema) -> str:
     if "enum" in setting.get("items", {}):
         return f"a list of {values(setting['items']).removeprefix('one of ')}"
     if "minimum" in setting:
-        return f"a number from {setting['minimum']} to {setting['maximum']}"
+        number = f"a number from {setting['minimum']} to {setting['maximum']}"
+        return f"{number}, or a string" if "string" in setting["type"] else number
     if "allOf" in setting:
         return "a list of globs" if setting["allOf"][0]["$ref"].endswith("globs") else "a table of lints"
     return TYPES.get(setting.get("type", "array"), "a string")

@@ -230,7 +230,7 @@ pub(in crate::config) const LINK: &[Setting<LinkSettings>] = &[
         key: "complete",
         schema: || {
             boolean(
-                "Whether `dialects` lists all dialects. A reference to any other dialect is then an error.",
+                "Whether the repository and `dialects` have all of your dialects. A reference to any other one is then an error, unless it's built in.",
                 LinkSettings::default().complete,
             )
         },

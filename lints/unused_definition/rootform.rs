@@ -9,6 +9,9 @@ use crate::languages::rootform::typing::SymbolKind;
 use crate::suggest::similar_name;
 use foldhash::HashSet;
 
+/// Maximum number of unknown symbols in a dialect whose unused definitions are reported.
+const MAX_UNKNOWN_SYMBOLS: usize = 100;
+
 pub(super) fn check(root: &Root, _context: &RootContext<'_>, out: &mut Vec<UnitDiagnostic>) {
     // Source that could not be parsed may refer to the definition.
     if !root.names_are_known() {
@@ -26,6 +29,11 @@ pub(super) fn check(root: &Root, _context: &RootContext<'_>, out: &mut Vec<UnitD
         .copied()
         .filter(|(kind, name)| !root.names.may_define(*kind, name))
         .collect();
+
+    // Comparing each definition with this many symbols would take quadratic time, and any of them may be misspelled.
+    if unknown_symbols.len() > MAX_UNKNOWN_SYMBOLS {
+        return;
+    }
 
     for definition in root.definitions() {
         let kind = definition.kind;

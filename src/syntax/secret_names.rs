@@ -7,7 +7,7 @@ use super::named_values::revealing_values_in_broken;
 use super::token::{Token, TokenKind};
 use crate::span::Span;
 use crate::suggest::similar_name;
-use crate::text::{find_word, is_name_part};
+use crate::text::find_word;
 
 /// The suffixes of the names of arguments that providers mark as sensitive.
 const SECRET_SUFFIXES: [&str; 9] = [
@@ -62,7 +62,7 @@ pub(crate) fn is_named_like_secret(name: &str) -> bool {
     SECRET_SUFFIXES
         .iter()
         .map(|suffix| suffix.as_bytes())
-        .filter(|suffix| suffix.ends_with(&last_letters))
+        .filter(|suffix| suffix.last_chunk() == Some(&last_letters))
         .any(|suffix| {
             let mut letters = letters_from_end(name);
             letters_from_end(suffix).all(|letter| letters.next() == Some(letter))
@@ -157,8 +157,9 @@ fn add_strings_of_value(mut tokens: &[Token], spans: &mut Vec<Span>) {
 /// Checks whether the text before a separator ends with a secret's name, or with a comment that may follow one.
 fn may_end_with_secret_name(before: &str) -> bool {
     let before = before.trim_ascii_end().trim_end_matches([')', '"']);
-    let name = &before[before.trim_end_matches(is_name_part).len()..];
-    is_named_like_secret(name) || before.ends_with("*/")
+    let is_in_name = |byte: &&u8| byte.is_ascii_alphanumeric() || matches!(byte, b'_' | b'-');
+    let length = before.as_bytes().iter().rev().take_while(is_in_name).count();
+    is_named_like_secret(&before[before.len() - length..]) || before.ends_with("*/")
 }
 
 /// Returns the name in `name`, `"name"`, or `("name")` at the end of `tokens`, unless it's the result in `a ? name : b`.

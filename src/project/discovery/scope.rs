@@ -8,7 +8,7 @@ use crate::languages::rootform::analyzer::is_confined;
 use crate::project::Overrides;
 use crate::source::file_types::FileType;
 use crate::source::path::strip_directory;
-use foldhash::HashSet;
+use foldhash::{HashMap, HashSet};
 use std::ffi::OsStr;
 use std::path::{Path, PathBuf};
 
@@ -192,7 +192,7 @@ impl RunScope {
 
         discovered.problems.retain(|problem| !problem.is_expected_in_checkout(workspace));
         if leaves_out == LeavesOut::IgnoredAndExcluded {
-            discovered.files.retain(|entry| !is_ignored(entry, paths, workspace));
+            remove_configured_excludes(&mut discovered.files, paths, workspace);
         }
         discovered
     }
@@ -215,26 +215,37 @@ impl RunScope {
     }
 }
 
-/// Checks whether Git ignores a file that was found in one of the `paths`. The walk only avoids most of these files: it
-/// doesn't know `core.excludesFile`, or the settings of a nested repository.
-fn is_ignored(entry: &FileEntry, paths: &[PathBuf], workspace: &Workspace) -> bool {
-    if entry.named {
-        return false;
-    }
-
+/// Removes the files in the searched `paths` that `core.excludesFile` ignores, since the walk doesn't read that file.
+fn remove_configured_excludes(
+    entries: &mut Vec<FileEntry>,
+    paths: &[PathBuf],
+    workspace: &Workspace,
+) {
     let Workspace { finder, .. } = workspace;
-    let root = finder.absolute(paths.get(entry.argument).map_or(Path::new("."), PathBuf::as_path));
-    let path = finder.absolute(&entry.path);
-    let Some(relative) = strip_directory(&path, &root) else { return false };
-
     let files = workspace.files();
-    let root = files.real_path(&root);
-    let path = root.join(relative);
 
     // A user who names an ignored directory asks for its files.
-    files.is_ignored(&path, EntryKind::File)
-        && files.ignore_settings(parent(&path)).is_some()
-        && !files.is_ignored_or_excluded(&root)
+    let has_excludes = |root: &Path| {
+        files.ignore_settings(root).is_some_and(|settings| settings.has_excludes_file)
+            && !files.is_ignored_or_excluded(root)
+    };
+    let mut roots = HashMap::default();
+
+    entries.retain(|entry| {
+        if entry.named {
+            return true;
+        }
+        let root = roots.entry(entry.argument).or_insert_with(|| {
+            let given = paths.get(entry.argument).map_or(Path::new("."), PathBuf::as_path);
+            let absolute = finder.absolute(given);
+            let real = files.real_path(&absolute);
+            has_excludes(&real).then_some((absolute, real))
+        });
+        let Some((absolute, real)) = root else { return true };
+
+        strip_directory(&finder.absolute(&entry.path), absolute)
+            .is_none_or(|relative| !files.is_ignored(&real.join(relative), EntryKind::File))
+    });
 }
 
 /// Checks whether a symlink may lead out of the searched directory: its target has to be a file in the same

@@ -69,7 +69,9 @@ impl<'t> FileDecoder<'_, 't> {
             external,
             disclose,
             prefix,
-            may_have_prefix: self.may_have_attribute(&body, "prefix"),
+            // A misspelled or misplaced `prefix` has been reported by now.
+            may_have_prefix: body.mentions("prefix")
+                || (!self.diagnostics.is_empty() && self.may_have_attribute(&body, "prefix")),
             matching,
         };
         self.check_disclosure(&emission, &body);

@@ -117,6 +117,11 @@ impl BuiltInLevels {
 
     /// Sets the level of its likely mistakes, unless they are off because the lint was allowed.
     fn set_mistakes(&mut self, level: Level) {
+        // `-D mistakes` is meant to make a run stricter, so it must not let comments silence a forbidden lint.
+        if level == Level::Deny && self.mistakes == Some(Level::Forbid) {
+            return;
+        }
+
         if let Some(current) = &mut self.mistakes
             && (*current != Level::Allow || self.warnings != Level::Allow)
         {

@@ -6,7 +6,7 @@ use std::ops::Range;
 
 /// A half-open range of byte offsets in a text, starting at 0.
 ///
-/// Offsets are `u32`: [`crate::source`] rejects files over 1 GiB.
+/// Offsets are `u32`: no source is larger than 1 GiB.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default)]
 pub struct Span {
     /// Offset of the first byte.

@@ -5,9 +5,9 @@
 //! relation "raeds" { … }  # not `reads`
 //! ```
 
-use crate::diagnostic::{Diagnostic, UnitDiagnostic};
+use crate::diagnostic::{Diagnostic, Texts, UnitDiagnostic};
 use crate::id::{FileId, Id};
-use crate::languages::rootform::passes::{RootContext, RootPass};
+use crate::languages::rootform::passes::{RootContext, RootPass, locate};
 use crate::languages::rootform::root::Root;
 use crate::languages::rootform::typing::SymbolKind;
 use crate::lint::declare_lint;
@@ -44,7 +44,7 @@ impl NameUses {
     }
 }
 
-fn check(root: &Root, _: &RootContext<'_>, out: &mut Vec<UnitDiagnostic>) {
+fn check(root: &Root, context: &RootContext<'_>, out: &mut Vec<UnitDiagnostic>) {
     // A block that could not be parsed may define the name.
     if !root.names_are_known() {
         return;
@@ -57,7 +57,7 @@ fn check(root: &Root, _: &RootContext<'_>, out: &mut Vec<UnitDiagnostic>) {
 
         let uses = collect_uses(root, kind);
         check_shared_names(kind, &uses, out);
-        check_typos(kind, &uses, out);
+        check_typos(kind, &uses, context.texts, out);
     }
 }
 
@@ -107,7 +107,12 @@ fn check_shared_names(
 }
 
 /// Reports the labels that are used once, and are one typo from another name.
-fn check_typos(kind: SymbolKind, uses: &HashMap<&str, NameUses>, out: &mut Vec<UnitDiagnostic>) {
+fn check_typos(
+    kind: SymbolKind,
+    uses: &HashMap<&str, NameUses>,
+    texts: Texts<'_>,
+    out: &mut Vec<UnitDiagnostic>,
+) {
     if uses.values().all(|name| name.only_label().is_none()) {
         return;
     }
@@ -128,7 +133,14 @@ fn check_typos(kind: SymbolKind, uses: &HashMap<&str, NameUses>, out: &mut Vec<U
 
         let message =
             format!("this label defines a new {} `{name}`, which no other link uses", kind.word());
-        let diagnostic = Diagnostic::new(NAME, header, message).help(did_you_mean(intended));
+        let diagnostic = Diagnostic::new(NAME, header, message);
+        let diagnostic = match uses[intended].only_label() {
+            // Either of them may have the typo.
+            Some((other_file, other)) => diagnostic
+                .related_at(locate(other_file, other, file, texts), "similar label")
+                .help(format!("if it is the same as `{intended}`, spell both alike")),
+            None => diagnostic.help(did_you_mean(intended)),
+        };
         out.push(UnitDiagnostic::new(FileId::new(file), diagnostic));
     }
 }

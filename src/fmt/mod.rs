@@ -1,7 +1,7 @@
 //! The formatter: canonical form, then layout, and checks that nothing was lost. The optional `full` style
 //! also adds line breaks.
-//!
-//! `pipeline` runs the steps, and `plan` says which of them apply to a file.
+
+// `pipeline` runs the steps, and `plan` says which of them apply to a file.
 
 pub mod canonical;
 mod checks;

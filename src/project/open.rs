@@ -60,7 +60,7 @@ impl Project {
     }
 
     /// Opens texts as the files at these paths. They are the whole project: no other files of their
-    /// units are read from the disk.
+    /// units are read from the disk. To choose lints or other settings, include an `rf-lint.toml`.
     pub fn in_memory(
         texts: impl IntoIterator<Item = (PathBuf, String)>,
         options: Overrides,

@@ -10,6 +10,8 @@ use std::path::PathBuf;
 use std::sync::Arc;
 
 /// The options of a whole run. They take precedence over `rf-lint.toml`.
+///
+/// Start from [`Overrides::default`], and assign the fields that you need.
 #[derive(Clone, Default)]
 #[expect(clippy::struct_excessive_bools, reason = "they are independent flags")]
 pub struct Overrides {

@@ -7,9 +7,10 @@ use crate::report::{Counts, FileReport, Format, Reporter, Style, UncheckedParts}
 use crate::text::PathText;
 
 impl Project {
-    /// Returns the results of the last check as `rf lint --format` prints them, without colors or a summary.
+    /// Returns the results of the last check in a format of `rf lint`, sorted by file and without colors or a summary.
     ///
-    /// Secrets are hidden. The files that couldn't be read are included as errors.
+    /// Secrets are hidden. The files that couldn't be read are included as errors, and [`Format::Json`] also lists what
+    /// wasn't checked.
     pub fn report(&self, format: Format) -> String {
         let mut reporter = Reporter::new(format, Style::default());
         let mut text = reporter.begin_with(&self.custom_lints()).into_owned();

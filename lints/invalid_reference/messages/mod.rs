@@ -110,6 +110,15 @@ pub(crate) fn no_built_ins(span: Span, kind: &str, dialect: &str) -> Diagnostic 
 
 /// Reports a single name that is compared with a path, as in `source.mode == ACTIVE`.
 pub(crate) fn unquoted_string(name: &Name<'_>) -> Diagnostic {
-    mismatch(name.span, "a literal or a path", &format!("`{}`", name.text))
-        .help(format!("if it is a string, write `\"{}\"`", name.text))
+    let help = if is_null_in_other_languages(&name.text) {
+        "compare with a value instead, since Rootform cannot test for a missing one".to_owned()
+    } else {
+        format!("if it is a string, write `\"{}\"`", name.text)
+    };
+    mismatch(name.span, "a literal or a path", &format!("`{}`", name.text)).help(help)
+}
+
+/// Checks for a word like `nil` or `None`.
+pub(crate) fn is_null_in_other_languages(word: &str) -> bool {
+    ["nil", "none"].iter().any(|null| word.eq_ignore_ascii_case(null))
 }

@@ -171,9 +171,7 @@ fn tip_for(command: Option<&str>, unknown: &str) -> Option<&'static str> {
         (Some("lint" | "check"), "--recursive" | "-r") => {
             "omit this flag: `rf` always checks subdirectories"
         }
-        (None | Some("fmt" | "lint" | "check"), "--chdir") => {
-            "pass the directory as an argument, as in `rf lint envs/prod`"
-        }
+        (_, "--chdir") => "pass the directory as an argument, as in `rf lint envs/prod`",
         (Some("lint" | "check" | "lints" | "eval" | "environments" | "providers"), "--json") => {
             "use `--format json`"
         }

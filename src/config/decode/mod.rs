@@ -208,8 +208,10 @@ impl ConfigDecoder<'_> {
 
         let bytes = bytes.filter(|bytes| (1..=MAX_FILE_SIZE).contains(bytes));
         if bytes.is_none() {
-            let message =
-                format!("`max-size` must be a size of at most {}", byte_size(MAX_FILE_SIZE));
+            let message = format!(
+                "`max-size` must be a size between 1 byte and {}",
+                byte_size(MAX_FILE_SIZE)
+            );
             let help = "write a number of bytes, or a string with `KiB`, `MiB`, or `GiB`, like `\"16 MiB\"`";
             self.report_with_help(value.span().into(), message, help);
         }

@@ -66,7 +66,7 @@ impl GapReason {
 pub(crate) enum BrokenFile {
     #[error("`{name}` has a syntax error")]
     Invalid { name: String },
-    #[error("`{name}` cannot be read (it may be a broken symlink, or not UTF-8)")]
+    #[error("`{name}` cannot be read (it may be too large, a broken symlink, or not UTF-8)")]
     Unreadable { name: String },
 }
 

@@ -1,16 +1,18 @@
-//! The canonical form. `rootform` and `terraform` have the forms that those languages always get, and `general` has
-//! what the setting `canonical` adds outside Rootform. `json` applies Rootform's form to its JSON syntax.
-//!
-//! Passes (`passes`) change values, based on trees from hcl-edit. A pass adds edits for spans, and
-//! everything else stays unchanged. `value` runs passes on a value and drops their edits if they
-//! would change its meaning (`meaning`). A value is only parsed if its tokens show that a pass may
-//! change it.
-//!
-//! Labels, order, blank lines and line breaks only need tokens and the outline: `label`, `order`,
-//! `blank` and `ending`.
-//!
-//! Before a changed Rootform file is returned, `verify` compares its `shape` with the original, and `length`
-//! restores expressions that have become too long.
+//! The canonical form, and the [`Options`] that choose its parts.
+
+// `rootform` and `terraform` have the forms that those languages always get, and `general` has
+// what the setting `canonical` adds outside Rootform. `json` applies Rootform's form to its JSON syntax.
+//
+// Passes (`passes`) change values, based on trees from hcl-edit. A pass adds edits for spans, and
+// everything else stays unchanged. `value` runs passes on a value and drops their edits if they
+// would change its meaning (`meaning`). A value is only parsed if its tokens show that a pass may
+// change it.
+//
+// Labels, order, blank lines and line breaks only need tokens and the outline: `label`, `order`,
+// `blank` and `ending`.
+//
+// Before a changed Rootform file is returned, `verify` compares its `shape` with the original, and `length`
+// restores expressions that have become too long.
 
 pub(super) mod blank;
 pub(super) mod ending;

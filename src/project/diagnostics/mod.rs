@@ -51,8 +51,8 @@ struct DiagnosticIdentity {
 }
 
 impl Project {
-    /// Returns the diagnostics of the last check, in the order of the paths. Files without diagnostics
-    /// are left out.
+    /// Returns the diagnostics of the last check, in the order of the paths. A file's list is empty if all of its
+    /// diagnostics are suppressed, and other clean files are omitted.
     pub fn diagnostics(&self) -> impl Iterator<Item = FileDiagnostics<'_>> {
         self.reported().map(|mut file| {
             // The caller could only apply the edits in this file, which would break the code.
@@ -198,11 +198,10 @@ impl Project {
         }
 
         // This comes after the redaction, which can drop a help. It quotes no value.
-        let mut diagnostics = results.diagnostics.iter_mut().map(|(_, diagnostic)| diagnostic);
-        if let Some(first) = diagnostics.find(|found| is_syntax_error(found)) {
-            let overruled = file.checked().and_then(|checked| checked.skip_cause);
-            file.explain_first_syntax_error(first, results.text, overruled, self);
-        }
+        let diagnostics = results.diagnostics.iter_mut().map(|(_, diagnostic)| diagnostic);
+        let errors = diagnostics.filter(|found| is_syntax_error(found));
+        let overruled = file.checked().and_then(|checked| checked.skip_cause);
+        file.explain_syntax_errors(errors, results.text, overruled, self);
         Some(results)
     }
 

@@ -17,7 +17,7 @@ pub struct Change {
     pub after: Text,
 }
 
-/// A text with the spans of its sensitive values.
+/// A file's contents, including any secrets.
 #[derive(Clone, Debug)]
 pub struct Text {
     /// The text.

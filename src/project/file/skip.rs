@@ -107,15 +107,17 @@ impl ProjectFile {
             && is_embedded(&self.key, workspace.files())
     }
 
-    /// Improves the help of the `first` syntax error in the file's `text` with what is known about the file as a whole.
+    /// Improves the helps of the syntax `errors` in the file's `text` with what is known about the file as a whole.
     /// `overruled` is the cause for skipping it, which was only a guess.
-    pub(in crate::project) fn explain_first_syntax_error(
+    pub(in crate::project) fn explain_syntax_errors<'d>(
         &self,
-        first: &mut Diagnostic,
+        mut errors: impl Iterator<Item = &'d mut Diagnostic>,
         text: &str,
         overruled: Option<SkipCause>,
         project: &Project,
     ) {
+        let Some(first) = errors.next() else { return };
+
         if let Some(target) = target_of_link_stub(&self.key, text, project.workspace.files()) {
             first.help = Some(syntax_error::link_stub_help(target));
             return;
@@ -129,6 +131,7 @@ impl ProjectFile {
         // The usual help, like writing `%%{`, can change what a program reads in HCL 1.
         if matches!(overruled, Some(SkipCause::Hcl1 { .. })) && hcl1::is_for_known_program(text) {
             first.help = Some(syntax_error::HCL1_HELP.into());
+            errors.for_each(|error| error.help = None);
             return;
         }
 

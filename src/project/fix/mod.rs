@@ -106,6 +106,9 @@ impl Project {
     /// from `fixes`, and their text is read from the disk again. The same happens to files whose
     /// fixes may depend on an unwritten file. For example, a variable can only be removed together with
     /// its last use.
+    ///
+    /// A file is only replaced if it still has the text from before the fix. For a project in memory, read
+    /// [`Fixes::changes`] instead.
     pub fn write(&mut self, fixes: &mut Fixes) -> Vec<ReplaceError> {
         let unit_of = |path: &Path| self.file_at(path)?.unit();
         let errors = self.write_groups.write(&fixes.changes, &unit_of);

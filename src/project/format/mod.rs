@@ -309,9 +309,7 @@ impl Project {
             redactor.redact(error);
         }
 
-        if let Some(first) = errors.first_mut() {
-            file.explain_first_syntax_error(first, &text.text, overruled, self);
-        }
+        file.explain_syntax_errors(errors.iter_mut(), &text.text, overruled, self);
         FormatFailure::Invalid { path: file.entry.path.clone(), text, errors }.into()
     }
 }

@@ -167,6 +167,8 @@ pub(crate) struct Unread {
     pub(crate) concept: bool,
     /// Whether `identity` could not be read completely.
     pub(crate) identity: bool,
+    /// Whether `endpoint` is there, but not as a block that could be read.
+    pub(crate) endpoint: bool,
 }
 
 /// `match` block of a rule or a member.

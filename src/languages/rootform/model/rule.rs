@@ -51,6 +51,7 @@ impl<'t> FileDecoder<'_, 't> {
             concept: body.is_misread("as")
                 || (concept.is_none() && self.may_have_attribute(&body, "as")),
             identity: self.may_have_unread_identity(&body),
+            endpoint: body.is_misread("endpoint"),
         };
         // Unknown items may be or contain references.
         self.has_unread_reference |= unread.concept || has_unknown_items(&body);

@@ -26,7 +26,7 @@ pub(crate) struct RuleIndex {
     /// Header and attributes of the `identity` block. The attributes are `None` if they are
     /// invalid.
     pub(crate) identity: Option<(Span, Option<Vec<Box<str>>>)>,
-    /// Whether there is an `endpoint` block.
+    /// Whether there is an `endpoint`, even an invalid one.
     pub(crate) has_endpoint: bool,
     /// Valid attributes of the `endpoint` block.
     pub(crate) endpoints: Vec<Box<str>>,
@@ -95,7 +95,7 @@ impl RuleIndex {
             concept_span: rule.concept.as_ref().map(|field| field.span),
             has_concept: rule.concept.is_some() || rule.unread.concept,
             identity: index_identity(rule),
-            has_endpoint: rule.endpoint.is_some(),
+            has_endpoint: rule.endpoint.is_some() || rule.unread.endpoint,
             endpoints: rule.endpoint.as_ref().and_then(attribute_paths).unwrap_or_default(),
             has_composition: rule.composition.is_some(),
             emissions,

@@ -10,6 +10,7 @@
 use super::{ConditionPart, is_place_of_condition, other_side_of_equality};
 use crate::diagnostic::edit::{Edit, Fix};
 use crate::languages::rootform::typing::{Expected, is_unquoted_string};
+use crate::messages::invalid_reference::is_null_in_other_languages;
 use crate::semantic::condition::expr::{Expr, Kind, Operator, Traversal};
 use crate::semantic::condition::signs::Parent;
 use crate::span::Span;
@@ -19,9 +20,6 @@ use crate::syntax::precedence::needs_parentheses;
 use hcl_edit::Span as _;
 use hcl_edit::expr::{BinaryOperator, Expression};
 use std::mem::discriminant;
-
-/// The words for a missing value in other languages.
-const NULL_WORDS: [&str; 2] = ["nil", "none"];
 
 /// Repeats the comparison for the `value` 80 in `source.port == 443 || 80`. `text` is that of the file.
 pub(super) fn second_comparison(
@@ -149,9 +147,7 @@ impl ConditionPart {
     pub(super) fn quote_word(&self, word: &Traversal, parent: Parent<'_, '_>) -> Option<Fix> {
         let Parent::Operator(comparison) = parent else { return None };
         let text = &word.root.text;
-        if !is_unquoted_string(word, comparison)
-            || NULL_WORDS.iter().any(|null| text.eq_ignore_ascii_case(null))
-        {
+        if !is_unquoted_string(word, comparison) || is_null_in_other_languages(text) {
             return None;
         }
 

@@ -44,7 +44,7 @@ pub(super) fn check(unit: &TerragruntUnit, code: &UnitCode<'_>, mistakes: &mut H
         let (file, span) = place_of_source(unit, files);
         let (version, constraint) = (lock.version.to_string(), demand.constraint.to_string());
         let diagnostic = invalid_version::excluded_lock(span, &lock.address, &version, &constraint)
-            .help("run `terragrunt init -upgrade` in the unit");
+            .help("run `terragrunt init -upgrade` in the unit, or delete its lock file");
         mistakes.add(ConfigFailure::new(&file, diagnostic), is_certain);
     }
 }

@@ -71,7 +71,7 @@ fn collect_uses(root: &Root, kind: SymbolKind) -> HashMap<&str, NameUses> {
         for link in rule.links.iter().filter(|link| link.kind.symbol_kind() == Some(kind)) {
             match (&link.label, &link.symbol) {
                 (Some(label), None) => {
-                    uses.entry(label).or_default().labels.push((file, link.header))
+                    uses.entry(label).or_default().labels.push((file, link.header));
                 }
                 (_, Some(key)) if root.names.is_own(key.owner()) => {
                     uses.entry(&key.name.name).or_default().references += 1;

@@ -72,7 +72,7 @@ fn check(expressions: Expressions<'_>, file_type: FileType, out: &mut Vec<Diagno
     expressions.visit_trees_with(CONDITION_WORDS, |tree| {
         let document = expressions.document;
         out.extend(check_condition_attribute(document, tree));
-        diagnose_conditions(document, tree, &mut |_, diagnostic| out.push(diagnostic.into()));
+        diagnose_conditions(document, tree, &mut |_, diagnostic| out.push(diagnostic));
         out.extend(useless_tests::find(tree).iter().map(UselessTest::diagnostic));
     });
 }

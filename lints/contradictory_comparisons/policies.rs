@@ -91,11 +91,11 @@ impl<'a> Requirements<'a> {
     }
 }
 
-/// Reports the `tests` in a clause of a policy, each of which is ruled out by one of the `opposites`.
+/// Reports the tests in a `clause` of a policy, each of which is ruled out by one of the `opposites`.
 fn contradiction(
     file: usize,
     policy_name: &str,
-    tests: &[CountTest],
+    clause: &[CountTest],
     opposites: &[Requirement<'_>],
     texts: Texts<'_>,
 ) -> Diagnostic {
@@ -103,7 +103,7 @@ fn contradiction(
     names.sort_unstable();
     names.dedup();
 
-    let span = tests[0].span.to(tests[tests.len() - 1].span);
+    let span = clause[0].span.to(clause[clause.len() - 1].span);
     let message =
         format!("policy `{policy_name}` never passes together with {}", listed(&names, "and"));
     let mut diagnostic = Diagnostic::new(NAME, span, message)

@@ -57,7 +57,7 @@ fn check_expressions(expressions: Expressions<'_>, file_type: FileType, out: &mu
         visit_conditions(tree, &mut |condition, _| {
             for negation in double_negations(condition) {
                 if let Some(safety) = negation.safety_for_any_type() {
-                    out.push(negation.diagnostic(expressions.document, safety).into());
+                    out.push(negation.diagnostic(expressions.document, safety));
                 }
             }
         });

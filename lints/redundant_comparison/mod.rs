@@ -44,7 +44,7 @@ fn check_expressions(expressions: Expressions<'_>, file_type: FileType, out: &mu
         }
 
         let text = ConditionText::new(expressions.document);
-        out.push(redundant_comparison(text, part, by, *operator).into());
+        out.push(redundant_comparison(text, part, by, *operator));
     });
 }
 

@@ -43,14 +43,12 @@ fn check_expressions(expressions: Expressions<'_>, file_type: FileType, out: &mu
     expressions.visit_trees_with(&["?"], |tree| {
         visit_conditionals(tree, |conditional| {
             if let Some(diagnostic) = check_same_branches(tree, conditional) {
-                out.push(diagnostic.into());
+                out.push(diagnostic);
             } else if let Some(repetition) = RepeatedCondition::new(tree, conditional) {
                 if repetition.converted_value().is_none() {
-                    out.push(
-                        repetition.diagnostic(expressions.document, Some(Safety::Safe)).into(),
-                    );
+                    out.push(repetition.diagnostic(expressions.document, Some(Safety::Safe)));
                 } else if !has_types {
-                    out.push(repetition.diagnostic(expressions.document, None).into());
+                    out.push(repetition.diagnostic(expressions.document, None));
                 }
             }
         });

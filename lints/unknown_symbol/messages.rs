@@ -73,9 +73,7 @@ pub(crate) fn fragment(span: Span, local: Option<&str>, value: Option<Location>)
         .help_if_any(local.map(did_you_mean));
 
     match value {
-        Some(value) => {
-            diagnostic.related_at(value, "a variable file sets one here").warning().into()
-        }
+        Some(value) => diagnostic.related_at(value, "a variable file sets one here").warning(),
         None => diagnostic.harmless(),
     }
 }

@@ -61,7 +61,6 @@ fn report(feature_use: &FeatureUse, context: &ModuleContext<'_>) {
             Diagnostic::new(NAME, span, format!("this fails if `{reference}` is `null`"))
                 .label(format!("before {tool} {release}, both operands are evaluated"))
                 .help(format!("write `{reference} == null ? {result_for_null} : …`"))
-                .into()
         }
     };
     report_with_cause(diagnostic, since, file, context);

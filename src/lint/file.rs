@@ -65,8 +65,8 @@ pub(crate) fn check_file(
         report.diagnostics = file.errors().cloned().collect();
     }
 
-    if report.diagnostics.iter().any(|diagnostic| is_syntax_error(diagnostic)) {
-        report.diagnostics.iter_mut().for_each(|diagnostic| diagnostic.fix_in_words());
+    if report.diagnostics.iter().any(is_syntax_error) {
+        report.diagnostics.iter_mut().for_each(super::super::diagnostic::Diagnostic::fix_in_words);
     }
 
     // This comes last, so that the fix for the mark stays.
@@ -140,7 +140,7 @@ fn check_json(file: &ParsedFile, tree: &json::Document) -> Vec<Diagnostic> {
         // In an array, point at the first element that is not an object.
         let mut elements = tree.value.as_array().unwrap_or_default().iter();
         let value = elements.find(|element| element.as_object().is_none()).unwrap_or(&tree.value);
-        diagnostics.push(syntax_error::not_a_body(value.span, value.noun()).into());
+        diagnostics.push(syntax_error::not_a_body(value.span, value.noun()));
     }
     diagnostics
 }

@@ -110,6 +110,6 @@ impl ReportFilter<'_> {
             fix.safety = Safety::Unsafe;
             fix.message.push_str(", unless a run with other inputs needs it");
         }
-        unused.diagnostic.into()
+        unused.diagnostic
     }
 }

@@ -57,10 +57,10 @@ pub(crate) struct LintRow<'a> {
 
 /// Returns the rows of the built-in lints, followed by the rows of the `custom` lints. With the name of a
 /// `language`, only the lints that check its files are returned.
-pub(crate) fn lint_rows<'a>(
-    custom: &'a [Arc<CustomLint>],
+pub(crate) fn lint_rows(
+    custom: &[Arc<CustomLint>],
     language: Option<Language>,
-) -> Vec<LintRow<'a>> {
+) -> Vec<LintRow<'_>> {
     let mut rows = Vec::new();
     for lint in CATALOG {
         if language

@@ -40,7 +40,7 @@ fn first_changed_line(text: &str, formatted: &str) -> Span {
 
 /// Returns the diagnostic for a file whose formatted text has not passed a check.
 pub(crate) fn rejected(reason: &Rejection) -> Diagnostic {
-    Diagnostic::new(NAME, Span::default(), format!("cannot format the file: {reason}")).into()
+    Diagnostic::new(NAME, Span::default(), format!("cannot format the file: {reason}"))
 }
 
 /// Appends the lines before and after formatting, in the layout of the patch of a fix.

@@ -85,6 +85,7 @@ pub(crate) struct Attribute {
 #[derive(Clone, Debug)]
 pub(crate) struct Block {
     /// Type of the blocks.
+    #[expect(clippy::struct_field_names, reason = "that is its name in HCL's specification")]
     pub(crate) block_type: Name,
     /// Number of labels.
     pub(crate) labels: Labels,

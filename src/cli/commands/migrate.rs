@@ -68,7 +68,7 @@ fn migrate_rootform(args: &MigrateArgs, output: &mut CommandOutput) -> Status {
         status = status.max(Status::Diagnostics);
         format!("{} would change", counted(migration.files.len(), "file"))
     } else {
-        let written_count = write_files(&mut project, &migration.files, output);
+        let written_count = write_files(&migration.files, output);
         if written_count < migration.files.len() {
             status = Status::Io;
         }
@@ -115,10 +115,10 @@ fn print_diffs(files: &[Migrated], output: &mut CommandOutput) {
 }
 
 /// Writes the migrated files and prints their names. Returns the number of files that could be written.
-fn write_files(project: &mut Project, files: &[Migrated], output: &mut CommandOutput) -> usize {
+fn write_files(files: &[Migrated], output: &mut CommandOutput) -> usize {
     let mut written_count = 0;
     for file in files {
-        if let Err(error) = project.write_migrated(file) {
+        if let Err(error) = file.write() {
             output.error(&error.to_string());
             continue;
         }

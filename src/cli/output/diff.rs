@@ -166,7 +166,9 @@ fn push_line(text: &str, color: Option<Style>, style: DiffStyle, out: &mut Strin
     };
 
     match color {
-        Some(color) if style.color => *out += &format!("{color}{content}{color:#}"),
+        Some(color) if style.color => {
+            let _ = write!(out, "{color}{content}{color:#}");
+        }
         _ => out.push_str(content),
     }
     out.push_str(end);

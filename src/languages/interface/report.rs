@@ -142,6 +142,6 @@ impl UnitReport {
     }
 
     pub(crate) fn add(&mut self, path: &Path, diagnostic: Diagnostic) {
-        self.member_mut(path).diagnostics.push(diagnostic.into());
+        self.member_mut(path).diagnostics.push(diagnostic);
     }
 }

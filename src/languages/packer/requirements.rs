@@ -32,9 +32,8 @@ pub(super) fn check(checker: &mut TableChecker<'_>) {
     let versions = required_version(unit.paths, checker.files);
     if !versions.is_at_least(FIRST_WITH_OPTIONAL) {
         let severity = Severity::error_if(versions.is_before(FIRST_WITH_OPTIONAL));
-        checker.reject_optional(|span| {
-            invalid_type::optional_in_old_packer(span).at_most(severity).into()
-        });
+        checker
+            .reject_optional(|span| invalid_type::optional_in_old_packer(span).at_most(severity));
     }
 
     for version in unit.select("packer.required_version") {

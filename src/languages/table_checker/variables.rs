@@ -92,7 +92,7 @@ impl<'a> TableChecker<'a> {
                     "a sentence that starts with a capital letter and ends with a period";
                 let diagnostic = invalid_value::expected(message.span(), message.name(), expected);
                 let diagnostic = match severity {
-                    Severity::Error => diagnostic.into(),
+                    Severity::Error => diagnostic,
                     Severity::Warning => {
                         diagnostic.warning().label("older releases reject this message").harmless()
                     }

@@ -85,7 +85,7 @@ pub(crate) fn check_file(
     report.diagnostics.extend(deprecations);
 }
 
-fn for_language<'a>(migrations: &'a [Arc<Migration>], language: Language) -> Vec<&'a Migration> {
+fn for_language(migrations: &[Arc<Migration>], language: Language) -> Vec<&Migration> {
     migrations
         .iter()
         .map(Arc::as_ref)

@@ -66,7 +66,7 @@ impl Project {
             return false;
         }
         let report = files.engine().file_report(path, files);
-        report.diagnostics.iter().any(|diagnostic| is_variable_file_syntax_error(diagnostic))
+        report.diagnostics.iter().any(is_variable_file_syntax_error)
     }
 
     /// Returns the absolute `path` as a search would show it, if it is in a searched directory.

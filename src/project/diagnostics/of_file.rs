@@ -90,7 +90,7 @@ impl ProjectFile {
 
         let mut diagnostics = filter.apply(diagnostics);
         if self.purpose == FilePurpose::IgnoredValues {
-            diagnostics.retain(|diagnostic| is_variable_file_syntax_error(diagnostic));
+            diagnostics.retain(is_variable_file_syntax_error);
         }
         diagnostics.retain(|diagnostic| {
             !settings.unselected.contains(&diagnostic.lint) && !is_suppressed_elsewhere(diagnostic)
@@ -137,7 +137,7 @@ impl ProjectFile {
             return None;
         }
 
-        let skipped = (level != Level::Allow).then(|| (level, skipped_file::skipped(cause).into()));
+        let skipped = (level != Level::Allow).then(|| (level, skipped_file::skipped(cause)));
         Some(FileDiagnostics {
             path: &self.entry.path,
             text: unformatted.map_or("", |checked| &checked.file_check.report.text),

@@ -10,7 +10,7 @@ impl Project {
     /// Opens a folder or a single file of an editor. Files whose configuration has errors are left out;
     /// see [`Project::config_errors`].
     pub(crate) fn open_folder(path: &Path, overrides: Overrides) -> Self {
-        let mut project = Self::empty(&[path.to_owned()], overrides.into());
+        let mut project = Self::empty(&[path.to_owned()], overrides);
         project.workspace.given_paths.boundaries = vec![directory_of(path.to_owned())];
         project.workspace.stamps = Some(FileStamps::default());
         project.discovery().search_paths();

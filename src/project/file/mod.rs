@@ -94,7 +94,7 @@ impl CheckState {
     pub(super) fn is_broken(&self) -> bool {
         match self {
             Self::Checked(checked) => {
-                checked.file_check.report.diagnostics.iter().any(|found| is_syntax_error(found))
+                checked.file_check.report.diagnostics.iter().any(is_syntax_error)
             }
             Self::Skipped(skip, _) => {
                 matches!(skip.cause, SkipCause::Encrypted { .. } | SkipCause::LfsPointer)

@@ -148,7 +148,7 @@ pub(super) fn format_fixed(
 
     let Some(style) = styles.iter().take_while(had_style).last() else { return fixed };
     match (FileFormatter { style, ..formatter }).format(&fixed) {
-        Formatted::Changed(formatted) => formatted,
+        Formatted::Changed(text) => text,
         _ => fixed,
     }
 }

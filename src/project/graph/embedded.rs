@@ -130,7 +130,7 @@ impl Derived for Embeddings {
             match language_of(path, files) {
                 Language::Packer => packer::add_embeddings(path, &mut found, files),
                 Language::Terragrunt => {
-                    terragrunt::edges::add_config_embeddings(path, &mut found, files)
+                    terragrunt::edges::add_config_embeddings(path, &mut found, files);
                 }
                 _ => has_module |= file_type.semantics() == Semantics::Terraform,
             }

@@ -39,7 +39,7 @@ pub(crate) struct Conflict {
 
 impl Migrated {
     /// Writes and renames the file.
-    pub(super) fn write(&self) -> Result<(), ReplaceError> {
+    pub(crate) fn write(&self) -> Result<(), ReplaceError> {
         let Self { renamed_from, change } = self;
         let path = renamed_from.as_ref().unwrap_or(&change.path).clone();
 
@@ -136,10 +136,5 @@ impl Project {
     /// Updates the requested Rootform sources in memory. Other files are removed from the project.
     pub(crate) fn migrate(&mut self) -> Migration {
         update_sources(self)
-    }
-
-    /// Writes and renames a file of a migration.
-    pub(crate) fn write_migrated(&self, file: &Migrated) -> Result<(), ReplaceError> {
-        file.write()
     }
 }

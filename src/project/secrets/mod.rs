@@ -59,7 +59,7 @@ impl Derived for FileSecrets {
         let text = &report.text;
 
         // A link can lead to any file, and a syntax error would quote it.
-        let is_broken = report.diagnostics.iter().any(|found| is_syntax_error(found));
+        let is_broken = report.diagnostics.iter().any(is_syntax_error);
         if is_broken && is_outside(path, &files.repository(parent(path))) {
             let all = whole_text_spans(text);
             return Self { values: all.clone(), hidden: all.clone(), sensitive: all };

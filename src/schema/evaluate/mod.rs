@@ -64,7 +64,7 @@ pub(super) fn type_of(text: &str, value: ValueRef<'_>) -> types::Type {
 
 /// Converts a string, a number or a boolean to a string, as HCL does.
 pub(super) fn into_string(value: Value) -> Option<String> {
-    match value.to_string_value() {
+    match value.into_string_value() {
         Ok(Value::String(text)) => Some(text),
         _ => None,
     }

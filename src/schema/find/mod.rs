@@ -191,7 +191,7 @@ impl Subject<'_> {
                 } else {
                     unresolved_schema::unreadable(selected.span, &reason)
                 };
-                return Checked { diagnostics: vec![unreadable.into()], ..Checked::default() };
+                return Checked { diagnostics: vec![unreadable], ..Checked::default() };
             }
         };
         let loaded = &cached.loaded;
@@ -203,11 +203,11 @@ impl Subject<'_> {
         };
 
         if let Some(wrong_digest) = selected.check_digest(reference, &cached.digest) {
-            checked.diagnostics = vec![wrong_digest.into()];
+            checked.diagnostics = vec![wrong_digest];
         } else if let Some(not_checked) = selected.check_validity(loaded) {
-            checked.diagnostics = vec![not_checked.into()];
+            checked.diagnostics = vec![not_checked];
         } else if let Some(partly_checked) = selected.check_completeness(loaded) {
-            checked.diagnostics.insert(0, partly_checked.into());
+            checked.diagnostics.insert(0, partly_checked);
         }
         checked
     }
@@ -279,7 +279,7 @@ fn with_cause(
 fn results_for_main_document(loaded: &Loaded) -> Checked {
     let faults = loaded.faults.iter().filter(|(file, _)| *file == MAIN_DOCUMENT);
     Checked {
-        diagnostics: faults.map(|(_, diagnostic)| diagnostic.clone().into()).collect(),
+        diagnostics: faults.map(|(_, diagnostic)| diagnostic.clone()).collect(),
         sensitive: loaded.secrets().to_vec(),
         has_schema: true,
     }

@@ -108,7 +108,7 @@ fn check_constant_condition(
     let span = source.value_span;
     match evaluate_with(condition, &source.text, &[]) {
         Constant::NotConstant(_) => None,
-        Constant::Known(value) => match value.to_bool() {
+        Constant::Known(value) => match value.into_bool() {
             Ok(Value::Bool(_)) => None,
             _ => Some(invalid_schema::not_a_condition(span, None)),
         },
@@ -214,8 +214,8 @@ impl OperandChecker<'_> {
             return None;
         };
         match expected {
-            OperandType::Number => value.to_number().err(),
-            OperandType::Bool => value.to_bool().err(),
+            OperandType::Number => value.into_number().err(),
+            OperandType::Bool => value.into_bool().err(),
         }
     }
 }

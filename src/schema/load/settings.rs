@@ -87,14 +87,14 @@ impl SchemaSettings<'_> {
 
     pub(super) fn number(&self, name: &str) -> Option<Located<Number>> {
         let (value, span) = self.value(name)?;
-        let Ok(Value::Number(number)) = value.to_number() else { return None };
+        let Ok(Value::Number(number)) = value.into_number() else { return None };
         Some(self.file.locate(number, span))
     }
 
     /// Returns the span of the value if the setting is `true`.
     pub(super) fn flag(&self, name: &str) -> Option<Span> {
         let (value, span) = self.value(name)?;
-        let Ok(Value::Bool(true)) = value.to_bool() else { return None };
+        let Ok(Value::Bool(true)) = value.into_bool() else { return None };
         Some(span)
     }
 

@@ -101,7 +101,7 @@ impl SchemaValidator<'_, '_> {
         let message = &validation.message;
 
         let diagnostic = match evaluate_condition(validation, value) {
-            Constant::Known(result) => match result.to_bool() {
+            Constant::Known(result) => match result.into_bool() {
                 Ok(Value::Bool(true)) => return None,
                 Ok(Value::Bool(false)) => failed_validation::failed(span, attribute.name, message),
                 _ => failed_validation::not_evaluated(span, attribute.name, message, None),

@@ -187,7 +187,7 @@ impl Operator {
     }
 }
 
-impl<'t> Expr<'t> {
+impl Expr<'_> {
     /// Returns the expression without surrounding parentheses and wrappers.
     pub(crate) fn bare(&self) -> &Self {
         let mut expr = self;

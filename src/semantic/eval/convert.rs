@@ -20,7 +20,7 @@ impl Value {
     /// Converts the value to a string. Numbers are formatted with the fewest digits that keep their
     /// value and without an exponent. `null` becomes a null string. Fails for lists and objects,
     /// and for numbers with more than about 20,000 digits.
-    pub(crate) fn to_string_value(self) -> Result<Self, Unfit> {
+    pub(crate) fn into_string_value(self) -> Result<Self, Unfit> {
         match self {
             Self::String(_) => Ok(self),
             Self::Null(_) => Ok(Self::Null(Type::String)),
@@ -35,7 +35,7 @@ impl Value {
 
     /// Converts the value to a number. Strings are parsed with [`Number::parse`], and `null`
     /// becomes a null number. Fails for all other values.
-    pub(crate) fn to_number(self) -> Result<Self, Unfit> {
+    pub(crate) fn into_number(self) -> Result<Self, Unfit> {
         match self {
             Self::Number(_) => Ok(self),
             Self::Null(_) => Ok(Self::Null(Type::Number)),
@@ -49,7 +49,7 @@ impl Value {
     /// Converts the value to a Boolean. The strings `true` and `1` become `true`, `false` and `0`
     /// become `false`, and `null` becomes a null Boolean. Fails for all other values, including
     /// numbers.
-    pub(crate) fn to_bool(self) -> Result<Self, Unfit> {
+    pub(crate) fn into_bool(self) -> Result<Self, Unfit> {
         match self {
             Self::Bool(_) => Ok(self),
             Self::Null(_) => Ok(Self::Null(Type::Bool)),
@@ -69,9 +69,9 @@ impl Value {
         match (self, target) {
             (value, Type::Dynamic) => Ok(value),
             (Self::Null(_), _) => Ok(Self::Null(target.clone())),
-            (value, Type::String) => value.to_string_value(),
-            (value, Type::Number) => value.to_number(),
-            (value, Type::Bool) => value.to_bool(),
+            (value, Type::String) => value.into_string_value(),
+            (value, Type::Number) => value.into_number(),
+            (value, Type::Bool) => value.into_bool(),
             (Self::Tuple(elements), Type::Tuple(types)) if elements.len() == types.len() => {
                 convert_to_tuple(elements, types)
             }
@@ -173,16 +173,16 @@ mod tests {
 
     #[test]
     fn primitives_convert_as_in_hcl() {
-        assert_eq!(string("1").to_bool(), Ok(Value::Bool(true)));
-        assert_eq!(string("false").to_bool(), Ok(Value::Bool(false)));
-        assert!(string("True").to_bool().is_err());
-        assert!(number("1").to_bool().is_err());
-        assert_eq!(string("1e3").to_number(), Ok(number("1000")));
-        assert!(Value::Bool(true).to_number().is_err());
-        assert_eq!(Value::Bool(true).to_string_value(), Ok(string("true")));
-        assert_eq!(number("1.50").to_string_value(), Ok(string("1.5")));
-        assert!(Value::Tuple(Vec::new()).to_string_value().is_err());
-        assert_eq!(Value::Null(Type::Dynamic).to_bool(), Ok(Value::Null(Type::Bool)));
+        assert_eq!(string("1").into_bool(), Ok(Value::Bool(true)));
+        assert_eq!(string("false").into_bool(), Ok(Value::Bool(false)));
+        assert!(string("True").into_bool().is_err());
+        assert!(number("1").into_bool().is_err());
+        assert_eq!(string("1e3").into_number(), Ok(number("1000")));
+        assert!(Value::Bool(true).into_number().is_err());
+        assert_eq!(Value::Bool(true).into_string_value(), Ok(string("true")));
+        assert_eq!(number("1.50").into_string_value(), Ok(string("1.5")));
+        assert!(Value::Tuple(Vec::new()).into_string_value().is_err());
+        assert_eq!(Value::Null(Type::Dynamic).into_bool(), Ok(Value::Null(Type::Bool)));
     }
 
     #[test]

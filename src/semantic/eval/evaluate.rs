@@ -135,13 +135,13 @@ impl<'a> ConstantEvaluator<'a> {
 
     /// Evaluates `expr` as the key of an object.
     pub(super) fn evaluate_computed_key(&mut self, expr: &Expression) -> EvalResult<String> {
-        let key = self.evaluate_and_convert(expr, Value::to_string_value)?;
+        let key = self.evaluate_and_convert(expr, Value::into_string_value)?;
         Ok(text_of(&key))
     }
 
     /// Evaluates `expr` as a Boolean.
     pub(super) fn evaluate_condition(&mut self, expr: &Expression) -> EvalResult<bool> {
-        Ok(self.evaluate_and_convert(expr, Value::to_bool)? == Value::Bool(true))
+        Ok(self.evaluate_and_convert(expr, Value::into_bool)? == Value::Bool(true))
     }
 
     /// Evaluates `expr` and converts its value with `convert`. Fails if the result is null.

@@ -90,7 +90,7 @@ impl ConstantEvaluator<'_> {
 
     /// Evaluates `expr` as a number.
     fn number(&mut self, expr: &Expression) -> EvalResult<Number> {
-        match self.evaluate_and_convert(expr, Value::to_number)? {
+        match self.evaluate_and_convert(expr, Value::into_number)? {
             Value::Number(number) => Ok(number),
             other => {
                 Err(error(format!("expected a number, found {}", other.noun()), span_of(expr)))

@@ -158,11 +158,11 @@ fn attribute_type(object_type: &Type, name: &str) -> Option<Type> {
 fn element_type(collection_type: &Type, key: Value) -> Option<Type> {
     match collection_type {
         Type::Tuple(types) => {
-            let Ok(Value::Number(index)) = key.to_number() else { return None };
+            let Ok(Value::Number(index)) = key.into_number() else { return None };
             types.get(index.as_index()?).cloned()
         }
         Type::List(element_type) => Some((**element_type).clone()),
-        _ => attribute_type(collection_type, &text_of(&key.to_string_value().ok()?)),
+        _ => attribute_type(collection_type, &text_of(&key.into_string_value().ok()?)),
     }
 }
 
@@ -185,7 +185,7 @@ fn select_element(collection: Value, key: Value, span: Option<Span>) -> EvalResu
     match collection {
         Value::Tuple(elements) | Value::List(_, elements) => select_by_index(elements, key, span),
         Value::Object(_) | Value::Map(..) => {
-            let name = key.to_string_value().map_err(|reason| error(reason, span))?;
+            let name = key.into_string_value().map_err(|reason| error(reason, span))?;
             select_attribute(collection, &text_of(&name), span)
         }
         other => Err(error(format!("expected a list or an object, found {}", other.noun()), span)),
@@ -193,7 +193,7 @@ fn select_element(collection: Value, key: Value, span: Option<Span>) -> EvalResu
 }
 
 fn select_by_index(mut elements: Vec<Value>, key: Value, span: Option<Span>) -> EvalResult {
-    let Value::Number(index) = key.to_number().map_err(|reason| error(reason, span))? else {
+    let Value::Number(index) = key.into_number().map_err(|reason| error(reason, span))? else {
         return Err(error("unexpected `null`", span));
     };
     if !index.is_whole() {

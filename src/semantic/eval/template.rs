@@ -56,7 +56,7 @@ impl ConstantEvaluator<'_> {
                 Ok(Value::String(text.to_string()))
             }
             TemplatePart::Interpolation(expr) => {
-                let text = self.evaluate_and_convert(expr, Value::to_string_value)?;
+                let text = self.evaluate_and_convert(expr, Value::into_string_value)?;
                 self.spend(text.weight(), span_of(*expr))?;
                 Ok(text)
             }

@@ -148,9 +148,9 @@ impl ValueConversion {
             _ => return target.erased(),
         };
         let converted = match target.shape() {
-            TypeShape::Bool(_) => constant.to_bool(),
-            TypeShape::Number(_) => constant.to_number(),
-            _ => constant.to_string_value(),
+            TypeShape::Bool(_) => constant.into_bool(),
+            TypeShape::Number(_) => constant.into_number(),
+            _ => constant.into_string_value(),
         };
 
         match converted {

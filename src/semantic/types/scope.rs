@@ -334,17 +334,13 @@ impl TypeProblem {
     /// Returns the failure of an evaluation, which `try` catches.
     #[cold]
     pub(crate) fn failure(certainty: Certainty, diagnostic: Diagnostic) -> Self {
-        Self { diagnostic: diagnostic.into(), certainty, is_reported_in_try: false }
+        Self { diagnostic, certainty, is_reported_in_try: false }
     }
 
     /// Returns a mistake that the tool finds without an evaluation.
     #[cold]
     pub(crate) fn mistake(diagnostic: Diagnostic) -> Self {
-        Self {
-            diagnostic: diagnostic.into(),
-            certainty: Certainty::Always,
-            is_reported_in_try: true,
-        }
+        Self { diagnostic, certainty: Certainty::Always, is_reported_in_try: true }
     }
 
     /// Returns the diagnostic, which is a warning unless the tool certainly fails. `is_evaluated`

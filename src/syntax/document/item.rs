@@ -31,6 +31,7 @@ pub(crate) struct Attribute<'t> {
 #[derive(Clone, Debug)]
 pub(crate) struct Block<'t> {
     /// Type of the block. In JSON, its span includes the quotes.
+    #[expect(clippy::struct_field_names, reason = "that is its name in HCL's specification")]
     pub(crate) block_type: Name<'t>,
     /// Labels of the block. Their spans include the quotes, if there are any.
     pub(crate) labels: Vec<Name<'t>>,

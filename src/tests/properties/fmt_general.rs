@@ -245,7 +245,7 @@ proptest! {
         header in select(&["", "disable_mlock = true\n", "# rf-lint: schema(app.schema.hcl)\n"][..]),
     ) {
         let attributes = values.iter().zip(ATTRIBUTES).map(|(value, name)| format!("{name} = {value}\n"));
-        let text = format!("{header}route {{\n{}}}\n", Vec::from_iter(attributes).concat());
+        let text = format!("{header}route {{\n{}}}\n", attributes.collect::<String>());
 
         let canonical = formatted(name, &text, "canonical = true\nliterals = false\norder = false");
         let fixed = without_fixable_wrappers(name, &text);

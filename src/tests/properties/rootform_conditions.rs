@@ -146,7 +146,10 @@ proptest! {
         let expr = parse_native(&source, &lex(&source)).expr;
 
         let inputs = || (0..=OTHER).map(Some).chain([None]);
-        let candidates = |value: Option<i64>| value.map_or(0..=OTHER as usize, |known| known as usize..=known as usize);
+        let candidates = |value: Option<i64>| {
+            let known = value.map(|known| usize::try_from(known).unwrap());
+            known.map_or(0..=OTHER as usize, |known| known..=known)
+        };
         for (a, b) in inputs().flat_map(|a| inputs().map(move |b| (a, b))) {
             let Some(result) = evaluate(&expr, [a, b]) else {
                 prop_assert!(a.is_none() || b.is_none(), "{source}");

@@ -56,7 +56,7 @@ fn opens_sequence(token: &str) -> bool {
 pub(crate) fn code_tokens(source: &str) -> Vec<Token<'_>> {
     let mut tokens = Vec::new();
     let mut open = Vec::new();
-    for range in token_spans(source).into_iter().map(|span| span.range()) {
+    for range in token_spans(source).into_iter().map(rf_lint::span::Span::range) {
         let text = &source[range.clone()];
         let is_in_template = open.iter().any(|outer| !matches!(outer, Enclosure::Braces));
         let starts_line = || source[..range.start].trim_end_matches([' ', '\t']).ends_with('\n');

@@ -52,7 +52,7 @@ fn an_embedded_file_is_neither_formatted_nor_fixed() {
 
     let actions = client.actions("a.hcl", None);
     assert_eq!(
-        Vec::from_iter(actions.iter().map(|it| &it["title"])),
+        actions.iter().map(|it| &it["title"]).collect::<Vec<_>>(),
         ["Allow `legacy-index` here"]
     );
 }
@@ -153,7 +153,7 @@ fn a_forbidden_lint_cannot_be_allowed() {
     client.open("a.hcl", "a = b.0\n");
 
     let actions = client.actions("a.hcl", None);
-    let titles = Vec::from_iter(actions.iter().map(|action| action["title"].as_str().unwrap()));
+    let titles: Vec<_> = actions.iter().map(|action| action["title"].as_str().unwrap()).collect();
     assert!(
         !titles.is_empty() && titles.iter().all(|title| !title.starts_with("Allow")),
         "{titles:?}"

@@ -68,8 +68,7 @@ impl RunSummary {
         self.counts += report.counts();
         self.unformatted_files +=
             diagnostics().filter(|found| found.is_fixed_by_formatting()).count();
-        self.files_with_syntax_errors +=
-            usize::from(diagnostics().any(|found| is_syntax_error(found)));
+        self.files_with_syntax_errors += usize::from(diagnostics().any(is_syntax_error));
     }
 
     /// Checks whether the run has so many diagnostics that the first ones are easy to miss.

@@ -160,6 +160,7 @@ pub(crate) struct Rule<'t> {
 
 /// Parts of a rule that are present but invalid, misspelled or duplicated.
 #[derive(Clone, Copy, Default, Debug)]
+#[expect(clippy::struct_excessive_bools, reason = "there is one for each part")]
 pub(crate) struct Unread {
     /// Whether `match` could not be read completely.
     pub(crate) matching: bool,

@@ -198,18 +198,13 @@ fn assumes_terraform_1_7(
 ) -> bool {
     let assumes_release =
         |diagnostic: &Diagnostic| diagnostic.assumptions.meet(Assumptions::TERRAFORM_1_7);
-    if module_diagnostics.iter().any(|diagnostic| assumes_release(diagnostic)) {
+    if module_diagnostics.iter().any(&assumes_release) {
         return true;
     }
 
     // A test can also get such a diagnostic from the check of the single file.
     file.role == Role::Test
-        && files
-            .engine()
-            .file_report(&file.path, files)
-            .diagnostics
-            .iter()
-            .any(|found| assumes_release(found))
+        && files.engine().file_report(&file.path, files).diagnostics.iter().any(assumes_release)
 }
 
 /// Checks whether only the releases before `release` can run the module of the file at `path`.

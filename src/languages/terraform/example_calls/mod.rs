@@ -116,7 +116,7 @@ fn check_argument(
             &directory,
             suggestion,
         );
-        return vec![diagnostic.into()];
+        return vec![diagnostic];
     };
 
     // A value such as `[...]` has been replaced, so its type is not known.

@@ -53,7 +53,7 @@ fn check_backend(backend: Node<'_>, context: &ModuleContext<'_>) -> Vec<Diagnost
     if let Some(deprecation) = backends.top_level().tool_deprecation(&label.text)
         && deprecating_release(deprecation, context.toolchain()).is_some()
     {
-        diagnostics.push(deprecated_block::label(&label, "backend", &deprecation.text).into());
+        diagnostics.push(deprecated_block::label(&label, "backend", &deprecation.text));
     }
 
     for setting in schema.body(body).deprecated_items(backend.items()) {

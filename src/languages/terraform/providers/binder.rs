@@ -99,7 +99,7 @@ impl<'m> SchemaBinder<'m> {
                 // diagnostics, and only the first block gets this diagnostic.
                 if self.diagnostics.is_empty() {
                     let diagnostic = unresolved_schema::unreadable(definition.header, error);
-                    self.report(block.file, diagnostic.into());
+                    self.report(block.file, diagnostic);
                 }
                 BodyValidity::NoFaults
             }

@@ -171,7 +171,7 @@ impl<'m> BodyChecker<'_, 'm> {
             Fault::UnknownAttribute(attribute) if self.belongs_in_lifecycle(&attribute.name) => {
                 // This is wrong in every version of the provider, so the message does not name a schema.
                 let help = format!("move `{}` to a `lifecycle` block", attribute.name.text);
-                Verdict::Failed(Diagnostic { code: None, ..diagnostic }.help(help).into())
+                Verdict::Failed(Diagnostic { code: None, ..diagnostic }.help(help))
             }
             Fault::UnknownAttribute(_) | Fault::UnknownBlock(_) => {
                 self.complete_unknown_name(diagnostic, fault, matched_body)
@@ -283,7 +283,7 @@ impl<'m> BodyChecker<'_, 'm> {
         matched_body: &MatchedBody<'_, 'm>,
     ) -> SchemaVerdict {
         let Some((name, is_block)) = fault.unknown_name() else {
-            return Verdict::Failed(diagnostic.into());
+            return Verdict::Failed(diagnostic);
         };
         let unknown_name = &*name.text;
         let members = matched_body.member.members();

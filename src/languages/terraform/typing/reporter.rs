@@ -47,7 +47,7 @@ pub(crate) struct ValueFinding {
 
 impl ValueFinding {
     pub(crate) fn new(file: FileId, diagnostic: Diagnostic) -> Self {
-        Self { file, diagnostic: diagnostic.into(), keys: Vec::new(), is_only_in_root: false }
+        Self { file, diagnostic, keys: Vec::new(), is_only_in_root: false }
     }
 
     /// Returns the finding for a problem in a value. The `occasions` say when Terraform evaluates the value.

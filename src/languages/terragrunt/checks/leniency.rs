@@ -33,7 +33,7 @@ pub(super) fn adjust_diagnostic(
             if is_top_level && item.name() == "include" && item.labels().is_empty() =>
         {
             let deprecation = unlabeled_include::missing_label(diagnostic.span);
-            Some(deprecation.fix_if_any(include_label::fix(item)).into())
+            Some(deprecation.fix_if_any(include_label::fix(item)))
         }
         deprecated_attribute::NAME if item.name() == merge_switch::MERGE_SWITCH => {
             Some(diagnostic.fix_if_any(merge_switch::fix(item, files)))
@@ -44,7 +44,7 @@ pub(super) fn adjust_diagnostic(
                 && allowed_releases_at(item.path(), files).is_at_least(REMOVAL_RELEASE) =>
         {
             let error = unknown_attribute::not_allowed(item.key(), "the required version");
-            Some(error.help(diagnostic.message).into())
+            Some(error.help(diagnostic.message))
         }
         missing_attribute::NAME
             if is_top_level && may_get_path_from_merge(item, &diagnostic, files) =>

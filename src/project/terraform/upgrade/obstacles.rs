@@ -234,7 +234,7 @@ impl ObstacleSearch<'_> {
                     &upgrade.address,
                     &upgrade.first,
                 );
-                diagnostics.push(diagnostic.into());
+                diagnostics.push(diagnostic);
             }
         }
 
@@ -245,7 +245,7 @@ impl ObstacleSearch<'_> {
             let message = format!(
                 "the text mentions `{name}`, but has parts that are not known; check it by hand"
             );
-            diagnostics.push(Diagnostic::new(syntax_error::NAME, generated.header, message).into());
+            diagnostics.push(Diagnostic::new(syntax_error::NAME, generated.header, message));
         }
         diagnostics
     }

@@ -111,7 +111,7 @@ impl ValueReader<'_> {
         if is_invalid_flag && given.rejection.is_none() {
             let expected = "an expression, in which a string needs quotes";
             let diagnostic = invalid_value::expected(given.value_span, &inline.name, expected);
-            given.rejection = Some(input.rejection(diagnostic.into()));
+            given.rejection = Some(input.rejection(diagnostic));
         }
         Some(InputLayer::inline(given))
     }

@@ -261,7 +261,7 @@ impl<'a> ValueReader<'a> {
             first.name_span = Some(block.name_span());
             let expected = "only assignments in the variable file, found a block";
             let diagnostic = invalid_value::expected(block.name_span(), &input.name, expected);
-            first.rejection = Some(input.rejection(diagnostic.into()));
+            first.rejection = Some(input.rejection(diagnostic));
         }
         values
     }

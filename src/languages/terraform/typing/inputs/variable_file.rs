@@ -91,7 +91,7 @@ impl VariableFile<'_> {
             if !seen_variables.insert(variable) {
                 // The check of the file itself reports the repetition as a syntax error.
                 let diagnostic = diagnose_duplicate(attribute, input);
-                outcome.rejection = Some(input.rejection(diagnostic.into()));
+                outcome.rejection = Some(input.rejection(diagnostic));
                 results.values.retain(|earlier| earlier.variable != variable);
             }
 
@@ -201,7 +201,7 @@ impl VariableFile<'_> {
             if has_interpolated_reference(attribute) && self.files.is_excluded(self.path) {
                 return CheckedValue::default();
             }
-            outcome.rejection.get_or_insert_with(|| input.rejection(diagnostic.into()));
+            outcome.rejection.get_or_insert_with(|| input.rejection(diagnostic));
         }
 
         // The problems in the expression itself can quote a secret.

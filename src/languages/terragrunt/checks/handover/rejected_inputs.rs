@@ -106,7 +106,6 @@ fn find_rejected_inputs<'a>(
 fn find_unparsable_text(input: &InputEntry, declared: &DeclaredType) -> Option<Diagnostic> {
     declared.cannot_parse(&input.value).then(|| {
         wrong_type::unparsable_input(input.value_span, &input.name, input.value.is_primitive())
-            .into()
     })
 }
 
@@ -163,7 +162,7 @@ fn find_misspelled_value(
     let unset_variables: Vec<&str> =
         module.variables.iter().map(String::as_str).filter(|name| !is_set(name)).collect();
     let suggestion = similar_name(&input.name, &unset_variables)?;
-    Some(unknown_argument::ignored(input.name_span, &input.name, Some(suggestion)).into())
+    Some(unknown_argument::ignored(input.name_span, &input.name, Some(suggestion)))
 }
 
 /// Checks whether the code in a file may have a name or a string that equals `name`, as `values.size` and

@@ -45,7 +45,7 @@ impl ConfigFailure {
     pub(crate) fn new(file: &Path, diagnostic: Diagnostic) -> Self {
         Self {
             file: file.to_owned(),
-            diagnostic: diagnostic.into(),
+            diagnostic,
             lacking_file: None,
             lacks_value: false,
             generated_subject: None,

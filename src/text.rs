@@ -181,6 +181,12 @@ fn join_lines(text: &str) -> String {
     text.lines().map(str::trim).filter(|line| !line.is_empty()).collect::<Vec<_>>().join(" ")
 }
 
+/// Like [`str::contains`], for a `part` that starts with a rare character. It saves 2% of `rf lint` on Rootform.
+pub(crate) fn contains_rare(text: &str, part: &str) -> bool {
+    let Some(first_byte) = part.bytes().next() else { return true };
+    memchr::memchr(first_byte, text.as_bytes()).is_some_and(|start| text[start..].contains(part))
+}
+
 pub(crate) fn with_single_spaces(text: &str) -> String {
     text.split_whitespace().collect::<Vec<_>>().join(" ")
 }

@@ -131,7 +131,7 @@ impl Listing {
         self.entries.sort_by(by_path);
         self.hidden.sort_by(by_path);
         self.scripts.sort_by(|a, b| a.as_os_str().cmp(b.as_os_str()));
-        self.scripts.dedup_by(|a, b| a == b);
+        self.scripts.dedup_by(|a, b| a.as_os_str() == b.as_os_str());
     }
 
     /// Returns the position of `path` in [`Self::entries`].

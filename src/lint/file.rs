@@ -17,6 +17,7 @@ use crate::syntax::document::{Document, PlainText, is_bodies};
 use crate::syntax::hcl1;
 use crate::syntax::json;
 use crate::syntax::native::Reader;
+use crate::text::contains_rare;
 use foldhash::HashSet;
 use std::cell::LazyCell;
 use std::path::Path;
@@ -97,7 +98,7 @@ pub(crate) fn collect_directives(file: &ParsedFile, custom_names: &[&'static str
 fn run_text_passes(file: &ParsedFile, passes: &EnabledPasses) -> Vec<Diagnostic> {
     // The search of the text only saves a walk over the tokens.
     let heredocs = match &file.native {
-        Some(reader) if file.text.contains("<<") => reader.heredoc_texts(),
+        Some(reader) if contains_rare(&file.text, "<<") => reader.heredoc_texts(),
         _ => Vec::new(),
     };
 

@@ -211,10 +211,12 @@ pub(crate) enum ReplaceErrorKind {
     /// It is not writable.
     ReadOnly,
     /// It is locked by another process.
+    #[cfg_attr(not(unix), expect(dead_code, reason = "only Unix has this"))]
     Locked,
     /// It has this number of hard links.
     HardLinked(u64),
     /// Its owner or group cannot be preserved.
+    #[cfg_attr(not(unix), expect(dead_code, reason = "only Unix has this"))]
     Owner {
         /// The owner, if it is another user.
         user: Option<u32>,

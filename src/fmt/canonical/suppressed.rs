@@ -15,6 +15,7 @@ use crate::syntax::directives::{
 use crate::syntax::literal::is_trivia;
 use crate::syntax::token::Token;
 use crate::syntax::unwrap::Wrapper;
+use crate::text::contains_rare;
 use std::ops::Range;
 
 /// The lints that report what the canonical form replaces.
@@ -30,7 +31,7 @@ pub(super) struct SuppressedValues(Vec<Range<usize>>);
 impl SuppressedValues {
     pub(super) fn find(doc: &TokenDocument) -> Self {
         // This only saves time: most files have no directive.
-        if !doc.text.contains(MARK) {
+        if !contains_rare(doc.text, MARK) {
             return Self(Vec::new());
         }
 

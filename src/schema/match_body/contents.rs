@@ -53,6 +53,7 @@ impl<'s> PositionsByName<'s> {
     }
 
     /// Returns the positions of the items with this name, or `None` if the list has no index.
+    #[inline]
     fn positions(&self, name: &str) -> Option<&[usize]> {
         let index = self.0.as_ref()?;
         Some(index.get(name).map_or(&[], Vec::as_slice))
@@ -61,6 +62,7 @@ impl<'s> PositionsByName<'s> {
 
 impl<'t, 's> BodyContents<'t, 's> {
     /// Creates empty contents. `size_hint` is the expected number of attributes and of blocks.
+    #[inline]
     pub(super) fn new(declared: &'s Body, size_hint: (usize, usize)) -> Self {
         let (attribute_count, block_count) = size_hint;
         Self {
@@ -74,6 +76,7 @@ impl<'t, 's> BodyContents<'t, 's> {
         }
     }
 
+    #[inline]
     pub(super) fn push_attribute(
         &mut self,
         declared: &'s AttributeSchema,
@@ -84,6 +87,7 @@ impl<'t, 's> BodyContents<'t, 's> {
         self.attribute_index.update(self.attributes.len(), name_at);
     }
 
+    #[inline]
     pub(super) fn push_block(&mut self, declared: &'s BlockSchema, block: Block<'t>) {
         self.blocks.push((declared, block));
         let name_at = |position: usize| &*self.blocks[position].0.block_type;
@@ -97,6 +101,7 @@ impl<'t, 's> BodyContents<'t, 's> {
     }
 
     /// Like [`Self::attribute`], for a result of [`Body::attribute`]. It does not compare names.
+    #[inline]
     pub(super) fn attribute_of(&self, declared: &AttributeSchema) -> Option<&Attribute<'t>> {
         self.find_attribute(&declared.name, |other| ptr::eq(other, declared))
     }
@@ -122,6 +127,7 @@ impl<'t, 's> BodyContents<'t, 's> {
             .map(|(_, block)| block)
     }
 
+    #[inline]
     pub(super) fn block_count(&self, block_type: &str) -> usize {
         match self.block_index.positions(block_type) {
             Some(positions) => positions.len(),

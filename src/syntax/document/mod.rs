@@ -21,6 +21,7 @@ use crate::span::{Name, Span};
 use crate::syntax::json::Value as JsonValue;
 use crate::syntax::outline::Outline;
 use crate::syntax::token::{Token, TokenKind};
+use crate::text::contains_rare;
 use hcl_edit::Span as _;
 use hcl_edit::expr::Expression;
 
@@ -78,7 +79,7 @@ impl<'t> Document<'t> {
     /// Checks quickly whether the document can contain `fragment`. Always returns `true` for JSON,
     /// where any character can be escaped.
     pub(crate) fn may_hold(self, fragment: &str) -> bool {
-        self.is_json() || self.text().contains(fragment)
+        self.is_json() || contains_rare(self.text(), fragment)
     }
 
     /// Returns the [words](Outline::words) of a kind, as indexes of tokens. JSON has none.

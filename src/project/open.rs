@@ -74,6 +74,8 @@ impl Project {
         texts: &[(PathBuf, &str)],
         options: Overrides,
     ) -> Result<Self, Vec<ConfigError>> {
+        use super::discovery::discover;
+
         let mut project = Self::empty(&[], options);
         project.workspace.storage = Storage::Memory;
         let here = crate::source::path::current_directory();

@@ -78,7 +78,7 @@ visit("the list is complete without JavaScript", LIST, async (page) => {
 }, { javaScriptEnabled: false });
 
 visit("the search of the whole site finds the manual", "index.html?search=neovim", async (page) => {
-  await page.getByRole("link", { name: "Editor setup » Neovim" }).click();
+  await page.getByRole("link", { name: "Editors » Neovim" }).click();
   await page.getByRole("heading", { name: "Neovim" }).waitFor();
 });
 

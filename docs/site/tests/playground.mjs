@@ -190,7 +190,7 @@ async function chooseExample(page, title, firstFile) {
 async function searchSite(page) {
   await page.getByRole("button", { name: "Toggle Searchbar" }).click();
   await page.getByRole("searchbox").pressSequentially("neovim");
-  return page.getByRole("link", { name: "Editor setup » Neovim" });
+  return page.getByRole("link", { name: "Editors » Neovim" });
 }
 
 for (const [subject, path, typed] of [["edits", PAGE, "# mine"], ["shared files", withMain("# mine"), ""]]) {

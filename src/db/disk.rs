@@ -126,7 +126,7 @@ impl Files<'_> {
         self.get::<FileText>(path).text.clone()
     }
 
-    /// Like [`Self::text`], for a file that `rf` has written, which may be larger than a source.
+    /// Like [`Self::text`], for an export, saved schema, or baseline, to which `max-size` doesn't apply.
     pub(crate) fn stored_text(self, path: &Path) -> Option<Arc<str>> {
         let file = self.get::<FileText>(path);
         if file.fault != Some(ContentFault::TooLarge) {

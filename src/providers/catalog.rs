@@ -210,11 +210,10 @@ impl Derived for ExportFile {
 }
 
 fn read_export(path: &Path, files: Files<'_>) -> Result<Vec<Arc<ProviderSchema>>, ExportError> {
-    let file = files.get::<FileText>(path);
     let shown_path = files.shown(path);
 
-    let Some(text) = &file.text else {
-        let message = match file.take_error() {
+    let Some(text) = &files.stored_text(path) else {
+        let message = match files.get::<FileText>(path).take_error() {
             Some(error) => error.to_string(),
             None => format!("cannot read `{}`", shown_path.with_slashes()),
         };

@@ -13,7 +13,7 @@ struct RecordedSkips(BTreeSet<String>);
 
 impl Derived for RecordedSkips {
     fn derive(root: &Path, files: Files<'_>) -> Self {
-        let text = files.text(&root.join(BASELINE_FILE)).unwrap_or_default();
+        let text = files.stored_text(&root.join(BASELINE_FILE)).unwrap_or_default();
         let mut entries = Baseline::parse(&text).unwrap_or_default().files;
 
         entries.retain(|_, keys| keys.iter().any(|key| key.lint == skipped_file::NAME));

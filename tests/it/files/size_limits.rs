@@ -67,6 +67,39 @@ fn a_large_file_that_may_not_be_hcl_is_skipped() {
 }
 
 #[test]
+fn exports_saved_schemas_and_baselines_are_not_sources() {
+    let export = r#"{"format_version":"1.0","provider_schemas":{"registry.terraform.io/acme/shop":{
+        "resource_schemas":{"shop_cart":{"block":{"attributes":{"size":{"type":"number","optional":true}}}}}}}}"#;
+    let dir = TestDir::new(&[
+        (".git/HEAD", ""),
+        SMALL_LIMIT,
+        ("export.json", export),
+        (
+            ".terraform.lock.hcl",
+            "provider \"registry.terraform.io/acme/shop\" {\n  version = \"1.0.0\"\n}\n",
+        ),
+        (
+            "versions.tf",
+            "terraform {\n  required_providers {\n    shop = { source = \"acme/shop\" }\n  }\n}\n",
+        ),
+        ("main.tf", "resource \"shop_cart\" \"a\" {\n  sise = 1\n}\n"),
+    ]);
+    let finds_typo = |flags: &[&str]| {
+        dir.rf(&[&["lint", "main.tf"], flags].concat()).out.contains("error[unknown-attribute]")
+    };
+
+    assert!(!finds_typo(&[]));
+    assert!(finds_typo(&["--provider-schemas", "export.json"]));
+
+    dir.rf(&["providers", "--save", "export.json"]).status(0);
+    assert!(finds_typo(&[]));
+
+    dir.rf(&["lint", "--write-baseline", "main.tf"]).status(0);
+    assert!(dir.read("rf-baseline.jsonl").len() > 100);
+    assert!(!finds_typo(&[]) && finds_typo(&["--no-baseline"]));
+}
+
+#[test]
 fn a_file_may_outgrow_the_limit_while_it_is_formatted() {
     let text = format!("password=\"oak-heron\"\nb=[{}1]\n", "1,".repeat(35));
     let dir = TestDir::new(&[SMALL_LIMIT, ("a.hcl", &text)]);

@@ -338,7 +338,11 @@ fn value_as_json(value: &Type) -> Value {
         (_, Some(fields)) => {
             fields.iter().map(|field| (&*field.name, value_as_json(&field.value))).collect()
         }
-        _ if value.is_constant() => serde_json::from_str(&value.written()).unwrap(),
+        // The written form of a password is redacted.
+        _ if value.is_constant() => match value.text() {
+            Some(text) if value.mask().is_some() => json!(text),
+            _ => serde_json::from_str(&value.written()).expect("a constant is valid JSON"),
+        },
         _ => json!("example"),
     }
 }

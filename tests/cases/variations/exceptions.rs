@@ -50,6 +50,21 @@ const EXCEPTIONS: &[(&str, &str, &str)] = &[
     (DELETION, "", "terragrunt/inputs - Input set by workflow"),
     (DELETION, "", "terragrunt/instances - A recipe of just sets the variable"),
     (DELETION, "", "terragrunt/instances - Terraform files at the destination"),
+    // Only the old text embedded the unformatted file, which `rf check` has to report from then on.
+    ("hook", "", "commands/safe_defaults - Embedded file in set"),
+    ("hook", "", "commands/safe_defaults - Valid embedded file named"),
+    ("hook", "", "files/embedded"),
+    (DELETION, "", "commands/safe_defaults - Embedded file in set"),
+    (DELETION, "", "commands/safe_defaults - Valid embedded file named"),
+    (DELETION, "", "files/embedded"),
+    // The hook doesn't get samples like `*.tfvars.example`.
+    (DELETION, "", "files/accurate_verdicts - Input from ignored variable file"),
+    (LIKELY_MISTAKE, "", "files/accurate_verdicts - Input from ignored variable file"),
+    (DELETION, "", "terragrunt/valid_code - An input in the sample of an ignored file"),
+    (LIKELY_MISTAKE, "", "terragrunt/valid_code - An input in the sample of an ignored file"),
+    // A lint that isn't selected is not forbidden either.
+    ("one lint", "unknown-directive", "commands/forbid - A custom lint"),
+    ("one lint", "unknown-directive", "rootform/meaning - Forbidden lint"),
     // Only their old texts tied a job and its part together.
     ("hook", "", "commands/real_causes - A part of a job with Nomad's extension"),
     (DELETION, "", "commands/real_causes - A part of a job with Nomad's extension"),
@@ -67,6 +82,9 @@ const EXCEPTIONS: &[(&str, &str, &str)] = &[
     // The fix of one lint uncovers a second slip that was there before. A run with all lints fixes both.
     ("fixes", "invalid-reference", "rootform/punctuation - Both quotes and brackets"),
     ("fixes", "invalid-value", "rootform/punctuation - Slips inside such a block"),
+    ("fixes", "invalid-reference", "rootform/punctuation - An invalid condition in JSON"),
+    // A repair of punctuation stays, even if the error that it uncovers has no fix.
+    ("fixes", "invalid-value", "rootform/repairs - Without a schema - A repair of punctuation"),
 ];
 
 /// Whether each of the [`EXCEPTIONS`] has covered a fault.

@@ -17,6 +17,7 @@ use crate::schema::match_body::Fault;
 use crate::schema::removal::removal;
 use crate::schema::{self, Value};
 use crate::source::text::{indent_at, line_break};
+use crate::suggest::similar_name;
 use crate::syntax::document::{Attribute, Block, BodyRef, ValueRef};
 
 impl<'t> FileDecoder<'_, 't> {
@@ -86,10 +87,12 @@ impl<'t> FileDecoder<'_, 't> {
         Some(vec![Edit::replace(attribute.span, block)])
     }
 
-    /// Returns the edits that move an attribute into a `block`, unless that has one with its name.
+    /// Returns the edits that move an attribute into a `block`, unless that has one with its name or a typo of it.
     fn move_into(&self, block: &Block<'t>, attribute: &Attribute<'t>) -> Option<Vec<Edit>> {
         let items = self.document.plain_items(block.body);
-        if items.iter().any(|item| item.name().text == attribute.name.text) {
+        let name = &*attribute.name.text;
+        let is_same = |other: &str| other == name || similar_name(other, &[name]).is_some();
+        if items.iter().any(|item| is_same(&item.name().text)) {
             return None;
         }
 

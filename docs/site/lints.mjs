@@ -57,7 +57,8 @@ export function lintPage(lint, hasPlayground) {
     const link = `<a href="../../docs/playground.html?example=${lint.name}">Try it in the playground</a>`;
     text = text.replace(/\n## Example\n.*?(?=\n## )/s, (section) => `${section}\n${link}\n`);
   }
-  return `${text}\n## Options\n${options}\n[All lints](../../docs/lints.md)\n`;
+  if (options) text += `\n## Options\n${options}`;
+  return `${text}\n[All lints](../../docs/lints.md)\n`;
 }
 
 /** @param {Lint} lint */

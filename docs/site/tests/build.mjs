@@ -31,6 +31,13 @@ test("without the WebAssembly target, the site is built without the playground a
   assert.doesNotMatch(read("lints/wrong_type/page.html"), /Try it in the playground/);
 });
 
+test("only the page of a lint with options has a section about them", (context) => {
+  const { copy } = buildWith(context, "faq.md", "");
+  const page = (lint) => readFileSync(join(copy, "target/site/lints", lint, "page.html"), "utf8");
+  assert.match(page("near_limit"), /id="options"/);
+  assert.doesNotMatch(page("wrong_type"), /id="options"/);
+});
+
 test("a page that is not listed fails the build", (context) => {
   const { status, stderr } = buildWith(context, "new.md", "# New\n");
   assert.match(stderr, /docs\/new.md is not on the site/);

@@ -19,6 +19,7 @@ impl ProjectFile {
     pub(super) fn limit_fix(
         &self,
         diagnostic: &mut Diagnostic,
+        why_not_writable: impl FnOnce() -> Option<Refusal>,
         checked: &CheckedFile,
         project: &Project,
     ) {
@@ -34,7 +35,9 @@ impl ProjectFile {
             diagnostic.refuse_fix_quietly(Refusal::DoubtfulSuggestion);
         } else if matches!(self.purpose, FilePurpose::Link | FilePurpose::Affected(_)) {
             diagnostic.refuse_fix_quietly(Refusal::PathNotRequested);
-        } else if let Some(refusal) = self.why_not_fixed(diagnostic, checked, project) {
+        } else if let Some(refusal) =
+            why_not_writable().or_else(|| self.why_not_fixed(diagnostic, checked, project))
+        {
             diagnostic.withhold_fix(refusal);
         }
     }
@@ -46,10 +49,6 @@ impl ProjectFile {
         checked: &CheckedFile,
         project: &Project,
     ) -> Option<Refusal> {
-        if let Some(refusal) = self.why_not_writable(checked, project) {
-            return Some(refusal);
-        }
-
         for edits in diagnostic.other_edits() {
             let path = &*edits.file.path;
             if !is_writable(path, project) {
@@ -74,7 +73,11 @@ impl ProjectFile {
     }
 
     /// Returns the reason why no fix may change this file, if there is one.
-    fn why_not_writable(&self, checked: &CheckedFile, project: &Project) -> Option<Refusal> {
+    pub(super) fn why_not_writable(
+        &self,
+        checked: &CheckedFile,
+        project: &Project,
+    ) -> Option<Refusal> {
         if self.purpose == FilePurpose::ReadOnly {
             Some(Refusal::SymlinkToOutside)
         } else if self.purpose == FilePurpose::Dependency {

@@ -111,13 +111,15 @@ impl ProjectFile {
         let report = &checked.file_check.report;
         let parsed = LazyCell::new(|| ParsedFile::new(Arc::clone(&report.text), report.file_type));
 
+        let why_not_writable = LazyCell::new(|| self.why_not_writable(checked, project));
+
         let mut parentheses = ParenthesisCheck::default();
         for (level, diagnostic) in diagnostics {
             parentheses.run(diagnostic, &report.text, || parsed.valid_document());
             if !checked.file_check.settings.allows_fix(diagnostic, *level) {
                 diagnostic.withhold_fix(Refusal::TurnedOff);
             }
-            self.limit_fix(diagnostic, checked, project);
+            self.limit_fix(diagnostic, || why_not_writable.clone(), checked, project);
 
             if diagnostic.fix.is_none()
                 && let Some(lint) = LintDeclaration::named(diagnostic.lint)

@@ -166,7 +166,11 @@ impl<'a> ConfigLoader<'a> {
     fn complete(&mut self, mut config: Config, decoded: DecodedConfig) -> Option<Config> {
         for path in &decoded.custom_lints {
             let file = self.read_lint_file(&config, path)?;
-            if !config.lint_files.iter().any(|other| other.path == file.path) {
+            if !config
+                .lint_files
+                .iter()
+                .any(|other| other.path.as_os_str() == file.path.as_os_str())
+            {
                 config.lint_files.push(file);
             }
         }

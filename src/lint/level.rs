@@ -269,6 +269,16 @@ impl Levels {
                 .is_none_or(|position| self.built_in[position].warnings == Level::Forbid)
     }
 
+    /// Checks whether any diagnostic of any lint is at forbid.
+    pub(super) fn forbids_any(&self) -> bool {
+        let is_forbidden = |levels: &BuiltInLevels| {
+            [Some(levels.errors), Some(levels.warnings), levels.mistakes]
+                .contains(&Some(Level::Forbid))
+        };
+        self.built_in.iter().any(is_forbidden)
+            || self.custom.iter().any(|custom| custom.level == Level::Forbid)
+    }
+
     /// Checks whether no comment can suppress a diagnostic.
     pub(crate) fn forbids(&self, diagnostic: &Diagnostic) -> bool {
         self.configured_for(diagnostic) == Level::Forbid

@@ -143,7 +143,11 @@ impl Derived for FileLintSettings {
             .collect();
 
         let fix_entries = fix_entries(&config, &path);
-        let forbidding_settings = forbidding_settings(&config, command_line, &path);
+        let forbidding_settings = if levels.forbids_any() {
+            forbidding_settings(&config, command_line, &path)
+        } else {
+            Vec::new()
+        };
         Self {
             levels,
             fix_entries,

@@ -139,6 +139,14 @@ pub(super) fn format_fixed(
     fixed: String,
 ) -> String {
     let styles = styles_to_keep(formatter.file_type, formatter.style.clone());
+
+    // Fast path: most fixes leave a formatted file formatted. In any other file, this check stops early.
+    if let (FixFormatting::IfFormatted { .. }, Some(style)) = (formatting, styles.last())
+        && (FileFormatter { style, ..formatter }).is_formatted(&fixed)
+    {
+        return fixed;
+    }
+
     let had_style = |style: &&FmtStyle| match formatting {
         FixFormatting::Always => true,
         FixFormatting::IfFormatted { original } => {

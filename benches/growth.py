@@ -398,6 +398,8 @@ COUNTED = {
     "stack-instances": Benchmark(lambda n: stack(n, '"s#"'), size=100),
     "failing-instances": Benchmark(lambda n: stack(n, "[#]"), size=100),
     **{name: Benchmark(files, "check --format concise", size=60) for name, files in INPUTS.items()},
+    # Up to 1,000 definitions, each unknown name is compared with all of them for a suggestion.
+    "unknown-concepts": Benchmark(INPUTS["unknown-concepts"], "check --format concise", size=2000),
     "migrated-calls": Benchmark(migrated_calls, UNSAFE_FIXES, size=60, has_fixes=True),
     "changed-files": Benchmark(roots_with_data, "environments --affected data/p#.json", size=300),
     "commented-entries": fixable_items('k# = "${var.v#}" // note', "{}"),

@@ -8,6 +8,7 @@ use super::token::{Token, TokenKind};
 use crate::span::Span;
 use crate::suggest::similar_name;
 use crate::text::find_word;
+use std::sync::LazyLock;
 
 /// The suffixes of the names of arguments that providers mark as sensitive.
 const SECRET_SUFFIXES: [&str; 9] = [
@@ -35,6 +36,9 @@ const SECRET_NAMES: [&str; 9] = [
     "sse_customer_key",
 ];
 
+/// `password_wo` is the write-only form of `password`.
+const WRITE_ONLY_SUFFIX: &str = "_wo";
+
 /// The items of a variable other than its default, in any language.
 const VARIABLE_SETTINGS: [&str; 8] = [
     "const",
@@ -49,29 +53,42 @@ const VARIABLE_SETTINGS: [&str; 8] = [
 
 /// Checks whether a name such as `admin_password` or `credentials` suggests a secret value.
 pub(crate) fn is_named_like_secret(name: &str) -> bool {
-    if SECRET_NAMES.contains(&name) {
-        return true;
+    if !has_ending_of_secret(name) {
+        return false;
     }
 
-    // `password_wo` is the write-only form of `password`.
-    let name = name.strip_suffix("_wo").unwrap_or(name).as_bytes();
-    let Some(last_letters) = name.last_chunk::<2>() else { return false };
-    let last_letters = last_letters.map(|letter| letter.to_ascii_lowercase());
+    let stem = name.strip_suffix(WRITE_ONLY_SUFFIX).unwrap_or(name);
+    let is_suffix = |suffix: &&str| {
+        let mut letters = letters_from_end(stem);
+        letters_from_end(suffix).all(|letter| letters.next() == Some(letter))
+    };
+    SECRET_NAMES.contains(&name) || SECRET_SUFFIXES.iter().any(is_suffix)
+}
 
-    // The last letters rule out most suffixes.
-    SECRET_SUFFIXES
-        .iter()
-        .map(|suffix| suffix.as_bytes())
-        .filter(|suffix| suffix.last_chunk() == Some(&last_letters))
-        .any(|suffix| {
-            let mut letters = letters_from_end(name);
-            letters_from_end(suffix).all(|letter| letters.next() == Some(letter))
-        })
+/// Checks whether the last two letters of `text` may be those of a secret's name. This quickly rules out most names.
+fn has_ending_of_secret(text: &str) -> bool {
+    /// Maps the last two letters to a number, ignoring their case.
+    const fn ending(text: &str) -> usize {
+        let [.., first, second] = *text.as_bytes() else { return 0 };
+        (first as usize % 32) * 32 + second as usize % 32
+    }
+
+    static IS_ENDING: LazyLock<[bool; 32 * 32]> = LazyLock::new(|| {
+        let mut is_ending = [false; 32 * 32];
+        for name in SECRET_NAMES.iter().chain(&SECRET_SUFFIXES).chain(&[WRITE_ONLY_SUFFIX]) {
+            is_ending[ending(name)] = true;
+        }
+        is_ending
+    });
+    IS_ENDING[ending(text)]
 }
 
 /// Returns the letters of a name in reverse, so that `api_key`, `api-key`, and `apiKey` have the same ones.
-fn letters_from_end(name: &[u8]) -> impl Iterator<Item = u8> {
-    name.iter().rev().filter(|byte| !matches!(byte, b'_' | b'-')).map(u8::to_ascii_lowercase)
+fn letters_from_end(name: &str) -> impl Iterator<Item = u8> {
+    name.bytes()
+        .rev()
+        .filter(|byte| !matches!(byte, b'_' | b'-'))
+        .map(|byte| byte.to_ascii_lowercase())
 }
 
 /// Like [`is_named_like_secret`], but also for a typo such as `acces_key`, whose diagnostic would quote the value.
@@ -157,9 +174,9 @@ fn add_strings_of_value(mut tokens: &[Token], spans: &mut Vec<Span>) {
 /// Checks whether the text before a separator ends with a secret's name, or with a comment that may follow one.
 fn may_end_with_secret_name(before: &str) -> bool {
     let before = before.trim_ascii_end().trim_end_matches([')', '"']);
-    let is_in_name = |byte: &&u8| byte.is_ascii_alphanumeric() || matches!(byte, b'_' | b'-');
-    let length = before.as_bytes().iter().rev().take_while(is_in_name).count();
-    is_named_like_secret(&before[before.len() - length..]) || before.ends_with("*/")
+    let is_in_name = |byte: &u8| byte.is_ascii_alphanumeric() || matches!(byte, b'_' | b'-');
+    let name = || &before[before.len() - before.bytes().rev().take_while(is_in_name).count()..];
+    before.ends_with("*/") || (has_ending_of_secret(before) && is_named_like_secret(name()))
 }
 
 /// Returns the name in `name`, `"name"`, or `("name")` at the end of `tokens`, unless it's the result in `a ? name : b`.

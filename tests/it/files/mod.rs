@@ -2,8 +2,10 @@
 
 mod encodings;
 mod entry_points;
+// Some names differ only in case, and macOS and Windows treat those as one file.
 #[cfg(target_os = "linux")]
 mod git_ignores;
+#[cfg(target_os = "linux")]
 mod io_failures;
 mod selection;
 mod size_limits;

@@ -42,7 +42,7 @@ pub(crate) enum ProblemKind {
         /// The target of the symlink.
         target: PathBuf,
         /// For a symlink to a directory: the first source in it.
-        first: Option<PathBuf>,
+        first: Option<Box<Path>>,
         /// The number of other sources in it.
         more: usize,
     },

@@ -235,7 +235,7 @@ fn outside_root_problem(
     let target = first.target.ancestors().nth(depth)?.to_owned();
 
     let root = roots[first.root].path.clone();
-    let kind = ProblemKind::OutsideRoot { root, target, first: Some(first.file), more };
+    let kind = ProblemKind::OutsideRoot { root, target, first: Some(first.file.into()), more };
     Some(Problem { path: link, kind })
 }
 

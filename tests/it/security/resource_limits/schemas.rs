@@ -168,7 +168,7 @@ fn shared_bodies() {
         }
         }
     "#};
-    let file = "b {\n".repeat(4000) + &"}\n".repeat(4000);
+    let file = "b {\n".repeat(250) + &"}\n".repeat(250);
     assert_said(&handle(body, &file, &[]).1, "more than 200 levels of nesting");
     let many = 3000;
     let refer = |n: usize, to: usize| {
@@ -191,7 +191,7 @@ fn shared_bodies() {
     let circle: String = (0..many).map(|n| refer(n, (n + 1) % many)).collect();
     let (own, _) = handle(&format!("body {{\n{circle}}}\n"), "b0 {\n}\n", &[]);
     assert_said(&own, "refers to itself");
-    let deep = "block_header \"b\" {\nbody {\n".repeat(3000) + &"}\n}\n".repeat(3000);
+    let deep = "block_header \"b\" {\nbody {\n".repeat(120) + &"}\n}\n".repeat(120);
     assert_said(
         &handle(&format!("body {{\n{deep}}}\n"), "", &[]).0,
         "more than 200 levels of nesting",

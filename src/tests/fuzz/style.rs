@@ -43,11 +43,13 @@ fn in_full_style(text: &str, line_width: usize) -> Option<String> {
         [("/memory/a.hcl".into(), text.to_owned()), ("/memory/rf-lint.toml".into(), config)];
     let project = Project::in_memory(files, Overrides::default()).expect("a valid configuration");
 
-    match project.format(FormatMode::Diff).pop()? {
+    project.format(FormatMode::Diff).into_iter().find_map(|outcome| match outcome {
         FormatOutcome::Diff(change) => Some(change.after.text),
-        FormatOutcome::Skipped(..) => None,
+        FormatOutcome::Skipped(..)
+        | FormatOutcome::TakenForGenerated(..)
+        | FormatOutcome::IgnoredDirective { .. } => None,
         other => panic!("{other:?}"),
-    }
+    })
 }
 
 /// Returns the tokens that the style must keep. It may change line breaks and some punctuation.

@@ -113,17 +113,20 @@ pub(crate) fn strings_named_like_secrets(text: &str) -> Vec<Span> {
 
     let mut spans = Vec::new();
     let mut depth = 0;
-    let mut is_in_secret_variable = false;
+    let mut secret_body_depths = Vec::new();
     for (position, token) in tokens.iter().enumerate() {
         let before = &tokens[..position];
-        if depth == 0 && token.kind == TokenKind::OpenBrace {
-            is_in_secret_variable = variable_at_end(before, text).is_some_and(is_named_like_secret);
-        }
         depth += token.kind.nesting();
+        secret_body_depths.pop_if(|body_depth| *body_depth > depth);
+        if token.kind == TokenKind::OpenBrace
+            && name_of_body(before, text).is_some_and(is_named_like_secret)
+        {
+            secret_body_depths.push(depth);
+        }
 
-        let is_secret = |key: &str| {
-            is_named_like_secret(key) || (is_in_secret_variable && depth == 1 && key == "default")
-        };
+        let is_in_secret_body = secret_body_depths.last() == Some(&depth);
+        let is_secret =
+            |key: &str| is_named_like_secret(key) || (is_in_secret_body && key == "default");
         if matches!(token.kind, TokenKind::Equal | TokenKind::Colon)
             && key_at_end(before, text).is_some_and(is_secret)
         {
@@ -198,11 +201,20 @@ fn key_at_end<'t>(tokens: &[Token], text: &'t str) -> Option<&'t str> {
     (!is_result).then(|| name.text(text))
 }
 
-/// Returns the name in `variable "name"` at the end of `tokens`.
-fn variable_at_end<'t>(tokens: &[Token], text: &'t str) -> Option<&'t str> {
-    let [.., keyword, _, name, quote] = tokens else { return None };
-    (quote.kind == TokenKind::CloseQuote && keyword.text(text) == "variable")
-        .then(|| name.text(text))
+/// Returns the name before a `{` in `variable "name" {`, or in JSON's `"name": {` and `"name": [{`.
+fn name_of_body<'t>(tokens: &[Token], text: &'t str) -> Option<&'t str> {
+    use TokenKind::{CloseQuote, Colon, OpenBracket};
+
+    match tokens {
+        [.., keyword, _, name, quote] if quote.kind == CloseQuote => {
+            (keyword.text(text) == "variable").then(|| name.text(text))
+        }
+        [key @ .., colon] if colon.kind == Colon => key_at_end(key, text),
+        [key @ .., colon, bracket] if [colon.kind, bracket.kind] == [Colon, OpenBracket] => {
+            key_at_end(key, text)
+        }
+        _ => None,
+    }
 }
 
 /// Returns the attributes that may have the default of a `variable`, also under a misspelled or borrowed name.

@@ -17,9 +17,14 @@ use std::path::Path;
 
 /// Returns the spans of the secret values in the file at `path`.
 pub(super) fn secret_spans(path: &Path, files: Files<'_>) -> Vec<Span> {
-    let mut spans = [credentials(path, files), sensitive_values(path, files)].concat();
-
     let file = files.get::<ParsedFile>(path);
+
+    // A file that can't be read may declare any name as sensitive.
+    if members(path, files).iter().any(|member| files.text(member).is_none()) {
+        return file.value_spans();
+    }
+
+    let mut spans = [credentials(path, files), sensitive_values(path, files)].concat();
     if file.valid_document().is_none() {
         let names = sensitive_names(path, files);
         spans.extend(revealing_values_in_broken(&file.text, &|name| names.contains(name)));

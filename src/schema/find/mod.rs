@@ -141,7 +141,7 @@ impl Subject<'_> {
         let may_have_secrets = if self.is_schema_document(text) {
             recover::may_declare_secrets(text)
         } else {
-            self.schemas_of_invalid_file(text).iter().any(|path| self.declares_secrets(path))
+            self.schemas_of_invalid_file(text).iter().any(|path| self.may_declare_secrets(path))
         };
 
         if may_have_secrets { recover::values(text, self.file_type.is_json) } else { Vec::new() }
@@ -157,9 +157,12 @@ impl Subject<'_> {
             || (may_be_schema(self.file_type, text) && self.given_paths().iter().any(includes_file))
     }
 
-    fn declares_secrets(&self, schema_path: &Path) -> bool {
-        let cached = self.schemas.get(schema_path, self.config);
-        cached.is_ok_and(|cached| cached.loaded.schema.has_secrets())
+    /// Checks whether a schema has sensitive attributes, or exists but can't be read.
+    fn may_declare_secrets(&self, schema_path: &Path) -> bool {
+        match self.schemas.get(schema_path, self.config) {
+            Ok(cached) => cached.loaded.schema.has_secrets(),
+            Err(_) => schema_path.is_file(),
+        }
     }
 
     fn check_schema_document(&self, text: &str) -> Checked {
@@ -191,7 +194,13 @@ impl Subject<'_> {
                 } else {
                     unresolved_schema::unreadable(selected.span, &reason)
                 };
-                return Checked { diagnostics: vec![unreadable], ..Checked::default() };
+
+                let mut sensitive = Vec::new();
+                if self.may_declare_secrets(&selected.path) {
+                    sensitive = recover::values(reference.document.text(), self.file_type.is_json);
+                    sensitive.retain(|value| !value.overlaps(selected.span));
+                }
+                return Checked { diagnostics: vec![unreadable], sensitive, ..Checked::default() };
             }
         };
         let loaded = &cached.loaded;

@@ -41,6 +41,39 @@ fn the_setting_is_the_exact_limit() {
 }
 
 #[test]
+fn a_refused_file_still_hides_the_values_that_it_may_call_secret() {
+    let variable = "variable \"pin\" {\n  sensitive = true\n}\n";
+    let schema = "body {\n  attr \"pin\" {\n    sensitive = true\n  }\n}\n";
+    let value = "pin=\"zqx\"\n";
+    let call = format!("module \"m\" {{\nsource=\"./m\"\n{value}}}\n");
+    let test = format!("variables {{\n{value}}}\n");
+    let linked = format!("# rf-lint: schema(a.schema.hcl)\n{value}");
+    let broken = format!("{} 1\n", linked.trim_end());
+
+    for (refused, declaration, file) in [
+        ("variables.tf", variable, ("terraform.tfvars", value)),
+        ("variables.tf", variable, ("a.tftest.hcl", &test)),
+        ("m/variables.tf", variable, ("main.tf", &call)),
+        ("a.pkr.hcl", variable, ("a.auto.pkrvars.hcl", value)),
+        ("a.schema.hcl", schema, ("a.hcl", &linked)),
+        ("a.schema.hcl", schema, ("a.hcl", &broken)),
+    ] {
+        let too_large = text_of_size(101).into_bytes();
+        let latin_1 = b"a = \"caf\xe9\"\n".to_vec();
+        for rest in [too_large, latin_1] {
+            let dir = TestDir::new(&[SMALL_LIMIT, file]);
+            dir.write(refused, [declaration.as_bytes(), &rest].concat());
+
+            for command in [&["fmt", "--diff"][..], &["check"]] {
+                let run = dir.rf(command);
+                let output = run.out + &run.err;
+                assert!(output.contains("pin") && !output.contains("zqx"), "{output}");
+            }
+        }
+    }
+}
+
+#[test]
 fn an_invalid_size_is_a_configuration_error() {
     for setting in ["0", "-1", "\"2 GiB\"", "\"8 MB\"", "true"] {
         let dir = TestDir::new(&[

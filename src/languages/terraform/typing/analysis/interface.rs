@@ -153,6 +153,10 @@ impl ModuleInterface {
     /// Checks whether the values for the variable `name` are secret.
     pub(crate) fn is_secret_variable(&self, name: &str) -> bool {
         let Some(first) = self.module.find_by_names(SymbolKind::Variable, &[name]) else {
+            if self.module.unreadable_file().is_some() {
+                return true;
+            }
+
             // A syntax error can hide a whole declaration.
             let files = self.module.configuration_files();
             let mut broken_texts = files.filter_map(|(_, file)| file.broken_text.as_deref());

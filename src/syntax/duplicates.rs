@@ -8,11 +8,13 @@ use super::outline::Outline;
 use super::token::{Token, TokenKind};
 use super::validator::{Events, check};
 use crate::diagnostic::Diagnostic;
+use crate::diagnostic::overflow::within_limit;
 use crate::messages::{duplicate_attribute, duplicate_object_key};
 use crate::span::Span;
 use foldhash::{HashMap, HashMapExt};
 use std::borrow::Cow;
 use std::collections::hash_map::Entry;
+use std::convert::identity;
 use std::hash::Hash;
 use std::iter;
 use std::ops::Range;
@@ -32,7 +34,7 @@ pub(crate) fn duplicate_attributes(
     let blocks = (0..outline.len()).filter(|&index| outline.item(index).is_block());
     let bodies = iter::once(None).chain(blocks.map(Some));
 
-    let mut diagnostics = Vec::new();
+    let mut duplicates = Vec::new();
     let mut names = Vec::with_capacity(16);
     for body in bodies {
         names.clear();
@@ -43,11 +45,13 @@ pub(crate) fn duplicate_attributes(
             }
         }
 
-        for_each_twice(&names, |_, first, repeated| {
-            diagnostics.push(duplicate_attribute::duplicate(&text[first.range()], first, repeated));
-        });
+        for_each_twice(&names, |_, first, repeated| duplicates.push((first, repeated)));
     }
-    diagnostics
+
+    let diagnostics = duplicates.into_iter().map(|(first, repeated)| {
+        duplicate_attribute::duplicate(&text[first.range()], first, repeated)
+    });
+    within_limit(diagnostics, identity)
 }
 
 /// Calls `twice` for each repeated name, with its first span and the repeated one, in order.
@@ -117,11 +121,12 @@ impl<'a> ObjectKeys<'a> {
     }
 
     /// Like [`Self::diagnostics`]. A key that's repeated with the same value loses nothing, and is harmless.
-    pub(super) fn full_diagnostics(&self) -> impl Iterator<Item = Diagnostic> {
-        self.repeated.iter().map(|key| {
+    pub(super) fn full_diagnostics(&self) -> Vec<Diagnostic> {
+        let diagnostics = self.repeated.iter().map(|key| {
             let is_harmless = have_same_value([key.first_span, key.span], self.tokens, self.text);
             key.diagnostic().harmless_if(is_harmless)
-        })
+        });
+        within_limit(diagnostics, identity)
     }
 }
 

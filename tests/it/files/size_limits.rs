@@ -191,3 +191,12 @@ fn too_many_warnings_are_an_error() {
     );
     dir.rf(&["lint", "-A", "legacy-index"]).status(0);
 }
+
+#[test]
+#[ignore = "slow: 50,000 diagnostics"]
+fn the_formatter_limits_its_errors_too() {
+    let dir = TestDir::new(&[("a.hcl", &"a = 1\n".repeat(50_010))]);
+    let errors = dir.rf(&["fmt", "--check"]).err;
+    assert_eq!(errors.matches("is already set").count(), 50_000);
+    assert_eq!(errors.matches("only 50,000 are reported").count(), 1);
+}

@@ -77,10 +77,13 @@ fn value(text: &str, tokens: &[Token], kind: Option<&Value>) -> String {
                 },
             }
         }
-        // Inside `${…}`, line breaks are allowed as in parentheses, which are therefore removed.
+        // Inside `${…}`, line breaks are allowed as in parentheses, which are therefore removed. They stay if the
+        // value's only line breaks would go with them.
         Some(kind)
-            if source.contains('\n')
-                && layers(tokens).first().is_some_and(|layer| !layer.is_wrapper) =>
+            if layers(tokens).first().is_some_and(|layer| {
+                let inside = ValueRef::Native(&tokens[layer.inside.clone()]).span();
+                !layer.is_wrapper && text[inside.range()].contains('\n')
+            }) =>
         {
             value(text, &tokens[layers(tokens)[0].inside.clone()], Some(kind))
         }

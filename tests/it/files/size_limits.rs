@@ -41,7 +41,7 @@ fn the_setting_is_the_exact_limit() {
 }
 
 #[test]
-fn a_refused_file_still_hides_the_values_that_it_may_call_secret() {
+fn values_stay_hidden_if_their_declaration_cannot_be_read() {
     let variable = "variable \"pin\" {\n  sensitive = true\n}\n";
     let schema = "body {\n  attr \"pin\" {\n    sensitive = true\n  }\n}\n";
     let value = "pin=\"zqx\"\n";
@@ -68,6 +68,7 @@ fn a_refused_file_still_hides_the_values_that_it_may_call_secret() {
                 let run = dir.rf(command);
                 let output = run.out + &run.err;
                 assert!(output.contains("pin") && !output.contains("zqx"), "{output}");
+                assert_eq!(output.contains("\"./m\""), file.0 == "main.tf", "{output}");
             }
         }
     }

@@ -4,6 +4,7 @@
 use crate::db::{Derived, Files};
 use crate::id::DeclarationId;
 use crate::languages::terraform::environments::request::EvalRequest;
+use crate::languages::terraform::grammar::RESERVED_VARIABLE_NAMES;
 use crate::languages::terraform::model::{Declaration, Module, SymbolKind, ToolFlavor};
 use crate::languages::terraform::providers::{BoundMember, SchemaBindings, SchemaFit};
 use crate::languages::terraform::typing::Typing;
@@ -153,8 +154,9 @@ impl ModuleInterface {
     /// Checks whether the values for the variable `name` are secret.
     pub(crate) fn is_secret_variable(&self, name: &str) -> bool {
         let Some(first) = self.module.find_by_names(SymbolKind::Variable, &[name]) else {
+            // A file that can't be read may declare any variable as sensitive.
             if self.module.unreadable_file().is_some() {
-                return true;
+                return !RESERVED_VARIABLE_NAMES.contains(&name);
             }
 
             // A syntax error can hide a whole declaration.

@@ -166,11 +166,10 @@ impl<'a> ConfigLoader<'a> {
     fn complete(&mut self, mut config: Config, decoded: DecodedConfig) -> Option<Config> {
         for path in &decoded.custom_lints {
             let file = self.read_lint_file(&config, path)?;
-            if !config
-                .lint_files
-                .iter()
-                .any(|other| other.path.as_os_str() == file.path.as_os_str())
-            {
+
+            // Comparing bytes is much faster than comparing the components of paths.
+            let is_same = |other: &Path| other.as_os_str() == file.path.as_os_str();
+            if !config.lint_files.iter().any(|other| is_same(&other.path)) {
                 config.lint_files.push(file);
             }
         }

@@ -143,6 +143,8 @@ impl Derived for FileLintSettings {
             .collect();
 
         let fix_entries = fix_entries(&config, &path);
+
+        // Fast path: the search reads every table, and few configurations forbid anything.
         let forbidding_settings = if levels.forbids_any() {
             forbidding_settings(&config, command_line, &path)
         } else {

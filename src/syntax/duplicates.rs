@@ -48,6 +48,7 @@ pub(crate) fn duplicate_attributes(
         for_each_twice(&names, |_, first, repeated| duplicates.push((first, repeated)));
     }
 
+    // Creating them lazily keeps those beyond the limit out of memory.
     let diagnostics = duplicates.into_iter().map(|(first, repeated)| {
         duplicate_attribute::duplicate(&text[first.range()], first, repeated)
     });

@@ -113,6 +113,7 @@ pub(crate) fn strings_named_like_secrets(text: &str) -> Vec<Span> {
 
     let mut spans = Vec::new();
     let mut depth = 0;
+    // The depths of the open variables with secret names. In JSON, they aren't at the top level.
     let mut secret_body_depths = Vec::new();
     for (position, token) in tokens.iter().enumerate() {
         let before = &tokens[..position];

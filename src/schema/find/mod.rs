@@ -195,6 +195,7 @@ impl Subject<'_> {
                     unresolved_schema::unreadable(selected.span, &reason)
                 };
 
+                // The reference to the schema stays visible, since the error points at it.
                 let mut sensitive = Vec::new();
                 if self.may_declare_secrets(&selected.path) {
                     sensitive = recover::values(reference.document.text(), self.file_type.is_json);

@@ -46,13 +46,6 @@ pub(crate) struct FileCheck {
     pub(crate) analyzer: Option<&'static dyn Analyzer>,
 }
 
-impl FileCheck {
-    /// Checks whether the syntax of the file is kept after its own check.
-    pub(crate) fn needs_syntax(&self) -> bool {
-        self.report.file_type.semantics() != Semantics::Rootform
-    }
-}
-
 /// A [`FileCheck`] with the summary that its analyzer needs for the check of its unit.
 pub(crate) struct SingleCheck {
     pub(crate) file_check: Arc<FileCheck>,

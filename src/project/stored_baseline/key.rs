@@ -78,6 +78,11 @@ impl BaselineKey {
         Self { message: hash(message), ..self.clone() }
     }
 
+    /// Returns the key that its diagnostic would have outside any block or attribute.
+    pub(crate) fn without_item(&self) -> Self {
+        Self { item: String::new(), ..self.clone() }
+    }
+
     /// Creates the key of a diagnostic in the item with these `names`.
     fn new(diagnostic: &Diagnostic, text: &str, names: &[Span], sensitive: &[Span]) -> Self {
         let Span { start, end } = diagnostic.span;

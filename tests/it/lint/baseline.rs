@@ -228,3 +228,59 @@ fn an_entry_at_a_variable_hides_the_reports_at_its_values() {
     let with_failures = r#""3b6d5994","fails_in":["env/a.tfvars","env/b.tfvars"]"#;
     assert_eq!(dir.read(FILE), stored.replace(r#""3b6d5994""#, with_failures));
 }
+
+/// A file in each language, with a block named `NAME` that has a mistake.
+const BLOCKS: [(&str, &str); 8] = [
+    (
+        "rules.rf.hcl",
+        "rule \"NAME\" {\n  as = concept.pier\n\n  match {\n    type = \"harbor_dock\"\n  }\n}\n",
+    ),
+    (
+        "rules.rf.json",
+        r#"{"rule": {"NAME": {"as": "${concept.pier}", "match": {"type": "harbor_dock"}}}}"#,
+    ),
+    ("main.tf", "output \"NAME\" {\n  value = pier(1)\n}\n"),
+    ("terragrunt.hcl", "locals {\n  NAME = local.pier\n}\n"),
+    ("web.nomad.hcl", "locals {\n  NAME = var.pier\n}\n"),
+    ("base.pkr.hcl", "locals {\n  NAME = var.pier\n}\n"),
+    ("docker-bake.hcl", "target \"NAME\" {\n  context = PIER\n}\n"),
+    ("plain.hcl", "NAME = { pier = 1, pier = 2 }\n"),
+];
+
+const DIALECT: (&str, &str) =
+    ("dialect.rf.hcl", "dialect \"harbor\" {\n  version = \"0.1.0\"\n}\n");
+
+#[test]
+fn an_entry_does_not_hide_the_same_mistake_in_another_block() {
+    for (path, block) in BLOCKS {
+        let dir = TestDir::new(&[DIALECT, (path, &block.replace("NAME", "dock"))]);
+        dir.rf(WRITE).status(0);
+        lint(&dir).status(0);
+
+        dir.write(path, block.replace("NAME", "crane"));
+        let run = lint(&dir);
+        assert!(run.out.contains("pier") || run.out.contains("PIER"), "{path}: {run:#?}");
+    }
+}
+
+#[test]
+fn a_rootform_entry_without_an_item_applies_until_it_is_rewritten() {
+    let (path, block) = BLOCKS[0];
+    let dir = TestDir::new(&[DIALECT, (path, &block.replace("NAME", "dock"))]);
+    dir.rf(WRITE).status(0);
+    let current = dir.read(FILE);
+
+    // This is what 0.2.0 wrote.
+    let old = current.replace("\"item\":\"rule.dock.as\"", "\"item\":\"\"");
+    assert_ne!(old, current);
+    dir.write(FILE, old);
+    lint(&dir).status(0);
+
+    // It still hides only one diagnostic.
+    dir.write(path, [block.replace("NAME", "dock"), block.replace("NAME", "crane")].join("\n"));
+    assert_eq!(lint(&dir).out.matches("unknown-symbol").count(), 1);
+
+    dir.write(path, block.replace("NAME", "dock"));
+    dir.rf(WRITE).status(0);
+    assert_eq!(dir.read(FILE), current);
+}

@@ -7,8 +7,10 @@ use crate::languages::interface::FileReport;
 use crate::project::file::{FileDiagnostics, ProjectFile};
 use crate::project::results::checked_file::CheckedFile;
 use crate::project::stored_baseline::{BaselineKey, BaselineStatus, EntryPairing, pair_entries};
+use crate::source::file_types::Semantics;
 use crate::span::Span;
 use crate::syntax::document::Document;
+use std::iter;
 use std::path::Path;
 use std::sync::Arc;
 
@@ -22,17 +24,11 @@ pub(super) fn compute_keys(
         BaselineKey::for_diagnostics(&results.diagnostics, results.text, document, secrets)
     };
 
-    // The names of the enclosing blocks come from the syntax. For a language whose syntax is not kept after
-    // the check, the stored entries have no such names, so the new keys must not have them either.
-    if let Some(checked) = checked
-        && checked.file_check.needs_syntax()
-    {
-        let FileReport { text, file_type, .. } = &*checked.file_check.report;
-        return ParsedFile::read_once(Arc::clone(text), *file_type, |parsed| {
-            keys_with(parsed.document())
-        });
-    }
-    keys_with(None)
+    let Some(checked) = checked else { return keys_with(None) };
+
+    // The names of the enclosing blocks come from the syntax, which was freed after the check.
+    let FileReport { text, file_type, .. } = &*checked.file_check.report;
+    ParsedFile::read_once(Arc::clone(text), *file_type, |parsed| keys_with(parsed.document()))
 }
 
 /// Returns the keys of [superseded](crate::project::diagnostics::superseded) diagnostics in a file.
@@ -64,23 +60,51 @@ pub(super) fn match_entries<'k>(
     results: &FileDiagnostics<'_>,
 ) -> EntryPairing<'k> {
     let mut pairing = pair_entries(entries, keys);
+    if pairing.unmatched.is_empty() {
+        return pairing;
+    }
+
+    let former_keys = former_keys(keys, file, results);
+    for keys in &former_keys {
+        pairing = pair_the_rest(pairing, keys.clone());
+    }
+
+    // Baselines from before 0.2.1 have no items for Rootform. Such an entry matches a diagnostic in any item.
+    if file.entry.file_type.semantics() == Semantics::Rootform {
+        for keys in iter::once(keys).chain(former_keys.iter().map(Vec::as_slice)) {
+            pairing = pair_the_rest(pairing, map_keys(keys, BaselineKey::without_item));
+        }
+    }
+    pairing
+}
+
+/// Returns the other keys that stored entries may have for the diagnostics with these `keys`.
+fn former_keys(
+    keys: &[Option<BaselineKey>],
+    file: &ProjectFile,
+    results: &FileDiagnostics<'_>,
+) -> Vec<Vec<Option<BaselineKey>>> {
+    let mut former_keys = Vec::new();
 
     // A key only hashes the source up to the first secret. An entry that was recorded before the value
     // became secret has the hash of the whole source.
-    if !pairing.unmatched.is_empty() && !file.secret_values().is_empty() {
-        pairing = pair_the_rest(pairing, compute_keys(file.checked(), results, &[]));
+    if !file.secret_values().is_empty() {
+        former_keys.push(compute_keys(file.checked(), results, &[]));
     }
 
     // An entry can also be from a time when the value still counted as secret. Baselines from before 0.2.0 have the
     // generic message for every lint.
     for message_of in [message_about_secret, generic_message_about_secret] {
-        if !pairing.unmatched.is_empty() {
-            let hide = |key: &BaselineKey| key.with_message(&message_of(&key.lint));
-            pairing =
-                pair_the_rest(pairing, keys.iter().map(|key| key.as_ref().map(hide)).collect());
-        }
+        former_keys.push(map_keys(keys, |key| key.with_message(&message_of(&key.lint))));
     }
-    pairing
+    former_keys
+}
+
+fn map_keys(
+    keys: &[Option<BaselineKey>],
+    change: impl Fn(&BaselineKey) -> BaselineKey,
+) -> Vec<Option<BaselineKey>> {
+    keys.iter().map(|key| key.as_ref().map(&change)).collect()
 }
 
 /// Gives the diagnostics without an entry another try, with `other_keys`.

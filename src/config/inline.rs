@@ -2,6 +2,7 @@
 
 use super::decode::DecodedConfig;
 use super::{Globs, LintSetting};
+use crate::diagnostic::Level;
 use std::sync::Arc;
 
 /// What the command line changes in every configuration.
@@ -65,7 +66,9 @@ impl InlineSetting {
             };
 
             // The old entry stays for its other options. `warnings = "warn"` wouldn't undo its level.
-            if added.level.is_some() {
+            let keeps_forbid =
+                (lints[position].level, added.level) == (Some(Level::Forbid), Some(Level::Deny));
+            if added.level.is_some() && !keeps_forbid {
                 lints[position].level = None;
             }
             lints.insert(position + 1, added);

@@ -6,7 +6,7 @@
 //! style = "deny"
 //! ```
 
-use super::level::refers_to;
+use super::level::{level_in_group, refers_to};
 use crate::config::LintSetting;
 use crate::diagnostic::omission::CanceledPart;
 
@@ -32,8 +32,8 @@ fn check_entry<'a>(
     entry: &'a LintSetting,
     later_entries: &'a [LintSetting],
 ) -> Option<CanceledEntry<'a>> {
-    let level_override = find_override(entry, later_entries, |entry| entry.level);
-    let fix_override = find_override(entry, later_entries, LintSetting::fix);
+    let level_override = find_override(entry, later_entries, |entry| entry.level, level_in_group);
+    let fix_override = find_override(entry, later_entries, LintSetting::fix, |_, later| later);
     let group = level_override.or(fix_override)?;
 
     let keeps_level = entry.level.is_some() && level_override.is_none();
@@ -49,18 +49,22 @@ fn check_entry<'a>(
     Some(CanceledEntry { name: &entry.name.value, part, group: &group.name.value })
 }
 
-/// Returns the last entry that also decides one setting of `entry`, if it changes the value.
-fn find_override<'a, T: PartialEq>(
+/// Returns the last entry that changes one setting of `entry`, unless the setting ends up as it was. `combine` returns
+/// the value after a later entry.
+fn find_override<'a, T: Copy + PartialEq>(
     entry: &LintSetting,
     later_entries: &'a [LintSetting],
     read_setting: fn(&LintSetting) -> Option<T>,
+    combine: fn(T, T) -> T,
 ) -> Option<&'a LintSetting> {
-    let value = read_setting(entry)?;
+    let own_value = read_setting(entry)?;
+    let (mut value, mut last) = (own_value, None);
 
     // `warnings` does not count: it builds on the earlier levels, and does not replace them.
-    let last = later_entries.iter().rfind(|later| {
-        refers_to(&later.name.value, &entry.name.value) && read_setting(later).is_some()
-    })?;
-
-    if read_setting(last) == Some(value) { None } else { Some(last) }
+    for later in later_entries.iter().filter(|it| refers_to(&it.name.value, &entry.name.value)) {
+        if let Some(later_value) = read_setting(later) {
+            (value, last) = (combine(value, later_value), Some(later));
+        }
+    }
+    last.filter(|_| value != own_value)
 }

@@ -2,6 +2,8 @@
 //!
 //! With `warnings = "deny"` and then `style = "warn"`, all lints that were warnings become errors, except for the
 //! lints of the group `style`. The lints with a *fixed level*, such as `syntax-error`, always stay errors.
+//!
+//! Denying many lints at once is meant to make a run stricter, so it never lowers one from forbid.
 
 use super::{Group, LintDeclaration, MISTAKES, WarningKind};
 use crate::diagnostic::{Diagnostic, Level, Severity, lint_aliases};
@@ -117,17 +119,17 @@ impl BuiltInLevels {
 
     /// Sets the level of its likely mistakes, unless they are off because the lint was allowed.
     fn set_mistakes(&mut self, level: Level) {
-        // `-D mistakes` is meant to make a run stricter, so it must not let comments silence a forbidden lint.
-        if level == Level::Deny && self.mistakes == Some(Level::Forbid) {
-            return;
-        }
-
         if let Some(current) = &mut self.mistakes
             && (*current != Level::Allow || self.warnings != Level::Allow)
         {
-            *current = level;
+            *current = level_in_group(*current, level);
         }
     }
+}
+
+/// Returns the new level of a lint at the `current` level, when one of its groups gets the `group_level`.
+pub(super) fn level_in_group(current: Level, group_level: Level) -> Level {
+    if group_level == Level::Deny { current.max(group_level) } else { group_level }
 }
 
 /// The level of a custom lint.
@@ -212,7 +214,7 @@ impl Levels {
 
     /// Sets the level of the built-in lints that `name` refers to.
     fn set_built_in(&mut self, name: &str, level: Level) {
-        let group = Group::from_name(name);
+        let (group, names_group) = (Group::from_name(name), is_group(name));
         let includes = |lint: &LintDeclaration| {
             lint_aliases::refers_to(name, lint.name) || Some(lint.group) == group
         };
@@ -227,7 +229,7 @@ impl Levels {
                     _ => includes(lint),
                 };
                 if is_named && !lint.fixed_level {
-                    *current = level;
+                    *current = if names_group { level_in_group(*current, level) } else { level };
                 }
             }
         }
@@ -236,10 +238,12 @@ impl Levels {
     /// Sets the level of the custom lints that `name` refers to.
     fn set_custom(&mut self, name: &str, level: Level) {
         for CustomLevel { lint, level: current } in &mut self.custom {
-            let is_named = [*lint, CustomLint::GROUP, ALL_LINTS].contains(&name)
+            let is_in_group = [CustomLint::GROUP, ALL_LINTS].contains(&name)
                 || (name == WARNINGS && *current == Level::Warn);
-            if is_named {
+            if name == *lint {
                 *current = level;
+            } else if is_in_group {
+                *current = level_in_group(*current, level);
             }
         }
     }

@@ -5,6 +5,7 @@ mod command;
 mod custom;
 mod fix;
 mod follow_on_errors;
+mod forbid;
 mod hidden_parts;
 mod large_repositories;
 mod large_values;

@@ -63,7 +63,9 @@ fn check_types(types: &ChangedTypes, context: &ModuleContext<'_>) {
 
     // The uses of other attributes are not reported, but they can rule out a fix.
     for attribute_use in &uses {
-        if let Some(selected) = attribute_use.attribute.whole_selection(&attribute_use.change.from)
+        if attribute_use.attribute.directory == context.module.directory
+            && let Some(selected) =
+                attribute_use.attribute.whole_selection(&attribute_use.change.from)
         {
             report(attribute_use, selected, &uses, schema_fit, context);
         }
@@ -72,7 +74,7 @@ fn check_types(types: &ChangedTypes, context: &ModuleContext<'_>) {
 
 /// How far the attributes of the changed types can be passed.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum AttributeReach {
+pub(super) enum AttributeReach {
     /// Only resources refer to them, so they stay in the checked module.
     ThisModule,
     /// A local value, an output or a call can pass them to another module.
@@ -106,8 +108,8 @@ impl AttributeReach {
     }
 }
 
-/// Returns the uses of the attributes of the checked module, in all modules that they can `reach`.
-fn collect_uses(
+/// Returns the uses in all modules that the attributes of the checked module can `reach`.
+pub(super) fn collect_uses(
     reach: AttributeReach,
     migrations: &[&'static Migration],
     context: &ModuleContext<'_>,
@@ -139,7 +141,7 @@ fn identifier_migrations(schema_fit: &SchemaFit) -> Option<Vec<&'static Migratio
 
 /// Returns the directories of the other modules that a value of this module can reach: its direct and indirect callers,
 /// and all local modules that are called from this module or from those callers.
-fn connected_modules(context: &ModuleContext<'_>) -> BTreeSet<PathBuf> {
+pub(super) fn connected_modules(context: &ModuleContext<'_>) -> BTreeSet<PathBuf> {
     let directory = &context.module.directory;
     let files = context.files();
 
@@ -151,7 +153,7 @@ fn connected_modules(context: &ModuleContext<'_>) -> BTreeSet<PathBuf> {
     directories
 }
 
-/// An attribute of a resource of the checked module, in an argument that a migration is about.
+/// An attribute of a resource, in an argument that a migration is about.
 pub(super) struct AttributeUse {
     pub(super) migration: &'static Migration,
     /// The attribute that the argument took before the migration, and the attribute that it takes now.
@@ -165,7 +167,7 @@ pub(super) struct AttributeUse {
     pub(super) argument_span: Span,
 }
 
-/// Returns the uses in `sources` of the attributes of the checked module.
+/// Returns the uses in `sources`.
 fn uses_in(
     sources: &ModuleSources<'_>,
     migrations: &[&'static Migration],
@@ -182,8 +184,7 @@ fn uses_in(
 
         for origin in origins(argument, sources, context.files()) {
             if let ValueOrigin::Attribute(attribute) = origin
-                && attribute.directory == context.module.directory
-                && attribute.has_resource_type(&change.types)
+                && change.is_for_resource(&attribute.address)
             {
                 uses.push(AttributeUse {
                     migration,

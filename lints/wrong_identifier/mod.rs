@@ -8,6 +8,7 @@
 
 mod changed;
 mod changed_report;
+mod changed_values;
 mod group_names;
 mod identifiers;
 mod links;
@@ -38,6 +39,7 @@ declare_lint! {
 
 fn check(context: &ModuleContext<'_>) {
     changed::check(context);
+    changed_values::check(context);
     group_names::check(context);
 
     for declaration in &context.module.declarations {

@@ -84,6 +84,10 @@ pub(crate) enum MigrationRefusal {
     LinkedResourceWouldNotWait { resource_type: String },
     #[error("resources in `{root}` may already have the new default")]
     MayHaveNewDefault { root: String },
+    #[error("`{root}` may already use version {major}, so check which value this needs")]
+    MayHaveNewValue { root: String, major: u64 },
+    #[error("the value can also come from something other than that resource")]
+    OtherOrigin,
 }
 
 /// The result of a migration, as the subject of a sentence.

@@ -87,7 +87,7 @@ impl ItemRewriter<'_> {
             let name = match &origin {
                 ValueOrigin::Null => continue,
                 ValueOrigin::Attribute(selected)
-                    if selected.has_resource_type(&reference.types) =>
+                    if reference.is_for_resource(&selected.address) =>
                 {
                     selected.whole_selection(&reference.from)?
                 }

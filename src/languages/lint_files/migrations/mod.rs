@@ -115,6 +115,8 @@ pub(crate) struct ReferenceChange {
     pub(crate) types: Vec<String>,
     pub(crate) from: String,
     pub(crate) to: String,
+    /// Whether the two attributes had the same value before the release, which changed the one in `from`.
+    pub(crate) were_equal: bool,
 }
 
 /// The items of an old block. A block with any other item has no fix.
@@ -186,6 +188,14 @@ impl Migration {
 
         let ItemDestination::Paths(paths) = &self.change.to else { return None };
         Some(paths.first()?.replace('*', old))
+    }
+}
+
+impl ReferenceChange {
+    /// Checks whether the resource with an address like `data.azuread_group.admins` has one of the types.
+    pub(crate) fn is_for_resource(&self, address: &str) -> bool {
+        let (resource_type, _) = address.rsplit_once('.').unwrap_or_default();
+        self.types.iter().any(|name| name == resource_type)
     }
 }
 

@@ -203,6 +203,7 @@ fn read_other_attribute(block: Node<'_>) -> Option<ReferenceChange> {
         types: strings(block, "types"),
         from: string(block, "from")?,
         to: string(block, "to")?,
+        were_equal: block.attribute("were_equal").and_then(constant_bool) == Some(true),
     })
 }
 

@@ -3,8 +3,11 @@
 use crate::languages::terraform::model::ModuleSources;
 use crate::span::Span;
 use crate::syntax::document::{Node, ValueTree};
-use crate::syntax::reach::visit_parts;
-use hcl_edit::expr::ForExpr;
+use crate::syntax::reach::visit_for_template_expr;
+use hcl_edit::expr::{Expression, ForExpr};
+use hcl_edit::template::ForDirective;
+use hcl_edit::visit::{self, Visit};
+use hcl_edit::{Decorated, Ident};
 
 /// Returns the `for_each` that defines an iterator in an attribute. The `name` is `each`, or the iterator of a `dynamic`
 /// block.
@@ -33,25 +36,78 @@ pub(super) fn find_for_each<'a>(
     innermost
 }
 
-/// Returns the innermost `for` expression that defines the `variable` which is used at a span.
-pub(super) fn find_defining_loop(
+/// What a loop gives to one of its variables.
+pub(super) enum LoopVariable {
+    Key,
+    /// An element of this collection.
+    Element(Expression),
+}
+
+/// Returns the meaning of the `variable` that is used at a span, if a `for` expression or directive around it defines it.
+pub(super) fn find_loop_variable(
     variable: &str,
     span: Span,
     tree: &ValueTree<'_>,
-) -> Option<ForExpr> {
-    let mut innermost = None;
-    visit_parts(tree.expression(), &mut |part, _| {
-        let Some(for_expr) = part.as_for_expr() else { return };
-        let intro = &for_expr.intro;
+) -> Option<LoopVariable> {
+    // Fast path: most values have no loop.
+    if !tree.source().contains("for") {
+        return None;
+    }
 
-        let defines_variable = intro.value_var.as_str() == variable
-            || intro.key_var.as_ref().is_some_and(|key| key.as_str() == variable);
+    let mut finder = LoopFinder { variable, span, tree, innermost: None };
+    finder.visit_expr(tree.expression());
+    finder.innermost
+}
+
+/// A visitor that only descends toward the use of a variable.
+struct LoopFinder<'a> {
+    variable: &'a str,
+    span: Span,
+    tree: &'a ValueTree<'a>,
+    innermost: Option<LoopVariable>,
+}
+
+impl LoopFinder<'_> {
+    fn contains_use(&self, part: &impl hcl_edit::Span) -> bool {
+        self.tree.span_of(part).covers(self.span)
+    }
+
+    fn enter_loop(
+        &mut self,
+        key: Option<&Decorated<Ident>>,
+        element: &Ident,
+        collection: &Expression,
+    ) {
         // In `[for a in a : a]`, the collection `a` is not the variable of the loop.
-        let is_in_body =
-            tree.span_of(part).covers(span) && !tree.span_of(&intro.collection_expr).covers(span);
-        if defines_variable && is_in_body {
-            innermost = Some(for_expr.clone());
+        if self.contains_use(collection) {
+            return;
         }
-    });
-    innermost
+
+        if element.as_str() == self.variable {
+            self.innermost = Some(LoopVariable::Element(collection.clone()));
+        } else if key.is_some_and(|key| key.as_str() == self.variable) {
+            self.innermost = Some(LoopVariable::Key);
+        }
+    }
+}
+
+impl Visit for LoopFinder<'_> {
+    fn visit_expr(&mut self, node: &Expression) {
+        if !self.contains_use(node) {
+            return;
+        }
+
+        if let Some(ForExpr { intro, .. }) = node.as_for_expr() {
+            self.enter_loop(intro.key_var.as_ref(), &intro.value_var, &intro.collection_expr);
+        }
+        visit::visit_expr(self, node);
+    }
+
+    fn visit_for_directive(&mut self, node: &ForDirective) {
+        if self.contains_use(node) {
+            let header = &node.for_expr;
+            self.enter_loop(header.key_var.as_ref(), &header.value_var, &header.collection_expr);
+            visit_for_template_expr(self, header);
+        }
+    }
 }

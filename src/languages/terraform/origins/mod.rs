@@ -16,8 +16,11 @@
 
 mod expressions;
 mod iterators;
+mod named_reads;
 mod references;
 mod wanted_part;
+
+pub(crate) use named_reads::{CallerSearch, NamedRead, visit_named_reads};
 
 use super::model::{Declaration, ModuleSources};
 use crate::db::Files;
@@ -61,12 +64,6 @@ pub(crate) struct SelectedName {
 }
 
 impl ResourceAttribute {
-    /// Checks whether its resource has one of these types, such as `data.azuread_group`.
-    pub(crate) fn has_resource_type(&self, types: &[String]) -> bool {
-        let (resource_type, _) = self.address.rsplit_once('.').unwrap_or_default();
-        types.iter().any(|name| name == resource_type)
-    }
-
     /// Returns the place that selects the attribute `name`, if the value is that whole attribute.
     pub(crate) fn whole_selection(&self, name: &str) -> Option<&SelectedName> {
         let [selected] = &self.path[..] else { return None };
@@ -104,27 +101,6 @@ pub(crate) fn origins_of_part(
     };
     let mut search = OriginSearch::new(files);
     search.follow(value, start, &WantedPart::WHOLE.with_steps(value, steps));
-    search.origins
-}
-
-/// Like [`origins_of_part`], for the attribute `name` of the part, which is selected at `span`. The search does not go
-/// up into the callers of the module, so it does not search the repository.
-pub(crate) fn origins_of_selection(
-    (attribute, tree): (Node<'_>, &ValueTree<'_>),
-    (start, steps): (&Expression, &[Decorated<TraversalOperator>]),
-    (name, span): (&str, Span),
-    sources: &ModuleSources<'_>,
-    files: Files<'_>,
-) -> Vec<ValueOrigin> {
-    let value = EnteredValue {
-        module: EnteredModule { sources, caller: ModuleCaller::Ignored },
-        attribute,
-        tree,
-    };
-    let wanted = WantedPart::WHOLE.with_key(value, name, span).with_steps(value, steps);
-
-    let mut search = OriginSearch::new(files);
-    search.follow(value, start, &wanted);
     search.origins
 }
 

@@ -1,7 +1,7 @@
 //! Follows a reference to its definition, also into the callers of a module and into the modules that it calls.
 
 use super::expressions::{MAX_ATTRIBUTES, OriginSearch};
-use super::iterators::{find_defining_loop, find_for_each};
+use super::iterators::{LoopVariable, find_for_each, find_loop_variable};
 use super::{
     EnteredModule, EnteredValue, ModuleCaller, ResourceAttribute, ValueOrigin, WantedPart,
 };
@@ -24,13 +24,12 @@ impl OriginSearch<'_> {
         wanted: &WantedPart,
     ) {
         // In `[for key, element in collection : …]`, only `element` comes from the collection.
-        if let Some(for_expr) = find_defining_loop(root, span, value.tree) {
-            if for_expr.intro.value_var.as_str() == root {
-                self.follow(value, &for_expr.intro.collection_expr, &wanted.for_elements());
-            } else {
-                self.origins.push(ValueOrigin::Other);
+        match find_loop_variable(root, span, value.tree) {
+            Some(LoopVariable::Element(collection)) => {
+                return self.follow(value, &collection, &wanted.for_elements());
             }
-            return;
+            Some(LoopVariable::Key) => return self.origins.push(ValueOrigin::Other),
+            None => {}
         }
 
         // `each.value`, or the iterator of a `dynamic` block. The keys of a set are its values.
@@ -43,7 +42,27 @@ impl OriginSearch<'_> {
             return;
         }
 
-        self.follow_symbol(value.module, root, wanted);
+        if root == "self" {
+            self.follow_self(value, wanted);
+        } else {
+            self.follow_symbol(value.module, root, wanted);
+        }
+    }
+
+    /// Follows `self` to the resource around the attribute.
+    fn follow_self(&mut self, value: EnteredValue<'_>, wanted: &WantedPart) {
+        let (module, attribute) = (value.module.sources.module, value.attribute);
+        let resource = module.declarations.iter().find(|declaration| {
+            declaration.file == attribute.file && declaration.span.covers(attribute.extent())
+        });
+
+        self.origins.push(resource.map_or(ValueOrigin::Other, |resource| {
+            ValueOrigin::Attribute(ResourceAttribute {
+                directory: module.directory.clone(),
+                address: resource.symbol.address.to_string(),
+                path: wanted.path.clone(),
+            })
+        }));
     }
 
     /// Follows a reference to a declaration. Its address is `root` with the first wanted names.

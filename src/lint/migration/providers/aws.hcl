@@ -712,6 +712,8 @@ release "5.0.0" {
       types = ["aws_db_instance"]
       from  = "id"
       to    = "identifier"
+
+      were_equal = true
     }
   }
 

@@ -156,6 +156,8 @@ release "3.0.0" {
       ]
       from = "id"
       to   = "object_id"
+
+      were_equal = true
     }
   }
 
@@ -195,6 +197,8 @@ release "3.0.0" {
       types = ["azuread_custom_directory_role", "azuread_directory_role"]
       from  = "id"
       to    = "object_id"
+
+      were_equal = true
     }
   }
 

@@ -87,8 +87,8 @@ impl UpgradeOutcome {
         }
 
         match diagnostic.lint {
-            // `rf lint` only warns about a wrong identifier, but it can stop the plan.
-            wrong_identifier::NAME => true,
+            // `rf lint` only warns about a wrong identifier, but it can stop the plan. An unconfirmed one may be right.
+            wrong_identifier::NAME => diagnostic.may_be_mistake(),
             // The old schema has rejected this value too, so the diagnostic is as doubtful as before.
             wrong_type::NAME | invalid_value::NAME
                 if self.earlier_diagnostics.schema_keys.contains(key) =>

@@ -13,6 +13,7 @@ use crate::diagnostic::Level;
 use crate::diagnostic::omission::SkipCause;
 use crate::lint::settings::FileLintSettings;
 use crate::lints::CATALOG;
+use crate::source::file_types::FileType;
 use crate::source::file_types::{Family, Language};
 use std::path::{Path, PathBuf};
 
@@ -118,7 +119,11 @@ impl Project {
         } else if absolute.strip_prefix(&start).is_ok_and(is_hidden) {
             UncheckedReason::Hidden
         } else if has_other_format(&entry, &self.workspace) {
-            UncheckedReason::OtherFormat
+            if entry.file_type == FileType::LEGACY_ROOTFORM {
+                UncheckedReason::ForeignLegacyFile
+            } else {
+                UncheckedReason::OtherFormat
+            }
         } else if is_foreign_json(&entry, &self.scope, &self.workspace) {
             UncheckedReason::ForeignJson
         } else if self.search_finds_with_ignored(&start, &absolute) {

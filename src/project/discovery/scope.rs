@@ -181,9 +181,10 @@ impl RunScope {
         let mut discovered = discover(paths, &self.search_options(leaves_out, workspace), bounds);
 
         let is_wanted = |entry: &FileEntry| {
-            // Only a glob that ends in `*` can have matched a file of another format.
+            // Only `*.rf`, or a glob that ends in `*`, can have matched a file of another format.
             let is_other_format = !entry.named
-                && entry.config.may_take_any_format()
+                && (entry.file_type == FileType::LEGACY_ROOTFORM
+                    || entry.config.may_take_any_format())
                 && has_other_format(entry, workspace);
             !is_other_format && !is_foreign_json(entry, self, workspace)
         };

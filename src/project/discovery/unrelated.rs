@@ -4,7 +4,7 @@
 use super::RunScope;
 use super::discover::{FileEntry, selected_type_with};
 use crate::db::{Files, ParsedFile, Workspace};
-use crate::languages::rootform::analyzer::may_be_source;
+use crate::languages::rootform::analyzer::{is_foreign_legacy_file, may_be_json_source};
 use crate::project::analyzers;
 use crate::schema::find::Subject;
 use crate::source::file_types::{self, FileType, Semantics};
@@ -22,11 +22,11 @@ pub(crate) fn is_unrelated(entry: &FileEntry, scope: &RunScope, workspace: &Work
         return scope.is_list_of_changes();
     }
 
-    if FileType::recognize(path).is_some() {
-        return false;
-    }
     if has_other_format(entry, workspace) {
         return true;
+    }
+    if FileType::recognize(path).is_some() {
+        return false;
     }
 
     // If neither the user nor the configuration has asked for a file, it has to look like HCL.
@@ -83,13 +83,15 @@ fn has_labeled_block(file: &ParsedFile) -> bool {
 /// Checks whether the name or the content of a file clearly shows another format than HCL.
 pub(crate) fn has_other_format(entry: &FileEntry, workspace: &Workspace) -> bool {
     let FileEntry { path, config, .. } = entry;
-    if FileType::recognize(path).is_some()
-        || config.takes_by_name(config.for_globs(&workspace.finder.absolute(path)))
-    {
+    let files = workspace.files();
+    if let Some(file_type) = FileType::recognize(path) {
+        return file_type == FileType::LEGACY_ROOTFORM
+            && is_foreign_legacy_file(&workspace.key(path), files);
+    }
+    if config.takes_by_name(config.for_globs(&workspace.finder.absolute(path))) {
         return false;
     }
 
-    let files = workspace.files();
     let parsed = || files.get::<ParsedFile>(&workspace.key(path));
     if file_types::is_template(path) || file_types::has_unrelated_name(path) {
         return !entry.file_type.is_json || !is_json_for_hcl(entry, &parsed(), workspace);
@@ -107,7 +109,7 @@ pub(crate) fn is_foreign_json(entry: &FileEntry, scope: &RunScope, workspace: &W
     entry.file_type.is_json
         && entry.file_type.semantics() == Semantics::Rootform
         && (!entry.named || scope.is_list_of_changes())
-        && !may_be_source(&workspace.key(&entry.path), workspace.files())
+        && !may_be_json_source(&workspace.key(&entry.path), workspace.files())
 }
 
 /// Checks whether a file that is only named `*.json` has a schema or belongs to a unit.

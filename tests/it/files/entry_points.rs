@@ -272,6 +272,7 @@ fn other_formats_are_never_changed() {
         row("settings.sh").containing("region=north\n"),
         row("deploy").containing("#!/bin/sh\nregion=north\n"),
         row("README.md").containing(MARKDOWN),
+        row("suites/login.rf").containing("size=2\n"),
     ] {
         row.check();
     }

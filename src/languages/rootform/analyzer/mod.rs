@@ -4,7 +4,7 @@ mod built_in_peers;
 mod check;
 mod dialects;
 mod editor;
-mod json_files;
+mod foreign_files;
 mod link;
 mod lock_file;
 mod policies;
@@ -13,7 +13,7 @@ mod roots;
 mod symbols;
 mod unread_files;
 
-pub(crate) use json_files::may_be_source;
+pub(crate) use foreign_files::{is_foreign_legacy_file, may_be_json_source};
 pub(crate) use unread_files::check_file_name;
 
 use crate::db::{Files, parent};

@@ -8,6 +8,7 @@
 //! cloud/checks/pack.rf.hcl    # has a manifest too, so `cloud/checks` is another root
 //! ```
 
+use super::foreign_files::is_foreign_legacy_file;
 use crate::db::{Derived, EntryKind, Files, Listing, ListingEntry, parent};
 use crate::diagnostic::Location;
 use crate::languages::rootform::root::{FileIndex, Root, RootKind};
@@ -138,7 +139,7 @@ impl SourceWalker<'_> {
 
         for entry in &listing.entries {
             let may_be_directory = entry.kind != EntryKind::File && entry.file_type.is_none();
-            if is_source(entry) || may_be_directory {
+            if is_source(entry, self.files) || may_be_directory {
                 self.visit_entry(entry);
             }
         }
@@ -251,9 +252,11 @@ fn has_legacy_extension(path: &Path) -> bool {
     path.as_os_str().as_encoded_bytes().ends_with(b".rf")
 }
 
-fn is_source(entry: &ListingEntry) -> bool {
+fn is_source(entry: &ListingEntry, files: Files<'_>) -> bool {
     // A hidden file is only in a listing if it was given by name. Rootform does not read it.
-    entry.file_type.map(FileType::semantics) == Some(Semantics::Rootform) && !is_hidden(&entry.path)
+    entry.file_type.map(FileType::semantics) == Some(Semantics::Rootform)
+        && !is_hidden(&entry.path)
+        && !(has_legacy_extension(&entry.path) && is_foreign_legacy_file(&entry.path, files))
 }
 
 /// Returns the sources in a directory that have a manifest.
@@ -261,7 +264,7 @@ fn manifest_paths<'a>(listing: &'a Listing, files: Files<'a>) -> impl Iterator<I
     listing
         .entries
         .iter()
-        .filter(|entry| is_source(entry))
+        .filter(move |entry| is_source(entry, files))
         .map(|entry| &*entry.path)
         .filter(move |path| declares_manifest(path, files))
 }

@@ -47,8 +47,12 @@ pub(crate) const HCL1_HELP: &str =
     "the file is valid HCL 1, so leave it as it is if its program reads HCL 1";
 
 /// The help for a variable file that is only checked because a module loads it.
-pub(crate) const IGNORED_FILE_HELP: &str =
-    "Git ignores this file, but Terraform loads it; pass it on the command line to see the line";
+pub(crate) fn ignored_file_help(program: Option<&str>) -> String {
+    let loader = program.unwrap_or("your code");
+    format!(
+        "Git ignores this file, but {loader} loads it; pass it on the command line to see the line"
+    )
+}
 
 /// Returns the help for a file that only contains the path of a `target`.
 pub(crate) fn link_stub_help(target: &str) -> String {

@@ -15,6 +15,13 @@ impl Files<'_> {
             || target.is_some_and(|target| self.has_confidential_path(target))
     }
 
+    /// Checks whether a run only leaves out a file because Git ignores it.
+    pub(crate) fn is_skipped_as_ignored(self, path: &Path) -> bool {
+        !self.is_requested(path)
+            && self.is_ignored(path, EntryKind::File)
+            && !self.is_excluded(path)
+    }
+
     /// Like [`Self::is_confidential`], but caches the answer. A shared Terragrunt configuration would otherwise be
     /// matched against the ignore rules for each value in each unit.
     pub(crate) fn is_confidential_cached(self, path: &Path) -> bool {

@@ -205,7 +205,7 @@ impl Project {
     /// skipped.
     pub(crate) fn checked_paths(&self) -> impl Iterator<Item = &Path> {
         let is_added = |file: &&ProjectFile| {
-            matches!(file.purpose, FilePurpose::Affected(_) | FilePurpose::IgnoredValues)
+            matches!(file.purpose, FilePurpose::Affected(_) | FilePurpose::Ignored)
                 && file.checked().is_some()
         };
         self.paths().chain(self.files.iter().filter(is_added).map(|file| &*file.entry.path))

@@ -4,6 +4,8 @@ use super::document::Node;
 use super::lexer::lex;
 use super::literal::{group, is_trivia, span_of};
 use super::named_values::revealing_values_in_broken;
+use super::parse::builtin_call;
+use super::reach::visit_parts;
 use super::token::{Token, TokenKind};
 use crate::span::Span;
 use crate::suggest::similar_name;
@@ -50,6 +52,10 @@ const VARIABLE_SETTINGS: [&str; 8] = [
     "type",
     "validation",
 ];
+
+/// The functions that may return an argument as it is, with the position of the first such argument.
+const PASSING_FUNCTIONS: [(&str, usize); 5] =
+    [("coalesce", 0), ("get_env", 1), ("lookup", 2), ("optional", 1), ("try", 0)];
 
 /// Checks whether a name such as `admin_password` or `credentials` suggests a secret value.
 pub(crate) fn is_named_like_secret(name: &str) -> bool {
@@ -100,7 +106,7 @@ pub(crate) fn resembles_secret_name(name: &str) -> bool {
 }
 
 /// Returns the spans of the strings and heredocs that are assigned to a name like `password`, at any depth, in native
-/// syntax or JSON. That includes the default of a variable with such a name.
+/// syntax or JSON. That includes the default of a variable with such a name, and the `expression` of Packer's `local`.
 pub(crate) fn strings_named_like_secrets(text: &str) -> Vec<Span> {
     // Fast path: few files have such a name.
     let mut separators = memchr::memchr3_iter(b'=', b':', b'{', text.as_bytes());
@@ -126,38 +132,58 @@ pub(crate) fn strings_named_like_secrets(text: &str) -> Vec<Span> {
         }
 
         let is_in_secret_body = secret_body_depths.last() == Some(&depth);
-        let is_secret =
-            |key: &str| is_named_like_secret(key) || (is_in_secret_body && key == "default");
+        let is_secret = |key: &str| {
+            is_named_like_secret(key)
+                || (is_in_secret_body && matches!(key, "default" | "expression"))
+        };
         if matches!(token.kind, TokenKind::Equal | TokenKind::Colon)
             && key_at_end(before, text).is_some_and(is_secret)
         {
-            add_strings_of_value(&tokens[position + 1..], &mut spans);
+            add_strings_of_value(&tokens[position + 1..], text, &mut spans);
         }
     }
     spans
 }
 
-/// Adds the strings that the value at the start of `tokens` consists of: `"a"`, `["a", "b"]`, or `c ? "a" : "b"`. Those in
-/// a call or an index are names, as in `var.tokens["ci"]`.
-fn add_strings_of_value(mut tokens: &[Token], spans: &mut Vec<Span>) {
+/// Adds the strings that the value at the start of `tokens` consists of: `"a"`, `["a", "b"]`, `c ? "a" : "b"`, or
+/// `coalesce(c, "a")`. Those in an index or in other calls are names, as in `var.tokens["ci"]` and `env("TOKEN")`.
+fn add_strings_of_value(mut tokens: &[Token], text: &str, spans: &mut Vec<Span>) {
     use TokenKind::{
-        Colon, Comma, Equal, OpenBracket, OpenHeredoc, OpenParen, OpenQuote, Question,
+        Colon, Comma, Equal, Identifier, OpenBracket, OpenHeredoc, OpenParen, OpenQuote, Question,
     };
 
     let mut starts_value = true;
-    let (mut depth, mut open_conditions) = (0, 0);
+    let mut open_conditions = 0;
+    // For each open list or call, the number of elements to skip before those that are passed on.
+    let mut skipped_elements: Vec<usize> = Vec::new();
+
     while let Some(token) = tokens.first() {
         let mut length = 1;
+        let mut starts_next_value = true;
         match token.kind {
-            OpenParen | OpenBracket if starts_value => depth += 1,
-            Comma if depth > 0 => {}
+            OpenParen | OpenBracket if starts_value => skipped_elements.push(0),
+            Identifier if starts_value => match first_passed_argument(tokens, text) {
+                Some(position) => {
+                    skipped_elements.push(position);
+                    length = 2;
+                }
+                None => starts_next_value = false,
+            },
+            Comma => {
+                let Some(skipped) = skipped_elements.last_mut() else { return };
+                *skipped = skipped.saturating_sub(1);
+            }
             Question => open_conditions += 1,
             Colon if open_conditions > 0 => open_conditions -= 1,
-            Colon | Comma | Equal => return,
-            kind if kind.closes_group() && depth == 0 => return,
-            kind if kind.closes_group() => depth -= 1,
-            kind if kind.opens_group() => length = group(tokens).unwrap_or(tokens.len()),
-            _ => {}
+            Colon | Equal => return,
+            kind => {
+                starts_next_value = false;
+                if kind.opens_group() {
+                    length = group(tokens).unwrap_or(tokens.len());
+                } else if kind.closes_group() && skipped_elements.pop().is_none() {
+                    return;
+                }
+            }
         }
 
         let part;
@@ -170,9 +196,16 @@ fn add_strings_of_value(mut tokens: &[Token], spans: &mut Vec<Span>) {
         {
             spans.push(span_of(part));
         }
-        starts_value =
-            length == 1 && matches!(token.kind, OpenParen | OpenBracket | Comma | Question | Colon);
+        starts_value = starts_next_value && skipped_elements.last().is_none_or(|count| *count == 0);
     }
+}
+
+/// Returns the position of the first argument that the call at the start of `tokens` may return as it is.
+fn first_passed_argument(tokens: &[Token], text: &str) -> Option<usize> {
+    let [name, open, ..] = tokens else { return None };
+    let (_, position) =
+        PASSING_FUNCTIONS.iter().find(|(function, _)| *function == name.text(text))?;
+    (open.kind == TokenKind::OpenParen).then_some(*position)
 }
 
 /// Checks whether the text before a separator ends with a secret's name, or with a comment that may follow one.
@@ -208,7 +241,7 @@ fn name_of_body<'t>(tokens: &[Token], text: &'t str) -> Option<&'t str> {
 
     match tokens {
         [.., keyword, _, name, quote] if quote.kind == CloseQuote => {
-            (keyword.text(text) == "variable").then(|| name.text(text))
+            matches!(keyword.text(text), "variable" | "local").then(|| name.text(text))
         }
         [key @ .., colon] if colon.kind == Colon => key_at_end(key, text),
         [key @ .., colon, bracket] if [colon.kind, bracket.kind] == [Colon, OpenBracket] => {
@@ -227,6 +260,18 @@ pub(crate) fn possible_defaults(variable: Node<'_>) -> impl Iterator<Item = Node
         };
         item.value().is_some() && (name == "default" || !is_setting())
     })
+}
+
+/// Returns the spans of the defaults in the `type` of a `variable`, like the string in `optional(string, "a")`.
+pub(crate) fn defaults_in_type(variable: Node<'_>) -> Vec<Span> {
+    let Some(tree) = variable.attribute("type").and_then(Node::tree) else { return Vec::new() };
+
+    let mut spans = Vec::new();
+    visit_parts(tree.expression(), &mut |part, _| {
+        let default = builtin_call(part, "optional").and_then(|call| call.args.get(1));
+        spans.extend(default.map(|default| tree.span_of(default)));
+    });
+    spans
 }
 
 /// Guesses the secret values in a file with syntax errors from their names.

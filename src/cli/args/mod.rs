@@ -190,8 +190,7 @@ pub(super) struct FileArgs {
 
     /// Include files ignored by `.gitignore`, `.ignore`, or Git's excludes
     ///
-    /// `rf lint` always reads ignored and excluded files in a Rootform source root, but doesn't report
-    /// problems in them.
+    /// `rf lint` always reads the ignored files that a tool loads, but only reports their syntax errors.
     #[arg(long)]
     pub(super) no_ignore: bool,
 

@@ -16,7 +16,9 @@ use crate::messages::{unknown_attribute, unknown_block, unknown_symbol};
 use crate::schema::built_in::BuiltIn;
 use crate::schema::match_body::names;
 use crate::semantic::types::{FunctionTable, ResolvedSymbol, Type, TypeProblem, ValueReference};
+use crate::source::file_types::FileType;
 use crate::source::file_types::{Family, Language};
+use crate::source::path::is_named_any;
 use foldhash::HashSet;
 use matrix::MatrixLookup;
 use other_files::{RepositoryNames, are_separate, is_compose_service, is_default_file};
@@ -59,6 +61,11 @@ const FUNCTION: ToolNameKind = ToolNameKind {
 struct BakeRules;
 
 impl ToolRules for BakeRules {
+    fn loads_automatically(&self, path: &Path) -> bool {
+        let kind = FileType::of(path).kind;
+        is_named_any(path, kind.files) || is_named_any(path, kind.json_files)
+    }
+
     fn is_separate(&self, unit: &Path, path: &Path, _: &ParsedFile) -> bool {
         are_separate(unit, path)
     }

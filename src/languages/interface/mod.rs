@@ -92,6 +92,11 @@ pub(crate) trait Analyzer: SymbolResolver + Any + Sync {
         Vec::new()
     }
 
+    /// Returns the names of the variables, local values, and similar symbols with secrets that a file can refer to.
+    fn names_of_secrets(&self, _path: &Path, _files: Files<'_>) -> Vec<String> {
+        Vec::new()
+    }
+
     /// Returns the providers that a unit uses.
     fn providers(&self, _unit: &Path, _files: Files<'_>) -> Vec<UsedProvider> {
         Vec::new()

@@ -95,8 +95,8 @@ pub(crate) struct UnitReport {
     pub(crate) unread: Vec<PathBuf>,
     /// Members that a search for HCL files does not find.
     pub(crate) attachments: Vec<PathBuf>,
-    /// Variable files that a run of the unit definitely loads, even if Git ignores them.
-    pub(crate) variable_files: Vec<PathBuf>,
+    /// The files that a run of the unit loads although Git ignores them. See [`Self::add_loaded`].
+    pub(crate) ignored_files: Vec<PathBuf>,
     pub(crate) omissions: Omissions,
 }
 
@@ -123,6 +123,19 @@ impl UnitReport {
     /// Checks a unit with the analyzer `A`, unless the last result still holds.
     pub(crate) fn of<A: Analyzer + Default + 'static>(unit: &Path, files: Files<'_>) -> Arc<Self> {
         Arc::clone(&files.get::<ReportOf<A>>(unit).0)
+    }
+
+    /// Records files that a run of the unit loads, so that a broken one fails the run even if Git ignores it.
+    pub(crate) fn add_loaded<P: AsRef<Path>>(
+        &mut self,
+        paths: impl IntoIterator<Item = P>,
+        files: Files<'_>,
+    ) {
+        for path in paths {
+            if files.is_skipped_as_ignored(path.as_ref()) {
+                self.ignored_files.push(path.as_ref().to_owned());
+            }
+        }
     }
 
     pub(crate) fn member(&self, path: &Path) -> Option<&MemberReport> {

@@ -79,6 +79,10 @@ impl ToolRules for PackerRules {
         !variable_files::is_variable_file(path, file)
     }
 
+    fn loads_automatically(&self, path: &Path) -> bool {
+        variable_files::is_loaded_automatically(path)
+    }
+
     fn resolve<'a>(
         &self,
         checker: &mut TableChecker<'a>,

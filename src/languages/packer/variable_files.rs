@@ -88,6 +88,11 @@ pub(super) fn is_variable_file(path: &Path, file: &ParsedFile) -> bool {
     has_only_attributes || is_legacy_template
 }
 
+/// Checks whether `packer build .` loads a file, which is true of templates and `*.auto.pkrvars.hcl`.
+pub(super) fn is_loaded_automatically(path: &Path) -> bool {
+    !stem_ends_with(path, ".pkrvars") || stem_ends_with(path, ".auto.pkrvars")
+}
+
 fn stem_ends_with(path: &Path, suffix: &str) -> bool {
     path.file_stem().is_some_and(|stem| stem.as_encoded_bytes().ends_with(suffix.as_bytes()))
 }

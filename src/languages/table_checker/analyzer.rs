@@ -80,6 +80,10 @@ impl Analyzer for TableAnalyzer {
         secrets::secret_spans(path, files)
     }
 
+    fn names_of_secrets(&self, path: &Path, files: Files<'_>) -> Vec<String> {
+        Vec::from_iter(secrets::sensitive_names(path, files))
+    }
+
     fn grammar(&self, path: &Path, files: Files<'_>) -> Option<(&'static Schema, BodyId)> {
         let tool = tool_of(path, files);
         if !tool.rules.describes(path, &files.get(path)) {
@@ -106,6 +110,8 @@ impl Analyzer for TableAnalyzer {
         let passes = files.engine().passes(&mut paths.iter().map(PathBuf::as_path), files);
 
         let mut report = UnitReport::default();
+        report.add_loaded(paths.iter().filter(|path| tool.rules.loads_automatically(path)), files);
+
         let mut diagnostics = Vec::new();
         if passes.need_analysis_of(tool.family) {
             let analysis = files.get::<UnitAnalysis>(unit);

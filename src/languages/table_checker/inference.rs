@@ -6,6 +6,7 @@
 use super::scope::CheckerScope;
 use super::{TableChecker, TableItem, UnitItems};
 use crate::diagnostic::Severity;
+use crate::semantic::types::has_secret_flag;
 use crate::semantic::types::{
     InferredValue, StepBudget, Type, TypeProblem, TypeTable, declared_type, infer_attribute,
 };
@@ -89,7 +90,12 @@ impl<'a> TableChecker<'a> {
         if block_type == "local"
             && let Some(expression) = item.attribute("expression")
         {
-            return self.type_of(expression);
+            let value = self.type_of(expression);
+            return if has_secret_flag(item.node) {
+                value.hidden()
+            } else {
+                value.assigned_to(&item.node.label().map(|label| label.text).unwrap_or_default())
+            };
         }
 
         if block_type == "variable" {

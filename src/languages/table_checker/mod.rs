@@ -106,6 +106,11 @@ pub(crate) trait ToolRules: Sync {
         None
     }
 
+    /// Checks whether the tool loads a file of a unit without being given its name.
+    fn loads_automatically(&self, _path: &Path) -> bool {
+        true
+    }
+
     /// Checks whether a file of the language is never used with the `unit` that it is outside of.
     fn is_separate(&self, _unit: &Path, path: &Path, file: &ParsedFile) -> bool {
         self.describes(path, file)

@@ -2,7 +2,7 @@
 
 use super::units::members;
 use crate::db::{Files, ParsedFile};
-use crate::semantic::types::constant_bool;
+use crate::semantic::types::has_secret_flag;
 use crate::span::Span;
 use crate::syntax::document::Node;
 use crate::syntax::lexer::lex;
@@ -92,15 +92,14 @@ fn sensitive_values(path: &Path, files: Files<'_>) -> Vec<Span> {
 }
 
 /// Returns the names of the sensitive variables and local values in the unit of the file at `path`.
-fn sensitive_names(path: &Path, files: Files<'_>) -> HashSet<String> {
+pub(super) fn sensitive_names(path: &Path, files: Files<'_>) -> HashSet<String> {
     let mut names = HashSet::default();
 
-    // The search of the text only skips files that cannot have a sensitive block.
-    for member in members(path, files).iter().filter(|path| files.may_contain(path, "sensitive")) {
+    for member in &*members(path, files) {
         let file = files.get::<ParsedFile>(member);
         let labels = sensitive_blocks(&file).into_iter().filter_map(Node::label);
         names.extend(labels.map(|label| label.text.into_owned()));
-        if file.valid_document().is_none() {
+        if file.valid_document().is_none() && files.may_contain(member, "sensitive") {
             names.extend(unread_variables(&file));
         }
     }
@@ -126,10 +125,6 @@ fn unread_variables(file: &ParsedFile) -> HashSet<String> {
 fn sensitive_blocks(file: &ParsedFile) -> Vec<Node<'_>> {
     let Some(document) = file.document() else { return Vec::new() };
     let items = document.top_level();
-
-    let may_be_sensitive = |block: &Node<'_>| {
-        block.is_broken()
-            || block.attribute("sensitive").is_some_and(|flag| constant_bool(flag) != Some(false))
-    };
-    items.blocks("variable", 1).chain(items.blocks("local", 1)).filter(may_be_sensitive).collect()
+    let blocks = items.blocks("variable", 1).chain(items.blocks("local", 1));
+    blocks.filter(|block| has_secret_flag(*block)).collect()
 }

@@ -3,6 +3,7 @@
 
 use super::arguments::possibly_ignored_files;
 use super::checks::{reason_for_unchecked_inputs, report_unit_failures};
+use super::model::reads::UnitReads;
 use super::model::stacks::find_stack_file;
 use super::{ConfigReaders, TERRAGRUNT, TerragruntUnit};
 use crate::db::{Files, ParsedFile, parent};
@@ -11,6 +12,7 @@ use crate::languages::interface::editor::LanguageEditor;
 use crate::languages::interface::{Analyzer, UnitEdge, UnitReport};
 use crate::languages::table_checker::TableAnalyzer;
 use crate::languages::terraform::analyzer::attach_broken_lock_file;
+use crate::languages::terraform::analyzer::loaded_files::ignored_code;
 use crate::languages::terragrunt::checks::report_expansion;
 use crate::schema::{BodyId, Schema};
 use crate::source::file_types::{Family, FileType, Semantics};
@@ -57,6 +59,10 @@ impl Analyzer for Terragrunt {
         super::model::secrets::secret_spans(path, files).to_vec()
     }
 
+    fn names_of_secrets(&self, path: &Path, files: Files<'_>) -> Vec<String> {
+        super::model::secrets::names_of_secrets(path, files)
+    }
+
     fn grammar(&self, path: &Path, files: Files<'_>) -> Option<(&'static Schema, BodyId)> {
         TableAnalyzer.grammar(path, files)
     }
@@ -85,11 +91,12 @@ impl Analyzer for Terragrunt {
 
         if find_stack_file(parent(unit), files).is_some_and(|stack_file| stack_file == unit) {
             report_expansion(unit, &mut report, files);
+            report.add_loaded(&files.get::<UnitReads>(parent(unit)).required, files);
         }
 
         let model = files.get::<TerragruntUnit>(parent(unit));
         if model.is_configured_by(unit) {
-            report.variable_files = possibly_ignored_files(&model, files);
+            report.add_loaded(loaded_files(&model, files), files);
             attach_broken_lock_file(parent(unit), files, &mut report);
             if let Some(reason) = reason_for_unchecked_inputs(unit, files) {
                 report.omissions.add(OmissionKind::Unit, reason, None);
@@ -97,6 +104,17 @@ impl Analyzer for Terragrunt {
         }
         report
     }
+}
+
+/// Returns the files that a run of a unit loads: its includes, what they read, its variable files, and ignored code.
+fn loaded_files(unit: &TerragruntUnit, files: Files<'_>) -> Vec<PathBuf> {
+    let mut paths = possibly_ignored_files(unit, files);
+    paths.extend_from_slice(&unit.configs);
+    paths.extend_from_slice(&files.get::<UnitReads>(&unit.directory).required);
+    for directory in iter::once(&unit.directory).chain(&unit.modules) {
+        paths.extend(ignored_code(directory, files));
+    }
+    paths
 }
 
 /// Checks whether a file has a top-level block or attribute that Terragrunt knows.

@@ -87,7 +87,7 @@ impl Project {
         self.files.rechecked.extend(indexes);
         for report in self.store_outcomes(outcomes) {
             self.add_attachments(&report);
-            self.add_broken_variable_files(&report);
+            self.add_broken_ignored_files(&report);
             self.add_unit_problems(&report);
         }
     }

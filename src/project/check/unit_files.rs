@@ -1,13 +1,13 @@
-//! Handles the files that the check of a unit comes across: attachments, ignored variable files, and unreadable files.
+//! Handles the files that the check of a unit comes across: attachments, ignored files, and unreadable files.
 //!
 //! An attachment is a file of a unit that a search for HCL files does not find, such as `.terraform.lock.hcl`.
 
-use crate::db::{EntryKind, FileText, parent};
+use crate::db::{FileText, parent};
 use crate::languages::interface::UnitReport;
 use crate::project::discovery::discover::SearchBounds;
 use crate::project::discovery::discover::{LeavesOut, discover};
 use crate::project::discovery::walk::without_leading_dot;
-use crate::project::file::{ChangeEffect, FilePurpose, is_variable_file_syntax_error};
+use crate::project::file::{ChangeEffect, FilePurpose, prevents_loading};
 use crate::project::{Problem, Project};
 use crate::source::ContentFault;
 use crate::source::is_outside;
@@ -32,41 +32,44 @@ impl Project {
         }
     }
 
-    /// Adds the ignored variable files of a unit that have syntax errors. A search skips them, but Terraform doesn't.
-    pub(super) fn add_broken_variable_files(&mut self, report: &UnitReport) {
+    /// Adds the ignored files that a unit loads and its tool can't parse. A search skips them, but the tool doesn't.
+    pub(super) fn add_broken_ignored_files(&mut self, report: &UnitReport) {
         // An editor checks an ignored file once it's opened.
-        if report.variable_files.is_empty() || self.workspace.is_in_editor() {
+        if report.ignored_files.is_empty() || self.workspace.is_in_editor() {
             return;
         }
         let covers_unit = self.scope.changed.is_some() || self.scope.is_searched(&report.unit);
+        let directory = if report.unit.is_dir() { &report.unit } else { parent(&report.unit) };
+        let repository = self.workspace.files().repository(directory);
 
-        for path in &report.variable_files {
-            if self.files.position(path).is_none()
+        for path in &report.ignored_files {
+            // A flag, a declaration, or a symlink can name any file.
+            let is_candidate = self.files.position(path).is_none()
                 && (covers_unit || self.scope.is_searched(path))
-                && self.is_broken_ignored_file(path, &report.unit)
+                && !is_outside(path, &repository);
+            if !is_candidate {
+                continue;
+            }
+
+            let files = self.workspace.files();
+            let file = files.get::<FileText>(path);
+            if file.fault == Some(ContentFault::NotUtf8) {
+                if let Some(error) = file.take_error() {
+                    self.files.add_problem_once(error.into());
+                }
+            } else if files
+                .engine()
+                .file_report(path, files)
+                .diagnostics
+                .iter()
+                .any(prevents_loading)
             {
                 let shown_path = self
                     .path_in_searched_directory(path)
-                    .unwrap_or_else(|| self.workspace.files().shown_with_dots(path));
-                self.discovery().add_found(shown_path, FilePurpose::IgnoredValues);
+                    .unwrap_or_else(|| files.shown_with_dots(path));
+                self.discovery().add_found(shown_path, FilePurpose::Ignored);
             }
         }
-    }
-
-    /// Checks for a file with syntax errors in the repository of `unit` that is ignored, but not excluded.
-    fn is_broken_ignored_file(&self, path: &Path, unit: &Path) -> bool {
-        let files = self.workspace.files();
-        if !files.is_ignored(path, EntryKind::File) || files.is_excluded(path) {
-            return false;
-        }
-
-        // A flag, a declaration, or a symlink can name any file.
-        let directory = if unit.is_dir() { unit } else { parent(unit) };
-        if is_outside(path, &files.repository(directory)) {
-            return false;
-        }
-        let report = files.engine().file_report(path, files);
-        report.diagnostics.iter().any(is_variable_file_syntax_error)
     }
 
     /// Returns the absolute `path` as a search would show it, if it is in a searched directory.

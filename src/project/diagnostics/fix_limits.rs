@@ -82,7 +82,7 @@ impl ProjectFile {
             Some(Refusal::SymlinkToOutside)
         } else if self.purpose == FilePurpose::Dependency {
             Some(self.why_not_requested(project))
-        } else if self.purpose == FilePurpose::IgnoredValues {
+        } else if self.purpose == FilePurpose::Ignored {
             Some(Refusal::ExcludedFile)
         } else if self.is_generated() {
             Some(Refusal::MarkedAsGenerated)

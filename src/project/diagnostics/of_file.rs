@@ -8,7 +8,7 @@ use crate::diagnostic::{Assumptions, Diagnostic, Level};
 use crate::lint::{LintDeclaration, ParenthesisCheck, ReportFilter, add_from_unit};
 use crate::messages::skipped_file;
 use crate::project::file::skip::FileSkip;
-use crate::project::file::{CheckState, FilePurpose, ProjectFile, is_variable_file_syntax_error};
+use crate::project::file::{CheckState, FilePurpose, ProjectFile, prevents_loading};
 use crate::project::results::checked_file::{CheckedFile, FileCheck, OtherRelease};
 use crate::project::{FileDiagnostics, Project};
 use std::cell::LazyCell;
@@ -89,8 +89,8 @@ impl ProjectFile {
         };
 
         let mut diagnostics = filter.apply(diagnostics);
-        if self.purpose == FilePurpose::IgnoredValues {
-            diagnostics.retain(is_variable_file_syntax_error);
+        if self.purpose == FilePurpose::Ignored {
+            diagnostics.retain(prevents_loading);
         }
         diagnostics.retain(|diagnostic| {
             !settings.unselected.contains(&diagnostic.lint) && !is_suppressed_elsewhere(diagnostic)

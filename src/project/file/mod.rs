@@ -21,7 +21,7 @@ use crate::config::FmtStyle;
 use crate::diagnostic::omission::SkipCause;
 use crate::diagnostic::{Diagnostic, Level};
 use crate::lint::{is_error, is_syntax_error};
-use crate::messages::unknown_block;
+use crate::messages::{duplicate_attribute, unknown_block};
 use crate::schema::find::{Schemas, Subject};
 use crate::source::file_types::is_backend_file;
 use crate::source::path::SharedPath;
@@ -60,8 +60,8 @@ pub(super) enum FilePurpose {
     Affected(ChangeEffect),
     /// A requested module or unit needs it for an upgrade. It is reported, but not written.
     Dependency,
-    /// It is a variable file that Git ignores and a unit loads. It only reports syntax errors, and isn't written.
-    IgnoredValues,
+    /// Git ignores it, but a unit loads it. It only reports [what prevents that](prevents_loading), and isn't written.
+    Ignored,
 }
 
 /// The way in which a change affects another file. It decides which diagnostics of that file are reported.
@@ -104,9 +104,11 @@ impl CheckState {
     }
 }
 
-/// Checks whether a diagnostic means that Terraform can't parse a variable file. A block usually lacks its `=`.
-pub(super) fn is_variable_file_syntax_error(diagnostic: &Diagnostic) -> bool {
-    is_syntax_error(diagnostic) || diagnostic.lint == unknown_block::NAME
+/// Checks whether a diagnostic means that a tool can't load the file. In a variable file, a block usually lacks its `=`.
+pub(super) fn prevents_loading(diagnostic: &Diagnostic) -> bool {
+    is_syntax_error(diagnostic)
+        || (is_error(diagnostic)
+            && [duplicate_attribute::NAME, unknown_block::NAME].contains(&diagnostic.lint))
 }
 
 /// The diagnostics of one file.

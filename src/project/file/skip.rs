@@ -123,8 +123,10 @@ impl ProjectFile {
             return;
         }
 
-        if self.purpose == FilePurpose::IgnoredValues {
-            first.help.get_or_insert_with(|| syntax_error::IGNORED_FILE_HELP.into());
+        if self.purpose == FilePurpose::Ignored {
+            first.help.get_or_insert_with(|| {
+                syntax_error::ignored_file_help(self.entry.file_type.language().program())
+            });
             return;
         }
 

@@ -1,4 +1,4 @@
-//! The literals in a secret value, and where they are after fixes or formatting have changed the text.
+//! Finds the literals of secrets again after fixes or formatting have changed the text.
 
 use crate::db::lock;
 use crate::diagnostic::edit::Edit;
@@ -6,60 +6,12 @@ use crate::diagnostic::redact::SecretSource;
 use crate::source::diff;
 use crate::span::{Span, overlapping};
 use crate::syntax::lexer::lex;
-use crate::syntax::misquoted::lone_words;
 use crate::syntax::token::{Token, TokenKind};
 use foldhash::HashMap;
 use similar::DiffTag;
 use std::sync::Mutex;
 
-/// Returns the parts of a secret value in native syntax that can show anything. In `try(var.a[0], "b")`, that is only
-/// the string.
-pub(super) fn revealing_parts(text: &str, value: Span) -> Vec<Span> {
-    let code = &text[value.range()];
-    let tokens = lex(code);
-
-    // In a constant, the keys and the shape can be secret too. Generated code can have strings in the wrong quotes.
-    if !has_reference_or_call(&tokens)
-        || tokens.iter().any(|token| token.kind == TokenKind::Unknown)
-    {
-        return vec![value];
-    }
-
-    let words = lone_words(&tokens, code);
-    let mut parts: Vec<Span> = words.iter().map(|word| word.span.shifted(value.start)).collect();
-    for (position, token) in tokens.iter().enumerate() {
-        let is_value = is_literal(token) && !is_index(token, &tokens[..position]);
-        if is_value || token.kind.is_comment() {
-            parts.push(token.span.shifted(value.start));
-        }
-    }
-    parts
-}
-
-/// Checks for `name.` or `name(`.
-fn has_reference_or_call(tokens: &[Token]) -> bool {
-    tokens.windows(2).any(|pair| {
-        pair[0].kind == TokenKind::Identifier
-            && matches!(pair[1].kind, TokenKind::Dot | TokenKind::OpenParen)
-    })
-}
-
-/// Checks whether a token is the number in `name.0` or `name[0]`, given the tokens `before` it.
-fn is_index(token: &Token, before: &[Token]) -> bool {
-    if token.kind != TokenKind::Number {
-        return false;
-    }
-
-    match before {
-        [.., dot] if dot.kind == TokenKind::Dot => true,
-        [.., name, bracket] => {
-            name.kind == TokenKind::Identifier && bracket.kind == TokenKind::OpenBracket
-        }
-        _ => false,
-    }
-}
-
-const fn is_literal(token: &Token) -> bool {
+pub(super) const fn is_literal(token: &Token) -> bool {
     matches!(token.kind, TokenKind::QuotedText | TokenKind::HeredocText | TokenKind::Number)
 }
 

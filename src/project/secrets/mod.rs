@@ -14,6 +14,7 @@
 
 mod configuration;
 pub(crate) mod literals;
+mod parts;
 mod redactor;
 
 pub(crate) use configuration::secrets_in_configuration;
@@ -28,6 +29,7 @@ use crate::languages::interface::FileReport;
 use crate::languages::terraform::analyzer::secrets_in_other_file;
 use crate::languages::terraform::purpose::has_variable_file_name;
 use crate::lint::is_syntax_error;
+use crate::semantic::types::secret_variables;
 use crate::source::file_types::FileType;
 use crate::source::file_types::is_version_file;
 use crate::source::is_outside;
@@ -36,8 +38,12 @@ use crate::span::{Span, merged, overlapping};
 use crate::syntax::markdown::MarkdownFile;
 use crate::syntax::misquoted::{add_possible_rests, with_attached_comment};
 use crate::syntax::named_values::{literal_arguments, revealing_values_in_broken};
-use crate::syntax::secret_names::{is_named_like_secret, strings_named_like_secrets};
-use literals::revealing_parts;
+use crate::syntax::secret_names::{
+    defaults_in_type, is_named_like_secret, strings_named_like_secrets,
+};
+use foldhash::HashSet;
+use parts::revealing_parts;
+use std::cell::LazyCell;
 use std::path::Path;
 use std::sync::Arc;
 
@@ -72,13 +78,27 @@ impl Derived for FileSecrets {
             values.hidden_whole.append(&mut values.in_code);
         }
 
-        let mut sensitive = values.hidden_parts(text);
+        // Few secret values have a comparison that needs these names.
+        let names_of_secrets: LazyCell<HashSet<String>, _> = LazyCell::new(|| {
+            let analyzer = analyzers::analyzer_for(path, files);
+            analyzer
+                .into_iter()
+                .flat_map(|analyzer| analyzer.names_of_secrets(path, files))
+                .collect()
+        });
+        let is_secret = |name: &str| names_of_secrets.contains(name);
+
+        let mut sensitive = values.hidden_parts(text, &is_secret);
+        for default in defaults_in_secret_types(path, files) {
+            sensitive.extend(revealing_parts(text, default, &is_secret));
+        }
         if is_broken && report.file_type != FileType::MARKDOWN {
             let guessed = revealing_values_in_broken(text, &is_named_like_secret);
             sensitive.extend(guessed.into_iter().map(|part| with_attached_comment(text, part)));
         }
 
-        let mut hidden = [sensitive.clone(), named_strings(text, report.file_type)].concat();
+        let mut hidden =
+            [sensitive.clone(), named_strings(text, report.file_type, &is_secret)].concat();
         if let Some(carried) = files.option::<CarriedSecrets>() {
             let carried = carried.spans_in(text);
             let named = merged(hidden.clone());
@@ -91,11 +111,22 @@ impl Derived for FileSecrets {
     }
 }
 
+/// Returns the defaults in the types of the sensitive variables of a file.
+fn defaults_in_secret_types(path: &Path, files: Files<'_>) -> Vec<Span> {
+    // Fast path: the syntax may be freed already.
+    if !files.may_contain(path, "optional") {
+        return Vec::new();
+    }
+
+    let file = files.get::<ParsedFile>(path);
+    file.document().into_iter().flat_map(secret_variables).flat_map(defaults_in_type).collect()
+}
+
 /// Returns the literal parts of the strings in a file that are assigned to a name like `password`.
-fn named_strings(text: &str, file_type: FileType) -> Vec<Span> {
+fn named_strings(text: &str, file_type: FileType, is_secret: &dyn Fn(&str) -> bool) -> Vec<Span> {
     let in_code = |code: &str| -> Vec<Span> {
         let strings = strings_named_like_secrets(code).into_iter();
-        strings.flat_map(|string| revealing_parts(code, string)).collect()
+        strings.flat_map(|string| revealing_parts(code, string, is_secret)).collect()
     };
     if file_type != FileType::MARKDOWN {
         return in_code(text);
@@ -140,9 +171,10 @@ impl SecretValues {
     }
 
     /// Returns the spans in `text` that output has to mask, in no particular order.
-    fn hidden_parts(&self, text: &str) -> Vec<Span> {
+    fn hidden_parts(&self, text: &str, is_secret: &dyn Fn(&str) -> bool) -> Vec<Span> {
         let mut parts = self.hidden_whole.clone();
-        parts.extend(self.in_code.iter().flat_map(|value| revealing_parts(text, *value)));
+        parts
+            .extend(self.in_code.iter().flat_map(|value| revealing_parts(text, *value, is_secret)));
         parts.into_iter().map(|part| with_attached_comment(text, part)).collect()
     }
 }

@@ -23,6 +23,7 @@ mod misspellings;
 mod passed;
 mod remedies;
 mod scope;
+mod secret_flags;
 mod source;
 mod table;
 mod template_file;
@@ -47,6 +48,9 @@ pub(crate) use remedies::{FailedOperation, Operand};
 pub(crate) use scope::{
     Certainty, FileLookup, FileRequest, InferenceScope, NoScope, ResolvedSymbol, StepAccess,
     TraversalStep, TypeProblem, ValueReference, Witness,
+};
+pub(crate) use secret_flags::{
+    SECRET_FLAGS, has_secret_flag, may_hide_secret_flag, secret_variables,
 };
 pub(crate) use source::{
     InferredValue, constant_bool, infer, infer_attribute, infer_constant, infer_tree, infer_value,

@@ -45,6 +45,19 @@ impl Language {
         }
     }
 
+    /// Returns the program that reads its files, if there is only one.
+    pub(crate) const fn program(self) -> Option<&'static str> {
+        match self {
+            Self::Rootform => Some("Rootform"),
+            Self::Terraform => Some("Terraform"),
+            Self::Terragrunt => Some("Terragrunt"),
+            Self::Nomad => Some("Nomad"),
+            Self::Packer => Some("Packer"),
+            Self::Bake => Some("Bake"),
+            Self::Schema | Self::Hcl | Self::Markdown => None,
+        }
+    }
+
     /// Returns the names of [all](Self::ALL) languages.
     pub(crate) fn names() -> [&'static str; 8] {
         Self::ALL.map(Self::name)

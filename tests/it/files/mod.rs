@@ -7,6 +7,7 @@ mod entry_points;
 mod git_ignores;
 #[cfg(target_os = "linux")]
 mod io_failures;
+mod loaded;
 mod selection;
 mod size_limits;
 mod skipped;

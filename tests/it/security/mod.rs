@@ -6,4 +6,5 @@ mod isolation;
 #[cfg(target_os = "linux")]
 mod resource_limits;
 mod secrets;
+mod secrets_in_use;
 mod sensitive_values;

@@ -33,6 +33,10 @@ pub(super) fn check_unit(unit: &Path, files: Files<'_>) -> UnitReport {
     let source = files.get::<SourceRoot>(unit);
     let mut report = UnitReport::default();
 
+    if source.has_manifest {
+        report.add_loaded(&source.paths, files);
+    }
+
     let diagnostics = if source.has_manifest && !source.paths.is_empty() {
         check_with_manifest(unit, &source, files, &mut report)
     } else {

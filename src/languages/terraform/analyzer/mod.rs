@@ -3,6 +3,7 @@
 pub(crate) mod backend_files;
 mod checked;
 mod input_dependence;
+pub(crate) mod loaded_files;
 mod module_check;
 mod omissions;
 mod queries;
@@ -15,9 +16,7 @@ pub(crate) use secrets::secrets_in_other_file;
 pub(crate) use unknown_code::{may_concern_other_units, may_lack_values};
 
 use super::deployment::deployed::with_added_files;
-use super::environments::declared::DeclaredEnvironments;
 use super::environments::owner::owning_module;
-use super::environments::value_files::automatic_value_files;
 use super::model::{
     FileDefinitions, FileReferences, LOCK_FILE, Module, ModuleFile, Role, changed_originals,
     is_hidden_code, is_lone_backend_file, local_calls, module_directory, module_paths,
@@ -95,6 +94,10 @@ impl Analyzer for Terraform {
         secrets::secrets_in_file(path, files)
     }
 
+    fn names_of_secrets(&self, path: &Path, files: Files<'_>) -> Vec<String> {
+        secrets::names_of_secrets(path, files)
+    }
+
     fn providers(&self, unit: &Path, files: Files<'_>) -> Vec<UsedProvider> {
         let module = files.get::<Module>(unit);
         let extended = with_added_files(&module, files);
@@ -123,7 +126,7 @@ impl Analyzer for Terraform {
         let CheckedModule { module, members, omissions, .. } = &*checked;
         let mut report = UnitReport::default();
         report.omissions.extend(omissions);
-        report.variable_files = loaded_variable_files(module, files);
+        report.add_loaded(loaded_files::of_module(module, files), files);
 
         attach_broken_lock_file(unit, files, &mut report);
         for error in &files.get::<LockedProviders>(unit).errors {
@@ -137,20 +140,6 @@ impl Analyzer for Terraform {
         }
         report
     }
-}
-
-/// Returns the variable files that Terraform loads for a module. Guessed environments are omitted, because nothing
-/// shows that anyone passes their files.
-fn loaded_variable_files(module: &Module, files: Files<'_>) -> Vec<PathBuf> {
-    if module.configuration_files().next().is_none() {
-        return Vec::new();
-    }
-
-    let mut paths = automatic_value_files(&module.directory, files);
-    if let Some(declared) = DeclaredEnvironments::of(module, files) {
-        paths.extend(declared.sources().filter_map(|source| source.path().map(Path::to_owned)));
-    }
-    paths
 }
 
 /// Adds the result of checking one `file` of a module to the `report` of the module.

@@ -8,17 +8,18 @@ use crate::db::{Derived, Files, ParsedFile, parent};
 use crate::languages::terraform::environments::declared::find_file_users;
 use crate::languages::terraform::environments::owner::owning_module;
 use crate::languages::terraform::model::{
-    FileDefinitions, Module, Role, is_backend_setting, module_directory,
+    Declaration, FileDefinitions, Module, Role, is_backend_setting, module_directory,
 };
 use crate::languages::terraform::providers::{
     ModuleProviders, PROVIDER_BLOCK, find_secret_arguments,
 };
 use crate::languages::terraform::purpose::has_backend_settings;
 use crate::languages::terraform::typing::Typing;
-use crate::languages::terraform::typing::secrets::names::{SecretNames, secret_variables};
+use crate::languages::terraform::typing::secrets::names::SecretNames;
 use crate::languages::terraform::typing::secrets::{find_secret_inputs, find_values_for_names};
 use crate::providers::DefinitionKind;
 use crate::schema::recover;
+use crate::semantic::types::{Marks, secret_variables};
 use crate::source::file_types::{FileType, is_backend_file};
 use crate::span::Span;
 use crate::syntax::document::{Document, Node};
@@ -160,6 +161,20 @@ fn find_inferred_secrets(path: &Path, files: Files<'_>) -> Vec<Span> {
         Some(secrets) => secrets[index].clone(),
         None => files.get::<InferredSecrets>(directory).spans_by_file[index].clone(),
     }
+}
+
+/// Returns the names of the declarations in the module of the file at `path` whose values may have a secret.
+pub(super) fn names_of_secrets(path: &Path, files: Files<'_>) -> Vec<String> {
+    let module = &files.get::<CheckedModule>(module_directory(path, files)).module;
+    let typing = Typing::of(module, files);
+
+    let has_secret = |declaration: &&Declaration| {
+        let value = typing.declaration_values[declaration.id].as_ref();
+        typing.interface.is_secret(declaration.id)
+            || value.is_some_and(|value| value.all_marks().has(Marks::SECRET))
+    };
+    let declarations = module.declarations.iter().filter(has_secret);
+    declarations.map(|declaration| declaration.symbol.name().to_owned()).collect()
 }
 
 /// The secrets in each file of a module that was checked without inference. They are inferred on demand.

@@ -216,8 +216,7 @@ impl ValueLookup<'_> {
 
     /// Returns the text of a value of an argument, with its secrets hidden.
     fn display(&self, declaration: &Declaration, argument: Node<'_>, value: &Type) -> String {
-        let is_secret = self.typing.interface.is_secret(declaration.id);
-        let value = if is_secret { value.hidden() } else { value.clone() };
+        let value = self.typing.interface.hide_if_secret(declaration.id, value.clone());
         self.typing.hide_if_secret(argument, value).written()
     }
 }

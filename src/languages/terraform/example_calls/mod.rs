@@ -152,5 +152,5 @@ fn example_value(argument: Node<'_>, child: &ModuleInterface) -> Type {
         value = Type::UNKNOWN;
     }
 
-    if child.is_secret_variable(&argument.name()) { value.hidden() } else { value }
+    child.hide_secret_input(&argument.name(), value)
 }

@@ -180,8 +180,11 @@ pub(crate) fn check_input(
     let value = received_value(&input.name, &input.value, interface).filter(is_usable);
     let value = value.unwrap_or_else(|| Type::UNKNOWN.due_to(input.value.first_cause()));
 
-    let is_secret = files.is_confidential_cached(&object.path) || interface.is_secret(variable);
-    let value = if is_secret { value.hidden() } else { value };
+    let value = if files.is_confidential_cached(&object.path) {
+        value.hidden()
+    } else {
+        interface.hide_if_secret(variable, value)
+    };
     if value.is_unknown() {
         return Some((variable, CheckedValue::valid(value)));
     }

@@ -68,7 +68,7 @@ impl Inference<'_> {
             && length.is_some()
         {
             if let Some(element) = value.field(name) {
-                return element.clone().assigned_to(name).marked(deferred);
+                return element.clone().marked(deferred);
             }
             let diagnostic =
                 self.explain_missing_column(missing_key(value, key, span), value, name);

@@ -226,7 +226,7 @@ impl<'a> Inference<'a> {
         let late = Marks::LATE.when(is_late);
 
         if let Some(attribute) = value.field(name) {
-            return attribute.clone().assigned_to(name).marked(late);
+            return attribute.clone().marked(late);
         }
         if value.is_unknown() {
             return Type::UNKNOWN;

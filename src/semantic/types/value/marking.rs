@@ -1,7 +1,7 @@
 //! The marks of a value and of its parts.
 
 use super::{CollectionKind, Type};
-use crate::semantic::types::Marks;
+use crate::semantic::types::{Marks, known_parts};
 use crate::syntax::secret_names::is_named_like_secret;
 
 impl Type {
@@ -11,11 +11,22 @@ impl Type {
         self
     }
 
-    /// Hides a string that is assigned to a name like `password`, so that no message quotes it where it's used.
+    /// Hides a string, or a list of strings, that is assigned to a name like `password`, so that no message quotes it
+    /// where it's used.
     pub(crate) fn assigned_to(self, name: &str) -> Self {
-        let is_secret =
-            self.as_str().is_some_and(|text| !text.is_empty()) && is_named_like_secret(name);
-        self.marked(Marks::HIDDEN.when(is_secret))
+        if self.is_secret_under(name) { self.hidden() } else { self }
+    }
+
+    pub(super) fn is_secret_under(&self, name: &str) -> bool {
+        is_named_like_secret(name) && self.is_text()
+    }
+
+    /// Checks for a string of which some text is known, or a sequence with such a string.
+    fn is_text(&self) -> bool {
+        match self.text() {
+            Some(text) => known_parts(text).any(|part| !part.is_empty()),
+            None => !self.is_keyed() && self.parts().any(Self::is_text),
+        }
     }
 
     /// Returns the value with [`Marks::HIDDEN`] on all its known parts.

@@ -244,7 +244,8 @@ impl Type {
         Self::composite(TypeShape::Tuple(Arc::clone(&items)), items.iter())
     }
 
-    /// Returns an object. Of several attributes with the same name, the last one is kept.
+    /// Returns an object. Of several attributes with the same name, the last one is kept. A string
+    /// [named like a secret](Self::assigned_to) is hidden.
     pub(crate) fn object(fields: impl IntoIterator<Item = ObjectField>) -> Self {
         Self::object_of_list(fields.into_iter().collect())
     }
@@ -257,6 +258,11 @@ impl Type {
             fields.reverse();
             fields.sort_by(by_name);
             fields.dedup_by(|a, b| a.name == b.name);
+        }
+        for field in &mut fields {
+            if field.value.is_secret_under(&field.name) {
+                field.value = field.value.hidden();
+            }
         }
         Self::object_of_sorted(&fields.into())
     }

@@ -416,8 +416,7 @@ impl<'m> Planner<'m> {
 
     /// Stores the value of a variable or a local value.
     pub(super) fn set_value(&mut self, declaration: &Declaration, value: Type) {
-        let is_secret = self.typing.interface.is_secret(declaration.id);
         self.values.by_declaration[declaration.id] =
-            Some(if is_secret { value.hidden() } else { value });
+            Some(self.typing.interface.hide_if_secret(declaration.id, value));
     }
 }

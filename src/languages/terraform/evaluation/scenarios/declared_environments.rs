@@ -96,8 +96,11 @@ impl ValueReader<'_> {
                 Type::string(inline.text.as_str())
             }
         };
-        let is_secret = environment.has_secret_variables || interface.is_secret(variable);
-        let value = if is_secret { value.hidden() } else { value };
+        let value = if environment.has_secret_variables {
+            value.hidden()
+        } else {
+            interface.hide_if_secret(variable, value)
+        };
 
         let unchecked_value = GivenValue::unknown(variable);
         let written_value = ValueSite {

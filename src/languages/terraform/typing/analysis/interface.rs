@@ -151,6 +151,20 @@ impl ModuleInterface {
         self.secrets.contains(&id)
     }
 
+    /// Hides the secret parts of a `value` for a variable or a local value. All their values pass through here, whether
+    /// they come from a default, a file, a call, or a Terragrunt unit.
+    pub(crate) fn hide_if_secret(&self, id: DeclarationId, value: Type) -> Type {
+        if self.is_secret(id) {
+            return value.hidden();
+        }
+        value.assigned_to(self.module.declarations[id].symbol.name())
+    }
+
+    /// Like [`Self::hide_if_secret`], for the variable `name`, which may not be declared.
+    pub(crate) fn hide_secret_input(&self, name: &str, value: Type) -> Type {
+        if self.is_secret_variable(name) { value.hidden() } else { value.assigned_to(name) }
+    }
+
     /// Checks whether the values for the variable `name` are secret.
     pub(crate) fn is_secret_variable(&self, name: &str) -> bool {
         let Some(first) = self.module.find_by_names(SymbolKind::Variable, &[name]) else {

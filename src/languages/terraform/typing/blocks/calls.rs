@@ -130,10 +130,9 @@ fn check_argument(
     let value = evaluator.infer(argument);
     let Some(input) = interface.input(variable) else { return Type::UNKNOWN };
 
-    let mut value = without_example_blank(value, evaluator.facts);
+    let value = interface.hide_if_secret(variable, without_example_blank(value, evaluator.facts));
     if interface.is_secret(variable) {
         evaluator.walk.on_event(WalkEvent::Secret);
-        value = value.hidden();
     }
 
     let is_exposed = value.all_marks().has(Marks::EPHEMERAL) && !input.may_be_ephemeral;

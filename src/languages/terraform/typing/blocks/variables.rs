@@ -10,8 +10,8 @@ use crate::languages::terraform::typing::inputs::requirements::VariableInput;
 use crate::languages::terraform::typing::inputs::validation_blocks::{
     ConditionOutcome, ValidationBlock,
 };
-use crate::languages::terraform::typing::secrets::may_hide_secret_flag;
 use crate::messages::{failed_validation, invalid_type, wrong_type};
+use crate::semantic::types::may_hide_secret_flag;
 use crate::semantic::types::{
     CollectionKind, FunctionTable, Marks, Type, declared_type, infer_constant,
 };

@@ -39,7 +39,8 @@ pub(crate) struct VariableInput {
 impl VariableInput {
     /// Returns a value with the marks that it gets from the variable.
     pub(crate) fn marked(&self, value: &Type) -> Type {
-        let value = if self.is_secret { value.hidden() } else { value.clone() };
+        let value =
+            if self.is_secret { value.hidden() } else { value.clone().assigned_to(&self.name) };
         value.marked(self.marks)
     }
 

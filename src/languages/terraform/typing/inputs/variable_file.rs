@@ -184,8 +184,11 @@ impl VariableFile<'_> {
         let site = ValueSite::of(attribute);
         let inferred = infer_constant(attribute);
         let value = without_placeholders(inferred.value, empty_values);
-        let is_secret = self.is_confidential || self.interface.is_secret(variable);
-        let value = if is_secret { value.hidden() } else { value };
+        let value = if self.is_confidential {
+            value.hidden()
+        } else {
+            self.interface.hide_if_secret(variable, value)
+        };
 
         let mut outcome = input.check(&site, &value, self.budget);
 

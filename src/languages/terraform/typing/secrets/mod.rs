@@ -28,9 +28,8 @@ use crate::id::{DeclarationId, FileId};
 use crate::languages::terraform::environments::test_run::TestRun;
 use crate::languages::terraform::model::{ModuleSources, SymbolKind};
 use crate::languages::terraform::providers::{SecretArgument, SecretParts, find_secret_arguments};
-use crate::semantic::types::{constant_bool, passed_references};
+use crate::semantic::types::{has_secret_flag, passed_references};
 use crate::span::Span;
-use crate::suggest::similar_name;
 use crate::syntax::document::{Node, ValueRef, ValueTree};
 use crate::syntax::named_values::may_reveal_value;
 use crate::syntax::parse::{is_call_of, unwrapped};
@@ -41,9 +40,6 @@ use sources::{
     secret_references,
 };
 use std::sync::Arc;
-
-/// The arguments that make the value of a variable or an output secret.
-pub(crate) const SECRET_FLAGS: [&str; 2] = ["sensitive", "ephemeral"];
 
 /// The secrets of a module.
 pub(super) struct ModuleSecrets {
@@ -171,24 +167,6 @@ impl ModuleSecrets {
             }
         }
     }
-}
-
-/// Checks whether a block sets one of the [`SECRET_FLAGS`] to anything but `false`, or [may be meant to](may_hide_secret_flag).
-pub(crate) fn has_secret_flag(block: Node<'_>) -> bool {
-    let is_flag = |item: &Node<'_>| SECRET_FLAGS.iter().any(|name| item.is(name));
-    may_hide_secret_flag(block)
-        || block.items().iter().filter(is_flag).any(|flag| constant_bool(flag) != Some(false))
-}
-
-/// Checks whether a block has a syntax error, or a misspelling of one of the [`SECRET_FLAGS`].
-pub(crate) fn may_hide_secret_flag(block: Node<'_>) -> bool {
-    // The first letter spares the usual arguments a comparison.
-    let is_misspelled_flag = |name: &str| {
-        name.starts_with(['s', 'S', 'e', 'E'])
-            && !SECRET_FLAGS.contains(&name)
-            && similar_name(name, &SECRET_FLAGS).is_some()
-    };
-    block.is_broken() || block.items().iter().any(|item| is_misspelled_flag(&item.name()))
 }
 
 /// Adds the credentials in `terraform` blocks, such as the settings of backends and of encryption.

@@ -1,15 +1,15 @@
 //! Decides whether the name of an input, such as `db_password = "…"` in a variable file, belongs to a secret.
 
-use super::{SECRET_FLAGS, has_secret_flag};
 use crate::db::{Derived, Files, ParsedFile, parent};
 use crate::languages::terraform::environments::declared::find_file_users;
 use crate::languages::terraform::environments::owner::owning_module;
 use crate::languages::terraform::model::{Module, NameAbsence, SymbolKind};
 use crate::languages::terraform::typing::ModuleInterface;
 use crate::providers::is_misspelled;
+use crate::semantic::types::{SECRET_FLAGS, secret_variables};
 use crate::source::file_types::Semantics;
 use crate::suggest;
-use crate::syntax::document::{Document, Node};
+use crate::syntax::document::Node;
 use crate::syntax::secret_names::is_named_like_secret;
 use std::cell::OnceCell;
 use std::collections::BTreeSet;
@@ -140,9 +140,4 @@ impl Derived for RepositorySecretVariables {
         }
         Self { names }
     }
-}
-
-/// Returns the `variable` blocks of a document that are sensitive or ephemeral.
-pub(crate) fn secret_variables(document: Document<'_>) -> impl Iterator<Item = Node<'_>> {
-    document.top_level().blocks("variable", 1).filter(|variable| has_secret_flag(*variable))
 }

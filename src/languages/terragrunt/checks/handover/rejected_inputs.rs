@@ -79,8 +79,7 @@ fn find_rejected_inputs<'a>(
 
         let declared = DeclaredType::of(&input.name, &interface)?;
         let wrong_type = || {
-            let is_secret = interface.is_secret_variable(&input.name);
-            let value = if is_secret { input.value.clone().hidden() } else { input.value.clone() };
+            let value = interface.hide_secret_input(&input.name, input.value.clone());
             find_wrong_type(input, &value, &declared).filter(|_| is_type_checked_here(object, unit))
         };
         let failed_validation = || {

@@ -46,7 +46,7 @@ pub(super) fn check<'a>(
         let name = &*field.name;
         let Some(variable_type) = interface.variable_type(name) else { continue };
         let Some(value) = received_value(name, &field.value, &interface) else { continue };
-        let value = if interface.is_secret_variable(name) { value.hidden() } else { value };
+        let value = interface.hide_secret_input(name, value);
 
         // An input without a literal key, such as one from `merge(…)`, is reported at the whole expression.
         let node = nodes_by_key.get(name).copied().unwrap_or(whole_value);

@@ -120,7 +120,11 @@ impl<'a, 'r> ConfigScope<'a, 'r> {
         let Some(tree) = native_tree(attribute) else { return Type::UNKNOWN };
         let config = UnitConfig { file, ..self.config };
         let value = ConfigScope::new(config, self.state).infer(&tree, tree.expression());
-        if must_hide(attribute, config) { value.hidden() } else { value }
+        if must_hide(attribute, config) {
+            value.hidden()
+        } else {
+            value.assigned_to(&attribute.name())
+        }
     }
 
     /// Returns the local value `name` of a file, or `None` if the file does not define it.

@@ -25,7 +25,7 @@ use crate::languages::terraform::deployment::stack_instance::StackInstance;
 use crate::languages::terragrunt::TerragruntUnit;
 use crate::semantic::types::UNKNOWN_GAP;
 use foldhash::HashSet;
-use paths::{exposed_paths, paths_in_read_calls};
+use paths::{READ_VARIABLES, exposed_paths, paths_in_calls};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
@@ -34,6 +34,8 @@ use std::sync::Arc;
 pub(crate) struct UnitReads {
     /// The reads of files that exist.
     pub(crate) resolved: Vec<ResolvedRead>,
+    /// The configurations and variable files that a run can't do without, because nothing catches a failure to read them.
+    pub(crate) required: Vec<PathBuf>,
     pub(super) unresolved: Vec<UnresolvedRead>,
     /// The configurations of the units that the stack may generate, and that have no instance.
     pub(crate) generated_configs: Vec<PathBuf>,
@@ -61,6 +63,8 @@ struct PendingConfig {
     file: PathBuf,
     /// The directory in which it is evaluated.
     directory: PathBuf,
+    /// Whether it is read inside `try` or `can`, directly or through other files.
+    is_caught: bool,
 }
 
 impl Derived for UnitReads {
@@ -68,9 +72,11 @@ impl Derived for UnitReads {
 
     fn derive(directory: &Path, files: Files<'_>) -> Self {
         let unit = files.get::<TerragruntUnit>(directory);
-        let direct_configs = unit
-            .evaluated_files()
-            .map(|file| PendingConfig { file: file.clone(), directory: directory.to_owned() });
+        let direct_configs = unit.evaluated_files().map(|file| PendingConfig {
+            file: file.clone(),
+            directory: directory.to_owned(),
+            is_caught: false,
+        });
         let mut reads = Self::collect(direct_configs.collect(), unit.instance.as_deref(), files);
 
         if let Some(stack) = &unit.stack_file
@@ -99,20 +105,29 @@ impl UnitReads {
         let mut visited = HashSet::default();
         let evaluator = UnitEvaluator::new(files);
 
-        while let Some(PendingConfig { file, directory }) = pending.pop() {
+        while let Some(PendingConfig { file, directory, is_caught }) = pending.pop() {
             let parsed = files.get::<ParsedFile>(&file);
             let Some(document) = parsed.document() else { continue };
             let config = evaluator.config(&file, UnitPlace { directory: &directory, instance });
 
-            for path in paths_in_read_calls(document, config) {
-                if let Some(target) = reads.record(&path, config)
-                    && visited.insert(target.clone())
-                {
-                    // A file that is read is evaluated in its own directory.
-                    pending.push(PendingConfig {
-                        directory: config.place.directory_of(&target),
-                        file: target,
-                    });
+            for read in paths_in_calls(READ_CONFIG, document, config) {
+                let Some(target) = reads.record(&read.path, config) else { continue };
+                let is_caught = is_caught || read.is_caught;
+                if !visited.insert((target.clone(), is_caught)) {
+                    continue;
+                }
+                if !is_caught {
+                    reads.required.push(target.clone());
+                }
+
+                // A file that is read is evaluated in its own directory.
+                let directory = config.place.directory_of(&target);
+                pending.push(PendingConfig { file: target, directory, is_caught });
+            }
+
+            for read in paths_in_calls(READ_VARIABLES, document, config) {
+                if !is_caught && !read.is_caught {
+                    reads.required.extend(files.file(&directory, read.path));
                 }
             }
 
@@ -157,7 +172,11 @@ fn find_generated_configs(stack_file: &Path, files: Files<'_>) -> Vec<PendingCon
     let mut configs = Vec::new();
     for (config, directory) in copies {
         for file in config.into_iter().chain(&root_config) {
-            configs.push(PendingConfig { file: file.clone(), directory: directory.clone() });
+            configs.push(PendingConfig {
+                file: file.clone(),
+                directory: directory.clone(),
+                is_caught: false,
+            });
         }
     }
     configs

@@ -12,28 +12,46 @@ use hcl_edit::expr::Expression;
 /// The function that reads another configuration.
 pub(crate) const READ_CONFIG: &str = "read_terragrunt_config";
 
-/// Returns the paths that a configuration gives to [`READ_CONFIG`].
-pub(super) fn paths_in_read_calls(document: Document<'_>, config: UnitConfig<'_>) -> Vec<String> {
-    // This search only saves the parsing of other values.
-    let may_call = |item: &Node<'_>| item.has_name_in_code(READ_CONFIG);
+/// The function that reads a variable file.
+pub(super) const READ_VARIABLES: &str = "read_tfvars_file";
 
-    let mut paths = Vec::new();
+/// A path that a call may get.
+pub(super) struct ReadPath {
+    pub(super) path: String,
+    /// Whether `try` or `can` catches a failure of the call.
+    pub(super) is_caught: bool,
+}
+
+/// Returns the paths that a configuration gives to `function`.
+pub(super) fn paths_in_calls(
+    function: &str,
+    document: Document<'_>,
+    config: UnitConfig<'_>,
+) -> Vec<ReadPath> {
+    // This search only saves the parsing of other values.
+    let may_call = |item: &Node<'_>| item.has_name_in_code(function);
+
+    let mut reads = Vec::new();
+    let mut add = |paths: Vec<String>, is_caught| {
+        reads.extend(paths.into_iter().map(|path| ReadPath { path, is_caught }));
+    };
+
     let mut pending: Vec<_> = document.top_level().iter().filter(may_call).collect();
     while let Some(item) = pending.pop() {
         if item.is_block() {
             pending.extend(item.items().iter().filter(may_call));
         } else if let Some(tree) = native_tree(item) {
-            visit_parts(tree.expression(), &mut |part, _| {
-                if let Some(path) = read_config_path(part) {
-                    add_possible_paths(path, &tree, config, &mut paths);
+            visit_parts(tree.expression(), &mut |part, reach| {
+                if let Some(path) = first_argument(part, function) {
+                    add(possible_paths(path, &tree, config), reach.is_caught);
                 }
             });
         } else {
             // The value cannot be inspected, so it may read any file.
-            paths.extend(unknown_texts());
+            add(unknown_texts(), false);
         }
     }
-    paths
+    reads
 }
 
 /// Returns the argument `path` if an expression is `read_terragrunt_config(path, …)`.
@@ -41,13 +59,9 @@ pub(crate) fn read_config_path(expression: &Expression) -> Option<&Expression> {
     first_argument(expression, READ_CONFIG)
 }
 
-/// Adds the possible values of the expression `path` to `paths`.
-fn add_possible_paths(
-    path: &Expression,
-    tree: &ValueTree<'_>,
-    config: UnitConfig<'_>,
-    paths: &mut Vec<String>,
-) {
+/// Returns the possible values of the expression `path`.
+fn possible_paths(path: &Expression, tree: &ValueTree<'_>, config: UnitConfig<'_>) -> Vec<String> {
+    let mut paths = Vec::new();
     let texts = config.texts(tree, path);
 
     // If the path depends on the environment, the defaults of `get_env` still select a likely file.
@@ -65,6 +79,7 @@ fn add_possible_paths(
     } else {
         paths.extend(texts);
     }
+    paths
 }
 
 /// Returns the paths of the includes whose values a configuration may see.

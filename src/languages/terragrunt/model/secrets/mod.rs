@@ -37,6 +37,17 @@ pub(crate) fn secret_spans(path: &Path, files: Files<'_>) -> Arc<[Span]> {
     Arc::clone(&files.get::<SecretSpans>(path).0)
 }
 
+/// Returns the names of the secret values that a configuration defines or imports.
+pub(crate) fn names_of_secrets(path: &Path, files: Files<'_>) -> Vec<String> {
+    let (file, spans) = (files.get::<ParsedFile>(path), secret_spans(path, files));
+    let has_secret = |local: &Node<'_>| spans.iter().any(|span| span.overlaps(local.value_span()));
+
+    let locals = file.document().into_iter().flat_map(local_attributes).filter(has_secret);
+    let mut names: Vec<String> = locals.map(|local| local.name().into_owned()).collect();
+    names.extend(files.get::<ImportedSecrets>(path).names.iter().cloned());
+    names
+}
+
 /// The cached result of [`secret_spans`].
 struct SecretSpans(Arc<[Span]>);
 

@@ -14,14 +14,15 @@
 // | `options` | Holds the options of a whole run |
 // | `threads` | Does work in parallel, and counts the progress |
 // | `pinned` | Recognizes the schemas that must not change, because a checksum pins them |
-// | `not_hcl` | Recognizes the files to skip, such as HCL 1, templates, and encrypted text (`source::decode` recognizes binary formats) |
 // | `analyzers` | Lists the languages, and picks the analyzer of a file |
+// | `usage` | Says whether other code renders or embeds a file |
+// | `not_hcl` | Recognizes the files to skip, such as HCL 1, templates, and encrypted text (`source::decode` recognizes binary formats) |
 // | `discovery` | Searches directories, and applies `exclude` and ignore files |
 // | `stored_baseline` | Defines the format of `rf-baseline.jsonl`, and the keys of its entries |
 // | `secrets` | Finds the text of a file that no output may show |
 // | `formatter` | Formats one text |
 // | `results` | Computes and caches the results of one file |
-// | `graph` | Follows the dependencies between units and files, and finds the files that other code embeds |
+// | `graph` | Follows the dependencies between units and files |
 // | `mod.rs` | Defines `Project`, which the layers before it don't see; those after it add methods to it |
 // | `file` | Keeps the files of a run, and the state of each |
 // | `affected` | Adds the files that a change can break |
@@ -74,6 +75,7 @@ pub(crate) mod terraform;
 #[cfg(test)]
 mod tests;
 mod threads;
+mod usage;
 
 pub use crate::config::ConfigError;
 pub use crate::schema::find::SchemaFailure;

@@ -13,6 +13,7 @@ use crate::cli::output::progress::with_progress;
 use crate::cli::status::Status;
 use crate::diagnostic::omission::{Omission, SkipCause};
 use crate::diagnostic::{Diagnostic, Level};
+use crate::project::SkippedFile;
 use crate::project::{Change, FormatFailure, FormatMode, FormatOutcome, Project, SchemaFailure};
 use crate::report::{FileReport, Format, Reporter, UncheckedParts, omissions};
 use crate::source::file_types::FileType;
@@ -285,7 +286,7 @@ fn report_results(
             }
             FormatOutcome::Failed(failure) => report_failure(failure, &mut reporter, output),
             FormatOutcome::Skipped(file) if file.skip.cause == SkipCause::Embedded => {
-                embedded.push(file.path);
+                embedded.push(file);
                 Status::Success
             }
             FormatOutcome::Skipped(file) => {
@@ -334,7 +335,7 @@ fn format_stdin(project: &Project, on_change: OnChange, output: &mut CommandOutp
                 return report_failure(failure, &mut reporter, output);
             }
             FormatOutcome::Skipped(file) if file.skip.cause == SkipCause::Embedded => {
-                list_embedded_files(vec![file.path], output);
+                list_embedded_files(vec![file], output);
             }
             FormatOutcome::Skipped(file) => warn_of_skipped(file, output),
             FormatOutcome::NotSorted(path, failure) => warn_of_unsorted(&path, &failure, output),
@@ -353,9 +354,10 @@ fn format_stdin(project: &Project, on_change: OnChange, output: &mut CommandOutp
 }
 
 /// Lists the unformatted files that stay as they are because other code embeds them, as `rf check` does.
-fn list_embedded_files(paths: Vec<PathBuf>, output: &mut CommandOutput) {
+fn list_embedded_files(mut files: Vec<SkippedFile>, output: &mut CommandOutput) {
+    files.retain(|file| file.skip.level != Level::Allow);
     let omissions: Vec<_> =
-        paths.into_iter().map(|path| (path, Omission::of_embedded_file())).collect();
+        files.into_iter().map(|file| (file.path, Omission::of_embedded_file())).collect();
     let not_checked = UncheckedParts { omissions: &omissions, ..UncheckedParts::default() };
     for line in omissions::footer(not_checked, false).lines() {
         output.print_sentence(line);

@@ -118,9 +118,9 @@ impl OmissionReason {
             Self::SkippedFile { cause: SkipCause::Lookalike } => {
                 Some("to check HCL with an unusual name, add it to `include` in `rf-lint.toml`")
             }
-            Self::SkippedFile { cause: SkipCause::Embedded } => {
-                Some("to format embedded files anyway, add them to `include` in `rf-lint.toml`")
-            }
+            Self::SkippedFile { cause: SkipCause::Embedded } => Some(
+                "to format embedded files anyway, add them to `include` in `rf-lint.toml`, or allow `skipped-file` to accept this",
+            ),
             Self::Environment(UncheckedEnvironment::NoModule) => {
                 Some("list variable files under `[[terraform.environments]]` in `rf-lint.toml`")
             }

@@ -43,7 +43,9 @@ pub(crate) enum SkipCause {
     #[error("is pinned by its hash, which formatting would change")]
     Pinned,
     /// Its exact text is part of a plan or a build. The linter still checks it.
-    #[error("is embedded by a function like `file`, so changing it would change a plan")]
+    #[error(
+        "is embedded by a function like `file` or an argument like `source_dir`, so changing it would change a plan"
+    )]
     Embedded,
     /// It is a variable file with references, which a program has to replace.
     #[error("has placeholders in `${{…}}`")]

@@ -36,7 +36,7 @@ pub(crate) enum Refusal {
     #[error("the file is pinned by its hash")]
     PinnedByHash,
     #[error(
-        "a function like `file` embeds this file in a plan; to fix it anyway, pass its path or add it to `include`"
+        "other code embeds this file in a plan; to fix it anyway, pass its path or add it to `include`"
     )]
     Embedded,
     #[error("the file has placeholders in `${{…}}`")]

@@ -6,22 +6,24 @@
 pub(crate) mod cycles;
 mod edge;
 pub(crate) mod editor;
-mod embedding;
 mod options;
 mod pass;
 mod path_collector;
+mod read_filter;
+mod reads;
 mod report;
 pub(crate) mod symbols;
 mod unit_pass;
 
 pub(crate) use edge::{EdgeReason, UnitEdge};
-pub(crate) use embedding::{Embeddings, embeds_files};
 pub(crate) use options::LintOptions;
 pub(crate) use options::Options;
 pub(crate) use pass::{
     CountsErrors, DocumentPass, EnabledPass, EnabledPasses, ExpressionPass, Pass, TextPass,
 };
 pub(crate) use path_collector::PathCollector;
+pub(crate) use read_filter::ReadFilter;
+pub(crate) use reads::{FileRead, Reads, Usage};
 pub(crate) use report::{FileReport, MemberReport, UnitFileSummary, UnitReport, WithoutValues};
 pub(crate) use unit_pass::{TypedUnit, UnitContext, UnitFile, UnitPass};
 
@@ -79,6 +81,19 @@ pub(crate) trait Analyzer: SymbolResolver + Any + Sync {
         _candidates: &[&Path],
         _files: Files<'_>,
     ) -> Vec<UnitEdge> {
+        Vec::new()
+    }
+
+    /// Adds the paths in the code that runs in the directory of `reads`.
+    fn add_reads(&self, _reads: &mut Reads, _files: Files<'_>) {}
+
+    /// Returns the other directories in which the code in the file at `path` runs, like the module of a test.
+    fn run_directories(&self, _path: &Path, _files: Files<'_>) -> Vec<PathBuf> {
+        Vec::new()
+    }
+
+    /// Returns the directories that give the code in `directory` its inputs. Its relative paths may start in any of them.
+    fn callers(&self, _directory: &Path, _files: Files<'_>) -> Vec<PathBuf> {
         Vec::new()
     }
 

@@ -1,154 +1,144 @@
 //! Collects the paths that expressions may read, from the values that inference finds for them.
 //!
-//! Inference visits all branches, so the paths hold for all inputs. Relative paths stay relative, since they start in
-//! the directory of whichever root runs the code.
-//!
-//! Each path becomes a [`UnitEdge`], whose reason says how the path is used:
-//!
 //! ```hcl
-//! policy = file("${path.module}/policy.json") # `Reads`
-//! pages  = fileset("site", "*.html")          # `Lists`
-//! script = "python3 ../scripts/build.py"      # `Names`: the string may or may not be a path
+//! policy     = file("${path.module}/policy.json") # `Embedded`
+//! pages      = fileset("site", "*.html")          # `Listed`
+//! source_dir = "${path.module}/worker"            # `Shipped`
+//! script     = "python3 ../scripts/build.py"      # A string, which may or may not have a path.
 //! ```
 //!
-//! An unknown part of a path, such as `${var.name}`, is a [gap](crate::semantic::types::partial): a placeholder for any text.
+//! Inference visits all branches, so the paths hold for all inputs.
 
-use super::{EdgeReason, UnitEdge};
-use crate::semantic::types::partial::{MODULE_GAP, ROOT_GAP, UNKNOWN_TEXT};
+use super::reads::{FileRead, Reads, Usage, has_name};
+use crate::semantic::types::partial::UNKNOWN_TEXT;
 use crate::semantic::types::{
-    FunctionProperty, FunctionTable, InferenceScope, Marks, ResolvedSymbol, STANDARD_FUNCTIONS,
-    Type, TypeProblem, ValueReference, infer_attribute, is_gap,
+    FunctionProperty, FunctionTable, InferenceScope, Marks, READING_FUNCTIONS, ResolvedSymbol,
+    STANDARD_FUNCTIONS, Type, TypeProblem, ValueReference, infer_attribute,
 };
 use crate::span::Span;
 use crate::syntax::document::Node;
+use crate::syntax::reach::visit_parts;
 use crate::text::PathText;
 use hcl_edit::expr::FuncCall;
 use std::path::Path;
 
-/// The arguments whose directory is packed into an archive.
-const ARCHIVE_ARGUMENTS: [&str; 2] = ["source_dir", "source_path"];
+/// The arguments that name a file or a directory to pack into an archive, in any block.
+pub(super) const ARCHIVE_ARGUMENTS: [&str; 3] = ["source_dir", "source_file", "source_path"];
 
-/// The items that read no file: prose, and the other units of Terragrunt, whose state is not followed.
+/// The further arguments whose file is part of a plan, each after the kind and the type of its block.
+pub(super) const FILE_ARGUMENTS: [[&str; 3]; 3] = [
+    ["data", "local_file", "filename"],
+    ["data", "local_sensitive_file", "filename"],
+    ["resource", "google_storage_bucket_object", "source"],
+];
+
+/// The items whose strings are no files: prose, and the other units of Terragrunt, whose state is not followed.
 const ITEMS_WITHOUT_PATHS: [&str; 4] =
     ["dependencies", "dependency", "description", "error_message"];
 
 /// A scope that records the paths which inference comes across. It leaves names and functions to another scope.
 pub(crate) struct PathCollector<'a> {
-    pub(crate) scope: &'a mut dyn InferenceScope,
-    /// The directory of the module or the unit.
-    pub(crate) directory: &'a Path,
-    pub(crate) edges: &'a mut Vec<UnitEdge>,
+    scope: &'a mut dyn InferenceScope,
+    reads: &'a mut Reads,
+    /// What the code does with the text that `file` returns.
+    pub(crate) usage_of_texts: Usage,
+    /// Whether the strings in the current attribute can name files.
+    keeps_strings: bool,
 }
 
-impl PathCollector<'_> {
-    /// Adds the paths in an item of a top-level block of this type, or in that block itself.
-    pub(crate) fn add_item(&mut self, item: Node<'_>, block_type: &str) {
-        if item.is_block() {
-            for inner in item.items().iter() {
-                self.add_item(inner, block_type);
-            }
-        } else {
-            self.add_attribute(item, block_type);
-        }
+impl<'a> PathCollector<'a> {
+    pub(crate) fn new(scope: &'a mut dyn InferenceScope, reads: &'a mut Reads) -> Self {
+        Self { scope, reads, usage_of_texts: Usage::Embedded, keeps_strings: true }
     }
 
-    fn add_attribute(&mut self, item: Node<'_>, block_type: &str) {
-        // Inference adds edges on its way, since it calls `evaluate_call` and `observe` of this scope.
-        let first_new_edge = self.edges.len();
-        let value = match infer_attribute(self, item) {
-            Some(inferred) => inferred.value,
-            None => Type::UNKNOWN,
-        };
+    /// Adds the paths in an attribute, or in all attributes of a top-level block.
+    pub(crate) fn add_item(&mut self, item: Node<'_>) {
+        self.add_nested_item(item, &mut Vec::new());
+    }
 
-        let name = item.name();
+    /// Adds the paths in an `item`. `header` has the types and labels of the blocks around it.
+    fn add_nested_item(&mut self, item: Node<'_>, header: &mut Vec<String>) {
+        // The filter knows an argument like `filename` by the type of its block.
+        let has_file_argument =
+            FILE_ARGUMENTS.iter().any(|[_, label, _]| header.iter().any(|it| it == label));
+        if !has_file_argument && !self.reads.may_matter(item.text(item.extent())) {
+            return;
+        }
+        if !item.is_block() {
+            return self.add_attribute(item, header);
+        }
+
+        let outer_length = header.len();
+        header.push(item.name().into_owned());
+        header.extend(item.labels().into_iter().map(|label| label.text.into_owned()));
+        for inner in item.items().iter() {
+            self.add_nested_item(inner, header);
+        }
+        header.truncate(outer_length);
+    }
+
+    fn add_attribute(&mut self, item: Node<'_>, header: &[String]) {
+        let name = &*item.name();
+        let [block_type, label] = [0, 1].map(|index| header.get(index).map_or("", String::as_str));
+
+        // Inference adds paths on its way, since it calls `evaluate_call` and `observe` of this scope.
+        self.keeps_strings = strings_can_name_files(block_type, name);
+        let value = infer_attribute(self, item).map_or(Type::UNKNOWN, |inferred| inferred.value);
+
         let text = value.text().unwrap_or(UNKNOWN_TEXT);
-        match (block_type, &*name) {
-            ("include", "path") => self.add(EdgeReason::Reads, text),
+        match (block_type, name) {
+            ("include", "path") => self.add(text, None, Usage::Loaded),
             // A local value such as `"${path.module}/.."` is only the start of other paths.
             ("locals", _) if !item.is_json() => {}
-            (_, name) if ARCHIVE_ARGUMENTS.contains(&name) => {
-                self.add_glob(EdgeReason::Lists, &format!("{text}/*"));
+            _ if ARCHIVE_ARGUMENTS.contains(&name) => {
+                for path in value.parts().filter_map(Type::text).chain([text]) {
+                    self.add(path, None, Usage::Shipped);
+                    if name != "source_file" {
+                        self.add(path, Some("**"), Usage::Shipped);
+                    }
+                }
+            }
+            _ if FILE_ARGUMENTS.contains(&[block_type, label, name]) => {
+                self.add(text, None, Usage::Shipped);
             }
             _ => self.add_strings_in(&value),
         }
-
-        // The functions in such an attribute still read their files, so only its strings are dropped.
-        if !strings_can_name_files(block_type, &name) {
-            let is_from_string = |edge: &mut UnitEdge| edge.reason == EdgeReason::Names;
-            self.edges.extract_if(first_new_edge.., is_from_string).for_each(drop);
-        }
     }
 
-    /// Adds the paths in a longer text, such as `python3 ../scripts/build.py`.
-    pub(crate) fn add_words(&mut self, text: &str) {
-        let is_separator = |c: char| c.is_whitespace() || "\"'`=,;:()[]\\".contains(c);
-        for word in text.split(is_separator) {
-            if word.contains(['/', '.']) && has_name(word) {
-                self.add_glob(EdgeReason::Names, word);
-            }
-        }
-    }
-
-    /// Adds each string in a value, and each word of these strings, as a possible path.
     fn add_strings_in(&mut self, value: &Type) {
         for part in value.parts() {
             self.add_strings_in(part);
         }
 
-        let Some(text) = value.text() else { return };
-
         // The text of a file is searched once, and not for each reader.
-        if value.marks().has(Marks::FROM_FILE) {
-            return;
+        if let Some(text) = value.text()
+            && self.keeps_strings
+            && !value.marks().has(Marks::FROM_FILE)
+            && !self.reads.strings.contains(text)
+        {
+            self.reads.strings.insert(text.to_owned());
         }
-        self.add_words(text);
-        self.add(EdgeReason::Names, text);
     }
 
-    /// Adds a pattern with a gap for each wildcard: `*`, `?`, `{a,b}` or `[ab]`.
-    fn add_glob(&mut self, reason: EdgeReason, glob: &str) {
-        let glob = glob.replace("**/", "*");
-
-        // After the split, `{a,b}.txt` has the part `a,b}.txt`, of which only the end is literal.
-        let literal_parts: Vec<_> = glob
-            .split(['*', '?', '{', '['])
-            .filter_map(|part| part.rsplit(['}', ']']).next())
-            .collect();
-        self.add(reason, &literal_parts.join(UNKNOWN_TEXT));
-    }
-
-    fn add(&mut self, reason: EdgeReason, text: &str) {
-        let path = with_directories(text, self.directory);
-        if path.is_empty() {
-            return;
-        }
-
-        // Most strings are not paths. A string like `"${var.name}-logs"` would fit too many files.
-        let is_vague = path.starts_with(is_gap) || (path.contains(is_gap) && !path.contains('/'));
-        if reason == EdgeReason::Names && is_vague {
-            return;
-        }
-        self.edges.push(UnitEdge::new(reason, path));
+    fn add(&mut self, path: &str, glob: Option<&str>, usage: Usage) {
+        let path = self.reads.with_directories(path);
+        self.reads.files.insert(FileRead {
+            path,
+            glob: glob.map(str::to_owned),
+            usage,
+            may_be_listed: false,
+        });
     }
 
     /// Adds each place that `find_in_parent_folders` tries, since a new or removed file there changes its result.
     fn add_parent_search(&mut self, file_name: &str, result: Option<&str>) {
-        for ancestor in self.directory.ancestors().skip(1) {
+        for ancestor in self.reads.directory.clone().ancestors().skip(1) {
             let candidate = ancestor.join(file_name);
-            let is_result = result.is_some_and(|result| candidate == Path::new(result));
-            self.edges.push(UnitEdge::new(EdgeReason::Names, candidate));
-            if is_result {
+            self.add(&candidate.with_slashes(), None, Usage::Searched);
+            if result.is_some_and(|result| candidate == Path::new(result)) {
                 return;
             }
         }
-    }
-}
-
-/// Fills in the gaps of a path for the `directory` of its module and for that of the root.
-pub(super) fn with_directories(path: &str, directory: &Path) -> String {
-    match path.rsplit_once(MODULE_GAP) {
-        Some((_, rest)) => format!("{}{rest}", directory.with_slashes()),
-        None => path.replace(ROOT_GAP, "."),
     }
 }
 
@@ -162,9 +152,16 @@ fn strings_can_name_files(block_type: &str, attribute: &str) -> bool {
         && !ITEMS_WITHOUT_PATHS.contains(&attribute)
 }
 
-/// Checks whether a path has more than steps such as `..` and `path.module`.
-fn has_name(path: &str) -> bool {
-    path.contains(|c| !['.', '/', MODULE_GAP, ROOT_GAP].contains(&c))
+/// Checks whether the path in a `call` has a name that a loop or a local value may define.
+fn may_take_element(call: &FuncCall) -> bool {
+    let mut is_found = false;
+    for path in call.args.iter().take(1) {
+        visit_parts(path, &mut |part, _| {
+            is_found |=
+                part.as_variable().is_some_and(|root| !matches!(root.as_str(), "path" | "var"));
+        });
+    }
+    is_found
 }
 
 impl InferenceScope for PathCollector<'_> {
@@ -184,25 +181,39 @@ impl InferenceScope for PathCollector<'_> {
         let result = self.scope.evaluate_call(call, arguments);
         let texts: Vec<_> =
             arguments.iter().map(|value| value.text().unwrap_or(UNKNOWN_TEXT)).collect();
-
         let functions = self.functions().unwrap_or(&STANDARD_FUNCTIONS);
-        let is_reading = |name| functions.is(name, FunctionProperty::Reading);
 
         match (call.name.name.as_str(), &texts[..]) {
-            ("fileset", ["", glob]) | ("mark_glob_as_read", [.., glob]) => {
-                self.add_glob(EdgeReason::Lists, glob);
-            }
-            ("fileset", [directory, glob]) => {
-                self.add_glob(EdgeReason::Lists, &format!("{directory}/{glob}"));
+            ("fileset", ["", glob]) => self.add(".", Some(glob), Usage::Listed),
+            ("fileset", [directory, glob]) => self.add(directory, Some(glob), Usage::Listed),
+            ("mark_glob_as_read", [.., glob]) => {
+                let (directory, glob) = glob.rsplit_once('/').unwrap_or((".", glob));
+                self.add(directory, Some(glob), Usage::Loaded);
             }
             ("find_in_parent_folders", _) => {
                 let file_name = texts.first().unwrap_or(&"terragrunt.hcl");
                 self.add_parent_search(file_name, result.as_ref().and_then(Type::as_str));
             }
             // A command can read any file.
-            ("run_cmd", _) => self.add(EdgeReason::Reads, UNKNOWN_TEXT),
-            (name, [path, ..]) if name == "fileexists" || is_reading(name) => {
-                self.add(EdgeReason::Reads, path);
+            ("run_cmd", _) => self.add(UNKNOWN_TEXT, None, Usage::Loaded),
+            (name, [path, ..]) if READING_FUNCTIONS.contains(&name) => {
+                let usage = match name {
+                    "templatefile" => Usage::Rendered,
+                    "file" => self.usage_of_texts,
+                    _ => Usage::Embedded,
+                };
+                let path = self.reads.with_directories(path);
+                self.reads.files.insert(FileRead {
+                    path,
+                    glob: None,
+                    usage,
+                    may_be_listed: may_take_element(call),
+                });
+            }
+            (name, [path, ..])
+                if name == "fileexists" || functions.is(name, FunctionProperty::Reading) =>
+            {
+                self.add(path, None, Usage::Loaded);
             }
             _ => {}
         }
@@ -216,7 +227,10 @@ impl InferenceScope for PathCollector<'_> {
     /// Adds a string even if an unknown condition or key hides it from the result.
     fn observe(&mut self, _: Span, value: &Type) {
         // Functions such as `get_repo_root` only give the start of a path.
-        if value.text().is_some_and(|text| has_name(text) && !self.directory.starts_with(text)) {
+        if value
+            .text()
+            .is_some_and(|text| has_name(text) && !self.reads.directory.starts_with(text))
+        {
             self.add_strings_in(value);
         }
     }

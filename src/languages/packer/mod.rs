@@ -2,11 +2,8 @@
 
 mod builds;
 mod components;
-mod embedding;
 mod requirements;
 mod variable_files;
-
-pub(crate) use embedding::add_embeddings;
 
 use crate::db::{Files, ParsedFile, parent};
 use crate::diagnostic::Severity;

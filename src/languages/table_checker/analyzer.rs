@@ -9,7 +9,7 @@ use crate::diagnostic::{Diagnostic, UnitDiagnostic};
 use crate::id::{FileId, Id};
 use crate::languages::interface::editor::LanguageEditor;
 use crate::languages::interface::{
-    Analyzer, EnabledPasses, TypedUnit, UnitEdge, UnitFile, UnitReport,
+    Analyzer, EnabledPasses, Reads, TypedUnit, UnitEdge, UnitFile, UnitReport,
 };
 use crate::languages::lint_files::custom::{BlockSchema, CustomCheck, RecordedValues};
 use crate::schema::{BodyId, Schema};
@@ -74,6 +74,15 @@ impl Analyzer for TableAnalyzer {
 
     fn edges(&self, _: &Path, _: Files<'_>) -> Vec<UnitEdge> {
         Vec::new()
+    }
+
+    fn add_reads(&self, reads: &mut Reads, files: Files<'_>) {
+        super::reads::add_directory(reads, files);
+    }
+
+    /// These tools are often run from the root of the repository, with the path of a file.
+    fn callers(&self, directory: &Path, files: Files<'_>) -> Vec<PathBuf> {
+        vec![files.repository(directory)]
     }
 
     fn secrets(&self, path: &Path, files: Files<'_>) -> Vec<Span> {

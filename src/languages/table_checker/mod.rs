@@ -15,6 +15,7 @@ mod items;
 mod kinds;
 mod names;
 mod placeholders;
+mod reads;
 mod references;
 mod rename;
 mod scope;

@@ -3,26 +3,27 @@
 //! An edge says that a change of its target can affect the module. A path can be known in part: it then has a
 //! *gap*, a control character, in place of each unknown part.
 
-use super::deployment::{Deployment, ValueSource, orchestrator};
+use super::deployment::{Deployment, orchestrator};
 use super::environments::declared::{DeclaredEnvironments, find_file_users};
-use super::environments::guess::{EnvironmentGuess, files_of_module_above};
+use super::environments::guess::files_of_module_above;
 use super::environments::owner::owning_module;
 use super::environments::test_run::helper_sources;
 use super::model::copies::has_source_map;
 use super::model::{
-    ConstantScope, LocalCalls, Module, ModuleFile, ModuleSources, Role, UNKNOWN_NAME,
-    has_finite_calls, module_paths, originals_of_missing_files,
+    LocalCalls, Module, ModuleFile, Role, UNKNOWN_NAME, has_finite_calls, module_paths,
+    originals_of_missing_files,
 };
 use super::purpose::is_deployed_in_place;
+use super::reads::{add_code, add_inputs};
 use super::typing::ModuleInterface;
-use crate::db::{Derived, EntryKind, Files, ParsedFile};
-use crate::languages::interface::{EdgeReason, Embeddings, PathCollector, UnitEdge};
+use crate::db::{Derived, EntryKind, Files};
+use crate::languages::interface::{EdgeReason, Reads, UnitEdge};
+use crate::semantic::types::is_gap;
 use crate::semantic::types::partial::UNKNOWN_TEXT;
-use crate::semantic::types::{NoScope, is_gap};
 use crate::source::path::absolute;
 use foldhash::HashSet;
 use indexmap::IndexSet;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 
 /// Returns the edges that the check of the Terraform files in a directory needs.
 pub(super) fn module_edges(directory: &Path, files: Files<'_>) -> Vec<UnitEdge> {
@@ -177,53 +178,21 @@ pub(crate) fn receivers_of_outputs(
 /// Returns the edges from a root to its own files and its inputs, and the paths that the inputs name.
 pub(crate) fn root_input_edges(directory: &Path, files: Files<'_>) -> Vec<UnitEdge> {
     let module = files.get::<Module>(directory);
+    let mut reads = Reads::new(directory);
+    let mut loaded_files = add_inputs(&module, &mut reads, files);
+
     let mut edges = vec![UnitEdge::new(EdgeReason::Runs, directory)];
-    let mut collector = PathCollector { scope: &mut NoScope, directory, edges: &mut edges };
-
-    let mut loaded_files = collect_inputs(&module, &mut collector, files);
-
-    // The values in variable files can name further paths.
-    for path in loaded_files.iter().filter_map(|path| files.file(directory, path)) {
-        let file = files.get::<ParsedFile>(&path);
-        let Some(document) = file.document() else { continue };
-        for value in document.top_level().iter() {
-            collector.add_item(value, "variable");
-        }
+    edges.extend(reads.edges());
+    if DeclaredEnvironments::of(&module, files).is_none() {
+        let in_parent_module =
+            UnitEdge::all(EdgeReason::Reads, files_of_module_above(&module, files));
+        edges.extend(in_parent_module.into_iter().map(UnitEdge::possible));
     }
 
     // A configuration that `rf-lint.toml` extends can declare the environments.
     loaded_files.extend(files.config_in(directory).inputs.iter().cloned());
     edges.extend(UnitEdge::all(EdgeReason::Loads, loaded_files));
     edges
-}
-
-/// Returns the variable files that the environments of a root load, whether they exist or not. Adds the edges of its
-/// other inputs to the `collector`.
-fn collect_inputs(
-    module: &Module,
-    collector: &mut PathCollector<'_>,
-    files: Files<'_>,
-) -> Vec<PathBuf> {
-    let EnvironmentGuess { automatic: mut loaded_files, shared, selected, .. } =
-        EnvironmentGuess::of(module, files);
-
-    if let Some(environments) = DeclaredEnvironments::of(module, files) {
-        loaded_files.extend(environments.absent.iter().map(|(_, missing)| missing.clone()));
-        for source in environments.sources() {
-            match source {
-                ValueSource::Variable(inline) => collector.add_words(&inline.text),
-                _ => loaded_files.extend(source.path().map(Path::to_owned)),
-            }
-        }
-    } else {
-        loaded_files.extend(selected.into_iter().map(|environment| environment.path));
-        loaded_files.extend(shared);
-
-        let edges_to_parent_module =
-            UnitEdge::all(EdgeReason::Reads, files_of_module_above(module, files));
-        collector.edges.extend(edges_to_parent_module.into_iter().map(UnitEdge::possible));
-    }
-    loaded_files
 }
 
 /// Returns the calls and the paths in the files that a Terragrunt unit generates, or copies into its module.
@@ -260,42 +229,7 @@ impl Derived for ModulePaths {
 
 /// Returns the edges to the paths that the expressions of a module name, as in `file("init.sh")`.
 fn path_edges(module: &Module, files: Files<'_>) -> Vec<UnitEdge> {
-    let sources = ModuleSources::new(module, files);
-    let mut edges = Vec::new();
-    let mut collector = PathCollector {
-        scope: &mut ConstantScope::new(&sources),
-        directory: &module.directory,
-        edges: &mut edges,
-    };
-    for block in module.configuration_files().flat_map(|(file, _)| sources.top_level(file)) {
-        collector.add_item(block, &block.name());
-    }
-    edges
-}
-
-/// Adds the paths of the files that the module in `directory` embeds, and the strings in its code and variable files.
-pub(crate) fn add_embeddings(directory: &Path, found: &mut Embeddings, files: Files<'_>) {
-    let module = files.get::<Module>(directory);
-    let sources = ModuleSources::new(&module, files);
-    let mut scope = ConstantScope::new(&sources);
-    for block in module.configuration_files().flat_map(|(file, _)| sources.top_level(file)) {
-        found.add_item(block, directory, &mut scope);
-    }
-
-    let mut collector = PathCollector { scope: &mut NoScope, directory, edges: &mut Vec::new() };
-    let inputs = collect_inputs(&module, &mut collector, files);
-    let inputs = inputs.into_iter().filter_map(|path| files.file(directory, path));
-
-    let test_directories =
-        [directory.to_owned()].into_iter().chain(files.directory(directory, "tests"));
-    let tests = test_directories
-        .flat_map(|directory| module_paths(&directory, files))
-        .filter(|path| Role::of_file(path) == Role::Test);
-
-    for path in inputs.chain(tests) {
-        let file = files.get::<ParsedFile>(&path);
-        for item in file.document().into_iter().flat_map(|document| document.top_level().iter()) {
-            found.add_item(item, directory, &mut NoScope);
-        }
-    }
+    let mut reads = Reads::new(&module.directory);
+    add_code(module, &mut reads, files);
+    reads.edges()
 }

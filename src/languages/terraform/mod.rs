@@ -28,6 +28,7 @@
 //! | `upgrade` | Does the part of `rf upgrade` that concerns one module |
 //! | `checks` | Checks across files and modules: duplicates, `moved` blocks, and the providers that calls pass, but not their inputs |
 //! | `example_calls` | Checks the `module` blocks in Markdown files |
+//! | `reads` | Collects the paths of the files that a module reads |
 //! | `edges` | Tells the engine which modules and files a module depends on |
 //! | `overview` | Describes environments for `rf environments` |
 //! | `analyzer` | Is the engine's entry point, and runs all checks of a module |
@@ -51,6 +52,7 @@ pub(crate) mod overview;
 pub(crate) mod pass;
 pub(crate) mod providers;
 pub(crate) mod purpose;
+mod reads;
 pub(crate) mod scripts;
 pub(crate) mod tool;
 pub(crate) mod typing;

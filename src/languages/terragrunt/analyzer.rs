@@ -3,13 +3,15 @@
 
 use super::arguments::possibly_ignored_files;
 use super::checks::{reason_for_unchecked_inputs, report_unit_failures};
+use super::model::evaluation::UnitEvaluator;
 use super::model::reads::UnitReads;
 use super::model::stacks::find_stack_file;
+use super::model::unit::UnitPlace;
 use super::{ConfigReaders, TERRAGRUNT, TerragruntUnit};
-use crate::db::{Files, ParsedFile, parent};
+use crate::db::{Files, Listing, ParsedFile, parent};
 use crate::diagnostic::omission::OmissionKind;
 use crate::languages::interface::editor::LanguageEditor;
-use crate::languages::interface::{Analyzer, UnitEdge, UnitReport};
+use crate::languages::interface::{Analyzer, Reads, UnitEdge, UnitReport};
 use crate::languages::table_checker::TableAnalyzer;
 use crate::languages::terraform::analyzer::attach_broken_lock_file;
 use crate::languages::terraform::analyzer::loaded_files::ignored_code;
@@ -53,6 +55,36 @@ impl Analyzer for Terragrunt {
 
     fn edges(&self, unit: &Path, files: Files<'_>) -> Vec<UnitEdge> {
         super::edges::config_edges(unit, files)
+    }
+
+    fn add_reads(&self, reads: &mut Reads, files: Files<'_>) {
+        let unit = files.get::<TerragruntUnit>(&reads.directory);
+        let evaluator = UnitEvaluator::new(files);
+
+        // The other configurations in the directory are evaluated there when a unit reads them.
+        let listing = files.get::<Listing>(&reads.directory);
+        let others = listing
+            .entries
+            .iter()
+            .filter(|entry| entry.file_type.is_some())
+            .map(|entry| &entry.path);
+        let others = others.filter(|path| {
+            !unit.configs.contains(path) && self.handles(path, files.file_type(path), files)
+        });
+
+        for path in unit.configs.iter().chain(others) {
+            let (file, config) =
+                (files.get::<ParsedFile>(path), evaluator.config(path, UnitPlace::of(&unit)));
+            for item in file.document().into_iter().flat_map(|document| document.top_level().iter())
+            {
+                config.add_reads(item, reads);
+            }
+        }
+    }
+
+    fn run_directories(&self, path: &Path, files: Files<'_>) -> Vec<PathBuf> {
+        let units = ConfigReaders::around(path, files).units_using(path, files);
+        units.iter().map(|unit| unit.directory.clone()).collect()
     }
 
     fn secrets(&self, path: &Path, files: Files<'_>) -> Vec<Span> {

@@ -25,6 +25,7 @@ pub(super) fn collect_omissions(project: &Project) -> Vec<(PathBuf, Omission)> {
         }
 
         if file.formatting_difference(&project.scope).is_some()
+            && !file.accepts_skipping(project)
             && file.is_kept_for_embedding(project)
         {
             omissions.push((file.entry.path.clone(), Omission::of_embedded_file()));

@@ -9,10 +9,10 @@ use crate::lint::settings::FileLintSettings;
 use crate::messages::{skipped_file, syntax_error};
 use crate::project::Project;
 use crate::project::discovery::RunScope;
-use crate::project::graph::is_embedded;
 use crate::project::not_hcl::target_of_link_stub;
 use crate::project::results::checked_file::{FileCheck, SingleCheck};
 use crate::project::stored_baseline::is_recorded_as_skipped;
+use crate::project::usage::usage_of;
 use crate::syntax::hcl1;
 use std::path::PathBuf;
 
@@ -102,9 +102,18 @@ impl ProjectFile {
         let Project { scope, workspace, .. } = project;
         let config = &self.entry.config;
 
-        !self.is_named_by_user(scope, workspace)
+        // If such a file is a template, `SkipCandidate` protects its placeholders.
+        !self.entry.file_type.language().stays_code()
+            && !self.is_named_by_user(scope, workspace)
             && !config.settings.include.matches_by_name(config.for_globs(&self.key))
-            && is_embedded(&self.key, workspace.files())
+            && usage_of(&self.key, workspace.files()).is_some()
+    }
+
+    /// Checks whether `skipped-file` is allowed for the file, so that no run needs to say that it's left alone.
+    pub(in crate::project) fn accepts_skipping(&self, project: &Project) -> bool {
+        let files = project.workspace.files();
+        FileLintSettings::of(&self.key, &self.entry.config, files)
+            .is_turned_off(skipped_file::NAME, files)
     }
 
     /// Improves the helps of the syntax `errors` in the file's `text` with what is known about the file as a whole.

@@ -28,8 +28,12 @@ pub(crate) fn why_not_formatted(
         Formatted::Changed(formatted) => {
             // For Terraform, the formatter turns `"${var.a}"` into `var.a` and `type = "string"` into
             // `type = string`. This would break a template or a module for Terraform 0.11. It unwraps in Rootform too.
-            candidate.has_suspect_interpolations =
-                file_type.kind.form != Form::Layout && differs_beyond_layout(formatted, text);
+            candidate.has_suspect_interpolations = match file_type.kind.form {
+                Form::Layout => false,
+                Form::Rootform => true,
+                // Whitespace is too common a change for a hook to search the repository.
+                Form::Terraform => differs_beyond_layout(formatted, text),
+            };
             candidate
                 .skip_cause(files)
                 .or_else(|| has_placeholders(path, files).then_some(SkipCause::Placeholders))

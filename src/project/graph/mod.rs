@@ -6,10 +6,8 @@
 //! `rf environments --affected`, which alone pays for the paths in all expressions.
 
 mod dependents;
-mod embedded;
 
 pub(super) use dependents::{UnitGraph, may_be_read_as_data, with_removed_directories};
-pub(super) use embedded::is_embedded;
 
 use crate::db::Files;
 use crate::languages::interface::{EdgeReason, UnitEdge};

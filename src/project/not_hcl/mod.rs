@@ -9,13 +9,12 @@ mod bracket_tags;
 mod generators;
 mod link_stub;
 mod old_terraform;
-mod rendered;
 mod tag_errors;
 
 pub(crate) use link_stub::target_of_link_stub;
 pub(crate) use old_terraform::may_be_for_0_11;
-pub(super) use rendered::is_rendered;
 
+use super::usage::{FileUsage, usage_of};
 use crate::db::{Files, ParsedFile, parent};
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::omission::SkipCause;
@@ -59,6 +58,10 @@ pub(super) fn why_unread_is_skipped(path: &Path, fault: ContentFault) -> Option<
 /// belongs to a module for Terraform 0.11.
 pub(super) fn needs_its_quotes(path: &Path, file_type: FileType, files: Files<'_>) -> bool {
     is_rendered(path, files) || is_in_old_module(path, file_type, files)
+}
+
+fn is_rendered(path: &Path, files: Files<'_>) -> bool {
+    usage_of(path, files) == Some(FileUsage::Rendered)
 }
 
 fn is_in_old_module(path: &Path, file_type: FileType, files: Files<'_>) -> bool {

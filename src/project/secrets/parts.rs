@@ -8,6 +8,7 @@
 //! Every literal is hidden unless a rule here shows that it can't be a part of the value.
 
 use super::literals::is_literal;
+use crate::semantic::types::READING_FUNCTIONS;
 use crate::span::{Span, merged, overlapping};
 use crate::syntax::lexer::lex;
 use crate::syntax::misquoted::lone_words;
@@ -15,25 +16,13 @@ use crate::syntax::parse::{expression, is_call_of, unwrapped};
 use crate::syntax::reach::visit_parts;
 use crate::syntax::secret_names::is_named_like_secret;
 use crate::syntax::token::{Token, TokenKind};
+use hcl_edit::expr::FuncCall;
 use hcl_edit::expr::{BinaryOp, BinaryOperator, Expression, ObjectKey, TraversalOperator};
+use std::cell::OnceCell;
 
-/// The functions whose first argument is a path.
-const FILE_FUNCTIONS: [&str; 14] = [
-    "file",
-    "filebase64",
-    "filebase64sha256",
-    "filebase64sha512",
-    "fileexists",
-    "filemd5",
-    "fileset",
-    "filesha1",
-    "filesha256",
-    "filesha512",
-    "read_terragrunt_config",
-    "read_tfvars_file",
-    "sops_decrypt_file",
-    "templatefile",
-];
+/// The functions whose first argument is a path, besides the [`READING_FUNCTIONS`].
+const OTHER_FILE_FUNCTIONS: [&str; 5] =
+    ["fileexists", "fileset", "read_terragrunt_config", "read_tfvars_file", "sops_decrypt_file"];
 
 /// Maximum length of a separator like the `://` in `"${var.scheme}://${var.host}"`.
 const MAX_SEPARATOR_LENGTH: usize = 3;
@@ -115,16 +104,16 @@ struct PartFinder<'a> {
 impl PartFinder<'_> {
     fn search(&mut self, value: &Expression) {
         let is_constant = !has_reference(value);
-        let loops_over_secret = self.loops_over_secret(value);
+        let loops_over_secret = OnceCell::new();
 
         visit_parts(value, &mut |part, reach| match part {
-            Expression::BinaryOp(operation) => {
-                let sees_secret_element = reach.is_in_loop && loops_over_secret;
-                self.show_compared_literal(operation, sees_secret_element);
-            }
-            Expression::Conditional(conditional) if !(reach.is_in_loop && loops_over_secret) => {
-                self.show_numbers(&conditional.cond_expr);
-            }
+            // In a loop over a secret, any name may be an element of it.
+            Expression::BinaryOp(_) | Expression::Conditional(_)
+                if reach.is_in_loop
+                    && has_compared_literal(part)
+                    && *loops_over_secret.get_or_init(|| self.loops_over_secret(value)) => {}
+            Expression::BinaryOp(operation) => self.show_compared_literal(operation),
+            Expression::Conditional(conditional) => self.show_numbers(&conditional.cond_expr),
             Expression::Traversal(traversal) => {
                 for step in &traversal.operators {
                     match step.value() {
@@ -136,7 +125,7 @@ impl PartFinder<'_> {
                     }
                 }
             }
-            Expression::FuncCall(call) if is_call_of(call, &FILE_FUNCTIONS) => {
+            Expression::FuncCall(call) if takes_path(call) => {
                 self.visible.extend(call.args.get(0).and_then(span_of));
             }
             Expression::Object(object) => {
@@ -168,7 +157,7 @@ impl PartFinder<'_> {
     }
 
     /// Shows the literal in `length(var.hosts) > 0` or `var.stage == "live"`. One that may equal a secret is a secret.
-    fn show_compared_literal(&mut self, operation: &BinaryOp, sees_secret_element: bool) {
+    fn show_compared_literal(&mut self, operation: &BinaryOp) {
         use BinaryOperator::{Eq, Greater, GreaterEq, Less, LessEq, NotEq};
 
         let BinaryOp { lhs_expr: left, rhs_expr: right, .. } = operation;
@@ -177,7 +166,7 @@ impl PartFinder<'_> {
                 (Less | LessEq | Greater | GreaterEq, Expression::Number(_)) => true,
                 (Eq | NotEq, Expression::Number(_)) if is_length(other) => true,
                 (Eq | NotEq, Expression::Number(_) | Expression::String(_)) => {
-                    !sees_secret_element && has_reference(other) && !self.mentions_secret(other)
+                    has_reference(other) && !self.mentions_secret(other)
                 }
                 _ => false,
             };
@@ -220,8 +209,7 @@ fn span_of(part: &impl hcl_edit::Span) -> Option<Span> {
 fn has_reference(expression: &Expression) -> bool {
     let mut is_found = false;
     visit_parts(expression, &mut |part, _| {
-        is_found |= part.is_variable()
-            || part.as_func_call().is_some_and(|call| is_call_of(call, &FILE_FUNCTIONS));
+        is_found |= part.is_variable() || part.as_func_call().is_some_and(takes_path);
     });
     is_found
 }
@@ -233,6 +221,26 @@ fn is_template_or_number(expression: &Expression) -> bool {
     )
 }
 
+/// Checks for a part like `a == "b"`, whose literal may be the value of `a`.
+fn has_compared_literal(expression: &Expression) -> bool {
+    let mut is_found = false;
+    visit_parts(expression, &mut |part, _| {
+        let Some(BinaryOp { lhs_expr: left, operator, rhs_expr: right, .. }) = part.as_binary_op()
+        else {
+            return;
+        };
+        is_found |= matches!(**operator, BinaryOperator::Eq | BinaryOperator::NotEq)
+            && [(left, right), (right, left)].iter().any(|(literal, other)| {
+                is_template_or_number(unwrapped(literal)) && !is_length(other)
+            });
+    });
+    is_found
+}
+
 fn is_length(expression: &Expression) -> bool {
     unwrapped(expression).as_func_call().is_some_and(|call| is_call_of(call, &["length"]))
+}
+
+fn takes_path(call: &FuncCall) -> bool {
+    is_call_of(call, &READING_FUNCTIONS) || is_call_of(call, &OTHER_FILE_FUNCTIONS)
 }

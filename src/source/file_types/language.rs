@@ -58,6 +58,17 @@ impl Language {
         }
     }
 
+    /// Checks whether its files are formatted even if other code embeds them. Teams hash their own `api.tf` to redeploy
+    /// when it changes, and the language's own formatter formats it as well.
+    pub(crate) const fn stays_code(self) -> bool {
+        matches!(self, Self::Terraform | Self::Rootform)
+    }
+
+    /// Checks whether its files are so often a part of a plan that a weak sign of that is enough to protect them.
+    pub(crate) const fn is_often_embedded(self) -> bool {
+        matches!(self, Self::Hcl | Self::Nomad)
+    }
+
     /// Returns the names of [all](Self::ALL) languages.
     pub(crate) fn names() -> [&'static str; 8] {
         Self::ALL.map(Self::name)

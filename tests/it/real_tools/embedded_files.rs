@@ -12,12 +12,15 @@ const ROOT: &str = indoc! {r#"
 
     locals {
       directory = "${path.module}/files"
+      skeleton  = "${path.module}/skeleton/backend.tf"
     }
 
     resource "terraform_data" "host" {
       triggers_replace = [
         file(var.job),
         templatefile("${path.module}/files/agent.hcl", { site = "north" }),
+        templatefile(local.skeleton, { bucket = "north" }),
+        filemd5("${path.module}/image/base.pkr.hcl"),
         filebase64("files/server.hcl"),
         filesha256("${local.directory}/client.hcl"),
         [for name in fileset(path.module, "policies/*.hcl") : file(name)],
@@ -25,11 +28,16 @@ const ROOT: &str = indoc! {r#"
     }
 "#};
 
-const EMBEDDED: [(&str, &str); 5] = [
+const EMBEDDED: [(&str, &str); 7] = [
     (
         "jobs/web.nomad",
         "job \"web\" {\ngroup \"web\" {\ntask \"web\" {\ndriver=\"exec\"\n}\n}\n}\n",
     ),
+    (
+        "skeleton/backend.tf",
+        "terraform {\n  backend \"s3\" {\n    bucket = \"${bucket}\"\n  }\n}\n",
+    ),
+    ("image/base.pkr.hcl", "source \"null\" \"base\" {\ncommunicator=\"none\"\n}\n"),
     ("files/agent.hcl", "datacenter=\"${site}\"\n"),
     ("files/server.hcl", "ui=true\nname=\"${var.name}\"\n"),
     ("files/client.hcl", "port=var.ports.0\n"),

@@ -16,11 +16,12 @@ pub(crate) use secrets::secrets_in_other_file;
 pub(crate) use unknown_code::{may_concern_other_units, may_lack_values};
 
 use super::deployment::deployed::with_added_files;
+use super::deployment::orchestrator;
 use super::environments::owner::owning_module;
 use super::model::{
-    FileDefinitions, FileReferences, LOCK_FILE, Module, ModuleFile, Role, changed_originals,
-    is_hidden_code, is_lone_backend_file, local_calls, module_directory, module_paths,
-    possible_originals,
+    FileDefinitions, FileReferences, LOCK_FILE, Module, ModuleFile, Role, callers,
+    changed_originals, is_hidden_code, is_lone_backend_file, local_calls, module_directory,
+    module_paths, possible_originals, reachable_directories,
 };
 use super::providers::LockedProviders;
 use super::{grammar, providers};
@@ -29,7 +30,7 @@ use crate::diagnostic::omission::{OmissionKind, SchemaLimit};
 use crate::diagnostic::{Assumptions, Diagnostic};
 use crate::languages::interface::editor::LanguageEditor;
 use crate::languages::interface::{
-    Analyzer, EdgeReason, FileReport, MemberReport, SingleFile, UnitEdge, UnitReport,
+    Analyzer, EdgeReason, FileReport, MemberReport, Reads, SingleFile, UnitEdge, UnitReport,
 };
 use crate::languages::terraform::tool::Toolchain;
 use crate::providers::UsedProvider;
@@ -90,8 +91,25 @@ impl Analyzer for Terraform {
         UnitEdge::all(EdgeReason::Uses, changed_originals(unit, candidates.iter().copied(), files))
     }
 
+    fn add_reads(&self, reads: &mut Reads, files: Files<'_>) {
+        super::reads::add_module(reads, files);
+    }
+
+    fn run_directories(&self, path: &Path, files: Files<'_>) -> Vec<PathBuf> {
+        vec![module_directory(path, files).to_owned()]
+    }
+
+    fn callers(&self, directory: &Path, files: Files<'_>) -> Vec<PathBuf> {
+        let mut directories = Vec::new();
+        for module in reachable_directories(directory, |module| callers(module, files)) {
+            let units = orchestrator(files).deployments_of(&module, files);
+            directories.extend(units.iter().map(|unit| unit.home().to_owned()).chain([module]));
+        }
+        directories
+    }
+
     fn secrets(&self, path: &Path, files: Files<'_>) -> Vec<Span> {
-        secrets::secrets_in_file(path, files)
+        if self.is_attachment(path) { Vec::new() } else { secrets::secrets_in_file(path, files) }
     }
 
     fn names_of_secrets(&self, path: &Path, files: Files<'_>) -> Vec<String> {

@@ -11,7 +11,7 @@ use super::model::stacks::{StackExpansion, StackIndex};
 use super::model::unit::{SourcePath, UnitDependencies, UnitPlace};
 use super::{STACK_FILE, TerragruntUnit, UNIT_FILE, VALUES_FILE};
 use crate::db::{Files, parent};
-use crate::languages::interface::{EdgeReason, Embeddings, UnitEdge};
+use crate::languages::interface::{EdgeReason, UnitEdge};
 use crate::source::absolute;
 use indexmap::IndexSet;
 use std::iter::once;
@@ -29,20 +29,6 @@ pub(super) fn config_edges(path: &Path, files: Files<'_>) -> Vec<UnitEdge> {
         edges.extend(UnitEdge::all(EdgeReason::Uses, missing_configs(&files.get(parent(path)))));
     }
     edges.into_iter().collect()
-}
-
-/// Adds the paths of the files that the unit in `directory` embeds through any of its configurations.
-pub(crate) fn add_unit_embeddings(directory: &Path, found: &mut Embeddings, files: Files<'_>) {
-    let unit = files.get::<TerragruntUnit>(directory);
-    let evaluator = UnitEvaluator::new(files);
-    for config in &unit.configs {
-        evaluator.config(config, UnitPlace::of(&unit)).add_embeddings(found);
-    }
-}
-
-/// Adds the paths of the files that the configuration at `path` embeds when another one reads it.
-pub(crate) fn add_config_embeddings(path: &Path, found: &mut Embeddings, files: Files<'_>) {
-    UnitEvaluator::new(files).config(path, UnitPlace::at(parent(path))).add_embeddings(found);
 }
 
 /// Returns the configurations that the local sources of a `stack` should have, but lack. A change may have removed them.

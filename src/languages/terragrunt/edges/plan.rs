@@ -1,7 +1,7 @@
 //! The [`UnitEdge`]s of a plan: all that Terragrunt may read or run for a unit or a stack.
 
 use crate::db::{Files, ParsedFile, parent};
-use crate::languages::interface::{EdgeReason, UnitEdge};
+use crate::languages::interface::{EdgeReason, Reads, UnitEdge};
 use crate::languages::terraform::edges::{generated_file_edges, source_edges};
 use crate::languages::terragrunt::model::evaluation::{UNKNOWN, UnitConfig, UnitEvaluator};
 use crate::languages::terragrunt::model::stacks::{
@@ -106,7 +106,9 @@ impl PlanEdgeCollector<'_> {
             .config(file, UnitPlace { directory: unit_directory, instance: instance.as_deref() });
 
         for item in document.top_level().iter() {
-            for edge in config.path_edges(item) {
+            let mut reads = Reads::new(unit_directory);
+            config.add_reads(item, &mut reads);
+            for edge in reads.edges() {
                 if edge.reason == EdgeReason::Reads {
                     self.add_read_configs(&edge.to.to_string_lossy(), item, config, *role);
                 }

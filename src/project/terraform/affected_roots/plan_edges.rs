@@ -4,7 +4,7 @@
 
 use super::changed_file::FileCategory;
 use crate::db::{Derived, Files, SMALL_FILE, parent};
-use crate::languages::interface::{EdgeReason, PathCollector, UnitEdge};
+use crate::languages::interface::{EdgeReason, PathCollector, Reads, UnitEdge};
 use crate::languages::terraform::edges::ModulePaths;
 use crate::languages::terraform::model::Role;
 use crate::languages::{terraform, terragrunt};
@@ -191,22 +191,18 @@ impl Derived for PathsInFile {
         let Some(path) = files.file(parent(path), path) else { return Self::default() };
         let text = files.text_up_to(&path, SMALL_FILE).unwrap_or_default();
 
-        let mut edges = Vec::new();
-        let mut collector =
-            PathCollector { scope: &mut NoScope, directory: parent(&path), edges: &mut edges };
-
         // The format of the file is not known, so any word can be a path.
-        for word in text.split(|c: char| c.is_whitespace() || matches!(c, '"' | '\'' | ',')) {
-            if may_escape_gaps(word) {
-                collector.add_words(word);
-            }
-        }
+        let words = text.split(|c: char| c.is_whitespace() || matches!(c, '"' | '\'' | ','));
+        let mut reads = Reads::new(parent(&path));
+        reads.strings.extend(words.filter(|word| may_escape_gaps(word)).map(str::to_owned));
 
         // A template can call `file` or `templatefile` itself. Other texts need not be parsed.
         if text.contains("file") {
-            files.get::<TemplateFile>(&path).visit(&mut collector);
+            files
+                .get::<TemplateFile>(&path)
+                .visit(&mut PathCollector::new(&mut NoScope, &mut reads));
         }
-        Self { edges }
+        Self { edges: reads.edges() }
     }
 }
 

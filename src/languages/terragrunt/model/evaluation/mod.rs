@@ -24,15 +24,14 @@ pub(crate) use texts::{
 pub(super) use values::values_in_file;
 
 use super::unit::UnitPlace;
-use crate::db::{Files, ParsedFile};
+use crate::db::Files;
 use crate::diagnostic::omission::{OmissionReason, UncheckedValues};
-use crate::languages::interface::{Embeddings, PathCollector, UnitEdge};
+use crate::languages::interface::{PathCollector, Reads};
 use crate::semantic::types::{CauseTable, ObjectField, StepBudget, Type};
 use crate::syntax::document::{Document, Node, ValueTree};
 use choices::BranchChoices;
 use foldhash::HashMap;
 use hcl_edit::expr::Expression;
-use indexmap::IndexSet;
 use other_files::ReadConfig;
 use scope::{ConfigScope, EvaluationState};
 use std::cell::{Cell, RefCell};
@@ -271,29 +270,11 @@ impl UnitConfig<'_> {
         }
     }
 
-    /// Returns the paths that a top-level item may read, with and without environment variables.
-    pub(crate) fn path_edges(self, item: Node<'_>) -> IndexSet<UnitEdge> {
-        let mut edges = Vec::new();
+    /// Adds the paths that a top-level item may read, with and without environment variables.
+    pub(crate) fn add_reads(self, item: Node<'_>, reads: &mut Reads) {
         for env_variables in [EnvVariables::Unknown, EnvVariables::Unset] {
             let mut state = EvaluationState { env_variables, ..EvaluationState::default() };
-            let scope = &mut ConfigScope::new(self, &mut state);
-            let mut collector =
-                PathCollector { scope, directory: self.place.directory, edges: &mut edges };
-            collector.add_item(item, &item.name());
-        }
-        edges.into_iter().collect()
-    }
-
-    /// Adds the paths of the files that the configuration embeds, with and without environment variables.
-    pub(crate) fn add_embeddings(self, found: &mut Embeddings) {
-        let file = self.files.get::<ParsedFile>(self.file);
-        let Some(document) = file.document() else { return };
-
-        for env_variables in [EnvVariables::Unknown, EnvVariables::Unset] {
-            for item in document.top_level().iter() {
-                let mut state = EvaluationState { env_variables, ..EvaluationState::default() };
-                found.add_item(item, self.place.directory, &mut ConfigScope::new(self, &mut state));
-            }
+            PathCollector::new(&mut ConfigScope::new(self, &mut state), reads).add_item(item);
         }
     }
 

@@ -10,7 +10,7 @@ use crate::lint::declare_lint;
 declare_lint! {
     name: "late-repetition",
     group: Suspicious,
-    warning_kind: Caution,
+    severity: Caution,
     summary: "`count` or `for_each` keys not known until apply",
     languages: [Terraform],
     reported_for: Unit,

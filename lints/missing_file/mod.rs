@@ -13,7 +13,7 @@ use crate::lint::declare_lint;
 declare_lint! {
     name: "missing-file",
     group: Suspicious,
-    warning_kind: Caution,
+    severity: Caution,
     summary: "function call that reads a nonexistent file",
     languages: [Terraform, Packer, Terragrunt],
     reported_for: Unit,

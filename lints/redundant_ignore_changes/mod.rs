@@ -19,7 +19,7 @@ use crate::syntax::document::Node;
 declare_lint! {
     name: "redundant-ignore-changes",
     group: Suspicious,
-    warning_kind: LowPriority,
+    severity: Advice,
     summary: "read-only attribute in `ignore_changes`",
     languages: [Terraform],
     passes: [ModulePass(check)],

@@ -10,7 +10,7 @@ use foldhash::HashMap;
 declare_lint! {
     name: "redundant-policy",
     group: Suspicious,
-    warning_kind: LowPriority,
+    severity: Advice,
     summary: "policy with the same target and assertion as another",
     languages: [Rootform],
     passes: [RootPass(check)],

@@ -21,7 +21,7 @@ use foldhash::{HashMap, HashSet};
 declare_lint! {
     name: "redundant-rule",
     group: Suspicious,
-    warning_kind: LowPriority,
+    severity: Advice,
     summary: "rule that only assigns an unused concept",
     languages: [Rootform],
     passes: [RootPass(check)],

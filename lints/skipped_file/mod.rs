@@ -11,7 +11,7 @@ use crate::lint::declare_lint;
 declare_lint! {
     name: "skipped-file",
     group: Suspicious,
-    warning_kind: Caution,
+    severity: Caution,
     summary: "template, HCL 1, or encrypted file that cannot be checked",
     languages: [All],
     reported_for: File,

@@ -57,7 +57,7 @@ fn severity_for_version(schema: &ProviderSchema) -> Option<Severity> {
         0 | 1 => None,
         2..=4 if !schema.spans_majors() => Some(Severity::Error),
         // Later versions were not tested.
-        _ => Some(Severity::Warning),
+        _ => Some(Severity::LikelyMistake),
     }
 }
 
@@ -100,7 +100,7 @@ fn severity_of_missing_block(
 
     match find_configuration_use(provider.symbol.full_name(), module, context.files()) {
         ConfigurationUse::Unused => None,
-        ConfigurationUse::Possible => Some(Severity::Warning),
+        ConfigurationUse::Possible => Some(Severity::LikelyMistake),
         // `terraform validate` skips an empty block, so only a plan fails.
         ConfigurationUse::Certain => Some(Severity::error_if(has_settings && !context.is_legacy())),
     }

@@ -21,7 +21,7 @@ use regex::Regex;
 declare_lint! {
     name: "unpinned-module",
     group: Suspicious,
-    warning_kind: LowPriority,
+    severity: Advice,
     summary: "remote module not pinned to a version",
     languages: [Terraform],
     options: [

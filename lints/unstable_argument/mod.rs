@@ -23,7 +23,7 @@ use hcl_edit::visit::{Visit, visit_expr, visit_object_item};
 declare_lint! {
     name: "unstable-argument",
     group: Suspicious,
-    warning_kind: LowPriority,
+    severity: Advice,
     summary: "`timestamp()` or `uuid()` in a resource argument",
     languages: [Terraform],
     passes: [ModulePass(check)],

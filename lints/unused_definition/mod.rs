@@ -21,7 +21,7 @@ use crate::lint::declare_lint;
 declare_lint! {
     name: "unused-definition",
     group: Suspicious,
-    warning_kind: LowPriority,
+    severity: Advice,
     summary: "unused variable, local, or other definition",
     languages: [Rootform, Terraform, Nomad, Packer, Bake, Terragrunt],
     reports_unused_code: true,

@@ -1,6 +1,6 @@
-//! The level of a lint, and the severity of a single diagnostic.
+//! The level that users give a lint, and the severity that `rf` gives a problem.
 
-/// Severity level of a lint.
+/// What happens to the diagnostics of a lint, which users can configure.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 #[non_exhaustive]
 pub enum Level {
@@ -46,20 +46,26 @@ impl Level {
     }
 }
 
-/// How sure a check is that a problem makes the real tool fail. The check decides this for each diagnostic.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Default)]
+/// How much a problem matters, from the least to the most.
+///
+/// A lint has a severity, and a check can lower that of a single diagnostic. The lower of the two decides which
+/// [`Level`] applies, as `lint/mistakes.rs` describes.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub(crate) enum Severity {
-    /// The tool may accept the code. By default the diagnostic is a warning, even if its lint is denied.
-    Warning,
-    /// The diagnostic has the level of its lint.
-    #[default]
+    /// The code works, and could be better. A terminal only counts these in a long run.
+    Advice,
+    /// The code might fail for reasons outside of it, or is near a limit. These are always shown in full.
+    Caution,
+    /// The tool may accept the code, but it probably doesn't do what its author intended.
+    LikelyMistake,
+    /// The real tool is certain to fail.
     Error,
 }
 
 impl Severity {
-    /// Returns `Error` if the tool is certain to fail, and `Warning` otherwise.
+    /// Returns `Error` if the tool is certain to fail, and `LikelyMistake` otherwise.
     pub(crate) const fn error_if(is_certain: bool) -> Self {
-        if is_certain { Self::Error } else { Self::Warning }
+        if is_certain { Self::Error } else { Self::LikelyMistake }
     }
 
     pub(crate) const fn warning_if(is_uncertain: bool) -> Self {

@@ -60,7 +60,7 @@ pub struct Diagnostic {
     /// Only set if the fix is confined to one file. [`Project::fix`](crate::project::Project::fix) also applies fixes
     /// that span several.
     pub fix: Option<Fix>,
-    /// The most that it is by default, even if its lint is denied by default.
+    /// The most that it can be. The severity of its lint may be lower.
     pub(crate) severity: Severity,
     pub(crate) quoted_code: QuotedCode,
     /// What it assumes about the source root.
@@ -125,10 +125,28 @@ impl Diagnostic {
         self
     }
 
-    /// Makes it a warning by default, even if its lint is denied by default.
+    /// Lowers it to a [likely mistake](Severity::LikelyMistake), because the tool may accept the code.
     #[must_use]
     pub(crate) fn warning(self) -> Self {
-        self.at_most(Severity::Warning)
+        self.at_most(Severity::LikelyMistake)
+    }
+
+    /// Lowers it to a [caution](Severity::Caution), because `rf` lacks the knowledge to call the code a mistake.
+    #[must_use]
+    pub(crate) fn unconfirmed(self) -> Self {
+        self.at_most(Severity::Caution)
+    }
+
+    /// Lowers it to [advice](Severity::Advice), because the code probably does what its author meant.
+    #[must_use]
+    pub(crate) fn harmless(self) -> Self {
+        self.at_most(Severity::Advice)
+    }
+
+    /// Makes it [harmless](Self::harmless) if the condition holds.
+    #[must_use]
+    pub(crate) fn harmless_if(self, condition: bool) -> Self {
+        if condition { self.harmless() } else { self }
     }
 
     /// Lowers the severity to `severity`, unless it is lower already.
@@ -286,7 +304,7 @@ impl Diagnostic {
 
     /// Makes it a warning without a fix.
     pub(crate) fn doubt(&mut self) {
-        self.severity = Severity::Warning;
+        self.severity = self.severity.min(Severity::LikelyMistake);
         self.fix_in_words();
     }
 

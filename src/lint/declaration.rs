@@ -1,6 +1,6 @@
 //! The declaration of a lint, and finding lints by name or code.
 
-use super::{Group, WarningKind};
+use super::Group;
 use crate::config::OptionEntry;
 use crate::diagnostic::refusal::Refusal;
 use crate::diagnostic::{Diagnostic, Severity, lint_aliases};
@@ -18,7 +18,7 @@ macro_rules! declare_lint {
     (
         name: $name:literal,
         group: $group:ident,
-        $(warning_kind: $warning_kind:ident,)?
+        $(severity: $severity:ident,)?
         summary: $summary:expr,
         languages: [$($language:ident),+],
         $(reports_unused_code: $reports_unused_code:literal,)?
@@ -43,8 +43,7 @@ macro_rules! declare_lint {
 
         pub(crate) static DECLARATION: $crate::lint::LintDeclaration = $crate::lint::LintDeclaration {
             name: NAME,
-            group: $crate::lint::Group::$group,
-            $(warning_kind: Some($crate::lint::WarningKind::$warning_kind),)?
+            $(severity: $crate::diagnostic::Severity::$severity,)?
             summary: $summary,
             page: include_str!("page.md"),
             languages: &[$($crate::source::file_types::Family::$language),+],
@@ -65,7 +64,7 @@ macro_rules! declare_lint {
             $(is_explained_by_tags: $is_explained_by_tags,)?
             $(is_refined_by_languages: $is_refined_by_languages,)?
             $(passes: &[$(&$pass($check)),+],)?
-            ..$crate::lint::LintDeclaration::DEFAULT
+            ..$crate::lint::LintDeclaration::default_in($crate::lint::Group::$group)
         };
     };
 }
@@ -79,8 +78,8 @@ pub(crate) struct LintDeclaration {
     pub(crate) name: &'static str,
     /// The group, which determines the default level.
     pub(crate) group: Group,
-    /// What its warnings mean, if that differs from the rest of its group.
-    pub(crate) warning_kind: Option<WarningKind>,
+    /// The severity of its most serious diagnostics. By default, it's that of its group.
+    pub(crate) severity: Severity,
     /// The description in one line, for lists of lints.
     pub(crate) summary: &'static str,
     /// The documentation in Markdown, as `rf explain` prints it, with at most 80 columns.
@@ -157,32 +156,34 @@ impl FixKind {
 }
 
 impl LintDeclaration {
-    /// The values of the fields that [`declare_lint`] can leave out.
-    pub(crate) const DEFAULT: Self = Self {
-        name: "",
-        group: Group::Pedantic,
-        warning_kind: None,
-        summary: "",
-        page: "",
-        languages: &[],
-        reports_unused_code: false,
-        codes: &[],
-        fix: FixKind::None,
-        no_fix: None,
-        rewrites_expressions: false,
-        fixed_level: false,
-        options: &[],
-        reported_for: None,
-        is_self_contained: false,
-        reads_only_names: false,
-        reports_unknown_names: false,
-        checks_module_interface: false,
-        blocks_fixes: false,
-        quotes_code_in_help: false,
-        is_explained_by_tags: false,
-        is_refined_by_languages: false,
-        passes: &[],
-    };
+    /// Returns the values of the fields that [`declare_lint`] can leave out.
+    pub(crate) const fn default_in(group: Group) -> Self {
+        Self {
+            name: "",
+            group,
+            severity: group.severity(),
+            summary: "",
+            page: "",
+            languages: &[],
+            reports_unused_code: false,
+            codes: &[],
+            fix: FixKind::None,
+            no_fix: None,
+            rewrites_expressions: false,
+            fixed_level: false,
+            options: &[],
+            reported_for: None,
+            is_self_contained: false,
+            reads_only_names: false,
+            reports_unknown_names: false,
+            checks_module_interface: false,
+            blocks_fixes: false,
+            quotes_code_in_help: false,
+            is_explained_by_tags: false,
+            is_refined_by_languages: false,
+            passes: &[],
+        }
+    }
 
     /// Returns the lint with this current or former name.
     pub(crate) fn named(name: &str) -> Option<&'static Self> {
@@ -231,7 +232,7 @@ impl LintDeclaration {
 
     /// Checks whether its diagnostics mean that a file is invalid.
     pub(crate) fn finds_errors(&self) -> bool {
-        matches!(self.group, Group::Correctness | Group::Schema)
+        self.severity == Severity::Error
     }
 
     /// Checks whether a fix is reverted if it causes one of its diagnostics.
@@ -274,20 +275,11 @@ impl std::fmt::Debug for LintDeclaration {
     }
 }
 
-/// Checks whether a diagnostic is an error at the default levels.
-pub(crate) fn is_error(diagnostic: &Diagnostic) -> bool {
-    diagnostic.severity == Severity::Error && is_of_error_lint(diagnostic)
-}
-
-/// Checks whether the lint of a diagnostic finds errors. Unlike [`is_error`], this includes a diagnostic that is
-/// only a warning because it is not certain.
-pub(crate) fn is_of_error_lint(diagnostic: &Diagnostic) -> bool {
-    LintDeclaration::named(diagnostic.lint).is_some_and(LintDeclaration::finds_errors)
-}
-
-/// Checks whether a diagnostic means that the rest of its file may have been misread.
-pub(crate) fn is_syntax_error(diagnostic: &Diagnostic) -> bool {
-    LintDeclaration::named(diagnostic.lint).is_some_and(|lint| lint.fixed_level)
+impl Diagnostic {
+    /// Returns the declaration of its lint, unless that is a custom lint.
+    pub(crate) fn declaration(&self) -> Option<&'static LintDeclaration> {
+        LintDeclaration::named(self.lint)
+    }
 }
 
 #[cfg(test)]

@@ -1,6 +1,6 @@
 //! Groups of lints, with their default levels.
 
-use crate::diagnostic::Level;
+use crate::diagnostic::{Level, Severity};
 
 /// Group of lints that share a purpose and a default level.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
@@ -57,6 +57,16 @@ impl Group {
             Self::Correctness | Self::Schema => Level::Deny,
             Self::Suspicious | Self::Deprecated | Self::Limits | Self::Style => Level::Warn,
             Self::Pedantic => Level::Allow,
+        }
+    }
+
+    /// Returns the severity of its lints, unless they declare another.
+    pub(crate) const fn severity(self) -> Severity {
+        match self {
+            Self::Correctness | Self::Schema => Severity::Error,
+            Self::Suspicious => Severity::LikelyMistake,
+            Self::Limits => Severity::Caution,
+            Self::Deprecated | Self::Style | Self::Pedantic => Severity::Advice,
         }
     }
 

@@ -5,7 +5,7 @@
 //!
 //! Denying many lints at once is meant to make a run stricter, so it never lowers one from forbid.
 
-use super::{Group, LintDeclaration, MISTAKES, WarningKind};
+use super::{Group, LintDeclaration, MISTAKES};
 use crate::diagnostic::{Diagnostic, Level, Severity, lint_aliases};
 use crate::languages::lint_files::custom::CustomLint;
 use crate::lints;
@@ -74,7 +74,7 @@ impl std::error::Error for LevelError {}
 /// The level of every lint.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(crate) struct Levels {
-    /// The levels of the built-in lints, in the order of [`lints::ALL`].
+    /// The levels of the built-in lints, in the order of [`lints::CATALOG`].
     built_in: Vec<BuiltInLevels>,
     custom: Vec<CustomLevel>,
     /// Whether `mistakes` was given a level.
@@ -87,19 +87,17 @@ pub(crate) struct Levels {
 /// its group applies to all of its diagnostics.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 struct BuiltInLevels {
-    /// The level of the diagnostics with [`Severity::Error`].
     errors: Level,
-    /// The level of the diagnostics with [`Severity::Warning`].
+    /// The level of its cautions and its advice.
     warnings: Level,
-    /// The level of its likely mistakes, which takes precedence over the other two. It is `None` if it has none.
+    /// The level of its likely mistakes. It is `None` if it has none.
     mistakes: Option<Level>,
 }
 
 impl BuiltInLevels {
     fn default_for(lint: &LintDeclaration) -> Self {
         let level = lint.group.default_level();
-        let kind = WarningKind::of_lint(lint);
-        let has_mistakes = kind == WarningKind::LikelyMistake && !lint.fixed_level;
+        let has_mistakes = lint.severity >= Severity::LikelyMistake && !lint.fixed_level;
         Self {
             errors: level,
             warnings: level.min(Level::Warn),
@@ -107,13 +105,13 @@ impl BuiltInLevels {
         }
     }
 
-    /// Returns the level of `lint` itself, which is that of its most serious diagnostics.
-    fn of_lint(self, lint: &LintDeclaration) -> Level {
-        match self.mistakes {
+    /// Returns the level of the diagnostics with this `severity`.
+    fn at(self, severity: Severity) -> Level {
+        match severity {
             // With `wrong-type = "warn"` and `-D mistakes`, a definite error must not pass while a likely one fails.
-            Some(mistakes) if lint.finds_errors() => self.errors.max(mistakes),
-            Some(mistakes) => mistakes,
-            None => self.errors,
+            Severity::Error => self.errors.max(self.mistakes.unwrap_or(Level::Allow)),
+            Severity::LikelyMistake => self.mistakes.unwrap_or(self.warnings),
+            Severity::Caution | Severity::Advice => self.warnings,
         }
     }
 
@@ -256,7 +254,7 @@ impl Levels {
     /// diagnostic is lost.
     pub(crate) fn level(&self, name: &str) -> Level {
         match LintDeclaration::position(name) {
-            Some(position) => self.built_in[position].of_lint(lints::CATALOG[position]),
+            Some(position) => self.built_in[position].at(lints::CATALOG[position].severity),
             None => self.custom_level(name).unwrap_or(Level::Deny),
         }
     }
@@ -299,13 +297,7 @@ impl Levels {
         let Some(position) = LintDeclaration::position(diagnostic.lint) else {
             return self.level(diagnostic.lint);
         };
-        let (lint, levels) = (lints::CATALOG[position], self.built_in[position]);
-
-        match (diagnostic.severity, levels.mistakes) {
-            (Severity::Error, _) => levels.of_lint(lint),
-            (Severity::Warning, Some(mistakes)) if diagnostic.may_be_mistake() => mistakes,
-            (Severity::Warning, _) => levels.warnings,
-        }
+        self.built_in[position].at(diagnostic.severity.min(lints::CATALOG[position].severity))
     }
 }
 

@@ -1,38 +1,41 @@
-//! Sorts warnings by how much attention they need. This is the one definition of a *likely mistake*, which the
-//! level `mistakes`, the terminal, and `rf explain mistakes` share.
+//! Tells errors, likely mistakes, and advice apart. The levels, the terminal, and `rf explain mistakes` all share these
+//! definitions, none of which depends on the configuration.
 
-use super::{Group, LintDeclaration, is_error};
-use crate::diagnostic::Diagnostic;
+use super::LintDeclaration;
+use crate::diagnostic::{Diagnostic, Severity};
 
 /// The name that sets the level of all likely mistakes.
 pub(crate) const MISTAKES: &str = "mistakes";
 
-/// What a warning means for the author of the code.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(crate) enum WarningKind {
-    /// The code works and could be better. A terminal only counts these in a long run.
-    LowPriority,
-    /// The code might fail for reasons outside of it, or is near a limit. These are always shown in full.
-    Caution,
-    /// The code probably does not do what its author intended.
-    LikelyMistake,
+/// Returns the lower of the severities of a diagnostic and of its lint.
+fn severity_of(diagnostic: &Diagnostic) -> Severity {
+    // Only its author knows what a custom lint means.
+    let of_lint = diagnostic.declaration().map_or(Severity::Caution, |lint| lint.severity);
+    diagnostic.severity.min(of_lint)
 }
 
-impl WarningKind {
-    /// Returns the kind of a lint's warnings, apart from the [harmless](Diagnostic::harmless) ones.
-    pub(crate) fn of_lint(lint: &LintDeclaration) -> Self {
-        lint.warning_kind.unwrap_or(match lint.group {
-            Group::Style | Group::Deprecated | Group::Pedantic => Self::LowPriority,
-            Group::Limits => Self::Caution,
-            Group::Suspicious | Group::Correctness | Group::Schema => Self::LikelyMistake,
-        })
-    }
+/// Checks whether a diagnostic is an error at the default levels.
+pub(crate) fn is_error(diagnostic: &Diagnostic) -> bool {
+    severity_of(diagnostic) == Severity::Error
 }
 
-/// Checks whether a diagnostic is a likely mistake, whatever its level. Custom lints never report one.
+/// Checks whether the level of `mistakes` applies to a diagnostic.
 pub(crate) fn is_likely_mistake(diagnostic: &Diagnostic) -> bool {
-    let lint = LintDeclaration::named(diagnostic.lint);
-    lint.is_some_and(|lint| WarningKind::of_lint(lint) == WarningKind::LikelyMistake)
-        && diagnostic.may_be_mistake()
-        && !is_error(diagnostic)
+    severity_of(diagnostic) == Severity::LikelyMistake
+}
+
+/// Checks whether a diagnostic is about code that probably does what its author meant.
+pub(crate) fn is_advice(diagnostic: &Diagnostic) -> bool {
+    severity_of(diagnostic) == Severity::Advice
+}
+
+/// Checks whether the lint of a diagnostic finds errors. Unlike [`is_error`], this includes a diagnostic that is
+/// only a warning because it is not certain.
+pub(crate) fn is_of_error_lint(diagnostic: &Diagnostic) -> bool {
+    diagnostic.declaration().is_some_and(LintDeclaration::finds_errors)
+}
+
+/// Checks whether a diagnostic means that the rest of its file may have been misread.
+pub(crate) fn is_syntax_error(diagnostic: &Diagnostic) -> bool {
+    diagnostic.declaration().is_some_and(|lint| lint.fixed_level)
 }

@@ -23,15 +23,15 @@ mod suppression;
 
 pub(crate) use canceled::{CanceledEntry, canceled_entries};
 pub(crate) use declaration::FixKind;
-pub(crate) use declaration::{
-    LintDeclaration, ReportedFor, declare_lint, is_error, is_of_error_lint, is_syntax_error,
-};
+pub(crate) use declaration::{LintDeclaration, ReportedFor, declare_lint};
 pub(crate) use file::{LazyWrapperRules, WrapperPass, check_file, collect_directives};
 pub(crate) use filter::{ReportFilter, add_from_unit};
 pub(crate) use group::Group;
 pub(crate) use level::is_group;
 pub(crate) use level::{LevelError, Levels, known_names};
-pub(crate) use mistakes::{MISTAKES, WarningKind, is_likely_mistake};
+pub(crate) use mistakes::{
+    MISTAKES, is_advice, is_error, is_likely_mistake, is_of_error_lint, is_syntax_error,
+};
 pub(crate) use options::check_options;
 pub(crate) use overrides::LintOverrides;
 pub(crate) use parentheses::ParenthesisCheck;

@@ -10,7 +10,6 @@
 //! contains them. If the two results have different trees, the fix gets the parentheses. A lint therefore only has to
 //! show that its replacement has the right value. Conversely, a fix that would leave `((a || b))` loses one pair.
 
-use super::LintDeclaration;
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, apply};
 use crate::diagnostic::refusal::Refusal;
@@ -52,7 +51,7 @@ impl ParenthesisCheck {
             return;
         }
 
-        if !LintDeclaration::named(diagnostic.lint).is_some_and(|lint| lint.rewrites_expressions)
+        if !diagnostic.declaration().is_some_and(|lint| lint.rewrites_expressions)
             || diagnostic.has_migration()
             || self.rejected.is_some_and(|attribute| attribute.covers(extent))
             || is_plainly_separate(text, extent, &fix.edits)

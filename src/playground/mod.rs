@@ -283,7 +283,7 @@ impl PlaygroundProblem {
             line: offsets.line(diagnostic.span.start),
             level: level.word(),
             lint: Some(diagnostic.lint),
-            has_page: LintDeclaration::named(diagnostic.lint).is_some(),
+            has_page: diagnostic.declaration().is_some(),
             message: diagnostic.message.clone(),
             help: diagnostic.clone().with_note_in_help().help,
             fix: diagnostic.fix.as_ref().map(|fix| QuickFix {

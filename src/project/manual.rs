@@ -2,9 +2,10 @@
 
 use super::catalog::CustomLint;
 use super::discovery::error::CODE_PAGES;
+use crate::diagnostic::Severity;
 use crate::diagnostic::lint_aliases;
 use crate::languages::rootform::run_time_codes;
-use crate::lint::{Group, LintDeclaration, WarningKind};
+use crate::lint::{Group, LintDeclaration};
 use crate::lints::CATALOG;
 use crate::report::page_of;
 use crate::text::on_one_line;
@@ -84,18 +85,18 @@ pub(crate) fn custom_group_page(lints: &[Arc<CustomLint>]) -> String {
 
 /// Returns the definition of a likely mistake, with the lints that it leaves out.
 pub(crate) fn mistakes_page() -> String {
-    let list = |kind| -> String {
+    let list = |severity| -> String {
         CATALOG
             .iter()
-            .filter(|lint| lint.group == Group::Suspicious && WarningKind::of_lint(lint) == kind)
+            .filter(|lint| lint.group == Group::Suspicious && lint.severity == severity)
             .flat_map(|lint| ["- `", lint.name, "`\n"])
             .collect()
     };
 
     format!(
         include_str!("mistakes.md"),
-        low_priority = list(WarningKind::LowPriority),
-        cautions = list(WarningKind::Caution),
+        low_priority = list(Severity::Advice),
+        cautions = list(Severity::Caution),
     )
 }
 

@@ -2,7 +2,7 @@
 
 use super::{FileReport, unformatted};
 use crate::diagnostic::{Diagnostic, Level, Severity};
-use crate::lint::{LintDeclaration, WarningKind};
+use crate::lint;
 use std::mem;
 
 /// Sorts diagnostics for a log. Its reader wants to know why the run has failed, so all errors come last.
@@ -31,8 +31,7 @@ pub(crate) fn for_annotations(reports: Vec<FileReport<'_>>) -> Vec<FileReport<'_
 
 /// Checks whether a diagnostic is a warning about code that probably does what its author meant.
 pub(crate) fn is_advice(level: Level, diagnostic: &Diagnostic) -> bool {
-    level == Level::Warn
-        && (diagnostic.is_harmless() || Importance::of(diagnostic) == Importance::Advice)
+    level == Level::Warn && lint::is_advice(diagnostic)
 }
 
 /// Splits the report of each file by the ranks of its diagnostics, and sorts the parts. The order within a rank stays.
@@ -76,14 +75,14 @@ impl Importance {
         }
 
         // Custom lints and files that cannot be checked have no declaration.
-        let Some(lint) = LintDeclaration::named(diagnostic.lint) else { return Self::Suspicious };
+        let Some(lint) = diagnostic.declaration() else { return Self::Suspicious };
 
-        match (WarningKind::of_lint(lint), diagnostic.severity) {
-            (WarningKind::LowPriority, _) => Self::Advice,
-            (WarningKind::Caution, _) => Self::Caution,
-            (WarningKind::LikelyMistake, _) if !lint.finds_errors() => Self::Suspicious,
-            (WarningKind::LikelyMistake, Severity::Warning) => Self::SometimesInvalid,
-            (WarningKind::LikelyMistake, Severity::Error) => Self::Invalid,
+        match lint.severity {
+            Severity::Advice => Self::Advice,
+            Severity::Caution => Self::Caution,
+            Severity::LikelyMistake => Self::Suspicious,
+            Severity::Error if diagnostic.severity < Severity::Error => Self::SometimesInvalid,
+            Severity::Error => Self::Invalid,
         }
     }
 

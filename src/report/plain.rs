@@ -1,12 +1,12 @@
 //! Messages that are not diagnostics of lints, such as errors in the configuration or files that
 //! cannot be written. They have the same format as diagnostics, but without the name of a lint.
 
-use super::snippet::{ShownFile, SnippetLabel, SnippetRenderer, last_line_of, severity};
+use super::snippet::{ShownFile, SnippetLabel, SnippetRenderer, last_line_of, snippet_level};
 use super::{Style, escape, logs};
 use crate::diagnostic::Level;
 use crate::source::text::LineIndex;
 use crate::span::Span;
-use annotate_snippets::{AnnotationKind, Group, Level as Severity};
+use annotate_snippets::{AnnotationKind, Group, Level as SnippetLevel};
 
 /// A place in a text that a message refers to.
 #[derive(Clone, Copy, Debug)]
@@ -46,7 +46,7 @@ pub(crate) fn message_with_secrets(
     help: Option<&str>,
     style: Style,
 ) -> String {
-    let mut group = Group::with_title(severity(level).primary_title(escape::line(sentence)));
+    let mut group = Group::with_title(snippet_level(level).primary_title(escape::line(sentence)));
 
     let mut renderer = SnippetRenderer::new(style, 1);
     if let Some(place) = place {
@@ -59,7 +59,7 @@ pub(crate) fn message_with_secrets(
     }
     if let Some(help) = help {
         let help = escape::wrapped(help, renderer.prose_width());
-        group = group.element(Severity::HELP.message(help));
+        group = group.element(SnippetLevel::HELP.message(help));
     }
 
     let mut out = String::new();

@@ -8,7 +8,9 @@ use super::{Style, escape};
 use crate::diagnostic::Level;
 use crate::source::text::{LineIndex, Position};
 use crate::span::Span;
-use annotate_snippets::{Annotation, AnnotationKind, Group, Level as Severity, Renderer, Snippet};
+use annotate_snippets::{
+    Annotation, AnnotationKind, Group, Level as SnippetLevel, Renderer, Snippet,
+};
 use unicode_width::UnicodeWidthStr;
 
 /// The text before a help.
@@ -169,8 +171,8 @@ pub(super) fn last_line_of(labels: &[SnippetLabel<'_>], index: &LineIndex) -> u3
     labels.iter().map(|label| index.position(label.span.end).line).max().unwrap_or(1)
 }
 
-pub(super) fn severity(level: Level) -> Severity<'static> {
-    if level == Level::Deny { Severity::ERROR } else { Severity::WARNING }
+pub(super) fn snippet_level(level: Level) -> SnippetLevel<'static> {
+    if level == Level::Deny { SnippetLevel::ERROR } else { SnippetLevel::WARNING }
 }
 
 /// Returns the number of cells to reserve left of the source, where annotations of several lines are drawn.

@@ -3,7 +3,8 @@
 
 use super::related::RelatedLines;
 use super::snippet::{
-    HELP_PREFIX, LabeledSnippet, ShownFile, SnippetLabel, SnippetRenderer, last_line_of, severity,
+    HELP_PREFIX, LabeledSnippet, ShownFile, SnippetLabel, SnippetRenderer, last_line_of,
+    snippet_level,
 };
 use super::{
     FileReport, NotedLints, Style, code_for_people, escape, suggestion, unformatted, with_code,
@@ -12,7 +13,7 @@ use crate::diagnostic::edit::Fix;
 use crate::diagnostic::{Diagnostic, Level, Related, RelatedFile};
 use crate::source::text::LineIndex;
 use crate::text::PathText;
-use annotate_snippets::{AnnotationKind, Group, Level as Severity, Message};
+use annotate_snippets::{AnnotationKind, Group, Level as SnippetLevel, Message};
 
 /// Appends the diagnostics of `report`, each followed by an empty line.
 pub(super) fn render(
@@ -47,11 +48,12 @@ impl FileRenderer<'_> {
     fn render(&mut self, level: Level, diagnostic: &Diagnostic, out: &mut String) {
         let (renderer, snippets) = self.snippets(diagnostic);
 
-        let title =
-            severity(level).primary_title(title(diagnostic, self.file.path)).id(diagnostic.lint);
+        let title = snippet_level(level)
+            .primary_title(title(diagnostic, self.file.path))
+            .id(diagnostic.lint);
         let mut group = Group::with_title(title).elements(snippets);
         for line in diagnostic.message.lines().skip(1) {
-            group = group.element(Severity::NOTE.no_name().message(escape::line(line)));
+            group = group.element(SnippetLevel::NOTE.no_name().message(escape::line(line)));
         }
 
         // If there is a preview, the help becomes its title.
@@ -74,13 +76,13 @@ impl FileRenderer<'_> {
             && let Some(note) = diagnostic.fix_note()
         {
             let note = escape::wrapped(&note, renderer.prose_width());
-            group = group.element(Severity::NOTE.message(note));
+            group = group.element(SnippetLevel::NOTE.message(note));
         }
 
         let is_first_of_lint = self.noted_lints.insert(diagnostic.lint);
         if is_first_of_lint {
             let note = format!("run `rf explain {}` for details", diagnostic.lint);
-            group = group.element(Severity::NOTE.message(note));
+            group = group.element(SnippetLevel::NOTE.message(note));
         }
 
         match patch_group {
@@ -91,7 +93,7 @@ impl FileRenderer<'_> {
         if let Some(preview) = preview
             && let Some(text) = &diagnostic.help
         {
-            renderer.render(&[Group::with_title(Severity::HELP.secondary_title(text))], out);
+            renderer.render(&[Group::with_title(SnippetLevel::HELP.secondary_title(text))], out);
             unformatted::render_preview(preview, self.style, out);
         }
     }
@@ -103,7 +105,7 @@ impl FileRenderer<'_> {
         };
 
         let title = escape::wrapped(&title, self.style.width.saturating_sub(HELP_PREFIX.len()));
-        ShownFix::Patch(Severity::HELP.secondary_title(title).element(patch))
+        ShownFix::Patch(SnippetLevel::HELP.secondary_title(title).element(patch))
     }
 
     /// Returns the source at a diagnostic and at its related places, with the renderer that knows their origins.
@@ -143,7 +145,7 @@ enum ShownFix {
 
 /// Returns a help that is wrapped to fit below the snippets of `renderer`.
 fn help_line(text: &str, renderer: &SnippetRenderer) -> Message<'static> {
-    Severity::HELP.message(escape::wrapped(text, renderer.prose_width()))
+    SnippetLevel::HELP.message(escape::wrapped(text, renderer.prose_width()))
 }
 
 /// Returns the first line of the message, with its code if that means something in the file at `path`.

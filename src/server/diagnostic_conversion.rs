@@ -5,7 +5,7 @@ use super::positions::PositionIndex;
 use super::session::SessionView;
 use crate::config::ConfigError;
 use crate::diagnostic::{Diagnostic, Level, Related};
-use crate::lint::{Group, LintDeclaration};
+use crate::lint::Group;
 use crate::project::CausedDiagnostic;
 use crate::text::PathText;
 use gen_lsp_types::{
@@ -131,7 +131,7 @@ fn full_message(diagnostic: &Diagnostic) -> String {
 
 /// Returns the tag with which editors fade or strike out the code.
 fn tag(diagnostic: &Diagnostic) -> Option<DiagnosticTag> {
-    let lint = LintDeclaration::named(diagnostic.lint);
+    let lint = diagnostic.declaration();
     let is_unused = lint.is_some_and(|lint| lint.reports_unused_code);
 
     if lint.is_some_and(|lint| lint.group == Group::Deprecated) {

@@ -13,9 +13,9 @@ pub(crate) use environment::{EnvironmentKind, FailingEnvironment, PathBase};
 pub(crate) use precedence::DiagnosticPrecedence;
 pub(crate) use remedy::{FormatPreview, OtherFileEdits, ProviderRelease};
 
-use crate::diagnostic::Diagnostic;
 use crate::diagnostic::program::{CommandAdvice, Program};
 use crate::diagnostic::run_names::RunNames;
+use crate::diagnostic::{Diagnostic, Severity};
 use crate::id::FileId;
 use crate::messages::legacy_syntax;
 use crate::span::Span;
@@ -61,7 +61,6 @@ pub(crate) struct Facts {
     /// The address of the provider on whose version it depends.
     provider: Option<SmolStr>,
     precedence: DiagnosticPrecedence,
-    suspicion: Suspicion,
     /// How it is resolved, or why it has no fix.
     remedy: Remedy,
     /// The first release of a provider that accepts the result of its fix.
@@ -76,18 +75,6 @@ pub(crate) struct Facts {
     command: Option<CommandAdvice>,
     /// The program in the commands that it suggests.
     program: Program,
-}
-
-/// How strongly a diagnostic suggests a mistake, from the weakest to the strongest.
-#[derive(Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord, Debug)]
-enum Suspicion {
-    /// See [`Diagnostic::harmless`].
-    Harmless,
-    /// See [`Diagnostic::unconfirmed`].
-    Unconfirmed,
-    /// As strongly as its lint usually does.
-    #[default]
-    Full,
 }
 
 /// The inputs with which a diagnostic shows. All fields are empty if it does not depend on inputs.
@@ -125,7 +112,9 @@ impl Diagnostic {
     /// Keeps only what users see, for a diagnostic that moves to a place where its facts don't apply.
     #[must_use]
     pub(crate) fn without_facts(self) -> Self {
-        Self { facts: BoxedFacts::default(), ..self }
+        // What made it harmless or unconfirmed is among those facts.
+        let severity = self.severity.max(Severity::LikelyMistake);
+        Self { severity, facts: BoxedFacts::default(), ..self }
     }
 
     /// Like [`Self::without_facts`], but keeps the note about a missing fix as a part of the help.
@@ -149,37 +138,6 @@ impl Diagnostic {
         {
             self.help = Some(format!("{}, with `rf lint --fix --unsafe-fixes`", fix.message));
         }
-    }
-
-    /// Checks whether it is [harmless](Self::harmless).
-    pub(crate) fn is_harmless(&self) -> bool {
-        matches!(self.facts.suspicion, Suspicion::Harmless)
-    }
-
-    /// Checks whether it is neither [harmless](Self::harmless) nor [unconfirmed](Self::unconfirmed).
-    pub(crate) fn may_be_mistake(&self) -> bool {
-        matches!(self.facts.suspicion, Suspicion::Full)
-    }
-
-    /// Records that `rf` lacks the knowledge to call the code a likely mistake. A terminal still shows it in full.
-    #[must_use]
-    pub(crate) fn unconfirmed(mut self) -> Self {
-        self.facts.suspicion = Suspicion::Unconfirmed;
-        self.warning()
-    }
-
-    /// Records that the code probably does what its author meant, although the lint finds mistakes. A terminal
-    /// treats such a warning like advice.
-    #[must_use]
-    pub(crate) fn harmless(mut self) -> Self {
-        self.facts.suspicion = Suspicion::Harmless;
-        self.warning()
-    }
-
-    /// Makes it [harmless](Self::harmless) if the condition holds.
-    #[must_use]
-    pub(crate) fn harmless_if(self, condition: bool) -> Self {
-        if condition { self.harmless() } else { self }
     }
 
     /// Records that the code was valid in an early version of Rootform, so that `rf migrate` applies its fix.
@@ -243,7 +201,7 @@ impl Diagnostic {
     /// Adds the runs of `repeat`, which is another diagnostic about the same mistake.
     pub(crate) fn add_failing_runs(&mut self, repeat: &Self) {
         // It's a mistake if it does harm in any run.
-        self.facts.suspicion = self.facts.suspicion.max(repeat.facts.suspicion);
+        self.severity = self.severity.max(repeat.severity.min(Severity::LikelyMistake));
 
         let FailingInputs { runs, further_failures, .. } = &mut self.facts.inputs;
 

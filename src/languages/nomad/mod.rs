@@ -146,7 +146,7 @@ impl ToolRules for NomadRules {
     fn check(&self, checker: &mut TableChecker<'_>) {
         checker.check_duplicates(DuplicateScope::File);
         // Nomad 1.11 rejects other messages, but 2.0.5 accepts them.
-        checker.require_sentences(Severity::Warning);
+        checker.require_sentences(Severity::Advice);
         checker.reject_optional(invalid_type::optional_in_nomad);
 
         for group in checker.unit.select("job.group") {

@@ -93,9 +93,7 @@ impl<'a> TableChecker<'a> {
                 let diagnostic = invalid_value::expected(message.span(), message.name(), expected);
                 let diagnostic = match severity {
                     Severity::Error => diagnostic,
-                    Severity::Warning => {
-                        diagnostic.warning().label("older releases reject this message").harmless()
-                    }
+                    _ => diagnostic.at_most(severity).label("older releases reject this message"),
                 };
                 self.report_structure(message, diagnostic);
             }

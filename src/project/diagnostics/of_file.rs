@@ -5,7 +5,7 @@ use super::superseded;
 use crate::db::ParsedFile;
 use crate::diagnostic::refusal::Refusal;
 use crate::diagnostic::{Assumptions, Diagnostic, Level};
-use crate::lint::{LintDeclaration, ParenthesisCheck, ReportFilter, add_from_unit};
+use crate::lint::{ParenthesisCheck, ReportFilter, add_from_unit};
 use crate::messages::skipped_file;
 use crate::project::file::skip::FileSkip;
 use crate::project::file::{CheckState, FilePurpose, ProjectFile, prevents_loading};
@@ -122,7 +122,7 @@ impl ProjectFile {
             self.limit_fix(diagnostic, || why_not_writable.clone(), checked, project);
 
             if diagnostic.fix.is_none()
-                && let Some(lint) = LintDeclaration::named(diagnostic.lint)
+                && let Some(lint) = diagnostic.declaration()
             {
                 lint.explain_missing_fix(diagnostic, file_refusal.clone());
             }
@@ -157,8 +157,7 @@ fn for_newer_tool(mut diagnostic: Diagnostic) -> Diagnostic {
     diagnostic.doubt();
 
     // A name that resembles no known one was probably added in that release.
-    let is_about_name =
-        LintDeclaration::named(diagnostic.lint).is_some_and(|lint| lint.reports_unknown_names);
+    let is_about_name = diagnostic.declaration().is_some_and(|lint| lint.reports_unknown_names);
     let is_typo = diagnostic.assumptions.meet(Assumptions::TYPO);
     diagnostic.harmless_if(is_about_name && !is_typo)
 }

@@ -10,7 +10,7 @@ use super::round::PendingFile;
 use crate::db::Files;
 use crate::diagnostic::edit::Safety;
 use crate::diagnostic::{Assumptions, Diagnostic, Severity};
-use crate::lint::{LintDeclaration, is_error, is_syntax_error};
+use crate::lint::{is_error, is_syntax_error};
 use crate::messages::legacy_syntax;
 use crate::project::file::ProjectFile;
 use crate::project::graph::UnitGraph;
@@ -346,7 +346,7 @@ fn errors_in_file(path: &Path, project: &Project) -> Vec<(ErrorCounter, CountedE
     // Rootform has no inputs. Its warnings are about dialects, which a fixed reference only makes known.
     let counts_warnings = checked.file_check.report.file_type.semantics() != Semantics::Rootform;
     for diagnostic in &checked.from_unit {
-        let Some(lint) = LintDeclaration::named(diagnostic.lint) else { continue };
+        let Some(lint) = diagnostic.declaration() else { continue };
         if !lint.is_guarded() {
             continue;
         }

@@ -152,6 +152,6 @@ fn is_same_problem(left: &Diagnostic, right: &Diagnostic) -> bool {
 
 /// Checks whether a diagnostic leaves the file valid.
 fn is_warning(diagnostic: &Diagnostic) -> bool {
-    diagnostic.severity == Severity::Warning
+    diagnostic.severity < Severity::Error
         || [deprecated_block::NAME, deprecated_attribute::NAME].contains(&diagnostic.lint)
 }

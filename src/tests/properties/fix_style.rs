@@ -9,7 +9,7 @@ use crate::diagnostic::edit::Safety;
 use crate::diagnostic::{Diagnostic, Level};
 use crate::fmt::canonical::Options;
 use crate::fmt::{Formatted, Formatter};
-use crate::lint::{Group, LintDeclaration, LintOverrides};
+use crate::lint::{Group, LintOverrides};
 use crate::properties::config;
 use crate::source::file_types::FileType;
 use crate::syntax::literal::span_of;
@@ -24,7 +24,7 @@ use std::collections::BTreeMap;
 fn diagnostics(text: &str, file_type: FileType) -> Vec<(Level, Diagnostic)> {
     let found = lint_with_config(text, file_type, ALL_LINTS);
     let keep_own_fix = |(level, mut diagnostic): (Level, Diagnostic)| {
-        let group = LintDeclaration::named(diagnostic.lint).map(|lint| lint.group);
+        let group = diagnostic.declaration().map(|lint| lint.group);
         let ours = matches!(group, Some(Group::Style | Group::Pedantic | Group::Deprecated));
         // These lints only depend on the text. `fix_hcl.rs` tests them more strictly.
         let of_text = matches!(diagnostic.lint, "mixed-line-endings" | "byte-order-mark");

@@ -2,7 +2,7 @@
 //! native syntax and in JSON. The nesting depth of blocks is tested in `syntax/valid.rs`.
 
 use crate::diagnostic::Diagnostic;
-use crate::lint::{Group, LintDeclaration};
+use crate::lint::Group;
 use crate::tests::helpers::memory::{Sources, lint_sources};
 use crate::tests::helpers::to_json::to_json;
 use indoc::{formatdoc, indoc};
@@ -68,7 +68,7 @@ fn errors(text: &str) -> Vec<String> {
     let in_syntax = |name: &str, text: String| {
         let found = lint_sources(&Sources::from([(PathBuf::from(name), text)]));
         let denied = found.values().flatten().filter(|diagnostic| {
-            let group = LintDeclaration::named(diagnostic.lint).map(|lint| lint.group);
+            let group = diagnostic.declaration().map(|lint| lint.group);
             // Undefined names do not matter here.
             group == Some(Group::Correctness) && diagnostic.lint != "unlinked-reference"
         });

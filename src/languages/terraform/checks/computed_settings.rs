@@ -145,7 +145,7 @@ impl BuiltInChecks<'_> {
             None
         } else {
             // The module may be run with an older release or with a newer release.
-            Some(Severity::Warning)
+            Some(Severity::LikelyMistake)
         }
     }
 

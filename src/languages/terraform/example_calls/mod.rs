@@ -11,8 +11,8 @@ use super::model::SymbolKind;
 use super::typing::inputs::find_dropped_attributes;
 use super::typing::{ModuleInterface, ValueSite};
 use crate::db::{Files, ParsedFile};
+use crate::diagnostic::Diagnostic;
 use crate::diagnostic::refusal::Refusal;
-use crate::diagnostic::{Diagnostic, Severity};
 use crate::languages::interface::symbols::{Occurrence, Symbol, SymbolResolver};
 use crate::languages::interface::{Analyzer, EdgeReason, UnitEdge, UnitReport};
 use crate::messages::{failed_validation, unknown_argument, unknown_attribute, wrong_type};
@@ -71,7 +71,7 @@ impl Analyzer for ExampleCalls {
         report.omissions = visit_arguments(unit, files, &mut |argument, example| {
             for mut diagnostic in check_argument(argument, example, &budget, files) {
                 move_to_file(&mut diagnostic, example);
-                report.add(unit, diagnostic.at_most(Severity::Warning));
+                report.add(unit, diagnostic.warning());
             }
         });
         report

@@ -57,7 +57,7 @@ impl Module {
     pub(crate) fn severity_if_missing(&self, name: &str) -> Option<Severity> {
         match self.absence(name) {
             NameAbsence::Certain => Some(Severity::Error),
-            NameAbsence::Probable => Some(Severity::Warning),
+            NameAbsence::Probable => Some(Severity::LikelyMistake),
             NameAbsence::Possible | NameAbsence::Unlikely => None,
         }
     }

@@ -340,7 +340,11 @@ impl<'a, 'm> BodyChecker<'a, 'm> {
             }
 
             // The `for_each` may be empty, so a read-only block type is only a warning.
-            self.check_block_type(&as_static_block(dynamic).block_type, member, Severity::Warning);
+            self.check_block_type(
+                &as_static_block(dynamic).block_type,
+                member,
+                Severity::LikelyMistake,
+            );
 
             // For each block type, `terraform validate` stops at the first `dynamic` block whose `for_each`
             // is unknown. It may never check the later blocks, so mistakes in them are only warnings.

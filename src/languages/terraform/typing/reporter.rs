@@ -199,7 +199,7 @@ impl ModuleReporter {
     ) {
         // An exposed value keeps its severity, since a value is sensitive whatever its content is.
         if finding.diagnostic.lint != exposed_value::NAME {
-            finding.diagnostic.severity = Severity::Warning;
+            finding.diagnostic = finding.diagnostic.warning();
         }
         finding.diagnostic.fix_in_words();
         self.report_with_causes(finding, origin, causes);

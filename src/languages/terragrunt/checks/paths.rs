@@ -67,12 +67,12 @@ fn severity_of_missing_path(attribute: TableItem<'_>, files: Files<'_>) -> Sever
 
     // The paths in a shared file start at the units that include it, and not all of them may be known.
     if unit_configured_by(file, files).is_none() {
-        return Severity::Warning;
+        return Severity::LikelyMistake;
     }
 
     // The module is only needed for a run, so `terragrunt hcl validate` accepts a missing `source`.
     if attribute.name() == "source" {
-        return Severity::Warning;
+        return Severity::LikelyMistake;
     }
     Severity::error_if(has_certain_root(file, files))
 }

@@ -4,6 +4,7 @@ use super::handover::HandoverMistakes;
 use super::instances::{InstanceMistakes, has_reported_values};
 use super::merged_files::MergeMistakes;
 use crate::db::{Files, ParsedFile, parent};
+use crate::diagnostic::Severity;
 use crate::diagnostic::facts::{DiagnosticPrecedence, EnvironmentKind, FailingEnvironment};
 use crate::diagnostic::omission::OmissionKind;
 use crate::diagnostic::run_names::RunNames;
@@ -321,7 +322,7 @@ fn diagnostic_at_unit(
     let text = Diagnostic::new(failure.lint, unit_span, failure.message.clone())
         .related_at(Location { file: Some(files.get(file)), span }, "this fails for the unit");
 
-    let mut diagnostic = text.warning().harmless_if(failure.is_harmless());
+    let mut diagnostic = text.warning().harmless_if(failure.severity == Severity::Advice);
     diagnostic.add_inputs(&[], &result.input_files);
     diagnostic.set_precedence(DiagnosticPrecedence::Superseded { by: vec![(file.clone(), span)] });
     diagnostic

@@ -5,6 +5,7 @@
 
 use super::UpgradeOutcome;
 use crate::db::parent;
+use crate::diagnostic::Severity;
 use crate::diagnostic::refusal::MigrationRefusal;
 use crate::diagnostic::{Diagnostic, Level};
 use crate::languages::terraform::upgrade::is_about_upgrade;
@@ -88,7 +89,7 @@ impl UpgradeOutcome {
 
         match diagnostic.lint {
             // `rf lint` only warns about a wrong identifier, but it can stop the plan. An unconfirmed one may be right.
-            wrong_identifier::NAME => diagnostic.may_be_mistake(),
+            wrong_identifier::NAME => diagnostic.severity >= Severity::LikelyMistake,
             // The old schema has rejected this value too, so the diagnostic is as doubtful as before.
             wrong_type::NAME | invalid_value::NAME
                 if self.earlier_diagnostics.schema_keys.contains(key) =>

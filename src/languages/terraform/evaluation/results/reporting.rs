@@ -5,7 +5,6 @@
 
 use super::declaration_values::DeclarationValues;
 use super::reported_spans::ReportedPlaces;
-use crate::diagnostic::Severity;
 use crate::diagnostic::omission::{OmissionKind, Omissions, UncheckedValues};
 use crate::id::{DeclarationId, FileId};
 use crate::languages::terraform::environments::MAX_EVALUATIONS;
@@ -122,7 +121,7 @@ impl Planner<'_> {
         self.results.reported_places.insert(&finding);
 
         // No input in the repository leads to this finding, so it is not an error.
-        finding.diagnostic = finding.diagnostic.at_most(Severity::Warning);
+        finding.diagnostic = finding.diagnostic.warning();
         finding.diagnostic.message.extend([", ", message_suffix]);
         reporter.report_in_scenario(finding, FindingOrigin::Plan, MistakeCause::default);
     }

@@ -207,8 +207,7 @@ fn into_version_warning(mut finding: ValueFinding, version: &SingleVersion) -> V
     finding.diagnostic.remove_subject();
 
     let diagnostic = &mut finding.diagnostic;
-    diagnostic.fix_in_words();
-    diagnostic.severity = Severity::Warning;
+    diagnostic.doubt();
     diagnostic.label = format!("the module is also run with version `{}`", version.constraint);
     finding
 }

@@ -45,8 +45,7 @@ declare_lint! {
     languages: [All],
     fix: Either,
     no_fix: "the condition was probably meant to test something",
-    rewrites_expressions: true,
-    reads_only_names: true,
+    traits: [RewritesExpressions, ReadsOnlyNames],
     passes: [
         SourcePass(rootform::check),
         ExpressionPass(check),

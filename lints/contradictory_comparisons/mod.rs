@@ -21,8 +21,7 @@ declare_lint! {
     group: Suspicious,
     summary: "mutually exclusive comparisons joined with `&&`",
     languages: [All],
-    is_self_contained: true,
-    reads_only_names: true,
+    traits: [SelfContained, ReadsOnlyNames],
     passes: [SourcePass(check_rootform), RootPass(policies::check), ExpressionPass(check_expressions)],
 }
 

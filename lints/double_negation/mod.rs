@@ -30,7 +30,7 @@ declare_lint! {
     summary: "double negation, as in `!!x`",
     languages: [All],
     fix: Either,
-    rewrites_expressions: true,
+    traits: [RewritesExpressions],
     passes: [SourcePass(check_rootform), ExpressionPass(check_expressions), UnitPass(check_with_types)],
 }
 

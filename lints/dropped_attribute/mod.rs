@@ -25,7 +25,7 @@ declare_lint! {
     group: Suspicious,
     summary: "attribute dropped by a variable's type",
     languages: [Terraform],
-    checks_module_interface: true,
+    traits: [ChecksModuleInterface],
     passes: [ModulePass(check)],
 }
 

@@ -18,5 +18,5 @@ declare_lint! {
     languages: [All],
     codes: ["HCL_PARSE"],
     reported_for: File,
-    is_refined_by_languages: true,
+    traits: [RefinedByLanguages],
 }

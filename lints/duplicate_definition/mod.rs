@@ -20,7 +20,7 @@ declare_lint! {
     languages: [Rootform, Terraform, Nomad, Packer, Terragrunt],
     codes: ["DUPLICATE_ID"],
     reported_for: Unit,
-    reads_only_names: true,
+    traits: [ReadsOnlyNames],
     passes: [ModulePass(check)],
 }
 

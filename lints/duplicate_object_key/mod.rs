@@ -13,5 +13,5 @@ declare_lint! {
     summary: "duplicate key in an object",
     languages: [All],
     reported_for: File,
-    is_refined_by_languages: true,
+    traits: [RefinedByLanguages],
 }

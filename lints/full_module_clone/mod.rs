@@ -21,7 +21,7 @@ declare_lint! {
     languages: [Terraform],
     fix: Unsafe,
     no_fix: "`ref` is not the last part of the `source`",
-    reads_only_names: true,
+    traits: [ReadsOnlyNames],
     passes: [ModulePass(check)],
 }
 

@@ -30,8 +30,7 @@ declare_lint! {
     languages: [All],
     fix: Either,
     no_fix: "the quotes contain a heredoc or a comment that could not stay in its place",
-    rewrites_expressions: true,
-    reads_only_names: true,
+    traits: [RewritesExpressions, ReadsOnlyNames],
     passes: [SourcePass(rootform::check), WrapperPass(check)],
 }
 

@@ -15,7 +15,6 @@ declare_lint! {
     summary: "function call with missing, extra, or invalid arguments",
     languages: [Terraform, Nomad, Packer, Bake, Terragrunt],
     fix: Unsafe,
-    rewrites_expressions: true,
     reported_for: Unit,
-    quotes_code_in_help: true,
+    traits: [RewritesExpressions, QuotesCodeInHelp],
 }

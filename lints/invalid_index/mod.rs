@@ -20,8 +20,7 @@ declare_lint! {
     summary: "out-of-range index or nonexistent key",
     languages: [Terraform, Nomad, Packer, Bake, Terragrunt],
     fix: Unsafe,
-    rewrites_expressions: true,
     reported_for: Unit,
-    quotes_code_in_help: true,
+    traits: [RewritesExpressions, QuotesCodeInHelp],
     passes: [ModulePass(former_lists::check)],
 }

@@ -22,6 +22,5 @@ declare_lint! {
     codes: ["INVALID_LABEL"],
     fix: Unsafe,
     reported_for: File,
-    reports_unknown_names: true,
-    is_explained_by_tags: true,
+    traits: [ReportsUnknownNames, ExplainedByTags],
 }

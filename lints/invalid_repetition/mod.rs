@@ -12,6 +12,6 @@ declare_lint! {
     summary: "invalid `count` or `for_each` value",
     languages: [Terraform],
     fix: Unsafe,
-    rewrites_expressions: true,
     reported_for: Unit,
+    traits: [RewritesExpressions],
 }

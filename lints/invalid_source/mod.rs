@@ -16,5 +16,5 @@ declare_lint! {
     summary: "invalid module or provider source, or missing module directory",
     languages: [Terraform, Terragrunt],
     reported_for: Unit,
-    is_explained_by_tags: true,
+    traits: [ExplainedByTags],
 }

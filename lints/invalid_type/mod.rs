@@ -18,5 +18,5 @@ declare_lint! {
     languages: [Terraform, Nomad, Packer, Bake],
     fix: Unsafe,
     reported_for: Unit,
-    reports_unknown_names: true,
+    traits: [ReportsUnknownNames],
 }

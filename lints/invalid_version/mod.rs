@@ -20,5 +20,5 @@ declare_lint! {
     summary: "invalid version constraint",
     languages: [Terraform, Packer, Terragrunt],
     reported_for: Unit,
-    is_explained_by_tags: true,
+    traits: [ExplainedByTags],
 }

@@ -31,7 +31,7 @@ declare_lint! {
     languages: [All],
     fix: Safe,
     no_fix: "after `[*]`, an index applies to each element instead of the whole list",
-    rewrites_expressions: true,
+    traits: [RewritesExpressions],
     passes: [SourcePass(check_rootform), ExpressionPass(check)],
 }
 

@@ -29,8 +29,7 @@ declare_lint! {
     languages: [Terraform],
     fix: Either,
     no_fix: "an index could mean something else here, or would remove a comment",
-    rewrites_expressions: true,
-    is_self_contained: true,
+    traits: [RewritesExpressions, SelfContained],
     passes: [UnitPass(check)],
 }
 

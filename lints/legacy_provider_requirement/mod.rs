@@ -32,7 +32,7 @@ declare_lint! {
     summary: "provider missing its `source`, or `version` set in a `provider` block",
     languages: [Terraform],
     fix: Either,
-    reads_only_names: true,
+    traits: [ReadsOnlyNames],
     passes: [ModulePass(check)],
 }
 

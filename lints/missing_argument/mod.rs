@@ -19,7 +19,7 @@ declare_lint! {
     summary: "module call missing a required argument",
     languages: [Terraform, Terragrunt],
     reported_for: Unit,
-    checks_module_interface: true,
+    traits: [ChecksModuleInterface],
     passes: [ModulePass(check)],
 }
 

@@ -26,7 +26,7 @@ declare_lint! {
         &["all", "variables", "outputs"],
         "the Terraform definitions to check",
     )],
-    is_self_contained: true,
+    traits: [SelfContained],
     passes: [SourcePass(check_rootform), ModulePass(check_terraform)],
 }
 

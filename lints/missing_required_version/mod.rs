@@ -27,7 +27,7 @@ declare_lint! {
     languages: [Terraform],
     fix: Unsafe,
     options: [OptionEntry::one_of("modules", &["root", "all"], "the modules to check")],
-    reads_only_names: true,
+    traits: [ReadsOnlyNames],
     passes: [ModulePass(check)],
 }
 

@@ -23,7 +23,7 @@ declare_lint! {
     languages: [Rootform],
     fix: Safe,
     no_fix: "the condition might be meant to group differently, or is too long for parentheses",
-    quotes_code_in_help: true,
+    traits: [QuotesCodeInHelp],
     passes: [SourcePass(check)],
 }
 

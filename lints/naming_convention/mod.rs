@@ -33,7 +33,7 @@ declare_lint! {
         OptionEntry::pattern("resource-pattern", "overrides `pattern` for resource names"),
         OptionEntry::pattern("variable-pattern", "overrides `pattern` for variable names"),
     ],
-    is_self_contained: true,
+    traits: [SelfContained],
     passes: [ModulePass(check)],
 }
 

@@ -16,7 +16,7 @@ declare_lint! {
     group: Pedantic,
     summary: "module not split into `main.tf`, `variables.tf`, and `outputs.tf`",
     languages: [Terraform],
-    reads_only_names: true,
+    traits: [ReadsOnlyNames],
     passes: [ModulePass(check)],
 }
 

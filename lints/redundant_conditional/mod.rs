@@ -28,7 +28,7 @@ declare_lint! {
     languages: [All],
     fix: Either,
     no_fix: "`rf` cannot tell what the conditional is meant to do",
-    rewrites_expressions: true,
+    traits: [RewritesExpressions],
     passes: [ExpressionPass(check_expressions), UnitPass(check_with_types)],
 }
 

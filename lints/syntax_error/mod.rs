@@ -21,5 +21,5 @@ declare_lint! {
     codes: ["HCL_PARSE"],
     fixed_level: true,
     reported_for: File,
-    is_explained_by_tags: true,
+    traits: [ExplainedByTags],
 }

@@ -27,7 +27,7 @@ declare_lint! {
     languages: [Terraform, Packer, Terragrunt],
     fix: Unsafe,
     reported_for: Unit,
-    checks_module_interface: true,
+    traits: [ChecksModuleInterface],
     passes: [ModulePass(check)],
 }
 

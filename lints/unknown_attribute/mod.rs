@@ -13,9 +13,7 @@ declare_lint! {
     languages: [Rootform, Terraform, Nomad, Packer, Bake, Terragrunt, WithSchema],
     codes: ["UNKNOWN_ATTRIBUTE"],
     fix: Either,
-    rewrites_expressions: true,
     reported_for: File,
-    reports_unknown_names: true,
-    quotes_code_in_help: true,
+    traits: [RewritesExpressions, ReportsUnknownNames, QuotesCodeInHelp],
     passes: [ModulePass(migration::offer_fixes)],
 }

@@ -14,6 +14,6 @@ declare_lint! {
     codes: ["UNKNOWN_BLOCK"],
     fix: Unsafe,
     reported_for: File,
-    reports_unknown_names: true,
+    traits: [ReportsUnknownNames],
     passes: [ModulePass(migration::offer_fixes)],
 }

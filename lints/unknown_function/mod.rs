@@ -17,8 +17,6 @@ declare_lint! {
     summary: "call to an unknown function",
     languages: [Terraform, Nomad, Packer, Bake, Terragrunt],
     fix: Unsafe,
-    rewrites_expressions: true,
     reported_for: Unit,
-    reports_unknown_names: true,
-    quotes_code_in_help: true,
+    traits: [RewritesExpressions, ReportsUnknownNames, QuotesCodeInHelp],
 }

@@ -28,8 +28,6 @@ declare_lint! {
     codes: ["CONCEPT_UNKNOWN", "CONTEXT_UNKNOWN", "RELATION_UNKNOWN", "RULE_UNKNOWN"],
     fix: Unsafe,
     reported_for: Unit,
-    reports_unknown_names: true,
-    checks_module_interface: true,
-    quotes_code_in_help: true,
+    traits: [ReportsUnknownNames, ChecksModuleInterface, QuotesCodeInHelp],
     passes: [ModulePass(terraform::check)],
 }

@@ -33,7 +33,7 @@ declare_lint! {
         ),
         OptionEntry::pattern("branches", "a regular expression for branch names, used instead of `main`, `master`, and `develop`"),
     ],
-    is_self_contained: true,
+    traits: [SelfContained],
     passes: [ModulePass(check)],
 }
 

@@ -31,7 +31,7 @@ declare_lint! {
     languages: [Terraform],
     fix: Unsafe,
     options: [OptionEntry::one_of("modules", &["root", "all"], "the modules that need a constraint")],
-    reads_only_names: true,
+    traits: [ReadsOnlyNames],
     passes: [ModulePass(check)],
 }
 

@@ -24,7 +24,7 @@ declare_lint! {
     group: Suspicious,
     summary: "feature unavailable in every allowed Terraform version",
     languages: [Terraform],
-    blocks_fixes: true,
+    traits: [BlocksFixes],
     passes: [ModulePass(check)],
 }
 

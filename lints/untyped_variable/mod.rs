@@ -24,7 +24,7 @@ declare_lint! {
     summary: "variable without a type",
     languages: [Terraform],
     fix: Unsafe,
-    is_self_contained: true,
+    traits: [SelfContained],
     passes: [ModulePass(check)],
 }
 

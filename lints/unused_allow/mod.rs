@@ -11,7 +11,7 @@ declare_lint! {
     group: Style,
     summary: "`allow` comment that suppresses nothing",
     languages: [All],
-    reports_unused_code: true,
     fix: Either,
     reported_for: File,
+    traits: [ReportsUnusedCode],
 }

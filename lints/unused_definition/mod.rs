@@ -24,10 +24,9 @@ declare_lint! {
     severity: Advice,
     summary: "unused variable, local, or other definition",
     languages: [Rootform, Terraform, Nomad, Packer, Bake, Terragrunt],
-    reports_unused_code: true,
     fix: Unsafe,
     no_fix: "`rf` only removes unused definitions from `*.tf` files; remove this one by hand",
     reported_for: Unit,
-    reads_only_names: true,
+    traits: [ReportsUnusedCode, ReadsOnlyNames],
     passes: [RootPass(rootform::check), ModulePass(terraform::check)],
 }

@@ -19,8 +19,7 @@ declare_lint! {
     group: Pedantic,
     summary: "unused entry in `required_providers`",
     languages: [Terraform],
-    reports_unused_code: true,
-    reads_only_names: true,
+    traits: [ReportsUnusedCode, ReadsOnlyNames],
     passes: [ModulePass(check)],
 }
 

@@ -15,5 +15,5 @@ declare_lint! {
     languages: [Terraform, Nomad, Packer, Terragrunt, WithSchema],
     fix: Unsafe,
     reported_for: File,
-    reports_unknown_names: true,
+    traits: [ReportsUnknownNames],
 }

@@ -16,8 +16,7 @@ declare_lint! {
     summary: "value of the wrong type",
     languages: [Terraform, Nomad, Packer, Bake, Terragrunt, WithSchema],
     fix: Unsafe,
-    rewrites_expressions: true,
     reported_for: File,
-    quotes_code_in_help: true,
+    traits: [RewritesExpressions, QuotesCodeInHelp],
     passes: [ModulePass(migration::offer_fixes), ModulePass(containers::check)],
 }

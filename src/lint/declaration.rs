@@ -1,6 +1,6 @@
 //! The declaration of a lint, and finding lints by name or code.
 
-use super::Group;
+use super::{Group, LintTrait};
 use crate::config::OptionEntry;
 use crate::diagnostic::refusal::Refusal;
 use crate::diagnostic::{Diagnostic, Severity, lint_aliases};
@@ -21,22 +21,13 @@ macro_rules! declare_lint {
         $(severity: $severity:ident,)?
         summary: $summary:expr,
         languages: [$($language:ident),+],
-        $(reports_unused_code: $reports_unused_code:literal,)?
         $(codes: $codes:expr,)?
         $(fix: $fix:ident,)?
         $(no_fix: $no_fix:expr,)?
-        $(rewrites_expressions: $rewrites_expressions:literal,)?
         $(fixed_level: $fixed_level:literal,)?
         $(options: $options:expr,)?
         $(reported_for: $reported_for:ident,)?
-        $(is_self_contained: $is_self_contained:literal,)?
-        $(reads_only_names: $reads_only_names:literal,)?
-        $(reports_unknown_names: $reports_unknown_names:literal,)?
-        $(checks_module_interface: $checks_module_interface:literal,)?
-        $(blocks_fixes: $blocks_fixes:literal,)?
-        $(quotes_code_in_help: $quotes_code_in_help:literal,)?
-        $(is_explained_by_tags: $is_explained_by_tags:literal,)?
-        $(is_refined_by_languages: $is_refined_by_languages:literal,)?
+        $(traits: [$($lint_trait:ident),+],)?
         $(passes: [$($pass:ident($check:path)),+ $(,)?],)?
     ) => {
         pub(crate) const NAME: &str = $name;
@@ -47,22 +38,13 @@ macro_rules! declare_lint {
             summary: $summary,
             page: include_str!("page.md"),
             languages: &[$($crate::source::file_types::Family::$language),+],
-            $(reports_unused_code: $reports_unused_code,)?
             $(codes: &$codes,)?
             $(fix: $crate::lint::FixKind::$fix,)?
             $(no_fix: Some($no_fix),)?
-            $(rewrites_expressions: $rewrites_expressions,)?
             $(fixed_level: $fixed_level,)?
             $(options: &$options,)?
             $(reported_for: Some($crate::lint::ReportedFor::$reported_for),)?
-            $(is_self_contained: $is_self_contained,)?
-            $(reads_only_names: $reads_only_names,)?
-            $(reports_unknown_names: $reports_unknown_names,)?
-            $(checks_module_interface: $checks_module_interface,)?
-            $(blocks_fixes: $blocks_fixes,)?
-            $(quotes_code_in_help: $quotes_code_in_help,)?
-            $(is_explained_by_tags: $is_explained_by_tags,)?
-            $(is_refined_by_languages: $is_refined_by_languages,)?
+            $(traits: &[$($crate::lint::LintTrait::$lint_trait),+],)?
             $(passes: &[$(&$pass($check)),+],)?
             ..$crate::lint::LintDeclaration::default_in($crate::lint::Group::$group)
         };
@@ -72,7 +54,6 @@ macro_rules! declare_lint {
 pub(crate) use declare_lint;
 
 /// The description of a lint, with its passes.
-#[expect(clippy::struct_excessive_bools, reason = "they are independent facts")]
 pub(crate) struct LintDeclaration {
     /// The name in kebab-case, as in `allow(NAME)`.
     pub(crate) name: &'static str,
@@ -86,15 +67,11 @@ pub(crate) struct LintDeclaration {
     pub(crate) page: &'static str,
     /// The languages whose files it checks.
     pub(crate) languages: &'static [Family],
-    /// Whether it reports code that has no effect. Editors fade such code.
-    pub(crate) reports_unused_code: bool,
     /// The codes with which Rootform's compiler reports the same errors.
     pub(crate) codes: &'static [&'static str],
     pub(crate) fix: FixKind,
     /// The reason for a diagnostic that has neither a fix nor a reason of its own. It follows "no automatic fix:".
     pub(crate) no_fix: Option<&'static str>,
-    /// Whether its fixes replace an expression, and so have to pass the [parenthesis check](super::parentheses).
-    pub(crate) rewrites_expressions: bool,
     /// Whether its level is always deny, because a file with such an error cannot be read further.
     pub(crate) fixed_level: bool,
     /// The options that can be set in addition to the level.
@@ -102,23 +79,7 @@ pub(crate) struct LintDeclaration {
     /// Whether the engine finds its diagnostics in the check of a single file or of a whole unit, with the
     /// functions in its `messages.rs`. It is `None` if the engine does not report the lint.
     pub(crate) reported_for: Option<ReportedFor>,
-    /// Whether the diagnostics of its passes do not depend on any file outside of the unit. The repository
-    /// is then not searched for files that could refute them.
-    pub(crate) is_self_contained: bool,
-    /// Whether it needs no values, schemas or called modules, and so finds everything without them.
-    pub(crate) reads_only_names: bool,
-    /// Whether it reports names that a newer release of the tool may have added.
-    pub(crate) reports_unknown_names: bool,
-    /// Whether it can report code that doesn't fit the variables or outputs of a module.
-    pub(crate) checks_module_interface: bool,
-    /// Whether the code that it warns about fails to run, so that a fix must not write such code.
-    pub(crate) blocks_fixes: bool,
-    /// Whether its help can repeat the code around the underlined span, which its message never quotes.
-    pub(crate) quotes_code_in_help: bool,
-    /// Whether any template tag, like `{{ name }}`, can explain its errors.
-    pub(crate) is_explained_by_tags: bool,
-    /// Whether the built-in checks of a language can report it too, although it applies to all languages.
-    pub(crate) is_refined_by_languages: bool,
+    pub(crate) traits: &'static [LintTrait],
     /// The checks that the lint runs itself, if it is enabled.
     pub(crate) passes: &'static [&'static dyn Pass],
 }
@@ -165,22 +126,13 @@ impl LintDeclaration {
             summary: "",
             page: "",
             languages: &[],
-            reports_unused_code: false,
             codes: &[],
             fix: FixKind::None,
             no_fix: None,
-            rewrites_expressions: false,
             fixed_level: false,
             options: &[],
             reported_for: None,
-            is_self_contained: false,
-            reads_only_names: false,
-            reports_unknown_names: false,
-            checks_module_interface: false,
-            blocks_fixes: false,
-            quotes_code_in_help: false,
-            is_explained_by_tags: false,
-            is_refined_by_languages: false,
+            traits: &[],
             passes: &[],
         }
     }
@@ -211,6 +163,10 @@ impl LintDeclaration {
         CATALOG.iter().copied().filter(move |lint| lint.codes.contains(&code))
     }
 
+    pub(crate) fn has(&self, lint_trait: LintTrait) -> bool {
+        self.traits.contains(&lint_trait)
+    }
+
     /// Checks whether some of its diagnostics are only found in the check of a whole unit.
     pub(crate) fn needs_unit(&self) -> bool {
         self.reported_for == Some(ReportedFor::Unit)
@@ -226,8 +182,8 @@ impl LintDeclaration {
 
         finds_mistakes
             && (self.needs_unit() || is_inferred)
-            && !self.reads_only_names
-            && !self.is_self_contained
+            && !self.has(LintTrait::ReadsOnlyNames)
+            && !self.has(LintTrait::SelfContained)
     }
 
     /// Checks whether its diagnostics mean that a file is invalid.
@@ -237,7 +193,7 @@ impl LintDeclaration {
 
     /// Checks whether a fix is reverted if it causes one of its diagnostics.
     pub(crate) fn is_guarded(&self) -> bool {
-        self.finds_errors() || self.blocks_fixes
+        self.finds_errors() || self.has(LintTrait::BlocksFixes)
     }
 
     /// Records why a diagnostic has no fix, unless it has a reason already. An `obstacle` prevents all fixes in
@@ -279,6 +235,11 @@ impl Diagnostic {
     /// Returns the declaration of its lint, unless that is a custom lint.
     pub(crate) fn declaration(&self) -> Option<&'static LintDeclaration> {
         LintDeclaration::named(self.lint)
+    }
+
+    /// Checks whether its lint has a trait. Custom lints have none.
+    pub(crate) fn lint_has(&self, lint_trait: LintTrait) -> bool {
+        self.declaration().is_some_and(|lint| lint.has(lint_trait))
     }
 }
 

@@ -20,6 +20,7 @@ mod selection;
 mod set;
 pub(crate) mod settings;
 mod suppression;
+mod traits;
 
 pub(crate) use canceled::{CanceledEntry, canceled_entries};
 pub(crate) use declaration::FixKind;
@@ -39,3 +40,4 @@ pub(crate) use selection::Selection;
 pub(crate) use set::LintSet;
 pub(crate) use suppression::{Directives, suppress};
 pub(crate) use suppression::{TflintLookup, UnusedSuppression, comment_allows};
+pub(crate) use traits::LintTrait;

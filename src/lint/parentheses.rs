@@ -10,6 +10,7 @@
 //! contains them. If the two results have different trees, the fix gets the parentheses. A lint therefore only has to
 //! show that its replacement has the right value. Conversely, a fix that would leave `((a || b))` loses one pair.
 
+use super::LintTrait;
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, apply};
 use crate::diagnostic::refusal::Refusal;
@@ -51,7 +52,7 @@ impl ParenthesisCheck {
             return;
         }
 
-        if !diagnostic.declaration().is_some_and(|lint| lint.rewrites_expressions)
+        if !diagnostic.lint_has(LintTrait::RewritesExpressions)
             || diagnostic.has_migration()
             || self.rejected.is_some_and(|attribute| attribute.covers(extent))
             || is_plainly_separate(text, extent, &fix.edits)

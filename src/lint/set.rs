@@ -1,6 +1,7 @@
 //! Bit sets of built-in lints, and the passes that have to run for them.
 
 use super::LintDeclaration;
+use super::LintTrait;
 use crate::languages::interface::{EnabledPass, EnabledPasses, Options};
 use crate::lints::{self, CATALOG};
 use crate::source::file_types::Family;
@@ -93,7 +94,7 @@ impl LintSet {
                 lint: lint.name,
                 languages: lint.languages,
                 option_entries: lint.options,
-                is_self_contained: lint.is_self_contained,
+                is_self_contained: lint.has(LintTrait::SelfContained),
                 pass,
                 pass_type: (pass as &dyn Any).type_id(),
             }));
@@ -108,7 +109,8 @@ impl LintSet {
 
 /// Checks whether the built-in checks of an analyzer can report a lint, so that they have to run for it.
 fn needs_built_in_checks(lint: &LintDeclaration) -> bool {
-    lint.reported_for.is_some() && (lint.is_refined_by_languages || !is_for_all_languages(lint))
+    lint.reported_for.is_some()
+        && (lint.has(LintTrait::RefinedByLanguages) || !is_for_all_languages(lint))
 }
 
 fn is_for_all_languages(lint: &LintDeclaration) -> bool {

@@ -6,6 +6,7 @@ use super::session::SessionView;
 use crate::config::ConfigError;
 use crate::diagnostic::{Diagnostic, Level, Related};
 use crate::lint::Group;
+use crate::lint::LintTrait;
 use crate::project::CausedDiagnostic;
 use crate::text::PathText;
 use gen_lsp_types::{
@@ -132,7 +133,7 @@ fn full_message(diagnostic: &Diagnostic) -> String {
 /// Returns the tag with which editors fade or strike out the code.
 fn tag(diagnostic: &Diagnostic) -> Option<DiagnosticTag> {
     let lint = diagnostic.declaration();
-    let is_unused = lint.is_some_and(|lint| lint.reports_unused_code);
+    let is_unused = diagnostic.lint_has(LintTrait::ReportsUnusedCode);
 
     if lint.is_some_and(|lint| lint.group == Group::Deprecated) {
         Some(DiagnosticTag::Deprecated)

@@ -7,6 +7,7 @@ use crate::languages::terraform::model::{
     Role, callers, changed_originals, module_directory, possible_originals, reachable_directories,
 };
 use crate::languages::terraform::typing::reporter::ENOUGH_RELATED;
+use crate::lint::LintTrait;
 use crate::project::file::ProjectFile;
 use crate::project::graph::{may_be_read_as_data, with_removed_directories};
 use crate::project::results::checked_file::CheckedFile;
@@ -171,7 +172,7 @@ fn has_input_from_change(diagnostic: &Diagnostic, file: &ProjectFile, project: &
 /// Checks whether a diagnostic says that code does not fit the variables or outputs of a module, and `file` uses a
 /// changed module. A removed variable has no place that the diagnostic could refer to.
 fn is_about_changed_module(diagnostic: &Diagnostic, file: &ProjectFile, project: &Project) -> bool {
-    let is_about_call = diagnostic.declaration().is_some_and(|lint| lint.checks_module_interface)
+    let is_about_call = diagnostic.lint_has(LintTrait::ChecksModuleInterface)
         || file.entry.file_type == FileType::MARKDOWN;
     if !is_about_call {
         return false;

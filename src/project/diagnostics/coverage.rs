@@ -10,6 +10,7 @@ use crate::languages::terraform::analyzer::{
     may_concern_other_units, may_lack_values, spans_depending_on_inputs,
 };
 use crate::languages::terraform::model::Role;
+use crate::lint::LintTrait;
 use crate::lint::{Group, LintDeclaration, ReportedFor};
 use crate::lints::{missing_required_version, unpinned_provider};
 use crate::messages::{invalid_schema, legacy_file_name, unresolved_schema};
@@ -225,7 +226,7 @@ fn can_hide_mistakes(omission: OmissionKind, lint: &LintDeclaration) -> bool {
     match omission {
         OmissionKind::File | OmissionKind::Names => true,
         OmissionKind::Format => false,
-        _ if lint.reads_only_names || lint.is_self_contained => false,
+        _ if lint.has(LintTrait::ReadsOnlyNames) || lint.has(LintTrait::SelfContained) => false,
         OmissionKind::Rules if lint.passes.iter().any(|pass| pass.reads_dialect_schemas()) => true,
         // The other passes of Rootform get neither schemas nor linked dialects.
         OmissionKind::Rules | OmissionKind::Dialect => lint.reported_for == Some(ReportedFor::Unit),

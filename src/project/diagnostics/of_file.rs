@@ -5,6 +5,7 @@ use super::superseded;
 use crate::db::ParsedFile;
 use crate::diagnostic::refusal::Refusal;
 use crate::diagnostic::{Assumptions, Diagnostic, Level};
+use crate::lint::LintTrait;
 use crate::lint::{ParenthesisCheck, ReportFilter, add_from_unit};
 use crate::messages::skipped_file;
 use crate::project::file::skip::FileSkip;
@@ -157,7 +158,7 @@ fn for_newer_tool(mut diagnostic: Diagnostic) -> Diagnostic {
     diagnostic.doubt();
 
     // A name that resembles no known one was probably added in that release.
-    let is_about_name = diagnostic.declaration().is_some_and(|lint| lint.reports_unknown_names);
+    let is_about_name = diagnostic.lint_has(LintTrait::ReportsUnknownNames);
     let is_typo = diagnostic.assumptions.meet(Assumptions::TYPO);
     diagnostic.harmless_if(is_about_name && !is_typo)
 }

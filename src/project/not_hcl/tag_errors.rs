@@ -7,6 +7,7 @@
 
 use super::SkipCandidate;
 use crate::diagnostic::Diagnostic;
+use crate::lint::LintTrait;
 use crate::messages::syntax_error;
 use crate::source::file_types::FileType;
 use crate::syntax::tags::{self, TagSyntax};
@@ -59,7 +60,7 @@ fn find_origin(error: &Diagnostic, file: &SkipCandidate<'_>) -> ErrorOrigin {
             if file.file_type == FileType::HCL { ErrorOrigin::Tag } else { ErrorOrigin::TagOrTypo }
         }
         // Other tags can be meant as text in a string, so they only explain the errors of a few lints.
-        _ if error.declaration().is_some_and(|lint| lint.is_explained_by_tags) => ErrorOrigin::Tag,
+        _ if error.lint_has(LintTrait::ExplainedByTags) => ErrorOrigin::Tag,
         _ => ErrorOrigin::Typo,
     }
 }

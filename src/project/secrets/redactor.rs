@@ -7,6 +7,7 @@ use crate::diagnostic::name_remedies::{ESCAPE_HELP, starts_interpolation};
 use crate::diagnostic::redact::{SecretSource, hide_related_labels};
 use crate::diagnostic::refusal::Refusal;
 use crate::diagnostic::{Diagnostic, QuotedCode, RelatedFile};
+use crate::lint::LintTrait;
 use crate::lint::is_syntax_error;
 use crate::messages::{unknown_attribute, unknown_function, unknown_symbol};
 use crate::span::{Span, merged, overlapping};
@@ -174,7 +175,7 @@ impl<'a> Redactor<'a> {
     fn hide_rewritten_code(&self, diagnostic: &mut Diagnostic) -> bool {
         if let QuotedCode::Within(code) = diagnostic.quoted_code
             && code != diagnostic.span
-            && diagnostic.declaration().is_some_and(|lint| lint.quotes_code_in_help)
+            && diagnostic.lint_has(LintTrait::QuotesCodeInHelp)
             && !overlapping(self.source.secrets, code).is_empty()
         {
             diagnostic.help = None;

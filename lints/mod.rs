@@ -189,11 +189,11 @@ catalog! {
     legacy_syntax + messages
     duplicate_definition + messages
     missing_manifest + messages
-    duplicate_manifest + messages
+    duplicate_manifest
     reserved_owner + messages
     invalid_provider + messages
-    missing_provider + messages
-    misplaced_policy + messages
+    missing_provider
+    misplaced_policy
     invalid_definition + messages
     invalid_rule + messages
     rule_without_architecture + messages
@@ -201,7 +201,7 @@ catalog! {
     unresolved_predicate + messages
     invalid_fact + messages
     missing_null_policy + messages
-    undeclared_identity + messages
+    undeclared_identity
     disclosure_without_external + messages
     prefix_without_match + messages
     invalid_composition + messages
@@ -210,7 +210,7 @@ catalog! {
     invalid_policy + messages
     invalid_presentation
     unlinked_reference + messages
-    contradictory_target + messages
+    contradictory_target
     limit_exceeded + messages
     unknown_argument + messages
     missing_argument + messages
@@ -258,9 +258,9 @@ catalog! {
     unestablished_target
     unreachable_emission
     undeclared_endpoint
-    undecidable_query + messages
-    nested_root + messages
-    unmatched_identity + messages
+    undecidable_query
+    nested_root
+    unmatched_identity
     unknown_match_type + messages
     unknown_path + messages
     wrong_path_type + messages

@@ -1,9 +1,9 @@
-//! The declaration of `misplaced-policy`. Its texts are in `messages.rs`, and it is reported by:
-//!
-//! - `src/languages/rootform/root/manifests.rs`
+//! `misplaced-policy`: a policy among the sources of a dialect.
 
-pub(crate) mod messages;
-
+use crate::diagnostic::{Diagnostic, UnitDiagnostic};
+use crate::id::{FileId, Id};
+use crate::languages::rootform::passes::{RootContext, RootPass, locate};
+use crate::languages::rootform::root::Root;
 use crate::lint::declare_lint;
 
 declare_lint! {
@@ -12,5 +12,20 @@ declare_lint! {
     summary: "policy defined in a dialect instead of a policy pack",
     languages: [Rootform],
     codes: ["POLICY_NOT_ALLOWED"],
-    reported_for: Unit,
+    traits: [NeedsAllDialects],
+    passes: [RootPass(check)],
+}
+
+fn check(root: &Root, context: &RootContext<'_>, out: &mut Vec<UnitDiagnostic>) {
+    let Some(manifest) = root.dialect_header() else { return };
+
+    for (file, policy) in root.all_policies() {
+        let dialect = locate(manifest.file, manifest.span, file, context.texts);
+        let diagnostic =
+            Diagnostic::new(NAME, policy.header, "policies are not allowed in a dialect")
+                .code("POLICY_NOT_ALLOWED")
+                .related_at(dialect, "dialect defined here")
+                .help("move it to a policy pack in another directory");
+        out.push(UnitDiagnostic::new(FileId::new(file), diagnostic));
+    }
 }

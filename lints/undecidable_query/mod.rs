@@ -1,16 +1,103 @@
-//! The declaration of `undecidable-query`. Its texts are in `messages.rs`, and it is reported by:
+//! `undecidable-query`: a query that is always unknown, because a rule doesn't declare the link that it asks for.
 //!
-//! - `src/languages/rootform/root/undecidable_queries.rs`
-//! - `src/languages/rootform/root/unreachable_counts.rs`
+//! ```hcl
+//! target { rules = [cloud.rule.bucket] }
+//! assert = exists(contexts(rf.context.network))     # the rule `bucket` has no such `context` block
+//! assert = !exists(relations(cloud.relation.reads)) # that link is never absent
+//! ```
 
-pub(crate) mod messages;
+mod help;
+mod messages;
 
+use crate::diagnostic::Diagnostic;
+use crate::languages::rootform::built_in_dialects::as_of_release;
+use crate::languages::rootform::passes::PolicyPass;
+use crate::languages::rootform::root::{
+    CountTest, LinkQuery, Linked, PolicyIndex, QualifiedName, TargetedRule,
+};
 use crate::lint::declare_lint;
+use crate::span::Span;
+use std::collections::BTreeSet;
 
 declare_lint! {
     name: "undecidable-query",
     group: Suspicious,
     summary: "policy query that is always unknown for some rules",
     languages: [Rootform],
-    reported_for: Unit,
+    traits: [NeedsAllDialects],
+    passes: [PolicyPass(check)],
+}
+
+fn check(linked: &Linked<'_>, policy: &PolicyIndex, out: &mut Vec<Diagnostic>) {
+    check_queries(linked, policy, out);
+    out.extend(
+        policy.count_tests.all.iter().filter_map(|test| check_absence(linked, policy, test)),
+    );
+}
+
+/// Reports the queries of a policy that are unknown for some of its rules.
+fn check_queries(linked: &Linked<'_>, policy: &PolicyIndex, out: &mut Vec<Diagnostic>) {
+    let owners = linked.targeted_dialects(policy);
+
+    for (span, query) in linked.queries(policy) {
+        let rules = linked.undecided_rules(policy, &owners, query);
+        if rules.is_empty() {
+            out.extend(check_in_all_dialects(linked, policy, span, query));
+            continue;
+        }
+
+        let names: Vec<String> = rules.iter().map(|rule| rule.name().to_string()).collect();
+        let help = help::for_query(linked, policy, &owners, query, &rules);
+        let diagnostic = messages::unknown(span, &names, policy.queries.len()).help(help);
+
+        let mut link_owners = rules.iter().map(|rule| rule.owner).chain(query.contributor_owner());
+        let rests_on_table = link_owners.any(|owner| linked.is_built_in(owner));
+        out.push(if rests_on_table { as_of_release(diagnostic) } else { diagnostic });
+    }
+}
+
+/// Reports the query at `span` if the policy applies to any dialect, and none of them can answer the query.
+fn check_in_all_dialects(
+    linked: &Linked<'_>,
+    policy: &PolicyIndex,
+    span: Span,
+    query: LinkQuery<'_>,
+) -> Option<Diagnostic> {
+    if linked.lacks_selected_dialect {
+        return None;
+    }
+
+    let rules = linked.rules_without_any_answer(policy, query)?;
+    let concept = QualifiedName::in_policy(policy.concept.as_ref()?).to_string();
+    let help = help::for_query(linked, policy, &linked.all_dialects(), query, &rules);
+    let diagnostic = messages::unknown_for_concept(span, &concept, policy.queries.len());
+    Some(as_of_release(diagnostic.help(help)))
+}
+
+/// Reports a test that needs zero facts, if some of the targeted rules have a link that is never absent.
+fn check_absence(
+    linked: &Linked<'_>,
+    policy: &PolicyIndex,
+    test: &CountTest,
+) -> Option<Diagnostic> {
+    let (_, 0) = test.accepted.bounds()? else { return None };
+    let (query, rules) = linked.counted_links(policy, test)?;
+
+    // A value without the `prefix` is absent.
+    let (never_absent, others): (Vec<TargetedRule<'_>>, Vec<_>) =
+        rules.into_iter().partition(|rule| {
+            rule.queried_links(query)
+                .any(|link| link.is_indeterminate_if_unset && !link.may_have_prefix)
+        });
+    if never_absent.is_empty() {
+        return None;
+    }
+
+    // A rule is only reported if all copies of its dialect agree.
+    let names = &names_of(&never_absent) - &names_of(&others);
+    (!names.is_empty()).then(|| messages::never_absent(test.span, &Vec::from_iter(names)))
+}
+
+fn names_of(rules: &[TargetedRule<'_>]) -> BTreeSet<String> {
+    rules.iter().map(|rule| rule.name().to_string()).collect()
 }

@@ -1,8 +1,8 @@
 //! Messages of `undeclared-identity`.
 
-pub(crate) use super::NAME;
+use super::NAME;
+use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::Edit;
-use crate::diagnostic::{Diagnostic, Location};
 use crate::span::Span;
 use crate::suggest::similar_name;
 use crate::text::listed;
@@ -29,7 +29,7 @@ pub(crate) fn undeclared(span: Span, path: &str, target: &str, declared: &[&str]
 }
 
 /// Reports an `identity` block with an `item` like `source.id`, whose links compare the `path` without that first name.
-pub(crate) fn item_with_root(span: Span, item: &str, path: &str) -> Diagnostic {
+pub(super) fn item_with_root(span: Span, item: &str, path: &str) -> Diagnostic {
     Diagnostic::new(
         NAME,
         span,
@@ -37,14 +37,4 @@ pub(crate) fn item_with_root(span: Span, item: &str, path: &str) -> Diagnostic {
     )
     .code(CODE)
     .help(format!("write `\"{path}\"` instead of `\"{item}\"`"))
-}
-
-/// Adds the location of the `identity` block of a rule.
-pub(crate) fn with_identity(diagnostic: Diagnostic, identity: Location) -> Diagnostic {
-    diagnostic.related_at(identity, "identity declared here")
-}
-
-/// Adds the location of a rule that has no `identity` block.
-pub(crate) fn with_rule(diagnostic: Diagnostic, rule: Location) -> Diagnostic {
-    diagnostic.related_at(rule, "rule without `identity`")
 }

@@ -9,6 +9,9 @@ pub(crate) enum LintTrait {
     ChecksModuleInterface,
     /// Any template tag, like `{{ name }}`, can explain its errors.
     ExplainedByTags,
+    /// A suppression of it is only called unused if no dialect and no provider's schema was missing. That already holds
+    /// for the lints that the engine reports.
+    NeedsAllDialects,
     /// Its help can repeat the code around the underlined span, which its message never quotes. The help is dropped if
     /// that code has a secret.
     QuotesCodeInHelp,

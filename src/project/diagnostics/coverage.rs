@@ -228,8 +228,9 @@ fn can_hide_mistakes(omission: OmissionKind, lint: &LintDeclaration) -> bool {
         OmissionKind::Format => false,
         _ if lint.has(LintTrait::ReadsOnlyNames) || lint.has(LintTrait::SelfContained) => false,
         OmissionKind::Rules if lint.passes.iter().any(|pass| pass.reads_dialect_schemas()) => true,
-        // The other passes of Rootform get neither schemas nor linked dialects.
-        OmissionKind::Rules | OmissionKind::Dialect => lint.reported_for == Some(ReportedFor::Unit),
+        OmissionKind::Rules | OmissionKind::Dialect => {
+            lint.reported_for == Some(ReportedFor::Unit) || lint.has(LintTrait::NeedsAllDialects)
+        }
         _ => true,
     }
 }

@@ -15,13 +15,13 @@ use super::presentation_path;
 use super::roots::{EnclosingRoot, SourceRoot};
 use crate::db::Files;
 use crate::diagnostic::omission::{OmissionKind, OmissionReason, Omissions};
-use crate::diagnostic::{Assumptions, Diagnostic, UnitDiagnostic};
+use crate::diagnostic::{Assumptions, Diagnostic, Location, UnitDiagnostic};
 use crate::id::{FileId, Id};
-use crate::languages::interface::UnitReport;
+use crate::languages::interface::{EnabledPasses, UnitReport};
 use crate::languages::rootform::evidence::{self, DialectProviders};
 use crate::languages::rootform::passes::{Peer, RootContext, check_presentation, check_root};
 use crate::languages::rootform::root::{Root, RootKind};
-use crate::messages::{missing_manifest, nested_root};
+use crate::messages::missing_manifest;
 use crate::source::file_types::FileType;
 use crate::source::path::is_hidden;
 use std::collections::BTreeSet;
@@ -85,16 +85,16 @@ fn check_with_manifest(
     }
 
     let providers = DialectProviders::new(source.providers(files));
-    let mut all = run_passes(unit, source, &providers, files, &mut report.omissions);
+    let passes = enabled_passes(source, files);
+    let mut all = run_passes(unit, source, &providers, &passes, files, &mut report.omissions);
     let mut diagnostics = Vec::from_iter(check_manifest_extension(source));
-    diagnostics.extend(check_nesting(unit, &source.root, files));
 
     let refuted_by_dialects = match source.root.kind {
         RootKind::Dialect => {
             check_dialect(source, &providers, files, &mut diagnostics, report);
             Assumptions::UNKNOWN_SCHEMA.and(Assumptions::UNKNOWN_PROVIDERS)
         }
-        RootKind::Pack => link_pack(unit, source, files, &mut diagnostics, report),
+        RootKind::Pack => link_pack(unit, source, &passes, files, &mut diagnostics, report),
     };
     all.extend(diagnostics);
 
@@ -102,14 +102,8 @@ fn check_with_manifest(
     all
 }
 
-/// Runs the lints that see a whole root, with the configuration of its manifest first.
-fn run_passes(
-    unit: &Path,
-    source: &SourceRoot,
-    providers: &DialectProviders,
-    files: Files<'_>,
-    omissions: &mut Omissions,
-) -> Vec<UnitDiagnostic> {
+/// Returns the passes for a whole root, with the configuration of its manifest first.
+fn enabled_passes(source: &SourceRoot, files: Files<'_>) -> Arc<EnabledPasses> {
     let SourceRoot { root, paths, .. } = source;
     let manifest_path = match root.manifest() {
         Some((file, _)) => &paths[file],
@@ -120,8 +114,19 @@ fn run_passes(
     let readable_paths = paths.iter().filter(|path| !source.unread.contains(path));
     let mut configured_paths =
         std::iter::once(manifest_path).chain(readable_paths).map(PathBuf::as_path);
-    let passes = files.engine().passes(&mut configured_paths, files);
+    files.engine().passes(&mut configured_paths, files)
+}
 
+/// Runs the lints that see a whole root.
+fn run_passes(
+    unit: &Path,
+    source: &SourceRoot,
+    providers: &DialectProviders,
+    passes: &EnabledPasses,
+    files: Files<'_>,
+    omissions: &mut Omissions,
+) -> Vec<UnitDiagnostic> {
+    let SourceRoot { root, paths, .. } = source;
     let context = RootContext {
         texts: &|file| files.get(&paths[file]),
         options: &passes.options,
@@ -131,10 +136,12 @@ fn run_passes(
             let references = files.get::<PolicyReferences>(&files.repository(unit));
             references.may_include(owner, kind, name, files)
         },
+        available_dialects: &|| available_dialects(&paths[0], files),
+        enclosing_manifest: &|| enclosing_manifest(unit, files),
     };
 
-    let mut diagnostics = check_root(root, &context, providers, &passes);
-    let from_peers = check_built_in_peers(unit, source, &passes, files, omissions);
+    let mut diagnostics = check_root(root, &context, providers, passes);
+    let from_peers = check_built_in_peers(unit, source, passes, files, omissions);
     diagnostics.extend(from_peers);
     diagnostics
 }
@@ -167,8 +174,8 @@ fn visit_peers(unit: &Path, files: Files<'_>, visit: &mut dyn FnMut(&Peer<'_>)) 
     }
 }
 
-/// Reports a root that Rootform also reads as a part of an outer root.
-fn check_nesting(unit: &Path, root: &Root, files: Files<'_>) -> Option<UnitDiagnostic> {
+/// Returns the manifest of an outer root that Rootform reads the one in `unit` as a part of.
+fn enclosing_manifest(unit: &Path, files: Files<'_>) -> Option<Location> {
     let parent = unit.parent()?;
     if files.is_git_root(unit) {
         return None;
@@ -181,15 +188,10 @@ fn check_nesting(unit: &Path, root: &Root, files: Files<'_>) -> Option<UnitDiagn
         return None;
     }
 
-    let (file, header) = root.manifest()?;
-    let outer_manifest = files.get::<SourceRoot>(&outer_directory).manifest_location(files)?;
-    Some(UnitDiagnostic {
-        file: FileId::new(file),
-        diagnostic: nested_root::nested(header, outer_manifest),
-    })
+    files.get::<SourceRoot>(&outer_directory).manifest_location(files)
 }
 
-/// Checks a dialect against the identities in other dialects, and against the schemas of its providers.
+/// Checks a dialect against the schemas of its providers.
 fn check_dialect(
     source: &SourceRoot,
     providers: &DialectProviders,
@@ -198,8 +200,6 @@ fn check_dialect(
     report: &mut UnitReport,
 ) {
     let SourceRoot { root, paths, .. } = source;
-    root.check_built_in_identities(|| available_dialects(&paths[0], files), diagnostics);
-
     let texts = |file: usize| files.get(&paths[file]);
     evidence::check(root, providers, &texts, diagnostics, &mut report.omissions);
 

@@ -7,9 +7,10 @@ use super::roots::{EnclosingRoot, SourceRoot, file_index};
 use crate::db::Files;
 use crate::diagnostic::omission::{OmissionKind, OmissionReason, Omissions, UnknownDialect};
 use crate::diagnostic::{Assumptions, UnitDiagnostic};
-use crate::languages::interface::UnitReport;
+use crate::languages::interface::{EnabledPasses, UnitReport};
 use crate::languages::rootform::built_in_dialects::{BuiltInDialect, RELEASE};
 use crate::languages::rootform::evidence::DialectProviders;
+use crate::languages::rootform::passes::check_policies;
 use crate::languages::rootform::root::{Linked, Root, RootKind};
 use std::path::Path;
 use std::sync::Arc;
@@ -18,6 +19,7 @@ use std::sync::Arc;
 pub(super) fn link_pack(
     unit: &Path,
     pack: &SourceRoot,
+    passes: &EnabledPasses,
     files: Files<'_>,
     diagnostics: &mut Vec<UnitDiagnostic>,
     report: &mut UnitReport,
@@ -61,7 +63,7 @@ pub(super) fn link_pack(
         Linked::new(dialects.iter().map(|dialect| &*dialect.root), is_complete, &locate_manifest)
             .with_providers(&load_providers)
             .in_project(lock.unwrap_or_default().deselected_dialects(), lacks_selected_dialect);
-    diagnostics.extend(linked.check(&pack.root));
+    diagnostics.extend(check_policies(&pack.root, &linked, passes));
 
     for name in pack.root.used_dialects() {
         if available.contains(name) || linked.is_available(name) {

@@ -13,7 +13,7 @@ pub(crate) use explanation::without_comment;
 use super::bodies::{SourceBody, bodies};
 use super::evidence::{DialectProviders, ProviderBinding};
 use super::model::{File, decode};
-use super::root::{FileIndex, Root};
+use super::root::{FileIndex, Linked, PolicyIndex, Root};
 use super::typing::SymbolKind;
 use crate::diagnostic::{Diagnostic, Location, Texts, UnitDiagnostic};
 use crate::languages::interface::{EnabledPasses, FileReport, Options, Pass, SingleFile};
@@ -21,12 +21,16 @@ use crate::source::file_types::FileType;
 use crate::span::Span;
 use crate::syntax::document::Document;
 use std::cell::OnceCell;
+use std::sync::Arc;
 
 /// Checks the model of a source. Blocks with syntax errors are not part of it.
 pub(crate) struct SourcePass(pub(crate) fn(&Source<'_, '_>, &mut Vec<Diagnostic>));
 
 /// Checks all files of a source root together.
 pub(crate) struct RootPass(pub(crate) fn(&Root, &RootContext<'_>, &mut Vec<UnitDiagnostic>));
+
+/// Checks a policy against the dialects that its pack is linked with. It only runs if all names in the policy resolve.
+pub(crate) struct PolicyPass(pub(crate) fn(&Linked<'_>, &PolicyIndex, &mut Vec<Diagnostic>));
 
 /// Checks the rules of a dialect against the schemas of its providers.
 pub(crate) struct ProviderPass(
@@ -39,6 +43,12 @@ pub(crate) struct PresentationPass(pub(crate) fn(&Presentation<'_>, &mut Vec<Dia
 impl Pass for SourcePass {}
 
 impl Pass for RootPass {
+    fn reads_unit(&self) -> bool {
+        true
+    }
+}
+
+impl Pass for PolicyPass {
     fn reads_unit(&self) -> bool {
         true
     }
@@ -73,6 +83,10 @@ pub(crate) struct RootContext<'a> {
     /// Checks whether a policy may refer to the symbol of this dialect with a kind and a name. Searches the
     /// repository.
     pub(crate) is_in_policy: &'a dyn Fn(SymbolKind, &str) -> bool,
+    /// Reads all dialects that are available to this root, which may include itself. Searches the repository.
+    pub(crate) available_dialects: &'a dyn Fn() -> Vec<Arc<Root>>,
+    /// Returns the manifest of an outer root that Rootform reads this one as a part of.
+    pub(crate) enclosing_manifest: &'a dyn Fn() -> Option<Location>,
 }
 
 /// Returns the location of `span` in `file`, for a diagnostic in `diagnostic_file` of the same source root.
@@ -175,6 +189,19 @@ pub(crate) fn check_root(
         }
     }
     out
+}
+
+/// Checks the references of a policy pack, and runs the passes for its policies.
+pub(crate) fn check_policies(
+    pack: &Root,
+    linked: &Linked<'_>,
+    passes: &EnabledPasses,
+) -> Vec<UnitDiagnostic> {
+    linked.check(pack, |policy, out| {
+        for (_, PolicyPass(check)) in passes.of_type() {
+            check(linked, policy, out);
+        }
+    })
 }
 
 /// Runs the passes for the presentation of a dialect, whose text is `text`.

@@ -18,7 +18,7 @@ use std::ops::Range;
 /// The tests in an assertion.
 #[derive(Clone, Default, Debug)]
 pub(crate) struct CountTests {
-    pub(super) all: Vec<CountTest>,
+    pub(crate) all: Vec<CountTest>,
     /// Ranges of `all`. Tests in an `&&` inside an `||` are in no clause.
     clauses: SmallVec<[Range<usize>; 2]>,
 }

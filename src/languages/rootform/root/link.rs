@@ -42,7 +42,7 @@ pub(crate) struct Linked<'a> {
     /// The names of the built-in dialects that the project excludes or replaces.
     deselected: BTreeSet<String>,
     /// Whether the project selects a dialect that is not available.
-    pub(super) lacks_selected_dialect: bool,
+    pub(crate) lacks_selected_dialect: bool,
     /// Assumptions made when checking packs that do not hold.
     pub(crate) refuted: Assumptions,
     locate: Locate<'a>,
@@ -107,18 +107,29 @@ impl<'a> Linked<'a> {
         Self { load_providers, ..self }
     }
 
-    /// Reports references in `pack` to symbols that the dialects do not define, targets that
-    /// cannot match any rule, and queries that are always unknown.
-    pub(crate) fn check(&self, pack: &Root) -> Vec<UnitDiagnostic> {
+    /// Reports references in `pack` to symbols that the dialects do not define. `check_resolved` checks each policy that
+    /// has none, since what a policy selects is only known if all of its names are.
+    pub(crate) fn check(
+        &self,
+        pack: &Root,
+        check_resolved: impl Fn(&PolicyIndex, &mut Vec<Diagnostic>),
+    ) -> Vec<UnitDiagnostic> {
         if pack.kind != RootKind::Pack {
             return Vec::new();
         }
 
         let mut diagnostics = Vec::new();
-        for (file, index) in pack.files.iter().enumerate() {
-            for diagnostic in index.policies.iter().flat_map(|policy| self.check_policy(policy)) {
-                diagnostics.push(UnitDiagnostic { file: FileId::new(file), diagnostic });
+        for (file, policy) in pack.all_policies() {
+            let mut found: Vec<_> =
+                policy.references().filter_map(|key| self.check_reference(key)).collect();
+            found.extend(self.check_listed_dialects(policy));
+            if found.is_empty() {
+                check_resolved(policy, &mut found);
+                found.extend(self.check_counts(policy));
             }
+
+            let in_file = |diagnostic| UnitDiagnostic::new(FileId::new(file), diagnostic);
+            diagnostics.extend(found.into_iter().map(in_file));
         }
         diagnostics
     }
@@ -144,7 +155,7 @@ impl<'a> Linked<'a> {
     }
 
     /// Returns all dialects with the name `owner`.
-    pub(super) fn copies(&self, owner: &str) -> impl Iterator<Item = &Root> {
+    pub(crate) fn copies(&self, owner: &str) -> impl Iterator<Item = &Root> {
         let found = self.dialects.get(owner).into_iter().flatten().map(|dialect| dialect.root);
         found.chain(self.built_in(owner).map(BuiltInDialect::root))
     }
@@ -164,12 +175,12 @@ impl<'a> Linked<'a> {
         BuiltInDialect::named(owner)
     }
 
-    pub(super) fn is_built_in(&self, owner: &str) -> bool {
+    pub(crate) fn is_built_in(&self, owner: &str) -> bool {
         self.built_in(owner).is_some()
     }
 
     /// Checks whether `key` refers to a built-in dialect whose table does not have that symbol.
-    pub(super) fn is_missing_from_table(&self, key: &Key) -> bool {
+    pub(crate) fn is_missing_from_table(&self, key: &Key) -> bool {
         let dialect = key.owner().and_then(|owner| self.built_in(owner));
         dialect.is_some_and(|dialect| !dialect.root().names.may_define(key.kind, &key.name.name))
     }
@@ -180,20 +191,6 @@ impl<'a> Linked<'a> {
         owners.retain(|owner| self.copies(owner).any(&predicate));
         owners.sort_unstable();
         owners
-    }
-
-    fn check_policy(&self, policy: &PolicyIndex) -> Vec<Diagnostic> {
-        let mut diagnostics: Vec<Diagnostic> =
-            policy.references().filter_map(|key| self.check_reference(key)).collect();
-        diagnostics.extend(self.check_listed_dialects(policy));
-
-        // What a policy selects is only known if all of its names are.
-        if diagnostics.is_empty() {
-            diagnostics.extend(self.check_target(policy));
-            diagnostics.extend(self.check_queries(policy));
-            diagnostics.extend(self.check_counts(policy));
-        }
-        diagnostics
     }
 
     /// Reports a reference to an unknown dialect or symbol.

@@ -135,24 +135,33 @@ impl Root {
             .flat_map(|(file, index)| index.rules.iter().map(move |rule| (file, rule)))
     }
 
+    /// Returns the policies, each with the index of its file.
+    pub(crate) fn all_policies(&self) -> impl Iterator<Item = (usize, &PolicyIndex)> {
+        let files = self.files.iter().enumerate();
+        files.flat_map(|(file, index)| index.policies.iter().map(move |policy| (file, policy)))
+    }
+
     /// Returns each group of several policies that have the same valid target, with the indexes of their files.
     pub(crate) fn policies_by_target(&self) -> Vec<Vec<(usize, &PolicyIndex)>> {
         let mut positions = HashMap::default();
         let mut groups: Vec<Vec<_>> = Vec::new();
 
-        for (file, index) in self.files.iter().enumerate() {
-            for policy in &index.policies {
-                let Some(target) = policy.target_id() else { continue };
-                let position = *positions.entry(target).or_insert_with(|| {
-                    groups.push(Vec::new());
-                    groups.len() - 1
-                });
-                groups[position].push((file, policy));
-            }
+        for (file, policy) in self.all_policies() {
+            let Some(target) = policy.target_id() else { continue };
+            let position = *positions.entry(target).or_insert_with(|| {
+                groups.push(Vec::new());
+                groups.len() - 1
+            });
+            groups[position].push((file, policy));
         }
 
         groups.retain(|group| group.len() > 1);
         groups
+    }
+
+    /// Returns the first rule with this name.
+    pub(crate) fn rule_named(&self, name: &str) -> Option<&RuleIndex> {
+        Some(self.rule_at(self.names.rule(name)?))
     }
 
     pub(super) fn rule_at(&self, id: RuleId) -> &RuleIndex {
@@ -212,6 +221,25 @@ impl Root {
             _ => Vec::new(),
         };
         ids.into_iter().map(|id| (id.file, self.rule_at(id))).collect()
+    }
+
+    /// Returns the sorted identity attributes of the rules for `to`, unless some could not be read.
+    pub(crate) fn identity_attributes(&self, to: &Key) -> Option<Vec<&str>> {
+        let mut paths = Vec::new();
+        for (_, rule) in self.rules_of(to) {
+            if let Some((_, attributes)) = &rule.identity {
+                paths.extend(attributes.as_ref()?.iter().map(|path| &**path));
+            }
+        }
+
+        paths.sort_unstable();
+        paths.dedup();
+        Some(paths)
+    }
+
+    /// Checks whether a rule that could not be read may be among the [rules of](Self::rules_of) `to`.
+    pub(crate) fn may_have_unread_rules_of(&self, to: &Key) -> bool {
+        self.has_broken_rules || (to.kind == SymbolKind::Concept && self.names.unread_concept)
     }
 
     /// Checks whether some rule has this concept in its `as`, or may have it.

@@ -2,9 +2,7 @@
 
 use super::{FileIndex, FileSpan, Root, RootChecker, RootKind};
 use crate::diagnostic::Assumptions;
-use crate::messages::{
-    duplicate_manifest, misplaced_policy, missing_manifest, missing_provider, unknown_block,
-};
+use crate::messages::{missing_manifest, unknown_block};
 use std::sync::Arc;
 
 impl RootKind {
@@ -60,8 +58,19 @@ impl Root {
         kind != self.kind && self.files.iter().any(|file| !file.manifests(self.kind).is_empty())
     }
 
+    /// Returns the header of the first `dialect` block, unless the root also has a `policy_pack` block.
+    pub(crate) fn dialect_header(&self) -> Option<FileSpan> {
+        let is_pack = self.files.iter().any(|file| !file.packs.is_empty());
+        self.manifest_headers(RootKind::Dialect).first().copied().filter(|_| !is_pack)
+    }
+
+    /// Checks whether a `dialect` block has a `provider`. If there are several, any of them may be the intended one.
+    pub(crate) fn names_provider(&self) -> bool {
+        self.files.iter().flat_map(|file| &file.dialects).any(|manifest| manifest.names_provider)
+    }
+
     /// Returns the headers of all manifests of this kind.
-    fn manifest_headers(&self, kind: RootKind) -> Vec<FileSpan> {
+    pub(crate) fn manifest_headers(&self, kind: RootKind) -> Vec<FileSpan> {
         let mut headers = Vec::new();
         for (file, index) in self.files.iter().enumerate() {
             for manifest in index.manifests(kind) {
@@ -73,26 +82,20 @@ impl Root {
 }
 
 impl RootChecker<'_> {
-    /// Reports duplicate manifests, and blocks that belong in the other kind of root.
-    pub(super) fn check_manifests(&mut self) {
+    /// Reports blocks that are unknown in this kind of root.
+    pub(super) fn check_block_types(&mut self) {
         let dialects = self.root.manifest_headers(RootKind::Dialect);
         let packs = self.root.manifest_headers(RootKind::Pack);
-        self.report_further_manifests(&dialects, RootKind::Dialect);
-        self.report_further_manifests(&packs, RootKind::Pack);
 
         match (dialects.first(), packs.first()) {
             (Some(&dialect), Some(&FileSpan { file, span })) => {
                 self.push(file, unknown_block::pack_in_dialect(span, self.location(file, dialect)));
             }
-            (Some(&dialect), None) => {
-                self.report_policies_in_dialect(dialect);
-                self.check_has_provider(dialect);
-            }
             // With a `dialect` block that could not be read, the root is a dialect.
             (None, Some(&pack)) if self.root.kind == RootKind::Pack => {
                 self.report_dialect_blocks_in_pack(pack);
             }
-            (None, _) => {}
+            _ => {}
         }
     }
 
@@ -108,24 +111,6 @@ impl RootChecker<'_> {
         }
     }
 
-    fn report_further_manifests(&mut self, headers: &[FileSpan], kind: RootKind) {
-        let Some((&first, others)) = headers.split_first() else { return };
-
-        for &FileSpan { file, span } in others {
-            let first = self.location(file, first);
-            self.push(file, duplicate_manifest::duplicate(span, kind.block_type(), first));
-        }
-    }
-
-    fn report_policies_in_dialect(&mut self, manifest: FileSpan) {
-        for (file, index) in self.root.files.iter().enumerate() {
-            for policy in &index.policies {
-                let manifest = self.location(file, manifest);
-                self.push(file, misplaced_policy::in_dialect(policy.header, manifest));
-            }
-        }
-    }
-
     fn report_dialect_blocks_in_pack(&mut self, manifest: FileSpan) {
         for (file, index) in self.root.files.iter().enumerate() {
             let definitions =
@@ -136,20 +121,6 @@ impl RootChecker<'_> {
                 let manifest = self.location(file, manifest);
                 self.push(file, unknown_block::dialect_block_in_pack(header, block_type, manifest));
             }
-        }
-    }
-
-    /// Reports a dialect that has rules, but no `provider` block.
-    fn check_has_provider(&mut self, manifest: FileSpan) {
-        let files = &self.root.files;
-        let has_rules = files.iter().any(|file| !file.rules.is_empty());
-
-        // With several manifests, any of them may be the intended one.
-        let has_provider =
-            files.iter().flat_map(|file| &file.dialects).any(|manifest| manifest.names_provider);
-
-        if has_rules && !has_provider {
-            self.push(manifest.file, missing_provider::missing(manifest.span));
         }
     }
 }

@@ -9,7 +9,6 @@ mod built_in;
 mod count_tests;
 mod duplicates;
 mod file_index;
-mod identities;
 mod key;
 mod link;
 mod lookups;
@@ -17,11 +16,10 @@ mod manifests;
 mod pack_limits;
 mod pack_size;
 mod policy_index;
+mod queries;
 mod references;
 mod rule_index;
 mod symbol_table;
-mod targets;
-mod undecidable_queries;
 mod unknown_dialects;
 mod unreachable_counts;
 
@@ -34,6 +32,7 @@ pub(crate) use key::{Key, SpannedName, SymbolId};
 pub(crate) use link::Linked;
 pub(crate) use lookups::{Emitted, LinkTarget, RuleRef};
 pub(crate) use policy_index::PolicyIndex;
+pub(crate) use queries::{LinkQuery, QualifiedName, TargetedRule, targeted_rules};
 pub(crate) use rule_index::{Link, Matched, RuleIndex};
 pub(crate) use symbol_table::Names;
 
@@ -113,7 +112,7 @@ impl Root {
             diagnostics: Vec::new(),
         };
 
-        checker.check_manifests();
+        checker.check_block_types();
         if manifest_expected {
             checker.check_has_manifest();
         }
@@ -123,7 +122,6 @@ impl Root {
             RootKind::Dialect => {
                 checker.check_references();
                 checker.check_unique_emissions();
-                checker.check_identities();
             }
             RootKind::Pack => checker.check_totals(),
         }
@@ -138,10 +136,10 @@ impl Root {
 
 /// A span in one of the files of a root.
 #[derive(Clone, Copy)]
-struct FileSpan {
+pub(crate) struct FileSpan {
     /// An index into [`Root::files`].
-    file: usize,
-    span: Span,
+    pub(crate) file: usize,
+    pub(crate) span: Span,
 }
 
 /// State of the check of one root.

@@ -17,19 +17,19 @@ pub(crate) struct PolicyIndex {
     pub(crate) name: Option<SpannedName>,
     pub(crate) header: Span,
     /// `concept` in the target, if it is valid.
-    pub(super) concept: Option<Key>,
+    pub(crate) concept: Option<Key>,
     /// The valid items of `rules` in the target.
-    pub(super) rules: Vec<Key>,
+    pub(crate) rules: Vec<Key>,
     /// Span of the name `rules`, if all items of `rules` and `dialects` are valid.
-    pub(super) rules_span: Option<Span>,
+    pub(crate) rules_span: Option<Span>,
     /// `dialects` in the target.
-    pub(super) dialects: Option<Vec<SpannedName>>,
+    pub(crate) dialects: Option<Vec<SpannedName>>,
     /// Whether all filters of the target were understood.
-    pub(super) has_valid_target: bool,
+    pub(crate) has_valid_target: bool,
     /// The arguments of all queries in the assertion.
-    pub(super) query_arguments: Vec<Key>,
+    pub(crate) query_arguments: Vec<Key>,
     /// Empty if the policy has errors.
-    pub(super) queries: Vec<QueryIndex>,
+    pub(crate) queries: Vec<QueryIndex>,
     /// The [`spelling`] of the assertion, unless the policy has errors.
     pub(crate) assertion: Option<String>,
     /// Empty if the policy has errors.
@@ -46,7 +46,7 @@ pub(super) struct TargetId<'a> {
 
 /// A query such as `contexts(rf.context.network, aws.concept.vpc)`.
 #[derive(Clone, Debug)]
-pub(super) struct QueryIndex {
+pub(crate) struct QueryIndex {
     pub(super) span: Span,
     /// A range of [`PolicyIndex::query_arguments`].
     pub(super) arguments: Range<usize>,
@@ -127,7 +127,7 @@ impl PolicyIndex {
     }
 
     /// Checks whether `dialects` lets rules of the dialect `owner` through.
-    pub(super) fn allows(&self, owner: &str) -> bool {
+    pub(crate) fn allows(&self, owner: &str) -> bool {
         let Some(dialects) = &self.dialects else { return true };
         dialects.iter().any(|dialect| *dialect.name == *owner)
     }

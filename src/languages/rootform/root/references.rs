@@ -269,7 +269,7 @@ impl Root {
     }
 
     /// Checks whether all rules and links of the dialect were read, and all references resolve.
-    pub(super) fn is_resolved(&self) -> bool {
+    pub(crate) fn is_resolved(&self) -> bool {
         *self.is_resolved.get_or_init(|| {
             self.names_are_known()
                 && self.files.iter().all(|file| file.unnamed.is_empty())

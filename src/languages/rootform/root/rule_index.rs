@@ -62,7 +62,7 @@ pub(crate) struct Link {
     pub(crate) is_exact: bool,
     pub(crate) may_have_prefix: bool,
     /// Whether `on_null` and `on_empty` are both `"indeterminate"`.
-    pub(super) is_indeterminate_if_unset: bool,
+    pub(crate) is_indeterminate_if_unset: bool,
 }
 
 /// Instances that a rule matches.

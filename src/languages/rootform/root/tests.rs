@@ -5,14 +5,6 @@ use crate::languages::rootform::model::decode;
 use crate::syntax::document::Document;
 use crate::syntax::native::Reader;
 
-/// Returns the index of a file that contains errors.
-fn faulty(text: &str) -> FileIndex {
-    let mut reader = Reader::default();
-    let errors = reader.read(text);
-    let document = Document::Native { text, tokens: &reader.tokens, outline: &reader.outline };
-    FileIndex::of(&decode(document, &errors, &mut Vec::new()))
-}
-
 fn index(text: &str) -> FileIndex {
     let mut reader = Reader::default();
     let errors = reader.read(text);
@@ -78,27 +70,19 @@ fn policy(name: &str, target: &str, assert: &str) -> String {
 const NONE: [&str; 0] = [];
 
 #[test]
-fn number_of_manifests_is_checked() {
+fn manifest_decides_which_blocks_are_known() {
     assert_eq!(check(&[DIALECT, "concept \"x\" {}\n"]), NONE);
     assert_eq!(check(&["concept \"x\" {}\n"]), ["0 DIALECT_MISSING "]);
     let lone = policy("a", "concept = d.concept.x", "true");
     assert_eq!(check(&[&lone]), ["0 PACK_MISSING "]);
-    assert_eq!(check(&[DIALECT, DIALECT]), ["1 DIALECT_DUPLICATE dialect \"d\" < dialect \"d\""]);
-    let two = format!("{PACK}{}", PACK.replace("\"p\"", "\"q\""));
-    assert_eq!(check(&[&two]), ["0 PACK_DUPLICATE policy_pack \"q\" < policy_pack \"p\""]);
     assert_eq!(
         check(&[DIALECT, PACK, &lone]),
         ["1 UNKNOWN_BLOCK policy_pack \"p\" < dialect \"d\""]
     );
-    assert_eq!(check(&[DIALECT, &lone]), ["1 POLICY_NOT_ALLOWED policy \"a\" < dialect \"d\""]);
     assert_eq!(
         check(&[PACK, "concept \"x\" {}\n"]),
         ["1 UNKNOWN_BLOCK concept \"x\" < policy_pack \"p\""]
     );
-    let bare = "dialect \"d\" {\n  version = \"0.1.0\"\n}\n";
-    assert_eq!(check(&[bare]), NONE);
-    let with_rule = rule("r", "as = rf.concept.subnet");
-    assert_eq!(check(&[bare, &with_rule]), ["0 PROVIDER_REQUIRED dialect \"d\""]);
 }
 
 #[test]
@@ -135,26 +119,6 @@ fn references_are_resolved() {
         + "\n  "
         + &emission("context", "as = context.seen\n    to = rule.r", "");
     assert_eq!(with(&introduced), NONE);
-}
-
-#[test]
-fn matched_attributes_must_be_in_the_identity() {
-    let target =
-        rule("a", "as = concept.x\n  identity {\n    attributes = [\"id\", \"m[0].n\"]\n  }");
-    let with = |to: &str, by: &str| {
-        let rule = rule("r", &emission("contribution", &format!("to = {to}"), by));
-        check(&[DIALECT, "concept \"x\" {}\nconcept \"y\" {}\n", &target, &rule])
-    };
-    assert_eq!(with("concept.x", "[target.id, target.m[0].n]"), NONE);
-    assert_eq!(with("d.rule.a", "target.id"), NONE);
-    assert_eq!(
-        with("concept.x", "[target.id, target.arn]"),
-        ["3 MATCH_IDENTITY_UNDECLARED target.arn < identity"]
-    );
-    assert_eq!(with("rule.a", "target.m"), ["3 MATCH_IDENTITY_UNDECLARED target.m < identity"]);
-    assert_eq!(with("rule.r", "target.id"), ["3 MATCH_IDENTITY_UNDECLARED target.id < rule \"r\""]);
-    assert_eq!(with("rf.concept.subnet", "target.any"), NONE);
-    assert_eq!(with("concept.y", "target.any"), NONE, "no rule gives `y`, which is another fault");
 }
 
 #[test]
@@ -197,17 +161,11 @@ fn policies_are_checked_against_available_dialects() {
         let text = policy("p", target, assert);
         let files = [PACK, text.as_str()];
         let pack = root(&files);
-        shown(&files, &Linked::new([&dialect], complete, &|_| None).check(&pack))
+        shown(&files, &Linked::new([&dialect], complete, &|_| None).check(&pack, |_, _| {}))
     };
     let defined =
         "exists(relations(d.relation.leads-to, d.rule.a)) && exists(contexts(d.context.seen))";
-    assert_eq!(
-        link("rules = [d.rule.a, d.rule.b]", defined, true),
-        [
-            "1 undecidable-query relations(d.relation.leads-to, d.rule.a)",
-            "1 undecidable-query contexts(d.context.seen)"
-        ]
-    );
+    assert_eq!(link("rules = [d.rule.a, d.rule.b]", defined, true), NONE);
     assert_eq!(
         link("concept = d.concept.z", "true", false),
         ["1 POLICY_CONCEPT_UNKNOWN d.concept.z"]
@@ -219,27 +177,6 @@ fn policies_are_checked_against_available_dialects() {
     assert_eq!(query("contexts(e.context.z, rf.concept.subnet)"), NONE);
     assert_eq!(link("concept = e.concept.z", "true", true), ["1 POLICY_OWNER_UNKNOWN e"]);
     assert_eq!(link("concept = e.concept.z", "true", false), NONE);
-    let contradictory = ["1 POLICY_TARGET_CONTRADICTORY rules < d.rule.a"];
-    let with = |rest: &str| link(&format!("rules = [d.rule.a]\n    {rest}"), "true", false);
-    assert_eq!(with("concept = d.concept.x"), NONE);
-    assert_eq!(with("concept = d.concept.y"), contradictory);
-    assert_eq!(with("concept = rf.concept.subnet"), contradictory);
-    assert_eq!(with("dialects = [\"d\"]"), NONE);
-    assert_eq!(with("dialects = [\"e\"]"), contradictory);
-    assert_eq!(link("rules = [e.rule.a]\n    concept = d.concept.x", "true", false), NONE);
-    assert_eq!(
-        link("rules = [d.rule.b, d.rule.a]\n    concept = d.concept.x", "true", false),
-        NONE
-    );
-    assert_eq!(
-        link("rules = [d.rule.b]\n    concept = d.concept.x", "true", false),
-        ["1 POLICY_TARGET_CONTRADICTORY rules < d.rule.b"]
-    );
-    // A rule with an invalid `as` may have any concept.
-    let files = [PACK, &policy("p", "rules = [d.rule.c]\n    concept = d.concept.x", "true")];
-    let broken = faulty(&rule("c", "as = 1"));
-    let unread = Root::new(vec![index(DIALECT), index("concept \"x\" {}\n"), broken]);
-    assert_eq!(Linked::new([&unread], false, &|_| None).check(&root(&files)), []);
 }
 
 #[test]
@@ -248,28 +185,6 @@ fn names_after_a_missing_brace_are_not_unknown() {
         format!("concept \"x\" {{\n  description = \"a\"\n\nconcept \"y\" {{}}\n\n{DIALECT}");
     let user = rule("r", "as = concept.y");
     assert_eq!(check(&[&lost, &user]), NONE);
-}
-
-#[test]
-fn errors_in_a_file_cause_no_errors_for_its_root() {
-    let misspelled = DIALECT.replace("provider", "provder");
-    let identity = "identity {\n    attributes = [\"id\"]\n  }";
-    let files = [
-        misspelled.as_str(),
-        "concept \"A b\" {}\nconcept \"x\" {}\n",
-        &rule(
-            "r",
-            &format!(
-                "as = concept.a-b\n  {}",
-                emission("contribution", "to = concept.x", "target.arn")
-            ),
-        ),
-        &rule("s", &format!("as = concept.x\n  {identity}")),
-        &rule("t", "as = concept.x.y.z"),
-    ];
-    let root = Root::new(files.iter().map(|text| faulty(text)));
-    let texts = |_: usize| Arc::new(RelatedFile::new("x", ""));
-    assert_eq!(root.check(true, &texts), []);
 }
 
 #[test]

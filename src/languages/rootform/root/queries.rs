@@ -1,4 +1,4 @@
-//! Queries of policies that are always unknown, because no rule declares the link that they ask for.
+//! Finds the rules that a policy selects, and which of them can answer its queries.
 //!
 //! ```hcl
 //! target { rules = [cloud.rule.bucket] }
@@ -7,66 +7,19 @@
 //!
 //! A *link* is a `context`, `relation` or `contribution` block of a rule, and its *destination* is its `to`. A query is
 //! *undecided* for a rule without a link that the query could find. The *owner* of a rule is the name of its dialect.
-//! Several dialects with the same name are *copies*, and only what holds for all copies is reported.
+//! Several dialects with the same name are *copies*, and an answer has to hold for all of them.
 
 use super::policy_index::PolicyIndex;
 use super::{Key, Link, Linked, Root, RuleIndex};
-use crate::diagnostic::Diagnostic;
-use crate::languages::rootform::built_in_dialects::{BUILT_IN_DIALECTS, as_of_release};
+use crate::languages::rootform::built_in_dialects::BUILT_IN_DIALECTS;
 use crate::languages::rootform::builtins;
 use crate::languages::rootform::model::EmissionKind;
 use crate::languages::rootform::typing::SymbolKind;
-use crate::messages::undecidable_query::{self, QueryRemedy};
 use crate::span::Span;
 use std::collections::BTreeSet;
 use std::fmt::{self, Display, Formatter};
 
 impl Linked<'_> {
-    /// Reports the queries of a policy that are unknown for some of its rules.
-    pub(super) fn check_queries(&self, policy: &PolicyIndex) -> Vec<Diagnostic> {
-        let owners = self.targeted_dialects(policy);
-        let mut diagnostics = Vec::new();
-
-        for (span, query) in self.queries(policy) {
-            let rules = self.undecided_rules(policy, &owners, query);
-            if rules.is_empty() {
-                diagnostics.extend(self.check_in_all_dialects(policy, span, query));
-                continue;
-            }
-
-            let names: Vec<String> = rules.iter().map(|rule| rule.name().to_string()).collect();
-            let help = self.help(policy, &owners, query, &rules);
-            let diagnostic =
-                undecidable_query::unknown(span, &names, policy.queries.len()).help(help);
-
-            let mut link_owners =
-                rules.iter().map(|rule| rule.owner).chain(query.contributor_owner());
-            let rests_on_table = link_owners.any(|owner| self.is_built_in(owner));
-            diagnostics.push(if rests_on_table { as_of_release(diagnostic) } else { diagnostic });
-        }
-
-        diagnostics
-    }
-
-    /// Reports the query at `span` if the policy applies to any dialect, and none of them can answer the query.
-    fn check_in_all_dialects(
-        &self,
-        policy: &PolicyIndex,
-        span: Span,
-        query: LinkQuery<'_>,
-    ) -> Option<Diagnostic> {
-        if self.lacks_selected_dialect {
-            return None;
-        }
-
-        let rules = self.rules_without_any_answer(policy, query)?;
-        let concept = QualifiedName::in_policy(policy.concept.as_ref()?).to_string();
-        let help = self.help(policy, &self.all_dialects(), query, &rules);
-        let diagnostic =
-            undecidable_query::unknown_for_concept(span, &concept, policy.queries.len());
-        Some(as_of_release(diagnostic.help(help)))
-    }
-
     /// Returns the names of the policies in `pack` with a query that only a missing dialect could answer.
     pub(crate) fn policies_for_missing_dialects(&self, pack: &Root) -> Vec<String> {
         if !self.lacks_selected_dialect {
@@ -85,7 +38,7 @@ impl Linked<'_> {
 
     /// Returns the rules of all dialects that a policy for a shared concept selects, unless one of them may answer
     /// the `query`.
-    fn rules_without_any_answer(
+    pub(crate) fn rules_without_any_answer(
         &self,
         policy: &PolicyIndex,
         query: LinkQuery<'_>,
@@ -114,7 +67,7 @@ impl Linked<'_> {
     }
 
     /// Returns the sorted names of the dialects that were found or are built in.
-    fn all_dialects(&self) -> Vec<&str> {
+    pub(crate) fn all_dialects(&self) -> Vec<&str> {
         let built_in = BUILT_IN_DIALECTS.iter().map(|dialect| dialect.name);
         let names: BTreeSet<&str> = built_in.chain(self.dialects.keys().copied()).collect();
         Vec::from_iter(names)
@@ -145,7 +98,7 @@ impl Linked<'_> {
     }
 
     /// Returns the sorted names of the dialects whose rules a policy can select.
-    pub(super) fn targeted_dialects<'a>(&'a self, policy: &'a PolicyIndex) -> Vec<&'a str> {
+    pub(crate) fn targeted_dialects<'a>(&'a self, policy: &'a PolicyIndex) -> Vec<&'a str> {
         let mut owners: Vec<&str> = if policy.targets_built_in_concept() {
             // A built-in dialect only counts if the policy names it, since no plan has the resources of all providers.
             self.dialects.keys().copied().chain(policy.named_dialects()).collect()
@@ -160,7 +113,10 @@ impl Linked<'_> {
     }
 
     /// Returns the queries of a policy whose arguments are all known, each with its span.
-    fn queries<'k>(&self, policy: &'k PolicyIndex) -> impl Iterator<Item = (Span, LinkQuery<'k>)> {
+    pub(crate) fn queries<'k>(
+        &self,
+        policy: &'k PolicyIndex,
+    ) -> impl Iterator<Item = (Span, LinkQuery<'k>)> {
         policy.queries.iter().filter_map(move |call| {
             let arguments = &policy.query_arguments[call.arguments.clone()];
             Some((call.span, self.read_query(arguments)?))
@@ -168,7 +124,7 @@ impl Linked<'_> {
     }
 
     /// Returns the query with these `arguments`, unless they refer to a dialect or a symbol that is not known.
-    pub(super) fn read_query<'k>(&self, arguments: &'k [Key]) -> Option<LinkQuery<'k>> {
+    pub(crate) fn read_query<'k>(&self, arguments: &'k [Key]) -> Option<LinkQuery<'k>> {
         let subject = arguments.first()?;
 
         let is_available = |owner: &str| owner == builtins::OWNER || self.is_available(owner);
@@ -182,7 +138,7 @@ impl Linked<'_> {
     }
 
     /// Returns the rules of the dialects `owners` that a policy selects, and for which `query` is always unknown.
-    fn undecided_rules<'a>(
+    pub(crate) fn undecided_rules<'a>(
         &'a self,
         policy: &PolicyIndex,
         owners: &[&'a str],
@@ -251,80 +207,6 @@ impl Linked<'_> {
             || receives_from(rule.root)
             || self.dialects.values().flatten().any(|dialect| receives_from(dialect.root))
     }
-
-    /// Returns the help for a `query` that is always unknown for the `rules`.
-    fn help(
-        &self,
-        policy: &PolicyIndex,
-        owners: &[&str],
-        query: LinkQuery<'_>,
-        rules: &[TargetedRule<'_>],
-    ) -> String {
-        let subject = QualifiedName::in_policy(query.subject);
-        if !subject.is_context_or_relation() {
-            return undecidable_query::no_contribution(&subject.to_string());
-        }
-
-        // If a rule has the link, the query asks for the wrong destination.
-        let linked_rule =
-            rules.iter().find_map(|rule| Some((rule, rule.destinations(subject).next()?)));
-        let Some((linked_rule, destination)) = linked_rule else {
-            if let Some((rule, local)) =
-                rules.iter().find_map(|rule| Some((rule, rule.local_namesake(subject)?)))
-            {
-                let [rule, local, shared] =
-                    [rule.name(), local, subject].map(|name| name.to_string());
-                return undecidable_query::local_link(&rule, &local, &shared);
-            }
-
-            // If some other targeted rule has the link, the query is right, and the target is too wide.
-            let is_linked = |rule: &TargetedRule<'_>| rule.destinations(subject).next().is_some();
-            let has_linked_rule = owners.iter().any(|owner| {
-                self.copies(owner)
-                    .any(|root| targeted_rules(policy, root, owner).iter().any(is_linked))
-            });
-            let other_links = if has_linked_rule { Vec::new() } else { link_names(rules) };
-
-            if rules.iter().all(|rule| self.is_built_in(rule.owner)) {
-                return undecidable_query::no_built_in_link(&subject.to_string(), &other_links);
-            }
-            return undecidable_query::no_link(&subject.to_string(), &other_links);
-        };
-
-        let remedy =
-            self.choose_remedy(policy, owners, LinkQuery { to: Some(destination), ..query });
-        let rule_without_link =
-            rules.iter().find(|rule| rule.destinations(subject).next().is_none());
-        undecidable_query::other_target(
-            &linked_rule.name().to_string(),
-            &destination.to_string(),
-            remedy,
-            rule_without_link.map(|rule| rule.name().to_string()).as_deref(),
-        )
-    }
-
-    /// Returns what to do about a wrong destination. `corrected` is the query with a destination that a rule has.
-    fn choose_remedy(
-        &self,
-        policy: &PolicyIndex,
-        owners: &[&str],
-        corrected: LinkQuery<'_>,
-    ) -> QueryRemedy {
-        let subject = QualifiedName::in_policy(corrected.subject);
-        let queries_for_link = policy
-            .query_arguments
-            .iter()
-            .filter(|key| QualifiedName::in_policy(key) == subject)
-            .count();
-
-        if queries_for_link > 1 {
-            QueryRemedy::Merge
-        } else if self.undecided_rules(policy, owners, corrected).is_empty() {
-            QueryRemedy::Replace
-        } else {
-            QueryRemedy::Omit
-        }
-    }
 }
 
 impl Root {
@@ -341,16 +223,16 @@ impl Root {
 
 /// The arguments of a query such as `relations(cloud.relation.reads, cloud.concept.topic)`.
 #[derive(Clone, Copy)]
-pub(super) struct LinkQuery<'a> {
+pub(crate) struct LinkQuery<'a> {
     /// A context, a relation, or the concept or rule of a contributor.
-    subject: &'a Key,
+    pub(crate) subject: &'a Key,
     /// The destination that the link must have.
-    to: Option<QualifiedName<'a>>,
+    pub(crate) to: Option<QualifiedName<'a>>,
 }
 
 impl<'a> LinkQuery<'a> {
     /// Returns `cloud` for `contributions(cloud.rule.policy)`, and `None` for a context or a relation.
-    pub(super) fn contributor_owner(self) -> Option<&'a str> {
+    pub(crate) fn contributor_owner(self) -> Option<&'a str> {
         let subject = QualifiedName::in_policy(self.subject);
         if subject.is_context_or_relation() { None } else { Some(subject.owner) }
     }
@@ -358,7 +240,7 @@ impl<'a> LinkQuery<'a> {
 
 /// A symbol with its owner, such as `aws.rule.subnet`.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) struct QualifiedName<'a> {
+pub(crate) struct QualifiedName<'a> {
     owner: &'a str,
     kind: SymbolKind,
     name: &'a str,
@@ -371,11 +253,11 @@ impl<'a> QualifiedName<'a> {
     }
 
     /// Returns the symbol that `key` refers to in a policy, where each valid reference has an owner.
-    fn in_policy(key: &'a Key) -> Self {
+    pub(crate) fn in_policy(key: &'a Key) -> Self {
         Self::in_dialect(key, "")
     }
 
-    fn is_context_or_relation(self) -> bool {
+    pub(crate) fn is_context_or_relation(self) -> bool {
         matches!(self.kind, SymbolKind::Context | SymbolKind::Relation)
     }
 }
@@ -387,7 +269,7 @@ impl Display for QualifiedName<'_> {
 }
 
 /// Returns the rules of the dialect `root` that the target of a policy selects.
-pub(super) fn targeted_rules<'a>(
+pub(crate) fn targeted_rules<'a>(
     policy: &PolicyIndex,
     root: &'a Root,
     owner: &'a str,
@@ -410,28 +292,18 @@ pub(super) fn targeted_rules<'a>(
     rules
 }
 
-/// Returns the sorted names of the contexts and relations that any of the `rules` has.
-fn link_names(rules: &[TargetedRule<'_>]) -> Vec<String> {
-    let mut names = BTreeSet::new();
-    for rule in rules {
-        let links = rule.index.links.iter().filter_map(|link| rule.name_of_link(link));
-        names.extend(links.map(|name| name.to_string()));
-    }
-    Vec::from_iter(names)
-}
-
 /// A rule that a policy applies to.
 #[derive(Clone, Copy)]
-pub(super) struct TargetedRule<'a> {
+pub(crate) struct TargetedRule<'a> {
     /// The dialect of the rule, whose name is `owner`.
-    pub(super) root: &'a Root,
-    owner: &'a str,
+    pub(crate) root: &'a Root,
+    pub(crate) owner: &'a str,
     label: &'a str,
-    pub(super) index: &'a RuleIndex,
+    pub(crate) index: &'a RuleIndex,
 }
 
 impl<'a> TargetedRule<'a> {
-    pub(super) fn name(self) -> QualifiedName<'a> {
+    pub(crate) fn name(self) -> QualifiedName<'a> {
         QualifiedName { owner: self.owner, kind: SymbolKind::Rule, name: self.label }
     }
 
@@ -440,7 +312,10 @@ impl<'a> TargetedRule<'a> {
     }
 
     /// Returns the `to` of each link of the rule that has this context or relation.
-    fn destinations(self, wanted: QualifiedName<'_>) -> impl Iterator<Item = QualifiedName<'a>> {
+    pub(crate) fn destinations(
+        self,
+        wanted: QualifiedName<'_>,
+    ) -> impl Iterator<Item = QualifiedName<'a>> {
         self.index
             .links
             .iter()
@@ -449,7 +324,7 @@ impl<'a> TargetedRule<'a> {
     }
 
     /// Returns the links of the rule that a query for a context or relation asks for.
-    pub(super) fn queried_links(self, query: LinkQuery<'_>) -> impl Iterator<Item = &'a Link> {
+    pub(crate) fn queried_links(self, query: LinkQuery<'_>) -> impl Iterator<Item = &'a Link> {
         let subject = QualifiedName::in_policy(query.subject);
         self.index.links.iter().filter(move |link| {
             let to = link.to.as_ref().map(|to| QualifiedName::in_dialect(to, self.owner));
@@ -458,7 +333,7 @@ impl<'a> TargetedRule<'a> {
     }
 
     /// Returns the link of the rule that has the name of a `shared` context, but belongs to the dialect of the rule.
-    fn local_namesake(self, shared: QualifiedName<'_>) -> Option<QualifiedName<'a>> {
+    pub(crate) fn local_namesake(self, shared: QualifiedName<'_>) -> Option<QualifiedName<'a>> {
         let mut names = self.index.links.iter().filter_map(|link| self.name_of_link(link));
         names.find(|local| {
             shared.owner == builtins::OWNER
@@ -467,7 +342,7 @@ impl<'a> TargetedRule<'a> {
     }
 
     /// Returns the context or relation in the `as` or in the label of a link.
-    fn name_of_link(self, link: &'a Link) -> Option<QualifiedName<'a>> {
+    pub(crate) fn name_of_link(self, link: &'a Link) -> Option<QualifiedName<'a>> {
         if let Some(key) = &link.symbol {
             return Some(QualifiedName::in_dialect(key, self.owner));
         }

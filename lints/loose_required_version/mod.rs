@@ -16,12 +16,13 @@ use crate::id::FileId;
 use crate::languages::terraform::feature_uses::{
     Feature, FeatureUse, find_feature_uses, is_read_by,
 };
-use crate::languages::terraform::model::{Module, Role};
+use crate::languages::terraform::model::Module;
 use crate::languages::terraform::pass::{ModuleContext, ModulePass};
 use crate::languages::terraform::tool::Toolchain;
 use crate::languages::terraform::tool::features::FirstReleases;
 use crate::lint::declare_lint;
 use crate::providers::CORE;
+use crate::source::file_types::Role;
 use crate::span::Span;
 use crate::version::{MinorRelease, Version};
 

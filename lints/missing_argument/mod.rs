@@ -8,9 +8,10 @@
 
 pub(crate) mod messages;
 
-use crate::languages::terraform::model::{Declaration, Module, Role, SymbolKind};
+use crate::languages::terraform::model::{Declaration, Module, SymbolKind};
 use crate::languages::terraform::pass::{ModuleContext, ModulePass};
 use crate::lint::declare_lint;
+use crate::source::file_types::Role;
 use foldhash::HashSet;
 
 declare_lint! {

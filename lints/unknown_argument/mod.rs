@@ -12,11 +12,12 @@ pub(crate) mod messages;
 use super::unknown_symbol::interface::check_interface_name;
 use crate::diagnostic::{Assumptions, Diagnostic, UnitDiagnostic};
 use crate::id::{FileId, Id};
-use crate::languages::terraform::model::{Module, Place, Role, SymbolKind};
+use crate::languages::terraform::model::{Module, Place, SymbolKind};
 use crate::languages::terraform::pass::{ModuleContext, ModulePass};
 use crate::languages::terraform::purpose::VariableFilePurpose;
 use crate::lint::declare_lint;
 use crate::semantic::types::{convert, infer_constant, is_known_to_fit};
+use crate::source::file_types::Role;
 use crate::suggest::SuggestionBudget;
 use foldhash::HashSet;
 

@@ -8,7 +8,8 @@
 
 use super::guesses::UndefinedReference;
 use crate::languages::terraform::environments::variable_setters::VariableSetters;
-use crate::languages::terraform::model::{Declaration, Role, SymbolKind, Usage};
+use crate::languages::terraform::model::{Declaration, SymbolKind, Usage};
+use crate::source::file_types::Role;
 
 impl<'m> UndefinedReference<'_, 'm> {
     /// Returns the code that replaces the address in the reference.

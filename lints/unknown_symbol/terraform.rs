@@ -13,10 +13,11 @@ use crate::diagnostic::edit::Edit;
 use crate::diagnostic::{Diagnostic, Severity};
 use crate::id::{FileId, Id};
 use crate::languages::terraform::model::{
-    Module, NameAbsence, Place, Reference, Role, Symbol, SymbolKind, Usage,
+    Module, NameAbsence, Place, Reference, Symbol, SymbolKind, Usage,
 };
 use crate::languages::terraform::pass::ModuleContext;
 use crate::messages::unknown_symbol::probable_typo;
+use crate::source::file_types::Role;
 use crate::span::Span;
 use crate::suggest::SuggestionBudget;
 use foldhash::HashMap;

@@ -20,10 +20,11 @@ use crate::diagnostic::refusal::{
     HiddenCode, OrRefusal, Refusal, TypeRefusal, refuse_for_gap, refuse_if,
 };
 use crate::id::{FileId, Id};
-use crate::languages::terraform::model::{Declaration, Role};
+use crate::languages::terraform::model::Declaration;
 use crate::languages::terraform::pass::ModuleContext;
 use crate::schema::insertion::{Position, insert_into};
 use crate::semantic::types::Type;
+use crate::source::file_types::Role;
 use crate::syntax::document::Node;
 use crate::version::MinorRelease;
 

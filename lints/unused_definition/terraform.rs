@@ -5,10 +5,10 @@ use super::{NAME, removal};
 use crate::diagnostic::Diagnostic;
 use crate::id::{FileId, Id};
 use crate::languages::terraform::model::{
-    DefinitionDetails, Module, ModuleReferences, NameAbsence, Role, Symbol, SymbolKind,
-    WrittenDefinition,
+    DefinitionDetails, Module, ModuleReferences, NameAbsence, Symbol, SymbolKind, WrittenDefinition,
 };
 use crate::languages::terraform::pass::ModuleContext;
+use crate::source::file_types::Role;
 use crate::suggest::SuggestionBudget;
 use foldhash::{HashSet, HashSetExt};
 

@@ -16,7 +16,7 @@ use crate::diagnostic::edit::{Edit, Fix};
 use crate::diagnostic::refusal::{MigrationRefusal, OrRefusal, refuse_if};
 use crate::languages::lint_files::migrations::{Migration, ReferenceChange, provider_migrations};
 use crate::languages::terraform::constructs::nested_blocks::attributes_in;
-use crate::languages::terraform::model::{Module, Role};
+use crate::languages::terraform::model::Module;
 use crate::languages::terraform::origins::{
     CallerSearch, NamedRead, ResourceAttribute, ValueOrigin, visit_named_reads,
 };
@@ -25,6 +25,7 @@ use crate::languages::terraform::providers::RootVersion;
 use crate::languages::terraform::upgrade::{crosses_major, roots_before, upgrades};
 use crate::lint::migration::is_fixable_block;
 use crate::providers::ProviderUpgrade;
+use crate::source::file_types::Role;
 use crate::span::Span;
 use crate::text::PathText;
 use foldhash::HashSet;

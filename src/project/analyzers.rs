@@ -6,6 +6,7 @@ use crate::languages::interface::Analyzer;
 use crate::languages::nomad::NOMAD;
 use crate::languages::packer::PACKER;
 use crate::languages::rootform::analyzer::Rootform;
+use crate::languages::rootform::grammar::STRUCTURE;
 use crate::languages::table_checker::{TableAnalyzer, ToolLanguage};
 use crate::languages::terraform::analyzer::Terraform;
 use crate::languages::terraform::analyzer::backend_files::BackendFiles;
@@ -13,7 +14,8 @@ use crate::languages::terraform::example_calls::ExampleCalls;
 use crate::languages::terraform::grammar;
 use crate::languages::terragrunt::{STACK, TERRAGRUNT, Terragrunt};
 use crate::schema::built_in::BuiltIn;
-use crate::source::file_types::{FileType, Language};
+use crate::source::file_types::{FileType, Language, Semantics};
+use std::iter;
 use std::path::{Path, PathBuf};
 
 /// The first analyzer that handles a file applies.
@@ -50,6 +52,14 @@ pub(super) fn grammars() -> Vec<BuiltInGrammar> {
     grammars
 }
 
+/// Checks whether any built-in language has a block of this type.
+pub(super) fn is_built_in_block(block_type: &str) -> bool {
+    let grammars = grammars().into_iter().map(|grammar| grammar.schema.root().0);
+    iter::once(&STRUCTURE.schema)
+        .chain(grammars)
+        .any(|schema| schema.all_bodies().any(|body| body.block(block_type).is_some()))
+}
+
 /// Returns the names and texts of the built-in schema documents.
 pub(crate) fn schema_documents() -> Vec<(&'static str, String)> {
     grammars().into_iter().map(|grammar| (grammar.name, grammar.schema.portable_text())).collect()
@@ -76,6 +86,22 @@ pub(super) fn language_of(path: &Path, files: Files<'_>) -> Language {
         Language::Terragrunt
     } else {
         file_type.language()
+    }
+}
+
+/// Returns the type that the linter sees. A `web.hcl` can be a Nomad job, and an `env.hcl` can be Terragrunt.
+pub(super) fn linted_type(path: &Path, type_by_name: FileType, files: Files<'_>) -> FileType {
+    if !type_by_name.is_uncertain() {
+        return type_by_name;
+    }
+
+    let file_type = files.file_type(path);
+    if Terragrunt.handles(path, file_type, files) {
+        FileType::TERRAGRUNT
+    } else if file_type.semantics() == Semantics::Terragrunt {
+        FileType::HCL
+    } else {
+        file_type
     }
 }
 

@@ -2,12 +2,13 @@
 
 use super::affected::RunChange;
 use super::analyzers::{TOOLS, analyzer_for};
+use super::options::Overrides;
 use super::results::checked_file::SingleCheck;
 use crate::db::{Files, Workspace};
 use crate::languages::interface::{Analyzer, EnabledPasses, Engine, FileReport, UnitFileSummary};
 use crate::languages::table_checker::ToolRegistry;
 use crate::languages::terraform::deployment::Orchestrator;
-use crate::languages::terraform::model::copies::DataDirectory;
+use crate::languages::terraform::model::copies::{DataDirectory, SourceMap, SourceMapFlags};
 use crate::languages::terragrunt;
 use crate::languages::terragrunt::Terragrunt;
 use crate::lint::settings::FileLintSettings;
@@ -66,11 +67,17 @@ impl Engine for ProjectEngine {
     }
 }
 
-/// Connects the languages with each other and with the lints.
-pub(super) fn install(workspace: &mut Workspace) {
+/// Connects the languages with each other and with the lints, and gives them the `options` that are theirs.
+pub(super) fn install(workspace: &mut Workspace, options: &Overrides) {
     workspace.install::<&dyn Engine>(&ProjectEngine);
     workspace.install::<&dyn Orchestrator>(&Terragrunt);
     workspace.install(ToolRegistry { standalone: TOOLS, of_other_file: terragrunt::tool_of });
+
+    let mut source_map = options.source_map.clone();
+    for entry in &mut source_map {
+        entry.directory = workspace.finder.absolute(&entry.directory);
+    }
+    workspace.set_option(SourceMapFlags(SourceMap::new(&source_map)));
 
     if let Some(directory) = std::env::var_os("TF_DATA_DIR")
         && !directory.is_empty()

@@ -81,7 +81,6 @@ pub use crate::config::ConfigError;
 pub use crate::schema::find::SchemaFailure;
 pub use crate::source::atomic_write::ReplaceError;
 pub(crate) use diagnostics::baseline::BaselineChanges;
-pub(crate) use diagnostics::copied_files::CopiedFileHint;
 pub(crate) use discovery::UncheckedReason;
 pub use discovery::error::Problem;
 pub(crate) use editor::FileOccurrences;
@@ -95,6 +94,7 @@ pub use options::Overrides;
 pub(crate) use rootform::migrate::{Conflict, Migrated};
 pub(crate) use secrets::secrets_in_configuration;
 pub(crate) use settings::FileSettings;
+pub(crate) use terraform::copied_files::CopiedFileHint;
 
 use crate::db::{Storage, Workspace, parent};
 use affected::ChangeIndex;

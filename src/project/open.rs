@@ -11,7 +11,6 @@ use super::threads::Threads;
 use super::{OpenError, Overrides, Problem, Project, Stdin};
 use crate::config::{self, ConfigChoice, ConfigError, ConfigFinder};
 use crate::db::{Storage, Workspace, parent};
-use crate::languages::terraform::model::copies::{SourceMap, SourceMapFlags};
 use crate::schema::find::Schemas;
 use crate::source::MAX_FILE_SIZE;
 use crate::source::file_types::{PLAIN_STDIN, Semantics, UNNAMED, is_template, name_of_stdin};
@@ -210,19 +209,13 @@ impl Project {
             Schemas::new(options.schema.clone(), options.strict_schemas, Arc::clone(&documents));
         let boundaries = find_boundaries(paths, &finder);
 
-        let mut source_map = options.source_map.clone();
-        for entry in &mut source_map {
-            entry.directory = finder.absolute(&entry.directory);
-        }
-
         let mut workspace = Workspace::new(documents, finder, schemas);
-        workspace.set_option(SourceMapFlags(SourceMap::new(&source_map)));
         workspace.given_paths.boundaries = boundaries;
         workspace.tuning.threads = options.threads;
         workspace.set_option(options.lints.clone());
         workspace.set_option(options.clone());
         workspace.set_option(super::secrets::CarriedSecrets::default());
-        super::engine::install(&mut workspace);
+        super::engine::install(&mut workspace, &options);
 
         Self {
             threads: Threads::new(options.threads),

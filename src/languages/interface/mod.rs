@@ -54,6 +54,9 @@ pub(crate) trait Analyzer: SymbolResolver + Any + Sync {
         Vec::new()
     }
 
+    /// Caches what the check of a unit needs from one file, so that the files of a large unit can be read in parallel.
+    fn preload(&self, _path: &Path, _files: Files<'_>) {}
+
     /// Returns the unit of a file. A symlink belongs to the unit in which the link is.
     fn unit_of(&self, path: &Path, files: Files<'_>) -> Option<PathBuf>;
 

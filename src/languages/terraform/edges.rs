@@ -10,7 +10,7 @@ use super::environments::owner::owning_module;
 use super::environments::test_run::helper_sources;
 use super::model::copies::has_source_map;
 use super::model::{
-    LocalCalls, Module, ModuleFile, Role, UNKNOWN_NAME, has_finite_calls, module_paths,
+    LocalCalls, Module, ModuleFile, UNKNOWN_NAME, has_finite_calls, module_paths,
     originals_of_missing_files,
 };
 use super::purpose::is_deployed_in_place;
@@ -20,6 +20,7 @@ use crate::db::{Derived, EntryKind, Files};
 use crate::languages::interface::{EdgeReason, Reads, UnitEdge};
 use crate::semantic::types::is_gap;
 use crate::semantic::types::partial::UNKNOWN_TEXT;
+use crate::source::file_types::Role;
 use crate::source::path::absolute;
 use foldhash::HashSet;
 use indexmap::IndexSet;

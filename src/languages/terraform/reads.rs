@@ -3,10 +3,11 @@
 use super::deployment::ValueSource;
 use super::environments::declared::DeclaredEnvironments;
 use super::environments::guess::EnvironmentGuess;
-use super::model::{ConstantScope, Module, ModuleSources, Role, SymbolKind};
+use super::model::{ConstantScope, Module, ModuleSources, SymbolKind};
 use crate::db::{Files, ParsedFile};
 use crate::languages::interface::{PathCollector, Reads, Usage};
 use crate::semantic::types::NoScope;
+use crate::source::file_types::Role;
 use crate::syntax::document::{Node, PlainText, ValueTree};
 use crate::syntax::parse::first_argument;
 use crate::syntax::reach::visit_parts;

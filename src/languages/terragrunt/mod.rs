@@ -50,9 +50,6 @@ pub(crate) use model::readers::ConfigReaders;
 use model::stacks::StackIndex;
 use model::unit::{TerragruntUnit, UnitIndex};
 
-/// The name of a unit file in native syntax.
-pub(crate) const UNIT_FILE: &str = "terragrunt.hcl";
-
 /// The file that lists the units and the nested stacks of a stack.
 const STACK_FILE: &str = "terragrunt.stack.hcl";
 

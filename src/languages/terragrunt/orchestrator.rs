@@ -6,13 +6,14 @@ use super::model::stacks::{StackExpansion, StackIndex, doubt_about_stack};
 use super::model::unit::{find_unit_file, mentions_directory};
 use super::planning::is_planned_in;
 use super::unit_values::unit_values;
-use super::{STACK_FILE, Terragrunt, TerragruntUnit, UNIT_FILE, UnitIndex, module_rename};
+use super::{STACK_FILE, Terragrunt, TerragruntUnit, UnitIndex, module_rename};
 use crate::db::{Files, parent};
 use crate::diagnostic::omission::UnknownUnitInputs;
 use crate::languages::interface::symbols::SymbolRename;
 use crate::languages::terraform::deployment::{Deployment, Orchestrator, UnitValues};
 use crate::languages::terraform::editor::{RenameVerdict, UseSearch};
 use crate::languages::terraform::evaluation::EvaluationPurpose;
+use crate::source::file_types::UNIT_FILE;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 

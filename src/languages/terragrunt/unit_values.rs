@@ -11,7 +11,8 @@ use crate::diagnostic::omission::UnknownUnitInputs;
 use crate::languages::terraform::deployment::unit_files::UnitFiles;
 use crate::languages::terraform::deployment::{DeclaredEnvironment, InputsObject, UnitValues};
 use crate::languages::terraform::evaluation::EvaluationPurpose;
-use crate::languages::terraform::model::{GeneratedSource, ModuleFile, Role};
+use crate::languages::terraform::model::{GeneratedSource, ModuleFile};
+use crate::source::file_types::Role;
 use std::sync::Arc;
 
 /// Returns the values of a unit, or the reason why something else may replace any of its inputs.

@@ -4,7 +4,7 @@ use crate::db::{Files, parent};
 use crate::diagnostic::{Diagnostic, Severity};
 use crate::languages::terraform::deployment::deployed::nearest_module;
 use crate::languages::terraform::model::{
-    Role, callers, changed_originals, module_directory, possible_originals, reachable_directories,
+    callers, changed_originals, module_directory, possible_originals, reachable_directories,
 };
 use crate::languages::terraform::typing::reporter::ENOUGH_RELATED;
 use crate::lint::LintTrait;
@@ -12,7 +12,7 @@ use crate::project::file::ProjectFile;
 use crate::project::graph::{may_be_read_as_data, with_removed_directories};
 use crate::project::results::checked_file::CheckedFile;
 use crate::project::{Project, analyzers};
-use crate::source::file_types::{FileType, Semantics};
+use crate::source::file_types::{FileType, Role, Semantics};
 use foldhash::HashSet;
 use std::path::{Path, PathBuf};
 

@@ -8,7 +8,6 @@ use super::batches::{
     UnitBatch, UnitToCheck, group_by_unit, in_dependency_order, set_prerequisites,
 };
 use crate::db::{FileText, Workspace};
-use crate::languages::terraform;
 use crate::project::discovery::RunScope;
 use crate::project::file::{CheckState, FileSkip, ProjectFile};
 use crate::project::results::checked_file::{CheckedFile, SingleCheck};
@@ -134,7 +133,7 @@ impl<'p> Scheduler<'p> {
             let path = &self.files[*file].key;
             ignoring_panic(|| {
                 files.get::<SingleCheck>(path);
-                terraform::analyzer::index_terraform_file(path, files);
+                batch.unit.analyzer.preload(path, files);
             })
         });
     }

@@ -9,7 +9,6 @@ use crate::diagnostic::omission::{OmissionKind, OmissionReason};
 use crate::languages::terraform::analyzer::{
     may_concern_other_units, may_lack_values, spans_depending_on_inputs,
 };
-use crate::languages::terraform::model::Role;
 use crate::lint::LintTrait;
 use crate::lint::{Group, LintDeclaration, ReportedFor};
 use crate::lints::{missing_required_version, unpinned_provider};
@@ -17,7 +16,7 @@ use crate::messages::{invalid_schema, legacy_file_name, unresolved_schema};
 use crate::project::Project;
 use crate::project::file::ProjectFile;
 use crate::project::results::checked_file::CheckedFile;
-use crate::source::file_types::{Family, Semantics};
+use crate::source::file_types::{Family, Role, Semantics};
 use crate::span::{Span, overlapping};
 use std::cell::OnceCell;
 use std::path::Path;

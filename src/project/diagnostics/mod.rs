@@ -2,7 +2,6 @@
 //! and without repetitions for files that have several paths.
 
 pub(super) mod baseline;
-pub(super) mod copied_files;
 pub(super) mod coverage;
 mod fix_limits;
 mod format_preview;

@@ -4,7 +4,6 @@ use super::discover::{self, Discovered, FileEntry, LeavesOut, SearchBounds, disc
 use super::error::{Problem, ProblemKind};
 use super::unrelated::{has_other_format, is_foreign_json};
 use crate::db::{EntryKind, Storage, Workspace, parent};
-use crate::languages::rootform::analyzer::is_confined;
 use crate::project::Overrides;
 use crate::source::file_types::FileType;
 use crate::source::path::strip_directory;
@@ -254,7 +253,7 @@ fn remove_configured_excludes(
 fn may_follow_symlink(path: &Path, file_type: FileType, workspace: &Workspace) -> bool {
     let path = workspace.finder.absolute(path);
     let target = workspace.files().locate(parent(&path), &path);
-    !is_confined(file_type) && matches!(target, Some((_, EntryKind::File)))
+    !file_type.is_confined() && matches!(target, Some((_, EntryKind::File)))
 }
 
 impl Problem {

@@ -9,9 +9,9 @@
 //! ```
 
 use crate::diagnostic::{Diagnostic, Level, Related};
-use crate::languages::terraform::model::Role;
 use crate::project::Project;
 use crate::project::file::ProjectFile;
+use crate::source::file_types::Role;
 use crate::span::Span;
 use std::path::Path;
 

@@ -6,8 +6,8 @@ use crate::languages::interface::symbols::{
     Occurrence, RenameError, Role, Symbol, SymbolRename, SymbolUses, home, occurrences,
     unit_members,
 };
-use crate::languages::terraform::model::copies::is_downloaded_module;
 use crate::project::{Project, analyzers};
+use crate::source::tool_directories::DirectoryTrait;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
@@ -99,7 +99,7 @@ impl Project {
 
         let mut edited_files = Vec::new();
         for (path, edits) in rename.finish(files)? {
-            if is_downloaded_module(&path) {
+            if DirectoryTrait::Download.covers(&path) {
                 return Err(RenameError::Downloaded(symbol.name.clone()));
             }
             if let Some(reason) = self.why_left_out(&path) {

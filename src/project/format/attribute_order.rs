@@ -4,11 +4,9 @@
 //! to show that an entry was meant for them.
 
 use crate::fmt::BlockTypes;
-use crate::languages::rootform::grammar::STRUCTURE;
 use crate::project::{Project, analyzers};
 use crate::suggest::SuggestionBudget;
 use std::collections::BTreeSet;
-use std::iter;
 use thiserror::Error;
 
 /// An entry of `[fmt.attribute-order]` that has no effect.
@@ -45,7 +43,7 @@ impl Project {
                 let similar = budget.similar_name(key, all.iter().map(String::as_str))?;
                 IneffectiveOrder::Misspelled { key: key.to_owned(), block_type: similar.to_owned() }
             };
-            (!is_built_in(key)).then_some(mistake)
+            (!analyzers::is_built_in_block(key)).then_some(mistake)
         };
 
         let unmatched = keys.into_iter().filter(|key| !all.contains(*key));
@@ -73,12 +71,4 @@ impl Project {
         }
         types
     }
-}
-
-/// Checks whether any built-in language has a block of this type.
-fn is_built_in(block_type: &str) -> bool {
-    let grammars = analyzers::grammars().into_iter().map(|grammar| grammar.schema.root().0);
-    iter::once(&STRUCTURE.schema)
-        .chain(grammars)
-        .any(|schema| schema.all_bodies().any(|body| body.block(block_type).is_some()))
 }

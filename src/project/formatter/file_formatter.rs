@@ -3,13 +3,11 @@
 use crate::config::{Config, FmtStyle};
 use crate::db::{Files, ParsedFile, Storage};
 use crate::fmt::{FileSchema, FormatContext, Formatted, Formatter, VariableFile, WrapperRules};
-use crate::languages::interface::Analyzer;
-use crate::languages::terraform::purpose::has_variable_file_name;
-use crate::languages::terragrunt::Terragrunt;
 use crate::project::Overrides;
+use crate::project::analyzers::linted_type;
 use crate::project::not_hcl::needs_its_quotes;
 use crate::schema::find::{SchemaFailure, Subject, UsableSchema};
-use crate::source::file_types::{FileType, Semantics};
+use crate::source::file_types::{FileType, has_variable_file_name};
 use std::path::Path;
 
 /// Returns the formatter's settings for the file at the absolute `path`. `--canonical` wins over the configuration.
@@ -131,7 +129,7 @@ impl<'a> FileFormatter<'a> {
                 Ok(Some(usable)) => FileSchema::Loaded(usable.schema(), usable.root),
                 Err(_) => FileSchema::Unusable,
             },
-            file_type: self.linted_type(),
+            file_type: linted_type(self.path, self.file_type, self.files),
             ..self.context_by_name()
         })
     }
@@ -156,28 +154,12 @@ impl<'a> FileFormatter<'a> {
         self.schema().err().filter(|_| self.canonical_exemption().is_none())
     }
 
-    /// Returns the type that the linter sees. A `web.hcl` can be a Nomad job, and an `env.hcl` can be Terragrunt.
-    fn linted_type(self) -> FileType {
-        if !self.file_type.is_uncertain() {
-            return self.file_type;
-        }
-
-        let file_type = self.files.file_type(self.path);
-        if Terragrunt.handles(self.path, file_type, self.files) {
-            FileType::TERRAGRUNT
-        } else if file_type.semantics() == Semantics::Terragrunt {
-            FileType::HCL
-        } else {
-            file_type
-        }
-    }
-
     /// Returns the schema of a plain HCL file.
     fn schema(self) -> Result<Option<UsableSchema>, SchemaFailure> {
         let Self { path, files, .. } = self;
 
         // A format with `job` or `target` blocks can look like Nomad or Bake, and still have its own schema.
-        let linted_type = self.linted_type();
+        let linted_type = linted_type(self.path, self.file_type, self.files);
         let is_plain = linted_type == FileType::HCL
             || (self.file_type == FileType::HCL && linted_type != FileType::TERRAGRUNT);
         if !is_plain {

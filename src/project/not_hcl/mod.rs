@@ -8,16 +8,15 @@
 mod bracket_tags;
 mod generators;
 mod link_stub;
-mod old_terraform;
 mod tag_errors;
 
 pub(crate) use link_stub::target_of_link_stub;
-pub(crate) use old_terraform::may_be_for_0_11;
 
 use super::usage::{FileUsage, usage_of};
 use crate::db::{Files, ParsedFile, parent};
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::omission::SkipCause;
+use crate::languages::terraform::tool::old_releases::TerraformGeneration;
 use crate::languages::terragrunt::ConfigReaders;
 use crate::messages::{duplicate_attribute, syntax_error};
 use crate::schema::find::Subject;
@@ -27,7 +26,6 @@ use crate::source::text::LineIndex;
 use crate::span::Span;
 use crate::syntax::comments::without_comments;
 use crate::syntax::{conflict, hcl1, json, tags};
-use old_terraform::TerraformGeneration;
 use std::path::Path;
 
 /// The starts of files whose content is kept elsewhere or encrypted.

@@ -21,6 +21,10 @@ pub(crate) use content::{
 pub(crate) use family::Family;
 pub(crate) use language::Language;
 pub(crate) use scripts::may_run_terraform;
+pub(crate) use terraform::{
+    LOCK_FILE, Role, has_variable_file_name, is_loaded_automatically, load_order,
+};
+pub(crate) use terragrunt::UNIT_FILE;
 pub(crate) use unrelated::{has_hcl_name, has_unrelated_name, is_environment, is_ini, is_script};
 pub(crate) use version_files::{
     MISE_FILES, is_mise_file, is_version_file, may_lead_to_version_file,
@@ -189,6 +193,11 @@ impl FileType {
 
     pub(crate) const fn language(self) -> Language {
         self.kind.language
+    }
+
+    /// Checks whether symlinks to files of this type must stay in the directory that is searched.
+    pub(crate) fn is_confined(self) -> bool {
+        self.semantics() == Semantics::Rootform
     }
 
     /// Returns the meaning of the blocks.

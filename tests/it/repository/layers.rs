@@ -189,6 +189,53 @@ fn imports_follow_the_order_inside_the_large_directories() {
     }
 }
 
+/// The modules of the engine that name a language. A new one should ask an `Analyzer`, so this list only shrinks.
+const MODULES_WITH_LANGUAGES: [&str; 19] = [
+    // These connect the languages.
+    "analyzers",
+    "engine",
+    // The graph crosses languages.
+    "affected",
+    "affected::change",
+    "graph",
+    "graph::dependents",
+    // These have a few direct questions, and a method of `Analyzer` for a single caller would be harder to follow.
+    "diagnostics",
+    "diagnostics::coverage",
+    "diagnostics::omissions",
+    "diagnostics::unused_settings",
+    "discovery::unrelated",
+    "file::discovery",
+    "fix",
+    "formatter::skip_cause",
+    "manual",
+    "not_hcl",
+    "results::checked_file",
+    "results::single_file",
+    "secrets",
+];
+
+#[test]
+fn few_modules_of_the_engine_name_a_language() {
+    let is_in_language = |item: Vec<String>| {
+        let languages = ["terraform", "terragrunt", "rootform", "nomad", "packer", "bake"];
+        matches!(&item[..], [top, name, ..] if top == "languages" && languages.contains(&&**name))
+    };
+
+    let mut found = BTreeSet::new();
+    for module in MODULES.paths() {
+        let [top, inner @ ..] = &module[..] else { continue };
+        let is_command =
+            inner.first().is_some_and(|name| name == "terraform" || name == "rootform");
+        let mut items = MODULES.references(module).filter_map(|path| MODULES.definition(&path));
+
+        if top == "project" && !is_command && items.any(is_in_language) {
+            found.insert(inner.join("::"));
+        }
+    }
+    assert_eq!(found, BTreeSet::from(MODULES_WITH_LANGUAGES.map(str::to_owned)));
+}
+
 #[test]
 fn only_init_imports_the_commands_of_a_language() {
     let language = |path: &[String]| match path {

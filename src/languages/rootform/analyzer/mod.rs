@@ -140,11 +140,6 @@ impl Analyzer for Rootform {
     }
 }
 
-/// Checks whether symlinks to files of this type must stay in the directory that is searched.
-pub(crate) fn is_confined(file_type: FileType) -> bool {
-    file_type.semantics() == Semantics::Rootform
-}
-
 /// Returns the dialects that contain requested files, with the directories of their manifests as
 /// they are shown.
 pub(crate) fn dialects(files: Files<'_>) -> Vec<(PathBuf, Arc<Root>)> {

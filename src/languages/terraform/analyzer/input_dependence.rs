@@ -6,10 +6,11 @@ use crate::db::Files;
 use crate::id::{DeclarationId, Id};
 use crate::languages::interface::cycles::dependencies_first;
 use crate::languages::terraform::model::{
-    Declaration, Role, SymbolKind, has_finite_calls, module_directory,
+    Declaration, SymbolKind, has_finite_calls, module_directory,
 };
 use crate::languages::terraform::typing::ModuleInterface;
 use crate::languages::terraform::typing::dependencies::cycles::DependencyEdge;
+use crate::source::file_types::Role;
 use crate::span::{Span, merged};
 use std::path::Path;
 

@@ -4,9 +4,8 @@ use crate::db::{EntryKind, Files};
 use crate::languages::terraform::deployment::{FileGenerator, GeneratorAction, orchestrator};
 use crate::languages::terraform::environments::declared::DeclaredEnvironments;
 use crate::languages::terraform::environments::value_files::automatic_value_files;
-use crate::languages::terraform::model::{
-    Module, ModuleFile, Role, local_calls, reachable_directories,
-};
+use crate::languages::terraform::model::{Module, ModuleFile, local_calls, reachable_directories};
+use crate::source::file_types::Role;
 use std::path::{Path, PathBuf};
 
 /// Returns the variable files and the ignored code that Terraform loads for a module. Guessed environments are omitted,

@@ -19,9 +19,9 @@ use super::deployment::deployed::with_added_files;
 use super::deployment::orchestrator;
 use super::environments::owner::owning_module;
 use super::model::{
-    FileDefinitions, FileReferences, LOCK_FILE, Module, ModuleFile, Role, callers,
-    changed_originals, is_hidden_code, is_lone_backend_file, local_calls, module_directory,
-    module_paths, possible_originals, reachable_directories,
+    FileDefinitions, FileReferences, Module, ModuleFile, callers, changed_originals,
+    is_hidden_code, is_lone_backend_file, local_calls, module_directory, module_paths,
+    possible_originals, reachable_directories,
 };
 use super::providers::LockedProviders;
 use super::{grammar, providers};
@@ -35,7 +35,7 @@ use crate::languages::interface::{
 use crate::languages::terraform::tool::Toolchain;
 use crate::providers::UsedProvider;
 use crate::schema::{BodyId, Schema};
-use crate::source::file_types::{FileType, Semantics};
+use crate::source::file_types::{FileType, LOCK_FILE, Role, Semantics};
 use crate::source::path::file_name;
 use crate::span::Span;
 use crate::version::MinorRelease;
@@ -66,6 +66,13 @@ impl Analyzer for Terraform {
 
     fn prerequisites(&self, unit: &Path, files: Files<'_>) -> Vec<PathBuf> {
         local_calls(unit, files).to_vec()
+    }
+
+    fn preload(&self, path: &Path, files: Files<'_>) {
+        if FileType::of(path).semantics() == Semantics::Terraform {
+            files.get::<FileDefinitions>(path);
+            files.get::<FileReferences>(path);
+        }
     }
 
     fn unit_of(&self, path: &Path, files: Files<'_>) -> Option<PathBuf> {
@@ -187,14 +194,6 @@ fn add_file_report(
         member.refuted = member.refuted.and(Assumptions::TERRAFORM_1_7);
     }
     report.set_member(&file.path, member);
-}
-
-/// Caches the definitions and references of a file, so that the files of a large module can be read in parallel.
-pub(crate) fn index_terraform_file(path: &Path, files: Files<'_>) {
-    if FileType::of(path).semantics() == Semantics::Terraform {
-        files.get::<FileDefinitions>(path);
-        files.get::<FileReferences>(path);
-    }
 }
 
 /// Checks whether a file has a diagnostic that only holds from Terraform 1.7 on.

@@ -14,10 +14,11 @@ use crate::languages::terraform::environments::declared::FlagEnvironment;
 use crate::languages::terraform::environments::declared::{DeclaredEnvironments, find_file_users};
 use crate::languages::terraform::evaluation::add_declared_omissions;
 use crate::languages::terraform::model::{
-    FileReferences, Module, ModuleFile, ModuleReferences, NameAbsence, Role, SymbolKind,
+    FileReferences, Module, ModuleFile, ModuleReferences, NameAbsence, SymbolKind,
 };
 use crate::languages::terraform::pass::ModuleQueries;
 use crate::languages::terraform::purpose::has_backend_settings;
+use crate::source::file_types::Role;
 use foldhash::HashSet;
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};

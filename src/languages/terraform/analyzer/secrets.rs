@@ -8,7 +8,7 @@ use crate::db::{Derived, Files, ParsedFile, parent};
 use crate::languages::terraform::environments::declared::find_file_users;
 use crate::languages::terraform::environments::owner::owning_module;
 use crate::languages::terraform::model::{
-    Declaration, FileDefinitions, Module, Role, is_backend_setting, module_directory,
+    Declaration, FileDefinitions, Module, is_backend_setting, module_directory,
 };
 use crate::languages::terraform::providers::{
     ModuleProviders, PROVIDER_BLOCK, find_secret_arguments,
@@ -20,7 +20,7 @@ use crate::languages::terraform::typing::secrets::{find_secret_inputs, find_valu
 use crate::providers::DefinitionKind;
 use crate::schema::recover;
 use crate::semantic::types::{Marks, secret_variables};
-use crate::source::file_types::{FileType, is_backend_file};
+use crate::source::file_types::{FileType, Role, is_backend_file};
 use crate::span::Span;
 use crate::syntax::document::{Document, Node};
 use crate::syntax::named_values::{named_values, revealing_values_in_broken};

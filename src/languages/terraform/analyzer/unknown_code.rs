@@ -2,9 +2,10 @@
 
 use crate::db::{Files, parent};
 use crate::languages::terraform::model::{
-    Module, Role, SymbolKind, has_callers, local_calls, module_directory, reachable_directories,
+    Module, SymbolKind, has_callers, local_calls, module_directory, reachable_directories,
 };
 use crate::languages::terraform::purpose::may_be_run_by_unit;
+use crate::source::file_types::Role;
 use crate::text::find_word;
 use std::path::Path;
 

@@ -1,8 +1,8 @@
 //! Checks that each definition in an override file, such as `override.tf`, has a definition to override.
 
 use super::BuiltInChecks;
-use crate::languages::terraform::model::Role;
 use crate::messages::unknown_symbol;
+use crate::source::file_types::Role;
 
 impl BuiltInChecks<'_> {
     /// Reports definitions in override files that have nothing to override.

@@ -4,8 +4,9 @@ use super::BuiltInChecks;
 use crate::diagnostic::Severity;
 use crate::languages::terraform::constructs::provider_functions::{ProviderCall, provider_calls};
 use crate::languages::terraform::grammar::is_provider_name;
-use crate::languages::terraform::model::{Module, Role, SymbolKind, callers};
+use crate::languages::terraform::model::{Module, SymbolKind, callers};
 use crate::messages::{unknown_function, unknown_symbol};
+use crate::source::file_types::Role;
 use crate::suggest::SuggestionBudget;
 use foldhash::HashMap;
 

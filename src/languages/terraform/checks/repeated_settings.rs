@@ -12,8 +12,9 @@
 
 use super::{BuiltInChecks, ModuleSpan};
 use crate::id::FileId;
-use crate::languages::terraform::model::{ModuleFile, Role, UniqueSetting};
+use crate::languages::terraform::model::{ModuleFile, UniqueSetting};
 use crate::messages::duplicate_block;
+use crate::source::file_types::Role;
 use foldhash::HashMap;
 
 /// The files in which a [`UniqueSetting`] can occur once.

@@ -4,7 +4,8 @@ use super::BuiltInChecks;
 use crate::diagnostic::Severity;
 use crate::id::{FileId, Id};
 use crate::languages::terraform::grammar::find_non_constant;
-use crate::languages::terraform::model::{Role, SymbolKind};
+use crate::languages::terraform::model::SymbolKind;
+use crate::source::file_types::Role;
 
 impl BuiltInChecks<'_> {
     /// Reports values that are not constant, or that do not fit a module in another directory.

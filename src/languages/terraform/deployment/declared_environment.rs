@@ -4,7 +4,7 @@ use crate::config::terraform::InlineVariable;
 use crate::db::{Files, ParsedFile};
 use crate::diagnostic::Location;
 use crate::diagnostic::omission::FileUnavailability;
-use crate::languages::terraform::model::is_loaded_automatically;
+use crate::source::file_types::is_loaded_automatically;
 use std::path::{Path, PathBuf};
 
 /// One way to run a root module.

@@ -8,9 +8,10 @@ use crate::db::Files;
 use crate::diagnostic::omission::GapReason;
 use crate::languages::terraform::deployment::{Deployment, orchestrator};
 use crate::languages::terraform::model::{
-    Module, ModuleFile, ModuleGap, Role, Symbol, SymbolKind, UNKNOWN_NAME, has_configuration,
+    Module, ModuleFile, ModuleGap, Symbol, SymbolKind, UNKNOWN_NAME, has_configuration,
     local_calls, module_directory,
 };
+use crate::source::file_types::Role;
 use foldhash::HashSet;
 use std::path::{Path, PathBuf};
 use std::slice;

@@ -11,7 +11,7 @@
 use super::unit_files::{CopiedEntry, UnitFiles};
 use super::{CopySettings, Deployment, orchestrator};
 use crate::db::{AllEntries, Derived, Files, parent};
-use crate::languages::terraform::model::Role;
+use crate::source::file_types::Role;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 

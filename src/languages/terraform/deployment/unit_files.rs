@@ -10,10 +10,11 @@ use super::{CopyGlob, CopySettings, Deployment, FileGenerator, GeneratorAction};
 use crate::db::{EntryKind, Files, Listing, parent};
 use crate::diagnostic::omission::GapReason;
 use crate::languages::terraform::model::{
-    GeneratedSource, LOCK_FILE, Module, ModuleFile, ModuleGap, Role, is_hidden_code, module_paths,
+    GeneratedSource, Module, ModuleFile, ModuleGap, is_hidden_code, module_paths,
 };
 use crate::semantic::types::is_gap;
 use crate::source::absolute;
+use crate::source::file_types::{LOCK_FILE, Role};
 use globset::{Glob, GlobBuilder};
 use std::ffi::OsStr;
 use std::path::{Component, Path, PathBuf};

@@ -10,11 +10,12 @@ use crate::languages::interface::editor::{EditorCursor, EditorTarget};
 use crate::languages::interface::symbols::Symbol;
 use crate::languages::terraform::constructs::needed_paths::{PathUsage, read_path};
 use crate::languages::terraform::model::{
-    ConstantScope, Declaration, FileDefinitions, FileReferences, Module, ModuleSources, Role,
-    SymbolKind, module_paths,
+    ConstantScope, Declaration, FileDefinitions, FileReferences, Module, ModuleSources, SymbolKind,
+    module_paths,
 };
 use crate::languages::terraform::purpose::running_roots::RootModules;
 use crate::semantic::types::READING_FUNCTIONS;
+use crate::source::file_types::Role;
 use crate::span::Span;
 use std::path::{Path, PathBuf};
 

@@ -4,9 +4,10 @@
 
 use crate::config::terraform::TerraformTool;
 use crate::languages::interface::editor::{EditorCursor, ForeignNames};
-use crate::languages::terraform::model::{Module, Role, module_directory};
+use crate::languages::terraform::model::{Module, module_directory};
 use crate::languages::terraform::tool::Toolchain;
 use crate::languages::terraform::tool::features::{self, FeatureKind};
+use crate::source::file_types::Role;
 
 /// Returns the items at the cursor and the functions that the tool of the module lacks, if that tool is known.
 pub(super) fn find_foreign_names(cursor: &EditorCursor<'_>) -> ForeignNames {

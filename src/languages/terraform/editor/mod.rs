@@ -27,7 +27,7 @@ pub(crate) use value_list::ValueList;
 use super::analyzer::Terraform;
 use super::deployment::deployed::with_added_files;
 use super::grammar;
-use super::model::{Module, Role, SymbolKind, module_directory};
+use super::model::{Module, SymbolKind, module_directory};
 use super::typing::{self, ModulePosition};
 use crate::db::Files;
 use crate::id::{FileId, Id};
@@ -38,6 +38,7 @@ use crate::languages::interface::editor::{
 use crate::schema::Item;
 use crate::schema::types::Field;
 use crate::semantic::types::{FunctionTable, ObjectField, Type};
+use crate::source::file_types::Role;
 use crate::span::Span;
 use foldhash::HashMap;
 use std::path::{Path, PathBuf};

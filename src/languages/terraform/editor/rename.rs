@@ -21,12 +21,12 @@ use crate::languages::terraform::environments::declared::{
 use crate::languages::terraform::environments::owner::owning_module;
 use crate::languages::terraform::environments::value_files::hidden_value_files;
 use crate::languages::terraform::model::{
-    CallSelector, FileDefinitions, FileReferences, Module, ModuleReferences, Role, SymbolKind,
-    callers, follow_module_step, has_callers, module_directory, module_paths,
+    CallSelector, FileDefinitions, FileReferences, Module, ModuleReferences, SymbolKind, callers,
+    follow_module_step, has_callers, module_directory, module_paths,
 };
 use crate::languages::terraform::purpose::{is_initialized_root, may_be_root, may_be_run_by_unit};
 use crate::languages::terraform::scripts::find_passing_script;
-use crate::source::file_types::{FileType, Language, Semantics};
+use crate::source::file_types::{FileType, Language, Role, Semantics};
 use crate::span::Span;
 use crate::syntax::selections::Selections;
 use crate::text::find_word;

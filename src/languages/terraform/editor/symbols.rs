@@ -10,9 +10,10 @@ use crate::languages::terraform::analyzer::Terraform;
 use crate::languages::terraform::environments::owner::owning_module;
 use crate::languages::terraform::grammar::RESERVED_VARIABLE_NAMES;
 use crate::languages::terraform::model::{
-    FileDefinitions, FileReferences, Module, ModuleFile, Role, SymbolKind, follow_module_step,
+    FileDefinitions, FileReferences, Module, ModuleFile, SymbolKind, follow_module_step,
     module_directory,
 };
+use crate::source::file_types::Role;
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;

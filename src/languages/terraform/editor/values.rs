@@ -9,10 +9,11 @@ use crate::languages::terraform::evaluation::{
     AnswerValues, DeclarationValues, ScenarioValues, values_in_scenarios,
 };
 use crate::languages::terraform::model::{
-    Declaration, FileDefinitions, FileReferences, ModuleSources, Role, module_directory,
+    Declaration, FileDefinitions, FileReferences, ModuleSources, module_directory,
 };
 use crate::languages::terraform::typing::Typing;
 use crate::semantic::types::Type;
+use crate::source::file_types::Role;
 use crate::span::Span;
 use crate::syntax::document::{Node, ValueRef};
 use crate::syntax::token::TokenKind;

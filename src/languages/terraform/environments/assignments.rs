@@ -5,10 +5,10 @@
 use super::owner::owning_module;
 use crate::db::{Derived, Files, Listing};
 use crate::languages::terraform::model::{
-    CallDetails, CallingFiles, FileDefinitions, FileReferences, Role, SymbolKind, VariableArgument,
+    CallDetails, CallingFiles, FileDefinitions, FileReferences, SymbolKind, VariableArgument,
     follow_module_step,
 };
-use crate::source::file_types::{Language, Semantics};
+use crate::source::file_types::{Language, Role, Semantics};
 use foldhash::HashMap;
 use std::ffi::OsString;
 use std::path::{Path, PathBuf};

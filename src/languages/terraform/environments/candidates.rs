@@ -3,8 +3,9 @@
 //! A file *fits* a module if most of the names that it sets are variables of the module.
 
 use crate::id::DeclarationId;
-use crate::languages::terraform::model::{FileDefinitions, Module, Role, SymbolKind};
+use crate::languages::terraform::model::{FileDefinitions, Module, SymbolKind};
 use crate::languages::terraform::purpose::VariableFilePurpose;
+use crate::source::file_types::Role;
 use std::collections::BTreeSet;
 use std::path::PathBuf;
 

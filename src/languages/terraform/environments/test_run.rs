@@ -3,8 +3,9 @@
 use crate::db::{AllEntries, Files, ParsedFile, parent};
 use crate::languages::terraform::constructs::address::ObjectAddress;
 use crate::languages::terraform::deployment::ValueSource;
-use crate::languages::terraform::model::{Module, ModuleSources, Role};
+use crate::languages::terraform::model::{Module, ModuleSources};
 use crate::languages::terraform::scripts::may_pass_to_tests;
+use crate::source::file_types::Role;
 use crate::span::Span;
 use crate::syntax::document::{BodyItems, Node};
 use foldhash::HashSet;

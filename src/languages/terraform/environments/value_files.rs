@@ -1,8 +1,7 @@
 //! Finds the `*.tfvars` files in and below the directory of a module.
 
 use crate::db::{EntryKind, Files, Listing};
-use crate::languages::terraform::model::{Role, is_loaded_automatically};
-use crate::source::file_types::FileType;
+use crate::source::file_types::{FileType, Role, is_loaded_automatically};
 use crate::source::path::is_named_any;
 use std::path::{Path, PathBuf};
 

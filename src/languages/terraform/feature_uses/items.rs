@@ -10,8 +10,9 @@
 
 use super::{Feature, FeatureSearch};
 use crate::languages::terraform::grammar::find_non_constant;
-use crate::languages::terraform::model::{ModuleFile, Role};
+use crate::languages::terraform::model::ModuleFile;
 use crate::languages::terraform::tool::features::{FeatureKind, FeatureRow};
+use crate::source::file_types::Role;
 use crate::syntax::document::Node;
 use std::rc::Rc;
 

@@ -5,9 +5,10 @@
 use super::GrammarRules;
 use super::address_forms::{AddressForm, QuotedAddress, VALUE_ROOTS, has_value_root};
 use crate::languages::terraform::constructs::address::ObjectAddress;
-use crate::languages::terraform::model::{Role, SymbolKind};
+use crate::languages::terraform::model::SymbolKind;
 use crate::messages::{invalid_address, invalid_value, quoted_reference, unknown_attribute};
 use crate::schema::match_body::BodyContents;
+use crate::source::file_types::Role;
 use crate::span::Name;
 use crate::syntax::document::{Attribute, ValueRef, ValueTree};
 use crate::syntax::lexer::lex;

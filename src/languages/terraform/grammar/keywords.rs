@@ -3,9 +3,9 @@
 use super::GrammarRules;
 use super::address_forms::QuotedAddress;
 use crate::languages::terraform::constructs::address::ObjectAddress;
-use crate::languages::terraform::model::Role;
 use crate::messages::value_not_permitted::{self, AcceptedValues};
 use crate::messages::{invalid_address, invalid_value};
+use crate::source::file_types::Role;
 use crate::syntax::document::{Attribute, ValueRef};
 use crate::text::shorten;
 use foldhash::HashMap;

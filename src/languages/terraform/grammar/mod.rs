@@ -12,10 +12,11 @@ mod keywords;
 mod names;
 mod requirements;
 
-use super::model::{BACKENDS, Role};
+use super::model::BACKENDS;
 use crate::diagnostic::Diagnostic;
 use crate::messages::{missing_attribute, unknown_block};
 use crate::schema::built_in::{BuiltIn, VisitedBody, mark_release_dependent};
+use crate::source::file_types::Role;
 use crate::source::path::file_name;
 use crate::syntax::document::{Attribute, Block, Document};
 use address_forms::AddressForm;

@@ -9,9 +9,10 @@
 //! - A check that relies on a known definition calls [`Module::may_be_overridden`].
 
 use super::gaps::{GapExtent, ModuleGap};
-use super::{Module, ModuleFile, Role};
+use super::{Module, ModuleFile};
 use crate::diagnostic::Severity;
 use crate::diagnostic::omission::GapReason;
+use crate::source::file_types::Role;
 
 /// The certainty that a module lacks a name, given the parts of it that cannot be read.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

@@ -8,9 +8,9 @@
 //! ```
 
 use super::backends::is_backend_setting;
-use super::{FileDefinitions, FileReferences, Role};
+use super::{FileDefinitions, FileReferences};
 use crate::db::{Derived, EntryKind, Files, Listing, ListingEntry, ParsedFile, parent};
-use crate::source::file_types::{FileType, Semantics};
+use crate::source::file_types::{FileType, Role, Semantics};
 use crate::source::path::is_hidden;
 use std::iter;
 use std::path::{Path, PathBuf};

@@ -1,9 +1,10 @@
 //! The files of a module. They are in its directory, or Terragrunt copies or generates them.
 
 use super::generated_files::{GeneratedSource, ParsedGeneratedFile};
-use super::{FileDefinitions, FileReferences, ModuleGap, Role, Symbol};
+use super::{FileDefinitions, FileReferences, ModuleGap, Symbol};
 use crate::db::{Files, ParsedFile};
 use crate::diagnostic::omission::GapReason;
+use crate::source::file_types::Role;
 use crate::span::Span;
 use foldhash::HashSet;
 use std::ops::Deref;

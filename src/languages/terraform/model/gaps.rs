@@ -3,8 +3,8 @@
 //! A name that seems to be undefined may be defined in a gap. For example, `var.region` may be declared in
 //! the template `variables.tf.j2`, from which a build generates `variables.tf`.
 
-use super::Role;
 use crate::diagnostic::omission::GapReason;
+use crate::source::file_types::Role;
 use crate::syntax::tags;
 use crate::text::find_word;
 use std::sync::Arc;

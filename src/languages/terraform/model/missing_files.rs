@@ -3,11 +3,12 @@
 //! The setting `generated-files` can list these files. Without the setting, they are guessed from templates such as
 //! `main.tf.j2`, from `.gitignore`, and from the layout of a Terraspace project.
 
+use super::ModuleGap;
 use super::ignored_files::find_ignored_files;
 use super::originals::OriginalsByName;
-use super::{ModuleGap, Role};
 use crate::config::terraform::GeneratedFileGlob;
 use crate::db::{AllEntries, Files, Listing, SMALL_FILE};
+use crate::source::file_types::Role;
 use std::ffi::OsStr;
 use std::path::Path;
 

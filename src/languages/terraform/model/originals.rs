@@ -3,10 +3,10 @@
 //! With `generated-files = ["stacks/*/common.tf"]`, the *original* of `stacks/edge/common.tf` might be
 //! `shared/common.tf`.
 
+use super::FileDefinitions;
 use super::missing_files::missing_generated_files;
-use super::{FileDefinitions, Role};
 use crate::db::{Derived, Files};
-use crate::source::file_types::{FileType, Semantics};
+use crate::source::file_types::{FileType, Role, Semantics};
 use foldhash::{HashMap, HashSet};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;

@@ -10,9 +10,10 @@
 //! ```
 
 use super::file_definitions::ProviderSource;
-use super::{FileAudience, Module, ModuleFile, Role, VersionText, WrittenDefinition};
+use super::{FileAudience, Module, ModuleFile, VersionText, WrittenDefinition};
 use crate::db::{Derived, Files};
 use crate::providers::{CORE, address};
+use crate::source::file_types::Role;
 use crate::span::Span;
 use crate::version::{Version, VersionConstraint, VersionOperator};
 use std::collections::BTreeMap;

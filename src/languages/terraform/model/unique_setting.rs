@@ -1,6 +1,6 @@
 //! The blocks in `terraform` that a module can only have once.
 
-use super::Role;
+use crate::source::file_types::Role;
 use crate::syntax::document::Node;
 
 /// A block in `terraform` that a module can only have once.

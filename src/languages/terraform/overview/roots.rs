@@ -6,8 +6,9 @@ use crate::languages::terraform::environments::declared::DeclaredEnvironments;
 use crate::languages::terraform::environments::guess::EnvironmentGuess;
 use crate::languages::terraform::environments::variable_setters::VariableSetters;
 use crate::languages::terraform::evaluation::scenarios::sources::only_shares_variables;
-use crate::languages::terraform::model::{LOCK_FILE, Module};
+use crate::languages::terraform::model::Module;
 use crate::languages::terraform::purpose::{is_library, may_be_run_by_unit};
+use crate::source::file_types::LOCK_FILE;
 use std::path::Path;
 
 /// Checks whether a directory has a root module, a unit or a stack that can be planned there.

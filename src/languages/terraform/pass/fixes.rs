@@ -6,8 +6,9 @@ use crate::diagnostic::edit::Fix;
 use crate::diagnostic::refusal::{OrRefusal, Refusal};
 use crate::id::FileId;
 use crate::languages::terraform::deployment::orchestrator;
-use crate::languages::terraform::model::{ModuleFile, Role};
+use crate::languages::terraform::model::ModuleFile;
 use crate::languages::terraform::purpose::sign_of_publication;
+use crate::source::file_types::Role;
 use crate::span::Span;
 use crate::syntax::document::Document;
 

@@ -10,10 +10,11 @@
 
 use crate::db::{Derived, Files, ParsedFile};
 use crate::diagnostic::{Diagnostic, Severity};
-use crate::languages::terraform::model::{LOCK_FILE, VersionDemand};
+use crate::languages::terraform::model::VersionDemand;
 use crate::messages::{duplicate_attribute, invalid_source, invalid_value, invalid_version};
 use crate::providers::address;
 use crate::schema::built_in::BuiltIn;
+use crate::source::file_types::LOCK_FILE;
 use crate::syntax::document::{Node, ValueRef};
 use crate::version::{Version, VersionClause, VersionConstraint, VersionOperator};
 use std::path::Path;

@@ -1,10 +1,10 @@
 //! Saves the schemas from the output of `terraform providers schema -json` as files in the repository.
 
 use crate::db::{Files, parent};
-use crate::languages::terraform::model::LOCK_FILE;
 use crate::languages::terraform::providers::LockedProviders;
 use crate::providers::saved::relative_path;
 use crate::providers::{CORE, is_built_in_release};
+use crate::source::file_types::LOCK_FILE;
 use crate::source::temp_file::write_whole;
 use crate::text::PathText;
 use std::collections::BTreeMap;

@@ -2,8 +2,7 @@
 
 use super::values::{is_sample_name, name_of_copy};
 use crate::db::{AllEntries, Derived, EntryKind, Files, Listing, ParsedFile, parent};
-use crate::languages::terraform::model::{Role, is_loaded_automatically};
-use crate::source::file_types::FileType;
+use crate::source::file_types::{FileType, Role, is_loaded_automatically};
 use foldhash::HashSet;
 use std::path::{Path, PathBuf};
 

@@ -18,13 +18,13 @@ pub(crate) use roots::{
 pub(crate) use shown_calls::ShownCall;
 pub(crate) use values::{
     VariableFilePurpose, VariableFileTemplate, has_backend_settings, has_interpolated_reference,
-    has_variable_file_name,
 };
 
-use super::model::{Module, Role, callers, has_callers};
+use super::model::{Module, callers, has_callers};
 use crate::db::Files;
 use crate::diagnostic::refusal::PublicationSign;
 use crate::languages::terraform::deployment::orchestrator;
+use crate::source::file_types::Role;
 use std::path::Path;
 
 /// The last words in the names of directories with code that is only shown.

@@ -5,7 +5,8 @@
 
 use crate::db::Files;
 use crate::languages::terraform::deployment::orchestrator;
-use crate::languages::terraform::model::{LOCK_FILE, Module, Role, callers, has_callers};
+use crate::languages::terraform::model::{Module, callers, has_callers};
+use crate::source::file_types::{LOCK_FILE, Role};
 use std::path::Path;
 
 /// Checks for a module with a backend, or one that Terragrunt is known to run. An error may rely on this.

@@ -4,9 +4,10 @@ use crate::db::{Files, ParsedFile, parent};
 use crate::languages::terraform::deployment::deployed::nearest_module;
 use crate::languages::terraform::grammar::find_non_constant;
 use crate::languages::terraform::model::{
-    FileDefinitions, Module, ModuleFile, SymbolKind, is_backend_setting, is_loaded_automatically,
+    FileDefinitions, Module, ModuleFile, SymbolKind, is_backend_setting,
 };
-use crate::source::path::{file_name, strip_directory};
+use crate::source::file_types::{has_variable_file_name, is_loaded_automatically};
+use crate::source::path::strip_directory;
 use crate::syntax::document::{Node, ValueRef};
 use crate::syntax::token::TokenKind;
 use crate::text::PathText;
@@ -109,12 +110,6 @@ fn path_has_word(path: &Path, directory: &Path, words: &[&str]) -> bool {
     let relative_path = strip_directory(path, directory).unwrap_or(path);
     let text = relative_path.to_slash_lossy().to_lowercase();
     text.split(|c: char| !c.is_alphabetic()).any(|word| words.contains(&word))
-}
-
-/// Checks for a name such as `prod.tfvars` or `a.pkrvars.hcl`.
-pub(crate) fn has_variable_file_name(path: &Path) -> bool {
-    let name = file_name(path).unwrap_or_default().as_encoded_bytes();
-    name.split(|byte| *byte == b'.').any(|part| matches!(part, b"tfvars" | b"pkrvars"))
 }
 
 /// Checks for a name such as `terraform.tfvars.sample`, in lower case. Terraform cannot read such a file.

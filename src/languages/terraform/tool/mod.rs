@@ -4,6 +4,7 @@
 //! `.terraform-version`. The *roots* of a module are the root modules that run it.
 
 pub(crate) mod features;
+pub(crate) mod old_releases;
 mod opentofu;
 
 pub(crate) use opentofu::program_for;

@@ -5,8 +5,9 @@ use crate::db::{Derived, Files, Listing, ParsedFile, SMALL_FILE};
 use crate::diagnostic::program::Program;
 use crate::languages::terraform::deployment::orchestrator;
 use crate::languages::terraform::model::{
-    LOCK_FILE, Role, VersionFiles, callers, label_count, module_paths, reachable_directories,
+    VersionFiles, callers, label_count, module_paths, reachable_directories,
 };
+use crate::source::file_types::{LOCK_FILE, Role};
 use crate::syntax::document::Node;
 use std::path::{Path, PathBuf};
 

@@ -15,9 +15,9 @@ use crate::db::{Files, parent};
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, Fix};
 use crate::languages::table_checker::{AttributeCall, TableChecker, TableItem};
-use crate::languages::terragrunt::UNIT_FILE;
 use crate::languages::terragrunt::model::settings::allowed_releases_at;
 use crate::messages::deprecated_attribute;
+use crate::source::file_types::UNIT_FILE;
 use crate::version::MinorRelease;
 use std::path::Path;
 

@@ -5,7 +5,6 @@ use super::deprecations::is_root_renamed;
 use crate::db::{Files, parent};
 use crate::diagnostic::{Diagnostic, Severity};
 use crate::languages::table_checker::{AttributeCall, TableChecker};
-use crate::languages::terragrunt::UNIT_FILE;
 use crate::languages::terragrunt::model::evaluation::{CertainText, native_tree};
 use crate::languages::terragrunt::model::missing_paths::{
     has_certain_root, is_missing, missing_part,
@@ -15,6 +14,7 @@ use crate::languages::terragrunt::model::reads::READ_CONFIG;
 use crate::languages::terragrunt::model::unit::UnitPlace;
 use crate::messages::{invalid_source, missing_file};
 use crate::source::absolute;
+use crate::source::file_types::UNIT_FILE;
 use std::path::Path;
 
 /// A function that fails if a file does not exist.

@@ -19,7 +19,7 @@ use crate::languages::table_checker::{TableChecker, TableItem};
 use crate::languages::terraform::deployment::FileGenerator;
 use crate::languages::terraform::deployment::unit_files::UnitFiles;
 use crate::languages::terraform::grammar::backend_settings::BackendSchema;
-use crate::languages::terraform::model::{Module, Role, ToolPins, UNKNOWN_NAME};
+use crate::languages::terraform::model::{Module, ToolPins, UNKNOWN_NAME};
 use crate::languages::terraform::tool::Toolchain;
 use crate::languages::terragrunt::model::evaluation::{
     ConfigFailure, UnitEvaluator, last_name, native_tree,
@@ -31,6 +31,7 @@ use crate::languages::terragrunt::{ConfigReaders, TerragruntUnit};
 use crate::messages::missing_attribute;
 use crate::schema::tool_deprecation::ToolDeprecation;
 use crate::semantic::types::Type;
+use crate::source::file_types::Role;
 use crate::span::Name;
 use crate::syntax::parse::keys;
 use crate::version::{MinorRelease, VersionConstraint};

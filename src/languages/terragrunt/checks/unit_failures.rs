@@ -18,8 +18,9 @@ use crate::languages::terragrunt::model::evaluation::{ConfigFailure, UnitFailure
 use crate::languages::terragrunt::model::stacks::StackIndex;
 use crate::languages::terragrunt::model::unit::unit_configured_by;
 use crate::languages::terragrunt::model::unit_module::UnitModule;
-use crate::languages::terragrunt::{ConfigReaders, STACK_FILE, TerragruntUnit, UNIT_FILE};
+use crate::languages::terragrunt::{ConfigReaders, STACK_FILE, TerragruntUnit};
 use crate::messages::{invalid_call, unknown_argument};
+use crate::source::file_types::UNIT_FILE;
 use crate::source::path::relative_path;
 use crate::span::Span;
 use crate::syntax::document::Node;

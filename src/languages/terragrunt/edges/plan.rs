@@ -8,7 +8,8 @@ use crate::languages::terragrunt::model::stacks::{
     MAX_INSTANCES, StackExpansion, instance_at, nearest_root_config,
 };
 use crate::languages::terragrunt::model::unit::{SourcePath, UnitPlace, evaluate_source};
-use crate::languages::terragrunt::{STACK_FILE, TerragruntUnit, UNIT_FILE};
+use crate::languages::terragrunt::{STACK_FILE, TerragruntUnit};
+use crate::source::file_types::UNIT_FILE;
 use crate::source::path::absolute;
 use crate::syntax::document::Node;
 use foldhash::HashSet;

@@ -3,10 +3,10 @@
 use crate::db::{Derived, Files, ParsedFile, parent};
 use crate::diagnostic::refusal::{MigrationRefusal, TestProblem};
 use crate::languages::terraform::model::{
-    FileReferences, Module, Role, callers, module_directory, reachable_directories,
+    FileReferences, Module, callers, module_directory, reachable_directories,
 };
 use crate::lint::migration::error::MigrationError;
-use crate::source::file_types::{FileType, Semantics};
+use crate::source::file_types::{FileType, Role, Semantics};
 use crate::text::PathText;
 use foldhash::HashSet;
 use std::cell::LazyCell;

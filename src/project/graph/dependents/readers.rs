@@ -3,9 +3,8 @@
 use super::{UnitGraph, UnitNode, analyzer_of, paths_of_units};
 use crate::config::FILE_NAME;
 use crate::db::{Files, parent};
-use crate::languages::terragrunt::UNIT_FILE;
 use crate::project::results::checked_file::CheckedFile;
-use crate::source::file_types::{FileType, Semantics, is_version_file};
+use crate::source::file_types::{FileType, Semantics, UNIT_FILE, is_version_file};
 use foldhash::HashSet;
 use indexmap::IndexSet;
 use std::iter;

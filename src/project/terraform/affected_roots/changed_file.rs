@@ -3,11 +3,9 @@
 use crate::config::FILE_NAME;
 use crate::db::{Files, parent};
 use crate::languages::interface::{EdgeReason, UnitEdge};
-use crate::languages::terraform::model::{
-    FileDefinitions, LOCK_FILE, Role, is_loaded_automatically,
-};
+use crate::languages::terraform::model::FileDefinitions;
 use crate::semantic::types::{is_gap, known_parts};
-use crate::source::file_types::is_mise_file;
+use crate::source::file_types::{LOCK_FILE, Role, is_loaded_automatically, is_mise_file};
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;

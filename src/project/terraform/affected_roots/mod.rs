@@ -14,9 +14,10 @@ mod roots;
 
 use crate::db::{Files, parent};
 use crate::languages::terraform::deployment::deployed::nearest_module;
-use crate::languages::terraform::model::{Module, Role, SymbolKind};
+use crate::languages::terraform::model::{Module, SymbolKind};
 use crate::languages::terraform::overview::is_uncalled_library;
 use crate::languages::terraform::overview::listing::{AffectingFile, EnvironmentOverview, FileUse};
+use crate::source::file_types::Role;
 use crate::source::tool_directories::DirectoryTrait;
 use changed_file::{ChangedFile, ChangedFiles, FileCategory};
 use removed_roots::{find_removed_roots, has_code};

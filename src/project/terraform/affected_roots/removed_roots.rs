@@ -6,8 +6,8 @@
 use super::changed_file::{ChangedFiles, FileCategory};
 use super::roots::RootIndex;
 use crate::db::{EntryKind, Files, Listing, parent};
-use crate::languages::terraform::model::{LOCK_FILE, Role};
 use crate::languages::terraform::purpose::is_deployed_in_place;
+use crate::source::file_types::{LOCK_FILE, Role};
 use foldhash::HashMap;
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;

@@ -8,7 +8,7 @@ use crate::languages::interface::Analyzer;
 use crate::languages::terraform::analyzer::Terraform;
 use crate::languages::terraform::deployment::orchestrator;
 use crate::languages::terraform::model::{
-    Declaration, GeneratedSource, Module, ModuleSources, Role, SymbolKind, VersionDemand,
+    Declaration, GeneratedSource, Module, ModuleSources, SymbolKind, VersionDemand,
     child_directories, reachable_directories,
 };
 use crate::languages::terraform::upgrade::{
@@ -18,6 +18,7 @@ use crate::lint::is_of_error_lint;
 use crate::messages::{invalid_version, syntax_error};
 use crate::project::Project;
 use crate::providers::ProviderUpgrade;
+use crate::source::file_types::Role;
 use crate::span::Span;
 use crate::syntax::document::Node;
 use crate::text::{PathText, counted, find_word};

@@ -3,7 +3,8 @@
 use super::{DeclaredEnvironments, FlagEnvironment, has_declarations};
 use crate::db::{Derived, Files, parent};
 use crate::languages::terraform::deployment::ValueSource;
-use crate::languages::terraform::model::{Module, Role, module_paths};
+use crate::languages::terraform::model::{Module, module_paths};
+use crate::source::file_types::Role;
 use foldhash::HashMap;
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};

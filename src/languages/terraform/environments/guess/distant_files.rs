@@ -5,7 +5,8 @@ use crate::db::Files;
 use crate::languages::terraform::deployment::deployed::nearest_module;
 use crate::languages::terraform::environments::candidates::CandidateFile;
 use crate::languages::terraform::environments::declared::find_all_file_users;
-use crate::languages::terraform::model::{Module, Role, has_configuration};
+use crate::languages::terraform::model::{Module, has_configuration};
+use crate::source::file_types::Role;
 use std::path::PathBuf;
 
 /// Returns the variable files in the repository that fit a module, but are in no environment of any module.

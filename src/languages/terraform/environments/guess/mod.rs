@@ -19,10 +19,9 @@ use crate::db::{Files, parent};
 use crate::diagnostic::omission::{OmissionKind, Omissions};
 use crate::id::DeclarationId;
 use crate::languages::terraform::deployment::{Deployment, orchestrator};
-use crate::languages::terraform::model::{
-    Declaration, FileDefinitions, Module, Role, is_loaded_automatically, load_order,
-};
+use crate::languages::terraform::model::{Declaration, FileDefinitions, Module};
 use crate::languages::terraform::purpose::{is_initialized_root, is_root_without_terragrunt};
+use crate::source::file_types::{Role, is_loaded_automatically, load_order};
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;

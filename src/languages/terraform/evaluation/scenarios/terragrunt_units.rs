@@ -8,9 +8,10 @@ use crate::languages::terraform::deployment::overlay::FileOverlay;
 use crate::languages::terraform::deployment::unit_files::UnitFiles;
 use crate::languages::terraform::deployment::{Deployment, InputsObject, UnitValues};
 use crate::languages::terraform::environments::guess::EnvironmentGuess;
-use crate::languages::terraform::model::{SymbolKind, load_order};
+use crate::languages::terraform::model::SymbolKind;
 use crate::languages::terraform::typing::inputs::GivenValue;
 use crate::languages::terraform::typing::unit_inputs::check_input;
+use crate::source::file_types::load_order;
 use std::path::PathBuf;
 
 impl Scenario {

@@ -15,13 +15,12 @@ use crate::db::{Files, ParsedFile, parent};
 use crate::diagnostic::Diagnostic;
 use crate::languages::terraform::environments::declared::{DeclaredEnvironments, find_file_users};
 use crate::languages::terraform::environments::guess::{EnvironmentGuess, GuessedEnvironment};
-use crate::languages::terraform::model::{
-    Role, SymbolKind, is_loaded_automatically, missing_generated_files,
-};
+use crate::languages::terraform::model::{SymbolKind, missing_generated_files};
 use crate::languages::terraform::typing::Typing;
 use crate::languages::terraform::typing::inputs::{GivenValue, MistakePlacement, VariableFile};
 use crate::messages::invalid_value;
 use crate::semantic::types::StepBudget;
+use crate::source::file_types::{Role, is_loaded_automatically};
 use crate::source::is_outside;
 use crate::syntax::document::{Document, Node};
 use std::collections::BTreeMap;

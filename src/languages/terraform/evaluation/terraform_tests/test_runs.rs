@@ -7,10 +7,11 @@ use crate::languages::terraform::evaluation::scenarios::layers::InputLayer;
 use crate::languages::terraform::evaluation::scenarios::scenario::{
     Scenario, ScenarioOrigin, UnsetVariables,
 };
-use crate::languages::terraform::model::{ModuleSources, Role, SymbolKind};
+use crate::languages::terraform::model::{ModuleSources, SymbolKind};
 use crate::languages::terraform::typing::inputs::GivenValue;
 use crate::languages::terraform::typing::{Typing, ValueSite};
 use crate::semantic::types::StepBudget;
+use crate::source::file_types::Role;
 use foldhash::HashSet;
 use std::rc::Rc;
 

@@ -9,12 +9,12 @@ mod required_providers;
 pub(crate) use required_providers::{ProviderSource, RequiredProvider};
 
 use super::{
-    DefinitionDetails, Place, Role, Symbol, SymbolKind, VariableArgument, VersionText,
-    WrittenDefinition,
+    DefinitionDetails, Place, Symbol, SymbolKind, VariableArgument, VersionText, WrittenDefinition,
 };
 use crate::db::{Derived, Files, ParsedFile};
 use crate::diagnostic::omission::BrokenFile;
 use crate::semantic::types::infer_constant;
+use crate::source::file_types::Role;
 use crate::span::Span;
 use crate::syntax::document::{Document, Node};
 use blocks::{

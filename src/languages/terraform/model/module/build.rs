@@ -7,10 +7,11 @@ use crate::diagnostic::omission::GapReason;
 use crate::id::{DeclarationId, FileId, Id};
 use crate::languages::terraform::model::missing_files::find_missing_files;
 use crate::languages::terraform::model::{
-    DefinitionDetails, ModuleFile, ModuleGap, ModuleRequirements, ModuleSource, Place, Role,
+    DefinitionDetails, ModuleFile, ModuleGap, ModuleRequirements, ModuleSource, Place,
     WrittenDefinition, module_paths,
 };
 use crate::semantic::types::is_gap;
+use crate::source::file_types::Role;
 use foldhash::{HashMap, HashMapExt};
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};

@@ -5,7 +5,8 @@
 
 use super::Module;
 use crate::id::{DeclarationId, FileId};
-use crate::languages::terraform::model::{ModuleFile, Role, Symbol, SymbolKind, WrittenDefinition};
+use crate::languages::terraform::model::{ModuleFile, Symbol, SymbolKind, WrittenDefinition};
+use crate::source::file_types::Role;
 use crate::span::Span;
 use crate::syntax::document::NodeId;
 use std::iter;

@@ -6,11 +6,12 @@ mod declaration;
 pub(crate) use declaration::{Declaration, ToolFlavor};
 
 use super::{
-    ModuleFile, ModuleGap, ModuleRequirements, ReferencedAddress, Role, Symbol, SymbolKind,
+    ModuleFile, ModuleGap, ModuleRequirements, ReferencedAddress, Symbol, SymbolKind,
     WrittenDefinition,
 };
 use crate::db::Files;
 use crate::id::{DeclarationId, FileId, Id};
+use crate::source::file_types::Role;
 use foldhash::{HashMap, HashSet};
 use std::borrow::Borrow;
 use std::collections::BTreeMap;

@@ -12,7 +12,8 @@
 
 use super::FileReferences;
 use super::expression::{BoundName, ExpressionVisitor};
-use crate::languages::terraform::model::{Reference, Role, SymbolKind, Usage, label_count};
+use crate::languages::terraform::model::{Reference, SymbolKind, Usage, label_count};
+use crate::source::file_types::Role;
 use crate::span::Span;
 use crate::syntax::document::json::{NestedString, strings};
 use crate::syntax::document::{Document, DynamicNode, Node, ValueRef, ValueTree};

@@ -12,9 +12,10 @@ mod uses;
 
 pub(crate) use uses::{CallSelector, CallUse};
 
-use super::{Declaration, Module, Place, Reference, Role, SymbolKind, Usage};
+use super::{Declaration, Module, Place, Reference, SymbolKind, Usage};
 use crate::db::{Derived, Files, ParsedFile};
 use crate::id::{FileId, Id};
+use crate::source::file_types::Role;
 use crate::span::Span;
 use crate::syntax::document::Document;
 use collector::ReferenceCollector;

@@ -4,7 +4,7 @@ use super::evaluator::{BlockEvaluator, EvaluationReport};
 use super::facts::{ModuleFacts, ModuleValues};
 use super::walk::ModuleWalk;
 use crate::id::{DeclarationId, FileId, Id};
-use crate::languages::terraform::model::{Declaration, Role, SymbolKind};
+use crate::languages::terraform::model::{Declaration, SymbolKind};
 use crate::languages::terraform::typing::blocks::bodies::{
     OutputValue, check_other_blocks, check_output,
 };
@@ -18,6 +18,7 @@ use crate::languages::terraform::typing::dependencies::local_order::locals_in_or
 use crate::languages::terraform::typing::inputs::GivenValue;
 use crate::languages::terraform::typing::inputs::requirements::VariableInput;
 use crate::semantic::types::StepBudget;
+use crate::source::file_types::Role;
 use foldhash::HashMap;
 use std::rc::Rc;
 

@@ -3,9 +3,10 @@
 use crate::id::{FileId, Id};
 use crate::languages::lint_files::custom::{BlockSchema, BlockWithSchema, CustomCheck};
 use crate::languages::terraform::grammar;
-use crate::languages::terraform::model::{Declaration, ModuleSources, Role};
+use crate::languages::terraform::model::{Declaration, ModuleSources};
 use crate::languages::terraform::typing::Typing;
 use crate::schema::built_in::BuiltIn;
+use crate::source::file_types::Role;
 use foldhash::HashMap;
 
 /// A top-level block that the pattern of a custom lint may match.

@@ -3,9 +3,8 @@
 
 use crate::db::Files;
 use crate::languages::terraform::environments::value_files::hidden_value_files;
-use crate::languages::terraform::model::{
-    FileDefinitions, Module, is_loaded_automatically, load_order,
-};
+use crate::languages::terraform::model::{FileDefinitions, Module};
+use crate::source::file_types::{is_loaded_automatically, load_order};
 use foldhash::HashSet;
 use std::path::Path;
 

@@ -1,7 +1,8 @@
 //! Decides which files of a module are *confidential*, which means that all values in them are secret.
 
 use crate::db::{EntryKind, Files};
-use crate::languages::terraform::model::{Module, ModuleFile, Role};
+use crate::languages::terraform::model::{Module, ModuleFile};
+use crate::source::file_types::Role;
 
 /// Returns for each file of a module whether it is confidential.
 pub(crate) fn find_confidential_files(module: &Module, files: Files<'_>) -> Vec<bool> {

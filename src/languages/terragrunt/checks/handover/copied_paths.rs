@@ -21,14 +21,15 @@ use crate::languages::terraform::deployment::ValueSource;
 use crate::languages::terraform::deployment::unit_files::{
     CopiedEntry, LeftOut, UnitFiles, is_hidden,
 };
+use crate::languages::terraform::model::ModuleFile;
 use crate::languages::terraform::model::copies::is_downloaded_module;
-use crate::languages::terraform::model::{ModuleFile, Role};
 use crate::languages::terragrunt::TerragruntUnit;
 use crate::languages::terragrunt::arguments::ExtraValues;
 use crate::languages::terragrunt::model::evaluation::{ConfigFailure, UnitEvaluator};
 use crate::languages::terragrunt::model::unit::COPY_OF_EVERY_UNIT;
 use crate::messages::{invalid_source, missing_file};
 use crate::source::absolute;
+use crate::source::file_types::Role;
 use crate::source::path::relative_path;
 use crate::text::PathText;
 use std::path::Path;

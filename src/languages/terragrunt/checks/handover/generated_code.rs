@@ -19,13 +19,14 @@ use crate::diagnostic::redact::SecretSource;
 use crate::diagnostic::{Assumptions, Diagnostic};
 use crate::languages::terraform::deployment::FileGenerator;
 use crate::languages::terraform::model::{
-    ModuleFile, ModuleRequirements, Reference, Role, SymbolKind, UNKNOWN_NAME,
+    ModuleFile, ModuleRequirements, Reference, SymbolKind, UNKNOWN_NAME,
 };
 use crate::languages::terraform::tool::Toolchain;
 use crate::languages::terraform::typing::generated_code::CodeContext;
 use crate::languages::terragrunt::model::evaluation::ConfigFailure;
 use crate::messages::{invalid_template, invalid_version, unknown_symbol};
 use crate::providers::CORE;
+use crate::source::file_types::Role;
 use crate::source::path::relative_path;
 use crate::span::Span;
 use crate::syntax::document::Node;

@@ -6,12 +6,12 @@
 use super::unit_code::UnitCode;
 use super::{HandoverMistakes, place_of_source};
 use crate::languages::terraform::deployment::unit_files::CopiedEntry;
-use crate::languages::terraform::model::LOCK_FILE;
 use crate::languages::terraform::providers::LockedProviders;
 use crate::languages::terragrunt::TerragruntUnit;
 use crate::languages::terragrunt::arguments::upgrades_on_init;
 use crate::languages::terragrunt::model::evaluation::ConfigFailure;
 use crate::messages::invalid_version;
+use crate::source::file_types::LOCK_FILE;
 
 pub(super) fn check(unit: &TerragruntUnit, code: &UnitCode<'_>, mistakes: &mut HandoverMistakes) {
     let files = code.copy.files;

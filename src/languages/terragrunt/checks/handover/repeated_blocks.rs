@@ -12,10 +12,11 @@ use super::unit_code::{CodeFile, UnitCode};
 use super::{HandoverMistakes, place_of_source};
 use crate::db::Files;
 use crate::diagnostic::{Diagnostic, Location};
-use crate::languages::terraform::model::{ModuleFile, Role, UNKNOWN_NAME, UniqueSetting};
+use crate::languages::terraform::model::{ModuleFile, UNKNOWN_NAME, UniqueSetting};
 use crate::languages::terragrunt::TerragruntUnit;
 use crate::languages::terragrunt::model::evaluation::ConfigFailure;
 use crate::messages::duplicate_definition;
+use crate::source::file_types::Role;
 use crate::span::Span;
 use foldhash::HashSet;
 

@@ -4,9 +4,10 @@ use crate::db::{EntryKind, Files};
 use crate::languages::terraform::deployment::FileGenerator;
 use crate::languages::terraform::deployment::unit_files::{CopiedEntry, UnitFiles};
 use crate::languages::terraform::model::{
-    GeneratedSource, Module, ModuleFile, Reference, Role, Symbol, SymbolKind, UNKNOWN_NAME, Usage,
+    GeneratedSource, Module, ModuleFile, Reference, Symbol, SymbolKind, UNKNOWN_NAME, Usage,
 };
 use crate::languages::terraform::providers::{RootRun, is_provider_used};
+use crate::source::file_types::Role;
 use crate::span::Span;
 use crate::syntax::document::Document;
 use std::cell::OnceCell;

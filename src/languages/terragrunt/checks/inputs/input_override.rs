@@ -4,10 +4,11 @@ use crate::languages::terraform::deployment::ValueSource;
 use crate::languages::terraform::deployment::unit_files::UnitFiles;
 use crate::languages::terraform::environments::value_files::hidden_value_files;
 use crate::languages::terraform::evaluation::copied_variable_files;
-use crate::languages::terraform::model::{Module, ModuleFile, is_loaded_automatically};
+use crate::languages::terraform::model::{Module, ModuleFile};
 use crate::languages::terragrunt::TerragruntUnit;
 use crate::languages::terragrunt::arguments::ExtraValues;
 use crate::languages::terragrunt::model::evaluation::UnitEvaluator;
+use crate::source::file_types::is_loaded_automatically;
 
 /// The runs in which an input of a unit is overridden.
 #[derive(Clone, Copy)]

@@ -5,12 +5,12 @@ use super::scope::{ConfigScope, EvaluationState};
 use super::{EnvVariables, UnitConfig};
 use crate::db::{Derived, Files, ParsedFile};
 use crate::languages::terraform::environments::request::EvalRequest;
-use crate::languages::terragrunt::UNIT_FILE;
 use crate::languages::terragrunt::model::reads::READ_CONFIG;
 use crate::semantic::types::{
     FileLookup, Marks, ObjectField, Type, decode_yaml, encode_json, infer_constant,
 };
 use crate::source::absolute;
+use crate::source::file_types::UNIT_FILE;
 use crate::syntax::parse::{builtin_name, expression};
 use crate::syntax::template::JsonTemplate;
 use hcl_edit::expr::FuncCall;

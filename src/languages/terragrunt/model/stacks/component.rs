@@ -1,9 +1,10 @@
 //! A `unit` or a `stack` block, and the configuration that it copies.
 
 use crate::db::Files;
+use crate::languages::terragrunt::STACK_FILE;
 use crate::languages::terragrunt::model::evaluation::{CertainText, native_tree};
 use crate::languages::terragrunt::model::unit::{UnitPlace, is_local_source};
-use crate::languages::terragrunt::{STACK_FILE, UNIT_FILE};
+use crate::source::file_types::UNIT_FILE;
 use crate::syntax::document::{Document, Node};
 use std::path::{Path, PathBuf};
 

@@ -38,7 +38,7 @@ impl Derived for ModuleTypeSyntax {
 
 /// The versions of Terraform that the module in a directory is written for.
 #[derive(PartialEq, Eq)]
-pub(super) enum TerraformGeneration {
+pub(crate) enum TerraformGeneration {
     /// Terraform 0.11 or earlier, which reads HCL 1.
     Old,
     /// The module may be used with Terraform 0.12 or later.

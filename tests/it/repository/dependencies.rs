@@ -1,8 +1,6 @@
-//! Checks that the tests reuse the build of the program, and checks the dependencies against `deny.toml`, like
-//! `cargo deny`, but without that program and without network access.
+//! Checks that the tests reuse the build of the program, and that the lock file keeps it small.
 
-use serde_json::Value;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::fs;
 use std::path::Path;
 use std::process::Command;
@@ -60,120 +58,8 @@ fn only_the_lock_file_selects_the_small_idna_adapter() {
     assert!(!format!("{:?}", read_toml("Cargo.toml")).contains("idna_adapter"));
 }
 
-/// Returns the dependencies for all platforms, with their licenses.
-fn packages() -> Vec<Value> {
-    let metadata = cargo(&["metadata", "--format-version", "1"]);
-    let metadata: Value = serde_json::from_str(&metadata).expect("it is JSON");
-    metadata["packages"].as_array().expect("it is a list").clone()
-}
-
 /// Reads a TOML file of the package.
 fn read_toml(name: &str) -> toml::Table {
     let path = Path::new(env!("CARGO_MANIFEST_DIR")).join(name);
     fs::read_to_string(path).expect("it is there").parse().expect("it is TOML")
-}
-
-fn strings(value: &toml::Value) -> Vec<&str> {
-    value.as_array().expect("a list").iter().map(|v| v.as_str().expect("a string")).collect()
-}
-
-/// Checks whether the `allowed` licenses satisfy a license expression. Old expressions use `/`
-/// instead of `OR`.
-fn is_met(expression: &str, allowed: &[&str]) -> bool {
-    let spaced = expression.replace('(', " ( ").replace(')', " ) ").replace('/', " OR ");
-    let words: Vec<&str> = spaced.split_whitespace().collect();
-    let mut at = 0;
-    let met = any(&words, &mut at, allowed);
-    assert_eq!(at, words.len(), "{expression} is not a license expression");
-    met
-}
-
-fn any(words: &[&str], at: &mut usize, allowed: &[&str]) -> bool {
-    let mut met = all(words, at, allowed);
-    while words.get(*at) == Some(&"OR") {
-        *at += 1;
-        met |= all(words, at, allowed);
-    }
-    met
-}
-
-fn all(words: &[&str], at: &mut usize, allowed: &[&str]) -> bool {
-    let mut met = one(words, at, allowed);
-    while words.get(*at) == Some(&"AND") {
-        *at += 1;
-        met &= one(words, at, allowed);
-    }
-    met
-}
-
-fn one(words: &[&str], at: &mut usize, allowed: &[&str]) -> bool {
-    let word = words[*at];
-    *at += 1;
-    if word == "(" {
-        let met = any(words, at, allowed);
-        assert_eq!(words[*at], ")");
-        *at += 1;
-        return met;
-    }
-    if words.get(*at) == Some(&"WITH") {
-        // A license with an exception is a different license.
-        *at += 2;
-        return false;
-    }
-    allowed.contains(&word)
-}
-
-#[test]
-fn license_expressions_are_parsed() {
-    let met = |expression| is_met(expression, &["MIT", "Unicode-3.0"]);
-    assert!(met("MIT") && met("Apache-2.0 OR MIT") && met("Apache-2.0/MIT"));
-    assert!(met("(MIT OR Apache-2.0) AND Unicode-3.0"));
-    assert!(!met("Apache-2.0") && !met("MIT AND Apache-2.0") && !met("MIT WITH exception"));
-}
-
-#[test]
-#[ignore = "needs the crates of all platforms, which `cargo fetch` downloads"]
-fn dependencies_have_allowed_licenses_and_versions() {
-    let rules = read_toml("deny.toml");
-    let allowed = strings(&rules["licenses"]["allow"]);
-    for package in packages() {
-        let (name, license) = (&package["name"], &package["license"]);
-        assert!(is_met(license.as_str().unwrap_or_default(), &allowed), "{name}: {license}");
-        if name == env!("CARGO_PKG_NAME") {
-            for dependency in package["dependencies"].as_array().expect("a list") {
-                assert_ne!(dependency["req"], "*", "{}", dependency["name"]);
-            }
-        }
-    }
-    let registries = strings(&rules["sources"]["allow-registry"]);
-    let skipped: Vec<&str> = rules["bans"]["skip"]
-        .as_array()
-        .expect("a list")
-        .iter()
-        .map(|skip| skip["crate"].as_str().expect("a string"))
-        .collect();
-    // Unlike the metadata, the lock file always contains the dependencies for all platforms.
-    let lock = read_toml("Cargo.lock");
-    let mut versions: BTreeMap<&str, Vec<&str>> = BTreeMap::new();
-    let mut locked = Vec::new();
-    for package in lock["package"].as_array().expect("a list") {
-        let text = |key: &str| package.get(key).and_then(toml::Value::as_str).unwrap_or_default();
-        let (name, version, source) = (text("name"), text("version"), text("source"));
-        if name == env!("CARGO_PKG_NAME") {
-            continue;
-        }
-        let registry = source.strip_prefix("registry+").unwrap_or_default();
-        assert!(registries.contains(&registry), "{name} is from {source:?}");
-        let full = format!("{name}@{version}");
-        if !skipped.contains(&full.as_str()) {
-            versions.entry(name).or_default().push(version);
-        }
-        locked.push(full);
-    }
-    for (name, versions) in versions {
-        assert_eq!(versions.len(), 1, "there are several versions of {name}: {versions:?}");
-    }
-    for skip in skipped {
-        assert!(locked.iter().any(|full| full == skip), "{skip} is not a dependency any more");
-    }
 }

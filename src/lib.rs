@@ -38,6 +38,7 @@ pub mod server;
 mod source;
 pub mod span;
 mod suggest;
+mod sync;
 mod syntax;
 #[cfg(any(test, fuzzing))]
 mod tests;

@@ -259,8 +259,6 @@ impl FromIterator<u8> for ByteSet {
 
 /// Returns the first occurrence of `word` that is not a part of a longer name.
 pub(crate) fn find_word(text: &str, word: &str) -> Option<Range<usize>> {
-    let is_name_part = |c: char| c.is_alphanumeric() || c == '_' || c == '-';
-
     // Fast path: unlike `match_indices`, this needs no setup.
     if !text.contains(word) {
         return None;
@@ -307,8 +305,15 @@ pub(crate) fn skip_blanks(text: &str, offset: usize) -> usize {
     text.len() - text[offset..].trim_start_matches([' ', '\t']).len()
 }
 
+/// Checks for a character that a name in HCL can have after its first.
 pub(crate) fn is_name_part(c: char) -> bool {
     c.is_alphanumeric() || matches!(c, '_' | '-')
+}
+
+/// Like [`is_name_part`], for the names that only allow ASCII. It also takes a byte, with which UTF-8 text can be searched.
+pub(crate) fn is_ascii_name_part(c: impl Into<char>) -> bool {
+    let c = c.into();
+    c.is_ascii() && is_name_part(c)
 }
 
 #[cfg(test)]

@@ -6,7 +6,7 @@ use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::Safety;
 use crate::diagnostic::refusal::FixHazard;
 use crate::semantic::condition::{ConditionText, ConstantCause, exact_span, quote};
-use crate::semantic::eval::{Constant, Type, Value, evaluate};
+use crate::semantic::eval::{Constant, ConstantType, Value, evaluate};
 use crate::span::Span;
 use crate::syntax::document::{Document, ValueTree};
 use crate::syntax::parse::{builtin_call, without_parentheses};
@@ -165,7 +165,7 @@ impl ConditionFixer<'_> {
         // The result has a type to which both branches convert.
         match self.value_of(decided.skipped) {
             None => false,
-            Some(Value::Null(Type::Dynamic)) => true,
+            Some(Value::Null(ConstantType::Dynamic)) => true,
             Some(Value::Bool(_) | Value::Number(_) | Value::String(_))
                 if is_string(decided.taken) =>
             {

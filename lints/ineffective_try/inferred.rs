@@ -43,7 +43,7 @@ impl TryChecker<'_> {
         object: &Type,
         name: &Decorated<Ident>,
     ) -> Option<Diagnostic> {
-        if object.marks().has(Marks::ORIGIN) {
+        if object.marks().intersects(Marks::ORIGIN) {
             return None;
         }
 

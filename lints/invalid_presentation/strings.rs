@@ -2,7 +2,7 @@
 
 use super::label;
 use crate::languages::rootform::value::identifier_fault;
-use crate::text::{invalid, listed};
+use crate::text::{invalid, is_ascii_name_part, listed};
 
 /// Kinds of Terraform blocks that can have a presentation.
 const BLOCKS: [&str; 4] = ["resource", "data", "ephemeral", "action"];
@@ -26,8 +26,7 @@ pub(super) fn check_resource_key(key: &str) -> Result<(), Violation> {
         return Err(Violation::OfRootform(invalid("resource", key, &reason)));
     }
 
-    let is_name_character = |c: char| c.is_ascii_alphanumeric() || matches!(c, '_' | '-');
-    if type_name.is_empty() || !type_name.chars().all(is_name_character) {
+    if type_name.is_empty() || !type_name.chars().all(is_ascii_name_part) {
         let reason = "expected a resource type after `/`";
         return Err(Violation::OfRootform(invalid("resource", key, reason)));
     }

@@ -133,8 +133,8 @@ impl LookupChecker<'_, '_> {
     fn index_safety(&self, lookup: &LookupCall<'_>, reach: ExpressionReach<'_>) -> Safety {
         // On a map, an index behaves like `lookup` for any key. A deferred type is only certain in a plan.
         let map_type = self.context.type_at(self.file, self.tree.span_of(lookup.map));
-        let is_map =
-            map_type.kind() == Some(CollectionKind::Map) && !map_type.marks().has(Marks::DEFERRED);
+        let is_map = map_type.kind() == Some(CollectionKind::Map)
+            && !map_type.marks().intersects(Marks::DEFERRED);
 
         // `try` and `can` turn errors into values, so it matters there that `lookup` fails in more cases.
         if reach.is_caught {

@@ -10,8 +10,8 @@
 //! }
 //! ```
 
-use crate::config::terraform::TerraformTool;
 use crate::diagnostic::Diagnostic;
+use crate::diagnostic::program::TerraformTool;
 use crate::id::FileId;
 use crate::languages::terraform::feature_uses::{
     Feature, FeatureUse, find_feature_uses, is_read_by,

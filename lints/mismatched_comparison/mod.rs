@@ -92,7 +92,7 @@ impl ComparisonChecker<'_> {
         // A deferred type, such as that of `each.value`, is only settled in a plan.
         let is_certain = operand_type.is_primitive()
             && !operand_type.is_null()
-            && !operand_type.marks().has(Marks::DEFERRED);
+            && !operand_type.marks().intersects(Marks::DEFERRED);
         is_certain.then_some(operand_type)
     }
 

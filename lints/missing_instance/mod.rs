@@ -25,6 +25,7 @@ use crate::semantic::eval::Number;
 use crate::semantic::types::Marks;
 use crate::span::Span;
 use crate::syntax::document::Node;
+use crate::text::is_name_part;
 use uses::{InstanceUse, uses_in};
 
 declare_lint! {
@@ -84,7 +85,7 @@ fn check_use(
     }
 
     // Terraform only learns a deferred `count` when it has all inputs.
-    if count_value.marks().has(Marks::DEFERRED) {
+    if count_value.marks().intersects(Marks::DEFERRED) {
         return None;
     }
 
@@ -152,7 +153,6 @@ fn attribute_after(span: Span, text: &str) -> &str {
     let rest = &text[span.end as usize..];
     let Some(name) = rest.strip_prefix('.') else { return "" };
 
-    let is_in_name = |c: char| c.is_alphanumeric() || matches!(c, '_' | '-');
-    let length = name.find(|c| !is_in_name(c)).unwrap_or(name.len());
+    let length = name.find(|c| !is_name_part(c)).unwrap_or(name.len());
     if length == 0 { "" } else { &rest[..=length] }
 }

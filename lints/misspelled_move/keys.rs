@@ -168,7 +168,7 @@ fn explain_missing_key(
         return None;
     }
 
-    let is_secret = keys.iter().any(|key| key.marks().has(Marks::SECRET));
+    let is_secret = keys.iter().any(|key| key.marks().intersects(Marks::SECRET));
     let candidates: Vec<&str> = written_keys.iter().map(String::as_str).collect();
     Some(match similar_name(key, &candidates) {
         Some(intended) if is_string && !is_secret => did_you_mean(intended),

@@ -100,7 +100,7 @@ fn check_variable_files(context: &ModuleContext<'_>, budget: &mut SuggestionBudg
 
             // Terraform only warns about an unknown variable in a `*.tfvars` file. Without a similar name, the value
             // is usually left over, or meant for another module.
-            let is_typo = diagnostic.assumptions.meet(Assumptions::TYPO);
+            let is_typo = diagnostic.assumptions.intersects(Assumptions::TYPO);
             let warning = diagnostic.warning();
             context.report(file_id, warning.harmless_if(!is_typo));
         }

@@ -3,13 +3,11 @@
 pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
 use crate::span::Span;
-use crate::text::spelled;
+use crate::text::{is_ascii_name_part, spelled};
 
 /// Checks whether a name has a character that Terraform does not allow in a type.
 pub(crate) fn is_impossible(name: &str) -> bool {
-    name.bytes().any(|byte| {
-        byte.is_ascii() && !byte.is_ascii_alphanumeric() && !matches!(byte, b'_' | b'-')
-    })
+    name.bytes().any(|byte| byte.is_ascii() && !is_ascii_name_part(byte))
 }
 
 /// Reports a name that [is impossible](is_impossible).

@@ -20,6 +20,7 @@ use crate::messages::unknown_symbol::probable_typo;
 use crate::source::file_types::Role;
 use crate::span::Span;
 use crate::suggest::SuggestionBudget;
+use crate::text::is_name_part;
 use foldhash::HashMap;
 
 pub(super) fn check(context: &ModuleContext<'_>) {
@@ -167,7 +168,7 @@ fn check_outputs_of_calls(context: &ModuleContext<'_>, budget: &mut SuggestionBu
 /// Returns the span of `outputs.` in `module.network.outputs.id`, if the `child` module has that output.
 fn needless_outputs_step(step: &Place, text: &str, child: &Module) -> Option<Span> {
     let rest = text.get(step.span.end as usize..)?.strip_prefix('.')?;
-    let next_name = rest.split(|c: char| !c.is_alphanumeric() && !matches!(c, '_' | '-')).next()?;
+    let next_name = rest.split(|c| !is_name_part(c)).next()?;
 
     let is_needless = matches!(&*step.name, "output" | "outputs")
         && child.absence(&step.name) == NameAbsence::Certain

@@ -1,8 +1,8 @@
 //! Compares the first release of a feature with the releases that can run a module, and reports the difference.
 
 use super::NAME;
-use crate::config::terraform::TerraformTool;
 use crate::diagnostic::Diagnostic;
+use crate::diagnostic::program::TerraformTool;
 use crate::id::FileId;
 use crate::languages::terraform::feature_uses::{Feature, is_read_by};
 use crate::languages::terraform::pass::ModuleContext;

@@ -1,8 +1,8 @@
 //! Connections with `type = "winrm"`, which OpenTofu has removed.
 
 use super::NAME;
-use crate::config::terraform::TerraformTool;
 use crate::diagnostic::Diagnostic;
+use crate::diagnostic::program::TerraformTool;
 use crate::languages::terraform::constructs::provisioners::{ProvisionedResource, connections_of};
 use crate::languages::terraform::pass::ModuleContext;
 use crate::languages::terraform::tool::features::WINRM_REMOVAL;

@@ -16,6 +16,7 @@ use crate::syntax::comments::{FILE_HEADER_WORDS, is_ruler, looks_like_code, with
 use crate::syntax::directives::belongs_to_item;
 use crate::syntax::literal::is_trivia;
 use crate::syntax::token::{Token, TokenKind};
+use crate::text::is_name_part;
 use std::ops::Range;
 
 /// Returns the indices of the tokens of the definition of `name` at `span`, with the comments that are only
@@ -169,9 +170,7 @@ fn start_of_comments_before(tokens: &[Token], index: usize) -> Option<usize> {
 /// Checks whether `comments` are a sentence about `name`. It is not enough that they contain the name, since a
 /// heading such as `# Network` can consist of it.
 fn is_sentence_about(name: &str, comments: &str) -> bool {
-    let mut words = comments
-        .split(|c: char| !c.is_alphanumeric() && c != '_' && c != '-')
-        .filter(|word| !word.is_empty());
+    let mut words = comments.split(|c| !is_name_part(c)).filter(|word| !word.is_empty());
     let is_name = |word: &str| word.eq_ignore_ascii_case(name);
 
     // A name such as `server_zone` is not an ordinary word.

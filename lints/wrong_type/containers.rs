@@ -111,7 +111,7 @@ impl ContainerChecker<'_> {
 
         // The provider only decodes the string once all of it is known, which might never happen.
         let is_validated = json.encoded.is_constant()
-            && !json.encoded.marks().has(Marks::DEFERRED)
+            && !json.encoded.marks().intersects(Marks::DEFERRED)
             && !self.context.module.may_be_overridden();
         let diagnostic = diagnostic.at_most(Severity::error_if(is_validated));
         self.context.report_in_instance(self.instance, json.attribute.file, diagnostic);

@@ -5,12 +5,13 @@
 use super::loader::{ConfigCheck, ConfigLoader};
 use super::{Config, ConfigError, ConfigFlags, FILE_NAME, InlineSetting};
 use crate::source::path::{current_directory, strip_directory};
-use crate::source::{Documents, ReadError, ReadErrorKind, Source, absolute};
+use crate::source::{Documents, ReadError, ReadErrorKind, Source, absolute, is_repository_root};
+use crate::sync;
 use foldhash::{HashMap, HashSet};
 use std::collections::BTreeMap;
 use std::ffi::OsString;
 use std::path::{Path, PathBuf};
-use std::sync::{Arc, Mutex, PoisonError, RwLock, RwLockReadGuard};
+use std::sync::{Arc, Mutex, RwLock, RwLockReadGuard};
 use std::{fs, io};
 
 /// The names that the habits of other tools suggest for a configuration.
@@ -100,7 +101,7 @@ impl ConfigFinder {
         }
 
         let config = self.search(directory);
-        let mut by_directory = self.by_directory.write().unwrap_or_else(PoisonError::into_inner);
+        let mut by_directory = sync::write(&self.by_directory);
         Arc::clone(by_directory.entry(directory.into()).or_insert(config))
     }
 
@@ -112,7 +113,7 @@ impl ConfigFinder {
 
         // The search ends at the root of the repository.
         if let Some(parent) = directory.parent()
-            && !directory.join(".git").exists()
+            && !is_repository_root(directory)
         {
             return self.for_directory(parent);
         }
@@ -120,7 +121,7 @@ impl ConfigFinder {
     }
 
     fn searched_directories(&self) -> RwLockReadGuard<'_, HashMap<OsString, Arc<Config>>> {
-        self.by_directory.read().unwrap_or_else(PoisonError::into_inner)
+        sync::read(&self.by_directory)
     }
 
     /// Returns the configuration of the files in and below `directory`, which has no configuration file.
@@ -239,7 +240,7 @@ impl ConfigFinder {
     /// Like [`Self::errors`], but omits an `rf-lint.toml` that was found in a directory that `is_relevant` rejects.
     pub(crate) fn errors_where(&self, is_relevant: impl Fn(&Path) -> bool) -> Vec<ConfigError> {
         // `is_relevant` may load further configurations, which takes the lock.
-        let mut errors = self.errors.lock().unwrap_or_else(PoisonError::into_inner).clone();
+        let mut errors = sync::lock(&self.errors).clone();
         errors.retain(|path, _| {
             let was_found = self.fixed.is_none() && path.ends_with(FILE_NAME);
             !was_found || path.parent().is_none_or(&is_relevant)
@@ -325,7 +326,7 @@ impl ConfigFinder {
 
     fn record_errors(&self, absolute_path: &Path, errors: Vec<ConfigError>) {
         if !errors.is_empty() {
-            let mut errors_by_path = self.errors.lock().unwrap_or_else(PoisonError::into_inner);
+            let mut errors_by_path = sync::lock(&self.errors);
             errors_by_path.insert(absolute_path.to_owned(), errors);
         }
     }

@@ -3,8 +3,8 @@
 use super::attribute_order::AttributeOrder;
 use super::decode::settings::{self, Setting};
 use super::style::{BlankLines, FmtStyle};
-use super::terraform::TerraformTool;
 use crate::config::Config;
+use crate::diagnostic::program::TerraformTool;
 use crate::source::path::relative_path;
 use crate::text::PathText;
 use std::fmt::Display;

@@ -2,11 +2,11 @@
 
 use super::globs::DirectoryGlobs;
 use super::{Globs, Located};
+use crate::diagnostic::program::TerraformTool;
 use crate::diagnostic::{Location, RelatedFile};
 use crate::span::Span;
 use crate::text::PathText;
 use crate::version::Version;
-use std::fmt;
 use std::path::{Path, PathBuf};
 use std::str::FromStr;
 use std::sync::Arc;
@@ -49,22 +49,6 @@ impl FromStr for SourceMapping {
             }
             _ => Err("expected `SOURCE=DIR`, such as `github.com/acme/modules=../modules`"),
         }
-    }
-}
-
-/// A program that runs Terraform modules.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum TerraformTool {
-    Terraform,
-    OpenTofu,
-}
-
-impl fmt::Display for TerraformTool {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(match self {
-            Self::Terraform => "Terraform",
-            Self::OpenTofu => "OpenTofu",
-        })
     }
 }
 

@@ -4,6 +4,7 @@ use super::cycles::{while_computing, while_waiting};
 use super::equal_files::EqualFiles;
 use super::{Files, Workspace};
 use crate::source::path::SharedPath;
+use crate::sync::lock;
 use crate::text::PathText;
 use foldhash::{HashMap, HashSet};
 use smallvec::SmallVec;
@@ -11,7 +12,7 @@ use std::any::{Any, TypeId, type_name};
 use std::mem;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::path::{Path, PathBuf};
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError, TryLockError, Weak};
+use std::sync::{Arc, Mutex, MutexGuard, TryLockError, Weak};
 
 /// A value that is computed for a path, such as the index of a file or the module in a directory.
 ///
@@ -382,9 +383,4 @@ impl Workspace {
         }
         discarded
     }
-}
-
-/// Locks a mutex, even if a thread has panicked while it held the lock.
-pub(crate) fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
-    mutex.lock().unwrap_or_else(PoisonError::into_inner)
 }

@@ -3,7 +3,8 @@
 //! Several threads can enter a cycle at different values, and then wait for each other. So a thread that has to wait
 //! publishes what it's computing, and the last one to arrive finds the cycle.
 
-use super::cache::{CacheNode, lock};
+use super::cache::CacheNode;
+use crate::sync::lock;
 use std::cell::RefCell;
 use std::sync::{Arc, Mutex};
 

@@ -1,10 +1,10 @@
 //! The texts and sizes of files.
 
-use super::cache::lock;
 use super::{Derived, EntryKind, Files, Listing, Storage, parent};
 use crate::diagnostic::omission::FileProblem;
 use crate::semantic::types::FileLookup;
 use crate::source::{ContentFault, MAX_FILE_SIZE, ReadError, Source, check_size, raw_bytes};
+use crate::sync::lock;
 use std::borrow::Cow;
 use std::cell::Cell;
 use std::fs;

@@ -2,9 +2,10 @@
 //!
 //! Where each team or environment starts from a copy of a template, a third of the files repeat a recent one.
 
-use super::cache::{CacheNode, ErasedValue, lock};
+use super::cache::{CacheNode, ErasedValue};
 use super::{FileText, Files};
 use crate::source::path::file_name;
+use crate::sync::lock;
 use crate::syntax::recent::RecentCache;
 use smallvec::SmallVec;
 use std::ffi::OsString;

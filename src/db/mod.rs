@@ -31,7 +31,7 @@ mod tree;
 mod watch;
 
 pub(crate) use all_entries::AllEntries;
-pub(crate) use cache::{Derived, GLOBAL_KEY, lock};
+pub(crate) use cache::{Derived, GLOBAL_KEY};
 pub(crate) use disk::{FileText, SMALL_FILE};
 pub(crate) use ignored::IGNORE_FILES;
 pub(crate) use ignored::IgnoreSettings;

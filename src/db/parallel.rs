@@ -1,7 +1,7 @@
 //! Threads for the values that search a whole repository.
 
-use super::cache::lock;
 use super::{Derived, Files};
+use crate::sync::lock;
 use std::num::NonZero;
 use std::panic::resume_unwind;
 use std::path::Path;

@@ -1,9 +1,9 @@
 //! The repository around a file. Paths in files and symlinks are only followed inside of it.
 
 use super::{AllEntries, Derived, EntryKind, Files, Storage};
-use crate::source::absolute;
 use crate::source::path::{is_within, split_plain};
 use crate::source::spelling::{find_other_case, may_ignore_case};
+use crate::source::{absolute, is_repository_root};
 use std::ffi::OsStr;
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -93,7 +93,7 @@ impl Derived for RepositoryRoot {
 
     fn derive(directory: &Path, files: Files<'_>) -> Self {
         let is_root = match files.storage() {
-            Storage::Disk => directory.join(".git").exists(),
+            Storage::Disk => is_repository_root(directory),
             Storage::Memory | Storage::Excerpt => directory.parent().is_none(),
         };
         if is_root {

@@ -1,8 +1,8 @@
 //! What was read from the disk, and the detection of its changes.
 
-use super::cache::lock;
 use super::{Files, Workspace};
 use crate::config::FILE_NAME;
+use crate::sync::lock;
 use foldhash::HashMap;
 use std::fs;
 use std::path::{Path, PathBuf};

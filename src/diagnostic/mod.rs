@@ -113,7 +113,7 @@ impl Diagnostic {
             fix: None,
             severity: Severity::Error,
             quoted_code: QuotedCode::MarkedPlaces,
-            assumptions: Assumptions::NONE,
+            assumptions: Assumptions::empty(),
             facts: BoxedFacts::default(),
         }
     }
@@ -121,7 +121,7 @@ impl Diagnostic {
     /// Adds assumptions about the source root.
     #[must_use]
     pub(crate) fn given(mut self, assumptions: Assumptions) -> Self {
-        self.assumptions = self.assumptions.and(assumptions);
+        self.assumptions |= assumptions;
         self
     }
 

@@ -1,24 +1,35 @@
-//! The program in the commands that `rf` suggests for a Terraform module.
+//! The program that runs a Terraform module, and the commands that `rf` suggests for it.
 //!
 //! Finding a module's tool takes a search. So advice like "run `terraform get`" is kept as a [`CommandAdvice`], and the
 //! program is only looked up once the advice is shown.
 
 use std::borrow::Cow;
+use std::fmt;
 
-/// The executable of Terraform or OpenTofu.
+/// A program that runs Terraform modules.
 #[derive(Clone, Copy, Default, PartialEq, Eq, Debug)]
-pub(crate) enum Program {
+pub(crate) enum TerraformTool {
     #[default]
     Terraform,
-    Tofu,
+    OpenTofu,
 }
 
-impl Program {
-    pub(crate) const fn name(self) -> &'static str {
+impl TerraformTool {
+    /// Returns the name of its executable.
+    pub(crate) const fn command(self) -> &'static str {
         match self {
             Self::Terraform => "terraform",
-            Self::Tofu => "tofu",
+            Self::OpenTofu => "tofu",
         }
+    }
+}
+
+impl fmt::Display for TerraformTool {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(match self {
+            Self::Terraform => "Terraform",
+            Self::OpenTofu => "OpenTofu",
+        })
     }
 }
 
@@ -43,8 +54,8 @@ impl CommandAdvice {
         Self { before: before.into(), arguments, after }
     }
 
-    pub(crate) fn text(&self, program: Program) -> String {
+    pub(crate) fn text(&self, program: TerraformTool) -> String {
         let Self { before, arguments, after } = self;
-        format!("{before} `{} {arguments}`{after}", program.name())
+        format!("{before} `{} {arguments}`{after}", program.command())
     }
 }

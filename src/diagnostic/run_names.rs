@@ -4,9 +4,10 @@
 //! `envs/prod: module.disk`. Runs with equal inputs are only evaluated once, so one evaluation stands for many
 //! runs. Few users need their names, so a set only links to its parts until it is [listed](RunNames::list).
 
+use crate::sync::lock;
 use std::collections::BTreeSet;
 use std::fmt;
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::sync::{Arc, Mutex, MutexGuard};
 
 /// Maximum number of parts that are visited to list a set. Each level of calls can multiply their number.
 const MAX_PARTS: usize = 20_000;
@@ -86,7 +87,7 @@ impl RunNames {
     }
 
     fn parts(&self) -> MutexGuard<'_, Vec<RunSetPart>> {
-        self.0.lock().unwrap_or_else(PoisonError::into_inner)
+        lock(&self.0)
     }
 }
 

@@ -12,11 +12,13 @@ use crate::schema::built_in::BuiltIn;
 use crate::schema::{BodyId, Schema};
 use crate::source::file_types::FileType;
 use crate::span::{Name, Span};
+use crate::sync::lock;
 use crate::syntax::document::{Document, Node};
+use crate::text::is_ascii_name_part;
 use foldhash::HashSet;
 use std::collections::BTreeSet;
 use std::path::Path;
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::{Arc, Mutex};
 
 static GRAMMAR: BuiltIn = BuiltIn::new(include_str!("custom.schema.hcl"));
 
@@ -157,9 +159,8 @@ impl LintFileReader {
     /// Reports a name that is invalid or taken.
     fn check_name(&mut self, name: &Name<'_>, taken: &mut HashSet<String>) {
         let text = &*name.text;
-        let is_name_part = |c: char| c.is_ascii_alphanumeric() || c == '-' || c == '_';
 
-        let reason = if text.is_empty() || !text.chars().all(is_name_part) {
+        let reason = if text.is_empty() || !text.chars().all(is_ascii_name_part) {
             "expected letters, digits, `-` and `_`"
         } else if is_built_in_name(text) {
             "`rf` has a lint or a group with this name"
@@ -181,7 +182,7 @@ fn is_built_in_name(name: &str) -> bool {
 fn intern(name: &str) -> &'static str {
     static NAMES: Mutex<BTreeSet<&str>> = Mutex::new(BTreeSet::new());
 
-    let mut names = NAMES.lock().unwrap_or_else(PoisonError::into_inner);
+    let mut names = lock(&NAMES);
     if let Some(interned) = names.get(name) {
         return interned;
     }

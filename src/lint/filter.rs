@@ -62,7 +62,7 @@ impl ReportFilter<'_> {
 
         // These are only dropped now, so that their suppressions count as used.
         reported.retain(|diagnostic| {
-            !diagnostic.assumptions.meet(self.refuted) && !diagnostic.is_superseded()
+            !diagnostic.assumptions.intersects(self.refuted) && !diagnostic.is_superseded()
         });
 
         for suppression in unused {
@@ -78,7 +78,7 @@ impl ReportFilter<'_> {
     fn overruled_comments(&self, diagnostics: &[Diagnostic]) -> Vec<Diagnostic> {
         let levels = &self.settings.levels;
         let forbidden = diagnostics.iter().filter(|diagnostic| {
-            levels.forbids(diagnostic) && !diagnostic.assumptions.meet(self.refuted)
+            levels.forbids(diagnostic) && !diagnostic.assumptions.intersects(self.refuted)
         });
         let is_forbidden = |lint: &str| levels.forbids_lint(lint) && (self.is_wanted)(lint);
 

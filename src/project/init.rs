@@ -6,6 +6,7 @@ use crate::config::{EXAMPLE, FILE_NAME, Leveled, json_schema};
 use crate::diagnostic::lint_aliases;
 use crate::lint::{Group, LintDeclaration, MISTAKES, known_names};
 use crate::quoting::toml_string;
+use crate::source::is_repository_root;
 use crate::source::temp_file::write_whole;
 use crate::text::PathText;
 use std::io::{self, Write};
@@ -74,7 +75,7 @@ fn find_config_above() -> Option<String> {
         if depth > 0 && directory.join(FILE_NAME).exists() {
             return Some("../".repeat(depth) + FILE_NAME);
         }
-        if directory.join(".git").exists() {
+        if is_repository_root(directory) {
             break;
         }
     }

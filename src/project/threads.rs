@@ -1,6 +1,7 @@
 //! The threads of a project, and the count of the files that they have processed.
 
-use crate::db::{STACK_SIZE, lock};
+use crate::db::STACK_SIZE;
+use crate::sync::lock;
 use rayon::prelude::*;
 use rayon::{ThreadPool, ThreadPoolBuilder};
 use std::sync::atomic::AtomicU64;

@@ -14,11 +14,12 @@ use crate::config::FILE_NAME;
 use crate::db::{Derived, FileText, Files};
 use crate::diagnostic::omission::SchemaSource;
 use crate::source::is_outside;
+use crate::sync::lock;
 use crate::text::PathText;
 use crate::version::VersionConstraint;
 use foldhash::HashMap;
 use std::path::{Path, PathBuf};
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::{Arc, Mutex};
 
 /// Options of the command line.
 #[derive(Default)]
@@ -134,7 +135,7 @@ impl ProviderCatalog {
             return choose(address, &candidates, &constraints);
         }
 
-        let mut choices = self.choices.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut choices = lock(&self.choices);
         choices
             .entry(SchemaRequest { address: address.to_owned(), constraints })
             .or_insert_with_key(|request| choose(address, &candidates, &request.constraints))

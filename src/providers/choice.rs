@@ -19,9 +19,10 @@ use super::saved::SavedFile;
 use super::{NoSchema, ProviderSchema, VersionFit, builtin, schema_address};
 use crate::db::Files;
 use crate::diagnostic::omission::SchemaSource;
+use crate::sync::lock;
 use crate::version::{Version, VersionConstraint};
 use foldhash::HashMap;
-use std::sync::{Arc, LazyLock, Mutex, PoisonError};
+use std::sync::{Arc, LazyLock, Mutex};
 
 /// How many of the major versions that a constraint allows, from the newest on, are likely in use.
 const LIKELY_MAJORS: usize = 2;
@@ -104,7 +105,7 @@ struct ReleaseChoice {
 impl ReleaseChoice {
     /// Returns the schema of an equal earlier choice, or else creates the schema and remembers it.
     fn into_shared_schema(self) -> Arc<ProviderSchema> {
-        let mut chosen = CHOSEN.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut chosen = lock(&CHOSEN);
         Arc::clone(chosen.entry(self.key()).or_insert_with(|| Arc::new(self.into_schema())))
     }
 

@@ -1,9 +1,10 @@
 //! Keeps the definitions that were looked up, since modules use the same few resource types again and again.
 
 use super::{DefinitionKind, SchemaMember};
+use crate::sync;
 use foldhash::HashMap;
 use smol_str::SmolStr;
-use std::sync::{Arc, PoisonError, RwLock};
+use std::sync::{Arc, RwLock};
 
 /// The number of variants of [`DefinitionKind`].
 const KIND_COUNT: usize = 8;
@@ -21,12 +22,12 @@ impl DefinitionCache {
         load: &dyn Fn() -> Option<Arc<SchemaMember>>,
     ) -> Option<Arc<SchemaMember>> {
         let cache = &self.0[kind as usize];
-        if let Some(definition) = cache.read().unwrap_or_else(PoisonError::into_inner).get(name) {
+        if let Some(definition) = sync::read(cache).get(name) {
             return Some(Arc::clone(definition));
         }
 
         let definition = load()?;
-        let mut cache = cache.write().unwrap_or_else(PoisonError::into_inner);
+        let mut cache = sync::write(cache);
         Some(Arc::clone(cache.entry(definition.name.clone()).or_insert(definition)))
     }
 }

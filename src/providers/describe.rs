@@ -4,7 +4,7 @@ use super::{DefinitionKind, Flags, MemberRules, ProviderSchema, SchemaMember};
 use crate::quoting::code_span;
 use crate::schema::Item;
 use crate::schema::rules::{AttributeRules, BlockRules, Located};
-use crate::schema::types::Type;
+use crate::schema::types::SchemaType;
 use crate::semantic::eval::{Number, Value};
 use crate::syntax::parse::expression;
 use crate::text::listed_in_markdown;
@@ -113,9 +113,9 @@ impl SchemaMember {
     }
 
     /// Returns its type as a schema document would declare it.
-    fn schema_type(&self) -> Option<Type> {
+    fn schema_type(&self) -> Option<SchemaType> {
         let type_expression = expression(&self.constraint().to_string())?;
-        Type::read(&type_expression).ok()
+        SchemaType::read(&type_expression).ok()
     }
 
     /// Returns the allowed values of an attribute with a primitive type.

@@ -6,10 +6,11 @@ use super::format::{MemberRecord, WORD, provider_field};
 use super::member::{MemberBody, MemberLeaf, SchemaMember};
 use super::rules::LazyRules;
 use crate::semantic::types::{CollectionKind, Type};
+use crate::sync::lock;
 use crate::version::Version;
 use foldhash::HashMap;
 use std::borrow::Cow;
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::{Arc, Mutex};
 
 /// The stored facts of one version of a provider.
 #[derive(Clone)]
@@ -64,7 +65,7 @@ impl StoredRelease {
             .binary_search_by(|&definition| self.definition_name(definition).cmp(name.as_bytes()))
             .ok()?;
 
-        let mut decoded = self.store.decoded.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut decoded = lock(&self.store.decoded);
         Some(self.store.decode_member(decode_number(definitions[index]), &mut decoded))
     }
 

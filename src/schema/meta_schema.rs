@@ -4,7 +4,7 @@
 //! Types, patterns, conditions and references are parsed by [`super::load`].
 
 use super::rules::{AttributeRules, BlockRules, LabelRule, Located};
-use super::types::Type;
+use super::types::SchemaType;
 use super::{Attribute, Block, Body, BodyId, Item, Labels, Schema, Value};
 use crate::semantic::eval::Number;
 use std::sync::LazyLock;
@@ -57,36 +57,36 @@ fn language() -> Language {
     let mut add = |items: Vec<Item>| schema.add(Body { items, ..Body::default() });
 
     let validation = add(vec![
-        required("condition", Type::Any),
-        required("error_message", Type::String),
+        required("condition", SchemaType::Any),
+        required("error_message", SchemaType::String),
     ]);
     let attribute = add(items_of_attribute(validation));
     let label = add(vec![
-        optional("pattern", Type::String),
+        optional("pattern", SchemaType::String),
         optional("enum", list_of_strings()),
-        optional("description", Type::String),
+        optional("description", SchemaType::String),
     ]);
     let block_header = add(items_of_block_header(label, body));
     let variant = add(vec![
-        optional("description", Type::String),
+        optional("description", SchemaType::String),
         block("body", &[], AT_MOST_ONE, body),
     ]);
     let one_of = add(vec![
         block("variant", &["name"], AT_LEAST_ONE, variant),
     ]);
     let import = add(vec![
-        required("source", Type::String),
-        optional("sha256", Type::String),
+        required("source", SchemaType::String),
+        optional("sha256", SchemaType::String),
     ]);
     let document = add(vec![
-        optional("__schema", Type::String),
-        optional("__id", Type::String),
+        optional("__schema", SchemaType::String),
+        optional("__id", SchemaType::String),
         block("import", &["alias"], ANY_NUMBER, import),
         block("body", &[], EXACTLY_ONE, body),
     ]);
 
     let items = vec![
-        optional("open", Type::Bool),
+        optional("open", SchemaType::Bool),
         block("attribute", &["name"], ANY_NUMBER, attribute),
         block("block_header", &["type"], ANY_NUMBER, block_header),
         block("one_of", &[], ANY_NUMBER, one_of),
@@ -100,20 +100,20 @@ fn language() -> Language {
 
 fn items_of_attribute(validation: BodyId) -> Vec<Item> {
     vec![
-        optional("type", Type::Any),
-        optional("required", Type::Bool),
-        optional("default", Type::Any),
-        optional("description", Type::String),
-        optional("sensitive", Type::Bool),
-        optional("deprecated", Type::String),
+        optional("type", SchemaType::Any),
+        optional("required", SchemaType::Bool),
+        optional("default", SchemaType::Any),
+        optional("description", SchemaType::String),
+        optional("sensitive", SchemaType::Bool),
+        optional("deprecated", SchemaType::String),
         optional("deprecated_since", list_of_strings()),
-        optional("replaced_by", Type::String),
-        optional("converted_to", Type::String),
-        optional("moves_with", Type::String),
-        optional("enum", Type::Any),
-        optional("pattern", Type::String),
-        optional("min", Type::Number),
-        optional("max", Type::Number),
+        optional("replaced_by", SchemaType::String),
+        optional("converted_to", SchemaType::String),
+        optional("moves_with", SchemaType::String),
+        optional("enum", SchemaType::Any),
+        optional("pattern", SchemaType::String),
+        optional("min", SchemaType::Number),
+        optional("max", SchemaType::Number),
         optional("conflicts_with", list_of_strings()),
         optional("required_with", list_of_strings()),
         optional("exactly_one_of", list_of_strings()),
@@ -125,37 +125,37 @@ fn items_of_attribute(validation: BodyId) -> Vec<Item> {
 fn items_of_block_header(label: BodyId, body: BodyId) -> Vec<Item> {
     vec![
         optional("label_names", list_of_strings()),
-        optional("id", Type::Any),
-        optional("ref", Type::Any),
-        optional("open", Type::Bool),
+        optional("id", SchemaType::Any),
+        optional("ref", SchemaType::Any),
+        optional("open", SchemaType::Bool),
         count("min_items"),
         count("max_items"),
-        optional("required", Type::Bool),
-        optional("unique_labels", Type::Bool),
-        optional("deprecated", Type::String),
+        optional("required", SchemaType::Bool),
+        optional("unique_labels", SchemaType::Bool),
+        optional("deprecated", SchemaType::String),
         optional("deprecated_since", list_of_strings()),
-        optional("description", Type::String),
+        optional("description", SchemaType::String),
         block("label", &["name"], ANY_NUMBER, label),
         block("body", &[], AT_MOST_ONE, body),
     ]
 }
 
-fn list_of_strings() -> Type {
-    Type::List(Box::new(Type::String))
+fn list_of_strings() -> SchemaType {
+    SchemaType::List(Box::new(SchemaType::String))
 }
 
-fn optional(name: &'static str, value_type: Type) -> Item {
+fn optional(name: &'static str, value_type: SchemaType) -> Item {
     Item::Attribute(attribute(name, rules_for(value_type)))
 }
 
-fn required(name: &'static str, value_type: Type) -> Item {
+fn required(name: &'static str, value_type: SchemaType) -> Item {
     Item::Attribute(Attribute { required: true, ..attribute(name, rules_for(value_type)) })
 }
 
 /// Returns an optional attribute that accepts a number of blocks.
 fn count(name: &'static str) -> Item {
     let min = Some(Located { value: Number::from(0), origin: None });
-    Item::Attribute(attribute(name, AttributeRules { min, ..rules_for(Type::Number) }))
+    Item::Attribute(attribute(name, AttributeRules { min, ..rules_for(SchemaType::Number) }))
 }
 
 fn attribute(name: &'static str, rules: AttributeRules) -> Attribute {
@@ -169,9 +169,9 @@ fn attribute(name: &'static str, rules: AttributeRules) -> Attribute {
 
 /// Returns the rules for an attribute. It must be constant, unless its type is `any`: the loader
 /// checks such attributes itself.
-fn rules_for(value_type: Type) -> AttributeRules {
+fn rules_for(value_type: SchemaType) -> AttributeRules {
     AttributeRules {
-        constant: value_type != Type::Any,
+        constant: value_type != SchemaType::Any,
         of: value_type,
         ..AttributeRules::default()
     }

@@ -1,7 +1,7 @@
 //! Rules of schema documents for attributes, blocks and bodies, in addition to names and counts.
 //! The Rootform grammar only uses their descriptions. They are checked by [`super::validate`].
 
-use super::types::Type;
+use super::types::SchemaType;
 use super::{BodyId, Name};
 use crate::semantic::eval::{Number, Value};
 use crate::span::Span;
@@ -41,7 +41,7 @@ pub(crate) struct AttributeRules {
     /// Location of the declaration.
     pub(crate) origin: Option<Origin>,
     /// Type of the value.
-    pub(crate) of: Type,
+    pub(crate) of: SchemaType,
     /// Location of the type.
     pub(crate) type_origin: Option<Origin>,
     /// Default value, as written in the schema.
@@ -73,7 +73,7 @@ pub(crate) struct AttributeRules {
 impl AttributeRules {
     /// Checks whether any rule depends on the value, so that it must be evaluated.
     pub(crate) fn constrains(&self) -> bool {
-        self.of != Type::Any || self.has_limits()
+        self.of != SchemaType::Any || self.has_limits()
     }
 
     /// Checks whether a value of the right type can be invalid.

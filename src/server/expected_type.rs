@@ -2,13 +2,13 @@
 
 use super::cursor_context::{CursorContext, GroupKind, OpenGroup};
 use crate::schema::Item;
-use crate::schema::types::Type;
+use crate::schema::types::SchemaType;
 use crate::syntax::literal::is_trivia;
 use crate::syntax::parse::expression;
 use crate::syntax::token::{Token, TokenKind};
 
 /// Returns the type that the `var.NAME` before the cursor needs, if its use shows one.
-pub(super) fn type_of_variable(context: &CursorContext<'_>) -> Option<Type> {
+pub(super) fn type_of_variable(context: &CursorContext<'_>) -> Option<SchemaType> {
     use TokenKind::{
         AndAnd, Bang, BangEqual, Dot, Ellipsis, EqualEqual, Greater, GreaterEqual, Less, LessEqual,
         Minus, OpenBracket, OrOr, Percent, Plus, Question, Slash, Star,
@@ -29,7 +29,7 @@ pub(super) fn type_of_variable(context: &CursorContext<'_>) -> Option<Type> {
     let is_beside =
         |kinds: &[TokenKind]| kinds.contains(&previous.kind) || kinds.contains(&next.kind);
     if previous.kind == Bang {
-        Some(Type::Bool)
+        Some(SchemaType::Bool)
     } else if is_beside(&[
         Star,
         Slash,
@@ -41,26 +41,26 @@ pub(super) fn type_of_variable(context: &CursorContext<'_>) -> Option<Type> {
         Greater,
         GreaterEqual,
     ]) {
-        Some(Type::Number)
+        Some(SchemaType::Number)
     } else if is_beside(&[EqualEqual, BangEqual]) {
         None
     } else if is_beside(&[AndAnd, OrOr])
         || next.kind == Question
         || previous.text(syntax.text) == "if"
     {
-        Some(Type::Bool)
+        Some(SchemaType::Bool)
     } else {
         match type_in_groups(context, &context.groups)? {
-            Type::Any => None,
+            SchemaType::Any => None,
             // A list is converted to a set here, and another use may need an index.
-            Type::Set(element) => Some(Type::List(element)),
+            SchemaType::Set(element) => Some(SchemaType::List(element)),
             expected => Some(expected),
         }
     }
 }
 
 /// Returns the type of a whole value in the innermost of the `groups`.
-fn type_in_groups(context: &CursorContext<'_>, groups: &[OpenGroup<'_>]) -> Option<Type> {
+fn type_in_groups(context: &CursorContext<'_>, groups: &[OpenGroup<'_>]) -> Option<SchemaType> {
     let (group, outer_groups) = groups.split_last()?;
     if outer_groups.is_empty() {
         return type_of_attribute(context);
@@ -76,12 +76,12 @@ fn type_in_groups(context: &CursorContext<'_>, groups: &[OpenGroup<'_>]) -> Opti
             if previous == TokenKind::OpenQuote && from_end.nth(1)?.kind == TokenKind::CloseQuote {
                 type_in_groups(context, outer_groups.split_last()?.1)
             } else {
-                Some(Type::String)
+                Some(SchemaType::String)
             }
         }
         GroupKind::Parentheses => {
             let parameter = context.called_function(group.start)?.parameter(group.commas)?;
-            Type::read(&expression(&parameter.value_type.to_string())?).ok()
+            SchemaType::read(&expression(&parameter.value_type.to_string())?).ok()
         }
         // An index can be a number or a key.
         GroupKind::Brackets if previous == TokenKind::Identifier || previous.closes() => None,
@@ -89,7 +89,7 @@ fn type_in_groups(context: &CursorContext<'_>, groups: &[OpenGroup<'_>]) -> Opti
     }
 }
 
-fn type_of_attribute(context: &CursorContext<'_>) -> Option<Type> {
+fn type_of_attribute(context: &CursorContext<'_>) -> Option<SchemaType> {
     let name = context.attribute()?;
     let declared = context.declared_items().into_iter().find_map(|item| match item {
         Item::Attribute(attribute) if attribute.name == name => Some(attribute.rules?.of),
@@ -97,19 +97,19 @@ fn type_of_attribute(context: &CursorContext<'_>) -> Option<Type> {
     })?;
 
     // The grammar leaves the type of `count` to the checks of repetitions.
-    Some(if name == "count" && declared == Type::Any { Type::Number } else { declared })
+    Some(if name == "count" && declared == SchemaType::Any { SchemaType::Number } else { declared })
 }
 
 /// Returns the type of the element that is being written in a tuple or an object of the type `collection`.
 pub(super) fn type_of_current_element<'t>(
     group: &OpenGroup<'_>,
-    collection: &'t Type,
-) -> Option<&'t Type> {
+    collection: &'t SchemaType,
+) -> Option<&'t SchemaType> {
     match (group.kind, collection) {
-        (GroupKind::Brackets, Type::List(element) | Type::Set(element))
-        | (GroupKind::Braces, Type::Map(element)) => Some(element),
-        (GroupKind::Brackets, Type::Tuple(elements)) => elements.get(group.commas),
-        (GroupKind::Braces, Type::Object(fields)) => {
+        (GroupKind::Brackets, SchemaType::List(element) | SchemaType::Set(element))
+        | (GroupKind::Braces, SchemaType::Map(element)) => Some(element),
+        (GroupKind::Brackets, SchemaType::Tuple(elements)) => elements.get(group.commas),
+        (GroupKind::Braces, SchemaType::Object(fields)) => {
             let field = fields.iter().find(|field| group.current_key == Some(&field.name))?;
             Some(&field.of)
         }

@@ -10,7 +10,7 @@ use crate::languages::interface::editor::CursorBlock;
 use crate::messages::{
     invalid_fact, missing_argument, missing_attribute, missing_null_policy, too_few_blocks,
 };
-use crate::schema::types::Type;
+use crate::schema::types::SchemaType;
 use crate::schema::{Item, Labels};
 use crate::span::Span;
 
@@ -150,21 +150,21 @@ fn filled_block(block_type: &str, context: &mut CursorContext<'_>) -> String {
 }
 
 /// Returns the code of the emptiest value that has a type.
-fn empty_value(value_type: &Type) -> String {
+fn empty_value(value_type: &SchemaType) -> String {
     let code = match value_type {
-        Type::Any => "null",
-        Type::String => "\"\"",
-        Type::Number => "0",
-        Type::Bool => "false",
-        Type::List(_) | Type::Set(_) | Type::Tuple(_) => "[]",
-        Type::Object(fields) if fields.iter().any(|field| !field.optional) => {
+        SchemaType::Any => "null",
+        SchemaType::String => "\"\"",
+        SchemaType::Number => "0",
+        SchemaType::Bool => "false",
+        SchemaType::List(_) | SchemaType::Set(_) | SchemaType::Tuple(_) => "[]",
+        SchemaType::Object(fields) if fields.iter().any(|field| !field.optional) => {
             let required = fields.iter().filter(|field| !field.optional);
             let items: Vec<String> = required
                 .map(|field| format!("{} = {}", field.name, empty_value(&field.of)))
                 .collect();
             return format!("{{ {} }}", items.join(", "));
         }
-        Type::Map(_) | Type::Object(_) => "{}",
+        SchemaType::Map(_) | SchemaType::Object(_) => "{}",
     };
     code.to_owned()
 }

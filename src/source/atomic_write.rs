@@ -6,11 +6,12 @@ use super::raw_bytes::ByteEscapes;
 use super::signals::with_signals_delayed;
 use super::temp_file::{self, ReadAccess, directory_of};
 use super::{Source, access, describe_io_error};
+use crate::sync::lock;
 use crate::text::PathText;
 use std::collections::HashSet;
 use std::io::{self, Write};
 use std::path::{Path, PathBuf};
-use std::sync::{Mutex, PoisonError};
+use std::sync::Mutex;
 use std::{fmt, fs};
 
 /// Replaces the files of one run.
@@ -104,7 +105,7 @@ impl Replacer {
 
     /// Removes temporary files of killed runs from `directory`, once per run.
     fn sweep(&self, directory: &Path) {
-        let mut swept = self.swept.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut swept = lock(&self.swept);
         if swept.contains(directory) {
             return;
         }

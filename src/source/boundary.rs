@@ -3,10 +3,15 @@
 use std::fs;
 use std::path::Path;
 
+/// Checks whether a `directory` on the disk is the root of a repository. In a worktree or a submodule, `.git` is a file.
+pub(crate) fn is_repository_root(directory: &Path) -> bool {
+    directory.join(".git").exists()
+}
+
 /// Returns the nearest directory with a `.git` above the absolute `path`. If there is none, returns the `current`
 /// directory if it contains the file, or else the directory of the file.
 pub(crate) fn repository_of<'p>(path: &'p Path, current: &'p Path) -> &'p Path {
-    if let Some(root) = path.ancestors().skip(1).find(|directory| directory.join(".git").exists()) {
+    if let Some(root) = path.ancestors().skip(1).find(|directory| is_repository_root(directory)) {
         return root;
     }
     if path.starts_with(current) { current } else { path.parent().unwrap_or(path) }

@@ -3,9 +3,10 @@
 
 use super::{MAX_FILE_SIZE, ReadError, Source, absolute, check_size};
 use crate::source::path::current_directory;
+use crate::sync;
 use std::collections::HashMap;
 use std::path::{Path, PathBuf};
-use std::sync::{Arc, PoisonError, RwLock};
+use std::sync::{Arc, RwLock};
 
 /// The files of a project. Reads the text that was set for a file, or else the file on the disk.
 #[derive(Debug)]
@@ -25,7 +26,7 @@ impl Documents {
     /// Sets the text of the file at `path`; `None` restores the file on the disk.
     pub(crate) fn set(&self, path: &Path, text: Option<&str>) {
         let path = absolute(&self.current, path);
-        let mut texts = self.texts.write().unwrap_or_else(PoisonError::into_inner);
+        let mut texts = sync::write(&self.texts);
         match text {
             Some(text) => texts.insert(path, text.into()),
             None => texts.remove(&path),
@@ -34,7 +35,7 @@ impl Documents {
 
     /// Returns the text that was set for the file at `path`.
     pub(crate) fn get(&self, path: &Path) -> Option<Arc<str>> {
-        let texts = self.texts.read().unwrap_or_else(PoisonError::into_inner);
+        let texts = sync::read(&self.texts);
 
         // Fast path: without texts, the absolute path is not needed.
         if texts.is_empty() {

@@ -19,7 +19,7 @@ mod unix {
     use signal_hook::iterator::Signals;
     use signal_hook::{flag, low_level};
     use std::sync::atomic::{AtomicBool, Ordering};
-    use std::sync::{Arc, Once, PoisonError, RwLock, RwLockReadGuard};
+    use std::sync::{Arc, Once, RwLock, RwLockReadGuard};
     use std::{fs, io, thread};
 
     /// Locked for reading while a file is written, and for writing when the process is terminated.
@@ -38,7 +38,7 @@ mod unix {
             }
         });
 
-        TERMINATION_LOCK.read().unwrap_or_else(PoisonError::into_inner)
+        crate::sync::read(&TERMINATION_LOCK)
     }
 
     /// Starts the thread that handles signals. A signal does not wait for it if `terminates_at_once` is set.
@@ -63,7 +63,7 @@ mod unix {
     /// Waits for a signal and for all files that are being written, and then terminates the process.
     fn terminate_on(mut signals: Signals) {
         for signal in signals.forever() {
-            let _guard = TERMINATION_LOCK.write().unwrap_or_else(PoisonError::into_inner);
+            let _guard = crate::sync::write(&TERMINATION_LOCK);
 
             // This does not return for the signals that are handled here.
             let _ = low_level::emulate_default_handler(signal);

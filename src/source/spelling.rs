@@ -5,6 +5,7 @@
 //!
 //! Symlinks inside of the project are kept, since a file has the settings of the place in which the user sees it.
 
+use crate::source::is_repository_root;
 use crate::source::path::{absolute, current_directory, file_name};
 use foldhash::HashMap;
 use std::ffi::{OsStr, OsString};
@@ -23,7 +24,7 @@ pub(crate) struct PathSpeller {
 impl PathSpeller {
     pub(crate) fn new() -> Self {
         let current = current_directory();
-        let repository = current.ancestors().find(|directory| directory.join(".git").exists());
+        let repository = current.ancestors().find(|directory| is_repository_root(directory));
         let project = repository.unwrap_or(&current).to_owned();
         Self { current, project, listings: HashMap::default() }
     }

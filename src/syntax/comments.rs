@@ -3,6 +3,7 @@
 use super::lexer::lex;
 use super::token::{Token, TokenKind};
 use crate::span::Span;
+use crate::text::is_name_part;
 use std::ops::Range;
 
 /// Words which show that the first comments of a file are about the whole file, in lower case.
@@ -125,7 +126,7 @@ fn is_line_of_code(line: &str) -> bool {
 
 /// Checks whether a text is a single name, with or without quotes.
 fn is_key(text: &str) -> bool {
-    !text.is_empty() && text.chars().all(|c| c.is_alphanumeric() || matches!(c, '_' | '-' | '"'))
+    !text.is_empty() && text.chars().all(|c| is_name_part(c) || c == '"')
 }
 
 #[cfg(test)]

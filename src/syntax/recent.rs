@@ -1,9 +1,10 @@
 //! A cache for what is parsed from texts that tend to repeat.
 
+use crate::sync::lock;
 use foldhash::HashMap;
 use foldhash::fast::FixedState;
 use std::hash::BuildHasher;
-use std::sync::{LazyLock, Mutex, MutexGuard, OnceLock, PoisonError};
+use std::sync::{LazyLock, Mutex, MutexGuard, OnceLock};
 use std::{array, mem};
 
 /// Number of separately locked parts of a cache, so that threads rarely wait for each other.
@@ -74,7 +75,7 @@ impl<T: Clone> RecentCache<T> {
 
     /// Locks the shard for the texts with this hash.
     fn shard(&self, hash: u64) -> MutexGuard<'_, CacheShard<T>> {
-        self.0[hash as usize % SHARD_COUNT].lock().unwrap_or_else(PoisonError::into_inner)
+        lock(&self.0[hash as usize % SHARD_COUNT])
     }
 }
 

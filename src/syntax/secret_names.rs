@@ -9,7 +9,7 @@ use super::reach::visit_parts;
 use super::token::{Token, TokenKind};
 use crate::span::Span;
 use crate::suggest::similar_name;
-use crate::text::find_word;
+use crate::text::{find_word, is_ascii_name_part};
 use std::sync::LazyLock;
 
 /// The suffixes of the names of arguments that providers mark as sensitive.
@@ -211,7 +211,7 @@ fn first_passed_argument(tokens: &[Token], text: &str) -> Option<usize> {
 /// Checks whether the text before a separator ends with a secret's name, or with a comment that may follow one.
 fn may_end_with_secret_name(before: &str) -> bool {
     let before = before.trim_ascii_end().trim_end_matches([')', '"']);
-    let is_in_name = |byte: &u8| byte.is_ascii_alphanumeric() || matches!(byte, b'_' | b'-');
+    let is_in_name = |byte: &u8| is_ascii_name_part(*byte);
     let name = || &before[before.len() - before.bytes().rev().take_while(is_in_name).count()..];
     before.ends_with("*/") || (has_ending_of_secret(before) && is_named_like_secret(name()))
 }

@@ -176,14 +176,15 @@ fn is_tag_content(content: &str, syntax: TagSyntax) -> bool {
         TagSyntax::Braces => is_go_action(code) || is_jinja_expression(code),
         TagSyntax::Brackets => is_go_action(code),
         TagSyntax::Token => {
-            content.contains('_') && content.chars().all(|c| is_name_part(c) && !c.is_lowercase())
+            content.contains('_')
+                && content.chars().all(|c| is_tag_name_part(c) && !c.is_lowercase())
         }
     }
 }
 
 /// Checks whether the code in a tag is an action of a Go template, and cannot be HCL or a test of a shell.
 fn is_go_action(code: &str) -> bool {
-    let after_word = code.trim_start_matches('$').trim_start_matches(is_name_part);
+    let after_word = code.trim_start_matches('$').trim_start_matches(is_tag_name_part);
     let word = &code[..code.len() - after_word.len()];
     let next = after_word.trim_start();
 
@@ -220,12 +221,12 @@ fn is_jinja_expression(code: &str) -> bool {
     }
 
     // `name`, `name | upper` or `name if enabled else other`
-    let after_name = code.trim_start_matches(|c| is_name_part(c) || c == '.').trim_start();
+    let after_name = code.trim_start_matches(|c| is_tag_name_part(c) || c == '.').trim_start();
     after_name.is_empty()
         || after_name.starts_with(['|', '(', '[', '~', '+', '*'])
         || after_name.starts_with("if ")
 }
 
-fn is_name_part(c: char) -> bool {
+fn is_tag_name_part(c: char) -> bool {
     c.is_ascii_alphanumeric() || c == '_'
 }

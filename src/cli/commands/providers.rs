@@ -7,7 +7,7 @@ use crate::cli::files::{CommandInput, PathMeaning};
 use crate::cli::output::table::Align;
 use crate::cli::output::{CommandOutput, table};
 use crate::cli::status::Status;
-use crate::diagnostic::program::Program;
+use crate::diagnostic::program::TerraformTool;
 use crate::project::terraform::providers::{
     ProviderOptions, ProviderRow, ProviderSetup, ProviderUpgrade,
 };
@@ -96,7 +96,7 @@ fn try_run(args: &ProvidersArgs, output: &mut CommandOutput) -> Result<Status, S
     Ok(input.read_status())
 }
 
-fn print_table(providers: &[ProviderRow], program: Program, output: &mut CommandOutput) {
+fn print_table(providers: &[ProviderRow], program: TerraformTool, output: &mut CommandOutput) {
     let mut rows = vec![["provider", "version", "modules", "schema"].map(str::to_owned)];
     rows.extend(providers.iter().map(table_cells));
 
@@ -106,7 +106,7 @@ fn print_table(providers: &[ProviderRow], program: Program, output: &mut Command
     }
 
     if providers.iter().any(|row| row.setup.schema.is_none()) {
-        let program = program.name();
+        let program = program.command();
         output.note(&format!("to add schemas, run `{program} providers schema -json | rf providers --save -` in a root module"));
     }
 }

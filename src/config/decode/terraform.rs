@@ -5,11 +5,11 @@ use super::settings::TERRAFORM;
 use super::{ConfigDecoder, TomlValue};
 use crate::config::globs::DirectoryGlobs;
 use crate::config::terraform::{
-    EnvironmentTable, GeneratedFileGlob, InlineVariable, PLACEHOLDERS, SourceMapping,
-    TerraformTool, ToolPin,
+    EnvironmentTable, GeneratedFileGlob, InlineVariable, PLACEHOLDERS, SourceMapping, ToolPin,
 };
 use crate::config::{Globs, Located, Settings};
 use crate::diagnostic::Location;
+use crate::diagnostic::program::TerraformTool;
 use crate::span::Span;
 use crate::syntax::escape::in_quotes;
 use crate::text::{invalid, listed};

@@ -13,7 +13,7 @@ pub(crate) use environment::{EnvironmentKind, FailingEnvironment, PathBase};
 pub(crate) use precedence::DiagnosticPrecedence;
 pub(crate) use remedy::{FormatPreview, OtherFileEdits, ProviderRelease};
 
-use crate::diagnostic::program::{CommandAdvice, Program};
+use crate::diagnostic::program::{CommandAdvice, TerraformTool};
 use crate::diagnostic::run_names::RunNames;
 use crate::diagnostic::{Diagnostic, Severity};
 use crate::id::FileId;
@@ -74,7 +74,7 @@ pub(crate) struct Facts {
     /// Its help, if that ends in a command.
     command: Option<CommandAdvice>,
     /// The program in the commands that it suggests.
-    program: Program,
+    program: TerraformTool,
 }
 
 /// The inputs with which a diagnostic shows. All fields are empty if it does not depend on inputs.

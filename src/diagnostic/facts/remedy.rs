@@ -2,7 +2,7 @@
 
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, Fix, Safety};
-use crate::diagnostic::program::{CommandAdvice, Program};
+use crate::diagnostic::program::{CommandAdvice, TerraformTool};
 use crate::diagnostic::refusal::Refusal;
 use crate::diagnostic::{Assumptions, Location, RelatedFile};
 use crate::span::Span;
@@ -178,12 +178,12 @@ impl Diagnostic {
         self
     }
 
-    /// Checks whether its advice has a command that depends on the [`Program`].
+    /// Checks whether its advice has a command that depends on the [`TerraformTool`].
     pub(crate) fn suggests_command(&self) -> bool {
         self.facts.command.is_some() || self.refusal().and_then(Refusal::command).is_some()
     }
 
-    pub(crate) fn set_program(&mut self, program: Program) {
+    pub(crate) fn set_program(&mut self, program: TerraformTool) {
         // The help may have been withheld or replaced since.
         if let Some(command) = &self.facts.command
             && self.help == Some(command.text(self.facts.program))

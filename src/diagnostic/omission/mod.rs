@@ -26,7 +26,7 @@ pub(crate) use skipped::SkipCause;
 pub(crate) use upgrade::UncheckedUpgradeStep;
 pub(crate) use values::{FileProblem, UncheckedValues};
 
-use crate::diagnostic::program::Program;
+use crate::diagnostic::program::TerraformTool;
 use crate::text::counted;
 use clap::ValueEnum;
 use std::cmp::Ordering;
@@ -158,13 +158,18 @@ pub(crate) struct Omission {
     /// What it is about, such as `module.vpc`. Empty if it is about the whole file or unit.
     pub(crate) names: Arc<Vec<String>>,
     /// The program in the commands that its reason suggests.
-    pub(crate) program: Program,
+    pub(crate) program: TerraformTool,
 }
 
 impl Omission {
     /// Returns one that is about a whole file or unit.
     pub(crate) fn new(kind: OmissionKind, reason: impl Into<OmissionReason>) -> Self {
-        Self { kind, reason: reason.into(), names: Arc::default(), program: Program::default() }
+        Self {
+            kind,
+            reason: reason.into(),
+            names: Arc::default(),
+            program: TerraformTool::default(),
+        }
     }
 
     /// Returns the one for an unformatted file that stays as it is, because other code embeds it.

@@ -5,7 +5,7 @@ use super::{
     UncheckedExample, UncheckedInputs, UncheckedUpgradeStep, UncheckedValues, UndecidedCondition,
     UnknownTarget, UnknownUnitInputs, UnusedSetting,
 };
-use crate::diagnostic::program::{CommandAdvice, Program};
+use crate::diagnostic::program::{CommandAdvice, TerraformTool};
 use crate::quoting::toml_array;
 use crate::suggest::did_you_mean;
 use std::borrow::Cow;
@@ -155,7 +155,7 @@ impl OmissionReason {
     }
 
     /// See [`Omission::summary`](super::Omission::summary).
-    pub(super) fn summary(&self, program: Program) -> Option<Cow<'static, str>> {
+    pub(super) fn summary(&self, program: TerraformTool) -> Option<Cow<'static, str>> {
         match self {
             Self::HiddenDirectory { .. } => {
                 Some("list hidden directories under `[files] include` in `rf-lint.toml`".into())
@@ -182,7 +182,7 @@ impl OmissionReason {
     }
 
     /// Returns the cause, followed by the [remedy](Self::remedy) if there is one.
-    pub(super) fn with_remedy(&self, program: Program) -> String {
+    pub(super) fn with_remedy(&self, program: TerraformTool) -> String {
         let command = self.command().map(|command| command.text(program));
         match command.as_deref().or(self.remedy()) {
             Some(remedy) => format!("{self}; {remedy}"),

@@ -10,6 +10,7 @@ use crate::messages::{invalid_label, reference_cycle, unknown_attribute};
 use crate::schema::match_body::names;
 use crate::semantic::types::{Type, TypeProblem, ValueReference};
 use crate::span::Span;
+use crate::text::is_ascii_name_part;
 
 /// Attributes whose elements are strings or objects.
 const LISTS: [&str; 7] = ["attest", "cache-from", "cache-to", "output", "policy", "secret", "ssh"];
@@ -46,7 +47,7 @@ pub(super) fn check<'a>(checker: &mut TableChecker<'a>, block: TableItem<'a>) {
 }
 
 pub(super) fn is_valid_name(name: &str) -> bool {
-    name.chars().all(|c| c.is_ascii_alphanumeric() || matches!(c, '_' | '-'))
+    name.chars().all(is_ascii_name_part)
 }
 
 /// Checks the names in `targets = ["app", "db"]` or `inherits = ["base"]`.

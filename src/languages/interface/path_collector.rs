@@ -113,7 +113,7 @@ impl<'a> PathCollector<'a> {
         // The text of a file is searched once, and not for each reader.
         if let Some(text) = value.text()
             && self.keeps_strings
-            && !value.marks().has(Marks::FROM_FILE)
+            && !value.marks().intersects(Marks::FROM_FILE)
             && !self.reads.strings.contains(text)
         {
             self.reads.strings.insert(text.to_owned());

@@ -148,7 +148,7 @@ impl UnitReport {
 
     /// Stores the report of a file, unless it is empty.
     pub(crate) fn set_member(&mut self, path: &Path, member: MemberReport) {
-        let is_empty = member.diagnostics.is_empty() && member.refuted == Assumptions::NONE;
+        let is_empty = member.diagnostics.is_empty() && member.refuted == Assumptions::empty();
         if !is_empty {
             self.members.insert(path.into(), member);
         }

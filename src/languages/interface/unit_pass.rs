@@ -77,7 +77,8 @@ impl UnitContext<'_> {
     pub(crate) fn safety_as_bool(&self, file: FileId, span: Span) -> Option<Safety> {
         let value = self.type_at(file, span);
         // A deferred type, such as that of `each.value`, is only settled in a plan.
-        if !matches!(value.shape(), TypeShape::Bool(_)) || value.marks().has(Marks::DEFERRED) {
+        if !matches!(value.shape(), TypeShape::Bool(_)) || value.marks().intersects(Marks::DEFERRED)
+        {
             return None;
         }
         Some(if value.is_never_null() { Safety::Safe } else { Safety::Unsafe })

@@ -8,7 +8,7 @@
 use crate::diagnostic::Diagnostic;
 use crate::languages::table_checker::TableItem;
 use crate::messages::wrong_type;
-use crate::schema::types::Type as SchemaType;
+use crate::schema::types::SchemaType;
 use crate::semantic::types::ValueReference;
 use crate::span::Span;
 use crate::syntax::document::ValueRef;

@@ -2,7 +2,7 @@
 //!
 //! Each function returns the reason why a string is invalid, as the end of a message.
 
-use crate::text::{MAX_IDENTIFIER, invalid, listed};
+use crate::text::{MAX_IDENTIFIER, invalid, is_ascii_name_part, listed};
 
 /// Maximum length in bytes of an identifier or an attribute name.
 pub(crate) const MAX_NAME: usize = MAX_IDENTIFIER;
@@ -151,7 +151,7 @@ pub(crate) fn provider_fault(text: &str) -> Option<String> {
 fn is_registry_name(name: &str) -> bool {
     !name.starts_with(['-', '_'])
         && !name.ends_with(['-', '_'])
-        && name.bytes().all(|byte| byte.is_ascii_alphanumeric() || matches!(byte, b'-' | b'_'))
+        && name.bytes().all(is_ascii_name_part)
 }
 
 /// Checks whether `text` is a host name with a dot, `localhost`, or any host name with a port.

@@ -6,7 +6,7 @@ use crate::messages::{invalid_value, invalid_version, unknown_block, wrong_type}
 use crate::schema::conversion_helps::FailedConversion;
 use crate::schema::evaluate::place;
 use crate::schema::rules::AttributeRules;
-use crate::schema::types::Type as SchemaType;
+use crate::schema::types::SchemaType;
 use crate::schema::types::fit::Step;
 use crate::semantic::types::{Marks, PathKey, Type, convert};
 use crate::span::Span;
@@ -187,7 +187,7 @@ pub(crate) fn mismatches(
     expected: &Type,
 ) -> Vec<Diagnostic> {
     let Err(mismatches) = convert(actual, expected) else { return Vec::new() };
-    let is_secret = actual.all_marks().has(Marks::SECRET);
+    let is_secret = actual.all_marks().intersects(Marks::SECRET);
 
     let syntax = Some((document.text(), value));
     let conversion =
@@ -213,7 +213,7 @@ pub(crate) fn final_text(value: &Type) -> Option<&str> {
 /// Checks whether an element of a list is certainly `null`.
 fn has_null_element(list: &Type) -> bool {
     let elements = list.items().unwrap_or_default();
-    elements.iter().any(|element| element.is_null() && element.marks() == Marks::NONE)
+    elements.iter().any(|element| element.is_null() && element.marks() == Marks::empty())
 }
 
 /// Checks whether Go reads `text` as a duration, such as `1h30m` or `-1.5s`.

@@ -210,7 +210,7 @@ impl ExtraArguments<'_> {
             let Some(name) = key.strip_prefix("TF_VAR_") else { continue };
 
             // A secret would lose its mark, and could appear in a message.
-            let is_secret = environment.all_marks().has(Marks::SECRET);
+            let is_secret = environment.all_marks().intersects(Marks::SECRET);
             let text = environment.field(key).and_then(Type::as_str).filter(|_| !is_secret);
             sources.push(ValueSource::Variable(InlineVariable {
                 name: name.to_owned(),
@@ -240,7 +240,7 @@ impl ExtraArguments<'_> {
                     sources.push(self.variable_file(path)?);
                 }
                 // The value would lose its mark, and could appear in a message.
-                "var" if arguments.all_marks().has(Marks::SECRET) => return None,
+                "var" if arguments.all_marks().intersects(Marks::SECRET) => return None,
                 "var" => {
                     let assignment = attached_value.or_else(|| words.next())?;
                     sources.push(parse_assignment(assignment)?);

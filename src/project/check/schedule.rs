@@ -13,11 +13,12 @@ use crate::project::file::{CheckState, FileSkip, ProjectFile};
 use crate::project::results::checked_file::{CheckedFile, SingleCheck};
 use crate::project::threads::{MAX_SEQUENTIAL_ITEMS, Threads};
 use crate::project::{Problem, Project, analyzers};
+use crate::sync;
 use foldhash::HashMap;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::path::Path;
+use std::sync::Mutex;
 use std::sync::atomic::Ordering;
-use std::sync::{Mutex, PoisonError};
 
 /// Number of files above which a unit is read in parallel, even if there are many other units.
 const LARGE_UNIT: usize = 256;
@@ -71,10 +72,10 @@ impl<'p> Scheduler<'p> {
         let outcomes = Mutex::new(outcomes);
         self.threads.map(&in_dependency_order(&batches), |batch| {
             let checked = self.check_batch(batch, &batches);
-            outcomes.lock().unwrap_or_else(PoisonError::into_inner).extend(checked);
+            sync::lock(&outcomes).extend(checked);
         });
 
-        let mut outcomes = outcomes.into_inner().unwrap_or_else(PoisonError::into_inner);
+        let mut outcomes = sync::into_inner(outcomes);
         outcomes.sort_by_key(|outcome| outcome.file);
         outcomes
     }

@@ -127,7 +127,7 @@ fn is_writable(path: &Path, project: &Project) -> bool {
 fn suggests_different_thing(diagnostic: &Diagnostic, text: &str) -> bool {
     let Some(fix) = &diagnostic.fix else { return false };
     let [edit] = &fix.edits[..] else { return false };
-    if !diagnostic.assumptions.meet(Assumptions::TYPO) {
+    if !diagnostic.assumptions.intersects(Assumptions::TYPO) {
         return false;
     }
 

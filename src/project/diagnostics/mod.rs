@@ -22,7 +22,7 @@ use super::secrets::Redactor;
 use super::{Project, affected};
 use crate::db::parent;
 use crate::diagnostic::omission::{Omission, OmissionReason};
-use crate::diagnostic::program::Program;
+use crate::diagnostic::program::TerraformTool;
 use crate::diagnostic::{Diagnostic, Level};
 use crate::languages::terraform::tool::program_for;
 use crate::lint::{is_likely_mistake, is_syntax_error};
@@ -130,19 +130,20 @@ impl Project {
     }
 
     /// Returns the program to suggest for a file. Searches the repository.
-    fn program_of(&self, file: &ProjectFile) -> Program {
+    fn program_of(&self, file: &ProjectFile) -> TerraformTool {
         program_for(parent(&file.key), self.workspace.files())
     }
 
     /// Returns the program to suggest for the whole run, which is `tofu` if all of its modules are for OpenTofu.
-    pub(crate) fn program(&self) -> Program {
+    pub(crate) fn program(&self) -> TerraformTool {
         let requested = self.files.requested();
         let mut programs = requested
             .filter(|file| file.entry.file_type.semantics() == Semantics::Terraform)
             .map(|file| self.program_of(file))
             .peekable();
-        let is_all_opentofu = programs.peek().is_some() && programs.all(|it| it == Program::Tofu);
-        if is_all_opentofu { Program::Tofu } else { Program::Terraform }
+        let is_all_opentofu =
+            programs.peek().is_some() && programs.all(|it| it == TerraformTool::OpenTofu);
+        if is_all_opentofu { TerraformTool::OpenTofu } else { TerraformTool::Terraform }
     }
 
     /// Returns the hidden directories with HCL files that the search has skipped, each with the reason.

@@ -152,19 +152,19 @@ impl ProjectFile {
 
 /// Adjusts a diagnostic in a file that requires a newer release of its tool than our tables describe.
 fn for_newer_tool(mut diagnostic: Diagnostic) -> Diagnostic {
-    if !diagnostic.assumptions.meet(Assumptions::KNOWN_RELEASE) {
+    if !diagnostic.assumptions.intersects(Assumptions::KNOWN_RELEASE) {
         return diagnostic;
     }
     diagnostic.doubt();
 
     // A name that resembles no known one was probably added in that release.
     let is_about_name = diagnostic.lint_has(LintTrait::ReportsUnknownNames);
-    let is_typo = diagnostic.assumptions.meet(Assumptions::TYPO);
+    let is_typo = diagnostic.assumptions.intersects(Assumptions::TYPO);
     diagnostic.harmless_if(is_about_name && !is_typo)
 }
 
 /// Adjusts a diagnostic in a file that only Terraform 0.14 and earlier can run.
 fn for_older_terraform(diagnostic: Diagnostic) -> Diagnostic {
-    let still_works = diagnostic.assumptions.meet(Assumptions::TERRAFORM_0_15);
+    let still_works = diagnostic.assumptions.intersects(Assumptions::TERRAFORM_0_15);
     diagnostic.harmless_if(still_works)
 }

@@ -2,9 +2,10 @@
 
 use super::error::{Problem, ProblemKind};
 use super::walk::without_leading_dot;
+use crate::sync::lock;
 use ignore::WalkBuilder;
 use std::path::{Path, PathBuf};
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::{Arc, Mutex};
 use std::{fs, mem};
 
 /// The ignore files that are read in every directory.
@@ -52,12 +53,12 @@ impl IgnoreFiles {
             path: without_leading_dot(directory),
             kind: ProblemKind::IgnoreFile(without_leading_dot(file)),
         };
-        self.problems.lock().unwrap_or_else(PoisonError::into_inner).push(problem);
+        lock(&self.problems).push(problem);
     }
 
     /// Removes and returns the problems that were found.
     pub(super) fn take_problems(&self) -> Vec<Problem> {
-        mem::take(&mut *self.problems.lock().unwrap_or_else(PoisonError::into_inner))
+        mem::take(&mut *lock(&self.problems))
     }
 }
 

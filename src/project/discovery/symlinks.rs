@@ -3,11 +3,12 @@
 //! If `live` links to `/repo/envs/prod`, the entry `live/main.tf` is no symlink itself. Its real path follows from the
 //! target of `live`, which was recorded when the search entered that directory.
 
+use crate::sync;
 use ignore::DirEntry;
 use std::collections::HashMap;
 use std::path::{Path, PathBuf};
+use std::sync::RwLock;
 use std::sync::atomic::{AtomicBool, Ordering};
-use std::sync::{PoisonError, RwLock};
 use std::{fs, io};
 
 /// A file with a symlink in its path.
@@ -30,7 +31,7 @@ impl DirectoryLinks {
     /// Records the target of a `link`. Call it before any entry behind the link is visited.
     pub(super) fn add(&self, link: &Path) -> io::Result<()> {
         let target = fs::canonicalize(link)?;
-        let mut targets = self.targets.write().unwrap_or_else(PoisonError::into_inner);
+        let mut targets = sync::write(&self.targets);
         targets.insert(link.to_owned(), target);
         self.has_links.store(true, Ordering::Release);
         Ok(())
@@ -47,7 +48,7 @@ impl DirectoryLinks {
             return Ok(None);
         }
 
-        let targets = self.targets.read().unwrap_or_else(PoisonError::into_inner);
+        let targets = sync::read(&self.targets);
         let directories_up_to_root = path.ancestors().skip(1).take(entry.depth());
         for link in directories_up_to_root {
             if let Some(directory) = targets.get(link)

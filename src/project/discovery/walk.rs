@@ -16,11 +16,12 @@ use crate::config::Config;
 use crate::db::IgnoreSettings;
 use crate::source::file_types::FileType;
 use crate::source::path::{file_name, is_hidden, strip_directory};
+use crate::sync;
 use ignore::{DirEntry, ParallelVisitor, ParallelVisitorBuilder, WalkBuilder, WalkState};
 use std::collections::{BTreeMap, HashMap};
 use std::ffi::OsStr;
 use std::path::{Path, PathBuf};
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::{Arc, Mutex};
 use std::{fs, io, mem};
 
 /// A directory to search.
@@ -115,7 +116,7 @@ pub(super) fn walk(
         }
     }
 
-    let mut result = shared.result.into_inner().unwrap_or_else(PoisonError::into_inner);
+    let mut result = sync::into_inner(shared.result);
     result.problems.extend(ignore_files.take_problems());
     result
 }
@@ -180,7 +181,7 @@ struct WalkThread<'s, 'a> {
 /// Merges the result of a thread into the shared result when the thread is done.
 impl Drop for WalkThread<'_, '_> {
     fn drop(&mut self) {
-        let mut merged = self.shared.result.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut merged = sync::lock(&self.shared.result);
         merged.merge(mem::take(&mut self.result));
     }
 }

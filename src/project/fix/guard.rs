@@ -321,17 +321,17 @@ fn errors_in_file(path: &Path, project: &Project) -> Vec<(ErrorCounter, CountedE
 
     // The unit only gives another fix to these errors, so they stay errors of the file.
     let own_diagnostics = &checked.file_check.report.diagnostics;
-    let reviewed = Assumptions::UNKNOWN_SCHEMA.and(Assumptions::UNKNOWN_PROVIDERS);
+    let reviewed = Assumptions::UNKNOWN_SCHEMA | Assumptions::UNKNOWN_PROVIDERS;
     let reviewed_spans: HashSet<Span> = own_diagnostics
         .iter()
-        .filter(|diagnostic| diagnostic.assumptions.meet(reviewed))
+        .filter(|diagnostic| diagnostic.assumptions.intersects(reviewed))
         .map(|diagnostic| diagnostic.span)
         .collect();
     let is_reviewed = |span| reviewed_spans.contains(&span);
 
     let mut errors = Vec::new();
     for diagnostic in own_diagnostics {
-        let is_refuted = diagnostic.assumptions.meet(checked.refuted);
+        let is_refuted = diagnostic.assumptions.intersects(checked.refuted);
         if is_error(diagnostic) && (!is_refuted || is_reviewed(diagnostic.span)) {
             let lint_counter = ErrorCounter::LintInFile(path.to_owned(), diagnostic.lint);
             for counter in [file_counter(), lint_counter] {

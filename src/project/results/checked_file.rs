@@ -130,7 +130,7 @@ impl Derived for CheckedFile {
         let unit = check_unit(path, &file_check, files);
 
         let member = unit.as_ref().and_then(|report| report.member(path));
-        let refuted = member.map_or(Assumptions::NONE, |member| member.refuted);
+        let refuted = member.map_or(Assumptions::empty(), |member| member.refuted);
         let mut from_unit = within_limit(
             member.into_iter().flat_map(|member| &member.diagnostics),
             Diagnostic::clone,
@@ -214,7 +214,7 @@ fn other_release(
     files: Files<'_>,
 ) -> Option<OtherRelease> {
     let assumes = |assumption| {
-        all_diagnostics(file_check, from_unit).any(|found| found.assumptions.meet(assumption))
+        all_diagnostics(file_check, from_unit).any(|found| found.assumptions.intersects(assumption))
     };
 
     if assumes(Assumptions::KNOWN_RELEASE)

@@ -1,10 +1,10 @@
 //! Finds the literals of secrets again after fixes or formatting have changed the text.
 
-use crate::db::lock;
 use crate::diagnostic::edit::Edit;
 use crate::diagnostic::redact::SecretSource;
 use crate::source::diff;
 use crate::span::{Span, overlapping};
+use crate::sync::lock;
 use crate::syntax::lexer::lex;
 use crate::syntax::token::{Token, TokenKind};
 use foldhash::HashMap;

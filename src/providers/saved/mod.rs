@@ -20,11 +20,12 @@ use super::{
     VersionFit, builtin,
 };
 use crate::db::{AllEntries, Derived, EntryKind, Files, parent};
+use crate::sync::lock;
 use crate::version::{Version, VersionConstraint};
 use foldhash::HashMap;
 use layout::DefinitionIndex;
 use std::path::{Path, PathBuf};
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::{Arc, Mutex};
 
 /// The names that lead from the root of a repository to the files.
 const DIRECTORY: [&str; 2] = [".rf", "providers"];
@@ -187,7 +188,7 @@ impl SavedDefinitions {
             return None;
         }
 
-        let mut converted = self.converted.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut converted = lock(&self.converted);
         let definition = converted.entry((kind, name.to_owned())).or_insert_with(|| {
             // A damaged definition exists, but nothing is known about it.
             self.convert(kind, name).unwrap_or_else(|| Arc::new(SchemaMember::unknown(name)))

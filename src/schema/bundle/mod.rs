@@ -9,7 +9,7 @@ mod shared_bodies;
 mod writer;
 
 use super::rules::{AttributeRules, BlockRules, Group, LabelRule, Located, Validation, Variant};
-use super::types::Type;
+use super::types::SchemaType;
 use super::{Attribute, Block, Body, BodyId, Item, Schema};
 use crate::semantic::eval::{Number, Value};
 use crate::syntax::escape::in_quotes;
@@ -87,7 +87,7 @@ impl SchemaBundler<'_> {
         self.out.open(&format!("attribute {}", in_quotes(&attribute.name)));
 
         if let Some(rules) = &attribute.rules {
-            if rules.of != Type::Any {
+            if rules.of != SchemaType::Any {
                 self.out.set("type", &rules.of.to_string());
             }
             if attribute.required {

@@ -7,7 +7,7 @@ use crate::schema::Block;
 use crate::schema::body::{DeclaredReplacement, with_replacement};
 use crate::schema::bundle::literal;
 use crate::schema::rules::{AttributeRules, LabelRule, Located};
-use crate::schema::types::Type;
+use crate::schema::types::SchemaType;
 
 /// Returns the description of an attribute and the rules for its value.
 pub(crate) fn describe_attribute(rules: &AttributeRules) -> String {
@@ -92,11 +92,15 @@ fn describe_bounds(rules: &AttributeRules) -> Option<String> {
 }
 
 /// Returns a limit with the unit that it has for values of a type, such as "63 characters".
-fn with_unit(limit: &str, value_type: &Type) -> String {
+fn with_unit(limit: &str, value_type: &SchemaType) -> String {
     let unit = match value_type {
-        Type::String => "character",
-        Type::List(_) | Type::Set(_) | Type::Map(_) | Type::Tuple(_) | Type::Object(_) => "element",
-        Type::Any | Type::Number | Type::Bool => return limit.to_owned(),
+        SchemaType::String => "character",
+        SchemaType::List(_)
+        | SchemaType::Set(_)
+        | SchemaType::Map(_)
+        | SchemaType::Tuple(_)
+        | SchemaType::Object(_) => "element",
+        SchemaType::Any | SchemaType::Number | SchemaType::Bool => return limit.to_owned(),
     };
     let plural = if limit == "1" { "" } else { "s" };
     format!("{limit} {unit}{plural}")

@@ -91,7 +91,7 @@ fn evaluate_json(
     let evaluate_child = |child| evaluate_json(text, child, evaluate_string, depth + 1);
 
     match &value.kind {
-        Kind::Null => Some(Value::Null(eval::Type::Dynamic)),
+        Kind::Null => Some(Value::Null(eval::ConstantType::Dynamic)),
         Kind::Bool(value) => Some(Value::Bool(*value)),
         Kind::Number => Number::parse(value.spelling(text)).map(Value::Number),
         Kind::String(string) => evaluate_string(&string.value(text)),

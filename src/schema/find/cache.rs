@@ -6,9 +6,10 @@ use crate::source::Documents;
 use crate::source::file_types::{FileType, Semantics};
 use crate::source::path::in_current_directory;
 use crate::source::raw_bytes::encode;
+use crate::sync::lock;
 use std::collections::HashMap;
 use std::path::{Path, PathBuf};
-use std::sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError};
+use std::sync::{Arc, Mutex, MutexGuard, OnceLock};
 
 /// Schemas of a run.
 #[derive(Default)]
@@ -118,6 +119,6 @@ impl Schemas {
     }
 
     fn lock_cache(&self) -> MutexGuard<'_, SchemaCache> {
-        self.cache.lock().unwrap_or_else(PoisonError::into_inner)
+        lock(&self.cache)
     }
 }

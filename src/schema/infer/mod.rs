@@ -7,7 +7,7 @@
 mod writer;
 
 use super::evaluate::value_of;
-use super::types::Type;
+use super::types::SchemaType;
 use super::validate::OWN_ATTRIBUTES;
 use super::{Body, BodyId, Schema};
 use crate::semantic::eval::Value;
@@ -55,7 +55,7 @@ enum CommonType {
     /// There has been no such value yet.
     #[default]
     Undetermined,
-    Exactly(Type),
+    Exactly(SchemaType),
     /// No type describes all values.
     Mixed,
 }
@@ -168,10 +168,16 @@ impl CommonType {
             Self::Undetermined => Self::Exactly(value_type),
             Self::Exactly(earlier) => match (earlier, &value_type) {
                 // An empty list does not determine the type of its elements.
-                (Type::List(element), Type::List(_)) if **element == Type::Any => {
+                (SchemaType::List(element), SchemaType::List(_))
+                    if **element == SchemaType::Any =>
+                {
                     Self::Exactly(value_type)
                 }
-                (Type::List(_), Type::List(element)) if **element == Type::Any => self.clone(),
+                (SchemaType::List(_), SchemaType::List(element))
+                    if **element == SchemaType::Any =>
+                {
+                    self.clone()
+                }
                 _ if *earlier == value_type => Self::Exactly(value_type),
                 _ => Self::Mixed,
             },
@@ -181,25 +187,28 @@ impl CommonType {
 }
 
 /// Returns the type of a value, or `None` if the type cannot be generalized to other values.
-fn general_type(value: &Value) -> Option<Type> {
+fn general_type(value: &Value) -> Option<SchemaType> {
     match value {
         Value::Null(_) => None,
-        Value::Bool(_) => Some(Type::Bool),
-        Value::Number(_) => Some(Type::Number),
-        Value::String(_) => Some(Type::String),
+        Value::Bool(_) => Some(SchemaType::Bool),
+        Value::Number(_) => Some(SchemaType::Number),
+        Value::String(_) => Some(SchemaType::String),
         Value::Tuple(elements) | Value::List(_, elements) => {
-            let element_type =
-                if elements.is_empty() { Type::Any } else { element_type(&mut elements.iter())? };
-            Some(Type::List(Box::new(element_type)))
+            let element_type = if elements.is_empty() {
+                SchemaType::Any
+            } else {
+                element_type(&mut elements.iter())?
+            };
+            Some(SchemaType::List(Box::new(element_type)))
         }
         Value::Object(entries) | Value::Map(_, entries) => {
-            Some(Type::Map(Box::new(element_type(&mut entries.values())?)))
+            Some(SchemaType::Map(Box::new(element_type(&mut entries.values())?)))
         }
     }
 }
 
 /// Returns the type of the elements, if there are any and all have the same type.
-fn element_type(elements: &mut dyn Iterator<Item = &Value>) -> Option<Type> {
+fn element_type(elements: &mut dyn Iterator<Item = &Value>) -> Option<SchemaType> {
     let first_type = general_type(elements.next()?)?;
     for element in elements {
         if general_type(element)? != first_type {

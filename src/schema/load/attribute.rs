@@ -22,7 +22,7 @@ use crate::schema::evaluate::place;
 use crate::schema::match_body::{BodyContents, Fault};
 use crate::schema::meta_schema::LANGUAGE;
 use crate::schema::rules::{AttributeRules, Group, Located, Pattern};
-use crate::schema::types::Type;
+use crate::schema::types::SchemaType;
 use crate::schema::types::fit::{Misfit, Step};
 use crate::schema::{self, Attribute as AttributeSchema};
 use crate::semantic::eval::Value;
@@ -36,7 +36,7 @@ const REVEALING_SETTINGS: [&str; 2] = ["default", "enum"];
 /// The parts of an `attribute` block that its `default`, `enum` and `pattern` are checked against.
 struct ValueDeclaration {
     /// The value of `type`. It is `any` without a location if the setting is missing.
-    value_type: Located<Type>,
+    value_type: Located<SchemaType>,
     is_sensitive: bool,
 }
 
@@ -124,15 +124,15 @@ impl SchemaLoader<'_> {
     }
 
     /// Reads `type`. An invalid type is reported, and is treated as `any`.
-    fn read_type(&mut self, settings: &SchemaSettings<'_>) -> Located<Type> {
+    fn read_type(&mut self, settings: &SchemaSettings<'_>) -> Located<SchemaType> {
         let file = settings.file;
         let Some(setting) = settings.contents.attribute("type") else {
-            return Located { value: Type::Any, origin: None };
+            return Located { value: SchemaType::Any, origin: None };
         };
 
         let value_type = parse_type(file, setting).unwrap_or_else(|diagnostic| {
             self.report(file.index, *diagnostic);
-            Type::Any
+            SchemaType::Any
         });
         file.locate(value_type, setting.value.span())
     }
@@ -205,7 +205,10 @@ impl SchemaLoader<'_> {
         let source = settings.string("pattern")?;
 
         let value_type = &declaration.value_type.value;
-        if !matches!(value_type, Type::String | Type::Number | Type::Bool | Type::Any) {
+        if !matches!(
+            value_type,
+            SchemaType::String | SchemaType::Number | SchemaType::Bool | SchemaType::Any
+        ) {
             let diagnostic =
                 invalid_schema::not_for_type(source.span(), "`pattern`", value_type.noun());
             self.report(file, declaration.pointing_to_type(diagnostic));
@@ -262,7 +265,7 @@ impl ValueDeclaration {
 fn parse_type<'t>(
     file: ParsedSchemaFile<'t>,
     setting: &Attribute<'t>,
-) -> Result<Type, Box<Diagnostic>> {
+) -> Result<SchemaType, Box<Diagnostic>> {
     let not_a_type =
         || invalid_schema::type_expression(invalid_type::not_a_type(setting.value.span()));
 
@@ -276,7 +279,7 @@ fn parse_type<'t>(
         return Err(diagnostic.into());
     };
 
-    Type::read(&expression).map_err(|mut diagnostic| {
+    SchemaType::read(&expression).map_err(|mut diagnostic| {
         source.move_to_document(&mut diagnostic);
         diagnostic
     })

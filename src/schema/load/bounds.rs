@@ -4,7 +4,7 @@ use super::SchemaLoader;
 use super::settings::SchemaSettings;
 use crate::messages::invalid_schema;
 use crate::schema::rules::Located;
-use crate::schema::types::Type;
+use crate::schema::types::SchemaType;
 use crate::semantic::eval::Number;
 use crate::text::counted;
 
@@ -20,7 +20,7 @@ impl SchemaLoader<'_> {
     pub(super) fn read_bounds(
         &mut self,
         settings: &SchemaSettings<'_>,
-        value_type: &Type,
+        value_type: &SchemaType,
     ) -> ValueBounds {
         let file = settings.file.index;
         let contents = &settings.contents;
@@ -31,7 +31,7 @@ impl SchemaLoader<'_> {
 
         let min = self.read_bound(settings, "min");
         let max = self.read_bound(settings, "max");
-        if *value_type == Type::Bool {
+        if *value_type == SchemaType::Bool {
             let diagnostic = invalid_schema::not_for_type(
                 first_setting.span,
                 "`min` and `max`",
@@ -60,15 +60,22 @@ impl SchemaLoader<'_> {
 
     /// Reports bounds that no value of the type can satisfy, such as `max = -1` for a list, or
     /// `min = 3` for a tuple with two elements.
-    fn check_bounds_against_type(&mut self, file: usize, bounds: &ValueBounds, value_type: &Type) {
+    fn check_bounds_against_type(
+        &mut self,
+        file: usize,
+        bounds: &ValueBounds,
+        value_type: &SchemaType,
+    ) {
         let fixed_length = match value_type {
-            Type::String | Type::List(_) | Type::Set(_) | Type::Map(_) => None,
-            Type::Tuple(elements) => Some(elements.len()),
-            Type::Object(fields) => Some(fields.len()),
-            Type::Any | Type::Number | Type::Bool => return,
+            SchemaType::String | SchemaType::List(_) | SchemaType::Set(_) | SchemaType::Map(_) => {
+                None
+            }
+            SchemaType::Tuple(elements) => Some(elements.len()),
+            SchemaType::Object(fields) => Some(fields.len()),
+            SchemaType::Any | SchemaType::Number | SchemaType::Bool => return,
         };
         let noun = value_type.noun();
-        let unit = if *value_type == Type::String { "character" } else { "element" };
+        let unit = if *value_type == SchemaType::String { "character" } else { "element" };
 
         let shortest = fixed_length.unwrap_or(0);
         if let Some(max) = &bounds.max

@@ -14,7 +14,7 @@ use crate::diagnostic::Diagnostic;
 use crate::messages::invalid_schema;
 use crate::schema::meta_schema::LANGUAGE;
 use crate::schema::rules::Validation;
-use crate::schema::types::Type;
+use crate::schema::types::SchemaType;
 use crate::semantic::eval::{Constant, Value, evaluate_with};
 use crate::semantic::types::{FunctionSignature, STANDARD_FUNCTIONS};
 use crate::span::Span;
@@ -31,7 +31,7 @@ impl SchemaLoader<'_> {
         &mut self,
         file: ParsedSchemaFile<'t>,
         block: &Block<'t>,
-        self_type: &Type,
+        self_type: &SchemaType,
     ) -> Option<Validation> {
         let settings = file.settings(block.body, LANGUAGE.validation);
         let setting = settings.contents.attribute("condition")?;
@@ -127,7 +127,7 @@ enum OperandType {
 /// such as `self` in `self > 0` for a list.
 struct OperandChecker<'a> {
     source: &'a ExpressionText<'a>,
-    self_type: &'a Type,
+    self_type: &'a SchemaType,
 }
 
 impl OperandChecker<'_> {
@@ -185,9 +185,9 @@ impl OperandChecker<'_> {
 
     fn conversion_error_of_self(&self, expected: OperandType) -> Option<String> {
         let may_be_convertible = match self.self_type {
-            Type::Any | Type::String => true,
-            Type::Number => expected == OperandType::Number,
-            Type::Bool => expected == OperandType::Bool,
+            SchemaType::Any | SchemaType::String => true,
+            SchemaType::Number => expected == OperandType::Number,
+            SchemaType::Bool => expected == OperandType::Bool,
             _ => false,
         };
         if may_be_convertible {

@@ -1,6 +1,6 @@
 //! Conversion of constants to the types of a schema, by the rules of `crate::semantic::types`.
 
-use super::{Field, Type};
+use super::{Field, SchemaType};
 use crate::semantic::eval::Value;
 use crate::semantic::types::{self, CollectionKind, PathKey, convert};
 use std::sync::Arc;
@@ -61,7 +61,7 @@ impl Step {
     }
 }
 
-impl Type {
+impl SchemaType {
     /// Converts `value` to this type, or returns a mismatch for each part that cannot be converted.
     /// `null` matches every type.
     pub(crate) fn fit(&self, value: Value) -> Result<Value, Vec<Misfit>> {

@@ -9,12 +9,13 @@ use crate::diagnostic::Diagnostic;
 use crate::messages::{invalid_schema, invalid_type};
 use crate::semantic::types::{CollectionKind, TypeConstructor, TypeShape};
 use crate::span::Span;
+use crate::text::is_name_part;
 use hcl_edit::expr::{Expression, Object, ObjectKey};
 use std::fmt;
 
 /// Type of an attribute value.
 #[derive(Clone, PartialEq, Eq, Default, Debug)]
-pub(crate) enum Type {
+pub(crate) enum SchemaType {
     /// Any value.
     #[default]
     Any,
@@ -25,13 +26,13 @@ pub(crate) enum Type {
     /// Boolean.
     Bool,
     /// List with elements of one type.
-    List(Box<Type>),
+    List(Box<SchemaType>),
     /// Set with elements of one type.
-    Set(Box<Type>),
+    Set(Box<SchemaType>),
     /// Map with values of one type.
-    Map(Box<Type>),
+    Map(Box<SchemaType>),
     /// List of fixed length with a type for each element.
-    Tuple(Vec<Type>),
+    Tuple(Vec<SchemaType>),
     /// Object with the given attributes, in written order.
     Object(Vec<Field>),
 }
@@ -42,18 +43,18 @@ pub(crate) struct Field {
     /// Name of the attribute.
     pub(crate) name: String,
     /// Type of the attribute.
-    pub(crate) of: Type,
+    pub(crate) of: SchemaType,
     /// Whether the attribute is optional.
     pub(crate) optional: bool,
 }
 
 impl Field {
-    pub(crate) fn optional(name: &str, of: Type) -> Self {
+    pub(crate) fn optional(name: &str, of: SchemaType) -> Self {
         Self { name: name.to_owned(), of, optional: true }
     }
 }
 
-impl Type {
+impl SchemaType {
     /// Returns the type that `expr` represents, or a diagnostic whose span is relative to the
     /// parsed text.
     pub(crate) fn read(expr: &Expression) -> Result<Self, Box<Diagnostic>> {
@@ -149,20 +150,20 @@ fn read_field(key: &ObjectKey, value: &Expression) -> Result<Field, Box<Diagnost
         // Unlike in Terraform, there is no second argument for a default.
         return match call.args.get(0) {
             Some(argument) if call.args.len() == 1 => {
-                Ok(Field { name, of: Type::read(argument)?, optional: true })
+                Ok(Field { name, of: SchemaType::read(argument)?, optional: true })
             }
             _ => Err(invalid_schema::optional_argument(span_of(value)).into()),
         };
     }
 
-    Ok(Field { name, of: Type::read(value)?, optional: false })
+    Ok(Field { name, of: SchemaType::read(value)?, optional: false })
 }
 
 fn span_of(node: &impl hcl_edit::Span) -> Span {
     node.span().map(Span::from).unwrap_or_default()
 }
 
-impl fmt::Display for Type {
+impl fmt::Display for SchemaType {
     /// Formats the type as it is written in a schema.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
@@ -188,8 +189,7 @@ impl fmt::Display for Type {
 
 impl fmt::Display for Field {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let is_name_character = |c: char| c.is_alphanumeric() || c == '_' || c == '-';
-        if self.name.chars().all(is_name_character) {
+        if self.name.chars().all(is_name_part) {
             write!(f, "{} = ", self.name)?;
         } else {
             write!(f, "{:?} = ", self.name)?;

@@ -2,8 +2,8 @@ use super::*;
 use crate::semantic::eval::{Constant, Value, evaluate};
 use crate::syntax::parse::expression;
 
-fn read(text: &str) -> Result<Type, Box<Diagnostic>> {
-    Type::read(&expression(text).expect("an expression"))
+fn read(text: &str) -> Result<SchemaType, Box<Diagnostic>> {
+    SchemaType::read(&expression(text).expect("an expression"))
 }
 
 fn constant(text: &str) -> Value {
@@ -100,13 +100,21 @@ fn type_error_contains_the_path() {
 #[test]
 fn elements_of_sets_are_sorted() {
     for (element_type, items, ordered) in [
-        (Type::String, "[\"b\", null, \"a\", \"b\"]", "[\"a\", \"b\", null]"),
-        (Type::Number, "[10, 9, \"1\"]", "[1, 9, 10]"),
-        (Type::Bool, "[true, false]", "[false, true]"),
-        (Type::List(Box::new(Type::Number)), "[[2], [1, 3], [1]]", "[[1, 3], [1], [2]]"),
-        (Type::Map(Box::new(Type::Number)), "[{ b = 1 }, { a = 2 }]", "[{ a = 2 }, { b = 1 }]"),
+        (SchemaType::String, "[\"b\", null, \"a\", \"b\"]", "[\"a\", \"b\", null]"),
+        (SchemaType::Number, "[10, 9, \"1\"]", "[1, 9, 10]"),
+        (SchemaType::Bool, "[true, false]", "[false, true]"),
+        (
+            SchemaType::List(Box::new(SchemaType::Number)),
+            "[[2], [1, 3], [1]]",
+            "[[1, 3], [1], [2]]",
+        ),
+        (
+            SchemaType::Map(Box::new(SchemaType::Number)),
+            "[{ b = 1 }, { a = 2 }]",
+            "[{ a = 2 }, { b = 1 }]",
+        ),
     ] {
-        let set_type = Type::Set(Box::new(element_type));
+        let set_type = SchemaType::Set(Box::new(element_type));
         let set = set_type.fit(constant(items)).unwrap();
         assert_eq!(set, set_type.fit(constant(ordered)).unwrap(), "{items}");
 
@@ -120,7 +128,7 @@ fn elements_of_sets_are_sorted() {
 
 #[test]
 fn duplicate_elements_of_large_sets_are_counted_once() {
-    let set_type = Type::Set(Box::new(Type::String));
+    let set_type = SchemaType::Set(Box::new(SchemaType::String));
     let items = |count: usize| (0..count).map(|n| Value::String((n % 50).to_string()));
     for (count, distinct_count) in [(30, 30), (60, 50), (1_000, 50)] {
         match set_type.fit(Value::Tuple(items(count).collect())) {

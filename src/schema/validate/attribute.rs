@@ -9,7 +9,7 @@ use crate::schema::evaluate::{place, type_of, value_of, value_of_setting};
 use crate::schema::misspellings::{bare_words, dropped_key};
 use crate::schema::rules::AttributeRules;
 use crate::schema::tolerance::Tolerances;
-use crate::schema::types::Type;
+use crate::schema::types::SchemaType;
 use crate::schema::types::fit::{Misfit, Step};
 use crate::schema::{Attribute as AttributeSchema, ExampleSyntax};
 use crate::semantic::eval::Value;
@@ -53,7 +53,8 @@ impl<'t> SchemaValidator<'t, '_> {
         }
 
         // Long descriptions are common, and take time to evaluate.
-        if rules.of == Type::String && !rules.has_limits() && attribute.value.is_plain_text() {
+        if rules.of == SchemaType::String && !rules.has_limits() && attribute.value.is_plain_text()
+        {
             return;
         }
 

@@ -8,6 +8,7 @@
 //! ```
 
 use crate::schema::{Attribute, Block, Body, Item, SchemaItemKind};
+use crate::text::is_name_part;
 use regex::Regex;
 use std::sync::LazyLock;
 
@@ -87,7 +88,7 @@ fn only_mentioned_sibling<'m>(
         |word: &str| parent.items.iter().any(|item| item.is(kind, word) && !is_deprecated(item));
 
     let mut mentions = message
-        .split(|c: char| !c.is_alphanumeric() && c != '_' && c != '-')
+        .split(|c| !is_name_part(c))
         .filter(|&word| !word.is_empty() && word != own_name && is_current_sibling(word));
 
     let sibling = mentions.next()?;

@@ -11,7 +11,7 @@
 use super::evaluate::{ConstantEvaluator, span_of};
 use super::failure::{EvalResult, FailureCause, error, type_of, weight_of};
 use super::unify::{is_convertible, unify};
-use super::value::{Type, Value};
+use super::value::{ConstantType, Value};
 use crate::span::Span;
 use hcl_edit::expr::Conditional;
 
@@ -41,7 +41,7 @@ impl ConstantEvaluator<'_> {
 
         let Some(result_type) = common_type(&if_true, &if_false) else {
             return Err(match failures.into_iter().flatten().next() {
-                Some(failure) => failure.clone().with_type(Type::Dynamic),
+                Some(failure) => failure.clone().with_type(ConstantType::Dynamic),
                 None => error("the branches of a conditional must have the same type", span),
             });
         };
@@ -58,17 +58,17 @@ impl ConstantEvaluator<'_> {
                     span,
                 )
             }),
-            Err(failure) if result_type == Type::Dynamic => Err(failure),
+            Err(failure) if result_type == ConstantType::Dynamic => Err(failure),
             Err(failure) => Err(failure.with_type(result_type)),
         }
     }
 }
 
 /// Returns the type to which both branches are converted, or `None` if there is none.
-fn common_type(if_true: &EvalResult, if_false: &EvalResult) -> Option<Type> {
+fn common_type(if_true: &EvalResult, if_false: &EvalResult) -> Option<ConstantType> {
     // If the type of one branch is unknown because of an error, the other branch is not converted.
     if fails_without_type(if_true) || fails_without_type(if_false) {
-        return Some(Type::Dynamic);
+        return Some(ConstantType::Dynamic);
     }
 
     let true_type = type_of(if_true);
@@ -90,9 +90,9 @@ fn common_type(if_true: &EvalResult, if_false: &EvalResult) -> Option<Type> {
 }
 
 fn fails_without_type(branch: &EvalResult) -> bool {
-    matches!(branch, Err(failure) if failure.value_type == Type::Dynamic)
+    matches!(branch, Err(failure) if failure.value_type == ConstantType::Dynamic)
 }
 
 fn is_untyped_null(branch: &EvalResult) -> bool {
-    matches!(branch, Ok(Value::Null(Type::Dynamic)))
+    matches!(branch, Ok(Value::Null(ConstantType::Dynamic)))
 }

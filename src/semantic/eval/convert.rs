@@ -3,7 +3,7 @@
 
 use super::number::Number;
 use super::unify::unify;
-use super::value::{Type, Value};
+use super::value::{ConstantType, Value};
 use crate::text::{shorten, spelled};
 use std::collections::BTreeMap;
 use unicode_normalization::UnicodeNormalization;
@@ -23,7 +23,7 @@ impl Value {
     pub(crate) fn into_string_value(self) -> Result<Self, Unfit> {
         match self {
             Self::String(_) => Ok(self),
-            Self::Null(_) => Ok(Self::Null(Type::String)),
+            Self::Null(_) => Ok(Self::Null(ConstantType::String)),
             Self::Bool(value) => Ok(Self::String(value.to_string())),
             Self::Number(number) => number
                 .text()
@@ -38,7 +38,7 @@ impl Value {
     pub(crate) fn into_number(self) -> Result<Self, Unfit> {
         match self {
             Self::Number(_) => Ok(self),
-            Self::Null(_) => Ok(Self::Null(Type::Number)),
+            Self::Null(_) => Ok(Self::Null(ConstantType::Number)),
             Self::String(text) => Number::parse(&text)
                 .map(Self::Number)
                 .ok_or_else(|| format!("expected a number, found `\"{}\"`", spelled(&text))),
@@ -52,7 +52,7 @@ impl Value {
     pub(crate) fn into_bool(self) -> Result<Self, Unfit> {
         match self {
             Self::Bool(_) => Ok(self),
-            Self::Null(_) => Ok(Self::Null(Type::Bool)),
+            Self::Null(_) => Ok(Self::Null(ConstantType::Bool)),
             Self::String(text) => match text.as_str() {
                 "true" | "1" => Ok(Self::Bool(true)),
                 "false" | "0" => Ok(Self::Bool(false)),
@@ -63,31 +63,36 @@ impl Value {
     }
 
     /// Converts the value to the type `target`. Tuples can be converted to lists, objects to maps,
-    /// and `null` to a null of any type. A [`Type::Dynamic`] inside `target` accepts any type, but
+    /// and `null` to a null of any type. A [`ConstantType::Dynamic`] inside `target` accepts any type, but
     /// all elements of a list or map must have the same one.
-    pub(crate) fn convert(self, target: &Type) -> Result<Self, Unfit> {
+    pub(crate) fn convert(self, target: &ConstantType) -> Result<Self, Unfit> {
         match (self, target) {
-            (value, Type::Dynamic) => Ok(value),
+            (value, ConstantType::Dynamic) => Ok(value),
             (Self::Null(_), _) => Ok(Self::Null(target.clone())),
-            (value, Type::String) => value.into_string_value(),
-            (value, Type::Number) => value.into_number(),
-            (value, Type::Bool) => value.into_bool(),
-            (Self::Tuple(elements), Type::Tuple(types)) if elements.len() == types.len() => {
+            (value, ConstantType::String) => value.into_string_value(),
+            (value, ConstantType::Number) => value.into_number(),
+            (value, ConstantType::Bool) => value.into_bool(),
+            (Self::Tuple(elements), ConstantType::Tuple(types))
+                if elements.len() == types.len() =>
+            {
                 convert_to_tuple(elements, types)
             }
-            (Self::Tuple(elements) | Self::List(_, elements), Type::List(element_type)) => {
+            (Self::Tuple(elements) | Self::List(_, elements), ConstantType::List(element_type)) => {
                 convert_to_list(elements, element_type)
             }
-            (Self::Object(attributes), Type::Object(types)) => convert_to_object(attributes, types),
-            (Self::Object(attributes) | Self::Map(_, attributes), Type::Map(element_type)) => {
-                convert_to_map(attributes, element_type)
+            (Self::Object(attributes), ConstantType::Object(types)) => {
+                convert_to_object(attributes, types)
             }
+            (
+                Self::Object(attributes) | Self::Map(_, attributes),
+                ConstantType::Map(element_type),
+            ) => convert_to_map(attributes, element_type),
             (value, _) => Err(format!("unexpected {}", value.noun())),
         }
     }
 }
 
-fn convert_to_tuple(elements: Vec<Value>, types: &[Type]) -> Result<Value, Unfit> {
+fn convert_to_tuple(elements: Vec<Value>, types: &[ConstantType]) -> Result<Value, Unfit> {
     let converted =
         elements.into_iter().zip(types).map(|(element, target)| element.convert(target));
     Ok(Value::Tuple(converted.collect::<Result<_, _>>()?))
@@ -96,7 +101,7 @@ fn convert_to_tuple(elements: Vec<Value>, types: &[Type]) -> Result<Value, Unfit
 /// Converts the attributes that `types` has, and drops all others.
 fn convert_to_object(
     mut attributes: BTreeMap<String, Value>,
-    types: &BTreeMap<String, Type>,
+    types: &BTreeMap<String, ConstantType>,
 ) -> Result<Value, Unfit> {
     let mut converted = BTreeMap::new();
     for (name, target) in types {
@@ -108,14 +113,14 @@ fn convert_to_object(
     Ok(Value::Object(converted))
 }
 
-fn convert_to_list(elements: Vec<Value>, element_type: &Type) -> Result<Value, Unfit> {
+fn convert_to_list(elements: Vec<Value>, element_type: &ConstantType) -> Result<Value, Unfit> {
     let (element_type, elements) = convert_elements(elements, element_type, ListOrMap::List)?;
     Ok(Value::List(element_type, elements))
 }
 
 fn convert_to_map(
     attributes: BTreeMap<String, Value>,
-    element_type: &Type,
+    element_type: &ConstantType,
 ) -> Result<Value, Unfit> {
     let (keys, elements): (Vec<_>, Vec<_>) = attributes.into_iter().unzip();
     let (element_type, elements) = convert_elements(elements, element_type, ListOrMap::Map)?;
@@ -133,9 +138,9 @@ enum ListOrMap {
 /// Returns them with their type.
 fn convert_elements(
     elements: Vec<Value>,
-    target: &Type,
+    target: &ConstantType,
     collection: ListOrMap,
-) -> Result<(Type, Vec<Value>), Unfit> {
+) -> Result<(ConstantType, Vec<Value>), Unfit> {
     const MIXED_TYPES: &str = "expected elements of the same type";
 
     let elements = convert_each(elements, target)?;
@@ -144,9 +149,9 @@ fn convert_elements(
     }
 
     // In a map, nulls of unknown type are ignored when the types are unified.
-    let mut types: Vec<Type> = elements.iter().map(Value::type_of).collect();
+    let mut types: Vec<ConstantType> = elements.iter().map(Value::type_of).collect();
     if collection == ListOrMap::Map {
-        types.retain(|element_type| *element_type != Type::Dynamic);
+        types.retain(|element_type| *element_type != ConstantType::Dynamic);
     }
     let unified = unify(&types).ok_or(MIXED_TYPES)?;
     let elements = convert_each(elements, &unified)?;
@@ -159,7 +164,7 @@ fn convert_elements(
     Ok((element_type, elements))
 }
 
-fn convert_each(values: Vec<Value>, target: &Type) -> Result<Vec<Value>, Unfit> {
+fn convert_each(values: Vec<Value>, target: &ConstantType) -> Result<Vec<Value>, Unfit> {
     values.into_iter().map(|value| value.convert(target)).collect()
 }
 
@@ -182,7 +187,10 @@ mod tests {
         assert_eq!(Value::Bool(true).into_string_value(), Ok(string("true")));
         assert_eq!(number("1.50").into_string_value(), Ok(string("1.5")));
         assert!(Value::Tuple(Vec::new()).into_string_value().is_err());
-        assert_eq!(Value::Null(Type::Dynamic).into_bool(), Ok(Value::Null(Type::Bool)));
+        assert_eq!(
+            Value::Null(ConstantType::Dynamic).into_bool(),
+            Ok(Value::Null(ConstantType::Bool))
+        );
     }
 
     #[test]
@@ -192,13 +200,16 @@ mod tests {
 
     #[test]
     fn list_without_an_element_type_gets_that_of_its_elements() {
-        let items = Value::Tuple(vec![Value::Null(Type::Dynamic), number("1")]);
-        let list = items.convert(&Type::List(Box::new(Type::Dynamic)));
+        let items = Value::Tuple(vec![Value::Null(ConstantType::Dynamic), number("1")]);
+        let list = items.convert(&ConstantType::List(Box::new(ConstantType::Dynamic)));
         assert_eq!(
             list,
-            Ok(Value::List(Type::Number, vec![Value::Null(Type::Number), number("1")]))
+            Ok(Value::List(
+                ConstantType::Number,
+                vec![Value::Null(ConstantType::Number), number("1")]
+            ))
         );
         let mixed = Value::Tuple(vec![Value::Bool(true), number("1")]);
-        assert!(mixed.convert(&Type::List(Box::new(Type::Dynamic))).is_err());
+        assert!(mixed.convert(&ConstantType::List(Box::new(ConstantType::Dynamic))).is_err());
     }
 }

@@ -9,7 +9,7 @@ use super::failure::{
     EvalFailure, EvalResult, FailureCause, collect_object, collect_tuple, error, weight_of,
 };
 use super::number::Number;
-use super::value::{Type, Value};
+use super::value::{ConstantType, Value};
 use super::{EvalError, NotConstant};
 use crate::span::Span;
 use crate::syntax::lexer::lex;
@@ -45,7 +45,7 @@ impl<'a> ConstantEvaluator<'a> {
         self.spend(1, span)?;
 
         match expr {
-            Expression::Null(_) => Ok(Value::Null(Type::Dynamic)),
+            Expression::Null(_) => Ok(Value::Null(ConstantType::Dynamic)),
             Expression::Bool(value) => Ok(Value::Bool(*value.value())),
             Expression::Number(_) => self.number_in_source(span),
             Expression::String(text) => {
@@ -106,7 +106,7 @@ impl<'a> ConstantEvaluator<'a> {
                 Ok(name) => name,
                 // The type of an object is unknown if a key is invalid.
                 Err(failure) => {
-                    return Err(first_failure.unwrap_or(failure).with_type(Type::Dynamic));
+                    return Err(first_failure.unwrap_or(failure).with_type(ConstantType::Dynamic));
                 }
             };
             if let Err(failure) = &value {

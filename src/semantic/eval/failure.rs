@@ -4,7 +4,7 @@
 //! ignores errors in the branch that is not taken but still needs its type. An [`EvalFailure`]
 //! therefore has both the first error and the type that the value would have.
 
-use super::value::{Type, Value};
+use super::value::{ConstantType, Value};
 use super::{EvalError, NotConstant};
 use crate::span::Span;
 use std::collections::BTreeMap;
@@ -15,7 +15,7 @@ pub(super) type EvalResult<T = Value> = Result<T, EvalFailure>;
 #[derive(Clone, Debug)]
 pub(super) struct EvalFailure {
     pub(super) cause: FailureCause,
-    pub(super) value_type: Type,
+    pub(super) value_type: ConstantType,
 }
 
 /// Reason why an expression has no constant value.
@@ -30,11 +30,11 @@ pub(super) enum FailureCause {
 impl EvalFailure {
     /// Returns a failure with an unknown type.
     pub(super) const fn new(cause: FailureCause) -> Self {
-        Self { cause, value_type: Type::Dynamic }
+        Self { cause, value_type: ConstantType::Dynamic }
     }
 
     /// Returns the same failure with another type.
-    pub(super) fn with_type(self, value_type: Type) -> Self {
+    pub(super) fn with_type(self, value_type: ConstantType) -> Self {
         Self { value_type, ..self }
     }
 }
@@ -45,7 +45,7 @@ pub(super) fn error(reason: impl Into<String>, span: Option<Span>) -> EvalFailur
 }
 
 /// Returns the type of a value, or the type that it would have without its failure.
-pub(super) fn type_of(result: &EvalResult) -> Type {
+pub(super) fn type_of(result: &EvalResult) -> ConstantType {
     match result {
         Ok(value) => value.type_of(),
         Err(failure) => failure.value_type.clone(),
@@ -64,7 +64,7 @@ pub(super) fn weight_of(result: &EvalResult) -> usize {
 pub(super) fn collect_tuple(elements: Vec<EvalResult>) -> EvalResult {
     if let Some(failure) = elements.iter().find_map(|element| element.as_ref().err()) {
         let types = elements.iter().map(type_of).collect();
-        return Err(failure.clone().with_type(Type::Tuple(types)));
+        return Err(failure.clone().with_type(ConstantType::Tuple(types)));
     }
 
     Ok(Value::Tuple(elements.into_iter().flatten().collect()))
@@ -74,7 +74,7 @@ pub(super) fn collect_tuple(elements: Vec<EvalResult>) -> EvalResult {
 pub(super) fn collect_object(attributes: BTreeMap<String, EvalResult>) -> EvalResult {
     if let Some(failure) = attributes.values().find_map(|value| value.as_ref().err()) {
         let types = attributes.iter().map(|(name, value)| (name.clone(), type_of(value))).collect();
-        return Err(failure.clone().with_type(Type::Object(types)));
+        return Err(failure.clone().with_type(ConstantType::Object(types)));
     }
 
     let values = attributes.into_iter().filter_map(|(name, value)| Some((name, value.ok()?)));

@@ -7,7 +7,7 @@
 use super::evaluate::{ConstantEvaluator, span_of};
 use super::failure::{EvalFailure, EvalResult, collect_object, collect_tuple, error, type_of};
 use super::number::Number;
-use super::value::{Type, Value};
+use super::value::{ConstantType, Value};
 use hcl_edit::expr::{Expression, ForExpr};
 use std::collections::BTreeMap;
 
@@ -86,7 +86,7 @@ impl ConstantEvaluator<'_> {
                 if evaluator.passes_condition(expr)? {
                     let name = evaluator
                         .evaluate_computed_key(key)
-                        .map_err(|failure| failure.with_type(Type::Dynamic))?;
+                        .map_err(|failure| failure.with_type(ConstantType::Dynamic))?;
                     let value = evaluator.evaluate(&expr.value_expr);
                     values_by_key.entry(name).or_default().push(value);
                 }
@@ -117,7 +117,8 @@ impl ConstantEvaluator<'_> {
     /// Evaluates the `if` clause of a loop. Without such a clause, each element passes.
     fn passes_condition(&mut self, expr: &ForExpr) -> EvalResult<bool> {
         let Some(condition) = &expr.cond else { return Ok(true) };
-        self.evaluate_condition(&condition.expr).map_err(|failure| failure.with_type(Type::Dynamic))
+        self.evaluate_condition(&condition.expr)
+            .map_err(|failure| failure.with_type(ConstantType::Dynamic))
     }
 
     /// Evaluates the collection of a loop. Fails if its keys are not known.
@@ -161,11 +162,11 @@ fn failed_collection(failure: EvalFailure) -> EvalResult<LoopCollection> {
     let failed = |element_type| Err(failure.clone().with_type(element_type));
 
     let elements = match failure.value_type.clone() {
-        Type::Tuple(types) => with_indexes(types.into_iter().map(failed)),
-        Type::Object(types) => {
+        ConstantType::Tuple(types) => with_indexes(types.into_iter().map(failed)),
+        ConstantType::Object(types) => {
             with_names(types.into_iter().map(|(name, value_type)| (name, failed(value_type))))
         }
-        _ => return Err(failure.with_type(Type::Dynamic)),
+        _ => return Err(failure.with_type(ConstantType::Dynamic)),
     };
     Ok(LoopCollection { elements, failure: Some(failure) })
 }

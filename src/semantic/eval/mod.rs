@@ -29,7 +29,7 @@ pub(crate) use evaluate::number_literal;
 pub(crate) use number::Number;
 pub(crate) use spelling::as_literal;
 pub(crate) use static_string::{StaticFault, source_string, static_string};
-pub(crate) use value::{Type, Value};
+pub(crate) use value::{ConstantType, Value};
 
 use crate::span::Span;
 use evaluate::ConstantEvaluator;

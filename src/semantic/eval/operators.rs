@@ -4,7 +4,7 @@
 use super::evaluate::{ConstantEvaluator, span_of};
 use super::failure::{EvalResult, error};
 use super::number::{Number, UndefinedOperation};
-use super::value::{Type, Value};
+use super::value::{ConstantType, Value};
 use hcl_edit::expr::{BinaryOp, BinaryOperator, Expression, UnaryOp, UnaryOperator};
 
 impl ConstantEvaluator<'_> {
@@ -12,11 +12,11 @@ impl ConstantEvaluator<'_> {
         match operation.operator.value() {
             UnaryOperator::Neg => match self.number(&operation.expr) {
                 Ok(operand) => Ok(Value::Number(operand.negated())),
-                Err(failure) => Err(failure.with_type(Type::Number)),
+                Err(failure) => Err(failure.with_type(ConstantType::Number)),
             },
             UnaryOperator::Not => match self.evaluate_condition(&operation.expr) {
                 Ok(operand) => Ok(Value::Bool(!operand)),
-                Err(failure) => Err(failure.with_type(Type::Bool)),
+                Err(failure) => Err(failure.with_type(ConstantType::Bool)),
             },
         }
     }
@@ -40,13 +40,14 @@ impl ConstantEvaluator<'_> {
     }
 
     fn has_equal_operands(&mut self, operation: &BinaryOp) -> EvalResult<bool> {
-        let (left, right) = self.operands(operation, Self::evaluate, Type::Bool)?;
+        let (left, right) = self.operands(operation, Self::evaluate, ConstantType::Bool)?;
         self.spend(left.weight() + right.weight(), span_of(operation))?;
         Ok(left.equals(&right))
     }
 
     fn logical(&mut self, operation: &BinaryOp, combine: fn(bool, bool) -> bool) -> EvalResult {
-        let (left, right) = self.operands(operation, Self::evaluate_condition, Type::Bool)?;
+        let (left, right) =
+            self.operands(operation, Self::evaluate_condition, ConstantType::Bool)?;
         Ok(Value::Bool(combine(left, right)))
     }
 
@@ -55,7 +56,7 @@ impl ConstantEvaluator<'_> {
         operation: &BinaryOp,
         compare: fn(&Number, &Number) -> bool,
     ) -> EvalResult {
-        let (left, right) = self.operands(operation, Self::number, Type::Bool)?;
+        let (left, right) = self.operands(operation, Self::number, ConstantType::Bool)?;
         Ok(Value::Bool(compare(&left, &right)))
     }
 
@@ -64,12 +65,11 @@ impl ConstantEvaluator<'_> {
         operation: &BinaryOp,
         compute: fn(&Number, &Number) -> Result<Number, UndefinedOperation>,
     ) -> EvalResult {
-        let (left, right) = self.operands(operation, Self::number, Type::Number)?;
+        let (left, right) = self.operands(operation, Self::number, ConstantType::Number)?;
         match compute(&left, &right) {
             Ok(result) => Ok(Value::Number(result)),
-            Err(action) => {
-                Err(error(format!("cannot {action}"), span_of(operation)).with_type(Type::Number))
-            }
+            Err(action) => Err(error(format!("cannot {action}"), span_of(operation))
+                .with_type(ConstantType::Number)),
         }
     }
 
@@ -78,7 +78,7 @@ impl ConstantEvaluator<'_> {
         &mut self,
         operation: &BinaryOp,
         evaluate: fn(&mut Self, &Expression) -> EvalResult<T>,
-        result_type: Type,
+        result_type: ConstantType,
     ) -> EvalResult<(T, T)> {
         let left = evaluate(self, &operation.lhs_expr);
         let right = evaluate(self, &operation.rhs_expr);

@@ -6,7 +6,7 @@
 use super::evaluate::{ConstantEvaluator, span_of, text_of};
 use super::failure::{EvalFailure, EvalResult, collect_tuple, error, type_of};
 use super::number::Number;
-use super::value::{Type, Value};
+use super::value::{ConstantType, Value};
 use crate::span::Span;
 use crate::text::{counted, shorten};
 use hcl_edit::Decorated;
@@ -67,7 +67,7 @@ impl ConstantEvaluator<'_> {
         let is_list = matches!(value, Value::List(..));
 
         let elements = match value {
-            Value::Null(Type::Tuple(_) | Type::List(_)) => {
+            Value::Null(ConstantType::Tuple(_) | ConstantType::List(_)) => {
                 return Err(error("unexpected `null`", span));
             }
             Value::Null(_) => Vec::new(),
@@ -80,15 +80,17 @@ impl ConstantEvaluator<'_> {
         if !is_list {
             return Ok(tuple);
         }
-        tuple.convert(&Type::List(Box::new(Type::Dynamic))).map_err(|reason| error(reason, span))
+        tuple
+            .convert(&ConstantType::List(Box::new(ConstantType::Dynamic)))
+            .map_err(|reason| error(reason, span))
     }
 
     /// Returns the failure for a splat on a value that has failed. Its type is a tuple of the types
     /// that the steps result in for each element.
     fn failed_splat(&mut self, failure: EvalFailure, steps: &[DecoratedStep]) -> EvalFailure {
         let element_types = match failure.value_type.clone() {
-            Type::Dynamic => return failure,
-            Type::Tuple(types) => types,
+            ConstantType::Dynamic => return failure,
+            ConstantType::Tuple(types) => types,
             single => vec![single],
         };
 
@@ -96,7 +98,7 @@ impl ConstantEvaluator<'_> {
             let element = Err(failure.clone().with_type(element_type));
             type_of(&self.apply_steps(element, steps))
         });
-        let tuple_type = Type::Tuple(result_types.collect());
+        let tuple_type = ConstantType::Tuple(result_types.collect());
         failure.with_type(tuple_type)
     }
 }
@@ -129,7 +131,8 @@ fn apply_attribute(object: EvalResult, name: &str, span: Option<Span>) -> EvalRe
     match object {
         Ok(object) => select_attribute(object, name, span),
         Err(failure) => {
-            let result_type = attribute_type(&failure.value_type, name).unwrap_or(Type::Dynamic);
+            let result_type =
+                attribute_type(&failure.value_type, name).unwrap_or(ConstantType::Dynamic);
             Err(failure.with_type(result_type))
         }
     }
@@ -140,28 +143,31 @@ fn apply_index(collection: EvalResult, key: EvalResult, span: Option<Span>) -> E
     match (collection, key) {
         (Ok(collection), Ok(key)) => select_element(collection, key, span),
         (Err(failure), Ok(key)) => {
-            let result_type = element_type(&failure.value_type, key).unwrap_or(Type::Dynamic);
+            let result_type =
+                element_type(&failure.value_type, key).unwrap_or(ConstantType::Dynamic);
             Err(failure.with_type(result_type))
         }
-        (Err(failure), Err(_)) | (Ok(_), Err(failure)) => Err(failure.with_type(Type::Dynamic)),
+        (Err(failure), Err(_)) | (Ok(_), Err(failure)) => {
+            Err(failure.with_type(ConstantType::Dynamic))
+        }
     }
 }
 
-fn attribute_type(object_type: &Type, name: &str) -> Option<Type> {
+fn attribute_type(object_type: &ConstantType, name: &str) -> Option<ConstantType> {
     match object_type {
-        Type::Object(types) => types.get(name).cloned(),
-        Type::Map(element_type) => Some((**element_type).clone()),
+        ConstantType::Object(types) => types.get(name).cloned(),
+        ConstantType::Map(element_type) => Some((**element_type).clone()),
         _ => None,
     }
 }
 
-fn element_type(collection_type: &Type, key: Value) -> Option<Type> {
+fn element_type(collection_type: &ConstantType, key: Value) -> Option<ConstantType> {
     match collection_type {
-        Type::Tuple(types) => {
+        ConstantType::Tuple(types) => {
             let Ok(Value::Number(index)) = key.into_number() else { return None };
             types.get(index.as_index()?).cloned()
         }
-        Type::List(element_type) => Some((**element_type).clone()),
+        ConstantType::List(element_type) => Some((**element_type).clone()),
         _ => attribute_type(collection_type, &text_of(&key.into_string_value().ok()?)),
     }
 }

@@ -5,7 +5,7 @@ use super::convert::string;
 use super::evaluate::{ConstantEvaluator, span_of, text_of};
 use super::failure::EvalResult;
 use super::loops::LoopNames;
-use super::value::{Type, Value};
+use super::value::{ConstantType, Value};
 use crate::span::Span;
 use crate::syntax::template_parts::{TemplatePart, heredoc_parts, quoted_parts};
 use hcl_edit::template::{ForDirective, HeredocTemplate, StringTemplate};
@@ -44,7 +44,7 @@ impl ConstantEvaluator<'_> {
         self.spend(joined.len(), span)?;
 
         match first_failure {
-            Some(failure) => Err(failure.with_type(Type::String)),
+            Some(failure) => Err(failure.with_type(ConstantType::String)),
             None => Ok(string(&joined)),
         }
     }

@@ -1,9 +1,9 @@
 //! Unification of types: finds the type to which HCL converts both branches of a conditional.
 
-use super::value::Type;
+use super::value::ConstantType;
 use std::collections::BTreeMap;
 
-impl Type {
+impl ConstantType {
     /// Checks whether any part of the type is unknown.
     pub(crate) fn is_open(&self) -> bool {
         match self {
@@ -23,17 +23,18 @@ impl Type {
 /// Returns the type to which all `types` can be converted, or `None` if there is none.
 ///
 /// Strings unify with numbers and Booleans. Tuples of the same length and objects with the same
-/// keys are unified element by element, and others become a list or a map. [`Type::Dynamic`]
-/// unifies with primitive types; with all others, the result is [`Type::Dynamic`].
-pub(crate) fn unify(types: &[Type]) -> Option<Type> {
-    let known_types: Vec<&Type> = types.iter().filter(|&input| *input != Type::Dynamic).collect();
+/// keys are unified element by element, and others become a list or a map. [`ConstantType::Dynamic`]
+/// unifies with primitive types; with all others, the result is [`ConstantType::Dynamic`].
+pub(crate) fn unify(types: &[ConstantType]) -> Option<ConstantType> {
+    let known_types: Vec<&ConstantType> =
+        types.iter().filter(|&input| *input != ConstantType::Dynamic).collect();
     let Some((&first, others)) = known_types.split_first() else {
-        return Some(Type::Dynamic);
+        return Some(ConstantType::Dynamic);
     };
 
     let are_primitive = known_types.iter().all(|known_type| known_type.is_primitive());
-    if are_primitive && known_types.contains(&&Type::String) {
-        return Some(Type::String);
+    if are_primitive && known_types.contains(&&ConstantType::String) {
+        return Some(ConstantType::String);
     }
 
     let are_equal = others.iter().all(|&other| other == first);
@@ -42,22 +43,22 @@ pub(crate) fn unify(types: &[Type]) -> Option<Type> {
         return Some(first.clone());
     }
     if has_dynamic {
-        return Some(Type::Dynamic);
+        return Some(ConstantType::Dynamic);
     }
     unify_sequences(&known_types).or_else(|| unify_objects(&known_types))
 }
 
 /// Unifies tuples and lists. Returns `None` if there is any other type.
-fn unify_sequences(types: &[&Type]) -> Option<Type> {
+fn unify_sequences(types: &[&ConstantType]) -> Option<ConstantType> {
     let mut element_types = Vec::new();
-    let mut tuples: Vec<&[Type]> = Vec::new();
+    let mut tuples: Vec<&[ConstantType]> = Vec::new();
     for sequence in types {
         match sequence {
-            Type::Tuple(elements) => {
+            ConstantType::Tuple(elements) => {
                 tuples.push(elements);
                 element_types.extend(elements.iter().cloned());
             }
-            Type::List(element) => element_types.push((**element).clone()),
+            ConstantType::List(element) => element_types.push((**element).clone()),
             _ => return None,
         }
     }
@@ -66,28 +67,29 @@ fn unify_sequences(types: &[&Type]) -> Option<Type> {
     let have_same_shape =
         tuples.len() == types.len() && tuples.iter().all(|tuple| tuple.len() == length);
     if !have_same_shape {
-        return Some(Type::List(Box::new(unify(&element_types)?)));
+        return Some(ConstantType::List(Box::new(unify(&element_types)?)));
     }
 
     let mut unified = Vec::new();
     for index in 0..length {
-        let candidates: Vec<Type> = tuples.iter().map(|tuple| tuple[index].clone()).collect();
+        let candidates: Vec<ConstantType> =
+            tuples.iter().map(|tuple| tuple[index].clone()).collect();
         unified.push(unify(&candidates)?);
     }
-    Some(Type::Tuple(unified))
+    Some(ConstantType::Tuple(unified))
 }
 
 /// Unifies objects and maps. Returns `None` if there is any other type.
-fn unify_objects(types: &[&Type]) -> Option<Type> {
+fn unify_objects(types: &[&ConstantType]) -> Option<ConstantType> {
     let mut element_types = Vec::new();
-    let mut objects: Vec<&BTreeMap<String, Type>> = Vec::new();
+    let mut objects: Vec<&BTreeMap<String, ConstantType>> = Vec::new();
     for object in types {
         match object {
-            Type::Object(attributes) => {
+            ConstantType::Object(attributes) => {
                 objects.push(attributes);
                 element_types.extend(attributes.values().cloned());
             }
-            Type::Map(element) => element_types.push((**element).clone()),
+            ConstantType::Map(element) => element_types.push((**element).clone()),
             _ => return None,
         }
     }
@@ -95,35 +97,40 @@ fn unify_objects(types: &[&Type]) -> Option<Type> {
     let have_same_shape = objects.len() == types.len()
         && objects.iter().all(|object| object.keys().eq(objects[0].keys()));
     if !have_same_shape {
-        return Some(Type::Map(Box::new(unify(&element_types)?)));
+        return Some(ConstantType::Map(Box::new(unify(&element_types)?)));
     }
 
     let mut unified = BTreeMap::new();
     for name in objects.first()?.keys() {
-        let candidates: Vec<Type> = objects.iter().map(|object| object[name].clone()).collect();
+        let candidates: Vec<ConstantType> =
+            objects.iter().map(|object| object[name].clone()).collect();
         unified.insert(name.clone(), unify(&candidates)?);
     }
-    Some(Type::Object(unified))
+    Some(ConstantType::Object(unified))
 }
 
 /// Checks whether the type of a branch can be converted to `target`, the result of [`unify`] for
 /// both branches.
-pub(super) fn is_convertible(branch: &Type, target: &Type) -> bool {
+pub(super) fn is_convertible(branch: &ConstantType, target: &ConstantType) -> bool {
     match (branch, target) {
-        (Type::Tuple(elements), Type::Tuple(targets)) => {
+        (ConstantType::Tuple(elements), ConstantType::Tuple(targets)) => {
             elements.iter().zip(targets).all(|(element, target)| is_convertible(element, target))
         }
-        (Type::Object(attributes), Type::Object(targets)) => attributes
+        (ConstantType::Object(attributes), ConstantType::Object(targets)) => attributes
             .values()
             .zip(targets.values())
             .all(|(attribute, target)| is_convertible(attribute, target)),
-        (Type::Tuple(elements), Type::List(target)) => is_convertible_to_list(elements, target),
-        (Type::Object(attributes), Type::Map(target)) => is_convertible_to_map(attributes, target),
+        (ConstantType::Tuple(elements), ConstantType::List(target)) => {
+            is_convertible_to_list(elements, target)
+        }
+        (ConstantType::Object(attributes), ConstantType::Map(target)) => {
+            is_convertible_to_map(attributes, target)
+        }
         _ => true,
     }
 }
 
-fn is_convertible_to_list(elements: &[Type], element_target: &Type) -> bool {
+fn is_convertible_to_list(elements: &[ConstantType], element_target: &ConstantType) -> bool {
     if !elements.iter().all(|element| is_convertible(element, element_target)) {
         return false;
     }
@@ -134,8 +141,11 @@ fn is_convertible_to_list(elements: &[Type], element_target: &Type) -> bool {
         || unify(elements).is_some_and(|unified| !unified.is_open())
 }
 
-fn is_convertible_to_map(attributes: &BTreeMap<String, Type>, element_target: &Type) -> bool {
-    let elements: Vec<Type> = attributes.values().cloned().collect();
+fn is_convertible_to_map(
+    attributes: &BTreeMap<String, ConstantType>,
+    element_target: &ConstantType,
+) -> bool {
+    let elements: Vec<ConstantType> = attributes.values().cloned().collect();
     if !elements.iter().all(|element| is_convertible(element, element_target)) {
         return false;
     }
@@ -147,7 +157,7 @@ fn is_convertible_to_map(attributes: &BTreeMap<String, Type>, element_target: &T
 #[cfg(test)]
 mod tests {
     use super::*;
-    use Type::{Bool, Dynamic, List, Number, String as Text, Tuple};
+    use ConstantType::{Bool, Dynamic, List, Number, String as Text, Tuple};
 
     #[test]
     fn primitive_types_unify_only_to_string() {
@@ -164,7 +174,7 @@ mod tests {
         assert_eq!(unify(&[Tuple(vec![Number]), Tuple(vec![])]), Some(List(Box::new(Number))));
         assert_eq!(unify(&[Tuple(vec![Number]), Tuple(vec![Bool])]), None);
         assert_eq!(unify(&[Tuple(vec![Number]), Dynamic]), Some(Dynamic));
-        let map = |element| Type::Map(Box::new(element));
+        let map = |element| ConstantType::Map(Box::new(element));
         assert_eq!(unify(&[map(Number), map(Text)]), Some(map(Text)));
         assert_eq!(unify(&[List(Box::new(Bool)), Tuple(vec![Text])]), Some(List(Box::new(Text))));
     }

@@ -6,7 +6,7 @@ use std::fmt;
 
 /// Type of a value.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum Type {
+pub(crate) enum ConstantType {
     /// Unknown type, such as that of a literal `null`.
     Dynamic,
     /// Boolean.
@@ -16,16 +16,16 @@ pub(crate) enum Type {
     /// String.
     String,
     /// Sequence with a separate type for each element.
-    Tuple(Vec<Type>),
+    Tuple(Vec<ConstantType>),
     /// Attributes with a separate type for each attribute.
-    Object(BTreeMap<String, Type>),
+    Object(BTreeMap<String, ConstantType>),
     /// Sequence of elements of the same type. Only conditionals create lists.
-    List(Box<Type>),
+    List(Box<ConstantType>),
     /// Keys with values of the same type. Only conditionals create maps.
-    Map(Box<Type>),
+    Map(Box<ConstantType>),
 }
 
-impl Type {
+impl ConstantType {
     /// Returns the cost of copying the type.
     pub(super) fn weight(&self) -> usize {
         1 + match self {
@@ -39,7 +39,7 @@ impl Type {
     }
 }
 
-impl fmt::Display for Type {
+impl fmt::Display for ConstantType {
     /// Writes the kind of the type without the types of its elements, such as `tuple`.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(match self {
@@ -63,7 +63,7 @@ impl fmt::Display for Type {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Value {
     /// `null` with its type. For example, `true ? null : "a"` is a null string.
-    Null(Type),
+    Null(ConstantType),
     /// Boolean.
     Bool(bool),
     /// Number.
@@ -75,25 +75,27 @@ pub(crate) enum Value {
     /// Object.
     Object(BTreeMap<String, Value>),
     /// List, with the type of its elements.
-    List(Type, Vec<Value>),
+    List(ConstantType, Vec<Value>),
     /// Map, with the type of its values.
-    Map(Type, BTreeMap<String, Value>),
+    Map(ConstantType, BTreeMap<String, Value>),
 }
 
 impl Value {
     /// Returns the type of the value.
-    pub(crate) fn type_of(&self) -> Type {
+    pub(crate) fn type_of(&self) -> ConstantType {
         match self {
             Self::Null(null_type) => null_type.clone(),
-            Self::Bool(_) => Type::Bool,
-            Self::Number(_) => Type::Number,
-            Self::String(_) => Type::String,
-            Self::Tuple(elements) => Type::Tuple(elements.iter().map(Self::type_of).collect()),
-            Self::Object(attributes) => Type::Object(
+            Self::Bool(_) => ConstantType::Bool,
+            Self::Number(_) => ConstantType::Number,
+            Self::String(_) => ConstantType::String,
+            Self::Tuple(elements) => {
+                ConstantType::Tuple(elements.iter().map(Self::type_of).collect())
+            }
+            Self::Object(attributes) => ConstantType::Object(
                 attributes.iter().map(|(name, value)| (name.clone(), value.type_of())).collect(),
             ),
-            Self::List(element_type, _) => Type::List(Box::new(element_type.clone())),
-            Self::Map(element_type, _) => Type::Map(Box::new(element_type.clone())),
+            Self::List(element_type, _) => ConstantType::List(Box::new(element_type.clone())),
+            Self::Map(element_type, _) => ConstantType::Map(Box::new(element_type.clone())),
         }
     }
 

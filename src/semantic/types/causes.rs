@@ -8,11 +8,12 @@
 
 use super::infer::Inference;
 use super::{Certainty, FunctionProperty, STANDARD_FUNCTIONS, Type, TypeProblem};
+use crate::sync::lock;
 use crate::syntax::parse::builtin_name;
 use hcl_edit::expr::FuncCall;
 use indexmap::IndexSet;
 use std::num::NonZeroU32;
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::sync::{Arc, Mutex, MutexGuard};
 
 /// The reason why a value is not known, as it is shown to the user.
 #[derive(Clone, PartialEq, Eq, Hash)]
@@ -80,7 +81,7 @@ impl CauseTable {
     }
 
     fn lock(&self) -> MutexGuard<'_, IndexSet<UnknownCause>> {
-        self.0.lock().unwrap_or_else(PoisonError::into_inner)
+        lock(&self.0)
     }
 }
 

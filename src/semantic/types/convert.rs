@@ -15,7 +15,7 @@ use super::value::marks::Marks;
 use super::value::partial::may_equal;
 use super::value::set_order::set_elements;
 use super::value::{CollectionKind, ObjectField, Type, TypeShape};
-use crate::text::counted;
+use crate::text::{counted, is_name_part};
 use smol_str::SmolStr;
 use std::fmt::Write as _;
 
@@ -35,13 +35,12 @@ impl PathKey {
     /// Returns a path as it is written in an expression, such as `[0].port`.
     pub(crate) fn format_path(path: &[Self]) -> String {
         let mut text = String::new();
-        let is_plain = |c: char| c.is_alphanumeric() || c == '_' || c == '-';
 
         for key in path {
             // Writing to a string cannot fail.
             let _ = match key {
                 Self::Index(index) => write!(text, "[{index}]"),
-                Self::Name(name) if name.chars().all(is_plain) => write!(text, ".{name}"),
+                Self::Name(name) if name.chars().all(is_name_part) => write!(text, ".{name}"),
                 Self::Name(name) => write!(text, "[{name:?}]"),
                 Self::All => write!(text, "[*]"),
             };
@@ -69,7 +68,7 @@ pub(crate) fn convert(value: &Type, target: &Type) -> Result<Type, Vec<TypeMisma
     }
 
     let mut conversion = ValueConversion { mismatches: Vec::new() };
-    let converted = conversion.convert_value(value, target, Marks::NONE);
+    let converted = conversion.convert_value(value, target, Marks::empty());
     if conversion.mismatches.is_empty() { Ok(converted) } else { Err(conversion.mismatches) }
 }
 
@@ -156,7 +155,7 @@ impl ValueConversion {
         match converted {
             Ok(converted) => Type::from(&converted),
             // The reason can quote the value, which must not be shown if it is secret.
-            Err(_) if marks.has(Marks::SECRET) => self.fail_with_types(value, target, marks),
+            Err(_) if marks.intersects(Marks::SECRET) => self.fail_with_types(value, target, marks),
             Err(reason) => self.fail(reason, marks),
         }
     }
@@ -317,7 +316,7 @@ impl ValueConversion {
 
     fn record(&mut self, reason: String, missing: Option<SmolStr>, marks: Marks) {
         if self.mismatches.len() < MAX_MISMATCHES {
-            let is_certain = !marks.has(Marks::DEFERRED);
+            let is_certain = !marks.intersects(Marks::DEFERRED);
             self.mismatches.push(TypeMismatch { path: Vec::new(), reason, missing, is_certain });
         }
     }

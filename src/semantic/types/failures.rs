@@ -103,7 +103,7 @@ impl FailureSearch<'_> {
         }
 
         let value = (self.type_at)(self.tree.span_of(unwrapped(expression)));
-        value.is_unknown() || value.marks().has(Marks::DEFERRED)
+        value.is_unknown() || value.marks().intersects(Marks::DEFERRED)
     }
 
     fn key_may_fail(&self, key: &ObjectKey) -> bool {
@@ -189,7 +189,7 @@ impl FailureSearch<'_> {
         matches!(value.shape(), TypeShape::Object(_))
             && value.field(attribute).is_some()
             && !value.is_null()
-            && !value.marks().has(Marks::DEFERRED)
+            && !value.marks().intersects(Marks::DEFERRED)
     }
 
     fn call_may_fail(&self, call: &FuncCall) -> bool {

@@ -315,10 +315,10 @@ impl Operand<'_> {
             "collection" => value.is_sequence() || value.is_keyed(),
             "resource" => {
                 let has_id = value.field("id").is_some_and(|id| !id.is_present());
-                value.is_keyed() && (has_id || value.marks().has(Marks::CREATED))
+                value.is_keyed() && (has_id || value.marks().intersects(Marks::CREATED))
             }
             // Values. Only literals are examined, since a value can differ between inputs.
-            "late" => value.marks().has(Marks::LATE),
+            "late" => value.marks().intersects(Marks::LATE),
             "empty" => is_empty() && self.is("literal"),
             "filled" => !self.is("empty"),
             "single" => value.length() == Some(1),
@@ -456,7 +456,7 @@ fn identifying_attribute(value: &Type) -> Option<String> {
     }
 
     // The keys of a secret must not be shown.
-    if value.all_marks().has(Marks::SECRET) {
+    if value.all_marks().intersects(Marks::SECRET) {
         return None;
     }
     let field = object.fields()?.iter().find(|field| {

@@ -316,7 +316,7 @@ impl Certainty {
 
     /// Returns the certainty of a problem with a value that has these marks.
     pub(super) const fn of_marks(marks: Marks) -> Self {
-        if marks.has(Marks::DEFERRED) { Self::Possible } else { Self::Always }
+        if marks.intersects(Marks::DEFERRED) { Self::Possible } else { Self::Always }
     }
 }
 

@@ -1,7 +1,7 @@
 //! Completion of the fields of objects and the keys of maps. In the examples, `|` is the cursor.
 
-use super::{Completion, Completions, is_word_char};
-use crate::schema::types::Type as SchemaType;
+use super::{Completion, Completions};
+use crate::schema::types::SchemaType;
 use crate::semantic::types::Type;
 use crate::server::cursor_context::{CursorContext, GroupKind, OpenGroup};
 use crate::server::expected_type::type_of_current_element;
@@ -10,6 +10,7 @@ use crate::server::loops::LoopScopes;
 use crate::server::syntax::DocumentSyntax;
 use crate::syntax::escape::in_quotes;
 use crate::syntax::token::TokenKind;
+use crate::text::is_name_part;
 use gen_lsp_types::CompletionItemKind;
 use hcl_edit::Ident;
 use std::collections::BTreeSet;
@@ -140,7 +141,7 @@ fn type_at_cursor(
     let CursorContext { editor, cursor, syntax, .. } = context;
 
     let is_loop_variable = |word: &str| loops.names_at(cursor.offset).any(|name| name == word);
-    if !expression.split(|c| !is_word_char(c)).any(is_loop_variable) {
+    if !expression.split(|c| !is_name_part(c)).any(is_loop_variable) {
         return editor.type_of(cursor, expression);
     }
 

@@ -1,7 +1,7 @@
 //! Completion of the attributes and blocks that a schema allows in a body.
 
 use super::{Completion, TextFormat};
-use crate::schema::types::Type;
+use crate::schema::types::SchemaType;
 use crate::schema::{Attribute, Block, Item, Labels, SchemaItemKind, Value};
 use crate::server::cursor_context::CursorContext;
 use crate::server::hover::{attribute_docs, block_docs};
@@ -55,7 +55,7 @@ fn count_written(context: &CursorContext<'_>, declared: &Item, word_start: usize
 /// Returns a completion such as `name = "$0"`.
 fn attribute_completion(attribute: &Attribute, format: TextFormat) -> Completion {
     let is_string = matches!(attribute.value, Value::Static | Value::Enum(_))
-        || attribute.rules.as_ref().is_some_and(|rules| rules.of == Type::String);
+        || attribute.rules.as_ref().is_some_and(|rules| rules.of == SchemaType::String);
     let value = match format {
         TextFormat::Plain => "",
         TextFormat::Snippet if is_string => "\"$0\"",

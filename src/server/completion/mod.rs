@@ -12,6 +12,7 @@ use crate::languages::interface::editor::ForeignNames;
 use crate::lint::{MISTAKES, known_names};
 use crate::span::Span;
 use crate::syntax::directives::MARK;
+use crate::text::is_name_part;
 use gen_lsp_types::{
     CompletionItem, CompletionItemKind, CompletionItemTag, CompletionItemTextEdit,
     CompletionParams, CompletionResponse, Documentation, InsertTextFormat, Range, TextEdit,
@@ -46,7 +47,7 @@ pub(super) fn complete(
 
 fn find_completions(context: &CursorContext<'_>) -> Completions {
     let before_cursor = &context.syntax.text[..context.cursor.offset];
-    let word_start = before_cursor.trim_end_matches(is_word_char).len();
+    let word_start = before_cursor.trim_end_matches(is_name_part).len();
     let line_prefix = before_cursor[..word_start].rsplit('\n').next().unwrap_or_default();
 
     let candidates = match CompletionSite::of(context, line_prefix) {
@@ -121,10 +122,6 @@ fn labels(context: &CursorContext<'_>, line_start: usize) -> Vec<Completion> {
 
     let labels = editor.labels(cursor, &header);
     labels.into_iter().map(|label| Completion::plain(label, CompletionItemKind::Constant)).collect()
-}
-
-fn is_word_char(c: char) -> bool {
-    c.is_alphanumeric() || matches!(c, '-' | '_')
 }
 
 /// The texts that can replace the code from the offset `start` to the cursor.

@@ -1,14 +1,15 @@
 //! Completion in the value of an attribute: constants, references, keywords and functions.
 
-use super::{Completion, Completions, TextFormat, fields, is_word_char};
+use super::{Completion, Completions, TextFormat, fields};
 use crate::languages::interface::editor::CursorArgument;
 use crate::schema::bundle::literal;
-use crate::schema::types::Type;
+use crate::schema::types::SchemaType;
 use crate::schema::{Attribute, Item, Value};
 use crate::semantic::types::FunctionSignature;
 use crate::server::cursor_context::{CursorContext, GroupKind};
 use crate::server::loops::LoopScopes;
 use crate::server::signatures::innermost_call;
+use crate::text::is_name_part;
 use gen_lsp_types::CompletionItemKind;
 
 /// Returns the completions in the value of `attribute`. `word_start` is the offset of the word before the cursor.
@@ -31,7 +32,7 @@ pub(super) fn complete(
     }
 
     let expected_type = match context.editor.object_keys(&context.cursor, attribute) {
-        Some(fields) => Some(Type::Object(fields)),
+        Some(fields) => Some(SchemaType::Object(fields)),
         None => declared.and_then(|declared| Some(declared.rules?.of)),
     };
     if let Some(expected_type) = &expected_type
@@ -60,7 +61,7 @@ fn permitted_values(attribute: &Attribute) -> Vec<String> {
     let Some(rules) = &attribute.rules else { return Vec::new() };
     if let Some(permitted) = &rules.permitted {
         permitted.value.iter().map(literal).collect()
-    } else if rules.of == Type::Bool {
+    } else if rules.of == SchemaType::Bool {
         vec!["true".to_owned(), "false".to_owned()]
     } else {
         Vec::new()
@@ -93,12 +94,12 @@ fn complete_expression(
 
     // A reference such as `var.na` is replaced as a whole.
     let before_reference =
-        document.text[..word_start].trim_end_matches(|c| is_word_char(c) || c == '.');
+        document.text[..word_start].trim_end_matches(|c| is_name_part(c) || c == '.');
     let start = before_reference.len();
 
     // provider::aws::arn
     if before_reference.ends_with("::") {
-        let start = before_reference.trim_end_matches(|c| is_word_char(c) || c == ':').len();
+        let start = before_reference.trim_end_matches(|c| is_name_part(c) || c == ':').len();
         return Completions { start, candidates: plugin_functions(context) };
     }
 

@@ -13,6 +13,7 @@ use crate::schema::{Attribute, Block, ExampleSyntax, Item, SchemaItemKind, Value
 use crate::semantic::types::{Marks, Type};
 use crate::span::Span;
 use crate::syntax::directives::MARK;
+use crate::text::is_ascii_name_part;
 use definition::describe_symbol;
 use gen_lsp_types::{Contents, Hover, HoverParams};
 use type_layout::lay_out_type;
@@ -93,11 +94,10 @@ fn describe_lint(context: &CursorContext<'_>) -> Option<HoverText> {
 
 /// Returns the span of the letters, digits, `-` and `_` around `offset`.
 fn word_at(text: &str, offset: usize) -> Option<Span> {
-    let is_word_char = |c: char| c.is_ascii_alphanumeric() || c == '-' || c == '_';
     let (before, after) = text.split_at_checked(offset)?;
 
-    let start = before.trim_end_matches(is_word_char).len();
-    let end = text.len() - after.trim_start_matches(is_word_char).len();
+    let start = before.trim_end_matches(is_ascii_name_part).len();
+    let end = text.len() - after.trim_start_matches(is_ascii_name_part).len();
     Some(Span::new(start, end))
 }
 
@@ -157,7 +157,7 @@ pub(super) fn block_docs(block: &Block) -> String {
 
 /// Returns the name of a type, without the keys of a secret value.
 fn type_name(value: &Type) -> String {
-    let is_secret = value.all_marks().has(Marks::HIDDEN);
+    let is_secret = value.all_marks().intersects(Marks::HIDDEN);
     if is_secret && value.is_keyed() {
         "object".to_owned()
     } else if is_secret && value.is_sequence() {

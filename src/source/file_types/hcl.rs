@@ -2,6 +2,7 @@
 
 use super::Language;
 use super::{FileKind, Form, Semantics};
+use crate::text::is_ascii_name_part;
 
 /// Any other HCL.
 pub(super) static HCL: FileKind = FileKind {
@@ -25,5 +26,5 @@ pub(super) static MARKDOWN: FileKind = FileKind {
 /// Checks whether the content is a single name. Such files are usually templates that are rendered
 /// before they are read as HCL.
 fn is_placeholder(content: &str) -> bool {
-    content.bytes().all(|byte| byte.is_ascii_alphanumeric() || matches!(byte, b'_' | b'-'))
+    content.bytes().all(is_ascii_name_part)
 }

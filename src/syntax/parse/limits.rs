@@ -2,6 +2,7 @@
 
 use crate::syntax::lexer::lex;
 use crate::syntax::token::TokenKind;
+use crate::text::is_name_part;
 use memchr::{memchr_iter, memchr2_iter};
 
 /// Maximum number of keys in a parsed object, since hcl-edit takes quadratic time for them.
@@ -82,10 +83,9 @@ pub(super) fn has_misread_heredoc(text: &str) -> bool {
 
 /// Checks whether `marker` is the first word of a line in `text`.
 fn starts_any_line(marker: &str, text: &str) -> bool {
-    let continues_word = |c: char| c.is_alphanumeric() || matches!(c, '_' | '-');
     text.lines()
         .filter_map(|line| line.trim_start().strip_prefix(marker))
-        .any(|rest| !rest.starts_with(continues_word))
+        .any(|rest| !rest.starts_with(is_name_part))
 }
 
 /// Checks whether `text` may contain a number with an exponent right after its point. hcl-edit

@@ -153,7 +153,7 @@ impl UpgradeReport<'_> {
             .iter()
             .map(|upgrade| format!("{} {}", upgrade.address, upgrade.version))
             .collect();
-        let program = self.project.program().name();
+        let program = self.project.program().command();
         output.note(&format!(
             "next, raise the constraints to {}, then run `{program} init -upgrade` and `{program} plan`",
             versions.join(", ")

@@ -115,7 +115,7 @@ impl BlockCondition {
         match result.as_bool() {
             Some(true) => Verdict::Passed,
             Some(false) => Verdict::Failed(Violation::IsFalse),
-            None if result.marks().has(Marks::LATE) => {
+            None if result.marks().intersects(Marks::LATE) => {
                 Verdict::Undecided(UndecidedCondition::AfterApply)
             }
             None => Verdict::Undecided(UndecidedCondition::CustomLint { lint }),

@@ -92,7 +92,7 @@ fn check_with_manifest(
     let refuted_by_dialects = match source.root.kind {
         RootKind::Dialect => {
             check_dialect(source, &providers, files, &mut diagnostics, report);
-            Assumptions::UNKNOWN_SCHEMA.and(Assumptions::UNKNOWN_PROVIDERS)
+            Assumptions::UNKNOWN_SCHEMA | Assumptions::UNKNOWN_PROVIDERS
         }
         RootKind::Pack => link_pack(unit, source, &passes, files, &mut diagnostics, report),
     };
@@ -210,9 +210,9 @@ fn check_dialect(
         }
         let file_report = files.engine().file_report(path, files);
         for original in &file_report.diagnostics {
-            let diagnostic = if original.assumptions.meet(Assumptions::UNKNOWN_SCHEMA) {
+            let diagnostic = if original.assumptions.intersects(Assumptions::UNKNOWN_SCHEMA) {
                 evidence::review_fix(original, &index.evidence, providers)
-            } else if original.assumptions.meet(Assumptions::UNKNOWN_PROVIDERS) {
+            } else if original.assumptions.intersects(Assumptions::UNKNOWN_PROVIDERS) {
                 review_bare_type(original, &file_report.text, root)
             } else {
                 continue;
@@ -261,7 +261,7 @@ fn record_refuted_assumptions(
 
     for (file, (path, refuted)) in source.paths.iter().zip(source.root.refuted()).enumerate() {
         if reported_files.contains(&file) || has_own_diagnostics(path) {
-            report.member_mut(path).refuted = refuted.and(refuted_by_dialects);
+            report.member_mut(path).refuted = refuted | refuted_by_dialects;
         }
     }
 }

@@ -86,7 +86,7 @@ pub(super) fn link_pack(
 
     // These diagnostics replace the diagnostics of the single files, which assume that the owner is not known.
     report_unqualified_references(pack, files, diagnostics);
-    linked.refuted.and(Assumptions::UNKNOWN_OWNER)
+    linked.refuted | Assumptions::UNKNOWN_OWNER
 }
 
 /// Returns those of the `changed` Rootform files that may have declared a dialect which the pack in `unit` names.

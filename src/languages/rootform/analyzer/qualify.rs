@@ -26,13 +26,13 @@ pub(super) fn report_unqualified_references(
         }
 
         for original in &files.engine().file_report(path, files).diagnostics {
-            if !original.assumptions.meet(Assumptions::UNKNOWN_OWNER) {
+            if !original.assumptions.intersects(Assumptions::UNKNOWN_OWNER) {
                 continue;
             }
 
             let mut diagnostic =
                 check_reference(original.span, path, files).unwrap_or_else(|| original.clone());
-            diagnostic.assumptions = Assumptions::NONE;
+            diagnostic.assumptions = Assumptions::empty();
             out.push(UnitDiagnostic { file: FileId::new(file), diagnostic });
         }
     }

@@ -301,7 +301,7 @@ fn refine_advice(diagnostic: &mut Diagnostic, declared: &schema::Attribute, sour
         }
         // `type = aws_subnet`. The providers of the dialect decide whether that can only be a type.
         (_, "type") if is_like_resource_type(source) => {
-            diagnostic.assumptions = diagnostic.assumptions.and(Assumptions::UNKNOWN_PROVIDERS);
+            diagnostic.assumptions |= Assumptions::UNKNOWN_PROVIDERS;
         }
         // message = "${name} needs a subnet."
         (_, "message") if refers_to_name(source) => {

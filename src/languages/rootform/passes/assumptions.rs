@@ -40,7 +40,7 @@ pub(super) fn apply_assumptions(
 
     // With `dialect "rf" {}`, the owner `rf` in a reference may not mean the built-in symbols.
     if file.dialects.iter().any(|dialect| dialect.is_reserved) {
-        diagnostics.retain(|diagnostic| !diagnostic.assumptions.meet(Assumptions::BUILT_IN));
+        diagnostics.retain(|diagnostic| !diagnostic.assumptions.intersects(Assumptions::BUILT_IN));
     }
 
     let assumptions_by_span = block_assumptions(file);
@@ -50,7 +50,7 @@ pub(super) fn apply_assumptions(
         if !(passes.is_for_all_languages)(diagnostic.lint)
             && let Some(block) = blocks.around(diagnostic.span)
         {
-            diagnostic.assumptions = diagnostic.assumptions.and(assumptions_by_span[&block]);
+            diagnostic.assumptions |= assumptions_by_span[&block];
         }
     }
 }
@@ -64,10 +64,10 @@ fn block_assumptions(file: &File) -> HashMap<Span, Assumptions> {
     };
 
     for dialect in &file.dialects {
-        add(dialect.header, dialect.span, Assumptions::IN_DIALECT.and(Assumptions::FIRST_MANIFEST));
+        add(dialect.header, dialect.span, Assumptions::IN_DIALECT | Assumptions::FIRST_MANIFEST);
     }
     for pack in &file.packs {
-        add(pack.header, pack.span, Assumptions::IN_PACK.and(Assumptions::FIRST_MANIFEST));
+        add(pack.header, pack.span, Assumptions::IN_PACK | Assumptions::FIRST_MANIFEST);
     }
     for definition in &file.definitions {
         add(definition.header, definition.span, Assumptions::IN_DIALECT);

@@ -77,7 +77,7 @@ impl<'a> Linked<'a> {
 
         for root in roots {
             if root.names.has_reserved_owner {
-                linked.refuted = linked.refuted.and(Assumptions::BUILT_IN);
+                linked.refuted |= Assumptions::BUILT_IN;
             }
 
             if let Some(owner) = root.names.owner.as_deref() {

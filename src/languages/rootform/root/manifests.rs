@@ -23,12 +23,12 @@ impl Root {
     /// Returns, for each file, the assumptions made when it was checked alone that do not hold in
     /// this root.
     pub(crate) fn refuted(&self) -> Vec<Assumptions> {
-        let mut refuted_everywhere = Assumptions::NONE;
+        let mut refuted_everywhere = Assumptions::empty();
         if self.names.has_reserved_owner {
-            refuted_everywhere = refuted_everywhere.and(Assumptions::BUILT_IN);
+            refuted_everywhere |= Assumptions::BUILT_IN;
         }
         if self.kind == RootKind::Dialect && self.names.owner.is_some() {
-            refuted_everywhere = refuted_everywhere.and(Assumptions::UNKNOWN_DIALECT);
+            refuted_everywhere |= Assumptions::UNKNOWN_DIALECT;
         }
 
         let first_manifest_file =
@@ -40,13 +40,13 @@ impl Root {
         for (file, index) in self.files.iter().enumerate() {
             let mut refuted = refuted_everywhere;
             if refuses_dialect_blocks && index.is_of_dialect() {
-                refuted = refuted.and(Assumptions::IN_DIALECT);
+                refuted |= Assumptions::IN_DIALECT;
             }
             if refuses_pack_blocks && index.is_of_pack() {
-                refuted = refuted.and(Assumptions::IN_PACK);
+                refuted |= Assumptions::IN_PACK;
             }
             if !index.manifests(self.kind).is_empty() && first_manifest_file != Some(file) {
-                refuted = refuted.and(Assumptions::FIRST_MANIFEST);
+                refuted |= Assumptions::FIRST_MANIFEST;
             }
             refuted_by_file.push(refuted);
         }

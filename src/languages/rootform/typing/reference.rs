@@ -14,7 +14,7 @@ use crate::messages::invalid_reference::{self, CODE, mismatch};
 use crate::messages::legacy_syntax;
 use crate::semantic::condition::expr::{Expr, Kind, StepKind, Traversal};
 use crate::span::{Name, Span};
-use crate::text::listed;
+use crate::text::{is_name_part, listed};
 use smallvec::{SmallVec, smallvec};
 
 /// The first names of references in Terraform, which authors also try in Rootform.
@@ -265,7 +265,7 @@ fn completes_reference(index: &StringIndex<'_>, text: &str) -> bool {
     let is_last_step = !text[index.span.end as usize..].starts_with(['.', '[']);
 
     let before = &text[..index.span.start as usize];
-    let is_in_traversal = |c: char| c.is_alphanumeric() || matches!(c, '.' | '_' | '-');
+    let is_in_traversal = |c: char| is_name_part(c) || c == '.';
     let earlier_steps = &before[before.trim_end_matches(is_in_traversal).len()..];
 
     is_last_step && is_reference(&format!("{earlier_steps}.{}", index.key))

@@ -191,7 +191,7 @@ fn add_file_report(
     if assumes_terraform_1_7(file, diagnostics, files)
         && runs_before(MinorRelease::new(1, 7), &file.path, files)
     {
-        member.refuted = member.refuted.and(Assumptions::TERRAFORM_1_7);
+        member.refuted |= Assumptions::TERRAFORM_1_7;
     }
     report.set_member(&file.path, member);
 }
@@ -203,7 +203,7 @@ fn assumes_terraform_1_7(
     files: Files<'_>,
 ) -> bool {
     let assumes_release =
-        |diagnostic: &Diagnostic| diagnostic.assumptions.meet(Assumptions::TERRAFORM_1_7);
+        |diagnostic: &Diagnostic| diagnostic.assumptions.intersects(Assumptions::TERRAFORM_1_7);
     if module_diagnostics.iter().any(&assumes_release) {
         return true;
     }

@@ -27,6 +27,7 @@ use crate::syntax::named_values::{named_values, revealing_values_in_broken};
 use crate::syntax::secret_names::{
     guess_secrets_from_names, is_named_like_secret, possible_defaults,
 };
+use crate::text::is_name_part;
 use std::collections::BTreeSet;
 use std::path::Path;
 
@@ -100,7 +101,7 @@ fn guess_secret_inputs(path: &Path, files: Files<'_>) -> Vec<Span> {
 
     // After a syntax error, it is not certain where a value ends, or which name it has. So one secret name hides all
     // values of a variable file.
-    let mut words = text.split(|c: char| !c.is_alphanumeric() && c != '_' && c != '-');
+    let mut words = text.split(|c| !is_name_part(c));
     let is_secret = |word: &str| names.contains(word.strip_prefix("TF_VAR_").unwrap_or(word));
     if Role::of_file(path) != Role::Test && words.any(is_secret) {
         return recover::values(&text, FileType::of(path).is_json);
@@ -171,7 +172,7 @@ pub(super) fn names_of_secrets(path: &Path, files: Files<'_>) -> Vec<String> {
     let has_secret = |declaration: &&Declaration| {
         let value = typing.declaration_values[declaration.id].as_ref();
         typing.interface.is_secret(declaration.id)
-            || value.is_some_and(|value| value.all_marks().has(Marks::SECRET))
+            || value.is_some_and(|value| value.all_marks().intersects(Marks::SECRET))
     };
     let declarations = module.declarations.iter().filter(has_secret);
     declarations.map(|declaration| declaration.symbol.name().to_owned()).collect()

@@ -200,7 +200,7 @@ impl<'a> BuiltInChecks<'a> {
 
                 let instances = self.queries.analysis().typing().value_of(argument);
                 let has_key = lacks_key(&instances, repetition, key) == Some(false);
-                has_key && !instances.marks().has(Marks::FROM_FILE)
+                has_key && !instances.marks().intersects(Marks::FROM_FILE)
             }
             _ => false,
         }

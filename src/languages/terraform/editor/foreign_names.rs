@@ -2,7 +2,7 @@
 //!
 //! For example, only OpenTofu has `encryption`, so that name is *foreign* in a module that Terraform runs.
 
-use crate::config::terraform::TerraformTool;
+use crate::diagnostic::program::TerraformTool;
 use crate::languages::interface::editor::{EditorCursor, ForeignNames};
 use crate::languages::terraform::model::{Module, module_directory};
 use crate::languages::terraform::tool::Toolchain;

@@ -82,11 +82,11 @@ fn permitted_values(validation: Node<'_>, variable: &Declaration) -> Option<Vec<
 }
 
 /// Converts the `type` attribute of a variable to the type of a schema.
-fn schema_type(attribute: Node<'_>) -> Option<schema::types::Type> {
+fn schema_type(attribute: Node<'_>) -> Option<schema::types::SchemaType> {
     let tree = attribute.document().unquoted_tree(attribute.value()?)?;
     let constraint = declared_type(&tree, &mut Vec::new());
 
     // Printing the type removes the defaults of optional attributes, which schemas do not have.
     let type_expression = expression(&constraint.to_string())?;
-    schema::types::Type::read(&type_expression).ok()
+    schema::types::SchemaType::read(&type_expression).ok()
 }

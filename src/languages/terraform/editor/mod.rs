@@ -82,7 +82,7 @@ impl LanguageEditor for Terraform {
     }
 
     fn object_keys(&self, cursor: &EditorCursor<'_>, _: &str) -> Option<Vec<Field>> {
-        use crate::schema::types::Type::{Any, String};
+        use crate::schema::types::SchemaType::{Any, String};
 
         (cursor.block_types() == ["terraform", "required_providers"]).then(|| {
             let keys = [("source", String), ("version", String), ("configuration_aliases", Any)];

@@ -10,6 +10,7 @@ use crate::languages::terraform::providers::ModuleProviders;
 use crate::providers::{DefinitionKind, Flags};
 use crate::quoting::code_span;
 use crate::span::Span;
+use crate::text::is_name_part;
 
 /// Describes the resource type, argument or attribute whose name is at the cursor.
 pub(super) fn hover(cursor: &EditorCursor<'_>) -> Option<(String, Span)> {
@@ -64,7 +65,6 @@ fn starts_item(text: &str, word: Span) -> bool {
 
 /// Returns the span of the identifier that contains or touches `offset`.
 pub(super) fn word_at(text: &str, offset: usize) -> Option<Span> {
-    let is_name_part = |c: char| c.is_alphanumeric() || matches!(c, '_' | '-');
     let (before, after) = text.split_at_checked(offset)?;
     let start = before.trim_end_matches(is_name_part).len();
     let end = text.len() - after.trim_start_matches(is_name_part).len();

@@ -14,7 +14,7 @@ use super::constructs::provider_functions::provider_calls;
 use super::model::{ModuleFile, SymbolKind};
 use super::pass::ModuleContext;
 use super::tool::features::{self, FeatureKind, FirstReleases};
-use crate::config::terraform::TerraformTool;
+use crate::diagnostic::program::TerraformTool;
 use crate::id::{DeclarationId, FileId};
 use crate::span::Span;
 use crate::syntax::document::{Expressions, Node};

@@ -63,7 +63,7 @@ impl<'t> GrammarRules<'_, 't> {
 
         // Releases before Terraform 1.7 accept any name for a `run` block.
         let assumptions =
-            if keyword == "run" { Assumptions::TERRAFORM_1_7 } else { Assumptions::NONE };
+            if keyword == "run" { Assumptions::TERRAFORM_1_7 } else { Assumptions::empty() };
         self.report(invalid_name(name, keyword, reason).given(assumptions));
     }
 

@@ -5,11 +5,12 @@ use super::{FileDefinitions, FileReferences};
 use crate::db::{Derived, Files, ParsedFile};
 use crate::source::file_types::FileType;
 use crate::span::Span;
+use crate::sync::lock;
 use crate::syntax::document::Document;
 use crate::syntax::token::TokenKind;
 use std::collections::VecDeque;
 use std::path::{Path, PathBuf};
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::{Arc, Mutex};
 
 /// Maximum number of generated files that are kept for one configuration of Terragrunt.
 const MAX_GENERATED: usize = 32;
@@ -32,7 +33,7 @@ impl ParsedGeneratedFile {
     /// Returns the parsed form of a generated file, from the cache if possible.
     pub(super) fn load(source: &GeneratedSource, files: Files<'_>) -> Arc<Self> {
         let cache = files.get::<GeneratedFileCache>(&source.origin);
-        let mut recent_files = cache.recent_files.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut recent_files = lock(&cache.recent_files);
         if let Some(file) = recent_files.iter().find(|file| file.is_parsed_from(source)) {
             return Arc::clone(file);
         }

@@ -3,8 +3,9 @@
 //! Such a selection is called a pin. An example is a file `.terraform-version` with the text `1.9.5`.
 
 use super::version_files::{VersionFiles, VersionRequest};
-use crate::config::terraform::{TerraformTool, ToolPin};
+use crate::config::terraform::ToolPin;
 use crate::db::{Derived, Files};
+use crate::diagnostic::program::TerraformTool;
 use crate::version::Version;
 use std::path::Path;
 

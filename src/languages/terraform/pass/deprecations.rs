@@ -11,9 +11,9 @@
 //! ```
 
 use super::ModuleContext;
-use crate::config::terraform::TerraformTool;
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::Fix;
+use crate::diagnostic::program::TerraformTool;
 use crate::diagnostic::refusal::{OrRefusal, Refusal};
 use crate::id::FileId;
 use crate::languages::terraform::grammar;

@@ -57,7 +57,7 @@ impl<'a> EncodedJson<'a> {
 
     /// Checks whether diagnostics must not quote any part of the value.
     pub(crate) fn is_hidden(&self) -> bool {
-        (self.encoded.all_marks() | self.decoded.all_marks()).has(Marks::SECRET)
+        (self.encoded.all_marks() | self.decoded.all_marks()).intersects(Marks::SECRET)
     }
 
     /// Returns the span of the innermost expression that contains the part of the decoded value at `path`.

@@ -42,7 +42,7 @@ impl Deref for InstanceValue {
 impl InstanceValue {
     /// Checks whether any part of the value must not appear in a message.
     pub(crate) fn is_secret(&self) -> bool {
-        self.inferred.all_marks().has(Marks::SECRET)
+        self.inferred.all_marks().intersects(Marks::SECRET)
     }
 }
 

@@ -127,7 +127,7 @@ impl SchemaFit {
             layers: instances.as_slice(),
             path: smallvec![&*definition.name],
             span_so_far: start.span,
-            marks: Marks::NONE,
+            marks: Marks::empty(),
             is_in_legacy_splat: false,
             has_instance_key: false,
             has_computed_step: false,
@@ -305,7 +305,7 @@ impl<'a> SchemaCursor<'a> {
 
         self.member = member;
         self.layers = &member.layers;
-        self.marks = self.marks | Marks::SENSITIVE.when(member.is(Flags::SENSITIVE));
+        self.marks |= Marks::SENSITIVE.when(member.is(Flags::SENSITIVE));
         StepOutcome::Valid
     }
 

@@ -2,6 +2,7 @@
 
 use super::test_inputs::{find_variable_files, runs_tests};
 use crate::db::{Derived, Files};
+use crate::text::is_ascii_name_part;
 use crate::version::MinorRelease;
 use foldhash::HashSet;
 use memchr::memchr2_iter;
@@ -109,7 +110,7 @@ impl ScriptNames {
 
 /// Returns the name in each `name = …`, `name: …` or `["name"] = …`.
 fn assigned_names(text: &str) -> impl Iterator<Item = &str> {
-    let is_in_name = |byte: &u8| byte.is_ascii_alphanumeric() || matches!(byte, b'_' | b'-');
+    let is_in_name = |byte: &u8| is_ascii_name_part(*byte);
 
     // A regular expression takes several times as long, since every word could start a match.
     memchr2_iter(b'=', b':', text.as_bytes()).filter_map(move |operator| {

@@ -1,6 +1,6 @@
 //! The releases of Terraform and OpenTofu that first accepted each feature.
 
-use crate::config::terraform::TerraformTool;
+use crate::diagnostic::program::TerraformTool;
 use crate::text::table_rows;
 use crate::version::{MinorRelease, Version};
 use std::sync::LazyLock;

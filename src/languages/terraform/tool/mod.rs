@@ -11,9 +11,10 @@ pub(crate) use opentofu::program_for;
 
 use super::model::{Module, ToolPins};
 use super::purpose::running_roots::RootModules;
-use crate::config::terraform::{TerraformTool, ToolPin};
+use crate::config::terraform::ToolPin;
 use crate::db::Files;
 use crate::diagnostic::Location;
+use crate::diagnostic::program::TerraformTool;
 use crate::languages::terraform::model::{
     ModuleRequirements, VersionDemand, callers, reachable_directories,
 };

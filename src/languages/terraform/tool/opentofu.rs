@@ -1,8 +1,7 @@
 //! Evidence that a module with `*.tf` files is run with OpenTofu.
 
-use crate::config::terraform::TerraformTool;
 use crate::db::{Derived, Files, Listing, ParsedFile, SMALL_FILE};
-use crate::diagnostic::program::Program;
+use crate::diagnostic::program::TerraformTool;
 use crate::languages::terraform::deployment::orchestrator;
 use crate::languages::terraform::model::{
     VersionFiles, callers, label_count, module_paths, reachable_directories,
@@ -57,12 +56,12 @@ pub(super) fn has_evidence(directory: &Path, search: EvidenceSearch, files: File
 
 /// Returns the program to suggest for the module in `directory`. Unlike a check, advice can do without a search for
 /// syntax.
-pub(crate) fn program_for(directory: &Path, files: Files<'_>) -> Program {
+pub(crate) fn program_for(directory: &Path, files: Files<'_>) -> TerraformTool {
     let is_opentofu = match &files.config_in(directory).settings.terraform.tool {
         Some(pin) => pin.tool == TerraformTool::OpenTofu,
         None => has_evidence(directory, EvidenceSearch::Files, files),
     };
-    if is_opentofu { Program::Tofu } else { Program::Terraform }
+    if is_opentofu { TerraformTool::OpenTofu } else { TerraformTool::Terraform }
 }
 
 fn directory_has_evidence(directory: &Path, search: EvidenceSearch, files: Files<'_>) -> bool {

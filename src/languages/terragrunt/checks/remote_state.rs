@@ -11,10 +11,10 @@
 //! ```
 
 use super::checked_unit;
-use crate::config::terraform::TerraformTool;
 use crate::db::{Files, ParsedFile};
 use crate::diagnostic::Severity;
 use crate::diagnostic::omission::{OmissionKind, UncheckedValues};
+use crate::diagnostic::program::TerraformTool;
 use crate::languages::table_checker::{TableChecker, TableItem};
 use crate::languages::terraform::deployment::FileGenerator;
 use crate::languages::terraform::deployment::unit_files::UnitFiles;

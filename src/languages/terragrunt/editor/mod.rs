@@ -79,7 +79,9 @@ impl LanguageEditor for Terragrunt {
         let module = dependency_module(&*unit_at(cursor)?, block.labels.first()?, cursor.files)?;
         let outputs = module.outputs.as_ref()?.fields()?.iter();
         Some(
-            outputs.map(|output| Field::optional(&output.name, schema::types::Type::Any)).collect(),
+            outputs
+                .map(|output| Field::optional(&output.name, schema::types::SchemaType::Any))
+                .collect(),
         )
     }
 
@@ -165,7 +167,7 @@ fn inputs_attribute(cursor: &EditorCursor<'_>) -> Option<Item> {
     });
 
     let mut inputs = TERRAGRUNT.top_level().attribute("inputs")?.clone();
-    inputs.rules.as_mut()?.of = schema::types::Type::Object(fields.collect());
+    inputs.rules.as_mut()?.of = schema::types::SchemaType::Object(fields.collect());
     Some(Item::Attribute(inputs))
 }
 
@@ -185,14 +187,14 @@ fn values_attribute(cursor: &EditorCursor<'_>) -> Option<Item> {
         ReadValues::of(&component.configuration(UnitPlace::at(parent(path)), *files)?, *files);
     let field = |name: &String| Field {
         name: name.clone(),
-        of: schema::types::Type::default(),
+        of: schema::types::SchemaType::default(),
         optional: !read_values.required.contains(name),
     };
 
     let block = STACK.top_level().block(&header.block_type)?;
     let mut values = STACK.body(block.body).attribute("values")?.clone();
     values.rules.as_mut()?.of =
-        schema::types::Type::Object(read_values.names.iter().map(field).collect());
+        schema::types::SchemaType::Object(read_values.names.iter().map(field).collect());
     Some(Item::Attribute(values))
 }
 

@@ -16,8 +16,8 @@ use crate::project::file::ProjectFile;
 use crate::project::secrets::Redactor;
 use crate::project::stored_baseline::{Baseline, BaselineKey, BaselineStatus, pair_entries};
 use crate::project::{FileDiagnostics, Project};
-use crate::source::Source;
 use crate::source::atomic_write::{FileUpdate, ReplaceError, ReplaceErrorKind};
+use crate::source::{Source, is_repository_root};
 use crate::text::{PathText, listed};
 use keys::{compute_keys, match_entries, superseded_keys};
 use std::collections::{BTreeMap, BTreeSet};
@@ -230,7 +230,7 @@ fn repository_on_disk(directory: &Path, project: &Project) -> PathBuf {
     }
 
     // The workspace only has the given texts, but the baseline is on the disk.
-    match directory.ancestors().find(|ancestor| ancestor.join(".git").exists()) {
+    match directory.ancestors().find(|ancestor| is_repository_root(ancestor)) {
         Some(root) => root.to_owned(),
         None => project.workspace.finder.absolute(Path::new(".")),
     }

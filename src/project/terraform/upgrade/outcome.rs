@@ -96,5 +96,5 @@ impl UpgradeOutcome {
 /// Returns the program that plans the root in `directory`.
 fn planning_program(directory: &Path, files: Files<'_>) -> &'static str {
     let is_unit = !orchestrator(files).deployment_in(directory, files).configs.is_empty();
-    if is_unit { "terragrunt" } else { program_for(directory, files).name() }
+    if is_unit { "terragrunt" } else { program_for(directory, files).command() }
 }

@@ -276,7 +276,7 @@ impl<'a> Inference<'a> {
 /// Checks whether a collection is passed for a primitive type, as in `lower(["a"])`, which no input can repair.
 fn is_misplaced_collection(argument: &Type, parameter_type: &Type) -> bool {
     // A build can replace a data file, and a test may allow for another structure in it.
-    if argument.marks().has(Marks::FROM_FILE) {
+    if argument.marks().intersects(Marks::FROM_FILE) {
         return false;
     }
     (argument.is_sequence() || argument.is_keyed()) && parameter_type.is_primitive()

@@ -91,7 +91,7 @@ impl Inference<'_> {
         // Both functions have exactly one parameter.
         let text = &arguments[0];
         if let Some(contents) = text.as_str()
-            && text.marks().has(Marks::FROM_FILE)
+            && text.marks().intersects(Marks::FROM_FILE)
         {
             let name = self.scope.name_of_read_file(&|candidate| candidate == contents);
             self.scope.record_omission(UncheckedValues::File { name, problem });
@@ -131,7 +131,7 @@ impl Inference<'_> {
 
     /// Returns the name of the file whose whole text is the `argument`.
     fn source_file(&self, argument: &Type) -> Option<String> {
-        if !argument.marks().has(Marks::FROM_FILE) {
+        if !argument.marks().intersects(Marks::FROM_FILE) {
             return None;
         }
         let content = argument.as_str()?;
@@ -161,7 +161,7 @@ fn certainty_of_failure(
     signature: &FunctionSignature,
     arguments: &[Type],
 ) -> Certainty {
-    if marks_from_arguments(signature, arguments).has(Marks::DEFERRED) {
+    if marks_from_arguments(signature, arguments).intersects(Marks::DEFERRED) {
         if is_independent_of_deferred_arguments(failure, signature, arguments) {
             return Certainty::Evaluated;
         }
@@ -185,14 +185,14 @@ fn is_independent_of_deferred_arguments(
 ) -> bool {
     // An invalid value cannot be due to arguments whose values are unknown.
     let is_known_and_deferred =
-        |value: &Type| value.is_present() && value.all_marks().has(Marks::DEFERRED);
+        |value: &Type| value.is_present() && value.all_marks().intersects(Marks::DEFERRED);
     let is_invalid_by_itself = failure.kind == CallFailureKind::InvalidValue
         && !arguments.iter().any(is_known_and_deferred);
     if !is_invalid_by_itself && !signature.is(FunctionProperty::Independent) {
         return false;
     }
 
-    !arguments[failure.argument].marks().has(Marks::DEFERRED)
+    !arguments[failure.argument].marks().intersects(Marks::DEFERRED)
 }
 
 /// Checks whether an argument has an unknown type. The tool does not check such a call.
@@ -253,12 +253,12 @@ struct ArgumentMarks {
 
 impl ArgumentMarks {
     fn new(arguments: &[Type]) -> Self {
-        let first = arguments.first().map_or(Marks::NONE, Type::marks);
+        let first = arguments.first().map_or(Marks::empty(), Type::marks);
 
         let mut marks = Self { first, ..Self::default() };
         for argument in arguments {
-            marks.shallow = marks.shallow | argument.marks();
-            marks.deep = marks.deep | argument.all_marks();
+            marks.shallow |= argument.marks();
+            marks.deep |= argument.all_marks();
         }
         marks
     }
@@ -266,9 +266,9 @@ impl ArgumentMarks {
     /// Returns the marks that make the result sensitive or ephemeral.
     fn confidential(self, signature: &FunctionSignature) -> Marks {
         let sources = match signature.rule_name {
-            "nonsensitive" => self.shallow.without(Marks::SENSITIVE),
-            "ephemeralasnull" => self.shallow.without(Marks::EPHEMERAL),
-            _ if signature.is(FunctionProperty::NotSecret) => Marks::NONE,
+            "nonsensitive" => self.shallow.difference(Marks::SENSITIVE),
+            "ephemeralasnull" => self.shallow.difference(Marks::EPHEMERAL),
+            _ if signature.is(FunctionProperty::NotSecret) => Marks::empty(),
             "lookup" => self.first,
             _ if signature.is(FunctionProperty::Shallow) => self.shallow,
             _ => self.deep,
@@ -282,12 +282,12 @@ impl ArgumentMarks {
 
         let sources = if signature.is(FunctionProperty::Lazy) {
             self.first
-        } else if signature.rule_name == "issensitive" && self.first.has(Marks::SENSITIVE) {
+        } else if signature.rule_name == "issensitive" && self.first.intersects(Marks::SENSITIVE) {
             // The plan already has the mark.
-            Marks::NONE
+            Marks::empty()
         } else if signature.rule_name == "length" && arguments.iter().any(is_set) {
             // The tool knows that a set with an unknown element is not empty.
-            Marks::NONE
+            Marks::empty()
         } else if signature.is(FunctionProperty::Deep) {
             self.deep
         } else {

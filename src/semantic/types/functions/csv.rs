@@ -83,7 +83,7 @@ impl Inference<'_> {
         row: &Type,
         name: &str,
     ) -> Diagnostic {
-        let is_from_file = row.marks().has(Marks::FROM_FILE);
+        let is_from_file = row.marks().intersects(Marks::FROM_FILE);
         if !is_from_file && row.field(&format!("\u{feff}{name}")).is_none() {
             return diagnostic;
         }

@@ -114,7 +114,7 @@ impl Inference<'_> {
         call: &FuncCall,
         path: &Type,
     ) -> Option<Type> {
-        if path.marks().has(Marks::CONFIDENTIAL) && path.as_path().is_some() {
+        if path.marks().intersects(Marks::CONFIDENTIAL) && path.as_path().is_some() {
             self.scope.record_omission(UncheckedValues::SecretPath);
         }
         let name = file_name(path)?;
@@ -194,7 +194,7 @@ impl Inference<'_> {
 
 /// Returns the last name of a path, unless it is unknown, or a message about the file would reveal a secret.
 pub(super) fn file_name(path: &Type) -> Option<&str> {
-    if path.marks().has(Marks::CONFIDENTIAL) {
+    if path.marks().intersects(Marks::CONFIDENTIAL) {
         return None;
     }
     path.as_path()?.rsplit('/').next()
@@ -203,14 +203,14 @@ pub(super) fn file_name(path: &Type) -> Option<&str> {
 /// Returns the name of a file for messages.
 pub(super) fn display_name(path: &Type) -> &str {
     match file_name(path) {
-        Some(name) if !path.marks().has(Marks::HIDDEN) => name,
+        Some(name) if !path.marks().intersects(Marks::HIDDEN) => name,
         _ => "…",
     }
 }
 
 /// Returns the reason why the file at `path` is not checked.
 pub(crate) fn unchecked_file(path: &Type, problem: FileProblem) -> UncheckedValues {
-    let name = file_name(path).filter(|_| !path.marks().has(Marks::HIDDEN));
+    let name = file_name(path).filter(|_| !path.marks().intersects(Marks::HIDDEN));
     UncheckedValues::File { name: name.map(str::to_owned), problem }
 }
 

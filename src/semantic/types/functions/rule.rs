@@ -104,7 +104,7 @@ fn apply_conversion(value: &Type, target: &Type) -> RuleResult {
 }
 
 fn apply_nonsensitive(value: &Type) -> Type {
-    if value.marks().has(Marks::SENSITIVE) {
+    if value.marks().intersects(Marks::SENSITIVE) {
         value.hidden().unmarked(Marks::SENSITIVE)
     } else {
         value.clone()
@@ -112,12 +112,12 @@ fn apply_nonsensitive(value: &Type) -> Type {
 }
 
 fn apply_ephemeral_as_null(value: &Type) -> Type {
-    if value.all_marks().has(Marks::EPHEMERAL) { value.erased() } else { value.clone() }
+    if value.all_marks().intersects(Marks::EPHEMERAL) { value.erased() } else { value.clone() }
 }
 
 fn apply_is_sensitive(value: &Type) -> Option<Type> {
     // A value keeps its mark once it's known, but an unknown value can still get one.
-    let is_sensitive = value.marks().has(Marks::SENSITIVE);
+    let is_sensitive = value.marks().intersects(Marks::SENSITIVE);
     (is_sensitive || value.is_constant()).then(|| Type::bool(is_sensitive))
 }
 

@@ -317,7 +317,7 @@ fn apply_flatten(items: &Type) -> RuleResult {
     expect_type(0, items, Type::is_sequence, EXPECTED_SEQUENCE)?;
 
     let mut leaves = Vec::new();
-    let are_known = collect_leaves(items, Marks::NONE, &mut leaves);
+    let are_known = collect_leaves(items, Marks::empty(), &mut leaves);
     if are_known {
         return Ok(Some(Type::tuple(leaves)));
     }

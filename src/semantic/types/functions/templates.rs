@@ -86,7 +86,7 @@ impl Inference<'_> {
             return None;
         }
 
-        let is_secret = (variables.all_marks() | path.marks()).has(Marks::SECRET);
+        let is_secret = (variables.all_marks() | path.marks()).intersects(Marks::SECRET);
         Some(if is_secret { inferred.value.hidden() } else { inferred.value })
     }
 
@@ -145,7 +145,7 @@ impl Inference<'_> {
             let position = call.position(failure.diagnostic.span);
             let mut diagnostic =
                 invalid_template::fails(call.spans.path, &position, failure.diagnostic.lint);
-            if failure.diagnostic.assumptions.meet(Assumptions::TERRAFORM_0_15) {
+            if failure.diagnostic.assumptions.intersects(Assumptions::TERRAFORM_0_15) {
                 diagnostic = diagnostic
                     .help("Terraform 0.15 removed this function")
                     .given(Assumptions::TERRAFORM_0_15);

@@ -163,7 +163,8 @@ impl<'a> Inference<'a> {
     ) -> Type {
         let span = self.span(&expr.true_expr).to(self.span(&expr.false_expr));
         let marks = branches.if_true.all_marks() | branches.if_false.all_marks();
-        let visible_types = if marks.has(Marks::HIDDEN) { None } else { Some(branches.both()) };
+        let visible_types =
+            if marks.intersects(Marks::HIDDEN) { None } else { Some(branches.both()) };
 
         let start = self.problems.len();
         self.fail(Certainty::of_marks(marks), wrong_type::branches(span, visible_types));
@@ -183,7 +184,7 @@ impl<'a> Inference<'a> {
 
         // The result has the marks of both branches, except for `LATE`, which has its own rule.
         let inherited = (branches.if_true.marks() | branches.if_false.marks() | unified.marks())
-            .without(Marks::LATE);
+            .difference(Marks::LATE);
         let late = late_mark(branches, taken, Type::marks);
         let marks = condition.marks() | inherited | branches.deferred_mark() | late;
         let marks = self.marks_in_release(marks, condition, branches);
@@ -231,7 +232,7 @@ impl<'a> Inference<'a> {
         }
 
         // The unified type does not depend on the condition, so a deferred condition does not defer it.
-        let marks = marks.without(Marks::DEFERRED) | branches.deferred_mark();
+        let marks = marks.difference(Marks::DEFERRED) | branches.deferred_mark();
         unified.with_guarantee_of(&branches.both()).marked(marks)
     }
 
@@ -248,9 +249,10 @@ impl<'a> Inference<'a> {
             None => branches.if_true.marks() & branches.if_false.marks(),
         };
 
-        let depends_on_release = marks.without(marks_in_every_release).has(Marks::SENSITIVE);
+        let depends_on_release =
+            marks.difference(marks_in_every_release).intersects(Marks::SENSITIVE);
         if depends_on_release && !self.scope.marks_conditionals(condition.as_bool().is_some()) {
-            return marks.without(Marks::SENSITIVE) | Marks::HIDDEN;
+            return marks.difference(Marks::SENSITIVE) | Marks::HIDDEN;
         }
         marks
     }
@@ -299,7 +301,7 @@ fn late_mark(
     }
 
     // If either branch can be taken, one branch must be late, and the other late or constant.
-    let is_late = |branch: &Type| marks_of(branch).has(Marks::LATE);
+    let is_late = |branch: &Type| marks_of(branch).intersects(Marks::LATE);
     let has_late_branch = branches.both().into_iter().any(is_late);
     let is_late_or_constant = |branch: &Type| is_late(branch) || branch.is_constant();
     Marks::LATE.when(has_late_branch && branches.both().into_iter().all(is_late_or_constant))

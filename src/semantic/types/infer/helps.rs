@@ -195,7 +195,7 @@ impl<'a> Inference<'a> {
                 // No function repairs a null value, whose type may well have the attribute.
                 if is_in_splat || value.is_null() {
                     None
-                } else if value.marks().has(Marks::FROM_FILE) && value.fields().is_some() {
+                } else if value.marks().intersects(Marks::FROM_FILE) && value.fields().is_some() {
                     let has_help = self.problems[start].diagnostic.help.is_some();
                     let access = format!("{code}{}", self.written_steps(rest));
                     if has_help {
@@ -230,7 +230,7 @@ impl<'a> Inference<'a> {
     ) -> Option<OperationRemedy> {
         let (before, rest) = traversal.steps.split_at(position);
         let StepAccess::Attribute(name) = rest[0].access else { return None };
-        if !self.shows_literals() || value.marks().has(Marks::SECRET) {
+        if !self.shows_literals() || value.marks().intersects(Marks::SECRET) {
             return None;
         }
 

@@ -119,8 +119,10 @@ fn matches_no_key(value: &Type, key: &Type) -> bool {
 
 /// Returns the diagnostic for the string `key`, which `value` does not have. It shows no secret names.
 fn missing_key(value: &Type, key: &Type, span: Span) -> Diagnostic {
-    let is_key_secret = key.marks().has(Marks::SECRET) || value.marks().has(Marks::CONFIDENTIAL);
+    let is_key_secret =
+        key.marks().intersects(Marks::SECRET) || value.marks().intersects(Marks::CONFIDENTIAL);
     let visible_name = if is_key_secret { None } else { key.as_str() };
-    let visible_keys = if value.marks().has(Marks::HIDDEN) { Vec::new() } else { value.names() };
+    let visible_keys =
+        if value.marks().intersects(Marks::HIDDEN) { Vec::new() } else { value.names() };
     invalid_index::unknown_key(span, visible_name, &visible_keys)
 }

@@ -178,7 +178,7 @@ fn reach_of_body(collection: &Type) -> Reachability {
     }
 
     // A test may exist to make the collection empty, as in `can(var.a.b) ? [1] : []`.
-    if collection.marks().has(Marks::GUARD) {
+    if collection.marks().intersects(Marks::GUARD) {
         return Reachability::AfterTest;
     }
     Reachability::Sometimes
@@ -187,7 +187,7 @@ fn reach_of_body(collection: &Type) -> Reachability {
 /// Returns the length of a collection whose elements a loop can visit one by one.
 fn visible_length(collection: &Type) -> Option<usize> {
     // The elements of a secret must not appear in messages.
-    if !collection.is_present() || collection.marks().has(Marks::CONFIDENTIAL) {
+    if !collection.is_present() || collection.marks().intersects(Marks::CONFIDENTIAL) {
         return None;
     }
     collection.length()
@@ -196,9 +196,9 @@ fn visible_length(collection: &Type) -> Option<usize> {
 /// Checks whether an unknown value is one instance of a resource or a data source, or a similar object.
 fn is_single_resource(value: &Type) -> bool {
     // The objects in a data file may differ in their attributes.
-    if value.is_present() || !value.is_keyed() || value.marks().has(Marks::FROM_FILE) {
+    if value.is_present() || !value.is_keyed() || value.marks().intersects(Marks::FROM_FILE) {
         return false;
     }
-    value.marks().has(Marks::CREATED)
+    value.marks().intersects(Marks::CREATED)
         || value.field("id").is_some_and(|id| is_same(id, &Type::STRING))
 }

@@ -22,7 +22,7 @@ impl<'a> Inference<'a> {
     /// Infers an object literal. If a key is not constant, the result is a mapping.
     pub(super) fn infer_object(&mut self, object: &'a Object) -> Type {
         let mut fields = Vec::with_capacity(object.len());
-        let mut marks = Marks::NONE;
+        let mut marks = Marks::empty();
         let mut are_keys_known = true;
 
         for (key, value) in object {
@@ -33,7 +33,7 @@ impl<'a> Inference<'a> {
                 ObjectKey::Expression(Expression::Null(_)) => "null",
                 ObjectKey::Expression(expr) => {
                     computed = self.infer_computed_key(expr);
-                    marks = marks | computed.marks();
+                    marks |= computed.marks();
                     are_keys_known &= computed.is_constant();
                     computed.as_str().unwrap_or_default()
                 }

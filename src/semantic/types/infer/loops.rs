@@ -43,7 +43,7 @@ impl<'a> Inference<'a> {
         // Filters and keys decide which elements the result has, so it gets these marks from them.
         let passed_on = Marks::DEFERRED | Marks::GUARD | Marks::LATE;
         for entry in &entries {
-            marks = marks | ((entry.filter.marks() | entry.key.marks()) & passed_on);
+            marks |= (entry.filter.marks() | entry.key.marks()) & passed_on;
         }
 
         entries.retain(|entry| entry.filter.as_bool() != Some(false));
@@ -114,12 +114,12 @@ impl<'a> Inference<'a> {
     ) -> Type {
         let mut groups: BTreeMap<&str, Vec<Type>> = BTreeMap::new();
         for LoopEntry { key, value, .. } in entries {
-            marks = marks | key.marks();
+            marks |= key.marks();
 
             let name = key.as_str().unwrap_or_default();
             let group = groups.entry(name).or_default();
             if !group.is_empty() && !expr.grouping {
-                let visible_name = if marks.has(Marks::SECRET) { None } else { Some(name) };
+                let visible_name = if marks.intersects(Marks::SECRET) { None } else { Some(name) };
                 let diagnostic = invalid_index::duplicate_key(self.span(key_expr), visible_name);
                 return self.fail(Certainty::of_marks(marks), diagnostic);
             }

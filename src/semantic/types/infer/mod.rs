@@ -163,7 +163,7 @@ impl<'a> Inference<'a> {
         };
 
         // The path would show the keys of a hidden value.
-        let reason = if mismatch.path.is_empty() || value.all_marks().has(Marks::HIDDEN) {
+        let reason = if mismatch.path.is_empty() || value.all_marks().intersects(Marks::HIDDEN) {
             mismatch.reason
         } else {
             format!("{} at `{}`", mismatch.reason, PathKey::format_path(&mismatch.path))

@@ -55,7 +55,7 @@ impl<'a> Inference<'a> {
         };
 
         // The result has the marks of all parts, but is only late if an operand is late as a whole.
-        let marks = (left.all_marks() | right.all_marks()).without(Marks::LATE | Marks::CREATED);
+        let marks = (left.all_marks() | right.all_marks()).difference(Marks::LATE | Marks::CREATED);
         let late = (left.marks() | right.marks()) & Marks::LATE;
 
         // `rf` can decide a comparison before the tool does: from the known part of a string, or from the
@@ -88,7 +88,8 @@ impl<'a> Inference<'a> {
         // The right operand can also hide a failure in the left operand, as in `local.a.b || true`. A guard or
         // `null` on the right is treated in the same way.
         let is_right_decisive = right_bool.as_bool() == Some(decisive);
-        if is_right_decisive || right_bool.marks().has(Marks::GUARD) || right_bool.is_null() {
+        if is_right_decisive || right_bool.marks().intersects(Marks::GUARD) || right_bool.is_null()
+        {
             self.downgrade_problems(start, Reachability::Sometimes);
         }
 
@@ -173,7 +174,7 @@ impl<'a> Inference<'a> {
 /// type. Since that type does not depend on the operands, an unknown result is not deferred.
 pub(crate) fn with_operand_marks(result: Type, marks: Marks) -> Type {
     let dropped = Marks::DEFERRED.when(!result.is_present());
-    result.marked(marks.without(dropped))
+    result.marked(marks.difference(dropped))
 }
 
 /// Returns the result of `&&` or `||`, which one operand with the value `decisive` decides alone.

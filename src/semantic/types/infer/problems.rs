@@ -43,8 +43,8 @@ impl Reachability {
         match condition.as_bool() {
             Some(value) if value != expected => Self::Guarded,
             // A known condition that is deferred counts as unknown, since the tool does not know it without inputs.
-            Some(_) if !condition.marks().has(Marks::DEFERRED) => Self::Always,
-            None if condition.marks().has(Marks::GUARD) => Self::AfterTest,
+            Some(_) if !condition.marks().intersects(Marks::DEFERRED) => Self::Always,
+            None if condition.marks().intersects(Marks::GUARD) => Self::AfterTest,
             _ => Self::Sometimes,
         }
     }

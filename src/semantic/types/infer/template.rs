@@ -25,7 +25,7 @@ struct RenderedText {
 
 impl RenderedText {
     fn push(&mut self, value: &Type) {
-        self.marks = self.marks | value.marks();
+        self.marks |= value.marks();
         self.text.push(value);
     }
 

@@ -212,7 +212,7 @@ impl<'a> Inference<'a> {
         }
 
         // A part has the marks of the whole, but is not itself an object that the plan creates.
-        part.marked(value.marks().without(Marks::CREATED)).due_to(value.cause)
+        part.marked(value.marks().difference(Marks::CREATED)).due_to(value.cause)
     }
 
     /// Infers `value.name`, where `span` covers the name.
@@ -222,7 +222,7 @@ impl<'a> Inference<'a> {
         }
 
         // The `id` and `arn` of an object that the plan creates are only known after the apply.
-        let is_late = value.marks().has(Marks::CREATED) && matches!(name, "id" | "arn");
+        let is_late = value.marks().intersects(Marks::CREATED) && matches!(name, "id" | "arn");
         let late = Marks::LATE.when(is_late);
 
         if let Some(attribute) = value.field(name) {
@@ -248,7 +248,7 @@ fn keep_selected_attribute(value: Type, key: &Type, next: &[TraversalStep<'_>]) 
     let Some(StepAccess::Attribute(name)) = next.first().map(|step| step.access) else {
         return value;
     };
-    if key.is_present() || !value.marks().has(Marks::FROM_FILE) {
+    if key.is_present() || !value.marks().intersects(Marks::FROM_FILE) {
         return value;
     }
     let Some(fields) = value.fields() else { return value };
@@ -278,8 +278,8 @@ fn missing_attribute(value: &Type, name: &str, span: Span) -> Diagnostic {
 
     // The message must not list names that are part of a secret value.
     let marks = value.marks();
-    let is_secret =
-        marks.has(Marks::HIDDEN) || (marks.has(Marks::CONFIDENTIAL) && value.is_present());
+    let is_secret = marks.intersects(Marks::HIDDEN)
+        || (marks.intersects(Marks::CONFIDENTIAL) && value.is_present());
     let names = if is_secret { Vec::new() } else { value.names() };
     unknown_attribute::missing_in_object(span, name, &names)
 }

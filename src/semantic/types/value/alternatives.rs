@@ -78,13 +78,13 @@ fn any_map_of(maps: &[&Type], merged: MergedObjects) -> Type {
 impl Type {
     /// Checks whether an index with an unknown key results in [`Self::any_element`].
     pub(crate) fn has_alternatives(&self) -> bool {
-        (self.is_constant() || self.marks().has(Marks::FROM_FILE))
+        (self.is_constant() || self.marks().intersects(Marks::FROM_FILE))
             && self.length().is_some_and(|length| length > 0)
     }
 
     /// Returns the type of a value that can be any one of the known elements.
     pub(crate) fn any_element(&self) -> Self {
-        let is_from_file = self.marks().has(Marks::FROM_FILE);
+        let is_from_file = self.marks().intersects(Marks::FROM_FILE);
         let merged = if is_from_file { MergedObjects::All } else { MergedObjects::Alike };
 
         let elements: Vec<&Self> = self.parts().collect();
@@ -95,7 +95,7 @@ impl Type {
     fn is_merged_element(&self) -> bool {
         let is_object = matches!(self.shape(), TypeShape::Object(_));
         let may_be_null = !self.is_present();
-        is_object && may_be_null && self.marks().has(Marks::FROM_FILE)
+        is_object && may_be_null && self.marks().intersects(Marks::FROM_FILE)
     }
 
     /// Replaces a merged element by an object with unknown attributes. A merged element lists the

@@ -133,25 +133,25 @@ impl Type {
     }
 
     /// Returns the type in the form of [`crate::semantic::eval`], which has no sets.
-    fn value_type(&self) -> eval::Type {
+    fn value_type(&self) -> eval::ConstantType {
         match self.shape() {
-            TypeShape::Unknown => eval::Type::Dynamic,
-            TypeShape::Bool(_) => eval::Type::Bool,
-            TypeShape::Number(_) => eval::Type::Number,
-            TypeShape::String(_) => eval::Type::String,
+            TypeShape::Unknown => eval::ConstantType::Dynamic,
+            TypeShape::Bool(_) => eval::ConstantType::Bool,
+            TypeShape::Number(_) => eval::ConstantType::Number,
+            TypeShape::String(_) => eval::ConstantType::String,
             TypeShape::Tuple(items) => {
-                eval::Type::Tuple(items.iter().map(Self::value_type).collect())
+                eval::ConstantType::Tuple(items.iter().map(Self::value_type).collect())
             }
             TypeShape::Object(fields) => {
                 let entry =
                     |field: &ObjectField| (field.name.to_string(), field.value.value_type());
-                eval::Type::Object(fields.iter().map(entry).collect())
+                eval::ConstantType::Object(fields.iter().map(entry).collect())
             }
             TypeShape::Collection(kind, elements) if kind.is_keyed() => {
-                eval::Type::Map(elements.element_type.value_type().into())
+                eval::ConstantType::Map(elements.element_type.value_type().into())
             }
             TypeShape::Collection(_, elements) => {
-                eval::Type::List(elements.element_type.value_type().into())
+                eval::ConstantType::List(elements.element_type.value_type().into())
             }
         }
     }

@@ -30,9 +30,9 @@ impl Type {
     /// Returns the text that is shown instead of a secret value.
     pub(crate) const fn mask(&self) -> Option<&'static str> {
         match self.marks() {
-            marks if marks.has(Marks::CONFIDENTIAL) => Some(HIDDEN),
-            marks if marks.has(Marks::FROM_FILE) => Some("(from a file)"),
-            marks if marks.has(Marks::HIDDEN) => Some(HIDDEN),
+            marks if marks.intersects(Marks::CONFIDENTIAL) => Some(HIDDEN),
+            marks if marks.intersects(Marks::FROM_FILE) => Some("(from a file)"),
+            marks if marks.intersects(Marks::HIDDEN) => Some(HIDDEN),
             _ => None,
         }
     }

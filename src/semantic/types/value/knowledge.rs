@@ -83,7 +83,7 @@ impl Type {
             TypeShape::Number(_) => Self::NUMBER,
             TypeShape::String(_) => Self::STRING,
             // Nothing has to be removed, so the parts can be shared.
-            _ if self.knowledge == Knowledge::None && self.inner_marks == Marks::NONE => {
+            _ if self.knowledge == Knowledge::None && self.inner_marks == Marks::empty() => {
                 self.clone()
             }
             TypeShape::Tuple(items) => Self::tuple(items.iter().map(Self::erased)),

@@ -7,7 +7,7 @@ use crate::syntax::secret_names::is_named_like_secret;
 impl Type {
     /// Adds marks to the value, but not to its parts.
     pub(crate) fn marked(mut self, marks: Marks) -> Self {
-        self.marks = self.marks | marks;
+        self.marks |= marks;
         self
     }
 
@@ -54,7 +54,7 @@ impl Type {
 
     /// Removes marks from the value, but not from its parts.
     pub(crate) fn unmarked(mut self, marks: Marks) -> Self {
-        self.marks = self.marks.without(marks);
+        self.marks = self.marks.difference(marks);
         self
     }
 

@@ -173,8 +173,8 @@ impl Type {
             is_too_large: false,
             knowledge,
             is_open,
-            marks: Marks::NONE,
-            inner_marks: Marks::NONE,
+            marks: Marks::empty(),
+            inner_marks: Marks::empty(),
             cause: CauseId::NONE,
         }
     }
@@ -187,7 +187,7 @@ impl Type {
             whole.depth = whole.depth.max(part.depth.saturating_add(1));
             whole.is_too_large |= part.is_too_large;
             whole.is_open |= part.is_open;
-            whole.inner_marks = whole.inner_marks | part.all_marks();
+            whole.inner_marks |= part.all_marks();
             if !part.is_constant() {
                 whole.knowledge = Knowledge::Partial;
             }

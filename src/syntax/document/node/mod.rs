@@ -17,6 +17,7 @@ use crate::id::FileId;
 use crate::span::{Name, Span};
 use crate::syntax::outline::{self, Outline};
 use crate::syntax::token::{Token, TokenKind};
+use crate::text::is_name_part;
 use property::{JsonNode, MAX_LABELS};
 use smallvec::SmallVec;
 use std::borrow::Cow;
@@ -215,8 +216,7 @@ impl<'t> Node<'t> {
 
     /// Returns the name that a value starts with, such as `aws` for `aws.west` and `"aws[0]"`.
     pub(crate) fn first_name(self) -> &'t str {
-        let is_in_name = |c: char| c.is_alphanumeric() || c == '_' || c == '-';
-        self.word().split(|c| !is_in_name(c)).next().unwrap_or_default()
+        self.word().split(|c| !is_name_part(c)).next().unwrap_or_default()
     }
 
     /// Checks whether an item has an identifier outside of its strings and comments. In JSON, where

@@ -6,14 +6,14 @@ use crate::languages::interface::editor::EditorCursor;
 use crate::languages::rootform::evidence::{TypeDefinition, member_at};
 use crate::quoting::{code_block, code_list};
 use crate::span::Span;
+use crate::text::is_name_part;
 
 /// Describes `aws_subnet` in `type = "aws_subnet"`, or a path such as `source.vpc_id` up to the name at the cursor.
 pub(super) fn hover(cursor: &EditorCursor<'_>) -> Option<(String, Span)> {
     let text = cursor.files.text(&cursor.path)?;
-    let is_in_name = |c: char| c.is_alphanumeric() || matches!(c, '_' | '-');
     let (before, after) = text.split_at_checked(cursor.offset)?;
-    let before = before.trim_end_matches(|c| is_in_name(c) || matches!(c, '.' | '[' | ']'));
-    let span = Span::new(before.len(), text.len() - after.trim_start_matches(is_in_name).len());
+    let before = before.trim_end_matches(|c| is_name_part(c) || matches!(c, '.' | '[' | ']'));
+    let span = Span::new(before.len(), text.len() - after.trim_start_matches(is_name_part).len());
 
     let written = &text[span.range()];
     let providers = dialect_providers(cursor)?;

@@ -63,7 +63,7 @@ pub(super) fn add_fixes(
 
             // Only the schema can tell whether `"${source.size}"` is meant to convert a number.
             if kind == Expected::Where && is_template(expr) && may_need_string(expr, parent) {
-                diagnostic.assumptions = diagnostic.assumptions.and(Assumptions::UNKNOWN_SCHEMA);
+                diagnostic.assumptions |= Assumptions::UNKNOWN_SCHEMA;
             }
         }
     });

@@ -186,7 +186,7 @@ impl Planner<'_> {
         }
 
         let is_guarded = |value: &Option<Type>| {
-            value.as_ref().is_some_and(|value| value.marks().has(Marks::GUARD))
+            value.as_ref().is_some_and(|value| value.marks().intersects(Marks::GUARD))
         };
         let references = self.typing.interface.graph.references(block.id);
         references.iter().filter(|reference| reference.is_in_repetition()).any(|reference| {

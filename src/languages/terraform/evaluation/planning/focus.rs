@@ -82,7 +82,7 @@ impl Focus {
 
 impl ModuleWalk for Focus {
     fn observe(&mut self, file: FileId, span: Span, value: &Type) {
-        self.has_secret |= value.all_marks().has(Marks::CONFIDENTIAL);
+        self.has_secret |= value.all_marks().intersects(Marks::CONFIDENTIAL);
         if let Some(observed_values) = &mut self.observed_values {
             observed_values.record(file, span, value);
         }

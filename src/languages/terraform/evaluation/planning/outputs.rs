@@ -246,14 +246,14 @@ fn refined_output(
     };
 
     let value = value.marked(Marks::DEFERRED | Marks::SENSITIVE.when(is_unmarked_secret));
-    Some(if value.marks().has(Marks::CONFIDENTIAL) { value.hidden() } else { value })
+    Some(if value.marks().intersects(Marks::CONFIDENTIAL) { value.hidden() } else { value })
 }
 
 /// Returns `instance_type` with a mark on each output that is sensitive in `instance_value`. Returns `None` if the type
 /// stays the same.
 fn with_sensitive_outputs(instance_type: &Type, instance_value: &Type) -> Option<Type> {
     let with_mark = |field: &ObjectField| {
-        let marks = instance_value.field(&field.name).map_or(Marks::NONE, Type::marks);
+        let marks = instance_value.field(&field.name).map_or(Marks::empty(), Type::marks);
         field.with_value(field.value.clone().marked(marks & Marks::SENSITIVE))
     };
 

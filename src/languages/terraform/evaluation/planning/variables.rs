@@ -115,7 +115,7 @@ impl Planner<'_> {
         // An unknown value that may be `null` would lose the fact that a variable with `nullable = false` never is.
         // So the variable keeps its declared type, unless the value has marks to pass on, such as `sensitive`.
         let is_less_precise =
-            !input.is_nullable && !value.is_never_null() && value.marks() == Marks::NONE;
+            !input.is_nullable && !value.is_never_null() && value.marks() == Marks::empty();
         if is_less_precise {
             return None;
         }

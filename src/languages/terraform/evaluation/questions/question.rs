@@ -269,7 +269,7 @@ impl Question<'_> {
 
         let hides_files =
             self.files.option::<EvalRequest>().is_some_and(|request| !request.shows_files);
-        if hides_files && answer.value.all_marks().has(Marks::FROM_FILE) {
+        if hides_files && answer.value.all_marks().intersects(Marks::FROM_FILE) {
             answer.notes.push("pass `--show-files` to see file contents".to_owned());
         }
         answer

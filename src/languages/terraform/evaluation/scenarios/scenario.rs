@@ -88,7 +88,7 @@ impl Scenario {
     }
 
     pub(crate) fn has_sensitive_input(&self) -> bool {
-        self.given_values().any(|given| given.value.marks().has(Marks::SENSITIVE))
+        self.given_values().any(|given| given.value.marks().intersects(Marks::SENSITIVE))
     }
 
     /// Returns the call that gives the inputs.

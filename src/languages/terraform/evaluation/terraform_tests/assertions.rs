@@ -279,8 +279,8 @@ impl Assertion<'_> {
 
         // `can(…)` is unknown as long as its argument is.
         let is_late = || match first_argument(unwrapped(self.tree.expression()), "can") {
-            Some(argument) => self.evaluate(argument).value.marks().has(Marks::LATE),
-            None => result.marks().has(Marks::LATE),
+            Some(argument) => self.evaluate(argument).value.marks().intersects(Marks::LATE),
+            None => result.marks().intersects(Marks::LATE),
         };
 
         if self.is_first_plan
@@ -313,7 +313,7 @@ impl Assertion<'_> {
             return Verdict::Undecided(UndecidedCondition::NormalizedStrings);
         }
 
-        let is_secret = (left.all_marks() | right.all_marks()).has(Marks::CONFIDENTIAL)
+        let is_secret = (left.all_marks() | right.all_marks()).intersects(Marks::CONFIDENTIAL)
             || self.has_sensitive_variable();
         let left = left.marked(Marks::HIDDEN.when(is_secret));
         let right = right.marked(Marks::HIDDEN.when(is_secret));

@@ -77,7 +77,9 @@ pub(super) fn find_late_reference(
 
             // Terraform tracks the start of a string such as `"app-${random_pet.name.id}"`.
             may_be_decided |= value.has_known_prefix();
-            if late_reference.is_none() && part.is_traversal() && value.all_marks().has(Marks::LATE)
+            if late_reference.is_none()
+                && part.is_traversal()
+                && value.all_marks().intersects(Marks::LATE)
             {
                 late_reference = Some(condition.span_of(part));
             }

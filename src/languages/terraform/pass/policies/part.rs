@@ -83,7 +83,7 @@ impl PolicyPart {
 
     /// Converts the result of type inference. The value and everything nested in it are reported at `place`.
     pub(super) fn from_inferred(inferred: &Type, mut place: PolicyPlace) -> Self {
-        place.is_secret |= inferred.marks().has(Marks::SECRET);
+        place.is_secret |= inferred.marks().intersects(Marks::SECRET);
 
         let value = if inferred.is_null() {
             PolicyValue::Null

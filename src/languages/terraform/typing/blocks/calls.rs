@@ -135,7 +135,7 @@ fn check_argument(
         evaluator.walk.on_event(WalkEvent::Secret);
     }
 
-    let is_exposed = value.all_marks().has(Marks::EPHEMERAL) && !input.may_be_ephemeral;
+    let is_exposed = value.all_marks().intersects(Marks::EPHEMERAL) && !input.may_be_ephemeral;
     if is_exposed {
         let place = "a variable without `ephemeral = true`";
         let diagnostic = exposed_value::ephemeral(argument.value_span(), place);

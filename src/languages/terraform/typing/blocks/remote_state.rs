@@ -56,7 +56,7 @@ fn check_backend(evaluator: &mut BlockEvaluator<'_>, backend: Node<'_>, config: 
     let Some(name) = value.as_str() else { return };
 
     // The diagnostics would quote the name of the backend.
-    if value.marks().has(Marks::CONFIDENTIAL) {
+    if value.marks().intersects(Marks::CONFIDENTIAL) {
         return;
     }
 
@@ -93,7 +93,7 @@ fn check_config(
     let Some(fields) = value.fields() else { return };
 
     // The diagnostics would quote the keys.
-    if value.marks().has(Marks::CONFIDENTIAL) {
+    if value.marks().intersects(Marks::CONFIDENTIAL) {
         return;
     }
 

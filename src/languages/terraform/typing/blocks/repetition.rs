@@ -60,8 +60,10 @@ pub(crate) fn check_count(evaluator: &mut BlockEvaluator<'_>, attribute: Node<'_
         Ok(count) if is_negative_or_fraction(&count) => {
             invalid_repetition::count(span, "expected a whole number of at least 0")
         }
-        Ok(_) if value.marks().has(Marks::EPHEMERAL) => exposed_value::ephemeral(span, "`count`"),
-        Ok(_) if value.marks().has(Marks::LATE) => late_repetition::count(span),
+        Ok(_) if value.marks().intersects(Marks::EPHEMERAL) => {
+            exposed_value::ephemeral(span, "`count`")
+        }
+        Ok(_) if value.marks().intersects(Marks::LATE) => late_repetition::count(span),
         Ok(count) => return count,
     };
 
@@ -116,7 +118,8 @@ fn find_for_each_problem(
     // `for_each = ["a", "b"]` needs `toset`, unless the strings cannot be keys.
     if value.is_primitive() || (value.is_sequence() && !is_set) {
         let mut diagnostic = wrong_value(value.noun());
-        let are_keys = has_strings() && !value.all_marks().has(Marks::LATE | Marks::CONFIDENTIAL);
+        let are_keys =
+            has_strings() && !value.all_marks().intersects(Marks::LATE | Marks::CONFIDENTIAL);
         if value.is_sequence() && are_keys && can_be_wrapped(attribute) {
             diagnostic = diagnostic.fix(Fix::call(span, "toset"));
         }
@@ -143,12 +146,12 @@ fn find_mark_problem(
     span: Span,
     value: &Type,
 ) -> Option<TypeProblem> {
-    if value.marks().has(Marks::SENSITIVE) {
+    if value.marks().intersects(Marks::SENSITIVE) {
         let certainty =
             if evaluator.walk.has_inputs() { Certainty::Always } else { Certainty::of(value) };
         return Some(TypeProblem::failure(certainty, exposed_value::sensitive_keys(span)));
     }
-    if value.marks().has(Marks::EPHEMERAL) {
+    if value.marks().intersects(Marks::EPHEMERAL) {
         let diagnostic = exposed_value::ephemeral(span, "`for_each`");
         return Some(TypeProblem::failure(Certainty::Always, diagnostic));
     }
@@ -156,7 +159,7 @@ fn find_mark_problem(
     // The elements of a set are its keys, so they have to be known in the plan too.
     let is_set = value.kind() == Some(CollectionKind::Set);
     let key_marks = if is_set { value.all_marks() } else { value.marks() };
-    if key_marks.has(Marks::LATE) {
+    if key_marks.intersects(Marks::LATE) {
         return Some(TypeProblem::failure(Certainty::Always, late_repetition::keys(span)));
     }
     None
@@ -218,7 +221,7 @@ fn iterator_type(key: Type, collection: &Type) -> Type {
 /// Checks whether the value of `count` or `for_each` is 0 or empty, or depends on a test such as
 /// `can(…)`. Failures in the block can then be intended.
 fn is_guard(value: &Type) -> bool {
-    value.marks().has(Marks::GUARD)
+    value.marks().intersects(Marks::GUARD)
         || value.length() == Some(0)
         || value.as_number().is_some_and(Number::is_zero)
 }

@@ -33,7 +33,7 @@ pub(crate) fn evaluate_fileset(
 ) -> Option<Type> {
     // The names of the files would show a part of a confidential argument.
     let marks = directory.marks() | pattern.marks();
-    if marks.has(Marks::CONFIDENTIAL) {
+    if marks.intersects(Marks::CONFIDENTIAL) {
         return None;
     }
 

@@ -99,7 +99,7 @@ pub(crate) fn find_file(
         return None;
     }
 
-    let is_name_secret = path.marks().has(Marks::HIDDEN);
+    let is_name_secret = path.marks().intersects(Marks::HIDDEN);
     if let Some(owner) = evaluator.owner
         && !is_name_secret
     {

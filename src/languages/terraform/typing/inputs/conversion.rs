@@ -50,7 +50,7 @@ impl<'a> ValueSite<'a> {
         functions: Option<&'static FunctionTable>,
     ) -> CheckedValue {
         // Messages must not show the keys of a secret.
-        let is_secret = value.all_marks().has(Marks::SECRET);
+        let is_secret = value.all_marks().intersects(Marks::SECRET);
 
         let mut problems = Vec::new();
         if !is_secret {

@@ -114,7 +114,7 @@ impl VariableInput {
 
 /// Returns the problem at a value that a validation does not accept, with the `message` of the validation.
 fn diagnose_violation(site: &ValueSite<'_>, value: &Type, message: &str) -> TypeProblem {
-    let is_known = value.is_constant() && !value.all_marks().has(Marks::DEFERRED);
+    let is_known = value.is_constant() && !value.all_marks().intersects(Marks::DEFERRED);
     let certainty = if is_known { Certainty::Always } else { Certainty::Evaluated };
     let mut problem =
         TypeProblem::failure(certainty, failed_validation::failed(site.span, &site.name, message));

@@ -209,7 +209,7 @@ fn find_misuse(
 
     let is_stored = matches!(owner_kind, Some(SymbolKind::Resource | SymbolKind::Data))
         && !member.contains(Flags::WRITE_ONLY);
-    if value.all_marks().has(Marks::EPHEMERAL) && is_stored {
+    if value.all_marks().intersects(Marks::EPHEMERAL) && is_stored {
         return Some(ArgumentMisuse::EphemeralIsStored);
     }
 
@@ -242,7 +242,7 @@ fn diagnose_misuse(
         ArgumentMisuse::ReadOnlyIsSet => {
             // Setting a read-only argument to `null` is valid. An unknown value may be `null` if a caller
             // provides it, or if it depends on a test such as `can(…)`.
-            let is_guarded = value.marks().has(Marks::GUARD);
+            let is_guarded = value.marks().intersects(Marks::GUARD);
             let may_be_null = !value.is_present() && (is_guarded || evaluator.facts.has_callers());
 
             let certainty = if may_be_null { Certainty::Possible } else { certainty };
@@ -314,6 +314,6 @@ fn is_plainly_valid(member: &SchemaMember, value: &Type) -> bool {
     member.layers.is_empty()
         && mem::discriminant(expected.shape()) == mem::discriminant(value.shape())
         && !value.is_null()
-        && !value.all_marks().has(Marks::EPHEMERAL)
+        && !value.all_marks().intersects(Marks::EPHEMERAL)
         && !needs_more_checks(member)
 }

@@ -22,7 +22,7 @@ pub(crate) fn check_unknown_argument(evaluator: &mut BlockEvaluator<'_>, argumen
     if !is_stored {
         return;
     }
-    if !value.all_marks().has(Marks::EPHEMERAL) {
+    if !value.all_marks().intersects(Marks::EPHEMERAL) {
         return;
     }
 

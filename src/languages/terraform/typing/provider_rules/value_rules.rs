@@ -217,7 +217,7 @@ impl RuleChecker<'_> {
             rules,
             text,
             is_constant: as_string.is_constant(),
-            is_secret: value.marks().has(Marks::SECRET) || member.is(Flags::SENSITIVE),
+            is_secret: value.marks().intersects(Marks::SECRET) || member.is(Flags::SENSITIVE),
         };
 
         let empty_text = if is_number { "0" } else { "" };

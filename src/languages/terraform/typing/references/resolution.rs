@@ -212,7 +212,7 @@ fn describe_unknown_value(
         SymbolKind::Module if facts.called_interfaces[declaration.id].is_none() => {
             format!(
                 "{name} is not installed; run `{} get`",
-                program_for(&facts.module.directory, facts.files).name()
+                program_for(&facts.module.directory, facts.files).command()
             )
         }
         SymbolKind::Module => {

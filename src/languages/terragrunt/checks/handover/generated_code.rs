@@ -261,7 +261,7 @@ impl FileCheck<'_> {
         let attribute =
             parsed.document().and_then(|document| document.attribute_at(diagnostic.span));
         let has_secret = uses_secret(origin, *header, copy);
-        let hidden = if has_secret && !diagnostic.assumptions.meet(Assumptions::TYPO) {
+        let hidden = if has_secret && !diagnostic.assumptions.intersects(Assumptions::TYPO) {
             // The secret can also stand in a name or a label, unless that is close to a known name.
             Some(Span::new(0, parsed.text.len()))
         } else {

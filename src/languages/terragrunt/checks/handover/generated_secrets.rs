@@ -29,7 +29,7 @@ pub(super) fn uses_secret(config: &Path, header: Span, copy: UnitFiles<'_>) -> b
     let trees = settings.into_iter().filter_map(native_tree);
     let mut values = trees.flat_map(|tree| config.alternatives(&tree, tree.expression()));
     files.is_confidential_cached(config.file)
-        || values.any(|value| value.all_marks().has(Marks::SECRET))
+        || values.any(|value| value.all_marks().intersects(Marks::SECRET))
 }
 
 /// Returns a path from the generator with this `header` for a message, or `…` if the path may contain a secret.

@@ -68,7 +68,7 @@ pub(super) fn diagnose_unset(
     let interface = module.as_ref().map(|module| ModuleInterface::of(module, files));
     let is_sensitive = |name: &str| {
         let variable = interface.as_ref().and_then(|interface| interface.variable(name));
-        variable.is_some_and(|variable| variable.marks.has(Marks::SENSITIVE))
+        variable.is_some_and(|variable| variable.marks.intersects(Marks::SENSITIVE))
     };
 
     let directories = [unit.home()].into_iter().chain(module.as_deref());

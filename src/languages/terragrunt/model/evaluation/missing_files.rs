@@ -36,7 +36,7 @@ impl ConfigScope<'_, '_> {
 
         let path = arguments.first()?;
         let text = path.as_str()?;
-        let shown_text = if path.marks().has(Marks::SECRET) { "…" } else { text };
+        let shown_text = if path.marks().intersects(Marks::SECRET) { "…" } else { text };
         let unit_directory = self.config.place.directory;
         let has_fallback = arguments.len() > 1;
 
@@ -81,7 +81,7 @@ impl ConfigScope<'_, '_> {
         }
 
         let Some(file) = self.find_file(path.as_str()?) else {
-            if path.marks().has(Marks::GUARD) {
+            if path.marks().intersects(Marks::GUARD) {
                 self.record_omission(UncheckedValues::GuessedPath);
             }
             let start = self.config.place.directory_of(self.config.file);
@@ -111,7 +111,7 @@ impl ConfigScope<'_, '_> {
     /// Checks whether nothing is at a path that begins in the directory `start`.
     pub(super) fn is_missing(&self, start: &Path, path: &Type) -> bool {
         let UnitConfig { evaluator, files, .. } = self.config;
-        if path.marks().has(Marks::GUARD) {
+        if path.marks().intersects(Marks::GUARD) {
             return false;
         }
         let Some(path) = path.as_str() else { return false };

@@ -58,7 +58,7 @@ impl CertainText {
         let text = value.as_str()?;
 
         // `GUARD` marks a value from a file that was chosen by a default of `get_env`, so it is a guess.
-        if value.marks().has(Marks::GUARD) {
+        if value.marks().intersects(Marks::GUARD) {
             return None;
         }
 
@@ -66,7 +66,7 @@ impl CertainText {
         if has_placeholder(text) {
             return None;
         }
-        Some(Self { text: text.to_owned(), is_secret: value.marks().has(Marks::SECRET) })
+        Some(Self { text: text.to_owned(), is_secret: value.marks().intersects(Marks::SECRET) })
     }
 
     /// Returns the text for a message, or `…` if it is secret.

@@ -160,7 +160,7 @@ impl BlockPart<'_> {
 
         // `GUARD` marks a value from a file that was chosen by a default of `get_env`, so it is a guess.
         let value = self.config.evaluate_attribute(attribute);
-        Some(if value.marks().has(Marks::GUARD) { Type::UNKNOWN } else { value })
+        Some(if value.marks().intersects(Marks::GUARD) { Type::UNKNOWN } else { value })
     }
 
     /// Returns each path that the block certainly has in the attribute `name`, with its span.

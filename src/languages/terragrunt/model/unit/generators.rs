@@ -93,7 +93,7 @@ impl GeneratorReader<'_> {
 
         let [paths, contents] = ["path", "contents"].map(settings);
         let is_sensitive =
-            paths.iter().chain(&contents).any(|value| value.marks().has(Marks::SENSITIVE));
+            paths.iter().chain(&contents).any(|value| value.marks().intersects(Marks::SENSITIVE));
         let paths = required_texts(paths);
         let contents = if action.removes() { Vec::new() } else { required_texts(contents) };
 

@@ -56,7 +56,7 @@ fn check_import_id(evaluator: &mut BlockEvaluator<'_>, id: Node<'_>) {
         let diagnostic = invalid_value::expected(span, "id", "a string that is not empty")
             .given(Assumptions::TERRAFORM_1_7);
         evaluator.report_failure(Certainty::of(&value).min(Certainty::Evaluated), diagnostic);
-    } else if value.marks().has(Marks::LATE)
+    } else if value.marks().intersects(Marks::LATE)
         && !has_state(evaluator.facts.module, evaluator.facts.files)
     {
         // With a state, an `id` such as `aws_vpc.main.id` is probably known in the plan.

@@ -70,10 +70,11 @@ pub(crate) fn infer_output_value(
 
     // The plan of a caller marks the whole value of such an output as sensitive. So a value that only has
     // sensitive parts does not count.
-    let is_unmarked = converted.marks().has(Marks::SENSITIVE) && !flags.sensitive.may_be_true();
+    let is_unmarked =
+        converted.marks().intersects(Marks::SENSITIVE) && !flags.sensitive.may_be_true();
 
     // `sensitive = true` makes any value sensitive, but `ephemeral = true` only permits an ephemeral value.
-    let is_ephemeral = flags.ephemeral.is_true() && marks.has(Marks::EPHEMERAL);
+    let is_ephemeral = flags.ephemeral.is_true() && marks.intersects(Marks::EPHEMERAL);
     let declared_marks =
         Marks::SENSITIVE.when(flags.sensitive.is_true()) | Marks::EPHEMERAL.when(is_ephemeral);
     let value = converted.unmarked(Marks::SENSITIVE | Marks::EPHEMERAL).marked(declared_marks);
@@ -92,14 +93,14 @@ fn report_exposed_output(
     let marks = value.all_marks();
 
     // The ephemeral value comes first, since it is a mistake in any module, not only in a root module.
-    if marks.has(Marks::EPHEMERAL) && !flags.ephemeral.may_be_true() {
+    if marks.intersects(Marks::EPHEMERAL) && !flags.ephemeral.may_be_true() {
         let place = "an output without `ephemeral = true`";
         evaluator.report_failure(Certainty::of(value), exposed_value::ephemeral(span, place));
     } else if flags.ephemeral.is_true() {
         evaluator.report_in_root(output.file, exposed_value::ephemeral_output(output.name));
-    } else if marks.has(Marks::SENSITIVE) && !flags.sensitive.may_be_true() {
+    } else if marks.intersects(Marks::SENSITIVE) && !flags.sensitive.may_be_true() {
         // The mark can come from a schema that does not match the provider version in use.
-        let is_guess = marks.has(Marks::DEFERRED) && evaluator.values.has_guess.get();
+        let is_guess = marks.intersects(Marks::DEFERRED) && evaluator.values.has_guess.get();
         let diagnostic = exposed_value::sensitive_output(span, output.symbol.name());
         let severity = Severity::warning_if(is_guess);
         evaluator.report_in_root(attribute.file, diagnostic.at_most(severity));

@@ -1,4 +1,6 @@
 //! Lints that were split from other lints.
+//!
+//! This has to stay, because stored configurations, suppressions, and baselines name the original lint.
 
 use crate::lint::LintDeclaration;
 use crate::messages::{invalid_label, unlabeled_include};

@@ -11,6 +11,16 @@
 //! ```
 //!
 //! The pass also reports the attributes of providers that are read through another value.
+//!
+//! Besides its pass, these modules report it, with the texts in `messages.rs`:
+//!
+//! - `src/languages/terraform/grammar/backend_settings.rs`
+//! - `src/languages/terraform/providers/deprecations.rs`
+//! - `src/languages/terragrunt/checks/deprecations.rs`
+//! - `src/lint/migration/custom.rs`
+//! - `src/lint/migration/terraform/mod.rs`
+//! - `src/schema/tool_deprecation/mod.rs`
+//! - `src/schema/validate/deprecated.rs`
 
 mod indirect_reads;
 pub(crate) mod messages;

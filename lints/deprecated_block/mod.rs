@@ -6,6 +6,14 @@
 //!
 //! The engine reports the deprecations in schemas, with the functions in `messages.rs`. For Terraform, the pass
 //! adds the fixes, the backends, the archived providers, and the migrations of the configuration.
+//!
+//! Besides its pass, these modules report it, with the texts in `messages.rs`:
+//!
+//! - `src/languages/packer/components.rs`
+//! - `src/languages/terraform/`
+//! - `src/lint/migration/custom.rs`
+//! - `src/schema/tool_deprecation/mod.rs`
+//! - `src/schema/validate/deprecated.rs`
 
 pub(crate) mod messages;
 

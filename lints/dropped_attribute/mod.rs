@@ -7,6 +7,10 @@
 //!   default = { size = 10, encrypted = true } # `encrypted` is dropped
 //! }
 //! ```
+//!
+//! Besides its pass, these modules report it, with the texts in `messages.rs`:
+//!
+//! - `src/languages/terraform/typing/inputs/dropped.rs`
 
 pub(crate) mod messages;
 

@@ -5,6 +5,15 @@
 //! variable "region" {}
 //! variable "region" {} # in the same file, or in another file of the module
 //! ```
+//!
+//! Besides its pass, these modules report it, with the texts in `messages.rs`:
+//!
+//! - `src/languages/rootform/model/composition.rs`
+//! - `src/languages/rootform/model/emission_identity.rs`
+//! - `src/languages/rootform/model/providers.rs`
+//! - `src/languages/rootform/root/duplicates.rs`
+//! - `src/languages/table_checker/definitions.rs`
+//! - `src/languages/terragrunt/checks/`
 
 pub(crate) mod messages;
 

@@ -7,6 +7,13 @@
 //!
 //! Inference reports most of these mistakes, with the functions in `messages.rs`. The pass only runs in the upgrade
 //! of a provider.
+//!
+//! Besides its pass, these modules report it, with the texts in `messages.rs`:
+//!
+//! - `src/languages/terraform/providers/paths.rs`
+//! - `src/semantic/types/infer/index.rs`
+//! - `src/semantic/types/infer/literals.rs`
+//! - `src/semantic/types/infer/loops.rs`
 
 mod former_lists;
 pub(crate) mod messages;

@@ -7,6 +7,10 @@
 //!
 //! The pass reports `*.rf` files. The engine reports the blocks of Rootform in `*.hcl` files, with the function in
 //! `messages.rs`.
+//!
+//! Besides its pass, these modules report it, with the texts in `messages.rs`:
+//!
+//! - `src/languages/rootform/analyzer/unread_files.rs`
 
 pub(crate) mod messages;
 

@@ -6,6 +6,14 @@
 //!   user_data = file("setup.sh") # has more than 16,384 bytes
 //! }
 //! ```
+//!
+//! Besides its pass, these modules report it, with the texts in `messages.rs`:
+//!
+//! - `src/languages/rootform/model/manifest.rs`
+//! - `src/languages/rootform/model/policy.rs`
+//! - `src/languages/rootform/root/pack_limits.rs`
+//! - `src/languages/rootform/typing/limits.rs`
+//! - `src/languages/terragrunt/checks/instances.rs`
 
 pub(crate) mod messages;
 

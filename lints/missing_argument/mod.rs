@@ -5,6 +5,13 @@
 //!   source = "./network" # has `variable "region" {}`, which has no default
 //! }
 //! ```
+//!
+//! Besides its pass, these modules report it, with the texts in `messages.rs`:
+//!
+//! - `src/languages/terraform/checks/environments.rs`
+//! - `src/languages/terraform/checks/test_runs/variables.rs`
+//! - `src/languages/terragrunt/checks/inputs/unset_variables.rs`
+//! - `src/languages/terragrunt/checks/stack_values.rs`
 
 pub(crate) mod messages;
 

@@ -8,6 +8,18 @@
 //!   most_recent = true # needs `owners` in an upgrade to version 6 of `aws`
 //! }
 //! ```
+//!
+//! Besides its passes, these modules report it, with the texts in `messages.rs`:
+//!
+//! - `src/languages/nomad/groups.rs`
+//! - `src/languages/packer/builds.rs`
+//! - `src/languages/packer/requirements.rs`
+//! - `src/languages/rootform/model/bodies.rs`
+//! - `src/languages/table_checker/structure.rs`
+//! - `src/languages/terraform/`
+//! - `src/languages/terragrunt/checks/remote_state.rs`
+//! - `src/schema/match_body/diagnostics.rs`
+//! - `src/schema/validate/missing_attributes.rs`
 
 mod connections;
 pub(crate) mod messages;

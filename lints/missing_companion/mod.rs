@@ -2,6 +2,12 @@
 //!
 //! The engine reports the pairs in schemas, with the functions in `messages.rs`. The pass adds the keys and the
 //! `attribute` blocks of an `aws_dynamodb_table`.
+//!
+//! Besides its pass, these modules report it, with the texts in `messages.rs`:
+//!
+//! - `src/languages/bake/matrix.rs`
+//! - `src/languages/terraform/typing/provider_rules/body_rules.rs`
+//! - `src/schema/validate/siblings.rs`
 
 pub(crate) mod messages;
 mod table_keys;

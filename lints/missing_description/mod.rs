@@ -4,6 +4,10 @@
 //! concept "subnet" {}  # in Rootform
 //! variable "region" {} # in Terraform
 //! ```
+//!
+//! Besides its passes, these modules report it:
+//!
+//! - `src/project/terraform/tflint/options.rs`
 
 use crate::config::OptionEntry;
 use crate::diagnostic::Diagnostic;

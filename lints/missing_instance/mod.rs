@@ -12,6 +12,10 @@
 //!
 //! This pass compares the condition in the `count` of `x` with the conditions around each use of `x[0]`. The engine
 //! reports the instances that do not exist in a scenario. It uses the function in `messages.rs`.
+//!
+//! Besides its pass, these modules report it, with the texts in `messages.rs`:
+//!
+//! - `src/languages/terraform/typing/references/instance_keys.rs`
 
 pub(crate) mod messages;
 mod uses;

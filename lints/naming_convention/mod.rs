@@ -3,6 +3,10 @@
 //! ```hcl
 //! resource "example_server" "WebServer" {} # not in snake_case
 //! ```
+//!
+//! Besides its pass, these modules report it:
+//!
+//! - `src/project/terraform/tflint/naming.rs`
 
 use crate::config::OptionEntry;
 use crate::diagnostic::Diagnostic;

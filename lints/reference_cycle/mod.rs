@@ -8,6 +8,14 @@
 //! ```
 //!
 //! The engine reports most cycles, with the functions in `messages.rs`. The pass only adds the cycles of `providers`.
+//!
+//! Besides its pass, these modules report it, with the texts in `messages.rs`:
+//!
+//! - `src/languages/bake/targets.rs`
+//! - `src/languages/table_checker/definitions.rs`
+//! - `src/languages/terraform/typing/`
+//! - `src/languages/terragrunt/checks/cycles.rs`
+//! - `src/languages/terragrunt/checks/instances.rs`
 
 pub(crate) mod messages;
 mod providers;

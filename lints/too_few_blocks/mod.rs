@@ -2,6 +2,12 @@
 //!
 //! The engine reports the blocks that a schema requires, with the functions in `messages.rs`. The passes add the blocks
 //! that Terraform only requires in some circumstances.
+//!
+//! Besides its passes, these modules report it, with the texts in `messages.rs`:
+//!
+//! - `src/languages/terraform/providers/faults.rs`
+//! - `src/schema/match_body/diagnostics.rs`
+//! - `src/schema/validate/block.rs`
 
 mod connections;
 mod features;

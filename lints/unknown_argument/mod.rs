@@ -6,6 +6,13 @@
 //!   regoin = "north" # the variable is `region`
 //! }
 //! ```
+//!
+//! Besides its pass, these modules report it, with the texts in `messages.rs`:
+//!
+//! - `src/languages/packer/variable_files.rs`
+//! - `src/languages/terraform/checks/test_runs/variables.rs`
+//! - `src/languages/terraform/example_calls/mod.rs`
+//! - `src/languages/terragrunt/checks/`
 
 pub(crate) mod messages;
 

@@ -1,4 +1,15 @@
 //! The declaration of `unknown-attribute`. The engine reports it with the functions in `messages.rs`.
+//!
+//! Besides its pass, these modules report it, with the texts in `messages.rs`:
+//!
+//! - `src/languages/bake/targets.rs`
+//! - `src/languages/packer/requirements.rs`
+//! - `src/languages/rootform/model/bodies.rs`
+//! - `src/languages/terraform/`
+//! - `src/languages/terragrunt/checks/leniency.rs`
+//! - `src/languages/terragrunt/model/dependency_outputs.rs`
+//! - `src/schema/`
+//! - `src/semantic/types/infer/traversal.rs`
 
 pub(crate) mod messages;
 

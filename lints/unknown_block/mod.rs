@@ -1,4 +1,14 @@
 //! The declaration of `unknown-block`. The engine reports it with the functions in `messages.rs`.
+//!
+//! Besides its pass, these modules report it, with the texts in `messages.rs`:
+//!
+//! - `src/languages/nomad/mod.rs`
+//! - `src/languages/rootform/root/manifests.rs`
+//! - `src/languages/table_checker/structure.rs`
+//! - `src/languages/table_checker/values.rs`
+//! - `src/languages/terraform/`
+//! - `src/languages/terragrunt/checks/top_level.rs`
+//! - `src/schema/match_body/diagnostics.rs`
 
 pub(crate) mod messages;
 

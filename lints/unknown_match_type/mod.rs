@@ -8,6 +8,10 @@
 //!   type = "data.aws_vpc" # fixed as `kind = "data"` and `type = "aws_vpc"`
 //! }
 //! ```
+//!
+//! Besides its pass, these modules report it, with the texts in `messages.rs`:
+//!
+//! - `src/languages/rootform/evidence/type_check.rs`
 
 pub(crate) mod messages;
 

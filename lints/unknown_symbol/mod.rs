@@ -9,6 +9,18 @@
 //! ```
 //!
 //! In languages other than Terraform, the engine reports it with the functions in `messages.rs`.
+//!
+//! Besides its pass, these modules report it, with the texts in `messages.rs`:
+//!
+//! - `src/languages/lint_files/custom/condition.rs`
+//! - `src/languages/lint_files/migrations/value.rs`
+//! - `src/languages/nomad/job_parts.rs`
+//! - `src/languages/packer/builds.rs`
+//! - `src/languages/table_checker/references.rs`
+//! - `src/languages/table_checker/scope.rs`
+//! - `src/languages/terraform/`
+//! - `src/languages/terragrunt/checks/`
+//! - `src/languages/terragrunt/model/`
 
 mod corrections;
 mod guesses;

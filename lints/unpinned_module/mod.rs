@@ -9,6 +9,10 @@
 //!   source = "git::https://example.com/server.git?ref=main" # a branch
 //! }
 //! ```
+//!
+//! Besides its pass, these modules report it:
+//!
+//! - `src/project/terraform/tflint/options.rs`
 
 use crate::config::OptionEntry;
 use crate::diagnostic::Diagnostic;

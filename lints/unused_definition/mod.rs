@@ -4,6 +4,10 @@
 //! variable "zone" {} # Terraform: there is no `var.zone`
 //! concept "queue" {} # Rootform: there is no `concept.queue`
 //! ```
+//!
+//! Besides its passes, these modules report it, with the texts in `messages.rs`:
+//!
+//! - `src/languages/table_checker/definitions.rs`
 
 mod comments;
 mod effects;

@@ -1,6 +1,20 @@
 //! `wrong-type`: a value that does not have the expected type.
 //!
 //! The engine reports it with the functions in `messages.rs`. A pass adds the types inside `container_definitions`.
+//!
+//! Besides its passes, these modules report it, with the texts in `messages.rs`:
+//!
+//! - `src/languages/bake/matrix.rs`
+//! - `src/languages/lint_files/custom/condition.rs`
+//! - `src/languages/nomad/runtime_names.rs`
+//! - `src/languages/packer/components.rs`
+//! - `src/languages/table_checker/values.rs`
+//! - `src/languages/terraform/`
+//! - `src/languages/terragrunt/checks/handover/rejected_inputs.rs`
+//! - `src/languages/terragrunt/checks/inputs/passed_outputs.rs`
+//! - `src/schema/misspellings.rs`
+//! - `src/schema/validate/attribute.rs`
+//! - `src/semantic/types/`
 
 mod container_fields;
 mod containers;

@@ -1,5 +1,7 @@
 //! Other names that are accepted wherever the name of a lint is: its former names, and the names of the
 //! matching rules of `tflint`.
+//!
+//! The former names have to stay, because stored configurations, suppressions, and baselines have them.
 
 use crate::messages::legacy_syntax;
 

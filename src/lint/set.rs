@@ -7,7 +7,7 @@ use crate::lints::{self, CATALOG};
 use crate::source::file_types::Family;
 use std::any::Any;
 
-/// A set of lints, with one bit for each, in the order of [`lints::ALL`].
+/// A set of lints, with one bit for each, in the order of [`CATALOG`].
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) struct LintSet([u64; WORDS]);
 

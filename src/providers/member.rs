@@ -72,7 +72,7 @@ impl SchemaMember {
         }
     }
 
-    /// Checks whether it has any of these [flags](flag).
+    /// Checks whether it has any of these `flags`.
     pub(crate) fn is(&self, flags: Flags) -> bool {
         self.flags.intersects(flags)
     }

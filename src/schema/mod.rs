@@ -129,7 +129,7 @@ impl Schema {
         diagnostic.related_in(Arc::clone(file), rule.span, label)
     }
 
-    /// Like [`Self::parents`], for an item of the given kind.
+    /// Returns the types of the blocks that declare an item, apart from the `excluded` body.
     fn parents_of_item(&self, kind: SchemaItemKind, name: &str, excluded: &Body) -> Vec<&str> {
         let mut parent_types = Vec::new();
         let mut excluded_types = Vec::new();

@@ -60,7 +60,7 @@ pub(crate) struct FileEntry {
 
 /// Result of [`discover`].
 pub(crate) struct Discovered {
-    /// The files, in the order of [`by_path`].
+    /// The files, in the order of [`by_path`](crate::source::path::by_path).
     pub(crate) files: Vec<FileEntry>,
     /// The problems, in the same order.
     pub(crate) problems: Vec<Problem>,

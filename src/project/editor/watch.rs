@@ -72,7 +72,7 @@ impl Project {
         self.workspace.poll()
     }
 
-    /// Like [`Project::reload`], but leaves out the files whose configuration has errors.
+    /// Takes up the changes to these paths. Leaves out the files whose configuration has errors.
     pub(crate) fn refresh(&mut self, changed: &[PathBuf]) {
         self.forget_changed_files(changed);
         self.search_again();

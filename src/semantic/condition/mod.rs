@@ -3,14 +3,14 @@
 //!
 //! Conditions use three-valued logic (true, false, unknown). A comparison with evidence that is
 //! missing, unknown or of another type is unknown, and `unknown && false` is false. A condition on
-//! a single subject is therefore described by two sets ([`Verdict`]): the values for which it is
+//! a single subject is therefore described by two sets ([`Verdict`](verdict::Verdict)): the values for which it is
 //! true and the values for which it is false. Sets of integers are stored as intervals, sets of
 //! strings as a list of included or excluded strings.
 //!
-//! [`review`] returns the problems as data. The lints in `lints/` create the diagnostics and fixes.
+//! [`review()`] returns the problems as data. The lints in `lints/` create the diagnostics and fixes.
 //!
 //! The analysis reads an [`Expr`](expr::Expr). Rootform parses its conditions into that tree. The conditions of all
-//! other languages are translated by [`lower`], in a way that keeps the meaning which they have in HCL.
+//! other languages are translated by [`lower()`], in a way that keeps the meaning which they have in HCL.
 
 mod causes;
 pub(crate) mod comments;

@@ -1,5 +1,4 @@
-//! Regression test that checks the properties of the fuzz targets for their corpus, without a
-//! fuzzer.
+//! Checks the properties of the fuzz targets for their corpus, without a fuzzer.
 
 use crate::tests::fuzz::PROPERTIES;
 use std::collections::BTreeSet;

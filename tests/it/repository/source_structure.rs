@@ -28,7 +28,7 @@ fn names_of_lints_are_only_in_their_folders() {
 }
 
 #[test]
-fn a_lint_without_passes_lists_the_modules_that_report_it() {
+fn a_lint_lists_the_other_modules_that_report_it() {
     let package = Path::new(env!("CARGO_MANIFEST_DIR"));
     let call = Regex::new(r"\w+::new\(\s*(\w+)::NAME|\b(\w+)::([a-z{]\w*)").unwrap();
 
@@ -49,7 +49,7 @@ fn a_lint_without_passes_lists_the_modules_that_report_it() {
 
     for path in sources(&package.join("lints")) {
         let text = code(&path);
-        if !text.contains("declare_lint! {") || text.contains("passes:") {
+        if !text.contains("declare_lint! {") {
             continue;
         }
 
@@ -57,12 +57,13 @@ fn a_lint_without_passes_lists_the_modules_that_report_it() {
         let entries = text.lines().filter_map(|line| line.strip_prefix("//! - `"));
         let listed: Vec<&str> = entries.map(|entry| entry.trim_end_matches('`')).collect();
 
-        for reporter in &users[lint] {
+        let reporters = users.remove(lint).unwrap_or_default();
+        for reporter in &reporters {
             let is_listed = listed.iter().any(|entry| reporter.starts_with(entry));
             assert!(is_listed, "add `{}` to the list in {}", reporter.display(), path.display());
         }
         for entry in listed {
-            let is_used = users[lint].iter().any(|reporter| reporter.starts_with(entry));
+            let is_used = reporters.iter().any(|reporter| reporter.starts_with(entry));
             assert!(is_used, "remove `{entry}` from the list in {}", path.display());
         }
     }
@@ -76,7 +77,7 @@ fn messages_import_only_basic_modules() {
             for found in import.captures_iter(&code(&path)) {
                 let is_basic = matches!(
                     &found[1],
-                    "diagnostic" | "messages" | "quoting" | "sort" | "span" | "suggest" | "text"
+                    "diagnostic" | "messages" | "quoting" | "span" | "suggest" | "text"
                 );
                 assert!(is_basic, "{} imports `{}`", path.display(), &found[1]);
             }

@@ -55,14 +55,6 @@ pub(super) fn arrange(
     if is_in_order || breaks_a_tie(new_order()) || has_shared_name(doc, block) {
         return None;
     }
-
-    // Version 0.1.2 moved `required_version` up, and left the body alone if that broke a tie. It has to stay formatted.
-    let is_low_version = |keyed: &KeyedItem| {
-        keyed.key.group == Group::Blocks && doc.name(keyed.item.index) == "required_version"
-    };
-    if items.iter().any(|item| item.is_tied) && sorted.iter().flatten().any(is_low_version) {
-        return None;
-    }
     Some(sections().zip(&sorted).map(|(old, new)| place(doc, old, new)).collect())
 }
 

@@ -78,7 +78,8 @@ pub(super) fn match_entries<'k>(
     pairing
 }
 
-/// Returns the other keys that stored entries may have for the diagnostics with these `keys`.
+/// Returns the other keys that stored entries may have for the diagnostics with these `keys`. These retries have to
+/// stay, because committed baselines keep their entries until someone writes them again.
 fn former_keys(
     keys: &[Option<BaselineKey>],
     file: &ProjectFile,

@@ -200,7 +200,7 @@ fn thousands_of_each_construct() {
     }
 }
 
-/// Regression test: columns in long lines were computed from the start of the line each time.
+/// Finding a column must not take a scan from the start of its line.
 #[test]
 #[ignore = "takes long; .ci/run long-tests runs it"]
 fn thousands_of_errors_on_one_line() {
@@ -218,8 +218,7 @@ fn thousands_of_errors_on_one_line() {
     }
 }
 
-/// Regression test: each suppression was compared with each diagnostic, and each fix with all
-/// others.
+/// A suppression must not be compared with every diagnostic, nor a fix with every other.
 #[test]
 #[ignore = "takes long; .ci/run long-tests runs it"]
 fn thousands_of_directives_and_fixes() {

@@ -198,7 +198,7 @@ fn shared_bodies() {
     );
 }
 
-/// Regression test: the lookup of names was linear.
+/// Looking up a name must not take a scan of all declarations.
 #[test]
 #[ignore = "takes long; .ci/run long-tests runs it"]
 fn thousands_of_names() {

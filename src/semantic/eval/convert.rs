@@ -1,5 +1,5 @@
 //! Implicit type conversions of HCL: those of operands, interpolations and the branches of a
-//! conditional. [`unify`](super::unify::unify) selects the target type of branches.
+//! conditional. [`unify()`] selects the target type of branches.
 
 use super::number::Number;
 use super::unify::unify;

@@ -30,12 +30,11 @@ fn check(context: &ModuleContext<'_>) {
         let blocks = context.sources().nodes(resource);
         let lifecycles = blocks.flat_map(|block| block.items().blocks("lifecycle", 0));
 
-        for lifecycle in lifecycles {
-            if let Some(list) = lifecycle.attribute("ignore_changes")
-                && let Some(schema) = context.schema(resource)
-            {
-                check_list(context, list, schema);
-            }
+        // An override file merges `lifecycle` argument by argument, so the last list applies.
+        if let Some(list) = lifecycles.filter_map(|it| it.attribute("ignore_changes")).last()
+            && let Some(schema) = context.schema(resource)
+        {
+            check_list(context, list, schema);
         }
     }
 }

@@ -79,7 +79,7 @@ impl<'a> PathCollector<'a> {
 
     fn add_attribute(&mut self, item: Node<'_>, header: &[String]) {
         let name = &*item.name();
-        let [block_type, label] = [0, 1].map(|index| header.get(index).map_or("", String::as_str));
+        let block_type = header.first().map_or("", String::as_str);
 
         // Inference adds paths on its way, since it calls `evaluate_call` and `observe` of this scope.
         self.keeps_strings = strings_can_name_files(block_type, name);
@@ -91,14 +91,16 @@ impl<'a> PathCollector<'a> {
             // A local value such as `"${path.module}/.."` is only the start of other paths.
             ("locals", _) if !item.is_json() => {}
             _ if ARCHIVE_ARGUMENTS.contains(&name) => {
-                for path in value.parts().filter_map(Type::text).chain([text]) {
+                // The Lambda module also takes `[{ path = "src" }]`.
+                let parts = value.parts().map(|part| part.field("path").unwrap_or(part));
+                for path in parts.filter_map(Type::text).chain([text]) {
                     self.add(path, None, Usage::Shipped);
                     if name != "source_file" {
                         self.add(path, Some("**"), Usage::Shipped);
                     }
                 }
             }
-            _ if FILE_ARGUMENTS.contains(&[block_type, label, name]) => {
+            _ if is_file_argument(header, name) => {
                 self.add(text, None, Usage::Shipped);
             }
             _ => self.add_strings_in(&value),
@@ -140,6 +142,11 @@ impl<'a> PathCollector<'a> {
             }
         }
     }
+}
+
+/// Checks for one of the [`FILE_ARGUMENTS`]. Its block can be inside another, like a data source in a `check`.
+fn is_file_argument(header: &[String], name: &str) -> bool {
+    matches!(header, [.., kind, label, _] if FILE_ARGUMENTS.contains(&[kind, label, name]))
 }
 
 /// Checks whether the strings in an attribute of a top-level block can name files that the unit reads.

@@ -34,7 +34,7 @@ pub(super) fn add_code(module: &Module, reads: &mut Reads, files: Files<'_>) {
         return;
     }
 
-    let mut scope = ConstantScope::new(&sources);
+    let mut scope = ConstantScope::with_outputs(&sources, files);
     let mut collector = PathCollector::new(&mut scope, reads);
 
     if let Some(templates) = template_attributes(&sources) {

@@ -11,6 +11,7 @@
 //! ```
 
 use super::{ModuleSources, SymbolKind, ToolFlavor};
+use crate::db::Files;
 use crate::id::DeclarationId;
 use crate::semantic::types::partial::{MODULE_GAP, ROOT_GAP};
 use crate::semantic::types::{
@@ -19,6 +20,7 @@ use crate::semantic::types::{
 };
 use crate::syntax::document::Node;
 use crate::syntax::parse::builtin_name;
+use crate::text::PathText;
 use foldhash::HashMap;
 use hcl_edit::expr::FuncCall;
 
@@ -32,11 +34,18 @@ pub(crate) struct ConstantScope<'a> {
     locals: HashMap<DeclarationId, Type>,
     /// The number of attributes that are being evaluated.
     depth: usize,
+    /// Set if the outputs of child modules are evaluated too.
+    files: Option<Files<'a>>,
 }
 
 impl<'a> ConstantScope<'a> {
     pub(crate) fn new(sources: &'a ModuleSources<'a>) -> Self {
-        Self { sources, locals: HashMap::default(), depth: 0 }
+        Self { sources, locals: HashMap::default(), depth: 0, files: None }
+    }
+
+    /// Like [`Self::new`], but also knows the paths that child modules return from their own directories.
+    pub(crate) fn with_outputs(sources: &'a ModuleSources<'a>, files: Files<'a>) -> Self {
+        Self { files: Some(files), ..Self::new(sources) }
     }
 
     /// Evaluates an attribute. Any part that needs more than local values and paths is unknown.
@@ -66,6 +75,23 @@ impl<'a> ConstantScope<'a> {
         self.locals.insert(local.id, value.clone());
         Some(value)
     }
+
+    /// Evaluates `module.NAME.OUTPUT`. The child doesn't follow its own calls, which keeps the work linear.
+    fn evaluate_output(&self, reference: &ValueReference<'_>) -> Option<ResolvedSymbol> {
+        let (module, files) = (self.sources.module, self.files?);
+        let call = module.find_by_names(SymbolKind::Module, &[reference.name(0)?])?;
+        let child = module.child_module_of(call, files)?;
+
+        // An instance key may come first.
+        let step = if call.repetition.is_some() { 2 } else { 1 };
+        let output = child.find_by_names(SymbolKind::Output, &[reference.name(step)?])?;
+        let sources = ModuleSources::new(&child, files);
+        let value = ConstantScope::new(&sources).value_of(sources.argument(output, "value")?);
+
+        let (_, rest) = value.text()?.rsplit_once(MODULE_GAP)?;
+        let path = format!("{}{rest}", child.directory.with_slashes());
+        Some(ResolvedSymbol::new(Type::partial(&path), step + 1))
+    }
 }
 
 impl InferenceScope for ConstantScope<'_> {
@@ -78,6 +104,7 @@ impl InferenceScope for ConstantScope<'_> {
             ("local", Some(name)) => {
                 ResolvedSymbol::new(self.evaluate_local(name).unwrap_or(Type::UNKNOWN), 1)
             }
+            ("module", _) => self.evaluate_output(reference).unwrap_or(ResolvedSymbol::UNKNOWN),
             ("path", Some("module")) => ResolvedSymbol::new(Type::gap(MODULE_GAP), 1),
             ("path", Some(_)) => ResolvedSymbol::new(Type::gap(ROOT_GAP), 1),
             _ => ResolvedSymbol::UNKNOWN,

@@ -2,6 +2,7 @@
 //! `legacy-syntax`.
 
 use crate::diagnostic::edit::Safety;
+use crate::project::discovery::unrelated::has_other_format;
 use crate::project::file::ProjectFile;
 use crate::project::fix::fixer::ProjectFixer;
 use crate::project::fix::{FixSelection, FixSource};
@@ -69,7 +70,9 @@ struct LegacyRenames {
 pub(super) fn update_sources(project: &mut Project) -> Migration {
     let mut files = project.files.take(&mut project.workspace);
     files.retain(|file| {
-        file.is_requested() && file.entry.file_type.semantics() == Semantics::Rootform
+        file.is_requested()
+            && file.entry.file_type.semantics() == Semantics::Rootform
+            && !has_other_format(&file.entry, &project.workspace)
     });
 
     let LegacyRenames { old_paths, conflicts } = rename_legacy_files(project, &mut files);

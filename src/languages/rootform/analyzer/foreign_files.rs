@@ -48,9 +48,15 @@ fn may_have_block(path: &Path, files: Files<'_>) -> bool {
     let starts_block = |line: &str| {
         let tokens = lex(line).into_iter().filter(|token| !is_trivia(token.kind));
         let (words, kinds): (Vec<_>, Vec<_>) =
-            tokens.map(|token| (token.text(line), token.kind)).take(3).unzip();
-        matches!(kinds[..], [_, OpenQuote | OpenBrace, ..] | [_, Identifier, OpenBrace])
-            && block_types.contains(&words[0])
+            tokens.map(|token| (token.text(line), token.kind)).unzip();
+
+        // A keyword like `policy "admin" is applied` goes on after its quotes.
+        let is_header = match kinds[..] {
+            [_, OpenQuote, .., last] => last != Identifier || kinds.contains(&OpenBrace),
+            [_, OpenBrace, ..] | [_, Identifier, OpenBrace, ..] => true,
+            _ => false,
+        };
+        is_header && block_types.contains(&words[0])
     };
     strip_bom(text).lines().any(starts_block)
 }

@@ -1,6 +1,6 @@
 //! Lists the files that Terraform loads for a module, so that a broken one fails the run even if Git ignores it.
 
-use crate::db::{EntryKind, Files};
+use crate::db::{EntryKind, Files, parent};
 use crate::languages::terraform::deployment::{FileGenerator, GeneratorAction, orchestrator};
 use crate::languages::terraform::environments::declared::DeclaredEnvironments;
 use crate::languages::terraform::environments::value_files::automatic_value_files;
@@ -40,7 +40,7 @@ pub(crate) fn ignored_code(directory: &Path, files: Files<'_>) -> Vec<PathBuf> {
         let module = files.get::<Module>(&directory);
         let ignored = module.files.iter().filter(|file| {
             files.is_skipped_as_ignored(&file.path)
-                && is_loaded(file)
+                && is_loaded(file, &directory)
                 && !is_overwritten(&file.path, &directory, files)
         });
         paths.extend(ignored.map(|file| file.path.clone()));
@@ -48,10 +48,14 @@ pub(crate) fn ignored_code(directory: &Path, files: Files<'_>) -> Vec<PathBuf> {
     paths
 }
 
-/// Checks whether `init` and `validate` always load a file. Mocks and queries are only loaded on request.
-fn is_loaded(file: &ModuleFile) -> bool {
-    let is_on_request =
-        file.role == Role::Values || file.is_query() || file.name().contains(".tfmock.");
+/// Checks whether `init` and `validate` always load a file. Mocks, queries, and tests below `tests` are only loaded on
+/// request.
+fn is_loaded(file: &ModuleFile, directory: &Path) -> bool {
+    let is_nested_test = file.role == Role::Test && parent(parent(parent(&file.path))) == directory;
+    let is_on_request = file.role == Role::Values
+        || file.is_query()
+        || file.name().contains(".tfmock.")
+        || is_nested_test;
     file.is_own() && !file.is_replaced && !is_on_request
 }
 

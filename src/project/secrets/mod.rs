@@ -14,6 +14,7 @@
 
 mod configuration;
 pub(crate) mod literals;
+mod names;
 mod parts;
 mod redactor;
 
@@ -40,7 +41,6 @@ use crate::syntax::named_values::{literal_arguments, revealing_values_in_broken}
 use crate::syntax::secret_names::{
     defaults_in_type, is_named_like_secret, strings_named_like_secrets,
 };
-use foldhash::HashSet;
 use parts::revealing_parts;
 use std::cell::LazyCell;
 use std::path::Path;
@@ -78,13 +78,7 @@ impl Derived for FileSecrets {
         }
 
         // Few secret values have a comparison that needs these names.
-        let names_of_secrets: LazyCell<HashSet<String>, _> = LazyCell::new(|| {
-            let analyzer = analyzers::analyzer_for(path, files);
-            analyzer
-                .into_iter()
-                .flat_map(|analyzer| analyzer.names_of_secrets(path, files))
-                .collect()
-        });
+        let names_of_secrets = LazyCell::new(|| names::names_of_secrets(path, files));
         let is_secret = |name: &str| names_of_secrets.contains(name);
 
         let mut sensitive = values.hidden_parts(text, &is_secret);

@@ -43,6 +43,14 @@ def schemas():
                 yield path.read_bytes() + SEPARATOR + instance.read_bytes()
 
 
+def slips():
+    """The syntax errors that have a repair, each as a line and as a value."""
+    for line in (ROOT / "src/syntax/validator/slips/slips.txt").read_text().splitlines():
+        if line.startswith("  fixes"):
+            example = line.split(": ", 1)[1].replace("⏎", "\n")
+            yield from (f"{example}\n".encode(), f"a = {example} # b\n".encode())
+
+
 def seeds(target):
     native = ["lints/*/*.hcl", "tests/layout/*.hcl", "samples/**/*.hcl"]
     json = ["lints/*/*.json", "samples/**/*.json"]
@@ -57,6 +65,8 @@ def seeds(target):
             return texts("rf-lint.toml*", "lints/*/*/rf-lint.toml", "samples/**/rf-lint.toml")
         case "json":
             return texts(*json)
+        case "fix":
+            return [*texts(*native, *json), *slips()]
         case "constant":
             lines = [line for text in texts(*native) for line in text.splitlines()]
             return [line.split(b"=", 1)[1].strip() for line in lines if b" = " in line]

@@ -19,6 +19,7 @@ declare_lint! {
     summary: "invalid HCL or JSON syntax",
     languages: [All],
     codes: ["HCL_PARSE"],
+    fix: Unsafe,
     fixed_level: true,
     reported_for: File,
     traits: [ExplainedByTags],

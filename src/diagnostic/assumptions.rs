@@ -33,6 +33,10 @@ bitflags! {
         const UNKNOWN_SCHEMA = 1 << 10;
         /// The providers of the dialect are not known, so they cannot show that a bare word is a resource type.
         const UNKNOWN_PROVIDERS = 1 << 11;
+        /// The identity of a link's target is not known, so it cannot rule out the attribute that the fix puts in `by`.
+        const UNKNOWN_IDENTITY = 1 << 13;
+        /// The check of a dialect reports the diagnostic again, with the fix that it supports.
+        const UNREVIEWED = Self::UNKNOWN_SCHEMA.bits() | Self::UNKNOWN_PROVIDERS.bits() | Self::UNKNOWN_IDENTITY.bits();
         /// The release of Terraform can be 0.15 or later. If it can't, the code works, and the diagnostic is harmless.
         const TERRAFORM_0_15 = 1 << 12;
     }

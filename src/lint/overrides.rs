@@ -1,5 +1,6 @@
 //! The lint options of the command line, which apply after the configuration.
 
+use super::level::refers_to;
 use super::{LevelError, Levels, LintDeclaration, LintSet, Selection};
 use crate::config::Config;
 use crate::diagnostic::Level;
@@ -107,6 +108,11 @@ impl LintOverrides {
     /// Checks whether `--ignore` names the built-in lint, or its group.
     pub(super) fn ignores(&self, name: &str) -> bool {
         Selection::new(&[], &self.ignore).is_ok_and(|rest| !rest.lints().has(name))
+    }
+
+    /// Checks whether `--select` leaves out a lint that is reported in any case, like `syntax-error`.
+    pub(crate) fn leaves_out(&self, name: &str) -> bool {
+        !self.select.is_empty() && !self.select.iter().any(|argument| refers_to(argument, name))
     }
 
     /// Checks whether `--select` and `--ignore` let the custom lint with this name run.

@@ -25,6 +25,7 @@
 // | `graph` | Follows the dependencies between units and files |
 // | `mod.rs` | Defines `Project`, which the layers before it don't see; those after it add methods to it |
 // | `file` | Keeps the files of a run, and the state of each |
+// | `repair` | Decides which files with syntax errors are repaired |
 // | `affected` | Adds the files that a change can break |
 // | `engine` | Answers the analyzers' questions about other files |
 // | `check` | Schedules the checks of all files |
@@ -64,6 +65,7 @@ mod not_hcl;
 mod open;
 mod options;
 mod pinned;
+mod repair;
 mod report;
 mod results;
 pub(crate) mod rootform;

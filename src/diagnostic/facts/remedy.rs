@@ -21,6 +21,8 @@ pub(super) enum Remedy {
     InText,
     /// The fix edits the text of the template at this span, and is only known to be right by itself.
     InTemplate(Span),
+    /// The fix repairs a syntax error. `--fix` applies it together with all other repairs of the file.
+    Repair,
     /// The fix comes from a migration, and has these further edits in other files.
     Migration(Vec<Arc<OtherFileEdits>>),
     /// All edits of the fix are in another file.
@@ -76,6 +78,17 @@ impl Diagnostic {
     /// Checks whether it has a fix that comes from a migration.
     pub(crate) fn has_migration(&self) -> bool {
         self.fix.is_some() && matches!(self.facts.remedy, Remedy::Migration(_))
+    }
+
+    /// Makes the help of a syntax error the title of a repair with these `edits`.
+    pub(crate) fn set_repair(&mut self, edits: &[Edit]) {
+        let title = self.help.take().unwrap_or_else(|| "repair the syntax".to_owned());
+        self.set_fix(Fix::risky(title, edits));
+        self.facts.remedy = Remedy::Repair;
+    }
+
+    pub(crate) fn has_repair(&self) -> bool {
+        self.fix.is_some() && self.facts.remedy == Remedy::Repair
     }
 
     /// Sets a fix whose edits are in `other_file`, or else in the file of the diagnostic.

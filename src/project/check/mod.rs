@@ -28,6 +28,11 @@ impl Project {
     /// Checks the files that the changes since the last check affect.
     pub fn check(&mut self) {
         self.check_at_most(usize::MAX);
+
+        // An editor shows no patches.
+        if !self.workspace.is_in_editor() && self.find_secrets_in_repairs() {
+            self.check_at_most(usize::MAX);
+        }
     }
 
     /// Makes the next check faster, for a run that changes no file. After a change, everything is checked again.

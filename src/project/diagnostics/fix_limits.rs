@@ -4,7 +4,7 @@ use super::renamed_blocks::why_not_renamed;
 use crate::db::parent;
 use crate::diagnostic::refusal::Refusal;
 use crate::diagnostic::{Assumptions, Diagnostic};
-use crate::messages::{unknown_argument, unknown_attribute, unknown_symbol};
+use crate::messages::{invalid_source, unknown_argument, unknown_attribute, unknown_symbol};
 use crate::project::Project;
 use crate::project::file::{FilePurpose, FixId, ProjectFile};
 use crate::project::results::checked_file::CheckedFile;
@@ -31,7 +31,10 @@ impl ProjectFile {
         }
 
         // A quiet refusal keeps the title of the fix as the help, which needs no further explanation.
-        if suggests_different_thing(diagnostic, &checked.file_check.report.text) {
+        let text = &checked.file_check.report.text;
+        if suggests_different_thing(diagnostic, text)
+            || self.leads_nowhere(diagnostic, text, project)
+        {
             diagnostic.refuse_fix_quietly(Refusal::DoubtfulSuggestion);
         } else if matches!(self.purpose, FilePurpose::Link | FilePurpose::Affected(_)) {
             diagnostic.refuse_fix_quietly(Refusal::PathNotRequested);
@@ -40,6 +43,14 @@ impl ProjectFile {
         {
             diagnostic.withhold_fix(refusal);
         }
+    }
+
+    /// Checks whether a fix makes a source like `"acme/vpc"` the path of a directory that doesn't exist.
+    fn leads_nowhere(&self, diagnostic: &Diagnostic, text: &str, project: &Project) -> bool {
+        let source = || text[diagnostic.span.range()].trim_matches('"');
+        diagnostic.lint == invalid_source::NAME
+            && (source().is_empty()
+                || project.workspace.files().directory(parent(&self.key), source()).is_none())
     }
 
     /// Returns the reason why the fix of a diagnostic must not be applied, if there is one.
@@ -127,7 +138,9 @@ fn is_writable(path: &Path, project: &Project) -> bool {
 fn suggests_different_thing(diagnostic: &Diagnostic, text: &str) -> bool {
     let Some(fix) = &diagnostic.fix else { return false };
     let [edit] = &fix.edits[..] else { return false };
-    if !diagnostic.assumptions.intersects(Assumptions::TYPO) {
+
+    // A remedy for a whole call, like `lower(x)` for `tolower(x)`, replaces the guess of a similar name.
+    if !diagnostic.assumptions.intersects(Assumptions::TYPO) || edit.text.contains('(') {
         return false;
     }
 

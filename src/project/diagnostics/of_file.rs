@@ -6,8 +6,8 @@ use crate::db::ParsedFile;
 use crate::diagnostic::refusal::Refusal;
 use crate::diagnostic::{Assumptions, Diagnostic, Level};
 use crate::lint::LintTrait;
-use crate::lint::{ParenthesisCheck, ReportFilter, add_from_unit};
-use crate::messages::skipped_file;
+use crate::lint::{LintOverrides, ParenthesisCheck, ReportFilter, add_from_unit, is_syntax_error};
+use crate::messages::{skipped_file, syntax_error};
 use crate::project::file::skip::FileSkip;
 use crate::project::file::{CheckState, FilePurpose, ProjectFile, prevents_loading};
 use crate::project::results::checked_file::{CheckedFile, FileCheck, OtherRelease};
@@ -114,9 +114,18 @@ impl ProjectFile {
 
         let why_not_writable = LazyCell::new(|| self.why_not_writable(checked, project));
 
+        let flags = project.workspace.files().option::<LintOverrides>();
+        let repair = self
+            .repair(project)
+            .filter(|_| !flags.is_some_and(|flags| flags.leaves_out(syntax_error::NAME)));
         let mut parentheses = ParenthesisCheck::default();
         for (level, diagnostic) in diagnostics {
             parentheses.run(diagnostic, &report.text, || parsed.valid_document());
+            if let Some(repair) = repair.as_ref().filter(|_| is_syntax_error(diagnostic))
+                && let Some(edits) = repair.edits_for(diagnostic)
+            {
+                diagnostic.set_repair(edits);
+            }
             if !checked.file_check.settings.allows_fix(diagnostic, *level) {
                 diagnostic.withhold_fix(Refusal::TurnedOff);
             }
@@ -125,7 +134,8 @@ impl ProjectFile {
             if diagnostic.fix.is_none()
                 && let Some(lint) = diagnostic.declaration()
             {
-                lint.explain_missing_fix(diagnostic, file_refusal.clone());
+                let obstacle = file_refusal.clone().filter(|_| !is_syntax_error(diagnostic));
+                lint.explain_missing_fix(diagnostic, obstacle);
             }
             if diagnostic.suggests_command() {
                 diagnostic.set_program(project.program_of(self));

@@ -16,8 +16,10 @@ impl Project {
 
     /// Records the secrets that a change has carried into a `text`. Call it before the text is set.
     pub(crate) fn carry_secrets(&self, text: &str, spans: &[Span]) {
-        if let Some(carried) = self.workspace.files().option::<CarriedSecrets>() {
-            carried.insert(text, spans);
+        if let Some(carried) = self.workspace.files().option::<CarriedSecrets>()
+            && !spans.is_empty()
+        {
+            carried.insert(text, spans.to_vec());
         }
     }
 

@@ -39,7 +39,7 @@ pub(super) fn attempt_round(
     for pending in &round {
         project.carry_secrets(&pending.after, &pending.carried_secrets);
     }
-    set_texts_and_check(round.iter().map(|pending| (pending.file, &*pending.after)), project);
+    apply_texts(&round, project);
 
     // Legacy syntax can hide errors, so new errors are no reason to undo its fixes.
     if source == FixSource::LegacySyntax {
@@ -85,15 +85,23 @@ fn undo_harmful_fixes(
             break;
         }
 
+        // A safe fix can reveal a warning, which then stays without any of these fixes.
+        restore_texts(&blamed, project);
+        let remaining = guard.regressions(project);
+        if !regressions.is_reduced_in(&remaining) {
+            apply_texts(&blamed, project);
+            applied.extend(blamed);
+            break;
+        }
+
         // These units were still broken without their own fixes, which get another chance.
         in_broken_units.retain(|(pending, _)| !regressions.has_unit(&pending.unit));
 
-        restore_texts(&blamed, project);
         for pending in blamed {
             let error = regressions.describe_new_error(&pending.unit);
             add_failure(&mut failures, BisectionScope::AcrossUnits, pending, error);
         }
-        regressions = guard.regressions(project);
+        regressions = remaining;
     }
 
     for (pending, error) in in_broken_units {
@@ -130,6 +138,11 @@ fn take_with_linked_files(
         next += 1;
     }
     taken
+}
+
+/// Gives `files` their fixed texts, and checks the project.
+fn apply_texts(files: &[PendingFile], project: &mut Project) {
+    set_texts_and_check(files.iter().map(|pending| (pending.file, &*pending.after)), project);
 }
 
 /// Gives `files` their texts from before the round, and checks the project.

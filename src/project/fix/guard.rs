@@ -30,7 +30,7 @@ pub(super) struct FixGuard {
     errors_before: ErrorCounts,
     /// `None` if all fixes are safe. A safe fix keeps the meaning, so it needs no search for dependent units.
     unsafe_fixes: Option<UnsafeFixes>,
-    /// The Rootform units in which the round repairs punctuation, and applies no unsafe fix.
+    /// The units in which the round [uncovers code](PendingFile::uncovers_code).
     repaired_units: HashSet<PathBuf>,
 }
 
@@ -82,6 +82,7 @@ pub(super) struct RoundRegressions {
 
 struct IncreasedCounter {
     counter: ErrorCounter,
+    count: usize,
     /// The description of one of its new errors.
     new_error: String,
 }
@@ -105,7 +106,11 @@ impl FixGuard {
             .then(|| watch_dependents(units_by_unsafe_file, &mut units, files));
 
         let errors_before = count_errors(&units, project);
-        let repaired_units = repaired_units(round, &errors_before, project);
+        let repaired_units = round
+            .iter()
+            .filter(|pending| pending.uncovers_code)
+            .map(|pending| pending.unit.clone())
+            .collect();
         Self { units, errors_before, unsafe_fixes, repaired_units }
     }
 
@@ -125,7 +130,7 @@ impl FixGuard {
             let before = self.errors_before.get(&key).map(Vec::as_slice).unwrap_or_default();
             let Some(new_error) = find_new_error(before, &after) else { continue };
 
-            // The code in `match = { … }` or `"concept.tree"` is checked for the first time, but its errors are not new.
+            // Code that is checked for the first time has errors that are not new.
             let is_uncovered = self.repaired_units.contains(&key.unit)
                 && after.iter().all(|error| {
                     error.diagnostic.as_ref().is_some_and(|found| !is_syntax_error(found))
@@ -135,7 +140,11 @@ impl FixGuard {
             }
 
             let UnitCounter { unit, counter } = key;
-            let increased = IncreasedCounter { counter, new_error: new_error.describe(project) };
+            let increased = IncreasedCounter {
+                counter,
+                count: after.len(),
+                new_error: new_error.describe(project),
+            };
             regressions.by_unit.entry(unit).or_default().push(increased);
         }
         regressions
@@ -194,6 +203,16 @@ impl RoundRegressions {
         }
     }
 
+    /// Checks whether any of its counters is lower in the regressions that were found `later`.
+    pub(super) fn is_reduced_in(&self, later: &Self) -> bool {
+        self.by_unit.iter().any(|(unit, counters)| {
+            let remaining = later.by_unit.get(unit).map(Vec::as_slice).unwrap_or_default();
+            counters.iter().any(|old| {
+                !remaining.iter().any(|new| new.counter == old.counter && new.count >= old.count)
+            })
+        })
+    }
+
     pub(super) fn has_unit(&self, unit: &Path) -> bool {
         self.by_unit.contains_key(unit)
     }
@@ -221,34 +240,6 @@ impl CountedError {
         Redactor::new(&self.file, &text, &secrets.hidden, files).redact(&mut diagnostic);
         format!("{} (in `{path}`)", diagnostic.message)
     }
-}
-
-/// Returns the value of [`FixGuard::repaired_units`]. In Rootform, an error only has a safe fix if it is a slip in
-/// punctuation or legacy syntax.
-fn repaired_units(
-    round: &[PendingFile],
-    errors: &ErrorCounts,
-    project: &Project,
-) -> HashSet<PathBuf> {
-    let is_slip = |error: &CountedError| {
-        error.fix_safety() == Some(Safety::Safe)
-            && error.diagnostic.as_ref().is_some_and(|found| found.lint != legacy_syntax::NAME)
-    };
-
-    let mut units = HashSet::default();
-    for file in round.iter().map(|pending| &project.files[pending.file]) {
-        let unit = file.unit_or_self().to_owned();
-        let key = UnitCounter { unit, counter: ErrorCounter::File(file.key.to_path_buf()) };
-        if file.entry.file_type.semantics() == Semantics::Rootform
-            && errors.get(&key).is_some_and(|errors| errors.iter().any(is_slip))
-        {
-            units.insert(key.unit);
-        }
-    }
-    for pending in round.iter().filter(|pending| pending.has_unsafe_fix) {
-        units.remove(project.files[pending.file].unit_or_self());
-    }
-    units
 }
 
 /// Adds the unit of a fixed file to the watched `units`.
@@ -321,10 +312,9 @@ fn errors_in_file(path: &Path, project: &Project) -> Vec<(ErrorCounter, CountedE
 
     // The unit only gives another fix to these errors, so they stay errors of the file.
     let own_diagnostics = &checked.file_check.report.diagnostics;
-    let reviewed = Assumptions::UNKNOWN_SCHEMA | Assumptions::UNKNOWN_PROVIDERS;
     let reviewed_spans: HashSet<Span> = own_diagnostics
         .iter()
-        .filter(|diagnostic| diagnostic.assumptions.intersects(reviewed))
+        .filter(|diagnostic| diagnostic.assumptions.intersects(Assumptions::UNREVIEWED))
         .map(|diagnostic| diagnostic.span)
         .collect();
     let is_reviewed = |span| reviewed_spans.contains(&span);

@@ -6,10 +6,12 @@ use crate::diagnostic::edit::{Edit, Safety, apply};
 use crate::diagnostic::redact::SecretSource;
 use crate::diagnostic::{Diagnostic, Level};
 use crate::lint::fix::{FixCandidate, choose_compatible};
-use crate::lint::is_of_error_lint;
+use crate::lint::{is_error, is_of_error_lint};
+use crate::messages::legacy_syntax;
 use crate::project::file::FixId;
 use crate::project::secrets::carried_secrets;
 use crate::project::{Problem, Project, Text};
+use crate::source::file_types::Semantics;
 use crate::span::Span;
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
@@ -26,7 +28,10 @@ pub(super) struct PendingFile {
     pub(super) carried_secrets: Vec<Span>,
     /// The lint of each fix. A fix that changes several files is listed in each of them.
     pub(super) fixed_lints: Vec<&'static str>,
+    /// Whether a fix may change the meaning of code that the checks could read.
     pub(super) has_unsafe_fix: bool,
+    /// Whether its fixes [uncover code](SelectedFix::uncovers_code).
+    pub(super) uncovers_code: bool,
     /// The fixes whose first edits are in this file. They are bisected if the file is undone.
     pub(super) batch: FixBatch,
     /// The units with a diagnostic whose fix changes this file and other files.
@@ -45,6 +50,8 @@ struct SelectedFix {
     /// The index of the file with the diagnostic.
     file: usize,
     diagnostic: Diagnostic,
+    /// Whether the fix lets the checks read code for the first time. The errors that they then find are not new.
+    uncovers_code: bool,
 }
 
 /// A selected fix with its edits in each file.
@@ -59,11 +66,22 @@ pub(super) fn next_round(
     let builder = RoundBuilder { project, selection, trial };
     let selected = builder.select();
 
-    // Errors are fixed in rounds of their own. Otherwise, a fixed error would make up for an error that the fix
-    // of working code has caused.
-    let error_round =
-        builder.apply(selected.iter().filter(|fix| is_of_error_lint(&fix.diagnostic)));
-    if error_round.is_empty() { builder.apply(selected.iter()) } else { error_round }
+    // Repairs and errors get rounds of their own. Otherwise, the errors that a repair uncovers would be blamed on other
+    // fixes, and a fixed error would make up for an error that the fix of working code has caused.
+    let kinds: [fn(&&SelectedFix) -> bool; 3] =
+        [|fix| fix.uncovers_code, |fix| is_of_error_lint(&fix.diagnostic), |_| true];
+    let mut rounds = kinds.into_iter().map(|kind| builder.apply(selected.iter().filter(kind)));
+    rounds.find(|round| !round.is_empty()).unwrap_or_default()
+}
+
+/// Returns the value of [`SelectedFix::uncovers_code`].
+fn uncovers_code(diagnostic: &Diagnostic, semantics: Semantics) -> bool {
+    // In Rootform, an error only has a safe fix if it is legacy syntax, or a slip in punctuation like `match = { … }`.
+    let is_rootform_slip = semantics == Semantics::Rootform
+        && is_error(diagnostic)
+        && diagnostic.lint != legacy_syntax::NAME
+        && diagnostic.fix.as_ref().is_some_and(|fix| fix.safety == Safety::Safe);
+    diagnostic.has_repair() || is_rootform_slip
 }
 
 /// The arguments of [`next_round`].
@@ -113,7 +131,8 @@ impl RoundBuilder<'_> {
                     continue;
                 }
             }
-            selected.push(SelectedFix { file: index, diagnostic });
+            let uncovers_code = uncovers_code(&diagnostic, file.entry.file_type.semantics());
+            selected.push(SelectedFix { file: index, diagnostic, uncovers_code });
         }
         selected
     }
@@ -137,7 +156,7 @@ impl RoundBuilder<'_> {
 
     /// Collects the edits of a fix. Returns `None` if one of its files is not in the project.
     fn candidate<'d>(&self, selected: &'d SelectedFix) -> Option<RoundCandidate<'d>> {
-        let SelectedFix { file, diagnostic } = selected;
+        let SelectedFix { file, diagnostic, .. } = selected;
         let fix = diagnostic.fix.as_ref()?;
         let text = self.project.files[*file].text()?;
 
@@ -171,6 +190,40 @@ impl RoundBuilder<'_> {
     fn fix_file(&self, index: usize, fixes: &[&RoundCandidate<'_>]) -> Option<PendingFile> {
         let file = &self.project.files[index];
         let text = file.text()?;
+        let before = Text { text: text.to_owned(), sensitive: self.project.secrets(file) };
+
+        let is_repair = fixes.iter().any(|fix| fix.source.diagnostic.has_repair());
+        let (after, carried, fixed_lints) = if is_repair {
+            let repair = file.repair(self.project)?;
+            let carried = before.sensitive.iter().map(|secret| repair.after(*secret)).collect();
+            (repair.text.clone(), carried, vec![fixes[0].lint; repair.count])
+        } else {
+            let (after, carried) = self.edited_text(index, &before, fixes)?;
+            (after, carried, fixes.iter().map(|fix| fix.lint).collect())
+        };
+
+        Some(PendingFile {
+            file: index,
+            unit: file.unit_or_self().to_owned(),
+            before,
+            after,
+            carried_secrets: carried,
+            fixed_lints,
+            has_unsafe_fix: !is_repair && fixes.iter().any(|fix| fix.safety == Safety::Unsafe),
+            uncovers_code: fixes.iter().all(|fix| fix.source.uncovers_code),
+            batch: self.fixes_starting_in(index, fixes)?,
+            origin_units: self.origin_units(fixes),
+        })
+    }
+
+    /// Returns the text of the file with this `index` after `fixes`, with the secrets that they carry into it.
+    fn edited_text(
+        &self,
+        index: usize,
+        before: &Text,
+        fixes: &[&RoundCandidate<'_>],
+    ) -> Option<(String, Vec<Span>)> {
+        let text = &*before.text;
         let parts: Vec<&[Edit]> = fixes
             .iter()
             .flat_map(|fix| &fix.parts)
@@ -182,34 +235,22 @@ impl RoundBuilder<'_> {
             FixSource::LegacySyntax => FixFormatting::Always,
             _ => FixFormatting::IfFormatted { original: text },
         };
-        let after =
-            format_fixed(self.project.formatter(file), formatting, apply(text, &parts.concat())?);
+        let formatter = self.project.formatter(&self.project.files[index]);
+        let after = format_fixed(formatter, formatting, apply(text, &parts.concat())?);
         if after == text {
             return None;
         }
 
-        let before = Text { text: text.to_owned(), sensitive: self.project.secrets(file) };
         let carried =
             carried_secrets(SecretSource { text, secrets: &before.sensitive }, &parts, &after);
-
-        Some(PendingFile {
-            file: index,
-            unit: file.unit_or_self().to_owned(),
-            before,
-            after,
-            carried_secrets: carried,
-            fixed_lints: fixes.iter().map(|fix| fix.lint).collect(),
-            has_unsafe_fix: fixes.iter().any(|fix| fix.safety == Safety::Unsafe),
-            batch: self.fixes_starting_in(index, fixes)?,
-            origin_units: self.origin_units(fixes),
-        })
+        Some((after, carried))
     }
 
     /// Returns the identities of the `fixes` whose first edits are in the file with this `index`.
     fn fixes_starting_in(&self, index: usize, fixes: &[&RoundCandidate<'_>]) -> Option<FixBatch> {
         let mut batch = FixBatch::new();
         for fix in fixes.iter().filter(|fix| fix.parts[0].file == index) {
-            let SelectedFix { file, diagnostic } = fix.source;
+            let SelectedFix { file, diagnostic, .. } = fix.source;
             let id = FixId::of(diagnostic, self.project.files[*file].text()?);
             batch.insert(FixInFile { id, file: *file });
         }

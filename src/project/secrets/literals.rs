@@ -23,10 +23,12 @@ pub(crate) struct CarriedSecrets {
 }
 
 impl CarriedSecrets {
-    pub(crate) fn insert(&self, text: &str, spans: &[Span]) {
-        if !spans.is_empty() {
-            lock(&self.by_text).insert(text.to_owned(), spans.to_vec());
-        }
+    pub(crate) fn insert(&self, text: &str, spans: Vec<Span>) {
+        lock(&self.by_text).insert(text.to_owned(), spans);
+    }
+
+    pub(crate) fn knows(&self, text: &str) -> bool {
+        lock(&self.by_text).contains_key(text)
     }
 
     pub(super) fn spans_in(&self, text: &str) -> Vec<Span> {

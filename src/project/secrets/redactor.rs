@@ -3,6 +3,7 @@
 
 use super::{FileSecrets, spans_to_hide, whole_text_spans, with_hidden};
 use crate::db::Files;
+use crate::diagnostic::edit::Edit;
 use crate::diagnostic::name_remedies::{ESCAPE_HELP, starts_interpolation};
 use crate::diagnostic::redact::{SecretSource, hide_related_labels};
 use crate::diagnostic::refusal::Refusal;
@@ -67,6 +68,25 @@ impl<'a> Redactor<'a> {
 
     /// Removes all that may show a secret from a diagnostic.
     pub(crate) fn redact(&mut self, diagnostic: &mut Diagnostic) {
+        let Some(repair) = diagnostic.has_repair().then(|| diagnostic.fix.clone()).flatten() else {
+            return self.redact_texts_and_fix(diagnostic);
+        };
+
+        // The title of a repair is the help of its error, which can quote more than the edits touch.
+        diagnostic.fix_in_words();
+        self.redact_texts_and_fix(diagnostic);
+        let is_near_secret = |edit: &Edit| {
+            let around = Span { start: edit.span.start.saturating_sub(1), end: edit.span.end + 1 };
+            !overlapping(self.source.secrets, around).is_empty()
+        };
+        if self.keeps_fixes || !repair.edits.iter().any(is_near_secret) {
+            diagnostic.set_repair(&repair.edits);
+        } else {
+            diagnostic.refuse_fix_quietly(Refusal::ShowsSecret);
+        }
+    }
+
+    fn redact_texts_and_fix(&mut self, diagnostic: &mut Diagnostic) {
         for related in &mut diagnostic.related {
             if let Some(file) = &mut related.file {
                 *file = self.redacted_copy(file);

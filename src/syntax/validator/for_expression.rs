@@ -51,13 +51,17 @@ impl<E: Events> SyntaxChecker<'_, E> {
     /// Checks for the `=>` after the key.
     pub(super) fn check_after_for_key(&mut self) -> StepResult {
         if !self.eat(TokenKind::FatArrow) {
-            let error = self.expected_in_for("`=>` between key and value");
+            let expected = "`=>` between key and value";
             if !matches!(self.peek(), Some(TokenKind::Equal | TokenKind::Colon)) {
-                return Err(error);
+                return Err(self.expected_in_for(expected));
             }
 
             // The separator of an ordinary object is read as `=>`.
-            self.errors.push(*error);
+            let error = self.expected_quoting_source(expected);
+            let separator =
+                if self.line_before(self.position).ends_with(' ') { "=>" } else { " =>" };
+            let help = self.replace_token("write `=>` instead", separator);
+            self.errors.push(self.add_help(error, Some(help)));
             self.bump();
         }
 

@@ -2,13 +2,16 @@
 
 use super::frame::FrameKind;
 use super::messages::CONTINUATION_HELP;
+use super::repair::tokens::TokenHelp;
 use super::{Events, SyntaxChecker};
+use crate::diagnostic::edit::Edit;
+use crate::span::Span;
 use crate::syntax::stray_chars::{QUOTES_HELP, StrayChar};
 use crate::syntax::token::TokenKind;
 
 impl<E: Events> SyntaxChecker<'_, E> {
     /// Returns the help for the next token if it is known from other languages.
-    pub(super) fn foreign_help(&mut self) -> Option<&'static str> {
+    pub(super) fn foreign_help(&mut self) -> Option<TokenHelp<'static>> {
         match self.peek()? {
             TokenKind::Unknown
             | TokenKind::Less
@@ -18,11 +21,11 @@ impl<E: Events> SyntaxChecker<'_, E> {
             | TokenKind::BangEqual
                 if self.is_at_version_constraint() =>
             {
-                Some("put quotes around a version constraint")
+                Some("put quotes around a version constraint".into())
             }
             TokenKind::Unknown => self.help_for_character(),
             TokenKind::Identifier | TokenKind::Number | TokenKind::OpenQuote => {
-                self.help_for_adjacent_values()
+                self.help_for_adjacent_values().map(TokenHelp::from)
             }
             _ => None,
         }
@@ -31,8 +34,10 @@ impl<E: Events> SyntaxChecker<'_, E> {
     /// Checks whether the value of an attribute starts here with an operator and a number, as in
     /// `version = >= 1.2` and `version = ~> 1.2`.
     fn is_at_version_constraint(&self) -> bool {
-        let follows_equal =
-            self.position > 0 && self.kind_at(self.position - 1) == Some(TokenKind::Equal);
+        let follows_equal = self.previous_kind() == Some(TokenKind::Equal);
+        if !self.text_at(self.position).is_ascii() {
+            return false;
+        }
 
         // `~>` is two tokens.
         let operator_length =
@@ -67,7 +72,7 @@ impl<E: Events> SyntaxChecker<'_, E> {
     }
 
     /// Returns the help for a character that HCL does not have.
-    fn help_for_character(&self) -> Option<&'static str> {
+    fn help_for_character(&self) -> Option<TokenHelp<'static>> {
         let after = self.position + 1;
         let is_before = |kind| self.kind_at(after) == Some(kind);
 
@@ -76,15 +81,20 @@ impl<E: Events> SyntaxChecker<'_, E> {
         let precedes_filter =
             is_before(TokenKind::Identifier) && self.kind_at(after + 1) != Some(TokenKind::Dot);
 
-        Some(match self.text_at(self.position).chars().next()? {
+        let help = match self.text_at(self.position).chars().next()? {
             '\'' | '`' => QUOTES_HELP,
             ';' if self.is_at_last_token_of_line() || is_before(TokenKind::CloseBrace) => {
-                "remove the `;`"
+                return Some(self.remove_token("remove the `;`"));
             }
             ';' if self.innermost_kind() == Some(FrameKind::OneLineAttribute) => {
                 "remove the `;`, and put each attribute and nested block on its own line"
             }
-            ';' if self.is_assignment(after) => "start a new line instead of the `;`",
+            // At the start of a line, it turns the attribute into a comment.
+            ';' if self.is_assignment(after)
+                && !self.line_before(self.position).trim().is_empty() =>
+            {
+                return Some(self.break_line("start a new line instead of the `;`"));
+            }
             ';' if is_before(TokenKind::Identifier) => "start a comment with `#`",
             '&' if follows_operand => "use `&&` for a logical AND",
             '|' if follows_operand && !precedes_filter => "use `||` for a logical OR",
@@ -92,7 +102,16 @@ impl<E: Events> SyntaxChecker<'_, E> {
             '\\' if is_before(TokenKind::OpenQuote) => {
                 "remove the backslash; only the text of a string needs escapes, and `${…}` does not"
             }
-            other => StrayChar::of(other)?.help,
-        })
+            other => match StrayChar::of(other)? {
+                // The token may go on after the space.
+                StrayChar { replacement: " ", help } => {
+                    let start = self.next_span().start as usize;
+                    let space = Span::new(start, start + other.len_utf8());
+                    return Some(TokenHelp::new(help, Edit::replace(space, " ")));
+                }
+                StrayChar { help, .. } => help,
+            },
+        };
+        Some(help.into())
     }
 }

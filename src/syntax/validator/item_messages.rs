@@ -1,8 +1,10 @@
 //! Messages of syntax errors in attributes and blocks.
 
 use super::messages::CONTINUATION_HELP;
+use super::repair::tokens::TokenHelp;
 use super::{Events, SyntaxChecker};
 use crate::diagnostic::Diagnostic;
+use crate::diagnostic::edit::Edit;
 use crate::messages::syntax_error::{error, plain_error};
 use crate::span::Span;
 use crate::syntax::token::{Token, TokenKind};
@@ -28,8 +30,11 @@ impl<E: Events> SyntaxChecker<'_, E> {
         }
 
         let diagnostic = self.expected("an attribute or a block");
+        if self.peek() == Some(TokenKind::OpenQuote) {
+            return self.with_repair(diagnostic, self.help_for_quoted_name());
+        }
+
         let help = match self.peek() {
-            Some(TokenKind::OpenQuote) => self.help_for_quoted_name(),
             Some(TokenKind::OpenBrace) if self.position == 0 => {
                 Some("remove the braces, or use the extension `.json` for a JSON file")
             }
@@ -47,13 +52,19 @@ impl<E: Events> SyntaxChecker<'_, E> {
     }
 
     /// Returns the help for `"name" = 1` or `"name" {` in a body.
-    fn help_for_quoted_name(&self) -> Option<&'static str> {
-        let [_, name, _, next, ..] = self.tokens[self.position..] else { return None };
+    fn help_for_quoted_name(&self) -> Option<TokenHelp<'static>> {
+        let [open, name, close, next, ..] = self.tokens[self.position..] else { return None };
         if next.kind.ends_line() || next.kind == TokenKind::Comma {
             return None;
         }
         if Ident::try_new(name.text(self.text)).is_ok() {
-            return Some("remove the quotes around the name");
+            let edit = Edit::replace(open.span.to(close.span), name.text(self.text));
+            let is_item = close.kind == TokenKind::CloseQuote
+                && matches!(next.kind, TokenKind::Equal | TokenKind::OpenBrace);
+            return Some(TokenHelp::new(
+                "remove the quotes around the name",
+                is_item.then_some(edit),
+            ));
         }
 
         // tags {
@@ -62,8 +73,9 @@ impl<E: Events> SyntaxChecker<'_, E> {
         let block_type = self.tokens[..brace].last()?;
         let may_be_object =
             block_type.kind == TokenKind::Identifier && block_type.text(self.text) != "locals";
-        may_be_object
-            .then_some("add `=` before the `{` of this block; only an object can have quoted keys")
+        may_be_object.then_some(
+            "add `=` before the `{` of this block; only an object can have quoted keys".into(),
+        )
     }
 
     /// Returns the error for a name at `start` that is followed by neither `=` nor labels and `{`.
@@ -90,10 +102,12 @@ impl<E: Events> SyntaxChecker<'_, E> {
     /// Returns the error for `name: 1` or `name.key = 1`.
     fn expected_equal_or_brace(&mut self, name: &str) -> Box<Diagnostic> {
         let diagnostic = self.expected_quoting_source(&format!("`=` or `{{` after `{name}`"));
+        let attribute = format!("write `{name} = …`");
         let help = match self.peek() {
-            Some(TokenKind::Colon | TokenKind::EqualEqual | TokenKind::Number) => {
-                Some(format!("write `{name} = …`"))
+            Some(TokenKind::EqualEqual) => {
+                return self.with_repair(diagnostic, Some(self.replace_token(&attribute, "=")));
             }
+            Some(TokenKind::Colon | TokenKind::Number) => Some(attribute),
             None | Some(TokenKind::Newline | TokenKind::LineComment) => {
                 Some(format!("write `{name} = …` for an attribute or `{name} {{ … }}` for a block"))
             }
@@ -134,7 +148,9 @@ impl<E: Events> SyntaxChecker<'_, E> {
     pub(super) fn expected_line_break_after_block(&mut self) -> Box<Diagnostic> {
         let diagnostic = self.expected("a line break after the block");
         let help = match self.peek() {
-            Some(TokenKind::Comma) => Some("remove the comma"),
+            Some(TokenKind::Comma) => {
+                return self.with_repair(diagnostic, Some(self.remove_token("remove the comma")));
+            }
             Some(kind) if kind.closes() => Some("remove it, or move it to a line of its own"),
             Some(TokenKind::Identifier) if self.text_at(self.position) != "else" => {
                 Some("start each block and attribute on a new line")
@@ -151,10 +167,12 @@ impl<E: Events> SyntaxChecker<'_, E> {
 
         let help = match self.peek() {
             Some(TokenKind::Comma) if self.is_at_last_token_of_line() => {
-                Some("remove the comma; attributes are separated by newlines")
+                let help = "remove the comma; attributes are separated by newlines";
+                return self.with_repair(diagnostic, Some(self.remove_token(help)));
             }
             Some(TokenKind::Comma) if self.is_assignment(self.position + 1) => {
-                Some("start a new line instead of the comma")
+                let help = self.break_line("start a new line instead of the comma");
+                return self.with_repair(diagnostic, Some(help));
             }
             Some(TokenKind::CloseBrace) if self.stack.len() > 1 => {
                 Some("move the `}` to a line of its own, or remove it if there is one already")
@@ -192,6 +210,18 @@ impl<E: Events> SyntaxChecker<'_, E> {
         diagnostic.help("add `}` where the block ends")
     }
 
+    /// Returns the error for the `{` at the position `brace`, which is on a line below the header of its block.
+    pub(super) fn misplaced_brace(&self, brace: usize, block_type: &str) -> Diagnostic {
+        let span = self.tokens[brace].span;
+        let gap = Span { start: self.tokens[self.position - 1].span.end, end: span.start };
+
+        let help = TokenHelp::new("move it to the end of the line above", Edit::replace(gap, " "));
+        self.add_help(
+            error(span, format!("`{{` must be on the same line as `{block_type}`")),
+            Some(help),
+        )
+    }
+
     pub(super) fn template_in_label(&self, quote: usize) -> Box<Diagnostic> {
         let span = self.tokens[quote].span.to(self.next_span());
         let diagnostic = plain_error(span, "a block label cannot contain a template")
@@ -204,11 +234,6 @@ impl<E: Events> SyntaxChecker<'_, E> {
             .help("add the closing `\"`");
         Box::new(diagnostic)
     }
-}
-
-pub(super) fn misplaced_brace(brace: Span, block_type: &str) -> Diagnostic {
-    error(brace, format!("`{{` must be on the same line as `{block_type}`"))
-        .help("move it to the end of the line above")
 }
 
 /// Checks whether `labels` start with a quoted string, and contain no second string.

@@ -1,6 +1,7 @@
 //! What the messages of all syntax errors share: the form `expected X, found Y`, and the choice of a
 //! help.
 
+use super::repair::tokens::TokenHelp;
 use super::{Events, SyntaxChecker};
 use crate::diagnostic::Diagnostic;
 use crate::messages::syntax_error::{error, plain_error};
@@ -60,10 +61,17 @@ impl<E: Events> SyntaxChecker<'_, E> {
         diagnostic: Diagnostic,
         help: impl Into<Option<&'h str>>,
     ) -> Box<Diagnostic> {
-        Box::new(match self.foreign_help().or(help.into()) {
-            Some(help) => diagnostic.help(help),
-            None => diagnostic,
-        })
+        self.with_repair(diagnostic, help.into().map(TokenHelp::from))
+    }
+
+    /// Like [`Self::with_help`], for a help that may have an edit.
+    pub(super) fn with_repair(
+        &mut self,
+        diagnostic: Diagnostic,
+        help: Option<TokenHelp<'_>>,
+    ) -> Box<Diagnostic> {
+        let help = self.foreign_help().or(help);
+        Box::new(self.add_help(diagnostic, help))
     }
 
     /// Returns the kind of the token before the next one.

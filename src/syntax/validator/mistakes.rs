@@ -3,8 +3,7 @@
 
 use super::frame::FrameKind;
 use super::{
-    CheckerState, Events, StepResult, SyntaxChecker, item_messages, messages, template_messages,
-    value_messages,
+    CheckerState, Events, StepResult, SyntaxChecker, messages, template_messages, value_messages,
 };
 use crate::diagnostic::Diagnostic;
 use crate::span::Span;
@@ -91,11 +90,11 @@ impl<E: Events> SyntaxChecker<'_, E> {
         self.check_closed_before_item(self.position - 1)?;
 
         let equal = self.next_span();
-        self.bump();
+        let position = self.bump();
 
         let error = match self.eat_rest_of_foreign_operator(equal) {
             Some(error) => error,
-            None => value_messages::single_equal(equal, self.innermost_kind()),
+            None => self.single_equal(position),
         };
         self.errors.push(error);
         Ok(CheckerState::Operand)
@@ -111,7 +110,7 @@ impl<E: Events> SyntaxChecker<'_, E> {
 
         let operator = equal.to(next.span);
         let error = match (next.kind, next.text(self.text)) {
-            (TokenKind::Less, _) => value_messages::reversed_less_equal(operator),
+            (TokenKind::Less, _) => self.reversed_less_equal(operator),
             (TokenKind::Unknown, "~") => value_messages::match_operator(operator),
             _ => return None,
         };
@@ -133,11 +132,9 @@ impl<E: Events> SyntaxChecker<'_, E> {
             return Err(self.expected_operator());
         }
 
-        let mut error = value_messages::unknown_operator(self.next_span(), operator);
-        if let Some(help) = self.foreign_help() {
-            error = error.help(help);
-        }
-        self.errors.push(error);
+        let error = value_messages::unknown_operator(self.next_span(), operator);
+        let error = self.with_help(error, None);
+        self.errors.push(*error);
         self.bump();
         Ok(CheckerState::Operand)
     }
@@ -150,8 +147,7 @@ impl<E: Events> SyntaxChecker<'_, E> {
             return false;
         }
 
-        self.errors
-            .push(item_messages::misplaced_brace(self.tokens[brace].span, self.text_at(name)));
+        self.errors.push(self.misplaced_brace(brace, self.text_at(name)));
         self.position = brace;
         true
     }

@@ -7,7 +7,8 @@
 //!
 //! The grammar is in the modules `items`, `expression`, `collection`, `for_expression` and
 //! `template`. `recovery` and `unbalanced` continue after an error, and `mistakes` handles errors with an
-//! obvious correction. Afterwards, `slips` looks at the code around each error for a better help.
+//! obvious correction. Afterwards, `slips` looks at the code around each error for a better help, and
+//! `repair` applies the helps that have only one reading.
 
 mod collection;
 mod events;
@@ -21,6 +22,7 @@ mod messages;
 mod mistakes;
 mod object_keys;
 mod recovery;
+pub(crate) mod repair;
 mod slips;
 mod template;
 mod template_messages;
@@ -37,6 +39,7 @@ use crate::diagnostic::Diagnostic;
 use crate::messages::nesting_too_deep;
 use crate::span::Span;
 use frame::{Frame, FrameKind, LineBreaks};
+use repair::RepairContext;
 use std::collections::BTreeMap;
 use unbalanced::Balance;
 
@@ -71,17 +74,30 @@ pub(crate) fn check_with(
     events: &mut impl Events,
     vocabulary: Vocabulary,
 ) -> Vec<Diagnostic> {
-    let errors = find_errors(text, tokens, events);
+    let errors = find_errors(text, tokens, events, None);
 
     // In a valid text, the markers of a conflict are part of a heredoc or a comment.
     if errors.is_empty() {
         return errors;
     }
-    conflict::errors(text).unwrap_or_else(|| slips::explain(text, tokens, errors, vocabulary))
+    conflict::errors(text).unwrap_or_else(|| slips::explain(text, tokens, errors, vocabulary, None))
 }
 
-fn find_errors(text: &str, tokens: &[Token], events: &mut impl Events) -> Vec<Diagnostic> {
-    SyntaxChecker::new(text, tokens, events).run(CheckerState::Item)
+/// Returns the errors of a document. They only have fixes if there is a `context` for repairs.
+fn find_errors(
+    text: &str,
+    tokens: &[Token],
+    events: &mut impl Events,
+    context: Option<&dyn RepairContext>,
+) -> Vec<Diagnostic> {
+    let mut checker = SyntaxChecker::new(text, tokens, events);
+    checker.repair_context = context;
+    checker.run(CheckerState::Item)
+}
+
+/// Checks whether the check has stopped at one of its limits. The text is then probably not HCL.
+pub(crate) fn has_given_up(errors: &[Diagnostic]) -> bool {
+    errors.len() >= MAX_ERRORS || errors.iter().any(|error| error.lint == nesting_too_deep::NAME)
 }
 
 /// Like [`check`], but for the tokens of the value of an attribute instead of a document.
@@ -109,6 +125,7 @@ struct SyntaxChecker<'a, E> {
     /// The balance of the top-level items that have errors, by their first tokens.
     balances: BTreeMap<usize, Balance>,
     events: &'a mut E,
+    repair_context: Option<&'a dyn RepairContext>,
 }
 
 /// What the checker expects next.
@@ -144,6 +161,7 @@ impl<'a, E: Events> SyntaxChecker<'a, E> {
             errors: Vec::new(),
             balances: BTreeMap::new(),
             events,
+            repair_context: None,
         }
     }
 

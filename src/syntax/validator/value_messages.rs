@@ -2,8 +2,10 @@
 
 use super::frame::FrameKind;
 use super::messages::CONTINUATION_HELP;
+use super::repair::tokens::TokenHelp;
 use super::{Events, SyntaxChecker};
 use crate::diagnostic::Diagnostic;
+use crate::diagnostic::edit::Edit;
 use crate::messages::syntax_error::{error, plain_error};
 use crate::span::Span;
 use crate::syntax::literal::is_trivia;
@@ -78,25 +80,50 @@ impl<E: Events> SyntaxChecker<'_, E> {
 
     pub(super) fn expected_comma(&mut self, help: &str) -> Box<Diagnostic> {
         let diagnostic = self.expected("`,` before the next item");
-        self.with_help(diagnostic, help)
+        self.with_repair(diagnostic, Some(self.insert_comma(help)))
+    }
+
+    /// Returns the error for the `=` at this position, which follows an operand.
+    pub(super) fn single_equal(&self, equal: usize) -> Diagnostic {
+        let span = self.tokens[equal].span;
+        let help = match self.innermost_kind() {
+            _ if self.is_comparison(equal) => {
+                TokenHelp::new("use `==` to compare values", Edit::replace(span, "=="))
+            }
+            Some(FrameKind::Tuple) => {
+                "use `==` to compare values, or `{ key = value }` for an object".into()
+            }
+            Some(FrameKind::Call) => {
+                "arguments have no names, so pass only the value; use `==` to compare values".into()
+            }
+            _ => "use `==` to compare values".into(),
+        };
+        self.add_help(plain_error(span, "expected `==`, found `=`"), Some(help))
+    }
+
+    pub(super) fn reversed_less_equal(&self, span: Span) -> Diagnostic {
+        let help = TokenHelp::new("write `<=`", Edit::replace(span, "<="));
+        self.add_help(unknown_operator(span, "=<"), Some(help))
     }
 
     pub(super) fn expected_key_separator(&mut self) -> Box<Diagnostic> {
         let help = match self.peek() {
             None => return self.unclosed_bracket(self.innermost_start()),
             Some(TokenKind::FatArrow) => {
-                "write `key = value`; `=>` is only used in `for` expressions"
+                self.replace_token("write `key = value`; `=>` is only used in `for` expressions", "=")
             }
             Some(TokenKind::Comma | TokenKind::CloseBrace) => {
-                "write `key = value`, or use `[…]` for a list"
+                "write `key = value`, or use `[…]` for a list".into()
             }
-            Some(TokenKind::OpenBrace) => "add `=` before the `{`; an object cannot contain blocks",
+            Some(TokenKind::OpenBrace) => {
+                self.replace_token("add `=` before the `{`; an object cannot contain blocks", "= {")
+            }
             // dynamic "rule" {
             Some(_) if self.is_item_start(self.position - 1) => {
-                "an object cannot contain blocks; write `key = { … }`, or `key = [for …]` to repeat it"
+                "an object cannot contain blocks; write `key = { … }`, or `key = [for …]` to repeat it".into()
             }
             Some(_) => {
-                "write `key = value` on one line, with quotes around a key that is not a name"
+                "write `key = value` on one line, with quotes around a key that is not a name".into()
             }
         };
 
@@ -105,7 +132,7 @@ impl<E: Events> SyntaxChecker<'_, E> {
         if !diagnostic.related.is_empty() && self.is_item_start(self.position - 1) {
             return Box::new(diagnostic.help("add the missing `}` before this line"));
         }
-        self.with_help(diagnostic, help)
+        self.with_repair(diagnostic, Some(help))
     }
 
     /// Returns the error for a missing part of a `for` expression or directive.
@@ -157,23 +184,8 @@ pub(super) fn exponent_out_of_range(span: Span) -> Diagnostic {
         .help("use an exponent from -2147483648 to 2147483646")
 }
 
-pub(super) fn single_equal(span: Span, innermost: Option<FrameKind>) -> Diagnostic {
-    let help = match innermost {
-        Some(FrameKind::Tuple) => "use `==` to compare values, or `{ key = value }` for an object",
-        Some(FrameKind::Call) => {
-            "arguments have no names, so pass only the value; use `==` to compare values"
-        }
-        _ => "use `==` to compare values",
-    };
-    plain_error(span, "expected `==`, found `=`").help(help)
-}
-
 pub(super) fn unknown_operator(span: Span, operator: &str) -> Diagnostic {
     error(span, format!("unknown operator `{operator}`"))
-}
-
-pub(super) fn reversed_less_equal(span: Span) -> Diagnostic {
-    unknown_operator(span, "=<").help("write `<=`")
 }
 
 pub(super) fn match_operator(span: Span) -> Diagnostic {

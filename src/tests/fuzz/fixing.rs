@@ -7,7 +7,7 @@ use crate::diagnostic::edit::Safety;
 use crate::diagnostic::{Diagnostic, Level};
 use crate::fmt::canonical::{Options, Rejection};
 use crate::fmt::{Formatted, Formatter};
-use crate::lint::LintOverrides;
+use crate::lint::{LintOverrides, is_syntax_error};
 use crate::project::Overrides;
 use crate::source::file_types::FileType;
 use crate::source::text::line_endings;
@@ -94,13 +94,30 @@ pub(crate) fn check_any(text: &str, file_type: FileType) {
         if allowed == Safety::Safe {
             assert_eq!(done.undone, Vec::<&str>::new(), "{text}");
         }
-        no_worse(text, file_type, &before, &done);
+        if allowed == Safety::Unsafe && is_broken(&before) && done.text != text {
+            is_repaired(text, file_type, &done);
+        } else {
+            no_worse(text, file_type, &before, &done);
+        }
         // Fixes keep formatted text formatted.
         if accepts(text, file_type) {
             let tidy = formatted(text, file_type);
             let fixed = fixed(&tidy, file_type, allowed).text;
             assert_eq!(formatted(&fixed, file_type), fixed, "no longer formatted");
         }
+    }
+}
+
+fn is_broken(diagnostics: &[(Level, Diagnostic)]) -> bool {
+    diagnostics.iter().any(|(_, diagnostic)| is_syntax_error(diagnostic))
+}
+
+/// Checks that a broken text that has changed now parses, and has no new comments. It can have more errors, which the
+/// syntax errors hid, and fewer comments, since `'#fff'` reads as one.
+fn is_repaired(text: &str, file_type: FileType, done: &Fixed) {
+    assert!(!is_broken(&done.remaining), "{text}\n=>\n{}", done.text);
+    for comment in lasting_comments(&done.text, file_type) {
+        assert!(packed(text).contains(&packed(&comment)), "{text}\n=>\n{}", done.text);
     }
 }
 

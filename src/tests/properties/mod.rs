@@ -24,6 +24,7 @@ mod fmt_sections;
 mod hcl_edit_spans;
 mod json;
 mod regrouping;
+mod repairs;
 mod report;
 #[cfg(unix)]
 mod repositories;

@@ -86,6 +86,18 @@ fn each_fix_is_a_code_action() {
 }
 
 #[test]
+fn a_syntax_error_with_one_reading_has_a_quick_fix() {
+    let mut client = Client::new(&[]);
+    client.open("a.hcl", "a = b.c and b.d\n");
+    let actions = client.actions("a.hcl", None);
+    let titles: Vec<&str> = actions.iter().filter_map(|action| action["title"].as_str()).collect();
+    assert!(titles[0].contains("`&&`"), "{titles:?}");
+
+    client.act("a.hcl", titles[0]);
+    assert_eq!(client.texts["a.hcl"], "a = b.c && b.d\n");
+}
+
+#[test]
 fn fix_all_repeats_until_nothing_is_left() {
     let mut client = Client::new(&[]);
     let rule = |value| {

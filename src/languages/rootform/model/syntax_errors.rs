@@ -6,10 +6,9 @@
 use super::decoder::FileDecoder;
 use super::{Broken, EmissionKind, File};
 use crate::diagnostic::Diagnostic;
-use crate::messages::nesting_too_deep;
 use crate::span::Span;
 use crate::syntax::document::{Block, Item};
-use crate::syntax::validator::MAX_ERRORS;
+use crate::syntax::validator::has_given_up;
 use std::ops::Range;
 
 /// The spans of the top-level items that a syntax error affects.
@@ -40,7 +39,7 @@ impl<'t> FileDecoder<'_, 't> {
         let items = self.document.items(self.document.root(), schema, top_level);
 
         let has_error_outside_blocks = errors.iter().any(|error| !is_in_block(error, &items));
-        file.incomplete = has_error_outside_blocks || stopped_early(errors);
+        file.incomplete = has_error_outside_blocks || has_given_up(errors);
 
         let split_blocks = self.split_blocks(&items, errors);
         let mut spans = Vec::new();
@@ -136,11 +135,6 @@ impl<'t> FileDecoder<'_, 't> {
             }
         }
     }
-}
-
-/// Checks whether the syntax check gave up before the end of the file.
-fn stopped_early(errors: &[Diagnostic]) -> bool {
-    errors.len() >= MAX_ERRORS || errors.iter().any(|error| error.lint == nesting_too_deep::NAME)
 }
 
 fn is_in_block(error: &Diagnostic, items: &[Item<'_>]) -> bool {

@@ -19,13 +19,14 @@ const REFERENCE_ROOTS: &str = "concept context count data dependency each includ
     relation rf rule self source terraform var";
 
 /// The holes by their names in the table. A name comes before its own prefixes.
-const HOLES: [(&str, Hole); 19] = [
+const HOLES: [(&str, Hole); 20] = [
     ("NAMES", Hole::LoopVariables),
     ("NAME", Hole::Name),
     ("NUMBER", Hole::Number),
     ("LABELS", Hole::Labels),
     ("REFERENCE", Hole::Reference),
     ("TERM", Hole::Term),
+    ("OPERATION", Hole::Operation),
     ("EXPR", Hole::Expression),
     ("LIST", Hole::List),
     ("WORD", Hole::Word),
@@ -61,6 +62,8 @@ pub(super) enum Hole {
     Reference,
     /// An expression without operators.
     Term,
+    /// Terms that are compared, or joined by arithmetic.
+    Operation,
     Expression,
     /// Expressions with commas between them.
     List,
@@ -107,6 +110,7 @@ impl Hole {
             | Self::Labels
             | Self::Reference
             | Self::Term
+            | Self::Operation
             | Self::Expression
             | Self::List => self.code_lengths(tokens),
             Self::Word => up_to(length_of(|c| !c.is_whitespace()).min(MAX_LINE_LENGTH)),
@@ -149,7 +153,10 @@ impl Hole {
 
     /// Checks whether a token outside brackets can be a part of the hole.
     fn continues_with(self, token: Token, previous: Option<&Token>) -> bool {
-        use TokenKind::{Comma, Dot, Identifier, OpenBracket, OpenParen, OpenQuote};
+        use TokenKind::{
+            AndAnd, Colon, Comma, Dot, Identifier, OpenBracket, OpenParen, OpenQuote, OrOr,
+            Question,
+        };
 
         match (self, token.kind) {
             (Self::List, kind) if kind.ends_line() => {
@@ -160,6 +167,7 @@ impl Hole {
             (Self::Labels, kind) => kind == OpenQuote,
             (_, kind) if kind.closes_group() || kind.ends_line() || kind == Comma => false,
             (Self::Expression, _) => true,
+            (Self::Operation, kind) => !matches!(kind, AndAnd | OrOr | Question | Colon),
             (_, kind) => previous.is_none_or(|previous| {
                 let is_step = previous.kind == Dot || matches!(kind, Dot | OpenBracket | OpenParen);
                 is_step && previous.span.end == token.span.start
@@ -183,6 +191,9 @@ impl Hole {
             Self::LoopVariables => source.split(',').all(|name| !name.trim().contains(' ')),
             Self::Reference => starts_with_reference(source) && is_expression(),
             Self::Term | Self::Expression => is_expression(),
+            Self::Operation => {
+                Self::Term.code_lengths(tokens).first() != Some(&source.len()) && is_expression()
+            }
             Self::Word => is_word(source),
             Self::Phrase => is_phrase(source),
             Self::Text | Self::Format => !source.contains('"') && is_balanced('{', '}'),
@@ -200,6 +211,11 @@ impl Hole {
         }
     }
 
+    /// Checks whether the hole becomes the text of a string.
+    pub(super) const fn is_text(self) -> bool {
+        matches!(self, Self::Text | Self::Word | Self::Raw | Self::RawWithQuotes | Self::Format)
+    }
+
     /// Returns the text of the hole for the correction.
     pub(super) fn rewrite(self, source: &str) -> String {
         match self {
@@ -211,7 +227,7 @@ impl Hole {
     }
 }
 
-fn starts_with_reference(source: &str) -> bool {
+pub(super) fn starts_with_reference(source: &str) -> bool {
     let Some((root, _)) = source.split_once('.') else { return false };
     let is_resource_type = root.contains('_') && root.chars().all(is_name_part);
     is_resource_type || REFERENCE_ROOTS.split(' ').any(|known| known == root)

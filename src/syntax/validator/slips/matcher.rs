@@ -20,8 +20,8 @@ const BYTES_PER_STEP: usize = 8;
 const MAX_SHOWN_LENGTH: usize = 60;
 
 pub(super) struct SlipMatcher<'t> {
-    text: &'t str,
-    tokens: &'t [Token],
+    pub(super) text: &'t str,
+    pub(super) tokens: &'t [Token],
     /// The offset of the error, which each match has to reach.
     error: usize,
     starts: MatchStarts<'t>,
@@ -32,16 +32,23 @@ pub(super) struct SlipMatcher<'t> {
 
 /// A match of the pattern of a row.
 pub(super) struct SlipMatch<'t> {
-    row: &'static SlipRow,
+    pub(super) row: &'static SlipRow,
     pub(super) span: Span,
-    holes: Vec<FilledHole<'t>>,
+    pub(super) holes: Vec<FilledHole<'t>>,
 }
 
 #[derive(Clone, Copy)]
-struct FilledHole<'t> {
-    hole: Hole,
-    name: &'static str,
-    source: &'t str,
+pub(super) struct FilledHole<'t> {
+    pub(super) hole: Hole,
+    pub(super) name: &'static str,
+    pub(super) source: &'t str,
+    start: usize,
+}
+
+impl FilledHole<'_> {
+    pub(super) fn span(self) -> Span {
+        Span::new(self.start, self.start + self.source.len())
+    }
 }
 
 impl<'t> SlipMatcher<'t> {
@@ -91,13 +98,22 @@ impl<'t> SlipMatcher<'t> {
         }
 
         let line_start = self.text[..span.start as usize].rfind('\n').unwrap_or(0);
-        let first = self.tokens.partition_point(|token| (token.span.start as usize) < line_start);
-        let end = self.tokens.partition_point(|token| token.span.start < span.end);
+        let (first, end) = (self.position_of(line_start as u32), self.position_of(span.end));
 
         self.tokens[first..end].windows(3).any(|triple| {
             matches!(triple[1].kind, TokenKind::Equal | TokenKind::Colon)
                 && is_named_like_secret(triple[0].text(self.text))
         })
+    }
+
+    /// Returns the position of the first token that starts at `offset` or later.
+    pub(super) fn position_of(&self, offset: u32) -> usize {
+        self.tokens.partition_point(|token| token.span.start < offset)
+    }
+
+    /// Returns the tokens before `span`, starting with the nearest.
+    pub(super) fn tokens_before(&self, span: Span) -> impl Iterator<Item = Token> {
+        self.tokens[..self.position_of(span.start)].iter().rev().copied()
     }
 
     /// Returns the text with a correction, unless there are too few steps left to check that text.
@@ -137,16 +153,22 @@ impl<'t> SlipMatcher<'t> {
             PatternPart::Newline | PatternPart::LineEnd => return None,
             PatternPart::Choice(ref words) => {
                 return words.iter().filter(|&word| rest.starts_with(word)).find_map(|word| {
-                    let choice = FilledHole { hole: Hole::Text, name: "CHOICE", source: word };
-                    self.match_after(choice, later, offset, place)
+                    let choice = FilledHole {
+                        hole: Hole::Text,
+                        name: "CHOICE",
+                        source: word,
+                        start: offset,
+                    };
+                    self.match_after(choice, later, place)
                 });
             }
             PatternPart::Hole(hole, name) => {
                 let Some(earlier) = self.holes.iter().find(|filled| filled.name == name) else {
                     let tokens = self.tokens_in(Span::new(offset, text.len()));
                     return hole.lengths(rest, tokens).into_iter().find_map(|length| {
-                        let filled = FilledHole { hole, name, source: &rest[..length] };
-                        self.match_after(filled, later, offset, place)
+                        let filled =
+                            FilledHole { hole, name, source: &rest[..length], start: offset };
+                        self.match_after(filled, later, place)
                     });
                 };
                 text.len() - rest.strip_prefix(earlier.source)?.len()
@@ -155,19 +177,18 @@ impl<'t> SlipMatcher<'t> {
         self.match_parts(later, end, place)
     }
 
-    /// Fills the hole at `offset`, and matches the `later` parts.
+    /// Fills a hole, and matches the `later` parts.
     fn match_after(
         &mut self,
         filled: FilledHole<'t>,
         later: &[PatternPart],
-        offset: usize,
         place: SlipPlace,
     ) -> Option<usize> {
         let earlier_holes = self.holes.len();
         self.holes.push(filled);
 
         // The later parts rule out most lengths, and do so faster than a check of the hole.
-        let span = Span::new(offset, offset + filled.source.len());
+        let span = filled.span();
         let end = self.match_parts(later, span.end as usize, place);
         let end =
             end.filter(|_| filled.hole.accepts(filled.source, self.text, self.tokens_in(span)));
@@ -185,7 +206,7 @@ impl<'t> SlipMatcher<'t> {
 
         let rest = &self.text[end..];
         place != SlipPlace::Value
-            || ends_line(rest)
+            || ends_line(rest.strip_prefix(';').unwrap_or(rest))
             || rest.starts_with(" :")
             || self.text[next_token..].starts_with([',', ')', ']', '}'])
     }
@@ -201,7 +222,7 @@ impl<'t> SlipMatcher<'t> {
         let Ok(first) = tokens.binary_search_by_key(&span.start, |token| token.span.start) else {
             return &[];
         };
-        &tokens[first..tokens.partition_point(|token| token.span.start < span.end)]
+        &tokens[first..self.position_of(span.end)]
     }
 }
 
@@ -238,7 +259,7 @@ impl SlipMatch<'_> {
 }
 
 /// Checks whether the first line of `rest` is blank or a comment. Without a space, `//` is a part of a URL.
-fn ends_line(rest: &str) -> bool {
+pub(super) fn ends_line(rest: &str) -> bool {
     let code = &rest[skip_blanks(rest, 0)..];
     let is_comment = code.len() < rest.len() && (code.starts_with('#') || code.starts_with("//"));
     is_comment || code.is_empty() || code.starts_with(['\r', '\n'])

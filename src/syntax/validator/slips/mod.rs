@@ -8,37 +8,44 @@
 //! ```
 //!
 //! A row only applies if the error is gone once its correction is made. Other errors that disappear with it only
-//! followed from the slip, and are dropped.
+//! followed from the slip, and are dropped. That isn't proof of what was meant, so each row says whether its correction
+//! is also a [repair](super::repair).
 
+mod conditions;
+mod edits;
 mod holes;
 mod matcher;
 mod starts;
 mod table;
 
-use super::{MAX_ERRORS, Vocabulary, find_errors, template_messages};
+use super::repair::RepairContext;
+use super::{Vocabulary, find_errors, has_given_up, template_messages};
 use crate::diagnostic::Diagnostic;
-use crate::messages::nesting_too_deep;
 use crate::span::Span;
 use crate::syntax::lexer::lex;
 use crate::syntax::token::{Token, TokenKind};
+use crate::text::is_name_part;
 use crate::text::skip_blanks;
-use matcher::{SlipMatch, SlipMatcher};
+use matcher::{SlipMatch, SlipMatcher, ends_line};
 use table::ROWS;
 
 /// Maximum number of errors in a file that are explained.
-const MAX_EXPLAINED: usize = 20;
+pub(super) const MAX_EXPLAINED: usize = 20;
 
-/// Gives the `errors` of a document better helps, and removes those that only follow from another one.
+/// The words of other languages that continue an expression.
+const FOREIGN_WORDS: [&str; 9] = ["and", "or", "AND", "OR", "is", "if", "then", "else", "for"];
+
+/// Gives the `errors` of a document better helps, and removes those that only follow from another one. With a `context`,
+/// the helps that are repairs become fixes, and may quote secrets.
 #[cold]
 pub(super) fn explain(
     text: &str,
     tokens: &[Token],
     mut errors: Vec<Diagnostic>,
     vocabulary: Vocabulary,
+    context: Option<&dyn RepairContext>,
 ) -> Vec<Diagnostic> {
-    // The check has given up, so the text is probably not HCL.
-    if errors.len() >= MAX_ERRORS || errors.iter().any(|error| error.lint == nesting_too_deep::NAME)
-    {
+    if has_given_up(&errors) {
         return errors;
     }
 
@@ -51,12 +58,14 @@ pub(super) fn explain(
         if is_follow_up[index] {
             continue;
         }
-        let Some(slip) = find_slip(&mut matcher, &errors, index, vocabulary) else { continue };
+        let slip = find_slip(&mut matcher, &errors, index, vocabulary, context.is_some());
+        let Some(slip) = slip else { continue };
 
         for (other, error) in errors.iter().enumerate() {
             is_follow_up[other] |= other != index && slip.resolves(error.span);
         }
-        errors[index] = slip.add_help(errors[index].clone());
+        let edits = context.and_then(|context| slip.found.repair(&matcher, context));
+        errors[index] = slip.add_help(errors[index].clone()).fix_from_help(edits);
     }
 
     let marked_errors = errors.into_iter().zip(is_follow_up);
@@ -90,12 +99,13 @@ fn find_slip<'t>(
     errors: &[Diagnostic],
     index: usize,
     vocabulary: Vocabulary,
+    may_quote_secrets: bool,
 ) -> Option<Slip<'t>> {
     matcher.move_to(errors[index].span.start as usize);
 
     for row in ROWS.iter().filter(|row| row.applies_to(vocabulary)) {
         for found in matcher.find_all(row) {
-            if found.quotes_source() && matcher.reaches_secret(found.span) {
+            if !may_quote_secrets && found.quotes_source() && matcher.reaches_secret(found.span) {
                 continue;
             }
 
@@ -104,7 +114,8 @@ fn find_slip<'t>(
             };
 
             let text = matcher.apply(found.span, &correction)?;
-            let corrected = CorrectedText::check(&text, found.span, correction.len());
+            let corrected =
+                CorrectedText::check(&text, found.span, correction.len(), errors[index].span);
             if corrected.improves_on(errors) {
                 return Some(Slip { found, corrected: Some(corrected) });
             }
@@ -130,7 +141,7 @@ impl Slip<'_> {
     }
 
     fn add_help(&self, error: Diagnostic) -> Diagnostic {
-        let error = error.help(self.found.help());
+        let error = error.help_if_any(Some(self.found.help()));
         if self.found.quotes_source() { error.about(self.found.span) } else { error }
     }
 }
@@ -139,20 +150,22 @@ impl Slip<'_> {
 struct CorrectedText {
     /// The offset of the correction.
     start: u32,
-    /// Whether there is no error in the correction, or at the token after it.
+    /// Whether there is no error in the correction, or at the token after it, unless that is a slip of its own.
     is_valid_at_correction: bool,
     /// The starts of the other errors, as offsets in the original text.
     remaining_errors: Vec<u32>,
 }
 
 impl CorrectedText {
-    /// Checks a `text` that has `length` new bytes instead of the original text at `replaced`.
-    fn check(text: &str, replaced: Span, length: usize) -> Self {
+    /// Checks a `text` that has `length` new bytes instead of the original text at `replaced`, to correct an `error`.
+    fn check(text: &str, replaced: Span, length: usize, error: Span) -> Self {
         let correction = Span { end: replaced.start + length as u32, ..replaced };
         let next_token = skip_blanks(text, correction.end as usize) as u32;
+        let is_another_slip =
+            error.start < replaced.end && starts_with_slip(&text[next_token as usize..]);
 
         let tokens = lex(text);
-        let mut errors = find_errors(text, &tokens, &mut ());
+        let mut errors = find_errors(text, &tokens, &mut (), None);
         errors.extend(interpolations_with_comments(text, &tokens));
 
         let mut result = Self {
@@ -163,7 +176,7 @@ impl CorrectedText {
         for Diagnostic { span, .. } in errors {
             if span.start < correction.start {
                 result.remaining_errors.push(span.start);
-            } else if span.start > next_token {
+            } else if span.start > next_token || (span.start == next_token && is_another_slip) {
                 result.remaining_errors.push(span.start - correction.end + replaced.end);
             } else {
                 result.is_valid_at_correction = false;
@@ -179,4 +192,10 @@ impl CorrectedText {
         let mut earlier_errors = self.remaining_errors.iter().filter(|start| **start < self.start);
         self.is_valid_at_correction && earlier_errors.all(is_old)
     }
+}
+
+/// Checks whether `code` starts with a token that is wrong whatever comes before it, like the `and` in `a == 'b' and c`.
+fn starts_with_slip(code: &str) -> bool {
+    let word = code.split(|c| !is_name_part(c)).next().unwrap_or_default();
+    FOREIGN_WORDS.contains(&word) || code.strip_prefix([';', ',']).is_some_and(ends_line)
 }

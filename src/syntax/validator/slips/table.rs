@@ -1,5 +1,6 @@
 //! Reads `slips.txt`, whose first lines describe its format.
 
+use super::conditions::RepairCondition;
 use super::holes::{HOLE_NAMES, Hole};
 use crate::syntax::validator::Vocabulary;
 use regex::Regex;
@@ -24,6 +25,29 @@ pub(super) struct SlipRow {
     /// The code that replaces a match.
     pub(super) correction: Option<&'static str>,
     pub(super) help: &'static str,
+    /// `None` if the row has no correction.
+    pub(super) mark: Option<RepairMark>,
+}
+
+/// Whether the correction of a row is a repair.
+#[derive(Clone)]
+pub(super) enum RepairMark {
+    Fixes(Vec<RepairCondition>),
+    NoFix,
+}
+
+impl RepairMark {
+    fn parse(line: &str) -> Option<Self> {
+        let (head, _) = line.split_once(": ")?;
+        Some(match head {
+            "  no fix" => Self::NoFix,
+            "  fixes" => Self::Fixes(Vec::new()),
+            _ => {
+                let conditions = head.strip_prefix("  fixes if ")?.split(", ");
+                Self::Fixes(conditions.map(RepairCondition::named).collect())
+            }
+        })
+    }
 }
 
 /// Where a match can start and end.
@@ -108,14 +132,24 @@ impl CharacterSet {
 }
 
 fn parse(table: &'static str) -> Vec<SlipRow> {
-    let mut rows = Vec::new();
+    let mut rows: Vec<SlipRow> = Vec::new();
     let mut place = SlipPlace::Line;
     let mut needs_full_vocabulary = false;
 
     for paragraph in table.split("\n\n") {
         let help = paragraph.lines().find_map(|line| line.strip_prefix("    "));
+        let mut first_unmarked = rows.len();
 
-        for line in paragraph.lines().filter(|line| !line.starts_with(['#', ' '])) {
+        for line in paragraph.lines() {
+            if let Some(mark) = RepairMark::parse(line) {
+                for row in &mut rows[first_unmarked..] {
+                    row.mark = row.correction.map(|_| mark.clone());
+                }
+                first_unmarked = rows.len();
+            }
+            if line.starts_with(['#', ' ']) {
+                continue;
+            }
             if let Some(heading) = line.strip_prefix("== ") {
                 let name = heading.trim_end_matches(", not in Rootform");
                 place = parse_place(name);
@@ -135,6 +169,7 @@ fn parse(table: &'static str) -> Vec<SlipRow> {
                 pattern,
                 correction,
                 help: help.unwrap_or("write `FIXED`"),
+                mark: None,
             });
         }
     }
@@ -173,4 +208,17 @@ fn parse_pattern(pattern: &'static str, place: SlipPlace) -> Vec<PatternPart> {
         });
     }
     parts
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn each_correction_is_a_repair_or_has_a_reason() {
+        for row in ROWS.iter() {
+            let Some(correction) = row.correction else { continue };
+            assert!(row.mark.is_some(), "add `fixes:` or `no fix:` below `{correction}`");
+        }
+    }
 }

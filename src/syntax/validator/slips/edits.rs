@@ -1,0 +1,71 @@
+//! Turns the correction of a slip into edits.
+
+use super::holes::HOLE_NAMES;
+use super::matcher::{FilledHole, SlipMatch, SlipMatcher};
+use super::table::RepairMark;
+use crate::diagnostic::edit::Edit;
+use crate::span::Span;
+use crate::syntax::lexer::lex;
+use crate::syntax::validator::repair::RepairContext;
+
+impl SlipMatch<'_> {
+    /// Returns the edits that make the correction, if it is a repair.
+    pub(super) fn repair(
+        &self,
+        matcher: &SlipMatcher<'_>,
+        context: &dyn RepairContext,
+    ) -> Option<Vec<Edit>> {
+        let Some(RepairMark::Fixes(conditions)) = &self.row.mark else { return None };
+        if !conditions.iter().all(|condition| condition.holds(self, matcher, context)) {
+            return None;
+        }
+
+        let edits = self.edits_around_holes()?;
+        let is_replaced =
+            |filled: &&FilledHole<'_>| edits.iter().any(|edit| edit.span.overlaps(filled.span()));
+        let mut moved_code = self.holes.iter().filter(is_replaced).filter(|it| !it.hole.is_text());
+        if moved_code.any(|filled| lex(filled.source).iter().any(|token| token.kind.is_comment())) {
+            return None;
+        }
+
+        // The author's layout stays, unless it is the slip.
+        let (of_layout, of_code): (Vec<Edit>, Vec<Edit>) = edits.into_iter().partition(|edit| {
+            without_whitespace(&edit.text).eq(without_whitespace(&matcher.text[edit.span.range()]))
+        });
+        Some(if of_code.is_empty() { of_layout } else { of_code })
+    }
+
+    /// Returns the edits between the holes that can stay in place. They repeat as little of the user's code as they can,
+    /// since it may have comments or secrets.
+    fn edits_around_holes(&self) -> Option<Vec<Edit>> {
+        let template = self.row.correction?.replace('⏎', "\n");
+
+        let mut edits = Vec::new();
+        let mut replaced_from = self.span.start;
+        let mut new_text = String::new();
+        let mut template_offset = 0;
+        for name in HOLE_NAMES.find_iter(&template) {
+            new_text.push_str(&template[template_offset..name.start()]);
+            template_offset = name.end();
+
+            let filled = self.holes.iter().find(|filled| filled.name == name.as_str())?;
+            let code = filled.hole.rewrite(filled.source);
+            if code == filled.source && filled.span().start >= replaced_from {
+                let gap = Span { start: replaced_from, end: filled.span().start };
+                edits.push(Edit::replace(gap, std::mem::take(&mut new_text)));
+                replaced_from = filled.span().end;
+            } else {
+                new_text.push_str(&code);
+            }
+        }
+
+        let rest = Span { start: replaced_from, ..self.span };
+        edits.push(Edit::replace(rest, new_text + &template[template_offset..]));
+        edits.retain(|edit| !(edit.span.is_empty() && edit.text.is_empty()));
+        Some(edits)
+    }
+}
+
+fn without_whitespace(text: &str) -> impl Iterator<Item = char> {
+    text.chars().filter(|character| !character.is_whitespace())
+}

@@ -271,6 +271,19 @@ impl VersionConstraint {
         Ok(Self { clauses })
     }
 
+    /// Returns a constraint with the commas that it may lack, as `>= 1.5 < 2.0` does, if the result is valid.
+    pub(crate) fn with_commas(text: &str) -> Option<String> {
+        let mut corrected = String::new();
+        for word in text.split_whitespace() {
+            let starts_clause = word.starts_with(['<', '>', '=', '!', '~']);
+            if starts_clause && corrected.ends_with(char::is_alphanumeric) {
+                corrected.push(',');
+            }
+            corrected.extend([" ", word]);
+        }
+        Self::parse(&corrected).is_ok().then(|| corrected.trim_start().to_owned())
+    }
+
     pub(crate) fn allows(&self, version: &Version) -> bool {
         self.clauses.iter().all(|clause| clause.allows(version))
     }

@@ -15,5 +15,6 @@ declare_lint! {
     group: Correctness,
     summary: "sensitive or ephemeral value that would be displayed or stored",
     languages: [Terraform],
+    fix: Unsafe,
     reported_for: Unit,
 }

@@ -3,7 +3,6 @@
 pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::Fix;
-use crate::diagnostic::name_remedies::name_remedy;
 use crate::span::{Name, Span};
 use crate::suggest::similar_name;
 use crate::text::{self, counted, grouped, listed};
@@ -95,9 +94,11 @@ pub(crate) fn unknown_function(name: &Name<'_>, functions: &[&str]) -> Diagnosti
     let diagnostic = error(name.span, format!("unknown function `{}`", name.text));
     match similar_name(&name.text, functions) {
         Some(suggestion) => diagnostic.suggest(name.span, suggestion),
-        None => diagnostic
-            .help(format!("use {}", listed(functions, "or")))
-            .help_if_any(name_remedy("policy-function", &name.text)),
+        None => diagnostic.help(format!("use {}", listed(functions, "or"))).with_name_remedy(
+            "policy-function",
+            &name.text,
+            Some(name.span),
+        ),
     }
 }
 

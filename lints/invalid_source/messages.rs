@@ -2,14 +2,17 @@
 
 pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
+use crate::diagnostic::edit::Edit;
 use crate::span::Span;
 use crate::suggest::did_you_mean;
 use crate::text::spelled;
 
-/// Reports a source of a module that has no known form.
-pub(crate) fn module(span: Span) -> Diagnostic {
+/// Reports a source of a module that has no known form. `content` is the span without its quotes.
+pub(crate) fn module(span: Span, content: Span) -> Diagnostic {
     let message = "invalid module source: expected a path, a URL or `NAMESPACE/NAME/PROVIDER`";
-    Diagnostic::new(NAME, span, message).help("start a local path with `./` or `../`")
+    Diagnostic::new(NAME, span, message)
+        .help("start a local path with `./` or `../`")
+        .fix_from_help(Some([Edit::insert(content.start as usize, "./")]))
 }
 
 /// Reports a malformed source of a provider.

@@ -15,6 +15,7 @@ declare_lint! {
     group: Correctness,
     summary: "invalid module or provider source, or missing module directory",
     languages: [Terraform, Terragrunt],
+    fix: Unsafe,
     reported_for: Unit,
     traits: [ExplainedByTags],
 }

@@ -100,7 +100,12 @@ pub(crate) fn not_a_type(span: Span) -> Diagnostic {
 pub(crate) fn value_as_type(span: Span, value: &Expression) -> Diagnostic {
     let help = match value {
         Expression::Array(_) => "write `list(string)`, with the type of the elements",
-        Expression::Object(_) => "put `object(…)` around the braces",
+        Expression::Object(_) => {
+            let edits = Edit::around(span, "object(", ")");
+            return not_a_type(span)
+                .help("put `object(…)` around the braces")
+                .fix_from_help(Some(edits));
+        }
         Expression::Traversal(_) => {
             "write the type of the elements in parentheses, as in `list(string)`"
         }

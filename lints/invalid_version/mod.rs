@@ -19,6 +19,7 @@ declare_lint! {
     group: Correctness,
     summary: "invalid version constraint",
     languages: [Terraform, Packer, Terragrunt],
+    fix: Unsafe,
     reported_for: Unit,
     traits: [ExplainedByTags],
 }

@@ -15,5 +15,6 @@ declare_lint! {
     group: Correctness,
     summary: "reference or function call where a constant is required",
     languages: [Terraform, Nomad, Packer],
+    fix: Unsafe,
     reported_for: Unit,
 }

@@ -8,10 +8,12 @@
 
 use super::suggestions::how_to_define;
 use crate::diagnostic::Diagnostic;
+use crate::diagnostic::edit::Edit;
 use crate::diagnostic::name_remedies::{ESCAPE_HELP, name_remedy, starts_interpolation};
 use crate::id::FileId;
 use crate::languages::terraform::model::{Reference, Repetition, Symbol, SymbolKind};
 use crate::languages::terraform::pass::ModuleContext;
+use crate::semantic::types::TypeShape;
 use crate::span::Span;
 use crate::suggest::{did_you_mean, related_names, similar_name};
 use crate::syntax::document::Node;
@@ -33,15 +35,24 @@ impl UndefinedReference<'_, '_> {
         &self.reference.symbol
     }
 
-    /// Returns the help for `var.size-1` and `var.size-var.spare`, since `-` is a part of the name.
-    pub(super) fn as_subtraction(&self) -> Option<String> {
+    /// Returns the help for `var.size-1` and `var.size-var.spare`, since `-` is a part of the name. In the second, the
+    /// reference goes on after its span.
+    pub(super) fn as_subtraction(&self) -> Option<(String, Option<[Edit; 1]>)> {
         let (defined, rest) = self.split_at_dash()?;
         let subtrahend = match rest {
             "var" | "local" => &format!("{rest}.…"),
             _ if rest.bytes().all(|byte| byte.is_ascii_digit()) => rest,
             _ => return None,
         };
-        Some(format!("`-` needs spaces to subtract: write `{defined} - {subtrahend}`"))
+        let help = format!("`-` needs spaces to subtract: write `{defined} - {subtrahend}`");
+
+        // With a string, `var.zone-1` is more likely another name.
+        let variable = defined
+            .strip_prefix("var.")
+            .and_then(|name| self.context.interface().variable_type(name));
+        let is_number = variable.is_some_and(|value| matches!(value.shape(), TypeShape::Number(_)));
+        let edit = Edit::replace(self.reference.span, format!("{defined} - {rest}"));
+        Some((help, (is_number && self.is_replaceable()).then_some([edit])))
     }
 
     /// Splits `var.env-web` into the defined `var.env` and `web`.

@@ -48,6 +48,10 @@ pub(crate) fn check_interface_name(
     let defined_names = module.symbols(kind).map(|declaration| declaration.symbol.name());
     let mut diagnostic = match budget.similar_name(name, defined_names) {
         Some(suggestion) => describe().suggest(place.span, suggestion),
+        // The prefix is only for the environment.
+        None if name.starts_with("TF_VAR_") => {
+            describe().write(place.span, &name["TF_VAR_".len()..])
+        }
         None => describe().help(help_without_typo(module, kind, name, budget)),
     };
     if absence == NameAbsence::Probable {
@@ -66,11 +70,6 @@ fn help_without_typo(
     let noun = kind.noun();
     if let Some(help) = name_remedy(&format!("module-{noun}"), name) {
         return help;
-    }
-
-    // The prefix is only for the environment.
-    if let Some(unprefixed) = name.strip_prefix("TF_VAR_") {
-        return format!("write `{unprefixed}`");
     }
 
     let declaration = format!("declare `{noun} \"{name}\"` in the module");

@@ -33,7 +33,10 @@ pub(super) fn unknown_with_suggestion(
         return diagnostic.help_if_any(how_to_define(symbol));
     }
 
-    if let Some(help) = undefined.as_subtraction().or_else(|| undefined.as_misdeclared()) {
+    if let Some((help, edits)) = undefined.as_subtraction() {
+        return diagnostic.help(help).fix_from_help(edits);
+    }
+    if let Some(help) = undefined.as_misdeclared() {
         return diagnostic.help(help);
     }
     if let Some(code) = undefined.correction() {

@@ -10,6 +10,7 @@
 use super::container_fields::{CONTAINER_DEFINITIONS, JsonType};
 use super::messages;
 use crate::diagnostic::Severity;
+use crate::diagnostic::edit::{Edit, Fix};
 use crate::languages::terraform::constructs::abbreviation::abbreviate;
 use crate::languages::terraform::pass::encoded_json::EncodedJson;
 use crate::languages::terraform::pass::{InstanceId, ModuleContext};
@@ -107,7 +108,8 @@ impl ContainerChecker<'_> {
             _ => value.instead_of(expected.noun()),
         };
         let diagnostic = messages::mismatch(json.span_of(&self.path), &self.name(), &reason, None)
-            .help(self.help(value, expected));
+            .help(self.help(value, expected))
+            .fix_from_help(self.edits(value, expected));
 
         // The provider only decodes the string once all of it is known, which might never happen.
         let is_validated = json.encoded.is_constant()
@@ -120,6 +122,32 @@ impl ContainerChecker<'_> {
     /// Returns the name of the current part, such as `container_definitions[0].memory`.
     fn name(&self) -> String {
         format!("{ARGUMENT}{}", PathKey::format_path(&self.path))
+    }
+
+    /// Returns the edits that follow the [help](Self::help), if it only converts the current part or puts it in a list.
+    fn edits(&self, value: &Type, expected: &JsonType) -> Option<Vec<Edit>> {
+        let is_native = !self.json.attribute.document().is_json();
+        let code =
+            self.json.source_of(&self.path).filter(|code| is_native && !code.contains("<<"))?;
+        let span = self.json.span_of(&self.path);
+
+        let (target, function) = match expected {
+            JsonType::List(_) if self.path.is_empty() && value.field("image").is_some() => {
+                return Some(Edit::around(span, "[", "]").into());
+            }
+            JsonType::Text => (Type::STRING, "tostring"),
+            JsonType::Integer if matches!(value.shape(), TypeShape::String(_)) => {
+                (Type::NUMBER, "tonumber")
+            }
+            JsonType::Bool => (Type::BOOL, "tobool"),
+            _ => return None,
+        };
+        let converted = convert(value, &target).ok()?.written();
+        Some(if code.trim_matches('"') == converted.trim_matches('"') {
+            vec![Edit::replace(span, converted)]
+        } else {
+            Fix::call(span, function).edits
+        })
     }
 
     fn help(&self, value: &Type, expected: &JsonType) -> String {

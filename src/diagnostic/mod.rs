@@ -267,6 +267,12 @@ impl Diagnostic {
         }
     }
 
+    /// Adds the fix "write `code`", which replaces the text at `span`.
+    #[must_use]
+    pub(crate) fn write(self, span: Span, code: &str) -> Self {
+        self.fix(Fix::risky(format!("write `{code}`"), [Edit::replace(span, code)]))
+    }
+
     /// Adds a fix that replaces the unknown name at `span` with a similar `name`.
     #[must_use]
     pub(crate) fn suggest(self, span: Span, name: &str) -> Self {

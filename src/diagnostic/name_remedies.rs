@@ -10,15 +10,25 @@
 //!
 //! In a help, `<name>` stands for the name. Callers that know a block replace `<block>`.
 //!
-//! A row for an item can end with `-> NAME` instead of a help, which gives it an unsafe fix that renames it.
+//! A row for an item can end with `-> NAME` instead of a help, which gives it an unsafe fix that renames it. Below
+//! any other row, an indented `fixes: EXAMPLE` makes the code in its help a fix for the name, and `no fix: REASON` says
+//! why that code isn't one.
 
+use super::Diagnostic;
+use super::edit::Edit;
 use crate::span::Span;
 use crate::text::table_rows;
 use std::sync::LazyLock;
 
 static ROWS: LazyLock<Vec<NameRow>> = LazyLock::new(|| {
-    let lines = table_rows(include_str!("name_remedies.txt"));
-    lines.map(|line| NameRow::parse(line).expect(line)).collect()
+    let mut rows = Vec::new();
+    let mut lines = table_rows(include_str!("name_remedies.txt")).peekable();
+    while let Some(line) = lines.next() {
+        let mark = lines.next_if(|next| next.starts_with("  "));
+        let is_fix = mark.is_some_and(|mark| mark.starts_with("  fixes: "));
+        rows.push(NameRow::parse(line, is_fix).expect(line));
+    }
+    rows
 });
 
 struct NameRow {
@@ -30,14 +40,18 @@ struct NameRow {
 #[derive(Clone, Copy)]
 enum NameRemedy {
     Help(&'static str),
+    /// A help whose code can replace the name.
+    Replacement(&'static str),
     Rename(&'static str),
 }
 
 impl NameRow {
-    fn parse(line: &'static str) -> Option<Self> {
+    fn parse(line: &'static str, is_fix: bool) -> Option<Self> {
         let (contexts, rest) = line.split_once(": ")?;
         if let Some((names, help)) = rest.split_once(" => ") {
-            return Some(Self { contexts, names, remedy: NameRemedy::Help(help) });
+            let remedy =
+                if is_fix { NameRemedy::Replacement(help) } else { NameRemedy::Help(help) };
+            return Some(Self { contexts, names, remedy });
         }
 
         let (names, new_name) = rest.split_once(" -> ")?;
@@ -48,7 +62,7 @@ impl NameRow {
 impl NameRemedy {
     fn help(self, name: &str) -> String {
         match self {
-            Self::Help(help) => help.replace("<name>", name),
+            Self::Help(help) | Self::Replacement(help) => help.replace("<name>", name),
             Self::Rename(new_name) => format!("write `{new_name}` instead"),
         }
     }
@@ -64,6 +78,49 @@ pub(crate) const PLACEHOLDER_HELP: &str =
 /// Returns the help for `name` in a `context`.
 pub(crate) fn name_remedy(context: &str, name: &str) -> Option<String> {
     Some(find(&|candidate| candidate == context, name)?.help(name))
+}
+
+impl Diagnostic {
+    /// Replaces the help and the fix with the remedy for `name` in a `context`, if there is one. Its fix replaces the
+    /// code at `replaced`.
+    #[must_use]
+    pub(crate) fn with_name_remedy(
+        self,
+        context: &str,
+        name: &str,
+        replaced: Option<Span>,
+    ) -> Self {
+        let Some(remedy) = find(&|candidate| candidate == context, name) else { return self };
+        let code = match remedy {
+            NameRemedy::Replacement(help) => help.split('`').nth(1),
+            NameRemedy::Help(_) | NameRemedy::Rename(_) => None,
+        };
+
+        // In `length(…)`, the arguments stay.
+        let edit = |(span, code): (Span, &str)| [Edit::replace(span, code.trim_end_matches("(…)"))];
+        self.help_if_any(Some(remedy.help(name))).fix_from_help(replaced.zip(code).map(edit))
+    }
+
+    /// Adds the remedy for the `word` at `span` in `text`, which stands alone and names nothing, such as `None` or `prod`.
+    #[must_use]
+    pub(crate) fn with_word_remedy(self, word: &str, text: &str, span: Span) -> Self {
+        if starts_interpolation(text, span) {
+            return self.help(ESCAPE_HELP);
+        }
+
+        // `python3.12` and `team/web`
+        let (before, after) = (text.get(..span.start as usize), text.get(span.end as usize..));
+        if before.is_some_and(|code| code.ends_with('/'))
+            || after.is_some_and(|code| code.starts_with(['/', '.', '[']))
+        {
+            return self.help("if this is a part of a string, put all of it in quotes");
+        }
+        self.help(format!("write `\"{word}\"` for a string")).with_name_remedy(
+            "word",
+            word,
+            Some(span),
+        )
+    }
 }
 
 /// Returns the help for an unknown item in a block of this type, or at the top level. `declares` checks whether the
@@ -84,7 +141,7 @@ pub(crate) fn item_rename(
 ) -> Option<&'static str> {
     match find_item(block_type, declares, name)? {
         NameRemedy::Rename(new_name) => Some(new_name),
-        NameRemedy::Help(_) => None,
+        NameRemedy::Help(_) | NameRemedy::Replacement(_) => None,
     }
 }
 
@@ -113,20 +170,4 @@ fn find(is_context: &dyn Fn(&str) -> bool, name: &str) -> Option<NameRemedy> {
 /// Checks whether the code at `span` directly follows `${`. It reads the text, since a string in JSON has no tokens.
 pub(crate) fn starts_interpolation(text: &str, span: Span) -> bool {
     text.get(..span.start as usize).is_some_and(|before| before.trim_end().ends_with("${"))
-}
-
-/// Returns the help for the `word` at `span` in `text`, which stands alone and names nothing, such as `None` or `prod`.
-pub(crate) fn word_remedy(word: &str, text: &str, span: Span) -> String {
-    if starts_interpolation(text, span) {
-        return ESCAPE_HELP.to_owned();
-    }
-
-    // `python3.12` and `team/web`
-    let (before, after) = (text.get(..span.start as usize), text.get(span.end as usize..));
-    if before.is_some_and(|code| code.ends_with('/'))
-        || after.is_some_and(|code| code.starts_with(['/', '.', '[']))
-    {
-        return "if this is a part of a string, put all of it in quotes".to_owned();
-    }
-    name_remedy("word", word).unwrap_or_else(|| format!("write `\"{word}\"` for a string"))
 }

@@ -122,3 +122,11 @@ pub(crate) fn unquoted_string(name: &Name<'_>) -> Diagnostic {
 pub(crate) fn is_null_in_other_languages(word: &str) -> bool {
     ["nil", "none"].iter().any(|null| word.eq_ignore_ascii_case(null))
 }
+
+/// Reports the two arguments of a `query` like `contexts` in the wrong order.
+pub(crate) fn swapped_arguments(span: Span, query: &str, edits: [Edit; 2]) -> Diagnostic {
+    let kind = query.trim_end_matches('s');
+    Diagnostic::new(NAME, span, format!("expected the {kind} as the first argument of `{query}()`"))
+        .code(CODE)
+        .fix(Fix::risky("swap the arguments", edits))
+}

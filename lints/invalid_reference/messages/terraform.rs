@@ -21,7 +21,7 @@ pub(crate) fn reserved_root(span: Span, root: &str) -> Diagnostic {
 /// Reports a word such as `var` without the names that must follow it. `missing` shows them, such as `TYPE.NAME`.
 pub(crate) fn incomplete(span: Span, root: &str, missing: &str) -> Diagnostic {
     Diagnostic::new(NAME, span, format!("incomplete reference: expected `{root}.{missing}`"))
-        .help_if_any(name_remedy("incomplete", root))
+        .with_name_remedy("incomplete", root, Some(span))
 }
 
 /// Reports `each` or `count.index` in a block that lacks the `argument` for it, `for_each` or `count`.

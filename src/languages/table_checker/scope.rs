@@ -3,9 +3,7 @@
 use super::{NameMention, TableChecker, TableItem};
 use crate::db::EntryKind;
 use crate::diagnostic::Diagnostic;
-use crate::diagnostic::name_remedies::{
-    ESCAPE_HELP, name_remedy, starts_interpolation, word_remedy,
-};
+use crate::diagnostic::name_remedies::{ESCAPE_HELP, starts_interpolation};
 use crate::diagnostic::omission::{OmissionKind, UncheckedValues};
 use crate::messages::unknown_symbol;
 use crate::semantic::types::{
@@ -138,11 +136,11 @@ impl CheckerScope<'_, '_> {
         if suggestion.is_some() {
             return diagnostic;
         }
-        diagnostic.help_if_any(self.help_for_root(reference))
+        self.explain_root(diagnostic, reference)
     }
 
-    /// Returns the help for an unknown first name that is not a typo.
-    fn help_for_root(&self, reference: &ValueReference<'_>) -> Option<String> {
+    /// Adds the remedy for an unknown first name that is not a typo.
+    fn explain_root(&self, diagnostic: Diagnostic, reference: &ValueReference<'_>) -> Diagnostic {
         let ValueReference { root, span, .. } = *reference;
         let tool = self.checker.tool;
 
@@ -150,27 +148,34 @@ impl CheckerScope<'_, '_> {
         let mut kinds =
             tool.kinds.iter().filter(|kind| !self.checker.names.find(kind, root).is_empty());
         if let Some(prefix) = kinds.find_map(|kind| kind.root()) {
-            return Some(did_you_mean(&format!("{prefix}.{root}")));
+            return diagnostic.help(did_you_mean(&format!("{prefix}.{root}")));
         }
 
         // A call without its parentheses. A short name such as `max` is more likely meant for a shell.
         if tool.functions.get(root).is_some_and(|function| {
             function.parameters.is_empty() || (function.min_arguments == 0 && root.contains('_'))
         }) {
-            return Some(did_you_mean(&format!("{root}()")));
+            return diagnostic.help(did_you_mean(&format!("{root}()")));
         }
 
         let text = self.attribute.node.document().text();
         if reference.steps.is_empty() {
-            return Some(word_remedy(root, text, span));
+            return diagnostic.with_word_remedy(root, text, span);
         }
 
         // The `contents` of a `generate` block are code for Terraform.
         let escape = starts_interpolation(text, span).then(|| ESCAPE_HELP.to_owned());
         if self.attribute.name() == "contents" && escape.is_some() {
-            return escape;
+            return diagnostic.help_if_any(escape);
         }
-        name_remedy(&format!("{}-root", tool.name), root).or(escape)
+
+        // Of Terraform's paths, only that of the module has one counterpart.
+        let replaced = (reference.name(0) == Some("module")).then(|| reference.span_to(1));
+        diagnostic.help_if_any(escape).with_name_remedy(
+            &format!("{}-root", tool.name),
+            root,
+            replaced,
+        )
     }
 }
 

@@ -1,4 +1,4 @@
-//! The fixes for an attribute that's written as a block, and the reverse. They only add or remove the `=`.
+//! The fixes for an attribute that's written as a block, and the reverse. They only change punctuation.
 //!
 //! ```hcl
 //! tags {         # `tags = {`
@@ -6,32 +6,33 @@
 //! ```
 
 use super::{BodyContents, Fault};
-use crate::diagnostic::edit::Edit;
+use crate::diagnostic::edit::{Edit, apply};
 use crate::schema::Schema;
+use crate::source::text::{indent_at, line_break};
 use crate::span::Span;
 use crate::syntax::document::{Attribute, Block, Document, Item, ValueRef};
 use crate::syntax::native::Reader;
-use crate::syntax::token::TokenKind;
+use crate::syntax::token::{Token, TokenKind};
 use crate::syntax::validator::Vocabulary;
 
 /// Returns the edit that turns a `block` into an attribute whose value is an object.
-pub(crate) fn block_to_attribute(block: &Block<'_>, document: Document<'_>) -> Option<[Edit; 1]> {
+pub(crate) fn block_to_attribute(block: &Block<'_>, document: Document<'_>) -> Option<Vec<Edit>> {
     let Span { start, end } = block.block_type.span;
 
     // The label of a `dynamic` block is checked like a block type, but doesn't start its block.
     let is_plain = !document.is_json() && block.labels.is_empty() && start == block.span.start;
     let has_only_attributes =
         || document.plain_items(block.body).iter().all(|item| matches!(item, Item::Attribute(_)));
-    (is_plain && has_only_attributes()).then(|| [Edit::insert(end as usize, " =")])
+    (is_plain && has_only_attributes()).then(|| vec![Edit::insert(end as usize, " =")])
 }
 
-/// Returns the edit that turns an `attribute` into a block, if its value is a valid body whose names `declares` accepts.
+/// Returns the edits that turn an `attribute` into a block, if its value is a valid body whose names `declares` accepts.
 pub(crate) fn attribute_to_block(
     attribute: &Attribute<'_>,
     text: &str,
     declares: &dyn Fn(&str) -> bool,
-) -> Option<[Edit; 1]> {
-    let ValueRef::Native([brace, ..]) = attribute.value else { return None };
+) -> Option<Vec<Edit>> {
+    let ValueRef::Native(value @ [brace, ..]) = attribute.value else { return None };
     let separator = Span { start: attribute.name.span.end, end: brace.span.start };
     if brace.kind != TokenKind::OpenBrace || text[separator.range()].trim() != "=" {
         return None;
@@ -43,8 +44,20 @@ pub(crate) fn attribute_to_block(
         return None;
     }
 
-    // An object can have commas, colons, and quoted keys, which a block can't.
-    let code = format!("block {}\n", &text[attribute.value.span().range()]);
+    let mut edits = vec![Edit::replace(separator, " ")];
+    edits.extend(without_commas(value, text));
+
+    // An object can also have colons and quoted keys, which a block can't.
+    let start = attribute.name.span.start;
+    let in_attribute = |edit: &Edit| {
+        Edit::replace(
+            Span { start: edit.span.start - start, end: edit.span.end - start },
+            &edit.text,
+        )
+    };
+    let code =
+        apply(&text[attribute.span.range()], &Vec::from_iter(edits.iter().map(in_attribute)))?
+            + "\n";
     let mut reader = Reader::default();
     if !reader.lint(&code, Vocabulary::Full).is_empty() {
         return None;
@@ -52,7 +65,39 @@ pub(crate) fn attribute_to_block(
 
     let Reader { tokens, outline } = &reader;
     let mut names = outline.body(Some(0)).map(|index| tokens[outline.item(index).name].text(&code));
-    names.all(declares).then(|| [Edit::replace(separator, " ")])
+    names.all(declares).then_some(edits)
+}
+
+/// Returns the edits that put each item of an `object` on its own line, if commas separate them.
+fn without_commas(object: &[Token], text: &str) -> Vec<Edit> {
+    let outer = format!("{}{}", line_break(text), indent_at(text, object[0].span.start));
+    let inner = format!("{outer}  ");
+
+    let mut edits = Vec::new();
+    let mut depth = 0;
+    let mut has_comma = false;
+    for (position, pair) in object.windows(2).enumerate() {
+        let (token, next) = (pair[0], pair[1]);
+        depth += token.kind.nesting();
+        if depth != 1 {
+            continue;
+        }
+
+        let is_comma = token.kind == TokenKind::Comma;
+        has_comma |= is_comma;
+        let gap = Span {
+            start: if is_comma { token.span.start } else { token.span.end },
+            end: next.span.start,
+        };
+        if token.kind.ends_line() || next.kind.ends_line() {
+            edits.extend(is_comma.then(|| Edit::delete(token.span)));
+        } else if next.kind == TokenKind::CloseBrace {
+            edits.push(Edit::replace(gap, &outer));
+        } else if is_comma || position == 0 {
+            edits.push(Edit::replace(gap, &inner));
+        }
+    }
+    if has_comma { edits } else { Vec::new() }
 }
 
 impl<'t> BodyContents<'t, '_> {
@@ -62,7 +107,7 @@ impl<'t> BodyContents<'t, '_> {
         fault: &Fault<'t, '_>,
         schema: &Schema,
         document: Document<'_>,
-    ) -> Option<[Edit; 1]> {
+    ) -> Option<Vec<Edit>> {
         match fault {
             Fault::NotABlock(block, declared) if self.is_only_item_with_its_name(fault) => {
                 let target = declared.rules.as_ref()?.of.constraint();

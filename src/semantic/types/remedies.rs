@@ -10,7 +10,9 @@
 //! and whose functions the language has. The rows after `[unknown]` only apply to functions that it lacks.
 //!
 //! If the code in a help has no plausible rival, an indented `fixes: EXAMPLE` below the row makes it an unsafe fix for
-//! the whole operation. `tests/it/lint/remedies.rs` applies the fix to that example.
+//! the whole operation. With `fixes <a>:` or `fixes <b>:`, the first code in the help replaces only that operand.
+//! `tests/it/lint/remedies.rs` applies the fix to the example, and asks for `no fix: REASON` below any other help that
+//! names one complete replacement.
 //!
 //! | Operation | Operands |
 //! | --- | --- |
@@ -57,12 +59,19 @@ static ROWS: LazyLock<HashMap<&str, Vec<RemedyRow>>> = LazyLock::new(|| {
 
         let (head, help) = line.split_once(") => ").expect(line);
         let (names, patterns) = head.split_once('(').expect(line);
-        let has_fix = lines.next_if(|next| next.starts_with("  fixes: ")).is_some();
+        let mark =
+            lines.next_if(|next| next.starts_with("  ")).and_then(|mark| mark.split_once(": "));
+        let target = match mark.map(|(name, _)| name.trim_start()) {
+            Some("fixes") => Some(FixTarget::Operation),
+            Some("fixes <a>") => Some(FixTarget::Operand(0)),
+            Some("fixes <b>") => Some(FixTarget::Operand(1)),
+            _ => None,
+        };
         for name in names.split(' ') {
             rows.entry(name).or_default().push(RemedyRow {
                 patterns,
                 help,
-                has_fix,
+                target,
                 is_for_unknown_function,
             });
         }
@@ -73,20 +82,30 @@ static ROWS: LazyLock<HashMap<&str, Vec<RemedyRow>>> = LazyLock::new(|| {
 struct RemedyRow {
     patterns: &'static str,
     help: &'static str,
-    has_fix: bool,
+    /// `None` if the help is no fix.
+    target: Option<FixTarget>,
     is_for_unknown_function: bool,
+}
+
+/// The code that the fix of a row replaces.
+#[derive(Clone, Copy)]
+enum FixTarget {
+    Operation,
+    Operand(usize),
 }
 
 /// What to write instead of an operation.
 pub(crate) struct OperationRemedy {
     pub(crate) help: String,
-    /// The last code in the help, in full, if it can replace the operation automatically.
+    /// The code in the help, in full, if it can replace the operation automatically.
     pub(crate) replacement: Option<String>,
+    /// The index of the operand that is replaced instead of the whole operation.
+    pub(crate) operand: Option<usize>,
 }
 
 impl From<String> for OperationRemedy {
     fn from(help: String) -> Self {
-        Self { help, replacement: None }
+        Self { help, replacement: None, operand: None }
     }
 }
 
@@ -150,9 +169,13 @@ impl FailedOperation<'_> {
 
     fn apply(&self, row: &RemedyRow) -> Option<OperationRemedy> {
         let help = self.fill_in(row.help, &|code| self.written(code))?;
-        let last_code = row.help.rsplit('`').nth(1).filter(|_| row.has_fix);
-        let replacement = last_code.and_then(|code| self.fill_in(code, &str::to_owned));
-        Some(OperationRemedy { help, replacement })
+        let (code, operand) = match row.target {
+            Some(FixTarget::Operation) => (row.help.rsplit('`').nth(1), None),
+            Some(FixTarget::Operand(index)) => (row.help.split('`').nth(1), Some(index)),
+            None => (None, None),
+        };
+        let replacement = code.and_then(|code| self.fill_in(code, &str::to_owned));
+        Some(OperationRemedy { help, replacement, operand })
     }
 
     fn has_function(&self, name: &str) -> bool {
@@ -337,6 +360,9 @@ impl Operand<'_> {
             "literal" => is_written_as(&is_literal),
             "computed" => !self.is("literal"),
             "variable" => is_written_as(&Expression::is_variable),
+            "equality" => is_written_as(&|tree| {
+                tree.as_binary_op().is_some_and(|it| *it.operator.value() == BinaryOperator::Eq)
+            }),
             "conditional" => is_written_as(&Expression::is_conditional),
             "block" => {
                 matches!(self.names()[..], ["data", _, _] | ["module", _]) && !value.is_sequence()

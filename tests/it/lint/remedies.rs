@@ -2,7 +2,11 @@
 
 use crate::helpers::program::TestDir;
 use indoc::{formatdoc, indoc};
+use regex::Regex;
 use serde_json::Value;
+
+const OPERATIONS: &str = include_str!("../../../src/semantic/types/remedies.txt");
+const NAMES: &str = include_str!("../../../src/diagnostic/name_remedies.txt");
 
 const LINT: [&str; 5] = ["lint", "--select", "correctness,schema", "--format", "json"];
 
@@ -15,6 +19,8 @@ const VARIABLES: &str = indoc! {r#"
     variable "numbers" { type = list(number) }
     variable "set" { type = set(string) }
     variable "map" { type = map(string) }
+    variable "object" { type = object({ a = string }) }
+    variable "any" {}
     module "child" { source = "./child" }
 "#};
 
@@ -22,6 +28,18 @@ const CHILD: &str = indoc! {r#"
     variable "texts" {
       type    = list(string)
       default = []
+    }
+    variable "map" {
+      type    = map(string)
+      default = {}
+    }
+    variable "objects" {
+      type    = list(map(string))
+      default = []
+    }
+    variable "number" {
+      type    = number
+      default = 1
     }
     output "text" { value = "a" }
 "#};
@@ -46,9 +64,22 @@ fn apply_fix(files: &[(&str, &str)], example: &str) -> String {
 /// Returns a block that contains an expression, or an argument like `count = 1`.
 fn block_around(example: &str) -> String {
     match example.split_once(" = ") {
-        Some(("count" | "texts", _)) => {
+        Some(("instances", value)) => {
+            format!("resource \"terraform_data\" \"a\" {{\n  for_each = {value}\n}}\n")
+        }
+        Some(("default", _)) => {
+            format!("variable \"a\" {{\n  type = list(string)\n  {example}\n}}\n")
+        }
+        Some(("count" | "texts" | "map" | "objects" | "number", _)) => {
             format!("module \"a\" {{\n  source = \"./child\"\n  {example}\n}}\n")
         }
+        Some(("inline", _)) => formatdoc! {r#"
+            source "null" "a" {{ communicator = "none" }}
+            build {{
+              sources = ["source.null.a"]
+              provisioner "shell-local" {{ {example} }}
+            }}
+        "#},
         Some(("for_each", _)) => formatdoc! {r#"
             resource "ledger_account" "a" {{
               dynamic "rule" {{
@@ -63,17 +94,17 @@ fn block_around(example: &str) -> String {
 
 #[test]
 fn each_fix_for_an_operation_removes_the_error_in_its_example() {
-    let lines: Vec<&str> =
-        include_str!("../../../src/semantic/types/remedies.txt").lines().collect();
+    let lines: Vec<&str> = OPERATIONS.lines().collect();
     let rows: Vec<_> = lines
         .windows(2)
-        .filter_map(|pair| Some((pair[0], pair[1].strip_prefix("  fixes: ")?)))
+        .filter_map(|pair| Some((pair[0], pair[1].strip_prefix("  fixes")?.split_once(": ")?.1)))
         .collect();
     assert!(rows.len() > 50);
 
     for (row, example) in rows {
+        let path = if example.starts_with("inline = ") { "a.pkr.hcl" } else { "main.tf" };
         let files = [
-            ("main.tf", &*block_around(example)),
+            (path, &*block_around(example)),
             ("variables.tf", VARIABLES),
             ("child/main.tf", CHILD),
         ];
@@ -88,12 +119,62 @@ fn each_fix_for_an_operation_removes_the_error_in_its_example() {
 }
 
 #[test]
-fn each_renamed_item_is_valid_under_its_new_name() {
-    let table = include_str!("../../../src/diagnostic/name_remedies.txt");
+fn each_help_with_one_complete_replacement_is_a_fix_or_has_a_reason() {
+    let replaced_code = Regex::new("instead of `[^`]*`").unwrap();
+    let one_replacement = Regex::new("^[^`]*(write|use|:) `([^`]*)`[^`]*$").unwrap();
+    // An example, a choice, or a gap for the user to fill.
+    let incomplete = Regex::new("as in|such as|, or |…|[A-Z]{3}").unwrap();
 
+    for table in [OPERATIONS, NAMES] {
+        let lines: Vec<&str> = table.lines().chain([""]).collect();
+        for pair in lines.windows(2) {
+            let Some((_, help)) = pair[0].split_once(" => ") else { continue };
+            let help = replaced_code.replace(help, "");
+            if one_replacement.is_match(&help) && !incomplete.is_match(&help) {
+                assert!(pair[1].starts_with("  "), "add `fixes` or `no fix:` below: {}", pair[0]);
+            }
+        }
+    }
+}
+
+#[test]
+fn each_fix_for_a_name_removes_the_error_in_its_example() {
+    let examples: Vec<&str> =
+        NAMES.lines().filter_map(|line| line.strip_prefix("  fixes: ")).collect();
+    assert!(examples.len() > 5);
+
+    for example in examples {
+        let (path, text) = match example.split_once(": ") {
+            Some(("Terragrunt", value)) => {
+                ("terragrunt.hcl", format!("inputs = {{ a = {value} }}\n"))
+            }
+            Some(("Rootform", assertion)) => (
+                "pack.rf.hcl",
+                formatdoc! {r#"
+                policy_pack "a" {{ version = "0.1.0" }}
+                policy "a" {{
+                  target {{ rules = [own.rule.a] }}
+                  assert  = {assertion}
+                  message = "A."
+                }}
+            "#},
+            ),
+            _ => (
+                "main.tf",
+                format!(
+                    "resource \"terraform_data\" \"a\" {{\n  count = 2\n  input = {example}\n}}\n"
+                ),
+            ),
+        };
+        apply_fix(&[(path, &text)], example);
+    }
+}
+
+#[test]
+fn each_renamed_item_is_valid_under_its_new_name() {
     // Rootform only renames an item to one that is missing. `cases/rootform/punctuation.md` covers its rows.
     let rows =
-        table.lines().filter(|line| !line.starts_with("policy+") && !line.starts_with("match+"));
+        NAMES.lines().filter(|line| !line.starts_with("policy+") && !line.starts_with("match+"));
     let rows: Vec<_> = rows.filter_map(|line| line.split_once(" -> ")).collect();
     assert!(rows.len() > 5);
 

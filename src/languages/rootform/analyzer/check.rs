@@ -18,6 +18,7 @@ use crate::diagnostic::omission::{OmissionKind, OmissionReason, Omissions};
 use crate::diagnostic::{Assumptions, Diagnostic, Location, UnitDiagnostic};
 use crate::id::{FileId, Id};
 use crate::languages::interface::{EnabledPasses, UnitReport};
+use crate::languages::rootform::builtins;
 use crate::languages::rootform::evidence::{self, DialectProviders};
 use crate::languages::rootform::passes::{Peer, RootContext, check_presentation, check_root};
 use crate::languages::rootform::root::{Root, RootKind};
@@ -92,7 +93,7 @@ fn check_with_manifest(
     let refuted_by_dialects = match source.root.kind {
         RootKind::Dialect => {
             check_dialect(source, &providers, files, &mut diagnostics, report);
-            Assumptions::UNKNOWN_SCHEMA | Assumptions::UNKNOWN_PROVIDERS
+            Assumptions::UNREVIEWED
         }
         RootKind::Pack => link_pack(unit, source, &passes, files, &mut diagnostics, report),
     };
@@ -191,6 +192,30 @@ fn enclosing_manifest(unit: &Path, files: Files<'_>) -> Option<Location> {
     files.get::<SourceRoot>(&outer_directory).manifest_location(files)
 }
 
+/// Returns the diagnostic for a `by` in the file with this index again. It loses its fix if the identity of the link's
+/// target lacks the attribute.
+fn review_compared_attribute(original: &Diagnostic, file: usize, root: &Root) -> Diagnostic {
+    let mut diagnostic = original.clone();
+    diagnostic.assumptions.remove(Assumptions::UNKNOWN_IDENTITY);
+
+    let links =
+        root.emitted().filter(|it| it.file == file && it.link.header.start < original.span.start);
+    let Some(to) = links.max_by_key(|it| it.link.header.start).map(|it| it.to) else {
+        return diagnostic;
+    };
+    let (Some(fix), Some(declared)) = (&original.fix, root.identity_attributes(to)) else {
+        return diagnostic;
+    };
+
+    // Other dialects may have the rules for a shared concept.
+    let is_unknown = declared.is_empty() && to.owner() == Some(builtins::OWNER);
+    let path = fix.edits[0].text.trim_matches(['"', '$', '{', '}']).trim_start_matches("target.");
+    if !is_unknown && !declared.contains(&path) {
+        diagnostic.fix_in_words();
+    }
+    diagnostic
+}
+
 /// Checks a dialect against the schemas of its providers.
 fn check_dialect(
     source: &SourceRoot,
@@ -214,6 +239,8 @@ fn check_dialect(
                 evidence::review_fix(original, &index.evidence, providers)
             } else if original.assumptions.intersects(Assumptions::UNKNOWN_PROVIDERS) {
                 review_bare_type(original, &file_report.text, root)
+            } else if original.assumptions.intersects(Assumptions::UNKNOWN_IDENTITY) {
+                review_compared_attribute(original, file, root)
             } else {
                 continue;
             };

@@ -212,7 +212,8 @@ impl DialectSet {
         self.by_provider.get(address).into_iter().flatten()
     }
 
-    /// Returns the names in this set that an unknown name among `names` can be a misspelling of.
+    /// Returns the names in this set that an unknown name among `names` can be a misspelling of, or whose dialects
+    /// have a provider with that name.
     fn names_similar_to_unknown(&self, names: &BTreeSet<&str>) -> BTreeSet<&str> {
         let mut budget = SuggestionBudget::default();
         let mut similar_names = BTreeSet::new();
@@ -224,6 +225,14 @@ impl DialectSet {
             let candidates = self.names.iter().map(String::as_str);
             similar_names
                 .extend(candidates.filter(|candidate| is_misspelled(unknown_name, candidate)));
+
+            let providers = self
+                .by_provider
+                .iter()
+                .filter(|(address, _)| address.rsplit('/').next() == Some(unknown_name));
+            let directories = providers.flat_map(|(_, directories)| directories);
+            similar_names
+                .extend(directories.filter_map(|directory| self.roots.get(directory)?.as_deref()));
         }
         similar_names
     }

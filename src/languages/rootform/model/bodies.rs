@@ -140,7 +140,7 @@ impl<'t> FileDecoder<'_, 't> {
         &self,
         diagnostic: Diagnostic,
         fault: &Fault<'t, 'static>,
-        FaultContext { block_type, body, .. }: FaultContext<'_>,
+        FaultContext { block_type, body, full, .. }: FaultContext<'_>,
         intended_names: &[IntendedName],
     ) -> Diagnostic {
         let Some((unknown, _)) = fault.unknown_name() else { return diagnostic };
@@ -153,11 +153,18 @@ impl<'t> FileDecoder<'_, 't> {
         };
 
         let is_missing = |name: &IntendedName| name.span == unknown.span && name.name == new_name;
-        if !intended_names.iter().any(is_missing) {
-            return diagnostic;
-        }
         let edit = Edit::replace(self.document.without_quotes(unknown.span), new_name);
-        diagnostic.fix(Fix::risky(unknown_attribute::help_for_missing(new_name), [edit]))
+        if intended_names.iter().any(is_missing) {
+            return diagnostic
+                .fix(Fix::risky(unknown_attribute::help_for_missing(new_name), [edit]));
+        }
+
+        // An optional attribute is never missing.
+        let is_optional = body.attribute(new_name).is_some_and(|declared| !declared.required);
+        if is_optional && !full.contains(&new_name) {
+            return diagnostic.help_if_any(help).fix_from_help(Some([edit]));
+        }
+        diagnostic
     }
 
     /// Adds an example of a missing attribute, or the fix that removes unexpected labels.

@@ -330,6 +330,17 @@ fn useful_keywords<'k>(attribute: &str, keywords: &'k [&'k str]) -> &'k [&'k str
 fn unknown_keyword(attribute: &str, string: &Static, keywords: &[&str]) -> Diagnostic {
     let is_quoted = string.written == Written::Quoted;
 
+    // This is what a plan calls the mode of a resource.
+    if is_quoted && string.value == "managed" && keywords.contains(&"resource") {
+        let diagnostic = invalid_value::unknown_word(
+            string.span,
+            attribute,
+            &string.value,
+            AcceptedWords::Words(keywords),
+        );
+        return diagnostic.write(string.inner(), "resource");
+    }
+
     let accepted = if is_quoted && let Some(similar) = similar_name(&string.value, keywords) {
         AcceptedWords::Similar(similar, string.inner())
     } else if is_quoted && string.value.starts_with("${") {

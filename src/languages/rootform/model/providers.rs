@@ -120,7 +120,7 @@ fn invalid_constraint(constraint: &Static<'_>, reason: String) -> Diagnostic {
 /// Translates a constraint of Terraform to Rootform, where each version has three numbers.
 fn translate_constraint(text: &str) -> Option<String> {
     let mut clauses = Vec::new();
-    for clause in VersionConstraint::parse(text).ok()?.clauses {
+    for clause in VersionConstraint::parse(&VersionConstraint::with_commas(text)?).ok()?.clauses {
         // `~> 6.0.0` would exclude 6.1, which `~> 6.0` allows.
         if clause.operator == VersionOperator::Pessimistic && clause.precision < 3 {
             let next_major = clause.version.major.checked_add(1)?;

@@ -250,7 +250,7 @@ impl<'a> Linked<'a> {
             // The project has deselected it, so the run lists it as a missing dialect.
             None
         } else if self.complete {
-            Some(self.unknown_dialect(owner, ""))
+            Some(self.unknown_dialect(owner, Some(key)))
         } else {
             self.misspelled_owner(key)
         }

@@ -24,13 +24,19 @@ impl Linked<'_> {
         policy.dialects.iter().flatten().filter_map(|name| self.check_listed_dialect(name, policy))
     }
 
-    /// Reports a dialect that does not exist, although all are known. `quote` surrounds the name in the source.
-    pub(super) fn unknown_dialect(&self, name: &SpannedName, quote: &str) -> Diagnostic {
+    /// Reports a dialect that does not exist, although all are known. It is the owner in a `reference`, or else a string.
+    pub(super) fn unknown_dialect(
+        &self,
+        name: &SpannedName,
+        reference: Option<&Key>,
+    ) -> Diagnostic {
         let mut owners: Vec<&str> = self.dialects.keys().copied().collect();
         owners.sort_unstable();
 
-        let intended =
-            similar_name(&name.name, &owners).or_else(|| intended_built_in_dialect(&name.name));
+        let intended = similar_name(&name.name, &owners)
+            .or_else(|| self.owner_with_provider(&name.name, reference?))
+            .or_else(|| intended_built_in_dialect(&name.name));
+        let quote = if reference.is_some() { "" } else { "\"" };
         unlinked_reference::unknown_dialect(&name.as_name(), &owners, intended, quote)
     }
 
@@ -41,12 +47,25 @@ impl Linked<'_> {
         Some(unlinked_reference::misspelled_dialect(&owner.as_name(), intended, intended))
     }
 
+    /// Returns the only dialect that defines a symbol and has a provider with this name, as `oracle` has `oracle/oci`.
+    fn owner_with_provider(&self, provider: &str, key: &Key) -> Option<&str> {
+        let owners = self.owners_where(|root| {
+            let mut bindings = root.files.iter().flat_map(|file| &file.bindings);
+            root.names.may_define(key.kind, &key.name.name)
+                && bindings.any(|binding| binding.address.rsplit('/').next() == Some(provider))
+        });
+        if let [only] = owners[..] { Some(only) } else { None }
+    }
+
     fn intended_owner(&self, owner: &str, key: &Key) -> Option<&str> {
         let name = &*key.name.name;
 
         let defining_owners = self.owners_where(|root| root.names.may_define(key.kind, name));
         if let Some(similar) = similar_dialect(owner, &defining_owners) {
             return Some(similar);
+        }
+        if let Some(dialect) = self.owner_with_provider(owner, key) {
+            return Some(dialect);
         }
         if key.kind.built_in().contains(&name) && is_typo(owner, builtins::OWNER) {
             return Some(builtins::OWNER);
@@ -60,7 +79,7 @@ impl Linked<'_> {
         }
         if self.complete {
             // Rootform's reference does not say that this fails, but the name selects nothing.
-            return Some(self.unknown_dialect(name, "\"").warning());
+            return Some(self.unknown_dialect(name, None).warning());
         }
 
         // Other dialects may exist, so the name is only reported if it is close to a likely one.

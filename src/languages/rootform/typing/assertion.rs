@@ -17,7 +17,7 @@ use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, Fix};
 use crate::languages::rootform::expression::{ParsedExpr, Size};
 use crate::messages::invalid_policy::{self, CODE};
-use crate::messages::unresolved_predicate;
+use crate::messages::{invalid_reference, unresolved_predicate};
 use crate::semantic::condition::expr::{Binary, Call, Expr, Kind, Operator, StepKind, Traversal};
 use crate::semantic::condition::signs::{parentheses, without_parentheses};
 use crate::span::Span;
@@ -315,11 +315,34 @@ impl<'t> AssertionChecker<'_, '_, 't> {
             return;
         }
 
+        if let [first, second] = &call.arguments[..]
+            && self.is_reference(first, positions[1])
+            && self.is_reference(second, positions[0])
+        {
+            let [old_first, old_second] =
+                [first, second].map(|argument| self.report.source(argument.span));
+            let edits =
+                [Edit::replace(first.span, old_second), Edit::replace(second.span, old_first)];
+            self.report.push(invalid_reference::swapped_arguments(
+                first.span.to(second.span),
+                query,
+                edits,
+            ));
+            return;
+        }
+
         let mut symbols = Vec::new();
         for (argument, &position) in call.arguments.iter().zip(positions) {
             symbols.extend(self.check_reference(argument, position));
         }
         self.queries.push(Query { span, symbols });
+    }
+
+    /// Checks whether an argument of a query would be valid at a `position`.
+    fn is_reference(&self, argument: &Expr<'t>, position: Position) -> bool {
+        let Kind::Traversal(traversal) = &argument.kind else { return false };
+        let report = &mut Report { text: self.report.text, diagnostics: &mut Vec::new() };
+        check_symbol(argument.span, traversal, position, report).is_some()
     }
 
     /// Returns the symbol in an argument of a query, or reports why the argument is invalid.

@@ -92,12 +92,20 @@ impl PathPosition {
         }
     }
 
-    /// Returns the help for a string that only has the `name` of an attribute. `spell` writes code in the file's syntax.
-    fn help_for_name(self, name: &str, spell: fn(&str) -> String) -> Option<String> {
+    /// Adds the fix for a string that only has the `name` of an attribute. `spell` writes code in the file's syntax.
+    fn suggest_attribute(
+        self,
+        diagnostic: Diagnostic,
+        name: &str,
+        spell: fn(&str) -> String,
+    ) -> Diagnostic {
         if attribute_fault(name).is_some() || PATH_ROOTS.contains(&name) {
-            return None;
+            return diagnostic;
         }
-        Some(format!("write `{}`", spell(&format!("{}.{name}", self.roots()[0]))))
+
+        let span = diagnostic.span;
+        let diagnostic = diagnostic.write(span, &spell(&format!("{}.{name}", self.roots()[0])));
+        if self == Self::By { diagnostic.given(Assumptions::UNKNOWN_IDENTITY) } else { diagnostic }
     }
 }
 
@@ -207,7 +215,7 @@ fn not_a_path(parsed: &ParsedExpr, position: PathPosition, report: &Report) -> D
             if let Some(mut unreadable) = report.unreadable(*form, expr.span, position.attribute())
             {
                 if let Some(content) = plain_json_content(parsed, report.text) {
-                    unreadable = unreadable.help_if_any(position.help_for_name(&content, as_json));
+                    unreadable = position.suggest_attribute(unreadable, &content, as_json);
                     Expected::Path(position).repair_json(parsed, report.text, &mut unreadable);
                 }
                 unreadable.under(invalid_reference::NAME, CODE)
@@ -232,10 +240,14 @@ fn not_a_path(parsed: &ParsedExpr, position: PathPosition, report: &Report) -> D
         }
         // by = "id"
         Kind::String(text) if attribute_fault(text).is_none() => {
-            diagnostic.help_if_any(position.help_for_name(text, str::to_owned))
+            position.suggest_attribute(diagnostic, text, str::to_owned)
         }
+        // via = "source.ids[0]"
         Kind::String(text) if text.starts_with(position.roots()[0]) => {
-            diagnostic.help("remove the quotes")
+            let is_valid = Expected::Path(position).accepts_source(text);
+            diagnostic
+                .help("remove the quotes")
+                .fix_from_help(is_valid.then(|| [Edit::replace(expr.span, &**text)]))
         }
         _ => diagnostic,
     }
@@ -345,6 +357,17 @@ fn wrong_root(traversal: &Traversal, position: PathPosition) -> Diagnostic {
         let is_rest_valid = check_steps(&traversal.steps).is_none();
         return diagnostic
             .fix_from_help(is_rest_valid.then(|| [Edit::replace(root.span, "source")]));
+    }
+
+    // by = source.id
+    if root.text == "source"
+        && position == PathPosition::By
+        && let [Step { kind: StepKind::Attribute(name), span }] = &traversal.steps[..]
+        && check_attribute_name(name).is_none()
+    {
+        let title = format!("write `target.{}`; `target` is the resource to link to", name.text);
+        let edit = Edit::replace(root.span.to(*span), format!("target.{}", name.text));
+        return diagnostic.fix(Fix::risky(title, [edit])).given(Assumptions::UNKNOWN_IDENTITY);
     }
 
     if is_match_attribute(traversal, position) {

@@ -6,6 +6,7 @@ use super::punctuation::{Expected, as_json, plain_json_content};
 use super::reference_mistakes::{ReferenceNames, check_built_in, check_has_owner, check_name};
 use super::symbol::{Symbol, SymbolKind};
 use super::{PATH_ROOTS, Report, form, limits};
+use crate::diagnostic::edit::Edit;
 use crate::diagnostic::{Assumptions, Diagnostic};
 use crate::languages::rootform::builtins;
 use crate::languages::rootform::expression::ParsedExpr;
@@ -244,7 +245,12 @@ pub(super) fn not_a_reference(expr: &Expr, position: Position, report: &Report) 
             diagnostic.fix(Expected::Reference(position).unquote(expr.span, text))
         }
         // "queue"
-        Kind::String(text) => diagnostic.help_if_any(position.help_for_name(text, str::to_owned)),
+        Kind::String(text) => {
+            // A dialect may mean a name of its own, but a policy would have to name that dialect.
+            let is_built_in = position.in_policy() && kind.built_in().contains(&&**text);
+            let edit = is_built_in.then(|| [Edit::replace(expr.span, example)]);
+            diagnostic.help_if_any(position.help_for_name(text, str::to_owned)).fix_from_help(edit)
+        }
         _ => diagnostic,
     }
 }

@@ -2,7 +2,7 @@
 
 use super::limits;
 use super::reference::{Position, is_kind, starts_path};
-use super::symbol::Symbol;
+use super::symbol::{Symbol, SymbolKind};
 use crate::diagnostic::{Assumptions, Diagnostic};
 use crate::languages::rootform::builtins;
 use crate::languages::rootform::value::identifier_fault;
@@ -69,7 +69,12 @@ impl ReferenceNames<'_, '_> {
         }
 
         let Some(suggestion) = similar_name(&kind.text, &kinds) else {
-            let diagnostic = self.mismatch_with_example(&self.with_kind(kinds[0]));
+            let diagnostic = match self.only_built_in() {
+                Some(reference) => {
+                    self.mismatch_with_example(&reference).write(self.span, &reference)
+                }
+                None => self.mismatch_with_example(&self.with_kind(kinds[0])),
+            };
             return Diagnostic { span: kind.span, ..diagnostic };
         };
 
@@ -81,6 +86,19 @@ impl ReferenceNames<'_, '_> {
         } else {
             invalid_reference::misspelled(kind, &kinds, suggestion)
         }
+    }
+
+    /// Returns the full reference for `rf.subnet`, if one kind has that name, and fits the position.
+    fn only_built_in(&self) -> Option<String> {
+        let [owner, name] = self.names else { return None };
+        let kinds = [SymbolKind::Concept, SymbolKind::Context].into_iter();
+        let [kind] =
+            kinds.filter(|kind| kind.built_in().contains(&&*name.text)).collect::<Vec<_>>()[..]
+        else {
+            return None;
+        };
+        (owner.text == builtins::OWNER && self.position.kinds().contains(&kind))
+            .then(|| self.with_kind(kind.word()))
     }
 
     /// Returns the reference as it was probably meant, if it lacks this `kind` or has it in the wrong place.

@@ -1,8 +1,10 @@
 //! The forms of addresses that attributes accept. For example, `depends_on` accepts `aws_vpc.main`, but not
 //! `aws_vpc.main.id`.
 
+use crate::diagnostic::Diagnostic;
 use crate::languages::terraform::constructs::address::{AddressStep, ObjectAddress};
 use crate::languages::terraform::model::SymbolKind;
+use crate::span::Span;
 use std::borrow::Cow;
 
 /// The first names of references that are neither to a resource nor to a module.
@@ -81,12 +83,18 @@ impl AddressForm<'_> {
         })
     }
 
-    /// Returns the help for a value that does not have this form. `address` is the value, if it is an address at all.
-    pub(super) fn help(self, address: Option<&ObjectAddress>) -> Option<String> {
+    /// Adds the remedy for the value at `span`, which does not have this form. `address` is the value, if it is an
+    /// address at all.
+    pub(super) fn explain(
+        self,
+        diagnostic: Diagnostic,
+        span: Span,
+        address: Option<&ObjectAddress>,
+    ) -> Diagnostic {
         let whole_object =
             address.and_then(|address| Some(address.object_symbol(address.first_object()?)));
         let help = match (self, whole_object) {
-            (Self::Dependency, Some(object)) => return Some(format!("write `{object}`")),
+            (Self::Dependency, Some(object)) => return diagnostic.write(span, &object),
             (Self::Dependency, None) => {
                 "name the whole resource or module, as in `TYPE.NAME`, without a condition"
             }
@@ -98,9 +106,9 @@ impl AddressForm<'_> {
                 "name the whole resource, or write one block with literal keys for each instance"
             }
             (Self::RemovalTarget, _) => "name the whole resource or module",
-            _ => return None,
+            _ => return diagnostic,
         };
-        Some(help.to_owned())
+        diagnostic.help(help)
     }
 
     /// Returns whether Terraform accepts an address of this form in quotes.

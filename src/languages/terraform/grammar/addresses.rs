@@ -233,7 +233,8 @@ impl<'t> GrammarRules<'_, 't> {
         let address = ObjectAddress::of(self.document.text(), value);
         if !address.as_ref().is_some_and(|address| form.accepts(address)) {
             let diagnostic = invalid_address::expected(value.span(), &form.description());
-            self.report(diagnostic.help_if_any(form.help(address.as_ref())));
+            let span = self.document.without_quotes(value.span());
+            self.report(form.explain(diagnostic, span, address.as_ref()));
             return None;
         }
 

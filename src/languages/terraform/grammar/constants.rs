@@ -5,7 +5,7 @@
 
 use super::GrammarRules;
 use crate::diagnostic::Diagnostic;
-use crate::diagnostic::name_remedies::{PLACEHOLDER_HELP, starts_interpolation, word_remedy};
+use crate::diagnostic::name_remedies::{PLACEHOLDER_HELP, starts_interpolation};
 use crate::messages::non_constant_value;
 use crate::schema::built_in::VisitedBody;
 use crate::schema::match_body::Fault;
@@ -44,7 +44,7 @@ pub(crate) fn find_non_constant(
             } else if starts_interpolation(document.text(), span) {
                 diagnostic.help(PLACEHOLDER_HELP)
             } else {
-                diagnostic.help(word_remedy(word, document.text(), span))
+                diagnostic.with_word_remedy(word, document.text(), span)
             }
         }
     })

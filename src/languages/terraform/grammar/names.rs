@@ -73,8 +73,11 @@ impl<'t> GrammarRules<'_, 't> {
 
             // provider "hashicorp/aws" {}
             let local_name = name.text.rsplit('/').next().unwrap_or_default().to_lowercase();
-            let help = is_provider_name(&local_name).then(|| format!("write `{local_name}`"));
-            self.report(invalid_name(name, "provider", reason).help_if_any(help));
+            let mut diagnostic = invalid_name(name, "provider", reason);
+            if is_provider_name(&local_name) {
+                diagnostic = diagnostic.write(self.document.without_quotes(name.span), &local_name);
+            }
+            self.report(diagnostic);
         }
     }
 }

@@ -34,7 +34,11 @@ impl<'t> GrammarRules<'_, 't> {
         let constraint = match VersionConstraint::parse(&text) {
             Ok(constraint) => constraint,
             Err(clause) => {
-                self.report(invalid_version::malformed_constraint(span, clause));
+                let mut diagnostic = invalid_version::malformed_constraint(span, clause);
+                if let Some(corrected) = VersionConstraint::with_commas(&text) {
+                    diagnostic = diagnostic.write(span, &format!("\"{corrected}\""));
+                }
+                self.report(diagnostic);
                 return;
             }
         };
@@ -96,7 +100,10 @@ impl<'t> GrammarRules<'_, 't> {
         let host = text.split('/').next().unwrap_or_default().trim_start_matches('.');
         let is_remote = host.contains([':', '.', '@']) || text.starts_with(['/', '\\']);
         if !is_remote && kind != SourceKind::Local {
-            self.report(invalid_source::module(source.span));
+            self.report(invalid_source::module(
+                source.span,
+                self.document.without_quotes(source.span),
+            ));
         } else if let Some(version) = version {
             self.report(invalid_version::without_registry(version.name.span, source.span));
         }

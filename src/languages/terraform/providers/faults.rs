@@ -248,7 +248,7 @@ impl<'m> BodyChecker<'_, 'm> {
         &self,
         fault: &Fault<'m, '_>,
         matched_body: &MatchedBody<'_, 'm>,
-    ) -> Option<[Edit; 1]> {
+    ) -> Option<Vec<Edit>> {
         let member = matched_body.member.get(&fault.misplaced_name()?.text)?;
         if !matched_body.contents.is_only_item_with_its_name(fault) {
             return None;

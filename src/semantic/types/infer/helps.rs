@@ -54,8 +54,9 @@ impl<'a> Inference<'a> {
         let spans = operands.iter().map(|(expr, _)| self.span(*expr));
         let whole = spans.reduce(Span::to).unwrap_or(self.problems[start].diagnostic.span);
         let Some(remedy) = self.remedy_for(operation, operands) else { return };
+        let replaced = remedy.operand.map_or(whole, |index| self.span(operands[index].0));
         for index in start..self.problems.len() {
-            self.set_remedy(index, &remedy, whole, Some(whole));
+            self.set_remedy(index, &remedy, whole, Some(replaced));
         }
     }
 
@@ -274,6 +275,7 @@ impl<'a> Inference<'a> {
         Some(OperationRemedy {
             help: did_you_mean(&shorten(&corrected)),
             replacement: if has_rival { None } else { Some(corrected) },
+            operand: None,
         })
     }
 
@@ -317,7 +319,9 @@ impl<'a> Inference<'a> {
         let steps = [before, &inside[index..=index], &inside[..index], &inside[index + 1..]];
         let corrected = format!("{}{}", traversal.start, self.written_steps(&steps.concat()));
         let help = format!("after `[*]`, an index applies to each element; write `{corrected}`");
-        self.set_remedy(start, &help.into(), traversal.span(), None);
+        let operation = self.span_if_plain(traversal, traversal.steps);
+        let remedy = OperationRemedy { help, replacement: Some(corrected), operand: None };
+        self.set_remedy(start, &remedy, traversal.span(), operation);
     }
 
     fn written_steps(&self, steps: &[TraversalStep<'_>]) -> String {

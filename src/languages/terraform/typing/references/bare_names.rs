@@ -5,7 +5,6 @@
 //! ```
 
 use crate::diagnostic::Diagnostic;
-use crate::diagnostic::name_remedies::word_remedy;
 use crate::languages::terraform::model::SymbolKind;
 use crate::languages::terraform::typing::analysis::evaluator::BlockEvaluator;
 use crate::languages::terraform::typing::analysis::functions::FUNCTIONS;
@@ -38,7 +37,7 @@ pub(super) fn diagnose_bare_name(
     if let Some(expression) = find_longer_expression(evaluator, reference) {
         return diagnostic.help(did_you_mean(&expression));
     }
-    diagnostic.help(word_remedy(root, evaluator.facts.sources.text(evaluator.current_file()), span))
+    diagnostic.with_word_remedy(root, evaluator.facts.sources.text(evaluator.current_file()), span)
 }
 
 /// Returns an expression that contains the name, such as `user.name` for `name`, or `timestamp()` for `timestamp`.

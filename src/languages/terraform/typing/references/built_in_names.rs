@@ -27,7 +27,10 @@ pub(super) fn resolve_built_in(
     let root = reference.root;
     let span = reference.span_to(1);
     let Some(name) = reference.name(0) else {
-        let diagnostic = invalid_reference::incomplete(reference.span, root, "NAME");
+        let mut diagnostic = invalid_reference::incomplete(reference.span, root, "NAME");
+        if evaluator.context.count_index.is_none() || !reference.steps.is_empty() {
+            diagnostic.fix_in_words();
+        }
         return report_invalid(evaluator, diagnostic);
     };
 
@@ -72,9 +75,15 @@ pub(super) fn resolve_self(
         return resolve_resource_instance(evaluator, resource, reference, 0, problems);
     }
 
+    let diagnostic = invalid_reference::misplaced_self(reference.span);
     let help = match (evaluator.owner, evaluator.context.section) {
         (Some(owner), _) if owner.variable().is_some() => {
-            format!("write `{}`", owner.symbol.address)
+            // In `self.value`, the attribute is as foreign as `self`.
+            let mut diagnostic = diagnostic.write(reference.span, &owner.symbol.address);
+            if reference.name(0) == Some("value") {
+                diagnostic.fix_in_words();
+            }
+            return report_invalid(evaluator, diagnostic);
         }
         (Some(owner), BlockSection::Condition) if owner.resource().is_some() => {
             "write a `postcondition` to check the attributes of this resource".to_owned()
@@ -82,7 +91,7 @@ pub(super) fn resolve_self(
         (Some(owner), _) if owner.resource().is_some() => SHARE_THROUGH_LOCAL.to_owned(),
         _ => "name the resource, as in `TYPE.NAME.id`".to_owned(),
     };
-    report_invalid(evaluator, invalid_reference::misplaced_self(reference.span).help(help))
+    report_invalid(evaluator, diagnostic.help(help))
 }
 
 /// Returns the value of `each.key` or `each.value`, or reports that the block has no `for_each`.

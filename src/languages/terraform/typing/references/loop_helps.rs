@@ -80,6 +80,12 @@ pub(super) fn only_iterator(
     reference: &ValueReference<'_>,
     name: &str,
 ) -> Option<String> {
+    let is_in_loop =
+        !reference.loop_variables.is_empty() || !evaluator.context.iterators.is_empty();
+    if evaluator.context.count_index.is_some() && name == "value" && !is_in_loop {
+        return counted_list(evaluator).map(|list| format!("{list}[count.index]"));
+    }
+
     let owner = evaluator.owner.filter(|owner| owner.repetition.is_none())?;
     let can_repeat = owner.resource().is_some() || owner.call().is_some();
     let items = || evaluator.facts.sources.items(owner);
@@ -177,17 +183,17 @@ pub(super) fn instead_of_attribute(
 
 /// Returns the help that selects the current element in a block with `count = length(var.zones)`.
 fn element_by_index(evaluator: &BlockEvaluator<'_>) -> String {
-    let counted_list = || {
-        let count = evaluator.facts.sources.argument(evaluator.owner?, "count")?;
-        let tree = count.tree()?;
-        let code = count.text(tree.span_of(first_argument(tree.expression(), "length")?));
+    let list = counted_list(evaluator);
+    format!("write `{}[count.index]` for the current element", list.as_deref().unwrap_or("LIST"))
+}
 
-        // Anything but names could be a secret.
-        let is_reference = code.split('.').all(|name| hcl_edit::Ident::try_new(name).is_ok());
-        is_reference.then(|| code.to_owned())
-    };
-    format!(
-        "write `{}[count.index]` for the current element",
-        counted_list().as_deref().unwrap_or("LIST")
-    )
+/// Returns the reference in `count = length(var.zones)`.
+fn counted_list(evaluator: &BlockEvaluator<'_>) -> Option<String> {
+    let count = evaluator.facts.sources.argument(evaluator.owner?, "count")?;
+    let tree = count.tree()?;
+    let code = count.text(tree.span_of(first_argument(tree.expression(), "length")?));
+
+    // Anything but names could be a secret.
+    let is_reference = code.split('.').all(|name| hcl_edit::Ident::try_new(name).is_ok());
+    is_reference.then(|| code.to_owned())
 }

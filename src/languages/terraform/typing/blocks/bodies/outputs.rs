@@ -2,12 +2,14 @@
 
 use super::{add_dependencies, check_conditions};
 use crate::diagnostic::Severity;
+use crate::diagnostic::edit::Edit;
 use crate::languages::terraform::model::Declaration;
 use crate::languages::terraform::typing::analysis::context::BlockSection;
 use crate::languages::terraform::typing::analysis::evaluator::{BlockEvaluator, item_named};
 use crate::languages::terraform::typing::blocks::flags::FlagValue;
 use crate::languages::terraform::typing::blocks::variables::read_constraint;
 use crate::messages::exposed_value;
+use crate::schema::insertion::{Position, insert_into};
 use crate::semantic::types::{Certainty, Marks, Type};
 use crate::syntax::document::Node;
 
@@ -101,8 +103,26 @@ fn report_exposed_output(
     } else if marks.intersects(Marks::SENSITIVE) && !flags.sensitive.may_be_true() {
         // The mark can come from a schema that does not match the provider version in use.
         let is_guess = marks.intersects(Marks::DEFERRED) && evaluator.values.has_guess.get();
-        let diagnostic = exposed_value::sensitive_output(span, output.symbol.name());
+        let edits = if is_guess { None } else { mark_as_sensitive(evaluator, output, attribute) };
+        let diagnostic =
+            exposed_value::sensitive_output(span, output.symbol.name()).fix_from_help(edits);
         let severity = Severity::warning_if(is_guess);
         evaluator.report_in_root(attribute.file, diagnostic.at_most(severity));
     }
+}
+
+/// Returns the edits that add `sensitive = true` to the block with the `value` of an output, unless it sets that flag.
+fn mark_as_sensitive(
+    evaluator: &BlockEvaluator<'_>,
+    output: &Declaration,
+    value: Node<'_>,
+) -> Option<Vec<Edit>> {
+    let sources = &evaluator.facts.sources;
+    if sources.argument(output, "sensitive").is_some() {
+        return None;
+    }
+
+    let has_value =
+        |block: &Node<'_>| block.file == value.file && block.extent().covers(value.extent());
+    insert_into(sources.nodes(output).find(has_value)?, "sensitive = true", Position::Last).ok()
 }

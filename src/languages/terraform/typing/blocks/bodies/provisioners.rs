@@ -9,6 +9,7 @@
 //! The types are not in the grammar, because Terraform does not evaluate a `connection` that no provisioner uses.
 
 use super::check_item;
+use crate::diagnostic::edit::Edit;
 use crate::languages::terraform::constructs::abbreviation::abbreviate;
 use crate::languages::terraform::constructs::provisioners::ProvisionedResource;
 use crate::languages::terraform::grammar::is_connection_setting;
@@ -60,6 +61,23 @@ impl ArgumentType {
             Self::StringList => Type::collection(CollectionKind::List, Type::STRING),
             Self::StringMap => Type::collection(CollectionKind::Map, Type::STRING),
         }
+    }
+
+    /// Returns the edits that follow the [help](Self::help), if it has no rival.
+    fn edits(self, argument: Node<'_>, value: &Type) -> Option<[Edit; 2]> {
+        let code = argument.text(argument.value_span());
+        let can_be_wrapped = !argument.document().is_json() && !code.contains("<<");
+        if !matches!(self, Self::StringList) || argument.name() == "interpreter" || !can_be_wrapped
+        {
+            return None;
+        }
+
+        let (before, after) = match value {
+            _ if value.is_primitive() => ("[", "]"),
+            _ if value.is_sequence() && value.parts().any(Type::is_sequence) => ("flatten(", ")"),
+            _ => return None,
+        };
+        Some(Edit::around(argument.value_span(), before, after))
     }
 
     /// Returns the help for an argument whose `value` does not have this type.
@@ -174,7 +192,10 @@ fn check_argument(evaluator: &mut BlockEvaluator<'_>, block: &str, item: Node<'_
 
     let Some(value) = evaluator.try_infer(item) else { return };
     for mut problem in ValueSite::of(item).convert(&value, &expected.constraint()).problems {
-        problem.diagnostic.help = Some(expected.help(item, &value));
+        problem.diagnostic = problem
+            .diagnostic
+            .help_if_any(Some(expected.help(item, &value)))
+            .fix_from_help(expected.edits(item, &value));
         evaluator.report_problem(problem);
     }
 }

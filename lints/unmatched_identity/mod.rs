@@ -87,13 +87,16 @@ fn may_match_in_other_dialect(
     })
 }
 
-/// Returns the identity attributes in the built-in dialects that a link from `root` to `concept` can compare.
+/// Returns the identity attributes that the built-in dialects have for `concept`.
+///
+/// Neither their providers nor their `scope` matter, because a direct reference finds its target across providers. The
+/// built-in dialect `hcp` relies on that to find an Azure network by `name`.
 fn attributes_in_built_in_dialects(root: &Root, concept: &Key) -> Vec<&'static str> {
     let mut attributes = Vec::new();
     for dialect in &BUILT_IN_DIALECTS {
         // A dialect replaces the built-in one with its name.
         if root.names.owner.as_deref() != Some(dialect.name) {
-            attributes.extend(dialect.comparable_attributes(&concept.name.name, root));
+            attributes.extend(dialect.identity_attributes(&concept.name.name));
         }
     }
     attributes

@@ -199,10 +199,10 @@ fn a_rule_that_is_used_is_not_redundant() {
 }
 
 #[test]
-fn identities_of_the_dialects_in_rootform_count_if_they_are_global_or_of_the_same_provider() {
+fn identities_of_built_in_dialects_count_whatever_their_provider_and_scope() {
     for (provider, concept, by, is_reported) in [
         ("acme/farm", "service-identity", "email", false),
-        ("acme/farm", "subnet", "self_link", true),
+        ("acme/farm", "subnet", "self_link", false),
         ("hashicorp/google", "subnet", "self_link", false),
         ("hashicorp/google", "subnet", "email", true),
     ] {

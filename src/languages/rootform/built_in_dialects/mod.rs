@@ -8,7 +8,7 @@ mod table;
 #[cfg(test)]
 mod tests;
 
-pub(crate) use table::{DialectTable, IdentityScope, TableLink, TableRule, TableSymbol};
+pub(crate) use table::{DialectTable, TableLink, TableRule, TableSymbol};
 
 use crate::diagnostic::omission::UnknownDialect;
 use crate::diagnostic::verdict::Verdict;
@@ -124,22 +124,11 @@ impl BuiltInDialect {
             .any(|address| other.bindings().iter().any(|binding| binding.address == address))
     }
 
-    /// Returns the identity attributes that a link from the dialect `other` to a `concept` of `rf` can compare.
-    pub(crate) fn comparable_attributes(&self, concept: &str, other: &Root) -> Vec<&'static str> {
-        let shares_provider = self.shares_provider_with(other);
-        if !shares_provider && !table::may_have_global_identity(self.text) {
-            return Vec::new();
-        }
-
+    /// Returns the identity attributes of its rules for a `concept` of `rf`.
+    pub(crate) fn identity_attributes(&self, concept: &str) -> Vec<&'static str> {
         let concept = TableSymbol::concept_of_rf(concept);
-        self.table()
-            .rules
-            .iter()
-            .filter(|rule| rule.concept == Some(concept))
-            .filter_map(|rule| rule.identity.as_ref())
-            .filter(|identity| shares_provider || identity.scope == IdentityScope::Global)
-            .flat_map(|identity| identity.attributes.iter().copied())
-            .collect()
+        let rules = self.table().rules.iter().filter(|rule| rule.concept == Some(concept));
+        rules.flat_map(|rule| rule.identity.iter().flatten().copied()).collect()
     }
 }
 

@@ -44,22 +44,9 @@ pub(crate) struct TableRule {
     /// Whether the rule has a `where`. The condition itself is not known.
     pub(crate) is_conditional: bool,
     pub(crate) has_composition: bool,
-    pub(crate) identity: Option<TableIdentity>,
+    /// The attributes of its identity.
+    pub(crate) identity: Option<Vec<&'static str>>,
     pub(crate) links: Vec<TableLink>,
-}
-
-pub(crate) struct TableIdentity {
-    pub(crate) scope: IdentityScope,
-    pub(crate) attributes: Vec<&'static str>,
-}
-
-/// The resources whose links can compare an identity.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum IdentityScope {
-    /// The resources of the same provider.
-    Provider,
-    /// The resources of any provider.
-    Global,
 }
 
 pub(crate) struct TableLink {
@@ -104,18 +91,13 @@ pub(super) fn providers(text: &str) -> impl Iterator<Item = &str> {
     header.filter_map(|line| line.strip_prefix("provider "))
 }
 
-/// Checks whether a table can have a global identity. This only saves the work of parsing it.
-pub(super) fn may_have_global_identity(text: &str) -> bool {
-    text.contains("identity global")
-}
-
 enum TableLine {
     /// `commit` or `provider`.
     Header,
     Definition(TableSymbol<'static>),
     Rule(TableRule),
     Link(TableLink),
-    Identity(TableIdentity),
+    Identity(Vec<&'static str>),
     Member,
 }
 
@@ -155,13 +137,8 @@ fn parse_top_level(words: &[&'static str]) -> Option<TableLine> {
 
 fn parse_part_of_rule(words: &[&'static str]) -> Option<TableLine> {
     match *words {
-        ["identity", scope, ref attributes @ ..] => {
-            let scope = match scope {
-                "provider" => IdentityScope::Provider,
-                "global" => IdentityScope::Global,
-                _ => return None,
-            };
-            Some(TableLine::Identity(TableIdentity { scope, attributes: attributes.to_vec() }))
+        ["identity", "provider" | "global", ref attributes @ ..] => {
+            Some(TableLine::Identity(attributes.to_vec()))
         }
         ["member", _kind, _type_name] => Some(TableLine::Member),
         ["contribution", to] => Some(TableLine::Link(TableLink {

@@ -112,6 +112,5 @@ fn a_table_is_not_parsed_for_a_dialect_with_other_providers() {
     let other = BuiltInDialect::named("kestra").unwrap().root();
 
     assert!(!vault.shares_provider_with(other));
-    assert!(vault.comparable_attributes("subnet", other).is_empty());
     assert!(vault.table.get().is_none());
 }

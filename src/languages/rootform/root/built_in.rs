@@ -39,7 +39,7 @@ fn definition(symbol: TableSymbol<'_>) -> DefinitionIndex {
 
 fn rule(rule: &TableRule) -> RuleIndex {
     let identity = rule.identity.as_ref().map(|identity| {
-        let attributes = identity.attributes.iter().copied().map(Box::from).collect();
+        let attributes = identity.iter().copied().map(Box::from).collect();
         (NOWHERE, Some(attributes))
     });
 

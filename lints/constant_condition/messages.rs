@@ -6,9 +6,32 @@ use crate::span::Span;
 use crate::text::listed;
 
 /// Reports a test that needs more than the `max_count` facts that the links of the `rules` can establish.
-pub(crate) fn unreachable_count(span: Span, rules: &[String], max_count: i64) -> Diagnostic {
+/// `indexed_path` is the `via` of such a link after `source.`, if it has an index.
+pub(crate) fn unreachable_count(
+    span: Span,
+    rules: &[String],
+    max_count: i64,
+    indexed_path: Option<&str>,
+) -> Diagnostic {
+    let help = match indexed_path {
+        Some(path) => indexed_path_help(path),
+        None => "lower the number, or target a rule whose link reads a list".to_owned(),
+    };
+
     let message = format!("this count is at most {max_count} for {}", listed(rules, "and"));
     Diagnostic::new(NAME, span, message)
         .label("a link finds one target at most, unless its `via` is a list")
-        .help("lower the number, or target a rule whose link reads a list")
+        .help(help)
+}
+
+fn indexed_path_help(path: &str) -> String {
+    let remedy = match path.rsplit_once('[') {
+        // subnet_ids[0]
+        Some((list, _)) if path.ends_with(']') => {
+            format!("write `source.{list}` to link to all of them")
+        }
+        // subnet_mapping[0].subnet_id
+        _ => "if there can be more, add a link for each index".to_owned(),
+    };
+    format!("`via = source.{path}` only reads one item of a list; {remedy}")
 }

@@ -19,6 +19,12 @@ pub(crate) fn address(span: Span, address: &str, reason: &str) -> Diagnostic {
         .help("write `namespace/type` or `host/namespace/type`, such as `hashicorp/aws`")
 }
 
+/// Returns the help for a provider with a `source` attribute. `address` is its value, if that is a valid address.
+pub(crate) fn source_help(address: Option<&str>) -> String {
+    let address = address.unwrap_or("NAMESPACE/TYPE");
+    format!("the label is the address: write `provider \"{address}\"` with only a `version` inside")
+}
+
 /// Reports an invalid version constraint. `reason` describes the invalid part.
 pub(crate) fn constraint(span: Span, reason: String) -> Diagnostic {
     error(span, reason).help("write constraints such as `>= 1.4.0, < 2.0.0`")

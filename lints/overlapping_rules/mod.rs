@@ -26,9 +26,10 @@ use crate::id::{FileId, Id};
 use crate::languages::rootform::built_in_dialects::BuiltInPeerPass;
 use crate::languages::rootform::expression::ParsedExpr;
 use crate::languages::rootform::passes::{RootContext, RootPass};
-use crate::languages::rootform::root::{Root, RuleRef};
+use crate::languages::rootform::root::{Matched, Root, RuleRef};
 use crate::lint::declare_lint;
 use crate::messages::unknown_match_type::is_impossible;
+use crate::providers::DefinitionKind;
 use crate::semantic::condition::expr::Expr;
 use crate::semantic::condition::{Cases, implies};
 use crate::text::counted;
@@ -47,6 +48,8 @@ declare_lint! {
 /// Rootform's diagnostic code for this problem.
 const CODE: &str = "RULE_MATCH_AMBIGUOUS";
 
+const CHANGE_WHERE: &str = "change `where` so that only one rule matches each resource";
+
 /// Maximum number of other rules that a diagnostic refers to.
 const MAX_SHOWN: usize = 4;
 
@@ -61,7 +64,7 @@ fn check(root: &Root, context: &RootContext<'_>, out: &mut Vec<UnitDiagnostic>) 
         left.matching.of_type == right.matching.of_type && left.matching.kind == right.matching.kind
     });
     for group in groups.filter(|group| group.len() > 1) {
-        check_group(group, context.texts, out);
+        check_group(group, context, out);
     }
 }
 
@@ -84,7 +87,7 @@ fn rules_with_shared_type(root: &Root) -> Vec<RuleRef<'_>> {
 }
 
 /// Compares rules that have the same `kind` and `type`. Each rule gets at most one diagnostic.
-fn check_group(group: &[RuleRef<'_>], texts: Texts<'_>, out: &mut Vec<UnitDiagnostic>) {
+fn check_group(group: &[RuleRef<'_>], context: &RootContext<'_>, out: &mut Vec<UnitDiagnostic>) {
     let conditions: Vec<_> = group.iter().map(|rule| rule.matching.condition()).collect();
     let mut compared_rules = Vec::with_capacity(group.len());
     for (position, rule) in group.iter().enumerate() {
@@ -99,7 +102,7 @@ fn check_group(group: &[RuleRef<'_>], texts: Texts<'_>, out: &mut Vec<UnitDiagno
         // `duplicate-definition` reports rules with the same name.
         let first = *first_with_condition.entry(rule.matching.test.as_deref()).or_insert(rule);
         if first.name.name != rule.name.name {
-            out.push(same_resources(rule, first, texts));
+            out.push(same_resources(rule, first, context));
             continue;
         }
 
@@ -107,7 +110,7 @@ fn check_group(group: &[RuleRef<'_>], texts: Texts<'_>, out: &mut Vec<UnitDiagno
         if group.len() > MAX_COMPARED && rule.matching.test.is_some() {
             continue;
         }
-        out.extend(check_overlaps(compared, &compared_rules, texts));
+        out.extend(check_overlaps(compared, &compared_rules, context.texts));
     }
 }
 
@@ -195,10 +198,29 @@ impl ComparedRule<'_> {
 }
 
 /// Creates the diagnostic for a rule with the same condition as the earlier rule `first`.
-fn same_resources(rule: &RuleRef<'_>, first: &RuleRef<'_>, texts: Texts<'_>) -> UnitDiagnostic {
+fn same_resources(
+    rule: &RuleRef<'_>,
+    first: &RuleRef<'_>,
+    context: &RootContext<'_>,
+) -> UnitDiagnostic {
     let message =
         format!("rule `{}` matches the same resources as `{}`", rule.name.name, first.name.name);
-    ambiguous_match(rule, message, &[first], texts)
+    ambiguous_match(rule, message, help_for_same_resources(rule, context), &[first], context.texts)
+}
+
+/// Returns the help for a rule whose `match` equals that of another rule.
+fn help_for_same_resources(rule: &RuleRef<'_>, context: &RootContext<'_>) -> &'static str {
+    let Matched { kind, of_type, test } = rule.matching;
+    if test.is_some() {
+        return CHANGE_WHERE;
+    }
+
+    let data_sources = context.providers.definitions(DefinitionKind::Data, of_type);
+    if &**kind == "resource" && !data_sources.is_empty() {
+        "if one rule is for the data source, add `kind = \"data\"` to its `match`; otherwise, merge the rules"
+    } else {
+        "merge the rules, or give each a `where` that excludes the other's resources"
+    }
 }
 
 /// Creates the diagnostic for a rule that matches resources of the `others`, which must not be empty.
@@ -220,19 +242,18 @@ fn also_matches(
     let name = &rule.name.name;
     let first_other = &others[0].name.name;
     let message = format!("rule `{name}` also matches {resources} of `{first_other}`{and_more}");
-    ambiguous_match(rule, message, others, texts)
+    ambiguous_match(rule, message, CHANGE_WHERE, others, texts)
 }
 
 /// Creates a diagnostic at `rule` that points to the first few of the `others`.
 fn ambiguous_match(
     rule: &RuleRef<'_>,
     message: String,
+    help: &str,
     others: &[&RuleRef<'_>],
     texts: Texts<'_>,
 ) -> UnitDiagnostic {
-    let mut diagnostic = Diagnostic::new(NAME, rule.header, message)
-        .code(CODE)
-        .help("change `where` so that only one rule matches each resource");
+    let mut diagnostic = Diagnostic::new(NAME, rule.header, message).code(CODE).help(help);
 
     for &&RuleRef { file, header, .. } in others.iter().take(MAX_SHOWN) {
         let other_file = if file == rule.file { None } else { Some(texts(file)) };

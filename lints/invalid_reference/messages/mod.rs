@@ -130,3 +130,10 @@ pub(crate) fn swapped_arguments(span: Span, query: &str, edits: [Edit; 2]) -> Di
         .code(CODE)
         .fix(Fix::risky("swap the arguments", edits))
 }
+
+/// Returns the help for a link whose `as` names a symbol of another `kind` than its block type.
+pub(crate) fn link_type_help(kind: &str) -> String {
+    format!(
+        "a link that names a {kind} is a `{kind}` block; change the block type if you mean that {kind}"
+    )
+}

@@ -131,6 +131,7 @@ fn run_passes(
     let context = RootContext {
         texts: &|file| files.get(&paths[file]),
         options: &passes.options,
+        providers,
         visit_peers: &|visit| visit_peers(unit, files, visit),
         is_in_policy: &|kind, name| {
             let owner = root.names.owner.as_deref().unwrap_or_default();
@@ -141,7 +142,7 @@ fn run_passes(
         enclosing_manifest: &|| enclosing_manifest(unit, files),
     };
 
-    let mut diagnostics = check_root(root, &context, providers, passes);
+    let mut diagnostics = check_root(root, &context, passes);
     let from_peers = check_built_in_peers(unit, source, passes, files, omissions);
     diagnostics.extend(from_peers);
     diagnostics

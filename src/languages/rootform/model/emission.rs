@@ -95,8 +95,14 @@ impl<'t> FileDecoder<'_, 't> {
 
         let first_diagnostic = self.diagnostics.len();
         let symbol = self.reference_field(body, "as", position);
-        let to = self.reference_field(body, "to", Position::To);
+        if self.diagnostics.len() > first_diagnostic
+            && let Some(intended) = self.kind_named_in(body).filter(|named| *named != kind)
+        {
+            self.diagnostics[first_diagnostic]
+                .set_help(invalid_reference::link_type_help(intended.word()));
+        }
 
+        let to = self.reference_field(body, "to", Position::To);
         if self.diagnostics.len() > first_diagnostic
             && let Some(fix) = self.swap_references(body, position)
         {
@@ -104,6 +110,15 @@ impl<'t> FileDecoder<'_, 't> {
             self.add_fix(first_diagnostic, fix);
         }
         [symbol, to]
+    }
+
+    /// Returns the kind of link that can have the `as` in `body`.
+    fn kind_named_in(&self, body: &CheckedBody<'t>) -> Option<EmissionKind> {
+        let value = body.attribute("as")?.value;
+        if self.is_reference(value, Position::ContextAs) {
+            return Some(EmissionKind::Context);
+        }
+        self.is_reference(value, Position::RelationAs).then_some(EmissionKind::Relation)
     }
 
     /// Reports the emissions of a rule that have the same identity.

@@ -6,13 +6,13 @@
 //! }
 //! ```
 
-use super::bodies::unchanged;
 use super::decoder::{CheckedBody, FileDecoder};
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, Fix};
 use crate::languages::rootform::typing::{Static, Written};
 use crate::languages::rootform::value::{constraint_fault, provider_fault, version_fault};
 use crate::messages::{duplicate_definition, invalid_provider};
+use crate::schema::match_body::Fault;
 use crate::span::{Name, Span};
 use crate::syntax::document::Block;
 use crate::version::{VersionClause, VersionConstraint, VersionOperator};
@@ -23,25 +23,35 @@ impl<'t> FileDecoder<'_, 't> {
     pub(super) fn check_providers(&mut self, dialect: &CheckedBody<'t>) {
         let mut providers = Vec::new();
         for (declared, block) in &dialect.blocks {
-            if let Some(address) = self.decode_address(block) {
-                providers.push((address, block.header));
+            let mut source = None;
+            let body = self.check_block(declared, block, |fault, diagnostic| match fault {
+                // `provider "aws" { source = "hashicorp/aws" }`, as in Terraform
+                Fault::UnknownAttribute(attribute) if attribute.name.text == "source" => {
+                    source = Some((attribute.value, diagnostic));
+                    None
+                }
+                _ => Some(diagnostic),
+            });
+
+            if let Some((value, unknown_attribute)) = source {
+                let address = value.string(self.text()).map(|string| string.text);
+                let address = address.filter(|address| provider_fault(address).is_none());
+                let help = invalid_provider::source_help(address.as_deref());
+
+                // An invalid label is a part of the same mistake.
+                self.push(check_address(block).unwrap_or(unknown_attribute).help(help));
+            } else if let Some(diagnostic) = check_address(block) {
+                self.push(diagnostic);
             }
 
-            let body = self.check_block(declared, block, unchanged);
+            if let [label] = block.labels.as_slice()
+                && provider_fault(&label.text).is_none()
+            {
+                providers.push((label, block.header));
+            }
             self.check_provider_version(&body);
         }
         self.check_unique_providers(&providers);
-    }
-
-    /// Returns the label of a provider, or reports it if it is not an address.
-    fn decode_address<'b>(&mut self, provider: &'b Block<'t>) -> Option<&'b Name<'t>> {
-        let [label] = provider.labels.as_slice() else { return None };
-
-        if let Some(reason) = provider_fault(&label.text) {
-            self.push(invalid_provider::address(label.span, &label.text, &reason));
-            return None;
-        }
-        Some(label)
     }
 
     /// Reports repeated providers, given the address and the header of each block.
@@ -82,6 +92,13 @@ impl<'t> FileDecoder<'_, 't> {
             diagnostic.set_fix(Fix::risky(title, [Edit::replace(span, string)]));
         }
     }
+}
+
+/// Returns the diagnostic for a provider whose label is not an address.
+fn check_address(provider: &Block<'_>) -> Option<Diagnostic> {
+    let [label] = provider.labels.as_slice() else { return None };
+    let reason = provider_fault(&label.text)?;
+    Some(invalid_provider::address(label.span, &label.text, &reason))
 }
 
 /// Returns the diagnostic for a version constraint that is invalid or allows no version.

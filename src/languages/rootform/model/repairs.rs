@@ -167,7 +167,7 @@ impl<'t> FileDecoder<'_, 't> {
         }
     }
 
-    fn is_reference(&self, value: ValueRef<'t>, position: Position) -> bool {
+    pub(super) fn is_reference(&self, value: ValueRef<'t>, position: Position) -> bool {
         Expected::Reference(position).accepts(&self.parse(value), self.text())
     }
 

@@ -78,6 +78,7 @@ pub(crate) struct RootContext<'a> {
     pub(crate) texts: Texts<'a>,
     /// The options of the file that contains the manifest.
     pub(crate) options: &'a Options,
+    pub(crate) providers: &'a DialectProviders,
     /// Visits the dialects that share a provider with this dialect. Searches the repository.
     pub(crate) visit_peers: VisitPeers<'a>,
     /// Checks whether a policy may refer to the symbol of this dialect with a kind and a name. Searches the
@@ -176,9 +177,9 @@ pub(crate) fn check_source(input: &SingleFile<'_>, report: &mut FileReport) -> F
 pub(crate) fn check_root(
     root: &Root,
     context: &RootContext<'_>,
-    providers: &DialectProviders,
     passes: &EnabledPasses,
 ) -> Vec<UnitDiagnostic> {
+    let providers = context.providers;
     let mut out: Vec<_> = root.check(false, context.texts);
     for (_, RootPass(check)) in passes.of_type() {
         check(root, context, &mut out);

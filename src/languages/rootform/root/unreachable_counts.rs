@@ -62,7 +62,14 @@ impl Linked<'_> {
             return None;
         }
         let names: BTreeSet<_> = rules.iter().map(|rule| rule.name().to_string()).collect();
-        Some(constant_condition::unreachable_count(test.span, &Vec::from_iter(names), max_count))
+        let names = Vec::from_iter(names);
+
+        let links = rules.iter().flat_map(|rule| rule.queried_links(query));
+        let paths = links.filter_map(|link| Some(&*link.via.as_ref()?.name));
+        // An index at the end is the likelier cause, since one before it may select the only block of its type.
+        let indexed_path =
+            paths.filter(|path| path.contains('[')).min_by_key(|path| !path.ends_with(']'));
+        Some(constant_condition::unreachable_count(test.span, &names, max_count, indexed_path))
     }
 
     /// Returns the greatest number of facts that `query` can find for `rule`, if there is a known limit.

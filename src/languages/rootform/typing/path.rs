@@ -86,6 +86,10 @@ impl PathPosition {
             Self::Via { matched: true } if root == "provider" => {
                 Some("remove the `match` block or start with `source`")
             }
+            // `source.id` would compile, but it's the resource's own ID.
+            Self::Via { .. } | Self::Member if root == "target" => Some(
+                "write `source.` followed by the attribute of this resource that holds the reference to the target",
+            ),
             Self::Where => Some("`source` is the resource that is tested"),
             Self::By => Some("`target` is the resource to link to"),
             _ => None,

@@ -197,10 +197,15 @@ impl Files<'_> {
 
     /// Checks whether a file can contain `word`, without parsing it.
     pub(crate) fn may_contain(self, path: &Path, word: &str) -> bool {
+        self.may_contain_any(path, &[word])
+    }
+
+    /// Like [`Self::may_contain`], for any of the `words`.
+    pub(crate) fn may_contain_any(self, path: &Path, words: &[&str]) -> bool {
         let Some(text) = self.text(path) else { return false };
 
         // JSON can escape any character, as in `"\u0076ar"`.
         let is_json = path.as_os_str().as_encoded_bytes().ends_with(b".json");
-        text.contains(word) || (is_json && text.contains("\\u"))
+        words.iter().any(|word| text.contains(word)) || (is_json && text.contains("\\u"))
     }
 }

@@ -51,6 +51,8 @@ pub(crate) enum OmissionReason {
     // Files that are checked together.
     #[error("one of the files cannot be read as HCL; fix its errors first")]
     BrokenUnit,
+    #[error("`{name}` cannot be read as HCL, so the resources of its module are unknown")]
+    UnknownResources { name: String },
     #[error("the file is hidden, so it is not loaded with the rest of its directory")]
     HiddenFile,
     #[error("no `dialect` or `policy_pack` block was found")]

@@ -4,6 +4,7 @@
 //! the other services of the higher layers. So it imports neither the lints nor the other languages.
 
 pub(crate) mod cycles;
+mod declared_resource;
 mod edge;
 pub(crate) mod editor;
 mod options;
@@ -15,6 +16,7 @@ mod report;
 pub(crate) mod symbols;
 mod unit_pass;
 
+pub(crate) use declared_resource::DeclaredResource;
 pub(crate) use edge::{EdgeReason, UnitEdge};
 pub(crate) use options::LintOptions;
 pub(crate) use options::Options;
@@ -29,6 +31,7 @@ pub(crate) use unit_pass::{TypedUnit, UnitContext, UnitFile, UnitPass};
 
 use crate::db::{Files, ParsedFile};
 use crate::diagnostic::Diagnostic;
+use crate::diagnostic::omission::OmissionReason;
 use crate::providers::UsedProvider;
 use crate::schema::{BodyId, Schema};
 use crate::source::file_types::FileType;
@@ -118,6 +121,16 @@ pub(crate) trait Analyzer: SymbolResolver + Any + Sync {
     /// Returns the providers that a unit uses.
     fn providers(&self, _unit: &Path, _files: Files<'_>) -> Vec<UsedProvider> {
         Vec::new()
+    }
+
+    /// Returns the resources with one of the `type_names` that a unit may deploy, or the reason why they are unknown.
+    fn deployed_resources(
+        &self,
+        _unit: &Path,
+        _type_names: &[&str],
+        _files: Files<'_>,
+    ) -> Result<Vec<DeclaredResource>, OmissionReason> {
+        Ok(Vec::new())
     }
 
     /// Checks whether the file at `path` only works with releases that are newer than the tables of its language.

@@ -2,6 +2,7 @@
 
 pub(crate) mod backend_files;
 mod checked;
+mod deployed_resources;
 mod input_dependence;
 pub(crate) mod loaded_files;
 mod module_check;
@@ -26,11 +27,12 @@ use super::model::{
 use super::providers::LockedProviders;
 use super::{grammar, providers};
 use crate::db::Files;
-use crate::diagnostic::omission::{OmissionKind, SchemaLimit};
+use crate::diagnostic::omission::{OmissionKind, OmissionReason, SchemaLimit};
 use crate::diagnostic::{Assumptions, Diagnostic};
 use crate::languages::interface::editor::LanguageEditor;
 use crate::languages::interface::{
-    Analyzer, EdgeReason, FileReport, MemberReport, Reads, SingleFile, UnitEdge, UnitReport,
+    Analyzer, DeclaredResource, EdgeReason, FileReport, MemberReport, Reads, SingleFile, UnitEdge,
+    UnitReport,
 };
 use crate::languages::terraform::tool::Toolchain;
 use crate::providers::UsedProvider;
@@ -127,6 +129,15 @@ impl Analyzer for Terraform {
         let module = files.get::<Module>(unit);
         let extended = with_added_files(&module, files);
         providers::provider_usage(extended.as_ref().unwrap_or(&module), files)
+    }
+
+    fn deployed_resources(
+        &self,
+        unit: &Path,
+        type_names: &[&str],
+        files: Files<'_>,
+    ) -> Result<Vec<DeclaredResource>, OmissionReason> {
+        deployed_resources::deployed_resources(unit, type_names, files)
     }
 
     fn needs_newer_tool(&self, path: &Path, files: Files<'_>) -> bool {

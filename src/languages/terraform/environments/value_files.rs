@@ -1,12 +1,10 @@
 //! Finds the `*.tfvars` files in and below the directory of a module.
 
 use crate::db::{EntryKind, Files, Listing};
+use crate::languages::terraform::purpose::TEST_DIRECTORIES;
 use crate::source::file_types::{FileType, Role, is_loaded_automatically};
 use crate::source::path::is_named_any;
 use std::path::{Path, PathBuf};
-
-/// The directories that are not searched, since their files can be invalid on purpose.
-const TEST_DIRECTORIES: [&str; 3] = ["tests", "testdata", "fixtures"];
 
 /// Returns the files such as `.local.auto.tfvars` in `directory`. Terraform loads them, but they are not
 /// checked, and so are not files of the [module](crate::languages::terraform::model::Module).
@@ -42,6 +40,7 @@ pub(super) fn collect_files_below(
         if !is_real_directory {
             continue;
         }
+        // The files of tests can be invalid on purpose.
         if is_named_any(&entry.path, &TEST_DIRECTORIES) {
             continue;
         }

@@ -49,7 +49,7 @@ impl<'a> ConstantScope<'a> {
     }
 
     /// Evaluates an attribute. Any part that needs more than local values and paths is unknown.
-    pub(super) fn value_of(&mut self, attribute: Node<'_>) -> Type {
+    pub(crate) fn value_of(&mut self, attribute: Node<'_>) -> Type {
         if self.depth + 1 >= MAX_DEPTH {
             return Type::UNKNOWN;
         }

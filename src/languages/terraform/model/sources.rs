@@ -4,6 +4,8 @@ use super::file_definitions::label_count;
 use super::{Declaration, Module, ModuleFile};
 use crate::db::{Files, ParsedFile};
 use crate::id::{FileId, Id};
+use crate::semantic::eval::Number;
+use crate::semantic::types::Type;
 use crate::span::Span;
 use crate::syntax::document::Expressions;
 use crate::syntax::document::{BodyItems, Document, Node, NodeId};
@@ -111,6 +113,29 @@ impl<'m> ModuleSources<'m> {
     /// Returns an argument of a declaration, after override files are applied.
     pub(crate) fn argument(&self, declaration: &Declaration, name: &str) -> Option<Node<'_>> {
         self.nodes(declaration).filter_map(|block| block.attribute(name)).last()
+    }
+
+    /// Returns an argument in the `lifecycle` block of a declaration, after override files are applied.
+    pub(crate) fn lifecycle(&self, declaration: &Declaration, name: &str) -> Option<Node<'_>> {
+        self.nodes(declaration)
+            .flat_map(|block| block.items().blocks("lifecycle", 0))
+            .filter_map(|lifecycle| lifecycle.attribute(name))
+            .last()
+    }
+
+    /// Checks whether a declaration has no instance, as with `count = 0`. `value_of` evaluates its arguments.
+    pub(crate) fn is_disabled<'s>(
+        &'s self,
+        declaration: &Declaration,
+        mut value_of: impl FnMut(Node<'s>) -> Type,
+    ) -> bool {
+        let count = self.argument(declaration, "count").map(&mut value_of);
+        let elements = self.argument(declaration, "for_each").map(&mut value_of);
+        let enabled = self.lifecycle(declaration, "enabled").map(value_of);
+
+        count.is_some_and(|count| count.as_number().is_some_and(Number::is_zero))
+            || elements.is_some_and(|elements| elements.length() == Some(0))
+            || enabled.is_some_and(|enabled| enabled.as_bool() == Some(false))
     }
 
     /// Returns the items in the block of a declaration, after override files are applied.

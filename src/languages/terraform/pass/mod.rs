@@ -189,11 +189,7 @@ impl<'a> ModuleContext<'a> {
 
     /// Returns an attribute in the `lifecycle` block of a declaration, such as `ignore_changes`.
     pub(crate) fn lifecycle(&self, declaration: &Declaration, name: &str) -> Option<Node<'a>> {
-        self.sources()
-            .nodes(declaration)
-            .flat_map(|block| block.items().blocks("lifecycle", 0))
-            .filter_map(|lifecycle| lifecycle.attribute(name))
-            .last()
+        self.sources().lifecycle(declaration, name)
     }
 
     /// Returns the types of the variables of the module and of its child modules.

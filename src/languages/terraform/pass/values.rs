@@ -5,7 +5,6 @@ use crate::id::{FileId, ScenarioId};
 use crate::languages::terraform::evaluation::{DeclarationValues, ScenarioValues};
 use crate::languages::terraform::model::Declaration;
 use crate::languages::terraform::typing::Typing;
-use crate::semantic::eval::Number;
 use crate::semantic::types::{Marks, Type, infer_constant};
 use crate::span::Span;
 use crate::syntax::document::Node;
@@ -122,12 +121,7 @@ impl<'a> ModuleContext<'a> {
 
     /// Checks whether a declaration has no instance for any inputs, as with `count = 0`.
     pub(crate) fn is_disabled(&self, declaration: &Declaration) -> bool {
-        let value_of = |name| Some(self.value_of(self.argument(declaration, name)?));
-        let enabled = self.lifecycle(declaration, "enabled").map(|enabled| self.value_of(enabled));
-
-        value_of("count").is_some_and(|count| count.as_number().is_some_and(Number::is_zero))
-            || value_of("for_each").is_some_and(|elements| elements.length() == Some(0))
-            || enabled.is_some_and(|enabled| enabled.as_bool() == Some(false))
+        self.sources().is_disabled(declaration, |argument| self.value_of(argument))
     }
 
     /// Returns the only instance of a declaration in a scenario. If it has none or several there, the result has

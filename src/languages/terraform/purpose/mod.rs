@@ -20,8 +20,8 @@ pub(crate) use values::{
     VariableFilePurpose, VariableFileTemplate, has_backend_settings, has_interpolated_reference,
 };
 
-use super::model::{Module, callers, has_callers};
-use crate::db::Files;
+use super::model::{Module, callers, has_callers, has_configuration};
+use crate::db::{Files, parent};
 use crate::diagnostic::refusal::PublicationSign;
 use crate::languages::terraform::deployment::orchestrator;
 use crate::source::file_types::Role;
@@ -30,13 +30,34 @@ use std::path::Path;
 /// The last words in the names of directories with code that is only shown.
 const EXAMPLE_WORDS: [&str; 5] = ["example", "examples", "sample", "samples", "skeleton"];
 
+/// The names of directories with files that only tests use.
+pub(crate) const TEST_DIRECTORIES: [&str; 3] = ["tests", "testdata", "fixtures"];
+
 /// Checks whether a directory of the repository is an example, as `examples/basic` and `vpc-example` are.
 pub(crate) fn is_example(directory: &Path, files: Files<'_>) -> bool {
+    has_name_ending_in(&EXAMPLE_WORDS, directory, files)
+}
+
+/// Checks whether only tests use a directory of the repository, such as `tests/setup` or `test-fixtures/basic`.
+pub(crate) fn is_test_fixture(directory: &Path, files: Files<'_>) -> bool {
+    // `envs/test` is an environment, so `test` only counts at the top of the repository or of a module.
+    let root = files.repository(directory);
+    let is_test_suite = |path: &Path| {
+        path != root
+            && path.ends_with("test")
+            && (parent(path) == root || has_configuration(parent(path), files))
+    };
+    has_name_ending_in(&TEST_DIRECTORIES, directory, files)
+        || files.ancestors(directory).any(is_test_suite)
+}
+
+/// Checks whether one of the `words` ends any name in the path from the repository's root to `directory`.
+fn has_name_ending_in(words: &[&str], directory: &Path, files: Files<'_>) -> bool {
     let relative_path = directory.strip_prefix(files.repository(directory)).unwrap_or(directory);
     relative_path
         .iter()
         .filter_map(|name| name.to_str()?.rsplit(['-', '_', '.']).next())
-        .any(|last_word| EXAMPLE_WORDS.iter().any(|word| word.eq_ignore_ascii_case(last_word)))
+        .any(|last_word| words.iter().any(|word| word.eq_ignore_ascii_case(last_word)))
 }
 
 /// Checks whether a module is laid out for others to call: it is below `modules`, and configures no provider.

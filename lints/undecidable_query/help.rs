@@ -27,7 +27,7 @@ pub(super) fn for_query(
 ) -> String {
     let subject = QualifiedName::in_policy(query.subject);
     if !subject.is_context_or_relation() {
-        return no_contribution(&subject.to_string());
+        return no_contribution(subject, rules);
     }
 
     // If a rule has the link, the query asks for the wrong destination.
@@ -144,7 +144,15 @@ fn other_target(rule: &str, to: &str, remedy: QueryRemedy, unlinked: Option<&str
     }
 }
 
-/// Returns the help for a contributor that does not link to the rules.
-fn no_contribution(contributor: &str) -> String {
+/// Returns the help for a `contributor` that does not link to the `rules`.
+fn no_contribution(contributor: QualifiedName<'_>, rules: &[TargetedRule<'_>]) -> String {
+    // `contributions(aws.rule.s3-bucket)`, in a policy for that bucket
+    let named_rules = rules.iter().filter(|rule| rule.is_named_by(contributor));
+    let intended: BTreeSet<String> =
+        named_rules.flat_map(|rule| rule.contributors()).map(|name| name.to_string()).collect();
+    if !intended.is_empty() {
+        let names = listed(&Vec::from_iter(intended), "or");
+        return format!("name the rule that contributes instead of the target itself: {names}");
+    }
     format!("only target rules that `{contributor}` contributes to, or add a `contribution` block")
 }

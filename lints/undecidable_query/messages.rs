@@ -1,7 +1,7 @@
 //! Messages of `undecidable-query`.
 
 use super::NAME;
-use crate::diagnostic::Diagnostic;
+use crate::diagnostic::{Diagnostic, Location};
 use crate::span::Span;
 use crate::text::listed;
 
@@ -23,6 +23,21 @@ fn unknown_for(span: Span, rules: &str, query_count: usize) -> Diagnostic {
         "neither a pass nor a violation"
     };
     Diagnostic::new(NAME, span, message).label(label)
+}
+
+/// Reports an assertion if the `rule` for the resource with this `address` supports none of its queries.
+pub(super) fn unknown_for_resource(
+    span: Span,
+    rule: &str,
+    address: &str,
+    declaration: Location,
+) -> Diagnostic {
+    Diagnostic::new(NAME, span, format!("this assertion is always unknown for `{address}`"))
+        .label("neither a pass nor a violation")
+        .related_at(declaration, &format!("matched by `{rule}`, for which there is no such link"))
+        .help(format!(
+            "list only `rules` that have the link in the target; this leaves `{address}` unchecked"
+        ))
 }
 
 /// Reports a test that needs a link to be absent, which it never is in the `rules`.

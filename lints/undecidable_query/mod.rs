@@ -13,7 +13,7 @@ use crate::diagnostic::Diagnostic;
 use crate::languages::rootform::built_in_dialects::as_of_release;
 use crate::languages::rootform::passes::PolicyPass;
 use crate::languages::rootform::root::{
-    CountTest, LinkQuery, Linked, PolicyIndex, QualifiedName, TargetedRule,
+    CountTest, LinkQuery, Linked, PolicyIndex, QualifiedName, RuleMatch, TargetedRule,
 };
 use crate::lint::declare_lint;
 use crate::span::Span;
@@ -29,7 +29,12 @@ declare_lint! {
 }
 
 fn check(linked: &Linked<'_>, policy: &PolicyIndex, out: &mut Vec<Diagnostic>) {
+    let count_before = out.len();
     check_queries(linked, policy, out);
+    if out.len() == count_before {
+        out.extend(check_resources(linked, policy));
+    }
+
     out.extend(
         policy.count_tests.all.iter().filter_map(|test| check_absence(linked, policy, test)),
     );
@@ -72,6 +77,21 @@ fn check_in_all_dialects(
     let help = help::for_query(linked, policy, &linked.all_dialects(), query, &rules);
     let diagnostic = messages::unknown_for_concept(span, &concept, policy.queries.len());
     Some(as_of_release(diagnostic.help(help)))
+}
+
+/// Reports a policy for any dialect if the repository declares a resource whose rule can answer none of its queries.
+fn check_resources(linked: &Linked<'_>, policy: &PolicyIndex) -> Option<Diagnostic> {
+    let RuleMatch { rule, address, location, changed_file } = linked.undecided_resource(policy)?;
+    let mut diagnostic = messages::unknown_for_resource(
+        policy.assertion_span,
+        &rule.to_string(),
+        &address,
+        location,
+    );
+
+    // `--affected` has to report this for a change to any such resource, and not only to the one that is shown.
+    diagnostic.add_inputs(&[], &BTreeSet::from_iter(changed_file));
+    Some(as_of_release(diagnostic))
 }
 
 /// Reports a test that needs zero facts, if some of the targeted rules have a link that is never absent.

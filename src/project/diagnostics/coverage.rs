@@ -179,7 +179,7 @@ impl<'p> LintCoverage<'p> {
     fn may_concern_language(&self, broken: &Path, language: Semantics) -> bool {
         let files = self.project.workspace.files();
 
-        // Rootform and the other languages do not read each other.
+        // No other language reads Rootform, and a policy pack records the broken modules that it needs itself.
         match files.file_type(broken).semantics() {
             Semantics::Rootform => language == Semantics::Rootform,
             Semantics::Terraform => {

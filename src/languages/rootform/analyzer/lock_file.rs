@@ -12,7 +12,7 @@ use std::path::{Path, PathBuf};
 const FILE_NAME: &str = "rootform.lock";
 
 /// The keys of a lock file that `rf` reads. Other keys are ignored, since the format still changes.
-#[derive(Default, Deserialize)]
+#[derive(Clone, Default, Deserialize)]
 #[serde(default)]
 pub(super) struct RootformLock {
     dialects: serde_json::Value,

@@ -9,6 +9,7 @@ mod link;
 mod lock_file;
 mod policies;
 mod qualify;
+mod resources;
 mod roots;
 mod symbols;
 mod unread_files;
@@ -30,6 +31,7 @@ use crate::source::file_types::{FileType, Semantics};
 use crate::source::path::{file_name, is_hidden};
 use dialects::DialectSet;
 use lock_file::RootformLock;
+use resources::may_declare_resources;
 use roots::{EnclosingRoot, RootManifest, SourceRoot, is_rootform_path, root_without_manifest};
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
@@ -105,18 +107,27 @@ impl Analyzer for Rootform {
     }
 
     fn possible_former_dependencies<'p>(&self, changed: &[&'p Path]) -> Vec<&'p Path> {
-        changed.iter().copied().filter(|path| is_rootform_path(path)).collect()
+        let is_relevant = |path: &&Path| is_rootform_path(path) || may_declare_resources(path);
+        changed.iter().copied().filter(is_relevant).collect()
     }
 
     fn former_edges(&self, unit: &Path, candidates: &[&Path], files: Files<'_>) -> Vec<UnitEdge> {
-        let mut manifests = link::possible_former_manifests(unit, candidates, files);
+        let source = files.get::<SourceRoot>(unit);
+        let (sources, terraform_files): (Vec<&Path>, Vec<&Path>) =
+            candidates.iter().partition(|path| is_rootform_path(path));
+        let mut paths = link::possible_former_manifests(unit, &sources, files);
 
         // Sources without a manifest may have just lost it. An excluded manifest counts, but is not a member.
-        if !files.get::<SourceRoot>(unit).has_manifest {
+        if !source.has_manifest {
             let is_outside_roots = |path: &&Path| EnclosingRoot::of_file(path, files).is_none();
-            manifests.extend(candidates.iter().copied().filter(is_outside_roots));
+            paths.extend(sources.into_iter().filter(is_outside_roots));
         }
-        UnitEdge::all(EdgeReason::Uses, manifests)
+
+        // Any of these files may have added or removed a resource that a policy cannot decide.
+        if source.root.may_need_resources() {
+            paths.extend(terraform_files);
+        }
+        UnitEdge::all(EdgeReason::Uses, paths)
     }
 
     fn grammar(&self, _: &Path, _: Files<'_>) -> Option<(&'static Schema, BodyId)> {

@@ -1,15 +1,18 @@
-//! Fixes for references in policies that lack their dialect, such as `rule.subnet`.
+//! Advice for references in policies that lack their dialect, such as `rule.subnet` and `"aws_subnet"`.
 
 use super::dialects::DialectSet;
 use super::roots::{SourceRoot, file_index};
 use crate::db::Files;
 use crate::diagnostic::{Assumptions, Diagnostic, UnitDiagnostic};
 use crate::id::{FileId, Id};
+use crate::languages::rootform::built_in_dialects::BUILT_IN_DIALECTS;
+use crate::languages::rootform::root::{Linked, QualifiedName, Root};
 use crate::languages::rootform::typing::SymbolKind;
-use crate::messages::unqualified_reference::unqualified;
+use crate::messages::unqualified_reference::{self, unqualified};
 use crate::span::Span;
 use crate::syntax::lexer::lex;
 use crate::syntax::token::TokenKind;
+use crate::text::listed;
 use std::collections::BTreeSet;
 use std::path::Path;
 
@@ -17,6 +20,7 @@ use std::path::Path;
 /// defines the symbol. The check of a single file cannot know the dialects.
 pub(super) fn report_unqualified_references(
     pack: &SourceRoot,
+    linked: &Linked<'_>,
     files: Files<'_>,
     out: &mut Vec<UnitDiagnostic>,
 ) {
@@ -30,8 +34,11 @@ pub(super) fn report_unqualified_references(
                 continue;
             }
 
-            let mut diagnostic =
-                check_reference(original.span, path, files).unwrap_or_else(|| original.clone());
+            let mut diagnostic = if original.lint == unqualified_reference::NAME {
+                check_reference(original.span, path, files).unwrap_or_else(|| original.clone())
+            } else {
+                original.clone().help_if_any(help_for_type(original.span, path, linked, files))
+            };
             diagnostic.assumptions = Assumptions::empty();
             out.push(UnitDiagnostic { file: FileId::new(file), diagnostic });
         }
@@ -61,6 +68,33 @@ fn check_reference(span: Span, path: &Path, files: Files<'_>) -> Option<Diagnost
         return None;
     }
     Some(unqualified(span, &reference, Some(owner)))
+}
+
+/// Returns the help that names the rules for the resource type at `span`, if any dialect has one.
+fn help_for_type(span: Span, path: &Path, linked: &Linked<'_>, files: Files<'_>) -> Option<String> {
+    let text = files.text(path)?;
+    let type_name = text.get(span.range())?.trim_matches('"');
+
+    let mut names = BTreeSet::new();
+    let mut add_rules = |owner: &str, dialect: &Root| {
+        let rules = dialect.rules().filter(|rule| *rule.matching.of_type == *type_name);
+        names.extend(rules.map(|rule| QualifiedName::of_rule(owner, &rule.name.name).to_string()));
+    };
+
+    // The pack is only linked with the dialects that its valid references name.
+    let available = DialectSet::available(path, files);
+    for (owner, directory) in available.named_roots() {
+        add_rules(owner, &files.get::<SourceRoot>(directory).root);
+    }
+    for dialect in &BUILT_IN_DIALECTS {
+        if linked.is_built_in(dialect.name) && !available.contains(dialect.name) {
+            add_rules(dialect.name, dialect.root());
+        }
+    }
+
+    let names = Vec::from_iter(names);
+    (!names.is_empty())
+        .then(|| format!("refer to the rule that matches this type: {}", listed(&names, "or")))
 }
 
 /// Returns the kind and the name in a reference such as `rule.subnet`.

@@ -16,8 +16,8 @@ use super::bodies::{is_wrong_count_of, unchanged};
 use super::decoder::{CheckedBody, DecodedPart, FileDecoder, LintCode};
 use super::legacy::Conversion;
 use super::{Field, Policy, Reference, Target};
-use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::Edit;
+use crate::diagnostic::{Assumptions, Diagnostic};
 use crate::languages::rootform::builtins;
 use crate::languages::rootform::expression::ParsedExpr;
 use crate::languages::rootform::typing::{Assertion, Position, Static, Symbol, Written, assertion};
@@ -147,7 +147,15 @@ impl<'t> FileDecoder<'_, 't> {
         let mut rules = Vec::new();
         let mut first_spans = HashMap::new();
         for &element in &elements {
+            let first_diagnostic = self.diagnostics.len();
             let rule = self.decode_reference(element, Position::TargetRule);
+
+            // `"aws_s3_bucket"` is a resource type, and only the dialects know which rule matches it.
+            if self.text()[element.span().range()].contains('_')
+                && let [diagnostic] = &mut self.diagnostics[first_diagnostic..]
+            {
+                diagnostic.assumptions |= Assumptions::UNKNOWN_OWNER;
+            }
 
             if let Some(symbol) = &rule.symbol {
                 let owner = symbol.owner.as_ref().map(|owner| owner.text.clone());

@@ -9,7 +9,7 @@
 //! was found replaces the built-in dialect with its name.
 
 use super::policy_index::PolicyIndex;
-use super::{Key, Root, RootKind, SpannedName};
+use super::{Key, Root, RootKind, RuleMatch, SpannedName, TargetedRule};
 use crate::diagnostic::{Assumptions, Diagnostic, Location, UnitDiagnostic};
 use crate::id::{FileId, Id};
 use crate::languages::rootform::built_in_dialects::{BuiltInDialect, as_of_release};
@@ -32,6 +32,9 @@ pub(crate) type Locate<'a> = &'a dyn Fn(&Root) -> Option<Location>;
 /// Function that returns the providers of a dialect. Called at most once per dialect.
 type LoadProviders<'a> = &'a dyn Fn(&Root) -> DialectProviders;
 
+/// Function that returns a resource in the repository that one of some built-in rules matches.
+pub(super) type FindResource<'a> = &'a dyn Fn(&[TargetedRule<'_>]) -> Option<RuleMatch>;
+
 /// Available dialects by owner.
 pub(crate) struct Linked<'a> {
     /// Several dialects can have the same owner, such as a copy. Only what is wrong for all of them
@@ -47,6 +50,8 @@ pub(crate) struct Linked<'a> {
     pub(crate) refuted: Assumptions,
     locate: Locate<'a>,
     load_providers: LoadProviders<'a>,
+    /// `None` if the repository has no resources to find.
+    pub(super) find_resource: Option<FindResource<'a>>,
 }
 
 pub(super) struct LinkedDialect<'a> {
@@ -73,6 +78,7 @@ impl<'a> Linked<'a> {
             refuted: Assumptions::UNLINKED,
             locate,
             load_providers: &|_| DialectProviders::default(),
+            find_resource: None,
         };
 
         for root in roots {
@@ -105,6 +111,11 @@ impl<'a> Linked<'a> {
     /// Enables the checks that need the provider schemas of the dialects.
     pub(crate) fn with_providers(self, load_providers: LoadProviders<'a>) -> Self {
         Self { load_providers, ..self }
+    }
+
+    /// Enables the checks that need the resources of the repository.
+    pub(crate) fn with_resources(self, find_resource: FindResource<'a>) -> Self {
+        Self { find_resource: Some(find_resource), ..self }
     }
 
     /// Reports references in `pack` to symbols that the dialects do not define. `check_resolved` checks each policy that

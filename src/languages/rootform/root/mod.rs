@@ -5,6 +5,7 @@
 //! [`Linked::check`] then resolve all references. The running time is linear in the number of
 //! names.
 
+mod answers;
 mod built_in;
 mod count_tests;
 mod duplicates;
@@ -26,10 +27,11 @@ mod unreachable_counts;
 #[cfg(test)]
 mod tests;
 
+pub(crate) use answers::{AnsweredQueries, RuleMatch};
 pub(crate) use count_tests::{CountSubject, CountTest};
 pub(crate) use file_index::FileIndex;
 pub(crate) use key::{Key, SpannedName, SymbolId};
-pub(crate) use link::Linked;
+pub(crate) use link::{Linked, Locate};
 pub(crate) use lookups::{Emitted, LinkTarget, RuleRef};
 pub(crate) use policy_index::PolicyIndex;
 pub(crate) use queries::{LinkQuery, QualifiedName, TargetedRule, targeted_rules};

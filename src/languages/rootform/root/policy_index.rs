@@ -3,10 +3,12 @@
 use super::count_tests::CountTests;
 use super::{CountSubject, CountTest, Key, SpannedName, SymbolId};
 use crate::languages::rootform::builtins;
+use crate::languages::rootform::expression::parse_native;
 use crate::languages::rootform::model::{Field, Policy, Target};
 use crate::languages::rootform::typing::Static;
-use crate::semantic::condition::spelling;
+use crate::semantic::condition::{constant, spelling};
 use crate::span::Span;
+use crate::syntax::lexer::lex;
 use smallvec::SmallVec;
 use std::ops::Range;
 
@@ -32,6 +34,8 @@ pub(crate) struct PolicyIndex {
     pub(crate) queries: Vec<QueryIndex>,
     /// The [`spelling`] of the assertion, unless the policy has errors.
     pub(crate) assertion: Option<String>,
+    /// Span of the value of `assert`.
+    pub(crate) assertion_span: Span,
     /// Empty if the policy has errors.
     pub(crate) count_tests: CountTests,
 }
@@ -64,6 +68,7 @@ impl PolicyIndex {
         let Some(Field { value: (parsed, assertion), .. }) = &policy.assertion else {
             return index;
         };
+        index.assertion_span = parsed.expr.span;
         for query in &assertion.queries {
             let start = index.query_arguments.len();
             index.query_arguments.extend(query.symbols.iter().map(Key::of));
@@ -140,6 +145,17 @@ impl PolicyIndex {
     /// Checks whether it applies to dialects that it does not name.
     pub(super) fn targets_any_dialect(&self) -> bool {
         self.targets_built_in_concept() && self.dialects.is_none()
+    }
+
+    /// Checks whether it has a query for dialects that it does not name.
+    pub(super) fn queries_any_dialect(&self) -> bool {
+        self.targets_any_dialect() && !self.queries.is_empty()
+    }
+
+    /// Checks whether the assertion has the same result whatever its queries find.
+    pub(super) fn is_constant(&self) -> bool {
+        let Some(source) = &self.assertion else { return false };
+        constant(&parse_native(source, &lex(source)).expr).is_some()
     }
 
     /// Returns the rules that the target lists, or else its concept.

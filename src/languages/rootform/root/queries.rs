@@ -47,23 +47,32 @@ impl Linked<'_> {
             return None;
         }
 
-        let owners = self.all_dialects();
-        let roots =
-            || owners.iter().flat_map(|&owner| self.copies(owner).map(move |root| (owner, root)));
-        let may_answer = |rule: TargetedRule<'_>| match query.contributor_owner() {
-            Some(builtins::OWNER) => roots().any(|(_, root)| rule.may_receive(query.subject, root)),
-            _ => self.may_decide(rule, query),
-        };
-
         let mut rules = Vec::new();
-        for (owner, root) in roots() {
-            let targeted = targeted_rules(policy, root, owner);
-            if !root.is_resolved() || targeted.iter().copied().any(may_answer) {
-                return None;
+        for owner in self.all_dialects() {
+            for root in self.copies(owner) {
+                let targeted = targeted_rules(policy, root, owner);
+                if !root.is_resolved() || targeted.iter().any(|rule| self.may_answer(*rule, query))
+                {
+                    return None;
+                }
+                rules.extend(targeted);
             }
-            rules.extend(targeted);
         }
         Some(rules)
+    }
+
+    /// Checks whether a query may have a result for `rule` in a plan with the resources of all known dialects.
+    pub(super) fn may_answer(&self, rule: TargetedRule<'_>, query: LinkQuery<'_>) -> bool {
+        // A mistake in the dialect may hide a link.
+        if rule.root.lacks_links_of(rule.index) || !rule.root.is_resolved() {
+            return true;
+        }
+        if query.contributor_owner() != Some(builtins::OWNER) {
+            return self.may_decide(rule, query);
+        }
+
+        let mut roots = self.all_dialects().into_iter().flat_map(|owner| self.copies(owner));
+        roots.any(|root| rule.may_receive(query.subject, root))
     }
 
     /// Returns the sorted names of the dialects that were found or are built in.
@@ -257,6 +266,10 @@ impl<'a> QualifiedName<'a> {
         Self::in_dialect(key, "")
     }
 
+    pub(crate) const fn of_rule(owner: &'a str, name: &'a str) -> Self {
+        Self { owner, kind: SymbolKind::Rule, name }
+    }
+
     pub(crate) fn is_context_or_relation(self) -> bool {
         matches!(self.kind, SymbolKind::Context | SymbolKind::Relation)
     }
@@ -304,7 +317,7 @@ pub(crate) struct TargetedRule<'a> {
 
 impl<'a> TargetedRule<'a> {
     pub(crate) fn name(self) -> QualifiedName<'a> {
-        QualifiedName { owner: self.owner, kind: SymbolKind::Rule, name: self.label }
+        QualifiedName::of_rule(self.owner, self.label)
     }
 
     fn concept(self) -> Option<QualifiedName<'a>> {
@@ -353,18 +366,35 @@ impl<'a> TargetedRule<'a> {
         })
     }
 
+    /// Checks whether `name` is the rule itself or its concept.
+    pub(crate) fn is_named_by(self, name: QualifiedName<'_>) -> bool {
+        name == self.name() || Some(name) == self.concept()
+    }
+
+    /// Returns the rules of its own dialect that contribute to this rule.
+    pub(crate) fn contributors(self) -> impl Iterator<Item = QualifiedName<'a>> {
+        let rules = self.root.all_rules().map(|(_, rule)| rule);
+        rules.filter(move |rule| self.receives_from(rule, self.owner)).filter_map(move |rule| {
+            Some(QualifiedName::of_rule(self.owner, &rule.name.as_ref()?.name))
+        })
+    }
+
     /// Checks whether a `contributor` in the dialect `root` may contribute to this rule.
     fn may_receive(self, contributor: &Key, root: &Root) -> bool {
         let owner = root.names.owner.as_deref().unwrap_or_default();
-
-        let has_contribution = root
-            .rules_of(contributor)
-            .into_iter()
-            .flat_map(|(_, rule)| &rule.links)
-            .filter(|link| link.kind == EmissionKind::Contribution)
-            .filter_map(|link| Some(QualifiedName::in_dialect(link.to.as_ref()?, owner)))
-            .any(|to| to == self.name() || Some(to) == self.concept());
+        let has_contribution =
+            root.rules_of(contributor).into_iter().any(|(_, rule)| self.receives_from(rule, owner));
 
         has_contribution || root.lacks_links_for(contributor) || !root.is_resolved()
+    }
+
+    /// Checks whether a rule of the dialect `owner` has a `contribution` to this rule.
+    fn receives_from(self, contributor: &RuleIndex, owner: &str) -> bool {
+        contributor
+            .links
+            .iter()
+            .filter(|link| link.kind == EmissionKind::Contribution)
+            .filter_map(|link| link.to.as_ref())
+            .any(|to| self.is_named_by(QualifiedName::in_dialect(to, owner)))
     }
 }

@@ -131,18 +131,22 @@ fn placeholder(item: &Item, context: &mut CursorContext<'_>) -> Option<String> {
     }
 }
 
-/// Returns the code of a new block at the cursor, with the items that it requires in turn.
-fn filled_block(block_type: &str, context: &mut CursorContext<'_>) -> String {
-    let mut items = Vec::new();
-    if context.cursor.blocks.len() < MAX_DEPTH {
-        context
-            .cursor
-            .blocks
-            .push(CursorBlock { block_type: block_type.to_owned(), labels: Vec::new() });
-        items = required_items(context, &|_| false);
-        context.cursor.blocks.pop();
+/// Returns the code of each item that a new block at the cursor requires.
+pub(super) fn items_of_new_block(block_type: &str, context: &mut CursorContext<'_>) -> Vec<String> {
+    if context.cursor.blocks.len() >= MAX_DEPTH {
+        return Vec::new();
     }
 
+    let header = CursorBlock { block_type: block_type.to_owned(), labels: Vec::new() };
+    context.cursor.blocks.push(header);
+    let items = required_items(context, &|_| false);
+    context.cursor.blocks.pop();
+    items
+}
+
+/// Returns the code of a new block at the cursor, with the items that it requires in turn.
+fn filled_block(block_type: &str, context: &mut CursorContext<'_>) -> String {
+    let items = items_of_new_block(block_type, context);
     if items.is_empty() {
         return format!("{block_type} {{}}");
     }

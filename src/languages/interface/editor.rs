@@ -172,6 +172,11 @@ pub(crate) trait LanguageEditor {
         Vec::new()
     }
 
+    /// Checks whether completing a block of this type at the cursor also inserts the items that it requires.
+    fn completes_required_items(&self, _cursor: &EditorCursor<'_>, _block_type: &str) -> bool {
+        false
+    }
+
     /// Returns all completions for the value of `attribute`, or `None` if it takes any expression.
     fn values(&self, _cursor: &EditorCursor<'_>, _attribute: &str) -> Option<Vec<String>> {
         None

@@ -117,8 +117,7 @@ impl Project {
     }
 
     /// Returns all occurrences of a `symbol` of the file at `path`, in all files of the project.
-    /// Returns `None` if it is not known which files define it, because it is built in or because
-    /// several dialects have the same name.
+    /// Returns `None` if it is not known what defines it, as when several dialects have the same name.
     pub(crate) fn occurrences(&self, path: &Path, symbol: &Symbol) -> Option<Vec<FileOccurrences>> {
         let uses = SymbolUses::find(&self.workspace.key(path), symbol, self.workspace.files())?;
         Some(self.group_by_file(uses))

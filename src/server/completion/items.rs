@@ -5,6 +5,7 @@ use crate::schema::types::SchemaType;
 use crate::schema::{Attribute, Block, Item, Labels, SchemaItemKind, Value};
 use crate::server::cursor_context::CursorContext;
 use crate::server::hover::{attribute_docs, block_docs};
+use crate::server::required::items_of_new_block;
 use gen_lsp_types::CompletionItemKind;
 
 /// Returns the attributes and blocks that can be added at `word_start`. The required items come first.
@@ -22,7 +23,7 @@ pub(super) fn complete(context: &CursorContext<'_>, word_start: usize) -> Vec<Co
             }
             Item::Block(block) if block.max.is_none_or(|max| count < max) => {
                 let list = if count < block.min { &mut required } else { &mut optional };
-                list.push(block_completion(block, format));
+                list.push(block_completion(block, format, context));
             }
             Item::Attribute(_) | Item::Block(_) => {}
         }
@@ -74,7 +75,7 @@ fn attribute_completion(attribute: &Attribute, format: TextFormat) -> Completion
 }
 
 /// Returns a completion such as `variable "${1:name}" { $0 }`.
-fn block_completion(block: &Block, format: TextFormat) -> Completion {
+fn block_completion(block: &Block, format: TextFormat, context: &CursorContext<'_>) -> Completion {
     let mut header = vec![block.block_type.to_string()];
     for (index, name) in label_names(block).into_iter().enumerate() {
         header.push(match format {
@@ -85,8 +86,8 @@ fn block_completion(block: &Block, format: TextFormat) -> Completion {
 
     let body = match format {
         // Some clients without snippets cannot insert several lines.
-        TextFormat::Plain => "{}",
-        TextFormat::Snippet => "{\n  $0\n}",
+        TextFormat::Plain => "{}".to_owned(),
+        TextFormat::Snippet => format!("{{\n  {}\n}}", body_snippet(block, header.len(), context)),
     };
 
     Completion {
@@ -98,6 +99,24 @@ fn block_completion(block: &Block, format: TextFormat) -> Completion {
         detail: None,
         is_deprecated: block.rules.as_ref().is_some_and(|rules| rules.deprecated.is_some()),
     }
+}
+
+/// Returns the snippet for the body of a new block. Its tab stops are numbered from `first_stop`.
+fn body_snippet(block: &Block, first_stop: usize, context: &CursorContext<'_>) -> String {
+    let CursorContext { document, syntax, editor, cursor, .. } = context;
+    if !editor.completes_required_items(cursor, &block.block_type) {
+        return "$0".to_owned();
+    }
+
+    let mut context = CursorContext::new(document, syntax, cursor.offset);
+    let items = items_of_new_block(&block.block_type, &mut context);
+    let attributes: Vec<_> = items.iter().filter_map(|item| item.split_once(" = ")).collect();
+    let width = attributes.iter().map(|(name, _)| name.len()).max().unwrap_or_default();
+
+    let lines = (first_stop..)
+        .zip(attributes)
+        .map(|(stop, (name, value))| format!("{name:width$} = ${{{stop}:{value}}}"));
+    lines.collect::<Vec<_>>().join("\n  ")
 }
 
 /// Returns a placeholder for each label of a block.

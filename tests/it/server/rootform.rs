@@ -2,7 +2,7 @@
 
 use super::client::Client;
 use super::types::ask;
-use serde_json::Value;
+use serde_json::{Value, json};
 use std::collections::BTreeSet;
 
 const DIALECT: &str = r#"dialect "harbor" {
@@ -213,5 +213,133 @@ fn hover_in_a_policy_explains_rules_and_shared_concepts() {
         let found = ask_in_policy("hover", &format!("exists(contributions({reference}))"));
         let text = found["contents"]["value"].as_str().unwrap();
         assert!(text.contains(expected), "{text}");
+    }
+}
+
+const DATABASE_POLICY: &str = r#"policy "stored" {
+  target {
+    concept = rf.concept.managed-database
+  }
+
+  assert  = exists(contexts(rf.context.network, rf.concept.subnet)) || exists(contexts(rf.context.runtime))
+  message = "Place it."
+}
+"#;
+
+const POLICY_FILE: &str = "house/stored.rf.hcl";
+
+#[test]
+fn hover_marks_the_rules_of_a_target_that_cannot_answer() {
+    let mut client = client();
+    client.open(POLICY_FILE, DATABASE_POLICY);
+    for before in ["  tar", "rf.concept.man"] {
+        let position = client.at(POLICY_FILE, before, "");
+        let found = client.request("textDocument/hover", position);
+        let text = found["contents"]["value"].as_str().unwrap();
+        for expected in [
+            "`aws.rule.db-instance` (can't answer the assertion)",
+            "`azure.rule.postgresql-flexible-server` (can't answer some queries)",
+        ] {
+            assert!(text.contains(expected), "{text}");
+        }
+    }
+
+    let policy = "policy \"p\" {;tar|get {;rules = [aws.rule.subnet, aws.rule.vpc];};assert = exists(contexts(rf.context.network));}";
+    let found = ask(&mut client, "hover", "house/listed.rf.hcl", policy);
+    let text = found["contents"]["value"].as_str().unwrap();
+    let expected = "- `aws.rule.subnet`\n- `aws.rule.vpc` (can't answer the assertion)";
+    assert!(text.ends_with(expected), "{text}");
+}
+
+#[test]
+fn a_policy_follows_the_resources_in_terraform_files() {
+    let is_undecided = |client: &mut Client| {
+        client.lints(POLICY_FILE).iter().any(|lint| lint == "undecidable-query")
+    };
+    let mut client = client();
+    client.open(
+        POLICY_FILE,
+        &DATABASE_POLICY.replace(" || exists(contexts(rf.context.runtime))", ""),
+    );
+    assert!(!is_undecided(&mut client));
+
+    client.open("infra/main.tf", "resource \"aws_db_instance\" \"ledger\" {\n}\n");
+    assert!(is_undecided(&mut client));
+
+    client.edit("infra/main.tf", 0.."resource".len(), "data");
+    assert!(!is_undecided(&mut client));
+}
+
+#[test]
+fn references_to_shared_and_built_in_names_are_found_everywhere() {
+    let mut client = client();
+    let policy = PACK.split_once("\n\n").unwrap().1;
+    let listing_rule = policy.replace("dialects = [\"\"]", "rules = [aws.rule.subnet]");
+    client.open("harbor/linked.rf.hcl", LINKED_RULES);
+    client.open("house/aws.rf.hcl", &listing_rule);
+    client.open("other/aws.rf.hcl", &listing_rule);
+    client.open(
+        "other/azure.rf.hcl",
+        "policy \"p\" {\n  target {\n    rules = [azure.rule.subnet]\n  }\n}\n",
+    );
+
+    for (before, expected) in [
+        (
+            "rf.concept.",
+            &["harbor/linked.rf.hcl", "house/aws.rf.hcl", PACK_FILE, "other/aws.rf.hcl"][..],
+        ),
+        ("aws.rule.", &["house/aws.rf.hcl", "other/aws.rf.hcl"]),
+    ] {
+        let mut params = client.at("house/aws.rf.hcl", before, "subnet");
+        params["context"] = json!({"includeDeclaration": true});
+        let found = client.request("textDocument/references", params);
+        let locations = found.as_array().unwrap().iter();
+        let files: BTreeSet<_> =
+            locations.map(|location| client.name(location["uri"].as_str().unwrap())).collect();
+        assert_eq!(Vec::from_iter(files), expected, "{before}");
+    }
+}
+
+#[test]
+fn completing_a_link_inserts_its_required_attributes() {
+    let snippets =
+        json!({"textDocument": {"completion": {"completionItem": {"snippetSupport": true}}}});
+    let mut client = Client::with(&[("harbor/dialect.rf.hcl", DIALECT)], &snippets, &Value::Null);
+    let mut inserted = |text: &str, label: &str| {
+        let found = ask(&mut client, "completion", RULE_FILE, text);
+        let item = found.as_array().unwrap().iter().find(|item| item["label"] == label).unwrap();
+        item["textEdit"]["newText"].as_str().unwrap().to_owned()
+    };
+
+    let in_rule = "rule \"dock\" {;|;}";
+    let expected = r#"contribution {
+  to       = ${1:concept.name}
+  via      = ${2:source.name}
+  on_null  = ${3:"indeterminate"}
+  on_empty = ${4:"indeterminate"}
+}"#;
+    assert_eq!(inserted(in_rule, "contribution"), expected);
+    for kind in ["context", "relation"] {
+        let start = format!("{kind} {{\n  as       = ${{1:{kind}.name}}\n  to ");
+        assert!(inserted(in_rule, kind).starts_with(&start), "{kind}");
+    }
+
+    // At the top level, it's a definition.
+    assert_eq!(inserted("|", "context"), "context \"${1:name}\" {\n  $0\n}");
+}
+
+#[test]
+fn the_label_of_a_link_is_completed_from_the_definitions() {
+    let mut client = client();
+    client.open("harbor/names.rf.hcl", "context \"berth\" {\n}\n\nrelation \"feeds\" {\n}\n");
+    for (text, expected) in [
+        ("rule \"a\" {;context \"b|\" {;};}", &["berth"][..]),
+        ("rule \"a\" {;relation \"|\";}", &["feeds"]),
+        ("relation \"lifts\" {;};rule \"a\" {;relation \"|;}", &["feeds", "lifts"]),
+        ("context \"|\" {;}", &[]),
+    ] {
+        let found = ask(&mut client, "completion", "harbor/new.rf.hcl", text);
+        let labels: Vec<_> = found.as_array().unwrap().iter().map(|item| &item["label"]).collect();
+        assert_eq!(json!(labels), json!(expected), "{text}");
     }
 }

@@ -84,6 +84,16 @@ pub(crate) fn home(path: &Path, symbol: &Symbol, files: Files<'_>) -> Option<Pat
     files.engine().analyzer(path, files)?.home(path, symbol, files)
 }
 
+/// Returns the home of the symbols that no file defines, because their `owner` is built in or installed elsewhere.
+pub(crate) fn external_home(owner: &str) -> PathBuf {
+    PathBuf::from(owner)
+}
+
+/// Checks whether `home` is a result of [`external_home`]. The path of a unit is absolute, and global symbols have none.
+pub(crate) fn is_external(home: &Path) -> bool {
+    home.is_relative() && !home.as_os_str().is_empty()
+}
+
 /// Returns the files of the unit of the file at `path`.
 pub(crate) fn unit_members(path: &Path, files: Files<'_>) -> Vec<PathBuf> {
     if let Some(analyzer) = files.engine().analyzer(path, files)
@@ -158,7 +168,7 @@ impl SymbolUses {
     /// Like [`Self::find`], but only the definitions are certainly among the results. Finding them rarely
     /// needs other units.
     pub(crate) fn find_definitions(path: &Path, symbol: &Symbol, files: Files<'_>) -> Option<Self> {
-        let home = home(path, symbol, files)?;
+        let home = home(path, symbol, files).filter(|home| !is_external(home))?;
         let members = members_of_home(path, &home, files);
         let in_home = Self::search(symbol, &members, [home].into(), files);
 

@@ -6,7 +6,7 @@ use super::roots::EnclosingRoot;
 use crate::db::{Files, ParsedFile};
 use crate::languages::interface::Analyzer;
 use crate::languages::interface::symbols::{Occurrence, RenameError, Symbol};
-use crate::languages::interface::symbols::{SymbolResolver, occurrences};
+use crate::languages::interface::symbols::{SymbolResolver, external_home, occurrences};
 use crate::languages::rootform::built_in_dialects::BUILT_IN_DIALECTS;
 use crate::languages::rootform::model::decode;
 use crate::languages::rootform::symbols::{self, DIALECT, expected_kinds};
@@ -37,7 +37,7 @@ impl SymbolResolver for Rootform {
         let own_root = EnclosingRoot::of_file(path, files).unwrap_or_else(|| path.to_owned());
         let Some(owner) = &symbol.owner else { return Some(own_root) };
         if owner == builtins::OWNER {
-            return None;
+            return Some(external_home(owner));
         }
 
         let dialects = DialectSet::including(path, std::iter::once(owner.as_str()), files);
@@ -49,6 +49,7 @@ impl SymbolResolver for Rootform {
 
         // Among several dialects with this name, only the dialect of the file itself is certain.
         match candidates[..] {
+            [] => Some(external_home(owner)),
             [only] => Some(only.clone()),
             _ if candidates.contains(&&own_root) => Some(own_root),
             _ => None,

@@ -6,16 +6,18 @@ mod queries;
 mod schema_hover;
 mod strings;
 mod symbol_hover;
+mod target_hover;
 
 use super::Rootform;
 use crate::db::ParsedFile;
 use crate::languages::interface::Analyzer;
 use crate::languages::interface::editor::{
-    CursorArgument, EditorCursor, ForeignNames, LanguageEditor,
+    CursorArgument, CursorBlock, EditorCursor, ForeignNames, LanguageEditor,
 };
 use crate::languages::rootform::builtins::{OWNER, REACHABLE_KINDS};
 use crate::languages::rootform::evidence::{DialectProviders, TypeDefinition, type_at, type_kind};
 use crate::languages::rootform::grammar::MATCH_KINDS;
+use crate::languages::rootform::model::EmissionKind;
 use crate::providers::DefinitionKind;
 use crate::semantic::types::{FunctionTable, ObjectField, Type, infer_constant};
 use crate::span::Span;
@@ -34,7 +36,22 @@ impl LanguageEditor for Rootform {
     }
 
     fn hover(&self, cursor: &EditorCursor<'_>) -> Option<(String, Span)> {
-        symbol_hover::hover(cursor).or_else(|| schema_hover::hover(cursor))
+        let name_hover = symbol_hover::hover(cursor).or_else(|| schema_hover::hover(cursor));
+        match (name_hover, target_hover::hover(cursor)) {
+            (Some((text, span)), Some((rules, _))) => Some((format!("{text}\n\n{rules}"), span)),
+            (name_hover, target_hover) => name_hover.or(target_hover),
+        }
+    }
+
+    fn labels(&self, cursor: &EditorCursor<'_>, header: &CursorBlock) -> Vec<String> {
+        if !is_link(cursor, &header.block_type) || !header.labels.is_empty() {
+            return Vec::new();
+        }
+        Vec::from_iter(strings::link_labels(cursor, &header.block_type))
+    }
+
+    fn completes_required_items(&self, cursor: &EditorCursor<'_>, block_type: &str) -> bool {
+        is_link(cursor, block_type)
     }
 
     fn values(&self, cursor: &EditorCursor<'_>, attribute: &str) -> Option<Vec<String>> {
@@ -117,6 +134,11 @@ impl LanguageEditor for Rootform {
             }
         }
     }
+}
+
+/// Checks whether a block of this type is a link if it is written at the cursor.
+fn is_link(cursor: &EditorCursor<'_>, block_type: &str) -> bool {
+    cursor.block_types() == ["rule"] && EmissionKind::from_word(block_type).is_some()
 }
 
 /// Splits `a.b.c` into `a` and `b.c`.

@@ -1,8 +1,9 @@
 //! The names that completion offers in strings. In the examples, `|` is the cursor.
 
-use super::{MatchTarget, dialect_providers, enclosing_member, match_target};
+use super::{MatchTarget, dialect_files, dialect_providers, enclosing_member, match_target};
 use crate::db::parent;
 use crate::languages::interface::editor::{EditorCursor, LanguageEditor};
+use crate::languages::interface::symbols::{Occurrence, occurrences};
 use crate::languages::rootform::analyzer::Rootform;
 use crate::languages::rootform::analyzer::dialects::DialectSet;
 use crate::languages::rootform::analyzer::lock_file::RootformLock;
@@ -45,5 +46,19 @@ pub(super) fn dialect_names(cursor: &EditorCursor<'_>) -> BTreeSet<String> {
     let available = DialectSet::available(&cursor.path, cursor.files);
     let mut names: BTreeSet<String> = built_in.map(str::to_owned).collect();
     names.extend(available.named_roots().map(|(name, _)| name.to_owned()));
+    names
+}
+
+/// Completes `context "|"` and `relation "|"` in a rule, with the names of that `kind` that the dialect defines.
+pub(super) fn link_labels(cursor: &EditorCursor<'_>, kind: &str) -> BTreeSet<String> {
+    let mut names = BTreeSet::new();
+    for path in dialect_files(cursor) {
+        for Occurrence { symbol, name, role } in occurrences(&path, cursor.files) {
+            let is_being_written = path == cursor.path && name.reaches(cursor.offset);
+            if symbol.kind == kind && role.definition().is_some() && !is_being_written {
+                names.insert(symbol.name);
+            }
+        }
+    }
     names
 }

@@ -4,7 +4,7 @@ use super::known_rules::KnownRule;
 use super::{label_of, visit_rules_for};
 use crate::languages::interface::editor::EditorCursor;
 use crate::languages::interface::symbols::{Occurrence, Symbol};
-use crate::languages::interface::symbols::{home, occurrences};
+use crate::languages::interface::symbols::{home, is_external, occurrences};
 use crate::languages::rootform::analyzer::dialects::DialectSet;
 use crate::languages::rootform::analyzer::roots::{EnclosingRoot, RootManifest, SourceRoot};
 use crate::languages::rootform::built_in_dialects::{
@@ -105,7 +105,7 @@ fn describe_written_rule(symbol: &Symbol, cursor: &EditorCursor<'_>) -> Option<V
         return None;
     }
 
-    let directory = home(&cursor.path, symbol, cursor.files)?;
+    let directory = home(&cursor.path, symbol, cursor.files).filter(|home| !is_external(home))?;
     let dialect = cursor.files.get::<RootManifest>(&directory).name.clone()?;
     describe_rule(&symbol.name, &cursor.files.get::<SourceRoot>(&directory).root, &dialect, false)
 }

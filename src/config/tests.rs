@@ -7,6 +7,11 @@ use crate::source::Documents;
 
 const DIRECTORY: &str = "/project";
 
+/// Returns the absolute path of a file in [`DIRECTORY`]. On Windows, it starts with a drive.
+pub(crate) fn in_project(path: &str) -> PathBuf {
+    std::path::absolute(DIRECTORY).unwrap().join(path)
+}
+
 /// Reads a configuration in [`DIRECTORY`], without checking the names and options of its lints. It can extend an
 /// empty one in the directory above.
 fn parse(text: &str) -> Result<Arc<Config>, Vec<ConfigError>> {
@@ -64,7 +69,7 @@ fn only_error(text: &str) -> ShownError {
 
 /// Returns the values of `[fmt]` and `[terraform]`, as `--show-settings` has them.
 fn values(config: &Config) -> Vec<String> {
-    let style = config.style_for(Path::new(DIRECTORY)).shown();
+    let style = config.style_for(&in_project("a.hcl")).shown();
     style
         .into_iter()
         .chain(config.shown_terraform_settings())
@@ -131,21 +136,21 @@ fn every_setting_is_parsed() {
         "#,
     );
     let settings = &config.settings;
-    let style = config.style_for(Path::new(DIRECTORY));
+    let style = config.style_for(&in_project("a.hcl"));
     assert!(!style.order && !style.literals && style.blank_lines == BlankLines::Nowhere);
-    assert_eq!(settings.link.dialects[0].value, Path::new("/project/../aws"));
+    assert_eq!(settings.link.dialects[0].value, in_project("../aws"));
     assert!(settings.link.complete);
-    assert_eq!(settings.schemas[0].path.value, Path::new("/project/schemas/service.schema.hcl"));
+    assert_eq!(settings.schemas[0].path.value, in_project("schemas/service.schema.hcl"));
 
-    assert_eq!(config.below(Path::new("/project/config/b.hcl")), Some(Path::new("config/b.hcl")));
-    assert_eq!(config.below(Path::new("/elsewhere/config/b.hcl")), None);
+    assert_eq!(config.below(&in_project("config/b.hcl")), Some(Path::new("config/b.hcl")));
+    assert_eq!(config.below(&std::path::absolute("/elsewhere/config/b.hcl").unwrap()), None);
     assert!(config.takes(Path::new("config/a/b.hcl")));
     assert!(!config.takes(Path::new("b.hcl")));
     assert!(config.excludes_entry(Path::new("vendor")));
-    assert_eq!(config.schemas_for(Path::new("/project/config/b.hcl")).count(), 1);
+    assert_eq!(config.schemas_for(&in_project("config/b.hcl")).count(), 1);
 
-    let file = Path::new("/project/a.rf.hcl");
-    let legacy = Path::new("/project/legacy/a.rf.hcl");
+    let file = &in_project("a.rf.hcl");
+    let legacy = &in_project("legacy/a.rf.hcl");
     let levels = [("pedantic", Level::Warn), ("near-limit", Level::Deny)];
     assert_eq!(config.levels_for(file), levels);
     assert_eq!(config.levels_for(legacy), [levels[0], levels[1], ("pedantic", Level::Allow)]);
@@ -163,7 +168,7 @@ fn entries_keep_their_order() {
     let config =
         parse_valid("[lints]\nz = \"deny\"\nall = \"allow\"\n[lints.b]\nlevel = \"warn\"\n");
     let levels = [("z", Level::Deny), ("all", Level::Allow), ("b", Level::Warn)];
-    assert_eq!(config.levels_for(Path::new("/project/a.rf.hcl")), levels);
+    assert_eq!(config.levels_for(&in_project("a.rf.hcl")), levels);
 }
 
 #[test]
@@ -173,10 +178,10 @@ fn longest_url_prefix_applies() {
          \"https://f.com\" = \"f\"",
     );
     let local = |url| config.local_schema(url);
-    assert_eq!(local("https://e.com/a.hcl"), Some("/project/all/a.hcl".into()));
-    assert_eq!(local("https://e.com/v2/a.hcl"), Some("/project/two/a.hcl".into()));
-    assert_eq!(local("https://f.com/a.hcl"), Some("/project/f/a.hcl".into()));
-    assert_eq!(local("https://e.com//etc/passwd"), Some("/project/all/etc/passwd".into()));
+    assert_eq!(local("https://e.com/a.hcl"), Some(in_project("all/a.hcl")));
+    assert_eq!(local("https://e.com/v2/a.hcl"), Some(in_project("two/a.hcl")));
+    assert_eq!(local("https://f.com/a.hcl"), Some(in_project("f/a.hcl")));
+    assert_eq!(local("https://e.com//etc/passwd"), Some(in_project("all/etc/passwd")));
     assert_eq!(local("https://e.com/../x"), None);
     assert_eq!(local("https://f.com.evil/x"), None);
     assert_eq!(local("https://g.com/"), None);
@@ -189,10 +194,10 @@ fn unknown_keys_are_reported_with_a_suggestion() {
         ShownError::new("inclde", "unknown key `inclde` in `[files]`", "did you mean `include`?")
     );
     assert_eq!(
-        only_error("[format]\n"),
+        only_error("[output]\n"),
         ShownError::new(
-            "format",
-            "unknown key `format` at the top level",
+            "output",
+            "unknown key `output` at the top level",
             "use `required-version`, `extend`, `custom-lints`, `files`, `fmt`, `lints`, `link`, `schema`, `schema-map`, `terraform` or `overrides`"
         )
     );

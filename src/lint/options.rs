@@ -99,23 +99,23 @@ fn find_entry<'a>(lint: &'a LintDeclaration, name: &str) -> Option<&'a OptionEnt
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::config::tests::parse_valid;
+    use crate::config::tests::{in_project, parse_valid};
 
     fn percent(text: &str, path: &str) -> i64 {
         let config = parse_valid(text);
         assert!(check_options(&config).is_empty(), "{text}");
-        let options = Options::of(&config, Path::new(path));
+        let options = Options::of(&config, &in_project(path));
         LintDeclaration::named("near-limit").unwrap().options_in(&options).integer("percent")
     }
 
     #[test]
     fn unset_options_have_their_default() {
-        assert_eq!(percent("", "/project/a.rf.hcl"), 80);
-        assert_eq!(percent("lints.near-limit = \"deny\"", "/project/a.rf.hcl"), 80);
+        assert_eq!(percent("", "a.rf.hcl"), 80);
+        assert_eq!(percent("lints.near-limit = \"deny\"", "a.rf.hcl"), 80);
         let text = "lints.near-limit = { percent = 90 }\n\
                     [[overrides]]\nfiles = [\"x/**\"]\nlints = { near-limit = { percent = 50 } }\n";
-        assert_eq!(percent(text, "/project/a.rf.hcl"), 90);
-        assert_eq!(percent(text, "/project/x/a.rf.hcl"), 50);
+        assert_eq!(percent(text, "a.rf.hcl"), 90);
+        assert_eq!(percent(text, "x/a.rf.hcl"), 50);
     }
 
     #[test]

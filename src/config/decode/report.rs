@@ -9,8 +9,13 @@ use crate::suggest::{did_you_mean, is_plural_of, similar_name};
 use crate::text::{listed, with_article};
 use toml::de::DeValue;
 
-/// What ruff and rustfmt call `line-width`.
-const OTHER_NAMES_OF_WIDTH: [&str; 2] = ["line-length", "max_width"];
+/// The settings of ruff and rustfmt, each with our table and key for it.
+const FOREIGN_KEYS: [(&str, &str, &str); 4] = [
+    ("extend-exclude", "files", "exclude"),
+    ("extend-include", "files", "include"),
+    ("line-length", "fmt", "line-width"),
+    ("max_width", "fmt", "line-width"),
+];
 
 impl ConfigDecoder<'_> {
     pub(super) fn report(&mut self, span: Span, message: impl Into<String>) {
@@ -39,9 +44,8 @@ impl ConfigDecoder<'_> {
         // `lint` is as similar to `link` as to `lints`.
         let plural = valid_keys.iter().copied().find(|valid| is_plural_of(valid, name));
         let table = if lints::is_level(value) { Some("[lints]") } else { table_with(name) };
-        let help = if OTHER_NAMES_OF_WIDTH.contains(&name) {
-            let key = if self.is_inline() { "`fmt.line-width`" } else { "`line-width` in `[fmt]`" };
-            format!("the setting is {key}")
+        let help = if let Some(help) = self.help_for_foreign_key(name, value) {
+            help
         } else if let Some(table) = table.filter(|_| self.is_inline()) {
             format!("write the key as `{}.{name}`", table.trim_matches(['[', ']']))
         } else if lints::is_level(value) {
@@ -57,6 +61,23 @@ impl ConfigDecoder<'_> {
             format!("use {}", listed(valid_keys, "or"))
         };
         self.report_with_help(key.span().into(), format!("unknown key `{name}` {place}"), help);
+    }
+
+    /// Returns the help for a key or table that another tool's configuration has.
+    fn help_for_foreign_key(&self, name: &str, value: &TomlValue<'_>) -> Option<String> {
+        if name == "format" && value.get_ref().is_table() {
+            return Some(format!(
+                "the table is `{}`",
+                if self.is_inline() { "fmt" } else { "[fmt]" }
+            ));
+        }
+
+        let (_, table, key) = FOREIGN_KEYS.iter().find(|(foreign, ..)| *foreign == name)?;
+        Some(if self.is_inline() {
+            format!("the setting is `{table}.{key}`")
+        } else {
+            format!("the setting is `{key}` in `[{table}]`")
+        })
     }
 
     /// Reports a `word` that is not one of the `valid_words`. `noun` says what it names, such as "level".

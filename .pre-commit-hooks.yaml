@@ -12,6 +12,8 @@
   language: python
   pass_filenames: false
   always_run: true
+  stages: [pre-commit, pre-merge-commit, pre-push, manual]
+  minimum_pre_commit_version: 3.2.0
 - id: rf-check-wheel
   name: rf check
   description: Check the format and the code of HCL files
@@ -45,6 +47,8 @@
   language: rust
   pass_filenames: false
   always_run: true
+  stages: [pre-commit, pre-merge-commit, pre-push, manual]
+  minimum_pre_commit_version: 3.2.0
 - id: rf-check
   name: rf check
   description: Check the format and the code of HCL files

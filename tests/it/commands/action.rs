@@ -49,6 +49,22 @@ fn quotes_in_arguments_are_honored_and_nothing_is_evaluated() {
 
 #[test]
 #[ignore = "needs bash"]
+fn flags_that_replace_the_annotations_are_rejected() {
+    let dir = TestDir::new(&[("app.hcl", "port = 80\n")]);
+    for (args, flag) in [
+        ("--format json", "`--format`"),
+        ("-q --output-format=json", "`--output-format`"),
+        ("--statistics", "`--statistics`"),
+    ] {
+        let run = run_action(&dir, &[("RF_ARGS", args)]).status(2);
+        assert!(run.out.starts_with("::error") && run.out.contains(flag), "{run:?}");
+    }
+    run_action(&dir, &[("RF_ARGS", "--report json=rf.json")]).status(0);
+    assert!(dir.path("rf.json").exists());
+}
+
+#[test]
+#[ignore = "needs bash"]
 fn later_steps_find_the_program() {
     let dir = TestDir::new(&[("main.tf", "locals {\n")]);
 

@@ -9,7 +9,8 @@ const MAX_CONFIGS: usize = 32;
 
 /// The settings of the repository at a path.
 pub(super) struct GitConfig {
-    /// The text of the file that `core.excludesFile` names in any configuration.
+    /// The text of the file that `core.excludesFile` names in any configuration. It's empty if there is no such file,
+    /// since the setting replaces Git's default file even then.
     pub(super) configured_excludes: Option<String>,
     /// The text of `info/exclude`.
     pub(super) info_excludes: Option<String>,
@@ -58,7 +59,8 @@ impl Derived for GitConfig {
 
         let excludes_file = reader.excludes_file.map(|path| root.join(path));
         Self {
-            configured_excludes: excludes_file.and_then(|path| read_small_file(&path, files)),
+            configured_excludes: excludes_file
+                .map(|path| read_small_file(&path, files).unwrap_or_default()),
             info_excludes: read_small_file(&common_directory.join("info/exclude"), files),
             ignores_case: reader.ignores_case,
             remotes: reader.remotes,

@@ -26,6 +26,24 @@ fn ignore_case_applies_without_an_excludes_file() {
 }
 
 #[test]
+fn any_excludes_file_replaces_the_default() {
+    for (config, is_ignored) in
+        [("", true), ("excludesFile =", false), ("excludesFile = gone", false)]
+    {
+        let config = format!("[core]\n{config}\n");
+        let dir = TestDir::new(&[
+            (".git/config", &config),
+            (".git/user/git/ignore", "gen.hcl\n"),
+            ("gen.hcl", "a=1\n"),
+        ]);
+
+        let mut command = dir.command(&["fmt", "--check"]);
+        let output = command.env("XDG_CONFIG_HOME", dir.path(".git/user")).output().unwrap();
+        assert_eq!(output.status.code(), Some(i32::from(!is_ignored)), "{config}");
+    }
+}
+
+#[test]
 #[ignore = "needs git"]
 fn the_search_agrees_with_git() {
     for ignores_case in ["true", "on", "false", "0"] {

@@ -149,11 +149,8 @@ impl<'a> WrapperAnalysis<'a> {
 
     /// Checks whether the file has the signature of a program that reads HCL 1, where `${…}` is plain text.
     pub(super) fn is_for_hcl1(&self) -> bool {
-        let has_signature =
-            || hcl1::parse(self.doc.text, &[]).is_some_and(|items| hcl1::has_signature(&items));
-
         matches!(self.rules, WrapperRules::Unknown | WrapperRules::Hcl2 | WrapperRules::Nomad)
-            && *self.is_for_hcl1.get_or_init(has_signature)
+            && *self.is_for_hcl1.get_or_init(|| hcl1::is_for_known_program(self.doc.text))
     }
 
     /// Checks whether HCL 2 evaluates a wrapper, and no other program fills it in.

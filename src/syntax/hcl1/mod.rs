@@ -10,15 +10,13 @@
 mod signatures;
 mod strings;
 
-pub(crate) use signatures::has_signature;
-
 use super::lexer::lex;
 use super::literal::is_trivia;
 use super::token::{Token, TokenKind};
 use super::validator::MAX_ERRORS;
 use crate::span::Span;
 use foldhash::HashSet;
-use signatures::has_consul_signature;
+use signatures::{has_consul_signature, has_signature};
 use strings::with_plain_strings;
 
 /// Maximum nesting depth of a text that is recognized.
@@ -70,7 +68,8 @@ pub(crate) fn is_for_known_program(text: &str) -> bool {
 /// Returns the sorted name spans of the top-level objects that may be repeated, as in `services = { … }`. Only Consul
 /// reads all of them: Vault and Nomad reject a repeated attribute.
 pub(crate) fn repeatable_objects(text: &str) -> Vec<Span> {
-    let items = parse(text, &[]).filter(|items| has_consul_signature(items)).unwrap_or_default();
+    let Some(text) = with_plain_strings(text) else { return Vec::new() };
+    let items = parse(&text, &[]).filter(|items| has_consul_signature(items)).unwrap_or_default();
     let other_names: HashSet<&str> =
         items.iter().filter(|item| !item.is_object).map(|item| item.name).collect();
     items

@@ -22,12 +22,12 @@ pub(super) fn with_plain_strings(text: &str) -> Option<String> {
             [b'/', b'*', ..] => offset + text[offset + 2..].find("*/")? + "/**/".len(),
             [b'"', ..] => {
                 let content = string_content(text.as_bytes(), offset + 1)?;
-                blank_out(&mut plain[content.clone()]);
+                blank_out(&mut plain[content.clone()], b"$%\"\\\r\n");
                 content.end + 1
             }
             [b'<', b'<', ..] => {
                 let content = heredoc_content(text, offset)?;
-                blank_out(&mut plain[content.clone()]);
+                blank_out(&mut plain[content.clone()], b"$%\"\\");
                 content.end
             }
             _ => offset + 1,
@@ -36,19 +36,20 @@ pub(super) fn with_plain_strings(text: &str) -> Option<String> {
     String::from_utf8(plain).ok()
 }
 
-fn blank_out(content: &mut [u8]) {
-    for byte in content.iter_mut().filter(|byte| matches!(byte, b'$' | b'%' | b'"' | b'\\')) {
+fn blank_out(content: &mut [u8], special: &[u8]) {
+    for byte in content.iter_mut().filter(|byte| special.contains(byte)) {
         *byte = b'_';
     }
 }
 
-/// Returns the range from `start` to the closing quote. A quote inside `${…}` doesn't close the string.
+/// Returns the range from `start` to the closing quote. Inside `${…}`, neither a quote nor a newline ends the string.
 fn string_content(text: &[u8], start: usize) -> Option<Range<usize>> {
     let mut open_braces = 0_usize;
     let mut offset = start;
     loop {
         match &text[offset..] {
-            [] | [b'\n' | b'\0', ..] => return None,
+            [] | [b'\0', ..] => return None,
+            [b'\n', ..] if open_braces == 0 => return None,
             [b'"', ..] if open_braces == 0 => return Some(start..offset),
             [b'\\', escape @ ..] => offset += escape_length(escape)?,
             [b'$', b'{', ..] if open_braces == 0 => {

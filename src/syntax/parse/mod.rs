@@ -9,6 +9,7 @@
 //! text, not from the tree.
 
 mod accessors;
+mod heredocs;
 mod limits;
 mod simplify;
 
@@ -20,8 +21,9 @@ pub(crate) use accessors::{
 
 use hcl_edit::expr::Expression;
 use hcl_edit::parser::{self, parse_expr};
+use heredocs::with_distinct_markers;
+use limits::may_have_bare_exponent;
 pub(crate) use limits::{MAX_KEYS, has_large_object};
-use limits::{has_misread_heredoc, may_have_bare_exponent};
 use simplify::simplify;
 
 /// Reason why hcl-edit rejects a valid expression.
@@ -61,9 +63,7 @@ pub(crate) fn parse(text: &str) -> Result<Expression, Refusal> {
     if has_large_object(text) {
         return Err(Refusal::Keys);
     }
-    if has_misread_heredoc(text) {
-        return Err(Refusal::Other);
-    }
+    let text = &*with_distinct_markers(text).ok_or(Refusal::Other)?;
 
     if !may_have_bare_exponent(text)
         && let Ok(expr) = parse_expr(text)
@@ -91,10 +91,22 @@ mod tests {
             ("b.00.c", Refusal::Other),
             ("[1e400, b.12345678901234567890123 # c\n]", Refusal::Other),
             ("[<<E\nE\n, <<E\nE\n]", Refusal::Other),
-            ("<<E\n\nE x\nE", Refusal::Other),
             ("<<E\n\nE\u{c}", Refusal::Other),
         ] {
             assert_eq!(parse(text), Err(refusal), "{text}");
+        }
+    }
+
+    #[test]
+    fn heredoc_keeps_lines_that_start_with_its_marker() {
+        for (marker, contents) in
+            [("E", "\nE x\nA\n"), ("EOF", "a\r\n  EOF\"\r\n"), ("É", "\nÉ)\n")]
+        {
+            let text = format!("<<{marker}\n{contents} {marker}");
+            let tree = parse(&text).unwrap();
+            let literal = tree.as_heredoc_template().unwrap().template.as_single_element().unwrap();
+            assert_eq!(literal.as_literal().unwrap().as_str(), contents);
+            assert_eq!(hcl_edit::Span::span(&tree), Some(0..text.len()));
         }
     }
 

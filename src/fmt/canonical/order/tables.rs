@@ -49,8 +49,8 @@ const MAY_FOLLOW_BLOCKS: [&str; 6] =
 /// the principal, which is a block in Terraform, above the actions.
 const UNSORTED_BLOCKS: [(&str, &str); 1] = [("aws_iam_policy_document", "statement")];
 
-/// The block that people write above the attributes.
-const METADATA: &str = "metadata";
+/// The blocks that people also write above the attributes.
+const MAY_LEAD_ATTRIBUTES: [&str; 2] = ["metadata", "features"];
 
 const LIFECYCLE: &str = "lifecycle";
 
@@ -216,7 +216,7 @@ impl OrderRules<'_> {
         }
 
         let is_among_blocks = if is_block {
-            name != METADATA || above.blocks != BlocksAbove::None
+            !MAY_LEAD_ATTRIBUTES.contains(&name) || above.blocks != BlocksAbove::None
         } else {
             above.blocks == BlocksAbove::Any && MAY_FOLLOW_BLOCKS.contains(&name)
         };
@@ -240,8 +240,8 @@ struct ItemsAbove {
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum BlocksAbove {
     None,
-    /// One `metadata` block, which is treated as an attribute.
-    Metadata,
+    /// One block that [may lead](MAY_LEAD_ATTRIBUTES), which is treated as an attribute.
+    Leading,
     Any,
 }
 
@@ -249,9 +249,9 @@ impl ItemsAbove {
     fn add(&mut self, key: SortKey, name: &str, is_block: bool) {
         self.last_key = key;
         if is_block {
-            let is_leading_metadata = self.blocks == BlocksAbove::None && name == METADATA;
-            self.blocks =
-                if is_leading_metadata { BlocksAbove::Metadata } else { BlocksAbove::Any };
+            let is_leading =
+                self.blocks == BlocksAbove::None && MAY_LEAD_ATTRIBUTES.contains(&name);
+            self.blocks = if is_leading { BlocksAbove::Leading } else { BlocksAbove::Any };
         }
     }
 }

@@ -2,6 +2,7 @@
 //!
 //! - `src/lint/filter.rs`
 //! - `src/lint/suppression/`
+//! - `src/project/format/mod.rs`
 
 pub(crate) mod messages;
 

@@ -20,8 +20,11 @@
 use super::canonical::Rejection;
 use super::document::TokenDocument;
 use super::layout::{Scratch, layout};
+use crate::span::Span;
 use crate::syntax::comments::comment_text;
-use crate::syntax::directives::{CommentPosition, SkipScope, mentions_formatter, parse_skip};
+use crate::syntax::directives::{
+    CommentPosition, SkipScope, is_foreign_skip, mentions_formatter, parse_skip,
+};
 use crate::syntax::literal::is_trivia;
 use crate::syntax::native::Reader;
 use crate::syntax::token::{Token, TokenKind};
@@ -127,6 +130,24 @@ pub(super) fn find_skipped_lines(text: &str, tokens: &[Token]) -> Vec<Range<usiz
         runs.push(lines);
     }
     runs
+}
+
+/// Returns the first comment like `# fmt: off` whose code is formatted anyway.
+pub(crate) fn find_foreign_skip(text: &str, tokens: &[Token]) -> Option<Span> {
+    if skips_file(text, tokens) {
+        return None;
+    }
+
+    let skipped = find_skipped_lines(text, tokens);
+    let is_skipped = |token: usize| skipped.iter().any(|lines| lines.contains(&token));
+    let precedes_skipped_code = |comment: usize| {
+        (comment..tokens.len()).find(|&next| !is_trivia(tokens[next].kind)).is_some_and(is_skipped)
+    };
+
+    tokens.iter().enumerate().find_map(|(index, token)| {
+        let is_foreign = token.kind.is_comment() && is_foreign_skip(comment_text(token.text(text)));
+        (is_foreign && !is_skipped(index) && !precedes_skipped_code(index)).then_some(token.span)
+    })
 }
 
 /// Returns the tokens of the line at `line_start`, and of all lines of the brackets that it opens or closes.

@@ -16,13 +16,15 @@ use crate::db::ParsedFile;
 use crate::diagnostic::omission::SkipCause;
 use crate::diagnostic::{Diagnostic, Level};
 use crate::fmt::canonical::Rejection;
+use crate::fmt::skip::find_foreign_skip;
 use crate::fmt::{Formatted, Formatter};
 use crate::lint::{Directives, collect_directives};
+use crate::messages::unknown_directive;
 use crate::schema::find::SchemaFailure;
 use crate::source::Source;
 use crate::source::atomic_write::{ReplaceError, Replacer};
 use crate::source::text::LineIndex;
-use crate::syntax::directives::mentions_formatter;
+use crate::syntax::directives::{may_have_foreign_skip, mentions_formatter};
 use crate::text::PathText;
 use std::mem;
 use std::path::{Path, PathBuf};
@@ -317,12 +319,19 @@ impl Project {
 /// Returns the first comment in the `text` of a file that is meant for the formatter, but has no effect.
 fn find_ignored_directive(file: &FileEntry, text: &str) -> Option<FormatOutcome> {
     // Fast path: most files have no such comment, and don't have to be parsed again.
-    if !mentions_formatter(text) {
+    if !mentions_formatter(text) && !may_have_foreign_skip(text) {
         return None;
     }
 
-    let directives = collect_directives(&ParsedFile::new(text.into(), file.file_type), &[]);
-    let diagnostic = Box::new(directives.first_format_error()?.clone());
+    let parsed = ParsedFile::new(text.into(), file.file_type);
+    // No lint reports the comments of other formatters, since those may read the file too.
+    let foreign_skip = || {
+        find_foreign_skip(text, &parsed.native.as_ref()?.tokens)
+            .map(unknown_directive::guessed_skip)
+    };
+
+    let directives = collect_directives(&parsed, &[]);
+    let diagnostic = Box::new(directives.first_format_error().cloned().or_else(foreign_skip)?);
     let line = LineIndex::new(text).position(diagnostic.span.start).line;
     Some(FormatOutcome::IgnoredDirective { path: file.path.clone(), line, diagnostic })
 }

@@ -10,6 +10,9 @@ pub(crate) const FMT_NAME: &str = "rf-fmt";
 /// The prefix of all directives for the formatter.
 pub(crate) const FMT_MARK: &str = "rf-fmt:";
 
+/// The directives that turn off ruff, black, and rustfmt, as a prefix and a verb.
+const FOREIGN_SKIPS: [(&str, &str); 3] = [("fmt:", "off"), ("fmt:", "skip"), ("rustfmt::", "skip")];
+
 /// The code that a directive keeps unchanged.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum SkipScope {
@@ -24,6 +27,23 @@ pub(crate) fn mentions_formatter(text: &str) -> bool {
     static FINDER: LazyLock<Finder> = LazyLock::new(|| Finder::new(FMT_NAME));
 
     FINDER.find(text.as_bytes()).is_some()
+}
+
+/// Checks whether a text has the end that all prefixes in [`FOREIGN_SKIPS`] share.
+pub(crate) fn may_have_foreign_skip(text: &str) -> bool {
+    static FINDER: LazyLock<Finder> = LazyLock::new(|| Finder::new("fmt:"));
+
+    FINDER.find(text.as_bytes()).is_some()
+}
+
+/// Checks whether the `content` of a comment starts with one of the [`FOREIGN_SKIPS`], even in Rust's `#[…]`.
+pub(crate) fn is_foreign_skip(content: &str) -> bool {
+    let directive = content.trim_start_matches([' ', '\t', '#', '!', '[']);
+    FOREIGN_SKIPS.iter().any(|(prefix, verb)| {
+        let rest =
+            directive.strip_prefix(prefix).and_then(|rest| rest.trim_start().strip_prefix(verb));
+        rest.is_some_and(|rest| !rest.starts_with(char::is_alphanumeric))
+    })
 }
 
 /// Returns the offset of [`FMT_MARK`] in the `content` of a comment, without its delimiters. Other directives can come

@@ -3,6 +3,7 @@
 
 use super::{Config, ConfigError, Located};
 use crate::diagnostic::Level;
+use crate::diagnostic::lint_aliases::suggest_lint;
 use crate::suggest::{did_you_mean, similar_name};
 use crate::text::listed;
 use std::ops::RangeInclusive;
@@ -205,7 +206,7 @@ impl Config {
                 continue;
             }
 
-            let help = match similar_name(name, known_names) {
+            let help = match suggest_lint(name, known_names) {
                 Some(similar) => did_you_mean(similar),
                 None => "run `rf lints` to list all lints and groups".to_owned(),
             };

@@ -4,6 +4,7 @@
 //! The former names have to stay, because stored configurations, suppressions, and baselines have them.
 
 use crate::messages::legacy_syntax;
+use crate::suggest::similar_name;
 
 /// The start of the name of every rule of `tflint`.
 const TFLINT_PREFIX: &str = "terraform_";
@@ -40,6 +41,28 @@ pub(crate) const TFLINT_RULES: &[(&str, &str)] = &[
     ("terraform_unused_required_providers", "unused-provider"),
     ("terraform_workspace_remote", "remote-workspace"),
 ];
+
+/// Words for the things that our lints call a definition or a symbol.
+const NAMED_THINGS: [&str; 8] =
+    ["data", "declaration", "local", "name", "output", "resource", "var", "variable"];
+
+/// Returns the candidate that the unknown `name` of a lint probably means.
+pub(crate) fn suggest_lint<'c>(name: &str, candidates: &[&'c str]) -> Option<&'c str> {
+    similar_name(name, candidates).or_else(|| lint_for_foreign_name(name, candidates))
+}
+
+/// Returns the candidate that other linters would call `name`, such as `unused-definition` for `unused-variable`.
+fn lint_for_foreign_name<'c>(name: &str, candidates: &[&'c str]) -> Option<&'c str> {
+    let (adjective, noun) = name.split_once(['-', '_'])?;
+    if !NAMED_THINGS.iter().any(|thing| noun.starts_with(thing)) {
+        return None;
+    }
+
+    let adjective =
+        if matches!(adjective, "undeclared" | "undefined") { "unknown" } else { adjective };
+    let own_names = [format!("{adjective}-definition"), format!("{adjective}-symbol")];
+    candidates.iter().copied().find(|candidate| own_names.iter().any(|own| own == candidate))
+}
 
 /// Returns the name of the lint that a former name or a rule of `tflint` stands for, or else `name` itself.
 /// A rule with two lints stands for the first lint.

@@ -1,6 +1,5 @@
 //! The spellings that users know from rustfmt, clippy, ruff and tflint. Some work, and for the others an error names ours.
 
-use crate::lint::known_names;
 use crate::quoting::path_for_shell;
 use clap::error::{ContextKind, ContextValue, ErrorKind};
 use clap::{Arg, Command, Error};
@@ -11,10 +10,6 @@ const SEPARATOR: &str = "--";
 
 /// The commands that take flags after the separator, like `cargo fmt` and `cargo clippy`.
 const LIKE_CARGO: [&str; 3] = ["fmt", "lint", "check"];
-
-/// Words for the things that our lints call a definition or a symbol.
-const NAMED_THINGS: [&str; 8] =
-    ["data", "declaration", "local", "name", "output", "resource", "var", "variable"];
 
 /// Moves the flags after `--` in front of it. Otherwise `rf fmt . -- --check` would rewrite the files.
 pub(crate) fn move_flags_before_separator(arguments: &mut Vec<OsString>, program: &Command) {
@@ -216,17 +211,4 @@ fn tip_for(command: Option<&str>, unknown: &str) -> Option<&'static str> {
         _ => return None,
     };
     Some(tip)
-}
-
-/// Returns the lint that other linters would call `name`, such as `unused-definition` for `unused-variable`.
-pub(crate) fn lint_for_foreign_name(name: &str) -> Option<&'static str> {
-    let (adjective, noun) = name.split_once(['-', '_'])?;
-    if !NAMED_THINGS.iter().any(|thing| noun.starts_with(thing)) {
-        return None;
-    }
-
-    let adjective =
-        if matches!(adjective, "undeclared" | "undefined") { "unknown" } else { adjective };
-    let candidates = [format!("{adjective}-definition"), format!("{adjective}-symbol")];
-    known_names().find(|known| candidates.iter().any(|candidate| candidate == known))
 }

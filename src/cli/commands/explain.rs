@@ -1,10 +1,10 @@
 //! `rf explain`: prints the page of a lint, a group or a code.
 
-use crate::cli::args::habits::lint_for_foreign_name;
 use crate::cli::args::{Color, ExplainArgs};
 use crate::cli::files;
 use crate::cli::output::CommandOutput;
 use crate::cli::status::Status;
+use crate::diagnostic::lint_aliases::suggest_lint;
 use crate::lint::MISTAKES;
 use crate::project::catalog::CustomLint;
 use crate::project::{Overrides, manual};
@@ -48,8 +48,7 @@ fn unknown_name_message(name: &str, custom_lints: &[Arc<CustomLint>]) -> String 
     candidates.dedup();
 
     let as_code = name.to_ascii_uppercase();
-    let similar = similar_name(name, &candidates).or_else(|| similar_name(&as_code, &candidates));
-    match similar.or_else(|| lint_for_foreign_name(name)) {
+    match suggest_lint(name, &candidates).or_else(|| similar_name(&as_code, &candidates)) {
         Some(suggestion) => format!("unknown lint or code `{name}`; {}", did_you_mean(suggestion)),
         None => format!("unknown lint or code `{name}`; run `rf lints` to list all lints"),
     }

@@ -5,6 +5,7 @@
 
 use super::target::AllowTarget;
 use crate::diagnostic::Diagnostic;
+use crate::diagnostic::lint_aliases::suggest_lint;
 use crate::lint::{Group, LintDeclaration, MISTAKES};
 use crate::lints;
 use crate::messages::unknown_directive;
@@ -245,7 +246,7 @@ impl DirectiveParser<'_> {
         }
 
         let Some(lint) = LintDeclaration::named(name) else {
-            let suggestion = similar_name(name, &allowable_names(self.custom_names));
+            let suggestion = suggest_lint(name, &allowable_names(self.custom_names));
             self.report(unknown_directive::unknown_lint(span, name, suggestion));
             return None;
         };

@@ -20,12 +20,13 @@ use crate::cli::output::CommandOutput;
 use crate::cli::output::problems::{unreadable_entry, unused_tflint_config};
 use crate::cli::status::Status;
 use crate::diagnostic::Level;
+use crate::diagnostic::lint_aliases::suggest_lint;
 use crate::diagnostic::omission::OmissionKind;
 use crate::lint::{LintOverrides, MISTAKES, Selection, known_names};
 use crate::project::{Overrides, Project};
 use crate::report::format_advice::{FormatAdvice, SuggestedFiles};
 use crate::report::unformatted;
-use crate::suggest::{did_you_mean, similar_name};
+use crate::suggest::did_you_mean;
 use crate::text::PathText;
 use args::levels_in_order;
 use clap::{ArgMatches, ValueEnum};
@@ -216,7 +217,7 @@ fn check_lint_names(
     // `--select warnings` is unknown, although `-D warnings` is valid.
     let mut candidates: Vec<&str> = known_names().filter(|candidate| *candidate != name).collect();
     candidates.extend(custom_names);
-    let help = match similar_name(name, &candidates) {
+    let help = match suggest_lint(name, &candidates) {
         _ if name == unformatted::NAME => "it is not a lint; run `rf fmt --check`".to_owned(),
         Some(suggestion) => did_you_mean(suggestion),
         None => "run `rf lints` to list all of them".to_owned(),

@@ -76,7 +76,7 @@ pub(super) fn options(args: &FileArgs) -> Overrides {
         config_flags: ConfigFlags { exclude, settings: args.config.settings() },
         no_ignore: args.no_ignore,
         force_exclude: args.force_exclude,
-        threads: args.jobs,
+        threads: args.jobs.threads,
         ..Overrides::default()
     }
 }

@@ -220,6 +220,13 @@ pub(super) struct FileArgs {
     #[arg(long, value_name = "WHEN", default_value = "auto", hide_default_value = true)]
     pub(super) color: Color,
 
+    #[command(flatten)]
+    pub(super) jobs: JobsFlag,
+}
+
+/// The limit on threads that all commands for many files share.
+#[derive(Args, Clone, Copy, Debug)]
+pub(super) struct JobsFlag {
     /// Number of threads [default: one per CPU]
     #[arg(
         short = 'j',
@@ -229,7 +236,7 @@ pub(super) struct FileArgs {
         default_value_t = 0,
         hide_default_value = true
     )]
-    pub(super) jobs: usize,
+    pub(super) threads: usize,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, ValueEnum, Debug)]

@@ -1,6 +1,6 @@
 //! `rf migrate`: updates Rootform sources from before language 0.1.0.
 
-use crate::cli::args::Color;
+use crate::cli::args::{Color, JobsFlag};
 use crate::cli::output::CommandOutput;
 use crate::cli::output::diff::{listed_name, print_diff, print_rename};
 use crate::cli::output::problems::{report_config_errors, report_problems};
@@ -40,6 +40,9 @@ pub(crate) struct MigrateArgs {
     /// When to use colors [default: auto]
     #[arg(long, value_name = "WHEN", default_value = "auto", hide_default_value = true)]
     color: Color,
+
+    #[command(flatten)]
+    jobs: JobsFlag,
 }
 
 /// Runs the command.
@@ -51,7 +54,8 @@ pub(crate) fn run(args: &MigrateArgs) -> Status {
 
 fn migrate_rootform(args: &MigrateArgs, output: &mut CommandOutput) -> Status {
     // Rootform also reads files that git ignores.
-    let overrides = Overrides { no_ignore: true, ..Overrides::default() };
+    let overrides =
+        Overrides { no_ignore: true, threads: args.jobs.threads, ..Overrides::default() };
     let mut project = match Project::open(&args.paths, overrides) {
         Ok(project) => project,
         Err(errors) => return report_config_errors(&errors, output),

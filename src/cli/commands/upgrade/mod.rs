@@ -3,7 +3,7 @@
 mod report;
 
 use crate::cli::args::config_flag::ConfigFlag;
-use crate::cli::args::{Color, FileArgs, TextOrJson, parse_exclude_glob};
+use crate::cli::args::{Color, FileArgs, JobsFlag, TextOrJson, parse_exclude_glob};
 use crate::cli::files;
 use crate::cli::files::{CommandInput, PathMeaning};
 use crate::cli::output::CommandOutput;
@@ -69,6 +69,9 @@ pub(crate) struct UpgradeArgs {
     /// When to use colors [default: auto]
     #[arg(long, value_name = "WHEN", default_value = "auto", hide_default_value = true)]
     color: Color,
+
+    #[command(flatten)]
+    jobs: JobsFlag,
 }
 
 impl UpgradeArgs {
@@ -83,7 +86,7 @@ impl UpgradeArgs {
             config: self.config.clone(),
             no_config: self.no_config,
             color: self.color,
-            jobs: 0,
+            jobs: self.jobs,
         }
     }
 }

@@ -12,6 +12,7 @@ use super::suggestions::{
 use crate::diagnostic::edit::Edit;
 use crate::diagnostic::{Diagnostic, Severity};
 use crate::id::{FileId, Id};
+use crate::languages::terraform::guards::{Guard, GuardSource};
 use crate::languages::terraform::model::{
     Module, NameAbsence, Place, Reference, Symbol, SymbolKind, Usage,
 };
@@ -20,6 +21,7 @@ use crate::messages::unknown_symbol::probable_typo;
 use crate::source::file_types::Role;
 use crate::span::Span;
 use crate::suggest::SuggestionBudget;
+use crate::syntax::reach::visit_parts;
 use crate::text::is_name_part;
 use foldhash::HashMap;
 
@@ -159,10 +161,32 @@ fn check_outputs_of_calls(context: &ModuleContext<'_>, budget: &mut SuggestionBu
             let diagnostic = diagnostic.fix_from_help(removal.map(|span| [Edit::delete(span)]));
 
             // In `depends_on`, Terraform accepts an output that does not exist.
-            let severity = Severity::warning_if(output_use.is_dependency);
+            let severity = Severity::warning_if(
+                output_use.is_dependency
+                    || is_in_optional_branch(context, output_use.file, output.span),
+            );
             report_with_severity_of_place(context, output_use.file, diagnostic.at_most(severity));
         }
     }
+}
+
+/// Checks whether `span` is in a branch that a plan might not take. Terraform ignores a missing output there.
+///
+/// ```hcl
+/// topic = var.has_mail ? module.mail.topic : null
+/// ```
+fn is_in_optional_branch(context: &ModuleContext<'_>, file: FileId, span: Span) -> bool {
+    let document = context.sources().valid_document(file);
+    let Some(tree) = document.and_then(|document| document.tree_around(span)) else { return false };
+    let source = GuardSource { file, tree: &tree };
+
+    let mut is_optional = false;
+    visit_parts(tree.expression(), &mut |part, reach| {
+        is_optional |= part.is_traversal()
+            && tree.span_of(part).covers(span)
+            && !Guard::default().for_part(source, reach, context.guards()).is_empty();
+    });
+    is_optional
 }
 
 /// Returns the span of `outputs.` in `module.network.outputs.id`, if the `child` module has that output.

@@ -72,6 +72,29 @@ pub(crate) struct GeneratedFileGlob {
 }
 
 impl GeneratedFileGlob {
+    /// Splits a valid glob like `stacks/*/shared.tf`, which starts at `base`, into its directories and its file name.
+    pub(super) fn new(base: &Path, pattern: &str, span: Span) -> Self {
+        let (directories, name) = pattern.rsplit_once('/').unwrap_or((".", pattern));
+        let as_patterns = |part: &str| vec![Located { value: part.to_owned(), span }];
+        Self {
+            pattern: pattern.to_owned(),
+            directories: DirectoryGlobs::new(base, as_patterns(directories)),
+            name: name.to_owned(),
+            name_glob: Globs::new(as_patterns(name)).unwrap_or_default(),
+        }
+    }
+
+    /// Returns the directory at which the glob starts.
+    pub(crate) fn base(&self) -> &Path {
+        &self.directories.base
+    }
+
+    /// Returns this glob with `**/` in front.
+    pub(crate) fn at_any_depth(&self) -> Self {
+        let pattern = format!("**/{}", self.pattern.trim_start_matches("./"));
+        Self::new(self.base(), &pattern, Span::default())
+    }
+
     /// Checks whether the file at `path` has the listed name, whatever its directory.
     pub(crate) fn matches_name_of(&self, path: &Path) -> bool {
         path.file_name().is_some_and(|name| self.name_glob.matches(name.as_ref()))

@@ -23,7 +23,7 @@ pub(crate) struct ExpressionReach<'a> {
     /// Whether `try` or `can` catches its failure.
     pub(crate) is_caught: bool,
     /// Whether it is in a loop or in a directive of a template, which may skip it. The conditions do not
-    /// express that.
+    /// express whether a loop has elements.
     pub(crate) is_in_loop: bool,
 }
 
@@ -145,6 +145,19 @@ impl Visit for ReachVisitor<'_> {
 
     fn visit_directive(&mut self, node: &Directive) {
         let reach = ExpressionReach { is_in_loop: true, ..self.reach };
-        visit::visit_directive(&mut ReachVisitor { reach, visit: self.visit }, node);
+        let mut visitor = ReachVisitor { reach, visit: self.visit };
+        let Directive::If(directive) = node else {
+            return visit::visit_directive(&mut visitor, node);
+        };
+
+        let expression = &directive.if_expr.cond_expr;
+        visitor.visit_expr(expression);
+
+        let otherwise = directive.else_expr.as_ref().map(|branch| (&branch.template, false));
+        for (template, holds) in iter::once((&directive.if_expr.template, true)).chain(otherwise) {
+            let condition = ReachCondition { expression, holds, outer: reach.innermost };
+            let reach = ExpressionReach { innermost: Some(&condition), ..reach };
+            ReachVisitor { reach, visit: self.visit }.visit_template(template);
+        }
     }
 }

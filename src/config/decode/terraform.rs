@@ -105,24 +105,17 @@ impl ConfigDecoder<'_> {
         globs.patterns().map(|pattern| self.generated_file(&pattern.value, pattern.span)).collect()
     }
 
-    /// Splits a valid glob such as `stacks/*/shared.tf` into its directories and its file name.
+    /// Decodes a valid glob, which has to end in one file name.
     fn generated_file(&mut self, pattern: &str, span: Span) -> GeneratedFileGlob {
-        let (directories, name) = pattern.rsplit_once('/').unwrap_or((".", pattern));
+        let glob = GeneratedFileGlob::new(self.directory, pattern, span);
 
         // With `{a,b}.tf`, one file would hide that the other is missing.
-        if name.is_empty() || name.contains('}') {
+        if glob.name.is_empty() || glob.name.contains('}') {
             let message = invalid("glob", pattern, "expected one file name at its end");
             let help = "write an entry for each file, such as `stacks/*/shared.tf`";
             self.report_with_help(span, message, help);
         }
-
-        let as_patterns = |part: &str| vec![Located { value: part.to_owned(), span }];
-        GeneratedFileGlob {
-            pattern: pattern.to_owned(),
-            directories: DirectoryGlobs::new(self.directory, as_patterns(directories)),
-            name: name.to_owned(),
-            name_glob: Globs::new(as_patterns(name)).unwrap_or_default(),
-        }
+        glob
     }
 
     /// Decodes one `[[terraform.environments]]`.

@@ -15,6 +15,8 @@ pub(crate) enum UnusedSetting {
     AbsentEnvironment { name: String, missing_file: PathBuf },
     #[error("`{glob}` in `[[{table}]]` matches no file")]
     UnmatchedGlob { glob: String, table: &'static str },
+    #[error("`{glob}` in `generated-files` matches no file in any module's directory")]
+    GeneratedOutsideModules { glob: String },
     #[error("no block can match `{pattern}` of the {owner}")]
     UnmatchedPattern { pattern: String, owner: PatternOwner },
     #[error(

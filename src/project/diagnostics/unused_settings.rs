@@ -3,13 +3,16 @@
 
 use super::unmatched_patterns::UnmatchedPatterns;
 use crate::config::Config;
-use crate::db::EntryKind;
+use crate::config::terraform::GeneratedFileGlob;
+use crate::db::{EntryKind, Storage, parent};
 use crate::diagnostic::omission::{Omission, OmissionKind, OmissionReason, UnusedSetting};
 use crate::languages::terraform::environments::declared::find_unmatched_names;
 use crate::lint::{CanceledEntry, canceled_entries};
 use crate::project::Project;
 use crate::project::file::ProjectFile;
+use crate::source::file_types::{FileType, Semantics};
 use crate::text::PathText;
+use foldhash::HashSet;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
@@ -26,6 +29,7 @@ pub(super) fn find_unused_settings(project: &Project) -> Vec<(PathBuf, Omission)
     for config in &configs {
         reasons.extend(canceled_lints(config));
     }
+    reasons.extend(unmatched_generated_files(&configs, project));
 
     let unmatched = UnmatchedPatterns::find(&configs, project);
     reasons.extend(unmatched.reasons.into_iter().map(|reason| (PathBuf::from("."), reason)));
@@ -63,6 +67,50 @@ fn canceled_lints(config: &Config) -> Vec<(PathBuf, OmissionReason)> {
         }
     }
     reasons
+}
+
+/// Returns a reason for each entry of `generated-files` that applies to no module, inside or outside the run.
+fn unmatched_generated_files(
+    configs: &[Arc<Config>],
+    project: &Project,
+) -> Vec<(PathBuf, OmissionReason)> {
+    // Standard input without a path has no repository to search.
+    if project.workspace.files().storage() == Storage::Excerpt {
+        return Vec::new();
+    }
+
+    // Configurations that extend the same file share its entries.
+    let mut seen = HashSet::default();
+
+    let mut reasons = Vec::new();
+    for config in configs {
+        let Some(source) = &config.path else { continue };
+
+        for glob in config.settings.terraform.generated_files.iter().flatten() {
+            if !seen.insert((glob.base(), &glob.pattern)) || applies_to_module(glob, project) {
+                continue;
+            }
+
+            let wider = glob.at_any_depth();
+            let suggestion = applies_to_module(&wider, project).then_some(wider.pattern);
+            let setting = UnusedSetting::GeneratedOutsideModules { glob: glob.pattern.clone() };
+            reasons.push((source.clone(), OmissionReason::Setting { setting, suggestion }));
+        }
+    }
+    reasons
+}
+
+/// Checks whether a `glob` is for a directory with Terraform files.
+fn applies_to_module(glob: &GeneratedFileGlob, project: &Project) -> bool {
+    let applies_to = |path: &Path, file_type: FileType| {
+        file_type.semantics() == Semantics::Terraform && glob.directories.matches(parent(path))
+    };
+
+    // The files of the run usually have a match, which saves a search of the repository.
+    project.files.iter().any(|file| applies_to(&file.key, file.entry.file_type))
+        || project.workspace.files().tree(glob.base()).files().any(|entry| {
+            entry.file_type.is_some_and(|file_type| applies_to(&entry.path, file_type))
+        })
 }
 
 /// Returns a reason for each glob of a table that matches no file, if the run has all files of the configuration.

@@ -4,6 +4,7 @@
 //! `shared/common.tf`.
 
 use super::FileDefinitions;
+use super::ignored_files::may_be_original;
 use super::missing_files::missing_generated_files;
 use crate::db::{Derived, Files};
 use crate::source::file_types::{FileType, Role, Semantics};
@@ -84,17 +85,17 @@ pub(crate) fn possible_originals<'p>(changed: impl Iterator<Item = &'p Path>) ->
 }
 
 /// Returns those of the `changed` paths that have the name of a generated file which the module in `directory` lacks.
-/// Unlike [`originals_of_missing_files`], this includes deleted files.
+/// Unlike [`originals_of_missing_files`], this includes deleted files, and the originals that `.gitignore` shows.
 pub(crate) fn changed_originals<'p>(
     directory: &Path,
     changed: impl Iterator<Item = &'p Path>,
     files: Files<'_>,
 ) -> Vec<&'p Path> {
     match missing_generated_files(directory, files) {
-        Some(missing) if !missing.is_empty() => {
+        Some(missing) => {
             changed.filter(|path| missing.iter().any(|glob| glob.matches_name_of(path))).collect()
         }
-        _ => Vec::new(),
+        None => changed.filter(|path| may_be_original(path, directory, files)).collect(),
     }
 }
 

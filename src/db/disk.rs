@@ -55,9 +55,8 @@ impl Derived for FileText {
         // A symlink has the text of its target, which can have unsaved changes.
         let listing = files.get::<Listing>(parent(path));
         let entry = listing.any_entry(path);
-        if let Some(entry) = entry
-            && let Some(target) = &entry.target
-            && let Some(text) = files.text(target)
+        if let Some(target) = files.link_target(path, entry)
+            && let Some(text) = files.text(&target)
         {
             return Self::new(text);
         }

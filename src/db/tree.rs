@@ -3,7 +3,7 @@
 use super::{
     AllEntries, Derived, EntryKind, Files, Listing, ListingEntry, SMALL_FILE, Storage, parent,
 };
-use crate::source::file_types::FileType;
+use crate::source::file_types::{FileType, Semantics, UNIT_FILE};
 use crate::source::path::{by_path, is_hidden, is_within};
 use crate::source::tool_directories::DirectoryTrait;
 use crate::source::{Source, absolute};
@@ -19,7 +19,9 @@ pub(crate) struct RepositoryTree {
     pub(crate) directories: Vec<(PathBuf, Arc<Listing>)>,
     /// The files with [derived names](ListingEntry::is_derived_name), also those in directories without HCL files.
     pub(crate) with_derived_names: Vec<PathBuf>,
-    /// The symlinks to files, by their targets.
+    /// The other paths of the Terragrunt unit files in linked directories.
+    pub(crate) linked_units: Vec<PathBuf>,
+    /// The symlinks to files, by their targets. For Terragrunt's files, this includes the paths in linked directories.
     links: HashMap<PathBuf, Vec<PathBuf>>,
 }
 
@@ -41,6 +43,14 @@ impl Derived for RepositoryTree {
             }
         }
 
+        let mut linked_units = Vec::new();
+        for (path, linked_path) in find_linked_terragrunt_files(&directories) {
+            if path.ends_with(UNIT_FILE) {
+                linked_units.push(linked_path.clone());
+            }
+            links.entry(path.to_owned()).or_default().push(linked_path);
+        }
+
         let with_derived_names = directories
             .iter()
             .flat_map(|(_, listing)| &listing.entries)
@@ -50,8 +60,37 @@ impl Derived for RepositoryTree {
 
         directories
             .retain(|(_, listing)| listing.entries.iter().any(|entry| entry.file_type.is_some()));
-        Self { directories, with_derived_names, links }
+        Self { directories, with_derived_names, linked_units, links }
     }
+}
+
+/// Returns each Terragrunt file below the target of a symlink, with its path through that symlink. Terragrunt doesn't
+/// resolve symlinks, so it evaluates the file there.
+fn find_linked_terragrunt_files(directories: &[(PathBuf, Arc<Listing>)]) -> Vec<(&Path, PathBuf)> {
+    let mut paths = Vec::new();
+    for link in directories.iter().flat_map(|(_, listing)| &listing.entries) {
+        let ListingEntry { kind: EntryKind::Directory, target: Some(target), .. } = link else {
+            continue;
+        };
+
+        // A second name like `latest` has the same surroundings as its target, and a link to an ancestor is a loop.
+        if parent(&link.path) == parent(target) || is_within(&link.path, target) {
+            continue;
+        }
+
+        let first = directories.partition_point(|(path, _)| by_path(path, target).is_lt());
+        let below = directories[first..].iter().take_while(|(path, _)| path.starts_with(target));
+        for entry in below.flat_map(|(_, listing)| &listing.entries) {
+            if entry
+                .file_type
+                .is_some_and(|file_type| file_type.semantics() == Semantics::Terragrunt)
+                && let Ok(relative) = entry.path.strip_prefix(target)
+            {
+                paths.push((&*entry.path, link.path.join(relative)));
+            }
+        }
+    }
+    paths
 }
 
 impl RepositoryTree {
@@ -100,14 +139,23 @@ impl Files<'_> {
     /// Searches the repository.
     pub(crate) fn aliases(self, path: &Path) -> Vec<PathBuf> {
         let listing = self.get::<Listing>(parent(path));
-        let target = listing.entry(path).and_then(|entry| entry.target.as_deref());
-        let real_path = target.unwrap_or(path);
+        let target = self.link_target(path, listing.entry(path));
+        let real_path = target.as_deref().unwrap_or(path);
 
         let mut aliases = vec![real_path.to_owned()];
         if let Some(links) = self.tree(parent(path)).links.get(real_path) {
             aliases.extend_from_slice(links);
         }
         aliases
+    }
+
+    /// Returns the original of the file at `path`, if its `entry` is a symlink or a Terragrunt unit in a linked directory.
+    pub(super) fn link_target(self, path: &Path, entry: Option<&ListingEntry>) -> Option<PathBuf> {
+        let target = entry?.target.clone();
+        if target.is_some() || !path.ends_with(UNIT_FILE) {
+            return target;
+        }
+        self.file(parent(path), UNIT_FILE).filter(|original| original != path)
     }
 
     /// Checks whether symlinks point to the file at `path`. Searches the repository.

@@ -11,6 +11,7 @@ use crate::lint::Directives;
 use crate::project::discovery::discover::{Discovered, FileEntry};
 use crate::project::discovery::scope::RunScope;
 use crate::project::discovery::unrelated::{is_lookalike, is_unrelated};
+use crate::source::file_types::UNIT_FILE;
 use std::path::{Path, PathBuf};
 
 /// Changes the list of the files of a project.
@@ -64,7 +65,21 @@ impl FileDiscovery<'_> {
 
     /// Adds a file, unless it is already part of the project.
     pub(crate) fn add(&mut self, entry: FileEntry, purpose: FilePurpose) {
-        self.files.add(&self.workspace.key(&entry.path), entry, purpose, self.workspace);
+        self.files.add(&self.key_for(&entry.path, purpose), entry, purpose, self.workspace);
+    }
+
+    /// Returns the key of a file. A Terragrunt unit in a linked directory is checked again at the link, so it keeps
+    /// that path unless it may be written.
+    fn key_for(&self, path: &Path, purpose: FilePurpose) -> PathBuf {
+        let key = self.workspace.key(path);
+        if !matches!(purpose, FilePurpose::Link | FilePurpose::Affected(_))
+            || !key.ends_with(UNIT_FILE)
+        {
+            return key;
+        }
+
+        let path = self.workspace.finder.absolute(path);
+        if path != key && self.workspace.files().aliases(&key).contains(&path) { path } else { key }
     }
 
     /// Adds a file as if it was given by name.

@@ -276,11 +276,13 @@ fn find_units(changed: &[&Path], files: Files<'_>) -> Vec<(&'static dyn Analyzer
     let repositories: BTreeSet<_> =
         changed.iter().map(|path| files.repository(parent(path))).collect();
     let trees: Vec<_> = repositories.iter().map(|root| files.tree(root)).collect();
-    let listed = trees.iter().flat_map(|tree| tree.files()).map(|entry| &*entry.path);
+    let listed = trees
+        .iter()
+        .flat_map(|tree| tree.files().map(|entry| &entry.path).chain(&tree.linked_units));
 
     let mut seen = HashSet::default();
     let mut units = Vec::new();
-    for path in listed.chain(changed.iter().copied()) {
+    for path in listed.map(PathBuf::as_path).chain(changed.iter().copied()) {
         let Some(analyzer) = analyzer_of(path, files) else { continue };
         let Some(unit) = analyzer.unit_of(path, files) else { continue };
         if seen.insert((Any::type_id(analyzer), unit.clone().into_os_string())) {

@@ -50,10 +50,10 @@ impl AffectedRoots {
         files: Files<'_>,
     ) -> Self {
         let changes = ChangedFiles::new(paths, repository, files);
-        let entries: BTreeSet<String> = files
-            .entries_below(repository)
-            .into_iter()
-            .map(|(path, _)| path.to_string_lossy().into_owned())
+        let paths = files.entries_below(repository).into_iter().map(|(path, _)| path);
+        let entries: BTreeSet<String> = paths
+            .chain(files.tree(repository).linked_units.clone())
+            .map(|path| path.to_string_lossy().into_owned())
             .collect();
         let index = RootIndex::new(&entries, &changes, repository, files);
         let removed_roots = find_removed_roots(&changes, &index, files);

@@ -1,7 +1,7 @@
 //! The units of a repository, and which of them run a module.
 
 use super::{TerragruntUnit, find_unit_file};
-use crate::db::{Derived, Files};
+use crate::db::{Derived, Files, parent};
 use crate::languages::terragrunt::model::placement::is_only_copied;
 use crate::languages::terragrunt::model::stacks::StackIndex;
 use crate::syntax::comments::without_comments;
@@ -80,11 +80,13 @@ impl UnitIndex {
 
 fn find_units(root: &Path, files: Files<'_>) -> Vec<Arc<TerragruntUnit>> {
     let mut units: Vec<Arc<TerragruntUnit>> = Vec::new();
-    for (directory, _) in &files.tree(root).directories {
+    let tree = files.tree(root);
+    for (directory, _) in &tree.directories {
         if find_unit_file(directory, files).is_some() {
             units.push(files.get(directory));
         }
     }
+    units.extend(tree.linked_units.iter().map(|path| files.get(parent(path))));
     units.retain(|unit| unit.instance.is_none());
     units.extend(
         files

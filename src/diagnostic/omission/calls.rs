@@ -65,6 +65,8 @@ pub(crate) enum UncheckedCall {
     // `module` blocks.
     #[error("the child modules call each other in a cycle")]
     EndlessCalls,
+    #[error("the module calls are nested more than {limit} levels deep")]
+    DeepCalls { limit: usize },
     #[error("the module could only be partially read: {gaps}")]
     IncompleteModule { gaps: GapReasons },
 

@@ -240,6 +240,8 @@ pub(crate) enum FileLookup {
     Text(Arc<str>, Marks),
     /// The parsed template, with the marks that its text gets.
     Template(Arc<TemplateFile>, Marks),
+    /// The templates that the path names in different runs. Each is checked, but the result stays unknown.
+    PossibleTemplates(Vec<Arc<TemplateFile>>),
 }
 
 impl FileLookup {

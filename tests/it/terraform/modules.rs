@@ -1,6 +1,7 @@
 //! What belongs to a module, and what is right in it.
 
 use super::{assert_main_right, assert_messages, assert_right, messages};
+use crate::helpers::program::TestDir;
 use indoc::indoc;
 
 #[test]
@@ -95,5 +96,44 @@ fn validations_and_conditions_are_uses() {
 }
 "#,
         &[],
+    );
+}
+
+#[test]
+fn nested_calls_are_evaluated_or_listed() {
+    let variable = "variable \"key\" {\n  type = string\n}\n";
+    let call = |source: &str, key: &str| {
+        format!("module \"next\" {{\n  source = \"{source}\"\n  key    = {key}\n}}\n")
+    };
+
+    for (depth, expected) in [
+        (31, "invalid-index"),
+        (32, "invalid-index"),
+        (33, "nested more than 32 levels deep"),
+        (40, "nested more than 32 levels deep"),
+    ] {
+        let dir = TestDir::new(&[("main.tf", &call("./m1", "\"b\""))]);
+        for level in 1..depth {
+            let next = call(&format!("../m{}", level + 1), "var.key");
+            dir.write(&format!("m{level}/main.tf"), format!("{variable}{next}"));
+        }
+        let output = "output \"size\" {\n  value = { a = 1 }[var.key]\n}\n";
+        dir.write(&format!("m{depth}/main.tf"), format!("{variable}{output}"));
+
+        let run = dir.rf(&["lint", "--show-all"]);
+        let text = format!("{}{}", run.out, run.err);
+        assert!(text.contains(expected) && !text.contains("cycle"), "{depth}: {text}");
+    }
+}
+
+#[test]
+fn generated_files_are_not_judged_from_standard_input() {
+    let config = "[terraform]\ngenerated-files = [\"*/shared.tf\"]\n";
+    let dir = TestDir::new(&[("rf-lint.toml", config), ("app/main.tf", "locals {}\n")]);
+
+    let run = dir.pipe(&["lint", "--show-all", "-"], "output \"name\" {\n  value = var.name\n}\n");
+    assert!(
+        run.err.contains("--stdin-filename") && !run.err.contains("generated-files"),
+        "{run:?}"
     );
 }

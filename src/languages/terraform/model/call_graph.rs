@@ -2,12 +2,13 @@
 
 use super::{LocalCalls, Module, SymbolKind};
 use crate::db::{Derived, Files};
+use crate::diagnostic::omission::UncheckedCall;
 use foldhash::{HashMap, HashSet};
 use std::collections::{BTreeSet, VecDeque};
-use std::iter;
 use std::ops::Deref;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
+use std::{iter, mem};
 
 /// Maximum depth of nested calls that are followed.
 const MAX_DEPTH: usize = 32;
@@ -133,13 +134,31 @@ impl Derived for CallTargets {
 /// Checks whether every chain of calls from the module in `directory` ends within [`MAX_DEPTH`] steps.
 /// If not, modules may call each other, and a query that recurses into the called modules could deadlock.
 pub(crate) fn has_finite_calls(directory: &Path, files: Files<'_>) -> bool {
-    files.get::<CallDepth>(directory).is_finite
+    matches!(*files.get::<CallDepth>(directory), CallDepth::Finite(_))
 }
 
-/// The cached result of [`has_finite_calls`].
+/// Returns why a call to the module in `directory` is not followed, if it isn't. A module without
+/// [finite calls](has_finite_calls) always has such a call.
+pub(crate) fn why_call_is_not_followed(
+    directory: &Path,
+    files: Files<'_>,
+) -> Option<UncheckedCall> {
+    match *files.get::<CallDepth>(directory) {
+        CallDepth::Finite(depth) if depth < MAX_DEPTH => None,
+        CallDepth::Finite(_) | CallDepth::TooDeep => {
+            Some(UncheckedCall::DeepCalls { limit: MAX_DEPTH })
+        }
+        CallDepth::Cycle => Some(UncheckedCall::EndlessCalls),
+    }
+}
+
+/// The length of the longest chain of calls from a module.
 #[derive(PartialEq, Eq)]
-struct CallDepth {
-    is_finite: bool,
+enum CallDepth {
+    /// At most [`MAX_DEPTH`].
+    Finite(usize),
+    TooDeep,
+    Cycle,
 }
 
 impl Derived for CallDepth {
@@ -148,12 +167,29 @@ impl Derived for CallDepth {
     fn derive(directory: &Path, files: Files<'_>) -> Self {
         // After `n` rounds, these are the modules at the end of a chain of exactly `n` calls.
         let mut modules = BTreeSet::from([directory.to_owned()]);
-        for _ in 0..MAX_DEPTH {
-            modules = modules
-                .iter()
-                .flat_map(|caller| files.get::<CallTargets>(caller).directories.to_vec())
-                .collect();
+        let mut visited = BTreeSet::new();
+        for depth in 0..=MAX_DEPTH {
+            let children = children_of(&modules, files);
+            if children.is_empty() {
+                return Self::Finite(depth);
+            }
+            visited.extend(mem::replace(&mut modules, children));
         }
-        Self { is_finite: modules.is_empty() }
+        if has_cycle(visited, files) { Self::Cycle } else { Self::TooDeep }
+    }
+}
+
+fn children_of(modules: &BTreeSet<PathBuf>, files: Files<'_>) -> BTreeSet<PathBuf> {
+    modules.iter().flat_map(|caller| child_directories(caller, files).to_vec()).collect()
+}
+
+/// Checks whether some of the `modules` call each other, by removing those that none of the others calls.
+fn has_cycle(mut modules: BTreeSet<PathBuf>, files: Files<'_>) -> bool {
+    loop {
+        let children = children_of(&modules, files);
+        if modules.is_subset(&children) {
+            return !modules.is_empty();
+        }
+        modules.retain(|module| children.contains(module));
     }
 }

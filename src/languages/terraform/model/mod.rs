@@ -40,7 +40,7 @@ pub(crate) use backends::{BACKENDS, is_backend_setting};
 pub(crate) use call_details::{CallDetails, PassedProviders, VariableArgument};
 pub(crate) use call_graph::{
     ModuleDirectories, callers, calls_directory, child_directories, has_callers, has_finite_calls,
-    reachable_directories,
+    reachable_directories, why_call_is_not_followed,
 };
 pub(crate) use calling_files::CallingFiles;
 pub(crate) use constants::ConstantScope;

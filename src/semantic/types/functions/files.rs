@@ -161,6 +161,13 @@ impl Inference<'_> {
                 let marks = marks.when(result.is_present());
                 Some(result.marked(marks))
             }
+            FileLookup::PossibleTemplates(templates) => {
+                let FileReader::Template { variables } = reader else { return None };
+                for template in templates {
+                    self.check_template(path, &template, variables, self.template_spans(call));
+                }
+                None
+            }
         }
     }
 

@@ -38,10 +38,17 @@ pub(crate) fn check_template_file(
     variables: &Type,
     spans: TemplateSpans,
 ) -> Vec<TypeProblem> {
+    if file_name(path).is_none() {
+        return Vec::new();
+    }
+    let templates = match scope.file(path, FileRequest::Template) {
+        FileLookup::Template(template, _) => vec![template],
+        FileLookup::PossibleTemplates(templates) => templates,
+        _ => Vec::new(),
+    };
+
     let mut inference = Inference::new(scope, "", &|span| span);
-    if file_name(path).is_some()
-        && let FileLookup::Template(template, _) = inference.scope.file(path, FileRequest::Template)
-    {
+    for template in templates {
         inference.check_template(path, &template, variables, spans);
     }
     inference.problems

@@ -82,14 +82,16 @@ pub(crate) fn evaluated_callers(module: &Module, files: Files<'_>) -> Vec<PathBu
     if !takes_inputs(module, files) && !reads_overlay() {
         return Vec::new();
     }
+    // In a cycle of calls, the scenarios of each module would wait for the other modules.
+    if !has_finite_calls(&module.directory, files) {
+        return Vec::new();
+    }
 
     callers(&module.directory, files)
         .iter()
         .take(MAX_EVALUATIONS)
         // An override file can give the call a different `source`.
         .filter(|caller| calls_directory(caller, &module.directory, files))
-        // In a cycle of calls, the scenarios of each module would wait for the other modules.
-        .filter(|caller| has_finite_calls(caller, files))
         .cloned()
         .collect()
 }

@@ -4,9 +4,11 @@ use super::bodies::add_dependencies;
 use super::repetition::check_repetition;
 use super::resources::check_lifecycle;
 use crate::db::Files;
-use crate::diagnostic::omission::{OmissionKind, OmissionReason, Omissions, UncheckedCall};
+use crate::diagnostic::omission::{OmissionKind, OmissionReason, Omissions};
 use crate::id::DeclarationId;
-use crate::languages::terraform::model::{Declaration, Module, SymbolKind, has_finite_calls};
+use crate::languages::terraform::model::{
+    Declaration, Module, SymbolKind, why_call_is_not_followed,
+};
 use crate::languages::terraform::purpose::is_example;
 use crate::languages::terraform::typing::analysis::context::Occasions;
 use crate::languages::terraform::typing::analysis::evaluator::{BlockEvaluator, item_named};
@@ -49,11 +51,13 @@ pub(crate) fn find_called_modules(module: &Module, files: Files<'_>) -> CalledMo
         }
 
         let reason = match module.call_directory(call, files) {
-            Ok(directory) if has_finite_calls(&directory, files) => {
-                interfaces[call.id] = Some(ModuleInterface::of(&directory, files));
-                continue;
+            Ok(directory) => {
+                let Some(reason) = why_call_is_not_followed(&directory, files) else {
+                    interfaces[call.id] = Some(ModuleInterface::of(&directory, files));
+                    continue;
+                };
+                OmissionReason::Call(reason)
             }
-            Ok(_) => OmissionReason::Call(UncheckedCall::EndlessCalls),
             Err(reason) => OmissionReason::Target(reason),
         };
         omissions.add(OmissionKind::ModuleCall, reason, [call.symbol.address.to_string()]);

@@ -25,6 +25,7 @@ use crate::semantic::types::{
 };
 use crate::source::path::absolute;
 use serde::de::IgnoredAny;
+use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
@@ -46,17 +47,12 @@ pub(crate) fn find_file(
     }
 
     // In a called module, a path without `path.module` starts in the directory of whichever root module runs it.
-    // If this directory is not known, the file cannot be read. It can still be missing in every root module.
     let Some(directory) = resolve_gap(evaluator, gap) else {
         // With inputs, a file is only reported if its directory is known to exist. See `classify_absent_file`.
         if gap != ROOT_GAP || evaluator.walk.has_inputs() {
             return None;
         }
-        return if is_missing_in_all_roots(evaluator, relative) {
-            Some(FileLookup::Missing)
-        } else {
-            None
-        };
+        return find_in_roots(evaluator, path, relative, request);
     };
 
     let files = evaluator.facts.files;
@@ -99,32 +95,83 @@ pub(crate) fn find_file(
         return None;
     }
 
-    let is_name_secret = path.marks().intersects(Marks::HIDDEN);
-    if let Some(owner) = evaluator.owner
-        && !is_name_secret
-    {
-        evaluator.walk.on_event(WalkEvent::ReadFile(owner.id, &file));
-    }
-
+    record_read(evaluator, path, &file);
     if files.has_other_encoding(&file) {
         return Some(FileLookup::NotUtf8);
     }
 
     let marks = EvalRequest::marks_of_file(&file, files);
     if request == FileRequest::Template {
-        let template = files.get::<TemplateFile>(&file);
-        if template.is_unread() {
-            let problem = files.why_unread(&file, TemplateFile::MAX_SIZE);
-            evaluator.omit(unchecked_file(path, problem.unwrap_or(FileProblem::UnparsedTemplate)));
-        }
-        return Some(FileLookup::Template(template, marks));
+        return Some(FileLookup::Template(read_template(evaluator, path, &file), marks));
     }
 
     let text = read_text(evaluator, path, &file)?;
-    if !is_name_secret {
+    if !path.marks().intersects(Marks::HIDDEN) {
         evaluator.read_data_files.push(file);
     }
     Some(FileLookup::Text(text, marks))
+}
+
+/// Looks for a file in each root module that runs this module. Its contents stay unknown, because a root in another
+/// repository would have its own file.
+fn find_in_roots(
+    evaluator: &mut BlockEvaluator<'_>,
+    path: &Type,
+    relative: &Path,
+    request: FileRequest,
+) -> Option<FileLookup> {
+    let ModuleFacts { module, files, .. } = *evaluator.facts;
+    let is_replaced =
+        |root: &Path| !files.get::<Replacements>(&absolute(root, relative)).is_empty();
+    let is_missing = |root: PathBuf| {
+        files.locate(&root, relative).is_none()
+            && !is_created_later(&root, relative, files)
+            && !is_replaced(&root)
+    };
+
+    if root_directories(module, files).all(is_missing) {
+        return Some(FileLookup::Missing);
+    }
+    if request != FileRequest::Template {
+        return None;
+    }
+
+    // Excluded code must not cause diagnostics elsewhere.
+    let found: BTreeSet<PathBuf> = root_directories(module, files)
+        .filter(|root| !files.is_excluded(root) && !is_replaced(root))
+        .filter_map(|root| files.file(&root, relative))
+        .collect();
+
+    let mut templates = Vec::new();
+    for file in &found {
+        record_read(evaluator, path, file);
+        templates.push(read_template(evaluator, path, file));
+    }
+    Some(FileLookup::PossibleTemplates(templates))
+}
+
+/// Records that the current declaration reads a `file`, unless the `path` that names it is secret.
+fn record_read(evaluator: &mut BlockEvaluator<'_>, path: &Type, file: &Path) {
+    if let Some(owner) = evaluator.owner
+        && !path.marks().intersects(Marks::HIDDEN)
+    {
+        evaluator.walk.on_event(WalkEvent::ReadFile(owner.id, file));
+    }
+}
+
+/// Reads the template `file` that `path` names. Records an omission if it cannot be checked.
+fn read_template(
+    evaluator: &mut BlockEvaluator<'_>,
+    path: &Type,
+    file: &Path,
+) -> Arc<TemplateFile> {
+    let files = evaluator.facts.files;
+    let template = files.get::<TemplateFile>(file);
+    if template.is_unread() {
+        let problem = files.why_unread(file, TemplateFile::MAX_SIZE);
+        evaluator.omit(unchecked_file(path, problem.unwrap_or(FileProblem::UnparsedTemplate)));
+    }
+    template
 }
 
 /// Returns what the Terragrunt unit of the current run puts in place of a path, which is `relative` to `directory`.
@@ -236,27 +283,18 @@ fn is_only_passed_on(evaluator: &BlockEvaluator<'_>) -> bool {
     !source.contains("decode")
 }
 
-/// Checks whether a file is missing in every root module that runs this module.
-fn is_missing_in_all_roots(evaluator: &BlockEvaluator<'_>, relative: &Path) -> bool {
-    let ModuleFacts { module, files, .. } = *evaluator.facts;
-
+/// Returns the directories of the root modules that run a `module`.
+fn root_directories<'a>(module: &'a Module, files: Files<'a>) -> impl Iterator<Item = PathBuf> {
     // Only `module` knows whether Terragrunt runs it.
-    let has_root = |directory: &PathBuf| {
+    let has_root = move |directory: &PathBuf| {
         if *directory == module.directory {
             is_root(module, files)
         } else {
             is_root(&files.get(directory), files)
         }
     };
-    let is_missing = |root: PathBuf| {
-        files.locate(&root, relative).is_none()
-            && !is_created_later(&root, relative, files)
-            && files.get::<Replacements>(&absolute(&root, relative)).is_empty()
-    };
-
-    reachable_directories(&module.directory, |directory| callers(directory, files))
+    reachable_directories(&module.directory, move |directory| callers(directory, files))
         .filter(has_root)
-        .all(is_missing)
 }
 
 /// Checks whether a test runs the module in `directory` from a directory above it that has the file.

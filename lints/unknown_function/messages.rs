@@ -32,3 +32,12 @@ pub(crate) fn not_evaluated(span: Span, name: &str) -> Diagnostic {
     Diagnostic::new(NAME, span, format!("`rf` does not evaluate `{name}`"))
         .help("the condition would never be known; use another function")
 }
+
+/// Reports a call to one of Terragrunt's functions in the code that a `generate` block writes for Terraform.
+pub(crate) fn of_terragrunt(span: Span, name: &str, interpolation: &str) -> Diagnostic {
+    unknown(span, name, None)
+        .help(format!(
+            "only Terragrunt has this function; interpolate it in `contents` as `{interpolation}`"
+        ))
+        .quoting_no_secret()
+}

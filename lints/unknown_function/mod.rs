@@ -5,6 +5,7 @@
 //! - `src/languages/packer/mod.rs`
 //! - `src/languages/terraform/checks/providers.rs`
 //! - `src/languages/terraform/providers/functions.rs`
+//! - `src/languages/terragrunt/checks/handover/generated_code.rs`
 //! - `src/semantic/types/functions/call.rs`
 
 pub(crate) mod messages;

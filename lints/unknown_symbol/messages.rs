@@ -64,10 +64,15 @@ impl UndefinedSymbol<'_> {
     }
 }
 
-/// Reports the first use of a variable in a Terraform directory that does not look like a module. `local` is
+/// Reports the first use of a `variable` in a Terraform directory that does not look like a module. `local` is
 /// the address of a local value with the same name. The `value` in a variable file shows that the directory is run on its own.
-pub(crate) fn fragment(span: Span, local: Option<&str>, value: Option<Location>) -> Diagnostic {
-    let message = "names are not checked: this directory uses variables but defines none";
+pub(crate) fn fragment(
+    span: Span,
+    variable: &str,
+    local: Option<&str>,
+    value: Option<Location>,
+) -> Diagnostic {
+    let message = format!("`{variable}` is used, but this directory declares no variables");
     let diagnostic = Diagnostic::new(NAME, span, message)
         .help("is `variables.tf` missing? if this directory is a module of its own, declare the variables")
         .help_if_any(local.map(did_you_mean));

@@ -1,7 +1,7 @@
 //! The texts and sizes of files.
 
 use super::{Derived, EntryKind, Files, Listing, Storage, parent};
-use crate::diagnostic::omission::FileProblem;
+use crate::diagnostic::omission::{FileProblem, UnreadableCause};
 use crate::semantic::types::FileLookup;
 use crate::source::{ContentFault, MAX_FILE_SIZE, ReadError, Source, check_size, raw_bytes};
 use crate::sync::lock;
@@ -150,7 +150,27 @@ impl Files<'_> {
         if self.size(path).is_some_and(|size| size > limit as u64) {
             return Some(FileProblem::TooLarge { limit });
         }
-        self.text(path).is_none().then_some(FileProblem::Unreadable)
+        self.text(path).is_none().then(|| FileProblem::Unreadable(self.why_unreadable(path)))
+    }
+
+    /// Returns why a file has no [text](Self::text).
+    pub(crate) fn why_unreadable(self, path: &Path) -> UnreadableCause {
+        let is_unfollowed_symlink = || {
+            let listing = self.get::<Listing>(parent(path));
+            listing.any_entry(path).is_some_and(|entry| entry.kind == EntryKind::Unreadable)
+                && path.is_symlink()
+        };
+
+        match self.get::<FileText>(path).fault {
+            Some(ContentFault::TooLarge) => {
+                UnreadableCause::TooLarge { max_size: self.config(path).max_size() }
+            }
+            Some(ContentFault::NotUtf8) => UnreadableCause::NotUtf8,
+            Some(ContentFault::GitCrypt) => UnreadableCause::GitCrypt,
+            None if !is_unfollowed_symlink() => UnreadableCause::Other,
+            None if path.exists() => UnreadableCause::OutsideSymlink,
+            None => UnreadableCause::BrokenSymlink,
+        }
     }
 
     /// Returns the name of the last file among `paths` whose text `is_wanted` accepts.

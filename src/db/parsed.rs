@@ -2,6 +2,7 @@
 
 use super::{Derived, Files};
 use crate::diagnostic::Diagnostic;
+use crate::diagnostic::omission::UnreadableCause;
 use crate::messages::{nesting_too_deep, syntax_error};
 use crate::schema::recover;
 use crate::semantic::types::{CauseTable, TemplateFile};
@@ -23,6 +24,8 @@ pub(crate) struct ParsedFile {
     pub(crate) file_type: FileType,
     /// The text; empty if the file cannot be read.
     pub(crate) text: Arc<str>,
+    /// Why the file cannot be read, if it can't.
+    pub(crate) unreadable_cause: Option<UnreadableCause>,
     /// The diagnostics that depend only on the syntax.
     pub(crate) diagnostics: Vec<Diagnostic>,
     /// The tokens and the outline, in native syntax.
@@ -49,7 +52,10 @@ impl Derived for ParsedFile {
         let file_type = FileType::of(path);
         match files.text(path) {
             Some(text) => Self::new(text, file_type),
-            None => Self::unparsed(Arc::default(), file_type),
+            None => Self {
+                unreadable_cause: Some(files.why_unreadable(path)),
+                ..Self::unparsed(Arc::default(), file_type)
+            },
         }
     }
 }
@@ -86,6 +92,7 @@ impl ParsedFile {
         Self {
             file_type,
             text,
+            unreadable_cause: None,
             diagnostics: Vec::new(),
             native: None,
             json: None,

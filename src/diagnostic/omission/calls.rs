@@ -1,7 +1,7 @@
 //! Why a call of a module is not compared with that module.
 
 use super::reason::CHECK_OUT_SUBMODULES;
-use super::{GapReason, GapReasons};
+use super::{GapReason, GapReasons, UnknownUnitFiles};
 use crate::diagnostic::program::CommandAdvice;
 use thiserror::Error;
 
@@ -10,6 +10,8 @@ use thiserror::Error;
 pub(crate) enum UnknownTarget {
     #[error("`source` or `version` is not a constant")]
     ComputedSource,
+    #[error("`source` is invalid")]
+    InvalidSource,
     #[error("the `source` directory `{path}` is missing or outside the repository")]
     MissingDirectory { path: String },
     #[error("a Git submodule is not checked out")]
@@ -93,6 +95,8 @@ pub(crate) enum UncheckedCall {
     UnknownSourceOfUnit,
     #[error("the unit's inputs were skipped because {gap}{}", .gap.advice())]
     IncompleteModuleOfUnit { gap: GapReason },
+    #[error("{cause}, so the inputs were not checked")]
+    UnknownFilesOfUnit { cause: UnknownUnitFiles },
     #[error("the inputs in `terragrunt.hcl.json` are not compared with the module")]
     UnitInJson,
     #[error("the unit is a template, and no stack in the repository uses it")]

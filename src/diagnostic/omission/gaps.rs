@@ -1,6 +1,6 @@
 //! Why a part of a Terraform module is not known.
 
-use crate::text::listed;
+use crate::text::{byte_size, listed};
 use std::collections::BTreeSet;
 use std::fmt;
 use std::path::Path;
@@ -45,8 +45,8 @@ pub(crate) enum GapReason {
     CopiedByUnit,
     #[error("a `generate` block defines names that `rf` cannot compute")]
     UnknownGeneratedNames,
-    #[error("the Terragrunt unit `{unit}` has a file or an `include` that `rf` cannot read")]
-    UnknownAddedFiles { unit: String },
+    #[error("the Terragrunt unit `{unit}` might add files: {cause}")]
+    UnknownAddedFiles { unit: String, cause: UnknownUnitFiles },
 }
 
 impl GapReason {
@@ -66,16 +66,53 @@ impl GapReason {
 pub(crate) enum BrokenFile {
     #[error("`{name}` has a syntax error")]
     Invalid { name: String },
-    #[error("`{name}` cannot be read (it may be too large, a broken symlink, or not UTF-8)")]
-    Unreadable { name: String },
+    #[error("`{name}` {cause}")]
+    Unreadable { name: String, cause: UnreadableCause },
 }
 
 impl BrokenFile {
-    /// Describes the broken file at `path`. Its `text` is empty if it cannot be read.
-    pub(crate) fn new(path: &Path, text: &str) -> Self {
+    /// Describes the broken file at `path`. Without a `cause`, it can be read, but has a syntax error.
+    pub(crate) fn new(path: &Path, cause: Option<UnreadableCause>) -> Self {
         let name = path.file_name().unwrap_or_default().to_string_lossy().into_owned();
-        if text.is_empty() { Self::Unreadable { name } } else { Self::Invalid { name } }
+        match cause {
+            Some(cause) => Self::Unreadable { name, cause },
+            None => Self::Invalid { name },
+        }
     }
+}
+
+/// Reason why a file has no text. The sentence follows its name.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Error)]
+pub(crate) enum UnreadableCause {
+    #[error("is larger than {}", byte_size(*.max_size))]
+    TooLarge { max_size: u64 },
+    #[error("is not UTF-8")]
+    NotUtf8,
+    #[error("is encrypted with git-crypt")]
+    GitCrypt,
+    #[error("is a broken symlink")]
+    BrokenSymlink,
+    #[error("is a symlink that leaves the repository")]
+    OutsideSymlink,
+    #[error("cannot be read")]
+    Other,
+}
+
+/// Reason why a Terragrunt unit may add files to its module that `rf` doesn't know.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Error)]
+pub(crate) enum UnknownUnitFiles {
+    #[error("cannot find `{name}`")]
+    MissingInclude { name: String },
+    #[error("cannot resolve the `path` of an `include`")]
+    UnresolvedInclude,
+    #[error(transparent)]
+    BrokenFile(BrokenFile),
+    #[error("Terragrunt's JSON syntax is not evaluated")]
+    Json,
+    #[error("cannot tell which files `generate` writes")]
+    ComputedGenerator,
+    #[error("a hook may copy files into the module")]
+    CopyingHook,
 }
 
 /// The reasons for all gaps of an incomplete module.

@@ -14,7 +14,7 @@ mod values;
 
 pub(crate) use calls::{UncheckedCall, UncheckedExample, UnknownTarget};
 pub(crate) use conditions::UndecidedCondition;
-pub(crate) use gaps::{BrokenFile, GapReason, GapReasons};
+pub(crate) use gaps::{BrokenFile, GapReason, GapReasons, UnknownUnitFiles, UnreadableCause};
 pub(crate) use inputs::{
     FileUnavailability, UncheckedEnvironment, UncheckedInputs, UnknownRunInputs, UnknownUnitInputs,
 };

@@ -10,7 +10,7 @@ use thiserror::Error;
 #[derive(Clone, PartialEq, Eq, Debug, Error)]
 pub(crate) enum SchemaLimit {
     // There is no schema.
-    #[error("{provider}: {cause}")]
+    #[error("{}", .cause.describe(.provider))]
     NoSchema { provider: String, cause: NoSchema },
     #[error("the saved schema of {schema} is damaged; save it again")]
     Damaged { schema: SchemaLabel },
@@ -64,6 +64,9 @@ impl SchemaLimit {
     /// Returns the command that checks the code, or that lets `rf` check it.
     pub(super) fn command(&self) -> Option<CommandAdvice> {
         match self {
+            Self::NoSchema { cause: NoSchema::Provider, .. } => {
+                Some(CommandAdvice::new("add it with", CommandAdvice::SAVE_SCHEMAS, ""))
+            }
             Self::MajorWithoutRules { .. } | Self::UncertainRule { .. } => {
                 Some(CommandAdvice::new("run", "validate", ""))
             }
@@ -96,6 +99,16 @@ pub(crate) enum NoSchema {
     /// The saved schema cannot be read.
     #[error("`{path}` is damaged; save it again")]
     BrokenFile { path: PathBuf },
+}
+
+impl NoSchema {
+    /// Returns the reason as a sentence that names the `provider`.
+    fn describe(&self, provider: &str) -> String {
+        match self {
+            Self::Provider => format!("no schema for `{provider}`"),
+            _ => format!("{provider}: {self}"),
+        }
+    }
 }
 
 /// Returns the name of a schema. Messages join all versions with "and", and have to stay as they are.

@@ -1,7 +1,7 @@
 //! Why a value stays unknown although the tool that runs the code knows it.
 
-use super::UnknownTarget;
 use super::reason::CHECK_OUT_SUBMODULES;
+use super::{UnknownTarget, UnreadableCause};
 use thiserror::Error;
 
 /// Reason why some values are not inferred or evaluated.
@@ -134,8 +134,8 @@ pub(crate) enum FileProblem {
     MissingAndIgnored,
     #[error("is larger than {} KiB, so `rf` does not check its contents", .limit >> 10)]
     TooLarge { limit: usize },
-    #[error("cannot be read; check its permissions and its encoding")]
-    Unreadable,
+    #[error(transparent)]
+    Unreadable(UnreadableCause),
     #[error("has template syntax that `rf` cannot parse")]
     UnparsedTemplate,
     #[error("reads another file, and `rf` does not follow file reads inside templates")]

@@ -76,7 +76,7 @@ impl UnitAnalysis {
             let broken =
                 paths.iter().zip(&parsed).find(|(_, file)| file.valid_document().is_none());
             let reason = match broken {
-                Some((path, file)) => BrokenFile::new(path, &file.text).into(),
+                Some((path, file)) => BrokenFile::new(path, file.unreadable_cause).into(),
                 None => OmissionReason::BrokenUnit,
             };
             omissions.add(OmissionKind::Names, reason, None);

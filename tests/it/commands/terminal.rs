@@ -104,12 +104,14 @@ fn harmless_warnings_are_counted_like_advice() {
         &shown,
         &["2  warning[unknown-argument]", "1  warning[unknown-symbol]", "`regiom`", "`regoin`"],
     );
-    for message in ["variable `budget`", "variable `owner`", "names are not checked"] {
+    for message in ["variable `budget`", "variable `owner`", "this directory declares no variables"]
+    {
         assert!(!shown.contains(message), "{message}: {shown}");
     }
 
     let shown = dir.on_terminal("lint -D correctness");
-    for message in ["variable `budget`", "variable `owner`", "names are not checked"] {
+    for message in ["variable `budget`", "variable `owner`", "this directory declares no variables"]
+    {
         assert!(shown.contains(message), "{message}: {shown}");
     }
 }

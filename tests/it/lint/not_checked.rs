@@ -310,10 +310,10 @@ fn the_summary_counts_what_the_json_output_lists() {
     let listed = not_checked(&files);
     let starts = [
         r#"module-call . ["module.a"] the module is not installed; run `terraform get`"#,
-        r#"resources . ["acme_a.a","acme_a.b"] hashicorp/acme: no built-in schema for this provider"#,
+        r#"resources . ["acme_a.a","acme_a.b"] no schema for `hashicorp/acme`"#,
         r#"arguments . ["random_pet.a.colour"] not found in hashicorp/random"#,
         "file a.hcl [] the file looks like HCL 1",
-        r#"rules d ["acme_a"] acme/acme: no built-in schema for this provider"#,
+        r#"rules d ["acme_a"] no schema for `acme/acme`"#,
         "module-call u/terragrunt.hcl [] this module version is not in `.terragrunt-cache`",
     ];
     assert_eq!(listed.len(), starts.len(), "{listed:#?}");

@@ -120,7 +120,9 @@ impl<'a> ModuleCheck<'a> {
             let local = local.map(|local| &*local.symbol.address);
             // A file that a build generates may declare the variables.
             let value = value.filter(|_| module.missing_files.is_empty());
-            self.reporter.report(file, unknown_symbol::fragment(reference.span, local, value));
+            let variable = &reference.symbol.address;
+            self.reporter
+                .report(file, unknown_symbol::fragment(reference.span, variable, local, value));
         }
 
         let mut fragment = Module::clone(module);

@@ -42,10 +42,11 @@ pub(crate) fn with_added_files(module: &Module, files: Files<'_>) -> Option<Modu
         gaps.push(ModuleGap::unknown(GapReason::UnknownGeneratedNames));
     }
 
-    if let Some(deployment) = deployments.iter().find(|deployment| deployment.may_generate_more) {
+    gaps.extend(deployments.iter().find_map(|deployment| {
+        let cause = deployment.unknown_files.clone()?;
         let unit = files.shown_name(&deployment.directory);
-        gaps.push(ModuleGap::unknown(GapReason::UnknownAddedFiles { unit }));
-    }
+        Some(ModuleGap::unknown(GapReason::UnknownAddedFiles { unit, cause }))
+    }));
 
     let all_files = module.files.iter().cloned().chain(added_files).collect();
     let mut extended = module.with_generated_files(all_files, |gap| {

@@ -14,6 +14,7 @@ pub(crate) use declared_environment::{DeclaredEnvironment, ValueSource};
 
 use super::model::GeneratedSource;
 use crate::db::Files;
+use crate::diagnostic::omission::UnknownUnitFiles;
 use crate::diagnostic::omission::UnknownUnitInputs;
 use crate::languages::interface::symbols::{RenameError, SymbolRename};
 use crate::semantic::types::{ObjectField, Type};
@@ -40,8 +41,8 @@ pub(crate) struct Deployment {
     pub(crate) generated: Vec<GeneratedSource>,
     /// The blocks that write or remove any file.
     pub(crate) generators: Vec<FileGenerator>,
-    /// Whether the unit may generate files that are not in `generated`.
-    pub(crate) may_generate_more: bool,
+    /// The first reason why the unit may add files that are not in `generated`.
+    pub(crate) unknown_files: Option<UnknownUnitFiles>,
     pub(crate) copy: CopySettings,
     /// The files whose text the unit reads, as with `file("provider.tf")`.
     pub(crate) templates: Vec<PathBuf>,

@@ -188,7 +188,7 @@ impl<'a> UnitFiles<'a> {
 
         let mut generators =
             self.unit.generators.iter().filter(|generator| generator.writes_into_module());
-        !self.unit.may_generate_more
+        self.unit.unknown_files.is_none()
             && generators.any(|generator| generator.path.to_str().is_some_and(is_match))
     }
 

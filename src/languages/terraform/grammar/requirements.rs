@@ -90,20 +90,14 @@ impl<'t> GrammarRules<'_, 't> {
             return;
         };
 
-        let text = &*source.text;
-        let kind = SourceKind::of(text);
+        let kind = SourceKind::of(&source.text);
         if kind == SourceKind::Registry {
             return;
         }
 
-        // A source such as `modules/db` is invalid: it has neither `./` nor a host.
-        let host = text.split('/').next().unwrap_or_default().trim_start_matches('.');
-        let is_remote = host.contains([':', '.', '@']) || text.starts_with(['/', '\\']);
-        if !is_remote && kind != SourceKind::Local {
-            self.report(invalid_source::module(
-                source.span,
-                self.document.without_quotes(source.span),
-            ));
+        if kind == SourceKind::Invalid {
+            let content = self.document.without_quotes(source.span);
+            self.report(invalid_source::module(source.span, content));
         } else if let Some(version) = version {
             self.report(invalid_version::without_registry(version.name.span, source.span));
         }

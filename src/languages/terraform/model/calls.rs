@@ -2,8 +2,8 @@
 
 use super::copies::{ModuleLocation, RemoteUser, find_copy, has_source_map};
 use super::{
-    CallDetails, ConstantScope, Declaration, Module, ModuleSource, ModuleSources, SymbolKind,
-    VersionText,
+    CallDetails, ConstantScope, Declaration, Module, ModuleSource, ModuleSources, SourceKind,
+    SymbolKind, VersionText,
 };
 use crate::db::Files;
 use crate::diagnostic::omission::UnknownTarget;
@@ -63,6 +63,10 @@ impl Module {
                 return Err(UnknownTarget::ChangedByUnit);
             }
             return Ok(ModuleLocation::exact(directory));
+        }
+
+        if source.kind == SourceKind::Invalid {
+            return Err(UnknownTarget::InvalidSource);
         }
 
         let user =

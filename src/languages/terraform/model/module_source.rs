@@ -31,8 +31,10 @@ pub(crate) enum SourceKind {
     Registry,
     /// A Git or Mercurial repository.
     Repository,
-    /// An archive, a bucket, an absolute path, or something invalid.
+    /// An archive, a bucket, or an absolute path.
     Other,
+    /// A source like `modules/db`, which has neither `./` nor a host.
+    Invalid,
 }
 
 impl SourceKind {
@@ -45,10 +47,17 @@ impl SourceKind {
             Self::Repository
         } else if is_registry_address(source) {
             Self::Registry
-        } else {
+        } else if starts_with_host(source) || source.starts_with(['/', '\\']) {
             Self::Other
+        } else {
+            Self::Invalid
         }
     }
+}
+
+fn starts_with_host(source: &str) -> bool {
+    let first_part = source.split('/').next().unwrap_or_default();
+    first_part.trim_start_matches('.').contains([':', '.', '@'])
 }
 
 /// Checks whether a source has the form of [`SourceKind::Registry`].
@@ -177,6 +186,7 @@ mod tests {
             ("https://example.com/a.zip", SourceKind::Other),
             ("s3::https://s3.amazonaws.com/a/b.zip", SourceKind::Other),
             ("oci://example.com/a/b", SourceKind::Other),
+            ("modules/a", SourceKind::Invalid),
         ] {
             assert_eq!(source(text).kind, kind, "{text}");
         }

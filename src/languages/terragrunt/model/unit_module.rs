@@ -29,7 +29,7 @@ pub(crate) struct UnitModule {
     pub(crate) is_mapped: bool,
     /// The outputs as an object. `None` if the name of any variable or output may be unknown.
     pub(crate) outputs: Option<Type>,
-    /// The reason why names may be unknown although the module is found.
+    /// The reason why names may be unknown although the module and the files of the unit are found.
     pub(super) gap: Option<GapReason>,
     pub(crate) variables: BTreeSet<String>,
     /// The variables without a default.
@@ -72,9 +72,8 @@ impl Derived for UnitModule {
         else {
             return Self::default();
         };
-        if unit.may_generate_more {
-            let gap = GapReason::UnknownAddedFiles { unit: files.shown_name(directory) };
-            return Self { gap: Some(gap), ..Self::default() };
+        if unit.unknown_files.is_some() {
+            return Self::default();
         }
 
         let source = files.get::<Module>(&source_directory);
@@ -263,6 +262,9 @@ pub(crate) fn reason_for_unknown_module(
 ) -> Option<OmissionReason> {
     if let Err(reason) = unit.locate_module(files) {
         return Some(reason);
+    }
+    if let Some(cause) = unit.unknown_files.clone() {
+        return Some(UncheckedCall::UnknownFilesOfUnit { cause }.into());
     }
     let gap = files.get::<UnitModule>(&unit.directory).gap.clone()?;
     Some(UncheckedCall::IncompleteModuleOfUnit { gap }.into())

@@ -90,6 +90,10 @@ impl FunctionSignature {
         self.result == Type::BOOL && self.name != "tobool"
     }
 
+    pub(crate) fn returns_string(&self) -> bool {
+        self.result == Type::STRING
+    }
+
     pub(crate) fn is(&self, property: FunctionProperty) -> bool {
         self.properties.contains(&property)
     }

@@ -79,6 +79,14 @@ impl WitnessSearch<'_> {
                 .any(|other| other.overlaps(finding.file, finding.diagnostic.span))
         });
 
+        for ValueFinding { diagnostic, .. } in &mut findings {
+            diagnostic.help.get_or_insert_with(|| {
+                format!(
+                    "give `{name}` a default with `optional(TYPE, DEFAULT)`, or handle `null` here"
+                )
+            });
+        }
+
         // Only a new environment or caller could fail then.
         if is_always_set(subject, name, scenarios) {
             for finding in &mut findings {

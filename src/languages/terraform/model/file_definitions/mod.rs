@@ -12,7 +12,7 @@ use super::{
     DefinitionDetails, Place, Symbol, SymbolKind, VariableArgument, VersionText, WrittenDefinition,
 };
 use crate::db::{Derived, Files, ParsedFile};
-use crate::diagnostic::omission::BrokenFile;
+use crate::diagnostic::omission::{BrokenFile, UnreadableCause};
 use crate::semantic::types::infer_constant;
 use crate::source::file_types::Role;
 use crate::span::Span;
@@ -54,6 +54,8 @@ pub(crate) struct FileDefinitions {
     pub(crate) has_quoted_type: bool,
     /// The text, if definitions may be missing because it cannot be read or has syntax errors.
     pub(crate) broken_text: Option<Arc<str>>,
+    /// Why the file cannot be read, if it can't.
+    pub(super) unreadable_cause: Option<UnreadableCause>,
 }
 
 impl Derived for FileDefinitions {
@@ -78,6 +80,7 @@ impl FileDefinitions {
         let mut definitions = Self::new(file.document(), path);
         if file.valid_document().is_none() {
             definitions.broken_text = Some(Arc::clone(&file.text));
+            definitions.unreadable_cause = file.unreadable_cause;
         }
         definitions
     }
@@ -113,7 +116,7 @@ impl FileDefinitions {
 
     /// Returns what is wrong with the file at `path`, if it is broken.
     pub(crate) fn why_broken(&self, path: &Path) -> Option<BrokenFile> {
-        Some(BrokenFile::new(path, self.broken_text.as_ref()?))
+        self.is_broken().then(|| BrokenFile::new(path, self.unreadable_cause))
     }
 
     fn add_block(&mut self, block_type: &str, block: Node<'_>) {

@@ -24,7 +24,8 @@ use crate::languages::terraform::model::{
 use crate::languages::terraform::tool::Toolchain;
 use crate::languages::terraform::typing::generated_code::CodeContext;
 use crate::languages::terragrunt::model::evaluation::ConfigFailure;
-use crate::messages::{invalid_template, invalid_version, unknown_symbol};
+use crate::languages::terragrunt::model::functions::own_function;
+use crate::messages::{invalid_template, invalid_version, unknown_function, unknown_symbol};
 use crate::providers::CORE;
 use crate::source::file_types::Role;
 use crate::source::path::relative_path;
@@ -156,7 +157,7 @@ impl FileCheck<'_> {
 
             // The diagnostic moves to the `generate` block, where its provider, subject, and fix don't apply. So only
             // its text is kept, with the reason for a missing fix in its help.
-            let text = diagnostic.with_note_in_help();
+            let text = explain_terragrunt_function(diagnostic, version, files).with_note_in_help();
             mistakes.push(CodeMistake::in_item(text, is_certain, version, files));
         }
 
@@ -278,4 +279,28 @@ impl FileCheck<'_> {
             .label(format!("on line {line} of its `contents`"));
         Diagnostic { help: diagnostic.help, ..moved }
     }
+}
+
+/// Replaces the `diagnostic` for an unknown function in a generated `file` if Terragrunt has that function.
+fn explain_terragrunt_function(
+    diagnostic: Diagnostic,
+    file: &ModuleFile,
+    files: Files<'_>,
+) -> Diagnostic {
+    if diagnostic.lint != unknown_function::NAME {
+        return diagnostic;
+    }
+    let Some(function) = own_function(&file.text(files)[diagnostic.span.range()]) else {
+        return diagnostic;
+    };
+
+    // The arguments are omitted, since the generated code has their values, which may be secret.
+    let call =
+        format!("{}({})", function.name, if function.parameters.is_empty() { "" } else { "…" });
+    let interpolation = if function.returns_string() {
+        format!("\"${{{call}}}\"")
+    } else {
+        format!("${{jsonencode({call})}}")
+    };
+    unknown_function::of_terragrunt(diagnostic.span, function.name, &interpolation)
 }

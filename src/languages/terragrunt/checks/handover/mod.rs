@@ -41,7 +41,7 @@ impl Derived for HandoverMistakes {
         let Ok(location) = unit.locate_module(files) else { return Self::default() };
 
         // The run lists such a unit as not checked.
-        if unit.may_generate_more {
+        if unit.unknown_files.is_some() {
             return Self::default();
         }
 

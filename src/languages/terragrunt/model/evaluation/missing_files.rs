@@ -3,7 +3,7 @@
 use super::UnitConfig;
 use super::scope::ConfigScope;
 use crate::diagnostic::Diagnostic;
-use crate::diagnostic::omission::{FileProblem, UncheckedValues};
+use crate::diagnostic::omission::{FileProblem, UncheckedValues, UnreadableCause};
 use crate::languages::table_checker::has_placeholder;
 use crate::languages::terraform::deployment::orchestrator;
 use crate::languages::terragrunt::TerragruntUnit;
@@ -104,7 +104,10 @@ impl ConfigScope<'_, '_> {
             return Some(FileLookup::Template(template, Marks::ORIGIN));
         }
         let problem = files.why_unread(&file, FileLookup::MAX_TEXT_SIZE);
-        self.record_omission(unchecked_file(path, problem.unwrap_or(FileProblem::Unreadable)));
+        self.record_omission(unchecked_file(
+            path,
+            problem.unwrap_or(FileProblem::Unreadable(UnreadableCause::Other)),
+        ));
         None
     }
 

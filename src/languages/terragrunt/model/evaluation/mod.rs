@@ -29,6 +29,8 @@ use crate::diagnostic::omission::{OmissionReason, UncheckedValues};
 use crate::languages::interface::{PathCollector, Reads};
 use crate::semantic::types::{CauseTable, ObjectField, StepBudget, Type};
 use crate::syntax::document::{Document, Node, ValueTree};
+use crate::syntax::parse::first_argument;
+use crate::syntax::reach::visit_parts;
 use choices::BranchChoices;
 use foldhash::HashMap;
 use hcl_edit::expr::Expression;
@@ -282,6 +284,26 @@ impl UnitConfig<'_> {
     pub(super) fn resolve_file(self, attribute: Node<'_>) -> Option<PathBuf> {
         let tree = native_tree(attribute)?;
         self.place.file(self.default_path(&tree, tree.expression())?, self.files)
+    }
+
+    /// Returns the name of the file that an `attribute` fails to [resolve](Self::resolve_file), if that name is known.
+    pub(super) fn name_of_missing_file(self, attribute: Node<'_>) -> Option<String> {
+        let tree = native_tree(attribute)?;
+        let mut path = self.default_path(&tree, tree.expression());
+
+        // A search that finds nothing makes the whole path unknown.
+        visit_parts(tree.expression(), &mut |part, _| {
+            if path.is_none()
+                && let Some(name) = first_argument(part, "find_in_parent_folders")
+                && self.default_path(&tree, part).is_none()
+            {
+                path = self.default_path(&tree, name);
+            }
+        });
+
+        // A name that comes from another value may be secret.
+        let name = Path::new(&path?).file_name()?.to_str()?.to_owned();
+        tree.source().contains(&name).then_some(name)
     }
 
     /// Returns the text of a path, in which each `get_env` has its default.

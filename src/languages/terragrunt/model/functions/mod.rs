@@ -4,7 +4,7 @@
 use crate::db::Files;
 use crate::languages::table_checker::functions;
 use crate::languages::terragrunt::TerragruntUnit;
-use crate::semantic::types::{FunctionTable, TemplateFile};
+use crate::semantic::types::{FunctionSignature, FunctionTable, TemplateFile};
 use crate::syntax::parse::calls_any;
 use crate::version::MinorRelease;
 use std::sync::LazyLock;
@@ -21,6 +21,11 @@ pub(crate) static FUNCTIONS: LazyLock<FunctionTable> =
 
 static NEWER: LazyLock<FunctionTable> = LazyLock::new(|| functions(&[OF_TERRAFORM, OF_OPENTOFU]));
 static OLDER: LazyLock<FunctionTable> = LazyLock::new(|| functions(&[OF_TERRAFORM]));
+
+/// Returns the function with this `name` if only Terragrunt has it.
+pub(crate) fn own_function(name: &str) -> Option<&'static FunctionSignature> {
+    FUNCTIONS.get(name).filter(|_| NEWER.get(name).is_none())
+}
 
 /// Returns the functions in the templates of a unit. Without a pinned release, they are those of the newest release.
 pub(crate) fn template_functions(

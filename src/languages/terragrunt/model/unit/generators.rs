@@ -8,6 +8,7 @@
 //! }
 //! ```
 
+use crate::diagnostic::omission::UnknownUnitFiles;
 use crate::languages::terraform::deployment::{
     Deployment, FileGenerator, GeneratorAction, GeneratorFlaw,
 };
@@ -52,7 +53,9 @@ impl GeneratorReader<'_> {
         let object = unwrapped(tree.expression());
 
         // An entry with a computed key is not read, and may generate any file.
-        self.unit.may_generate_more |= !has_only_literal_keys(object);
+        if !has_only_literal_keys(object) {
+            self.unit.unknown_files.get_or_insert(UnknownUnitFiles::ComputedGenerator);
+        }
         for key in keys(object) {
             if self.labels.insert(key.name.to_owned()) {
                 let objects = config.alternatives(&tree, key.value);
@@ -99,7 +102,9 @@ impl GeneratorReader<'_> {
 
         for text in &paths {
             // With an unknown extension, it may be a Terraform file.
-            self.unit.may_generate_more |= text.ends_with(UNKNOWN);
+            if text.ends_with(UNKNOWN) {
+                self.unit.unknown_files.get_or_insert(UnknownUnitFiles::ComputedGenerator);
+            }
 
             // Two blocks with one path run in no fixed order.
             let path = path_in_module(text);

@@ -12,6 +12,7 @@ use super::module_pattern::ModulePattern;
 use super::source::{SourcePath, evaluate_source, is_local_source, is_remote_source};
 use super::{TerragruntUnit, UnitPlace, find_unit_file};
 use crate::db::{Files, ParsedFile};
+use crate::diagnostic::omission::{BrokenFile, UnknownUnitFiles};
 use crate::languages::terraform::deployment::{CopyGlob, Deployment};
 use crate::languages::terraform::model::SourceParts;
 use crate::languages::terragrunt::STACK_FILE;
@@ -20,7 +21,7 @@ use crate::languages::terragrunt::model::merge_strategy::{MergeStrategy, MergedF
 use crate::languages::terragrunt::model::settings::{allowed_releases, may_be_true};
 use crate::languages::terragrunt::model::stacks::{find_stack_file, instance_at};
 use crate::semantic::types::Type;
-use crate::syntax::document::{Document, Node};
+use crate::syntax::document::Node;
 use crate::version::MinorRelease;
 use foldhash::HashSet;
 use std::path::{Path, PathBuf};
@@ -81,8 +82,14 @@ impl UnitReader<'_> {
         let mut configs = Vec::new();
         for (file, parsed) in merged_files.iter().zip(&parsed_files) {
             // A file in JSON or with syntax errors may generate files that are not seen here.
-            self.deployment.may_generate_more |=
-                parsed.valid_document().is_none_or(Document::is_json);
+            if parsed.valid_document().is_none() {
+                let broken_file = BrokenFile::new(file, parsed.unreadable_cause);
+                self.deployment
+                    .unknown_files
+                    .get_or_insert(UnknownUnitFiles::BrokenFile(broken_file));
+            } else if parsed.file_type.is_json {
+                self.deployment.unknown_files.get_or_insert(UnknownUnitFiles::Json);
+            }
             configs.extend(
                 parsed
                     .document()
@@ -164,10 +171,15 @@ impl UnitReader<'_> {
             let strategy = MergeStrategy::of_include(block);
             self.unit.may_merge_deeply |= strategy.may_be_deep();
 
-            let Some(path) = block.attribute("path").and_then(|path| config.resolve_file(path))
-            else {
+            let attribute = block.attribute("path");
+            let Some(path) = attribute.and_then(|path| config.resolve_file(path)) else {
                 self.unit.has_unknown_include = true;
-                self.deployment.may_generate_more = true;
+                self.deployment.unknown_files.get_or_insert_with(|| {
+                    match attribute.and_then(|path| config.name_of_missing_file(path)) {
+                        Some(name) => UnknownUnitFiles::MissingInclude { name },
+                        None => UnknownUnitFiles::UnresolvedInclude,
+                    }
+                });
                 continue;
             };
             self.deployment.configs.push(path.clone());
@@ -184,7 +196,9 @@ impl UnitReader<'_> {
     /// Adds the hooks and the globs in a `terraform` block. How the globs of several blocks are merged depends on the
     /// release, so they are only certain if this `is_only_block`.
     fn add_copy_settings(&mut self, block: Node<'_>, config: UnitConfig<'_>, is_only_block: bool) {
-        self.deployment.may_generate_more |= may_copy_files(block, config);
+        if may_copy_files(block, config) {
+            self.deployment.unknown_files.get_or_insert(UnknownUnitFiles::CopyingHook);
+        }
         self.deployment.copy.runs_script |= runs_script_first(block, config);
 
         let globs = |name| {

@@ -125,7 +125,7 @@ rule "emissions" {
     on_empty = "absent"
 
     match {
-      by       = source.arn
+      by       = target.arn
       strategy = "exact"
     }
   }

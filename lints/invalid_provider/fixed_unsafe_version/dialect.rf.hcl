@@ -36,7 +36,7 @@ dialect "aws" {
   }
 
   provider "hashicorp/aws8" {
-    version = "> 5.0.0 < 6.0.0"
+    version = "> 5.0.0, < 6.0.0"
   }
 
   provider "hashicorp/aws9" {

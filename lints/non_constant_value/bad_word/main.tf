@@ -2,3 +2,7 @@ variable "enabled" {
   type    = bool
   default = True
 }
+
+output "enabled" {
+  value = var.enabled
+}

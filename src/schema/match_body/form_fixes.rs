@@ -55,9 +55,8 @@ pub(crate) fn attribute_to_block(
             &edit.text,
         )
     };
-    let code =
-        apply(&text[attribute.span.range()], &Vec::from_iter(edits.iter().map(in_attribute)))?
-            + "\n";
+    let edits_in_attribute: Vec<_> = edits.iter().map(in_attribute).collect();
+    let code = apply(&text[attribute.span.range()], &edits_in_attribute)? + "\n";
     let mut reader = Reader::default();
     if !reader.lint(&code, Vocabulary::Full).is_empty() {
         return None;

@@ -24,13 +24,17 @@ const MODULE: &str = indoc! {r#"
       type = ‹list(string)¦list<string>›§
     }
 
+    variable "names" {
+      type = list(string)
+    }
+
     output "all"‹¦:› {§
       sensitive = true‹¦,›§
       value = [§
         ‹"10.0.0.0/16"¦“10.0.0.0/16”›,§
         var.pin‹,¦›§
         length(var.zones) ‹==¦===› 1 ‹&&¦and› ‹!¦not ›contains(var.zones, "a"),§
-        ‹[for zone in var.zones : upper(zone)]¦[upper(zone) for zone in var.zones]›,§
+        ‹[for name in var.names : upper(name)]¦[upper(name) for name in var.names]›,§
       ]§
     }
 "#};

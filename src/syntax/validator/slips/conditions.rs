@@ -125,7 +125,7 @@ impl RepairCondition {
 /// Checks whether an unquoted `word` can only be meant as the text that it shows.
 fn is_only_text(word: &str) -> bool {
     let has_comment = word.replace("://", "").contains("//") || word.contains("*/");
-    let mut parts = word.split(|c| matches!(c, '/' | '*' | '%' | '+' | ':'));
+    let mut parts = word.split(['/', '*', '%', '+', ':']);
     let has_reference = parts
         .any(|part| starts_with_reference(part.trim_start_matches(|c: char| !c.is_alphabetic())));
 

@@ -1,0 +1,4 @@
+service "web" {
+  name    = "web"
+  enabled = var.on && var.ready
+}

@@ -205,11 +205,16 @@ for (const [subject, path, typed] of [["edits", PAGE, "# mine"], ["shared files"
   });
 }
 
-visit("Back returns to files that were reopened through the sidebar", PAGE, async (page) => {
-  await typeAtEnd(page, "# mine");
+async function leaveAndReturn(page) {
   const sidebar = page.getByRole("navigation", { name: "Table of contents" });
   await sidebar.getByRole("link", { name: "FAQ" }).click();
   await sidebar.getByRole("link", { name: "Playground" }).click();
+  await expectStatus(page, "Checked");
+}
+
+visit("Back returns to files that were reopened through the sidebar", PAGE, async (page) => {
+  await typeAtEnd(page, "# mine");
+  await leaveAndReturn(page);
   await expectLine(page, "# mine");
   await chooseExample(page, "Nomad", "web.nomad.hcl");
   await expectMessage(page, "returns to your files");
@@ -218,6 +223,56 @@ visit("Back returns to files that were reopened through the sidebar", PAGE, asyn
   await expectLine(page, "# mine");
   await page.goForward();
   await expectLine(page, "# other");
+});
+
+visit("going back to a copied link doesn't displace later edits", PAGE, async (page) => {
+  await typeAtEnd(page, "# first");
+  await button(page, "Copy link").click();
+  await expectMessage(page, "The link is");
+  await leaveAndReturn(page);
+  await typeAtEnd(page, " and second");
+  await page.goBack();
+  await page.goBack();
+  await expectLine(page, /^# first$/);
+  await leaveAndReturn(page);
+  assert.match(await shownText(page), /# first and second$/);
+});
+
+const draftMenu = (page) => page.getByLabel("Your drafts");
+
+visit("a menu returns to each draft after fixes in a lint's example and a shared link", PAGE, async (page) => {
+  await typeAtEnd(page, "# mine");
+  assert.ok(await draftMenu(page).isHidden());
+  await page.goto(`${base}lints/legacy_lookup/page.html`);
+  await page.getByRole("link", { name: "Try it in the playground" }).click();
+  await button(page, "Fix all").click();
+  await page.waitForURL(/draft=/);
+  const fixedExample = await shownText(page);
+  await page.goto(base + withMain('output "shared" {\n  value = "${path.root}"\n}\n'));
+  await button(page, "Fix all").click();
+  await expectLine(page, "value = path.root");
+  await leaveAndReturn(page);
+
+  await draftMenu(page).selectOption("Your draft 1");
+  await expectLine(page, "# mine");
+  await draftMenu(page).selectOption("Your draft 2");
+  await leaveAndReturn(page);
+  assert.equal(await shownText(page), fixedExample);
+});
+
+visit("without a draft, the sidebar returns to a shared link", withMain("# shared"), async (page) => {
+  await expectLine(page, "# shared");
+  await leaveAndReturn(page);
+  assert.equal(await shownText(page), "# shared");
+});
+
+visit("a draft from before the list of drafts opens, and joins the menu", "index.html", async (page) => {
+  await page.evaluate(`sessionStorage["rf-playground-last-draft"] = "old";
+    sessionStorage["rf-playground-old"] = '[{"name":"main.tf","text":"# old"}]';`);
+  await page.goto(base + withMain("# shared"));
+  await typeAtEnd(page, " and edited");
+  await draftMenu(page).selectOption("Your draft 1");
+  await expectLine(page, "# old");
 });
 
 visit("an example that was chosen after a click on the heading keeps its edits", PAGE, async (page) => {

@@ -1,13 +1,11 @@
-// Which files the page shows. A visitor's files are a draft in the storage of the browser's tab, and `?draft=` names
-// it. The query is the only part of a history entry that both headings and mdBook's search preserve: the search
-// overwrites the state and the fragment.
+// Which files the page shows. `?draft=` has the key of a visitor's stored files. The query is the only part of a history
+// entry that both headings and mdBook's search preserve: the search overwrites the state and the fragment.
 
 /** @import { File } from "./protocol.mjs" */
+import { lastKey, load, newKey, store } from "./drafts.mjs";
 import { PREFIX, fromFragment, toFragment } from "./link.mjs";
 
 const DEFAULT_EXAMPLE = "terraform";
-/** The key of the draft that an address without any files opens. */
-const LAST_DRAFT = "last-draft";
 
 /**
  * @typedef {object} Content
@@ -27,18 +25,8 @@ let shown = { query: "", fragment: "" };
 /** @param {string} name */
 const parameter = (name) => new URLSearchParams(location.search).get(name);
 const sharedFragment = () => (location.hash.startsWith(PREFIX) ? location.hash : "");
-/** Keys are random because an address can be copied to a tab with other drafts. */
-const newKey = () => Math.random().toString(36).slice(2, 10);
 
-/** @param {string | null | undefined} key */
-function load(key) {
-  try {
-    return key ? sessionStorage.getItem(`rf-playground-${key}`) : null;
-  } catch {
-    // The user has turned off the storage.
-    return null;
-  }
-}
+export const shownKey = () => draft;
 
 /** Returns what the address refers to, ignoring searches and headings. */
 function target() {
@@ -65,7 +53,7 @@ export async function readLocation() {
   }
 
   const example = parameter("example");
-  const key = named ?? load(LAST_DRAFT);
+  const key = named ?? lastKey();
   if (example !== null || key === null) return readExample(example ?? DEFAULT_EXAMPLE);
 
   const json = load(key);
@@ -100,44 +88,38 @@ async function readExample(name) {
  */
 export function setShown(content) {
   draft = content.draft;
-  if (draft) saveDraft(content.files, location.hash);
+  if (draft) save(content.files, { isEdit: false });
   else shown = target();
 }
 
 /**
- * Stores the files, and names their draft in the address. Returns whether they could be stored.
+ * Stores the files, and puts their key in the address. Returns whether they could be stored.
  * @param {File[]} files
- * @param {string} [fragment] The fragment to keep. After an edit, a shared link no longer matches the files.
+ * @param {{isEdit: boolean}} options
  */
-export function saveDraft(files, fragment = "") {
+export function save(files, { isEdit }) {
   draft ??= newKey();
   const address = new URL(location.href);
   address.searchParams.delete("example");
   address.searchParams.set("draft", draft);
-  address.hash = fragment;
+  // After an edit, a shared link no longer matches the files.
+  if (isEdit) address.hash = "";
   // Browsers limit how often a page may do this, and typing would exceed that.
   if (address.href !== location.href) history.replaceState(null, "", address);
 
-  try {
-    sessionStorage.setItem(`rf-playground-${draft}`, JSON.stringify(files));
-    sessionStorage.setItem(`rf-playground-${LAST_DRAFT}`, draft);
-    return true;
-  } catch {
-    return false;
-  } finally {
-    shown = target();
-  }
+  const isStored = store(draft, files, { isEdit });
+  shown = target();
+  return isStored;
 }
 
 /**
- * Changes the address to that of an example. Returns whether one step back leads to the visitor's files.
- * @param {string} name
+ * Changes the address to that of an example or a draft. The visitor's current files stay in the history.
+ * @param {{example: string} | {draft: string}} query
  */
-export function goToExample(name) {
-  const address = `${location.pathname}?example=${name}`;
-  if (parameter("draft")) history.pushState({ followsDraft: load(draft) !== null }, "", address);
-  else history.replaceState(history.state, "", address);
-  return Boolean(history.state?.followsDraft);
+export function setLocation(query) {
+  const address = `${location.pathname}?${new URLSearchParams(query)}`;
+  if (parameter("draft")) history.pushState(null, "", address);
+  else history.replaceState(null, "", address);
 }
 
 /**
@@ -146,7 +128,7 @@ export function goToExample(name) {
  */
 export async function share(files) {
   const fragment = await toFragment(files);
-  history.replaceState(history.state, "", fragment);
+  history.replaceState(null, "", fragment);
   shown = target();
   return location.origin + location.pathname + fragment;
 }

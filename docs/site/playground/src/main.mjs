@@ -3,14 +3,16 @@
 /** @import { Action, Answer } from "./protocol.mjs" */
 /** @import { Handlers } from "./results.mjs" */
 import { Client } from "./client.mjs";
-import { part, withCode } from "./dom.mjs";
+import { element, part, withCode } from "./dom.mjs";
+import { draftKeys } from "./drafts.mjs";
 import { Editor } from "./editor.mjs";
-import { goToExample, isOutdated, readFallback, readLocation, saveDraft, setShown, share } from "./location.mjs";
+import { isOutdated, readFallback, readLocation, save, setLocation, setShown, share, shownKey } from "./location.mjs";
 import { showDiff, showProblems, toDiagnostic } from "./results.mjs";
 import { Tabs } from "./tabs.mjs";
 
 const root = part("root", HTMLElement);
 const exampleMenu = part("example", HTMLSelectElement);
+const draftMenu = part("draft", HTMLSelectElement);
 const client = new Client();
 const editor = new Editor(part("editor", HTMLElement), onChange);
 const tabs = new Tabs(editor, show);
@@ -59,9 +61,20 @@ function render() {
   showDiff(answer.sources, editor.shownName);
 }
 
+/** Lists the drafts, unless the only one is already in the editor. */
+function renderDrafts() {
+  const keys = draftKeys();
+  const options = keys.map((key, index) => element("option", { value: key }, `Your draft ${index + 1}`));
+  draftMenu.replaceChildren(draftMenu.options[0], ...options);
+  draftMenu.value = keys.find((key) => key === shownKey()) ?? "";
+  draftMenu.hidden = keys.every((key) => key === shownKey());
+}
+
 function onChange() {
-  tell(saveDraft(editor.files) ? "" : "The browser cannot store your files. Copy the link before you leave.");
+  const isStored = save(editor.files, { isEdit: true });
+  tell(isStored ? "" : "The browser cannot store your files. Copy the link before you leave.");
   exampleMenu.value = "";
+  renderDrafts();
   check();
 }
 
@@ -140,7 +153,9 @@ async function open(message = "", read = readLocation) {
     return;
   }
   root.hidden = false;
-  tell(message);
+  renderDrafts();
+  const hasLeftDrafts = !draftMenu.hidden && draftMenu.value === "";
+  tell(message || (hasLeftDrafts ? "The menu “Your drafts” returns to your files." : ""));
   check();
 }
 
@@ -159,8 +174,12 @@ async function copyLink() {
 }
 
 exampleMenu.onchange = () => {
-  const followsDraft = goToExample(exampleMenu.value);
-  open(followsDraft ? "The Back button of the browser returns to your files." : "");
+  setLocation({ example: exampleMenu.value });
+  open();
+};
+draftMenu.onchange = () => {
+  setLocation({ draft: draftMenu.value });
+  open();
 };
 part("format", HTMLButtonElement).onclick = () => apply({ kind: "format" }, "There is nothing to format.");
 part("fix-all", HTMLButtonElement).onclick = () => {

@@ -34,7 +34,7 @@ visit("a typed mistake is underlined and fixed, and the file is formatted", with
   await button(page, "Format").click();
   await page.getByText("Format would change nothing").waitFor();
   assert.equal(await shownText(page), 'variable "region" { type = string }\noutput "where" {\n  value = var.region\n}');
-  await editor(page).press("Control+z");
+  await page.keyboard.press("Control+z");
   assert.match(await shownText(page), /value=var.region/);
 });
 
@@ -67,6 +67,8 @@ visit("fix all changes every file, and applies unsafe fixes only on request", li
   await page.getByLabel("with unsafe fixes").check();
   await button(page, "Fix all").click();
   await expectStatus(page, "no problems found");
+  await page.keyboard.press("Control+z");
+  assert.match(await shownText(page), /var.nmae/);
 });
 
 visit("a link carries the files, and only after the `#`", PAGE, async (page) => {
@@ -420,6 +422,50 @@ visit("a double click applies one fix", withMain('output "a" {\n  value = ["${pa
   assert.match(await shownText(page), /\[path.root, "\${path.cwd}"]/);
 });
 
+visit("a double click formats once, and can be undone", "index.html", async (page) => {
+  const download = new Promise((resolve) => page.context().route("**/engine.wasm", resolve));
+  await page.goto(base + withMain("a=1\n"));
+  await button(page, "Format").dblclick();
+  await (await download).continue();
+  await page.getByText("Format would change nothing").waitFor();
+  assert.equal(await page.getByRole("alert").textContent(), "");
+  await page.keyboard.press("Control+z");
+  assert.equal(await shownText(page), "a=1\n");
+});
+
+visit("each file keeps its scroll position", linkTo(["a", "b"].map((name) => ({
+  name: `${name}.hcl`,
+  text: Array.from({ length: 300 }, (_, line) => `${name}${line} = 1`).join("\n"),
+}))), async (page) => {
+  const expectInView = async (name) => {
+    const line = await page.getByText(`${name} = 1`, { exact: true }).elementHandle();
+    await page.waitForFunction((line) => {
+      const { x, y, height } = line.getBoundingClientRect();
+      return line.contains(line.ownerDocument.elementFromPoint(x + 1, y + height / 2));
+    }, line);
+  };
+  await editor(page).press("Control+End");
+  await expectInView("a298");
+  await page.getByRole("tab", { name: "b.hcl" }).click();
+  await expectInView("b0");
+  await page.getByRole("tab", { name: "a.hcl" }).click();
+  await expectInView("a298");
+});
+
+visit("a typed bracket steps over the inserted one, unless one is missing", withMain(""), async (page) => {
+  await typeAtEnd(page, "locals {\na = [\n1,\n]\nb = {\nc = 1\n}\n}");
+  const text = "locals {\n  a = [\n    1,\n  ]\n  b = {\n    c = 1\n  }\n}";
+  assert.equal(await shownText(page), text);
+
+  for (const key of ["ArrowUp", "End", "Backspace", "}"]) await page.keyboard.press(key);
+  assert.equal(await shownText(page), text);
+});
+
+visit("a file with an unknown name gets a reason", linkTo([{ name: "main", text: "a = 1\n" }]), async (page) => {
+  await expectStatus(page, "Checked 0 files");
+  assert.match(await page.locator("#playground-problems").textContent(), /chooses files by name, like main.tf/);
+});
+
 visit("the keyboard reaches the tabs, the files and the fixes", linkTo([
   { name: "main.tf", text: "" },
   { name: "b.tf", text: 'output "b" {\n  value = "${path.root}"\n}\n' },
@@ -461,4 +507,11 @@ visit("the buttons for files fit a laptop's screen, even below a message", `${PA
   await expectMessage(page, "does not exist");
   const { y, height } = await button(page, "New file").boundingBox();
   assert.ok(y + height <= 800, `the button ends at ${y + height}`);
+}, { viewport: { width: 1280, height: 800 } });
+
+const MISTAKES = `output "a" {\n  value=[\n${"    path.rot,\n".repeat(8)}  ]\n}\n`;
+visit("the canonical form stays on a laptop's screen below many problems", withMain(MISTAKES), async (page) => {
+  await expectStatus(page, "8 errors");
+  const { y, height } = await page.locator("ins").boundingBox();
+  assert.ok(y + height <= 800, `the first change ends at ${y + height}`);
 }, { viewport: { width: 1280, height: 800 } });

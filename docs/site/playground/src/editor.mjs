@@ -1,9 +1,8 @@
-// The files of the playground in CodeMirror. Each has its own selection and history.
+// The files of the playground in CodeMirror. Each has its own selection, scroll position, and history.
 
 /** @import { File } from "./protocol.mjs" */
 /** @import { Diagnostic } from "@codemirror/lint" */
-/** @import { Text } from "@codemirror/state" */
-import { closeBrackets, closeBracketsKeymap } from "@codemirror/autocomplete";
+/** @import { StateEffect, Text } from "@codemirror/state" */
 import { defaultKeymap, history, historyKeymap, isolateHistory } from "@codemirror/commands";
 import { json } from "@codemirror/lang-json";
 import { StreamLanguage, bracketMatching, indentOnInput, syntaxHighlighting } from "@codemirror/language";
@@ -13,6 +12,7 @@ import { Compartment, EditorState } from "@codemirror/state";
 import { EditorView, highlightSpecialChars, keymap, lineNumbers } from "@codemirror/view";
 import { classHighlighter } from "@lezer/highlight";
 import { hcl } from "codemirror-lang-hcl";
+import { BRACKETS } from "./brackets.mjs";
 
 // Tab is not bound, so that it leaves the editor.
 const EXTENSIONS = [
@@ -20,11 +20,10 @@ const EXTENSIONS = [
   history(),
   indentOnInput(),
   bracketMatching(),
-  closeBrackets(),
+  BRACKETS,
   highlightSpecialChars(),
   syntaxHighlighting(classHighlighter),
   keymap.of([
-    ...closeBracketsKeymap,
     ...defaultKeymap,
     ...historyKeymap,
     { key: "F8", run: nextDiagnostic, shift: previousDiagnostic },
@@ -57,7 +56,7 @@ function newState({ name, text }) {
 }
 
 export class Editor {
-  /** @type {{name: string, state: EditorState}[]} */
+  /** @type {{name: string, state: EditorState, scroll?: StateEffect<unknown>}[]} */
   #files = [];
   #shown = 0;
   #view;
@@ -107,13 +106,21 @@ export class Editor {
 
   /** @param {string} name */
   show(name) {
+    this.#files[this.#shown].scroll = this.#view.scrollSnapshot();
     this.#showAt(this.names.indexOf(name));
   }
 
   /** @param {number} index */
   #showAt(index) {
     this.#shown = index;
-    this.#view.setState(this.#files[index].state);
+    const { state, scroll } = this.#files[index];
+    this.#view.setState(state);
+    if (scroll) this.#view.dispatch({ effects: scroll });
+    else this.#view.scrollDOM.scrollTo(0, 0);
+  }
+
+  focus() {
+    this.#view.focus();
   }
 
   /** @param {string} name */
@@ -153,6 +160,7 @@ export class Editor {
       const change = file.state.update({ changes, annotations: isolateHistory.of("full") });
       if (index === this.#shown) return this.#view.dispatch(change);
       file.state = change.state;
+      file.scroll = file.scroll?.map(change.changes);
     }
     if (index === this.#shown) this.#showAt(index);
     this.#onChange();

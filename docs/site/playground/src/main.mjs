@@ -132,6 +132,18 @@ async function apply(action, ifUnchanged) {
 }
 
 /**
+ * @param {MouseEvent} click
+ * @param {Action} action
+ * @param {string} ifUnchanged
+ */
+function applyFromToolbar({ detail: clicks }, action, ifUnchanged) {
+  // Ctrl+Z only works in the editor.
+  editor.focus();
+  // The second click of a double click would mistake the result of the first for an edit.
+  if (clicks <= 1) apply(action, ifUnchanged);
+}
+
+/**
  * Shows the files that the address refers to.
  * @param {string} [message]
  * @param {typeof readLocation} [read]
@@ -181,10 +193,12 @@ draftMenu.onchange = () => {
   setLocation({ draft: draftMenu.value });
   open();
 };
-part("format", HTMLButtonElement).onclick = () => apply({ kind: "format" }, "There is nothing to format.");
-part("fix-all", HTMLButtonElement).onclick = () => {
+part("format", HTMLButtonElement).onclick = (click) => {
+  applyFromToolbar(click, { kind: "format" }, "There is nothing to format.");
+};
+part("fix-all", HTMLButtonElement).onclick = (click) => {
   const isUnsafe = part("unsafe", HTMLInputElement).checked;
-  apply({ kind: "fix-all", isUnsafe }, `There are no ${isUnsafe ? "" : "safe "}fixes.`);
+  applyFromToolbar(click, { kind: "fix-all", isUnsafe }, `There are no ${isUnsafe ? "" : "safe "}fixes.`);
 };
 part("share", HTMLButtonElement).onclick = copyLink;
 // mdBook uses letters and arrows as shortcuts.

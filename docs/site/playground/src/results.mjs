@@ -8,6 +8,8 @@ import { element, part, withCode } from "./dom.mjs";
 const MAX_LISTED_PROBLEMS = 200;
 const MAX_DIFF_LINES = 2000;
 
+const NAME_ADVICE = "`rf` chooses files by name, like `main.tf` or `app.hcl`, and skips hidden and excluded ones.";
+
 /**
  * @typedef {object} Handlers
  * @property {(problem: Problem) => void} goTo
@@ -53,6 +55,7 @@ export function showProblems({ problems, sources, omissions }, handlers) {
 
   const items = problems.slice(0, MAX_LISTED_PROBLEMS).map((problem) => problemItem(problem, handlers));
   const notes = omissions.map((omission) => `Not checked: ${omission}`);
+  if (sources.length === 0 && notes.length === 0) notes.push(NAME_ADVICE);
   if (problems.length > items.length) notes.unshift(`Only the first ${items.length} problems are listed.`);
   const noteItems = notes.map((note) => element("li", { className: "note" }, ...withCode(note)));
   part("problems", HTMLElement).replaceChildren(...items, ...noteItems);
@@ -117,7 +120,7 @@ export function showDiff(sources, shownName) {
  * @param {number} lines
  */
 function diffNote(form, lines) {
-  if (!form) return "This file is not formatted or checked as HCL.";
+  if (!form) return `This file is not formatted or checked as HCL. ${NAME_ADVICE}`;
   if (form.kind === "exempt") return "`rf` checks this kind of file, but doesn't format it.";
   if (form.kind === "failed") return `Cannot format this file: ${form.reason}.`;
   if (lines === 0) return "Format would change nothing in this file.";

@@ -2,6 +2,7 @@
 
 import { execFileSync } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";
+import { codeOnPage } from "./playground/examples.mjs";
 
 /**
  * @typedef {Record<"name" | "group" | "level" | "scope" | "fix" | "summary", string> & {codes: string[], languages: string[]}} Metadata
@@ -55,7 +56,9 @@ export function lintPage(lint, hasPlayground) {
   if (hasPlayground && lint.hasExample) {
     // mdBook drops the query of a link in Markdown.
     const link = `<a href="../../docs/playground.html?example=${lint.name}">Try it in the playground</a>`;
-    text = text.replace(/\n## Example\n.*?(?=\n## )/s, (section) => `${section}\n${link}\n`);
+    const ending = `\n${codeOnPage(lint).code}\`\`\`\n`;
+    const end = text.indexOf(ending, text.indexOf("\n## Example\n")) + ending.length;
+    text = `${text.slice(0, end)}\n${link}\n${text.slice(end)}`;
   }
   if (options) text += `\n## Options\n${options}`;
   return `${text}\n[All lints](../../docs/lints.md)\n`;

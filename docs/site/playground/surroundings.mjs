@@ -23,11 +23,14 @@ const match = (type) => block("match", `type = "${type}"`);
  */
 const concept = (name, description) => block(`concept "${name}"`, `description = "${description}"`);
 
-/** @param {string} provider */
-const manifest = (provider) =>
-  block('dialect "aws"', 'version = "0.1.0"', block(`provider "${provider}"`, 'version = ">= 5.0.0"'));
+/** @param {string} address */
+const provider = (address) => block(`provider "${address}"`, 'version = ">= 5.0.0"');
+
+/** @param {string} address */
+const manifest = (address) => block('dialect "aws"', 'version = "0.1.0"', provider(address));
 
 const AS = "as = rf.concept.service-identity";
+const PACK = block('policy_pack "checks"', 'version = "1.0.0"');
 const TARGET = block("target", "concept = rf.concept.subnet");
 const ASSERT = "assert  = exists(contexts(rf.context.network))";
 const MESSAGE = 'message = "Connect the subnet."';
@@ -50,6 +53,7 @@ const ELIDED_ITEMS = {
   rule: (label) => ({ match: match(`example_${label.replaceAll("-", "_")}`), as: AS }),
   member: (label) => ({ match: match(`example_${label}`) }),
   composition: () => ({ member: block('member "listener"', "via = source.listener_id", match("example_listener")) }),
+  context: () => ({ ...LINK, on_null: NULL_POLICY }),
   relation: () => ({ ...LINK, on_null: NULL_POLICY }),
   contribution: () => ({ ...LINK, on_null: NULL_POLICY }),
   policy: () => ({ target: TARGET, assert: ASSERT, message: MESSAGE }),
@@ -117,6 +121,9 @@ function inDialect(code) {
     inLink(LINK.via, `external = "allow" ${reason}`),
     body(inLink(LINK.via), NETWORK),
   ];
+  const withProvider = code.replace(/^(dialect .*) {\n(.*)\n}/, (_, header, version) =>
+    block(header, version.trim(), provider("acme/example")),
+  );
   return [
     // A single file is checked as an excerpt, without the lints that need a whole dialect.
     ...sources.map((source) => ({ "rules.rf.hcl": source })),
@@ -124,6 +131,7 @@ function inDialect(code) {
     { "rules.rf.hcl": code, "dialect.rf.hcl": manifest("acme/example") },
     { "rules.rf.hcl": body(concept("queue", "A queue of messages."), code), "dialect.rf.hcl": manifest("acme/example") },
     { "dialect.rf.hcl": block('dialect "aws"', 'version = "0.1.0"', code) },
+    { "dialect.rf.hcl": body(withProvider, concept("zone", "A DNS zone.")) },
     { "policies/pack.rf.hcl": code, "dialect.rf.hcl": manifest("hashicorp/aws") },
   ];
 }
@@ -139,11 +147,11 @@ function inPolicy(code) {
     concept("function", "Code that runs on demand."),
     block('rule "function"', match("aws_lambda_function"), "as = concept.function"),
   );
-  const pack = (/** @type {string[]} */ ...items) =>
-    body(block('policy_pack "checks"', 'version = "1.0.0"'), block('policy "connected"', ...items, MESSAGE));
+  const pack = (/** @type {string[]} */ ...items) => body(PACK, block('policy "connected"', ...items, MESSAGE));
   return [
     { "pack.rf.hcl": pack(TARGET, code) },
     { "pack.rf.hcl": pack(code, ASSERT) },
+    { "pack.rf.hcl": body(PACK, code) },
     { "checks/pack.rf.hcl": pack(code, ASSERT), "aws/dialect.rf.hcl": dialect },
   ];
 }

@@ -113,6 +113,15 @@ test("the example of each lint shows that lint in its first file, and can be sha
   }
 });
 
+test("the example of each lint has no errors of other lints", () => {
+  const others = lints.filter((lint) => lint.hasExample).flatMap(({ name }) => {
+    const errors = check(examples[name]).problems.filter(({ lint, level }) => level === "error" && lint !== name);
+    return errors.map(({ lint }) => `${name}: ${lint}`);
+  });
+  // This lint is explained by the errors of the closest variant.
+  assert.deepEqual(others, ["no-matching-variant: unknown-attribute"]);
+});
+
 test("the example of each lint is the code on its page, with only a few lines around it", () => {
   const lines = (text) => text.split("\n").map((line) => line.trim());
   const isOnPage = (lint) => {

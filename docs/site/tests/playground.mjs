@@ -163,6 +163,17 @@ visit("the page of a lint opens its example, which links back", "lints/legacy_lo
   assert.equal(await link.evaluate(({ href }) => href), `${base}lints/legacy_lookup/page.html`);
 });
 
+visit("the link to the playground is right below the example that it opens", "index.html", async (page) => {
+  // The first page has three examples, and the second starts with a schema.
+  for (const folder of ["wrong_type", "no_matching_variant"]) {
+    await page.goto(`${base}lints/${folder}/page.html`);
+    const code = await page.locator("pre:has(+ p > a[href*='?example=']) code").textContent();
+    await page.getByRole("link", { name: "Try it in the playground" }).click();
+    await expectStatus(page, "Checked");
+    assert.ok((await shownText(page)).includes(code), code);
+  }
+});
+
 visit("edits survive an anchor, another example, Back and Reload", PAGE, async (page) => {
   await typeAtEnd(page, "# mine");
   await page.locator("h1 a").click();

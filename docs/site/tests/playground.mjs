@@ -331,6 +331,14 @@ visit("a page that is restored from memory shows the edits of a later visit", PA
   await expectLine(page, "# later");
 });
 
+visit("a page that is restored from memory lists the drafts of a later visit", PAGE, async (page) => {
+  await typeAtEnd(page, "# mine");
+  await page.evaluate(`const key = "rf-playground-all-drafts";
+    sessionStorage[key] = JSON.stringify([...JSON.parse(sessionStorage[key]), "later"]);
+    dispatchEvent(new PageTransitionEvent("pageshow", { persisted: true }));`);
+  assert.deepEqual(await draftMenu(page).locator("option:enabled").allTextContents(), ["Your draft 1", "Your draft 2"]);
+});
+
 visit("files that the editor cannot open get a message and the first example", PAGE, async (page) => {
   await typeAtEnd(page, "# mine");
   await replaceDraft(page, [{ text: "" }]);

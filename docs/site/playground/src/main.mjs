@@ -173,6 +173,7 @@ async function open(message = "", read = readLocation) {
 
 function followHistory() {
   if (isOutdated()) open();
+  else renderDrafts();
 }
 
 async function copyLink() {
@@ -204,6 +205,6 @@ part("share", HTMLButtonElement).onclick = copyLink;
 // mdBook uses letters and arrows as shortcuts.
 root.addEventListener("keydown", (event) => event.stopPropagation());
 addEventListener("popstate", followHistory);
-// The browser may restore the page from memory after a later visit has edited its draft.
+// The browser may restore the page from memory after a later visit has edited its draft or added one.
 addEventListener("pageshow", ({ persisted }) => persisted && followHistory());
 open();

@@ -7,6 +7,7 @@ use crate::semantic::types::{
     FunctionTable, InferenceScope, ResolvedSymbol, STANDARD_FUNCTIONS, Type, TypeProblem,
     TypeShape, ValueReference, declared_type, infer_tree,
 };
+use crate::source::file_types::has_variable_file_name;
 use crate::syntax::document::{Document, Item, ValueRef, ValueTree};
 use crate::syntax::validator::repair::{RepairContext, ValueKind};
 use std::cell::OnceCell;
@@ -73,6 +74,10 @@ impl RepairContext for DeclaredTypes<'_> {
             _ if value.is_unknown() => ValueKind::Unknown,
             _ => ValueKind::Other,
         }
+    }
+
+    fn has_functions(&self) -> bool {
+        !has_variable_file_name(self.path)
     }
 
     fn required_arguments(&self, function: &str) -> usize {

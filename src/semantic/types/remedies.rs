@@ -174,6 +174,10 @@ impl FailedOperation<'_> {
             Some(FixTarget::Operand(index)) => (row.help.split('`').nth(1), Some(index)),
             None => (None, None),
         };
+        // In `a + b + "c"`, the first two terms may be numbers to add or strings to join.
+        let is_ambiguous =
+            |code: &&str| code.contains("<text>") && may_add_or_join(self.operands[0].code);
+        let code = code.filter(|code| !is_ambiguous(code));
         let replacement = code.and_then(|code| self.fill_in(code, &str::to_owned));
         Some(OperationRemedy { help, replacement, operand })
     }
@@ -254,7 +258,11 @@ impl FailedOperation<'_> {
             "name" => self.name.trim_start_matches('.').to_owned(),
             // `a, b, c` for `a + b + c`, or the same as one template.
             "terms" => terms().collect::<Vec<_>>().join(", "),
-            "text" => joined_template(&terms().collect::<Vec<_>>()),
+            "text" => {
+                let terms = codes()
+                    .flat_map(|code| if adds_numbers(code) { vec![code] } else { summands(code) });
+                joined_template(&terms.map(written).collect::<Vec<_>>())
+            }
             // Parts of the first operand: `b` in `f(b)`, `a ==` in `a == b`, and an attribute of its objects.
             "inner" => {
                 let code = codes().next()?;
@@ -436,18 +444,32 @@ fn summands(code: &str) -> Vec<&str> {
     terms
 }
 
+/// Checks for a sum like `var.port + 1`, which has a number and no string.
+fn adds_numbers(code: &str) -> bool {
+    let terms = summands(code);
+    terms.iter().any(|term| expression(term).is_some_and(|term| term.is_number()))
+        && !terms.iter().any(|term| is_quoted(term))
+}
+
+/// Checks for a sum like `var.a + var.b`, which has neither a number nor a string.
+fn may_add_or_join(code: &str) -> bool {
+    let terms = summands(code);
+    terms.len() > 1 && !adds_numbers(code) && !terms.iter().any(|term| is_quoted(term))
+}
+
+fn is_quoted(code: &str) -> bool {
+    matches!(expression(code), Some(Expression::String(_) | Expression::StringTemplate(_)))
+}
+
 /// Returns the template that joins `terms`: `"a${var.b}"` for `"a"` and `var.b`.
 fn joined_template(terms: &[String]) -> String {
     let mut content = String::new();
     for term in terms.iter().rev() {
-        let is_quoted =
-            matches!(expression(term), Some(Expression::String(_) | Expression::StringTemplate(_)));
-
         // A `$` before `${` would escape it, and one before `{` would start an interpolation.
         let merges_with_rest = (term.ends_with("$\"") && content.starts_with(['$', '{']))
             || (term.ends_with("%\"") && content.starts_with(['%', '{']));
 
-        if is_quoted && !merges_with_rest {
+        if is_quoted(term) && !merges_with_rest {
             content.insert_str(0, &term[1..term.len() - 1]);
         } else {
             content.insert_str(0, &format!("${{{term}}}"));

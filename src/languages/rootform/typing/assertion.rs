@@ -229,6 +229,15 @@ impl<'t> AssertionChecker<'_, '_, 't> {
             }
             _ => {
                 self.report.push(invalid_policy::unknown_function(&call.name, &FUNCTIONS));
+
+                // Otherwise, correcting the name would uncover these errors, and be blamed for them.
+                for argument in &call.arguments {
+                    if let Kind::Call(query) = &argument.kind
+                        && is_query(query)
+                    {
+                        self.check_query(argument.span, query);
+                    }
+                }
                 return None;
             }
         };

@@ -5,13 +5,15 @@
 
 pub(super) mod tokens;
 
-use super::slips::{self, MAX_EXPLAINED};
+use super::slips::{self, MAX_EXPLAINED, starts_with_reference};
 use super::{Vocabulary, find_errors, has_given_up};
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, apply};
 use crate::span::Span;
 use crate::syntax::conflict;
 use crate::syntax::lexer::lex;
+use crate::syntax::literal::group;
+use crate::syntax::token::{Token, TokenKind};
 
 /// Maximum number of times that a text is checked and edited.
 const MAX_ROUNDS: usize = 50;
@@ -20,6 +22,9 @@ const MAX_ROUNDS: usize = 50;
 pub(crate) trait RepairContext {
     /// Returns the kind of value that an expression has.
     fn kind_of(&self, code: &str) -> ValueKind;
+
+    /// Checks whether the file can call functions, which a file of variable values can't.
+    fn has_functions(&self) -> bool;
 
     /// Returns how many arguments a function needs, or 0 if that is unknown.
     fn required_arguments(&self, function: &str) -> usize;
@@ -139,10 +144,40 @@ fn next_repairs(
 
     errors.truncate(MAX_EXPLAINED);
     let errors = slips::explain(text, &tokens, errors, vocabulary, Some(context));
+    if errors.iter().any(|error| may_be_script(error.span, &tokens, text)) {
+        return None;
+    }
+
     let with_edits = |error: Diagnostic| {
         Some((error.span, error.fix?.edits)).filter(|(_, edits)| !edits.is_empty())
     };
     errors.into_iter().map(with_edits).collect()
+}
+
+/// Checks whether an `error` is in a heredoc's `${…}` that refers to nothing in HCL. That's probably a script's own
+/// syntax, which needs `$${` instead of a repair.
+fn may_be_script(error: Span, tokens: &[Token], text: &str) -> bool {
+    let mut open: Vec<usize> = Vec::new();
+    for (position, token) in tokens.iter().take_while(|it| it.span.start < error.start).enumerate()
+    {
+        if token.kind.opens_group() {
+            open.push(position);
+        } else if token.kind.closes_group() {
+            open.pop();
+        }
+    }
+
+    open.windows(2).any(|pair| {
+        let rest = &tokens[pair[1]..];
+        let interpolation = &rest[..group(rest).unwrap_or(rest.len())];
+        let is_reference = |pair: &[Token]| {
+            pair[1].kind == TokenKind::Dot
+                && starts_with_reference(&text[pair[0].span.to(pair[1].span).range()])
+        };
+        tokens[pair[0]].kind == TokenKind::OpenHeredoc
+            && rest[0].kind == TokenKind::OpenInterpolation
+            && !interpolation.windows(2).any(is_reference)
+    })
 }
 
 /// Moves a span across `edits`, which are pairs of spans on its side and on the other. If an edit has a part of it, it

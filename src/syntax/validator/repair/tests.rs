@@ -14,6 +14,10 @@ impl RepairContext for Examples {
         }
     }
 
+    fn has_functions(&self) -> bool {
+        true
+    }
+
     fn required_arguments(&self, function: &str) -> usize {
         if function == "join" { 2 } else { 0 }
     }
@@ -52,6 +56,10 @@ fn slips_with_one_reading_are_repaired() {
         ("a = b.c and b.d or not b.e", "a = b.c && b.d || !b.e"),
         ("a = b.c == 'x' and b.d is not null;", "a = b.c == \"x\" && b.d != null"),
         ("a = b.c = 1 ? 2 : 3", "a = b.c == 1 ? 2 : 3"),
+        ("a = <<EOT\n${var.b === 1}\nEOT\n", "a = <<EOT\n${var.b == 1}\nEOT\n"),
+        ("a = [\n  -1,\n  [2],\n  3\n  4\n]", "a = [\n  -1,\n  [2],\n  3,\n  4\n]"),
+        ("a = `Hello, ${var.b}`", "a = \"Hello, ${var.b}\""),
+        ("a = b.c and !b.d or !b.e", "a = b.c && !b.d || !b.e"),
         ("a = b.c =< 1", "a = b.c <= 1"),
         ("a = ['#fff', 'https://b'] # c", "a = [\"#fff\", \"https://b\"] # c"),
         ("a = [\n  1 # one\n  2\n]", "a = [\n  1, # one\n  2\n]"),
@@ -88,6 +96,15 @@ fn slips_with_a_rival_are_left_alone() {
         "a = \"\\d\\e\"",
         "a = b.c ?? 1",
         "a = max(1 2)",
+        "a = [\n  10\n  20\n  -30\n]",
+        "a = [\n  b.c\n  [0]\n  b.d\n]",
+        "a = !var.bool is null",
+        "a = b.c.replace(\"/api/\", \"/v2/\")",
+        "a = \"abc\".index(\"b\")",
+        "a = `git rev-parse HEAD`",
+        "a = `$HOME/bin`",
+        "a = <<EOT\nlog(`${b === c}`)\nEOT",
+        "a = <<EOT\n${process.env.NAME.upper()}\nEOT",
         "a = f(b\nc)",
         "a = f(b = 1)",
         "a = b = 1",

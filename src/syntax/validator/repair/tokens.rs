@@ -103,6 +103,10 @@ impl<E: Events> SyntaxChecker<'_, E> {
             return false;
         }
 
+        if self.has_line_that_continues() {
+            return false;
+        }
+
         gap.contains('\n')
             || (previous.kind == TokenKind::CloseQuote && next.kind == TokenKind::OpenQuote)
             || match self.enclosing_kind() {
@@ -113,6 +117,32 @@ impl<E: Events> SyntaxChecker<'_, E> {
                 }
                 _ => false,
             }
+    }
+
+    /// Checks whether the enclosing brackets have a line like `-1` or `[0]` that continues the value above it. That's
+    /// valid, but next to a missing comma, it's more likely another item.
+    fn has_line_that_continues(&self) -> bool {
+        use TokenKind::{Comma, Minus, OpenBracket, OpenParen};
+
+        let Some(frame) = self.enclosing_frame() else { return false };
+        let (mut depth, mut previous, mut starts_line) = (0, Comma, false);
+        for token in &self.tokens[frame.start + 1..] {
+            if is_trivia(token.kind) {
+                starts_line |= token.kind.ends_line();
+                continue;
+            }
+
+            let could_continue = matches!(token.kind, Minus | OpenBracket | OpenParen);
+            if depth == 0 && starts_line && could_continue && previous != Comma {
+                return true;
+            }
+            depth += i32::from(token.kind.opens_group()) - i32::from(token.kind.closes_group());
+            if depth < 0 {
+                break;
+            }
+            (previous, starts_line) = (token.kind, false);
+        }
+        false
     }
 
     /// Checks whether the enclosing call has fewer commas than its function needs.

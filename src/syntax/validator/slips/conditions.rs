@@ -29,14 +29,20 @@ pub(super) enum RepairCondition {
     Pairs,
     /// The text is [unescaped](Self::Unescaped), and has nothing that a template would replace.
     Plain,
+    /// The text in backticks doesn't read as a command, whose output a shell would insert.
+    Prose,
     /// Each element of a YAML list is a string in double quotes, without a comment after it.
     Quoted,
     /// Each backslash starts something of a regular expression, like `\d` or `\.`, and no escape like `\t` or `\e`.
     Regex,
+    /// The first term is a list or a set. Strings have methods with the same names.
+    Sequence,
     /// The word after `${…}` is text, and not the rest of a calculation like `-1`.
     Suffix,
     /// The text has no backslash, and no quote like the one that ends it.
     Unescaped,
+    /// The first argument doesn't start with `/`, which can make `replace` read it as a regular expression.
+    Verbatim,
     /// The unquoted text has no code, comment, or variable of a shell in it.
     Word,
 }
@@ -50,10 +56,13 @@ impl RepairCondition {
             "logical" => Self::Logical,
             "pairs" => Self::Pairs,
             "plain" => Self::Plain,
+            "prose" => Self::Prose,
             "quoted" => Self::Quoted,
             "regex" => Self::Regex,
+            "sequence" => Self::Sequence,
             "suffix" => Self::Suffix,
             "unescaped" => Self::Unescaped,
+            "verbatim" => Self::Verbatim,
             "word" => Self::Word,
             _ => unreachable!("unknown condition `{name}` in the table of slips"),
         }
@@ -97,6 +106,13 @@ impl RepairCondition {
                     !text.contains("${") && !text.contains("{{") && !text.ends_with('$')
                 }) && Self::Unescaped.holds(found, matcher, context)
             }
+            Self::Prose => texts.all(|text| {
+                let starts_like_command = text.split_once(' ').is_some_and(|(word, _)| {
+                    word.starts_with(|c: char| c.is_lowercase() || matches!(c, '.' | '/'))
+                        && !word.contains("${")
+                });
+                !starts_like_command && !text.replace("${", "").contains('$')
+            }),
             Self::Quoted => {
                 let lists = holes().filter(|filled| filled.hole == Hole::YamlItems);
                 lists
@@ -109,6 +125,9 @@ impl RepairCondition {
                     |rest: &str| rest.starts_with(|c| "dDsSwW.+*?^|()[]{}-".contains(c));
                 text.replace("\\\\", "").split('\\').skip(1).all(is_of_regex)
             }),
+            Self::Sequence => {
+                code.next().is_some_and(|term| context.kind_of(term.source) == ValueKind::Sequence)
+            }
             Self::Suffix => {
                 texts.all(|word| word.contains(char::is_alphabetic) && is_only_text(word))
             }
@@ -117,6 +136,7 @@ impl RepairCondition {
                 let is_ambiguous = |c| c == '\\' || (c == quote && !is_name_part(c));
                 texts.all(|text| !text.contains(is_ambiguous) && !text.contains("%{"))
             }
+            Self::Verbatim => code.skip(1).all(|arguments| !arguments.source.starts_with("\"/")),
             Self::Word => texts.all(is_only_text),
         }
     }

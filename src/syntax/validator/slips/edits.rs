@@ -7,6 +7,7 @@ use crate::diagnostic::edit::Edit;
 use crate::span::Span;
 use crate::syntax::lexer::lex;
 use crate::syntax::validator::repair::RepairContext;
+use crate::text::is_name_part;
 
 impl SlipMatch<'_> {
     /// Returns the edits that make the correction, if it is a repair.
@@ -17,6 +18,10 @@ impl SlipMatch<'_> {
     ) -> Option<Vec<Edit>> {
         let Some(RepairMark::Fixes(conditions)) = &self.row.mark else { return None };
         if !conditions.iter().all(|condition| condition.holds(self, matcher, context)) {
+            return None;
+        }
+
+        if self.row.correction.is_some_and(has_call) && !context.has_functions() {
             return None;
         }
 
@@ -64,6 +69,11 @@ impl SlipMatch<'_> {
         edits.retain(|edit| !(edit.span.is_empty() && edit.text.is_empty()));
         Some(edits)
     }
+}
+
+/// Checks whether the correction of a row calls a function.
+fn has_call(correction: &str) -> bool {
+    correction.match_indices('(').any(|(offset, _)| correction[..offset].ends_with(is_name_part))
 }
 
 fn without_whitespace(text: &str) -> impl Iterator<Item = char> {

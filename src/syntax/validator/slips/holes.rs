@@ -227,7 +227,7 @@ impl Hole {
     }
 }
 
-pub(super) fn starts_with_reference(source: &str) -> bool {
+pub(in crate::syntax::validator) fn starts_with_reference(source: &str) -> bool {
     let Some((root, _)) = source.split_once('.') else { return false };
     let is_resource_type = root.contains('_') && root.chars().all(is_name_part);
     is_resource_type || REFERENCE_ROOTS.split(' ').any(|known| known == root)

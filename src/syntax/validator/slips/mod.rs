@@ -18,6 +18,8 @@ mod matcher;
 mod starts;
 mod table;
 
+pub(super) use holes::starts_with_reference;
+
 use super::repair::RepairContext;
 use super::{Vocabulary, find_errors, has_given_up, template_messages};
 use crate::diagnostic::Diagnostic;

@@ -163,17 +163,14 @@ impl FormerListChecker<'_> {
         let inferred = self.context.typing().types.get(self.attribute.file, span);
         let is_object = inferred.is_some_and(|value| value.fields().is_some());
 
-        let mut first_origin = None;
-        for origin in self.origins(path) {
-            let origin = origin?;
-            // Origins ignore indexes, so a local value may also be a list of such objects.
-            let is_attribute_itself = is_object || step_name(last_step) == Some(&origin.name);
-            if !is_attribute_itself || !origin.has_become_object() {
-                return None;
-            }
-            first_origin.get_or_insert(origin);
-        }
-        first_origin
+        // Origins ignore indexes, so a local value may also be a list of such objects.
+        let is_former_list = |origin: &UpgradedAttribute| {
+            (is_object || step_name(last_step) == Some(&origin.name)) && origin.has_become_object()
+        };
+        let is_other = |origin: Option<&UpgradedAttribute>| !origin.is_some_and(is_former_list);
+
+        let origins = self.origins_until(path, is_other);
+        if is_other(origins.last()?.as_ref()) { None } else { origins.into_iter().next()? }
     }
 
     /// Reports the `key` in `lookup(resource, key, …)` if it names a removed attribute.
@@ -182,8 +179,12 @@ impl FormerListChecker<'_> {
         let Some(name) = key.as_str().and_then(|name| Ident::try_new(name).ok()) else { return };
         let step = Decorated::new(TraversalOperator::GetAttr(name.into()));
 
-        let origins = self.origins(AccessPath { start: resource, steps: &[step] });
-        if let Some(removed_attribute) = origins.iter().flatten().find(|origin| origin.is_removed())
+        let is_removed =
+            |origin: Option<&UpgradedAttribute>| origin.is_some_and(UpgradedAttribute::is_removed);
+        let origins =
+            self.origins_until(AccessPath { start: resource, steps: &[step] }, is_removed);
+        if let Some(Some(removed_attribute)) = origins.last()
+            && removed_attribute.is_removed()
         {
             let diagnostic = lookup_of_removed(self.tree.span_of(key), &removed_attribute.name);
             self.context
@@ -191,13 +192,24 @@ impl FormerListChecker<'_> {
         }
     }
 
-    /// Returns the origins of a value, with `None` for each origin that is not the attribute of a
-    /// resource with a known schema.
-    fn origins(&self, path: AccessPath<'_>) -> Vec<Option<UpgradedAttribute>> {
-        let AccessPath { start, steps } = path;
-        let files = self.context.files();
-        let sources = self.context.sources();
-        let origins = origins_of_part((self.attribute, self.tree), (start, steps), sources, files);
+    /// Returns the origins of a value, up to the first that `is_answer` accepts. An origin is `None` if it's not the
+    /// attribute of a resource with a known schema.
+    fn origins_until(
+        &self,
+        AccessPath { start, steps }: AccessPath<'_>,
+        is_answer: impl Fn(Option<&UpgradedAttribute>) -> bool,
+    ) -> Vec<Option<UpgradedAttribute>> {
+        let (sources, files) = (self.context.sources(), self.context.files());
+        let is_answer =
+            |origin: &ValueOrigin| is_answer(UpgradedAttribute::of(origin, files).as_ref());
+
+        let origins = origins_of_part(
+            (self.attribute, self.tree),
+            (start, steps),
+            &is_answer,
+            sources,
+            files,
+        );
         origins.iter().map(|origin| UpgradedAttribute::of(origin, files)).collect()
     }
 }

@@ -44,6 +44,9 @@ const MAX_DEPTH: usize = 24;
 pub(super) struct OriginSearch<'f> {
     pub(super) files: Files<'f>,
     pub(super) origins: Vec<ValueOrigin>,
+    /// Checks whether an origin answers the caller's question, which ends the search.
+    is_answer: &'f dyn Fn(&ValueOrigin) -> bool,
+    pub(super) has_answer: bool,
     /// The number of attributes that have been entered.
     pub(super) entered_count: usize,
     /// The number of attributes in the current chain of references.
@@ -51,8 +54,22 @@ pub(super) struct OriginSearch<'f> {
 }
 
 impl<'f> OriginSearch<'f> {
-    pub(super) const fn new(files: Files<'f>) -> Self {
-        Self { files, origins: Vec::new(), entered_count: 0, depth: 0 }
+    /// Creates a search for all origins.
+    pub(super) fn new(files: Files<'f>) -> Self {
+        Self::until(&|_| false, files)
+    }
+
+    /// Creates a search that ends with the first origin that `is_answer` accepts.
+    pub(super) fn until(is_answer: &'f dyn Fn(&ValueOrigin) -> bool, files: Files<'f>) -> Self {
+        let origins = Vec::new();
+        Self { files, origins, is_answer, has_answer: false, entered_count: 0, depth: 0 }
+    }
+
+    pub(super) fn add(&mut self, origin: ValueOrigin) {
+        if !self.has_answer {
+            self.has_answer = (self.is_answer)(&origin);
+            self.origins.push(origin);
+        }
     }
 
     /// Follows the value of an attribute in a module.
@@ -73,7 +90,7 @@ impl<'f> OriginSearch<'f> {
             self.follow(EnteredValue { module, attribute, tree: &tree }, tree.expression(), wanted);
             self.depth -= 1;
         } else {
-            self.origins.push(ValueOrigin::Other);
+            self.add(ValueOrigin::Other);
         }
     }
 
@@ -87,7 +104,7 @@ impl<'f> OriginSearch<'f> {
     ) {
         match module.sources.argument(block, name) {
             Some(argument) => self.enter(module, argument, wanted),
-            None => self.origins.push(ValueOrigin::Other),
+            None => self.add(ValueOrigin::Other),
         }
     }
 
@@ -98,10 +115,14 @@ impl<'f> OriginSearch<'f> {
         expression: &Expression,
         wanted: &WantedPart,
     ) {
+        if self.has_answer {
+            return;
+        }
+
         match unwrapped(expression) {
             Expression::Null(_) => {
                 if wanted.keeps_null && wanted.path.is_empty() {
-                    self.origins.push(ValueOrigin::Null);
+                    self.add(ValueOrigin::Null);
                 }
             }
             Expression::Array(elements) => self.follow_all(value, elements, &wanted.for_elements()),
@@ -132,7 +153,7 @@ impl<'f> OriginSearch<'f> {
             Expression::Variable(root) => {
                 self.follow_reference(value, root, value.tree.span_of(root), wanted);
             }
-            _ => self.origins.push(ValueOrigin::Other),
+            _ => self.add(ValueOrigin::Other),
         }
     }
 
@@ -174,7 +195,7 @@ impl<'f> OriginSearch<'f> {
             Some(name) if PASSING_FUNCTIONS.contains(&name) => {
                 self.follow_all(value, &call.args, &wanted.for_elements());
             }
-            _ => self.origins.push(ValueOrigin::Other),
+            _ => self.add(ValueOrigin::Other),
         }
     }
 
@@ -182,7 +203,7 @@ impl<'f> OriginSearch<'f> {
     fn follow_lookup(&mut self, value: EnteredValue<'_>, call: &FuncCall, wanted: &WantedPart) {
         let mut arguments = call.args.iter();
         let (Some(map), Some(key)) = (arguments.next(), arguments.next()) else {
-            self.origins.push(ValueOrigin::Other);
+            self.add(ValueOrigin::Other);
             return;
         };
 

@@ -88,9 +88,12 @@ pub(crate) fn origins(
 
 /// Like [`origins`], for a part of the `tree` of the attribute. The part is the expression `start` followed by `steps`,
 /// as `local.group` is followed by `.id`.
+///
+/// The search ends with the first origin that `is_answer` accepts, since a module can have hundreds of callers.
 pub(crate) fn origins_of_part(
     (attribute, tree): (Node<'_>, &ValueTree<'_>),
     (start, steps): (&Expression, &[Decorated<TraversalOperator>]),
+    is_answer: &dyn Fn(&ValueOrigin) -> bool,
     sources: &ModuleSources<'_>,
     files: Files<'_>,
 ) -> Vec<ValueOrigin> {
@@ -99,7 +102,7 @@ pub(crate) fn origins_of_part(
         attribute,
         tree,
     };
-    let mut search = OriginSearch::new(files);
+    let mut search = OriginSearch::until(is_answer, files);
     search.follow(value, start, &WantedPart::WHOLE.with_steps(value, steps));
     search.origins
 }

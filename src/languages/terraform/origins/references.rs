@@ -28,7 +28,7 @@ impl OriginSearch<'_> {
             Some(LoopVariable::Element(collection)) => {
                 return self.follow(value, &collection, &wanted.for_elements());
             }
-            Some(LoopVariable::Key) => return self.origins.push(ValueOrigin::Other),
+            Some(LoopVariable::Key) => return self.add(ValueOrigin::Other),
             None => {}
         }
 
@@ -37,7 +37,7 @@ impl OriginSearch<'_> {
             if wanted.name_at(0) == "value" || is_converted_to_set(for_each) {
                 self.enter(value.module, for_each, &wanted.skip_names(1).for_elements());
             } else {
-                self.origins.push(ValueOrigin::Other);
+                self.add(ValueOrigin::Other);
             }
             return;
         }
@@ -56,7 +56,7 @@ impl OriginSearch<'_> {
             declaration.file == attribute.file && declaration.span.covers(attribute.extent())
         });
 
-        self.origins.push(resource.map_or(ValueOrigin::Other, |resource| {
+        self.add(resource.map_or(ValueOrigin::Other, |resource| {
             ValueOrigin::Attribute(ResourceAttribute {
                 directory: module.directory.clone(),
                 address: resource.symbol.address.to_string(),
@@ -71,7 +71,7 @@ impl OriginSearch<'_> {
         let address = ReferencedAddress::read(root, |step| Some(wanted.name_at(step)));
         let declaration = address.and_then(|address| sources.module.referenced(address));
         let (Some(address), Some(declaration)) = (address, declaration) else {
-            self.origins.push(ValueOrigin::Other);
+            self.add(ValueOrigin::Other);
             return;
         };
         let wanted = wanted.skip_names(address.step_count);
@@ -84,7 +84,7 @@ impl OriginSearch<'_> {
             }
             SymbolKind::Variable => self.follow_variable(module, declaration, wanted),
             SymbolKind::Module => self.follow_output(module, declaration, &wanted),
-            _ => self.origins.push(ValueOrigin::Attribute(ResourceAttribute {
+            _ => self.add(ValueOrigin::Attribute(ResourceAttribute {
                 directory: sources.module.directory.clone(),
                 address: declaration.symbol.address.to_string(),
                 path: wanted.path,
@@ -110,7 +110,7 @@ impl OriginSearch<'_> {
                 self.follow_argument(*parent, call, module, variable, &wanted);
             }
             ModuleCaller::Any => self.follow_all_calls(module, variable, &wanted),
-            ModuleCaller::Ignored => self.origins.push(ValueOrigin::Other),
+            ModuleCaller::Ignored => self.add(ValueOrigin::Other),
         }
     }
 
@@ -122,7 +122,10 @@ impl OriginSearch<'_> {
         wanted: &WantedPart,
     ) {
         // The user can set the variable too.
-        self.origins.push(ValueOrigin::Other);
+        self.add(ValueOrigin::Other);
+        if self.has_answer {
+            return;
+        }
 
         let files = self.files;
         let directory = &module.sources.module.directory;
@@ -132,7 +135,7 @@ impl OriginSearch<'_> {
         if caller_directories.is_empty() {
             self.enter_argument(module, variable, "default", wanted);
             if wanted.keeps_null && selects_optional(module.sources, variable, wanted, files) {
-                self.origins.push(ValueOrigin::Null);
+                self.add(ValueOrigin::Null);
             }
             return;
         }
@@ -187,7 +190,7 @@ impl OriginSearch<'_> {
                 &wanted.skip_names(1).cross_module_boundary(),
             );
         } else {
-            self.origins.push(ValueOrigin::Other);
+            self.add(ValueOrigin::Other);
         }
     }
 }

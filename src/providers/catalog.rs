@@ -22,7 +22,7 @@ use std::path::{Path, PathBuf};
 use std::sync::{Arc, Mutex};
 
 /// Options of the command line.
-#[derive(Default)]
+#[derive(Default, PartialEq)]
 pub(crate) struct CatalogOptions {
     /// Absolute paths of exports.
     pub(crate) exports: Vec<PathBuf>,

@@ -9,7 +9,7 @@ use std::path::Path;
 use std::sync::Arc;
 
 /// An argument such as `aws=6` or `aws=5..6`.
-#[derive(Clone, Debug)]
+#[derive(Clone, PartialEq, Debug)]
 pub(crate) struct ProviderUpgrade {
     pub(crate) address: String,
     /// The version whose schema applies.

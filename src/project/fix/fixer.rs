@@ -10,7 +10,6 @@ use super::bisection::{FixBisection, FixInFile};
 use super::round::{PendingFile, next_round};
 use super::write::RoundPosition;
 use crate::diagnostic::redact::SecretSource;
-use crate::languages::interface::CountsErrors;
 use crate::project::file::ProjectFile;
 use crate::project::secrets::carried_secrets;
 use crate::project::{Change, Fixes, Project, Text};
@@ -48,15 +47,14 @@ impl<'p> ProjectFixer<'p> {
     }
 
     pub(crate) fn new(project: &'p mut Project, selection: FixSelection<'p>) -> Self {
-        let mut fixer = Self {
+        project.enable_error_checks();
+        Self {
             project,
             selection,
             bisection: FixBisection::default(),
             fixed_files: BTreeMap::new(),
             undone: BTreeMap::new(),
-        };
-        fixer.enable_error_checks();
-        fixer
+        }
     }
 
     /// Applies the selected fixes until none remains.
@@ -94,14 +92,6 @@ impl<'p> ProjectFixer<'p> {
             })
             .collect();
         Fixes { changes, undone: self.undone }
-    }
-
-    /// Makes checks look for errors even if their lints are off, so that errors caused by fixes are noticed.
-    fn enable_error_checks(&mut self) {
-        let workspace = &mut self.project.workspace;
-        if workspace.files().option::<CountsErrors>().is_none() {
-            workspace.set_option(CountsErrors);
-        }
     }
 
     /// Records which files have to be written together if the fixes of a round are kept.

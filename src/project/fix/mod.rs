@@ -17,6 +17,7 @@ use crate::db::Files;
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::Safety;
 use crate::fmt::Formatted;
+use crate::languages::interface::CountsErrors;
 use crate::languages::terraform::upgrade::is_about_upgrade;
 use crate::source::atomic_write::ReplaceError;
 use crate::source::file_types::{FileType, Form};
@@ -89,6 +90,13 @@ impl Project {
     /// errors than before, the fixes that cause them are found and left out.
     pub fn fix(&mut self, allowed: Safety) -> Fixes {
         ProjectFixer::run(self, FixSelection::in_all_files(FixSource::All, allowed))
+    }
+
+    /// Makes checks look for errors even if their lints are off, so that errors caused by fixes are noticed.
+    pub(super) fn enable_error_checks(&mut self) {
+        if self.workspace.files().option::<CountsErrors>().is_none() {
+            self.workspace.set_option(CountsErrors);
+        }
     }
 
     /// Returns the lints that were fixed in the file at `path`, each with its number of fixes.

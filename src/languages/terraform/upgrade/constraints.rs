@@ -152,7 +152,8 @@ fn why_not_rewritable(
     // A shared `versions.tf` can change if all modules that link it are upgraded.
     if reason == Refusal::SharedFile {
         let aliases = context.files().aliases(path);
-        if aliases.len() > 1 && aliases.iter().all(|alias| run.upgrades_directory(parent(alias))) {
+        let is_upgraded = |alias| run.upgrades_root(parent(alias), context.files());
+        if aliases.len() > 1 && aliases.iter().map(|alias| &**alias).all(is_upgraded) {
             return None;
         }
     }

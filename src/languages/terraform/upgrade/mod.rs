@@ -5,28 +5,30 @@
 //! upgraded.
 
 mod constraints;
+mod progress;
 mod protection;
 mod raised_constraint;
 
 pub(crate) use constraints::excludes_new_version;
+pub(crate) use progress::UpgradeProgress;
 
 use super::model::{GeneratedSource, Module, ModuleFile, ModuleSources};
 use super::pass::ModuleContext;
 use super::providers::{ModuleProviders, RootVersion, SchemaBinder};
 use crate::db::Files;
 use crate::diagnostic::facts::ProviderRelease;
-use crate::diagnostic::refusal::WaitReason;
 use crate::diagnostic::{Diagnostic, UnitDiagnostic};
 use crate::providers::{CatalogOptions, ProviderUpgrade};
 use crate::version::Version;
 use foldhash::{HashMap, HashSet};
+use progress::{recorded_need, wait_reason};
 use protection::{RootProtection, UpgradeFix};
 use std::path::{Path, PathBuf};
 
 /// A directory and the address of a provider.
 pub(crate) type ModuleProvider = (PathBuf, String);
 
-/// The state of `rf upgrade`, as an option of the workspace.
+/// What `rf upgrade` knows from the start, as an option of the workspace.
 #[derive(Clone, Default)]
 pub(crate) struct UpgradeRun {
     /// The directories of the requested modules and Terragrunt units.
@@ -35,11 +37,6 @@ pub(crate) struct UpgradeRun {
     pub(crate) raises_constraints: bool,
     /// For each module and provider, the versions that the roots had before any constraint was raised.
     pub(crate) roots_before: HashMap<ModuleProvider, Vec<RootVersion>>,
-    /// For each module and provider, the first release that the module works with after its fixes. It is recorded
-    /// because the fixed code no longer shows it.
-    pub(crate) needed_releases: HashMap<ModuleProvider, Version>,
-    /// The requested roots that keep their constraints, since one of their modules is not fully migrated.
-    pub(crate) waiting_roots: HashMap<PathBuf, WaitReason>,
     /// The addresses of the providers that some requested root still locks at the old version, such as 5 in `aws=5..6`.
     pub(crate) providers_with_old_lock: HashSet<String>,
 }
@@ -57,13 +54,9 @@ impl UpgradeRun {
             .filter(|root| self.directories.contains(&root.directory))
     }
 
-    /// Checks whether a root is requested, and does not have to wait for one of its modules.
-    pub(crate) fn upgrades_root(&self, root: &RootVersion) -> bool {
-        self.upgrades_directory(&root.directory)
-    }
-
-    fn upgrades_directory(&self, directory: &Path) -> bool {
-        self.directories.contains(directory) && !self.waiting_roots.contains_key(directory)
+    /// Checks whether the root in a `directory` is requested, and does not have to wait for one of its modules.
+    pub(crate) fn upgrades_root(&self, directory: &Path, files: Files<'_>) -> bool {
+        self.directories.contains(directory) && wait_reason(directory, files).is_none()
     }
 }
 
@@ -120,9 +113,9 @@ pub(super) fn apply_upgrade_steps(
         protection.withhold_harmful_fixes(UpgradeFix::Migration, diagnostics);
 
         if run.raises_constraints {
-            let needed = needed_release(&context.module.directory, upgrade, run, diagnostics);
+            let needed = needed_release(upgrade, run, diagnostics, context);
             let mut constraint_diagnostics =
-                constraints::check_constraints(upgrade, needed, run, context);
+                constraints::check_constraints(upgrade, needed.as_ref(), run, context);
             protection
                 .withhold_harmful_fixes(UpgradeFix::RaisedConstraint, &mut constraint_diagnostics);
             diagnostics.extend(constraint_diagnostics);
@@ -131,23 +124,24 @@ pub(super) fn apply_upgrade_steps(
 }
 
 /// Returns the first release that a requested module works with after the fixes of this and of all earlier rounds.
-fn needed_release<'a>(
-    directory: &Path,
+fn needed_release(
     upgrade: &ProviderUpgrade,
-    run: &'a UpgradeRun,
-    diagnostics: &'a [UnitDiagnostic],
-) -> Option<&'a Version> {
+    run: &UpgradeRun,
+    diagnostics: &[UnitDiagnostic],
+    context: &ModuleContext<'_>,
+) -> Option<Version> {
+    let directory = &context.module.directory;
     if !run.directories.contains(directory) {
         return None;
     }
 
-    let from_earlier_rounds =
-        run.needed_releases.get(&(directory.to_owned(), upgrade.address.clone()));
+    let from_earlier_rounds = recorded_need(directory, &upgrade.address, context.files());
     diagnostics
         .iter()
         .filter_map(|UnitDiagnostic { diagnostic, .. }| release_needed_by_fix(diagnostic, upgrade))
-        .chain(from_earlier_rounds)
+        .chain(&from_earlier_rounds)
         .max()
+        .cloned()
 }
 
 /// Returns the first release of the provider of an upgrade that the fix of a diagnostic works with.

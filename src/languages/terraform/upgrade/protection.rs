@@ -3,6 +3,7 @@
 //! For example, `dev` and `prod` both call `modules/network`, and only `dev` is upgraded. A fix in the module must then
 //! still work with the old version, which `prod` keeps.
 
+use super::progress::wait_reason;
 use super::{UpgradeRun, excludes_new_version, release_needed_by_fix, roots_before};
 use crate::db::Files;
 use crate::diagnostic::UnitDiagnostic;
@@ -27,14 +28,13 @@ pub(super) enum UpgradeFix {
 pub(super) struct RootProtection<'a> {
     roots_behind: Vec<RootVersion>,
     upgrade: &'a ProviderUpgrade,
-    run: &'a UpgradeRun,
     files: Files<'a>,
 }
 
 impl<'a> RootProtection<'a> {
     pub(super) fn new(
         upgrade: &'a ProviderUpgrade,
-        run: &'a UpgradeRun,
+        run: &UpgradeRun,
         context: &ModuleContext<'a>,
     ) -> Self {
         let directory = &context.module.directory;
@@ -42,13 +42,13 @@ impl<'a> RootProtection<'a> {
 
         let mut roots_behind = roots_before(directory, &upgrade.address, files);
         if run.directories.contains(directory) {
-            roots_behind.retain(|root| !run.upgrades_root(root));
+            roots_behind.retain(|root| !run.upgrades_root(&root.directory, files));
         } else {
             // All fixes in a module that is not requested are withheld elsewhere, with a more helpful reason.
             roots_behind.clear();
         }
 
-        Self { roots_behind, upgrade, run, files }
+        Self { roots_behind, upgrade, files }
     }
 
     /// Withholds each fix among the `diagnostics` that harms one of the roots.
@@ -94,7 +94,7 @@ impl<'a> RootProtection<'a> {
 
     /// Checks whether a root is requested, but keeps its constraints until all of its modules are migrated.
     fn is_waiting(&self, root: &RootVersion) -> bool {
-        self.run.waiting_roots.contains_key(&root.directory)
+        wait_reason(&root.directory, self.files).is_some()
     }
 
     /// Checks whether only the constraints of its child modules keep a root on the old version. Raising them would
@@ -112,8 +112,8 @@ impl<'a> RootProtection<'a> {
     fn refusal(&self, root: &RootVersion, needed: &Version) -> UpgradeRefusal {
         let name = self.files.shown_directory(&root.directory).with_slashes();
 
-        if let Some(reason) = self.run.waiting_roots.get(&root.directory) {
-            UpgradeRefusal::RootWaits { root: name, reason: reason.clone() }
+        if let Some(reason) = wait_reason(&root.directory, self.files) {
+            UpgradeRefusal::RootWaits { root: name, reason }
         } else if root.stays_before(needed) {
             UpgradeRefusal::RootStaysBehind { root: name, needed: needed.clone() }
         } else {

@@ -59,6 +59,10 @@ impl Project {
             .iter()
             .flat_map(|file| &file.diagnostics)
             .any(|(_, diagnostic)| diagnostic.lint == changed_default::NAME);
-        if has_changed_default { outcome.repeat_arguments() } else { Vec::new() }
+        if has_changed_default {
+            outcome.repeat_arguments(self.workspace.files())
+        } else {
+            Vec::new()
+        }
     }
 }

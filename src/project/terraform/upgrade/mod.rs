@@ -11,7 +11,8 @@
 //! 3. Apply the fixes of each major version on the way ([`steps`]). Raising `~> 5.0` to `~> 6.0` is one of the fixes.
 //! 4. Report the code that no fix can change ([`obstacles`]).
 //!
-//! The checks learn the results of the first two phases from an [`UpgradeRun`], of which each check gets a copy.
+//! The checks learn what is requested from an [`UpgradeRun`], and the results of earlier phases from an
+//! [`UpgradeProgress`].
 
 mod leftovers;
 mod needs;
@@ -30,7 +31,7 @@ use crate::languages::interface::{EdgeReason, UnitEdge};
 use crate::languages::terraform::deployment::orchestrator;
 use crate::languages::terraform::model::{Module, module_paths};
 use crate::languages::terraform::providers::RootVersion;
-use crate::languages::terraform::upgrade::{ModuleProvider, UpgradeRun};
+use crate::languages::terraform::upgrade::{ModuleProvider, UpgradeProgress, UpgradeRun};
 use crate::lints::changed_default;
 use crate::project::file::FilePurpose;
 use crate::project::fix::fixer::ProjectFixer;
@@ -87,21 +88,26 @@ impl Project {
             ..UpgradeRun::default()
         };
         run.providers_with_old_lock = find_providers_with_old_lock(&upgrades, &run);
+        self.workspace.set_option(run.clone());
 
-        self.check_with(NO_UPGRADES, &run);
+        // The fixes need this later, when it would outdate all results.
+        self.enable_error_checks();
+
+        let mut progress = UpgradeProgress::default();
+        self.check_with(NO_UPGRADES, &progress);
         let earlier_diagnostics = EarlierDiagnostics::from_last_check(self);
         let steps = steps::plan_steps(&upgrades, &run, self);
 
         if run.raises_constraints {
             let rejected_by_old_versions = needs::find_rejected_code(self);
-            needs::record_newer_code(rejected_by_old_versions, &steps, &mut run, self);
-            needs::record_migrated_code(&upgrades, &mut run, self.workspace.files());
+            needs::record_newer_code(rejected_by_old_versions, &steps, &mut progress, self);
+            needs::record_migrated_code(&upgrades, &run, &mut progress, self.workspace.files());
 
-            self.check_with(&upgrades, &run);
-            run.waiting_roots = readiness::find_waiting_roots(&modules, &run, self);
+            self.check_with(&upgrades, &progress);
+            progress.waiting_roots = readiness::find_waiting_roots(&modules, &run, self);
         }
 
-        let AppliedSteps { fixes, default_notes } = self.apply_steps(&steps, &mut run);
+        let AppliedSteps { fixes, default_notes } = self.apply_steps(&steps, progress);
         if run.raises_constraints {
             self.write_groups.upgraded_files = write_groups::group_by_calls(&fixes.changes, self);
         }
@@ -110,27 +116,31 @@ impl Project {
         UpgradeOutcome { fixes, default_notes, upgrades, run, earlier_diagnostics }
     }
 
-    /// Applies the fixes of each step in turn, and adds the releases that they need to `run`.
-    fn apply_steps(&mut self, steps: &[UpgradeStep], run: &mut UpgradeRun) -> AppliedSteps {
+    /// Applies the fixes of each step in turn, and adds the releases that they need to `progress`.
+    fn apply_steps(
+        &mut self,
+        steps: &[UpgradeStep],
+        mut progress: UpgradeProgress,
+    ) -> AppliedSteps {
         let selection = FixSelection::in_all_files(FixSource::Upgrade, Safety::Unsafe);
         let mut fixer = ProjectFixer::new(self, selection);
         let mut default_notes = BTreeSet::new();
 
         for step in steps {
-            let preview = fixer.project.preview_step(step, run);
+            let preview = fixer.project.preview_step(step, &progress);
             default_notes.extend(preview.default_notes);
-            needs::record(&preview.needs, run, fixer.project.workspace.files());
+            needs::record(&preview.needs, &mut progress, fixer.project.workspace.files());
 
-            // With the new needs in `run`, the fixes of the constraints raise them far enough.
-            fixer.project.check_with(&step.upgrades, run);
+            // With the new needs in `progress`, the fixes of the constraints raise them far enough.
+            fixer.project.check_with(&step.upgrades, &progress);
             fixer.apply_rounds();
         }
         AppliedSteps { fixes: fixer.finish(), default_notes }
     }
 
     /// Checks the project for a step, and reads the offered fixes without applying them.
-    fn preview_step(&mut self, step: &UpgradeStep, run: &UpgradeRun) -> StepPreview {
-        self.check_with(&step.upgrades, run);
+    fn preview_step(&mut self, step: &UpgradeStep, progress: &UpgradeProgress) -> StepPreview {
+        self.check_with(&step.upgrades, progress);
         StepPreview {
             needs: needs::find_needs_of_fixes(&step.upgrades, self),
             default_notes: notes_on_old_defaults(self),
@@ -165,13 +175,13 @@ impl Project {
         modules
     }
 
-    /// Checks all files with the versions in `upgrades` and a copy of `run`.
-    fn check_with(&mut self, upgrades: &[ProviderUpgrade], run: &UpgradeRun) {
-        self.workspace.set_option(CatalogOptions {
-            upgrades: upgrades.to_vec(),
-            ..CatalogOptions::default()
-        });
-        self.workspace.set_option(run.clone());
+    /// Checks the files with the versions in `upgrades` and a copy of `progress`. Only other versions outdate all results.
+    fn check_with(&mut self, upgrades: &[ProviderUpgrade], progress: &UpgradeProgress) {
+        let options = CatalogOptions { upgrades: upgrades.to_vec(), ..CatalogOptions::default() };
+        if self.workspace.files().option() != Some(&options) {
+            self.workspace.set_option(options);
+        }
+        self.workspace.set_option(progress.clone());
         self.check();
     }
 }

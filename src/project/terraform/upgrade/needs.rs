@@ -12,7 +12,7 @@ use crate::languages::lint_files::migrations::provider_migrations;
 use crate::languages::terraform::model::{
     Module, ModuleDirectories, ModuleSources, callers, reachable_directories,
 };
-use crate::languages::terraform::upgrade::{UpgradeRun, release_needed_by_fix};
+use crate::languages::terraform::upgrade::{UpgradeProgress, UpgradeRun, release_needed_by_fix};
 use crate::lint::is_error;
 use crate::lint::migration::release_needed_by;
 use crate::project::Project;
@@ -36,13 +36,13 @@ impl ModuleNeed {
     }
 }
 
-/// Adds `needs` to [`UpgradeRun::needed_releases`], which keeps the newest release for each module and provider.
-pub(super) fn record(needs: &[ModuleNeed], run: &mut UpgradeRun, files: Files<'_>) {
+/// Adds `needs` to [`UpgradeProgress::needed_releases`], which keeps the newest release for each module and provider.
+pub(super) fn record(needs: &[ModuleNeed], progress: &mut UpgradeProgress, files: Files<'_>) {
     for ModuleNeed { directory, address, version } in needs {
         let constraining_callers = |module: &Path| constraining_callers(module, address, files);
 
         for module in reachable_directories(directory, constraining_callers) {
-            let release = run.needed_releases.entry((module, address.clone())).or_default();
+            let release = progress.needed_releases.entry((module, address.clone())).or_default();
             *release = version.max(release).clone();
         }
     }
@@ -79,12 +79,13 @@ pub(super) fn find_needs_of_fixes(
 /// Records the needs of the requested modules that already contain code which a migration writes.
 pub(super) fn record_migrated_code(
     upgrades: &[ProviderUpgrade],
-    run: &mut UpgradeRun,
+    run: &UpgradeRun,
+    progress: &mut UpgradeProgress,
     files: Files<'_>,
 ) {
     for upgrade in upgrades {
         let needs = find_needs_of_migrated_code(upgrade, run, files);
-        record(&needs, run, files);
+        record(&needs, progress, files);
     }
 }
 
@@ -120,7 +121,7 @@ fn find_needs_of_migrated_code(
 pub(super) fn record_newer_code(
     mut rejected: HashSet<RejectedCode>,
     steps: &[UpgradeStep],
-    run: &mut UpgradeRun,
+    progress: &mut UpgradeProgress,
     project: &mut Project,
 ) {
     for step in steps {
@@ -128,12 +129,12 @@ pub(super) fn record_newer_code(
             return;
         }
 
-        project.check_with(&step.upgrades, run);
+        project.check_with(&step.upgrades, progress);
         let still_rejected = find_rejected_code(project);
 
         let accepted = rejected.difference(&still_rejected);
         let needs: Vec<_> = accepted.filter_map(|code| need_of_accepted_code(code, step)).collect();
-        record(&needs, run, project.workspace.files());
+        record(&needs, progress, project.workspace.files());
 
         rejected.retain(|code| still_rejected.contains(code));
     }

@@ -44,7 +44,7 @@ impl UpgradeOutcome {
             for root in self.run.requested_roots(upgrade) {
                 let has_new_lock =
                     root.locked.as_ref().is_some_and(|locked| *locked >= *upgrade.version);
-                if self.run.upgrades_root(root)
+                if self.run.upgrades_root(&root.directory, files)
                     && !has_new_lock
                     && !is_uncalled_library(&root.directory, files)
                 {
@@ -63,19 +63,20 @@ impl UpgradeOutcome {
     ///
     /// After `rf upgrade aws=6` has raised `~> 5.0` to `~> 6.0`, the code no longer shows that the state comes from
     /// version 5. The argument `aws=5..6` names that version.
-    pub(crate) fn repeat_arguments(&self) -> Vec<String> {
-        self.upgrades.iter().filter_map(|upgrade| self.repeat_argument(upgrade)).collect()
+    pub(crate) fn repeat_arguments(&self, files: Files<'_>) -> Vec<String> {
+        self.upgrades.iter().filter_map(|upgrade| self.repeat_argument(upgrade, files)).collect()
     }
 
     /// Returns an argument such as `aws=5..6`, or `None` if the argument of this run works again.
-    fn repeat_argument(&self, upgrade: &ProviderUpgrade) -> Option<String> {
+    fn repeat_argument(&self, upgrade: &ProviderUpgrade, files: Files<'_>) -> Option<String> {
         // The user has already named the old version.
         if upgrade.old_major.is_some() {
             return None;
         }
 
         // No constraint was raised, so the code still shows the old version.
-        if !self.run.requested_roots(upgrade).any(|root| self.run.upgrades_root(root)) {
+        let mut roots = self.run.requested_roots(upgrade);
+        if !roots.any(|root| self.run.upgrades_root(&root.directory, files)) {
             return None;
         }
 

@@ -28,7 +28,7 @@ struct PendingMigration<'p> {
     diagnostic: Diagnostic,
 }
 
-/// Returns the [`UpgradeRun::waiting_roots`]. The project must have been checked with the new versions.
+/// Returns the roots that keep their constraints, with the reasons. The project must have been checked with the new versions.
 pub(super) fn find_waiting_roots(
     modules: &BTreeSet<PathBuf>,
     run: &UpgradeRun,
@@ -117,7 +117,8 @@ impl WaitingRootSearch<'_> {
 
     /// Checks whether a root is requested, and has no reason to wait so far.
     fn gets_new_version(&self, root: &RootVersion) -> bool {
-        self.run.upgrades_root(root) && !self.waiting_roots.contains_key(&root.directory)
+        self.run.directories.contains(&root.directory)
+            && !self.waiting_roots.contains_key(&root.directory)
     }
 }
 

@@ -77,6 +77,7 @@ pub(super) fn options(args: &FileArgs) -> Overrides {
         no_ignore: args.no_ignore,
         force_exclude: args.force_exclude,
         threads: args.jobs.threads,
+        is_for_one_command: true,
         ..Overrides::default()
     }
 }

@@ -217,8 +217,8 @@ impl<'a> Files<'a> {
         self.shown_directory(path).with_slashes()
     }
 
-    /// Checks whether this is the first check, which frees each unit when it is done. The answer may only decide when
-    /// work is done, and not what the result is.
+    /// Checks whether each unit is freed after its use, as on the command line and in an editor's first check. The answer may
+    /// only decide when work is done, and not what the result is.
     pub(crate) fn frees_units(self) -> bool {
         self.workspace.tuning.frees_units
     }

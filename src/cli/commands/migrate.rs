@@ -54,8 +54,12 @@ pub(crate) fn run(args: &MigrateArgs) -> Status {
 
 fn migrate_rootform(args: &MigrateArgs, output: &mut CommandOutput) -> Status {
     // Rootform also reads files that git ignores.
-    let overrides =
-        Overrides { no_ignore: true, threads: args.jobs.threads, ..Overrides::default() };
+    let overrides = Overrides {
+        no_ignore: true,
+        threads: args.jobs.threads,
+        is_for_one_command: true,
+        ..Overrides::default()
+    };
     let mut project = match Project::open(&args.paths, overrides) {
         Ok(project) => project,
         Err(errors) => return report_config_errors(&errors, output),

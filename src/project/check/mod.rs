@@ -50,9 +50,10 @@ impl Project {
     fn check_at_most(&mut self, mut count: usize) -> bool {
         self.mark_outdated_files();
 
-        // The first check frees the syntax of each unit when it is done. A later check follows an edit,
+        // The first check frees the syntax of each unit when it is done. In an editor, a later check follows an edit,
         // so it keeps the syntax for the next edit.
-        self.workspace.tuning.frees_units = !self.files.were_checked;
+        let always_frees = self.scope.options.is_for_one_command;
+        self.workspace.tuning.frees_units = always_frees || !self.files.were_checked;
 
         // The check of a unit can add further files, such as its lock file.
         while count > 0 && !self.files.unchecked.is_empty() {
@@ -61,7 +62,7 @@ impl Project {
             self.check_indexes(&next);
             count -= end;
         }
-        self.workspace.tuning.frees_units = false;
+        self.workspace.tuning.frees_units = always_frees;
 
         let is_done = self.files.unchecked.is_empty();
         self.files.were_checked |= is_done;

@@ -149,7 +149,8 @@ impl<'p> Scheduler<'p> {
 
         // A unit with a file that is open in an editor is going to be checked again.
         let paths = batch.files.iter().map(|file| &*self.files[*file].key);
-        if paths.clone().any(|path| self.workspace.documents.get(path).is_some()) {
+        let is_open = |path| self.workspace.documents.get(path).is_some();
+        if !self.scope.options.is_for_one_command && paths.clone().any(is_open) {
             return;
         }
 

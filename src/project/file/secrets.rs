@@ -4,7 +4,7 @@ use super::{Change, ProjectFile};
 use crate::diagnostic::redact::SecretSource;
 use crate::project::Project;
 use crate::project::secrets::literals::{CarriedSecrets, carried_secrets};
-use crate::project::secrets::{FileSecrets, spans_to_hide};
+use crate::project::secrets::{FileSecrets, secrets_after_spacing, spans_to_hide};
 use crate::span::Span;
 use std::path::Path;
 
@@ -33,24 +33,50 @@ impl Project {
 
     /// Marks the secrets on both sides of `changes` that only format files. The project keeps its texts.
     pub(in crate::project) fn find_secrets_in_formatting(&mut self, changes: &mut [&mut Change]) {
-        let before = self.map_in_parallel(changes, |change| self.carry_secrets_through(change));
+        let found = self.map_in_parallel(changes, |change| {
+            let secrets = self.secrets_and_release(&change.path);
+            let before = SecretSource { text: &change.before.text, secrets: &secrets };
+            let after = match secrets[..] {
+                [] => Some(Vec::new()),
+                _ => secrets_after_spacing(before, &change.after.text),
+            };
+            (secrets, after)
+        });
+
+        let mut rewritten = Vec::new();
+        for (change, (before, after)) in changes.iter_mut().zip(found) {
+            change.before.sensitive = before;
+            match after {
+                Some(after) => change.after.sensitive = after,
+                None => rewritten.push(&mut **change),
+            }
+        }
+        self.analyze_formatted_texts(&mut rewritten);
+    }
+
+    /// Marks the secrets in the new texts of `changes` by an analysis of those texts.
+    pub(in crate::project) fn analyze_formatted_texts(&mut self, changes: &mut [&mut Change]) {
+        self.map_in_parallel(changes, |change| self.carry_secrets_through(change));
 
         let old_texts: Vec<_> = changes.iter().map(|change| self.text(&change.path)).collect();
         for change in &*changes {
             self.set_document(&change.path, Some(&change.after.text));
         }
         self.mark_outdated_files();
-        let after = self.map_in_parallel(changes, |change| self.secrets_at(&change.path));
+        let after = self.map_in_parallel(changes, |change| self.secrets_and_release(&change.path));
 
-        for (change, old_text) in changes.iter().zip(old_texts) {
+        for ((change, old_text), after) in changes.iter_mut().zip(old_texts).zip(after) {
             self.set_document(&change.path, old_text.as_deref());
-        }
-        self.mark_outdated_files();
-
-        for (change, (before, after)) in changes.iter_mut().zip(before.into_iter().zip(after)) {
-            change.before.sensitive = before;
             change.after.sensitive = after;
         }
+        self.mark_outdated_files();
+    }
+
+    /// Like [`Self::secrets_at`], but also frees the syntax of the file, since no check follows that would.
+    fn secrets_and_release(&self, path: &Path) -> Vec<Span> {
+        let secrets = self.secrets_at(path);
+        self.workspace.files().release(&self.workspace.key(path));
+        secrets
     }
 
     /// Like [`Self::secrets`], for the file at `path`.

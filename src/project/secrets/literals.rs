@@ -98,7 +98,7 @@ fn texts_written_from_secrets<'a>(source: SecretSource<'_>, fixes: &[&'a [Edit]]
     texts
 }
 
-/// The literals in a file, in order. A literal has the same index in both lists.
+/// The literals in a file, in order, with the comments: one that touches a secret may be a part of it. A literal has the same index in both lists.
 struct LiteralList<'t> {
     spans: Vec<Span>,
     texts: Vec<&'t str>,
@@ -106,8 +106,8 @@ struct LiteralList<'t> {
 
 impl<'t> LiteralList<'t> {
     fn new(text: &'t str) -> Self {
-        let spans: Vec<Span> =
-            lex(text).iter().filter(|token| is_literal(token)).map(|token| token.span).collect();
+        let has_text = |token: &&Token| is_literal(token) || token.kind.is_comment();
+        let spans: Vec<Span> = lex(text).iter().filter(has_text).map(|token| token.span).collect();
         let texts = spans.iter().map(|span| &text[span.range()]).collect();
         Self { spans, texts }
     }

@@ -17,10 +17,12 @@ pub(crate) mod literals;
 mod names;
 mod parts;
 mod redactor;
+mod spacing;
 
 pub(crate) use configuration::secrets_in_configuration;
 pub(super) use literals::{CarriedSecrets, carried_secrets};
 pub(super) use redactor::Redactor;
+pub(super) use spacing::secrets_after_spacing;
 
 use super::analyzers;
 use crate::db::{Derived, Files, ParsedFile, parent};

@@ -1,6 +1,7 @@
 //! Runs each case in other forms, so that a check cannot work for its example and be silent elsewhere.
 //! `README.md` in the directory above lists the variations.
 
+mod diffs;
 pub(crate) mod exceptions;
 mod failed_values;
 mod gates;
@@ -30,7 +31,7 @@ const LEGACY_SYNTAX: &str = "legacy-syntax";
 
 /// The kinds of variations, each with the least number that all cases must have. With fewer, a
 /// pattern no longer matches the cases.
-const KINDS: [(&str, usize); 26] = [
+const KINDS: [(&str, usize); 27] = [
     ("affected", 1000),
     ("declared values", 5),
     ("default path", 1000),
@@ -53,6 +54,7 @@ const KINDS: [(&str, usize); 26] = [
     ("open constraint", 50),
     ("secret after a migration", 15),
     ("secret file", 15),
+    ("secret in a diff", 100),
     ("secret local value", 5),
     ("secret variable", 10),
     ("used file", 200),
@@ -167,7 +169,7 @@ impl Check<'_> {
         self.record(kind, faults.collect());
     }
 
-    /// Checks what suppressions hide, what safe fixes keep, what a failing run names, and what the hook finds.
+    /// Checks what suppressions hide, what safe fixes keep, what a failing run names, what diffs hide, and what the hook finds.
     fn gates(&mut self) {
         for (kind, outcomes) in [
             ("line suppression", gates::line_suppressions(self.repository, self.original)),
@@ -178,6 +180,10 @@ impl Check<'_> {
             for fault in outcomes {
                 self.record(kind, Vec::from_iter(fault.map(|fault| ("", fault))));
             }
+        }
+
+        if let Some(faults) = diffs::differences(self.repository) {
+            self.record("secret in a diff", faults.into_iter().map(|fault| ("", fault)).collect());
         }
 
         for (kind, fault) in hook::check(self.repository) {

@@ -13,14 +13,17 @@ const SHARD_COUNT: usize = 8;
 /// Maximum size in bytes of the texts of one generation in one shard. Their trees are some 30 times as large.
 const GENERATION_SIZE: usize = (192 << 10) / SHARD_COUNT;
 
-/// Maximum size in bytes of a text that is kept.
-const MAX_TEXT_SIZE: usize = 64 << 10;
+/// Maximum size in bytes of an expression that is kept.
+const MAX_EXPRESSION_SIZE: usize = 64 << 10;
 
 /// A cache of results by their texts, for all threads.
 ///
 /// New results go into the current *generation*. When that is full, it becomes the previous generation. A
 /// result that is not used for a whole generation is dropped.
-pub(crate) struct RecentCache<T>(LazyLock<[Mutex<CacheShard<T>>; SHARD_COUNT]>);
+pub(crate) struct RecentCache<T> {
+    shards: LazyLock<[Mutex<CacheShard<T>>; SHARD_COUNT]>,
+    max_text_size: usize,
+}
 
 struct CacheShard<T> {
     current: CacheGeneration<T>,
@@ -39,8 +42,21 @@ struct CachedResult<T> {
 }
 
 impl<T: Clone> RecentCache<T> {
+    /// Creates a cache for the trees of expressions, which grow with their texts.
     pub(crate) const fn new() -> Self {
-        Self(LazyLock::new(|| array::from_fn(|_| Mutex::new(CacheShard::new()))))
+        Self::with_max_text_size(MAX_EXPRESSION_SIZE)
+    }
+
+    /// Creates a cache for the values in whole files. Both already have limits.
+    pub(crate) const fn for_files() -> Self {
+        Self::with_max_text_size(usize::MAX)
+    }
+
+    const fn with_max_text_size(max_text_size: usize) -> Self {
+        Self {
+            shards: LazyLock::new(|| array::from_fn(|_| Mutex::new(CacheShard::new()))),
+            max_text_size,
+        }
     }
 
     /// Returns the result of `parse` for a text, without calling it if the text was parsed recently.
@@ -55,7 +71,7 @@ impl<T: Clone> RecentCache<T> {
         hash: &OnceLock<u64>,
         parse: impl FnOnce(&str) -> Option<T>,
     ) -> Option<T> {
-        if text.len() > MAX_TEXT_SIZE {
+        if text.len() > self.max_text_size {
             return parse(text);
         }
 
@@ -75,7 +91,7 @@ impl<T: Clone> RecentCache<T> {
 
     /// Locks the shard for the texts with this hash.
     fn shard(&self, hash: u64) -> MutexGuard<'_, CacheShard<T>> {
-        lock(&self.0[hash as usize % SHARD_COUNT])
+        lock(&self.shards[hash as usize % SHARD_COUNT])
     }
 }
 

@@ -53,7 +53,26 @@ fn encode_as_base64(text: &Type, encoding: &Type) -> Option<Type> {
     Some(Type::string(BASE64.encode(bytes)))
 }
 
+/// Returns the result of `decode` for a `text`. Many modules and scenarios decode the same file.
+fn decode_once(
+    text: &str,
+    cache: &RecentCache<RuleResult>,
+    decode: fn(&str) -> RuleResult,
+) -> RuleResult {
+    cache.get(text, |text| Some(decode(text))).unwrap_or(Ok(None))
+}
+
 fn decode_json(text: &str) -> RuleResult {
+    static DECODED: RecentCache<RuleResult> = RecentCache::for_files();
+    decode_once(text, &DECODED, parse_json)
+}
+
+fn decode_yaml(text: &str) -> RuleResult {
+    static DECODED: RecentCache<RuleResult> = RecentCache::for_files();
+    decode_once(text, &DECODED, parse_yaml)
+}
+
+fn parse_json(text: &str) -> RuleResult {
     if text.starts_with('\u{feff}') {
         return invalid_value(0, "expected JSON without a byte order mark");
     }
@@ -86,14 +105,11 @@ fn decode_json(text: &str) -> RuleResult {
     }
 }
 
-fn decode_yaml(text: &str) -> RuleResult {
-    // Many modules and scenarios decode the same file.
-    static DECODED: RecentCache<Result<Type, YamlRefusal>> = RecentCache::new();
-
-    match DECODED.get(text, |text| Some(yaml::decode(text))) {
-        Some(Ok(value)) => Ok(Some(value)),
-        Some(Err(YamlRefusal::Invalid(mistake))) => invalid_value(0, &mistake.to_string()),
-        _ => Ok(None),
+fn parse_yaml(text: &str) -> RuleResult {
+    match yaml::decode(text) {
+        Ok(value) => Ok(Some(value)),
+        Err(YamlRefusal::Invalid(mistake)) => invalid_value(0, &mistake.to_string()),
+        Err(_) => Ok(None),
     }
 }
 

@@ -122,6 +122,7 @@ fn apply_is_sensitive(value: &Type) -> Option<Type> {
 }
 
 /// The failure of a call because of one of its arguments.
+#[derive(Clone)]
 pub(super) struct CallFailure {
     pub(super) kind: CallFailureKind,
     /// Index of the argument at which the failure is reported.

@@ -4,8 +4,9 @@
 
 use super::redact::masked_part;
 use crate::diagnostic::Diagnostic;
-use crate::source::text::{LineIndex, ceil_char_boundary, floor_char_boundary};
+use crate::source::text::LineIndex;
 use crate::span::{Span, overlapping};
+use crate::text::{ceil_char_boundary, floor_char_boundary};
 use std::borrow::Cow;
 use std::collections::HashMap;
 

@@ -2,8 +2,9 @@
 
 use super::text_edits::small_edits;
 use crate::diagnostic::edit::{Edit, apply};
-use crate::source::text::{floor_char_boundary, strip_bom};
+use crate::source::text::strip_bom;
 use crate::span::Span;
+use crate::text::floor_char_boundary;
 use gen_lsp_types::{Position, PositionEncodingKind, Range, TextEdit};
 use std::cell::Cell;
 

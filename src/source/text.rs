@@ -2,6 +2,7 @@
 
 use super::raw_bytes::ByteEscapes;
 use crate::span::Span;
+use crate::text::floor_char_boundary;
 use std::ops::Range;
 use std::sync::OnceLock;
 
@@ -16,16 +17,6 @@ pub(crate) fn has_bom(text: &str) -> bool {
 /// Returns `text` without its byte order mark.
 pub(crate) fn strip_bom(text: &str) -> &str {
     text.strip_prefix(BOM).unwrap_or(text)
-}
-
-/// Like `str::floor_char_boundary`, which needs Rust 1.91.
-pub(crate) fn floor_char_boundary(text: &str, offset: usize) -> usize {
-    (0..=offset.min(text.len())).rfind(|index| text.is_char_boundary(*index)).unwrap_or(0)
-}
-
-/// Like `str::ceil_char_boundary`, which needs Rust 1.91.
-pub(crate) fn ceil_char_boundary(text: &str, offset: usize) -> usize {
-    (offset..text.len()).find(|index| text.is_char_boundary(*index)).unwrap_or(text.len())
 }
 
 /// A position in a text, as line and column.

@@ -6,9 +6,13 @@
 use super::lexer::lex;
 use super::token::TokenKind;
 use crate::span::Span;
+use crate::text::floor_char_boundary;
 
 /// Maximum length of a tag in bytes, and its maximum distance from the error that it causes.
 const MAX_LENGTH: usize = 1000;
+
+/// Maximum number of bytes before an error in which quotes are counted.
+const MAX_LINE_LENGTH: usize = 10_000;
 
 /// First words of the actions of Go templates that have no value.
 const GO_KEYWORDS: [&str; 8] =
@@ -76,10 +80,9 @@ pub(crate) fn are_hcl_sequences(text: &str, errors: &[Span]) -> bool {
 /// the first line of the error.
 pub(crate) fn at_error(text: &str, error: Span) -> Option<TemplateTag> {
     let error_start = error.start as usize;
-    let line_start = text.get(..error_start)?.rfind('\n').map_or(0, |line_break| line_break + 1);
     let first_line = text.get(error.range())?.lines().next().unwrap_or_default();
 
-    let mut offset = line_start.max(error_start.saturating_sub(MAX_LENGTH));
+    let mut offset = start_of_line(text, error_start, MAX_LENGTH);
     let last_offset = error_start + first_line.len().min(MAX_LENGTH);
     while offset <= last_offset {
         let rest = text.get(offset..).unwrap_or_default();
@@ -89,7 +92,7 @@ pub(crate) fn at_error(text: &str, error: Span) -> Option<TemplateTag> {
             continue;
         };
 
-        let before = &text[line_start..offset];
+        let before = &text[start_of_line(text, offset, MAX_LINE_LENGTH)..offset];
         let tag_end = offset + length;
 
         // Outside of a string, `a<NAME_B>` is the start of a comparison, so the error comes after it.
@@ -112,8 +115,7 @@ pub(crate) fn at_error(text: &str, error: Span) -> Option<TemplateTag> {
 
 /// Checks whether the line of `error` lacks a quote even after rendering, as in `address = "{{ GetPrivateIP }}`.
 pub(crate) fn lacks_quote_when_rendered(text: &str, error: Span) -> bool {
-    let Some(before) = text.get(..error.start as usize) else { return false };
-    let mut rest = &text[before.rfind('\n').map_or(0, |line_break| line_break + 1)..];
+    let mut rest = &text[start_of_line(text, error.start as usize, MAX_LINE_LENGTH)..];
 
     let mut rendered = String::new();
     let mut last_tag = "";
@@ -143,6 +145,14 @@ pub(crate) fn lacks_quote_when_rendered(text: &str, error: Span) -> bool {
     let count = |kind| tokens.iter().filter(|token| token.kind == kind).count();
     count(TokenKind::OpenQuote) > count(TokenKind::CloseQuote)
         && count(TokenKind::OpenInterpolation) <= count(TokenKind::CloseSequence)
+}
+
+/// Returns the start of the line with an `offset`, but goes back by at most about `limit` bytes. A generated file can have
+/// thousands of errors on one line.
+fn start_of_line(text: &str, offset: usize, limit: usize) -> usize {
+    let earliest = floor_char_boundary(text, offset.saturating_sub(limit));
+    let before = text.get(earliest..offset).unwrap_or_default();
+    earliest + before.rfind('\n').map_or(0, |line_break| line_break + 1)
 }
 
 /// Checks whether a string is open at the end of the first part of a line.

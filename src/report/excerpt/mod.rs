@@ -7,9 +7,9 @@ mod window;
 
 use super::escape::{ELLIPSIS, ShownChar, is_plain};
 use crate::diagnostic::HIDDEN;
-use crate::source::text::{BOM, LineIndex, ceil_char_boundary, floor_char_boundary};
+use crate::source::text::{BOM, LineIndex};
 use crate::span::{Span, overlapping};
-use crate::text::strip_line_break;
+use crate::text::{ceil_char_boundary, floor_char_boundary, strip_line_break};
 use std::ops::Range;
 
 /// Maximum number of lines in a marked span. Only the first line of longer spans is marked.

@@ -108,9 +108,11 @@ pub(crate) fn resembles_secret_name(name: &str) -> bool {
 /// Returns the spans of the strings and heredocs that are assigned to a name like `password`, at any depth, in native
 /// syntax or JSON. That includes the default of a variable with such a name, and the `expression` of Packer's `local`.
 pub(crate) fn strings_named_like_secrets(text: &str) -> Vec<Span> {
-    // Fast path: few files have such a name.
+    // Fast path: few files have such a name, and it usually gets a reference.
     let mut separators = memchr::memchr3_iter(b'=', b':', b'{', text.as_bytes());
-    if !separators.any(|separator| may_end_with_secret_name(&text[..separator])) {
+    if !separators.any(|separator| {
+        may_end_with_secret_name(&text[..separator]) && may_lead_to_string(text, separator)
+    }) {
         return Vec::new();
     }
 
@@ -214,6 +216,22 @@ fn may_end_with_secret_name(before: &str) -> bool {
     let is_in_name = |byte: &u8| is_ascii_name_part(*byte);
     let name = || &before[before.len() - before.bytes().rev().take_while(is_in_name).count()..];
     before.ends_with("*/") || (has_ending_of_secret(before) && is_named_like_secret(name()))
+}
+
+/// Checks whether the `=`, `:`, or `{` after a secret's name may give it a string. That rules out
+/// `resource "a" "token" {`, and a value that is only a reference.
+fn may_lead_to_string(text: &str, separator: usize) -> bool {
+    let (before, rest) = text.split_at(separator);
+    if rest.starts_with('{') {
+        let line = before.trim_end().rsplit('\n').next().unwrap_or_default();
+        return !line.starts_with("resource \"") && !line.starts_with("module \"");
+    }
+
+    // The next `=` is that of another attribute.
+    let is_skipped = |byte: &u8| is_ascii_name_part(*byte) || b". \t\r\n".contains(byte);
+    let length = rest.bytes().skip(1).take_while(is_skipped).count();
+    let next = &rest[1 + length..];
+    !(next.starts_with('}') || (length > 0 && next.starts_with("= ")))
 }
 
 /// Returns the name in `name`, `"name"`, or `("name")` at the end of `tokens`, unless it's the result in `a ? name : b`.

@@ -6,6 +6,14 @@ use crate::syntax::lexer::lex;
 use crate::syntax::literal::is_trivia;
 use crate::syntax::named_values::value_at_start;
 use crate::syntax::token::{Token, TokenKind};
+use crate::text::floor_char_boundary;
+use memchr::memmem::Finder;
+use std::sync::LazyLock;
+
+/// Number of bytes after the name of a function in which its path is looked for. A longer one may be any file.
+const MAX_ARGUMENTS_LENGTH: usize = 200;
+
+static FILE: LazyLock<Finder<'_>> = LazyLock::new(|| Finder::new("file"));
 
 /// A search of the source text for what may matter to the files with one extension. It only saves evaluating the many
 /// modules and attributes that read nothing, or only scripts and data.
@@ -22,29 +30,36 @@ impl ReadFilter {
         let mut arguments =
             ARCHIVE_ARGUMENTS.into_iter().chain(FILE_ARGUMENTS.map(|[_, label, _]| label));
         let has_argument = !self.only_templates && arguments.any(|name| text.contains(name));
-        let words: &[&str] =
-            if self.only_templates { &["templatefile", "fileset"] } else { &["file"] };
-        if has_argument || !words.iter().any(|word| text.contains(word)) {
-            return has_argument;
+        has_argument || FILE.find_iter(text.as_bytes()).any(|word| self.is_in_read(text, word))
+    }
+
+    /// Checks whether the word `file` at an `offset` is in the name of a call that may read such a file.
+    fn is_in_read(&self, text: &str, offset: usize) -> bool {
+        let is_in_name = |c: char| c.is_ascii_alphanumeric() || c == '_';
+        let start = text[..offset].trim_end_matches(is_in_name).len();
+        let end = text.len() - text[offset..].trim_start_matches(is_in_name).len();
+
+        let function = &text[start..end];
+        let is_reader = matches!(function, "templatefile" | "fileset")
+            || (!self.only_templates && READING_FUNCTIONS.contains(&function));
+        if !is_reader {
+            return false;
         }
 
-        // In JSON, the lexer also finds the calls in strings.
-        let mut tokens = lex(text);
+        let code = &text[end..floor_char_boundary(text, end + MAX_ARGUMENTS_LENGTH)];
+        let mut tokens = lex(code);
         tokens.retain(|token| !is_trivia(token.kind));
-        (1..tokens.len()).filter(|next| tokens[*next].kind == TokenKind::OpenParen).any(|next| {
-            let first = || value_at_start(&tokens[next + 1..]);
-            let path = match tokens[next - 1].text(text) {
-                "templatefile" => first(),
-                "fileset" => {
-                    value_at_start(tokens.get(next + first().len() + 2..).unwrap_or_default())
-                }
-                function if !self.only_templates && READING_FUNCTIONS.contains(&function) => {
-                    first()
-                }
-                _ => return false,
-            };
-            literal_extension(path, text).is_none_or(|literal| literal == self.extension)
-        })
+        let Some((open, mut arguments)) = tokens.split_first() else { return true };
+        if open.kind != TokenKind::OpenParen {
+            return false;
+        }
+
+        if function == "fileset" {
+            arguments = arguments.get(value_at_start(arguments).len() + 1..).unwrap_or_default();
+        }
+        let path = value_at_start(arguments);
+        let is_cut_off = path.len() == arguments.len();
+        is_cut_off || literal_extension(path, code).is_none_or(|literal| literal == self.extension)
     }
 
     /// Checks whether `text` may read such a file, or have a string that names one.

@@ -106,13 +106,9 @@ impl Derived for Readers {
     const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
 
     fn derive(key: &Path, files: Files<'_>) -> Self {
-        static TEMPLATE: LazyLock<Finder<'_>> = LazyLock::new(|| Finder::new("template"));
-
         // Fast path: code only matters as a template, and most directories render none.
         let texts = texts_in(parent(key), files);
-        if stays_code(key)
-            && !texts.iter().any(|(_, text)| TEMPLATE.find(text.as_bytes()).is_some())
-        {
+        if stays_code(key) && !mentions_template(&texts, &["file", "_file", "string"]) {
             return Self(BTreeSet::new());
         }
 
@@ -139,15 +135,24 @@ fn texts_in(directory: &Path, files: Files<'_>) -> Vec<(PathBuf, Arc<str>)> {
     sources.filter_map(|entry| Some((entry.path.clone(), files.text(&entry.path)?))).collect()
 }
 
+/// Checks whether any of the `texts` has the word `template` with one of the `endings`.
+fn mentions_template(texts: &[(PathBuf, Arc<str>)], endings: &[&str]) -> bool {
+    static TEMPLATE: LazyLock<Finder<'_>> = LazyLock::new(|| Finder::new("template"));
+
+    texts.iter().any(|(_, text)| {
+        let starts = TEMPLATE.find_iter(text.as_bytes());
+        let mut rests = starts.map(|start| &text[start + TEMPLATE.needle().len()..]);
+        rests.any(|rest| endings.iter().any(|ending| rest.starts_with(ending)))
+    })
+}
+
 /// Returns the filter for a `key` like `DIRECTORY/*.tf`.
 fn filter_for(key: &Path, files: Files<'_>) -> ReadFilter {
     // Beside `template_file` or `templatestring`, any call to `file` may read a template.
-    let renders_texts = |(_, text): &(_, Arc<str>)| {
-        text.contains("template_file") || text.contains("templatestring")
-    };
+    let renders_texts = || mentions_template(&texts_in(parent(key), files), &["_file", "string"]);
     ReadFilter {
         extension: key.extension().unwrap_or_default().with_slashes(),
-        only_templates: stays_code(key) && !texts_in(parent(key), files).iter().any(renders_texts),
+        only_templates: stays_code(key) && !renders_texts(),
     }
 }
 

@@ -6,6 +6,7 @@
 //! diagnostic that they could change.
 
 use super::module_check::ModuleCheck;
+use super::secrets::InferredSecrets;
 use crate::db::{Derived, Files};
 use crate::diagnostic::omission::{OmissionKind, Omissions, UncheckedValues};
 use crate::diagnostic::{Diagnostic, UnitDiagnostic};
@@ -17,7 +18,6 @@ use crate::languages::terraform::pass::ModuleAnalysis;
 use crate::languages::terraform::purpose::may_be_run_by_unit;
 use crate::languages::terraform::typing::ModuleInterface;
 use crate::source::file_types::Family;
-use crate::span::Span;
 use foldhash::HashSet;
 use std::path::Path;
 use std::sync::Arc;
@@ -28,8 +28,8 @@ pub(super) struct CheckedModule {
     /// The report of each file of `module`, with the diagnostics in the order of their spans.
     pub(super) members: Vec<MemberReport>,
     pub(super) omissions: Omissions,
-    /// For each file, the spans of its secret values, if the check has inferred the types.
-    pub(super) secrets: Option<Vec<Vec<Span>>>,
+    /// Its secrets, if the check has inferred the types.
+    pub(super) secrets: Option<Arc<InferredSecrets>>,
     /// The lints whose diagnostics nothing outside of the module can refute.
     self_contained_lints: Vec<&'static str>,
 }
@@ -129,7 +129,7 @@ impl CheckedModule {
         }
 
         if let Some(typing) = analysis.typing_if_inferred() {
-            checked.secrets = Some(typing.secrets.clone());
+            checked.secrets = Some(Arc::new(InferredSecrets::of(typing)));
         }
         checked
     }

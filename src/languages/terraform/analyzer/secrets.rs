@@ -30,6 +30,7 @@ use crate::syntax::secret_names::{
 use crate::text::is_name_part;
 use std::collections::BTreeSet;
 use std::path::Path;
+use std::sync::Arc;
 
 /// Returns the spans of the secret values in the file at `path`.
 pub(super) fn secrets_in_file(path: &Path, files: Files<'_>) -> Vec<Span> {
@@ -158,36 +159,44 @@ fn find_inferred_secrets(path: &Path, files: Files<'_>) -> Vec<Span> {
         return Vec::new();
     };
 
-    match &checked.secrets {
-        Some(secrets) => secrets[index].clone(),
-        None => files.get::<InferredSecrets>(directory).spans_by_file[index].clone(),
-    }
+    inferred_secrets(&checked, files).spans_by_file[index].clone()
 }
 
 /// Returns the names of the declarations in the module of the file at `path` whose values may have a secret.
 pub(super) fn names_of_secrets(path: &Path, files: Files<'_>) -> Vec<String> {
-    let module = &files.get::<CheckedModule>(module_directory(path, files)).module;
-    let typing = Typing::of(module, files);
-
-    let has_secret = |declaration: &&Declaration| {
-        let value = typing.declaration_values[declaration.id].as_ref();
-        typing.interface.is_secret(declaration.id)
-            || value.is_some_and(|value| value.all_marks().intersects(Marks::SECRET))
-    };
-    let declarations = module.declarations.iter().filter(has_secret);
-    declarations.map(|declaration| declaration.symbol.name().to_owned()).collect()
+    let checked = files.get::<CheckedModule>(module_directory(path, files));
+    inferred_secrets(&checked, files).names.clone()
 }
 
-/// The secrets in each file of a module that was checked without inference. They are inferred on demand.
-struct InferredSecrets {
+fn inferred_secrets(checked: &CheckedModule, files: Files<'_>) -> Arc<InferredSecrets> {
+    checked.secrets.clone().unwrap_or_else(|| files.get(&checked.module.directory))
+}
+
+/// The secrets of a module, which outlive its types. If its check had no inference, they are inferred on demand.
+pub(super) struct InferredSecrets {
     spans_by_file: Vec<Vec<Span>>,
+    /// The names of the declarations whose values may have a secret.
+    names: Vec<String>,
+}
+
+impl InferredSecrets {
+    pub(super) fn of(typing: &Typing) -> Self {
+        let has_secret = |declaration: &&Declaration| {
+            let value = typing.declaration_values[declaration.id].as_ref();
+            typing.interface.is_secret(declaration.id)
+                || value.is_some_and(|value| value.all_marks().intersects(Marks::SECRET))
+        };
+        let declarations = typing.interface.module.declarations.iter().filter(has_secret);
+        let names = declarations.map(|declaration| declaration.symbol.name().to_owned()).collect();
+        Self { spans_by_file: typing.secrets.clone(), names }
+    }
 }
 
 impl Derived for InferredSecrets {
     fn derive(directory: &Path, files: Files<'_>) -> Self {
         let module = &files.get::<CheckedModule>(directory).module;
-        let spans_by_file = Typing::of(module, files).secrets.clone();
+        let secrets = Self::of(&Typing::of(module, files));
         module.release(files);
-        Self { spans_by_file }
+        secrets
     }
 }

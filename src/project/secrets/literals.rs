@@ -7,7 +7,7 @@ use crate::span::{Span, overlapping};
 use crate::sync::lock;
 use crate::syntax::lexer::lex;
 use crate::syntax::token::{Token, TokenKind};
-use foldhash::HashMap;
+use foldhash::{HashMap, HashSet};
 use similar::DiffTag;
 use std::sync::Mutex;
 
@@ -36,7 +36,7 @@ impl CarriedSecrets {
     }
 }
 
-/// Returns the literals in `after` that come from the secrets of `before`. `after` is the result of `fixes`, which
+/// Returns the literals and comments in `after` that come from the secrets of `before`. `after` is the result of `fixes`, which
 /// are given by their edits, and may have been formatted.
 pub(crate) fn carried_secrets(
     before: SecretSource<'_>,
@@ -55,7 +55,7 @@ pub(crate) fn carried_secrets(
     // The texts from which an inserted literal may have got a secret.
     let mut secret_texts = texts_written_from_secrets(before, fixes);
     let mut inserted = Vec::new();
-    let mut carried = Vec::new();
+    let mut carried = carried_comments(before, after);
 
     for operation in diff::operations(&old.texts, &new.texts, None) {
         let (tag, old_range, new_range) = operation.as_tag_tuple();
@@ -98,7 +98,25 @@ fn texts_written_from_secrets<'a>(source: SecretSource<'_>, fixes: &[&'a [Edit]]
     texts
 }
 
-/// The literals in a file, in order, with the comments: one that touches a secret may be a part of it. A literal has the same index in both lists.
+/// Returns the comments in `after` that are hidden in `before`. The `#b` in `"a"#b` may be a part of the secret, but no
+/// longer looks like one after formatting.
+fn carried_comments(before: SecretSource<'_>, after: &str) -> Vec<Span> {
+    fn comments(text: &str) -> impl Iterator<Item = (Span, &str)> {
+        lex(text).into_iter().filter(|token| token.kind.is_comment()).map(|token| {
+            let comment = token.text(text).trim_end();
+            (Span::new(0, comment.len()).shifted(token.span.start), comment)
+        })
+    }
+
+    let is_secret = |(span, _): &(Span, _)| !overlapping(before.secrets, *span).is_empty();
+    let secrets: HashSet<&str> = comments(before.text).filter(is_secret).map(|it| it.1).collect();
+    if secrets.is_empty() {
+        return Vec::new();
+    }
+    comments(after).filter(|(_, text)| secrets.contains(text)).map(|(span, _)| span).collect()
+}
+
+/// The literals in a file, in order. A literal has the same index in both lists.
 struct LiteralList<'t> {
     spans: Vec<Span>,
     texts: Vec<&'t str>,
@@ -106,8 +124,8 @@ struct LiteralList<'t> {
 
 impl<'t> LiteralList<'t> {
     fn new(text: &'t str) -> Self {
-        let has_text = |token: &&Token| is_literal(token) || token.kind.is_comment();
-        let spans: Vec<Span> = lex(text).iter().filter(has_text).map(|token| token.span).collect();
+        let spans: Vec<Span> =
+            lex(text).iter().filter(|token| is_literal(token)).map(|token| token.span).collect();
         let texts = spans.iter().map(|span| &text[span.range()]).collect();
         Self { spans, texts }
     }

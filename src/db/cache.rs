@@ -184,6 +184,11 @@ impl Files<'_> {
         value
     }
 
+    /// Computes a value ahead of its use. Since it isn't read, a change of it doesn't outdate the caller.
+    pub(crate) fn prefetch<T: Derived>(self, path: &Path) {
+        self.workspace.files().get::<T>(path);
+    }
+
     /// Returns a value that exists once in a workspace, and not for each path.
     pub(crate) fn get_global<T: Derived>(self) -> Arc<T> {
         self.get(Path::new(GLOBAL_KEY))

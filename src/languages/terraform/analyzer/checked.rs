@@ -211,8 +211,7 @@ fn may_need_interface(module: &Module, files: Files<'_>) -> bool {
 fn check_callers(module: &Module, files: Files<'_>) {
     for caller in evaluated_callers(module, files) {
         if files.get::<Module>(&caller).files.iter().any(|file| files.is_requested(&file.path)) {
-            // The result is cached, and not needed here.
-            files.get::<CheckedModule>(&caller);
+            files.prefetch::<CheckedModule>(&caller);
         }
     }
 }

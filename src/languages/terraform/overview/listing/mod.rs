@@ -95,8 +95,11 @@ impl EnvironmentOverview {
             directories.extend(nearest_module(path, files));
         }
         let directories = Vec::from_iter(directories);
-        let summaries =
-            files.in_parallel(&directories, |directory| summarize_environments(directory, files));
+        let summaries = files.in_parallel(&directories, |directory| {
+            let summaries = summarize_environments(directory, files);
+            files.get::<Module>(directory).release(files);
+            summaries
+        });
 
         let mut overview = Self {
             unused_files: find_unused_files(&variable_files, &summaries, files),

@@ -77,7 +77,6 @@ pub(super) fn options(args: &FileArgs) -> Overrides {
         no_ignore: args.no_ignore,
         force_exclude: args.force_exclude,
         threads: args.jobs.threads,
-        is_for_one_command: true,
         ..Overrides::default()
     }
 }
@@ -119,11 +118,13 @@ pub(super) fn open(
     };
     drop(progress);
 
-    let project = opened.map_err(|errors| {
+    let mut project = opened.map_err(|errors| {
         let status = report_config_errors(&errors, output);
         note_misused_config_flag(args, output);
         status
     })?;
+    project.expect_one_command();
+
     report_problems(project.problems(), output);
     warn_of_ineffective_settings(&project, output);
     if meaning == PathMeaning::Requested {

@@ -93,6 +93,8 @@ pub(crate) struct Workspace {
 pub(crate) struct WorkspaceTuning {
     /// Whether [`Files::release`] frees anything.
     pub(crate) frees_units: bool,
+    /// Whether that also holds after the first check, and for the units whose texts were replaced.
+    pub(crate) always_frees_units: bool,
     /// Whether values record their readers. A run that changes nothing does not need that.
     pub(crate) records_readers: bool,
     /// The number of threads; 0 uses all cores.
@@ -101,7 +103,7 @@ pub(crate) struct WorkspaceTuning {
 
 impl Default for WorkspaceTuning {
     fn default() -> Self {
-        Self { frees_units: false, records_readers: true, threads: 0 }
+        Self { frees_units: false, always_frees_units: false, records_readers: true, threads: 0 }
     }
 }
 
@@ -217,8 +219,8 @@ impl<'a> Files<'a> {
         self.shown_directory(path).with_slashes()
     }
 
-    /// Checks whether each unit is freed after its use, as on the command line and in an editor's first check. The answer may
-    /// only decide when work is done, and not what the result is.
+    /// Checks whether each unit is freed after its use, as in the first check. The answer may only
+    /// decide when work is done, and not what the result is.
     pub(crate) fn frees_units(self) -> bool {
         self.workspace.tuning.frees_units
     }

@@ -212,7 +212,6 @@ impl Project {
         let mut workspace = Workspace::new(documents, finder, schemas);
         workspace.given_paths.boundaries = boundaries;
         workspace.tuning.threads = options.threads;
-        workspace.tuning.frees_units = options.is_for_one_command;
         workspace.set_option(options.lints.clone());
         workspace.set_option(options.clone());
         workspace.set_option(super::secrets::CarriedSecrets::default());

@@ -39,9 +39,6 @@ pub struct Overrides {
     pub(crate) ignores_baseline: bool,
     /// Whether all files get the canonical form, whatever their configuration says.
     pub(crate) canonical: bool,
-    /// Whether the project only serves one command. Each unit's syntax is then freed after every use, and not kept for the
-    /// next edit.
-    pub(crate) is_for_one_command: bool,
     /// What the help for an unformatted file suggests.
     pub(crate) format_advice: FormatAdvice,
 }

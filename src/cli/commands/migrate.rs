@@ -54,16 +54,13 @@ pub(crate) fn run(args: &MigrateArgs) -> Status {
 
 fn migrate_rootform(args: &MigrateArgs, output: &mut CommandOutput) -> Status {
     // Rootform also reads files that git ignores.
-    let overrides = Overrides {
-        no_ignore: true,
-        threads: args.jobs.threads,
-        is_for_one_command: true,
-        ..Overrides::default()
-    };
+    let overrides =
+        Overrides { no_ignore: true, threads: args.jobs.threads, ..Overrides::default() };
     let mut project = match Project::open(&args.paths, overrides) {
         Ok(project) => project,
         Err(errors) => return report_config_errors(&errors, output),
     };
+    project.expect_one_command();
     note_if_only_terraform(&project, output);
 
     let migration = with_progress(&mut project, Project::migrate);

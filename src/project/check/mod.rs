@@ -17,6 +17,9 @@ use std::sync::Arc;
 /// Number of files whose check a user of an editor does not notice.
 const FILES_PER_STEP: usize = 128;
 
+/// Number of files up to which keeping their syntax takes little memory, and saves parsing them for each round of fixes.
+const SMALL_PROJECT: usize = 256;
+
 impl Project {
     /// Adds the files that the requested files can break, so that their errors are reported too.
     pub(crate) fn add_affected(&mut self) {
@@ -41,6 +44,13 @@ impl Project {
         self.workspace.tuning.records_readers = false;
     }
 
+    /// Saves memory in a run that ends after one command, so that no edit follows for which the syntax would be kept.
+    pub(crate) fn expect_one_command(&mut self) {
+        let tuning = &mut self.workspace.tuning;
+        tuning.always_frees_units = self.files.len() > SMALL_PROJECT;
+        tuning.frees_units = tuning.always_frees_units;
+    }
+
     /// Like [`Self::check`], for the next few files. Returns whether none is left.
     pub(crate) fn check_step(&mut self) -> bool {
         self.check_at_most(FILES_PER_STEP)
@@ -50,9 +60,9 @@ impl Project {
     fn check_at_most(&mut self, mut count: usize) -> bool {
         self.mark_outdated_files();
 
-        // The first check frees the syntax of each unit when it is done. In an editor, a later check follows an edit,
-        // so it keeps the syntax for the next edit.
-        let always_frees = self.scope.options.is_for_one_command;
+        // The first check frees the syntax of each unit when it is done. A later check follows an edit, so it
+        // usually keeps the syntax for the next edit.
+        let always_frees = self.workspace.tuning.always_frees_units;
         self.workspace.tuning.frees_units = always_frees || !self.files.were_checked;
 
         // The check of a unit can add further files, such as its lock file.

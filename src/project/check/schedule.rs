@@ -150,7 +150,7 @@ impl<'p> Scheduler<'p> {
         // A unit with a file that is open in an editor is going to be checked again.
         let paths = batch.files.iter().map(|file| &*self.files[*file].key);
         let is_open = |path| self.workspace.documents.get(path).is_some();
-        if !self.scope.options.is_for_one_command && paths.clone().any(is_open) {
+        if !self.workspace.tuning.always_frees_units && paths.clone().any(is_open) {
             return;
         }
 

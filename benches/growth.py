@@ -232,6 +232,23 @@ def migrated_calls(n: Input) -> Files:
     }
 
 
+def readers_of_one_file(n: Input) -> Files:
+    reader = 'output "size" {\n  value = jsondecode(file("${path.module}/../all.json")).m#.size\n}\n'
+    return {"all.json": json.dumps({name: {"size": 1} for name in n.each("m#")}), **n.files("m#/main.tf", reader)}
+
+
+def errors_on_one_line(n: Input) -> Files:
+    return {"main.tf.json": json.dumps({"output": {name: {"value": "${var.none}"} for name in n.each("o#")}})}
+
+
+def upgraded_callers(n: Input) -> Files:
+    """Returns a module that indexes each of its variables, and a caller for each."""
+    provider = 'terraform {\n  required_providers {\n    aws = { source = "hashicorp/aws", version = "~> 5.0" }\n  }\n}\n'
+    variables = n.text('variable "v#" { default = [1] }\noutput "v#" { value = var.v#[0] }\n')
+    caller = provider + 'module "shared" {\n  source = "../shared"\n}\n'
+    return {"shared/main.tf": provider + variables, **n.files("m#/main.tf", caller)}
+
+
 def outputs(n: Input, value: str) -> Files:
     return {"variables.tf": n.text(MAP_VARIABLE), "outputs.tf": n.text(f'output "o#" {{\n  value = {value}\n}}\n')}
 
@@ -402,6 +419,9 @@ COUNTED = {
     "unknown-concepts": Benchmark(INPUTS["unknown-concepts"], "check --format concise", size=2000),
     "migrated-calls": Benchmark(migrated_calls, UNSAFE_FIXES, size=60, has_fixes=True),
     "changed-files": Benchmark(roots_with_data, "environments --affected data/p#.json", size=300),
+    "decoded-file": Benchmark(readers_of_one_file, size=160),
+    "errors-on-one-line": Benchmark(errors_on_one_line, "lint --format concise", size=1600),
+    "upgraded-callers": Benchmark(upgraded_callers, "upgrade aws=6 --diff m0", size=20),
     "commented-entries": fixable_items('k# = "${var.v#}" // note', "{}"),
     "entries-with-colons": fixable_items('"k#" : "${var.v#}"', "{}"),
     # hcl-edit compares each key with all earlier ones. For templates, that alone exceeds the usual limit.

@@ -87,6 +87,10 @@ def inputs(program, root):
         "check-fix-rootform-untidy": (["check", "--fix", "--diff", "-j1", "."], careless_fixable, 1),
         "lint-one-file": (["lint", "-j1", "main.tf"], str(root / "s"), 0),
         "lint-repository": (["lint", "--format", "concise", "-j1", "."], teams, 0),
+        "fix-repository": (["lint", "--diff", "--unsafe-fixes", "-j1", "."], teams, 1),
+        "fmt-diff-repository": (["fmt", "--canonical", "--diff", "-j1", "."], teams, 1),
+        "upgrade-repository": (["upgrade", "aws=6", "--diff", "-j1", "."], teams, 1),
+        "environments": (["environments", "-j1", "."], teams, 0),
         "hook": (["check", "--affected", "-j1", changed], teams, 0),
     }
 

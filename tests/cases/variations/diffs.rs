@@ -22,11 +22,12 @@ pub(super) fn differences(repository: &Repository) -> Option<Vec<String>> {
     Some(lines.map(|line| format!("only one way gives {line}")).collect())
 }
 
-/// Changes the files in native syntax.
+/// Changes the files in native syntax, except custom lints: an unknown attribute in one stops the run.
 fn with_sources(repository: &Repository, change: impl Fn(&str) -> String) -> Repository {
     let mut copy = repository.clone();
     for (path, text) in &mut copy.files {
-        if [".tf", ".tfvars", ".hcl"].iter().any(|extension| path.ends_with(extension)) {
+        let is_native = [".tf", ".tfvars", ".hcl"].iter().any(|ending| path.ends_with(ending));
+        if is_native && !path.ends_with(".lint.hcl") {
             *text = change(text);
         }
     }

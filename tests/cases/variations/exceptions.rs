@@ -39,7 +39,6 @@ const EXCEPTIONS: &[(&str, &str, &str)] = &[
     (DELETION, "", "files/languages - A variable of Bake from another directory"),
     (DELETION, "", "rootform/built_in_dialects - Overlaps - Another dialect replaces"),
     (DELETION, "", "rootform/links - Another dialect can declare the identity"),
-    (DELETION, "", "rootform/shared_concepts - A rule in the repository"),
     (DELETION, "", "terraform/read_files - fileset"),
     (DELETION, "", "terraform/test_files - A script passes values to the tests"),
     (DELETION, "", "terraform/test_files - Runs of one module - Values in the directory"),
@@ -54,9 +53,11 @@ const EXCEPTIONS: &[(&str, &str, &str)] = &[
     ("hook", "", "commands/safe_defaults - Embedded file in set"),
     ("hook", "", "commands/safe_defaults - Valid embedded file named"),
     ("hook", "", "files/embedded"),
+    ("hook", "", "files/readers"),
     (DELETION, "", "commands/safe_defaults - Embedded file in set"),
     (DELETION, "", "commands/safe_defaults - Valid embedded file named"),
     (DELETION, "", "files/embedded"),
+    (DELETION, "", "files/readers"),
     // The hook doesn't get samples like `*.tfvars.example`.
     (DELETION, "", "files/accurate_verdicts - Input from ignored variable file"),
     (LIKELY_MISTAKE, "", "files/accurate_verdicts - Input from ignored variable file"),
@@ -83,6 +84,13 @@ const EXCEPTIONS: &[(&str, &str, &str)] = &[
     ("fixes", "invalid-reference", "rootform/punctuation - Both quotes and brackets"),
     ("fixes", "invalid-value", "rootform/punctuation - Slips inside such a block"),
     ("fixes", "invalid-reference", "rootform/punctuation - An invalid condition in JSON"),
+    ("fixes", "unknown-match-kind", "lints/replacements - Slips in a dialect"),
+    // With the added interpolation, the file no longer looks like one of plain values, which are hidden whole.
+    (
+        "secret in a diff",
+        "",
+        "files/secrets_in_all_commands - A string with a secret's name is hidden in every language - In plain HCL",
+    ),
     // A repair of punctuation stays, even if the error that it uncovers has no fix.
     ("fixes", "invalid-value", "rootform/repairs - Without a schema - A repair of punctuation"),
 ];

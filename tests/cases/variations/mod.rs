@@ -27,7 +27,8 @@ const SAMPLE: u64 = 64;
 /// The start of the names of the cases that are in each sample. Together, they have all kinds of variations.
 const ALWAYS_VARIED: &str = "variations/all_kinds";
 
-const LEGACY_SYNTAX: &str = "legacy-syntax";
+/// The lints whose diagnostics hide other errors until they're fixed.
+const HIDING_LINTS: [&str; 2] = ["legacy-syntax", "syntax-error"];
 
 /// The kinds of variations, each with the least number that all cases must have. With fewer, a
 /// pattern no longer matches the cases.
@@ -268,9 +269,9 @@ impl Check<'_> {
         }
 
         for lint in lints.iter().copied().map(Some).chain([None]) {
-            // Legacy syntax hides the errors in it until it's fixed.
-            let fixes_legacy_syntax =
-                lint.map_or(lints.contains(LEGACY_SYNTAX), |lint| lint == LEGACY_SYNTAX);
+            let uncovers_errors = HIDING_LINTS.iter().any(|hiding| {
+                lints.contains(hiding) && lint.is_none_or(|selected| selected == *hiding)
+            });
 
             let mut args = vec!["lint", "--fix", "--unsafe-fixes"];
             args.extend(lint.into_iter().flat_map(|lint| ["--select", lint]));
@@ -282,7 +283,7 @@ impl Check<'_> {
                 let count = |report: &Report| {
                     report.failures().filter(|other| other.lint == error.lint).count()
                 };
-                if count(&report) > count(self.original) && !fixes_legacy_syntax {
+                if count(&report) > count(self.original) && !uncovers_errors {
                     faults.push((&*error.lint, format!("{args:?} causes {}", error.message)));
                 }
             }

@@ -18,8 +18,7 @@ mod unit_pass;
 
 pub(crate) use declared_resource::DeclaredResource;
 pub(crate) use edge::{EdgeReason, UnitEdge};
-pub(crate) use options::LintOptions;
-pub(crate) use options::Options;
+pub(crate) use options::{LintOptions, Options};
 pub(crate) use pass::{
     CountsErrors, DocumentPass, EnabledPass, EnabledPasses, ExpressionPass, Pass, TextPass,
 };
@@ -41,6 +40,9 @@ use std::any::Any;
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, OnceLock};
 use symbols::SymbolResolver;
+
+/// The option of a workspace in which no lint is reported. An analyzer then finds secrets without checking their units.
+pub(crate) struct FormatRun;
 
 /// Groups the files of a language into units and checks them. A unit is identified by a path,
 /// usually the path of its directory.

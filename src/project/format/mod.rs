@@ -18,6 +18,7 @@ use crate::diagnostic::{Diagnostic, Level};
 use crate::fmt::canonical::Rejection;
 use crate::fmt::skip::find_foreign_skip;
 use crate::fmt::{Formatted, Formatter};
+use crate::languages::interface::FormatRun;
 use crate::lint::{Directives, collect_directives};
 use crate::messages::unknown_directive;
 use crate::schema::find::SchemaFailure;
@@ -106,6 +107,9 @@ struct FormatBuffers {
 impl Project {
     /// Marks the secrets on both sides of each change among the `results`, before they are shown as diffs.
     pub(crate) fn find_secrets_in_diffs(&mut self, results: &mut [FormatOutcome]) {
+        self.workspace.set_option(FormatRun);
+        self.mark_outdated_files();
+
         let changes = results.iter_mut().filter_map(|result| match result {
             FormatOutcome::Diff(change) => Some(change),
             _ => None,

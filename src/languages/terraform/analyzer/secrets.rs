@@ -5,6 +5,8 @@
 
 use super::CheckedModule;
 use crate::db::{Derived, Files, ParsedFile, parent};
+use crate::languages::interface::FormatRun;
+use crate::languages::terraform::deployment::deployed::with_added_files;
 use crate::languages::terraform::environments::declared::find_file_users;
 use crate::languages::terraform::environments::owner::owning_module;
 use crate::languages::terraform::model::{
@@ -28,8 +30,10 @@ use crate::syntax::secret_names::{
     guess_secrets_from_names, is_named_like_secret, possible_defaults,
 };
 use crate::text::is_name_part;
+use foldhash::HashMap;
 use std::collections::BTreeSet;
-use std::path::Path;
+use std::iter::zip;
+use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 /// Returns the spans of the secret values in the file at `path`.
@@ -153,49 +157,62 @@ fn find_provider_secrets(test: Document<'_>, path: &Path, files: Files<'_>) -> V
 
 /// Returns the values that inference has found to be secret in a valid configuration file.
 fn find_inferred_secrets(path: &Path, files: Files<'_>) -> Vec<Span> {
-    let directory = module_directory(path, files);
-    let checked = files.get::<CheckedModule>(directory);
-    let Some(index) = checked.module.files.iter().position(|file| file.path == path) else {
-        return Vec::new();
-    };
-
-    inferred_secrets(&checked, files).spans_by_file[index].clone()
+    InferredSecrets::around(path, files).spans_by_file.get(path).cloned().unwrap_or_default()
 }
 
 /// Returns the names of the declarations in the module of the file at `path` whose values may have a secret.
 pub(super) fn names_of_secrets(path: &Path, files: Files<'_>) -> Vec<String> {
-    let checked = files.get::<CheckedModule>(module_directory(path, files));
-    inferred_secrets(&checked, files).names.clone()
+    InferredSecrets::around(path, files).names.clone()
 }
 
-fn inferred_secrets(checked: &CheckedModule, files: Files<'_>) -> Arc<InferredSecrets> {
-    checked.secrets.clone().unwrap_or_else(|| files.get(&checked.module.directory))
-}
-
-/// The secrets of a module, which outlive its types. If its check had no inference, they are inferred on demand.
+/// The secrets of a module, which outlive its types. Unless a check has inferred those, they are inferred on demand.
 pub(super) struct InferredSecrets {
-    spans_by_file: Vec<Vec<Span>>,
+    /// The secret values of each file that has any.
+    spans_by_file: HashMap<PathBuf, Vec<Span>>,
     /// The names of the declarations whose values may have a secret.
     names: Vec<String>,
 }
 
 impl InferredSecrets {
     pub(super) fn of(typing: &Typing) -> Self {
+        let module = &typing.interface.module;
+        let spans_by_file = zip(&module.files, &typing.secrets)
+            .filter(|(_, spans)| !spans.is_empty())
+            .map(|(file, spans)| (file.path.clone(), spans.clone()))
+            .collect();
+
         let has_secret = |declaration: &&Declaration| {
             let value = typing.declaration_values[declaration.id].as_ref();
             typing.interface.is_secret(declaration.id)
                 || value.is_some_and(|value| value.all_marks().intersects(Marks::SECRET))
         };
-        let declarations = typing.interface.module.declarations.iter().filter(has_secret);
+        let declarations = module.declarations.iter().filter(has_secret);
         let names = declarations.map(|declaration| declaration.symbol.name().to_owned()).collect();
-        Self { spans_by_file: typing.secrets.clone(), names }
+        Self { spans_by_file, names }
+    }
+
+    /// Returns the secrets of the module that has the file at `path`.
+    fn around(path: &Path, files: Files<'_>) -> Arc<Self> {
+        let directory = module_directory(path, files);
+        if files.option::<FormatRun>().is_none()
+            && let Some(secrets) = &files.get::<CheckedModule>(directory).secrets
+        {
+            return Arc::clone(secrets);
+        }
+        files.get(directory)
     }
 }
 
 impl Derived for InferredSecrets {
     fn derive(directory: &Path, files: Files<'_>) -> Self {
-        let module = &files.get::<CheckedModule>(directory).module;
-        let secrets = Self::of(&Typing::of(module, files));
+        // A file that Terragrunt generates, or a module in the source map, can declare a value sensitive.
+        let own = files.get::<Module>(directory);
+        let mut module = with_added_files(&own, files).map_or(own, Arc::new);
+        if !module.mapped_directories(files).is_empty() {
+            Arc::make_mut(&mut module).uses_source_map = true;
+        }
+
+        let secrets = Self::of(&Typing::of(&module, files));
         module.release(files);
         secrets
     }

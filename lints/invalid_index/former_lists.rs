@@ -242,7 +242,12 @@ impl UpgradedAttribute {
         path.extend(attribute.path.iter().map(|step| step.name.as_str()));
         let old = schema_fit.former_member(&path);
 
-        Some(Self { name: attribute.path.last()?.name.clone(), old, new: new.cloned(), schema_fit })
+        Some(Self {
+            name: attribute.path.last()?.name.to_string(),
+            old,
+            new: new.cloned(),
+            schema_fit,
+        })
     }
 
     fn has_become_object(&self) -> bool {

@@ -74,7 +74,7 @@ impl<'a> DiagnosticSite<'a> {
 
         if !selected_name.is_uneditable
             && let Some(file) =
-                module.file_ids().find(|&id| module.files[id].path == selected_name.file)
+                module.file_ids().find(|&id| module.files[id].path == *selected_name.file)
         {
             let owner = context.declaration_at(file, selected_name.span);
             return Some(Self { file, span: selected_name.span, owner, is_attribute_name: true });
@@ -121,9 +121,10 @@ fn check_fixable(
             && other_use.attribute.path.iter().any(is_selected)
     };
     if all_uses.iter().any(needs_old_attribute) {
-        return Err(
-            MigrationRefusal::NeededByOtherArgument { name: selected_name.name.clone() }.into()
-        );
+        return Err(MigrationRefusal::NeededByOtherArgument {
+            name: selected_name.name.to_string(),
+        }
+        .into());
     }
 
     if let Some(refusal) = context.why_not_rewritable(site.file) {

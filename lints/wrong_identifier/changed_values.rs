@@ -132,7 +132,7 @@ impl<'a> ChangeChecker<'a> {
         // In `local.database.id`, the local value may be an object that has its own read: `{ id = aws_db_instance.a.id }`.
         let selected = attribute.whole_selection(&self.change.from)?;
         let is_this_read = selected.span.overlaps(read.name_span)
-            && selected.file == self.context.module.files[read.attribute.file].path;
+            && *selected.file == self.context.module.files[read.attribute.file].path;
         (is_this_read && self.change.is_for_resource(&attribute.address)).then_some(attribute)
     }
 
@@ -143,7 +143,7 @@ impl<'a> ChangeChecker<'a> {
 
         let uses = collect_uses(AttributeReach::ConnectedModules, &migrations, self.context);
         let names = uses.into_iter().flat_map(|attribute_use| attribute_use.attribute.path);
-        names.map(|name| (name.file, name.span)).collect()
+        names.map(|name| (name.file.to_path_buf(), name.span)).collect()
     }
 
     fn report(&self, read: &NamedRead<'_>, changed: &ResourceAttribute, origins: &[ValueOrigin]) {

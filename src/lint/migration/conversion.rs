@@ -96,7 +96,7 @@ impl ItemRewriter<'_> {
 
             // Only the value itself is edited, and not a local value or an input that it comes from.
             let is_in_value = !name.is_uneditable
-                && name.file == *path
+                && *name.file == *path
                 && attribute.value_span().covers(name.span);
             if !is_in_value {
                 return None;

@@ -29,7 +29,9 @@ use crate::syntax::document::{Node, ValueTree};
 use expressions::OriginSearch;
 use hcl_edit::Decorated;
 use hcl_edit::expr::{Expression, TraversalOperator};
-use std::path::PathBuf;
+use smol_str::SmolStr;
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
 use wanted_part::WantedPart;
 
 /// A source of a value, or of one of its elements.
@@ -55,8 +57,8 @@ pub(crate) struct ResourceAttribute {
 /// A name that is selected from a value, such as `id` in `local.group.id`, and the place at which it is written.
 #[derive(Clone)]
 pub(crate) struct SelectedName {
-    pub(crate) name: String,
-    pub(crate) file: PathBuf,
+    pub(crate) name: SmolStr,
+    pub(crate) file: Arc<Path>,
     pub(crate) span: Span,
     /// Whether a fix must not replace the span with another name. A value that comes from another module may lack other
     /// attributes of its resource, and the span of the key in `lookup(group, "id")` has quotes.
@@ -131,4 +133,11 @@ struct EnteredValue<'a> {
     module: EnteredModule<'a>,
     attribute: Node<'a>,
     tree: &'a ValueTree<'a>,
+}
+
+impl EnteredValue<'_> {
+    /// Returns the path of its file, in a form that is cheap to clone with each step of a search.
+    fn file(self) -> Arc<Path> {
+        Arc::from(&*self.module.sources.module.files[self.attribute.file].path)
+    }
 }

@@ -58,10 +58,9 @@ impl NamedRead<'_> {
             attribute: self.attribute,
             tree: self.tree,
         };
-        let file = sources.module.files[self.attribute.file].path.clone();
         let name = SelectedName {
-            name: self.name.to_owned(),
-            file,
+            name: self.name.into(),
+            file: value.file(),
             span: self.name_span,
             is_uneditable: false,
         };

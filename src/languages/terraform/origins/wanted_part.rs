@@ -6,6 +6,7 @@ use super::{EnteredValue, SelectedName};
 use crate::span::Span;
 use hcl_edit::Decorated;
 use hcl_edit::expr::TraversalOperator;
+use std::sync::Arc;
 
 /// The part of an expression that is searched for.
 #[derive(Clone)]
@@ -28,14 +29,14 @@ impl WantedPart {
         value: EnteredValue<'_>,
         steps: &[Decorated<TraversalOperator>],
     ) -> Self {
-        let file = &value.module.sources.module.files[value.attribute.file].path;
+        let file = value.file();
 
-        let mut path = Vec::new();
+        let mut path = Vec::with_capacity(steps.len() + self.path.len());
         for step in steps {
             if let TraversalOperator::GetAttr(name) = step.value() {
                 path.push(SelectedName {
-                    name: name.as_str().to_owned(),
-                    file: file.clone(),
+                    name: name.as_str().into(),
+                    file: Arc::clone(&file),
                     span: value.tree.span_of(name),
                     is_uneditable: false,
                 });
@@ -48,8 +49,7 @@ impl WantedPart {
 
     /// Returns what is wanted of `map` in `lookup(map, "name")`. The `span` of the key may include quotes.
     pub(super) fn with_key(&self, value: EnteredValue<'_>, name: &str, span: Span) -> Self {
-        let file = value.module.sources.module.files[value.attribute.file].path.clone();
-        let key = SelectedName { name: name.to_owned(), file, span, is_uneditable: true };
+        let key = SelectedName { name: name.into(), file: value.file(), span, is_uneditable: true };
 
         let mut wanted = self.clone();
         wanted.path.insert(0, key);

@@ -4,6 +4,7 @@
 //! directives, and does not remove the indentation of `<<-` heredocs as HCL does.
 
 use super::literal::unescape;
+use super::token::{Token, TokenKind};
 use hcl_edit::Span as _;
 use hcl_edit::expr::Expression;
 use hcl_edit::template::{
@@ -100,6 +101,28 @@ pub(crate) fn heredoc_parts<'t>(
     let mut parts = read_parts(&heredoc.template, literals, StripMarkers::NONE);
     unindent(&mut parts);
     parts
+}
+
+/// Like [`heredoc_parts`], if the `tokens` in `text` are a heredoc without interpolations and directives.
+pub(crate) fn plain_heredoc_parts<'t>(
+    text: &'t str,
+    tokens: &[Token],
+) -> Option<Vec<TemplatePart<'t>>> {
+    use TokenKind::{CloseHeredoc, HeredocText, OpenHeredoc};
+
+    let [open, content, close] = tokens else { return None };
+    if [open.kind, content.kind, close.kind] != [OpenHeredoc, HeredocText, CloseHeredoc] {
+        return None;
+    }
+
+    let is_indented = open.text(text).starts_with("<<-");
+    let form = if is_indented { TemplateForm::Indented } else { TemplateForm::Heredoc };
+    let texts = literal_texts(content.text(text), form, StripMarkers::NONE);
+    let mut parts: Vec<_> = texts.into_iter().map(TemplatePart::Literal).collect();
+    if is_indented {
+        unindent(&mut parts);
+    }
+    Some(parts)
 }
 
 /// Returns the parts of a template, which is between tags with the markers `outer`.

@@ -8,8 +8,10 @@ use super::json::infer_json;
 use super::scope::{InferenceScope, NoScope, StepAccess, TraversalStep, TypeProblem};
 use super::value::Type;
 use crate::semantic::eval::Number;
+use crate::span::Span;
 use crate::syntax::document::{Node, ValueRef, ValueTree};
 use crate::syntax::literal::{quoted, span_of, trimmed};
+use crate::syntax::template_parts::plain_heredoc_parts;
 use crate::syntax::token::{Token, TokenKind};
 use hcl_edit::expr::Expression;
 use smallvec::SmallVec;
@@ -109,6 +111,7 @@ fn infer_tokens(
         (Identifier, _, _) if rest.chunks(2).all(is_step) => {
             return Some(infer_dotted_name(scope, text, first, rest));
         }
+        (TokenKind::OpenHeredoc, _, _) => return infer_plain_heredoc(scope, text, tokens),
         (TokenKind::Number, digits, []) => Type::number(Number::parse(digits)?),
         (OpenBracket, _, [last]) if last.kind == CloseBracket => Type::tuple([]),
         (OpenBrace, _, [last]) if last.kind == CloseBrace => Type::object([]),
@@ -133,10 +136,52 @@ fn infer_dotted_name(
     let steps: SmallVec<[TraversalStep<'_>; 4]> =
         rest.iter().skip(1).step_by(2).map(step).collect();
 
-    // This repeats the steps of `infer_expression`, which needs a tree.
     let mut inference = Inference::new(scope, text, &|span| span);
     let value = inference.infer_reference(root.text(text), root.span, &steps);
-    let value = inference.charge(inference.drop_outdated_marks(value), ValueCost::Shared);
+    finish(inference, value, ValueCost::Shared)
+}
+
+/// Infers a heredoc without interpolations and directives. hcl-edit takes hundreds of instructions for each character.
+fn infer_plain_heredoc(
+    scope: &mut dyn InferenceScope,
+    text: &str,
+    tokens: &[Token],
+) -> Option<InferredValue> {
+    let parts = plain_heredoc_parts(text, tokens)?;
+    let mut inference = Inference::new(scope, text, &|span| span);
+    let value = inference.render(&parts);
+    let inferred = finish(inference, value, ValueCost::Built);
+
+    // As in a tree, the span lacks the spaces after the closing marker.
+    let range = span_of(tokens).range();
+    let end = range.start + text[range.clone()].trim_end().len();
+    scope.observe(Span::new(range.start, end), &inferred.value);
+    Some(inferred)
+}
+
+/// Repeats the last steps of `infer_expression` for a `value` that has no tree.
+fn finish(mut inference: Inference<'_>, value: Type, cost: ValueCost) -> InferredValue {
+    let value = inference.charge(inference.drop_outdated_marks(value), cost);
     let value = inference.trace(value, TraceStart::default(), None);
     InferredValue { value, problems: inference.problems }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::syntax::lexer::lex;
+
+    #[test]
+    fn plain_heredoc_has_the_value_of_its_tree() {
+        for text in [
+            "<<E\n a\n\nE\n",
+            "<<E\r\n$${a} %%{b} $ % \\n\r\n  E \r\n",
+            "<<-E\n    a\n\n  \n   $${b}\n  E\n",
+            "<<-E\n\t\u{a0}e\u{301}\n\t\tE x\nE\n",
+        ] {
+            let from_tokens = infer_tokens(&mut NoScope, text, &lex(text)).unwrap().value;
+            let from_tree = infer_tree(&mut NoScope, &ValueTree::of_text(text).unwrap()).value;
+            assert_eq!(from_tokens.as_str().unwrap(), from_tree.as_str().unwrap(), "{text}");
+        }
+    }
 }

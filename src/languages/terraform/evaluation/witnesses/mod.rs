@@ -33,7 +33,8 @@ use crate::languages::terraform::typing::inputs::GivenValue;
 use crate::languages::terraform::typing::reporter::ValueFinding;
 use crate::messages::failed_validation;
 use crate::semantic::types::{StepBudget, Type, Witness};
-use crate::syntax::document::Node;
+use crate::syntax::document::{Node, ValueRef};
+use crate::syntax::token::TokenKind;
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
@@ -148,7 +149,12 @@ impl WitnessSearch<'_> {
     }
 }
 
-/// Checks for a `?` in the text of an item. It is only for skipping work.
+/// Checks for a `?` in the code of an attribute, or in the text of another item. It is only for skipping work.
 fn may_have_conditional(item: Node<'_>) -> bool {
-    memchr::memchr(b'?', item.text(item.extent()).as_bytes()).is_some()
+    match item.value() {
+        Some(ValueRef::Native(tokens)) => {
+            tokens.iter().any(|token| token.kind == TokenKind::Question)
+        }
+        _ => memchr::memchr(b'?', item.text(item.extent()).as_bytes()).is_some(),
+    }
 }

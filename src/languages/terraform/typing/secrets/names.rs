@@ -7,7 +7,7 @@ use crate::languages::terraform::model::{Module, NameAbsence, SymbolKind};
 use crate::languages::terraform::typing::ModuleInterface;
 use crate::providers::is_misspelled;
 use crate::semantic::types::{SECRET_FLAGS, secret_variables};
-use crate::source::file_types::Semantics;
+use crate::source::file_types::{FileType, Semantics};
 use crate::suggest;
 use crate::syntax::document::Node;
 use crate::syntax::secret_names::is_named_like_secret;
@@ -110,6 +110,31 @@ impl TargetModule {
     }
 }
 
+/// The names of the sensitive and ephemeral variables in a file. Most edits leave them as they are, so the repository
+/// isn't searched again.
+#[derive(Default, PartialEq, Eq)]
+struct FileSecretVariables {
+    names: Vec<Box<str>>,
+}
+
+impl Derived for FileSecretVariables {
+    const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
+
+    fn derive(path: &Path, files: Files<'_>) -> Self {
+        // This search only avoids parsing the files that cannot have a secret variable.
+        if !files.may_contain_any(path, &SECRET_FLAGS) {
+            return Self::default();
+        }
+        let Some(text) = files.text(path) else { return Self::default() };
+
+        ParsedFile::read_once(text, FileType::of(path), |file| {
+            let variables = file.document().into_iter().flat_map(secret_variables);
+            let labels = variables.filter_map(Node::label);
+            Self { names: labels.map(|label| label.text.into()).collect() }
+        })
+    }
+}
+
 /// The names of the sensitive and ephemeral variables of all modules in a repository.
 #[derive(PartialEq, Eq)]
 struct RepositorySecretVariables {
@@ -122,21 +147,9 @@ impl Derived for RepositorySecretVariables {
     fn derive(root: &Path, files: Files<'_>) -> Self {
         let mut names = BTreeSet::new();
         for entry in files.tree(root).files() {
-            let Some(file_type) = entry.file_type else { continue };
-            if file_type.semantics() != Semantics::Terraform {
-                continue;
+            if entry.file_type.is_some_and(|it| it.semantics() == Semantics::Terraform) {
+                names.extend(files.get::<FileSecretVariables>(&entry.path).names.iter().cloned());
             }
-            // This search only avoids parsing the files that cannot have a secret variable.
-            if !SECRET_FLAGS.iter().any(|flag| files.may_contain(&entry.path, flag)) {
-                continue;
-            }
-            let Some(text) = files.text(&entry.path) else { continue };
-
-            ParsedFile::read_once(text, file_type, |file| {
-                let Some(document) = file.document() else { return };
-                let labels = secret_variables(document).filter_map(Node::label);
-                names.extend(labels.map(|label| label.text.into()));
-            });
         }
         Self { names }
     }

@@ -66,19 +66,14 @@ pub(crate) fn is_named_like_secret(name: &str) -> bool {
     let stem = name.strip_suffix(WRITE_ONLY_SUFFIX).unwrap_or(name);
     let is_suffix = |suffix: &&str| {
         let mut letters = letters_from_end(stem);
-        letters_from_end(suffix).all(|letter| letters.next() == Some(letter))
+        ending(suffix) == ending(stem)
+            && letters_from_end(suffix).all(|letter| letters.next() == Some(letter))
     };
     SECRET_NAMES.contains(&name) || SECRET_SUFFIXES.iter().any(is_suffix)
 }
 
 /// Checks whether the last two letters of `text` may be those of a secret's name. This quickly rules out most names.
 fn has_ending_of_secret(text: &str) -> bool {
-    /// Maps the last two letters to a number, ignoring their case.
-    const fn ending(text: &str) -> usize {
-        let [.., first, second] = *text.as_bytes() else { return 0 };
-        (first as usize % 32) * 32 + second as usize % 32
-    }
-
     static IS_ENDING: LazyLock<[bool; 32 * 32]> = LazyLock::new(|| {
         let mut is_ending = [false; 32 * 32];
         for name in SECRET_NAMES.iter().chain(&SECRET_SUFFIXES).chain(&[WRITE_ONLY_SUFFIX]) {
@@ -87,6 +82,12 @@ fn has_ending_of_secret(text: &str) -> bool {
         is_ending
     });
     IS_ENDING[ending(text)]
+}
+
+/// Maps the last two letters to a number, ignoring their case.
+const fn ending(text: &str) -> usize {
+    let [.., first, second] = *text.as_bytes() else { return 0 };
+    (first as usize % 32) * 32 + second as usize % 32
 }
 
 /// Returns the letters of a name in reverse, so that `api_key`, `api-key`, and `apiKey` have the same ones.

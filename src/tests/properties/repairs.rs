@@ -24,11 +24,11 @@ const MODULE: &str = indoc! {r#"
       type = ‹list(string)¦list<string>›§
     }
 
-    variable "names" {
+    variable "names"‹¦:› {
       type = list(string)
     }
 
-    output "all"‹¦:› {§
+    output "all" {§
       sensitive = true‹¦,›§
       value = [§
         ‹"10.0.0.0/16"¦“10.0.0.0/16”›,§

@@ -34,7 +34,8 @@ impl SlipMatch<'_> {
         }
 
         // The author's layout stays, unless it is the slip.
-        let (of_layout, of_code): (Vec<Edit>, Vec<Edit>) = edits.into_iter().partition(|edit| {
+        let edits = edits.into_iter().map(|edit| keeping_open_brace(edit, matcher.text));
+        let (of_layout, of_code): (Vec<Edit>, Vec<Edit>) = edits.partition(|edit| {
             without_whitespace(&edit.text).eq(without_whitespace(&matcher.text[edit.span.range()]))
         });
         Some(if of_code.is_empty() { of_layout } else { of_code })
@@ -68,6 +69,17 @@ impl SlipMatch<'_> {
         edits.push(Edit::replace(rest, new_text + &template[template_offset..]));
         edits.retain(|edit| !(edit.span.is_empty() && edit.text.is_empty()));
         Some(edits)
+    }
+}
+
+/// Ends an edit before a `{` that it would only write again. A block needs the line break that follows it in `text`.
+fn keeping_open_brace(edit: Edit, text: &str) -> Edit {
+    let old_text = &text[edit.span.range()];
+    match (old_text.trim_end().strip_suffix('{'), edit.text.trim_end().strip_suffix('{')) {
+        (Some(old), Some(new)) if old_text[old.len()..].contains('\n') => {
+            Edit::replace(Span { end: edit.span.start + old.len() as u32, ..edit.span }, new)
+        }
+        _ => edit,
     }
 }
 

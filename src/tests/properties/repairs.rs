@@ -20,11 +20,11 @@ const MODULE: &str = indoc! {r#"
       sensitive‹ =¦:› true§
     }
 
-    variable "zones" {
+    variable "zones"‹¦:› {
       type = ‹list(string)¦list<string>›§
     }
 
-    variable "names"‹¦:› {
+    variable "names" {
       type = list(string)
     }
 

@@ -232,7 +232,7 @@ fn narrow(text: &mut Cow<'_, str>, part: impl Fn(&str) -> &str) {
 }
 
 /// Returns the text of a heredoc literal. Heredocs have no escapes except `$${` and `%%{`.
-fn unescape_heredoc(raw: &str) -> Cow<'_, str> {
+pub(super) fn unescape_heredoc(raw: &str) -> Cow<'_, str> {
     let is_escape =
         |offset: usize| raw[offset..].starts_with("$${") || raw[offset..].starts_with("%%{");
     if memchr::memchr2_iter(b'$', b'%', raw.as_bytes()).any(is_escape) {

@@ -21,7 +21,7 @@ pub(crate) use accessors::{
 
 use hcl_edit::expr::Expression;
 use hcl_edit::parser::{self, parse_expr};
-use heredocs::with_distinct_markers;
+use heredocs::MaskedHeredocs;
 use limits::may_have_bare_exponent;
 pub(crate) use limits::{MAX_KEYS, has_large_object};
 use simplify::simplify;
@@ -63,14 +63,19 @@ pub(crate) fn parse(text: &str) -> Result<Expression, Refusal> {
     if has_large_object(text) {
         return Err(Refusal::Keys);
     }
-    let text = &*with_distinct_markers(text).ok_or(Refusal::Other)?;
 
+    let masked = MaskedHeredocs::new(text).ok_or(Refusal::Other)?;
+    let tree = parse_or_simplify(&masked.text).map_err(|error| Refusal::from_error(&error))?;
+    Ok(masked.restore(tree))
+}
+
+fn parse_or_simplify(text: &str) -> Result<Expression, parser::Error> {
     if !may_have_bare_exponent(text)
         && let Ok(expr) = parse_expr(text)
     {
         return Ok(expr);
     }
-    parse_expr(simplify(text).trim_end_matches(' ')).map_err(|error| Refusal::from_error(&error))
+    parse_expr(simplify(text).trim_end_matches(' '))
 }
 
 #[cfg(test)]
@@ -107,6 +112,43 @@ mod tests {
             let literal = tree.as_heredoc_template().unwrap().template.as_single_element().unwrap();
             assert_eq!(literal.as_literal().unwrap().as_str(), contents);
             assert_eq!(hcl_edit::Span::span(&tree), Some(0..text.len()));
+        }
+    }
+
+    /// Returns all strings of up to `count` of the `pieces`.
+    fn combinations(pieces: &[&str], count: usize) -> Vec<String> {
+        let mut all = vec![String::new()];
+        if count > 0 {
+            let rests = combinations(pieces, count - 1);
+            all.extend(
+                pieces.iter().flat_map(|it| rests.iter().map(move |rest| [*it, rest].concat())),
+            );
+        }
+        all
+    }
+
+    #[test]
+    fn masking_a_heredoc_does_not_change_its_tree() {
+        let pieces = [
+            "\n",
+            "\r\n",
+            "  ",
+            "héllo",
+            "$${a}",
+            "%%{",
+            "${\"b ${c}\"}",
+            "${<<-F\n  d\n  F\n}",
+            "%{ if e ~} f\n%{ endif }",
+        ];
+        for contents in combinations(&pieces, 3) {
+            for opening in ["<<E", "<<-E"] {
+                let text = format!("[\"a ${{b}}\", {opening}\n{contents}\n E\n]");
+                let trees = [parse(&text).unwrap(), parse_expr(&text).unwrap()];
+
+                // Unlike `==`, this also compares the spans.
+                let [masked, direct] = trees.map(|tree| format!("{tree:?}"));
+                assert_eq!(masked, direct, "{text}");
+            }
         }
     }
 

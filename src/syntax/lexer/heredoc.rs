@@ -3,9 +3,9 @@
 use super::classes::identifier_end;
 use super::{Lexer, LexerMode};
 use crate::span::Span;
-use crate::syntax::byte_scan;
 use crate::syntax::token::TokenKind;
-use memchr::{memchr, memchr3};
+use memchr::memchr3;
+use std::ops::Range;
 
 impl Lexer<'_> {
     /// Lexes a `<<`. `<<EOT` and `<<-EOT` with a line break start a heredoc, anything else is two
@@ -31,24 +31,21 @@ impl Lexer<'_> {
 
     /// Lexes the text of a heredoc, and the `${`, `%{` or closing line after that text.
     pub(super) fn lex_heredoc_text(&mut self, marker: Span) {
-        let mut end = self.offset;
-        loop {
-            let starts_line = self.bytes[end - 1] == b'\n';
-            if starts_line && let Some(line_end) = self.closing_line_end(marker, end) {
-                self.emit_text(TokenKind::HeredocText, end);
-                self.modes.pop();
-                self.emit_until(TokenKind::CloseHeredoc, line_end);
-                return;
-            }
+        let marker = &self.text[marker.range()];
+        let marker_start = marker.as_bytes()[0];
 
-            let Some(distance) = memchr3(b'\n', b'$', b'%', &self.bytes[end..]) else { break };
+        let mut end = self.offset;
+        while let Some(distance) = memchr3(marker_start, b'$', b'%', &self.bytes[end..]) {
             end += distance;
 
-            if self.bytes[end] == b'\n' {
-                end += 1;
-                if end == self.bytes.len() {
-                    break;
+            if self.bytes[end] == marker_start {
+                if let Some(line) = self.closing_line(marker, end) {
+                    self.emit_text(TokenKind::HeredocText, line.start);
+                    self.modes.pop();
+                    self.emit_until(TokenKind::CloseHeredoc, line.end);
+                    return;
                 }
+                end += 1;
             } else if let Some(kind) = self.sequence_at(end) {
                 self.emit_text(TokenKind::HeredocText, end);
                 self.open_sequence(kind);
@@ -62,23 +59,19 @@ impl Lexer<'_> {
         self.emit_until(TokenKind::HeredocText, self.bytes.len());
     }
 
-    /// Returns the end of the line at `line_start`, without its line break, if the line closes the
+    /// Returns the line around `offset`, without its line break, if the `marker` is there and closes the
     /// heredoc. Such a line contains only the marker, with optional spaces around it. The reference
     /// implementation also requires the line break.
-    fn closing_line_end(&self, marker: Span, line_start: usize) -> Option<usize> {
-        let marker = &self.text[marker.range()];
+    fn closing_line(&self, marker: &str, offset: usize) -> Option<Range<usize>> {
+        let is_space = |character: char| character.is_whitespace() && character != '\n';
 
-        // Most lines are ruled out by their first character after the indentation.
-        let first_byte = self.bytes.get(byte_scan::spaces_end(self.bytes, line_start))?;
-        if first_byte.is_ascii_graphic() && marker.as_bytes().first() != Some(first_byte) {
+        let after = self.text[offset..].strip_prefix(marker)?.trim_start_matches(is_space);
+        let before = self.text[..offset].trim_end_matches(is_space);
+        if !before.ends_with('\n') || !after.starts_with('\n') {
             return None;
         }
 
-        let rest = &self.text[line_start..];
-        let line = &rest[..memchr(b'\n', rest.as_bytes())?];
-        if line.trim() != marker {
-            return None;
-        }
-        Some(line_start + line.strip_suffix('\r').unwrap_or(line).len())
+        let line = &self.text[before.len()..self.text.len() - after.len()];
+        Some(before.len()..before.len() + line.strip_suffix('\r').unwrap_or(line).len())
     }
 }

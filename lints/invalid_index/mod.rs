@@ -5,10 +5,10 @@
 //! name = helm_release.web.metadata[0].name # `metadata` is an object since version 3 of `helm`
 //! ```
 //!
-//! Inference reports most of these mistakes, with the functions in `messages.rs`. The pass only runs in the upgrade
+//! Inference reports most of these mistakes, with the functions in `messages.rs`. The passes only run in the upgrade
 //! of a provider.
 //!
-//! Besides its pass, these modules report it, with the texts in `messages.rs`:
+//! Besides its passes, these modules report it, with the texts in `messages.rs`:
 //!
 //! - `src/languages/terraform/providers/paths.rs`
 //! - `src/semantic/types/infer/index.rs`
@@ -17,6 +17,8 @@
 
 mod former_lists;
 pub(crate) mod messages;
+mod removed_lookups;
+mod upgraded_attribute;
 
 use crate::languages::terraform::pass::ModulePass;
 use crate::lint::declare_lint;
@@ -29,5 +31,5 @@ declare_lint! {
     fix: Unsafe,
     reported_for: Unit,
     traits: [RewritesExpressions, QuotesCodeInHelp],
-    passes: [ModulePass(former_lists::check)],
+    passes: [ModulePass(former_lists::check), ModulePass(removed_lookups::check)],
 }

@@ -87,7 +87,8 @@ impl<'f> OriginSearch<'f> {
             && let Some(tree) = attribute.tree()
         {
             self.depth += 1;
-            self.follow(EnteredValue { module, attribute, tree: &tree }, tree.expression(), wanted);
+            let value = EnteredValue { module, attribute, tree: &tree, may_be_in_loop: false };
+            self.follow(value, tree.expression(), wanted);
             self.depth -= 1;
         } else {
             self.add(ValueOrigin::Other);
@@ -140,6 +141,7 @@ impl<'f> OriginSearch<'f> {
                 self.follow_conditional(value, conditional, wanted);
             }
             Expression::ForExpr(for_expr) => {
+                let value = EnteredValue { may_be_in_loop: true, ..value };
                 self.follow(value, &for_expr.value_expr, &wanted.for_elements());
             }
             Expression::FuncCall(call) => self.follow_call(value, call, wanted),

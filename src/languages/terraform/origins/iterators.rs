@@ -49,11 +49,6 @@ pub(super) fn find_loop_variable(
     span: Span,
     tree: &ValueTree<'_>,
 ) -> Option<LoopVariable> {
-    // Fast path: most values have no loop.
-    if !tree.source().contains("for") {
-        return None;
-    }
-
     let mut finder = LoopFinder { variable, span, tree, innermost: None };
     finder.visit_expr(tree.expression());
     finder.innermost

@@ -103,6 +103,7 @@ pub(crate) fn origins_of_part(
         module: EnteredModule { sources, caller: ModuleCaller::Any },
         attribute,
         tree,
+        may_be_in_loop: true,
     };
     let mut search = OriginSearch::until(is_answer, files);
     search.follow(value, start, &WantedPart::WHOLE.with_steps(value, steps));
@@ -133,6 +134,8 @@ struct EnteredValue<'a> {
     module: EnteredModule<'a>,
     attribute: Node<'a>,
     tree: &'a ValueTree<'a>,
+    /// Whether a `for` may be around the current expression. Looking for one takes long in a large value.
+    may_be_in_loop: bool,
 }
 
 impl EnteredValue<'_> {

@@ -57,6 +57,7 @@ impl NamedRead<'_> {
             module: EnteredModule { sources, caller },
             attribute: self.attribute,
             tree: self.tree,
+            may_be_in_loop: true,
         };
         let name = SelectedName {
             name: self.name.into(),

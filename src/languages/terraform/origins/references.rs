@@ -24,7 +24,7 @@ impl OriginSearch<'_> {
         wanted: &WantedPart,
     ) {
         // In `[for key, element in collection : …]`, only `element` comes from the collection.
-        match find_loop_variable(root, span, value.tree) {
+        match value.may_be_in_loop.then(|| find_loop_variable(root, span, value.tree)).flatten() {
             Some(LoopVariable::Element(collection)) => {
                 return self.follow(value, &collection, &wanted.for_elements());
             }

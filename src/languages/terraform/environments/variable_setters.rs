@@ -151,12 +151,8 @@ impl<'a> VariableSetters<'a> {
 
     /// Checks whether a value that is assigned to the variable `name` of `receiver` may reach this module.
     fn may_receive(&self, receiver: &ValueReceiver, name: &str) -> bool {
-        let has_variable = |directory: &PathBuf| {
-            self.files
-                .get::<Module>(directory)
-                .find_by_names(SymbolKind::Variable, &[name])
-                .is_some()
-        };
+        let has_variable =
+            |directory: &PathBuf| self.files.get::<VariableNames>(directory).0.contains(name);
 
         match receiver {
             ValueReceiver::Any => true,
@@ -176,6 +172,21 @@ impl<'a> VariableSetters<'a> {
                 !self.is_called && !module.as_ref().is_some_and(has_variable)
             }
         }
+    }
+}
+
+/// The names of the variables of a module. Unlike the module itself, they survive most of its changes, and so do the
+/// results of the unrelated modules that ask for them.
+#[derive(PartialEq, Eq)]
+struct VariableNames(HashSet<Box<str>>);
+
+impl Derived for VariableNames {
+    const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
+
+    fn derive(directory: &Path, files: Files<'_>) -> Self {
+        let module = files.get::<Module>(directory);
+        let variables = module.symbols(SymbolKind::Variable);
+        Self(variables.map(|variable| variable.symbol.name().into()).collect())
     }
 }
 

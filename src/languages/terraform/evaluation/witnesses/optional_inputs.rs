@@ -16,7 +16,7 @@
 use super::{VariableAssignment, WitnessSearch};
 use crate::id::DeclarationId;
 use crate::languages::terraform::evaluation::scenarios::scenario::Scenario;
-use crate::languages::terraform::guards::{Guard, GuardContext};
+use crate::languages::terraform::guards::Guard;
 use crate::languages::terraform::model::Declaration;
 use crate::languages::terraform::typing::inputs::GivenValue;
 use crate::languages::terraform::typing::reporter::ValueFinding;
@@ -40,7 +40,7 @@ impl WitnessSearch<'_> {
             return;
         }
 
-        let users = self.users_of(variable);
+        let users = self.guards.typing.interface.users_of(variable);
         let subject = ObjectVariable { variable, constraint: &input.constraint, users };
 
         // First leave out all attributes at once. If nothing fails then, an attribute is only used when another
@@ -113,23 +113,6 @@ impl WitnessSearch<'_> {
             value: witness_value(constraint, names, state),
         }];
         self.evaluate(users, &inputs, &Guard::default(), &message_suffix).findings
-    }
-
-    /// Returns the other declarations that are computed from a variable.
-    fn users_of(&self, variable: &Declaration) -> BTreeSet<DeclarationId> {
-        let GuardContext { typing, sources } = self.guards;
-        let uses_variable = |user: &Declaration| {
-            let inputs = typing.interface.variables_at(user, user.file, user.span);
-            inputs.iter().any(|input| input.id == variable.id)
-        };
-
-        sources
-            .module
-            .declarations
-            .iter()
-            .filter(|user| user.id != variable.id && uses_variable(user))
-            .map(|user| user.id)
-            .collect()
     }
 }
 

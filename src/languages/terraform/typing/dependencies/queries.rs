@@ -89,6 +89,32 @@ impl ModuleInterface {
         declarations
     }
 
+    /// Returns the other declarations whose blocks refer to a `variable`, also through local values.
+    pub(crate) fn users_of(&self, variable: &Declaration) -> BTreeSet<DeclarationId> {
+        let mut carriers = HashSet::from_iter([variable.id]);
+        let mut other_locals: Vec<_> = self.module.symbols(SymbolKind::Local).collect();
+        loop {
+            let count = other_locals.len();
+            other_locals.retain(|local| {
+                let is_carrier =
+                    self.referenced_declarations(local).any(|it| carriers.contains(&it.id));
+                carriers.extend(is_carrier.then_some(local.id));
+                !is_carrier
+            });
+            if other_locals.len() == count {
+                break;
+            }
+        }
+
+        let is_user = |user: &&Declaration| {
+            self.references_in(user).any(|(target, file, span)| {
+                carriers.contains(&target.id) && file == user.file && user.span.covers(span)
+            })
+        };
+        let users = self.module.declarations.iter().filter(is_user);
+        users.map(|user| user.id).filter(|id| *id != variable.id).collect()
+    }
+
     /// Returns the variables that the `count` or `for_each` of a block refers to, also through local values.
     pub(crate) fn variables_in_repetition(&self, block: &Declaration) -> Vec<&Declaration> {
         self.graph

@@ -2,6 +2,7 @@
 
 use crate::quoting::code_list;
 use std::borrow::Cow;
+use std::cmp::Ordering;
 use std::ops::Range;
 use std::path::Path;
 use std::slice;
@@ -324,6 +325,12 @@ pub(crate) fn floor_char_boundary(text: &str, offset: usize) -> usize {
 /// Like `str::ceil_char_boundary`, which needs Rust 1.91.
 pub(crate) fn ceil_char_boundary(text: &str, offset: usize) -> usize {
     (offset..text.len()).find(|index| text.is_char_boundary(*index)).unwrap_or(text.len())
+}
+
+/// Like `a.cmp(b)`, for the binary search among names. Their first bytes usually decide, which saves a call.
+#[inline]
+pub(crate) fn compare_names(a: &str, b: &str) -> Ordering {
+    a.as_bytes().first().cmp(&b.as_bytes().first()).then_with(|| a.cmp(b))
 }
 
 #[cfg(test)]

@@ -57,7 +57,7 @@ impl UndefinedReference<'_, '_> {
 
     /// Splits `var.env-web` into the defined `var.env` and `web`.
     fn split_at_dash(&self) -> Option<(&str, &str)> {
-        let Symbol { kind, address } = self.symbol();
+        let Symbol { kind, address, .. } = self.symbol();
         let (defined, rest) = address.rsplit_once('-')?;
         let is_defined = kind.is_named_value() && self.context.module.symbol(defined).is_some();
         (is_defined && !rest.is_empty()).then_some((defined, rest))

@@ -5,6 +5,7 @@ use crate::diagnostic::omission::{FileProblem, UnreadableCause};
 use crate::semantic::types::FileLookup;
 use crate::source::{ContentFault, MAX_FILE_SIZE, ReadError, Source, check_size, raw_bytes};
 use crate::sync::lock;
+use memchr::memmem;
 use std::borrow::Cow;
 use std::cell::Cell;
 use std::fs;
@@ -225,6 +226,7 @@ impl Files<'_> {
 
         // JSON can escape any character, as in `"\u0076ar"`.
         let is_json = path.as_os_str().as_encoded_bytes().ends_with(b".json");
-        words.iter().any(|word| text.contains(word)) || (is_json && text.contains("\\u"))
+        let contains = |word: &str| memmem::find(text.as_bytes(), word.as_bytes()).is_some();
+        words.iter().any(|word| contains(word)) || (is_json && contains("\\u"))
     }
 }

@@ -4,6 +4,7 @@ use super::git_config::GitConfig;
 use super::{Derived, Files, Listing, SMALL_FILE, Storage, parent};
 use crate::db::EntryKind;
 use crate::source::absolute;
+use crate::source::path::is_same_path;
 use crate::source::text::BOM;
 use ignore::Match;
 use ignore::gitignore::{Gitignore, GitignoreBuilder};
@@ -17,7 +18,7 @@ impl Files<'_> {
     /// Checks whether the ignore rules of the repository match `path`, or a directory above it.
     pub(crate) fn is_ignored(self, path: &Path, kind: EntryKind) -> bool {
         let directory = parent(path);
-        if directory == path {
+        if is_same_path(directory, path) {
             return false;
         }
         self.get::<IgnoreRules>(directory).ignores(path, kind)

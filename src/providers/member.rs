@@ -11,6 +11,7 @@ use super::Flags;
 use super::rules::{LazyRules, MemberRules};
 use crate::schema::{self, BodyId, Item, Labels, Schema};
 use crate::semantic::types::{CollectionKind, ObjectField, Type, TypeShape};
+use crate::text::compare_names;
 use smol_str::SmolStr;
 use std::sync::{Arc, OnceLock};
 
@@ -242,7 +243,8 @@ impl MemberBody {
     }
 
     pub(crate) fn get(&self, name: &str) -> Option<&Arc<SchemaMember>> {
-        let index = self.members.binary_search_by(|member| (*member.name).cmp(name)).ok()?;
+        let index =
+            self.members.binary_search_by(|member| compare_names(&member.name, name)).ok()?;
         Some(&self.members[index])
     }
 

@@ -184,6 +184,11 @@ pub(crate) fn is_within(path: &Path, directory: &Path) -> bool {
     }
 }
 
+/// Like `==` for two [`absolute`] paths, which parses both if they differ.
+pub(crate) fn is_same_path(a: &Path, b: &Path) -> bool {
+    a.as_os_str().len() == b.as_os_str().len() && is_within(a, b)
+}
+
 /// Compares paths byte by byte, with separators before all other bytes. This keeps the files of a
 /// directory together, before the files of directories whose names start with its name. Saves 7% of `rf fmt --check`.
 pub(crate) fn by_path(a: &Path, b: &Path) -> Ordering {

@@ -1,7 +1,7 @@
 //! Recognizes the names of arguments whose values are secret, where no schema says so.
 
 use super::document::Node;
-use super::lexer::lex;
+use super::lexer::lex_into;
 use super::literal::{group, is_trivia, span_of};
 use super::named_values::revealing_values_in_broken;
 use super::parse::builtin_call;
@@ -58,11 +58,14 @@ const PASSING_FUNCTIONS: [(&str, usize); 5] =
     [("coalesce", 0), ("get_env", 1), ("lookup", 2), ("optional", 1), ("try", 0)];
 
 /// Checks whether a name such as `admin_password` or `credentials` suggests a secret value.
+#[inline]
 pub(crate) fn is_named_like_secret(name: &str) -> bool {
-    if !has_ending_of_secret(name) {
-        return false;
-    }
+    has_ending_of_secret(name) && is_listed_name(name)
+}
 
+/// Compares a name with [`SECRET_NAMES`] and [`SECRET_SUFFIXES`]. Few names get this far.
+#[cold]
+fn is_listed_name(name: &str) -> bool {
     let stem = name.strip_suffix(WRITE_ONLY_SUFFIX).unwrap_or(name);
     let is_suffix = |suffix: &&str| {
         let mut letters = letters_from_end(stem);
@@ -73,6 +76,7 @@ pub(crate) fn is_named_like_secret(name: &str) -> bool {
 }
 
 /// Checks whether the last two letters of `text` may be those of a secret's name. This quickly rules out most names.
+#[inline]
 fn has_ending_of_secret(text: &str) -> bool {
     static IS_ENDING: LazyLock<[bool; 32 * 32]> = LazyLock::new(|| {
         let mut is_ending = [false; 32 * 32];
@@ -117,7 +121,9 @@ pub(crate) fn strings_named_like_secrets(text: &str) -> Vec<Span> {
         return Vec::new();
     }
 
-    let mut tokens = lex(text);
+    // Typical code has a token for every five bytes.
+    let mut tokens = Vec::with_capacity(text.len() / 4);
+    lex_into(text, &mut tokens);
     tokens.retain(|token| !is_trivia(token.kind));
 
     let mut spans = Vec::new();

@@ -26,6 +26,7 @@ use crate::languages::terraform::providers::LockedProviders;
 use crate::languages::terraform::purpose::is_root_without_terragrunt;
 use crate::messages::invalid_version;
 use crate::providers::CORE;
+use crate::source::path::is_same_path;
 use foldhash::HashSet;
 
 /// A constraint with the place in the module that is responsible for it.
@@ -41,7 +42,7 @@ struct DemandSite<'a> {
 impl<'a> DemandSite<'a> {
     /// Returns the site of a constraint in one of the files of `module`.
     fn direct(demand: &'a VersionDemand, module: &Module) -> Option<Self> {
-        let index = module.files.iter().position(|file| file.path == demand.path)?;
+        let index = module.files.iter().position(|file| is_same_path(&file.path, &demand.path))?;
         let position = ModuleSpan { file: FileId::new(index), span: demand.span };
         Some(Self { demand, position, is_direct: true })
     }

@@ -86,6 +86,8 @@ pub(crate) struct Symbol {
     /// The address, such as `var.region` or `data.aws_ami.linux`. The addresses of outputs and providers
     /// begin with `output.` and `provider.`, which is not valid in an expression.
     pub(crate) address: Box<str>,
+    /// The offset of the name in the address.
+    name_start: u32,
 }
 
 impl Symbol {
@@ -102,7 +104,11 @@ impl Symbol {
             }
             address.push_str(name);
         }
-        Self { kind, address: address.into() }
+
+        let full_name = &address.as_bytes()[kind.prefix().len()..];
+        let type_end = kind.has_type().then(|| memchr::memrchr(b'.', full_name)).flatten();
+        let name_start = kind.prefix().len() + type_end.map_or(0, |dot| dot + 1);
+        Self { kind, address: address.into(), name_start: name_start as u32 }
     }
 
     /// Calls `read` with the address of a symbol. Unlike [`Self::new`], it does not allocate for usual names.
@@ -137,25 +143,12 @@ impl Symbol {
 
     /// Returns the last part of the address, such as `linux` in `data.aws_ami.linux`.
     pub(crate) fn name(&self) -> &str {
-        let (_, name) = self.parts();
-        name
+        &self.address[self.name_start as usize..]
     }
 
     /// Returns the type of a resource or data source, or the name of a provider with an alias.
     pub(crate) fn type_name(&self) -> Option<&str> {
-        let (type_name, _) = self.parts();
-        type_name
-    }
-
-    /// Splits the full name into the type, if there is one, and the name.
-    fn parts(&self) -> (Option<&str>, &str) {
-        let name = self.full_name();
-        if self.kind.has_type()
-            && let Some(dot) = memchr::memrchr(b'.', name.as_bytes())
-        {
-            return (Some(&name[..dot]), &name[dot + 1..]);
-        }
-        (None, name)
+        self.address[self.kind.prefix().len()..self.name_start as usize].strip_suffix('.')
     }
 }
 

@@ -16,6 +16,7 @@ use super::{CollectionKind, Knowledge, ObjectField, Type, TypeShape};
 use crate::semantic::eval::Number;
 use crate::semantic::types::known_parts;
 use crate::semantic::types::unify::common;
+use crate::text::compare_names;
 
 /// The characters that a number in a string can have: digits, signs, the point, exponents and `Inf`.
 const NUMBER_CHARACTERS: &str = "0123456789+-.eEpPIinf";
@@ -150,7 +151,7 @@ impl Type {
     /// Returns the attribute or map element with this name, if it is known to exist.
     pub(crate) fn field(&self, name: &str) -> Option<&Self> {
         let fields = self.fields()?;
-        let index = fields.binary_search_by(|field| (*field.name).cmp(name)).ok()?;
+        let index = fields.binary_search_by(|field| compare_names(&field.name, name)).ok()?;
         Some(&fields[index].value)
     }
 

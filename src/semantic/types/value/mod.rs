@@ -24,6 +24,7 @@ pub(crate) mod set_order;
 use super::Marks;
 use super::causes::CauseId;
 use crate::semantic::eval::Number;
+use crate::text::compare_names;
 use knowledge::Knowledge;
 use smol_str::SmolStr;
 use std::sync::Arc;
@@ -252,7 +253,7 @@ impl Type {
 
     /// The part of [`Self::object`] that does not depend on the type of the iterator.
     fn object_of_list(mut fields: Vec<ObjectField>) -> Self {
-        let by_name = |a: &ObjectField, b: &ObjectField| a.name.cmp(&b.name);
+        let by_name = |a: &ObjectField, b: &ObjectField| compare_names(&a.name, &b.name);
         if !fields.is_sorted_by(|a, b| by_name(a, b).is_lt()) {
             // The sort is stable, and `dedup_by` keeps the first of equal names.
             fields.reverse();

@@ -15,7 +15,6 @@ use crate::languages::terraform::model::{
 use crate::semantic::types::is_gap;
 use crate::source::absolute;
 use crate::source::file_types::{LOCK_FILE, Role};
-use crate::source::path::is_same_path;
 use globset::{Glob, GlobBuilder};
 use std::ffi::OsStr;
 use std::path::{Component, Path, PathBuf};
@@ -313,7 +312,7 @@ impl CopySettings {
 impl FileGenerator {
     /// Checks whether Terraform certainly does not get the file that was at `path` before.
     fn replaces(&self, path: &Path) -> bool {
-        self.is_certain && self.action != GeneratorAction::Skip && is_same_path(&self.path, path)
+        self.is_certain && self.action != GeneratorAction::Skip && self.path == path
     }
 
     /// Checks whether the file is directly in the module, and has a name that Terraform does not skip.

@@ -29,7 +29,7 @@ pub(super) fn check(context: &ModuleContext<'_>) {
         return;
     }
 
-    // The module in the cache lacks the files that Terragrunt adds.
+    // The cached lookups don't cover the files that Terragrunt adds, so a module with such files is searched each time.
     let directory = &context.module.directory;
     let lookups = if ptr::eq(context.module, Arc::as_ptr(&files.get(directory))) {
         files.get(directory)

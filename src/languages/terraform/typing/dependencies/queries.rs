@@ -91,6 +91,8 @@ impl ModuleInterface {
 
     /// Returns the other declarations whose blocks refer to a `variable`, also through local values.
     pub(crate) fn users_of(&self, variable: &Declaration) -> BTreeSet<DeclarationId> {
+        // A *carrier* is the variable, or a local value that refers to a carrier. Local values can be in any order,
+        // so the search repeats until it finds no more.
         let mut carriers = HashSet::from_iter([variable.id]);
         let mut other_locals: Vec<_> = self.module.symbols(SymbolKind::Local).collect();
         loop {

@@ -60,7 +60,7 @@ fn run_command(mut arguments: Vec<OsString>) -> Status {
         Command::Graph(args) => graph::run(args),
         Command::Upgrade(args) => upgrade::run(args),
         Command::Migrate(args) => migrate::run(args),
-        Command::Schema(args) => schema::run(args),
+        Command::Schema(command) => schema::run(command),
         Command::Init(args) => init::run(args),
         Command::Lsp { .. } => lsp::run(),
         Command::Completions { shell } => packaging::completions(*shell),

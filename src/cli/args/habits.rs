@@ -22,13 +22,17 @@ pub(crate) fn move_flags_before_separator(arguments: &mut Vec<OsString>, program
         return;
     }
 
+    // A command has no arguments until it's built.
+    let mut command = command.clone();
+    command.build();
+
     let mut paths = vec![SEPARATOR.into()];
     let mut rest = arguments.split_off(separator).into_iter().skip(1);
     while let Some(argument) = rest.next() {
         if !is_flag(&argument) {
             paths.push(argument);
         } else if argument != SEPARATOR {
-            let needs_value = needs_value(&argument.to_string_lossy(), command);
+            let needs_value = needs_value(&argument.to_string_lossy(), &command);
             arguments.push(argument);
             if needs_value {
                 arguments.extend(rest.next());

@@ -101,7 +101,10 @@ pub(super) struct Cli {
     pub(super) command: Command,
 }
 
+// Only the command that runs gets its arguments built. The doc comment of an `Args` struct would then replace the
+// command's description, so those structs have plain comments.
 #[derive(Subcommand, Debug)]
+#[command(defer = true)]
 pub(super) enum Command {
     /// Lint HCL files and check their formatting, or fix and format them with --fix
     #[command(after_help = STATUSES, after_long_help = format!("{CHECK_EXAMPLES}\n\n{STATUSES}"))]
@@ -141,7 +144,8 @@ pub(super) enum Command {
     Graph(graph::GraphArgs),
     /// Check, document, infer, or bundle schemas
     #[command(after_long_help = format!("{SCHEMA_EXAMPLES}\n\n{STATUSES}"))]
-    Schema(SchemaArgs),
+    #[command(subcommand)]
+    Schema(SchemaCommand),
     /// Create an rf-lint.toml with the main settings and their defaults
     ///
     /// If a parent directory already has a configuration, the new file just extends it.
@@ -171,7 +175,7 @@ pub(super) enum TextOrJson {
     Json,
 }
 
-/// Arguments that select files and their configuration.
+// Arguments that select files and their configuration.
 #[derive(Args, Debug)]
 pub(super) struct FileArgs {
     /// Files and directories, or `-` for standard input [default: the current directory]
@@ -224,7 +228,7 @@ pub(super) struct FileArgs {
     pub(super) jobs: JobsFlag,
 }
 
-/// The limit on threads that all commands for many files share.
+// The limit on threads that all commands for many files share.
 #[derive(Args, Clone, Copy, Debug)]
 pub(super) struct JobsFlag {
     /// Number of threads [default: one per CPU]
@@ -246,7 +250,7 @@ pub(super) enum Color {
     Never,
 }
 
-/// The switch that `rf fmt` and `rf check` share.
+// The switch that `rf fmt` and `rf check` share.
 #[derive(Args, Debug)]
 pub(super) struct CanonicalFlag {
     /// Unwrap `"${…}"`, write constant strings as literals, and order attributes in every language
@@ -307,13 +311,6 @@ pub(super) struct InitArgs {
     /// Print the JSON Schema for rf-lint.toml instead of creating a file
     #[arg(long)]
     pub(super) schema: bool,
-}
-
-#[derive(Args, Debug)]
-pub(super) struct SchemaArgs {
-    /// The command to run
-    #[command(subcommand)]
-    pub(super) command: SchemaCommand,
 }
 
 #[derive(Subcommand, Debug)]
@@ -407,4 +404,23 @@ pub(super) fn parse_exclude_glob(pattern: &str) -> Result<Globs, String> {
 
 pub(super) fn parse_count(text: &str) -> Result<usize, &'static str> {
     text.parse().map_err(|_| "expected a whole number")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use clap::CommandFactory;
+
+    #[test]
+    fn help_of_a_command_has_the_description_from_the_list_of_commands() {
+        let list = Cli::command();
+        let mut built = Cli::command();
+        built.build();
+
+        for listed in list.get_subcommands() {
+            let command = built.find_subcommand(listed.get_name()).unwrap();
+            assert_eq!(command.get_about(), listed.get_about());
+            assert_eq!(command.get_long_about(), listed.get_long_about());
+        }
+    }
 }

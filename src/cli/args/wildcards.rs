@@ -20,7 +20,7 @@ pub(crate) fn expand_paths(command: &mut Command) {
         Command::Migrate(args) => expand_list(&mut args.paths),
         Command::Graph(args) => expand_list(&mut args.paths),
         Command::Eval(args) => expand_single(&mut args.directory),
-        Command::Schema(args) => match &mut args.command {
+        Command::Schema(command) => match command {
             SchemaCommand::Check(args) => expand_list(&mut args.paths),
             SchemaCommand::Infer(args) => expand_list(&mut args.paths),
             SchemaCommand::Docs { path } | SchemaCommand::Bundle { path } => expand_single(path),

@@ -1,7 +1,7 @@
 //! `rf schema`: checks schema documents, writes their reference, infers one from samples, and
 //! bundles one with its imports.
 
-use crate::cli::args::{Color, SchemaArgs, SchemaCheckArgs, SchemaCommand, SchemaInferArgs};
+use crate::cli::args::{Color, SchemaCheckArgs, SchemaCommand, SchemaInferArgs};
 use crate::cli::output::CommandOutput;
 use crate::cli::output::problems::{report_open_error, unreadable_entry};
 use crate::cli::status::Status;
@@ -16,9 +16,9 @@ use crate::text::{PathText, counted, listed};
 use std::path::Path;
 
 /// Runs the command.
-pub(crate) fn run(args: &SchemaArgs) -> Status {
+pub(crate) fn run(command: &SchemaCommand) -> Status {
     let mut output = CommandOutput::new(Color::Auto);
-    let status = match &args.command {
+    let status = match command {
         SchemaCommand::Show { language } => show(language, &mut output),
         SchemaCommand::Check(args) => check(args, &mut output),
         SchemaCommand::Docs { path } => convert(path, SchemaDocument::to_markdown, &mut output),

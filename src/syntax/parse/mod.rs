@@ -165,6 +165,8 @@ mod tests {
             "{\nfor\nx in y\n:\nx =>\n{\nb = x\n}\n}",
             "<<E\nx\nE",
             "(\n<<-E\n  x\n  E \n)",
+            "[1e400, <<E\nx\nE\n]",
+            "f(1e400, \"${<<E\r\nx\r\nE\r\n}\")",
         ] {
             assert!(parse(text).is_ok(), "{text}");
         }

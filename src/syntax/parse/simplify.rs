@@ -54,10 +54,12 @@ enum BracketKind {
 }
 
 impl Simplifier {
-    /// Adds a comment or a line break as spaces, but keeps a line break that separates items.
+    /// Adds a comment or a line break as spaces, but keeps a line break that separates items or ends a heredoc.
     fn add_trivia(&mut self, kind: TokenKind, source: &str) {
-        let is_significant = kind.ends_line() && self.brackets.last() == Some(&BracketKind::Object);
-        if !is_significant {
+        let separates_items = self.brackets.last() == Some(&BracketKind::Object);
+        let ends_heredoc =
+            self.previous_code == Some(TokenKind::CloseHeredoc) && self.line_end.is_none();
+        if !(kind.ends_line() && (separates_items || ends_heredoc)) {
             self.add_repeated(' ', source.len());
             return;
         }
@@ -149,7 +151,7 @@ mod tests {
             ("a # é\r\n/*\n*/ b", "a             b"),
             ("[!\n{\nb = 1 }]", "[! {\nb = 1 }]"),
             ("{ # c\nb = 1 # d\n}", "{    \nb = 1    \n}"),
-            ("[<<E\nE\n,\n]", "[<<E\nE , ]"),
+            ("[<<E\nE\n\n,\n]", "[<<E\nE\n , ]"),
             ("\"# 1e400\"", "\"# 1e400\""),
             ("1e400 + 1e308 + 1.e3 + 1.5e3", "00000 + 1e308 + 0000 + 1.5e3"),
             ("a.99 + 1E+9999", "a.99 + 0000000"),

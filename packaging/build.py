@@ -96,7 +96,7 @@ def build_common() -> None:
     platforms = {path.name.removesuffix(f"-{version}.tgz"): version for path in sorted(OUT.glob(f"*-*-*-{version}.tgz"))}
     if not platforms:
         sys.exit(f"error: {OUT} contains no npm package with the program; build `binary` first")
-    launcher = {"bin": {"rf": "rf.js"}, "engines": {"node": ">=18"}, "optionalDependencies": platforms}
+    launcher = {"bin": {"rf": "rf.js"}, "engines": {"node": ">=26"}, "optionalDependencies": platforms}
     pack_npm([HERE / "npm/rf.js", *DOCUMENTS], {"name": "rf-hcl", **launcher})
     (OUT / "source-hash.txt").write_text(run("bash", "./source-hash"), newline="\n")
     files = sorted(path for path in OUT.iterdir() if path.name != "SHA256SUMS")

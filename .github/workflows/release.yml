@@ -97,11 +97,11 @@ jobs:
         with:
           skip-existing: true
 
-      # Trusted publishing needs npm 11.5.1 or later, which comes with Node.js 24.
+      # Trusted publishing needs npm 11.5.1 or later, which comes with Node.js 26.
       - if: matrix.to == 'npm'
         uses: actions/setup-node@v7
         with:
-          node-version: 24
+          node-version: 26
           package-manager-cache: false
       - if: matrix.to == 'npm'
         working-directory: target/packages

@@ -317,16 +317,6 @@ pub(crate) fn is_ascii_name_part(c: impl Into<char>) -> bool {
     c.is_ascii() && is_name_part(c)
 }
 
-/// Like `str::floor_char_boundary`, which needs Rust 1.91.
-pub(crate) fn floor_char_boundary(text: &str, offset: usize) -> usize {
-    (0..=offset.min(text.len())).rfind(|index| text.is_char_boundary(*index)).unwrap_or(0)
-}
-
-/// Like `str::ceil_char_boundary`, which needs Rust 1.91.
-pub(crate) fn ceil_char_boundary(text: &str, offset: usize) -> usize {
-    (offset..text.len()).find(|index| text.is_char_boundary(*index)).unwrap_or(text.len())
-}
-
 /// Like `a.cmp(b)`, for the binary search among names. Their first bytes usually decide, which saves a call.
 #[inline]
 pub(crate) fn compare_names(a: &str, b: &str) -> Ordering {

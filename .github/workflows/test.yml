@@ -18,7 +18,7 @@ permissions:
 
 env:
   # The compiler of benches/instructions.toml. Newer versions of clippy have more lints.
-  RUSTUP_TOOLCHAIN: 1.95.0
+  RUSTUP_TOOLCHAIN: 1.100.1
 
 jobs:
   linux:
@@ -31,7 +31,7 @@ jobs:
     runs-on: ubuntu-24.04
     # `.ci/run` installs packages of Debian.
     container:
-      image: rust:1.95.0-bookworm
+      image: rust:1.100.1-bookworm
       # The long tests write 390 MB to /dev/shm, which has 64 MB by default. Other tests mount file
       # systems and make files immutable.
       options: --shm-size=1g --privileged
@@ -40,13 +40,14 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: 22
+          node-version: 26
       - uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none
       - run: |
           git config --global --add safe.directory '*'
           rustup component add clippy rustfmt
+          rustup target add wasm32-unknown-unknown x86_64-pc-windows-msvc aarch64-apple-darwin
           apt-get update && apt-get install --yes python3-venv valgrind
       - run: .ci/run ${{ matrix.part }}
 

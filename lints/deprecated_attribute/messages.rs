@@ -41,5 +41,5 @@ pub(crate) fn deprecated(kind: &str, name: &str, text: &str) -> String {
 
 /// Returns "use `replacement` instead", or an empty text if the provider names no replacement.
 pub(crate) fn advice(replacement: Option<&str>) -> String {
-    replacement.map(|name| format!("use `{name}` instead")).unwrap_or_default()
+    replacement.map_or_default(|name| format!("use `{name}` instead"))
 }

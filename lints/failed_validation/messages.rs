@@ -29,7 +29,7 @@ pub(crate) fn not_evaluated(
     message: &str,
     reason: Option<&str>,
 ) -> Diagnostic {
-    let reason = reason.map(|reason| format!(": {reason}")).unwrap_or_default();
+    let reason = reason.map_or_default(|reason| format!(": {reason}"));
     failed(span, name, message)
         .help(format!("the condition cannot be evaluated for this value{reason}"))
 }

@@ -115,7 +115,7 @@ impl StatementCoverage<'_, '_> {
 }
 
 fn elements<'p>(statement: &'p PolicyPart, key: &str) -> &'p [PolicyPart] {
-    statement.get(key).map(PolicyPart::elements).unwrap_or_default()
+    statement.get(key).map_or_default(PolicyPart::elements)
 }
 
 /// Checks whether the list under `key` has `action`, or a pattern like `s3:Get*` that matches it.

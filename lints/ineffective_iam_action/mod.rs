@@ -44,7 +44,7 @@ fn check_statement(statement: &PolicyPart, policy: &IamPolicy, context: &ModuleC
     // The actions in `NotAction` need not apply to the resources.
     for (key, resources) in [("Action", statement.get("Resource")), ("NotAction", None)] {
         let coverage = StatementCoverage { statement, key, policy, context };
-        for action in statement.get(key).map(PolicyPart::elements).unwrap_or_default() {
+        for action in statement.get(key).map_or_default(PolicyPart::elements) {
             if let Some(diagnostic) = check_action(action, resources, &coverage) {
                 let text = action.text().unwrap_or_default();
                 context.report_in_policy(policy, action.place, text, diagnostic);

@@ -117,7 +117,7 @@ impl PolicyChecker<'_> {
 
     fn check_actions(&self, statement: &PolicyPart) {
         for key in ["Action", "NotAction"] {
-            for action in statement.get(key).map(PolicyPart::elements).unwrap_or_default() {
+            for action in statement.get(key).map_or_default(PolicyPart::elements) {
                 self.check_nesting(key, action);
             }
         }
@@ -125,7 +125,7 @@ impl PolicyChecker<'_> {
 
     fn check_resources(&self, statement: &PolicyPart) {
         for key in ["Resource", "NotResource"] {
-            for resource in statement.get(key).map(PolicyPart::elements).unwrap_or_default() {
+            for resource in statement.get(key).map_or_default(PolicyPart::elements) {
                 self.check_nesting(key, resource);
 
                 if let Some(text) = resource.text()

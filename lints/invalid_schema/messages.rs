@@ -67,7 +67,7 @@ pub(crate) fn default_of_required(span: Span, required: Span) -> Diagnostic {
 /// Reports a `default` or an item of `enum` that does not match the type of its attribute. `reason`
 /// is `None` if it would reveal a sensitive value.
 pub(crate) fn wrong_value(span: Span, name: &str, reason: Option<&str>) -> Diagnostic {
-    let reason = reason.map(|reason| format!(": {reason}")).unwrap_or_default();
+    let reason = reason.map_or_default(|reason| format!(": {reason}"));
     error(span, format!("`{name}` does not match the type of the attribute{reason}"))
 }
 

@@ -32,7 +32,7 @@ fn check_parenthesized(
 
     let (mut pairs, content) = parentheses(expr);
     let last_before_comment =
-        pairs.windows(2).position(|nested| has_comment_between(nested[0], nested[1], text));
+        pairs.array_windows().position(|&[outer, inner]| has_comment_between(outer, inner, text));
     let is_needed_in_parent = match last_before_comment {
         Some(last) => {
             pairs.truncate(last + 1);

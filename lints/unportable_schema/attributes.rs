@@ -100,7 +100,7 @@ fn has_extra_punctuation(attribute: Node<'_>) -> bool {
         return true;
     }
 
-    tokens.windows(2).any(|pair| is_extra_punctuation(pair[1], pair[0]))
+    tokens.array_windows().any(|&[previous, token]| is_extra_punctuation(token, previous))
 }
 
 fn is_extra_punctuation(token: Token, previous: Token) -> bool {

@@ -200,7 +200,7 @@ impl<'a> DefinitionRemover<'a> {
         };
 
         let reads = self.variable_reads.get_or_init(|| variable_reads(self.context));
-        let reads = reads.get(name).map(Vec::as_slice).unwrap_or_default();
+        let reads = reads.get(name).map_or_default(Vec::as_slice);
         let is_in = |declaration: &Declaration, &(file, span): &(FileId, Span)| {
             declaration.file == file && declaration.span.covers(span)
         };

@@ -348,7 +348,7 @@ fn options_are_checked_by_name_and_kind() {
         ]
     );
     assert_eq!(show(config.check_options("b", &[]))[0].help, "use `level` or `fix`");
-    assert!(config.check_options("c", &options).is_empty());
+    assert_eq!(config.check_options("c", &options), []);
 }
 
 #[test]

@@ -114,7 +114,7 @@ pub(crate) fn apply(text: &str, edits: &[Edit]) -> Option<String> {
 pub(crate) fn are_disjoint(edits: &[Edit]) -> bool {
     let mut spans: Vec<Span> = edits.iter().map(|edit| edit.span).collect();
     spans.sort_unstable();
-    spans.windows(2).all(|pair| pair[0].end <= pair[1].start)
+    spans.array_windows().all(|[span, next]| span.end <= next.start)
 }
 
 #[cfg(test)]

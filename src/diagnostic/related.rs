@@ -58,6 +58,6 @@ impl RelatedFile {
 
     /// Returns the spans of sensitive values, in order.
     pub(crate) fn hidden(&self) -> &[Span] {
-        self.hidden.get().map(Vec::as_slice).unwrap_or_default()
+        self.hidden.get().map_or_default(Vec::as_slice)
     }
 }

@@ -252,7 +252,7 @@ impl Project {
         }
 
         let without_tool = configs.iter().find(|config| !config.version_errors.is_empty());
-        without_tool.map(|config| config.version_errors.clone()).unwrap_or_default()
+        without_tool.map_or_default(|config| config.version_errors.clone())
     }
 
     /// Fails if a configuration that was read has errors.

@@ -69,7 +69,7 @@ impl SchemaDocument {
     pub(crate) fn to_markdown(&self) -> Option<String> {
         let root = self.valid_root()?;
         let schema = &self.loaded.schema;
-        let title = schema.files.first().map(|file| schema_name(&file.path)).unwrap_or_default();
+        let title = schema.files.first().map_or_default(|file| schema_name(&file.path));
         Some(docs::markdown(schema, root, &title))
     }
 

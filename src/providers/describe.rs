@@ -20,7 +20,7 @@ impl ProviderSchema {
         notes: &str,
     ) -> String {
         let url = self.documentation(kind, type_name);
-        let link = url.map(|url| format!(": [documentation]({url})")).unwrap_or_default();
+        let link = url.map_or_default(|url| format!(": [documentation]({url})"));
         let source = format!("{}{link}", code_span(&self.label.to_string()));
 
         let mut paragraphs = vec![description, notes, &source];

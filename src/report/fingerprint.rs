@@ -6,7 +6,6 @@ use super::redact::masked_part;
 use crate::diagnostic::Diagnostic;
 use crate::source::text::LineIndex;
 use crate::span::{Span, overlapping};
-use crate::text::{ceil_char_boundary, floor_char_boundary};
 use std::borrow::Cow;
 use std::collections::HashMap;
 
@@ -56,7 +55,7 @@ impl<'t> Fingerprinter<'t> {
         let end = (offset + MAX_CONTEXT).min(line.end).max(start);
 
         let text = self.index.text();
-        let part = floor_char_boundary(text, start)..ceil_char_boundary(text, end);
+        let part = text.floor_char_boundary(start)..text.ceil_char_boundary(end);
         masked_part(text, overlapping(self.hidden, Span::from(part.clone())), part)
     }
 }

@@ -101,7 +101,7 @@ fn suits_patch(edits: &[PatchEdit<'_>], text: &str) -> bool {
     if edits.is_empty() || edits.len() > MAX_EDITS {
         return false;
     }
-    if edits.windows(2).any(|pair| pair[0].range.end > pair[1].range.start) {
+    if edits.array_windows().any(|[edit, next]| edit.range.end > next.range.start) {
         return false;
     }
 

@@ -106,9 +106,7 @@ pub(super) fn may_declare_secrets(text: &str) -> bool {
 
 /// Returns the value of the first `name = "value"` in the `tokens` of `text`, at any depth.
 pub(super) fn string_attribute(text: &str, tokens: &[Token], name: &str) -> Option<String> {
-    for window in tokens.windows(5) {
-        let [key, equal, open_quote, content, close_quote] = window else { continue };
-
+    for [key, equal, open_quote, content, close_quote] in tokens.array_windows() {
         let is_assignment = key.kind == TokenKind::Identifier && equal.kind == TokenKind::Equal;
         let is_plain_string = open_quote.kind == TokenKind::OpenQuote
             && content.kind == TokenKind::QuotedText

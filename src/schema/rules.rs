@@ -31,7 +31,7 @@ pub(crate) struct Located<T> {
 impl<T> Located<T> {
     /// Returns the span of the value, which is empty if it has no location.
     pub(super) fn span(&self) -> Span {
-        self.origin.map(|origin| origin.span).unwrap_or_default()
+        self.origin.map_or_default(|origin| origin.span)
     }
 }
 

@@ -34,7 +34,7 @@ pub(super) fn list(
 ) -> Option<Vec<CodeActionResponse>> {
     let document = session.checked_document(&params.text_document)?;
     let file = document.project.editor_diagnostics(&document.path);
-    let diagnostics = file.map(|file| file.diagnostics).unwrap_or_default();
+    let diagnostics = file.map_or_default(|file| file.diagnostics);
     let requested_kinds = params.context.only.as_deref();
 
     let mut entries = Vec::new();

@@ -68,8 +68,7 @@ impl MissingDeclaration {
 
         let syntax = DocumentSyntax::new(document.text);
         let value_type = type_of_variable(&CursorContext::new(document, &syntax, self.end));
-        let body =
-            value_type.map(|value_type| format!("  type = {value_type}\n")).unwrap_or_default();
+        let body = value_type.map_or_default(|value_type| format!("  type = {value_type}\n"));
 
         let block = format!("{} \"{}\" {{\n{body}}}\n", self.symbol.kind, self.symbol.name);
         let edits = vec![append_block(&text, &block)];

@@ -41,7 +41,7 @@ fn definitions_at(
     offset: usize,
 ) -> Option<Vec<Location>> {
     let symbol = SymbolAtCursor::find(document, offset, SymbolSearch::Definitions);
-    let definitions = symbol.map(|symbol| symbol.definitions()).unwrap_or_default();
+    let definitions = symbol.map_or_default(|symbol| symbol.definitions());
     if !definitions.is_empty() {
         return Some(definitions);
     }
@@ -96,8 +96,8 @@ fn other_names_of_reference(syntax: &DocumentSyntax<'_>, offset: usize) -> Vec<u
     let index = syntax.tokens_before(name.span.start as usize).len();
     let (before, after) = (&syntax.tokens()[..index], &syntax.tokens()[index + 1..]);
 
-    let later_names = after.chunks_exact(2).map_while(|step| {
-        (step[0].kind == TokenKind::Dot && step[1].kind == TokenKind::Identifier).then_some(step[1])
+    let later_names = after.as_chunks().0.iter().map_while(|&[dot, name]| {
+        (dot.kind == TokenKind::Dot && name.kind == TokenKind::Identifier).then_some(name)
     });
     let names = earlier_names(before).into_iter().chain(later_names);
     names.map(|name| name.span.start as usize).collect()

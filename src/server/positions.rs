@@ -4,7 +4,6 @@ use super::text_edits::small_edits;
 use crate::diagnostic::edit::{Edit, apply};
 use crate::source::text::strip_bom;
 use crate::span::Span;
-use crate::text::floor_char_boundary;
 use gen_lsp_types::{Position, PositionEncodingKind, Range, TextEdit};
 use std::cell::Cell;
 
@@ -105,7 +104,7 @@ impl<'t> PositionIndex<'t> {
     /// Returns the position of the byte at `offset`. An offset inside a character is treated as its
     /// first byte.
     pub(super) fn position(&self, offset: usize) -> Position {
-        let offset = floor_char_boundary(self.text, offset).max(self.line_starts[0]);
+        let offset = self.text.floor_char_boundary(offset).max(self.line_starts[0]);
         let line = self.line_starts.partition_point(|start| *start <= offset) - 1;
         let line_start = self.line_starts[line];
 

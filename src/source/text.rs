@@ -2,7 +2,6 @@
 
 use super::raw_bytes::ByteEscapes;
 use crate::span::Span;
-use crate::text::floor_char_boundary;
 use std::ops::Range;
 use std::sync::OnceLock;
 
@@ -69,7 +68,7 @@ impl<'t> LineIndex<'t> {
     ///
     /// An offset after the end is treated as the end, and an offset inside a character as its first byte.
     pub(crate) fn position(&self, offset: u32) -> Position {
-        let offset = floor_char_boundary(self.text, offset as usize);
+        let offset = self.text.floor_char_boundary(offset as usize);
         let line = self.line_number(offset);
         let line_start = self.line_starts[line - 1] as usize;
 
@@ -130,7 +129,7 @@ fn count_by_stride(bytes: &[u8]) -> Vec<u32> {
     let mut total = 0;
 
     counts.push(total);
-    for chunk in bytes.chunks_exact(STRIDE) {
+    for chunk in bytes.as_chunks::<STRIDE>().0 {
         total += count_characters(chunk);
         counts.push(total);
     }

@@ -34,8 +34,7 @@ const MAX_LINE_LENGTH: usize = 4096;
 /// Returns the names that the `for` expressions in `tokens` declare.
 pub(crate) fn loop_variables<'t>(tokens: &[Token], text: &'t str) -> HashSet<&'t str> {
     let mut names = HashSet::default();
-    for window in tokens.windows(4) {
-        let [keyword, first, separator, second] = window else { continue };
+    for [keyword, first, separator, second] in tokens.array_windows() {
         if keyword.kind == TokenKind::Identifier && keyword.text(text) == "for" {
             names.insert(first.text(text));
             names.extend((separator.kind == TokenKind::Comma).then(|| second.text(text)));

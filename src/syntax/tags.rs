@@ -6,7 +6,6 @@
 use super::lexer::lex;
 use super::token::TokenKind;
 use crate::span::Span;
-use crate::text::floor_char_boundary;
 
 /// Maximum length of a tag in bytes, and its maximum distance from the error that it causes.
 const MAX_LENGTH: usize = 1000;
@@ -150,7 +149,7 @@ pub(crate) fn lacks_quote_when_rendered(text: &str, error: Span) -> bool {
 /// Returns the start of the line with an `offset`, but goes back by at most about `limit` bytes. A generated file can have
 /// thousands of errors on one line.
 fn start_of_line(text: &str, offset: usize, limit: usize) -> usize {
-    let earliest = floor_char_boundary(text, offset.saturating_sub(limit));
+    let earliest = text.floor_char_boundary(offset.saturating_sub(limit));
     let before = text.get(earliest..offset).unwrap_or_default();
     earliest + before.rfind('\n').map_or(0, |line_break| line_break + 1)
 }

@@ -1,7 +1,7 @@
 //! The parts of a template, with its literals as HCL reads them: unescaped, stripped and unindented.
 //!
-//! Literals are read from the source text, because hcl-edit keeps the escapes in literals inside
-//! directives, and does not remove the indentation of `<<-` heredocs as HCL does.
+//! Literals are read from the source text, because the literals in hcl-edit's trees still have the white space that
+//! a strip marker (`~`) removes. That in turn decides how far a `<<-` heredoc is unindented.
 
 use super::literal::unescape;
 use super::token::{Token, TokenKind};
@@ -136,7 +136,7 @@ fn read_parts<'t>(
     for (index, element) in elements.iter().enumerate() {
         match element {
             Element::Literal(literal) => {
-                let raw = literal.span().map(literals.source).unwrap_or_default();
+                let raw = literal.span().map_or_default(literals.source);
                 let markers = markers_around(&elements, index, outer);
                 let texts = literal_texts(raw, literals.form, markers);
                 parts.extend(texts.into_iter().map(TemplatePart::Literal));

@@ -200,7 +200,7 @@ impl From<UnusedSetting> for OmissionReason {
 }
 
 fn hint(suggestion: Option<&str>) -> String {
-    suggestion.map(|name| format!("; {}", did_you_mean(name))).unwrap_or_default()
+    suggestion.map_or_default(|name| format!("; {}", did_you_mean(name)))
 }
 
 /// Reason why a Rootform dialect, or a part of it, is not known.

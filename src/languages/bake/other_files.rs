@@ -120,11 +120,8 @@ impl RepositoryNames {
     fn add_uses(&mut self, path: &Arc<PathBuf>, document: Document<'_>) {
         let Document::Native { text, tokens, .. } = document else { return };
 
-        for pair in tokens.windows(2) {
-            if let [name, next] = pair
-                && name.kind == TokenKind::Identifier
-                && next.kind != TokenKind::Equal
-            {
+        for [name, next] in tokens.array_windows() {
+            if name.kind == TokenKind::Identifier && next.kind != TokenKind::Equal {
                 self.used.add(name.text(text), path);
             }
         }

@@ -6,7 +6,6 @@ use crate::syntax::lexer::lex;
 use crate::syntax::literal::is_trivia;
 use crate::syntax::named_values::value_at_start;
 use crate::syntax::token::{Token, TokenKind};
-use crate::text::floor_char_boundary;
 use memchr::memmem::Finder;
 use std::sync::LazyLock;
 
@@ -46,7 +45,7 @@ impl ReadFilter {
             return false;
         }
 
-        let code = &text[end..floor_char_boundary(text, end + MAX_ARGUMENTS_LENGTH)];
+        let code = &text[end..text.floor_char_boundary(end + MAX_ARGUMENTS_LENGTH)];
         let mut tokens = lex(code);
         tokens.retain(|token| !is_trivia(token.kind));
         let Some((open, mut arguments)) = tokens.split_first() else { return true };

@@ -42,7 +42,7 @@ impl UnitAnalysis {
         // A unit is identified by the path of its first file.
         let analysis = files.get::<Self>(&members(path, files)[0]);
         let index = analysis.paths.iter().position(|member| member == path);
-        (analysis, index.map(FileId::new).unwrap_or_default())
+        (analysis, index.map_or_default(FileId::new))
     }
 }
 

@@ -94,7 +94,7 @@ impl<'a> TableChecker<'a> {
             return if has_secret_flag(item.node) {
                 value.hidden()
             } else {
-                value.assigned_to(&item.node.label().map(|label| label.text).unwrap_or_default())
+                value.assigned_to(&item.node.label().map_or_default(|label| label.text))
             };
         }
 

@@ -171,7 +171,7 @@ impl NameTable {
     /// Returns the indexes of the definitions of a name.
     pub(crate) fn find(&self, kind: &ToolNameKind, name: &str) -> &[usize] {
         let ids = self.index.get(kind.noun).and_then(|names| names.get(name));
-        ids.map(Vec::as_slice).unwrap_or_default()
+        ids.map_or_default(Vec::as_slice)
     }
 
     /// Returns the addresses of the definitions with these indexes.

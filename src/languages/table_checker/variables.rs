@@ -73,10 +73,8 @@ impl<'a> TableChecker<'a> {
         for attribute in self.unit.select("variable.type") {
             let Some(ValueRef::Native(tokens)) = attribute.value() else { continue };
 
-            for pair in tokens.windows(2) {
-                if let [name, next] = pair
-                    && attribute.node.text(name.span) == "optional"
-                    && next.kind == TokenKind::OpenParen
+            for [name, next] in tokens.array_windows() {
+                if attribute.node.text(name.span) == "optional" && next.kind == TokenKind::OpenParen
                 {
                     self.report(attribute, diagnostic(name.span));
                 }

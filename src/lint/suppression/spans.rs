@@ -44,7 +44,7 @@ impl InnerSpans {
         let mut node = self.rank(span.start);
         while node > 0 && node < self.min_ends.len() {
             self.min_ends[node] = self.min_ends[node].min(span.end);
-            node += lowest_set_bit(node);
+            node += node.isolate_lowest_one();
         }
     }
 
@@ -55,7 +55,7 @@ impl InnerSpans {
             if self.min_ends[node] <= outer.end {
                 return true;
             }
-            node -= lowest_set_bit(node);
+            node -= node.isolate_lowest_one();
         }
         false
     }
@@ -64,10 +64,6 @@ impl InnerSpans {
     fn rank(&self, start: u32) -> usize {
         self.starts.len() - self.starts.partition_point(|possible| *possible < start)
     }
-}
-
-fn lowest_set_bit(number: usize) -> usize {
-    number & number.wrapping_neg()
 }
 
 /// Set of spans that can be searched for a span that encloses another span. A span can have an owner, a

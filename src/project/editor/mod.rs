@@ -63,7 +63,7 @@ impl Project {
         // The current directory of a server is arbitrary. It's the folder that the user has chosen.
         let finder = &self.workspace.finder;
         let folder = self.scope.searched_directories.first();
-        let start = folder.map(|folder| finder.absolute(&folder.given)).unwrap_or_default();
+        let start = folder.map_or_default(|folder| finder.absolute(&folder.given));
         PathFilter::new(finder, &start).why_left_out(path)
     }
 

@@ -84,7 +84,7 @@ impl Project {
 
     /// Like [`Self::secrets`], for the file at `path`.
     pub(in crate::project) fn secrets_at(&self, path: &Path) -> Vec<Span> {
-        self.file_at(path).map(|file| self.secrets(file)).unwrap_or_default()
+        self.file_at(path).map_or_default(|file| self.secrets(file))
     }
 
     /// Returns the spans of the secrets in `text`, the content of the file at `path`, for quoting it in

@@ -127,7 +127,7 @@ impl FixGuard {
                 ErrorCounter::Errors(_) | ErrorCounter::Warnings(_) => {}
             }
 
-            let before = self.errors_before.get(&key).map(Vec::as_slice).unwrap_or_default();
+            let before = self.errors_before.get(&key).map_or_default(Vec::as_slice);
             let Some(new_error) = find_new_error(before, &after) else { continue };
 
             // Code that is checked for the first time has errors that are not new.
@@ -206,7 +206,7 @@ impl RoundRegressions {
     /// Checks whether any of its counters is lower in the regressions that were found `later`.
     pub(super) fn is_reduced_in(&self, later: &Self) -> bool {
         self.by_unit.iter().any(|(unit, counters)| {
-            let remaining = later.by_unit.get(unit).map(Vec::as_slice).unwrap_or_default();
+            let remaining = later.by_unit.get(unit).map_or_default(Vec::as_slice);
             counters.iter().any(|old| {
                 !remaining.iter().any(|new| new.counter == old.counter && new.count >= old.count)
             })

@@ -42,8 +42,7 @@ fn names_in_doubled_brackets<'t>(tokens: &[Token], text: &'t str) -> impl Iterat
     use TokenKind::{CloseHeredoc, CloseQuote, Identifier, OpenHeredoc, OpenQuote};
 
     let mut open_strings = 0_usize;
-    tokens.windows(5).filter_map(move |window| {
-        let [first, second, name, third, fourth] = window else { return None };
+    tokens.array_windows().filter_map(move |[first, second, name, third, fourth]| {
         match first.kind {
             OpenQuote | OpenHeredoc => open_strings += 1,
             CloseQuote | CloseHeredoc => open_strings = open_strings.saturating_sub(1),
@@ -67,8 +66,7 @@ fn names_in_doubled_brackets<'t>(tokens: &[Token], text: &'t str) -> impl Iterat
 /// Returns the variables of the `for` expressions and the iterators of the `dynamic` blocks.
 fn defined_names<'t>(tokens: &[Token], text: &'t str) -> HashSet<&'t str> {
     let mut names = loop_variables(tokens, text);
-    for window in tokens.windows(3) {
-        let [keyword, second, third] = window else { continue };
+    for [keyword, second, third] in tokens.array_windows() {
         match (keyword.text(text), second.kind) {
             ("dynamic", TokenKind::Identifier) => names.insert(second.text(text)),
             ("dynamic", TokenKind::OpenQuote) | ("iterator", TokenKind::Equal) => {

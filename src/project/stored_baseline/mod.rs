@@ -76,7 +76,7 @@ impl Baseline {
 
     /// Returns the entries of the file with the relative path `name`.
     pub(crate) fn entries(&self, name: &str) -> &[BaselineKey] {
-        self.files.get(name).map(Vec::as_slice).unwrap_or_default()
+        self.files.get(name).map_or_default(Vec::as_slice)
     }
 
     /// Returns the sorted text of the file.

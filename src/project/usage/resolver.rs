@@ -154,7 +154,7 @@ struct Run<'a> {
 impl Run<'_> {
     fn add_read(&mut self, read: &FileRead) {
         let FileRead { path, usage, .. } = read;
-        let glob = read.glob.as_ref().map(|glob| format!("/{glob}")).unwrap_or_default();
+        let glob = read.glob.as_ref().map_or_default(|glob| format!("/{glob}"));
         let is_exact = !path.contains(is_gap) && glob.is_empty();
         let certainty = if is_exact { Certainty::Exact } else { Certainty::Guessed };
 

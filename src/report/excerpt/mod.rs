@@ -9,7 +9,7 @@ use super::escape::{ELLIPSIS, ShownChar, is_plain};
 use crate::diagnostic::HIDDEN;
 use crate::source::text::{BOM, LineIndex};
 use crate::span::{Span, overlapping};
-use crate::text::{ceil_char_boundary, floor_char_boundary, strip_line_break};
+use crate::text::strip_line_break;
 use std::ops::Range;
 
 /// Maximum number of lines in a marked span. Only the first line of longer spans is marked.
@@ -81,8 +81,8 @@ impl SourceExcerpt {
 /// Returns `range` limited to `text` and to character boundaries, without a line break at its end.
 /// If it has too many lines, only the first line is included.
 pub(super) fn markable_range(text: &str, range: Range<usize>) -> Range<usize> {
-    let start = floor_char_boundary(text, range.start);
-    let end = ceil_char_boundary(text, range.end.max(start));
+    let start = text.floor_char_boundary(range.start);
+    let end = text.ceil_char_boundary(range.end.max(start));
     let covered = &text[start..end];
 
     let has_too_many_lines = covered.match_indices('\n').nth(MAX_LINES).is_some();

@@ -104,7 +104,7 @@ impl ReferenceWriter<'_> {
         self.out.push_str("\n| Attribute | Type | | Description |\n| --- | --- | --- | --- |\n");
         for attribute in body.attributes() {
             let rules = attribute.rules.as_deref();
-            let type_text = rules.map(|rules| rules.of.to_string()).unwrap_or_default();
+            let type_text = rules.map_or_default(|rules| rules.of.to_string());
             let required = if attribute.required { "required" } else { "" };
             let replacement = body.replacements.get(&*attribute.name);
             let description =
@@ -139,7 +139,7 @@ impl ReferenceWriter<'_> {
     }
 
     fn write_block_row(&mut self, block: &Block) {
-        let labels = block.rules.as_deref().map(BlockRules::label_names).unwrap_or_default();
+        let labels = block.rules.as_deref().map_or_default(BlockRules::label_names);
         let header = table_cell(&code_span(&format!("{}{labels}", block.block_type)));
 
         if self.linked_bodies.contains(&block.body) {

@@ -36,8 +36,7 @@ fn native_part(text: &str, value_span: Span, path: &[Step]) -> Span {
     let source = &text[value_span.range()];
     LAST_VALUE.with_borrow_mut(|(last_source, whole)| {
         if last_source != source {
-            *whole =
-                expression(source).map(|tree| ValuePart::of(&tree, source)).unwrap_or_default();
+            *whole = expression(source).map_or_default(|tree| ValuePart::of(&tree, source));
             source.clone_into(last_source);
         }
 

@@ -60,7 +60,7 @@ impl SchemaLoader<'_> {
 
     fn read_label<'t>(&mut self, file: ParsedSchemaFile<'t>, block: &Block<'t>) -> LabelRule {
         let settings = file.settings(block.body, LANGUAGE.label);
-        let name = block.labels.first().map(|label| label.text.to_string()).unwrap_or_default();
+        let name = block.labels.first().map_or_default(|label| label.text.to_string());
         let pattern =
             settings.string("pattern").and_then(|source| self.compile_pattern(file.index, source));
 

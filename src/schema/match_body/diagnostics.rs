@@ -150,7 +150,7 @@ fn report_invalid_body(block: &Block, context: FaultContext) -> Diagnostic {
         BodyRef::Json(value) => value.noun(),
         BodyRef::Native(_) => "a block",
     };
-    let example = context.body.block(block_type).map(BlockSchema::json_example).unwrap_or_default();
+    let example = context.body.block(block_type).map_or_default(BlockSchema::json_example);
 
     unknown_attribute::not_an_object(block_type, block.header, noun, &example)
 }

@@ -75,8 +75,7 @@ fn without_commas(object: &[Token], text: &str) -> Vec<Edit> {
     let mut edits = Vec::new();
     let mut depth = 0;
     let mut has_comma = false;
-    for (position, pair) in object.windows(2).enumerate() {
-        let (token, next) = (pair[0], pair[1]);
+    for (position, &[token, next]) in object.array_windows().enumerate() {
         depth += token.kind.nesting();
         if depth != 1 {
             continue;

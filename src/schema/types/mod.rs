@@ -160,7 +160,7 @@ fn read_field(key: &ObjectKey, value: &Expression) -> Result<Field, Box<Diagnost
 }
 
 fn span_of(node: &impl hcl_edit::Span) -> Span {
-    node.span().map(Span::from).unwrap_or_default()
+    node.span().map_or_default(Span::from)
 }
 
 impl fmt::Display for SchemaType {

@@ -249,7 +249,7 @@ pub(super) fn known_values<'e>(expr: &'e Expr) -> Values<'e> {
         Kind::Binary(binary) if binary.operator.is_logical() => {
             known_values(&binary.left).union(&known_values(&binary.right))
         }
-        _ => verdict(expr).map(|(_, verdict)| verdict.known()).unwrap_or_default(),
+        _ => verdict(expr).map_or_default(|(_, verdict)| verdict.known()),
     }
 }
 

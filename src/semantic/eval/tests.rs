@@ -79,7 +79,7 @@ fn recorded_results_match() {
 #[test]
 fn static_strings_match_the_reference_data() {
     let cases = parse_cases(include_str!("../../../tests/reference/static_strings.jsonl"));
-    assert!(!cases.is_empty());
+    assert!(!cases.is_empty(), "the reference data has no cases");
 
     for case in &cases {
         let expr = case["expr"].as_str().unwrap();

@@ -182,7 +182,7 @@ impl ConstraintReader<'_> {
     }
 
     fn span(&self, node: &impl hcl_edit::Span) -> Span {
-        (self.span_in_file)(node.span().map(Span::from).unwrap_or_default())
+        (self.span_in_file)(node.span().map_or_default(Span::from))
     }
 
     /// Reports an invalid part, and returns the unknown type for it.

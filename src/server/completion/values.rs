@@ -23,7 +23,7 @@ pub(super) fn complete(
     }
 
     let declared = declaration(context, attribute);
-    let constants = declared.as_ref().map(permitted_values).unwrap_or_default();
+    let constants = declared.as_ref().map_or_default(permitted_values);
 
     let innermost_group = context.groups.last().map(|group| group.kind);
     if matches!(innermost_group, Some(GroupKind::Quotes | GroupKind::Heredoc)) {

@@ -145,7 +145,7 @@ pub(super) fn attribute_docs(attribute: &Attribute) -> String {
         signature.push_str(" (required)");
     }
 
-    let description = attribute.rules.as_deref().map(describe_attribute).unwrap_or_default();
+    let description = attribute.rules.as_deref().map_or_default(describe_attribute);
     format!("{}\n\n{description}", code_block(&signature))
 }
 

@@ -126,7 +126,7 @@ impl<'t> ValueTree<'t> {
 
     /// Returns the span in the file of a part of the tree.
     pub(crate) fn span_of(&self, part: &impl hcl_edit::Span) -> Span {
-        self.span_in_file(part.span().map(Span::from).unwrap_or_default())
+        self.span_in_file(part.span().map_or_default(Span::from))
     }
 }
 

@@ -86,8 +86,8 @@ fn tokens_cover_everything_except_spaces() {
     let text = "a  =\t'x' & \"é${ b }\n<<E\n ${c\n";
     let mut offset = 0;
     for token in lex(text) {
-        assert!(text[offset..token.span.start as usize].trim_matches([' ', '\t']).is_empty());
+        assert_eq!(text[offset..token.span.start as usize].trim_matches([' ', '\t']), "");
         offset = token.span.end as usize;
     }
-    assert!(text[offset..].trim_matches([' ', '\t']).is_empty());
+    assert_eq!(text[offset..].trim_matches([' ', '\t']), "");
 }

@@ -1,16 +1,7 @@
 //! Hides the text of heredocs from hcl-edit, and puts it back into the tree.
 //!
-//! hcl-edit ends a heredoc at any line that starts with the marker, like the third line here:
-//!
-//! ```hcl
-//! script = <<EOF
-//! su -c "psql <<EOF
-//! EOF"
-//! EOF
-//! ```
-//!
-//! It also takes about 500 instructions for each character of a heredoc. So it gets a filler of the same length in bytes,
-//! which has no lines and few characters. That preserves all spans.
+//! hcl-edit takes about 500 instructions for each character of a heredoc. So it gets a filler of the same length in
+//! bytes, which has no lines and few characters. That preserves all spans.
 
 use crate::span::Span;
 use crate::syntax::lexer::lex;

@@ -52,8 +52,8 @@ impl<E: Events> SyntaxChecker<'_, E> {
         match self.tokens.get(self.position..) {
             // var.name
             Some([Token { kind: TokenKind::Identifier, .. }, rest @ ..]) => {
-                let steps = rest.chunks_exact(2).take_while(|pair| {
-                    matches!(pair, [dot, name] if dot.kind == TokenKind::Dot && name.kind == TokenKind::Identifier)
+                let steps = rest.as_chunks().0.iter().take_while(|[dot, name]| {
+                    dot.kind == TokenKind::Dot && name.kind == TokenKind::Identifier
                 });
                 let steps_length = 2 * steps.count();
                 if !rest.get(steps_length).is_some_and(|next| next.kind.ends_line()) {

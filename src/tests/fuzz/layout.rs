@@ -48,7 +48,7 @@ pub(crate) fn assert_layout_keeps_tokens(text: &str) {
             lex_into(&written, &mut buffers.tokens);
             let again = layout(&written, &buffers.tokens, &mut buffers.scratch).unwrap();
             assert_eq!(again, None, "laid out twice is not laid out once: {written:?}");
-            assert!(buffers.reader.read(&written).is_empty());
+            assert_eq!(buffers.reader.read(&written), []);
             formatting_agrees(&written, &written, buffers);
         }
     });

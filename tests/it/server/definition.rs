@@ -166,8 +166,8 @@ fn an_open_copy_has_definitions_but_no_diagnostics_and_no_edits() {
     let text = "variable \"name\" {};locals {;a = \"${var.na|me}\";}";
     assert_eq!(targets(&mut client, name, text), format!("{name}:1"));
 
-    assert!(client.lints(name).is_empty());
-    assert!(client.actions(name, None).is_empty());
+    assert_eq!(client.lints(name), [""; 0]);
+    assert_eq!(client.actions(name, None), [""; 0]);
 
     let mut params = client.at(name, "var.", "name");
     params["newName"] = "title".into();

@@ -69,7 +69,6 @@ fn unnecessary_and_deprecated_code_is_tagged() {
     let tags: Vec<_> =
         client.diagnostics["a.tf"].iter().map(|found| (&found["code"], &found["tags"])).collect();
     assert!(tags.contains(&(&json!("legacy-index"), &json!([2]))), "{tags:?}");
-    assert!(!tags.is_empty());
 }
 
 #[test]
@@ -194,9 +193,9 @@ fn a_variable_file_shows_its_mistakes_while_the_module_is_closed() {
 
     client.open_file("main.tf");
     assert!(client.lints("main.tf").contains(&"invalid-index".to_owned()));
-    assert!(client.lints("envs/test.tfvars").is_empty());
+    assert_eq!(client.lints("envs/test.tfvars"), [""; 0]);
 
     client.close("main.tf");
     client.edit("envs/test.tfvars", 9..13, "live");
-    assert!(client.lints("envs/test.tfvars").is_empty());
+    assert_eq!(client.lints("envs/test.tfvars"), [""; 0]);
 }

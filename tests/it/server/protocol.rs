@@ -160,7 +160,7 @@ fn a_document_over_the_size_limit_is_refused_until_it_shrinks() {
     let mut client = Client::new(&[("rf-lint.toml", "files.max-size = 100\n")]);
     let text = format!("a=b.0 # {}\n", "x".repeat(100));
     client.open("a.hcl", &text);
-    assert!(client.lints("a.hcl").is_empty());
+    assert_eq!(client.lints("a.hcl"), [""; 0]);
     let warnings = client.received.iter().filter(|sent| sent["method"] == "window/showMessage");
     assert_eq!(warnings.count(), 1);
 

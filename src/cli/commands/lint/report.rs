@@ -56,7 +56,7 @@ impl<'args> LintReport<'args> {
         let formats = args.report.iter().map(|request| request.format).chain([args.format]);
         let root = report_root(formats, checked_paths().chain(given_paths));
 
-        let custom_lints = project.map(Project::custom_lints).unwrap_or_default();
+        let custom_lints = project.map_or_default(Project::custom_lints);
         let report_files =
             ReportFiles::begin(&args.report, checked_paths(), &root, &custom_lints, output)?;
 

@@ -170,7 +170,7 @@ impl LintFileReader {
 
         for item in block.items().blocks("item", 1) {
             items.push(BodyItem {
-                name: item.label().map(|label| label.text.into_owned()).unwrap_or_default(),
+                name: item.label().map_or_default(|label| label.text.into_owned()),
                 is_required: is_required(item),
                 change: self.read_change(item),
             });

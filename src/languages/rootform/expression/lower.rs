@@ -213,7 +213,7 @@ impl<'t> ExprSource<'t, '_> {
 }
 
 fn span_of(node: &impl hcl_edit::Span) -> Span {
-    node.span().map(Span::from).unwrap_or_default()
+    node.span().map_or_default(Span::from)
 }
 
 /// Parses a number whose value is an integer, in any notation, such as `1.0` or `1e3`.

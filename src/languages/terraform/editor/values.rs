@@ -196,9 +196,9 @@ impl ValueLookup<'_> {
             let count = evaluation.and_then(DeclarationValues::instance_count).unwrap_or(1);
 
             for instance in 0..count {
-                let mut values = evaluation
-                    .map(|evaluation| evaluation.values_at(instance, argument.file, span))
-                    .unwrap_or_default();
+                let mut values = evaluation.map_or_default(|evaluation| {
+                    evaluation.values_at(instance, argument.file, span)
+                });
 
                 // If the scenario has no value, the value that holds for all inputs is shown.
                 if values.is_empty() {

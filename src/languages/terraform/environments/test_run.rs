@@ -47,7 +47,7 @@ impl<'a> TestRun<'a> {
 
     /// Returns the name of the run for a report, such as `size.tftest.hcl: run.small`.
     pub(crate) fn name(self, owner: &Module) -> String {
-        let label = self.block.label().map(|label| label.text).unwrap_or_default();
+        let label = self.block.label().map_or_default(|label| label.text);
         format!("{}: run.{label}", owner.files[self.block.file].name())
     }
 
@@ -76,14 +76,14 @@ impl<'a> TestRun<'a> {
 
     /// Returns the addresses in `expect_failures`.
     pub(crate) fn expected_failures(self) -> Vec<(String, Span)> {
-        self.block.attribute("expect_failures").map(addresses_in).unwrap_or_default()
+        self.block.attribute("expect_failures").map_or_default(addresses_in)
     }
 
     /// Returns the addresses to which `plan_options` limits the plan.
     pub(crate) fn targets(self) -> Vec<(String, Span)> {
         let options = self.block.items().find("plan_options");
         let target = options.and_then(|options| options.attribute("target"));
-        target.map(addresses_in).unwrap_or_default()
+        target.map_or_default(addresses_in)
     }
 
     /// Checks whether something besides [`Self::values`] and the files of `owner` may set a variable.

@@ -98,7 +98,7 @@ impl LockedProviders {
         self.errors.extend(block.attribute("hashes").and_then(check_hashes));
 
         let Some(attribute) = block.attribute("version") else { return };
-        let text = attribute.literal().map(|literal| literal.text).unwrap_or_default();
+        let text = attribute.literal().map_or_default(|literal| literal.text);
         if let Some(version) = Version::parse(&text)
             && let Ok(exact) = VersionConstraint::parse(&text)
         {

@@ -26,7 +26,7 @@ impl Derived for CopySources {
     const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
 
     fn derive(path: &Path, files: Files<'_>) -> Self {
-        Self(files.script(path).map(|text| find_copy_sources(&text)).unwrap_or_default())
+        Self(files.script(path).map_or_default(|text| find_copy_sources(&text)))
     }
 }
 

@@ -146,7 +146,7 @@ impl Derived for ScriptFacts {
     const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
 
     fn derive(path: &Path, files: Files<'_>) -> Self {
-        files.script(path).map(|text| Self::search(&text)).unwrap_or_default()
+        files.script(path).map_or_default(|text| Self::search(&text))
     }
 }
 

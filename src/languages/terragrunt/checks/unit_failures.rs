@@ -125,8 +125,7 @@ fn failures_of(
     files: Files<'_>,
 ) -> Vec<ConfigFailure> {
     let instance = unit.instance.as_deref();
-    let mistakes =
-        instance.map(|_| files.get::<InstanceMistakes>(&unit.directory)).unwrap_or_default();
+    let mistakes = instance.map_or_default(|_| files.get::<InstanceMistakes>(&unit.directory));
     let mut failures = mistakes.in_config.clone();
 
     let handover = files.get::<HandoverMistakes>(&unit.directory);
@@ -336,5 +335,5 @@ pub(super) fn place_in(path: &Path, block_type: &str, files: Files<'_>) -> Locat
         let items = document.top_level();
         items.find(block_type).or_else(|| items.iter().next())
     });
-    Location { file: Some(files.get(path)), span: item.map(Node::name_span).unwrap_or_default() }
+    Location { file: Some(files.get(path)), span: item.map_or_default(Node::name_span) }
 }

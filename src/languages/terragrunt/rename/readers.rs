@@ -28,8 +28,7 @@ pub(super) fn find_unresolved_use(
         return Some(Span::default());
     };
 
-    let renamed_uses =
-        rename.uses.occurrences_by_path.get(reader).map(Vec::as_slice).unwrap_or_default();
+    let renamed_uses = rename.uses.occurrences_by_path.get(reader).map_or_default(Vec::as_slice);
 
     // In an included file, the same call of `read_terragrunt_config` can read a different file for each unit.
     let readers = ConfigReaders::around(reader, files);

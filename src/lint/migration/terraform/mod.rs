@@ -170,7 +170,7 @@ impl<'a> MigrationFixer<'a> {
                 let (in_this_file, in_other_files): (Vec<_>, Vec<_>) =
                     files.iter().map(Arc::clone).partition(|part| part.file.path == shown_path);
 
-                let edits = in_this_file.first().map(|part| part.edits.clone()).unwrap_or_default();
+                let edits = in_this_file.first().map_or_default(|part| part.edits.clone());
                 diagnostic.set_migration(Fix::risky(title, edits), in_other_files);
             }
         }

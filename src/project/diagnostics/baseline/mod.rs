@@ -191,7 +191,7 @@ impl Baselines {
     }
 
     fn entries_for(&self, path: &Path) -> &[BaselineKey] {
-        self.nearest(path).map(|(_, baseline, name)| baseline.entries(&name)).unwrap_or_default()
+        self.nearest(path).map_or_default(|(_, baseline, name)| baseline.entries(&name))
     }
 }
 

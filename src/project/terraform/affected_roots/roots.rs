@@ -82,12 +82,12 @@ impl<'a> RootIndex<'a> {
 
     /// Returns the roots that run or call a module.
     pub(super) fn roots_of_module(&self, module: &Path) -> &[&'a Path] {
-        self.by_module.get(module).map(Vec::as_slice).unwrap_or_default()
+        self.by_module.get(module).map_or_default(Vec::as_slice)
     }
 
     /// Returns the roots with an environment that lacks a value for a variable.
     pub(super) fn roots_without_value(&self, variable: &str) -> &[&'a Path] {
-        self.by_missing_variable.get(variable).map(Vec::as_slice).unwrap_or_default()
+        self.by_missing_variable.get(variable).map_or_default(Vec::as_slice)
     }
 
     /// Returns the roots in and below a directory.

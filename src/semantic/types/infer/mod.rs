@@ -130,7 +130,7 @@ impl<'a> Inference<'a> {
 
     /// Returns the span of a node in the file.
     pub(super) fn span(&self, node: &impl hcl_edit::Span) -> Span {
-        (self.span_in_file)(node.span().map(Span::from).unwrap_or_default())
+        (self.span_in_file)(node.span().map_or_default(Span::from))
     }
 
     /// Converts `value`, which must not be `null`, to `target`. `subject` names it in a message.

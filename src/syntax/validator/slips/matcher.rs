@@ -252,7 +252,7 @@ impl SlipMatch<'_> {
     fn fill(&self, template: &str, show: fn(String) -> String) -> String {
         let code_of = |name: &Captures<'_>| {
             let filled = self.holes.iter().find(|filled| filled.name == &name[0]);
-            filled.map(|filled| show(filled.hole.rewrite(filled.source))).unwrap_or_default()
+            filled.map_or_default(|filled| show(filled.hole.rewrite(filled.source)))
         };
         HOLE_NAMES.replace_all(template, code_of).into_owned()
     }

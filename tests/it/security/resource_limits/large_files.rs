@@ -75,7 +75,7 @@ fn one_token_of_two_megabytes() {
           description = "${1e999999999}"
         }
     "#};
-    assert!(!handle("a.rf.hcl", rule).is_empty());
+    assert_ne!(handle("a.rf.hcl", rule), [""; 0]);
 }
 
 #[test]

@@ -50,9 +50,8 @@ fn native_syntax() {
     }
     // This is the maximum depth.
     let depth = 256;
-    assert!(
-        handle("a.hcl", &format!("{}{}", "b {\n".repeat(depth), "}\n".repeat(depth))).is_empty()
-    );
+    let text = format!("{}{}", "b {\n".repeat(depth), "}\n".repeat(depth));
+    assert_eq!(handle("a.hcl", &text), [""; 0]);
 }
 
 #[test]
@@ -69,13 +68,13 @@ fn rootform_sources() {
               message = "m"
             }}
         "#};
-        assert!(!handle("a.rf.hcl", &policy).is_empty());
+        assert_ne!(handle("a.rf.hcl", &policy), [""; 0]);
         let rule = formatdoc! {r#"
             rule "r" {{
               description = {expression}
             }}
         "#};
-        assert!(!handle("a.rf.hcl", &rule).is_empty());
+        assert_ne!(handle("a.rf.hcl", &rule), [""; 0]);
     }
 }
 

@@ -76,7 +76,7 @@ impl Focus {
     /// instance, only the items that use `each` or `count` are evaluated again.
     pub(super) fn finish_instance(&mut self) -> ObservedValues {
         self.references.clear();
-        self.observed_values.as_mut().map(std::mem::take).unwrap_or_default()
+        self.observed_values.as_mut().map_or_default(std::mem::take)
     }
 }
 

@@ -167,7 +167,7 @@ impl ExpressionVisitor<'_> {
 
     /// Returns `text` with the span of `node` in the file.
     fn name_ref<'e>(&self, text: &'e str, node: &impl hcl_edit::Span) -> NameRef<'e> {
-        NameRef { text, span: self.tree.map(|tree| tree.span_of(node)).unwrap_or_default() }
+        NameRef { text, span: self.tree.map_or_default(|tree| tree.span_of(node)) }
     }
 
     fn read_step<'e>(&self, operator: &'e TraversalOperator) -> TraversalStep<'e> {

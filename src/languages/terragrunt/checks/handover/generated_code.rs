@@ -124,8 +124,7 @@ impl FileCheck<'_> {
 
         // An unknown part can be what the syntax lacks.
         if version.is_broken() {
-            let place =
-                version.parsed(files).errors().next().map(|error| error.span).unwrap_or_default();
+            let place = version.parsed(files).errors().next().map_or_default(|error| error.span);
             let diagnostic = invalid_template::generated_syntax(place).quoting_no_secret();
             let diagnostic = self.at_header(diagnostic, version, &[]);
             return vec![CodeMistake {

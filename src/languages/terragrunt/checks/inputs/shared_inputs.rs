@@ -156,7 +156,7 @@ impl Derived for SharedFileUsers {
         let modules: Vec<_> = units.map(|unit| files.get::<UnitModule>(&unit.directory)).collect();
 
         let file = files.get::<ParsedFile>(path);
-        let keys = file.document().map(InputKeys::collect).unwrap_or_default().literal_keys;
+        let keys = file.document().map_or_default(InputKeys::collect).literal_keys;
         Self {
             variables: modules.iter().flat_map(|module| module.variables.iter().cloned()).collect(),
             are_modules_known: modules.iter().all(|module| module.is_known()),

@@ -167,7 +167,7 @@ const fn section_for(runs_on_destroy: bool) -> BlockSection {
 }
 
 fn check_provisioner(evaluator: &mut BlockEvaluator<'_>, provisioner: Node<'_>) {
-    let provisioner_type = provisioner.label().map(|label| label.text).unwrap_or_default();
+    let provisioner_type = provisioner.label().map_or_default(|label| label.text);
 
     for item in provisioner.items().iter() {
         match &*item.name() {

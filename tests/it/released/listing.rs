@@ -35,7 +35,7 @@ fn flags_in(help: &str) -> Vec<String> {
     for (names, description) in entry.captures_iter(help).zip(entry.split(help).skip(1)) {
         flags.extend(names.iter().skip(1).flatten().map(|name| name.as_str().to_owned()));
 
-        let prefix = names.get(2).map(|flag| format!("{}=", flag.as_str())).unwrap_or_default();
+        let prefix = names.get(2).map_or_default(|flag| format!("{}=", flag.as_str()));
         if let Some(found) = values.captures(description) {
             flags.extend(found[1].split(',').map(|value| format!("{prefix}{}", value.trim())));
         }

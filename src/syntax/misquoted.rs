@@ -23,7 +23,7 @@ pub(crate) const QUOTES: [char; 10] = ['"', '\'', '`', '“', '”', '„', '‘
 const BLANKS: [char; 2] = [' ', '\t'];
 
 /// The words that have a meaning of their own, including the names of types.
-const KEYWORDS: [&str; 13] = [
+pub(super) const KEYWORDS: [&str; 13] = [
     "true", "false", "null", "for", "in", "if", "else", "endif", "endfor", "string", "number",
     "bool", "any",
 ];

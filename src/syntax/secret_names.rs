@@ -3,6 +3,7 @@
 use super::document::Node;
 use super::lexer::lex_into;
 use super::literal::{group, is_trivia, span_of};
+use super::misquoted::{KEYWORDS, lone_words, loop_variables};
 use super::named_values::revealing_values_in_broken;
 use super::parse::builtin_call;
 use super::reach::visit_parts;
@@ -10,6 +11,7 @@ use super::token::{Token, TokenKind};
 use crate::span::Span;
 use crate::suggest::similar_name;
 use crate::text::{find_word, is_ascii_name_part};
+use std::cell::LazyCell;
 use std::sync::LazyLock;
 
 /// The suffixes of the names of arguments that providers mark as sensitive.
@@ -112,6 +114,7 @@ pub(crate) fn resembles_secret_name(name: &str) -> bool {
 
 /// Returns the spans of the strings and heredocs that are assigned to a name like `password`, at any depth, in native
 /// syntax or JSON. That includes the default of a variable with such a name, and the `expression` of Packer's `local`.
+/// A lone word counts as a string without its quotes.
 pub(crate) fn strings_named_like_secrets(text: &str) -> Vec<Span> {
     // Fast path: few files have such a name, and it usually gets a reference.
     let mut separators = memchr::memchr3_iter(b'=', b':', b'{', text.as_bytes());
@@ -126,6 +129,7 @@ pub(crate) fn strings_named_like_secrets(text: &str) -> Vec<Span> {
     lex_into(text, &mut tokens);
     tokens.retain(|token| !is_trivia(token.kind));
 
+    let loop_variables = LazyCell::new(|| loop_variables(&tokens, text));
     let mut spans = Vec::new();
     let mut depth = 0;
     // The depths of the open variables with secret names. In JSON, they aren't at the top level.
@@ -148,10 +152,26 @@ pub(crate) fn strings_named_like_secrets(text: &str) -> Vec<Span> {
         if matches!(token.kind, TokenKind::Equal | TokenKind::Colon)
             && key_at_end(before, text).is_some_and(is_secret)
         {
-            add_strings_of_value(&tokens[position + 1..], text, &mut spans);
+            let value = &tokens[position + 1..];
+            match word_as_value(value, text) {
+                Some(word) if loop_variables.contains(word.text(text)) => {}
+                Some(word) => spans.push(word.span),
+                None => add_strings_of_value(value, text, &mut spans),
+            }
         }
     }
     spans
+}
+
+/// Returns the value at the start of `tokens`, which have no trivia, if it's a lone word.
+fn word_as_value(tokens: &[Token], text: &str) -> Option<Token> {
+    use TokenKind::{CloseBrace, Comma, Identifier, OpenQuote};
+
+    // An identifier or a quote is the name of the next item.
+    let is_whole_value = tokens
+        .get(1)
+        .is_none_or(|next| matches!(next.kind, CloseBrace | Comma | Identifier | OpenQuote));
+    if is_whole_value { lone_words(tokens.get(..1)?, text).pop() } else { None }
 }
 
 /// Adds the strings that the value at the start of `tokens` consists of: `"a"`, `["a", "b"]`, `c ? "a" : "b"`, or
@@ -237,8 +257,12 @@ fn may_lead_to_string(text: &str, separator: usize) -> bool {
     // The next `=` is that of another attribute.
     let is_skipped = |byte: &u8| is_ascii_name_part(*byte) || b". \t\r\n".contains(byte);
     let length = rest.bytes().skip(1).take_while(is_skipped).count();
-    let next = &rest[1 + length..];
-    !(next.starts_with('}') || (length > 0 && next.starts_with("= ")))
+    let (skipped, next) = rest[1..].split_at(length);
+    let is_whole_value = next.starts_with('}') || (length > 0 && next.starts_with("= "));
+
+    // Types are ruled out here too, since `password = string` is common.
+    let is_lone_word = |word: &str| !word.contains('.') && !KEYWORDS.contains(&word);
+    !is_whole_value || skipped.split_ascii_whitespace().next().is_some_and(is_lone_word)
 }
 
 /// Returns the name in `name`, `"name"`, or `("name")` at the end of `tokens`, unless it's the result in `a ? name : b`.

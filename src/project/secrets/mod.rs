@@ -33,7 +33,7 @@ use crate::languages::terraform::analyzer::secrets_in_other_file;
 use crate::lint::is_syntax_error;
 use crate::semantic::types::secret_variables;
 use crate::source::file_types::is_version_file;
-use crate::source::file_types::{FileType, has_variable_file_name};
+use crate::source::file_types::{FileType, Language, has_variable_file_name};
 use crate::source::is_outside;
 use crate::source::path::in_current_directory;
 use crate::span::{Span, merged, overlapping};
@@ -43,6 +43,7 @@ use crate::syntax::named_values::{literal_arguments, revealing_values_in_broken}
 use crate::syntax::secret_names::{
     defaults_in_type, is_named_like_secret, strings_named_like_secrets,
 };
+use crate::text::is_name_part;
 use parts::revealing_parts;
 use std::cell::LazyCell;
 use std::path::Path;
@@ -120,7 +121,12 @@ fn defaults_in_secret_types(path: &Path, files: Files<'_>) -> Vec<Span> {
 /// Returns the literal parts of the strings in a file that are assigned to a name like `password`.
 fn named_strings(text: &str, file_type: FileType, is_secret: &dyn Fn(&str) -> bool) -> Vec<Span> {
     let in_code = |code: &str| -> Vec<Span> {
-        let strings = strings_named_like_secrets(code).into_iter();
+        // In Bake, a lone word may be a variable. Its analyzer knows which ones are declared.
+        let may_be_variable = |string: &Span| {
+            file_type.language() == Language::Bake && code[string.range()].starts_with(is_name_part)
+        };
+        let strings =
+            strings_named_like_secrets(code).into_iter().filter(|it| !may_be_variable(it));
         strings.flat_map(|string| revealing_parts(code, string, is_secret)).collect()
     };
     if file_type != FileType::MARKDOWN {

@@ -134,14 +134,22 @@ pub(crate) fn strings_named_like_secrets(text: &str) -> Vec<Span> {
     let mut depth = 0;
     // The depths of the open variables with secret names. In JSON, they aren't at the top level.
     let mut secret_body_depths = Vec::new();
+    // The depths of the open `object({`, in which a word is a type, even if it's misspelled.
+    let mut type_depths = Vec::new();
     for (position, token) in tokens.iter().enumerate() {
         let before = &tokens[..position];
         depth += token.kind.nesting();
         secret_body_depths.pop_if(|body_depth| *body_depth > depth);
-        if token.kind == TokenKind::OpenBrace
-            && name_of_body(before, text).is_some_and(is_named_like_secret)
-        {
-            secret_body_depths.push(depth);
+        type_depths.pop_if(|type_depth| *type_depth > depth);
+        if token.kind == TokenKind::OpenBrace {
+            if name_of_body(before, text).is_some_and(is_named_like_secret) {
+                secret_body_depths.push(depth);
+            } else if let [.., name, open] = before
+                && open.kind == TokenKind::OpenParen
+                && name.text(text) == "object"
+            {
+                type_depths.push(depth);
+            }
         }
 
         let is_in_secret_body = secret_body_depths.last() == Some(&depth);
@@ -154,6 +162,7 @@ pub(crate) fn strings_named_like_secrets(text: &str) -> Vec<Span> {
         {
             let value = &tokens[position + 1..];
             match word_as_value(value, text) {
+                Some(_) if type_depths.last() == Some(&depth) => {}
                 Some(word) if loop_variables.contains(word.text(text)) => {}
                 Some(word) => spans.push(word.span),
                 None => add_strings_of_value(value, text, &mut spans),

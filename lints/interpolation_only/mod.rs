@@ -9,7 +9,7 @@ mod rootform;
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, Fix, Safety};
 use crate::diagnostic::refusal::FixHazard;
-use crate::fmt::WrapperAnalysis;
+use crate::fmt::{WrapperAnalysis, WrapperRules};
 use crate::languages::rootform::passes::SourcePass;
 use crate::lint::{LazyWrapperRules, WrapperPass, declare_lint};
 use crate::source::file_types::{FileType, Language, Semantics};
@@ -54,6 +54,11 @@ fn check(
     for wrapper in find_wrappers(text, tokens, document.words(T::OpenInterpolation)) {
         let role = analysis.role(&wrapper);
         if !analysis.rules.covers(role) {
+            continue;
+        }
+
+        // In Terraform, such a name is an error with or without its wrapper.
+        if analysis.rules == WrapperRules::Terraform && analysis.is_placeholder(&wrapper) {
             continue;
         }
 

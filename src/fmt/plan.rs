@@ -65,8 +65,6 @@ impl<'s> FormatContext<'s> {
 pub(super) struct FormatPlan<'s> {
     /// The form that the language always has.
     pub(super) form: Form,
-    /// Whether a value like `"${PROJECT}"` keeps the quotes that Terraform's form would remove.
-    pub(super) keeps_bare_names: bool,
     /// The wrappers to remove, if `canonical` extends that form.
     pub(super) wrappers: Option<WrapperRules>,
     /// Whether constant strings become literals.
@@ -98,7 +96,6 @@ impl<'s> FormatPlan<'s> {
 
         let common = Self {
             form,
-            keeps_bare_names: context.variable_file == VariableFile::Guessed,
             wrappers: style.canonical.then(|| WrapperRules::of(context)),
             writes_literals: style.literals,
             order: ItemOrder::of(context),

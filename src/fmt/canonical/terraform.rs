@@ -1,25 +1,30 @@
 //! The canonical form of Terraform: what `terraform fmt` changes besides the layout.
 //!
-//! Labels are quoted, an interpolation that is the whole value of an attribute is unwrapped, and
-//! the types of variables are written as types. Sorting is a separate step, which is off by default.
+//! Labels are quoted, an interpolation that is the whole value of an attribute is unwrapped unless it's a placeholder,
+//! and the types of variables are written as types. Sorting is a separate step, which is off by default.
 
 use super::label;
 use super::meaning::{Equivalence, ParsedValue};
 use super::passes::remove_wrapper;
 use super::suppressed::SuppressedValues;
+use super::unneeded_wrappers::{WrapperAnalysis, WrapperRules};
 use super::value::{AttributeValue, LineJoining, gets_parentheses_in_terraform, span_if_any};
+use super::wrappers::wrappers_in;
 use crate::diagnostic::edit::Edit;
 use crate::fmt::document::TokenDocument;
 use crate::schema::Value;
 use crate::syntax::lexer::lex;
+use crate::syntax::literal::span_of;
 use crate::syntax::token::{Token, TokenKind};
-use crate::syntax::unwrap::innermost;
 use hcl_edit::Span as _;
 use std::cell::LazyCell;
 
 /// Returns the edits that bring a file into the canonical form, except for its layout.
-pub(in crate::fmt) fn edits(doc: &TokenDocument, keeps_bare_names: bool) -> Vec<Edit> {
+pub(in crate::fmt) fn edits(doc: &TokenDocument) -> Vec<Edit> {
     let suppressed = LazyCell::new(|| SuppressedValues::find(doc));
+    let wrappers = LazyCell::new(|| {
+        WrapperAnalysis::new(doc.text, doc.tokens, doc.outline, WrapperRules::Terraform)
+    });
 
     let mut edits = Vec::new();
     for top_level in doc.outline.body(None) {
@@ -31,7 +36,7 @@ pub(in crate::fmt) fn edits(doc: &TokenDocument, keeps_bare_names: bool) -> Vec<
             } else if variable_type == Some(item) {
                 edits.extend(modernize_type(doc, doc.value(item)));
             } else if may_be_wrapper(doc, item)
-                && !(keeps_bare_names && wraps_bare_name(doc, item))
+                && !is_placeholder(doc, item, &wrappers)
                 && !suppressed.contains(doc, item)
             {
                 let value = AttributeValue {
@@ -73,10 +78,11 @@ fn may_be_wrapper(doc: &TokenDocument, attribute: usize) -> bool {
     !has_sequence_outside_of_quotes(inside)
 }
 
-/// Checks for a value like `"${PROJECT}"`.
-fn wraps_bare_name(doc: &TokenDocument, attribute: usize) -> bool {
-    let [name] = innermost(doc.value(attribute)) else { return false };
-    name.kind == TokenKind::Identifier && !matches!(name.text(doc.text), "true" | "false" | "null")
+/// Checks for a value like `"${PROJECT}"`. `terraform fmt` unwraps it, and then nothing fills it in.
+fn is_placeholder(doc: &TokenDocument, attribute: usize, analysis: &WrapperAnalysis<'_>) -> bool {
+    let value = span_of(doc.value(attribute));
+    let mut wrappers = wrappers_in(doc, attribute);
+    wrappers.next().is_some_and(|it| it.around.span == value && analysis.is_placeholder(&it))
 }
 
 /// Checks whether a `${` or `%{` in `tokens` is not in a quoted string.
@@ -147,9 +153,9 @@ mod tests {
     #[test]
     fn interpolation_of_a_whole_value_is_unwrapped() {
         for (value, unwrapped) in [
-            ("\"${x}\"", "x"),
+            ("\"${x.y}\"", "x.y"),
             ("\"${~ x.*.id ~}\"", "x.*.id"),
-            ("\"${\"${x}\"}\"", "x"),
+            ("\"${\"${x.y}\"}\"", "x.y"),
             ("/* c */ \"${x /* d */}\" # e", "/* c */ x /* d */ # e"),
             ("\"${\n  x\n\n}\"", "x"),
             ("\"${f(\n  x\n)}\"", "(f(\n  x\n))"),
@@ -231,8 +237,8 @@ mod tests {
         let elsewhere =
             "variable \"v\" {\n  validation {\n    type = \"list\"\n  }\n}\n\ntype = list\n";
         assert_eq!(formatted(elsewhere), elsewhere);
-        let nested = "x {\n  variable \"v\" {\n    type = \"${list}\"\n  }\n}\n";
-        assert_eq!(formatted(nested), nested.replace("\"${list}\"", "list"));
+        let nested = "x {\n  variable \"v\" {\n    type = \"${a.b}\"\n  }\n}\n";
+        assert_eq!(formatted(nested), nested.replace("\"${a.b}\"", "a.b"));
     }
 
     #[test]

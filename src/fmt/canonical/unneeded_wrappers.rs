@@ -18,7 +18,7 @@ use crate::source::file_types::{Form, Language};
 use crate::span::{Name, Span};
 use crate::syntax::document::{Document, ValueTree};
 use crate::syntax::hcl1;
-use crate::syntax::literal::{bare, group, span_of};
+use crate::syntax::literal::{bare, group, is_trivia, span_of};
 use crate::syntax::outline::Outline;
 use crate::syntax::reach::visit_parts;
 use crate::syntax::selections::selections;
@@ -147,6 +147,13 @@ impl<'a> WrapperAnalysis<'a> {
         wrapper.may_disambiguate_key().then_some(FixHazard::AmbiguousKey)
     }
 
+    /// Checks for a wrapper like `"${HOST}"`, around a bare name that has no value in HCL. It's meant for a program
+    /// like `envsubst`, which only finds it with the `${…}`.
+    pub(crate) fn is_placeholder(&self, wrapper: &Wrapper<'_>) -> bool {
+        matches!(bare(wrapper.expression), [name] if name.kind == TokenKind::Identifier)
+            && !self.is_evaluated(wrapper)
+    }
+
     /// Checks whether the file has the signature of a program that reads HCL 1, where `${…}` is plain text.
     pub(super) fn is_for_hcl1(&self) -> bool {
         matches!(self.rules, WrapperRules::Unknown | WrapperRules::Hcl2 | WrapperRules::Nomad)
@@ -158,8 +165,15 @@ impl<'a> WrapperAnalysis<'a> {
         let expression = bare(wrapper.expression);
         let is_whole_value = self.is_whole_value(wrapper);
         match self.rules {
-            // `terraform fmt` removes these, whatever they contain.
-            WrapperRules::Terraform if is_whole_value => return true,
+            // `terraform fmt` removes these, and no placeholder is named `self` or has a comment or newline.
+            WrapperRules::Terraform | WrapperRules::TerraformExcerpt
+                if is_whole_value
+                    && let [name] = expression
+                    && (name.text(self.doc.text) == "self"
+                        || wrapper.tokens.iter().any(|token| is_trivia(token.kind))) =>
+            {
+                return true;
+            }
             // Fast path: only a bare name needs the tree.
             WrapperRules::Terraform | WrapperRules::Terragrunt | WrapperRules::Packer
                 if expression.len() > 1 =>
@@ -245,7 +259,12 @@ impl<'a> WrapperAnalysis<'a> {
             blocks.filter_map(|block| Some((block, iterator_of(doc, block)?))).collect()
         });
 
-        let is_around = |block: usize| (block..doc.outline.after(block)).contains(&attribute);
+        // The variable isn't defined yet in the block's own `for_each`.
+        let is_around = |block: usize| {
+            (block..doc.outline.after(block)).contains(&attribute)
+                && !(doc.name(attribute) == "for_each"
+                    && doc.outline.body(Some(block)).any(|item| item == attribute))
+        };
         all.iter().filter(|(block, _)| is_around(*block)).map(|(_, name)| *name).collect()
     }
 }

@@ -55,7 +55,10 @@ impl<'a> WrapperPass<'a> {
     }
 }
 
-fn wrappers_in<'a>(doc: &TokenDocument<'a>, attribute: usize) -> impl Iterator<Item = Wrapper<'a>> {
+pub(super) fn wrappers_in<'a>(
+    doc: &TokenDocument<'a>,
+    attribute: usize,
+) -> impl Iterator<Item = Wrapper<'a>> {
     let tokens = &doc.tokens[doc.outline.item(attribute).tokens()];
     let interpolations =
         (0..tokens.len()).filter(|&index| tokens[index].kind == TokenKind::OpenInterpolation);

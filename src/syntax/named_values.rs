@@ -8,7 +8,8 @@ use crate::span::Span;
 use std::cell::LazyCell;
 
 /// A value after `name =`, `"name" =` or `"name":`, at any depth.
-pub(crate) struct NamedValue {
+pub(crate) struct NamedValue<'t> {
+    pub(crate) name: &'t str,
     pub(crate) span: Span,
     /// Whether it [may reveal the value](may_reveal_value), instead of only referring to other values.
     pub(crate) is_revealing: bool,
@@ -16,7 +17,7 @@ pub(crate) struct NamedValue {
 
 /// Returns the values in `text` whose names `is_wanted` accepts, in order. Such a value is not searched
 /// for further names.
-pub(crate) fn named_values(text: &str, is_wanted: impl Fn(&str) -> bool) -> Vec<NamedValue> {
+pub(crate) fn named_values(text: &str, is_wanted: impl Fn(&str) -> bool) -> Vec<NamedValue<'_>> {
     let tokens = lex(text);
     let loop_variables = LazyCell::new(|| loop_variables(&tokens, text));
 
@@ -47,6 +48,7 @@ pub(crate) fn named_values(text: &str, is_wanted: impl Fn(&str) -> bool) -> Vec<
         // { for name, key in var.keys : name => { password = key } }
         let is_loop_variable = value.len() == 1 && loop_variables.contains(last.text(text));
         values.push(NamedValue {
+            name,
             span,
             is_revealing: !is_loop_variable && may_reveal_value(value, text),
         });

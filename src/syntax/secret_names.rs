@@ -1,17 +1,12 @@
 //! Recognizes the names of arguments whose values are secret, where no schema says so.
 
 use super::document::Node;
-use super::lexer::lex_into;
-use super::literal::{group, is_trivia, span_of};
-use super::misquoted::{KEYWORDS, lone_words, loop_variables};
 use super::named_values::revealing_values_in_broken;
 use super::parse::builtin_call;
 use super::reach::visit_parts;
-use super::token::{Token, TokenKind};
 use crate::span::Span;
 use crate::suggest::similar_name;
-use crate::text::{find_word, is_ascii_name_part};
-use std::cell::LazyCell;
+use crate::text::find_word;
 use std::sync::LazyLock;
 
 /// The suffixes of the names of arguments that providers mark as sensitive.
@@ -40,6 +35,30 @@ const SECRET_NAMES: [&str; 9] = [
     "sse_customer_key",
 ];
 
+/// The words that only suggest a secret as the whole last word of a name: `db_pass` does, and `bypass` doesn't.
+const SECRET_WORDS: [&str; 4] = ["pass", "passwd", "passwords", "pwd"];
+
+/// The stages that can follow the name of a secret, as in `password_prod`.
+const STAGES: [&str; 14] = [
+    "dev",
+    "development",
+    "live",
+    "preprod",
+    "prd",
+    "prod",
+    "production",
+    "qa",
+    "sandbox",
+    "stage",
+    "staging",
+    "stg",
+    "test",
+    "uat",
+];
+
+/// The last words of the keys that say which secret an object is about, and don't contain it.
+const DESCRIPTIVE_WORDS: [&str; 2] = ["description", "name"];
+
 /// `password_wo` is the write-only form of `password`.
 const WRITE_ONLY_SUFFIX: &str = "_wo";
 
@@ -55,39 +74,79 @@ const VARIABLE_SETTINGS: [&str; 8] = [
     "validation",
 ];
 
-/// The functions that may return an argument as it is, with the position of the first such argument.
-const PASSING_FUNCTIONS: [(&str, usize); 5] =
-    [("coalesce", 0), ("get_env", 1), ("lookup", 2), ("optional", 1), ("try", 0)];
-
 /// Checks whether a name such as `admin_password` or `credentials` suggests a secret value.
 #[inline]
 pub(crate) fn is_named_like_secret(name: &str) -> bool {
     has_ending_of_secret(name) && is_listed_name(name)
 }
 
-/// Compares a name with [`SECRET_NAMES`] and [`SECRET_SUFFIXES`]. Few names get this far.
+/// Compares a name with the lists, ignoring the numbers and stages at its end. Few names get this far.
 #[cold]
 fn is_listed_name(name: &str) -> bool {
-    let stem = name.strip_suffix(WRITE_ONLY_SUFFIX).unwrap_or(name);
+    let mut stem = name.strip_suffix(WRITE_ONLY_SUFFIX).unwrap_or(name);
+    let (mut rest, mut word) = split_last_word(stem);
+    while word.starts_with(|first: char| first.is_ascii_digit()) || is_one_of(word, &STAGES) {
+        stem = rest;
+        (rest, word) = split_last_word(stem);
+    }
+
     let is_suffix = |suffix: &&str| {
         let mut letters = letters_from_end(stem);
         ending(suffix) == ending(stem)
             && letters_from_end(suffix).all(|letter| letters.next() == Some(letter))
     };
-    SECRET_NAMES.contains(&name) || SECRET_SUFFIXES.iter().any(is_suffix)
+    SECRET_NAMES.contains(&stem)
+        || SECRET_SUFFIXES.iter().any(is_suffix)
+        || is_one_of(word, &SECRET_WORDS)
+}
+
+/// Checks whether a key like `name` or `description` only describes the secret in its object.
+pub(crate) fn describes_secret(key: &str) -> bool {
+    let (_, word) = split_last_word(key);
+    is_one_of(word, &DESCRIPTIVE_WORDS)
+}
+
+/// Checks for the first key in a pair like `{ name = "DB_PASSWORD", value = "…" }`.
+pub(crate) fn is_name_of_pair(key: &str) -> bool {
+    is_one_of(key, &["key", "name"])
+}
+
+/// Checks for the second key in such a pair.
+pub(crate) const fn is_value_of_pair(key: &str) -> bool {
+    key.eq_ignore_ascii_case("value")
+}
+
+fn is_one_of(word: &str, words: &[&str]) -> bool {
+    words.iter().any(|other| other.eq_ignore_ascii_case(word))
+}
+
+/// Splits the last word or number off a name like `db_pass`, `DB-PASS`, `dbPass`, or `pass2`.
+fn split_last_word(name: &str) -> (&str, &str) {
+    let rest = match name.as_bytes().last() {
+        Some(b'0'..=b'9') => name.trim_end_matches(|c: char| c.is_ascii_digit()),
+        Some(b'A'..=b'Z') => name.trim_end_matches(|c: char| c.is_ascii_uppercase()),
+        _ => {
+            let rest = name.trim_end_matches(|c: char| c.is_ascii_lowercase());
+            rest.strip_suffix(|c: char| c.is_ascii_uppercase()).unwrap_or(rest)
+        }
+    };
+    (rest.trim_end_matches(['_', '-', '.']), &name[rest.len()..])
 }
 
 /// Checks whether the last two letters of `text` may be those of a secret's name. This quickly rules out most names.
 #[inline]
-fn has_ending_of_secret(text: &str) -> bool {
+pub(super) fn has_ending_of_secret(text: &str) -> bool {
     static IS_ENDING: LazyLock<[bool; 32 * 32]> = LazyLock::new(|| {
+        let lists =
+            [&SECRET_NAMES[..], &SECRET_SUFFIXES, &SECRET_WORDS, &STAGES, &[WRITE_ONLY_SUFFIX]];
+
         let mut is_ending = [false; 32 * 32];
-        for name in SECRET_NAMES.iter().chain(&SECRET_SUFFIXES).chain(&[WRITE_ONLY_SUFFIX]) {
+        for name in lists.into_iter().flatten() {
             is_ending[ending(name)] = true;
         }
         is_ending
     });
-    IS_ENDING[ending(text)]
+    IS_ENDING[ending(text)] || text.as_bytes().last().is_some_and(u8::is_ascii_digit)
 }
 
 /// Maps the last two letters to a number, ignoring their case.
@@ -110,203 +169,6 @@ pub(crate) fn resembles_secret_name(name: &str) -> bool {
         secret.len().abs_diff(name.len()) <= 2 && similar_name(name, &[secret]).is_some()
     };
     is_named_like_secret(name) || SECRET_SUFFIXES.iter().chain(&SECRET_NAMES).any(is_similar)
-}
-
-/// Returns the spans of the strings and heredocs that are assigned to a name like `password`, at any depth, in native
-/// syntax or JSON. That includes the default of a variable with such a name, and the `expression` of Packer's `local`.
-/// A lone word counts as a string without its quotes.
-pub(crate) fn strings_named_like_secrets(text: &str) -> Vec<Span> {
-    // Fast path: few files have such a name, and it usually gets a reference.
-    let mut separators = memchr::memchr3_iter(b'=', b':', b'{', text.as_bytes());
-    if !separators.any(|separator| {
-        may_end_with_secret_name(&text[..separator]) && may_lead_to_string(text, separator)
-    }) {
-        return Vec::new();
-    }
-
-    // Typical code has a token for every five bytes.
-    let mut tokens = Vec::with_capacity(text.len() / 4);
-    lex_into(text, &mut tokens);
-    tokens.retain(|token| !is_trivia(token.kind));
-
-    let loop_variables = LazyCell::new(|| loop_variables(&tokens, text));
-    let mut spans = Vec::new();
-    let mut depth = 0;
-    // The depths of the open variables with secret names. In JSON, they aren't at the top level.
-    let mut secret_body_depths = Vec::new();
-    // The depths of the open `object({`, in which a word is a type, even if it's misspelled.
-    let mut type_depths = Vec::new();
-    for (position, token) in tokens.iter().enumerate() {
-        let before = &tokens[..position];
-        depth += token.kind.nesting();
-        secret_body_depths.pop_if(|body_depth| *body_depth > depth);
-        type_depths.pop_if(|type_depth| *type_depth > depth);
-        if token.kind == TokenKind::OpenBrace {
-            if name_of_body(before, text).is_some_and(is_named_like_secret) {
-                secret_body_depths.push(depth);
-            } else if let [.., name, open] = before
-                && open.kind == TokenKind::OpenParen
-                && name.text(text) == "object"
-            {
-                type_depths.push(depth);
-            }
-        }
-
-        let is_in_secret_body = secret_body_depths.last() == Some(&depth);
-        let is_secret = |key: &str| {
-            is_named_like_secret(key)
-                || (is_in_secret_body && matches!(key, "default" | "expression"))
-        };
-        if matches!(token.kind, TokenKind::Equal | TokenKind::Colon)
-            && key_at_end(before, text).is_some_and(is_secret)
-        {
-            let value = &tokens[position + 1..];
-            match word_as_value(value, text) {
-                Some(_) if type_depths.last() == Some(&depth) => {}
-                Some(word) if loop_variables.contains(word.text(text)) => {}
-                Some(word) => spans.push(word.span),
-                None => add_strings_of_value(value, text, &mut spans),
-            }
-        }
-    }
-    spans
-}
-
-/// Returns the value at the start of `tokens`, which have no trivia, if it's a lone word.
-fn word_as_value(tokens: &[Token], text: &str) -> Option<Token> {
-    use TokenKind::{CloseBrace, Comma, Identifier, OpenQuote};
-
-    // An identifier or a quote is the name of the next item.
-    let is_whole_value = tokens
-        .get(1)
-        .is_none_or(|next| matches!(next.kind, CloseBrace | Comma | Identifier | OpenQuote));
-    if is_whole_value { lone_words(tokens.get(..1)?, text).pop() } else { None }
-}
-
-/// Adds the strings that the value at the start of `tokens` consists of: `"a"`, `["a", "b"]`, `c ? "a" : "b"`, or
-/// `coalesce(c, "a")`. Those in an index or in other calls are names, as in `var.tokens["ci"]` and `env("TOKEN")`.
-fn add_strings_of_value(mut tokens: &[Token], text: &str, spans: &mut Vec<Span>) {
-    use TokenKind::{
-        Colon, Comma, Equal, Identifier, OpenBracket, OpenHeredoc, OpenParen, OpenQuote, Question,
-    };
-
-    let mut starts_value = true;
-    let mut open_conditions = 0;
-    // For each open list or call, the number of elements to skip before those that are passed on.
-    let mut skipped_elements: Vec<usize> = Vec::new();
-
-    while let Some(token) = tokens.first() {
-        let mut length = 1;
-        let mut starts_next_value = true;
-        match token.kind {
-            OpenParen | OpenBracket if starts_value => skipped_elements.push(0),
-            Identifier if starts_value => match first_passed_argument(tokens, text) {
-                Some(position) => {
-                    skipped_elements.push(position);
-                    length = 2;
-                }
-                None => starts_next_value = false,
-            },
-            Comma => {
-                let Some(skipped) = skipped_elements.last_mut() else { return };
-                *skipped = skipped.saturating_sub(1);
-            }
-            Question => open_conditions += 1,
-            Colon if open_conditions > 0 => open_conditions -= 1,
-            Colon | Equal => return,
-            kind => {
-                starts_next_value = false;
-                if kind.opens_group() {
-                    length = group(tokens).unwrap_or(tokens.len());
-                } else if kind.closes_group() && skipped_elements.pop().is_none() {
-                    return;
-                }
-            }
-        }
-
-        let part;
-        (part, tokens) = tokens.split_at(length);
-        let has_text =
-            |token: &Token| matches!(token.kind, TokenKind::QuotedText | TokenKind::HeredocText);
-        if starts_value
-            && matches!(token.kind, OpenQuote | OpenHeredoc)
-            && part.iter().any(has_text)
-        {
-            spans.push(span_of(part));
-        }
-        starts_value = starts_next_value && skipped_elements.last().is_none_or(|count| *count == 0);
-    }
-}
-
-/// Returns the position of the first argument that the call at the start of `tokens` may return as it is.
-fn first_passed_argument(tokens: &[Token], text: &str) -> Option<usize> {
-    let [name, open, ..] = tokens else { return None };
-    let (_, position) =
-        PASSING_FUNCTIONS.iter().find(|(function, _)| *function == name.text(text))?;
-    (open.kind == TokenKind::OpenParen).then_some(*position)
-}
-
-/// Checks whether the text before a separator ends with a secret's name, or with a comment that may follow one.
-fn may_end_with_secret_name(before: &str) -> bool {
-    let before = before.trim_ascii_end().trim_end_matches([')', '"']);
-    let is_in_name = |byte: &u8| is_ascii_name_part(*byte);
-    let name = || &before[before.len() - before.bytes().rev().take_while(is_in_name).count()..];
-    before.ends_with("*/") || (has_ending_of_secret(before) && is_named_like_secret(name()))
-}
-
-/// Checks whether the `=`, `:`, or `{` after a secret's name may give it a string. That rules out
-/// `resource "a" "token" {`, and a value that is only a reference.
-fn may_lead_to_string(text: &str, separator: usize) -> bool {
-    let (before, rest) = text.split_at(separator);
-    if rest.starts_with('{') {
-        let line = before.trim_end().rsplit('\n').next().unwrap_or_default();
-        return !line.starts_with("resource \"") && !line.starts_with("module \"");
-    }
-
-    // The next `=` is that of another attribute.
-    let is_skipped = |byte: &u8| is_ascii_name_part(*byte) || b". \t\r\n".contains(byte);
-    let length = rest.bytes().skip(1).take_while(is_skipped).count();
-    let (skipped, next) = rest[1..].split_at(length);
-    let is_whole_value = next.starts_with('}') || (length > 0 && next.starts_with("= "));
-
-    // Types are ruled out here too, since `password = string` is common.
-    let is_lone_word = |word: &str| !word.contains('.') && !KEYWORDS.contains(&word);
-    !is_whole_value || skipped.split_ascii_whitespace().next().is_some_and(is_lone_word)
-}
-
-/// Returns the name in `name`, `"name"`, or `("name")` at the end of `tokens`, unless it's the result in `a ? name : b`.
-fn key_at_end<'t>(tokens: &[Token], text: &'t str) -> Option<&'t str> {
-    use TokenKind::{CloseParen, CloseQuote, Dot, Identifier, OpenParen, Question};
-
-    let (before, name) = match tokens {
-        [before @ .., name] if name.kind == Identifier => (before, name),
-        [before @ .., _, name, quote] if quote.kind == CloseQuote => (before, name),
-        [before @ .., open, _, name, quote, close]
-            if [open.kind, quote.kind, close.kind] == [OpenParen, CloseQuote, CloseParen] =>
-        {
-            (before, name)
-        }
-        _ => return None,
-    };
-
-    let is_result = before.last().is_some_and(|last| matches!(last.kind, Question | Dot));
-    (!is_result).then(|| name.text(text))
-}
-
-/// Returns the name before a `{` in `variable "name" {`, or in JSON's `"name": {` and `"name": [{`.
-fn name_of_body<'t>(tokens: &[Token], text: &'t str) -> Option<&'t str> {
-    use TokenKind::{CloseQuote, Colon, OpenBracket};
-
-    match tokens {
-        [.., keyword, _, name, quote] if quote.kind == CloseQuote => {
-            matches!(keyword.text(text), "variable" | "local").then(|| name.text(text))
-        }
-        [key @ .., colon] if colon.kind == Colon => key_at_end(key, text),
-        [key @ .., colon, bracket] if [colon.kind, bracket.kind] == [Colon, OpenBracket] => {
-            key_at_end(key, text)
-        }
-        _ => None,
-    }
 }
 
 /// Returns the attributes that may have the default of a `variable`, also under a misspelled or borrowed name.
@@ -345,4 +207,35 @@ pub(crate) fn guess_secrets_from_names(text: &str) -> Vec<Span> {
     let is_secret =
         |name: &str| is_named_like_secret(name) || (has_secret_block && is_default(name));
     revealing_values_in_broken(text, &is_secret)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_last_word_decides_apart_from_numbers_and_stages() {
+        for name in [
+            "pass",
+            "db_pass",
+            "DB_PASS",
+            "dbPass",
+            "root-passwd",
+            "auth.pwd",
+            "db_passwords",
+            "password2",
+            "password_prod",
+            "apiKeyStaging",
+            "TOKEN_PROD_2",
+            "credentials_dev",
+        ] {
+            assert!(is_named_like_secret(name), "{name}");
+        }
+
+        for name in
+            ["bypass", "compass_2", "http_tokens", "secrets", "password_length", "prod", "12", ""]
+        {
+            assert!(!is_named_like_secret(name), "{name}");
+        }
+    }
 }

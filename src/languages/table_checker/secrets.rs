@@ -39,7 +39,7 @@ fn credentials(path: &Path, files: Files<'_>) -> Vec<Span> {
     let variables = LazyCell::new(|| bare_variables(path, files));
 
     // Only strings count, with or without their quotes. Bake's `secret` is a list of where the secrets are.
-    let is_string = |value: &NamedValue| {
+    let is_string = |value: &NamedValue<'_>| {
         let code = &text[value.span.range()];
         let starts_with_word =
             || lone_words(&lex(code), code).first().is_some_and(|word| word.span.start == 0);

@@ -7,11 +7,17 @@
 
 use crate::config::variable_values;
 use crate::span::{Span, merged};
+use crate::syntax::url_credentials::credentials_in_urls;
 
-/// Returns the spans of the values that the text of a configuration gives to variables. Any of them can be sensitive.
+/// Returns the spans of the secrets in the text of a configuration. Its source map can have the URL of a private module.
 pub(crate) fn secrets_in_configuration(text: &str) -> Vec<Span> {
+    merged([possible_variable_values(text), credentials_in_urls(text)].concat())
+}
+
+/// Returns the spans of the values that a configuration gives to variables. Any of them can be sensitive.
+fn possible_variable_values(text: &str) -> Vec<Span> {
     if let Some(spans) = variable_values(text) {
-        return merged(spans);
+        return spans;
     }
 
     // After a syntax error, it is not certain where the table ends. So all values from its start on are hidden.

@@ -4,7 +4,7 @@
 //! | In | Hidden |
 //! | --- | --- |
 //! | any file | the values that its schema or [its language](crate::languages::interface::Analyzer::secrets) calls secret |
-//! | any file | the strings that are assigned to a name like `password` |
+//! | any file | the strings that are assigned to a name like `password`, and the credentials in URLs |
 //! | a text after fixes | also the literals that were secret before them, wherever they are now |
 //! | `rf-lint.toml` | the values of `variables` |
 //! | a [confidential](Files::is_confidential) file | all values, unless it is code that users have asked to check |
@@ -40,9 +40,9 @@ use crate::span::{Span, merged, overlapping};
 use crate::syntax::markdown::MarkdownFile;
 use crate::syntax::misquoted::{add_possible_rests, with_attached_comment};
 use crate::syntax::named_values::{literal_arguments, revealing_values_in_broken};
-use crate::syntax::secret_names::{
-    defaults_in_type, is_named_like_secret, strings_named_like_secrets,
-};
+use crate::syntax::secret_names::{defaults_in_type, is_named_like_secret};
+use crate::syntax::secret_strings::{OuterObjects, strings_named_like_secrets};
+use crate::syntax::url_credentials::credentials_in_urls;
 use crate::text::is_name_part;
 use parts::revealing_parts;
 use std::cell::LazyCell;
@@ -56,8 +56,8 @@ pub(super) struct FileSecrets {
     pub(super) values: Vec<Span>,
     /// The parts that output masks. The names and the syntax in a value are not among them.
     pub(super) hidden: Vec<Span>,
-    /// Those parts without the strings that only their names suggest to be secret. A message about such a string stays
-    /// as it is, unless it quotes the string.
+    /// Those parts without the strings that only a name or a URL suggests to be secret. A message about such a string
+    /// stays as it is, unless it quotes the string.
     sensitive: Vec<Span>,
 }
 
@@ -93,8 +93,9 @@ impl Derived for FileSecrets {
             sensitive.extend(guessed.into_iter().map(|part| with_attached_comment(text, part)));
         }
 
-        let mut hidden =
-            [sensitive.clone(), named_strings(text, report.file_type, &is_secret)].concat();
+        let mut hidden = sensitive.clone();
+        hidden.extend(named_strings(path, &report, &is_secret));
+        hidden.extend(credentials_in_urls(text));
         if let Some(carried) = files.option::<CarriedSecrets>() {
             let carried = carried.spans_in(text);
             let named = merged(hidden.clone());
@@ -119,17 +120,21 @@ fn defaults_in_secret_types(path: &Path, files: Files<'_>) -> Vec<Span> {
 }
 
 /// Returns the literal parts of the strings in a file that are assigned to a name like `password`.
-fn named_strings(text: &str, file_type: FileType, is_secret: &dyn Fn(&str) -> bool) -> Vec<Span> {
+fn named_strings(path: &Path, report: &FileReport, is_secret: &dyn Fn(&str) -> bool) -> Vec<Span> {
+    let FileReport { text, file_type, .. } = report;
+    let is_json_code = file_type.is_json && !has_variable_file_name(path);
+    let outer_objects = if is_json_code { OuterObjects::Blocks } else { OuterObjects::Values };
+
     let in_code = |code: &str| -> Vec<Span> {
         // In Bake, a lone word may be a variable. Its analyzer knows which ones are declared.
         let may_be_variable = |string: &Span| {
             file_type.language() == Language::Bake && code[string.range()].starts_with(is_name_part)
         };
-        let strings =
-            strings_named_like_secrets(code).into_iter().filter(|it| !may_be_variable(it));
-        strings.flat_map(|string| revealing_parts(code, string, is_secret)).collect()
+        let mut strings = strings_named_like_secrets(code, outer_objects);
+        strings.retain(|string| !may_be_variable(string));
+        strings.into_iter().flat_map(|string| revealing_parts(code, string, is_secret)).collect()
     };
-    if file_type != FileType::MARKDOWN {
+    if *file_type != FileType::MARKDOWN {
         return in_code(text);
     }
 

@@ -8,7 +8,7 @@ use crate::providers::{Flags, SchemaMember, is_misspelled};
 use crate::semantic::types::CollectionKind;
 use crate::syntax::document::{Node, ValueRef};
 use crate::syntax::named_values::names_in;
-use crate::syntax::secret_names::{is_named_like_secret, resembles_secret_name};
+use crate::syntax::secret_names::{describes_secret, is_named_like_secret, resembles_secret_name};
 use std::sync::Arc;
 
 /// An attribute whose value is secret, or has secret parts.
@@ -95,6 +95,11 @@ impl SecretParts {
         }
 
         if is_named_like_secret(&name) {
+            return Some(Self::All);
+        }
+
+        // If a block has another shape in each release, like Helm's `set_sensitive`, their union has no members.
+        if parent.is_some_and(|parent| parent.is(Flags::SECRET)) && !describes_secret(&name) {
             return Some(Self::All);
         }
 

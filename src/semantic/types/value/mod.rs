@@ -24,6 +24,7 @@ pub(crate) mod set_order;
 use super::Marks;
 use super::causes::CauseId;
 use crate::semantic::eval::Number;
+use crate::syntax::url_credentials::credentials_in_urls;
 use crate::text::compare_names;
 use knowledge::Knowledge;
 use smol_str::SmolStr;
@@ -209,7 +210,7 @@ impl Type {
         Self::number(Number::from(value as u64))
     }
 
-    /// Returns a constant string, normalized to Unicode NFC.
+    /// Returns a constant string, normalized to Unicode NFC. It's hidden if it has a URL with credentials.
     pub(crate) fn string(value: impl Into<SmolStr>) -> Self {
         let mut value: SmolStr = value.into();
         if !value.is_ascii() && may_not_be_normalized(&value) {
@@ -222,7 +223,8 @@ impl Type {
             if value == partial::UNKNOWN_TEXT { Knowledge::Partial } else { Knowledge::Constant };
 
         let weight = 1 + (value.len() / BYTES_PER_PART) as u32;
-        Self { weight, ..Self::leaf(TypeShape::String(Some(value)), knowledge) }
+        let marks = Marks::HIDDEN.when(!credentials_in_urls(&value).is_empty());
+        Self { weight, marks, ..Self::leaf(TypeShape::String(Some(value)), knowledge) }
     }
 
     /// Returns a string that is known in part: `text` has [gaps](partial).
@@ -260,11 +262,7 @@ impl Type {
             fields.sort_by(by_name);
             fields.dedup_by(|a, b| a.name == b.name);
         }
-        for field in &mut fields {
-            if field.value.is_secret_under(&field.name) {
-                field.value = field.value.hidden();
-            }
-        }
+        Self::hide_named_secrets(&mut fields);
         Self::object_of_sorted(&fields.into())
     }
 
@@ -317,13 +315,24 @@ impl Type {
 
     /// Applies `change` to each known element or attribute. `change` must keep their types.
     pub(super) fn map_parts(&self, change: impl Fn(&Self) -> Self) -> Self {
+        self.map_named_parts(|_, part| change(part))
+    }
+
+    /// Like [`Self::map_parts`], but `change` also gets the name of an attribute.
+    fn map_named_parts(&self, change: impl Fn(Option<&str>, &Self) -> Self) -> Self {
         let shape = match &self.shape {
-            TypeShape::Tuple(items) => TypeShape::Tuple(items.iter().map(change).collect()),
+            TypeShape::Tuple(items) => {
+                TypeShape::Tuple(items.iter().map(|item| change(None, item)).collect())
+            }
             TypeShape::Object(fields) => TypeShape::Object(
-                fields.iter().map(|field| field.with_value(change(&field.value))).collect(),
+                fields
+                    .iter()
+                    .map(|field| field.with_value(change(Some(&field.name), &field.value)))
+                    .collect(),
             ),
             TypeShape::Collection(kind, elements) => {
-                let content = elements.content.as_ref().map(|content| content.map_parts(change));
+                let content =
+                    elements.content.as_ref().map(|content| content.map_named_parts(change));
                 TypeShape::Collection(
                     *kind,
                     Arc::new(CollectionElements {

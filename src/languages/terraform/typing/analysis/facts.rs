@@ -9,8 +9,9 @@ use crate::languages::terraform::model::{
 };
 use crate::languages::terraform::providers::SchemaBindings;
 use crate::languages::terraform::typing::ModuleInterface;
+use crate::languages::terraform::typing::secrets::Secrecy;
 use crate::semantic::types::{CauseTable, Certainty, CollectionKind, StepBudget, Type, Witness};
-use foldhash::{HashMap, HashSet};
+use foldhash::HashMap;
 use std::cell::Cell;
 use std::rc::Rc;
 use std::sync::Arc;
@@ -28,7 +29,7 @@ pub(crate) struct ModuleFacts<'m> {
     /// For each file, whether all its values are secret.
     pub(crate) confidential_files: &'m [bool],
     /// The variables and local values that are secret.
-    pub(crate) secrets: &'m HashSet<DeclarationId>,
+    pub(crate) secrets: &'m HashMap<DeclarationId, Secrecy>,
 }
 
 impl<'m> ModuleFacts<'m> {

@@ -11,10 +11,11 @@ use crate::languages::terraform::typing::Typing;
 use crate::languages::terraform::typing::dependencies::cycles::DeclarationGraph;
 use crate::languages::terraform::typing::inputs::requirements::VariableInput;
 use crate::languages::terraform::typing::references::instance_types::open_object;
+use crate::languages::terraform::typing::secrets::Secrecy;
 use crate::providers::{SchemaMember, is_misspelled};
 use crate::semantic::types::{Marks, ObjectField, Type};
 use crate::text::find_word;
-use foldhash::HashSet;
+use foldhash::HashMap;
 use std::path::Path;
 use std::sync::{Arc, OnceLock};
 
@@ -32,7 +33,7 @@ pub(crate) struct ModuleInterface {
     /// The resources whose deprecated attributes other code may read without naming the resource.
     pub(crate) passed_resources: Vec<PassedResource>,
     /// The ids of the variables and local values that are [secret](crate::languages::terraform::typing::secrets).
-    pub(crate) secrets: HashSet<DeclarationId>,
+    pub(crate) secrets: HashMap<DeclarationId, Secrecy>,
     /// The cached result of [`Self::instance`].
     instance: OnceLock<Type>,
 }
@@ -88,7 +89,7 @@ impl ModuleInterface {
         unmarked_sensitive_outputs: Vec<DeclarationId>,
         passed_resources: Vec<PassedResource>,
         graph: DeclarationGraph,
-        secrets: HashSet<DeclarationId>,
+        secrets: HashMap<DeclarationId, Secrecy>,
     ) -> Self {
         let mut outputs = Vec::with_capacity(values.len());
         for (declaration, value) in module.declarations.iter().zip(values) {
@@ -148,21 +149,24 @@ impl ModuleInterface {
 
     /// Checks whether a variable or a local value is secret.
     pub(crate) fn is_secret(&self, id: DeclarationId) -> bool {
-        self.secrets.contains(&id)
+        self.secrets.contains_key(&id)
     }
 
     /// Hides the secret parts of a `value` for a variable or a local value. All their values pass through here, whether
     /// they come from a default, a file, a call, or a Terragrunt unit.
     pub(crate) fn hide_if_secret(&self, id: DeclarationId, value: Type) -> Type {
-        if self.is_secret(id) {
-            return value.hidden();
+        if let Some(secrecy) = self.secrets.get(&id) {
+            return secrecy.hide(&value);
         }
         value.assigned_to(self.module.declarations[id].symbol.name())
     }
 
     /// Like [`Self::hide_if_secret`], for the variable `name`, which may not be declared.
     pub(crate) fn hide_secret_input(&self, name: &str, value: Type) -> Type {
-        if self.is_secret_variable(name) { value.hidden() } else { value.assigned_to(name) }
+        match self.secrecy_of_variable(name) {
+            Some(secrecy) => secrecy.hide(&value),
+            None => value.assigned_to(name),
+        }
     }
 
     /// Checks whether the values for the variable `name` are secret.
@@ -181,6 +185,18 @@ impl ModuleInterface {
         self.is_secret(first.id) || first.alternatives.iter().any(|id| self.is_secret(*id))
     }
 
+    /// Returns how much of the values for the variable `name` is hidden, if it's secret.
+    pub(crate) fn secrecy_of_variable(&self, name: &str) -> Option<Secrecy> {
+        if !self.is_secret_variable(name) {
+            return None;
+        }
+
+        let variable = self.module.find_by_names(SymbolKind::Variable, &[name]);
+        let only_declaration = variable.filter(|variable| variable.alternatives.is_empty());
+        let secrecy = only_declaration.and_then(|variable| self.secrets.get(&variable.id));
+        Some(secrecy.cloned().unwrap_or(Secrecy::Whole))
+    }
+
     /// Checks whether `name` is the name of a secret variable, or a misspelling of such a name.
     pub(crate) fn may_mean_secret_variable(&self, name: &str) -> bool {
         if self.is_secret_variable(name) {
@@ -191,7 +207,7 @@ impl ModuleInterface {
         }
 
         self.secrets
-            .iter()
+            .keys()
             .any(|id| is_misspelled(name, self.module.declarations[*id].symbol.name()))
     }
 

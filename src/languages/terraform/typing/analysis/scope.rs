@@ -139,7 +139,7 @@ impl InferenceScope for BlockEvaluator<'_> {
         };
 
         let is_secret = self.facts.confidential_files[owner.file]
-            || self.facts.secrets.contains(&owner.id)
+            || self.facts.secrets.contains_key(&owner.id)
             || self.walk.is_at_secret();
         Some(AnswerSettings { causes, place: Some(self.facts.name_of(owner)), is_secret })
     }

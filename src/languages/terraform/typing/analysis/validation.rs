@@ -17,9 +17,11 @@ use crate::languages::terraform::typing::blocks::variables::{
 use crate::languages::terraform::typing::dependencies::local_order::locals_in_order;
 use crate::languages::terraform::typing::inputs::GivenValue;
 use crate::languages::terraform::typing::inputs::requirements::VariableInput;
+use crate::languages::terraform::typing::secrets::Secrecy;
 use crate::semantic::types::StepBudget;
 use crate::source::file_types::Role;
 use foldhash::HashMap;
+use std::collections::BTreeSet;
 use std::rc::Rc;
 
 /// The result of validating a module.
@@ -119,9 +121,12 @@ impl ModuleValidator<'_> {
         let Some(attribute) = self.facts.sources.nodes(local).last() else { return };
         let value = self.evaluate(Some(local), |evaluator| evaluator.infer(attribute));
 
-        let is_secret = self.facts.secrets.contains(&local.first_of_address);
-        self.result.values.by_declaration[local.id] =
-            Some(if is_secret { value.hidden_except_names() } else { value });
+        let value = match self.facts.secrets.get(&local.first_of_address) {
+            Some(Secrecy::Whole) => value.hidden_except_names(&BTreeSet::new()),
+            Some(secrecy) => secrecy.hide(&value),
+            None => value,
+        };
+        self.result.values.by_declaration[local.id] = Some(value);
     }
 
     /// Checks the block of a variable, an output, a module call or a resource.

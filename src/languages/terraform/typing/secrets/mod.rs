@@ -16,9 +16,11 @@
 
 pub(super) mod confidential_files;
 pub(crate) mod names;
+mod secrecy;
 mod sources;
 mod variable_files;
 
+pub(crate) use secrecy::Secrecy;
 pub(crate) use variable_files::{
     find_secret_inputs, find_values_for_names, secrets_in_shared_file,
 };
@@ -33,18 +35,19 @@ use crate::span::Span;
 use crate::syntax::document::{Node, ValueRef, ValueTree};
 use crate::syntax::named_values::may_reveal_value;
 use crate::syntax::parse::{is_call_of, unwrapped};
-use foldhash::HashSet;
+use foldhash::{HashMap, HashSet};
 use hcl_edit::expr::Expression;
+use indexmap::IndexMap;
 use sources::{
     assigned_values, find_iterated_collection, parse_value, referenced_declaration,
-    secret_references,
+    secrecy_of_source, secret_references,
 };
 use std::sync::Arc;
 
 /// The secrets of a module.
 pub(super) struct ModuleSecrets {
     /// The variables and local values that are secret.
-    pub(super) declarations: HashSet<DeclarationId>,
+    pub(super) declarations: HashMap<DeclarationId, Secrecy>,
     /// The names of the attributes with secret values.
     pub(super) attributes: HashSet<(FileId, Span)>,
     /// For each file, the values whose source can show a secret.
@@ -61,28 +64,29 @@ impl ModuleSecrets {
     ) -> Self {
         let module = sources.module;
         let mut secrets = Self {
-            declarations: HashSet::default(),
+            declarations: HashMap::default(),
             attributes: HashSet::default(),
             spans: vec![Vec::new(); module.files.len()],
         };
 
+        let mut passed_to_modules = Vec::new();
         for declaration in &module.declarations {
             let blocks = || sources.nodes(declaration);
             match declaration.symbol.kind {
                 SymbolKind::Variable if blocks().any(has_secret_flag) => {
-                    secrets.declarations.insert(declaration.id);
+                    secrets.declarations.insert(declaration.id, Secrecy::Whole);
                     arguments.extend(assigned_values(declaration, None, sources));
                 }
                 // The references in a sensitive output are not followed, since their targets need not be secret.
                 SymbolKind::Output if blocks().any(has_secret_flag) => {
                     for value in blocks().filter_map(|block| block.attribute("value")) {
-                        secrets.add_attribute(value);
+                        secrets.add_attribute(value, &Secrecy::Whole);
                     }
                 }
                 SymbolKind::Module => {
                     let interface = called_modules[declaration.id].as_deref();
                     for call in blocks() {
-                        arguments.extend(find_secrets_in_call(call, interface));
+                        passed_to_modules.extend(find_secrets_in_call(call, interface));
                     }
                 }
                 SymbolKind::Data
@@ -97,7 +101,8 @@ impl ModuleSecrets {
         }
 
         add_terraform_settings(&mut arguments, sources);
-        secrets.add_arguments_and_sources(arguments, sources);
+        let whole_values = arguments.into_iter().map(|argument| (argument, Secrecy::Whole));
+        secrets.add_arguments_and_sources(whole_values.chain(passed_to_modules).collect(), sources);
         secrets.add_test_inputs(sources);
         secrets
     }
@@ -107,45 +112,62 @@ impl ModuleSecrets {
     /// This uses a stack, since chains of local values can be too long for recursion.
     fn add_arguments_and_sources<'m>(
         &mut self,
-        mut pending: Vec<SecretArgument<'m>>,
+        mut pending: Vec<(SecretArgument<'m>, Secrecy)>,
         sources: &'m ModuleSources<'m>,
     ) {
-        let mut visited = HashSet::default();
+        let mut visited_sources = HashSet::default();
+        let mut visited_collections = HashSet::default();
+        let mut attributes = IndexMap::new();
 
-        while let Some(SecretArgument { attribute, block, parts }) = pending.pop() {
-            self.add_attribute(attribute);
+        while let Some((SecretArgument { attribute, block, parts }, secrecy)) = pending.pop() {
+            let key = (attribute.file, attribute.name_span());
+            let (_, known) = attributes.entry(key).or_insert_with(|| (attribute, secrecy.clone()));
+            known.add(&secrecy);
 
-            let trees = parse_value(attribute);
-            let references =
-                trees.iter().flat_map(|tree| secret_references(tree.expression(), &parts));
-            for reference in references {
-                if let Some(source) = referenced_declaration(&reference, sources.module) {
-                    // password = var.password
-                    self.declarations.insert(source.id);
-                    if visited.insert((source.id, reference.attribute.map(str::to_owned))) {
-                        pending.extend(assigned_values(source, reference.attribute, sources));
+            for tree in parse_value(attribute) {
+                for reference in secret_references(tree.expression(), &parts) {
+                    let secrecy = secrecy_of_source(&reference, tree.expression(), &secrecy);
+
+                    if let Some(source) = referenced_declaration(&reference, sources.module) {
+                        // password = var.password
+                        let selected = reference.attribute.map(str::to_owned);
+                        if visited_sources.insert((source.id, selected, secrecy.clone())) {
+                            let values = assigned_values(source, reference.attribute, sources);
+                            pending.extend(values.into_iter().map(|it| (it, secrecy.clone())));
+                            self.add_declaration(source.id, secrecy);
+                        }
+                    } else if reference.name == Some("value")
+                        && let Some(for_each) =
+                            find_iterated_collection(reference.root, attribute, block)
+                        && visited_collections.insert((
+                            for_each.file,
+                            for_each.name_span(),
+                            secrecy.clone(),
+                        ))
+                    {
+                        // password = each.value
+                        let collection =
+                            SecretArgument { attribute: for_each, block, parts: SecretParts::All };
+                        pending.push((collection, secrecy));
                     }
-                } else if reference.name == Some("value")
-                    && let Some(for_each) =
-                        find_iterated_collection(reference.root, attribute, block)
-                    && !self.attributes.contains(&(for_each.file, for_each.name_span()))
-                {
-                    // password = each.value
-                    pending.push(SecretArgument {
-                        attribute: for_each,
-                        block,
-                        parts: SecretParts::All,
-                    });
                 }
             }
         }
+
+        for (attribute, secrecy) in attributes.into_values() {
+            self.add_attribute(attribute, &secrecy);
+        }
     }
 
-    /// Records a secret attribute, and the span of its value if the source may show the secret.
-    fn add_attribute(&mut self, attribute: Node<'_>) {
-        let is_new = self.attributes.insert((attribute.file, attribute.name_span()));
-        if is_new && may_show_value(attribute) {
-            self.spans[attribute.file].push(attribute.value_span());
+    fn add_declaration(&mut self, id: DeclarationId, secrecy: Secrecy) {
+        self.declarations.entry(id).and_modify(|known| known.add(&secrecy)).or_insert(secrecy);
+    }
+
+    /// Records a secret attribute, and the spans in its value if the source may show the secret.
+    fn add_attribute(&mut self, attribute: Node<'_>, secrecy: &Secrecy) {
+        self.attributes.insert((attribute.file, attribute.name_span()));
+        if may_show_value(attribute) {
+            self.spans[attribute.file].extend(hidden_parts(attribute, secrecy));
         }
     }
 
@@ -161,12 +183,16 @@ impl ModuleSecrets {
         for attribute in own_values.chain(shared_values) {
             if let Some(variable) =
                 sources.module.find_by_names(SymbolKind::Variable, &[&attribute.name()])
-                && self.declarations.contains(&variable.id)
+                && let Some(secrecy) = self.declarations.get(&variable.id)
             {
-                self.spans[attribute.file].push(attribute.value_span());
+                self.spans[attribute.file].extend(hidden_parts(attribute, secrecy));
             }
         }
     }
+}
+
+fn hidden_parts(attribute: Node<'_>, secrecy: &Secrecy) -> Vec<Span> {
+    secrecy.spans_in(attribute.document().text(), attribute.value_span())
 }
 
 /// Adds the credentials in `terraform` blocks, such as the settings of backends and of encryption.
@@ -188,15 +214,22 @@ fn add_terraform_settings<'m>(
 fn find_secrets_in_call<'m>(
     block: Node<'m>,
     interface: Option<&ModuleInterface>,
-) -> Vec<SecretArgument<'m>> {
+) -> Vec<(SecretArgument<'m>, Secrecy)> {
     // Without the called module, no variable says which arguments are secret.
-    let Some(interface) = interface else { return find_secret_arguments(block, None) };
+    let Some(interface) = interface else {
+        let arguments = find_secret_arguments(block, None).into_iter();
+        return arguments.map(|argument| (argument, Secrecy::Whole)).collect();
+    };
 
     block
         .items()
         .iter()
         .filter(|item| interface.may_mean_secret_variable(&item.name()))
-        .map(|attribute| SecretArgument { attribute, block, parts: SecretParts::All })
+        .map(|attribute| {
+            let secrecy = interface.secrecy_of_variable(&attribute.name());
+            let argument = SecretArgument { attribute, block, parts: SecretParts::All };
+            (argument, secrecy.unwrap_or(Secrecy::Whole))
+        })
         .collect()
 }
 

@@ -1,5 +1,6 @@
 //! Decides whether the name of an input, such as `db_password = "…"` in a variable file, belongs to a secret.
 
+use super::Secrecy;
 use crate::db::{Derived, Files, ParsedFile, parent};
 use crate::languages::terraform::environments::declared::find_file_users;
 use crate::languages::terraform::environments::owner::owning_module;
@@ -8,8 +9,10 @@ use crate::languages::terraform::typing::ModuleInterface;
 use crate::providers::is_misspelled;
 use crate::semantic::types::{SECRET_FLAGS, secret_variables};
 use crate::source::file_types::{FileType, Semantics};
+use crate::span::Span;
 use crate::suggest;
 use crate::syntax::document::Node;
+use crate::syntax::named_values::NamedValue;
 use crate::syntax::secret_names::is_named_like_secret;
 use std::cell::OnceCell;
 use std::collections::BTreeSet;
@@ -67,6 +70,16 @@ impl<'a> SecretNames<'a> {
 
         // No known module declares the name, so its value can be meant for any module of the repository.
         is_named_like_secret(name) || self.is_secret_in_repository(name)
+    }
+
+    /// Returns the parts to hide of a `value` in a `text` whose name is [secret](Self::contains).
+    pub(crate) fn spans_in(&self, text: &str, value: &NamedValue<'_>) -> Vec<Span> {
+        let mut reasons =
+            self.modules.iter().filter_map(|it| it.interface.secrecy_of_variable(value.name));
+
+        let mut secrecy = reasons.next().unwrap_or(Secrecy::Whole);
+        reasons.for_each(|other| secrecy.add(&other));
+        secrecy.spans_in(text, value.span)
     }
 
     /// Checks whether any module of the repository has a secret variable with this name, or with a similar name.

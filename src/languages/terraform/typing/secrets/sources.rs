@@ -1,5 +1,6 @@
 //! Follows a secret value back to its sources: the variables, local values and collections that it is taken from.
 
+use super::Secrecy;
 use crate::languages::terraform::model::{
     Declaration, Module, ModuleSources, ReferenceRoot, SymbolKind,
 };
@@ -28,6 +29,27 @@ pub(super) fn secret_references<'e>(
             .collect(),
         _ => passed_references(expr, &|key| parts.includes(key)),
     }
+}
+
+/// Returns how secret the source of a `reference` is, which a `value` with this `secrecy` passes on.
+pub(super) fn secrecy_of_source(
+    reference: &PassedReference<'_>,
+    value: &Expression,
+    secrecy: &Secrecy,
+) -> Secrecy {
+    // password = var.database.password
+    if let Some(attribute) = reference.attribute {
+        return Secrecy::of_attribute(attribute);
+    }
+    if *secrecy == Secrecy::Whole {
+        return Secrecy::Whole;
+    }
+
+    // `merge(var.defaults, { password = var.key })` has the attributes of `var.defaults`, but not those of `var.key`.
+    let is_outside_objects = passed_references(value, &|_| false)
+        .iter()
+        .any(|other| other.root == reference.root && other.name == reference.name);
+    if is_outside_objects { secrecy.clone() } else { Secrecy::Whole }
 }
 
 /// Returns the tree of a value. In JSON, each string in the value has its own tree.

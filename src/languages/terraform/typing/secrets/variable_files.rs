@@ -89,7 +89,7 @@ pub(crate) fn find_values_for_names(
         return values.iter().filter(|value| value.is_revealing).map(|value| value.span).collect();
     }
 
-    let mut spans: Vec<Span> = values.iter().map(|value| value.span).collect();
+    let mut spans: Vec<Span> = values.iter().flat_map(|it| names.spans_in(&text, it)).collect();
     spans.extend(find_secret_blocks(path, names, files));
     for module in &names.modules {
         spans.extend(find_undeclared_values(path, module, files));

@@ -22,7 +22,7 @@ use crate::semantic::types::passed_references;
 use crate::span::Span;
 use crate::syntax::document::{Document, Node, ValueRef};
 use crate::syntax::misquoted::{lone_words, possible_values};
-use crate::syntax::named_values::{named_values, revealing_values_in_broken};
+use crate::syntax::named_values::{NamedValue, named_values, revealing_values_in_broken};
 use crate::syntax::parse::{expression, step_name, unwrapped};
 use crate::syntax::secret_names::{is_named_like_secret, resembles_secret_name};
 use credentials::{credentials_in_flags, parts_with_credentials};
@@ -132,7 +132,16 @@ impl SecretFinder {
             ..Self::default()
         };
         for part in parts_with_inputs(&file) {
-            finder.add_secret_values(&file.text, part, is_secret);
+            let source = &file.text[part.range()];
+            for value in named_values(source, is_secret) {
+                // The files that read this one may pass the value on as a whole.
+                let spans = if reader_secrets.contains(value.name) {
+                    vec![value.span]
+                } else {
+                    secret_names.spans_in(source, &value)
+                };
+                finder.add_value(source, part, &value, &spans);
+            }
         }
 
         // After a syntax error, there's no telling which values configure the backend.
@@ -242,11 +251,16 @@ impl SecretFinder {
     fn add_secret_values(&mut self, text: &str, part: Span, is_secret: impl Fn(&str) -> bool) {
         let source = &text[part.range()];
         for value in named_values(source, is_secret) {
-            if value.is_revealing {
-                self.spans.push(value.span.shifted(part.start));
-            }
-            self.follow_references(&source[value.span.range()]);
+            self.add_value(source, part, &value, &[value.span]);
         }
+    }
+
+    /// Adds the `hidden` spans of a `value` in the `source` of a `part` of the file, and follows its references.
+    fn add_value(&mut self, source: &str, part: Span, value: &NamedValue<'_>, hidden: &[Span]) {
+        if value.is_revealing {
+            self.spans.extend(hidden.iter().map(|span| span.shifted(part.start)));
+        }
+        self.follow_references(&source[value.span.range()]);
     }
 
     /// Records the values that the expression in `source` passes on unchanged.

@@ -7,9 +7,8 @@ use crate::text::{in_body, listed};
 
 /// Reports a body at `span` that sets none of the attributes `names`, one of which is required.
 pub(crate) fn missing(span: Span, names: &[String], body: Option<&str>) -> Diagnostic {
-    let names = listed(names, "or");
-    Diagnostic::new(NAME, span, format!("missing attribute {names} {}", in_body(body)))
-        .help("add one of them")
+    let message = format!("missing attribute {} {}", listed(names, "or"), in_body(body));
+    Diagnostic::new(NAME, span, message).with_subjects(names).help("add one of them")
 }
 
 /// Reports two of the attributes `names`, only one of which can be set.

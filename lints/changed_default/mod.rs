@@ -149,7 +149,7 @@ impl<'a> DefaultUse<'a> {
         let version = format!("{} {}", upgrade.address, migration.since.major);
         let message = format!("`{}` {state}, and {change} in {version}", setting.name);
 
-        let mut diagnostic = Diagnostic::new(NAME, span, message);
+        let mut diagnostic = Diagnostic::new(NAME, span, message).with_subjects([&setting.name]);
         diagnostic.set_provider(&upgrade.address);
         diagnostic.help.clone_from(&migration.help);
         diagnostic

@@ -14,6 +14,7 @@ pub(crate) fn conflict(first: &Name<'_>, second: &Name<'_>) -> Diagnostic {
         _ => "remove one of them",
     };
     Diagnostic::new(NAME, second.span, message)
+        .with_subjects([&first.text])
         .related(first.span, format!("`{}` is set here", first.text))
         .help(help)
 }

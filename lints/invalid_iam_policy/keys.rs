@@ -1,7 +1,10 @@
 //! Checks which keys a statement has. An identity policy needs `Resource`, for example, and forbids `Principal`.
 
-use super::PolicyChecker;
-use crate::languages::terraform::pass::policies::{KeyRule, PolicyKind, PolicyPart, PolicyValue};
+use super::{NAME, PolicyChecker};
+use crate::diagnostic::Diagnostic;
+use crate::languages::terraform::pass::policies::{
+    KeyRule, PolicyKind, PolicyPart, PolicyPlace, PolicyValue,
+};
 
 pub(super) const STATEMENT_KEYS: [&str; 9] = [
     "Sid",
@@ -53,7 +56,13 @@ impl PolicyChecker<'_> {
 
         let Some(first) = values.iter().flatten().next() else {
             let message = format!("missing `{key}` in a statement of {policy_noun}");
-            self.report(statement.place, message, &format!("add `{key}`"));
+            let PolicyPlace { file, span, .. } = statement.place;
+            let diagnostic = Diagnostic::new(NAME, span, message).help(format!("add `{key}`"));
+            self.context.report_in_instance(
+                self.policy.instance,
+                file,
+                diagnostic.with_subjects([key]),
+            );
             return;
         };
 

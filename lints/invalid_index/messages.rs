@@ -33,7 +33,8 @@ pub(crate) fn out_of_range(span: Span, length: Option<usize>) -> Diagnostic {
 
 /// Reports a key that is not among the `keys` of a value. `key` is `None` if it is sensitive.
 pub(crate) fn unknown_key(span: Span, key: Option<&str>, keys: &[&str]) -> Diagnostic {
-    let diagnostic = Diagnostic::new(NAME, span, format!("unknown {}", describe_key(key)));
+    let diagnostic =
+        Diagnostic::new(NAME, span, format!("unknown {}", describe_key(key))).with_subjects(key);
     match key.and_then(|key| similar_name(key, keys)) {
         Some(suggestion) => diagnostic.help(did_you_mean(suggestion)),
         None => diagnostic,

@@ -19,6 +19,7 @@ pub(crate) fn syntax(span: Span, position: &str, has_directive: bool) -> Diagnos
 pub(crate) fn missing_variable(span: Span, name: &str, position: &str) -> Diagnostic {
     let message = format!("missing the template variable `{name}`, used at `{position}`");
     Diagnostic::new(NAME, span, message)
+        .with_subjects([name])
         .help("set the variable, or write `$${` in the template for a literal `${`")
         .help_if_any(name_remedy("template-root", name))
 }
@@ -34,6 +35,7 @@ pub(crate) fn fails(span: Span, position: &str, lint: &str) -> Diagnostic {
 /// call may be in a branch that is not taken.
 pub(crate) fn foreign_function(span: Span, name: &str, position: &str) -> Diagnostic {
     Diagnostic::new(NAME, span, format!("a template cannot call `{name}`, used at `{position}`"))
+        .with_subjects([name])
         .help("call it here, and pass the result as a variable")
         .warning()
 }

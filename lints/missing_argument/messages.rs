@@ -10,5 +10,6 @@ use crate::text::listed;
 pub(crate) fn missing(span: Span, noun: &str, names: &[&str]) -> Diagnostic {
     let plural = if names.len() == 1 { "" } else { "s" };
     Diagnostic::new(NAME, span, format!("missing required {noun}{plural} {}", listed(names, "and")))
+        .with_subjects(names)
         .help(format!("add `{} = …`", names[0]))
 }

@@ -11,6 +11,7 @@ use crate::text::in_body;
 pub(crate) fn missing(span: Span, name: &str, body: Option<&str>, example: &str) -> Diagnostic {
     Diagnostic::new(NAME, span, format!("missing required attribute `{name}` {}", in_body(body)))
         .code("MISSING_ATTRIBUTE")
+        .with_subjects([name])
         .help(format!("add `{example}`"))
 }
 

@@ -53,8 +53,8 @@ fn check_new_demands(context: &ModuleContext<'_>) {
         }
 
         let message = format!("missing attribute `{}`, which is now required here", setting.name);
-        let mut diagnostic =
-            demand.schema_fit.adjust_error(Diagnostic::new(NAME, block.header(), message));
+        let missing = Diagnostic::new(NAME, block.header(), message).with_subjects([&setting.name]);
+        let mut diagnostic = demand.schema_fit.adjust_error(missing);
         diagnostic.help.clone_from(&migration.help);
         context.report(block.file, diagnostic);
     }

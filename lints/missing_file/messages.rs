@@ -8,6 +8,7 @@ use crate::text::spelled;
 /// Reports a path to a file that does not exist. `name` is its last part.
 pub(crate) fn missing(span: Span, name: &str) -> Diagnostic {
     Diagnostic::new(NAME, span, format!("file `{}` does not exist at this path", spelled(name)))
+        .with_subjects(name.rsplit('/').next())
 }
 
 /// Like [`missing`], for a path in an included file that would find its file from the unit.
@@ -23,6 +24,7 @@ pub(crate) fn not_copied(span: Span, path: &str) -> Diagnostic {
         span,
         format!("Terragrunt does not copy the file `{path}`, which the module reads"),
     )
+    .with_subjects([path])
 }
 
 /// Like [`not_copied`], for a variable file that the unit passes with a relative path.

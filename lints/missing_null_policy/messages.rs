@@ -14,7 +14,7 @@ pub(crate) fn missing(span: Span, names: &[&str], addition: Option<Edit>) -> Dia
         _ => ("`on_null` and `on_empty`", "a null or an empty", "EMISSION_ON_NULL_REQUIRED"),
     };
     let message = format!("missing {attributes}: say what {values} `via` value means");
-    let diagnostic = Diagnostic::new(NAME, span, message).code(code);
+    let diagnostic = Diagnostic::new(NAME, span, message).code(code).with_subjects(names);
 
     let addition_title = match names {
         [name] => format!("add `{name} = \"indeterminate\"`"),

@@ -46,6 +46,7 @@ fn check_missing_files(context: &ModuleContext<'_>) {
         if module.configuration_files().all(|(_, file)| &*file.stem != stem) {
             let message = format!("this module has no `{stem}.tf`");
             let diagnostic = Diagnostic::new(NAME, Span::at(0), message)
+                .with_subjects([stem])
                 .help("create the file; it can be empty");
             context.report(first_file, diagnostic);
         }

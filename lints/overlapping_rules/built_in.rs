@@ -40,11 +40,15 @@ pub(super) fn check(
     let types: BTreeSet<&str> = rules.iter().map(|rule| &*rule.matching.of_type).collect();
 
     let name = built_in.name;
-    let types = listed(&Vec::from_iter(types), "and");
+    let subjects = Vec::from_iter(types);
+    let types = listed(&subjects, "and");
     let message = format!("the built-in dialect `{name}` also matches {types}");
-    let diagnostic = Diagnostic::new(NAME, first_rule.header, message).code(CODE).help(format!(
-        "match other types, or exclude it with `rootform remove dialects {name} --embedded`"
-    ));
+    let diagnostic = Diagnostic::new(NAME, first_rule.header, message)
+        .code(CODE)
+        .with_subjects(subjects)
+        .help(format!(
+            "match other types, or exclude it with `rootform remove dialects {name} --embedded`"
+        ));
     Verdict::Failed(UnitDiagnostic {
         file: FileId::new(first_rule.file),
         diagnostic: as_of_release(diagnostic),

@@ -253,7 +253,10 @@ fn ambiguous_match(
     others: &[&RuleRef<'_>],
     texts: Texts<'_>,
 ) -> UnitDiagnostic {
-    let mut diagnostic = Diagnostic::new(NAME, rule.header, message).code(CODE).help(help);
+    let mut diagnostic = Diagnostic::new(NAME, rule.header, message)
+        .code(CODE)
+        .help(help)
+        .with_subjects(others.iter().map(|other| &other.name.name));
 
     for &&RuleRef { file, header, .. } in others.iter().take(MAX_SHOWN) {
         let other_file = if file == rule.file { None } else { Some(texts(file)) };

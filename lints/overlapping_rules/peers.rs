@@ -42,6 +42,7 @@ fn compare_with_peer(root: &Root, peer: &Peer<'_>, out: &mut Vec<UnitDiagnostic>
         let message = format!("rule `{}` also matches resources of `{other_name}`", rule.name.name);
         let diagnostic = Diagnostic::new(NAME, rule.header, message)
             .code(CODE)
+            .with_subjects([other_name])
             .related_in((peer.texts)(peer_rule.file), peer_rule.header, "other rule")
             .help("change `where` or remove one rule, unless the dialects are never used together");
         out.push(UnitDiagnostic::new(FileId::new(rule.file), diagnostic));

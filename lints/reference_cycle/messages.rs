@@ -21,6 +21,7 @@ pub(crate) fn cycle(span: Span, addresses: &[String]) -> Diagnostic {
     // The path ends where it starts.
     path.extend(path.first().cloned());
     Diagnostic::new(NAME, span, format!("reference cycle: {}", path.join(" -> ")))
+        .with_subjects(addresses)
 }
 
 /// Reports a cycle that is too long to list. It contains the reference of `from` to `to`.

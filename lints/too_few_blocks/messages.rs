@@ -21,5 +21,7 @@ pub(crate) fn too_few(
         let min = counted(min, &format!("`{block_type}` block"));
         format!("expected at least {min} {body}, found {count}")
     };
-    Diagnostic::new(NAME, span, message).help(format!("add `{example}`"))
+    Diagnostic::new(NAME, span, message)
+        .with_subjects([block_type])
+        .help(format!("add `{example}`"))
 }

@@ -152,6 +152,7 @@ fn undeclared_endpoint(name: &str, linked: &LinkedRule<'_>, texts: Texts<'_>) ->
     let Emitted { file: link_file, link, .. } = linked.first_link;
 
     Diagnostic::new(NAME, linked.rule.header, message)
+        .with_subjects(&missing)
         .related_at(locate(link_file, link.header, linked.file, texts), "link to this rule")
         .help(help)
         .fix_if_any(fix::add_blocks(linked, &missing, &texts(linked.file).text))

@@ -86,7 +86,7 @@ fn check_required_attributes(top_level: BodyItems<'_>, out: &mut Vec<Diagnostic>
 
     for name in ["__schema", "__id"] {
         if top_level.find(name).is_none() {
-            let diagnostic = unportable(start, &format!("requires `{name}`"));
+            let diagnostic = unportable(start, &format!("requires `{name}`")).with_subjects([name]);
             out.push(diagnostic.help("add it at the start of the file"));
         }
     }

@@ -158,6 +158,18 @@ fn write_texts(fixture: &Path, texts: &Texts) {
     }
 }
 
+/// Calls `visit` for each bad fixture of a lint, with its name, the directory of a copy, and a function that runs
+/// `rf lint` there with further flags.
+pub(crate) fn visit_bad(
+    lint: &'static Lint,
+    visit: &mut impl FnMut(&str, &Path, &dyn Fn(&[&str]) -> Run),
+) {
+    for bad in Fixture::all(lint, "bad") {
+        let dir = bad.copy();
+        visit(&bad.shown(), dir.path(), &|flags| bad.run(dir.path(), flags));
+    }
+}
+
 /// Checks all fixtures of a lint.
 pub(crate) fn check(lint: &'static Lint) {
     let mut output = String::new();

@@ -13,6 +13,7 @@ mod helpers {
 }
 
 mod fixtures;
+mod subjects;
 mod variations;
 
 use libtest_mimic::{Arguments, FormatSetting, Trial};
@@ -55,7 +56,16 @@ fn main() -> ExitCode {
         Trial::test(format!("secret of a variable with {name}"), check)
     });
 
-    let all_trials = fixtures.chain(trials).chain(varied).chain(misquoted).chain(broken);
+    // This runs all fixtures and cases again.
+    let subjects = Trial::test("subjects", || Ok(subjects::check()?)).with_ignored_flag(true);
+
+    let all_trials = [subjects]
+        .into_iter()
+        .chain(fixtures)
+        .chain(trials)
+        .chain(varied)
+        .chain(misquoted)
+        .chain(broken);
     let conclusion = libtest_mimic::run(&args, all_trials.collect());
     if runs_all_cases {
         variations::assert_counts(is_sample);

@@ -57,6 +57,8 @@ impl Eq for BoxedFacts {}
 #[derive(Clone, Default, PartialEq, Eq, Debug)]
 pub(crate) struct Facts {
     subject: Option<Arc<DiagnosticSubject>>,
+    /// See [`Diagnostic::subjects`].
+    subjects: BTreeSet<SmolStr>,
     inputs: FailingInputs,
     /// The address of the provider on whose version it depends.
     provider: Option<SmolStr>,
@@ -109,12 +111,32 @@ pub(crate) struct DiagnosticSubject {
 }
 
 impl Diagnostic {
-    /// Keeps only what users see, for a diagnostic that moves to a place where its facts don't apply.
+    /// Returns the names that it's about, apart from its underlined source: each missing argument, for example. An entry
+    /// in a baseline only hides it if that has recorded all of them.
+    pub(crate) fn subjects(&self) -> impl Iterator<Item = &str> {
+        self.facts.subjects.iter().map(SmolStr::as_str)
+    }
+
+    /// Adds [subjects](Self::subjects). Counts, versions, and positions change by themselves, so they must not be among
+    /// them, and neither must secrets.
+    #[must_use]
+    pub(crate) fn with_subjects(
+        mut self,
+        names: impl IntoIterator<Item = impl AsRef<str>>,
+    ) -> Self {
+        for name in names {
+            self.facts.subjects.insert(name.as_ref().into());
+        }
+        self
+    }
+
+    /// Keeps only its subjects and what users see, for a diagnostic that moves to a place where its facts don't apply.
     #[must_use]
     pub(crate) fn without_facts(self) -> Self {
         // What made it harmless or unconfirmed is among those facts.
         let severity = self.severity.max(Severity::LikelyMistake);
-        Self { severity, facts: BoxedFacts::default(), ..self }
+        let Self { facts, .. } = self;
+        Self { severity, facts: BoxedFacts::default(), ..self }.with_subjects(&facts.subjects)
     }
 
     /// Like [`Self::without_facts`], but keeps the note about a missing fix as a part of the help.
@@ -198,10 +220,12 @@ impl Diagnostic {
         self.facts.inputs.runs = Some(runs);
     }
 
-    /// Adds the runs of `repeat`, which is another diagnostic about the same mistake.
+    /// Adds the runs and the subjects of `repeat`, which is another diagnostic about the same mistake.
     pub(crate) fn add_failing_runs(&mut self, repeat: &Self) {
         // It's a mistake if it does harm in any run.
         self.severity = self.severity.max(repeat.severity.min(Severity::LikelyMistake));
+
+        self.facts.subjects.extend(repeat.facts.subjects.iter().cloned());
 
         let FailingInputs { runs, further_failures, .. } = &mut self.facts.inputs;
 

@@ -187,7 +187,6 @@ pub(crate) fn mismatches(
     expected: &Type,
 ) -> Vec<Diagnostic> {
     let Err(mismatches) = convert(actual, expected) else { return Vec::new() };
-    let is_secret = actual.all_marks().intersects(Marks::SECRET);
 
     let syntax = Some((document.text(), value));
     let conversion =
@@ -196,10 +195,13 @@ pub(crate) fn mismatches(
     let mut diagnostics = Vec::new();
     for mismatch in mismatches {
         let span = place(document.text(), value, &Step::path(&mismatch.path));
-        let keys = PathKey::format_path(if is_secret { &[] } else { &mismatch.path });
+        let is_secret = PathKey::has_secret_key(&mismatch.path, actual);
+        let shown_path: &[PathKey] = if is_secret { &[] } else { &mismatch.path };
+        let keys = PathKey::format_path(shown_path);
         let diagnostic =
             wrong_type::mismatch(span, &format!("{name}{keys}"), &mismatch.reason, None);
-        let diagnostic = conversion.explain(diagnostic, &mismatch.path);
+        let subject = PathKey::subject(shown_path, mismatch.missing.as_deref());
+        let diagnostic = conversion.explain(diagnostic, &mismatch.path).with_subjects(subject);
         diagnostics.push(diagnostic.at_most(Severity::error_if(mismatch.is_certain)));
     }
     diagnostics

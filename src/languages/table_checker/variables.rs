@@ -47,7 +47,8 @@ impl<'a> TableChecker<'a> {
             let message =
                 validation.attribute("error_message").map(|message| self.type_of(message));
             let text = message.as_ref().and_then(Type::as_str).unwrap_or("the condition is false");
-            failures.push(failed_validation::failed(span, name, text));
+            let source = condition.node.text(condition.span());
+            failures.push(failed_validation::failed(span, name, text).with_subjects([source]));
         }
         failures
     }

@@ -1,6 +1,7 @@
 //! The key that identifies a diagnostic in a baseline. It does not depend on positions, layout or
 //! sensitive values. Any change of how it is computed needs a new version of the file.
 
+use super::place::find_places;
 use crate::diagnostic::lint_aliases::current_lint_name;
 use crate::diagnostic::{Diagnostic, Level};
 use crate::lint::is_syntax_error;
@@ -10,9 +11,10 @@ use crate::syntax::document::Document;
 use crate::syntax::json;
 use crate::syntax::outline::Outline;
 use crate::syntax::token::{Token, TokenKind};
-use foldhash::HashMap;
+use foldhash::{HashMap, HashSet};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
+use std::iter;
 
 /// Maximum number of characters in an item and in the input of a hash.
 const MAX_LENGTH: usize = 256;
@@ -30,6 +32,10 @@ pub(crate) struct BaselineKey {
     pub(super) source: String,
     /// The hash of the message.
     pub(super) message: String,
+    /// The hash of its [place](super::place), and then those of its other [subjects](Diagnostic::subjects). An entry
+    /// without this field hides it whatever they are.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(super) subjects: Option<Vec<String>>,
     /// The environments and calls in which the diagnostic shows. An entry without this field hides it everywhere.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(super) fails_in: Option<BTreeSet<String>>,
@@ -44,9 +50,15 @@ impl BaselineKey {
         document: Option<Document<'_>>,
         sensitive: &[Span],
     ) -> Vec<Option<Self>> {
+        let offsets: Vec<u32> = diagnostics.iter().map(|(_, found)| found.span.start).collect();
+        let places = match document {
+            Some(document) => find_places(document, &offsets, sensitive),
+            None => vec![String::new(); offsets.len()],
+        };
+
         let mut bodies = BodyCache::default();
         let mut keys = Vec::with_capacity(diagnostics.len());
-        for (_, diagnostic) in diagnostics {
+        for ((_, diagnostic), place) in diagnostics.iter().zip(places) {
             if is_syntax_error(diagnostic) {
                 keys.push(None);
                 continue;
@@ -60,7 +72,7 @@ impl BaselineKey {
                 Some(Document::Json { value, .. }) => json_names(value, start),
                 None => Vec::new(),
             };
-            keys.push(Some(Self::new(diagnostic, text, &names, sensitive)));
+            keys.push(Some(Self::new(diagnostic, text, &names, &place, sensitive)));
         }
         keys
     }
@@ -83,8 +95,24 @@ impl BaselineKey {
         Self { item: String::new(), ..self.clone() }
     }
 
-    /// Creates the key of a diagnostic in the item with these `names`.
-    fn new(diagnostic: &Diagnostic, text: &str, names: &[Span], sensitive: &[Span]) -> Self {
+    /// Returns the hash of the place, unless this is an entry without subjects.
+    pub(super) fn place(&self) -> Option<&str> {
+        Some(self.subjects.as_ref()?.first()?)
+    }
+
+    /// Returns the hashes of the subjects other than the place.
+    pub(super) fn other_subjects(&self) -> &[String] {
+        self.subjects.as_ref().and_then(|all| all.get(1..)).unwrap_or_default()
+    }
+
+    /// Creates the key of a diagnostic at a `place` in the item with these `names`.
+    fn new(
+        diagnostic: &Diagnostic,
+        text: &str,
+        names: &[Span],
+        place: &str,
+        sensitive: &[Span],
+    ) -> Self {
         let Span { start, end } = diagnostic.span;
 
         // Baselines are committed, so no text from the next sensitive value on is used.
@@ -94,15 +122,22 @@ impl BaselineKey {
         let source = text.get(start as usize..end.min(limit) as usize).unwrap_or("");
 
         // Each name gets a dot before it, and the first dot is skipped.
-        let dotted = names.flat_map(|name| std::iter::once('.').chain(text[name.range()].chars()));
+        let dotted = names.flat_map(|name| iter::once('.').chain(text[name.range()].chars()));
         Self {
             item: dotted.skip(1).take(MAX_LENGTH).collect(),
             lint: diagnostic.lint.to_owned(),
             source: hash(source),
             message: hash(&diagnostic.message),
+            subjects: Some(iter::once(place).chain(diagnostic.subjects()).map(hash).collect()),
             fails_in: diagnostic.failing_runs(),
         }
     }
+}
+
+/// Returns the subjects of a diagnostic that have one of these `hashes`.
+pub(crate) fn subjects_with<'d>(hashes: &[String], diagnostic: &'d Diagnostic) -> Vec<&'d str> {
+    let hashes: HashSet<&String> = hashes.iter().collect();
+    diagnostic.subjects().filter(|subject| hashes.contains(&hash(subject))).collect()
 }
 
 /// Returns the 32-bit FNV-1a hash of the bytes of `text`, without ASCII spaces and punctuation.

@@ -2,16 +2,17 @@
 //!
 //! ```json
 //! {"version":1}
-//! {"path":"main.tf","item":"variable.zone","lint":"…","source":"…","message":"…"}
+//! {"path":"main.tf","item":"variable.zone","lint":"…","source":"…","message":"…","subjects":["…"]}
 //! ```
 //!
 //! Users commit this file, so every release has to read version 1 and compute the same keys for it.
 
 mod key;
 mod pairing;
+mod place;
 mod skipped_files;
 
-pub(crate) use key::BaselineKey;
+pub(crate) use key::{BaselineKey, subjects_with};
 pub(crate) use pairing::{BaselineStatus, EntryPairing, pair_entries};
 pub(crate) use skipped_files::is_recorded_as_skipped;
 

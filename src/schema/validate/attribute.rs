@@ -208,7 +208,8 @@ impl<'t> SchemaValidator<'t, '_> {
         let path = format!("{}{}", attribute.name, mismatch.steps());
         let syntax = ExampleSyntax::of(self.document);
         let example = mismatch.missing.as_ref().map(|name| syntax.assignment(name));
-        let diagnostic = wrong_type::mismatch(span, &path, &mismatch.reason, example.as_deref());
+        let diagnostic = wrong_type::mismatch(span, &path, &mismatch.reason, example.as_deref())
+            .with_subjects(&mismatch.missing);
 
         let text = self.document.text();
         let keys: Vec<_> = mismatch.path.iter().map(Step::to_key).collect();

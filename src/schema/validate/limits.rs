@@ -115,6 +115,7 @@ impl SchemaValidator<'_, '_> {
                 return None;
             }
         };
+        let diagnostic = diagnostic.with_subjects([&validation.source]);
         Some(self.schema.pointed(diagnostic, validation.origin, "condition defined here"))
     }
 }

@@ -32,6 +32,34 @@ pub(crate) enum PathKey {
 }
 
 impl PathKey {
+    /// Returns the names in a path and the `missing` attribute at its end, as the subject of a diagnostic.
+    pub(crate) fn subject(path: &[Self], missing: Option<&str>) -> Option<String> {
+        let names = path.iter().filter_map(|key| match key {
+            Self::Name(name) => Some(name.as_str()),
+            Self::Index(_) | Self::All => None,
+        });
+        let names: Vec<&str> = names.chain(missing).collect();
+        (!names.is_empty()).then(|| names.join("."))
+    }
+
+    /// Checks whether a `path` in a `value` has a key of a secret, which no message may show.
+    pub(crate) fn has_secret_key(path: &[Self], value: &Type) -> bool {
+        let [key, rest @ ..] = path else { return false };
+        if value.marks().intersects(Marks::SECRET) {
+            return true;
+        }
+
+        let part = match key {
+            Self::Index(index) => value.items().and_then(|items| items.get(*index)),
+            Self::Name(name) => value.field(name),
+            Self::All => None,
+        };
+        match part {
+            Some(part) => Self::has_secret_key(rest, part),
+            None => value.all_marks().intersects(Marks::SECRET),
+        }
+    }
+
     /// Returns a path as it is written in an expression, such as `[0].port`.
     pub(crate) fn format_path(path: &[Self]) -> String {
         let mut text = String::new();

@@ -13,9 +13,14 @@ const OLD: &str = indoc! {"
     }
 "};
 
-/// The baseline of `OLD`. Every release has to accept this text.
+/// The baseline of `OLD` from before entries had subjects. Every release has to accept this text.
 const VERSION_1: &str = r#"{"version":1}
 {"path":"d/a.hcl","item":"b.x.c","lint":"duplicate-object-key","source":"ee0c38ea","message":"cf45b346"}
+"#;
+
+/// The baseline that is written for `OLD`. Every later release has to accept this text as well.
+const WITH_SUBJECTS: &str = r#"{"version":1}
+{"path":"d/a.hcl","item":"b.x.c","lint":"duplicate-object-key","source":"ee0c38ea","message":"cf45b346","subjects":["ee0c38ea"]}
 "#;
 
 fn lint(dir: &TestDir) -> Run {
@@ -26,12 +31,14 @@ fn lint(dir: &TestDir) -> Run {
 fn version_1_is_written_and_read() {
     let dir = TestDir::new(&[("d/a.hcl", OLD)]);
     dir.rf(WRITE).status(0).out("");
-    assert_eq!(dir.read(FILE), VERSION_1);
+    assert_eq!(dir.read(FILE), WITH_SUBJECTS);
     for (old, new) in
         [("\n", "\r\n\r\n"), ("}", ",\"later\":1}"), ("message\":\"", "message\":\"0")]
     {
-        dir.write(FILE, VERSION_1.replace(old, new));
-        lint(&dir).status(0).err_contains(&["baseline: 1 hidden"]);
+        for baseline in [VERSION_1, WITH_SUBJECTS] {
+            dir.write(FILE, baseline.replace(old, new));
+            lint(&dir).status(0).err_contains(&["baseline: 1 hidden"]);
+        }
     }
     dir.pipe(&["lint", "--stdin-filename", "d/a.hcl"], OLD).out("");
     crate::helpers::program::finish(
@@ -99,7 +106,7 @@ fn only_fixed_entries_are_removed() {
     assert_eq!(dir.read(FILE), all);
     lint(&dir).status(0).err_contains(&["1 hidden, 2 no longer needed"]);
     dir.rf(WRITE).status(0);
-    assert_eq!(dir.read(FILE), VERSION_1);
+    assert_eq!(dir.read(FILE), WITH_SUBJECTS);
 }
 
 #[test]

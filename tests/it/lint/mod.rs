@@ -1,6 +1,7 @@
 //! Tests of the linter that do not belong to one language.
 
 mod baseline;
+mod baseline_subjects;
 mod command;
 mod custom;
 mod fix;

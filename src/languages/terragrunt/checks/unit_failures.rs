@@ -320,6 +320,7 @@ fn diagnostic_at_unit(
     };
     let span = failure.span;
     let text = Diagnostic::new(failure.lint, unit_span, failure.message.clone())
+        .with_subjects(failure.subjects())
         .related_at(Location { file: Some(files.get(file)), span }, "this fails for the unit");
 
     let mut diagnostic = text.warning().harmless_if(failure.severity == Severity::Advice);

@@ -1,7 +1,7 @@
 //! Finds the baselines of a project, and hides the diagnostics that they list.
 //!
 //! A baseline is a file that lists known diagnostics. Each entry is a [`BaselineKey`], which identifies a
-//! diagnostic by its lint, its enclosing blocks, and hashes of its source and message.
+//! diagnostic by its lint, its enclosing blocks, and hashes of its source, message, and subjects.
 
 mod keys;
 mod update;
@@ -14,7 +14,9 @@ use crate::diagnostic::Diagnostic;
 use crate::project::discovery::BASELINE_FILE;
 use crate::project::file::ProjectFile;
 use crate::project::secrets::Redactor;
-use crate::project::stored_baseline::{Baseline, BaselineKey, BaselineStatus, pair_entries};
+use crate::project::stored_baseline::{
+    Baseline, BaselineKey, BaselineStatus, pair_entries, subjects_with,
+};
 use crate::project::{FileDiagnostics, Project};
 use crate::source::atomic_write::{FileUpdate, ReplaceError, ReplaceErrorKind};
 use crate::source::{Source, is_repository_root};
@@ -168,6 +170,11 @@ impl Baselines {
                         .redact(diagnostic);
                 }
                 name_new_failures(diagnostic, &runs);
+                true
+            }
+            Some(BaselineStatus::NewAbout(hashes)) => {
+                let names = listed(&subjects_with(&hashes, diagnostic), "or");
+                diagnostic.message += &format!("; the baseline does not list {names}");
                 true
             }
             Some(BaselineStatus::New) | None => true,

@@ -34,8 +34,8 @@ pub(crate) fn declare_variable(
 ) -> (VariableInput, Option<DefaultValue>) {
     let items = evaluator.facts.sources.items(variable);
     let input = read_input(evaluator, variable, &items);
-    let default =
-        item_named(&items, "default").and_then(|default| check_default(evaluator, default, &input));
+    let default = item_named(&items, "default")
+        .and_then(|default| check_default(evaluator, default, variable, &input));
     (input, default)
 }
 
@@ -124,10 +124,14 @@ fn single_word_type(word: &str) -> Option<Type> {
 fn check_default(
     evaluator: &mut BlockEvaluator<'_>,
     default: Node<'_>,
+    variable: &Declaration,
     input: &VariableInput,
 ) -> Option<DefaultValue> {
     let inferred = evaluator.finish_inference(default, infer_constant(default));
-    let unconverted = input.marked(&inferred);
+    let unconverted = match evaluator.facts.secrets.get(&variable.id) {
+        Some(secrecy) => input.marked(&secrecy.hide(&inferred)),
+        None => input.marked(&inferred),
+    };
     if unconverted.is_null() && !input.is_nullable {
         evaluator.report_mistake(wrong_type::not_nullable(default.value_span(), &input.name));
         return None;
@@ -145,7 +149,7 @@ fn check_default(
         let is_intended = is_empty && violation.outcome == ConditionOutcome::False;
         if !is_intended {
             let diagnostic =
-                failed_validation::failed(default.value_span(), &input.name, &violation.message)
+                failed_validation::failed(default.value_span(), &input.name, &violation.message).with_subjects([&violation.condition])
                     .help("the default fails its own validation; change it, or remove it to make the variable required");
             evaluator.report_mistake(diagnostic.warning());
             return None;

@@ -49,12 +49,11 @@ impl<'a> ValueSite<'a> {
         target: &Type,
         functions: Option<&'static FunctionTable>,
     ) -> CheckedValue {
-        // Messages must not show the keys of a secret.
         let is_secret = value.all_marks().intersects(Marks::SECRET);
 
         let mut problems = Vec::new();
-        if !is_secret {
-            for (path, suggestion) in misspelled_attributes(value, target) {
+        for (path, suggestion) in misspelled_attributes(value, target) {
+            if !PathKey::has_secret_key(&path, value) {
                 problems
                     .push(TypeProblem::mistake(self.diagnose_misspelled_key(&path, &suggestion)));
             }
@@ -70,12 +69,14 @@ impl<'a> ValueSite<'a> {
         let conversion =
             FailedConversion { name: &self.name, syntax: self.syntax, value, target, functions };
         for TypeMismatch { path, reason, is_certain, missing } in &mismatches {
-            let shown_path: &[PathKey] = if is_secret { &[] } else { path };
+            let shown_path: &[PathKey] =
+                if PathKey::has_secret_key(path, value) { &[] } else { path };
             let name = self.name_of_part(shown_path);
             let example = missing.as_ref().map(|name| format!("{name} = …"));
             let diagnostic =
                 wrong_type::mismatch(self.span_of_part(path), &name, reason, example.as_deref());
-            let diagnostic = conversion.explain(diagnostic, path);
+            let subject = PathKey::subject(shown_path, missing.as_deref());
+            let diagnostic = conversion.explain(diagnostic, path).with_subjects(subject);
             let certainty = if *is_certain { Certainty::Always } else { Certainty::Possible };
 
             let mut problem = TypeProblem::failure(certainty, diagnostic);
@@ -93,6 +94,7 @@ impl<'a> ValueSite<'a> {
             Some((text, syntax)) => dropped_key(&self.name, text, syntax, path, suggestion),
             None => {
                 unknown_attribute::dropped_in_value(self.span, &self.name_of_part(path), suggestion)
+                    .with_subjects(PathKey::subject(path, None))
             }
         }
     }

@@ -1,6 +1,6 @@
 //! The requirements of a variable for its value: a type, and validations.
 
-use super::validation_blocks::ValidationBlock;
+use super::validation_blocks::{ValidationBlock, ValidationViolation};
 use super::{CheckedValue, ValueSite, first_failure};
 use crate::diagnostic::{Diagnostic, QuotedCode, UnitDiagnostic};
 use crate::id::{DeclarationId, FileId};
@@ -103,7 +103,7 @@ impl VariableInput {
         if !self.selects_default(&value)
             && let Some(violation) = self.find_violation(&value, &FUNCTIONS, budget)
         {
-            result.problems.push(diagnose_violation(site, &value, &violation.message));
+            result.problems.push(diagnose_violation(site, &value, &violation));
             result.rejection = Some(Arc::new(violation.diagnostic));
             return result;
         }
@@ -112,12 +112,17 @@ impl VariableInput {
     }
 }
 
-/// Returns the problem at a value that a validation does not accept, with the `message` of the validation.
-fn diagnose_violation(site: &ValueSite<'_>, value: &Type, message: &str) -> TypeProblem {
+/// Returns the problem at a value that a validation does not accept.
+fn diagnose_violation(
+    site: &ValueSite<'_>,
+    value: &Type,
+    violation: &ValidationViolation,
+) -> TypeProblem {
     let is_known = value.is_constant() && !value.all_marks().intersects(Marks::DEFERRED);
     let certainty = if is_known { Certainty::Always } else { Certainty::Evaluated };
+    let diagnostic = failed_validation::failed(site.span, &site.name, &violation.message);
     let mut problem =
-        TypeProblem::failure(certainty, failed_validation::failed(site.span, &site.name, message));
+        TypeProblem::failure(certainty, diagnostic.with_subjects([&violation.condition]));
 
     // The message is about the condition, and not about the value.
     problem.diagnostic.quoted_code = QuotedCode::NoSecret;

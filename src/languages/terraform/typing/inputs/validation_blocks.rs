@@ -41,6 +41,8 @@ pub(crate) struct ValidationViolation {
     pub(crate) outcome: ConditionOutcome,
     /// The explanation for the diagnostic at the value.
     pub(crate) message: String,
+    /// The source of the condition, which tells this validation from the others of its variable.
+    pub(crate) condition: String,
     /// The diagnostic at the condition.
     pub(crate) diagnostic: UnitDiagnostic,
 }
@@ -123,6 +125,7 @@ impl VariableInput {
             let diagnostic = UnitDiagnostic { file, diagnostic: failure.diagnostic.clone() };
             return Some(ValidationViolation {
                 message,
+                condition: source.to_owned(),
                 outcome: ConditionOutcome::Failure,
                 diagnostic,
             });
@@ -144,6 +147,7 @@ impl VariableInput {
         };
         Some(ValidationViolation {
             message,
+            condition: source.to_owned(),
             outcome: ConditionOutcome::False,
             diagnostic: UnitDiagnostic::new(file, diagnostic),
         })

@@ -16,7 +16,7 @@ use super::unit_code::{CodeFile, UnitCode};
 use crate::db::Files;
 use crate::diagnostic::omission::UncheckedValues;
 use crate::diagnostic::redact::SecretSource;
-use crate::diagnostic::{Assumptions, Diagnostic};
+use crate::diagnostic::{Assumptions, Diagnostic, QuotedCode};
 use crate::languages::terraform::deployment::FileGenerator;
 use crate::languages::terraform::model::{
     ModuleFile, ModuleRequirements, Reference, SymbolKind, UNKNOWN_NAME,
@@ -62,7 +62,7 @@ impl CodeMistake {
         };
 
         let subject = format!("{}.{name}", owner.map_or("", |owner| &owner.symbol.address));
-        Self { diagnostic, subject, is_certain }
+        Self { diagnostic: diagnostic.with_subjects([&subject]), subject, is_certain }
     }
 
     fn is_same(&self, other: &Self) -> bool {
@@ -185,7 +185,8 @@ impl FileCheck<'_> {
                     definition.name,
                     symbol.kind.noun(),
                     symbol.full_name(),
-                );
+                )
+                .with_subjects([&symbol.address]);
                 let (subject, is_certain) =
                     (symbol.address.to_string(), code.certainly_lacks(symbol));
                 mistakes.push(CodeMistake { diagnostic, subject, is_certain });
@@ -194,7 +195,8 @@ impl FileCheck<'_> {
 
         for Reference { symbol, span, .. } in code.undefined_references(version) {
             let mut diagnostic =
-                unknown_symbol::in_generated_file(span, symbol.kind.noun(), symbol.full_name());
+                unknown_symbol::in_generated_file(span, symbol.kind.noun(), symbol.full_name())
+                    .with_subjects([&symbol.address]);
 
             if symbol.kind == SymbolKind::Local {
                 diagnostic = diagnostic
@@ -235,6 +237,7 @@ impl FileCheck<'_> {
             let other_file = relative_path(&repository, &other.path).with_slashes();
 
             let diagnostic = invalid_version::conflict(demand.span, provider, &own, &opposing)
+                .with_subjects([&demand.address])
                 .help(format!("`{other_file}` requires `{opposing}`"));
             let is_certain =
                 self.code.has_known_requirements() && !self.code.module().has_tofu_files();
@@ -261,8 +264,9 @@ impl FileCheck<'_> {
         let attribute =
             parsed.document().and_then(|document| document.attribute_at(diagnostic.span));
         let has_secret = uses_secret(origin, *header, copy);
-        let hidden = if has_secret && !diagnostic.assumptions.intersects(Assumptions::TYPO) {
-            // The secret can also stand in a name or a label, unless that is close to a known name.
+        // The secret can also stand in a name or a label, unless that is close to a known name.
+        let hides_names = has_secret && !diagnostic.assumptions.intersects(Assumptions::TYPO);
+        let hidden = if hides_names {
             Some(Span::new(0, parsed.text.len()))
         } else {
             attribute
@@ -274,8 +278,11 @@ impl FileCheck<'_> {
         SecretSource { text: &parsed.text, secrets: hidden.as_slice() }.hide_texts(&mut diagnostic);
 
         let line = parsed.text[..diagnostic.span.start as usize].matches('\n').count() + 1;
-        let moved = Diagnostic::new(diagnostic.lint, *header, diagnostic.message)
+        let mut moved = Diagnostic::new(diagnostic.lint, *header, &diagnostic.message)
             .label(format!("on line {line} of its `contents`"));
+        if !hides_names || diagnostic.quoted_code == QuotedCode::NoSecret {
+            moved = moved.with_subjects(diagnostic.subjects());
+        }
         Diagnostic { help: diagnostic.help, ..moved }
     }
 }

@@ -144,7 +144,7 @@ impl FailureTrace {
     ) -> Option<Diagnostic> {
         let ConfigFailure { file, diagnostic: first, .. } = failures.first()?;
         let message = format!("`{}` fails: {}", file.file_name()?.with_slashes(), first.message);
-        let diagnostic = Diagnostic::new(first.lint, span, message);
+        let diagnostic = Diagnostic::new(first.lint, span, message).with_subjects(first.subjects());
         self.failed_reads.push((span, failures));
         Some(diagnostic)
     }

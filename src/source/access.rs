@@ -6,9 +6,10 @@ use std::fs::{File, Metadata};
 use std::io;
 use std::path::Path;
 
-/// Gives the `new` file the owner and the group of the `old` file.
+/// Gives the `new` file the owner and the group of the `old` file at `path`. A group that can't be kept is dropped if it
+/// has no effect on who can access the file.
 #[cfg(unix)]
-pub(super) fn copy_owner(old: &Metadata, new: &File) -> Result<(), ReplaceErrorKind> {
+pub(super) fn copy_owner(path: &Path, old: &Metadata, new: &File) -> Result<(), ReplaceErrorKind> {
     use std::os::unix::fs::{MetadataExt, fchown};
 
     let current = new.metadata()?;
@@ -18,12 +19,30 @@ pub(super) fn copy_owner(old: &Metadata, new: &File) -> Result<(), ReplaceErrorK
         return Ok(());
     }
 
-    fchown(new, user, group).map_err(|_| ReplaceErrorKind::Owner { user, group })
+    if fchown(new, user, group).is_ok() {
+        return Ok(());
+    }
+
+    if let Some(user) = user {
+        return Err(ReplaceErrorKind::Owner { user, group });
+    }
+    // `chown -R USER` in a container leaves the user's files with a group that the user isn't in.
+    if group_has_own_rights(old.mode()) || attributes::has_acl(path) {
+        return Err(ReplaceErrorKind::Group(old.gid()));
+    }
+    Ok(())
+}
+
+/// Checks whether the permissions in `mode` treat the file's group differently from everyone else.
+#[cfg(unix)]
+const fn group_has_own_rights(mode: u32) -> bool {
+    const SET_GROUP_ID: u32 = 0o2000;
+    (mode >> 3) & 0o7 != mode & 0o7 || mode & SET_GROUP_ID != 0
 }
 
 #[cfg(not(unix))]
 #[expect(clippy::unnecessary_wraps, reason = "it can fail on Unix")]
-pub(super) fn copy_owner(_: &Metadata, _: &File) -> Result<(), ReplaceErrorKind> {
+pub(super) fn copy_owner(_: &Path, _: &Metadata, _: &File) -> Result<(), ReplaceErrorKind> {
     Ok(())
 }
 
@@ -50,6 +69,13 @@ mod attributes {
 
     /// Checksums of the old content, which the kernel computes again.
     const CHECKSUMS: [&str; 2] = ["security.evm", "security.ima"];
+
+    /// Checks whether a file has an access control list, like `system.posix_acl_access` or `security.NTACL`.
+    pub(super) fn has_acl(path: &Path) -> bool {
+        let mut names = xattr::list(path).into_iter().flatten();
+        names
+            .any(|name| name.as_encoded_bytes().starts_with(b"system.") || name == "security.NTACL")
+    }
 
     /// Makes the extended attributes of `new` equal to those of `old`. Only fails for an attribute that controls
     /// access.

@@ -52,7 +52,7 @@ pub(super) fn create_complete(
         && old_metadata.is_file()
     {
         // Only root can give a file away. Others still replace a file of another user, as Git does.
-        let _ = access::copy_owner(&old_metadata, file.as_file());
+        let _ = access::copy_owner(path, &old_metadata, file.as_file());
         access::copy_rights(path, file.as_file())?;
     }
 

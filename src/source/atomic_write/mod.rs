@@ -34,7 +34,7 @@ impl Replacer {
     /// - its content has changed since `source` was read;
     /// - another process keeps it locked. Two runs of `rf` lock the file, so that neither
     ///   overwrites the changes of the other;
-    /// - its owner, its group or its access control list cannot be preserved;
+    /// - its owner, its access control list, or a group that affects access cannot be preserved;
     /// - it has several hard links. Renaming would leave the old text under the other names.
     ///   Writing in place could lose the text, and would change copies that were made by linking,
     ///   such as backups.
@@ -53,7 +53,7 @@ impl Replacer {
 
     /// Like [`Self::replace`], for files that are only right together. If a file cannot be replaced, the files
     /// before it get their old texts again. Returns the error for that file, followed by the errors for the files
-    /// that could not be restored.
+    /// that could not be restored. A file can have several changes, each starting from the one before.
     pub(crate) fn replace_together(
         &self,
         changes: &[(Source, &str)],
@@ -79,7 +79,7 @@ impl Replacer {
     /// Undoes changes that were written. Returns the errors for the files that could not be restored.
     fn restore(&self, changes: &[(Source, &str)]) -> Vec<ReplaceError> {
         let mut errors = Vec::new();
-        for (original, new_text) in changes {
+        for (original, new_text) in changes.iter().rev() {
             let current = Source { path: original.path.clone(), text: (*new_text).to_owned() };
             if let Err(error) = self.lock_and_replace(&current, &original.text) {
                 errors.push(error);
@@ -131,7 +131,7 @@ fn replace_file(
     new_file.write_all(&new_bytes)?;
 
     // The owner comes first, because changing it clears the set-user-ID bit.
-    access::copy_owner(&old_file.metadata, new_file.as_file())?;
+    access::copy_owner(&old_file.path, &old_file.metadata, new_file.as_file())?;
     access::copy_rights(&old_file.path, new_file.as_file())?;
     temp_file::flush(new_file.as_file())?;
 
@@ -216,14 +216,16 @@ pub(crate) enum ReplaceErrorKind {
     Locked,
     /// It has this number of hard links.
     HardLinked(u64),
-    /// Its owner or group cannot be preserved.
+    /// It belongs to another user, who would lose it.
     #[cfg_attr(not(unix), expect(dead_code, reason = "only Unix has this"))]
     Owner {
-        /// The owner, if it is another user.
-        user: Option<u32>,
+        user: u32,
         /// The group, if a new file would have another one.
         group: Option<u32>,
     },
+    /// It's the user's own file, but a new file can't get this group, which affects who can access it.
+    #[cfg_attr(not(unix), expect(dead_code, reason = "only Unix has this"))]
+    Group(u32),
     /// Its fixes only work together with those in a `file` that could not be written.
     DependsOnUnwritten {
         file: PathBuf,
@@ -265,14 +267,17 @@ impl fmt::Display for ReplaceError {
                  or symlinks, or exclude it",
             ),
             ReplaceErrorKind::Owner { user, group } => {
-                let owner = match (user, group) {
-                    (Some(user), Some(group)) => format!("user {user} and group {group}"),
-                    (Some(user), None) => format!("user {user}"),
-                    (None, Some(group)) => format!("group {group}"),
-                    (None, None) => "others".to_owned(),
+                let owner = match group {
+                    Some(group) => format!("user {user} and group {group}"),
+                    None => format!("user {user}"),
                 };
                 write!(f, "cannot preserve its ownership by {owner}; run the command as its owner")
             }
+            ReplaceErrorKind::Group(group) => write!(
+                f,
+                "cannot preserve its group {group}, which affects who can access it; use `chgrp` to \
+                 give it one of your groups",
+            ),
             ReplaceErrorKind::DependsOnUnwritten { file, is_restored: true } => {
                 write!(f, "its fixes depend on those in `{}`", file.with_slashes())
             }

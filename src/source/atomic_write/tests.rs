@@ -2,7 +2,7 @@
 
 use crate::source::Source;
 use crate::source::atomic_write::{ReplaceErrorKind, Replacer};
-use crate::tests::helpers::rerun::{is_unprivileged, rerun_as_nobody, rerun_path};
+use crate::tests::helpers::rerun::{NOBODY, is_unprivileged, rerun_as_nobody, rerun_path};
 use std::fs::{self, Permissions};
 use std::os::unix::fs::{MetadataExt, PermissionsExt, chown, symlink};
 use std::path::{Path, PathBuf};
@@ -167,7 +167,80 @@ fn file_of_another_owner_is_refused() {
     };
     let source = Source::read(path).unwrap();
     let (kind, message) = refused(&source, "old");
-    assert!(matches!(kind, ReplaceErrorKind::Owner { user: Some(0), .. }), "{message}");
+    assert!(matches!(kind, ReplaceErrorKind::Owner { user: 0, .. }), "{message}");
     assert!(message.contains("its ownership by user 0"), "{message}");
     assert!(message.ends_with("run the command as its owner"), "{message}");
+}
+
+/// Creates a file as `chown -R nobody` leaves it: that user isn't in its group.
+fn file_with_foreign_group(mode: u32) -> (TempDir, PathBuf) {
+    let (dir, path, _) = file();
+    chown(dir.path(), Some(NOBODY), None).unwrap();
+    chown(&path, Some(NOBODY), Some(54_321)).unwrap();
+    fs::set_permissions(&path, Permissions::from_mode(mode)).unwrap();
+    (dir, path)
+}
+
+#[test]
+#[ignore = "needs root"]
+fn group_without_own_rights_is_dropped() {
+    if let Some(path) = rerun_path() {
+        return Replacer::default().replace(&Source::read(path).unwrap(), "new").unwrap();
+    }
+
+    for mode in [0o644, 0o600, 0o755] {
+        let (_dir, path) = file_with_foreign_group(mode);
+        rerun_as_nobody(&path);
+        assert_eq!(fs::read_to_string(&path).unwrap(), "new");
+        assert_eq!(fs::metadata(&path).unwrap().mode() & 0o7777, mode);
+    }
+}
+
+#[test]
+#[ignore = "needs root"]
+fn group_with_own_rights_is_refused() {
+    if let Some(path) = rerun_path() {
+        let (kind, message) = refused(&Source::read(path).unwrap(), "old");
+        assert!(matches!(kind, ReplaceErrorKind::Group(54_321)), "{message}");
+        assert!(message.contains("use `chgrp`"), "{message}");
+        return;
+    }
+
+    for mode in [0o664, 0o640, 0o604, 0o2755] {
+        let (_dir, path) = file_with_foreign_group(mode);
+        rerun_as_nobody(&path);
+    }
+
+    // The mode shows the list's mask, and hides that the group itself can't read the file.
+    #[cfg(target_os = "linux")]
+    {
+        let (owner, named_user, group, mask, others) = (0x01, 0x02, 0x04, 0x10, 0x20);
+        let entries: [(u16, u16); 5] =
+            [(owner, 6), (named_user, 4), (group, 0), (mask, 4), (others, 4)];
+        let mut acl = 2_u32.to_le_bytes().to_vec();
+        for (tag, rights) in entries {
+            acl.extend([tag, rights].into_iter().flat_map(u16::to_le_bytes));
+            acl.extend(12_345_u32.to_le_bytes());
+        }
+
+        let (_dir, path) = file_with_foreign_group(0o644);
+        xattr::set(&path, "system.posix_acl_access", &acl).unwrap();
+        rerun_as_nobody(&path);
+    }
+}
+
+#[test]
+fn file_with_two_changes_is_restored() {
+    let (dir, path, source) = file();
+    let other = dir.path().join("b.hcl");
+    fs::write(&other, "edited").unwrap();
+
+    let changes = [
+        (source, "halfway"),
+        (Source { path: path.clone(), text: "halfway".into() }, "new"),
+        (Source { path: other, text: "old".into() }, "new"),
+    ];
+    let errors = Replacer::default().replace_together(&changes).unwrap_err();
+    assert_eq!(errors.len(), 1, "{errors:?}");
+    assert_eq!(fs::read_to_string(path).unwrap(), "old");
 }

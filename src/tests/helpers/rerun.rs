@@ -9,7 +9,7 @@ use std::process::Command;
 const RERUN: &str = "RF_TEST_RERUN";
 
 /// ID of the user and the group without privileges.
-const NOBODY: u32 = 65534;
+pub(crate) const NOBODY: u32 = 65534;
 
 /// Returns the path in [`RERUN`] if this is the separate process.
 pub(crate) fn rerun_path() -> Option<PathBuf> {

@@ -11,6 +11,7 @@ use super::threads::Threads;
 use super::{OpenError, Overrides, Problem, Project, Stdin};
 use crate::config::{self, ConfigChoice, ConfigError, ConfigFinder};
 use crate::db::{Storage, Workspace, parent};
+use crate::diagnostic::omission::SkipCause;
 use crate::schema::find::Schemas;
 use crate::source::MAX_FILE_SIZE;
 use crate::source::file_types::{PLAIN_STDIN, Semantics, UNNAMED, is_template, name_of_stdin};
@@ -138,7 +139,7 @@ impl Project {
         let mut project = project.with_texts(vec![(name, text)], storage)?;
 
         if project.is_stdin_unrelated() {
-            project.discovery().skip_last_as_unrelated();
+            project.discovery().skip_last(SkipCause::Unrelated);
         }
         Ok(Stdin::Project(Box::new(project)))
     }

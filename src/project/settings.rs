@@ -1,7 +1,7 @@
 //! The effective settings of a file, for `rf lint --show-settings`.
 
 use super::discovery::discover::{self, FileEntry, LeavesOut, SearchBounds};
-use super::discovery::unrelated::is_foreign_json;
+use super::discovery::unrelated::{is_foreign_json, is_shell_settings};
 use super::discovery::{PathFilter, UncheckedReason, has_other_format};
 use super::file::CheckState;
 use super::formatter::file_formatter::style_of;
@@ -118,6 +118,8 @@ impl Project {
             reason
         } else if absolute.strip_prefix(&start).is_ok_and(is_hidden) {
             UncheckedReason::Hidden
+        } else if is_shell_settings(&entry, &self.workspace) {
+            UncheckedReason::Skipped(SkipCause::ShellSettings)
         } else if has_other_format(&entry, &self.workspace) {
             if entry.file_type == FileType::LEGACY_ROOTFORM {
                 UncheckedReason::ForeignLegacyFile

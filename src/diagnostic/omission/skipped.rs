@@ -53,6 +53,11 @@ pub(crate) enum SkipCause {
     /// Its name or its first line shows a format that has nothing to do with HCL.
     #[error("is not an HCL file")]
     Unrelated,
+    /// It's valid HCL, but a shell couldn't read it once it's formatted.
+    #[error(
+        "only has lines like `NAME=value`, which a shell might read; if it is HCL, add it to `include` in `rf-lint.toml`"
+    )]
+    ShellSettings,
     /// It's in a list of changed files and resembles HCL, but a full run wouldn't select it.
     #[error("might not be HCL")]
     Lookalike,

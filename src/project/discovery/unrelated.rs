@@ -37,8 +37,36 @@ pub(crate) fn is_unrelated(entry: &FileEntry, scope: &RunScope, workspace: &Work
         && !may_be_hcl(&workspace.key(path), workspace.files())
 }
 
-/// Checks whether a file from a hook that isn't [unrelated](is_unrelated) gives too little evidence of being HCL. Shell
-/// settings like `A=1` are valid HCL, but formatting would break them.
+/// Checks for a file like `app.conf` that only has lines like `PORT=80`. That's valid HCL, but a shell rejects the spaces
+/// that formatting adds.
+pub(crate) fn is_shell_settings(entry: &FileEntry, workspace: &Workspace) -> bool {
+    let FileEntry { path, config, .. } = entry;
+    let has_decisive_name = FileType::recognize(path).is_some()
+        || has_inner_hcl_extension(path)
+        || file_types::is_backend_file(path)
+        || file_types::has_unrelated_name(path);
+    if has_decisive_name || config.takes(config.for_globs(&workspace.finder.absolute(path))) {
+        return false;
+    }
+
+    let text = workspace.files().text(&workspace.key(path)).unwrap_or_default();
+    file_types::has_only_shell_settings(&text)
+        && !file_types::is_script(&text)
+        && !has_own_schema(entry, workspace)
+}
+
+/// Checks whether a flag or a link gives a file a schema. A broad glob doesn't count, because it matches every format.
+fn has_own_schema(entry: &FileEntry, workspace: &Workspace) -> bool {
+    let FileEntry { path, file_type, config, .. } = entry;
+    let subject = Subject { schemas: &workspace.schemas, path, file_type: *file_type, config };
+    let parsed = workspace.files().get::<ParsedFile>(&workspace.key(path));
+
+    let is_in_glob = config.takes(config.for_globs(&workspace.finder.absolute(path)));
+    (subject.has_given_schema() && !is_in_glob)
+        || parsed.document().is_some_and(|document| subject.schema_link(document).is_some())
+}
+
+/// Checks whether a file from a hook that isn't [unrelated](is_unrelated) gives too little evidence of being HCL.
 pub(crate) fn is_lookalike(entry: &FileEntry, scope: &RunScope, workspace: &Workspace) -> bool {
     let FileEntry { path, file_type, config, .. } = entry;
     if !scope.options.force_exclude || FileType::recognize(path).is_some() {
@@ -57,10 +85,7 @@ pub(crate) fn is_lookalike(entry: &FileEntry, scope: &RunScope, workspace: &Work
         return false;
     }
 
-    let subject = Subject { schemas: &workspace.schemas, path, file_type: *file_type, config };
-    let has_schema = subject.has_given_schema()
-        || parsed.document().is_some_and(|document| subject.schema_link(document).is_some());
-    !has_schema && !has_labeled_block(&parsed)
+    !has_own_schema(entry, workspace) && !has_labeled_block(&parsed)
 }
 
 /// Checks for a name like `prod.tfvars.example`.
@@ -101,7 +126,9 @@ pub(crate) fn has_other_format(entry: &FileEntry, workspace: &Workspace) -> bool
     let text = &files.text(&workspace.key(path)).unwrap_or_default();
     file_types::is_script(text)
         || file_types::is_ini(text)
-        || (!file_types::has_hcl_name(path) && file_types::is_environment(text))
+        || (!file_types::has_hcl_name(path)
+            && file_types::is_environment(text)
+            && !has_own_schema(entry, workspace))
 }
 
 /// Checks for a `*.rf.json` file of another program, unless the user has named it.

@@ -10,7 +10,7 @@ use crate::languages::terraform::environments::declared::{all_tables, missing_fi
 use crate::lint::Directives;
 use crate::project::discovery::discover::{Discovered, FileEntry};
 use crate::project::discovery::scope::RunScope;
-use crate::project::discovery::unrelated::{is_lookalike, is_unrelated};
+use crate::project::discovery::unrelated::{is_lookalike, is_shell_settings, is_unrelated};
 use crate::source::file_types::UNIT_FILE;
 use std::path::{Path, PathBuf};
 
@@ -50,6 +50,7 @@ impl FileDiscovery<'_> {
         for entry in duplicates {
             let is_skipped = entry.named
                 && (is_unrelated(&entry, self.scope, self.workspace)
+                    || is_shell_settings(&entry, self.workspace)
                     || is_lookalike(&entry, self.scope, self.workspace));
             if !is_skipped && !entry.has_invalid_config(self.workspace) {
                 self.add(entry, FilePurpose::Link);
@@ -130,8 +131,16 @@ impl FileDiscovery<'_> {
 
     /// Adds a file that is itself one of the given paths. It is skipped if it has nothing to do with HCL.
     fn add_argument(&mut self, entry: FileEntry) {
+        let is_shell_settings = is_shell_settings(&entry, self.workspace);
+        if is_shell_settings && !self.scope.is_list_of_changes() {
+            self.add(entry, FilePurpose::Requested);
+            self.skip_last(SkipCause::ShellSettings);
+            return;
+        }
+
         if !is_unrelated(&entry, self.scope, self.workspace) {
-            let is_lookalike = is_lookalike(&entry, self.scope, self.workspace);
+            let is_lookalike =
+                is_shell_settings || is_lookalike(&entry, self.scope, self.workspace);
             self.add(entry, FilePurpose::Requested);
 
             // It's only listed as not checked, because a full run wouldn't warn about it either.
@@ -145,23 +154,17 @@ impl FileDiscovery<'_> {
         // In a list of changes, unrelated files are expected, so they are left out silently.
         if !self.scope.is_list_of_changes() {
             self.add(entry, FilePurpose::Requested);
-            self.skip_last_as_unrelated();
+            self.skip_last(SkipCause::Unrelated);
         }
     }
 
     /// Skips the file that was added last, which is not checked yet.
-    pub(crate) fn skip_last_as_unrelated(&mut self) {
+    pub(crate) fn skip_last(&mut self, cause: SkipCause) {
         let Some(index) = self.files.unchecked.pop() else { return };
         let file = &mut self.files[index];
 
         let directives = Directives::default();
-        let skip = FileSkip::for_cause(
-            file,
-            SkipCause::Unrelated,
-            &directives,
-            self.scope,
-            self.workspace,
-        );
+        let skip = FileSkip::for_cause(file, cause, &directives, self.scope, self.workspace);
         if let Some(skip) = skip {
             file.state = CheckState::Skipped(skip, None);
         }

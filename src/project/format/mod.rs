@@ -188,7 +188,10 @@ impl Project {
     ) -> Option<FormatOutcome> {
         // A file that has nothing to do with HCL, such as a script, was marked when the project was opened.
         if let CheckState::Skipped(mut skip, _) = file.state
-            && matches!(skip.cause, SkipCause::Unrelated | SkipCause::Lookalike)
+            && matches!(
+                skip.cause,
+                SkipCause::Unrelated | SkipCause::ShellSettings | SkipCause::Lookalike
+            )
         {
             // Unlike the linter, the formatter has no list of unchecked files that would name a lookalike.
             if skip.cause == SkipCause::Lookalike {

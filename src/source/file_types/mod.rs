@@ -25,7 +25,9 @@ pub(crate) use terraform::{
     LOCK_FILE, Role, has_variable_file_name, is_loaded_automatically, load_order,
 };
 pub(crate) use terragrunt::UNIT_FILE;
-pub(crate) use unrelated::{has_hcl_name, has_unrelated_name, is_environment, is_ini, is_script};
+pub(crate) use unrelated::{
+    has_hcl_name, has_only_shell_settings, has_unrelated_name, is_environment, is_ini, is_script,
+};
 pub(crate) use version_files::{
     MISE_FILES, is_mise_file, is_version_file, may_lead_to_version_file,
 };

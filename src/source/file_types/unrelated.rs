@@ -1,6 +1,7 @@
 //! Recognition of files that have nothing to do with HCL.
 
 use super::FileType;
+use crate::source::text::strip_bom;
 use ignore::types::{Types, TypesBuilder};
 use std::path::Path;
 use std::sync::LazyLock;
@@ -69,9 +70,28 @@ pub(crate) fn is_ini(text: &str) -> bool {
 
 /// Checks whether a text only sets environment variables, as in `REGION="north"`.
 pub(crate) fn is_environment(text: &str) -> bool {
-    let mut lines =
-        text.lines().filter(|line| !line.trim().is_empty() && !line.starts_with('#')).peekable();
-    lines.peek().is_some() && lines.all(sets_environment_variable)
+    has_only_lines_like(text, sets_environment_variable)
+}
+
+/// Like [`is_environment`], but also accepts names in lowercase, as in `region="north"`.
+pub(crate) fn has_only_shell_settings(text: &str) -> bool {
+    has_only_lines_like(text, |line| sets_environment_variable(line) || sets_shell_variable(line))
+}
+
+/// Checks whether a text has code, and all of its lines other than comments are `accepted`.
+fn has_only_lines_like(text: &str, accepted: impl Fn(&str) -> bool) -> bool {
+    let lines = strip_bom(text).lines().map(str::trim);
+    let mut code = lines.filter(|line| !line.is_empty() && !line.starts_with('#')).peekable();
+    code.peek().is_some() && code.all(accepted)
+}
+
+/// Checks for a line like `region=north`, but not `zones=["a"]`, which is HCL.
+fn sets_shell_variable(line: &str) -> bool {
+    let line = line.strip_prefix("export ").unwrap_or(line);
+    let Some((name, value)) = line.split_once('=') else { return false };
+    !name.is_empty()
+        && name.chars().all(|c| c.is_ascii_alphanumeric() || c == '_')
+        && !value.starts_with([' ', '[', '{'])
 }
 
 /// Checks whether a line starts like `REGION=` or `export REGION=`.

@@ -6,7 +6,11 @@ use crate::languages::terraform::model::{
 use crate::languages::terraform::pass::ModuleContext;
 use crate::syntax::document::Document;
 use crate::syntax::token::TokenKind;
+use crate::text::is_name_part;
 use foldhash::HashSet;
+
+/// Maximum number of separators in a word at which a reference is assumed to end.
+const MAX_NAME_PARTS: usize = 20;
 
 /// Returns the declaration that a text such as `aws_vpc.main.id` would refer to if it were not in quotes.
 pub(super) fn spelled_symbol<'m>(module: &'m Module, text: &str) -> Option<&'m Declaration> {
@@ -39,15 +43,19 @@ pub(super) fn spelled_attribute_of_self(text: &str) -> Option<&str> {
     steps.map(name_of_step).collect::<Option<Vec<&str>>>()?.first().copied()
 }
 
-/// Returns the addresses of the declarations that any quoted string in a module spells.
+/// Returns the addresses of the declarations that any string in a module spells.
 pub(crate) fn spelled_addresses<'a>(context: &ModuleContext<'a>) -> HashSet<&'a str> {
     let module = context.module;
 
     let mut addresses = HashSet::default();
     for document in module.file_ids().filter_map(|file| context.sources().valid_document(file)) {
-        let Document::Native { text, tokens, .. } = document else { continue };
+        let Document::Native { text, tokens, .. } = document else {
+            addresses.extend(addresses_after_dollar(module, document.text()));
+            continue;
+        };
 
-        for string in tokens.iter().filter(|token| token.kind == TokenKind::QuotedText) {
+        let is_text = |kind| matches!(kind, TokenKind::QuotedText | TokenKind::HeredocText);
+        for string in tokens.iter().filter(|token| is_text(token.kind)) {
             // Fast path: every address has a dot, and most strings have none.
             let string = string.text(text);
             if memchr::memchr(b'.', string.as_bytes()).is_none() {
@@ -58,9 +66,23 @@ pub(crate) fn spelled_addresses<'a>(context: &ModuleContext<'a>) -> HashSet<&'a 
             addresses.extend(
                 names.filter_map(|name| Some(&*spelled_symbol(module, name)?.symbol.address)),
             );
+            addresses.extend(addresses_after_dollar(module, string));
         }
     }
     addresses
+}
+
+/// Returns the addresses that follow a `$` without braces, as in `app-$var.region` or `$(local.stage)`.
+fn addresses_after_dollar<'m>(module: &'m Module, text: &str) -> impl Iterator<Item = &'m str> {
+    text.split('$').skip(1).flat_map(move |rest| {
+        let rest = rest.strip_prefix('(').unwrap_or(rest);
+        let word = rest.split(|c| !is_name_part(c) && c != '.').next().unwrap_or_default();
+
+        // Nothing shows where the name ends in `$var.region-app`.
+        let ends = word.match_indices(['.', '-', '_']).take(MAX_NAME_PARTS).map(|(end, _)| end);
+        ends.chain([word.len()])
+            .filter_map(move |end| Some(&*spelled_symbol(module, &word[..end])?.symbol.address))
+    })
 }
 
 /// Returns the name in `name`, `name[0]` or `name[*]`.

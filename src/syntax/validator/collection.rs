@@ -137,6 +137,7 @@ impl<E: Events> SyntaxChecker<'_, E> {
                 | TokenKind::OpenParen
                 | TokenKind::Number
                 | TokenKind::OpenBrace
+                | TokenKind::OpenBracket
                 | TokenKind::OpenHeredoc,
             ) => {
                 self.report_missing_comma(help);

@@ -6,6 +6,7 @@
 use super::frame::{FrameKind, LineBreaks};
 use super::{CheckerState, Events, StepResult, SyntaxChecker, value_messages};
 use crate::diagnostic::Diagnostic;
+use crate::syntax::literal::is_trivia;
 use crate::syntax::token::TokenKind;
 
 impl<E: Events> SyntaxChecker<'_, E> {
@@ -118,6 +119,10 @@ impl<E: Events> SyntaxChecker<'_, E> {
         };
 
         match kind {
+            // concat(["a"] [for net in var.nets : net])
+            TokenKind::OpenBracket if self.starts_for_list(self.position) => {
+                self.check_after_expression()
+            }
             TokenKind::OpenBracket => self.check_index_start(),
             TokenKind::Question => {
                 let question_mark = self.bump();
@@ -133,6 +138,15 @@ impl<E: Events> SyntaxChecker<'_, E> {
             TokenKind::Identifier if self.is_at_operator_word() => self.skip_unknown_operator(),
             _ => self.check_after_expression(),
         }
+    }
+
+    /// Checks for `[for NAME` at the position of a `bracket`. That can't be an index, so it starts another value.
+    pub(super) fn starts_for_list(&self, bracket: usize) -> bool {
+        let is_name = |position| self.kind_at(position) == Some(TokenKind::Identifier);
+        let keyword = self.position_after(bracket + 1, is_trivia);
+        is_name(keyword)
+            && self.text_at(keyword) == "for"
+            && is_name(self.position_after(keyword + 1, is_trivia))
     }
 
     /// Checks whether the expression is a key. An `=` then separates the key from its value, or is

@@ -185,6 +185,9 @@ impl<'t> FileDecoder<'_, 't> {
                 if block.labels.iter().any(|label| self.may_be_setting(&label.text, declared)) {
                     return diagnostic;
                 }
+                if self.has_type_as_label(block, declared) {
+                    return diagnostic.fix_if_any(self.move_label_to_type(block));
+                }
                 diagnostic.fix_from_help(self.remove_labels(block))
             }
             _ => diagnostic,

@@ -264,12 +264,21 @@ impl<'t> FileDecoder<'_, 't> {
             return invalid_value::not_a_list(span, name, &format!("[{example}]"));
         }
 
+        // attributes = "id, name"
+        if source.contains(',') && !is_rule {
+            let Some(list) = split_into_list(source) else {
+                return invalid_value::not_a_list(span, name, &format!("[{example}]"));
+            };
+            let diagnostic = invalid_value::not_a_list(span, name, &shorten(&list));
+            return diagnostic.fix_from_help(Some([Edit::replace(span, list)]));
+        }
+
         let diagnostic = invalid_value::not_a_list(span, name, &format!("[{}]", shorten(source)));
         if source.contains('\n') {
             return diagnostic;
         }
 
-        // A string like `"id, arn"` or `"all"` would be a valid item too, so only a reference is certain.
+        // A string like `"all"` would be a valid item too, so only a reference is certain.
         let mut diagnostic = diagnostic.fix_from_help(Some(Edit::around(span, "[", "]")));
         if is_rule {
             diagnostic.mark_fix_safe();
@@ -283,6 +292,18 @@ impl<'t> FileDecoder<'_, 't> {
             ValueRef::Json(value) => parse_json(self.text(), value),
         }
     }
+}
+
+/// Turns the source `"id, name"` into `["id", "name"]`. Returns `None` unless it's a plain string in quotes.
+fn split_into_list(source: &str) -> Option<String> {
+    let text = source.strip_prefix('"')?.strip_suffix('"')?;
+    if text.contains(['"', '\\', '{']) {
+        return None;
+    }
+
+    let items = text.split(',').map(str::trim).filter(|item| !item.is_empty());
+    let items: Vec<_> = items.map(|item| format!("\"{item}\"")).collect();
+    (!items.is_empty()).then(|| format!("[{}]", items.join(", ")))
 }
 
 /// Adapts the general advice for a value that is not a string, which is usually to add quotes, to its attribute.

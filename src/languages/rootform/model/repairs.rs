@@ -19,6 +19,7 @@ use crate::schema::{self, Value};
 use crate::source::text::{indent_at, line_break};
 use crate::suggest::similar_name;
 use crate::syntax::document::{Attribute, Block, BodyRef, ValueRef};
+use crate::text::is_name_part;
 
 impl<'t> FileDecoder<'_, 't> {
     /// Returns the fix for a `fault` of `body` that has a valid value.
@@ -89,10 +90,7 @@ impl<'t> FileDecoder<'_, 't> {
 
     /// Returns the edits that move an attribute into a `block`, unless that has one with its name or a typo of it.
     fn move_into(&self, block: &Block<'t>, attribute: &Attribute<'t>) -> Option<Vec<Edit>> {
-        let items = self.document.plain_items(block.body);
-        let name = &*attribute.name.text;
-        let is_same = |other: &str| other == name || similar_name(other, &[name]).is_some();
-        if items.iter().any(|item| is_same(&item.name().text)) {
+        if self.may_have_item(block, &attribute.name.text) {
             return None;
         }
 
@@ -112,6 +110,48 @@ impl<'t> FileDecoder<'_, 't> {
         };
         edits.push(removal(self.document, attribute.span)?);
         Some(edits)
+    }
+
+    /// Checks whether a label of a block may be its resource type, as in `match "harbor_dock" {`, and nothing else has it.
+    pub(super) fn has_type_as_label(&self, block: &Block<'_>, declared: &schema::Block) -> bool {
+        if !self.structure.schema.body(declared.body).declares("type") {
+            return false;
+        }
+
+        let values = self.document.values(block.body);
+        let Some((_, value)) = values.iter().find(|(name, _)| name.text == "type") else {
+            return true;
+        };
+        // Next to a `type`, a label without an underscore is only a name.
+        let written_type = value.string(self.text()).map(|string| string.text);
+        block
+            .labels
+            .iter()
+            .any(|label| label.text.contains('_') && written_type.as_deref() != Some(&*label.text))
+    }
+
+    /// Returns the fix that turns `match "harbor_dock" {}` into `match { type = "harbor_dock" }`.
+    pub(super) fn move_label_to_type(&self, block: &Block<'_>) -> Option<Fix> {
+        let [label] = block.labels.as_slice() else { return None };
+        if label.text.is_empty() || !label.text.chars().all(is_name_part) {
+            return None;
+        }
+        if self.may_have_item(block, "type") {
+            return None;
+        }
+
+        let code = format!("type = \"{}\"", label.text);
+        let mut edits = Vec::from(self.remove_labels(block)?);
+        edits.extend(
+            insert_into_item(self.document, block.span, &code, insertion::Position::First).ok()?,
+        );
+        Some(Fix::risky(format!("replace the label with `{code}`"), edits))
+    }
+
+    /// Checks whether a block has an item with this `name`, or with a typo of it.
+    fn may_have_item(&self, block: &Block<'_>, name: &str) -> bool {
+        let is_same = |other: &str| other == name || similar_name(other, &[name]).is_some();
+        self.document.plain_items(block.body).iter().any(|item| is_same(&item.name().text))
     }
 
     /// Returns the fix for `type = ["one"]`, a list whose only item is valid for the `declared` attribute.

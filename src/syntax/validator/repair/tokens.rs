@@ -126,13 +126,14 @@ impl<E: Events> SyntaxChecker<'_, E> {
 
         let Some(frame) = self.enclosing_frame() else { return false };
         let (mut depth, mut previous, mut starts_line) = (0, Comma, false);
-        for token in &self.tokens[frame.start + 1..] {
+        for (position, token) in self.tokens.iter().enumerate().skip(frame.start + 1) {
             if is_trivia(token.kind) {
                 starts_line |= token.kind.ends_line();
                 continue;
             }
 
-            let could_continue = matches!(token.kind, Minus | OpenBracket | OpenParen);
+            let could_continue = matches!(token.kind, Minus | OpenParen)
+                || (token.kind == OpenBracket && !self.starts_for_list(position));
             if depth == 0 && starts_line && could_continue && previous != Comma {
                 return true;
             }

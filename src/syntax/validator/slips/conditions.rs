@@ -43,7 +43,7 @@ pub(super) enum RepairCondition {
     Unescaped,
     /// The first argument doesn't start with `/`, which can make `replace` read it as a regular expression.
     Verbatim,
-    /// The unquoted text has no code, comment, or variable of a shell in it.
+    /// The unquoted text has no code, comment, placeholder, or editor command in it.
     Word,
 }
 
@@ -151,7 +151,29 @@ fn is_only_text(word: &str) -> bool {
 
     // A path can have a file like `init_db.sh`, which reads as a reference to a resource.
     let is_path = word.starts_with("./") || word.starts_with("../") || word.contains("://");
-    !word.contains(['$', '\\', '{']) && !has_comment && (is_path || !has_reference)
+    !word.contains(['$', '\\', '{'])
+        && !has_comment
+        && !has_placeholder(word)
+        && !has_editor_command(word)
+        && (is_path || !has_reference)
+}
+
+/// Checks for `@NAME@` or `%NAME%`, which another program replaces, possibly with a number or a list.
+fn has_placeholder(word: &str) -> bool {
+    let is_name = |part: &str| {
+        part.starts_with(|c: char| c.is_alphabetic() || c == '_')
+            && part.chars().all(|c| is_name_part(c) || c == '.')
+    };
+    ['@', '%'].into_iter().any(|mark| {
+        let before_last_mark = word.rsplit_once(mark).map_or("", |(before, _)| before);
+        before_last_mark.split(mark).skip(1).any(is_name)
+    })
+}
+
+/// Checks for a Vim command that was typed into the text, as in `80:w`.
+fn has_editor_command(word: &str) -> bool {
+    let command = word.rsplit_once(':').map(|(_, command)| command);
+    matches!(command, Some("w" | "wa" | "wq" | "wqa" | "q" | "qa" | "x"))
 }
 
 /// Checks the whole operand of `and`, `or`, or `not` that `term` is a part of.

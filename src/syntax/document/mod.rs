@@ -135,8 +135,8 @@ impl<'t> Document<'t> {
 
     fn native_entries(self, tokens: &'t [Token]) -> Option<Vec<(Name<'t>, ValueRef<'t>)>> {
         let whole_value = ValueRef::Native(tokens);
-        let Some(tree) = self.expression(whole_value) else { return Some(Vec::new()) };
-        let object = tree.as_object()?;
+        let Some(tree) = self.tree(whole_value) else { return Some(Vec::new()) };
+        let object = tree.expression().as_object()?;
 
         let tree_start = whole_value.span().start;
         let part_at = |range| native_part(tokens, Span::from(range).shifted(tree_start));

@@ -81,6 +81,11 @@ impl FileDefinitions {
         // aws = "~> 2.0"
         let mut version = if value.is_primitive() { Some(read_version(entry)) } else { None };
 
+        // An entry without a tree may have any version.
+        if !entry.is_json() && entry.value().is_some() && entry.tree().is_none() {
+            version = Some(VersionText { text: None, span: entry.value_span() });
+        }
+
         for (key, value_syntax) in entry.entries().unwrap_or_default() {
             if key.text == "version" {
                 let text = value.field("version").and_then(constant_text);

@@ -57,7 +57,7 @@ pub(crate) fn nested_policies(span: Span, edits: Option<Vec<Edit>>) -> Diagnosti
 }
 
 /// Reports a symbol of the former built-in dialect, without a help.
-fn not_built_in(span: Span, kind: &str, name: &str) -> Diagnostic {
+pub(super) fn not_built_in(span: Span, kind: &str, name: &str) -> Diagnostic {
     let message =
         format!("the dialect `{FORMER_OWNER}` no longer exists, and `rf` has no {kind} `{name}`");
     Diagnostic::new(NAME, span, message).code("INVALID_REFERENCE")
@@ -74,22 +74,6 @@ pub(crate) fn moved(span: Span, kind: &str, name: &str, dialects: &[&str]) -> Di
         format!("write {}, and only target rules of that dialect", listed(&references, "or"))
     };
     not_built_in(span, kind, name).help(help)
-}
-
-/// Reports a symbol of the former built-in dialect that `rf` does not have. `definitions` adds the
-/// definitions that the dialect lacks.
-pub(crate) fn formerly_shared(
-    span: Span,
-    kind: &str,
-    name: &str,
-    definitions: Option<Edit>,
-) -> Diagnostic {
-    let mut edits = Vec::from_iter(definitions);
-    edits.push(Edit::replace(span, format!("{kind}.{name}")));
-    edits.sort_by_key(|edit| edit.span);
-
-    not_built_in(span, kind, name)
-        .fix(Fix::risky(format!("make it a {kind} of this dialect"), edits))
 }
 
 /// Reports a reference that starts with the kind, such as `concept.aws.queue`. `dialect` is the

@@ -1,4 +1,4 @@
-//! The declaration of `legacy-syntax`. Its texts are in `messages.rs`, and it is reported by:
+//! The declaration of `legacy-syntax`. Its texts are in `messages.rs`, and besides its own pass, it is reported by:
 //!
 //! - `src/languages/rootform/model/legacy.rs`
 //! - `src/languages/rootform/model/manifest.rs`
@@ -6,8 +6,10 @@
 //! - `src/languages/rootform/root/references.rs`
 //! - `src/languages/rootform/typing/reference.rs`
 
+mod adoption;
 pub(crate) mod messages;
 
+use crate::languages::rootform::passes::RootPass;
 use crate::lint::declare_lint;
 
 declare_lint! {
@@ -18,4 +20,5 @@ declare_lint! {
     codes: ["UNKNOWN_BLOCK", "UNKNOWN_ATTRIBUTE", "INVALID_REFERENCE", "POLICY_OWNER_UNKNOWN"],
     fix: Either,
     reported_for: File,
+    passes: [RootPass(adoption::check)],
 }

@@ -21,6 +21,8 @@ pub(super) enum Remedy {
     InText,
     /// The fix edits the text of the template at this span, and is only known to be right by itself.
     InTemplate(Span),
+    /// The fix adds a definition to its unit, which the fixes in other files would add again.
+    Definition,
     /// The fix repairs a syntax error. `--fix` applies it together with all other repairs of the file.
     Repair,
     /// The fix comes from a migration, and has these further edits in other files.
@@ -111,6 +113,16 @@ impl Diagnostic {
             Remedy::Elsewhere(other_file) => slice::from_ref(other_file),
             _ => &[],
         }
+    }
+
+    /// Sets a fix that adds a definition. A round of fixes applies at most one of those to a unit.
+    pub(crate) fn set_defining_fix(&mut self, fix: Fix) {
+        self.set_fix(fix);
+        self.facts.remedy = Remedy::Definition;
+    }
+
+    pub(crate) fn has_defining_fix(&self) -> bool {
+        self.fix.is_some() && self.facts.remedy == Remedy::Definition
     }
 
     /// Records that its fix edits the text of the template at `span`.

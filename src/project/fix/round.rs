@@ -139,6 +139,12 @@ impl RoundBuilder<'_> {
 
     /// Applies as many of the `selected` fixes as possible without a conflict.
     fn apply<'d>(&self, selected: impl Iterator<Item = &'d SelectedFix>) -> Vec<PendingFile> {
+        // Two files of a unit must not both add the same definition.
+        let mut extended_units = BTreeSet::new();
+        let selected = selected.filter(|fix| {
+            !fix.diagnostic.has_defining_fix()
+                || extended_units.insert(self.project.files[fix.file].unit_or_self())
+        });
         let chosen = choose_compatible(selected.filter_map(|fix| self.candidate(fix)).collect());
 
         let mut by_file: BTreeMap<usize, Vec<&RoundCandidate<'_>>> = BTreeMap::new();

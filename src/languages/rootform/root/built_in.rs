@@ -34,7 +34,12 @@ impl Root {
 }
 
 fn definition(symbol: TableSymbol<'_>) -> DefinitionIndex {
-    DefinitionIndex { kind: symbol.kind, name: Some(name(symbol.name)), header: NOWHERE }
+    DefinitionIndex {
+        kind: symbol.kind,
+        name: Some(name(symbol.name)),
+        header: NOWHERE,
+        description: None,
+    }
 }
 
 fn rule(rule: &TableRule) -> RuleIndex {

@@ -67,6 +67,8 @@ pub(super) struct DefinitionIndex {
     /// The name, if it is valid.
     pub(super) name: Option<SpannedName>,
     pub(super) header: Span,
+    /// It's `None` in the built-in dialects.
+    pub(super) description: Option<Box<str>>,
 }
 
 /// A block that could not be read.
@@ -101,6 +103,10 @@ impl FileIndex {
                 kind: definition.kind,
                 name: definition.name.as_ref().map(SpannedName::of),
                 header: definition.header,
+                description: definition
+                    .description
+                    .as_ref()
+                    .map(|field| (*field.value.value).into()),
             });
         }
         for rule in &file.rules {

@@ -10,7 +10,7 @@
 //! as = core.context.zone    # a symbol of the former built-in dialect
 //! ```
 //!
-//! The fix for the last reference lets the dialect *adopt* the symbol: it adds `context "zone" {}` to the dialect.
+//! The dialect can *adopt* the last symbol by defining it. The pass of `legacy-syntax` reports those references.
 
 use super::{Key, Root, RootChecker, SpannedName};
 use crate::diagnostic::Diagnostic;
@@ -19,7 +19,6 @@ use crate::languages::rootform::builtins;
 use crate::languages::rootform::typing::SymbolKind;
 use crate::messages::unknown_symbol::UndefinedSymbol;
 use crate::messages::{invalid_reference, legacy_syntax};
-use crate::source::text::{line_break, strip_bom};
 use crate::span::Span;
 use crate::suggest::similar_name;
 use crate::syntax::duplicates::for_each_twice;
@@ -44,43 +43,24 @@ enum ReferenceTarget<'a> {
     Unknown,
 }
 
-/// The symbols that the fixes for earlier references already define.
-type AdoptedSymbols<'a> = HashSet<(SymbolKind, &'a str)>;
-
 impl<'a> RootChecker<'a> {
     /// Reports references to symbols that the dialect does not have, and references in a former syntax.
     pub(super) fn check_references(&mut self) {
         let root = self.root;
-        let mut adopted = AdoptedSymbols::new();
         let unused = LazyCell::new(|| root.only_unused_definitions());
 
         for (file, index) in root.files.iter().enumerate() {
-            // The first fix in a file adds the definitions for the whole file, so that no edits overlap.
-            let mut has_definitions = false;
-
             for key in index.references() {
                 let diagnostic = match root.classify_reference(key) {
-                    ReferenceTarget::BuiltIn | ReferenceTarget::Unknown => None,
+                    ReferenceTarget::BuiltIn
+                    | ReferenceTarget::Adoptable
+                    | ReferenceTarget::Unknown => None,
                     ReferenceTarget::Own => {
                         self.check_defined(key, || unused.get(&key.kind).copied().flatten())
                     }
                     ReferenceTarget::OwnKindFirst { owner } => Some(own_kind_first(key, owner)),
                     ReferenceTarget::BuiltInWithFormerOwner { owner } => {
                         Some(legacy_syntax::former_owner(owner.span, invalid_reference::CODE))
-                    }
-                    ReferenceTarget::Adoptable => {
-                        let definitions = if has_definitions {
-                            None
-                        } else {
-                            self.adopt_symbols(file, &mut adopted)
-                        };
-                        has_definitions = true;
-                        Some(legacy_syntax::formerly_shared(
-                            key.span,
-                            key.kind.word(),
-                            &key.name.name,
-                            definitions,
-                        ))
                     }
                     ReferenceTarget::Foreign { owner, dialect } => {
                         Some(self.foreign_symbol(key, owner, dialect))
@@ -151,49 +131,6 @@ impl<'a> RootChecker<'a> {
         };
         Some(unknown.in_dialect(&self.root.names.candidates(key.kind), key.to_built_in(), unused()))
     }
-
-    /// Returns the edit that defines the adoptable symbols in `file` that have no definition yet, and adds them to
-    /// `adopted`.
-    fn adopt_symbols(&self, file: usize, adopted: &mut AdoptedSymbols<'a>) -> Option<Edit> {
-        let root = self.root;
-
-        let mut undefined = Vec::new();
-        for key in root.files[file].references() {
-            let name = &*key.name.name;
-            let needs_definition = root.can_adopt(key) && !root.names.may_define(key.kind, name);
-            if needs_definition && adopted.insert((key.kind, name)) {
-                undefined.push(key);
-            }
-        }
-        self.insert_definitions(file, &undefined)
-    }
-
-    /// Returns the edit that adds a definition such as `context "network" {}` for each of the `keys`.
-    fn insert_definitions(&self, file: usize, keys: &[&Key]) -> Option<Edit> {
-        if keys.is_empty() {
-            return None;
-        }
-
-        let source = (self.texts)(file);
-        let text = &source.text;
-        let is_json = strip_bom(text).trim_start().starts_with(['{', '[']);
-        let newline = line_break(text);
-
-        let definition = |key: &&Key| {
-            let kind = key.kind.word();
-            let name = &key.name.name;
-            if is_json {
-                format!("\"{kind}\": {{ \"{name}\": {{}} }},")
-            } else {
-                format!("{newline}{kind} \"{name}\" {{}}{newline}")
-            }
-        };
-        let definitions: String = keys.iter().map(definition).collect();
-
-        // In JSON, the definitions precede the first property.
-        let offset = if is_json { text.find('"')? } else { text.len() };
-        Some(Edit::insert(offset, definitions))
-    }
 }
 
 /// Returns the diagnostic for `concept.cloud.queue` in the dialect `cloud`. The fix removes the `owner`.
@@ -222,6 +159,23 @@ impl Key {
 }
 
 impl Root {
+    /// Returns the references in a `file` to symbols of the former built-in dialect that this dialect can adopt.
+    pub(crate) fn adoptable_references(&self, file: usize) -> impl Iterator<Item = &Key> {
+        let references = self.files[file].references();
+        references.filter(|key| matches!(self.classify_reference(key), ReferenceTarget::Adoptable))
+    }
+
+    /// Returns the descriptions of the definitions, by their kinds and names.
+    pub(crate) fn descriptions(&self) -> HashMap<(SymbolKind, &str), &str> {
+        let definitions = self.files.iter().flat_map(|file| &file.definitions);
+        definitions
+            .filter_map(|definition| {
+                let name = &*definition.name.as_ref()?.name;
+                Some(((definition.kind, name), definition.description.as_deref()?))
+            })
+            .collect()
+    }
+
     fn classify_reference<'a>(&'a self, key: &'a Key) -> ReferenceTarget<'a> {
         let Some(owner) = &key.owner else { return ReferenceTarget::Own };
         if &*owner.name == builtins::OWNER {

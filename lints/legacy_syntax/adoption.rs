@@ -1,0 +1,137 @@
+//! References to symbols of the former built-in dialect that `rf` doesn't have. The fix lets the dialect *adopt* them:
+//!
+//! ```hcl
+//! as = core.concept.gateway # becomes `concept.gateway`, with a new `concept "gateway" { … }`
+//! ```
+//!
+//! Only the engine knows which files it writes. That's why every fix adds the definition that it needs, and the engine
+//! applies one of them at a time.
+
+use super::messages::{FORMER_OWNER, not_built_in};
+use crate::diagnostic::edit::{Edit, Fix};
+use crate::diagnostic::{Diagnostic, UnitDiagnostic};
+use crate::id::{FileId, Id};
+use crate::languages::rootform::passes::RootContext;
+use crate::languages::rootform::root::{Key, Root, RootKind};
+use crate::languages::rootform::typing::SymbolKind;
+use crate::source::text::{line_break, strip_bom};
+use foldhash::{HashMap, HashSet};
+use hcl_edit::expr::Expression;
+use std::slice;
+
+pub(super) fn check(root: &Root, context: &RootContext<'_>, out: &mut Vec<UnitDiagnostic>) {
+    // Fast path: finding the former dialect searches the repository.
+    let is_adopting = |file| root.adoptable_references(file).next().is_some();
+    if root.kind != RootKind::Dialect || !(0..root.files.len()).any(is_adopting) {
+        return;
+    }
+
+    let dialects = (context.available_dialects)();
+    let former =
+        dialects.iter().find(|dialect| dialect.names.owner.as_deref() == Some(FORMER_OWNER));
+    let adopter = SymbolAdopter {
+        root,
+        own_descriptions: root.descriptions(),
+        shared_descriptions: former.map(|dialect| dialect.descriptions()).unwrap_or_default(),
+    };
+
+    for file in (0..root.files.len()).filter(|file| is_adopting(*file)) {
+        let diagnostics = adopter.check_file(file, &(context.texts)(file).text).into_iter();
+        out.extend(
+            diagnostics.map(|diagnostic| UnitDiagnostic { file: FileId::new(file), diagnostic }),
+        );
+    }
+}
+
+struct SymbolAdopter<'a> {
+    root: &'a Root,
+    own_descriptions: HashMap<(SymbolKind, &'a str), &'a str>,
+    /// The descriptions in the former built-in dialect, if its sources are available.
+    shared_descriptions: HashMap<(SymbolKind, &'a str), &'a str>,
+}
+
+impl<'a> SymbolAdopter<'a> {
+    fn check_file(&self, file: usize, text: &str) -> Vec<Diagnostic> {
+        let mut seen = HashSet::default();
+        let mut undefined: Vec<&Key> = self.root.adoptable_references(file).collect();
+        undefined.retain(|key| !self.is_defined(key) && seen.insert(symbol_of(key)));
+
+        let mut diagnostics = Vec::new();
+        for key in self.root.adoptable_references(file) {
+            let (kind, name) = (key.kind.word(), &key.name.name);
+            let mut diagnostic = not_built_in(key.span, kind, name);
+            let title = format!("make it a {kind} of this dialect");
+            let rename = Edit::replace(key.span, format!("{kind}.{name}"));
+
+            if self.is_taken(key) {
+                diagnostic = diagnostic.help(format!(
+                    "this dialect has its own `{name}`; write `{kind}.{name}` if that is the same {kind}, or define another one"
+                ));
+            } else if self.is_defined(key) {
+                diagnostic.set_fix(Fix::risky(title, [rename]));
+            } else {
+                // The first fix defines all symbols of the file, which saves a round for each.
+                let is_first = undefined[0].span == key.span;
+                let symbols = if is_first { &undefined[..] } else { slice::from_ref(&key) };
+
+                let mut edits = vec![rename, self.insert_definitions(symbols, text)];
+                edits.sort_by_key(|edit| edit.span);
+                diagnostic.set_defining_fix(Fix::risky(title, edits));
+            }
+            diagnostics.push(diagnostic);
+        }
+        diagnostics
+    }
+
+    fn is_defined(&self, key: &Key) -> bool {
+        self.root.names.may_define(key.kind, &key.name.name)
+    }
+
+    /// Checks whether the dialect has another concept with this name. One that it has adopted has the same description.
+    fn is_taken(&self, key: &'a Key) -> bool {
+        let symbol = symbol_of(key);
+        key.kind == SymbolKind::Concept
+            && self.is_defined(key)
+            && self.own_descriptions.get(&symbol) != self.shared_descriptions.get(&symbol)
+    }
+
+    /// Returns the edit that adds a definition for each of the `keys` to the file with this `text`.
+    fn insert_definitions(&self, keys: &[&'a Key], text: &str) -> Edit {
+        let symbols =
+            keys.iter().map(|key| (*key, self.shared_descriptions.get(&symbol_of(key)).copied()));
+
+        // In JSON, the definitions precede the first property.
+        if strip_bom(text).trim_start().starts_with(['{', '['])
+            && let Some(first_property) = text.find('"')
+        {
+            let code: String =
+                symbols.map(|(key, description)| json_definition(key, description)).collect();
+            return Edit::insert(first_property, code);
+        }
+
+        let code: String =
+            symbols.map(|(key, description)| native_definition(key, description)).collect();
+        Edit::insert(text.len(), code.replace('\n', line_break(text)))
+    }
+}
+
+fn symbol_of(key: &Key) -> (SymbolKind, &str) {
+    (key.kind, &key.name.name)
+}
+
+/// Returns a block like `context "network" {}`, with a newline on both sides.
+fn native_definition(key: &Key, description: Option<&str>) -> String {
+    let header = format!("{} \"{}\"", key.kind.word(), key.name.name);
+    match description {
+        Some(text) => format!("\n{header} {{\n  description = {}\n}}\n", Expression::from(text)),
+        None => format!("\n{header} {{}}\n"),
+    }
+}
+
+fn json_definition(key: &Key, description: Option<&str>) -> String {
+    let body = match description {
+        Some(text) => format!("{{ \"description\": {} }}", serde_json::Value::from(text)),
+        None => "{}".to_owned(),
+    };
+    format!("\"{}\": {{ \"{}\": {body} }},", key.kind.word(), key.name.name)
+}

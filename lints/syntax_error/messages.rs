@@ -54,6 +54,9 @@ pub(crate) fn ignored_file_help(program: Option<&str>) -> String {
     )
 }
 
+/// The help for an ignored variable file that is only loaded on request.
+pub(crate) const IGNORED_ENVIRONMENT_HELP: &str = "Git ignores this file, but `-var-file` can load it; pass it on the command line to see the line";
+
 /// Returns the help for a file that only contains the path of a `target`.
 pub(crate) fn link_stub_help(target: &str) -> String {
     format!(

@@ -209,7 +209,7 @@ impl Project {
     /// skipped.
     pub(crate) fn checked_paths(&self) -> impl Iterator<Item = &Path> {
         let is_added = |file: &&ProjectFile| {
-            matches!(file.purpose, FilePurpose::Affected(_) | FilePurpose::Ignored)
+            matches!(file.purpose, FilePurpose::Affected(_) | FilePurpose::Ignored(_))
                 && file.checked().is_some()
         };
         self.paths().chain(self.files.iter().filter(is_added).map(|file| &*file.entry.path))

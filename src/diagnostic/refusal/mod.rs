@@ -73,6 +73,8 @@ pub(crate) enum Refusal {
     DoubtfulSuggestion,
     #[error("the fix would cause an error: {error}")]
     CausesError { error: String },
+    #[error("the fix would not resolve this")]
+    Ineffective,
     #[error("{gap}, so `rf` cannot see {hidden}{}", .gap.advice())]
     Gap { gap: GapReason, hidden: HiddenCode },
     #[error(

@@ -25,7 +25,9 @@ pub(crate) use pass::{
 pub(crate) use path_collector::PathCollector;
 pub(crate) use read_filter::ReadFilter;
 pub(crate) use reads::{FileRead, Reads, Usage};
-pub(crate) use report::{FileReport, MemberReport, UnitFileSummary, UnitReport, WithoutValues};
+pub(crate) use report::{
+    FileReport, Loading, MemberReport, UnitFileSummary, UnitReport, WithoutValues,
+};
 pub(crate) use unit_pass::{TypedUnit, UnitContext, UnitFile, UnitPass};
 
 use crate::db::{Files, ParsedFile};

@@ -96,7 +96,7 @@ pub(crate) struct UnitReport {
     /// Members that a search for HCL files does not find.
     pub(crate) attachments: Vec<PathBuf>,
     /// The files that a run of the unit loads although Git ignores them. See [`Self::add_loaded`].
-    pub(crate) ignored_files: Vec<PathBuf>,
+    pub(crate) ignored_files: Vec<(PathBuf, Loading)>,
     pub(crate) omissions: Omissions,
 }
 
@@ -119,6 +119,14 @@ impl<A: Analyzer + Default + 'static> Derived for ReportOf<A> {
     }
 }
 
+/// Whether a tool loads a file of a unit.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum Loading {
+    Certain,
+    /// Only if someone passes it, as with `-var-file=prod.tfvars`.
+    OnRequest,
+}
+
 impl UnitReport {
     /// Checks a unit with the analyzer `A`, unless the last result still holds.
     pub(crate) fn of<A: Analyzer + Default + 'static>(unit: &Path, files: Files<'_>) -> Arc<Self> {
@@ -131,9 +139,19 @@ impl UnitReport {
         paths: impl IntoIterator<Item = P>,
         files: Files<'_>,
     ) {
+        self.add_ignored(paths, Loading::Certain, files);
+    }
+
+    /// Records the ignored files among `paths`.
+    pub(crate) fn add_ignored<P: AsRef<Path>>(
+        &mut self,
+        paths: impl IntoIterator<Item = P>,
+        loading: Loading,
+        files: Files<'_>,
+    ) {
         for path in paths {
             if files.is_skipped_as_ignored(path.as_ref()) {
-                self.ignored_files.push(path.as_ref().to_owned());
+                self.ignored_files.push((path.as_ref().to_owned(), loading));
             }
         }
     }

@@ -1,6 +1,7 @@
 //! The analyzer of Terragrunt. Each configuration file is checked on its own, so a `unit` in this file is
 //! the path of a configuration. Generated files are checked as a part of their Terraform module.
 
+use super::VALUES_FILE;
 use super::arguments::possibly_ignored_files;
 use super::checks::{reason_for_unchecked_inputs, report_unit_failures};
 use super::model::evaluation::UnitEvaluator;
@@ -124,6 +125,7 @@ impl Analyzer for Terragrunt {
         if find_stack_file(parent(unit), files).is_some_and(|stack_file| stack_file == unit) {
             report_expansion(unit, &mut report, files);
             report.add_loaded(&files.get::<UnitReads>(parent(unit)).required, files);
+            report.add_loaded(files.file(parent(unit), VALUES_FILE), files);
         }
 
         let model = files.get::<TerragruntUnit>(parent(unit));
@@ -138,10 +140,11 @@ impl Analyzer for Terragrunt {
     }
 }
 
-/// Returns the files that a run of a unit loads: its includes, what they read, its variable files, and ignored code.
+/// Returns the files that a run of a unit loads: its includes, what they read, values, variable files, and ignored code.
 fn loaded_files(unit: &TerragruntUnit, files: Files<'_>) -> Vec<PathBuf> {
     let mut paths = possibly_ignored_files(unit, files);
     paths.extend_from_slice(&unit.configs);
+    paths.extend(unit.configs.iter().filter_map(|config| files.file(parent(config), VALUES_FILE)));
     paths.extend_from_slice(&files.get::<UnitReads>(&unit.directory).required);
     for directory in iter::once(&unit.directory).chain(&unit.modules) {
         paths.extend(ignored_code(directory, files));

@@ -3,7 +3,7 @@
 //! An attachment is a file of a unit that a search for HCL files does not find, such as `.terraform.lock.hcl`.
 
 use crate::db::{FileText, parent};
-use crate::languages::interface::UnitReport;
+use crate::languages::interface::{Loading, UnitReport};
 use crate::project::discovery::discover::SearchBounds;
 use crate::project::discovery::discover::{LeavesOut, discover};
 use crate::project::discovery::walk::without_leading_dot;
@@ -42,19 +42,27 @@ impl Project {
         let directory = if report.unit.is_dir() { &report.unit } else { parent(&report.unit) };
         let repository = self.workspace.files().repository(directory);
 
-        for path in &report.ignored_files {
+        for &(ref path, loading) in &report.ignored_files {
             // A flag, a declaration, or a symlink can name any file.
-            let is_candidate = self.files.position(path).is_none()
-                && (covers_unit || self.scope.is_searched(path))
-                && !is_outside(path, &repository);
+            let is_candidate =
+                (covers_unit || self.scope.is_searched(path)) && !is_outside(path, &repository);
             if !is_candidate {
+                continue;
+            }
+            if let Some(index) = self.files.position(path) {
+                // A Terragrunt unit can pass a file that is only an environment to its module.
+                if loading == Loading::Certain && self.files[index].is_ignored() {
+                    self.files[index].purpose = FilePurpose::Ignored(loading);
+                }
                 continue;
             }
 
             let files = self.workspace.files();
             let file = files.get::<FileText>(path);
             if file.fault == Some(ContentFault::NotUtf8) {
-                if let Some(error) = file.take_error() {
+                if loading == Loading::Certain
+                    && let Some(error) = file.take_error()
+                {
                     self.files.add_problem_once(error.into());
                 }
             } else if files
@@ -67,7 +75,7 @@ impl Project {
                 let shown_path = self
                     .path_in_searched_directory(path)
                     .unwrap_or_else(|| files.shown_with_dots(path));
-                self.discovery().add_found(shown_path, FilePurpose::Ignored);
+                self.discovery().add_found(shown_path, FilePurpose::Ignored(loading));
             }
         }
     }

@@ -79,8 +79,7 @@ impl ProjectFile {
             return None;
         }
         let id = FixId::of(diagnostic, &report.text);
-        let error = self.rejected_fixes.get(&id)?;
-        Some(Refusal::CausesError { error: error.clone() })
+        self.rejected_fixes.get(&id).cloned()
     }
 
     /// Returns the reason why no fix may change this file, if there is one.
@@ -93,7 +92,7 @@ impl ProjectFile {
             Some(Refusal::SymlinkToOutside)
         } else if self.purpose == FilePurpose::Dependency {
             Some(self.why_not_requested(project))
-        } else if self.purpose == FilePurpose::Ignored {
+        } else if self.is_ignored() {
             Some(Refusal::ExcludedFile)
         } else if self.is_generated() {
             Some(Refusal::MarkedAsGenerated)

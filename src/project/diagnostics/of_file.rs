@@ -5,6 +5,7 @@ use super::superseded;
 use crate::db::ParsedFile;
 use crate::diagnostic::refusal::Refusal;
 use crate::diagnostic::{Assumptions, Diagnostic, Level};
+use crate::languages::interface::Loading;
 use crate::lint::LintTrait;
 use crate::lint::{LintOverrides, ParenthesisCheck, ReportFilter, add_from_unit, is_syntax_error};
 use crate::messages::{skipped_file, syntax_error};
@@ -33,6 +34,10 @@ impl ProjectFile {
             .remove_unreported(candidates, checked, project)
             .into_iter()
             .map(|diagnostic| match settings.levels.of(&diagnostic) {
+                // Nothing shows that anyone passes the file. Syntax errors have a fixed level otherwise.
+                _ if self.purpose == FilePurpose::Ignored(Loading::OnRequest) => {
+                    (Level::Warn, diagnostic.unconfirmed())
+                }
                 Level::Warn if diagnostic.is_overflow() => (Level::Deny, diagnostic),
                 level => (level, diagnostic),
             })
@@ -90,7 +95,7 @@ impl ProjectFile {
         };
 
         let mut diagnostics = filter.apply(diagnostics);
-        if self.purpose == FilePurpose::Ignored {
+        if self.is_ignored() {
             diagnostics.retain(prevents_loading);
         }
         diagnostics.retain(|diagnostic| {

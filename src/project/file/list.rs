@@ -91,7 +91,7 @@ impl FileList {
             workspace.add_file(&key);
         }
         // Units keep treating an ignored file as one that the user hasn't asked to see.
-        if purpose != FilePurpose::Ignored {
+        if !matches!(purpose, FilePurpose::Ignored(_)) {
             let request = RequestedFile { shown: entry.path.clone(), is_named: entry.named };
             workspace.set_request(&key, Some(request));
         }

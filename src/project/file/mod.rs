@@ -19,7 +19,9 @@ use super::discovery::discover::FileEntry;
 use super::results::checked_file::CheckedFile;
 use crate::config::FmtStyle;
 use crate::diagnostic::omission::SkipCause;
+use crate::diagnostic::refusal::Refusal;
 use crate::diagnostic::{Diagnostic, Level};
+use crate::languages::interface::Loading;
 use crate::lint::{is_error, is_syntax_error};
 use crate::messages::{duplicate_attribute, unknown_block};
 use crate::schema::find::{Schemas, Subject};
@@ -40,8 +42,8 @@ pub(crate) struct ProjectFile {
     pub(super) state: CheckState,
     /// The number of fixes that were applied for each lint.
     pub(super) applied_fixes: BTreeMap<&'static str, usize>,
-    /// The fixes that are not applied again, each with an error that it has caused.
-    pub(super) rejected_fixes: BTreeMap<FixId, String>,
+    /// The fixes that are not applied again, each with the reason.
+    pub(super) rejected_fixes: BTreeMap<FixId, Refusal>,
     /// The diagnostics of an upgrade about code that `rf` cannot change, such as an installed module that the file calls.
     pub(super) obstacles: Vec<Diagnostic>,
 }
@@ -61,7 +63,7 @@ pub(super) enum FilePurpose {
     /// A requested module or unit needs it for an upgrade. It is reported, but not written.
     Dependency,
     /// Git ignores it, but a unit loads it. It only reports [what prevents that](prevents_loading), and isn't written.
-    Ignored,
+    Ignored(Loading),
 }
 
 /// The way in which a change affects another file. It decides which diagnostics of that file are reported.
@@ -127,6 +129,10 @@ pub struct FileDiagnostics<'p> {
 impl ProjectFile {
     pub(super) fn is_requested(&self) -> bool {
         matches!(self.purpose, FilePurpose::Requested | FilePurpose::ReadOnly)
+    }
+
+    pub(super) const fn is_ignored(&self) -> bool {
+        matches!(self.purpose, FilePurpose::Ignored(_))
     }
 
     /// Checks whether the file is only checked because of a change that leaves its text and its settings as they are.

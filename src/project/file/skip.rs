@@ -4,6 +4,7 @@ use super::{FilePurpose, ProjectFile};
 use crate::db::Workspace;
 use crate::diagnostic::omission::SkipCause;
 use crate::diagnostic::{Diagnostic, Level};
+use crate::languages::interface::Loading;
 use crate::lint::Directives;
 use crate::lint::settings::FileLintSettings;
 use crate::messages::{skipped_file, syntax_error};
@@ -132,9 +133,12 @@ impl ProjectFile {
             return;
         }
 
-        if self.purpose == FilePurpose::Ignored {
-            first.help.get_or_insert_with(|| {
-                syntax_error::ignored_file_help(self.entry.file_type.language().program())
+        if let FilePurpose::Ignored(loading) = self.purpose {
+            first.help.get_or_insert_with(|| match loading {
+                Loading::Certain => {
+                    syntax_error::ignored_file_help(self.entry.file_type.language().program())
+                }
+                Loading::OnRequest => syntax_error::IGNORED_ENVIRONMENT_HELP.into(),
             });
             return;
         }

@@ -5,17 +5,21 @@
 //! fix that removes `variable "zone"` from a module breaks a caller that passes `zone = "a"`.
 
 use super::FixSource;
-use super::bisection::{BisectionScope, FixBatch};
+use super::bisection::{BisectionScope, FixBatch, FixInFile};
 use super::guard::FixGuard;
+use super::ineffective::ShapeCounts;
 use super::round::PendingFile;
 use crate::project::Project;
 use std::collections::BTreeMap;
 
 /// The result of [`attempt_round`].
+#[derive(Default)]
 pub(super) struct RoundOutcome {
     /// The files that now have their fixed texts.
     pub(super) kept: Vec<PendingFile>,
     pub(super) failures: FailedBatches,
+    /// The fixes that left their diagnostics in place.
+    pub(super) ineffective: Vec<FixInFile>,
 }
 
 /// The failed batches of a round.
@@ -36,14 +40,22 @@ pub(super) fn attempt_round(
     project: &mut Project,
 ) -> RoundOutcome {
     let guard = FixGuard::new(&round, project);
+    let counts = ShapeCounts::new(&round, project);
     for pending in &round {
         project.carry_secrets(&pending.after, &pending.carried_secrets);
     }
     apply_texts(&round, project);
 
+    // The next round applies the other fixes again.
+    let ineffective = counts.find_ineffective(&round, project);
+    if !ineffective.is_empty() {
+        restore_texts(&round, project);
+        return RoundOutcome { ineffective, ..RoundOutcome::default() };
+    }
+
     // Legacy syntax can hide errors, so new errors are no reason to undo its fixes.
     if source == FixSource::LegacySyntax {
-        return RoundOutcome { kept: round, failures: FailedBatches::new() };
+        return RoundOutcome { kept: round, ..RoundOutcome::default() };
     }
     undo_harmful_fixes(round, &guard, project)
 }
@@ -107,7 +119,7 @@ fn undo_harmful_fixes(
     for (pending, error) in in_broken_units {
         add_failure(&mut failures, BisectionScope::Unit(pending.unit.clone()), pending, error);
     }
-    RoundOutcome { kept: applied, failures }
+    RoundOutcome { kept: applied, failures, ineffective: Vec::new() }
 }
 
 /// Adds the fixes of an `undone` file to the batch of a `scope`, with the `error` that they may have caused.

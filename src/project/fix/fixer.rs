@@ -10,10 +10,12 @@ use super::bisection::{FixBisection, FixInFile};
 use super::round::{PendingFile, next_round};
 use super::write::RoundPosition;
 use crate::diagnostic::redact::SecretSource;
+use crate::diagnostic::refusal::Refusal;
 use crate::project::file::ProjectFile;
 use crate::project::secrets::carried_secrets;
 use crate::project::{Change, Fixes, Project, Text};
 use crate::span::merged;
+use foldhash::HashMap;
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
 
@@ -75,11 +77,22 @@ impl<'p> ProjectFixer<'p> {
             }
 
             self.record_write_groups(&round);
-            let RoundOutcome { kept, failures } =
+            let RoundOutcome { kept, failures, ineffective } =
                 attempt_round(round, self.selection.source, self.project);
             self.record_kept_fixes(kept);
             self.record_failures(failures);
+            for FixInFile { id, file } in ineffective {
+                self.project.files[file].rejected_fixes.insert(id, Refusal::Ineffective);
+            }
         }
+    }
+
+    /// Returns the current texts of the files that were fixed so far, by their paths as they are shown.
+    pub(crate) fn fixed_texts(&self) -> HashMap<PathBuf, String> {
+        let paths = self.fixed_files.keys().map(|&index| &self.project.files[index].entry.path);
+        paths
+            .filter_map(|path| Some((path.clone(), self.project.text(path)?.to_string())))
+            .collect()
     }
 
     /// Returns the changes of all rounds.
@@ -121,7 +134,7 @@ impl<'p> ProjectFixer<'p> {
             for FixInFile { id, file } in self.bisection.record_failure(&scope, batch) {
                 let file = &mut self.project.files[file];
                 self.undone.entry(file.entry.path.clone()).or_default().insert(id.lint);
-                file.rejected_fixes.insert(id, error.clone());
+                file.rejected_fixes.insert(id, Refusal::CausesError { error: error.clone() });
             }
         }
     }

@@ -6,6 +6,7 @@ pub(super) mod bisection;
 mod emptied_files;
 pub(super) mod fixer;
 mod guard;
+mod ineffective;
 mod round;
 pub(super) mod write;
 
@@ -16,9 +17,11 @@ use crate::config::{BlankLines, FmtStyle};
 use crate::db::Files;
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::Safety;
+use crate::diagnostic::refusal::Refusal;
 use crate::fmt::Formatted;
 use crate::languages::interface::CountsErrors;
 use crate::languages::terraform::upgrade::is_about_upgrade;
+use crate::messages::invalid_version;
 use crate::source::atomic_write::ReplaceError;
 use crate::source::file_types::{FileType, Form};
 use crate::source::text::strip_bom;
@@ -107,7 +110,11 @@ impl Project {
     /// Returns the different errors that the reverted fixes of the file at `path` have caused.
     pub(crate) fn errors_of_reverted_fixes(&self, path: &Path) -> BTreeSet<&str> {
         let Some(file) = self.file_at(path) else { return BTreeSet::new() };
-        file.rejected_fixes.values().map(String::as_str).collect()
+        let errors = file.rejected_fixes.values().filter_map(|refusal| match refusal {
+            Refusal::CausesError { error } => Some(error.as_str()),
+            _ => None,
+        });
+        errors.collect()
     }
 
     /// Writes the files that [`Project::fix`] has changed. Files that cannot be written are removed

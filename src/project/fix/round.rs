@@ -1,6 +1,7 @@
 //! Computes one round of fixes: selects the fixes that do not conflict, and applies them to the current texts.
 
 use super::bisection::{FixBatch, FixInFile};
+use super::ineffective::DiagnosticShape;
 use super::{FixFormatting, FixSelection, FixSource, format_fixed};
 use crate::diagnostic::edit::{Edit, Safety, apply};
 use crate::diagnostic::redact::SecretSource;
@@ -34,6 +35,8 @@ pub(super) struct PendingFile {
     pub(super) uncovers_code: bool,
     /// The fixes whose first edits are in this file. They are bisected if the file is undone.
     pub(super) batch: FixBatch,
+    /// The fixes in `batch` that could leave their diagnostics in place.
+    pub(super) shapes: Vec<(FixInFile, DiagnosticShape)>,
     /// The units with a diagnostic whose fix changes this file and other files.
     pub(super) origin_units: BTreeSet<PathBuf>,
 }
@@ -218,6 +221,7 @@ impl RoundBuilder<'_> {
             has_unsafe_fix: !is_repair && fixes.iter().any(|fix| fix.safety == Safety::Unsafe),
             uncovers_code: fixes.iter().all(|fix| fix.source.uncovers_code),
             batch: self.fixes_starting_in(index, fixes)?,
+            shapes: if is_repair { Vec::new() } else { self.shapes_of_fixes(index, fixes) },
             origin_units: self.origin_units(fixes),
         })
     }
@@ -261,6 +265,21 @@ impl RoundBuilder<'_> {
             batch.insert(FixInFile { id, file: *file });
         }
         Some(batch)
+    }
+
+    /// Returns the value of [`PendingFile::shapes`] for the file with this `index`.
+    fn shapes_of_fixes(
+        &self,
+        index: usize,
+        fixes: &[&RoundCandidate<'_>],
+    ) -> Vec<(FixInFile, DiagnosticShape)> {
+        let with_shape = |fix: &&RoundCandidate<'_>| {
+            let SelectedFix { file, diagnostic, .. } = fix.source;
+            let text = self.project.files[*file].text()?;
+            let shape = DiagnosticShape::if_code_stays(diagnostic, *file, text)?;
+            Some((FixInFile { id: FixId::of(diagnostic, text), file: *file }, shape))
+        };
+        fixes.iter().filter(|fix| fix.parts[0].file == index).filter_map(with_shape).collect()
     }
 
     /// Returns the units with the diagnostics of the `fixes` that change several files.

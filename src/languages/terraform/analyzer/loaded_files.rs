@@ -3,23 +3,44 @@
 use crate::db::{EntryKind, Files, parent};
 use crate::languages::terraform::deployment::{FileGenerator, GeneratorAction, orchestrator};
 use crate::languages::terraform::environments::declared::DeclaredEnvironments;
-use crate::languages::terraform::environments::value_files::automatic_value_files;
+use crate::languages::terraform::environments::value_files::{
+    automatic_value_files, value_files_below,
+};
 use crate::languages::terraform::model::{Module, ModuleFile, local_calls, reachable_directories};
 use crate::source::file_types::Role;
 use std::path::{Path, PathBuf};
 
-/// Returns the variable files and the ignored code that Terraform loads for a module. Guessed environments are omitted,
-/// because nothing shows that anyone passes their files.
+/// Returns the variable files and the ignored code that Terraform loads for a module. `terraform test` also loads the
+/// automatic variable files in `tests`.
 pub(super) fn of_module(module: &Module, files: Files<'_>) -> Vec<PathBuf> {
     if module.configuration_files().next().is_none() {
         return Vec::new();
     }
 
     let mut paths = automatic_value_files(&module.directory, files);
+    if module.files.iter().any(|file| file.role == Role::Test)
+        && let Some(tests) = files.directory(&module.directory, "tests")
+    {
+        paths.extend(automatic_value_files(&tests, files));
+    }
     if let Some(declared) = DeclaredEnvironments::of(module, files) {
         paths.extend(declared.sources().filter_map(|source| source.path().map(Path::to_owned)));
     }
     paths.extend(ignored_code(&module.directory, files));
+    paths
+}
+
+/// Returns the variable files that someone might pass to a module with `-var-file`. An ignored directory is more likely
+/// to have scratch files.
+pub(super) fn possible_environments(module: &Module, files: Files<'_>) -> Vec<PathBuf> {
+    if !module.has_variables() || DeclaredEnvironments::of(module, files).is_some() {
+        return Vec::new();
+    }
+
+    let own_files = module.files.iter().filter(|file| file.role == Role::Values);
+    let mut paths: Vec<_> = own_files.map(|file| file.path.clone()).collect();
+    paths.extend(value_files_below(&module.directory, files));
+    paths.retain(|path| !files.is_ignored(parent(path), EntryKind::Directory));
     paths
 }
 

@@ -31,8 +31,8 @@ use crate::diagnostic::omission::{OmissionKind, OmissionReason, SchemaLimit};
 use crate::diagnostic::{Assumptions, Diagnostic};
 use crate::languages::interface::editor::LanguageEditor;
 use crate::languages::interface::{
-    Analyzer, DeclaredResource, EdgeReason, FileReport, MemberReport, Reads, SingleFile, UnitEdge,
-    UnitReport,
+    Analyzer, DeclaredResource, EdgeReason, FileReport, Loading, MemberReport, Reads, SingleFile,
+    UnitEdge, UnitReport,
 };
 use crate::languages::terraform::tool::Toolchain;
 use crate::providers::UsedProvider;
@@ -163,6 +163,8 @@ impl Analyzer for Terraform {
         let mut report = UnitReport::default();
         report.omissions.extend(omissions);
         report.add_loaded(loaded_files::of_module(module, files), files);
+        let environments = loaded_files::possible_environments(module, files);
+        report.add_ignored(environments, Loading::OnRequest, files);
 
         attach_broken_lock_file(unit, files, &mut report);
         for error in &files.get::<LockedProviders>(unit).errors {

@@ -6,6 +6,9 @@ use crate::source::file_types::{FileType, Role, is_loaded_automatically};
 use crate::source::path::is_named_any;
 use std::path::{Path, PathBuf};
 
+/// Maximum number of directories between a module and a variable file for it.
+const MAX_DEPTH: usize = 3;
+
 /// Returns the files such as `.local.auto.tfvars` in `directory`. Terraform loads them, but they are not
 /// checked, and so are not files of the [module](crate::languages::terraform::model::Module).
 pub(crate) fn hidden_value_files(directory: &Path, files: Files<'_>) -> Vec<PathBuf> {
@@ -28,13 +31,15 @@ pub(crate) fn automatic_value_files(directory: &Path, files: Files<'_>) -> Vec<P
         .collect()
 }
 
+/// Returns the variable files below `directory` that no other module is closer to.
+pub(crate) fn value_files_below(directory: &Path, files: Files<'_>) -> Vec<PathBuf> {
+    let mut paths = Vec::new();
+    collect_files_below(directory, MAX_DEPTH, &mut paths, files);
+    paths
+}
+
 /// Collects the variable files up to `depth` levels below `directory`.
-pub(super) fn collect_files_below(
-    directory: &Path,
-    depth: usize,
-    paths: &mut Vec<PathBuf>,
-    files: Files<'_>,
-) {
+fn collect_files_below(directory: &Path, depth: usize, paths: &mut Vec<PathBuf>, files: Files<'_>) {
     for entry in &files.get::<Listing>(directory).entries {
         let is_real_directory = entry.kind == EntryKind::Directory && entry.target.is_none();
         if !is_real_directory {

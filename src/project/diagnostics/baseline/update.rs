@@ -51,7 +51,7 @@ impl BaselineUpdate {
         let mut files = Vec::new();
         for file in project.files.iter() {
             // A baseline is committed, so it must not describe a file that isn't.
-            if file.purpose != FilePurpose::Ignored
+            if !file.is_ignored()
                 && !matches!(file.state, CheckState::Unchecked | CheckState::Failed)
                 && let Some((nearest_root, _, name)) = project.baselines.nearest(&file.key)
                 && nearest_root == root

@@ -14,7 +14,7 @@ pub(crate) use distant_files::{files_of_module_above, find_stray_files};
 
 use super::MAX_EVALUATIONS;
 use super::candidates::CandidateFile;
-use super::value_files::{collect_files_below, hidden_value_files};
+use super::value_files::{hidden_value_files, value_files_below};
 use crate::db::{Files, parent};
 use crate::diagnostic::omission::{OmissionKind, Omissions};
 use crate::id::DeclarationId;
@@ -28,9 +28,6 @@ use std::sync::Arc;
 
 /// Maximum number of environments.
 pub(crate) const MAX_ENVIRONMENTS: usize = MAX_EVALUATIONS;
-
-/// Maximum number of directories between a module and a variable file for it.
-const MAX_DEPTH: usize = 3;
 
 /// The variable files of a module, by the way in which they are used.
 #[derive(Default)]
@@ -73,7 +70,7 @@ impl EnvironmentGuess {
             .collect();
         let module_file_count = paths.len();
         paths.extend(hidden_value_files(&module.directory, files));
-        collect_files_below(&module.directory, MAX_DEPTH, &mut paths, files);
+        paths.extend(value_files_below(&module.directory, files));
 
         let mut guess = Self::default();
         let mut candidates = Vec::new();

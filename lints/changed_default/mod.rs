@@ -66,6 +66,9 @@ fn check_upgrade(upgrade: &ProviderUpgrade, context: &ModuleContext<'_>) {
         let Some(default_use) = DefaultUse::find(&matched, upgrade, context) else { continue };
 
         let mut diagnostic = default_use.diagnostic(&matched, upgrade);
+        if !matched.migration.is_required {
+            diagnostic.mark_as_needing_old_version();
+        }
         fix::add_fix(&mut diagnostic, &matched, default_use.owner, upgrade, context);
 
         // If a root may have the new default already, writing the old default could change its objects.

@@ -13,12 +13,12 @@ use super::NAME;
 use super::changed::{AttributeReach, collect_uses, connected_modules};
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, Fix};
-use crate::diagnostic::refusal::{MigrationRefusal, OrRefusal, refuse_if};
+use crate::diagnostic::refusal::{MigrationRefusal, OrRefusal, UpgradeRefusal, refuse_if};
 use crate::languages::lint_files::migrations::{Migration, ReferenceChange, provider_migrations};
 use crate::languages::terraform::constructs::nested_blocks::attributes_in;
 use crate::languages::terraform::model::Module;
 use crate::languages::terraform::origins::{
-    CallerSearch, NamedRead, ResourceAttribute, ValueOrigin, visit_named_reads,
+    CallerSearch, NamedRead, ResourceAttribute, ValueOrigin, origins_of_part, visit_named_reads,
 };
 use crate::languages::terraform::pass::ModuleContext;
 use crate::languages::terraform::providers::RootVersion;
@@ -27,8 +27,12 @@ use crate::lint::migration::is_fixable_block;
 use crate::providers::ProviderUpgrade;
 use crate::source::file_types::Role;
 use crate::span::Span;
+use crate::syntax::document::Node;
+use crate::syntax::parse::is_call_of;
+use crate::syntax::reach::visit_parts;
 use crate::text::PathText;
 use foldhash::HashSet;
+use hcl_edit::expr::Expression;
 use std::cell::LazyCell;
 use std::path::PathBuf;
 
@@ -52,6 +56,8 @@ struct ChangeChecker<'a> {
     upgrade: &'a ProviderUpgrade,
     /// A root module that may have the new value already, so that the code may be written for it.
     uncertain_root: Option<PathBuf>,
+    /// Whether some root module is known to have the old value.
+    has_old_root: bool,
     context: &'a ModuleContext<'a>,
 }
 
@@ -89,12 +95,13 @@ impl<'a> ChangeChecker<'a> {
             return None;
         }
 
+        let has_old_root = roots.iter().any(has_old_value);
         let uncertain_root = if roots.is_empty() && upgrade.old_major.is_none() {
             Some(directory)
         } else {
             roots.into_iter().find(|root| !has_old_value(root)).map(|root| root.directory)
         };
-        Some(Self { change, major, upgrade, uncertain_root, context })
+        Some(Self { change, major, upgrade, uncertain_root, has_old_root, context })
     }
 
     fn check_module(&self) {
@@ -108,6 +115,7 @@ impl<'a> ChangeChecker<'a> {
             }
 
             for attribute in attributes_in(context.sources().top_level(file)) {
+                self.check_templates(attribute);
                 visit_named_reads(attribute, &|name| name == self.change.from, &mut |read| {
                     let origins =
                         read.origins(CallerSearch::All, context.sources(), context.files());
@@ -119,6 +127,62 @@ impl<'a> ChangeChecker<'a> {
                 });
             }
         }
+    }
+
+    /// Points out each template that gets a whole resource, as in `templatefile("a.tftpl", { db = aws_db_instance.shop })`.
+    /// Nothing shows that the template reads the changed attribute, so this never holds back an upgrade.
+    fn check_templates(&self, attribute: Node<'_>) {
+        // Fast path: skip parsing a value without such a call.
+        if attribute.is_json() || !attribute.text(attribute.value_span()).contains("template") {
+            return;
+        }
+        let Some(tree) = attribute.tree() else { return };
+        let (sources, files) = (self.context.sources(), self.context.files());
+
+        visit_parts(tree.expression(), &mut |part, _| {
+            if let Expression::FuncCall(call) = part
+                && is_call_of(call, &["templatefile", "templatestring"])
+                && let Some(variables) = call.args.get(1)
+            {
+                let is_answer = |origin: &ValueOrigin| self.as_whole_resource(origin).is_some();
+                let origins = origins_of_part(
+                    (attribute, &tree),
+                    (variables, &[]),
+                    &is_answer,
+                    sources,
+                    files,
+                );
+                if let Some(resource) = origins.iter().find_map(|it| self.as_whole_resource(it)) {
+                    let diagnostic = self.describe_template(tree.span_of(variables), resource);
+                    self.context.report(attribute.file, diagnostic);
+                }
+            }
+        });
+    }
+
+    /// Returns the address of the resource if an `origin` is all of one whose attribute changes.
+    fn as_whole_resource<'o>(&self, origin: &'o ValueOrigin) -> Option<&'o str> {
+        let ValueOrigin::Attribute(ResourceAttribute { address, path, .. }) = origin else {
+            return None;
+        };
+        (path.is_empty() && self.change.is_for_resource(address)).then_some(address)
+    }
+
+    fn describe_template(&self, variables: Span, resource: &str) -> Diagnostic {
+        let ReferenceChange { from, to, .. } = self.change;
+        let provider = &self.upgrade.address;
+        let message = format!(
+            "the template gets all of `{resource}`, whose `{from}` is no longer its `{to}` in {provider} {}",
+            self.major
+        );
+
+        let mut diagnostic = Diagnostic::new(NAME, variables, message)
+            .quoting_no_secret()
+            .help(format!("if the template reads `{from}`, use `{to}` to keep the value"))
+            .unconfirmed();
+        diagnostic.set_provider(provider);
+        diagnostic.refuse_fix(UpgradeRefusal::CodeInTemplate);
+        diagnostic
     }
 
     /// Returns the attribute if an `origin` of a `read` is the one that changes.
@@ -156,6 +220,9 @@ impl<'a> ChangeChecker<'a> {
 
         let mut diagnostic = Diagnostic::new(NAME, read.name_span, message).quoting_no_secret();
         diagnostic.set_provider(provider);
+        if self.has_old_root {
+            diagnostic.mark_as_needing_old_version();
+        }
         let new_name = read.attribute.text(read.name_span).replacen(from, to, 1);
         let fix = Fix::risky(
             format!("use `{to}` to keep the value"),

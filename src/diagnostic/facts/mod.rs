@@ -67,6 +67,8 @@ pub(crate) struct Facts {
     remedy: Remedy,
     /// The first release of a provider that accepts the result of its fix.
     fix_needs: Option<Arc<ProviderRelease>>,
+    /// See [`Diagnostic::needs_old_version`].
+    needs_old_version: bool,
     /// The lines to show, if it is about a file that is not formatted.
     format_preview: Option<Arc<FormatPreview>>,
     /// Whether the code was valid in an early version of Rootform, although its lint isn't `legacy-syntax`.

@@ -148,6 +148,15 @@ impl Diagnostic {
         self.facts.fix_needs = Some(Arc::new(release));
     }
 
+    /// Checks whether an upgrade only reports it because a root module still has the provider's old version.
+    pub(crate) fn needs_old_version(&self) -> bool {
+        self.facts.needs_old_version
+    }
+
+    pub(crate) fn mark_as_needing_old_version(&mut self) {
+        self.facts.needs_old_version = true;
+    }
+
     /// Removes the fix, if there is one, and says why.
     pub(crate) fn withhold_fix(&mut self, refusal: impl Into<Refusal>) {
         if self.fix.is_some() {

@@ -183,6 +183,10 @@ pub(crate) enum UpgradeRefusal {
     InstalledModule,
     #[error("the code is inside a string or heredoc")]
     CodeInString,
+    #[error("templates are not changed")]
+    CodeInTemplate,
+    #[error("the next run needs the old version to find what is left to fix in `{path}`")]
+    WorkLeft { path: String },
     #[error("the providers of tests are not changed")]
     ProviderOfTest,
     #[error("cannot upgrade `{root}` while {reason}")]

@@ -25,7 +25,7 @@ const MAX_ROUNDS: usize = 100;
 /// The state of fixing a project.
 pub(crate) struct ProjectFixer<'p> {
     pub(crate) project: &'p mut Project,
-    selection: FixSelection<'p>,
+    pub(in crate::project) selection: FixSelection<'p>,
     bisection: FixBisection,
     /// The files with fixes that were kept, by their indexes.
     fixed_files: BTreeMap<usize, FixedFile>,

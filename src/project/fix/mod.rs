@@ -56,8 +56,10 @@ pub(super) enum FixSource<'a> {
     /// Legacy syntax. Changed files are then always formatted, and fixes are kept even if errors
     /// increase: legacy syntax can hide errors, which only appear once it is fixed.
     LegacySyntax,
-    /// The diagnostics with a migration to the new version of a provider.
-    Upgrade,
+    /// The diagnostics with a migration of code to the new version of a provider.
+    UpgradedCode,
+    /// The version constraints that an upgrade raises.
+    UpgradedConstraints,
 }
 
 impl<'a> FixSelection<'a> {
@@ -67,11 +69,15 @@ impl<'a> FixSelection<'a> {
 
     /// Checks whether the fix of a diagnostic is selected.
     pub(super) fn includes(self, diagnostic: &Diagnostic, files: Files<'_>) -> bool {
+        let is_upgrade = || is_about_upgrade(diagnostic, files) && diagnostic.has_migration();
         let is_selected = match self.source {
             FixSource::All => true,
             FixSource::Lint(lint) => diagnostic.lint == lint,
             FixSource::LegacySyntax => diagnostic.is_old_syntax(),
-            FixSource::Upgrade => is_about_upgrade(diagnostic, files) && diagnostic.has_migration(),
+            FixSource::UpgradedCode => is_upgrade() && diagnostic.lint != invalid_version::NAME,
+            FixSource::UpgradedConstraints => {
+                is_upgrade() && diagnostic.lint == invalid_version::NAME
+            }
         };
         if !is_selected {
             return false;

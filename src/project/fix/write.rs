@@ -24,8 +24,8 @@ pub(crate) struct WriteGroups {
 pub(crate) struct UpgradedFile {
     /// The directory of one of the modules that are written with it.
     pub(crate) group: PathBuf,
-    /// Whether it has a version constraint for a provider.
-    pub(crate) has_constraint: bool,
+    /// Its text before any constraint was raised, if its code has changed.
+    pub(crate) migrated_text: Option<String>,
 }
 
 /// The identity of a group of files that are written together.
@@ -71,14 +71,11 @@ impl WriteGroups {
             groups.entry(key).or_default().push(change);
         }
 
-        // Constraints are written last. If the process is killed, the old constraints still tell the next run what is
-        // left to do.
-        for group in groups.values_mut() {
-            group.sort_by_key(|change| self.has_constraint(change));
-        }
-
         let replacer = Replacer::default();
-        groups.values().flat_map(|group| write_group(group, &replacer)).collect()
+        groups
+            .values()
+            .flat_map(|group| write_group(group, &self.replacements(group), &replacer))
+            .collect()
     }
 
     /// Returns the group of a change, given the `unit` of its file.
@@ -97,27 +94,43 @@ impl WriteGroups {
         }
     }
 
-    fn has_constraint(&self, change: &Change) -> bool {
-        self.upgraded_files.get(&change.path).is_some_and(|file| file.has_constraint)
+    /// Returns the writes for a group, in order. Constraints come after all code, even if that takes two writes to a file.
+    /// If the process is killed, the old constraints then still tell the next run what is left to do.
+    fn replacements<'a>(&'a self, group: &[&'a Change]) -> Vec<(Source, &'a str)> {
+        let (mut code, mut constraints) = (Vec::new(), Vec::new());
+        for Change { path, before, after, .. } in group {
+            let migrated = match self.upgraded_files.get(path) {
+                Some(file) => file.migrated_text.as_ref().unwrap_or(&before.text),
+                None => &after.text,
+            };
+
+            let source = |text: &String| Source { path: path.clone(), text: text.clone() };
+            if *migrated != before.text {
+                code.push((source(&before.text), migrated.as_str()));
+            }
+            if *migrated != after.text {
+                constraints.push((source(migrated), after.text.as_str()));
+            }
+        }
+        code.append(&mut constraints);
+        code
     }
 }
 
 /// Writes all files of a group, or returns an error for each of them.
-fn write_group(group: &[&Change], replacer: &Replacer) -> Vec<ReplaceError> {
-    let mut replacements = Vec::new();
-    for Change { path, before, after, .. } in group {
-        let source = Source { path: path.clone(), text: before.text.clone() };
-        replacements.push((source, after.text.as_str()));
-    }
-
-    if let [(source, new_text)] = &replacements[..] {
+fn write_group(
+    group: &[&Change],
+    replacements: &[(Source, &str)],
+    replacer: &Replacer,
+) -> Vec<ReplaceError> {
+    if let [(source, new_text)] = replacements {
         return match replacer.replace(source, new_text) {
             Ok(()) => Vec::new(),
             Err(error) => vec![error],
         };
     }
 
-    match replacer.replace_together(&replacements) {
+    match replacer.replace_together(replacements) {
         Ok(()) => Vec::new(),
         Err(errors) => errors_for_whole_group(group, errors),
     }
@@ -135,4 +148,47 @@ fn errors_for_whole_group(group: &[&Change], mut errors: Vec<ReplaceError>) -> V
         errors.push(ReplaceError { path: change.path.clone(), kind });
     }
     errors
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::project::Text;
+
+    #[test]
+    fn constraints_are_written_after_all_code() {
+        let text = |text: &str| Text { text: text.to_owned(), sensitive: Vec::new() };
+        let mut groups = WriteGroups::default();
+        let mut changes = Vec::new();
+        for (name, migrated, after) in [
+            ("a.tf", None, "raised"),
+            ("b.tf", Some("migrated"), "migrated and raised"),
+            ("c.tf", Some("migrated"), "migrated"),
+        ] {
+            let file =
+                UpgradedFile { group: PathBuf::new(), migrated_text: migrated.map(str::to_owned) };
+            groups.upgraded_files.insert(name.into(), file);
+            changes.push(Change {
+                path: name.into(),
+                fixes: 1,
+                before: text("old"),
+                after: text(after),
+            });
+        }
+
+        let writes: Vec<_> = groups
+            .replacements(&Vec::from_iter(&changes))
+            .iter()
+            .map(|(source, new_text)| {
+                format!("{}: {} -> {new_text}", source.path.display(), source.text)
+            })
+            .collect();
+        let expected = [
+            "b.tf: old -> migrated",
+            "c.tf: old -> migrated",
+            "a.tf: old -> raised",
+            "b.tf: migrated -> migrated and raised",
+        ];
+        assert_eq!(writes, expected);
+    }
 }

@@ -141,9 +141,22 @@ impl UpgradeReport<'_> {
                 output.note("to make these changes, run the command again without `--diff`");
             }
             ConstraintPolicy::Keep => self.advise_to_raise_constraints(output),
-            ConstraintPolicy::Raise if has_changes => self.advise_to_initialize(remaining, output),
-            ConstraintPolicy::Raise => {}
+            ConstraintPolicy::Raise => {
+                if has_changes {
+                    self.advise_to_initialize(remaining, output);
+                }
+                if self.upgraded.needs_another_run(self.project) {
+                    self.advise_to_rerun(output);
+                }
+            }
         }
+    }
+
+    fn advise_to_rerun(&self, output: &mut CommandOutput) {
+        let program = self.project.program().command();
+        output.note(&format!(
+            "fix each changed default or `id`, or accept it with a suppression comment; then rerun `rf upgrade` before `{program} init`"
+        ));
     }
 
     fn advise_to_raise_constraints(&self, output: &mut CommandOutput) {

@@ -10,13 +10,14 @@ mod protection;
 mod raised_constraint;
 
 pub(crate) use constraints::excludes_new_version;
-pub(crate) use progress::UpgradeProgress;
+pub(crate) use progress::{UpgradeProgress, holding_file};
 
 use super::model::{GeneratedSource, Module, ModuleFile, ModuleSources};
 use super::pass::ModuleContext;
 use super::providers::{ModuleProviders, RootVersion, SchemaBinder};
 use crate::db::Files;
 use crate::diagnostic::facts::ProviderRelease;
+use crate::diagnostic::refusal::UpgradeRefusal;
 use crate::diagnostic::{Diagnostic, UnitDiagnostic};
 use crate::providers::{CatalogOptions, ProviderUpgrade};
 use crate::version::Version;
@@ -118,7 +119,31 @@ pub(super) fn apply_upgrade_steps(
                 constraints::check_constraints(upgrade, needed.as_ref(), run, context);
             protection
                 .withhold_harmful_fixes(UpgradeFix::RaisedConstraint, &mut constraint_diagnostics);
+            hold_constraints(run, context, &mut constraint_diagnostics);
             diagnostics.extend(constraint_diagnostics);
+        }
+    }
+}
+
+/// Withholds the fixes for the `constraints` of a requested module, if the next run needs them to find unfinished code.
+fn hold_constraints(
+    run: &UpgradeRun,
+    context: &ModuleContext<'_>,
+    constraints: &mut [UnitDiagnostic],
+) {
+    let directory = &context.module.directory;
+    if !run.directories.contains(directory) {
+        return;
+    }
+
+    for UnitDiagnostic { diagnostic, .. } in constraints {
+        if diagnostic.has_migration()
+            && let Some(path) = holding_file(directory, context.files())
+        {
+            diagnostic.withhold_fix(UpgradeRefusal::WorkLeft { path });
+            // Following the title of the fix would hide that code.
+            diagnostic.help =
+                Some("finish the migration first, then rerun `rf upgrade`".to_owned());
         }
     }
 }

@@ -19,6 +19,21 @@ pub(crate) struct UpgradeProgress {
     pub(crate) needed_releases: HashMap<ModuleProvider, Version>,
     /// The requested roots that keep their constraints, since one of their modules is not fully migrated.
     pub(crate) waiting_roots: HashMap<PathBuf, WaitReason>,
+    /// The modules that keep their constraints until a person has fixed some code, each with the path of such code.
+    pub(crate) held_modules: HashMap<PathBuf, String>,
+}
+
+/// The entry of a directory in [`UpgradeProgress::held_modules`].
+#[derive(PartialEq)]
+struct ModuleHold(Option<String>);
+
+impl Derived for ModuleHold {
+    const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
+
+    fn derive(directory: &Path, files: Files<'_>) -> Self {
+        let progress = files.option::<UpgradeProgress>();
+        Self(progress.and_then(|progress| progress.held_modules.get(directory).cloned()))
+    }
 }
 
 /// The entry of a directory in [`UpgradeProgress::waiting_roots`].
@@ -54,6 +69,11 @@ impl Derived for NeededReleases {
 /// Returns why the root in a `directory` keeps its constraints, if it does.
 pub(super) fn wait_reason(directory: &Path, files: Files<'_>) -> Option<WaitReason> {
     files.get::<RootWait>(directory).0.clone()
+}
+
+/// Returns the path of the unfinished code for which the module in a `directory` keeps its constraints, if it does.
+pub(crate) fn holding_file(directory: &Path, files: Files<'_>) -> Option<String> {
+    files.get::<ModuleHold>(directory).0.clone()
 }
 
 /// Returns the release of a provider that earlier checks have found the module in a `directory` to need.

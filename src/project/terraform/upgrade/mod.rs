@@ -8,12 +8,14 @@
 //! 1. Check the code with version 5, to tell later which diagnostics are due to the upgrade ([`leftovers`]).
 //! 2. Find the releases that the code already needs ([`needs`]), and the roots that have to keep `~> 5.0` for now
 //!    ([`readiness`]).
-//! 3. Apply the fixes of each major version on the way ([`steps`]). Raising `~> 5.0` to `~> 6.0` is one of the fixes.
-//! 4. Report the code that no fix can change ([`obstacles`]).
+//! 3. Apply the fixes of each major version on the way ([`steps`]).
+//! 4. Raise `~> 5.0` to `~> 6.0`, unless the next run needs the old version to find what is left ([`holds`]).
+//! 5. Report the code that no fix can change ([`obstacles`]).
 //!
 //! The checks learn what is requested from an [`UpgradeRun`], and the results of earlier phases from an
 //! [`UpgradeProgress`].
 
+mod holds;
 mod leftovers;
 mod needs;
 mod obstacles;
@@ -33,11 +35,11 @@ use crate::languages::terraform::model::{Module, module_paths};
 use crate::languages::terraform::providers::RootVersion;
 use crate::languages::terraform::upgrade::{ModuleProvider, UpgradeProgress, UpgradeRun};
 use crate::lints::changed_default;
+use crate::project::Project;
 use crate::project::file::FilePurpose;
 use crate::project::fix::fixer::ProjectFixer;
 use crate::project::fix::{FixSelection, FixSource};
 use crate::project::graph::modules_behind;
-use crate::project::{Fixes, Project};
 use crate::providers::{CatalogOptions, ProviderUpgrade};
 use foldhash::{HashMap, HashSet};
 use leftovers::EarlierDiagnostics;
@@ -58,13 +60,6 @@ const NO_UPGRADES: &[ProviderUpgrade] = &[];
 pub(crate) enum ConstraintPolicy {
     Raise,
     Keep,
-}
-
-/// The result of all steps of an upgrade.
-struct AppliedSteps {
-    fixes: Fixes,
-    /// See [`UpgradeOutcome::default_notes`].
-    default_notes: BTreeSet<String>,
 }
 
 /// What the fixes of a step show, but the fixed code no longer does.
@@ -107,35 +102,28 @@ impl Project {
             progress.waiting_roots = readiness::find_waiting_roots(&modules, &run, self);
         }
 
-        let AppliedSteps { fixes, default_notes } = self.apply_steps(&steps, progress);
-        if run.raises_constraints {
-            self.write_groups.upgraded_files = write_groups::group_by_calls(&fixes.changes, self);
-        }
+        let selection = FixSelection::in_all_files(FixSource::UpgradedCode, Safety::Unsafe);
+        let mut fixer = ProjectFixer::new(self, selection);
+        let default_notes = apply_steps(&steps, &mut progress, &mut fixer);
+
+        let fixes = if run.raises_constraints {
+            progress.held_modules = holds::find_held_modules(&modules, fixer.project);
+            fixer.project.check_with(&upgrades, &progress);
+
+            let migrated_texts = fixer.fixed_texts();
+            fixer.selection.source = FixSource::UpgradedConstraints;
+            fixer.apply_rounds();
+
+            let fixes = fixer.finish();
+            self.write_groups.upgraded_files =
+                write_groups::group_by_calls(&fixes.changes, migrated_texts, self);
+            fixes
+        } else {
+            fixer.finish()
+        };
 
         obstacles::add_obstacles(self, &run);
         UpgradeOutcome { fixes, default_notes, upgrades, run, earlier_diagnostics }
-    }
-
-    /// Applies the fixes of each step in turn, and adds the releases that they need to `progress`.
-    fn apply_steps(
-        &mut self,
-        steps: &[UpgradeStep],
-        mut progress: UpgradeProgress,
-    ) -> AppliedSteps {
-        let selection = FixSelection::in_all_files(FixSource::Upgrade, Safety::Unsafe);
-        let mut fixer = ProjectFixer::new(self, selection);
-        let mut default_notes = BTreeSet::new();
-
-        for step in steps {
-            let preview = fixer.project.preview_step(step, &progress);
-            default_notes.extend(preview.default_notes);
-            needs::record(&preview.needs, &mut progress, fixer.project.workspace.files());
-
-            // With the new needs in `progress`, the fixes of the constraints raise them far enough.
-            fixer.project.check_with(&step.upgrades, &progress);
-            fixer.apply_rounds();
-        }
-        AppliedSteps { fixes: fixer.finish(), default_notes }
     }
 
     /// Checks the project for a step, and reads the offered fixes without applying them.
@@ -184,6 +172,23 @@ impl Project {
         self.workspace.set_option(progress.clone());
         self.check();
     }
+}
+
+/// Migrates the code for each step in turn, and adds the releases that it needs to `progress`. Returns the
+/// [`UpgradeOutcome::default_notes`].
+fn apply_steps(
+    steps: &[UpgradeStep],
+    progress: &mut UpgradeProgress,
+    fixer: &mut ProjectFixer<'_>,
+) -> BTreeSet<String> {
+    let mut default_notes = BTreeSet::new();
+    for step in steps {
+        let preview = fixer.project.preview_step(step, progress);
+        default_notes.extend(preview.default_notes);
+        needs::record(&preview.needs, progress, fixer.project.workspace.files());
+        fixer.apply_rounds();
+    }
+    default_notes
 }
 
 /// Returns the versions that the roots of the `modules` have now. Raising the constraints changes them.

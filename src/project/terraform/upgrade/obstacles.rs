@@ -259,7 +259,7 @@ impl ObstacleSearch<'_> {
 }
 
 /// Returns the constraints of a module that exclude a new version, each with the upgrade to that version.
-fn excluding_constraints<'a>(
+pub(super) fn excluding_constraints<'a>(
     module: &'a Module,
     files: Files<'a>,
 ) -> impl Iterator<Item = (&'a VersionDemand, &'a ProviderUpgrade)> {

@@ -5,7 +5,7 @@ use crate::db::Files;
 use crate::languages::terraform::deployment::orchestrator;
 use crate::languages::terraform::overview::is_uncalled_library;
 use crate::languages::terraform::tool::program_for;
-use crate::languages::terraform::upgrade::UpgradeRun;
+use crate::languages::terraform::upgrade::{UpgradeProgress, UpgradeRun, holding_file};
 use crate::project::{Fixes, Project};
 use crate::providers::ProviderUpgrade;
 use std::collections::{BTreeMap, BTreeSet};
@@ -32,6 +32,18 @@ impl UpgradeOutcome {
         self.run.requested_roots(upgrade).any(|root| root.is_after(upgrade.first.major))
     }
 
+    /// Checks whether the upgrade has kept the old version somewhere, so that another run finds the remaining work.
+    pub(crate) fn needs_another_run(&self, project: &Project) -> bool {
+        let progress = project.workspace.files().option::<UpgradeProgress>();
+        self.run.raises_constraints
+            && progress.is_some_and(|progress| !progress.held_modules.is_empty())
+    }
+
+    /// Checks whether the root in a `directory` is ready for the new version.
+    fn is_finished(&self, directory: &Path, files: Files<'_>) -> bool {
+        self.run.upgrades_root(directory, files) && holding_file(directory, files).is_none()
+    }
+
     /// Returns the upgraded roots that have no lock file with the new version yet, by the program that runs them.
     pub(crate) fn roots_to_initialize(
         &self,
@@ -44,7 +56,7 @@ impl UpgradeOutcome {
             for root in self.run.requested_roots(upgrade) {
                 let has_new_lock =
                     root.locked.as_ref().is_some_and(|locked| *locked >= *upgrade.version);
-                if self.run.upgrades_root(&root.directory, files)
+                if self.is_finished(&root.directory, files)
                     && !has_new_lock
                     && !is_uncalled_library(&root.directory, files)
                 {
@@ -76,7 +88,7 @@ impl UpgradeOutcome {
 
         // No constraint was raised, so the code still shows the old version.
         let mut roots = self.run.requested_roots(upgrade);
-        if !roots.any(|root| self.run.upgrades_root(&root.directory, files)) {
+        if !roots.any(|root| self.is_finished(&root.directory, files)) {
             return None;
         }
 

@@ -123,7 +123,10 @@ impl WaitingRootSearch<'_> {
 }
 
 /// Returns the diagnostics of a file that are about the new versions.
-fn upgrade_diagnostics(file: &ProjectFile, project: &Project) -> impl Iterator<Item = Diagnostic> {
+pub(super) fn upgrade_diagnostics(
+    file: &ProjectFile,
+    project: &Project,
+) -> impl Iterator<Item = Diagnostic> {
     let diagnostics = file.diagnostics(project).map(|results| results.diagnostics);
     diagnostics
         .unwrap_or_default()

@@ -1,24 +1,24 @@
 //! Decides which of the files that an upgrade has changed are written together.
 
-use crate::db::parent;
+use super::holds::modules_sharing_constraints;
+use crate::db::{Files, parent};
+use crate::languages::terraform::deployment::orchestrator;
 use crate::languages::terraform::model::{
-    Module, ModuleDirectories, callers, local_calls, reachable_directories,
+    ModuleDirectories, callers, local_calls, reachable_directories,
 };
 use crate::project::fix::write::UpgradedFile;
 use crate::project::{Change, Project};
 use foldhash::HashMap;
 use std::path::{Path, PathBuf};
 
-/// Puts the changed files of all modules that calls connect into one group. A group is written as a whole, so that no
-/// constraint is raised on the disk without the code that it is for.
+/// Puts the changed files of all modules that run together into one group. A group is written as a whole, so that no
+/// constraint is raised on the disk without the code that it is for. `migrated_texts` still have the old constraints.
 pub(super) fn group_by_calls(
     changes: &[Change],
+    mut migrated_texts: HashMap<PathBuf, String>,
     project: &Project,
 ) -> HashMap<PathBuf, UpgradedFile> {
     let files = project.workspace.files();
-    let callers_and_children = |module: &Path| -> ModuleDirectories {
-        callers(module, files).iter().chain(local_calls(module, files).iter()).cloned().collect()
-    };
 
     // A group is named after the first of its modules.
     let mut group_by_module: HashMap<PathBuf, PathBuf> = HashMap::default();
@@ -27,17 +27,29 @@ pub(super) fn group_by_calls(
         let path = project.workspace.key(&change.path);
         let module = parent(&path);
         if !group_by_module.contains_key(module) {
-            for connected in reachable_directories(module, callers_and_children) {
+            for connected in reachable_directories(module, |it| neighbors(it, files)) {
                 group_by_module.insert(connected, module.to_owned());
             }
         }
 
-        let demands = &files.get::<Module>(module).requirements.demands;
         let file = UpgradedFile {
             group: group_by_module[module].clone(),
-            has_constraint: demands.iter().any(|demand| demand.path == path),
+            migrated_text: migrated_texts.remove(&change.path),
         };
         upgraded_files.insert(change.path.clone(), file);
     }
     upgraded_files
+}
+
+/// Returns the directories that a call, a Terragrunt unit, or a linked file with constraints connects with a `module`.
+fn neighbors(module: &Path, files: Files<'_>) -> ModuleDirectories {
+    let mut neighbors = modules_sharing_constraints(module, files);
+    neighbors
+        .extend(callers(module, files).iter().chain(local_calls(module, files).iter()).cloned());
+
+    let terragrunt = orchestrator(files);
+    neighbors.extend(terragrunt.deployment_in(module, files).modules.iter().cloned());
+    neighbors
+        .extend(terragrunt.deployments_of(module, files).iter().map(|unit| unit.directory.clone()));
+    neighbors.into_iter().collect()
 }

@@ -41,6 +41,14 @@ impl Run {
         self
     }
 
+    /// Checks that standard output contains each of `pieces` and returns the run.
+    pub(crate) fn out_contains(self, pieces: &[&str]) -> Self {
+        for piece in pieces {
+            assert!(self.out.contains(piece), "{piece:?} is not in {self:#?}");
+        }
+        self
+    }
+
     /// Checks that standard error contains each of `pieces` and returns the run.
     pub(crate) fn err_contains(self, pieces: &[&str]) -> Self {
         for piece in pieces {

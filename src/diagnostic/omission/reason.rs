@@ -212,8 +212,6 @@ pub(crate) enum UnknownDialect {
     Deselected,
     #[error("not in {release}, but a later release may have it")]
     NotInRelease { release: &'static str },
-    #[error("`rf` does not know which links this dialect's rules create")]
-    UnknownLinks,
     #[error("`rootform.lock` cannot be read, so `rf` does not know which dialects are selected")]
     UnreadableLock,
     #[error("a built-in rule matches the same type, with a `where` that `rf` does not know")]
@@ -227,7 +225,6 @@ impl UnknownDialect {
         match self {
             Self::NotInRepository
             | Self::Deselected
-            | Self::UnknownLinks
             | Self::MayAnswerQuery => Some("add a copy of the dialect to `[link] dialects`"),
             Self::NotInRelease { .. } | Self::UnreadableLock | Self::UnknownCondition => None,
         }

@@ -2,3 +2,5 @@
 
 pub(crate) mod dialect_graph;
 pub(super) mod migrate;
+#[cfg(test)]
+mod tables;

@@ -156,13 +156,10 @@ pub(super) fn possible_former_manifests<'p>(
     changed.iter().copied().filter(|path| may_have_declared(path)).collect()
 }
 
-/// Records the references and the queries that the tables of the built-in dialects cannot answer.
+/// Records the references that the tables of the built-in dialects lack.
 fn record_gaps_in_tables(pack: &Root, linked: &Linked<'_>, omissions: &mut Omissions) {
     let kind = OmissionKind::BuiltInDialect;
     for reference in linked.unchecked_references(pack) {
         omissions.add(kind, UnknownDialect::NotInRelease { release: RELEASE }, [reference]);
-    }
-    for name in linked.dialects_with_unchecked_links(pack) {
-        omissions.add(kind, UnknownDialect::UnknownLinks, [name.to_owned()]);
     }
 }

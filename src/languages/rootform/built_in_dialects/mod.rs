@@ -3,6 +3,8 @@
 //! Each dialect has a *table* in `tables/`, with facts about one [`RELEASE`] of Rootform. A table is only parsed when a
 //! check asks for it. Another release may differ, so a diagnostic that rests on a table goes through [`as_of_release`].
 
+#[cfg(test)]
+pub(crate) mod generator;
 mod table;
 
 #[cfg(test)]
@@ -18,13 +20,12 @@ use crate::languages::rootform::root::Root;
 use std::sync::OnceLock;
 
 /// The release of Rootform that the tables describe.
-pub(crate) const RELEASE: &str = "Rootform 0.2.0";
+pub(crate) const RELEASE: &str = "Rootform 0.3.0";
 
 macro_rules! dialect {
-    ($name:literal, $detail:ident) => {
+    ($name:literal) => {
         BuiltInDialect {
             name: $name,
-            detail: TableDetail::$detail,
             text: include_str!(concat!("tables/", $name, ".txt")),
             table: OnceLock::new(),
             root: OnceLock::new(),
@@ -33,43 +34,33 @@ macro_rules! dialect {
 }
 
 pub(crate) static BUILT_IN_DIALECTS: [BuiltInDialect; 18] = [
-    dialect!("auth0", SharedConcepts),
-    dialect!("aws", AllRules),
-    dialect!("azure", AllRules),
-    dialect!("cloudflare", SharedConcepts),
-    dialect!("confluent", SharedConcepts),
-    dialect!("consul", SharedConcepts),
-    dialect!("databricks", SharedConcepts),
-    dialect!("datadog", SharedConcepts),
-    dialect!("google", AllRules),
-    dialect!("grafana", SharedConcepts),
-    dialect!("hcp", SharedConcepts),
-    dialect!("kestra", SharedConcepts),
-    dialect!("kubernetes", AllRules),
-    dialect!("mongodb-atlas", SharedConcepts),
-    dialect!("newrelic", SharedConcepts),
-    dialect!("okta", SharedConcepts),
-    dialect!("snowflake", SharedConcepts),
-    dialect!("vault", SharedConcepts),
+    dialect!("auth0"),
+    dialect!("aws"),
+    dialect!("azure"),
+    dialect!("cloudflare"),
+    dialect!("confluent"),
+    dialect!("consul"),
+    dialect!("databricks"),
+    dialect!("datadog"),
+    dialect!("google"),
+    dialect!("grafana"),
+    dialect!("hcp"),
+    dialect!("kestra"),
+    dialect!("kubernetes"),
+    dialect!("mongodb-atlas"),
+    dialect!("newrelic"),
+    dialect!("okta"),
+    dialect!("snowflake"),
+    dialect!("vault"),
 ];
 
 /// A dialect that is built into Rootform.
 pub(crate) struct BuiltInDialect {
     pub(crate) name: &'static str,
-    pub(crate) detail: TableDetail,
     /// The text of its table.
     text: &'static str,
     table: OnceLock<DialectTable>,
     root: OnceLock<Root>,
-}
-
-/// How much a table says about the rules of its dialect.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum TableDetail {
-    /// All links and all identities.
-    AllRules,
-    /// Only the links and the identities of the rules that assign a concept of `rf`.
-    SharedConcepts,
 }
 
 impl BuiltInDialect {

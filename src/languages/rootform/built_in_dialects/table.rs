@@ -1,4 +1,4 @@
-//! The format of the tables of built-in dialects.
+//! The format of the tables of built-in dialects, which `generator.rs` writes.
 //!
 //! ```text
 //! commit 4a74b4a72822c2dfa930b31a542ca12cc5c22bed
@@ -9,8 +9,8 @@
 //! relation reads
 //!
 //! rule queue resource cloud_queue concept.queue
-//!   context rf.context.network rf.concept.subnet
-//!   relation relation.reads rule.topic
+//!   context rf.context.network rf.concept.subnet single
+//!   relation relation.reads rule.topic single never-absent
 //!   contribution concept.queue
 //!   identity provider id name
 //! rule topic data cloud_topic - conditional
@@ -19,13 +19,16 @@
 //!
 //! The `provider` lines come before the first blank line. A `rule` line has the name, the `kind` and the `type` of the
 //! `match` block, the concept or `-`, and `conditional` if there is a `where`. The indented lines belong to that rule:
-//! its links, each of which ends with its `to`, the scope and the attributes of its identity, and the members of its
-//! composition.
+//! its links, the scope and the attributes of its identity, and the members of its composition. After the `to` of a
+//! link, `single` means that it can't have several values, and `never-absent` that it can't be absent.
 
 use crate::languages::rootform::builtins;
 use crate::languages::rootform::model::EmissionKind;
 use crate::languages::rootform::typing::SymbolKind;
 use crate::text::table_rows;
+
+pub(super) const SINGLE: &str = "single";
+pub(super) const NEVER_ABSENT: &str = "never-absent";
 
 /// The facts about a built-in dialect.
 #[derive(Default)]
@@ -54,6 +57,10 @@ pub(crate) struct TableLink {
     /// The context or the relation. A contribution has neither.
     pub(crate) symbol: Option<TableSymbol<'static>>,
     pub(crate) to: TableSymbol<'static>,
+    /// Whether its `via` is known to be a single value.
+    pub(crate) is_single: bool,
+    /// Whether a null or empty `via` leaves it indeterminate, and no `prefix` can rule a value out.
+    pub(crate) is_never_absent: bool,
 }
 
 /// A symbol such as `concept.queue` or `rf.concept.subnet`.
@@ -141,18 +148,32 @@ fn parse_part_of_rule(words: &[&'static str]) -> Option<TableLine> {
             Some(TableLine::Identity(attributes.to_vec()))
         }
         ["member", _kind, _type_name] => Some(TableLine::Member),
-        ["contribution", to] => Some(TableLine::Link(TableLink {
-            kind: EmissionKind::Contribution,
-            symbol: None,
-            to: TableSymbol::parse(to)?,
-        })),
-        [kind, symbol, to] => Some(TableLine::Link(TableLink {
-            kind: EmissionKind::from_word(kind)?,
-            symbol: Some(TableSymbol::parse(symbol)?),
-            to: TableSymbol::parse(to)?,
-        })),
+        ["contribution", to, ref flags @ ..] => {
+            parse_link(EmissionKind::Contribution, None, to, flags)
+        }
+        [kind, symbol, to, ref flags @ ..] => {
+            parse_link(EmissionKind::from_word(kind)?, Some(TableSymbol::parse(symbol)?), to, flags)
+        }
         _ => None,
     }
+}
+
+fn parse_link(
+    kind: EmissionKind,
+    symbol: Option<TableSymbol<'static>>,
+    to: &'static str,
+    flags: &[&str],
+) -> Option<TableLine> {
+    if !flags.iter().all(|flag| [SINGLE, NEVER_ABSENT].contains(flag)) {
+        return None;
+    }
+    Some(TableLine::Link(TableLink {
+        kind,
+        symbol,
+        to: TableSymbol::parse(to)?,
+        is_single: flags.contains(&SINGLE),
+        is_never_absent: flags.contains(&NEVER_ABSENT),
+    }))
 }
 
 impl<'a> TableSymbol<'a> {

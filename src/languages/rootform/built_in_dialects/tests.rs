@@ -94,17 +94,6 @@ fn providers_are_written_as_addresses() {
 }
 
 #[test]
-fn the_detail_of_each_table_is_declared_correctly() {
-    for dialect in &BUILT_IN_DIALECTS {
-        let has_shared_concept =
-            |rule: &&TableRule| rule.concept.is_some_and(|concept| concept.owner.is_some());
-        let mut other_rules = dialect.table().rules.iter().filter(|rule| !has_shared_concept(rule));
-        let has_links = other_rules.any(|rule| !rule.links.is_empty());
-        assert_eq!(has_links, dialect.detail == TableDetail::AllRules, "{}", dialect.name);
-    }
-}
-
-#[test]
 fn a_table_is_not_parsed_for_a_dialect_with_other_providers() {
     // Other tests parse the shared table, so this test needs its own.
     let shared = BuiltInDialect::named("vault").unwrap();

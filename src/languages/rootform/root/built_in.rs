@@ -5,7 +5,7 @@
 use super::file_index::{DefinitionIndex, ManifestIndex};
 use super::{FileIndex, Key, Link, Matched, Root, RuleIndex, SpannedName};
 use crate::languages::rootform::built_in_dialects::{
-    BuiltInDialect, TableDetail, TableLink, TableRule, TableSymbol,
+    BuiltInDialect, TableLink, TableRule, TableSymbol,
 };
 use crate::languages::rootform::evidence::ProviderBinding;
 use crate::span::Span;
@@ -29,7 +29,7 @@ impl Root {
             ..FileIndex::default()
         };
 
-        Self { lacks_links: dialect.detail == TableDetail::SharedConcepts, ..Self::new([index]) }
+        Self::new([index])
     }
 }
 
@@ -77,8 +77,9 @@ fn link(link: &TableLink) -> Link {
         by: None,
         via: None,
         is_exact: false,
-        may_have_prefix: true,
-        is_indeterminate_if_unset: false,
+        is_single_in_table: link.is_single,
+        may_have_prefix: !link.is_never_absent,
+        is_indeterminate_if_unset: link.is_never_absent,
     }
 }
 

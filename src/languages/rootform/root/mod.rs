@@ -76,8 +76,6 @@ pub(crate) struct Root {
     pub(crate) incomplete: bool,
     /// Whether the root contains rules that could not be read.
     has_broken_rules: bool,
-    /// Whether this is a built-in dialect whose table only has the links of the rules with a concept of `rf`.
-    lacks_links: bool,
     /// The cached result of [`Root::is_resolved`].
     is_resolved: OnceLock<bool>,
 }
@@ -96,7 +94,6 @@ impl Root {
             names: Names::of(&files, kind),
             incomplete: files.iter().any(|file| file.incomplete),
             has_broken_rules: files.iter().any(|file| file.has_broken("rule")),
-            lacks_links: false,
             is_resolved: OnceLock::new(),
             files,
         }

@@ -64,7 +64,7 @@ impl Linked<'_> {
     /// Checks whether a query may have a result for `rule` in a plan with the resources of all known dialects.
     pub(super) fn may_answer(&self, rule: TargetedRule<'_>, query: LinkQuery<'_>) -> bool {
         // A mistake in the dialect may hide a link.
-        if rule.root.lacks_links_of(rule.index) || !rule.root.is_resolved() {
+        if !rule.root.is_resolved() {
             return true;
         }
         if query.contributor_owner() != Some(builtins::OWNER) {
@@ -80,30 +80,6 @@ impl Linked<'_> {
         let built_in = BUILT_IN_DIALECTS.iter().map(|dialect| dialect.name);
         let names: BTreeSet<&str> = built_in.chain(self.dialects.keys().copied()).collect();
         Vec::from_iter(names)
-    }
-
-    /// Returns the names of the built-in dialects whose tables lack the links that the queries in `pack` ask for.
-    pub(crate) fn dialects_with_unchecked_links<'a>(&'a self, pack: &'a Root) -> BTreeSet<&'a str> {
-        let mut owners = BTreeSet::new();
-        for policy in pack.policies() {
-            let mut targeted = self.targeted_dialects(policy);
-            targeted.retain(|owner| {
-                self.copies(owner).any(|root| {
-                    targeted_rules(policy, root, owner)
-                        .iter()
-                        .any(|rule| root.lacks_links_of(rule.index))
-                })
-            });
-
-            for (_, query) in self.queries(policy) {
-                owners.extend(&targeted);
-                let lacks_links = |owner: &&str| {
-                    self.copies(owner).any(|root| root.lacks_links_for(query.subject))
-                };
-                owners.extend(query.contributor_owner().filter(lacks_links));
-            }
-        }
-        owners
     }
 
     /// Returns the sorted names of the dialects whose rules a policy can select.
@@ -172,7 +148,7 @@ impl Linked<'_> {
                     earlier.binary_search_by_key(&rule.label, |earlier| earlier.label).is_ok()
                 });
             }
-            rules.retain(|rule| !root.lacks_links_of(rule.index) && !self.may_decide(*rule, query));
+            rules.retain(|rule| !self.may_decide(*rule, query));
 
             // A mistake in the dialect may hide a link.
             if rules.is_empty() || !root.is_resolved() {
@@ -215,18 +191,6 @@ impl Linked<'_> {
         !self.complete
             || receives_from(rule.root)
             || self.dialects.values().flatten().any(|dialect| receives_from(dialect.root))
-    }
-}
-
-impl Root {
-    /// Checks whether the table of a built-in dialect does not have the links of a rule.
-    fn lacks_links_of(&self, rule: &RuleIndex) -> bool {
-        self.lacks_links && rule.concept.as_ref().and_then(Key::owner) != Some(builtins::OWNER)
-    }
-
-    /// Like [`Self::lacks_links_of`], for the rules that a reference to a concept or a rule stands for.
-    fn lacks_links_for(&self, key: &Key) -> bool {
-        self.rules_of(key).iter().any(|(_, rule)| self.lacks_links_of(rule))
     }
 }
 
@@ -385,7 +349,7 @@ impl<'a> TargetedRule<'a> {
         let has_contribution =
             root.rules_of(contributor).into_iter().any(|(_, rule)| self.receives_from(rule, owner));
 
-        has_contribution || root.lacks_links_for(contributor) || !root.is_resolved()
+        has_contribution || !root.is_resolved()
     }
 
     /// Checks whether a rule of the dialect `owner` has a `contribution` to this rule.

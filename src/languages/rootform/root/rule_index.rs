@@ -43,6 +43,7 @@ pub(crate) struct RuleIndex {
 
 /// Emission with its target.
 #[derive(Clone, Debug)]
+#[expect(clippy::struct_excessive_bools, reason = "the flags are independent")]
 pub(crate) struct Link {
     /// Span of the block type and the label.
     pub(crate) header: Span,
@@ -60,6 +61,8 @@ pub(crate) struct Link {
     pub(crate) via: Option<SpannedName>,
     /// Whether it has `strategy = "exact"`.
     pub(crate) is_exact: bool,
+    /// Whether it belongs to a built-in dialect, which has no `via`, and finds one target at most.
+    pub(crate) is_single_in_table: bool,
     pub(crate) may_have_prefix: bool,
     /// Whether `on_null` and `on_empty` are both `"indeterminate"`.
     pub(crate) is_indeterminate_if_unset: bool,
@@ -134,6 +137,7 @@ impl Link {
             by,
             via: via.filter(|path| path.root.text == "source").map(steps_of),
             is_exact: strategy == Some("exact"),
+            is_single_in_table: false,
             may_have_prefix: emission.may_have_prefix,
             is_indeterminate_if_unset: [&emission.on_null, &emission.on_empty]
                 .iter()

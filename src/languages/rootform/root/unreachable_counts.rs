@@ -7,8 +7,9 @@
 //! Contributions are not checked, because any number of resources can contribute, including none.
 
 use super::queries::{LinkQuery, TargetedRule, targeted_rules};
-use super::{CountTest, Linked, PolicyIndex};
+use super::{CountTest, Link, Linked, PolicyIndex};
 use crate::diagnostic::Diagnostic;
+use crate::languages::rootform::built_in_dialects::as_of_release;
 use crate::messages::constant_condition;
 use crate::semantic::condition::Integers;
 use std::collections::BTreeSet;
@@ -69,16 +70,24 @@ impl Linked<'_> {
         // An index at the end is the likelier cause, since one before it may select the only block of its type.
         let indexed_path =
             paths.filter(|path| path.contains('[')).min_by_key(|path| !path.ends_with(']'));
-        Some(constant_condition::unreachable_count(test.span, &names, max_count, indexed_path))
+        let diagnostic =
+            constant_condition::unreachable_count(test.span, &names, max_count, indexed_path);
+
+        let rests_on_table = rules.iter().any(|rule| self.is_built_in(rule.owner));
+        Some(if rests_on_table { as_of_release(diagnostic) } else { diagnostic })
     }
 
     /// Returns the greatest number of facts that `query` can find for `rule`, if there is a known limit.
     fn max_count(&self, rule: TargetedRule<'_>, query: LinkQuery<'_>) -> Option<i64> {
-        let providers = self.providers_of(rule.root)?;
+        let is_single_in_schema = |link: &Link| {
+            let facts =
+                self.providers_of(rule.root)?.describe(rule.index, &link.via.as_ref()?.name)?;
+            Some(facts.is_scalar)
+        };
 
         let mut count = 0;
         for link in rule.queried_links(query) {
-            if !providers.describe(rule.index, &link.via.as_ref()?.name)?.is_scalar {
+            if !link.is_single_in_table && !is_single_in_schema(link)? {
                 return None;
             }
             count += 1;

@@ -6,10 +6,12 @@ use crate::db::{FileText, parent};
 use crate::languages::interface::{Loading, UnitReport};
 use crate::project::discovery::discover::SearchBounds;
 use crate::project::discovery::discover::{LeavesOut, discover};
+use crate::project::discovery::error::ProblemKind;
 use crate::project::discovery::walk::without_leading_dot;
 use crate::project::file::{ChangeEffect, FilePurpose, prevents_loading};
 use crate::project::{Problem, Project};
 use crate::source::ContentFault;
+use crate::source::file_types::FileType;
 use crate::source::is_outside;
 use std::path::{Path, PathBuf};
 
@@ -100,12 +102,39 @@ impl Project {
                 continue;
             }
 
-            if let Some(problem) = self.find_read_problem(path, &report.unit)
+            if let Some(problem) = self.find_forbidden_symlink(path, &report.unit) {
+                self.files.problems.push(problem);
+            } else if let Some(problem) = self.find_read_problem(path, &report.unit)
                 && !problem.is_expected_in_checkout(&self.workspace)
             {
                 self.files.root_problems.push(problem);
             }
         }
+    }
+
+    /// Returns the problem of a symlink at `path` that leaves `unit`, if its language rejects the whole unit for that.
+    fn find_forbidden_symlink(&self, path: &Path, unit: &Path) -> Option<Problem> {
+        if !path.starts_with(unit) || !path.is_symlink() {
+            return None;
+        }
+
+        let may_leave = |_: &Path, file_type: FileType| !file_type.is_confined();
+        let bounds = SearchBounds { may_leave: &may_leave, ..SearchBounds::WITHIN_ROOTS };
+        self.search_for_problem(path, unit, bounds)
+            .filter(|problem| matches!(problem.kind, ProblemKind::OutsideRoot { .. }))
+    }
+
+    /// Searches the directory `start`, and returns its problem with `path`.
+    fn search_for_problem(
+        &self,
+        path: &Path,
+        start: &Path,
+        bounds: SearchBounds<'_>,
+    ) -> Option<Problem> {
+        let start = Path::new(".").join(self.workspace.files().shown(start));
+        let options = self.scope.search_options(LeavesOut::Nothing, &self.workspace);
+        let problems = discover(&[start], &options, bounds).problems;
+        problems.into_iter().find(|problem| self.is_about(problem, path))
     }
 
     /// Returns why the file or directory at `path`, which `unit` needs, could not be read. Encryption
@@ -118,10 +147,7 @@ impl Project {
 
         // A search finds broken symlinks, unreadable directories and files that are not regular.
         let start = if path.starts_with(unit) { unit } else { path };
-        let start = Path::new(".").join(files.shown(start));
-        let options = self.scope.search_options(LeavesOut::Nothing, &self.workspace);
-        let problems = discover(&[start], &options, SearchBounds::WITHIN_ROOTS).problems;
-        if let Some(problem) = problems.into_iter().find(|problem| self.is_about(problem, path)) {
+        if let Some(problem) = self.search_for_problem(path, start, SearchBounds::WITHIN_ROOTS) {
             return Some(problem);
         }
 

@@ -2,7 +2,7 @@
 
 use crate::quoting::path_for_shell;
 use crate::source::ContentFault;
-use crate::source::file_types::has_hcl_name;
+use crate::source::file_types::{FileType, has_hcl_name};
 use crate::source::{ReadError, describe_io_error};
 use crate::text::PathText;
 use std::panic::{AssertUnwindSafe, catch_unwind};
@@ -146,6 +146,11 @@ impl fmt::Display for Problem {
                     (Some(first), more) => {
                         write!(f, "`{}` and {more} more were skipped", first.with_slashes())?;
                     }
+                }
+
+                // Naming a Rootform source doesn't make its root valid.
+                if FileType::of(first.as_deref().unwrap_or(&self.path)).is_confined() {
+                    return f.write_str("; replace it with a copy");
                 }
                 let argument = path_for_shell(&path);
                 write!(f, "; pass `{argument}` as an argument or replace it with a copy")

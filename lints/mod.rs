@@ -42,6 +42,7 @@ pub(crate) mod invalid_fact;
 pub(crate) mod invalid_iam_policy;
 pub(crate) mod invalid_index;
 pub(crate) mod invalid_label;
+pub(crate) mod invalid_lock;
 pub(crate) mod invalid_policy;
 pub(crate) mod invalid_presentation;
 pub(crate) mod invalid_provider;
@@ -209,6 +210,7 @@ catalog! {
     unqualified_reference + messages
     invalid_policy + messages
     invalid_presentation
+    invalid_lock
     unlinked_reference + messages
     contradictory_target
     limit_exceeded + messages

@@ -29,6 +29,29 @@ pub(crate) fn unknown_dialect(
     }
 }
 
+/// Reports a dialect that the project of the pack neither selects nor has built in.
+pub(crate) fn unselected_dialect(name: &Name<'_>) -> Diagnostic {
+    unknown_dialect(name, &[], None, "")
+        .label("not selected by the `rootform.lock` that selects this pack")
+        .help("add it to the project with `rootform add dialects`")
+}
+
+/// Reports a built-in dialect that the project of the pack excludes.
+pub(crate) fn excluded_dialect(name: &Name<'_>, exclusion: Location) -> Diagnostic {
+    let Name { text: name, span } = name;
+    Diagnostic::new(NAME, *span, format!("the project excludes the dialect `{name}`"))
+        .code("POLICY_OWNER_UNKNOWN")
+        .related_at(exclusion, "excluded here")
+        .help(format!("use another dialect, or restore it with `rootform add dialects {name}`"))
+}
+
+/// Adds the help for a symbol that the source of a `dialect` defines, but its vendored copy doesn't.
+pub(crate) fn only_in_source(diagnostic: Diagnostic, dialect: &str) -> Diagnostic {
+    diagnostic.help(format!(
+        "the vendored copy is older than its source: run `rootform update dialect {dialect}`"
+    ))
+}
+
 /// Reports a dialect that may exist elsewhere, but is probably a typo of `similar`. The fix writes `replacement`.
 pub(crate) fn misspelled_dialect(name: &Name<'_>, similar: &str, replacement: &str) -> Diagnostic {
     Diagnostic::new(NAME, name.span, format!("unknown dialect `{}`", name.text))

@@ -5,7 +5,7 @@ use crate::languages::bake::BAKE;
 use crate::languages::interface::Analyzer;
 use crate::languages::nomad::NOMAD;
 use crate::languages::packer::PACKER;
-use crate::languages::rootform::analyzer::Rootform;
+use crate::languages::rootform::analyzer::{Rootform, RootformLocks};
 use crate::languages::rootform::grammar::STRUCTURE;
 use crate::languages::table_checker::{TableAnalyzer, ToolLanguage};
 use crate::languages::terraform::analyzer::Terraform;
@@ -19,8 +19,15 @@ use std::iter;
 use std::path::{Path, PathBuf};
 
 /// The first analyzer that handles a file applies.
-pub(super) static ALL: &[&dyn Analyzer] =
-    &[&Rootform, &Terraform, &BackendFiles, &TableAnalyzer, &Terragrunt, &ExampleCalls];
+pub(super) static ALL: &[&dyn Analyzer] = &[
+    &Rootform,
+    &Terraform,
+    &BackendFiles,
+    &TableAnalyzer,
+    &Terragrunt,
+    &ExampleCalls,
+    &RootformLocks,
+];
 
 /// The languages that only consist of tables and rules. A new one only needs an entry here.
 pub(crate) static TOOLS: &[&ToolLanguage] = &[&NOMAD, &PACKER, &BAKE];

@@ -24,6 +24,8 @@ pub(crate) enum OmissionReason {
     BrokenFile(#[from] BrokenFile),
     #[error("only the syntax of Terraform Stacks is checked")]
     TerraformStack,
+    #[error("the lock has a `format_version` that this release of `rf` does not know")]
+    UnknownLockFormat,
     #[error(
         "its `job` block has no `group`, `task` or `datacenters`, so only the syntax is checked; if it is a Nomad job, name it `*.nomad.hcl`"
     )]
@@ -165,6 +167,7 @@ impl OmissionReason {
             Self::UnlinkedSchema { .. }
             | Self::UnlinkedSchemaOfJson { .. }
             | Self::PlainStdin
+            | Self::UnknownLockFormat
             | Self::NoManifest => Some(self.to_string().into()),
             Self::Values(UncheckedValues::UnknownRelease) => Some(self.with_remedy(program).into()),
             Self::IncompleteModule { gaps } if gaps.is_fragment() => {
@@ -208,8 +211,12 @@ fn hint(suggestion: Option<&str>) -> String {
 pub(crate) enum UnknownDialect {
     #[error("the dialect is not in the repository")]
     NotInRepository,
-    #[error("`rootform.lock` excludes or replaces the dialect")]
-    Deselected,
+    #[error("`rootform.lock` excludes the dialect")]
+    Excluded,
+    #[error("`rootform.lock` selects the dialect from a registry or another checkout")]
+    NotVendored,
+    #[error("the dialect is not at the path that `rootform.lock` has for it")]
+    Misplaced,
     #[error("not in {release}, but a later release may have it")]
     NotInRelease { release: &'static str },
     #[error("`rootform.lock` cannot be read, so `rf` does not know which dialects are selected")]
@@ -223,9 +230,13 @@ pub(crate) enum UnknownDialect {
 impl UnknownDialect {
     const fn remedy(self) -> Option<&'static str> {
         match self {
-            Self::NotInRepository
-            | Self::Deselected
-            | Self::MayAnswerQuery => Some("add a copy of the dialect to `[link] dialects`"),
+            Self::NotInRepository | Self::Excluded | Self::MayAnswerQuery => {
+                Some("add a copy of the dialect to `[link] dialects`")
+            }
+            Self::NotVendored => {
+                Some("run `rootform vendor`, or add a copy of the dialect to `[link] dialects`")
+            }
+            Self::Misplaced => Some("record its path with `rootform update`"),
             Self::NotInRelease { .. } | Self::UnreadableLock | Self::UnknownCondition => None,
         }
     }

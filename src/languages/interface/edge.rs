@@ -24,7 +24,8 @@ pub(crate) enum EdgeReason {
     Uses,
     /// The unit includes or reads a configuration, which is then checked in the context of the unit.
     Includes,
-    /// The rules of a dialect are compared with those of the target.
+    /// The unit is compared with the target, which changes nothing for its own users: a dialect with another
+    /// dialect or with the selections of a `rootform.lock`, or such a lock with a selected source root.
     Overlaps,
     /// Some environments load this variable file.
     Loads,

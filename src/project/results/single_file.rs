@@ -107,7 +107,7 @@ impl SingleFileChecker<'_> {
             omissions,
             directives: directives.into_shared(),
             settings: self.settings,
-            has_conflict: parsed.has_conflict(),
+            has_conflict: !is_attachment && parsed.has_conflict(),
             is_generated: parsed.is_marked_as_generated(),
             template,
             analyzer,

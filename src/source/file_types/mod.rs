@@ -20,6 +20,7 @@ pub(crate) use content::{
 };
 pub(crate) use family::Family;
 pub(crate) use language::Language;
+pub(crate) use rootform::ROOTFORM_LOCK;
 pub(crate) use scripts::may_run_terraform;
 pub(crate) use terraform::{
     LOCK_FILE, Role, has_variable_file_name, is_loaded_automatically, load_order,
@@ -38,7 +39,7 @@ use std::path::Path;
 use std::ptr;
 
 /// All kinds of files. If several match the name of a file, the first one applies.
-pub(crate) static ALL: [&FileKind; 10] = [
+pub(crate) static ALL: [&FileKind; 11] = [
     &rootform::ROOTFORM,
     &rootform::LEGACY,
     &terraform::TERRAFORM,
@@ -49,6 +50,7 @@ pub(crate) static ALL: [&FileKind; 10] = [
     &bake::BAKE,
     &schema::SCHEMA,
     &hcl::HCL,
+    &rootform::LOCK,
 ];
 
 /// A kind of files in one language. Most languages have a single kind, but Terraform's stacks differ from its modules.
@@ -124,6 +126,8 @@ impl FileType {
     pub(crate) const ROOTFORM_JSON: Self = Self { kind: &rootform::ROOTFORM, is_json: true };
     /// A Rootform source with the old extension `*.rf`, which Rootform no longer reads.
     pub(crate) const LEGACY_ROOTFORM: Self = Self { kind: &rootform::LEGACY, is_json: false };
+    /// A `rootform.lock`.
+    pub(crate) const ROOTFORM_LOCK: Self = Self { kind: &rootform::LOCK, is_json: true };
     /// A Terraform file.
     pub(crate) const TERRAFORM: Self = Self { kind: &terraform::TERRAFORM, is_json: false };
 
@@ -190,7 +194,7 @@ impl FileType {
         if *kind == hcl::HCL && !is_json && bake::is_usual_name(name) {
             return Some(Self { kind: &bake::BAKE, is_json });
         }
-        Some(Self { kind, is_json })
+        Some(Self { kind, is_json: is_json || *kind == rootform::LOCK })
     }
 
     pub(crate) const fn language(self) -> Language {
@@ -238,6 +242,7 @@ mod tests {
             ("a/b.rf.hcl", "rootform", false),
             ("b.rf", "rootform", false),
             ("b.rf.json", "rootform", true),
+            ("a/rootform.lock", "rootform", true),
             ("main.tf", "terraform", false),
             ("unit.tftest.hcl", "terraform", false),
             ("main.tf.json", "terraform", true),

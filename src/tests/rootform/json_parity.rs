@@ -68,7 +68,8 @@ const SPELLING: &[&str] = &[
     // A constant string in JSON is always a literal.
     "constant-conditional",
     "interpolation-only",
-    // The file is always JSON.
+    // These files are always JSON.
+    "invalid-lock",
     "invalid-presentation",
     // The old extension only exists for native syntax.
     "legacy-file-name",

@@ -69,14 +69,16 @@ fn all_hooks_that_lint_get_code_data_and_settings() {
 fn other_files_are_never_rewritten() {
     // Each looks like HCL that is not formatted and has a safe fix.
     const TEXT: &str = "size=true ? 1 : 2\n";
-    let dir = TestDir::new(&OTHER_FILES.map(|name| (name, TEXT)));
+    // Only valid JSON passes as a lock. `tests/cases/rootform/locks.md` shows that it isn't rewritten either.
+    let names = OTHER_FILES.into_iter().filter(|name| *name != "rootform.lock");
+    let dir = TestDir::new(&Vec::from_iter(names.clone().map(|name| (name, TEXT))));
 
     for command in ["check --fix --unsafe-fixes --affected --force-exclude", "fmt --force-exclude"]
     {
-        let args: Vec<&str> = command.split(' ').chain(OTHER_FILES).collect();
+        let args: Vec<&str> = command.split(' ').chain(names.clone()).collect();
         dir.rf(&args).status(0).out("");
 
-        for name in OTHER_FILES {
+        for name in names.clone() {
             assert_eq!(dir.read(name), TEXT, "{name}");
         }
     }

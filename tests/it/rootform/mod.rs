@@ -5,6 +5,7 @@ mod graph;
 mod links;
 mod migrate;
 mod near_limits;
+mod projects;
 mod providers;
 mod source_roots;
 mod targets;

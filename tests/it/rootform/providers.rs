@@ -41,7 +41,10 @@ fn dialect(providers: &[(&str, &str)]) -> TestDir {
             "#},
         ),
         ("shop.json", EXPORT),
-        ("rootform.lock", r#"{"excluded_owners": ["aws"]}"#),
+        (
+            "rootform.lock",
+            r#"{"format_version": "1", "dialects": [], "policy_packs": [], "excluded_owners": ["aws"], "replacements": []}"#,
+        ),
     ])
 }
 

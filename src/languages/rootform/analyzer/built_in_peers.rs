@@ -1,8 +1,8 @@
 //! Checks a dialect against the built-in dialects that share a provider with it.
 
-use super::dialects::DialectSet;
-use super::lock_file::RootformLock;
+use super::lock_file::LockFormat;
 use super::roots::SourceRoot;
+use super::scope::DialectScope;
 use crate::db::Files;
 use crate::diagnostic::UnitDiagnostic;
 use crate::diagnostic::omission::{OmissionKind, Omissions, UnknownDialect};
@@ -11,31 +11,27 @@ use crate::languages::interface::EnabledPasses;
 use crate::languages::rootform::built_in_dialects::{
     BUILT_IN_DIALECTS, BuiltInDialect, BuiltInPeerPass,
 };
-use std::cell::LazyCell;
-use std::path::Path;
 
-/// Runs each [`BuiltInPeerPass`] for the dialect in the directory `unit`.
+/// Runs each [`BuiltInPeerPass`] for the dialect `source`.
 pub(super) fn check_built_in_peers(
-    unit: &Path,
     source: &SourceRoot,
     passes: &EnabledPasses,
     files: Files<'_>,
     omissions: &mut Omissions,
 ) -> Vec<UnitDiagnostic> {
-    let deselected =
-        LazyCell::new(|| RootformLock::nearest(unit, files).map(RootformLock::deselected_dialects));
     let mut diagnostics = Vec::new();
 
     for (_, BuiltInPeerPass(check)) in passes.of_type() {
-        for peer in BUILT_IN_DIALECTS.iter().filter(|dialect| is_peer(dialect, source, files)) {
-            if deselected.as_ref().is_some_and(|names| names.contains(peer.name)) {
-                continue;
-            }
+        for peer in BUILT_IN_DIALECTS.iter().filter(|dialect| is_peer(dialect, source)) {
+            let scopes = DialectScope::all_of(&source.paths[0], files);
+            let Some(scope) = scopes.iter().find(|scope| selects(scope, peer)) else { continue };
 
             let reason = match check(&source.root, peer) {
                 Verdict::Passed => continue,
                 // The lock file may exclude the peer.
-                Verdict::Failed(_) if deselected.is_none() => UnknownDialect::UnreadableLock,
+                Verdict::Failed(_) if scope.lock().format == LockFormat::Unreadable => {
+                    UnknownDialect::UnreadableLock
+                }
                 Verdict::Failed(diagnostic) => {
                     diagnostics.push(diagnostic);
                     continue;
@@ -48,9 +44,13 @@ pub(super) fn check_built_in_peers(
     diagnostics
 }
 
-/// Checks whether a built-in dialect shares a provider with `source`, and no dialect with its name replaces it.
-fn is_peer(dialect: &BuiltInDialect, source: &SourceRoot, files: Files<'_>) -> bool {
+/// Checks whether a built-in dialect shares a provider with `source`, which doesn't replace it.
+fn is_peer(dialect: &BuiltInDialect, source: &SourceRoot) -> bool {
     dialect.shares_provider_with(&source.root)
         && source.root.names.owner.as_deref() != Some(dialect.name)
-        && !DialectSet::defines(&source.paths[0], dialect.name, files)
+}
+
+/// Checks whether a built-in dialect is neither excluded nor replaced.
+fn selects(scope: &DialectScope<'_>, dialect: &BuiltInDialect) -> bool {
+    !scope.lock().deselects(dialect.name) && !scope.defines(dialect.name)
 }

@@ -13,6 +13,7 @@ use super::link::link_pack;
 use super::policies::PolicyReferences;
 use super::presentation_path;
 use super::roots::{EnclosingRoot, SourceRoot};
+use super::selections::SelectingLocks;
 use crate::db::Files;
 use crate::diagnostic::omission::{OmissionKind, OmissionReason, Omissions};
 use crate::diagnostic::{Assumptions, Diagnostic, Location, UnitDiagnostic};
@@ -25,6 +26,7 @@ use crate::languages::rootform::root::{Root, RootKind};
 use crate::messages::missing_manifest;
 use crate::source::file_types::FileType;
 use crate::source::path::is_hidden;
+use std::cmp::Reverse;
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -98,9 +100,22 @@ fn check_with_manifest(
         RootKind::Pack => link_pack(unit, source, &passes, files, &mut diagnostics, report),
     };
     all.extend(diagnostics);
+    if files.get::<SelectingLocks>(unit).0.len() > 1 {
+        remove_repetitions(&mut all);
+    }
 
     record_refuted_assumptions(source, refuted_by_dialects, &all, files, report);
     all
+}
+
+/// Keeps one of the diagnostics that several projects have in common.
+fn remove_repetitions(diagnostics: &mut Vec<UnitDiagnostic>) {
+    diagnostics.sort_by_key(|it| Reverse(it.diagnostic.severity));
+
+    let mut seen = BTreeSet::new();
+    diagnostics.retain(|UnitDiagnostic { file, diagnostic }| {
+        seen.insert((*file, diagnostic.span, diagnostic.lint, diagnostic.message.clone()))
+    });
 }
 
 /// Returns the passes for a whole root, with the configuration of its manifest first.
@@ -143,7 +158,7 @@ fn run_passes(
     };
 
     let mut diagnostics = check_root(root, &context, passes);
-    let from_peers = check_built_in_peers(unit, source, passes, files, omissions);
+    let from_peers = check_built_in_peers(source, passes, files, omissions);
     diagnostics.extend(from_peers);
     diagnostics
 }
@@ -262,9 +277,9 @@ fn review_bare_type(original: &Diagnostic, text: &str, dialect: &Root) -> Diagno
     diagnostic
 }
 
-/// Reads all dialects that are available to the file at `path`.
+/// Reads all dialects that a link in the file at `path` may be meant for, even if no project has both yet.
 fn available_dialects(path: &Path, files: Files<'_>) -> Vec<Arc<Root>> {
-    let dialects = DialectSet::available(path, files);
+    let dialects = DialectSet::possible(path, files);
     dialects
         .roots
         .keys()

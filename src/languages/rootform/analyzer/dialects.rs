@@ -1,15 +1,17 @@
-//! Finds the dialects that policies refer to, such as `cloud` in `cloud.rule.bucket`.
+//! Sets of dialects, and the guess which dialects a source root sees if no lock selects it. Only `scope.rs` asks for
+//! a guess.
 //!
 //! The *linked* dialects of a file are those that the user has pointed to:
 //!
 //! - the dialects with files that were requested for this run,
 //! - the dialects that the configuration lists under `[link]`,
-//! - the dialects that the project has vendored in `.rootform/dialects`.
+//! - the dialects that the project has vendored in `.rootform/dialects`, which replace requested ones.
 //!
 //! The rest of the repository is only searched for names that no linked dialect has. The *peers* of a dialect are the
 //! dialects that share a provider with it, so that their rules may match the same resources.
 
 use super::roots::{EnclosingRoot, RootManifest, file_index, is_rootform_path};
+use super::selections::{SelectingLocks, vendor_directory};
 use crate::config::FILE_NAME;
 use crate::db::{Derived, Files, RepositoryTree, parent};
 use crate::languages::rootform::root::{Root, RootKind};
@@ -20,9 +22,6 @@ use crate::suggest::SuggestionBudget;
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
-
-/// The directory in which Rootform keeps the dialects that a project has vendored.
-const VENDORED: &str = ".rootform/dialects";
 
 /// Maximum number of other dialects that a dialect is compared with.
 const MAX_PEERS: usize = 50;
@@ -62,27 +61,18 @@ impl NeededDialects<'_> {
 }
 
 impl DialectSet {
-    /// Returns the dialects that a policy pack with the file at `path` is linked with.
-    pub(super) fn for_pack(path: &Path, pack: &Root, files: Files<'_>) -> Arc<Self> {
-        if pack.targets_any_dialect() {
-            Self::available(path, files)
-        } else {
-            Self::including(path, pack.used_dialects().into_iter(), files)
-        }
-    }
-
     /// Returns the [linked](Self::linked) dialects of the file at `path`, and the dialects in the repository that
     /// have other names.
-    pub(super) fn available(path: &Path, files: Files<'_>) -> Arc<Self> {
+    pub(super) fn guess_all(path: &Path, files: Files<'_>) -> Arc<Self> {
         let in_repository = &RepositoryDialects::around_file(path, files).dialects;
-        Self::including(path, in_repository.names.iter().map(String::as_str), files)
+        Self::guess_including(path, in_repository.names.iter().map(String::as_str), files)
     }
 
     /// Returns the [linked](Self::linked) dialects of the file at `path`.
     ///
     /// If some of the `names` are not among them, the repository is searched for dialects with these names, and for
     /// dialects that the names may be misspellings of.
-    pub(super) fn including<'n>(
+    pub(super) fn guess_including<'n>(
         path: &Path,
         names: impl Iterator<Item = &'n str>,
         files: Files<'_>,
@@ -108,7 +98,7 @@ impl DialectSet {
     }
 
     /// Checks whether a dialect with this name is linked with the file at `path`, or is in its repository.
-    pub(super) fn defines(path: &Path, name: &str, files: Files<'_>) -> bool {
+    pub(super) fn guess_defines(path: &Path, name: &str, files: Files<'_>) -> bool {
         Self::linked(path, parent(path), files).contains(name)
             || RepositoryDialects::around_file(path, files).dialects.contains(name)
     }
@@ -116,22 +106,33 @@ impl DialectSet {
     /// Returns the dialects of the run, the dialects that are configured for the file at `path`, and the dialects
     /// that are vendored at or above the directory `project`.
     fn linked(path: &Path, project: &Path, files: Files<'_>) -> Arc<Self> {
-        let config = files.config(path);
-        let repository = files.repository(parent(path));
-        let config_directory = if config.path.is_some() { &config.directory } else { &repository };
-        let mut dialects = files.get::<Self>(config_directory);
+        let mut dialects = files.get::<Self>(&config_directory(path, files));
+        let Some(vendored) = &files.get::<VendoredDialects>(project).dialects else {
+            return dialects;
+        };
 
-        if let Some(vendored) = &files.get::<VendoredDialects>(project).dialects {
-            for directory in vendored.roots.keys() {
-                Arc::make_mut(&mut dialects).insert(directory, files);
-            }
+        // Rootform reads the vendored copy, whether or not this run includes its source.
+        let configured = &ConfiguredDialects::of_file(path, files).0;
+        let own_root = EnclosingRoot::of_file(path, files);
+        let linked = Arc::make_mut(&mut dialects);
+        linked.retain(|directory, name| {
+            !name.is_some_and(|name| vendored.contains(name))
+                || configured.roots.contains_key(directory)
+                || own_root.as_deref() == Some(directory)
+        });
+        for directory in vendored.roots.keys() {
+            linked.insert(directory, files);
         }
         dialects
     }
 
     /// Returns the directories of the dialects that share a provider with the dialect in `directory`, which has the
     /// file at `path`.
-    pub(super) fn peers(directory: &Path, path: &Path, files: Files<'_>) -> BTreeSet<PathBuf> {
+    pub(super) fn guess_peers(
+        directory: &Path,
+        path: &Path,
+        files: Files<'_>,
+    ) -> BTreeSet<PathBuf> {
         // A dialect is below the project that uses it, unless it is the whole repository.
         let repository = files.repository(directory);
         let project = if directory == repository { directory } else { parent(directory) };
@@ -139,20 +140,30 @@ impl DialectSet {
         let linked = Self::linked(path, project, files);
         let in_repository = &files.get::<RepositoryDialects>(&repository).dialects;
 
-        // Two dialects in the repository are compared only once, in the check of the later directory.
-        let is_peer = |other: &&PathBuf| {
-            let is_later = other.as_path() > directory && in_repository.roots.contains_key(*other);
-            *other != directory && !is_later
+        // Two dialects in the repository are compared only once, in the check of the later directory. But the check of
+        // a selected dialect stays within its projects.
+        let is_later = |other: &Path| {
+            other > directory
+                && in_repository.roots.contains_key(other)
+                && files.get::<SelectingLocks>(other).0.is_empty()
         };
+        Self::peers_in(&[&linked, in_repository], directory, &is_later, files)
+    }
 
+    /// Returns the directories in the `sets` that share a provider with the dialect in `directory`, except for those
+    /// whose own check makes the comparison.
+    pub(super) fn peers_in(
+        sets: &[&Self],
+        directory: &Path,
+        compares_itself: &dyn Fn(&Path) -> bool,
+        files: Files<'_>,
+    ) -> BTreeSet<PathBuf> {
         files
             .get::<RootManifest>(directory)
             .providers
             .iter()
-            .flat_map(|address| {
-                linked.with_provider(address).chain(in_repository.with_provider(address))
-            })
-            .filter(is_peer)
+            .flat_map(|address| sets.iter().flat_map(|set| set.with_provider(address)))
+            .filter(|other| *other != directory && !compares_itself(other))
             .take(MAX_PEERS)
             .cloned()
             .collect()
@@ -238,8 +249,8 @@ impl DialectSet {
     }
 
     /// Adds the source root in a directory, if it is a dialect.
-    fn insert(&mut self, directory: &Path, files: Files<'_>) {
-        let RootManifest { kind: RootKind::Dialect, name, providers } = &*files.get(directory)
+    pub(super) fn insert(&mut self, directory: &Path, files: Files<'_>) {
+        let RootManifest { kind: RootKind::Dialect, name, providers, .. } = &*files.get(directory)
         else {
             return;
         };
@@ -248,6 +259,15 @@ impl DialectSet {
         self.names.extend(name.clone());
         for address in providers {
             self.by_provider.entry(address.clone()).or_default().insert(directory.to_owned());
+        }
+    }
+
+    /// Removes the dialects whose directory and name `is_kept` rejects.
+    fn retain(&mut self, is_kept: impl Fn(&Path, Option<&str>) -> bool) {
+        self.roots.retain(|directory, name| is_kept(directory, name.as_deref()));
+        self.names = self.roots.values().flatten().cloned().collect();
+        for directories in self.by_provider.values_mut() {
+            directories.retain(|directory| self.roots.contains_key(directory));
         }
     }
 
@@ -280,9 +300,33 @@ impl Derived for DialectSet {
     const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
 
     fn derive(directory: &Path, files: Files<'_>) -> Self {
-        let mut dialects = Self::default();
+        let mut dialects = files.get::<ConfiguredDialects>(directory).0.clone();
         dialects.insert_roots_of(files.requested().0.iter().map(|path| &**path), files);
+        dialects
+    }
+}
 
+/// Returns the directory of the configuration of the file at `path`, or else of its repository.
+fn config_directory(path: &Path, files: Files<'_>) -> PathBuf {
+    let config = files.config(path);
+    if config.path.is_some() { config.directory.clone() } else { files.repository(parent(path)) }
+}
+
+/// The dialects that the configuration in a directory lists under `[link]`.
+#[derive(PartialEq, Eq)]
+pub(super) struct ConfiguredDialects(pub(super) DialectSet);
+
+impl ConfiguredDialects {
+    pub(super) fn of_file(path: &Path, files: Files<'_>) -> Arc<Self> {
+        files.get(&config_directory(path, files))
+    }
+}
+
+impl Derived for ConfiguredDialects {
+    const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
+
+    fn derive(directory: &Path, files: Files<'_>) -> Self {
+        let mut dialects = DialectSet::default();
         let config = files.config(&directory.join(FILE_NAME));
         for configured in &config.settings.link.dialects {
             let path = absolute(directory, &configured.value);
@@ -292,7 +336,7 @@ impl Derived for DialectSet {
             }
             dialects.insert_tree(&tree, files);
         }
-        dialects
+        Self(dialects)
     }
 }
 
@@ -316,16 +360,12 @@ impl Derived for RepositoryDialects {
         let mut dialects = DialectSet::default();
         dialects.insert_tree(&files.tree(repository), files);
 
-        dialects.roots.retain(|directory, _| !files.is_ignored_or_excluded(directory));
-        dialects.names = dialects.roots.values().flatten().cloned().collect();
-        for directories in dialects.by_provider.values_mut() {
-            directories.retain(|directory| dialects.roots.contains_key(directory));
-        }
+        dialects.retain(|directory, _| !files.is_ignored_or_excluded(directory));
         Self { dialects }
     }
 }
 
-/// The dialects in the nearest [`VENDORED`] directory at or above a directory.
+/// The dialects in the nearest `.rootform/dialects` at or above a directory.
 #[derive(PartialEq, Eq)]
 struct VendoredDialects {
     /// `None` if there is no such directory.
@@ -336,7 +376,7 @@ impl Derived for VendoredDialects {
     const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
 
     fn derive(directory: &Path, files: Files<'_>) -> Self {
-        if let Some(vendored) = files.directory(directory, VENDORED) {
+        if let Some(vendored) = files.directory(directory, vendor_directory(RootKind::Dialect)) {
             let mut dialects = DialectSet::default();
             dialects.insert_tree(&files.get(&vendored), files);
             return Self { dialects: Some(Arc::new(dialects)) };

@@ -7,14 +7,19 @@ mod editor;
 mod foreign_files;
 mod link;
 mod lock_file;
+mod locks;
 mod policies;
 mod qualify;
 mod resources;
 mod roots;
+mod scope;
+mod selections;
 mod symbols;
 mod unread_files;
 
 pub(crate) use foreign_files::{is_foreign_legacy_file, may_be_json_source};
+pub(crate) use lock_file::{Selection, path_fault};
+pub(crate) use locks::{LocalSource, LockContext, LockPass, RootformLocks};
 pub(crate) use unread_files::check_file_name;
 
 use crate::db::{Files, parent};
@@ -27,12 +32,13 @@ use crate::languages::rootform::passes::check_source;
 use crate::languages::rootform::root::{Root, RootKind};
 use crate::providers::UsedProvider;
 use crate::schema::{BodyId, Schema};
-use crate::source::file_types::{FileType, Semantics};
+use crate::source::file_types::{FileType, ROOTFORM_LOCK, Semantics};
 use crate::source::path::{file_name, is_hidden};
-use dialects::DialectSet;
 use lock_file::RootformLock;
 use resources::may_declare_resources;
 use roots::{EnclosingRoot, RootManifest, SourceRoot, is_rootform_path, root_without_manifest};
+use scope::DialectScope;
+use selections::SelectingLocks;
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -69,8 +75,10 @@ impl Analyzer for Rootform {
         let pack = files.get::<SourceRoot>(unit);
         let Some(path) = pack.paths.first() else { return Vec::new() };
 
-        let dialects = DialectSet::for_pack(path, &pack.root, files);
-        dialects.needed_by(&pack.root, path, files).cloned().collect()
+        let scopes = DialectScope::all_of(path, files);
+        let needed =
+            |scope: &DialectScope<'_>| scope.needed_by(&pack.root, &scope.for_pack(&pack.root));
+        Vec::from_iter(scopes.iter().flat_map(needed).collect::<BTreeSet<_>>())
     }
 
     fn unit_of(&self, path: &Path, files: Files<'_>) -> Option<PathBuf> {
@@ -93,29 +101,39 @@ impl Analyzer for Rootform {
         let source = files.get::<SourceRoot>(unit);
         let Some(path) = source.paths.first() else { return Vec::new() };
 
-        let mut edges = match source.root.kind {
-            RootKind::Pack => UnitEdge::all(
-                EdgeReason::Uses,
-                DialectSet::for_pack(path, &source.root, files).roots.keys(),
-            ),
-            RootKind::Dialect => {
-                UnitEdge::all(EdgeReason::Overlaps, DialectSet::peers(unit, path, files))
-            }
-        };
-        edges.extend(UnitEdge::all(EdgeReason::Reads, RootformLock::possible_paths(unit, files)));
+        let mut edges = Vec::new();
+        for scope in DialectScope::all_of(path, files) {
+            edges.extend(match source.root.kind {
+                RootKind::Pack => {
+                    UnitEdge::all(EdgeReason::Uses, scope.for_pack(&source.root).roots.keys())
+                }
+                RootKind::Dialect => UnitEdge::all(EdgeReason::Overlaps, scope.peers(unit)),
+            });
+            let locks = match scope.project {
+                Some(lock) => vec![lock],
+                None => RootformLock::possible_paths(unit, files).collect(),
+            };
+            edges.extend(UnitEdge::all(lock_reason(source.root.kind), locks));
+        }
         edges
     }
 
     fn possible_former_dependencies<'p>(&self, changed: &[&'p Path]) -> Vec<&'p Path> {
-        let is_relevant = |path: &&Path| is_rootform_path(path) || may_declare_resources(path);
+        let is_relevant =
+            |path: &&Path| is_rootform_path(path) || is_lock(path) || may_declare_resources(path);
         changed.iter().copied().filter(is_relevant).collect()
     }
 
     fn former_edges(&self, unit: &Path, candidates: &[&Path], files: Files<'_>) -> Vec<UnitEdge> {
         let source = files.get::<SourceRoot>(unit);
-        let (sources, terraform_files): (Vec<&Path>, Vec<&Path>) =
+        let (sources, others): (Vec<&Path>, Vec<&Path>) =
             candidates.iter().partition(|path| is_rootform_path(path));
         let mut paths = link::possible_former_manifests(unit, &sources, files);
+
+        // Any lock may have just dropped this root, whose dialects are now a guess.
+        if source.has_manifest && files.get::<SelectingLocks>(unit).0.is_empty() {
+            paths.extend(others.iter().filter(|path| is_lock(path)));
+        }
 
         // Sources without a manifest may have just lost it. An excluded manifest counts, but is not a member.
         if !source.has_manifest {
@@ -125,7 +143,7 @@ impl Analyzer for Rootform {
 
         // Any of these files may have added or removed a resource that a policy cannot decide.
         if source.root.may_need_resources() {
-            paths.extend(terraform_files);
+            paths.extend(others);
         }
         UnitEdge::all(EdgeReason::Uses, paths)
     }
@@ -173,6 +191,18 @@ pub(crate) fn dialects(files: Files<'_>) -> Vec<(PathBuf, Arc<Root>)> {
         }
     }
     dialects
+}
+
+/// Returns why a source root depends on a lock. For a dialect, the lock only decides what it's compared with.
+const fn lock_reason(kind: RootKind) -> EdgeReason {
+    match kind {
+        RootKind::Dialect => EdgeReason::Overlaps,
+        RootKind::Pack => EdgeReason::Reads,
+    }
+}
+
+fn is_lock(path: &Path) -> bool {
+    path.ends_with(ROOTFORM_LOCK)
 }
 
 /// Returns the path of the `presentation.json` of a dialect, unless it is a symlink that leaves the dialect.

@@ -4,7 +4,7 @@
 //! resource "aws_db_instance" "ledger" {} # `aws.rule.db-instance` makes it an `rf.concept.managed-database`
 //! ```
 
-use super::lock_file::RootformLock;
+use super::lock_file::{LockFormat, RootformLock};
 use crate::db::{Derived, Files, Listing};
 use crate::diagnostic::Location;
 use crate::diagnostic::omission::{OmissionReason, UnknownDialect};
@@ -13,7 +13,9 @@ use crate::languages::rootform::built_in_dialects::{BUILT_IN_DIALECTS, BuiltInDi
 use crate::languages::rootform::builtins;
 use crate::languages::rootform::root::{QualifiedName, Root, RuleMatch, TargetedRule};
 use crate::source::file_types::{FileType, Role, Semantics};
+use crate::source::path::by_path;
 use std::cell::OnceCell;
+use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, LazyLock};
 
@@ -31,25 +33,39 @@ static SHARED_RULES: LazyLock<Vec<(&BuiltInDialect, &TableRule)>> = LazyLock::ne
 
 /// The resources of a repository. No Terraform file is read before the first call to [`Self::find`].
 pub(super) struct RepositoryResources<'a> {
-    directories: Arc<ModuleDirectories>,
+    directories: Vec<PathBuf>,
     modules: OnceCell<Vec<Arc<ModuleResources>>>,
     files: Files<'a>,
 }
 
 impl<'a> RepositoryResources<'a> {
     /// Returns the resources around the `pack` in `directory`, unless it needs none or there are no Terraform files.
-    pub(super) fn for_pack(directory: &Path, pack: &Root, files: Files<'a>) -> Option<Self> {
+    /// If it's checked for the project with a `lock`, the modules of other projects don't count.
+    pub(super) fn for_pack(
+        directory: &Path,
+        pack: &Root,
+        lock: Option<&Path>,
+        files: Files<'a>,
+    ) -> Option<Self> {
         if !pack.may_need_resources() {
             return None;
         }
 
-        let directories = files.get::<ModuleDirectories>(&files.repository(directory));
-        (!directories.0.is_empty()).then(|| Self { directories, modules: OnceCell::new(), files })
+        let ModuleDirectories(by_lock) = &*files.get(&files.repository(directory));
+        let mut directories: Vec<PathBuf> = match lock {
+            Some(lock) => {
+                let groups = [by_lock.get(&None), by_lock.get(&Some(lock.to_owned()))];
+                groups.into_iter().flatten().flatten().cloned().collect()
+            }
+            None => by_lock.values().flatten().cloned().collect(),
+        };
+        directories.sort_by(|a, b| by_path(a, b));
+        (!directories.is_empty()).then(|| Self { directories, modules: OnceCell::new(), files })
     }
 
     /// Returns the first resource that one of the built-in `rules` matches.
     pub(super) fn find(&self, rules: &[TargetedRule<'_>]) -> Option<RuleMatch> {
-        let modules = self.modules.get_or_init(|| self.files.get_all(&self.directories.0));
+        let modules = self.modules.get_or_init(|| self.files.get_all(&self.directories));
         let mut matches = modules
             .iter()
             .flat_map(|module| module.0.iter().flatten())
@@ -81,9 +97,10 @@ pub(super) fn may_declare_resources(path: &Path) -> bool {
     FileType::of(path).semantics() == Semantics::Terraform && Role::of_file(path).is_configuration()
 }
 
-/// The directories of a repository that have Terraform files, and that are neither ignored nor excluded.
+/// The directories of a repository that have Terraform files, and that are neither ignored nor excluded, by the
+/// path of their nearest lock.
 #[derive(PartialEq, Eq)]
-struct ModuleDirectories(Vec<PathBuf>);
+struct ModuleDirectories(BTreeMap<Option<PathBuf>, Vec<PathBuf>>);
 
 impl Derived for ModuleDirectories {
     const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
@@ -93,7 +110,13 @@ impl Derived for ModuleDirectories {
         let modules = tree.directories.iter().filter(|(directory, listing)| {
             terraform_file(listing).is_some() && !files.is_ignored_or_excluded(directory)
         });
-        Self(modules.map(|(directory, _)| directory.clone()).collect())
+
+        let mut by_lock: BTreeMap<_, Vec<_>> = BTreeMap::new();
+        for (directory, _) in modules {
+            let lock = RootformLock::nearest_path(directory, files);
+            by_lock.entry(lock).or_default().push(directory.clone());
+        }
+        Self(by_lock)
     }
 }
 
@@ -129,8 +152,10 @@ fn match_resources(
     }
 
     // In a repository with several projects, the module can have another lock file than the pack.
-    let lock = RootformLock::nearest(directory, files).ok_or(UnknownDialect::UnreadableLock)?;
-    let deselected = lock.deselected_dialects();
+    let lock = RootformLock::nearest(directory, files);
+    if lock.format == LockFormat::Unreadable {
+        return Err(UnknownDialect::UnreadableLock.into());
+    }
 
     let first_match = |&(dialect, rule): &(&'static BuiltInDialect, &'static TableRule)| {
         let resource = resources.iter().find(|resource| {
@@ -139,7 +164,7 @@ fn match_resources(
         })?;
         Some((QualifiedName::of_rule(dialect.name, rule.name), resource.clone()))
     };
-    let selected = SHARED_RULES.iter().filter(|(dialect, _)| !deselected.contains(dialect.name));
+    let selected = SHARED_RULES.iter().filter(|(dialect, _)| !lock.deselects(dialect.name));
     Ok(selected.filter_map(first_match).collect())
 }
 

@@ -9,7 +9,7 @@
 //! ```
 
 use super::foreign_files::is_foreign_legacy_file;
-use crate::db::{Derived, EntryKind, Files, Listing, ListingEntry, parent};
+use crate::db::{Derived, EntryKind, Files, Listing, ListingEntry, ParsedFile, parent};
 use crate::diagnostic::Location;
 use crate::languages::rootform::root::{FileIndex, Root, RootKind};
 use crate::providers::UsedProvider;
@@ -214,6 +214,12 @@ pub(super) struct RootManifest {
     pub(super) providers: Vec<String>,
 }
 
+impl RootManifest {
+    pub(super) fn is_dialect_named(&self, name: &str) -> bool {
+        self.kind == RootKind::Dialect && self.name.as_deref() == Some(name)
+    }
+}
+
 impl Derived for RootManifest {
     const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
 
@@ -227,10 +233,24 @@ impl Derived for RootManifest {
         let root = Root::new(paths.iter().map(|path| file_index(path, files)));
         Self {
             kind: root.kind,
-            name: root.names.owner.as_deref().map(str::to_owned),
+            name: root.name().map(str::to_owned),
             providers: root.bindings().iter().map(|binding| binding.address.clone()).collect(),
         }
     }
+}
+
+/// Returns the `version` in the manifest of the source root in `directory`, with its location.
+pub(super) fn declared_version(directory: &Path, files: Files<'_>) -> Option<(String, Location)> {
+    let listing = files.get::<Listing>(directory);
+    let path = manifest_paths(&listing, files).min_by_key(|path| has_legacy_extension(path))?;
+    let block_type = files.get::<RootManifest>(directory).kind.block_type();
+
+    ParsedFile::read_once(files.text(path)?, FileType::of(path), |file| {
+        let manifest = file.valid_document()?.top_level().blocks(block_type, 1).next()?;
+        let version = manifest.attribute("version")?;
+        let location = Location { file: Some(files.get(path)), span: version.value_span() };
+        Some((version.literal()?.text.into_owned(), location))
+    })
 }
 
 /// Returns the names that the source at `path` defines and uses.

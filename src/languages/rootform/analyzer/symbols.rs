@@ -2,7 +2,7 @@
 
 use super::Rootform;
 use super::dialects::DialectSet;
-use super::roots::EnclosingRoot;
+use super::roots::{EnclosingRoot, RootManifest};
 use crate::db::{Files, ParsedFile};
 use crate::languages::interface::Analyzer;
 use crate::languages::interface::symbols::{Occurrence, RenameError, Symbol};
@@ -40,6 +40,13 @@ impl SymbolResolver for Rootform {
             return Some(external_home(owner));
         }
 
+        // Its project may have a vendored copy, but a dialect means its own symbols.
+        if EnclosingRoot::of_file(path, files).is_some()
+            && files.get::<RootManifest>(&own_root).is_dialect_named(owner)
+        {
+            return Some(own_root);
+        }
+
         let dialects = DialectSet::including(path, std::iter::once(owner.as_str()), files);
         let candidates: Vec<&PathBuf> = dialects
             .named_roots()
@@ -47,11 +54,9 @@ impl SymbolResolver for Rootform {
             .map(|(_, directory)| directory)
             .collect();
 
-        // Among several dialects with this name, only the dialect of the file itself is certain.
         match candidates[..] {
             [] => Some(external_home(owner)),
             [only] => Some(only.clone()),
-            _ if candidates.contains(&&own_root) => Some(own_root),
             _ => None,
         }
     }

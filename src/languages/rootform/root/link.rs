@@ -21,7 +21,7 @@ use crate::suggest::{are_siblings, similar_name};
 use crate::text::listed;
 use foldhash::{HashMap, HashMapExt};
 use std::cell::OnceCell;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// Maximum number of dialects that a diagnostic refers to.
 const MAX_SHOWN: usize = 3;
@@ -35,6 +35,24 @@ type LoadProviders<'a> = &'a dyn Fn(&Root) -> DialectProviders;
 /// Function that returns a resource in the repository that one of some built-in rules matches.
 pub(super) type FindResource<'a> = &'a dyn Fn(&[TargetedRule<'_>]) -> Option<RuleMatch>;
 
+/// Function that checks whether the source of a vendored dialect defines a symbol.
+type IsInSource<'a> = &'a dyn Fn(&Key) -> bool;
+
+/// What a `rootform.lock` says about the dialects of a pack.
+#[derive(Clone, Default)]
+pub(crate) struct ProjectChoices {
+    /// The names that don't stand for a built-in dialect.
+    pub(crate) deselected: BTreeSet<String>,
+    /// The names of the dialects that are selected, but not available.
+    pub(crate) missing: BTreeSet<String>,
+    /// Whether further dialects may be missing, whose names aren't known.
+    pub(crate) may_lack_others: bool,
+    /// Whether the lock selects the pack, which can therefore use no other dialects.
+    pub(crate) is_exact: bool,
+    /// The places in such a lock that exclude dialects, by their names.
+    pub(crate) excluded: BTreeMap<String, Location>,
+}
+
 /// Available dialects by owner.
 pub(crate) struct Linked<'a> {
     /// Several dialects can have the same owner, such as a copy. Only what is wrong for all of them
@@ -42,14 +60,14 @@ pub(crate) struct Linked<'a> {
     pub(super) dialects: HashMap<&'a str, Vec<LinkedDialect<'a>>>,
     /// Whether all dialects are available, so that an unknown owner is an error.
     pub(super) complete: bool,
-    /// The names of the built-in dialects that the project excludes or replaces.
-    deselected: BTreeSet<String>,
+    pub(super) project: ProjectChoices,
     /// Whether the project selects a dialect that is not available.
     pub(crate) lacks_selected_dialect: bool,
     /// Assumptions made when checking packs that do not hold.
     pub(crate) refuted: Assumptions,
     locate: Locate<'a>,
     load_providers: LoadProviders<'a>,
+    is_in_source: IsInSource<'a>,
     /// `None` if the repository has no resources to find.
     pub(super) find_resource: Option<FindResource<'a>>,
 }
@@ -73,11 +91,12 @@ impl<'a> Linked<'a> {
         let mut linked = Self {
             dialects: HashMap::new(),
             complete,
-            deselected: BTreeSet::new(),
+            project: ProjectChoices::default(),
             lacks_selected_dialect: false,
             refuted: Assumptions::UNLINKED,
             locate,
             load_providers: &|_| DialectProviders::default(),
+            is_in_source: &|_| false,
             find_resource: None,
         };
 
@@ -98,14 +117,15 @@ impl<'a> Linked<'a> {
         linked
     }
 
-    /// Applies the choices of a project: the built-in dialects that it has `deselected`, and whether it selects a
-    /// dialect that is not available.
-    pub(crate) fn in_project(
-        self,
-        deselected: BTreeSet<String>,
-        lacks_selected_dialect: bool,
-    ) -> Self {
-        Self { deselected, lacks_selected_dialect, ..self }
+    /// Applies the choices of a `project`.
+    pub(crate) fn in_project(self, project: ProjectChoices) -> Self {
+        let lacks_selected_dialect = project.may_lack_others || !project.missing.is_empty();
+        Self { project, lacks_selected_dialect, ..self }
+    }
+
+    /// Enables the help for a vendored copy that is older than its source.
+    pub(crate) fn with_sources(self, is_in_source: IsInSource<'a>) -> Self {
+        Self { is_in_source, ..self }
     }
 
     /// Enables the checks that need the provider schemas of the dialects.
@@ -165,6 +185,22 @@ impl<'a> Linked<'a> {
         self.dialects.contains_key(owner) || self.is_built_in(owner)
     }
 
+    /// Checks whether it's a mistake to name the dialect `owner`, which isn't available.
+    pub(crate) fn rejects_owner(&self, owner: &str) -> bool {
+        if self.project.missing.contains(owner) {
+            return false;
+        }
+        if self.project.excluded.contains_key(owner) {
+            return true;
+        }
+
+        // The nearest lock has deselected it, but the pack may be meant for another project.
+        if BuiltInDialect::named(owner).is_some() {
+            return false;
+        }
+        self.complete || self.project.is_exact
+    }
+
     /// Returns all dialects with the name `owner`.
     pub(crate) fn copies(&self, owner: &str) -> impl Iterator<Item = &Root> {
         let found = self.dialects.get(owner).into_iter().flatten().map(|dialect| dialect.root);
@@ -180,7 +216,7 @@ impl<'a> Linked<'a> {
 
     /// Returns the built-in dialect that the name `owner` stands for, unless it is replaced or excluded.
     fn built_in(&self, owner: &str) -> Option<&'static BuiltInDialect> {
-        if self.dialects.contains_key(owner) || self.deselected.contains(owner) {
+        if self.dialects.contains_key(owner) || self.project.deselected.contains(owner) {
             return None;
         }
         BuiltInDialect::named(owner)
@@ -245,9 +281,15 @@ impl<'a> Linked<'a> {
         owner: &str,
         dialects: &[LinkedDialect<'_>],
     ) -> Diagnostic {
-        let defined_names: Vec<&str> =
-            dialects.iter().flat_map(|dialect| dialect.root.names.candidates(key.kind)).collect();
-        let diagnostic = unknown_symbol(key, owner, &defined_names).fix_if_any(key.to_built_in());
+        let diagnostic = if (self.is_in_source)(key) {
+            unlinked_reference::only_in_source(unknown_symbol(key, owner, &[]), owner)
+        } else {
+            let defined_names: Vec<&str> = dialects
+                .iter()
+                .flat_map(|dialect| dialect.root.names.candidates(key.kind))
+                .collect();
+            unknown_symbol(key, owner, &defined_names).fix_if_any(key.to_built_in())
+        };
 
         let manifests = dialects.iter().filter_map(|dialect| self.manifest_location(dialect));
         manifests.take(MAX_SHOWN).fold(diagnostic, unlinked_reference::with_dialect)
@@ -257,11 +299,11 @@ impl<'a> Linked<'a> {
     fn check_unknown_owner(&self, key: &Key, owner: &SpannedName) -> Option<Diagnostic> {
         if key.is_formerly_built_in() {
             Some(legacy_syntax::former_owner(owner.span, "POLICY_OWNER_UNKNOWN"))
-        } else if BuiltInDialect::named(&owner.name).is_some() {
-            // The project has deselected it, so the run lists it as a missing dialect.
-            None
-        } else if self.complete {
+        } else if self.rejects_owner(&owner.name) {
             Some(self.unknown_dialect(owner, Some(key)))
+        } else if self.is_known_name(&owner.name) {
+            // The run lists it as a missing dialect.
+            None
         } else {
             self.misspelled_owner(key)
         }

@@ -69,6 +69,16 @@ impl Root {
         self.files.iter().flat_map(|file| &file.dialects).any(|manifest| manifest.names_provider)
     }
 
+    /// Returns the name in the manifest, if there is only one and its name is valid.
+    pub(crate) fn name(&self) -> Option<&str> {
+        if self.kind == RootKind::Dialect {
+            return self.names.owner.as_deref();
+        }
+        let mut manifests = self.files.iter().flat_map(|file| &file.packs);
+        let only = manifests.next().filter(|_| manifests.next().is_none())?;
+        Some(&only.name.as_ref()?.name)
+    }
+
     /// Returns the headers of all manifests of this kind.
     pub(crate) fn manifest_headers(&self, kind: RootKind) -> Vec<FileSpan> {
         let mut headers = Vec::new();

@@ -31,7 +31,7 @@ pub(crate) use answers::{AnsweredQueries, RuleMatch};
 pub(crate) use count_tests::{CountSubject, CountTest};
 pub(crate) use file_index::FileIndex;
 pub(crate) use key::{Key, SpannedName, SymbolId};
-pub(crate) use link::{Linked, Locate};
+pub(crate) use link::{Linked, Locate, ProjectChoices};
 pub(crate) use lookups::{Emitted, LinkTarget, RuleRef};
 pub(crate) use policy_index::PolicyIndex;
 pub(crate) use queries::{LinkQuery, QualifiedName, TargetedRule, targeted_rules};
@@ -45,7 +45,7 @@ use std::cell::OnceCell;
 use std::sync::{Arc, OnceLock};
 
 /// Kind of a source root.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub(crate) enum RootKind {
     /// A dialect.
     Dialect,

@@ -189,6 +189,7 @@ impl Linked<'_> {
 
         // Any dialect can have rules for a built-in contributor, even a dialect that is not available.
         !self.complete
+            || self.lacks_selected_dialect
             || receives_from(rule.root)
             || self.dialects.values().flatten().any(|dialect| receives_from(dialect.root))
     }

@@ -24,20 +24,37 @@ impl Linked<'_> {
         policy.dialects.iter().flatten().filter_map(|name| self.check_listed_dialect(name, policy))
     }
 
-    /// Reports a dialect that does not exist, although all are known. It is the owner in a `reference`, or else a string.
+    /// Checks whether `name` is that of a built-in or selected dialect, even if it isn't available.
+    pub(super) fn is_known_name(&self, name: &str) -> bool {
+        self.project.missing.contains(name) || BuiltInDialect::named(name).is_some()
+    }
+
+    /// Reports a dialect that is [rejected](Self::rejects_owner). It is the owner in a `reference`, or else a string.
     pub(super) fn unknown_dialect(
         &self,
         name: &SpannedName,
         reference: Option<&Key>,
     ) -> Diagnostic {
-        let mut owners: Vec<&str> = self.dialects.keys().copied().collect();
+        if let Some(exclusion) = self.project.excluded.get(&*name.name) {
+            return unlinked_reference::excluded_dialect(&name.as_name(), exclusion.clone());
+        }
+
+        let missing = self.project.missing.iter().map(String::as_str);
+        let mut owners: Vec<&str> = self.dialects.keys().copied().chain(missing).collect();
         owners.sort_unstable();
 
         let intended = similar_name(&name.name, &owners)
             .or_else(|| self.owner_with_provider(&name.name, reference?))
             .or_else(|| intended_built_in_dialect(&name.name));
         let quote = if reference.is_some() { "" } else { "\"" };
-        unlinked_reference::unknown_dialect(&name.as_name(), &owners, intended, quote)
+        let diagnostic = if self.project.is_exact && intended.is_none() {
+            unlinked_reference::unselected_dialect(&name.as_name())
+        } else {
+            unlinked_reference::unknown_dialect(&name.as_name(), &owners, intended, quote)
+        };
+
+        // A newer release of Rootform may have it built in.
+        if self.complete { diagnostic } else { diagnostic.warning() }
     }
 
     /// Reports the unknown owner of a reference, if a dialect with a similar name defines the symbol.
@@ -74,12 +91,15 @@ impl Linked<'_> {
     }
 
     fn check_listed_dialect(&self, name: &SpannedName, policy: &PolicyIndex) -> Option<Diagnostic> {
-        if self.dialects.contains_key(&*name.name) || BuiltInDialect::named(&name.name).is_some() {
+        if self.is_available(&name.name) {
             return None;
         }
-        if self.complete {
+        if self.rejects_owner(&name.name) {
             // Rootform's reference does not say that this fails, but the name selects nothing.
             return Some(self.unknown_dialect(name, None).warning());
+        }
+        if self.is_known_name(&name.name) {
+            return None;
         }
 
         // Other dialects may exist, so the name is only reported if it is close to a likely one.

@@ -1,12 +1,11 @@
 //! The names that completion offers in strings. In the examples, `|` is the cursor.
 
 use super::{MatchTarget, dialect_files, dialect_providers, enclosing_member, match_target};
-use crate::db::parent;
 use crate::languages::interface::editor::{EditorCursor, LanguageEditor};
 use crate::languages::interface::symbols::{Occurrence, occurrences};
 use crate::languages::rootform::analyzer::Rootform;
 use crate::languages::rootform::analyzer::dialects::DialectSet;
-use crate::languages::rootform::analyzer::lock_file::RootformLock;
+use crate::languages::rootform::analyzer::scope::DialectScope;
 use crate::languages::rootform::built_in_dialects::BUILT_IN_DIALECTS;
 use std::collections::BTreeSet;
 
@@ -36,8 +35,8 @@ pub(super) fn attribute_names(cursor: &EditorCursor<'_>) -> Option<BTreeSet<Stri
 
 /// Completes `dialects = ["|"]` with the dialects that the project can use.
 pub(super) fn dialect_names(cursor: &EditorCursor<'_>) -> BTreeSet<String> {
-    let lock = RootformLock::nearest(parent(&cursor.path), cursor.files).unwrap_or_default();
-    let deselected = lock.deselected_dialects();
+    let deselected =
+        DialectScope::first_of(&cursor.path, cursor.files).lock().deselected_dialects();
     let built_in = BUILT_IN_DIALECTS
         .iter()
         .map(|dialect| dialect.name)

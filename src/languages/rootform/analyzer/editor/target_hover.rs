@@ -5,6 +5,7 @@ use crate::db::ParsedFile;
 use crate::languages::interface::editor::EditorCursor;
 use crate::languages::rootform::analyzer::link::PackDialects;
 use crate::languages::rootform::analyzer::roots::{EnclosingRoot, SourceRoot};
+use crate::languages::rootform::analyzer::scope::DialectScope;
 use crate::languages::rootform::root::AnsweredQueries;
 use crate::quoting::code_span;
 use crate::span::Span;
@@ -29,7 +30,7 @@ pub(super) fn hover(cursor: &EditorCursor<'_>) -> Option<(String, Span)> {
             && policy.has_valid_target
     })?;
 
-    let dialects = PackDialects::of(&unit, &pack, *files);
+    let dialects = PackDialects::of(&DialectScope::first_of(path, *files), &pack.root, *files);
     let linked = dialects.link(&|_| None);
     let answers = linked.answers(policy).into_iter();
     let mut rules: Vec<_> =

@@ -113,10 +113,9 @@ impl<'a> StructureChecker<'a> {
                 let mut missing = self.check_fields(properties, fields);
                 missing.retain(|name| self.find(properties, name).is_none());
                 if !missing.is_empty() {
-                    self.report(
-                        opening_brace(value),
-                        format!("missing {}", listed(&missing, "and")),
-                    );
+                    let message = format!("missing {}", listed(&missing, "and"));
+                    let diagnostic = Diagnostic::new(NAME, opening_brace(value), message);
+                    self.out.push(diagnostic.with_subjects(missing).warning());
                 }
             }
             (Shape::OneOf(fields), Kind::Object(properties)) => {

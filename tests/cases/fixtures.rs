@@ -162,7 +162,7 @@ fn write_texts(fixture: &Path, texts: &Texts) {
 /// `rf lint` there with further flags.
 pub(crate) fn visit_bad(
     lint: &'static Lint,
-    visit: &mut impl FnMut(&str, &Path, &dyn Fn(&[&str]) -> Run),
+    visit: &impl Fn(&str, &Path, &dyn Fn(&[&str]) -> Run),
 ) {
     for bad in Fixture::all(lint, "bad") {
         let dir = bad.copy();

@@ -5,15 +5,77 @@ use crate::fixtures;
 use crate::helpers::catalog::lints;
 use crate::helpers::mdtest::cases;
 use crate::helpers::program::Run;
+use rayon::prelude::*;
 use regex::Regex;
 use serde::Deserialize;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::Path;
-use std::sync::LazyLock;
+use std::sync::{LazyLock, Mutex};
 
 /// The lints whose messages can differ for the same source and subjects, by the reason why that hides nothing new.
-const EXCEPTIONS: &[(&str, &[&str])] = &[];
+const EXCEPTIONS: &[(Difference, &[&str])] = &[
+    // The underlined code is the mistake, and the messages only give other reasons why it's wrong.
+    (
+        Difference::Wording,
+        &[
+            "constant-condition",
+            "constant-conditional",
+            "empty-collection-comparison",
+            "invalid-address",
+            "invalid-call",
+            "invalid-index",
+            "invalid-presentation",
+            "invalid-schema",
+            "invalid-template",
+            "invalid-type",
+            "invalid-value",
+            "invalid-version",
+            "missing-instance",
+            "non-constant-value",
+            "reference-in-string",
+            "skipped-file",
+            "unknown-attribute",
+            "unknown-block",
+            "unknown-path",
+            "unknown-symbol",
+            "wrong-type",
+        ],
+    ),
+    // The messages name the same things in another order or in other words, like those of a validation's author.
+    (
+        Difference::Wording,
+        &["failed-validation", "mixed-line-endings", "reference-cycle", "unsupported-feature"],
+    ),
+    // The names only explain why the underlined code is wrong, or what would replace it.
+    (
+        Difference::Names,
+        &[
+            "contradictory-comparisons",
+            "contradictory-target",
+            "deprecated-attribute",
+            "invalid-reference",
+            "missing-manifest",
+            "null-default",
+            "redundant-comparison",
+            "redundant-rule",
+            "unknown-argument",
+        ],
+    ),
+    // A block is reported once, whichever other block or instance it collides with.
+    (Difference::Wording, &["competing-resources", "duplicate-resource"]),
+    // A path has several spellings.
+    (Difference::Names, &["invalid-source"]),
+];
+
+/// How two messages differ.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+enum Difference {
+    /// They are other sentences.
+    Wording,
+    /// They are the same sentence about other names.
+    Names,
+}
 
 #[derive(Deserialize)]
 struct Report {
@@ -30,6 +92,8 @@ struct Entry {
     #[serde(flatten)]
     identity: Identity,
     message: String,
+    #[serde(default)]
+    fails_in: Vec<String>,
 }
 
 /// The fields of an entry that decide what it hides, if the message differs.
@@ -43,40 +107,59 @@ struct Identity {
 
 /// The messages for each identity, with one fixture or case that has the message.
 #[derive(Default)]
-struct Messages(BTreeMap<Identity, BTreeMap<String, String>>);
+struct Messages(Mutex<BTreeMap<Identity, BTreeMap<String, String>>>);
 
 pub(crate) fn check() -> Result<(), String> {
-    let mut messages = Messages::default();
-    for lint in lints() {
-        fixtures::visit_bad(lint, &mut |name, root, rf| messages.add(name, root, rf));
-    }
-    for case in cases() {
+    let messages = Messages::default();
+    lints().par_iter().for_each(|lint| {
+        fixtures::visit_bad(lint, &|name, root, rf| messages.add(name, root, rf));
+    });
+    cases().par_iter().for_each(|case| {
         for variant in case.variants.iter().filter(|variant| variant.links.is_empty()) {
             let dir = variant.write();
             let name = format!("{}:{}", case.document, variant.line);
             messages.add(&name, &dir.path(""), &|flags| dir.rf(&[&["lint"], flags].concat()));
         }
-    }
+    });
 
-    let mut unused: BTreeSet<&str> = exempt_lints().collect();
+    let mut allowed = BTreeMap::new();
+    for (difference, lints) in EXCEPTIONS {
+        allowed.extend(lints.iter().map(|lint| (*lint, *difference)));
+    }
+    let mut unused = allowed.clone();
+
     let mut failures = Vec::new();
-    for (Identity { lint, .. }, texts) in messages.0.iter().filter(|(_, texts)| texts.len() > 1) {
-        unused.remove(&**lint);
-        if !exempt_lints().any(|exempt| exempt == lint) {
-            failures.push(format!("`{lint}` needs subjects, or an exception, for {texts:#?}"));
+    for (Identity { lint, .. }, texts) in messages.0.into_inner().unwrap() {
+        let Some(difference) = greatest_difference(texts.keys()) else { continue };
+        match allowed.get(&*lint) {
+            Some(limit) if difference == *limit => _ = unused.remove(&*lint),
+            Some(limit) if difference < *limit => {}
+            _ => failures.push(format!("`{lint}` needs subjects, or an exception: {texts:#?}")),
         }
     }
-    failures.extend(unused.iter().map(|lint| format!("`{lint}` no longer needs its exception")));
+    failures.extend(unused.keys().map(|lint| format!("`{lint}` no longer needs its exception")));
     if failures.is_empty() { Ok(()) } else { Err(failures.join("\n")) }
 }
 
-fn exempt_lints() -> impl Iterator<Item = &'static str> {
-    EXCEPTIONS.iter().flat_map(|(_reason, lints)| lints.iter().copied())
+fn greatest_difference<'a>(messages: impl ExactSizeIterator<Item = &'a String>) -> Option<Difference> {
+    if messages.len() < 2 {
+        return None;
+    }
+
+    let mut names_by_sentence = BTreeMap::new();
+    for message in messages {
+        let sentence: String = message.split('`').step_by(2).collect();
+        let names: BTreeSet<&str> = message.split('`').skip(1).step_by(2).collect();
+        if names_by_sentence.insert(sentence, names.clone()).is_some_and(|other| other != names) {
+            return Some(Difference::Names);
+        }
+    }
+    Some(Difference::Wording)
 }
 
 impl Messages {
     /// Adds the diagnostics of the repository at `root`, in which `rf` runs the linter with further flags.
-    fn add(&mut self, name: &str, root: &Path, rf: &dyn Fn(&[&str]) -> Run) {
+    fn add(&self, name: &str, root: &Path, rf: &dyn Fn(&[&str]) -> Run) {
         // Some cases are about a run that is rejected.
         let run = rf(&["--no-baseline", "--format=json"]);
         let Ok(Report { diagnostics }) = serde_json::from_str(&run.out) else { return };
@@ -91,19 +174,27 @@ impl Messages {
         rf(&["--write-baseline"]);
 
         for line in fs::read_to_string(path).unwrap_or_default().lines().skip(1) {
-            let Entry { identity, message } = serde_json::from_str(line).unwrap();
+            // The message only describes the first run, whereas the subjects are those of all runs.
+            let Entry { identity, message, fails_in } = serde_json::from_str(line).unwrap();
+            if fails_in.len() > 1 {
+                continue;
+            }
+
             if let Some(found) = diagnostics.iter().find(|found| hash(&found.message) == message) {
-                let texts = self.0.entry(identity).or_default();
+                let mut messages = self.0.lock().unwrap();
+let texts = messages.entry(identity).or_default();
                 texts.entry(without_circumstances(&found.message)).or_insert(name.to_owned());
             }
         }
     }
 }
 
-/// Removes what is never a subject from a message: versions, counts, positions, and the inputs that show a mistake.
+/// Removes what is never a subject from a message: versions, counts, positions, values, and the inputs or parameters that
+/// show a mistake.
 fn without_circumstances(message: &str) -> String {
     static CIRCUMSTANCES: LazyLock<Regex> = LazyLock::new(|| {
-        Regex::new(r" \([^()]*\d\.\d[^()]*\)|, (as of|with|used at) .*|\d[\d,.]*").unwrap()
+        Regex::new(
+r" \([^()]*\d\.\d[^()]*\)|, (as of|found|with|used at) .*|argument `\w+` of `\w+`|\d[\d,.]*").unwrap()
     });
     CIRCUMSTANCES.replace_all(message, "").into_owned()
 }

@@ -6,8 +6,7 @@ use crate::project::Project;
 use crate::project::secrets::literals::{CarriedSecrets, carried_secrets};
 use crate::project::secrets::{FileSecrets, secrets_after_spacing, spans_to_hide};
 use crate::span::Span;
-use crate::syntax::lexer::lex;
-use crate::syntax::token::{Token, TokenKind};
+use crate::syntax::unwrap::has_wrapped_word;
 use std::path::Path;
 
 impl Project {
@@ -38,6 +37,8 @@ impl Project {
         let found = self.map_in_parallel(changes, |change| {
             let secrets = self.secrets_and_release(&change.path);
             let before = SecretSource { text: &change.before.text, secrets: &secrets };
+
+            // Without its wrapper, a word can be a secret that lacks its quotes, or the `true` of `sensitive`.
             let after = if secrets.is_empty() && !has_wrapped_word(before.text) {
                 Some(Vec::new())
             } else {
@@ -93,15 +94,4 @@ impl Project {
         let Self { workspace, .. } = self;
         spans_to_hide(&workspace.key(subject), &workspace.key(path), text, workspace.files())
     }
-}
-
-/// Checks for a `"${word}"`. Without its wrapper, it can be a secret that lacks its quotes, or the `true` of `sensitive`.
-fn has_wrapped_word(text: &str) -> bool {
-    use TokenKind::{CloseSequence, Identifier, OpenInterpolation, OpenQuote};
-
-    let is_wrapped_word = |tokens: &[Token]| {
-        let kinds = tokens.iter().map(|token| token.kind);
-        kinds.eq([OpenQuote, OpenInterpolation, Identifier, CloseSequence])
-    };
-    text.contains("\"${") && lex(text).windows(4).any(is_wrapped_word)
 }

@@ -9,6 +9,7 @@ use crate::languages::terraform::purpose::VariableFileTemplate;
 use crate::project::not_hcl::SkipCandidate;
 use crate::project::pinned::is_pinned;
 use crate::source::file_types::{FileType, Form};
+use crate::syntax::unwrap::has_wrapped_word;
 use std::iter::zip;
 use std::path::Path;
 
@@ -31,8 +32,8 @@ pub(crate) fn why_not_formatted(
             candidate.has_suspect_interpolations = match file_type.kind.form {
                 Form::Layout => false,
                 Form::Rootform => true,
-                // Whitespace is too common a change for a hook to search the repository.
-                Form::Terraform => differs_beyond_layout(formatted, text),
+                // Whitespace is too common a change for a hook to search the repository, unless there is a placeholder.
+                Form::Terraform => differs_beyond_layout(formatted, text) || has_wrapped_word(text),
             };
             candidate
                 .skip_cause(files)

@@ -7,6 +7,8 @@
 //! 3. A [`CheckedFile`] adds the diagnostics from the unit, such as a `var.zone` that no file of the module declares.
 
 use crate::db::{Derived, FileText, Files};
+use crate::messages::invalid_reference;
+use crate::diagnostic::name_remedies::starts_interpolation;
 use crate::diagnostic::omission::{Omissions, SkipCause};
 use crate::diagnostic::overflow::within_limit;
 use crate::diagnostic::{Assumptions, Diagnostic};
@@ -251,8 +253,15 @@ fn why_not_linted(
         // References are not checked here, so a template may have only warnings.
         Semantics::Unknown => all_diagnostics(file_check, from_unit).next().is_some(),
         // Most variables of a template cause errors here. But one like `values` is valid in Terragrunt, and a module
-        // for Terraform 0.11 may have only warnings too. Their fixes would break the file.
-        _ => has_fix(file_check, from_unit),
+        // for Terraform 0.11 may have only warnings too. Their fixes would break the file. A placeholder only gets a
+        // warning without a fix where Terraform may not evaluate it.
+        _ => {
+            has_fix(file_check, from_unit)
+                || all_diagnostics(file_check, from_unit).any(|diagnostic| {
+                    diagnostic.lint == invalid_reference::NAME
+                        && starts_interpolation(text, diagnostic.span)
+                })
+        }
     };
 
     let candidate = SkipCandidate {

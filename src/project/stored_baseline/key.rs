@@ -95,6 +95,11 @@ impl BaselineKey {
         Self { item: String::new(), ..self.clone() }
     }
 
+    /// Checks whether both keys are for the same code and lint.
+    pub(crate) fn has_source_of(&self, other: &Self) -> bool {
+        self.lint == other.lint && self.item == other.item && self.source == other.source
+    }
+
     /// Returns the hash of the place, unless this is an entry without subjects.
     pub(super) fn place(&self) -> Option<&str> {
         Some(self.subjects.as_ref()?.first()?)

@@ -7,6 +7,7 @@ mod readers;
 pub(crate) use finder::{Wrapper, WrapperRole, find_wrappers};
 pub(crate) use readers::{EVALUATED_ROOTS, RUNTIME_ROOTS, is_evidently_hcl2};
 
+use super::lexer::lex;
 use super::literal::{breaks_line, span_of, wrapped};
 use super::token::{Token, TokenKind};
 use crate::diagnostic::edit::Edit;
@@ -35,6 +36,17 @@ pub(crate) fn innermost(mut tokens: &[Token]) -> &[Token] {
         tokens = inner;
     }
     tokens
+}
+
+/// Checks whether a text has a wrapper like `"${word}"`.
+pub(crate) fn has_wrapped_word(text: &str) -> bool {
+    use TokenKind::{CloseSequence, Identifier, OpenInterpolation, OpenQuote};
+
+    let is_wrapped_word = |tokens: &[Token]| {
+        let kinds = tokens.iter().map(|token| token.kind);
+        kinds.eq([OpenQuote, OpenInterpolation, Identifier, CloseSequence])
+    };
+    text.contains("\"${") && lex(text).windows(4).any(is_wrapped_word)
 }
 
 /// Checks whether the expression in a wrapper starts on a later line than its `"${`.

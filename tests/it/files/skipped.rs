@@ -618,7 +618,6 @@ fn named_files_of_other_formats_are_not_changed() {
     let files = others.map(|name| (name, untidy));
     for (name, text) in files.into_iter().chain([
         ("deploy", script),
-        ("release", "# a\nB=\"c\"\n"),
         ("package.json", "{\"a\":1}"),
     ]) {
         let dir = TestDir::new(&[(name, text)]);

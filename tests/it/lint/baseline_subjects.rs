@@ -61,7 +61,7 @@ fn a_further_missing_argument_is_named() {
     lint(&dir).status(1).out_contains(&["; the baseline does not list `owner`"]);
 
     dir.write("app/main.tf", variables(&["owner"]));
-    lint(&dir).status(1).out_contains(&["argument `owner`\n"]).err_contains(&["1 fixed"]);
+    lint(&dir).status(1).out_contains(&["argument `owner`\n"]).err_contains(&["0 hidden"]);
 }
 
 #[test]

@@ -149,11 +149,11 @@ fn edits_are_resolved_later_if_the_client_can() {
     let resolve = json!({"resolveSupport": {"properties": ["edit"]}});
     let capabilities = json!({"textDocument": {"codeAction": resolve}});
     let mut client = Client::with(&[], &capabilities, &Value::Null);
-    client.open("a.tf", "a = \"${b}\"\n");
+    client.open("a.tf", "a = \"${b.c}\"\n");
     let action = client.actions("a.tf", Some("quickfix"))[0].clone();
     assert_eq!(action.get("edit"), None);
     client.resolve(&action);
-    assert_eq!(client.texts["a.tf"], "a = b\n");
+    assert_eq!(client.texts["a.tf"], "a = b.c\n");
     // The diagnostic is gone, and so is its fix.
     let id = client.send("codeAction/resolve", action);
     assert!(client.response(id).is_err());

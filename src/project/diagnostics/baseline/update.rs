@@ -5,10 +5,11 @@ use crate::diagnostic::Level;
 use crate::project::Project;
 use crate::project::diagnostics::FixTexts;
 use crate::project::diagnostics::coverage::LintCoverage;
-use crate::project::file::{CheckState, FilePurpose, ProjectFile};
+use crate::project::file::{CheckState, FileDiagnostics, FilePurpose, ProjectFile};
 use crate::project::stored_baseline::{
     Baseline, BaselineKey, BaselineStatus, EntryPairing, pair_entries,
 };
+use std::iter::zip;
 use std::path::Path;
 
 /// The result of comparing the last check with a baseline.
@@ -121,6 +122,8 @@ fn compare_file<'a>(
         }
     }
 
+    keep_complete_entries(&mut keys, entries, file, &results, project);
+
     // An entry for a superseded diagnostic still hides something, but no new entry is written for one.
     let superseded = match file.checked() {
         Some(checked) => superseded_keys(checked.superseded(), checked),
@@ -134,6 +137,31 @@ fn compare_file<'a>(
         }
     }
     FileComparison { keys, unmatched, hidden, new_levels }
+}
+
+/// Replaces the `keys` that end at a secret with the stored `entries` for the whole source, if the check was
+/// inconclusive. A broken module makes all its inputs secret, but only until it's repaired.
+fn keep_complete_entries(
+    keys: &mut [Option<BaselineKey>],
+    entries: &[BaselineKey],
+    file: &ProjectFile,
+    results: &FileDiagnostics<'_>,
+    project: &Project,
+) {
+    if entries.is_empty() || file.secret_values().is_empty() {
+        return;
+    }
+
+    for (key, complete) in zip(keys, compute_keys(file.checked(), results, &[])) {
+        let Some(complete) = complete.filter(|complete| Some(complete) != key.as_ref()) else {
+            continue;
+        };
+        if let Some(entry) = entries.iter().find(|entry| entry.has_source_of(&complete))
+            && !could_find(&entry.lint, file, project)
+        {
+            *key = Some(entry.clone());
+        }
+    }
 }
 
 /// Checks whether the last check would have reported each diagnostic of `lint` in a file.

@@ -98,6 +98,7 @@ impl<'a> JsonFile<'a> {
             related: diagnostic.related.iter().map(|related| self.related(related)).collect(),
             environments: diagnostic.environments().iter().map(|found| &*found.name).collect(),
             help: diagnostic.help.as_deref().or_else(|| Some(&diagnostic.fix.as_ref()?.message)),
+            note: diagnostic.note(),
             fix: self.fix(diagnostic),
             no_fix: diagnostic.why_no_fix().map(on_one_line),
         }
@@ -143,6 +144,8 @@ struct JsonDiagnostic<'a> {
     related: Vec<JsonRelated<'a>>,
     environments: Vec<&'a str>,
     help: Option<&'a str>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    note: Option<String>,
     fix: Option<JsonFix<'a>>,
     /// The reason why a fix is withheld.
     no_fix: Option<String>,

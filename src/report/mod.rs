@@ -111,12 +111,13 @@ fn code_for_people(diagnostic: &Diagnostic, path: &str) -> Option<&'static str> 
     diagnostic.code.filter(|_| FileType::of(Path::new(path)).semantics() == Semantics::Rootform)
 }
 
-/// Returns the lines below the message, for a format that shows no source: the help or the title of the fix, and the
-/// reason why there is no fix.
+/// Returns the lines below the message, for a format that shows no source: the help or the title of the fix, the note,
+/// and the reason why there is no fix.
 fn further_lines(diagnostic: &Diagnostic) -> impl Iterator<Item = String> {
     let fix_title = diagnostic.fix.as_ref().map(|fix| fix.message.as_str());
     let help = diagnostic.help.as_deref().or(fix_title).map(|help| format!("help: {help}"));
-    help.into_iter().chain(diagnostic.fix_note().map(|note| format!("note: {note}")))
+    let notes = diagnostic.note().into_iter().chain(diagnostic.fix_note());
+    help.into_iter().chain(notes.map(|note| format!("note: {note}")))
 }
 
 /// Returns the word for the safety of a fix in JSON and SARIF.

@@ -72,9 +72,9 @@ impl FileRenderer<'_> {
             }
         }
 
-        if self.noted_lints.insert_fix_note(diagnostic)
-            && let Some(note) = diagnostic.fix_note()
-        {
+        let is_new_fix_note = self.noted_lints.insert_fix_note(diagnostic);
+        let fix_note = diagnostic.fix_note().filter(|_| is_new_fix_note);
+        for note in diagnostic.note().into_iter().chain(fix_note) {
             let note = escape::wrapped(&note, renderer.prose_width());
             group = group.element(SnippetLevel::NOTE.message(note));
         }

@@ -123,7 +123,7 @@ fn full_message(diagnostic: &Diagnostic) -> String {
         message.push_str("\nhelp: ");
         message.push_str(help);
     }
-    if let Some(note) = diagnostic.fix_note() {
+    for note in diagnostic.note().into_iter().chain(diagnostic.fix_note()) {
         message.push_str("\nnote: ");
         message.push_str(&note);
     }

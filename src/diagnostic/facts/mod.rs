@@ -6,10 +6,12 @@
 //! `envs/prod: module.disk`.
 
 mod environment;
+mod note;
 mod precedence;
 mod remedy;
 
 pub(crate) use environment::{EnvironmentKind, FailingEnvironment, PathBase};
+pub(crate) use note::Note;
 pub(crate) use precedence::DiagnosticPrecedence;
 pub(crate) use remedy::{FormatPreview, OtherFileEdits, ProviderRelease};
 
@@ -77,6 +79,9 @@ pub(crate) struct Facts {
     is_overflow: bool,
     /// Its help, if that ends in a command.
     command: Option<CommandAdvice>,
+    note: Option<Note>,
+    /// Further places in its file where a suppression applies to it.
+    further_spans: Vec<Span>,
     /// The program in the commands that it suggests.
     program: TerraformTool,
 }
@@ -186,6 +191,18 @@ impl Diagnostic {
     /// the lint is allowed, because nobody has seen those.
     pub(crate) fn is_overflow(&self) -> bool {
         self.facts.is_overflow
+    }
+
+    /// Makes it stand for the same problem at `span` too, so that a suppression there applies.
+    #[must_use]
+    pub(crate) fn also_at(mut self, span: Span, label: &str) -> Self {
+        self.facts.further_spans.push(span);
+        self.related(span, label)
+    }
+
+    /// Returns the places where a suppression applies to it.
+    pub(crate) fn suppressible_spans(&self) -> impl Iterator<Item = Span> {
+        std::iter::once(self.span).chain(self.facts.further_spans.iter().copied())
     }
 
     pub(crate) fn environments(&self) -> &[FailingEnvironment] {

@@ -1,5 +1,6 @@
 //! How a diagnostic is resolved: by edits in one or several files, by the formatter, or only by a person.
 
+use super::Note;
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, Fix, Safety};
 use crate::diagnostic::program::{CommandAdvice, TerraformTool};
@@ -214,7 +215,9 @@ impl Diagnostic {
 
     /// Checks whether its advice has a command that depends on the [`TerraformTool`].
     pub(crate) fn suggests_command(&self) -> bool {
-        self.facts.command.is_some() || self.refusal().and_then(Refusal::command).is_some()
+        self.facts.command.is_some()
+            || matches!(self.facts.note, Some(Note::Command(_)))
+            || self.refusal().and_then(Refusal::command).is_some()
     }
 
     pub(crate) fn set_program(&mut self, program: TerraformTool) {

@@ -80,7 +80,8 @@ impl<'a> UsageTracker<'a> {
     fn remove_suppressed<D: Borrow<Diagnostic>>(&mut self, diagnostics: &mut Vec<D>) {
         let mut spans_by_lint: HashMap<&'static str, Vec<Span>> = HashMap::new();
         for diagnostic in diagnostics.iter().map(D::borrow) {
-            spans_by_lint.entry(diagnostic.lint).or_default().push(first_byte(diagnostic.span));
+            let starts = diagnostic.suppressible_spans().map(first_byte);
+            spans_by_lint.entry(diagnostic.lint).or_default().extend(starts);
         }
 
         let mut covers_by_lint = HashMap::new();
@@ -95,7 +96,8 @@ impl<'a> UsageTracker<'a> {
 
         diagnostics.retain(|diagnostic| {
             let diagnostic = diagnostic.borrow();
-            !covers_by_lint[diagnostic.lint].any_around(first_byte(diagnostic.span))
+            let covers = &covers_by_lint[diagnostic.lint];
+            !diagnostic.suppressible_spans().any(|span| covers.any_around(first_byte(span)))
                 || self.levels.forbids(diagnostic)
         });
     }

@@ -20,6 +20,7 @@ const LAST_RELEASES: [(&str, [u64; 3]); 6] = [
 ];
 
 /// Variants of providers, each with its original. A variant has all the definitions of its original, and more.
+/// Its own built-in releases only contain those [additions].
 const VARIANTS: [(&str, &str); 1] = [("hashicorp/google-beta", "hashicorp/google")];
 
 /// The former addresses of providers, each with the current address.
@@ -103,6 +104,29 @@ pub(crate) fn schema_address(address: &str) -> &str {
 
 pub(super) fn is_variant(address: &str) -> bool {
     schema_address(address) != main_address(address)
+}
+
+/// Returns the types and members that a variant adds to its original in a major version.
+pub(super) fn additions(address: &str, major: u64) -> Option<&'static SchemaRelease> {
+    let release = releases(main_address(address)).iter().rfind(|it| it.version.major == major)?;
+    is_variant(address).then_some(release)
+}
+
+/// Checks whether the built-in releases show that a provider only removes types in a new major version.
+pub(super) fn keeps_types(address: &str) -> bool {
+    let mut successions = releases(address)
+        .array_windows()
+        .filter(|[old, new]| old.version.major == new.version.major)
+        .peekable();
+
+    successions.peek().is_some()
+        && successions.all(|[old, new]| {
+            [DefinitionKind::Resource, DefinitionKind::Data].into_iter().all(|kind| {
+                // Both lists are sorted.
+                let mut kept = new.names(kind).into_iter();
+                old.names(kind).into_iter().all(|name| kept.any(|other| other == name))
+            })
+        })
 }
 
 /// Returns the releases of a provider, starting with the oldest.

@@ -39,6 +39,7 @@ struct ChoiceKey {
     releases: Vec<usize>,
     fit: VersionFit,
     is_of_variant: bool,
+    may_be_newer: bool,
     is_at_oldest_release: bool,
 }
 
@@ -81,15 +82,42 @@ pub(super) fn choose(
             .iter()
             .all(|constraint| constraint.lowest_from(&after_lower_bound).is_none());
 
+    // The additions of one major version would misjudge the code for another.
+    let additions = match &used[..] {
+        [bounds] if is_of_variant => builtin::additions(address, bounds.major.number()),
+        _ => None,
+    };
+
     let choice = ReleaseChoice {
         releases,
         previous_major,
         next_major,
         fit,
         is_of_variant,
+        additions,
+        may_be_newer: may_be_newer(address, &used, constraints),
         is_at_oldest_release,
     };
     Ok(choice.into_shared_schema())
+}
+
+/// Checks whether a version in use may be newer than the release that stands for it, or has no such release.
+fn may_be_newer(
+    address: &str,
+    used: &[ReleaseBounds<'_>],
+    constraints: &[VersionConstraint],
+) -> bool {
+    let is_used = |major| used.iter().any(|bounds| bounds.major.number() == major);
+
+    constraints.iter().any(|constraint| {
+        let exceeds = |bounds: &ReleaseBounds<'_>| {
+            constraint.lowest_from(&bounds.first_unknown(address)).is_some_and(|version| {
+                // The bounds of a later major version answer for their own versions.
+                version.major == bounds.major.number() || !is_used(version.major)
+            })
+        };
+        used.iter().any(exceeds) || !used.iter().any(|it| it.major.is_allowed_by(constraint))
+    })
 }
 
 /// The result of a choice. The fields become those of a [`ProviderSchema`].
@@ -99,6 +127,8 @@ struct ReleaseChoice {
     next_major: Option<Arc<SchemaRelease>>,
     fit: VersionFit,
     is_of_variant: bool,
+    additions: Option<&'static SchemaRelease>,
+    may_be_newer: bool,
     is_at_oldest_release: bool,
 }
 
@@ -116,6 +146,7 @@ impl ReleaseChoice {
             releases: self.releases.iter().map(identity).collect(),
             fit: self.fit,
             is_of_variant: self.is_of_variant,
+            may_be_newer: self.may_be_newer,
             is_at_oldest_release: self.is_at_oldest_release,
         }
     }
@@ -126,6 +157,8 @@ impl ReleaseChoice {
 
         let mut schema = ProviderSchema::new(self.releases, self.fit, source);
         schema.is_of_variant = self.is_of_variant;
+        schema.additions = self.additions;
+        schema.may_be_newer = self.may_be_newer;
         schema.is_at_oldest_release = self.is_at_oldest_release;
         schema.previous_major = self.previous_major;
         schema.next_major = self.next_major;
@@ -326,6 +359,16 @@ struct ReleaseBounds<'a> {
 }
 
 impl ReleaseBounds<'_> {
+    /// Returns the first version after the upper bound that may exist.
+    fn first_unknown(&self, address: &str) -> Version {
+        let upper = self.upper.version();
+        if builtin::is_last_release(address, upper) {
+            Version::start_of(upper.major + 1)
+        } else {
+            upper.next()
+        }
+    }
+
     /// Returns the worst [fit](Self::fit) for any of the `constraints`.
     fn worst_fit(&self, address: &str, constraints: &[VersionConstraint]) -> VersionFit {
         constraints
@@ -339,12 +382,7 @@ impl ReleaseBounds<'_> {
         let lower = self.lower.version();
         let upper = self.upper.version();
 
-        let first_unknown = if builtin::is_last_release(address, upper) {
-            Version::start_of(upper.major + 1)
-        } else {
-            upper.next()
-        };
-        if constraint.lowest_from(&first_unknown).is_some() {
+        if constraint.lowest_from(&self.first_unknown(address)).is_some() {
             return VersionFit::Uncertain;
         }
 

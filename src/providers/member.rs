@@ -11,6 +11,7 @@ use super::Flags;
 use super::rules::{LazyRules, MemberRules};
 use crate::schema::{self, BodyId, Item, Labels, Schema};
 use crate::semantic::types::{CollectionKind, ObjectField, Type, TypeShape};
+use crate::syntax::secret_names::is_named_like_secret;
 use crate::text::compare_names;
 use smol_str::SmolStr;
 use std::sync::{Arc, OnceLock};
@@ -76,6 +77,11 @@ impl SchemaMember {
     /// Checks whether it has any of these `flags`.
     pub(crate) fn is(&self, flags: Flags) -> bool {
         self.flags.intersects(flags)
+    }
+
+    /// Checks whether only bindings have it, which don't say what is sensitive, and its name suggests a secret.
+    pub(crate) fn is_guessed_secret(&self) -> bool {
+        self.is(Flags::NEW) && is_named_like_secret(&self.name)
     }
 
     /// Checks whether the provider only accepts ARNs for it.

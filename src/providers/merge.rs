@@ -43,6 +43,25 @@ pub(super) fn merge(
     MemberMerger { gap, merged_bodies: HashMap::default() }.merge_members(old, new)
 }
 
+/// Returns a member of a provider with the members that a variant adds to it, at any depth.
+pub(super) fn with_additions(
+    original: &Arc<SchemaMember>,
+    additions: &SchemaMember,
+) -> Arc<SchemaMember> {
+    let Some(body) = original.body() else { return Arc::clone(original) };
+
+    let added = additions.members().iter().filter(|member| body.get(&member.name).is_none());
+    let mut members: Vec<_> = added.map(|member| as_optional(member)).collect();
+    members.extend(body.members.iter().map(|member| match additions.get(&member.name) {
+        Some(inner) => with_additions(member, inner),
+        None => Arc::clone(member),
+    }));
+    members.sort_by(|a, b| a.name.cmp(&b.name));
+
+    let leaf = MemberLeaf::Object(Arc::new(MemberBody::new(members)));
+    Arc::new(SchemaMember { leaf, ..SchemaMember::clone(original) })
+}
+
 struct MemberMerger {
     gap: VersionGap,
     /// The results by the addresses of both bodies. The same bodies can occur thousands of times in a definition.

@@ -14,6 +14,7 @@ mod kind;
 mod member;
 mod merge;
 mod name_history;
+mod other_release;
 mod provider;
 mod registry;
 mod release;

@@ -44,7 +44,8 @@ impl ProviderSchema {
         let requires_newer = |constraint: &VersionConstraint| {
             constraint.lowest_from(&start).is_some_and(|lowest| lowest > *newest)
         };
-        if constraints.iter().any(requires_newer) {
+        // An older version may have had a type that was dropped since.
+        if constraints.iter().any(requires_newer) || !self.may_be_newer {
             return NameHistory::Unknown;
         }
 

@@ -8,7 +8,7 @@
 
 use super::choice::choose_built_in;
 use super::definition_cache::DefinitionCache;
-use super::merge::{VersionGap, merge};
+use super::merge::{VersionGap, merge, with_additions};
 use super::release::{ReleaseDefinitions, SchemaRelease};
 use super::saved::{Descriptions, SavedFiles};
 use super::{DefinitionKind, SchemaMember, builtin, is_misspelled, registry, replacements};
@@ -30,7 +30,8 @@ pub(crate) enum VersionFit {
     Between,
     /// The version is of the same major version, but can be older than its first known release.
     Earlier,
-    /// The version can be newer, or of several major versions. Mistakes other than obvious typos are warnings.
+    /// The version can be newer, of several major versions, or older than the only known release. Mistakes other than
+    /// obvious typos are warnings. [`ProviderSchema::may_have_unlisted`] tells these situations apart.
     Uncertain,
 }
 
@@ -50,6 +51,10 @@ pub(crate) struct ProviderSchema {
     pub(crate) label: SchemaLabel,
     /// Whether the provider in use is only a variant of this provider, as `google-beta` is of `google`.
     pub(crate) is_of_variant: bool,
+    /// What that variant adds, if it's known for the major version in use.
+    pub(super) additions: Option<&'static SchemaRelease>,
+    /// Whether the version in use may be newer than the releases.
+    pub(super) may_be_newer: bool,
     /// Whether the version in use is exactly the oldest release. The newer release then only adds deprecations.
     pub(super) is_at_oldest_release: bool,
     /// The releases that the schema is the union of, starting with the oldest. There is at least one.
@@ -60,6 +65,8 @@ pub(crate) struct ProviderSchema {
     pub(super) next_major: Option<Arc<SchemaRelease>>,
     /// The built-in schema that a module without constraints gets.
     unconstrained: OnceLock<Option<Arc<Self>>>,
+    /// The cached result of [`builtin::keeps_types`].
+    pub(super) keeps_types: OnceLock<bool>,
     cache: DefinitionCache,
 }
 
@@ -74,11 +81,14 @@ impl ProviderSchema {
             fit,
             label,
             is_of_variant: false,
+            additions: None,
+            may_be_newer: false,
             is_at_oldest_release: false,
             releases,
             previous_major: None,
             next_major: None,
             unconstrained: OnceLock::new(),
+            keeps_types: OnceLock::new(),
             cache: DefinitionCache::default(),
         }
     }
@@ -166,7 +176,14 @@ impl ProviderSchema {
     pub(crate) fn get(&self, kind: DefinitionKind, name: &str) -> Option<Arc<SchemaMember>> {
         self.cache.get_or_load(kind, name, &|| {
             let successor = || self.next_major.as_ref()?.get(kind, name);
-            Some(replacements::add_missing(self.merge_releases(kind, name)?, successor))
+            let added = self.additions.and_then(|additions| additions.get(kind, name));
+            let Some(union) = self.merge_releases(kind, name) else { return added };
+
+            let definition = replacements::add_missing(union, successor);
+            Some(match added {
+                Some(added) => with_additions(&definition, &added),
+                None => definition,
+            })
         })
     }
 
@@ -192,8 +209,8 @@ impl ProviderSchema {
 
     /// Returns the sorted names of the definitions of a kind.
     pub(crate) fn names(&self, kind: DefinitionKind) -> Vec<&str> {
-        let mut names: Vec<&str> =
-            self.releases.iter().flat_map(|release| release.names(kind)).collect();
+        let releases = self.releases.iter().map(Arc::as_ref).chain(self.additions);
+        let mut names: Vec<&str> = releases.flat_map(|release| release.names(kind)).collect();
         names.sort_unstable();
         names.dedup();
         names
@@ -311,6 +328,10 @@ impl ProviderSchema {
     /// Returns the URL of the documentation of a definition, if the provider is in the public registry.
     pub(crate) fn documentation(&self, kind: DefinitionKind, name: &str) -> Option<String> {
         let version = if self.is_user_export() { None } else { Some(&self.newest().version) };
-        registry::documentation_url(self.address(), version, kind, name)
+        let address = match self.additions {
+            Some(additions) if self.newest().get(kind, name).is_none() => &additions.address,
+            _ => self.address(),
+        };
+        registry::documentation_url(address, version, kind, name)
     }
 }

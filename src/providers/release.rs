@@ -49,6 +49,19 @@ impl SchemaRelease {
         builtin::exports(&self.address).rfind(|export| export.version < self.version)
     }
 
+    pub(super) fn is_saved(&self) -> bool {
+        matches!(self.definitions, ReleaseDefinitions::Saved(_))
+    }
+
+    /// Returns the version from which its rules for values were learned.
+    pub(super) fn version_of_rules(&self) -> &Version {
+        let release = match &self.definitions {
+            ReleaseDefinitions::Saved(saved) => saved.source_of_rules().unwrap_or(self),
+            ReleaseDefinitions::Stored(_) => self,
+        };
+        &release.base_export().unwrap_or(release).version
+    }
+
     /// Returns the major version from which its rules for values were learned.
     pub(super) fn major_of_rules(&self) -> u64 {
         self.base_export().unwrap_or(self).version.major

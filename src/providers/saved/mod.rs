@@ -179,6 +179,11 @@ impl SavedDefinitions {
         self.built_in.as_ref().map_or(VersionFit::Exact, |built_in| built_in.fit_of_rules())
     }
 
+    /// Returns the newest built-in release whose learned rules it copies.
+    pub(super) fn source_of_rules(&self) -> Option<&SchemaRelease> {
+        Some(self.built_in.as_ref()?.newest())
+    }
+
     pub(super) fn names(&self, kind: DefinitionKind) -> impl Iterator<Item = &str> {
         self.index.names(kind)
     }

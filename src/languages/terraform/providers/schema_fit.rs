@@ -59,8 +59,7 @@ impl SchemaFit {
 
     /// Appends the name of the schema to a diagnostic. Makes it a warning if the version is uncertain.
     pub(crate) fn adjust_error(&self, diagnostic: Diagnostic) -> Diagnostic {
-        self.with_schema(diagnostic, &self.provider.label)
-            .at_most(Severity::warning_if(self.is_uncertain()))
+        self.with_release(diagnostic).at_most(Severity::warning_if(self.is_uncertain()))
     }
 
     /// Like [`Self::adjust_error`], for a wrong shape, such as a list in place of a string.
@@ -68,8 +67,14 @@ impl SchemaFit {
     /// Providers usually only change shapes with a major version, so an uncertain version alone does not make
     /// the diagnostic a warning.
     pub(crate) fn adjust_shape_error(&self, diagnostic: Diagnostic) -> Diagnostic {
-        self.with_schema(diagnostic, &self.provider.label)
-            .at_most(Severity::warning_if(self.may_have_other_shapes()))
+        self.with_release(diagnostic).at_most(Severity::warning_if(self.may_have_other_shapes()))
+    }
+
+    /// Appends the name of the schema, and adds a note if the version in use is another one.
+    fn with_release(&self, diagnostic: Diagnostic) -> Diagnostic {
+        let is_core = self.provider.address() == CORE;
+        let note = if is_core { None } else { self.provider.note_on_release(&self.constraints) };
+        self.with_schema(diagnostic, &self.provider.label).with_note(note)
     }
 
     /// Checks whether a value or a block can have a different shape in the version in use.
@@ -92,7 +97,8 @@ impl SchemaFit {
 
     /// Like [`Self::adjust_error`], for a violated rule. It is a warning unless the rules are certain.
     pub(crate) fn adjust_rule_violation(&self, diagnostic: Diagnostic) -> Diagnostic {
-        self.with_schema(diagnostic, &self.provider.label)
+        self.with_schema(diagnostic, &self.provider.label_of_rules())
+            .with_note(self.provider.note_on_rule(&self.constraints))
             .at_most(Severity::warning_if(!self.has_certain_rules()))
     }
 

@@ -132,15 +132,10 @@ impl SecretParts {
             Self::Only(name) => name == key,
             Self::InSchema(member) => member
                 .get(key)
-                .is_none_or(|part| part.contains(Flags::SECRET) || is_guessed_secret(part)),
+                .is_none_or(|part| part.contains(Flags::SECRET) || part.is_guessed_secret()),
             Self::ByName => is_named_like_secret(key),
         }
     }
-}
-
-/// Checks whether a member that only CDK bindings have is named like a secret.
-fn is_guessed_secret(member: &SchemaMember) -> bool {
-    member.is(Flags::NEW) && is_named_like_secret(&member.name)
 }
 
 /// Checks whether `name` is a misspelling of a secret member of `parent`.
@@ -148,6 +143,6 @@ fn is_misspelled_secret(name: &str, parent: &SchemaMember) -> bool {
     parent
         .members()
         .iter()
-        .filter(|member| member.is(Flags::SECRET) || is_guessed_secret(member))
+        .filter(|member| member.is(Flags::SECRET) || member.is_guessed_secret())
         .any(|member| is_misspelled(name, &member.name))
 }

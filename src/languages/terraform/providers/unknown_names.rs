@@ -14,8 +14,7 @@ use crate::diagnostic::verdict::Verdict;
 use crate::diagnostic::{Assumptions, Diagnostic};
 use crate::messages::{unknown_attribute, unknown_block};
 use crate::providers::{
-    CORE, Flags, NameHistory, SchemaMember, VersionFit, is_in_any_release, is_misspelled,
-    is_obvious_typo,
+    CORE, Flags, NameHistory, SchemaMember, is_in_any_release, is_misspelled, is_obvious_typo,
 };
 use crate::span::{Name, Span};
 use std::sync::Arc;
@@ -48,7 +47,7 @@ enum UnknownNameCause {
     MaybeOmitted,
     /// The schema could omit the name too, but the name is close to a valid name.
     ProbableTypo,
-    /// The version in use can be newer than the schema, and the name is not close to a valid name.
+    /// The version in use may have names that the schema lacks, and the name is not close to a valid name.
     MaybeNew,
     /// The name has a kind of typo that no release would choose as a new name.
     ObviousTypo,
@@ -218,9 +217,7 @@ impl SchemaFit {
             return UnknownNameCause::RemovedBeforeKnownSchemas;
         }
 
-        // Unlike `is_uncertain`, this includes Terraform's own provider, which can also get new names.
-        let may_have_new_names = self.provider.fit == VersionFit::Uncertain;
-        if may_have_new_names && !is_typo {
+        if !is_typo && self.provider.may_have_unlisted(self.kind, path) {
             UnknownNameCause::MaybeNew
         } else if self.is_wrong_in_every_release(name, path, valid_names) {
             UnknownNameCause::ObviousTypo
@@ -231,7 +228,7 @@ impl SchemaFit {
 
     /// Checks whether `name`, the end of `path`, is so clearly a typo that the version in use does not matter.
     fn is_wrong_in_every_release(&self, name: &str, path: &[&str], valid_names: &[&str]) -> bool {
-        // We have no schema of a variant such as `google-beta`.
+        // We lack the earlier releases of a variant such as `google-beta`.
         !self.provider.is_of_variant
             && valid_names.iter().any(|valid_name| is_obvious_typo(name, valid_name))
             && !is_in_any_release(self.provider.address(), self.kind, path)
@@ -239,7 +236,9 @@ impl SchemaFit {
 
     /// Checks whether a later version that may be in use is known to have the name at `path`.
     fn is_added_later(&self, path: &[&str]) -> bool {
-        self.is_uncertain() && self.provider.is_in_next_major(self.kind, path)
+        self.is_uncertain()
+            && self.provider.may_have_newer_names()
+            && self.provider.is_in_next_major(self.kind, path)
     }
 
     /// Returns the member at `path` in an earlier major version.

@@ -13,8 +13,8 @@ use crate::languages::terraform::model::{
     Module, ModuleDirectories, ModuleSources, callers, reachable_directories,
 };
 use crate::languages::terraform::upgrade::{UpgradeProgress, UpgradeRun, release_needed_by_fix};
-use crate::lint::is_error;
 use crate::lint::migration::release_needed_by;
+use crate::lint::{LintTrait, is_error};
 use crate::project::Project;
 use crate::providers::{ProviderUpgrade, schema_address};
 use crate::span::Span;
@@ -159,7 +159,7 @@ pub(super) struct RejectedCode {
 /// What identifies [`RejectedCode`] in its module.
 #[derive(PartialEq, Eq, Hash)]
 enum RejectedPlace {
-    /// The code has an error.
+    /// The code has an error, or a warning about an unknown name.
     Error { path: PathBuf, span: Span },
     /// The schema lacks this name, which is not reported because the version in use may be newer.
     UnknownName(String),
@@ -172,8 +172,9 @@ pub(super) fn find_rejected_code(project: &Project) -> HashSet<RejectedCode> {
     for file in project.reported() {
         let path = project.workspace.key(file.path);
         for (_, diagnostic) in &file.diagnostics {
+            // Under a range of versions, an unknown name is only a warning.
             if let Some(provider) = diagnostic.provider()
-                && is_error(diagnostic)
+                && (is_error(diagnostic) || diagnostic.lint_has(LintTrait::ReportsUnknownNames))
             {
                 rejected.insert(RejectedCode {
                     module: parent(&path).to_owned(),

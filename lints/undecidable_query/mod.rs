@@ -8,15 +8,14 @@
 
 mod help;
 mod messages;
+mod outcomes;
+mod verdict;
 
 use crate::diagnostic::Diagnostic;
 use crate::languages::rootform::built_in_dialects::as_of_release;
 use crate::languages::rootform::passes::PolicyPass;
-use crate::languages::rootform::root::{
-    CountTest, LinkQuery, Linked, PolicyIndex, QualifiedName, RuleMatch, TargetedRule,
-};
+use crate::languages::rootform::root::{CountTest, Linked, PolicyIndex, RuleMatch, TargetedRule};
 use crate::lint::declare_lint;
-use crate::span::Span;
 use std::collections::BTreeSet;
 
 declare_lint! {
@@ -29,54 +28,10 @@ declare_lint! {
 }
 
 fn check(linked: &Linked<'_>, policy: &PolicyIndex, out: &mut Vec<Diagnostic>) {
-    let count_before = out.len();
-    check_queries(linked, policy, out);
-    if out.len() == count_before {
-        out.extend(check_resources(linked, policy));
-    }
-
+    out.extend(verdict::check(linked, policy).or_else(|| check_resources(linked, policy)));
     out.extend(
         policy.count_tests.all.iter().filter_map(|test| check_absence(linked, policy, test)),
     );
-}
-
-/// Reports the queries of a policy that are unknown for some of its rules.
-fn check_queries(linked: &Linked<'_>, policy: &PolicyIndex, out: &mut Vec<Diagnostic>) {
-    let owners = linked.targeted_dialects(policy);
-
-    for (span, query) in linked.queries(policy) {
-        let rules = linked.undecided_rules(policy, &owners, query);
-        if rules.is_empty() {
-            out.extend(check_in_all_dialects(linked, policy, span, query));
-            continue;
-        }
-
-        let names: Vec<String> = rules.iter().map(|rule| rule.name().to_string()).collect();
-        let help = help::for_query(linked, policy, &owners, query, &rules);
-        let diagnostic = messages::unknown(span, &names, policy.queries.len()).help(help);
-
-        let mut link_owners = rules.iter().map(|rule| rule.owner).chain(query.contributor_owner());
-        let rests_on_table = link_owners.any(|owner| linked.is_built_in(owner));
-        out.push(if rests_on_table { as_of_release(diagnostic) } else { diagnostic });
-    }
-}
-
-/// Reports the query at `span` if the policy applies to any dialect, and none of them can answer the query.
-fn check_in_all_dialects(
-    linked: &Linked<'_>,
-    policy: &PolicyIndex,
-    span: Span,
-    query: LinkQuery<'_>,
-) -> Option<Diagnostic> {
-    if linked.lacks_selected_dialect {
-        return None;
-    }
-
-    let rules = linked.rules_without_any_answer(policy, query)?;
-    let concept = QualifiedName::in_policy(policy.concept.as_ref()?).to_string();
-    let help = help::for_query(linked, policy, &linked.all_dialects(), query, &rules);
-    let diagnostic = messages::unknown_for_concept(span, &concept, policy.queries.len());
-    Some(as_of_release(diagnostic.help(help)))
 }
 
 /// Reports a policy for any dialect if the repository declares a resource whose rule can answer none of its queries.

@@ -17,7 +17,7 @@
 
 pub(super) mod messages;
 
-use crate::diagnostic::edit::Edit;
+use crate::diagnostic::edit::{Edit, Fix};
 use crate::diagnostic::{Diagnostic, Texts, UnitDiagnostic};
 use crate::id::{FileId, Id};
 use crate::languages::rootform::passes::{RootContext, RootPass, locate};
@@ -144,13 +144,14 @@ fn diagnose(
     let mut diagnostic =
         messages::undeclared(path.span, &path.name, &description, &targets.attributes);
 
-    // The fix needs a single target, in the same file, that has no `identity` block yet.
+    // The fix needs a single target that has no `identity` block yet.
     if let [(target_file, rule)] = targets.rules[..]
-        && target_file == file
         && rule.identity.is_none()
+        && let Some(help) = &diagnostic.help
+        && let Some(edit) = insert_identity(&texts(target_file).text, rule.header, &path.name)
     {
-        let edit = insert_identity(&texts(file).text, rule.header, &path.name);
-        diagnostic = diagnostic.fix_from_help(edit.map(|edit| [edit]));
+        let fix = Fix::risky(help, [edit]);
+        diagnostic.set_fix_in((target_file != file).then(|| texts(target_file)), fix);
     }
 
     for &(target_file, rule) in targets.rules.iter().take(MAX_SHOWN) {

@@ -94,12 +94,12 @@ fn check_read_only_paths(
             && providers.describe(rule, &via.name).is_some_and(|path| path.is_read_only)
         {
             let message = format!(
-                "unreachable target: `{}` is read-only, and the link has no `match`",
+                "unreachable target: the provider computes `{}`, so it never refers to another resource",
                 via.name
             );
             let diagnostic = Diagnostic::new(NAME, via.span, message)
-                .label("a configuration cannot refer to the target here")
-                .help("add a `match` block to compare the value, or use an argument that refers to the target");
+                .label("without `match`, a link only follows references that users write")
+                .help("add a `match` block to find the target by this value, or set `via` to an argument that users write");
             out.push(UnitDiagnostic::new(FileId::new(file), diagnostic));
         }
     }

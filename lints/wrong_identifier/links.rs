@@ -8,14 +8,16 @@
 //! match { by = target.name … } # a name is never equal to an ARN
 //! ```
 
-use super::NAME;
 use super::identifiers::AwsIdentifier;
+use super::{NAME, contradictions};
 use crate::diagnostic::{Diagnostic, Texts, UnitDiagnostic};
 use crate::id::{FileId, Id};
 use crate::languages::rootform::evidence::DialectProviders;
+use crate::languages::rootform::passes::link_names::last_name;
 use crate::languages::rootform::root::{Emitted, Key, Root, SpannedName};
 use crate::text::listed;
-use foldhash::HashMap;
+use foldhash::{HashMap, HashSet};
+use std::cell::LazyCell;
 use std::collections::BTreeSet;
 
 pub(super) fn check(
@@ -28,6 +30,12 @@ pub(super) fn check(
     if !root.names_are_known() {
         return;
     }
+
+    // These links are already reported, together with the link that they contradict.
+    let contradicting = LazyCell::new(|| {
+        let found = contradictions::find_all(root);
+        found.iter().map(|it| (it.link.file, it.link.via.span)).collect::<HashSet<_>>()
+    });
 
     let mut targets = HashMap::default();
     for Emitted { file, rule, link, to } in root.emitted() {
@@ -59,6 +67,7 @@ pub(super) fn check(
 
         if let Some(diagnostic) = wrong_type.or_else(never_equal)
             && providers.describe(rule, &via.name).is_some()
+            && !contradicting.contains(&(file, via.span))
         {
             out.push(UnitDiagnostic::new(FileId::new(file), diagnostic));
         }
@@ -129,9 +138,4 @@ fn incomparable(via: &SpannedName, compared: &SpannedName, needed: &str) -> Diag
     Diagnostic::new(NAME, compared.span, message).help(format!(
         "compare `target.{needed}`, and list `{needed}` in the target's `identity` and `endpoint`"
     ))
-}
-
-/// Returns `subnet_ids` for `vpc_config[0].subnet_ids[0]`.
-fn last_name(path: &str) -> &str {
-    path.rsplit(['.', '[']).find(|step| !step.ends_with(']')).unwrap_or(path)
 }

@@ -9,6 +9,7 @@
 mod changed;
 mod changed_report;
 mod changed_values;
+mod contradictions;
 mod group_names;
 mod identifiers;
 mod links;
@@ -16,7 +17,7 @@ mod references;
 
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::Fix;
-use crate::languages::rootform::passes::ProviderPass;
+use crate::languages::rootform::passes::{ProviderPass, RootPass};
 use crate::languages::terraform::constructs::nested_blocks::attributes_in;
 use crate::languages::terraform::environments::placeholders::is_placeholder;
 use crate::languages::terraform::model::Declaration;
@@ -34,7 +35,7 @@ declare_lint! {
     summary: "mix-up between a resource's name, ID, and ARN",
     languages: [Terraform, Rootform],
     fix: Unsafe,
-    passes: [ModulePass(check), ProviderPass(links::check)],
+    passes: [ModulePass(check), RootPass(contradictions::check), ProviderPass(links::check)],
 }
 
 fn check(context: &ModuleContext<'_>) {

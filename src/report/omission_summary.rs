@@ -22,13 +22,35 @@ const MAX_PATHS: usize = 2;
 const WHOLE_PATHS: [OmissionKind; 3] =
     [OmissionKind::HiddenDirectory, OmissionKind::VariableFile, OmissionKind::Schema];
 
-/// Returns a line for each of the biggest gaps that have a remedy, and a line that counts the rest.
 pub(super) fn summary(omissions: &[(PathBuf, Omission)]) -> String {
+    providers_without_schema(omissions) + &biggest_gaps(omissions)
+}
+
+/// Returns a line for each provider that has Rootform rules, but no schema.
+fn providers_without_schema(omissions: &[(PathBuf, Omission)]) -> String {
+    let mut by_provider = BTreeMap::new();
+    for (_, omission) in omissions {
+        if let Some((provider, count)) = omission.rules_without_schema() {
+            by_provider.entry(provider).or_insert((0, omission)).0 += count;
+        }
+    }
+
+    let line = |(count, omission): (usize, &Omission)| {
+        let rules = counted(count, "rule");
+        logs::line(&format!("not checked: {rules}: {}", omission.explanation())) + "\n"
+    };
+    by_provider.into_values().map(line).collect()
+}
+
+/// Returns a line for each of the biggest other gaps that have a remedy, and a line that counts the rest.
+fn biggest_gaps(omissions: &[(PathBuf, Omission)]) -> String {
     let mut by_advice: BTreeMap<String, OmissionGroup<'_>> = BTreeMap::new();
     let mut rest = OmissionGroup::default();
 
     // A setting with no effect already has a warning of its own.
-    let listed = omissions.iter().filter(|(_, omission)| omission.kind != OmissionKind::Setting);
+    let listed = omissions.iter().filter(|(_, omission)| {
+        omission.kind != OmissionKind::Setting && omission.rules_without_schema().is_none()
+    });
     for (path, omission) in listed {
         let group = match omission.summary() {
             Some(advice) => by_advice.entry(advice).or_default(),

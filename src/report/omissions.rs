@@ -5,7 +5,7 @@ use super::omission_summary::summary;
 use crate::diagnostic::Level;
 use crate::diagnostic::omission::{Omission, OmissionKind};
 use crate::text::PathText;
-use crate::text::{on_one_line, quoted};
+use crate::text::{counted, on_one_line, quoted};
 use std::borrow::Cow;
 use std::path::PathBuf;
 
@@ -60,6 +60,10 @@ impl<'a> UncheckedParts<'a> {
 pub(crate) fn describe_omission(omission: &Omission) -> String {
     let Omission { kind, names, .. } = omission;
     let reason = omission.explanation();
+    if let Some((_, count)) = omission.rules_without_schema() {
+        return on_one_line(format!("{}: {reason}", counted(count, "rule")));
+    }
+
     let amount = kind.describe(omission.count());
     if names.is_empty() {
         return on_one_line(format!("{amount}: {reason}"));
@@ -96,7 +100,8 @@ pub(crate) fn footer(parts: UncheckedParts<'_>, lists_all: bool) -> String {
         let Omission { kind, names, .. } = omission;
         let path = path.to_slash_lossy();
 
-        if names_that_fit(names).len() < names.len() {
+        // The types of a provider without a schema would only repeat the dialect.
+        if omission.rules_without_schema().is_none() && names_that_fit(names).len() < names.len() {
             let (amount, reason) = (kind.describe(omission.count()), omission.explanation());
             lines.push(format!("not checked in `{path}`: {amount}: {reason}"));
             lines.extend(names.iter().map(|name| format!("  `{name}`")));

@@ -43,4 +43,8 @@ rule "queue" {
   }
 
   as = concept.queue
+
+  identity {
+    attributes = ["url"]
+  }
 }

@@ -187,6 +187,16 @@ impl Omission {
         Some(self.reason.summary(self.program)?.into_owned())
     }
 
+    /// Returns the address of a provider without a schema and its number of Rootform rules, if it's about those.
+    pub(crate) fn rules_without_schema(&self) -> Option<(&str, usize)> {
+        match &self.reason {
+            OmissionReason::Schema(SchemaLimit::RulesWithoutSchema { provider, count }) => {
+                Some((provider, *count))
+            }
+            _ => None,
+        }
+    }
+
     /// Compares two omissions of one path by the order in which reports list them.
     pub(crate) fn compare_for_report(&self, other: &Self) -> Ordering {
         self.kind

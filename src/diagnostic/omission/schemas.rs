@@ -54,8 +54,13 @@ pub(crate) enum SchemaLimit {
     TooManyVersions { limit: usize },
 
     // The rules of a Rootform dialect.
+    /// `count` rules match types of a provider that `rf` has no schema for.
+    #[error("{}", NoSchema::Provider.describe(.provider))]
+    RulesWithoutSchema { provider: String, count: usize },
     #[error("a newer provider version might have this type")]
     UnknownTypeInRule,
+    #[error("the built-in schema lacks this type, but your older version might have it")]
+    FormerTypeInRule,
     #[error("the schema lacks this path or value, but a newer provider version might have it")]
     UnknownPathInRule,
 }
@@ -64,7 +69,7 @@ impl SchemaLimit {
     /// Returns the command that checks the code, or that lets `rf` check it.
     pub(super) fn command(&self) -> Option<CommandAdvice> {
         match self {
-            Self::NoSchema { cause: NoSchema::Provider, .. } => {
+            Self::NoSchema { cause: NoSchema::Provider, .. } | Self::RulesWithoutSchema { .. } => {
                 Some(CommandAdvice::new("add it with", CommandAdvice::SAVE_SCHEMAS, ""))
             }
             Self::MajorWithoutRules { .. } | Self::UncertainRule { .. } => {
@@ -74,6 +79,7 @@ impl SchemaLimit {
             Self::UnknownName { .. }
             | Self::UnknownNameInBindings { .. }
             | Self::MaybeTooNew { .. }
+            | Self::FormerTypeInRule
             | Self::UncertainBlockSyntax { .. }
             | Self::UncertainDeprecation { .. } => {
                 let advice = "to check, save your version's schema with";

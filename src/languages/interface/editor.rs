@@ -158,11 +158,13 @@ pub(crate) trait LanguageEditor {
         None
     }
 
-    /// Returns the references that are most likely meant as an `argument` of a call. They are offered first.
+    /// Returns the references that are most likely meant in an `attribute`, or as an `argument` of a call in it. They are
+    /// offered first.
     fn likely_references(
         &self,
         _cursor: &EditorCursor<'_>,
-        _argument: CursorArgument<'_>,
+        _attribute: &str,
+        _argument: Option<CursorArgument<'_>>,
     ) -> HashSet<String> {
         HashSet::default()
     }

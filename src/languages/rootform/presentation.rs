@@ -8,8 +8,11 @@
 //! }
 //! ```
 
+use super::evidence::type_kind;
 use super::typing::SymbolKind;
 use crate::languages::interface::symbols::{Occurrence, Role, Symbol};
+use crate::providers::DefinitionKind;
+use crate::span::Span;
 use crate::syntax::document::Document;
 
 /// The sections of the file. Their keys are resource types, or names of the given kind.
@@ -29,6 +32,40 @@ pub(crate) enum Content {
     Symbol,
     /// A text that is shown.
     Label,
+}
+
+/// A key such as `resource/aws_subnet` or `data/aws_ami`.
+pub(super) struct TypeKey {
+    pub(super) section: &'static str,
+    pub(super) kind: DefinitionKind,
+    pub(super) name: String,
+    /// The span of the key, without its quotes.
+    pub(super) span: Span,
+}
+
+/// Returns the keys that refer to resource types and data sources.
+pub(super) fn type_keys(document: Document<'_>) -> Vec<TypeKey> {
+    let mut keys = Vec::new();
+    for items in document.top_level().iter() {
+        let Some(&(section, None, _)) = SECTIONS.iter().find(|(name, ..)| items.is(name)) else {
+            continue;
+        };
+
+        for entry in items.items().iter() {
+            let key = entry.name();
+            if let Some((block, name)) = key.split_once('/')
+                && let Some(kind) = type_kind(Some(block))
+            {
+                keys.push(TypeKey {
+                    section,
+                    kind,
+                    name: name.to_owned(),
+                    span: entry.name_span(),
+                });
+            }
+        }
+    }
+    keys
 }
 
 /// Returns the keys that refer to rules and concepts.

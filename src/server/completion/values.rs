@@ -131,8 +131,8 @@ fn complete_expression(
 
     let argument = argument_at_cursor(context);
     candidates.retain(|candidate| editor.fits_position(&candidate.label, attribute, argument));
-    if let Some(argument) = argument {
-        let likely = editor.likely_references(cursor, argument);
+    let likely = editor.likely_references(cursor, attribute, argument);
+    if !likely.is_empty() {
         candidates.sort_by_key(|candidate| !likely.contains(&candidate.label));
     }
     Completions { start, candidates }

@@ -322,7 +322,8 @@ fn the_summary_counts_what_the_json_output_lists() {
     let stderr = |files| {
         String::from_utf8(TestDir::new(files).command(&["lint"]).output().unwrap().stderr).unwrap()
     };
-    let summary = "not checked: 2 resources and 1 provider type or path (`acme_a`); run `rf providers` to see which schemas to add\n\
+    let summary = "not checked: 1 rule: no schema for `acme/acme`; add it with `terraform providers schema -json | rf providers --save -`\n\
+                   not checked: 2 resources; run `rf providers` to see which schemas to add\n\
                    not checked: 1 module call; run `terraform get` in each root module\n\
                    not checked: 1 skipped file and 2 other items; pass `--show-all` for details\n\
                    checked 3 files: ";

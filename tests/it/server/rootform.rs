@@ -203,6 +203,27 @@ fn a_query_first_offers_what_the_target_links_to() {
 }
 
 #[test]
+fn to_first_offers_the_targets_that_fit_via() {
+    for (fields, fitting) in [
+        ("to = |;via = source.instance_ids[0]", &["rule.crane"][..]),
+        ("via = source.network[0].instance_id;to = rule.|", &["rule.crane"]),
+        (
+            "to = |;via = source.subnet_id",
+            &["concept.dock", "rf.concept.subnet", "rule.dock", "rule.pier"],
+        ),
+    ] {
+        let mut client = client();
+        client.open("harbor/linked.rf.hcl", LINKED_RULES);
+        let rule = format!("rule \"r\" {{;contribution {{;{fields};}};}}");
+        let found = ask(&mut client, "completion", "harbor/new.rf.hcl", &rule);
+
+        let first: BTreeSet<_> =
+            (0..fitting.len()).map(|index| found[index]["label"].as_str().unwrap()).collect();
+        assert_eq!(first, fitting.iter().copied().collect(), "{fields}");
+    }
+}
+
+#[test]
 fn hover_in_a_policy_explains_rules_and_shared_concepts() {
     for (reference, expected) in [
         ("harbor.rule.pi|er", r#"Matches `resource "aws_subnet"`, under a condition."#),

@@ -14,7 +14,7 @@ use super::policies::PolicyReferences;
 use super::presentation_path;
 use super::roots::{EnclosingRoot, SourceRoot};
 use super::selections::SelectingLocks;
-use crate::db::Files;
+use crate::db::{Files, ParsedFile};
 use crate::diagnostic::omission::{OmissionKind, OmissionReason, Omissions};
 use crate::diagnostic::{Assumptions, Diagnostic, Location, UnitDiagnostic};
 use crate::id::{FileId, Id};
@@ -50,16 +50,29 @@ pub(super) fn check_unit(unit: &Path, files: Files<'_>) -> UnitReport {
     }
 
     if let Some(path) = presentation_path(unit, &source, files) {
-        report_presentation(path, &source.root, files, &mut report);
+        report_presentation(path, &source, files, &mut report);
     }
     report
 }
 
 /// Adds the `presentation.json` at `path` to `report`, with its diagnostics.
-fn report_presentation(path: PathBuf, dialect: &Root, files: Files<'_>, report: &mut UnitReport) {
+fn report_presentation(
+    path: PathBuf,
+    source: &SourceRoot,
+    files: Files<'_>,
+    report: &mut UnitReport,
+) {
     let text = files.text(&path).unwrap_or_default();
     let passes = files.engine().passes(&mut std::iter::once(path.as_path()), files);
-    for diagnostic in check_presentation(&text, dialect, &passes) {
+    let mut diagnostics = check_presentation(&text, &source.root, &passes);
+
+    if let Some(document) = files.get::<ParsedFile>(&path).valid_document() {
+        let providers = DialectProviders::new(source.providers(files));
+        let omissions = &mut report.omissions;
+        diagnostics.extend(evidence::check_presented_types(document, &providers, omissions));
+    }
+
+    for diagnostic in diagnostics {
         report.add(&path, diagnostic);
     }
     report.attachments.push(path);

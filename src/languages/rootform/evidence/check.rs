@@ -1,19 +1,23 @@
 //! Checks the types and paths in a dialect against the schemas of its providers.
 
+use super::compared_paths::ComparedPaths;
 use super::path_check::{PathObjection, check_path};
 use super::providers::TypeDefinition;
 use super::type_check::check_unknown_type;
-use super::{DialectProviders, Evidence, PathRead, StoredText};
+use super::{DialectProviders, Evidence, MatchedType, PathRead, StoredText};
 use crate::db::ParsedFile;
-use crate::diagnostic::omission::{OmissionKind, Omissions, SchemaLimit};
-use crate::diagnostic::{RelatedFile, Texts, UnitDiagnostic};
+use crate::diagnostic::omission::{NoSchema, OmissionKind, Omissions, SchemaLimit};
+use crate::diagnostic::{Location, RelatedFile, Texts, UnitDiagnostic};
 use crate::id::{FileId, Id};
+use crate::languages::rootform::passes::locate;
 use crate::languages::rootform::root::Root;
 use crate::source::file_types::FileType;
 use crate::span::Span;
 use crate::suggest::SuggestionBudget;
 use crate::syntax::document::Document;
+use foldhash::HashSet;
 use std::cell::OnceCell;
+use std::collections::BTreeMap;
 use std::ops::Range;
 use std::sync::Arc;
 
@@ -26,22 +30,37 @@ pub(crate) fn check(
     omissions: &mut Omissions,
 ) {
     let mut budget = SuggestionBudget::default();
+    let mut uncovered = UncoveredRules::default();
+    let compared_paths = OnceCell::new();
 
     for (file, index) in root.files.iter().enumerate() {
         let context = EvidenceContext {
+            root,
+            compared_paths: &compared_paths,
             evidence: &index.evidence,
             providers,
             texts,
             file,
             parsed: OnceCell::new(),
         };
-        let definitions = context.resolve_types(&mut budget, out, omissions);
+        let definitions = context.resolve_types(&mut budget, &mut uncovered, out, omissions);
         context.check_paths(&definitions, out, omissions);
+    }
+
+    for (provider, (rules, types)) in uncovered {
+        let reason = SchemaLimit::RulesWithoutSchema { provider, count: rules.len() };
+        omissions.add(OmissionKind::Rules, reason, types);
     }
 }
 
+/// For each provider without a schema, the files and headers of its rules, and the types that they match.
+type UncoveredRules = BTreeMap<String, (HashSet<(usize, Option<Span>)>, Vec<String>)>;
+
 /// The evidence of one file, with everything that its checks read.
 pub(super) struct EvidenceContext<'a> {
+    root: &'a Root,
+    /// The links of the whole dialect, if a diagnostic has needed them.
+    compared_paths: &'a OnceCell<ComparedPaths<'a>>,
     pub(super) evidence: &'a Evidence,
     pub(super) providers: &'a DialectProviders,
     texts: Texts<'a>,
@@ -56,6 +75,7 @@ impl<'a> EvidenceContext<'a> {
     fn resolve_types(
         &self,
         budget: &mut SuggestionBudget,
+        uncovered: &mut UncoveredRules,
         out: &mut Vec<UnitDiagnostic>,
         omissions: &mut Omissions,
     ) -> Vec<Vec<TypeDefinition<'a>>> {
@@ -68,13 +88,47 @@ impl<'a> EvidenceContext<'a> {
             if definitions.is_empty() {
                 if let Some(diagnostic) = check_unknown_type(self, matched_type, budget) {
                     out.push(UnitDiagnostic { file: FileId::new(self.file), diagnostic });
-                } else if let Some(reason) = self.providers.why_schema_is_missing(name) {
-                    omissions.add(OmissionKind::Rules, reason, [name.to_owned()]);
+                } else {
+                    self.record_unchecked_type(matched_type, uncovered, omissions);
                 }
             }
             definitions_by_type.push(definitions);
         }
         definitions_by_type
+    }
+
+    fn record_unchecked_type(
+        &self,
+        matched_type: &MatchedType,
+        uncovered: &mut UncoveredRules,
+        omissions: &mut Omissions,
+    ) {
+        let name = self.evidence.text(matched_type.name);
+        match self.providers.why_schema_is_missing(matched_type.kind, name) {
+            Some(SchemaLimit::NoSchema { provider, cause: NoSchema::Provider }) => {
+                // A rule with a composition matches several types.
+                let header = self
+                    .root
+                    .rule_around(self.file, matched_type.name.span)
+                    .map(|rule| rule.header);
+                let (rules, types) = uncovered.entry(provider).or_default();
+                rules.insert((self.file, header));
+                types.push(name.to_owned());
+            }
+            Some(reason) => omissions.add(OmissionKind::Rules, reason, [name.to_owned()]),
+            None => {}
+        }
+    }
+
+    /// Returns the `by` paths of the links that compare an attribute in an `identity` block.
+    pub(super) fn comparisons_of(&self, read: &PathRead) -> impl Iterator<Item = Location> {
+        let compared_paths = self.compared_paths.get_or_init(|| ComparedPaths::of(self.root));
+        let path = self.evidence.text(read.path);
+
+        let rule = self.root.rule_around(self.file, read.path.span);
+        rule.into_iter()
+            .flat_map(move |rule| compared_paths.in_links_to(rule, path))
+            .map(|(file, span)| locate(file, span, self.file, self.texts))
     }
 
     fn check_paths(

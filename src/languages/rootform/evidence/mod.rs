@@ -14,6 +14,7 @@
 
 mod check;
 mod collect;
+mod compared_paths;
 mod comparison;
 mod kind;
 mod path_check;
@@ -29,6 +30,7 @@ pub(crate) use kind::{type_kind, with_kind};
 pub(crate) use path_fixes::review_fix;
 pub(crate) use providers::{DialectProviders, ProviderBinding, TypeDefinition};
 pub(crate) use steps::{member_at, type_at};
+pub(crate) use type_check::check_presented_types;
 
 use crate::providers::DefinitionKind;
 use crate::span::Span;

@@ -17,6 +17,7 @@ use super::steps::{InvalidStep, StepFault, ValueAtPath, follow};
 use super::usage_check::check_usage;
 use super::{PathRead, PathUsage};
 use crate::diagnostic::edit::Edit;
+use crate::diagnostic::omission::SchemaLabel;
 use crate::diagnostic::{Diagnostic, Severity};
 use crate::languages::rootform::value::attribute_path_fault;
 use crate::messages::{unknown_path, wrong_path_type};
@@ -107,15 +108,15 @@ fn creates_duplicate(context: &EvidenceContext<'_>, read: &PathRead, edit: &Edit
 }
 
 /// Checks one path against the schema of one provider.
-struct PathChecker<'a> {
-    context: &'a EvidenceContext<'a>,
+struct PathChecker<'a, 'c> {
+    context: &'a EvidenceContext<'c>,
     read: &'a PathRead,
     /// The steps of `read`.
     path: &'a str,
     provider: &'a ProviderSchema,
 }
 
-impl PathChecker<'_> {
+impl PathChecker<'_, '_> {
     fn check(&self, type_schema: &SchemaMember) -> Option<PathObjection> {
         let configuration;
         let start = if matches!(self.read.usage, PathUsage::ProviderVia) {
@@ -142,7 +143,12 @@ impl PathChecker<'_> {
         if self.is_outdated() {
             return Some(PathObjection::Doubtful);
         }
-        self.certain_objection(diagnostic, wrong_path_type::CODE)
+        let note = self.context.providers.note_on_release(self.context.type_name(self.read));
+        self.certain_objection(
+            diagnostic.with_note(note),
+            wrong_path_type::CODE,
+            &self.provider.label,
+        )
     }
 
     /// Checks that the provider allows a value which satisfies a comparison with a literal.
@@ -155,8 +161,9 @@ impl PathChecker<'_> {
             return Some(PathObjection::Doubtful);
         }
 
-        let diagnostic = wrong_path_type::never_true(comparison.span, self.path, &conflict.allowed);
-        self.certain_objection(diagnostic, wrong_path_type::CODE)
+        let diagnostic = wrong_path_type::never_true(comparison.span, self.path, &conflict.allowed)
+            .with_note(self.context.providers.note_on_rule(self.context.type_name(self.read)));
+        self.certain_objection(diagnostic, wrong_path_type::CODE, &self.provider.label_of_rules())
     }
 
     /// Checks whether the version in use may allow values at the path that the schema does not list.
@@ -174,9 +181,11 @@ impl PathChecker<'_> {
             return Some(PathObjection::Doubtful);
         }
 
-        let diagnostic =
-            self.describe_invalid_step(step)?.at_most(Severity::warning_if(is_doubtful));
-        self.certain_objection(diagnostic, unknown_path::CODE)
+        let diagnostic = self
+            .describe_invalid_step(step)?
+            .at_most(Severity::warning_if(is_doubtful))
+            .with_note(self.context.providers.note_on_release(self.context.type_name(self.read)));
+        self.certain_objection(diagnostic, unknown_path::CODE, &self.provider.label)
     }
 
     /// Checks whether the version of the provider in use may have a step that the schema lacks.
@@ -190,10 +199,7 @@ impl PathChecker<'_> {
 
         // Within a major version, the provider may add attributes.
         matches!(step.fault(), StepFault::UnknownAttribute)
-            && self
-                .path
-                .get(..step.range.end)
-                .is_some_and(|path| self.may_be_newer_than_schema(path))
+            && self.path.get(..step.range.end).is_some_and(|path| self.may_be_unlisted(path))
     }
 
     /// Returns the diagnostic for an invalid step.
@@ -266,6 +272,7 @@ impl PathChecker<'_> {
         &self,
         mut diagnostic: Diagnostic,
         via_code: &'static str,
+        label: &SchemaLabel,
     ) -> Option<PathObjection> {
         // The syntax of a path in a string is reported by another lint.
         if attribute_path_fault(self.path).is_some() {
@@ -281,15 +288,15 @@ impl PathChecker<'_> {
             diagnostic.fix_in_words();
         }
 
-        let schema_label = self.provider.label.to_string();
+        let schema_label = label.to_string();
         Some(PathObjection::Certain(Box::new(unknown_path::with_schema(diagnostic, &schema_label))))
     }
 
-    /// Checks whether a `path` that the schema lacks may be newer than the schema. It is not if the
-    /// provider is known to have removed it.
-    fn may_be_newer_than_schema(&self, path: &str) -> bool {
-        self.context.providers.is_uncertain(self.context.type_name(self.read))
-            && self.provider.removed_member(self.kind(), &self.schema_path(path)).is_none()
+    /// Checks whether the version in use may have a `path` that the schema lacks, and that the provider hasn't removed.
+    fn may_be_unlisted(&self, path: &str) -> bool {
+        let path = self.schema_path(path);
+        self.context.providers.may_have_unlisted(self.kind(), &path)
+            && self.provider.removed_member(self.kind(), &path).is_none()
     }
 
     fn is_outdated(&self) -> bool {

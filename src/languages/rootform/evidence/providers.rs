@@ -1,6 +1,7 @@
 //! The providers that a dialect declares, with their schemas.
 
 use crate::db::{Files, parent};
+use crate::diagnostic::facts::Note;
 use crate::diagnostic::omission::SchemaLimit;
 use crate::languages::rootform::grammar::{STRUCTURE, Structure};
 use crate::languages::rootform::value::{constraint_fault, provider_fault};
@@ -106,6 +107,8 @@ pub(crate) struct DialectProviders {
     without_schema: Vec<ProviderWithoutSchema>,
     /// The addresses of the providers whose schema describes an older major version.
     outdated: Vec<String>,
+    /// The allowed versions of each provider in `with_schema`.
+    versions: Vec<Vec<VersionConstraint>>,
 }
 
 struct ProviderWithoutSchema {
@@ -131,6 +134,7 @@ impl DialectProviders {
                         providers.outdated.push(provider.address().to_owned());
                     }
                     providers.with_schema.push(provider);
+                    providers.versions.push(versions);
                 }
                 Err(cause) => {
                     providers.without_schema.push(ProviderWithoutSchema { address, cause });
@@ -165,22 +169,47 @@ impl DialectProviders {
         self.possible_owner_without_schema(type_name).is_some()
     }
 
-    /// Checks whether the versions in use may have more than the schemas say about this type.
-    pub(super) fn is_uncertain(&self, type_name: &str) -> bool {
-        self.may_lack_schema_for(type_name)
-            || self.with_schema.iter().any(|provider| {
-                provider.fit == VersionFit::Uncertain && owns(provider.address(), type_name)
-            })
+    /// Checks whether a version in use may have a name that the schemas lack. `path` starts with a type.
+    pub(super) fn may_have_unlisted(&self, kind: DefinitionKind, path: &[&str]) -> bool {
+        self.may_lack_schema_for(path[0])
+            || self.owners(path[0]).any(|(provider, _)| provider.may_have_unlisted(kind, path))
+    }
+
+    /// Returns the note for a diagnostic about a type or its paths, if the schema is of another version.
+    pub(super) fn note_on_release(&self, type_name: &str) -> Option<Note> {
+        self.owners(type_name).find_map(|(provider, versions)| provider.note_on_release(versions))
+    }
+
+    /// Like [`Self::note_on_release`], for a rule about values.
+    pub(super) fn note_on_rule(&self, type_name: &str) -> Option<Note> {
+        self.owners(type_name).find_map(|(provider, versions)| provider.note_on_rule(versions))
+    }
+
+    /// Returns the schema and the allowed versions of each provider whose prefix a type has.
+    fn owners(
+        &self,
+        type_name: &str,
+    ) -> impl Iterator<Item = (&ProviderSchema, &[VersionConstraint])> {
+        let all = self.with_schema.iter().zip(&self.versions);
+        all.filter(move |(provider, _)| owns(provider.address(), type_name))
+            .map(|(provider, versions)| (&**provider, &versions[..]))
     }
 
     /// Returns why no schema has a type, unless the type is a mistake.
-    pub(super) fn why_schema_is_missing(&self, type_name: &str) -> Option<SchemaLimit> {
+    pub(super) fn why_schema_is_missing(
+        &self,
+        kind: DefinitionKind,
+        type_name: &str,
+    ) -> Option<SchemaLimit> {
         if let Some(ProviderWithoutSchema { address, cause }) =
             self.possible_owner_without_schema(type_name)
         {
             return Some(SchemaLimit::NoSchema { provider: address.clone(), cause: cause.clone() });
         }
-        self.is_uncertain(type_name).then_some(SchemaLimit::UnknownTypeInRule)
+        if self.owners(type_name).any(|(provider, _)| provider.may_have_newer_names()) {
+            return Some(SchemaLimit::UnknownTypeInRule);
+        }
+        self.may_have_unlisted(kind, &[type_name]).then_some(SchemaLimit::FormerTypeInRule)
     }
 
     /// Returns a provider without a schema that may have this type.

@@ -74,6 +74,12 @@ impl<'m> ValueAtPath<'m> {
         if self.layers.is_empty() { self.innermost_scalar_type() } else { None }
     }
 
+    /// Checks whether it's a string that no export has, and that is named like a secret. Bindings don't say what is
+    /// sensitive.
+    pub(super) fn is_guessed_secret(self) -> bool {
+        self.member.is_guessed_secret() && self.scalar_type() == Some(ScalarType::String)
+    }
+
     pub(super) fn is_object(self) -> bool {
         self.layers.is_empty() && self.member.body().is_some()
     }

@@ -30,8 +30,8 @@ pub(super) fn check_usage(
             Some(wrong_path_type::mismatch(span, path, wrong_path_type::VIA, &value.noun()))
         }
         PathUsage::Identity => {
-            if value.is_sensitive {
-                return Some(sensitive_path::sensitive(span, path, "identity"));
+            if let Some(diagnostic) = check_secrecy(span, path, value, "identity") {
+                return Some(sensitive_path::with_links(diagnostic, context.comparisons_of(read)));
             }
             if can_be_key(value) {
                 return None;
@@ -50,6 +50,19 @@ pub(super) fn check_usage(
     }
 }
 
+/// Reports a sensitive value in `where` or `identity`, which is its `reader`.
+fn check_secrecy(
+    span: Span,
+    path: &str,
+    value: ValueAtPath<'_>,
+    reader: &str,
+) -> Option<Diagnostic> {
+    if value.is_sensitive {
+        return Some(sensitive_path::sensitive(span, path, reader));
+    }
+    value.is_guessed_secret().then(|| sensitive_path::named_like_secret(span, path, reader))
+}
+
 /// Checks whether a value can identify a resource.
 fn can_be_key(value: ValueAtPath<'_>) -> bool {
     value.is_dynamic()
@@ -64,8 +77,8 @@ fn check_operand(
     expected: Option<ScalarType>,
 ) -> Option<Diagnostic> {
     let path = context.evidence.text(read.path);
-    if value.is_sensitive {
-        return Some(sensitive_path::sensitive(read.path.span, path, "where"));
+    if let Some(diagnostic) = check_secrecy(read.path.span, path, value, "where") {
+        return Some(diagnostic);
     }
     if value.is_dynamic() {
         return None;

@@ -4,6 +4,7 @@ mod assertions;
 mod assumptions;
 mod condition;
 mod explanation;
+pub(crate) mod link_names;
 mod one_line;
 pub(crate) mod removal;
 

@@ -1,7 +1,7 @@
 //! Queries that lints make about a source root.
 
 use super::symbol_table::RuleId;
-use super::{Key, Link, Matched, PolicyIndex, Root, RootKind, RuleIndex, SpannedName};
+use super::{Key, Link, Matched, PolicyIndex, Root, RootKind, RuleIndex, SpannedName, SymbolId};
 use crate::languages::rootform::builtins;
 use crate::languages::rootform::evidence::ProviderBinding;
 use crate::languages::rootform::typing::SymbolKind;
@@ -164,6 +164,12 @@ impl Root {
         Some(self.rule_at(self.names.rule(name)?))
     }
 
+    /// Returns the rule that contains a `span` in a `file`, given that some rule does.
+    pub(crate) fn rule_around(&self, file: usize, span: Span) -> Option<&RuleIndex> {
+        let rules = &self.files[file].rules;
+        rules[..rules.partition_point(|rule| rule.header.start <= span.start)].last()
+    }
+
     pub(super) fn rule_at(&self, id: RuleId) -> &RuleIndex {
         &self.files[id.file].rules[id.rule]
     }
@@ -188,13 +194,17 @@ impl Root {
         let mut links_by_target: BTreeMap<_, Vec<Emitted<'_>>> = BTreeMap::new();
 
         for emitted in self.emitted() {
-            // `concept.queue` and `cloud.concept.queue` are the same target in the dialect `cloud`.
-            let to = emitted.to;
-            let other_owner = if self.names.is_own(to.owner()) { None } else { to.owner() };
-            links_by_target.entry((to.kind, other_owner, &to.name.name)).or_default().push(emitted);
+            let (owner, kind, name) = self.symbol_id(emitted.to);
+            links_by_target.entry((kind, owner, name)).or_default().push(emitted);
         }
 
         links_by_target.into_values().map(|links| self.link_target(links)).collect()
+    }
+
+    /// Returns a value that is equal for `concept.queue` and `cloud.concept.queue` in the dialect `cloud`.
+    pub(crate) fn symbol_id<'k>(&self, key: &'k Key) -> SymbolId<'k> {
+        let other_owner = if self.names.is_own(key.owner()) { None } else { key.owner() };
+        (other_owner, key.kind, &key.name.name)
     }
 
     /// Returns the common target of these emissions.

@@ -3,7 +3,7 @@
 use super::count_tests::CountTests;
 use super::{CountSubject, CountTest, Key, SpannedName, SymbolId};
 use crate::languages::rootform::builtins;
-use crate::languages::rootform::expression::parse_native;
+use crate::languages::rootform::expression::{ParsedExpr, parse_native};
 use crate::languages::rootform::model::{Field, Policy, Target};
 use crate::languages::rootform::typing::Static;
 use crate::semantic::condition::{constant, spelling};
@@ -154,8 +154,13 @@ impl PolicyIndex {
 
     /// Checks whether the assertion has the same result whatever its queries find.
     pub(super) fn is_constant(&self) -> bool {
-        let Some(source) = &self.assertion else { return false };
-        constant(&parse_native(source, &lex(source)).expr).is_some()
+        self.parsed_assertion().is_some_and(|assertion| constant(&assertion.expr).is_some())
+    }
+
+    /// Parses [`Self::assertion`]. The spans in the result don't refer to the file.
+    pub(crate) fn parsed_assertion(&self) -> Option<ParsedExpr<'_>> {
+        let source = self.assertion.as_deref()?;
+        Some(parse_native(source, &lex(source)))
     }
 
     /// Returns the rules that the target lists, or else its concept.

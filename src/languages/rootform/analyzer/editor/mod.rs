@@ -7,6 +7,7 @@ mod schema_hover;
 mod strings;
 mod symbol_hover;
 mod target_hover;
+mod targets;
 
 use super::Rootform;
 use crate::db::ParsedFile;
@@ -97,9 +98,15 @@ impl LanguageEditor for Rootform {
     fn likely_references(
         &self,
         cursor: &EditorCursor<'_>,
-        argument: CursorArgument<'_>,
+        attribute: &str,
+        argument: Option<CursorArgument<'_>>,
     ) -> HashSet<String> {
-        queries::linked_references(cursor, argument).unwrap_or_default()
+        let references = match argument {
+            Some(argument) => queries::linked_references(cursor, argument),
+            None if attribute == "to" => targets::fitting_references(cursor),
+            None => None,
+        };
+        references.unwrap_or_default()
     }
 
     fn placeholder(&self, cursor: &EditorCursor<'_>, attribute: &str) -> Option<&'static str> {

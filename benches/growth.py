@@ -399,7 +399,18 @@ def rootform_slips(n: Input) -> Files:
     return {"d/dialect.rf.hcl": DIALECT.replace("#", "") + n.text(rule)}
 
 
+def copied_links(n: Input) -> Files:
+    """Returns a dialect whose links all lead to one concept with many rules, apart from one wrong copy for each name."""
+    link = 'relation "{}" {{\nto = {}\nvia = source.t#_id\non_null = "absent"\non_empty = "absent"\n}}\n'
+    rule = 'rule "r#" {\nmatch { type = "shop_t#" }\nas = concept.thing\nendpoint { attributes = ["id"] }\n'
+    rule += link.format("uses", "concept.thing") + link.format("reads", "rf.concept.subnet") + "}\n"
+    subnet = 'concept "thing" {}\nrule "net" {\nmatch { type = "shop_net" }\nas = rf.concept.subnet\n}\n'
+    manifest = DIALECT.replace("#", "").replace("hashicorp/aws", "example/shop")
+    return {"d/dialect.rf.hcl": manifest + subnet, **n.files("d/r#.rf.hcl", rule)}
+
+
 COUNTED = {
+    "copied-links": Benchmark(copied_links, "lint --format concise", size=200, max_growth=12),
     "changed-root": Benchmark(units_of_one_module, f"{HOOK} root.hcl", size=210),
     "changed-units": Benchmark(units_of_one_module, f"{HOOK} root.hcl live/u#/terragrunt.hcl", size=210),
     "changed-other-files": Benchmark(

@@ -32,6 +32,32 @@ resource "random_string" "suffix" {
 }
 """
 
+DIALECT = """\
+dialect "cloud" {
+  version = "1.0.0"
+
+  provider "hashicorp/aws" {
+    version = "= 6.46.0"
+  }
+}
+"""
+
+RULE = """
+rule "{name}" {{
+  match {{
+    type = "{type}"
+  }}
+
+  context {{
+    as       = rf.context.network
+    to       = rf.concept.{to}
+    via      = source.{via}
+    on_null  = "absent"
+    on_empty = "absent"
+  }}
+}}
+"""
+
 # Each command, and a pattern that shows that it has reached its result.
 COMMANDS = {
     "compare.sh 10": r"\| `rf lint \.` \|",
@@ -44,6 +70,7 @@ COMMANDS = {
     "mistakes/draw.py {clones} acme/site": r"\+ +length += var\.length",
     "mistakes/replay.py {rf} {clones}/mistakes.jsonl {clones}": r"all +1 of 1",
     "plant.py {rf} {module}": "1 planted, 1 reported",
+    "plant_links.py {rf} {dialects}": "via: 2 of 2 stopped",
     "plant_values.py {rf} target/tools/plugins {module} --count 1": r"provider random +[1-9]",
     "server.py --rf {rf} --modules 2 --keys 10": r"median: \d",
 }
@@ -73,9 +100,20 @@ def clones(tmp_path_factory):
     return directory
 
 
+@pytest.fixture(scope="module")
+def dialects(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    """Returns a directory with one dialect, in which neither type has the `via` of the other link."""
+    directory = tmp_path_factory.mktemp("dialects")
+    (directory / "cloud").mkdir()
+    subnet = RULE.format(name="range", type="aws_subnet", to="virtual-network", via="vpc_id")
+    server = RULE.format(name="server", type="aws_instance", to="subnet", via="subnet_id")
+    (directory / "cloud/dialect.rf.hcl").write_text(DIALECT + subnet + server)
+    return directory
+
+
 @pytest.mark.parametrize("command", COMMANDS)
-def test_a_script_reaches_its_result(command, clones, tmp_path):
-    paths = {"rf": RF, "clones": clones, "module": clones / "acme+site", "empty": tmp_path}
+def test_a_script_reaches_its_result(command, clones, dialects, tmp_path):
+    paths = {"rf": RF, "clones": clones, "dialects": dialects, "module": clones / "acme+site", "empty": tmp_path}
     line = "benches/" + command.format_map({name: shlex.quote(str(path)) for name, path in paths.items()})
     environment = os.environ | {"RF": str(RF), "CHECKPOINT_DISABLE": "1"}
 

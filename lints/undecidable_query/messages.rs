@@ -89,6 +89,7 @@ pub(super) fn unknown_for_resource(
 ) -> Diagnostic {
     Diagnostic::new(NAME, span, format!("this assertion is always unknown for `{address}`"))
         .label("neither a pass nor a violation")
+        .with_subjects([rule])
         .related_at(declaration, &format!("matched by `{rule}`, for which there is no such link"))
         .help(format!(
             "list only `rules` that have the link in the target; this leaves `{address}` unchecked"
@@ -99,6 +100,7 @@ pub(super) fn unknown_for_resource(
 pub(super) fn never_absent(span: Span, rules: &[String]) -> Diagnostic {
     let message = format!("this test can fail but never pass for {}", name_a_few(rules));
     Diagnostic::new(NAME, span, message)
+        .with_subjects(rules)
         .label("the link is never absent, because `on_null` and `on_empty` are both `\"indeterminate\"`")
         .help("set `on_null` or `on_empty` to `\"absent\"` in the link, if such a value means that there is no target")
 }

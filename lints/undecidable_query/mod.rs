@@ -70,7 +70,13 @@ fn check_absence(
 
     // A rule is only reported if all copies of its dialect agree.
     let names = &names_of(&never_absent) - &names_of(&others);
-    (!names.is_empty()).then(|| messages::never_absent(test.span, &Vec::from_iter(names)))
+    if names.is_empty() {
+        return None;
+    }
+
+    let diagnostic = messages::never_absent(test.span, &Vec::from_iter(names));
+    let rests_on_table = never_absent.iter().any(|rule| linked.is_built_in(rule.owner));
+    Some(if rests_on_table { as_of_release(diagnostic) } else { diagnostic })
 }
 
 fn names_of(rules: &[TargetedRule<'_>]) -> BTreeSet<String> {

@@ -53,6 +53,11 @@ pub(super) fn check(linked: &Linked<'_>, policy: &PolicyIndex) -> Option<Diagnos
     }
     diagnostic.set_help(help::for_query(linked, policy, &owners, first.query, &first.rules));
 
+    let gaps = unanswering_rules.iter().flat_map(|(rule, queries)| {
+        queries.iter().map(move |arguments| format!("{rule}: {}", arguments.join(", ")))
+    });
+    let diagnostic = diagnostic.with_subjects(gaps);
+
     let rests_on_table = unknown.iter().any(|query| query.rests_on_table(linked));
     Some(if rests_on_table { as_of_release(diagnostic) } else { diagnostic })
 }

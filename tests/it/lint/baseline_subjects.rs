@@ -245,3 +245,41 @@ fn the_keys_of_a_secret_are_no_subjects() {
     };
     assert_eq!(baseline("plum"), baseline("pear"));
 }
+
+#[test]
+fn a_further_rule_that_cannot_answer_a_policy_is_not_hidden() {
+    let rule = |name: &str| {
+        formatdoc! {r#"
+            rule "{name}" {{
+              match {{
+                type = "grove_{name}"
+              }}
+
+              as = rf.concept.managed-database
+            }}
+        "#}
+    };
+    let pack = indoc! {r#"
+        policy_pack "audit" {
+          version = "1.0.0"
+        }
+
+        policy "wired" {
+          target {
+            concept  = rf.concept.managed-database
+            dialects = ["grove"]
+          }
+
+          assert  = exists(contexts(rf.context.network))
+          message = "It needs a link."
+        }
+    "#};
+    let dir = recorded(&[
+        ("grove/dialect.rf.hcl", DIALECT),
+        ("grove/pond.rf.hcl", &rule("pond")),
+        ("audit/pack.rf.hcl", pack),
+    ]);
+
+    dir.write("grove/well.rf.hcl", rule("well"));
+    lint(&dir).status(1).out_contains(&["does not list `grove.rule.well: rf.context.network`"]);
+}

@@ -1,4 +1,4 @@
-//! What the engine knows about some diagnostics besides their text: their subject, the inputs that cause them, and how
+//! What the engine knows about some diagnostics besides their text: their subjects, the inputs that cause them, and how
 //! they are resolved.
 //!
 //! A mistake can depend on the values of variables. An *environment* is one set of inputs for a root module, such
@@ -58,7 +58,7 @@ impl Eq for BoxedFacts {}
 
 #[derive(Clone, Default, PartialEq, Eq, Debug)]
 pub(crate) struct Facts {
-    subject: Option<Arc<DiagnosticSubject>>,
+    block_part: Option<Arc<BlockPart>>,
     /// See [`Diagnostic::subjects`].
     subjects: BTreeSet<SmolStr>,
     inputs: FailingInputs,
@@ -107,9 +107,9 @@ struct FurtherFailure {
 }
 
 /// The part of a top-level block that a diagnostic is about, wherever that is reported. Both `acl = "private"` and
-/// `aws_s3_bucket.logs.acl` have the `acl` of that bucket as their subject.
+/// `aws_s3_bucket.logs.acl` are about the `acl` of that bucket.
 #[derive(PartialEq, Eq, Hash, Debug)]
-pub(crate) struct DiagnosticSubject {
+pub(crate) struct BlockPart {
     pub(crate) file: FileId,
     /// The span of the type and the labels of the block.
     pub(crate) header: Span,
@@ -321,24 +321,24 @@ impl Diagnostic {
         self
     }
 
-    pub(crate) fn subject(&self) -> Option<&Arc<DiagnosticSubject>> {
-        self.facts.subject.as_ref()
+    pub(crate) fn block_part(&self) -> Option<&Arc<BlockPart>> {
+        self.facts.block_part.as_ref()
     }
 
-    /// Removes the [`DiagnosticSubject`], so that no migration applies.
-    pub(crate) fn remove_subject(&mut self) {
-        self.facts.subject = None;
+    /// Removes the [`BlockPart`], so that no migration applies.
+    pub(crate) fn remove_block_part(&mut self) {
+        self.facts.block_part = None;
     }
 
-    /// Sets the [`DiagnosticSubject`], for the block with a `header` in a file.
+    /// Sets the [`BlockPart`], for the block with a `header` in a file.
     #[must_use]
-    pub(crate) fn with_subject(
+    pub(crate) fn about_part(
         mut self,
         (file, header): (FileId, Span),
         path: &[impl AsRef<str>],
     ) -> Self {
         let path = path.iter().map(|name| name.as_ref().to_owned()).collect();
-        self.facts.subject = Some(Arc::new(DiagnosticSubject { file, header, path }));
+        self.facts.block_part = Some(Arc::new(BlockPart { file, header, path }));
         self
     }
 }

@@ -119,7 +119,7 @@ impl MigrationMatch<'_> {
             } else {
                 deprecated_attribute::attribute(name_span(item), name, &advice)
             };
-            self.attach_subject(diagnostic.label(&label))
+            self.attach_part(diagnostic.label(&label))
         })
     }
 
@@ -128,8 +128,8 @@ impl MigrationMatch<'_> {
         let mut diagnostics: Vec<_> = self.deprecations().collect();
 
         for (index, diagnostic) in diagnostics.iter_mut().enumerate() {
-            // Only Terraform's migrations look for a subject, and this diagnostic gets its fix here.
-            diagnostic.remove_subject();
+            // Only Terraform's migrations look for that part, and this diagnostic gets its fix here.
+            diagnostic.remove_block_part();
 
             match fix {
                 Ok(fix) if index < MAX_FIX_COPIES => diagnostic.set_fix(fix.clone()),

@@ -61,10 +61,10 @@ pub(crate) struct MigrationMatch<'a> {
 }
 
 impl MigrationMatch<'_> {
-    /// Makes the setting the subject of a diagnostic.
-    pub(crate) fn attach_subject(&self, diagnostic: Diagnostic) -> Diagnostic {
+    /// Records that a diagnostic is about the setting.
+    pub(crate) fn attach_part(&self, diagnostic: Diagnostic) -> Diagnostic {
         let path = [&self.nested_types[..], std::slice::from_ref(&self.setting.name)].concat();
-        diagnostic.with_subject((self.block.file, self.top_level_header), &path)
+        diagnostic.about_part((self.block.file, self.top_level_header), &path)
     }
 }
 

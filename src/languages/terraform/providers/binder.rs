@@ -265,7 +265,7 @@ impl<'m> SchemaBinder<'m> {
         };
         let with_block_as_subject = |diagnostic: Diagnostic| {
             let path_in_block: &[&str] = &[];
-            diagnostic.with_subject((block.file, definition.header), path_in_block)
+            diagnostic.about_part((block.file, definition.header), path_in_block)
         };
 
         let address = &definition.symbol.address;

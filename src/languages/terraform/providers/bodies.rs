@@ -133,7 +133,7 @@ impl<'a, 'm> BodyChecker<'a, 'm> {
     /// Reports a diagnostic about the item `name` of the current body.
     pub(super) fn report_item(&mut self, name: &str, diagnostic: Diagnostic) {
         let path = [&self.path[1..], &[name]].concat();
-        self.report(diagnostic.with_subject((self.file, self.header), &path));
+        self.report(diagnostic.about_part((self.file, self.header), &path));
     }
 
     /// Reports a diagnostic with at most the severity of the current body.

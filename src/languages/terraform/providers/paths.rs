@@ -251,9 +251,9 @@ impl<'a> SchemaCursor<'a> {
     }
 
     /// Makes the member at a `path` of the schema the subject of a diagnostic.
-    fn with_subject(&self, path: &[&str], diagnostic: Diagnostic) -> Diagnostic {
+    fn about_part(&self, path: &[&str], diagnostic: Diagnostic) -> Diagnostic {
         // The path starts with the type of the resource, which its header already contains.
-        diagnostic.with_subject((self.resource.file, self.resource.header), &path[1..])
+        diagnostic.about_part((self.resource.file, self.resource.header), &path[1..])
     }
 
     /// Returns the outcome for a step that the schema does not allow.
@@ -318,7 +318,7 @@ impl<'a> SchemaCursor<'a> {
         let path = [&self.path[..], &[name]].concat();
         match self.schema_fit.adjust_unknown_name(diagnostic, &path, &valid_names) {
             Verdict::Passed => StepOutcome::Undescribed,
-            Verdict::Failed(mistake) => StepOutcome::Mistake(self.with_subject(&path, mistake)),
+            Verdict::Failed(mistake) => StepOutcome::Mistake(self.about_part(&path, mistake)),
             Verdict::Undecided(unchecked) => {
                 self.unchecked.push((self.format_reference(&path), unchecked.limit));
                 StepOutcome::Unchecked
@@ -336,7 +336,7 @@ impl<'a> SchemaCursor<'a> {
 
         let replacement = self.schema_fit.replacement(&self.path, Some(member));
         let deprecation = self.schema_fit.diagnose_deprecated(span, name, replacement.as_deref());
-        self.deprecation = Some(self.with_subject(&self.path, deprecation));
+        self.deprecation = Some(self.about_part(&self.path, deprecation));
     }
 
     /// Returns a `path` of the schema as a reference, such as `aws_instance.web.ami`.

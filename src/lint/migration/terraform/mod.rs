@@ -66,23 +66,23 @@ pub(crate) fn offer_fixes(context: &ModuleContext<'_>) {
 }
 
 fn add_fixes(context: &ModuleContext<'_>, diagnostics: &mut [&mut UnitDiagnostic]) {
-    if diagnostics.iter().all(|entry| entry.diagnostic.subject().is_none()) {
+    if diagnostics.iter().all(|entry| entry.diagnostic.block_part().is_none()) {
         return;
     }
 
     let fixer = MigrationFixer::new(context);
 
-    let mut patches_by_subject = HashMap::default();
+    let mut patches_by_part = HashMap::default();
     for unit_diagnostic in diagnostics {
         let UnitDiagnostic { file, diagnostic } = &mut **unit_diagnostic;
         if diagnostic.is_superseded() {
             continue;
         }
-        let Some(subject) = diagnostic.subject() else { continue };
-        let Some(target) = FixTarget::find(subject, diagnostic.lint, context) else { continue };
+        let Some(part) = diagnostic.block_part() else { continue };
+        let Some(target) = FixTarget::find(part, diagnostic.lint, context) else { continue };
 
-        let shared = patches_by_subject
-            .entry(subject.clone())
+        let shared = patches_by_part
+            .entry(part.clone())
             .or_insert_with(|| SharedPatch { patch: fixer.patch(&target), diagnostic_count: 0 });
         shared.diagnostic_count += 1;
 
@@ -95,7 +95,7 @@ fn add_fixes(context: &ModuleContext<'_>, diagnostics: &mut [&mut UnitDiagnostic
     }
 }
 
-/// The patch that all diagnostics of one subject share.
+/// The patch that all diagnostics about one part of a block share.
 struct SharedPatch {
     patch: MigrationResult<MigrationPatch>,
     /// The number of diagnostics that have asked for the patch so far.

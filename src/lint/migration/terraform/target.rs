@@ -1,6 +1,6 @@
-//! The code and the schema that the subject of a diagnostic stands for.
+//! The code and the schema that the [`BlockPart`] of a diagnostic stands for.
 
-use crate::diagnostic::facts::DiagnosticSubject;
+use crate::diagnostic::facts::BlockPart;
 use crate::languages::lint_files::migrations::Migration;
 use crate::languages::terraform::model::Declaration;
 use crate::languages::terraform::pass::ModuleContext;
@@ -26,20 +26,20 @@ pub(super) struct FixTarget<'a> {
 }
 
 impl<'a> FixTarget<'a> {
-    /// Looks up a subject that `lint` has reported.
+    /// Looks up a part that `lint` has reported.
     pub(super) fn find(
-        subject: &DiagnosticSubject,
+        part: &BlockPart,
         lint: &'static str,
         context: &'a ModuleContext<'a>,
     ) -> Option<Self> {
         let typing = context.typing();
-        let declaration = context.declaration_at(subject.file, subject.header);
+        let declaration = context.declaration_at(part.file, part.header);
 
         let mut target = Self {
-            block: top_level_block(subject, declaration, context)?,
+            block: top_level_block(part, declaration, context)?,
             declaration,
             schema: declaration.and_then(|declaration| typing.definition(declaration)),
-            path: subject.path.clone(),
+            path: part.path.clone(),
             built_in_migrations: Vec::new(),
             lint,
         };
@@ -126,9 +126,9 @@ impl<'a> FixTarget<'a> {
     }
 }
 
-/// Returns the top-level block that contains a subject.
+/// Returns the top-level block that contains a part.
 fn top_level_block<'a>(
-    subject: &DiagnosticSubject,
+    part: &BlockPart,
     declaration: Option<&'a Declaration>,
     context: &'a ModuleContext<'a>,
 ) -> Option<Node<'a>> {
@@ -140,5 +140,5 @@ fn top_level_block<'a>(
         return Some(node);
     }
 
-    sources.top_level(subject.file).find(|block| block.extent().covers(subject.header))
+    sources.top_level(part.file).find(|block| block.extent().covers(part.header))
 }

@@ -300,8 +300,7 @@ impl BlockEvaluator<'_> {
         let is_about_whole_argument =
             [argument.name_span(), argument.value_span()].contains(&problem.diagnostic.span);
         if is_about_whole_argument && let Some((block, path)) = self.path_to(argument) {
-            problem.diagnostic =
-                problem.diagnostic.with_subject((block.file, block.header()), &path);
+            problem.diagnostic = problem.diagnostic.about_part((block.file, block.header()), &path);
         }
         self.report_problem(problem);
     }

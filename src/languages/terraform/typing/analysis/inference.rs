@@ -204,7 +204,7 @@ fn is_deprecation(finding: &ValueFinding) -> bool {
 
 /// Turns a finding for one version into a warning without a fix, since the other versions need the code as it is.
 fn into_version_warning(mut finding: ValueFinding, version: &SingleVersion) -> ValueFinding {
-    finding.diagnostic.remove_subject();
+    finding.diagnostic.remove_block_part();
 
     let diagnostic = &mut finding.diagnostic;
     diagnostic.doubt();

@@ -409,7 +409,33 @@ def copied_links(n: Input) -> Files:
     return {"d/dialect.rf.hcl": manifest + subnet, **n.files("d/r#.rf.hcl", rule)}
 
 
+def rootform_projects(n: Input) -> Files:
+    """Returns projects that each select their own dialect and pack, and one pack that they all share."""
+
+    def selection(key: str, name: str, path: str) -> dict[str, object]:
+        digest = "sha256:" + "0" * 64
+        return {key: name, "version": "0.1.0", "content_digest": digest, "source": {"local": {"path": path}}}
+
+    lock = {
+        "format_version": "1",
+        "dialects": [selection("owner", "d", "../d")],
+        "policy_packs": [selection("name", "own", "../p"), selection("name", "shared", "../../shared")],
+        "excluded_owners": ["aws"],
+        "replacements": [],
+    }
+    rule = 'rule "vpc" {\nmatch { type = "aws_vpc" }\nas = rf.concept.virtual-network\n}\n'
+    policy = 'policy "none" {\ntarget { rules = [d.rule.vpc] }\nassert = false\nmessage = "No."\n}\n'
+    return {
+        "shared/pack.rf.hcl": 'policy_pack "shared" { version = "0.1.0" }\n' + policy,
+        **n.files("e#/infra/rootform.lock", json.dumps(lock)),
+        **n.files("e#/d/dialect.rf.hcl", DIALECT.replace("#", "") + rule),
+        **n.files("e#/p/pack.rf.hcl", 'policy_pack "own" { version = "0.1.0" }\n' + policy),
+    }
+
+
 COUNTED = {
+    "rootform-projects": Benchmark(rootform_projects, "lint --format concise", size=20),
+    "changed-locks": Benchmark(rootform_projects, f"{HOOK} e#/infra/rootform.lock", size=20),
     "copied-links": Benchmark(copied_links, "lint --format concise", size=200, max_growth=12),
     "changed-root": Benchmark(units_of_one_module, f"{HOOK} root.hcl", size=210),
     "changed-units": Benchmark(units_of_one_module, f"{HOOK} root.hcl live/u#/terragrunt.hcl", size=210),

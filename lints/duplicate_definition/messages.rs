@@ -34,7 +34,8 @@ pub(crate) fn emission(span: Span, block_type: &str, first: Span) -> Diagnostic 
 
 /// Reports a `generate` block that stops at the file at `path`. With `setting`, it would not.
 pub(crate) fn existing_file(span: Span, path: &str, setting: &str) -> Diagnostic {
-    Diagnostic::new(NAME, span, format!("Terragrunt stops here, since `{path}` already exists")).with_subjects(path.rsplit('/').next())
+    Diagnostic::new(NAME, span, format!("Terragrunt stops here, since `{path}` already exists"))
+        .with_subjects(path.rsplit('/').next())
         .help(format!("rename one of the files, or set `{setting}`"))
 }
 
@@ -45,18 +46,21 @@ pub(crate) fn generated_block(span: Span, block_type: &str, other: Location) -> 
         span,
         format!("the generated file gives the module a second `{block_type}` block"),
     )
-    .related_at(other, "the other block").with_subjects([block_type])
+    .related_at(other, "the other block")
+    .with_subjects([block_type])
     .help("remove one of them, or end the name of the generated file with `_override.tf`")
 }
 
 /// Reports a `generate` block of Terragrunt whose code has a `name`, such as `provider.aws` or `backend`, twice.
 pub(crate) fn generated_twice(span: Span, name: &str) -> Diagnostic {
-    Diagnostic::new(NAME, span, format!("the generated file defines `{name}` twice")).with_subjects([name])
+    Diagnostic::new(NAME, span, format!("the generated file defines `{name}` twice"))
+        .with_subjects([name])
 }
 
 /// Reports a Terragrunt unit that adds a `name`, such as `provider.aws`, which its module already has.
 pub(crate) fn added_by_unit(span: Span, name: &str, first: Location) -> Diagnostic {
-    Diagnostic::new(NAME, span, format!("the unit adds `{name}`, which the module already has")).with_subjects([name])
+    Diagnostic::new(NAME, span, format!("the unit adds `{name}`, which the module already has"))
+        .with_subjects([name])
         .related_at(first, "first defined here")
         .help("remove one of them, or end the name of the added file with `_override.tf`")
 }

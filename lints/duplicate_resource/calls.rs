@@ -78,7 +78,8 @@ fn report(pair: &EqualPair<'_>, resource: &NamedResource, context: &ModuleContex
         format!("pass different values for {}", listed(&variables, "or"))
     };
     let diagnostic = diagnostic
-        .related_in(context.files().get(&resource.path), resource.header, "the resource").with_subjects([address])
+        .related_in(context.files().get(&resource.path), resource.header, "the resource")
+        .with_subjects([address])
         .help(help);
     context.report_in_instance(pair.second.id, second.file, diagnostic);
 }

@@ -55,5 +55,6 @@ pub(crate) fn not_above(span: Span, name: &str) -> Diagnostic {
 
 /// Reports the source of a Terragrunt unit whose copy lacks the called module at `path`.
 pub(crate) fn not_copied(span: Span, path: &str) -> Diagnostic {
-    Diagnostic::new(NAME, span, format!("Terragrunt does not copy the called module `{path}`")).with_subjects([path])
+    Diagnostic::new(NAME, span, format!("Terragrunt does not copy the called module `{path}`"))
+        .with_subjects([path])
 }

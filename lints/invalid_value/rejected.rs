@@ -34,7 +34,7 @@ fn check_argument(
     };
 
     let message = format!("`{}` no longer takes this value", setting.name);
-    let diagnostic = matched.attach_subject(Diagnostic::new(NAME, argument.value_span(), message));
+    let diagnostic = matched.attach_part(Diagnostic::new(NAME, argument.value_span(), message));
     let mut diagnostic = schema_fit.adjust_error(diagnostic);
     diagnostic.help.clone_from(&migration.help);
 

@@ -33,7 +33,8 @@ pub(crate) fn variable_file_not_copied(span: Span, path: &str) -> Diagnostic {
         NAME,
         span,
         format!("Terraform runs in a copy, and does not find the variable file `{path}`"),
-    ).with_subjects([path])
+    )
+    .with_subjects([path])
     .help("begin its path in `extra_arguments` with `${get_terragrunt_dir()}/`")
 }
 
@@ -48,12 +49,14 @@ pub(crate) fn outside_of_copy(span: Span, name: &str, wider_root: Option<&str>) 
         None => "a hidden file needs `include_in_copy`, and `exclude_from_copy` must not match it"
             .to_owned(),
     };
-    Diagnostic::new(NAME, span, format!("Terragrunt does not copy the file `{}`", spelled(name))).with_subjects(name.rsplit('/').next())
+    Diagnostic::new(NAME, span, format!("Terragrunt does not copy the file `{}`", spelled(name)))
+        .with_subjects(name.rsplit('/').next())
         .help(help)
 }
 
 /// Reports a `generate` block whose `path` leads through a `directory` that does not exist.
 pub(crate) fn no_directory_to_generate_in(span: Span, directory: &str) -> Diagnostic {
-    Diagnostic::new(NAME, span, format!("the module has no directory `{directory}` for this file")).with_subjects(directory.rsplit('/').next())
+    Diagnostic::new(NAME, span, format!("the module has no directory `{directory}` for this file"))
+        .with_subjects(directory.rsplit('/').next())
         .label("Terragrunt does not create it")
 }

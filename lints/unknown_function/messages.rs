@@ -38,6 +38,7 @@ pub(crate) fn of_terragrunt(span: Span, name: &str, interpolation: &str) -> Diag
     unknown(span, name, None)
         .help(format!(
             "only Terragrunt has this function; interpolate it in `contents` as `{interpolation}`"
-        )).with_subjects([name])
+        ))
+        .with_subjects([name])
         .quoting_no_secret()
 }

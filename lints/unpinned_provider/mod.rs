@@ -109,7 +109,8 @@ pub(super) fn other_source_in_caller(context: &ModuleContext<'_>, name: &str) ->
 }
 
 fn missing_constraint(name: &str, span: Span) -> Diagnostic {
-    Diagnostic::new(NAME, span, format!("no version constraint for provider `{name}`")).with_subjects([name])
+    Diagnostic::new(NAME, span, format!("no version constraint for provider `{name}`"))
+        .with_subjects([name])
 }
 
 /// Returns the definitions outside of tests and variable files, each with its file.

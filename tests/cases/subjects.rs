@@ -141,7 +141,9 @@ pub(crate) fn check() -> Result<(), String> {
     if failures.is_empty() { Ok(()) } else { Err(failures.join("\n")) }
 }
 
-fn greatest_difference<'a>(messages: impl ExactSizeIterator<Item = &'a String>) -> Option<Difference> {
+fn greatest_difference<'a>(
+    messages: impl ExactSizeIterator<Item = &'a String>,
+) -> Option<Difference> {
     if messages.len() < 2 {
         return None;
     }
@@ -182,7 +184,7 @@ impl Messages {
 
             if let Some(found) = diagnostics.iter().find(|found| hash(&found.message) == message) {
                 let mut messages = self.0.lock().unwrap();
-let texts = messages.entry(identity).or_default();
+                let texts = messages.entry(identity).or_default();
                 texts.entry(without_circumstances(&found.message)).or_insert(name.to_owned());
             }
         }

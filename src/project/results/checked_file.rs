@@ -7,7 +7,6 @@
 //! 3. A [`CheckedFile`] adds the diagnostics from the unit, such as a `var.zone` that no file of the module declares.
 
 use crate::db::{Derived, FileText, Files};
-use crate::messages::invalid_reference;
 use crate::diagnostic::name_remedies::starts_interpolation;
 use crate::diagnostic::omission::{Omissions, SkipCause};
 use crate::diagnostic::overflow::within_limit;
@@ -19,6 +18,7 @@ use crate::languages::terraform::tool::old_releases::may_be_for_0_11;
 use crate::languages::terraform::upgrade::UpgradeRun;
 use crate::lint::settings::FileLintSettings;
 use crate::lint::{Directives, is_error};
+use crate::messages::invalid_reference;
 use crate::messages::syntax_error;
 use crate::project::not_hcl::SkipCandidate;
 use crate::project::not_hcl::why_unread_is_skipped;

@@ -616,10 +616,8 @@ fn named_files_of_other_formats_are_not_changed() {
         "env.example",
     ];
     let files = others.map(|name| (name, untidy));
-    for (name, text) in files.into_iter().chain([
-        ("deploy", script),
-        ("package.json", "{\"a\":1}"),
-    ]) {
+    for (name, text) in files.into_iter().chain([("deploy", script), ("package.json", "{\"a\":1}")])
+    {
         let dir = TestDir::new(&[(name, text)]);
         dir.rf(&["fmt", name]).status(0).err_contains(&["is not an HCL file"]);
         dir.rf(&["lint", "--fix", name]).status(0).err_contains(&["is not an HCL file"]);
@@ -627,6 +625,9 @@ fn named_files_of_other_formats_are_not_changed() {
         dir.pipe(&["fmt", "--force-exclude", "--stdin-filename", name], text).status(0).out(text);
         assert_eq!(dir.read(name), text);
     }
+
+    // Without the space, it would look like shell settings.
+    let untidy = "a =\"b\"\n";
     for name in [
         "a.conf",
         "a.cfg",

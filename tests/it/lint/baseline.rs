@@ -232,7 +232,8 @@ fn an_entry_at_a_variable_hides_the_reports_at_its_values() {
     lint(&dir).status(0).out("").err_contains(&["baseline: 1 hidden"]);
     dir.rf(&["lint", "env"]).out("");
     dir.rf(&["lint", "--write-baseline", "main.tf"]).status(0);
-    let with_failures = r#""3b6d5994","subjects":["811c9dc5"],"fails_in":["env/a.tfvars","env/b.tfvars"]"#;
+    let with_failures =
+        r#""3b6d5994","subjects":["811c9dc5"],"fails_in":["env/a.tfvars","env/b.tfvars"]"#;
     assert_eq!(dir.read(FILE), stored.replace(r#""3b6d5994""#, with_failures));
 }
 

@@ -168,7 +168,10 @@ fn learned_rules_are_warnings_in_a_newer_release() {
         let dir = TestDir::new(&[("main.tf", &module("hashicorp/aws", version, &code))]);
         save(&dir, "hashicorp/aws", version, &export);
         let out = lint(&dir);
-        assert!(out.contains(&format!("{level}[out-of-bounds]")) && out.contains(version), "{out}");
+        assert!(out.contains(&format!("{level}[out-of-bounds]")), "{out}");
+
+        let has_note = dir.rf(&["lint"]).out.contains(&format!("but you use {version}"));
+        assert_eq!(has_note, level == "warning", "{version}");
     }
 }
 

@@ -35,6 +35,7 @@ declare_lint! {
     summary: "omitted argument whose default changes in a provider upgrade",
     languages: [Terraform],
     fix: Unsafe,
+    traits: [HoldsUpgrades],
     passes: [ModulePass(check)],
 }
 

@@ -35,6 +35,7 @@ declare_lint! {
     summary: "mix-up between a resource's name, ID, and ARN",
     languages: [Terraform, Rootform],
     fix: Unsafe,
+    traits: [HoldsUpgrades],
     passes: [ModulePass(check), RootPass(contradictions::check), ProviderPass(links::check)],
 }
 

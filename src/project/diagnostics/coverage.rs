@@ -92,6 +92,8 @@ impl<'p> LintCoverage<'p> {
         let lint = LintDeclaration::named(name);
 
         match self.file.entry.file_type.semantics() {
+            // `rf upgrade`
+            Semantics::Terraform if lint.is_some_and(|it| it.has(LintTrait::HoldsUpgrades)) => true,
             // `--var`, `--var-file` and `--workspace`. A custom lint can read any value.
             Semantics::Terraform => {
                 lint.is_none_or(LintDeclaration::may_read_values)

@@ -106,7 +106,7 @@ impl Project {
         let mut fixer = ProjectFixer::new(self, selection);
         let default_notes = apply_steps(&steps, &mut progress, &mut fixer);
 
-        let fixes = if run.raises_constraints {
+        let result = if run.raises_constraints {
             progress.held_modules = holds::find_held_modules(&modules, fixer.project);
             fixer.project.check_with(&upgrades, &progress);
 
@@ -114,16 +114,16 @@ impl Project {
             fixer.selection.source = FixSource::UpgradedConstraints;
             fixer.apply_rounds();
 
-            let fixes = fixer.finish();
+            let result = fixer.finish();
             self.write_groups.upgraded_files =
-                write_groups::group_by_calls(&fixes.changes, migrated_texts, self);
-            fixes
+                write_groups::group_by_calls(&result.changes, migrated_texts, self);
+            result
         } else {
             fixer.finish()
         };
 
         obstacles::add_obstacles(self, &run);
-        UpgradeOutcome { fixes, default_notes, upgrades, run, earlier_diagnostics }
+        UpgradeOutcome { fixes: result, default_notes, upgrades, run, earlier_diagnostics }
     }
 
     /// Checks the project for a step, and reads the offered fixes without applying them.

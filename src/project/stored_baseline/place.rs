@@ -25,7 +25,8 @@ use std::ops::Range;
 const ALIAS: &str = "alias";
 
 /// The attributes that identify an unlabeled block or an object in a list. The first one that is set applies.
-const IDENTIFYING_ATTRIBUTES: [&str; 7] = [ALIAS, "name", "sid", "from", "via", "to", "key"];
+const IDENTIFYING_ATTRIBUTES: [&str; 8] =
+    [ALIAS, "name", "sid", "from", "via", "to", "key", "destination"];
 
 /// The unlabeled blocks in which users choose the names, so that a `name` there doesn't identify anything.
 const BLOCKS_OF_VALUES: [&str; 2] = ["locals", "variables"];

@@ -283,3 +283,27 @@ fn a_further_rule_that_cannot_answer_a_policy_is_not_hidden() {
     dir.write("grove/well.rf.hcl", rule("well"));
     lint(&dir).status(1).out_contains(&["does not list `grove.rule.well: rf.context.network`"]);
 }
+
+#[test]
+fn another_template_of_a_task_is_not_hidden() {
+    let job = indoc! {r#"
+        job "shop" {
+          group "web" {
+            task "server" {
+              driver = "exec"
+
+              template {
+                destination = "local/a"
+                []
+              }
+
+              template {
+                destination = "local/b"
+                []
+              }
+            }
+          }
+        }
+    "#};
+    assert_places_differ(&[], "shop.nomad.hcl", job, ["dta = \"x\"", "data = \"x\""]);
+}

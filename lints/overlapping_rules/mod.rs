@@ -42,6 +42,7 @@ declare_lint! {
     summary: "multiple rules matching the same resources",
     languages: [Rootform],
     codes: [CODE],
+    traits: [ComparesSelectedDialects],
     passes: [RootPass(check), RootPass(peers::check), BuiltInPeerPass(built_in::check)],
 }
 

@@ -30,9 +30,9 @@ pub(crate) fn unknown_dialect(
 }
 
 /// Reports a dialect that the project of the pack neither selects nor has built in.
-pub(crate) fn unselected_dialect(name: &Name<'_>) -> Diagnostic {
+pub(crate) fn unselected_dialect(name: &Name<'_>, lock: &str) -> Diagnostic {
     unknown_dialect(name, &[], None, "")
-        .label("not selected by the `rootform.lock` that selects this pack")
+        .label(format!("not selected by `{lock}`, which selects this pack"))
         .help("add it to the project with `rootform add dialects`")
 }
 

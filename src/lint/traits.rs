@@ -7,8 +7,12 @@ pub(crate) enum LintTrait {
     BlocksFixes,
     /// It can report code that doesn't fit the variables or outputs of a module, which matters to `--affected`.
     ChecksModuleInterface,
+    /// It compares a dialect with the others that a `rootform.lock` selects, which matters to `--affected`.
+    ComparesSelectedDialects,
     /// Any template tag, like `{{ name }}`, can explain its errors.
     ExplainedByTags,
+    /// `rf upgrade` reports more of it than other runs, and waits until that is fixed or suppressed.
+    HoldsUpgrades,
     /// A suppression of it is only called unused if no dialect and no provider's schema was missing. That already holds
     /// for the lints that the engine reports.
     NeedsAllDialects,

@@ -117,6 +117,7 @@ pub(crate) fn is_due_to_change(
         || has_input_from_change(diagnostic, file, project)
         || is_about_changed_module(diagnostic, file, project)
         || is_about_changed_data(diagnostic, file, project)
+        || is_about_changed_selection(diagnostic, file, project)
 }
 
 /// Checks whether a diagnostic refers to a changed or requested file, such as the input that it fails with.
@@ -191,6 +192,22 @@ fn is_about_changed_module(diagnostic: &Diagnostic, file: &ProjectFile, project:
     let is_changed =
         |path: &Path| requested_directories.contains(path) || changed_modules.contains(path);
     analyzer.edges(unit, files).iter().any(|edge| edge.to != unit && is_changed(&edge.to))
+}
+
+/// Checks whether a diagnostic compares two dialects that a changed lock may have just brought together.
+fn is_about_changed_selection(
+    diagnostic: &Diagnostic,
+    file: &ProjectFile,
+    project: &Project,
+) -> bool {
+    if !diagnostic.lint_has(LintTrait::ComparesSelectedDialects) {
+        return false;
+    }
+
+    let files = project.workspace.files();
+    let Some(unit) = file.unit() else { return false };
+    let Some(analyzer) = analyzers::analyzer_for(&file.key, files) else { return false };
+    analyzer.edges(unit, files).iter().any(|edge| is_changed_or_requested(&edge.to, project))
 }
 
 /// Checks whether a diagnostic is a mistake in a unit that reads a changed data file. It is only a warning because it

@@ -107,6 +107,39 @@ fn every_kind_of_run_follows_a_change_to_the_lock() {
 }
 
 #[test]
+fn an_overlap_that_a_lock_causes_is_affected() {
+    let mut both: Value = serde_json::from_str(&lock(Some("../harbor"), None, &[])).unwrap();
+    let yard = both["dialects"][0].to_string().replace("harbor", "yard");
+    both["dialects"].as_array_mut().unwrap().push(serde_json::from_str(&yard).unwrap());
+
+    let dir = TestDir::new(&[
+        ("harbor/dialect.rf.hcl", DIALECT),
+        ("yard/dialect.rf.hcl", &DIALECT.replace("harbor", "yard")),
+        (LOCK, &both.to_string()),
+    ]);
+    dir.rf(&["lint", "--affected", LOCK]).out_contains(&["warning[overlapping-rules]"]);
+}
+
+#[test]
+fn an_exclusion_in_an_unreadable_lock_is_listed_as_not_checked() {
+    let conflict = format!("<<<<<<< HEAD\n{}", lock(None, Some("../policies"), &["aws"]));
+    let pack = PACK.replace(", harbor.rule.dock", "");
+    let dir = TestDir::new(&[(PACK_FILE, &pack), (LOCK, &conflict)]);
+    dir.rf(&["lint", "--show-all", "policies"]).err_contains(&["`aws`", "cannot be read"]);
+}
+
+#[test]
+fn the_lock_that_lacks_a_dialect_is_named() {
+    let dir = TestDir::new(&[
+        (PACK_FILE, PACK),
+        ("harbor/dialect.rf.hcl", DIALECT),
+        (LOCK, &lock(Some("../harbor"), Some("../policies"), &[])),
+        ("prod/rootform.lock", &lock(None, Some("../policies"), &[])),
+    ]);
+    dir.rf(&["lint", "policies"]).out_contains(&["not selected by `prod/rootform.lock`"]);
+}
+
+#[test]
 fn the_server_checks_an_unsaved_lock() {
     let valid = lock(None, None, &[]);
     let mut client = Client::new(&[(LOCK, &valid)]);

@@ -46,7 +46,11 @@ impl PackDialects {
             deselected: lock.deselected_dialects(),
             missing: missing.keys().cloned().collect(),
             may_lack_others: lock.is_partial || !available.missing_directories.is_empty(),
-            is_exact: scope.project.is_some() && !lock.is_partial && has_all_names,
+            exact_lock: scope
+                .project
+                .as_ref()
+                .filter(|_| !lock.is_partial && has_all_names)
+                .map(|path| files.shown_name(path)),
             excluded: BTreeMap::new(),
         };
         if let Some(path) = &scope.project {
@@ -86,12 +90,12 @@ impl PackDialects {
         }
 
         for name in pack.used_dialects() {
-            if self.available.contains(name) || linked.is_available(name) {
-                continue;
-            }
             let reason = if let Some(reason) = self.missing.get(name) {
                 *reason
-            } else if linked.rejects_owner(name) {
+            } else if self.available.contains(name)
+                || linked.is_available(name)
+                || linked.rejects_owner(name)
+            {
                 continue;
             } else if BuiltInDialect::named(name).is_some() {
                 UnknownDialect::Excluded
@@ -142,14 +146,11 @@ fn missing_dialects(
         return missing;
     }
 
-    // A merge conflict in the pack's lock must not turn its references into errors.
+    // A merge conflict in the pack's lock must not turn its references into errors, nor hide that one is excluded.
     let locks = files.get::<RepositoryLocks>(&files.repository(parent(scope.path)));
     for name in pack.used_dialects() {
-        let may_select = |lock: &PathBuf| files.may_contain(lock, &format!("\"{name}\""));
-        if !available.contains(name)
-            && BuiltInDialect::named(name).is_none()
-            && locks.unreadable.iter().any(may_select)
-        {
+        let may_name = |lock: &PathBuf| files.may_contain(lock, &format!("\"{name}\""));
+        if !available.contains(name) && locks.unreadable.iter().any(may_name) {
             missing.insert(name.to_owned(), UnknownDialect::UnreadableLock);
         }
     }

@@ -47,8 +47,8 @@ pub(crate) struct ProjectChoices {
     pub(crate) missing: BTreeSet<String>,
     /// Whether further dialects may be missing, whose names aren't known.
     pub(crate) may_lack_others: bool,
-    /// Whether the lock selects the pack, which can therefore use no other dialects.
-    pub(crate) is_exact: bool,
+    /// The shown path of the lock, if it selects the pack, which can therefore use no other dialects.
+    pub(crate) exact_lock: Option<String>,
     /// The places in such a lock that exclude dialects, by their names.
     pub(crate) excluded: BTreeMap<String, Location>,
 }
@@ -198,7 +198,7 @@ impl<'a> Linked<'a> {
         if BuiltInDialect::named(owner).is_some() {
             return false;
         }
-        self.complete || self.project.is_exact
+        self.complete || self.project.exact_lock.is_some()
     }
 
     /// Returns all dialects with the name `owner`.

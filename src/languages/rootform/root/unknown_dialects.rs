@@ -47,10 +47,9 @@ impl Linked<'_> {
             .or_else(|| self.owner_with_provider(&name.name, reference?))
             .or_else(|| intended_built_in_dialect(&name.name));
         let quote = if reference.is_some() { "" } else { "\"" };
-        let diagnostic = if self.project.is_exact && intended.is_none() {
-            unlinked_reference::unselected_dialect(&name.as_name())
-        } else {
-            unlinked_reference::unknown_dialect(&name.as_name(), &owners, intended, quote)
+        let diagnostic = match (&self.project.exact_lock, intended) {
+            (Some(lock), None) => unlinked_reference::unselected_dialect(&name.as_name(), lock),
+            _ => unlinked_reference::unknown_dialect(&name.as_name(), &owners, intended, quote),
         };
 
         // A newer release of Rootform may have it built in.

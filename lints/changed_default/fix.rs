@@ -25,13 +25,13 @@ pub(super) fn add_fix(
     } else if let Some(fix) = write_default(matched)
         && is_fixable_block(owner, context)
     {
-        diagnostic.set_migration(fix, Vec::new());
+        diagnostic.set_fix(if fix_needs_new_version(matched, owner, context) {
+            fix.migration_to(&upgrade.address, &migration.since)
+        } else {
+            fix.migration()
+        });
         // A fix replaces the help, but the advice of the migration still applies.
         diagnostic.help.clone_from(&migration.help);
-
-        if fix_needs_new_version(matched, owner, context) {
-            diagnostic.set_fix_needs(&upgrade.address, &migration.since);
-        }
     }
 }
 

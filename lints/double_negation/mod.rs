@@ -116,11 +116,11 @@ impl DoubleNegation<'_, '_> {
 
     fn diagnostic(&self, document: Document<'_>, safety: Safety) -> Diagnostic {
         let edits = remove_pairs(&self.chain, document);
-        Diagnostic::new(NAME, self.chain[0].expr.span, "redundant double negation").fix(Fix {
-            message: FixHazard::Null.qualify("remove both operators", safety),
+        Diagnostic::new(NAME, self.chain[0].expr.span, "redundant double negation").fix(Fix::new(
+            FixHazard::Null.qualify("remove both operators", safety),
             safety,
             edits,
-        })
+        ))
     }
 }
 

@@ -63,8 +63,12 @@ pub(crate) fn plain_text(span: Span, attribute: &str, text: &str) -> Diagnostic 
 
 /// Returns the unsafe fix that puts `${…}` around the `text` of the JSON string at `span`.
 pub(crate) fn wrap_in_interpolation(span: Span, text: &str) -> Fix {
-    let edit = Edit::replace(span, format!("\"${{{text}}}\""));
-    Fix::risky("write the expression in `${…}`", [edit])
+    Fix::risky("write the expression in `${…}`", [Edit::replace(span, interpolated(text))])
+}
+
+/// Returns the JSON string that has `code` in `${…}`.
+pub(crate) fn interpolated(code: &str) -> String {
+    format!("\"${{{code}}}\"")
 }
 
 /// Reports a JSON string with a syntax error.

@@ -119,10 +119,10 @@ impl FormerListChecker<'_> {
         let schema_fit = &former_list.schema_fit;
         let Some(new_version) = &schema_fit.upgrade else { return };
 
-        let mut diagnostic = index_on_former_list(span, &former_list.name);
-        diagnostic.set_migration(self.fix_for(list_use, span), Vec::new());
-        diagnostic
-            .set_fix_needs(schema_fit.provider.address(), &Version::start_of(new_version.major));
+        let fix = self
+            .fix_for(list_use, span)
+            .migration_to(schema_fit.provider.address(), &Version::start_of(new_version.major));
+        let mut diagnostic = index_on_former_list(span, &former_list.name).fix(fix);
         if let Some(refusal) = self.context.why_not_rewritable(self.attribute.file) {
             diagnostic.withhold_fix(refusal);
         }

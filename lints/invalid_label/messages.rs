@@ -1,8 +1,8 @@
 //! Messages of `invalid-label`.
 
 pub(crate) use super::NAME;
-use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, Fix};
+use crate::diagnostic::{Assumptions, Diagnostic};
 use crate::span::{Name, Span};
 use crate::text::{self, counted, listed, shorten};
 
@@ -128,7 +128,10 @@ pub(crate) fn unknown_type(
     let message = format!("unknown {block_type} `{}`", shorten(&name.text));
     let diagnostic = Diagnostic::new(NAME, name.span, message);
     match suggestion {
-        Some(suggestion) => diagnostic.suggest(name.span, &format!("\"{suggestion}\"")),
+        Some(suggestion) => {
+            let fix = Fix::rename(name.span, &format!("\"{suggestion}\"")).suggesting(suggestion);
+            diagnostic.fix(fix).given(Assumptions::TYPO)
+        }
         None => diagnostic.warning(),
     }
 }

@@ -104,7 +104,7 @@ impl LookupChecker<'_, '_> {
                         FixHazard::UnusualLookup
                     };
                     let message = hazard.qualify("use index syntax", safety);
-                    diagnostic.fix(Fix { message, safety, edits })
+                    diagnostic.fix(Fix::new(message, safety, edits))
                 }
                 None => diagnostic.help("use index syntax, as in `map[key]`"),
             },

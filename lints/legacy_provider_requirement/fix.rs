@@ -62,11 +62,11 @@ fn add_default_source(
 
     let source = format!("source = \"hashicorp/{name}\"");
     let edits = insert_attribute(entry, &source).ok_or(Refusal::UnusualLayout)?;
-    Ok(Fix {
-        message: FixHazard::NoProviderSources.qualify(&format!("add `{source}`"), safety),
+    Ok(Fix::new(
+        FixHazard::NoProviderSources.qualify(&format!("add `{source}`"), safety),
         safety,
         edits,
-    })
+    ))
 }
 
 /// Checks whether the default source of a provider certainly exists: `rf` knows it, or the lock file has it.

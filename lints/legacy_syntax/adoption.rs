@@ -8,7 +8,7 @@
 //! applies one of them at a time.
 
 use super::messages::{FORMER_OWNER, not_built_in};
-use crate::diagnostic::edit::{Edit, Fix};
+use crate::diagnostic::edit::{Edit, Fix, FixPurpose};
 use crate::diagnostic::{Diagnostic, UnitDiagnostic};
 use crate::id::{FileId, Id};
 use crate::languages::rootform::passes::RootContext;
@@ -76,7 +76,7 @@ impl<'a> SymbolAdopter<'a> {
 
                 let mut edits = vec![rename, self.insert_definitions(symbols, text)];
                 edits.sort_by_key(|edit| edit.span);
-                diagnostic.set_defining_fix(Fix::risky(title, edits));
+                diagnostic.set_fix(Fix::risky(title, edits).with_purpose(FixPurpose::Definition));
             }
             diagnostics.push(diagnostic);
         }

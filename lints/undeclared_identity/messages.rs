@@ -1,10 +1,10 @@
 //! Messages of `undeclared-identity`.
 
 use super::NAME;
-use crate::diagnostic::Diagnostic;
-use crate::diagnostic::edit::Edit;
+use crate::diagnostic::edit::Fix;
+use crate::diagnostic::{Assumptions, Diagnostic};
 use crate::span::Span;
-use crate::suggest::similar_name;
+use crate::suggest::{did_you_mean, similar_name};
 use crate::text::listed;
 
 const CODE: &str = "MATCH_IDENTITY_UNDECLARED";
@@ -16,8 +16,9 @@ pub(crate) fn undeclared(span: Span, path: &str, target: &str, declared: &[&str]
     let diagnostic = Diagnostic::new(NAME, span, message).code(CODE);
 
     if let Some(suggestion) = similar_name(path, declared) {
-        let edit = Edit::replace(span, format!("target.{suggestion}"));
-        return diagnostic.suggest_edit(suggestion, edit);
+        let rename = Fix::rename(span, &format!("target.{suggestion}"));
+        let fix = Fix { message: did_you_mean(suggestion), ..rename };
+        return diagnostic.fix(fix).given(Assumptions::TYPO);
     }
 
     let help = if declared.is_empty() {

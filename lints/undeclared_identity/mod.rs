@@ -150,8 +150,8 @@ fn diagnose(
         && let Some(help) = &diagnostic.help
         && let Some(edit) = insert_identity(&texts(target_file).text, rule.header, &path.name)
     {
-        let fix = Fix::risky(help, [edit]);
-        diagnostic.set_fix_in((target_file != file).then(|| texts(target_file)), fix);
+        let other_file = (target_file != file).then(|| texts(target_file));
+        diagnostic.set_fix(Fix::risky(help, [edit]).in_file(other_file));
     }
 
     for &(target_file, rule) in targets.rules.iter().take(MAX_SHOWN) {

@@ -149,8 +149,7 @@ fn check_argument(
 fn review_suggestions(context: &ModuleContext<'_>, diagnostics: &mut [&mut UnitDiagnostic]) {
     for unit_diagnostic in diagnostics {
         let UnitDiagnostic { file, diagnostic } = &mut **unit_diagnostic;
-        let Some(fix) = &diagnostic.fix else { continue };
-        let suggestion = fix.edits[0].text.clone();
+        let Some(suggestion) = diagnostic.suggestion().map(str::to_owned) else { continue };
 
         // Outside of a call, the value is in a variable file.
         let call = context.declaration_at(*file, diagnostic.span);

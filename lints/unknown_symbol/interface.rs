@@ -12,6 +12,7 @@
 //! ```
 
 use crate::diagnostic::Diagnostic;
+use crate::diagnostic::edit::Fix;
 use crate::diagnostic::name_remedies::name_remedy;
 use crate::languages::terraform::model::{Declaration, Module, NameAbsence, Place, SymbolKind};
 use crate::messages::unknown_symbol::probable_typo;
@@ -50,7 +51,8 @@ pub(crate) fn check_interface_name(
         Some(suggestion) => describe().suggest(place.span, suggestion),
         // The prefix is only for the environment.
         None if name.starts_with("TF_VAR_") => {
-            describe().write(place.span, &name["TF_VAR_".len()..])
+            let variable = &name["TF_VAR_".len()..];
+            describe().fix(Fix::write(place.span, variable).suggesting(variable))
         }
         None => describe().help(help_without_typo(module, kind, name, budget)),
     };

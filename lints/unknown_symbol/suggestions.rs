@@ -112,20 +112,19 @@ pub(super) fn review_suggestions(
     diagnostics: &mut [&mut UnitDiagnostic],
 ) {
     for UnitDiagnostic { file, diagnostic } in diagnostics.iter_mut().map(|entry| &mut **entry) {
-        let Some(fix) = &diagnostic.fix else { continue };
+        let Some(suggestion) = diagnostic.suggestion() else { continue };
         let Some(argument) = context.sources().attribute_at(*file, diagnostic.span) else {
             continue;
         };
         if argument.value_span() != diagnostic.span
-            || ![argument.text(diagnostic.span), &fix.edits[0].text]
+            || ![argument.text(diagnostic.span), suggestion]
                 .iter()
                 .any(|code| code.starts_with("var."))
         {
             continue;
         }
 
-        let Some(value) =
-            context.interface().variable_type(fix.edits[0].text.trim_start_matches("var."))
+        let Some(value) = context.interface().variable_type(suggestion.trim_start_matches("var."))
         else {
             continue;
         };

@@ -24,7 +24,7 @@ pub(crate) fn comment(
     reason: UnusedAllowReason,
 ) -> Diagnostic {
     let diagnostic = Diagnostic::new(NAME, span, "unused `allow` comment");
-    let fix = Fix { safety, ..Fix::safe("remove the comment", [removal]) };
+    let fix = Fix::new("remove the comment", safety, [removal]);
     with_reason(diagnostic, reason).fix(fix)
 }
 

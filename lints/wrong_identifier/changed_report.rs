@@ -40,11 +40,12 @@ pub(super) fn report(
     }
 
     let fix = Fix::risky(format!("use `{to}`"), [Edit::replace(site.span, to)]);
-    diagnostic.set_migration(fix, Vec::new());
     // The `object_id` exists in all releases, unlike the new form of an `id`.
-    if to != "object_id" {
-        diagnostic.set_fix_needs(provider, &migration.since);
-    }
+    diagnostic.set_fix(if to == "object_id" {
+        fix.migration()
+    } else {
+        fix.migration_to(provider, &migration.since)
+    });
     if let Err(refusal) = check_fixable(&site, selected_name, all_uses, context) {
         diagnostic.withhold_fix(refusal);
     }

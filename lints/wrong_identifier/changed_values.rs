@@ -228,7 +228,7 @@ impl<'a> ChangeChecker<'a> {
             format!("use `{to}` to keep the value"),
             [Edit::replace(read.name_span, new_name)],
         );
-        diagnostic.set_migration(fix, Vec::new());
+        diagnostic.set_fix(fix.migration());
 
         if let Some(root) = &self.uncertain_root {
             let root = self.context.files().shown_directory(root).with_slashes();

@@ -24,7 +24,7 @@ pub(crate) use level::Severity;
 pub(crate) use related::Location;
 pub use related::{Related, RelatedFile};
 
-use self::edit::{Edit, Fix, Safety};
+use self::edit::{Edit, Fix, FixPurpose, OtherFileEdits, Safety};
 use self::facts::BoxedFacts;
 use crate::id::FileId;
 use crate::span::Span;
@@ -255,7 +255,39 @@ impl Diagnostic {
     /// Like [`Self::fix`], for a diagnostic that was reported before.
     pub(crate) fn set_fix(&mut self, fix: Fix) {
         self.help = None;
+        self.remove_remedy();
         self.fix = Some(Fix { message: on_one_line(fix.message), ..fix });
+    }
+
+    /// Makes the help of a syntax error the title of a repair with these `edits`.
+    pub(crate) fn set_repair(&mut self, edits: &[Edit]) {
+        let title = self.help.take().unwrap_or_else(|| "repair the syntax".to_owned());
+        self.set_fix(Fix::risky(title, edits).with_purpose(FixPurpose::Repair));
+    }
+
+    pub(crate) fn has_repair(&self) -> bool {
+        self.fix.as_ref().is_some_and(Fix::is_repair)
+    }
+
+    pub(crate) fn has_migration(&self) -> bool {
+        self.fix.as_ref().is_some_and(Fix::is_migration)
+    }
+
+    /// Returns the parts of its fix in other files.
+    pub(crate) fn other_edits(&self) -> &[Arc<OtherFileEdits>] {
+        self.fix.as_ref().map_or(&[], |fix| &fix.other_files)
+    }
+
+    /// Returns the name that its fix proposes for an unknown one.
+    pub(crate) fn suggestion(&self) -> Option<&str> {
+        self.fix.as_ref()?.suggestion.as_deref()
+    }
+
+    /// Checks whether both have no fix, or fixes that change their own file in the same way.
+    pub(crate) fn has_same_fix_as(&self, other: &Self) -> bool {
+        let [own, other] = [self, other]
+            .map(|it| it.fix.as_ref().map(|fix| (&fix.message, fix.safety, &fix.edits)));
+        own == other
     }
 
     /// Like [`Self::fix`]. Without a fix, the help stays.
@@ -270,19 +302,19 @@ impl Diagnostic {
     /// Adds the fix "write `code`", which replaces the text at `span`.
     #[must_use]
     pub(crate) fn write(self, span: Span, code: &str) -> Self {
-        self.fix(Fix::risky(format!("write `{code}`"), [Edit::replace(span, code)]))
+        self.fix(Fix::write(span, code))
     }
 
     /// Adds a fix that replaces the unknown name at `span` with a similar `name`.
     #[must_use]
     pub(crate) fn suggest(self, span: Span, name: &str) -> Self {
-        self.suggest_edit(name, Edit::replace(span, name))
+        self.fix(Fix::rename(span, name)).given(Assumptions::TYPO)
     }
 
-    /// Like [`Self::suggest`], for an edit that also writes quotes or a prefix.
+    /// Like [`Self::suggest`], for an edit that also writes quotes.
     #[must_use]
     pub(crate) fn suggest_edit(self, name: &str, edit: Edit) -> Self {
-        self.fix(Fix::risky(did_you_mean(name), [edit])).given(Assumptions::TYPO)
+        self.fix(Fix::risky(did_you_mean(name), [edit]).suggesting(name)).given(Assumptions::TYPO)
     }
 
     /// Records that the value of the attribute `unknown_name` fits the suggested name. That settles the

@@ -187,11 +187,7 @@ mod tests {
         let diagnostics = fixes.iter().map(|(lint, safety, (start, end), text)| {
             let span = Span::new(*start, *end);
             let edits = vec![Edit::replace(span, *text)];
-            Diagnostic::new(lint, span, "").fix(Fix {
-                message: String::new(),
-                safety: *safety,
-                edits,
-            })
+            Diagnostic::new(lint, span, "").fix(Fix::new(String::new(), *safety, edits))
         });
         let diagnostics: Vec<_> = diagnostics.collect();
         apply_fixes("abcdefgh", &diagnostics, Safety::Safe).map(|fixed| fixed.text)

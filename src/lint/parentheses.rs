@@ -44,7 +44,11 @@ impl ParenthesisCheck {
         text: &str,
         parse: impl FnOnce() -> Option<Document<'t>>,
     ) {
-        let Some(fix) = &diagnostic.fix else { return };
+        // Fast path: few diagnostics have a fix.
+        if diagnostic.fix.is_none() || !diagnostic.lint_has(LintTrait::RewritesExpressions) {
+            return;
+        }
+        let Some(fix) = &mut diagnostic.fix else { return };
         let Some(extent) = fix.edits.iter().map(|edit| edit.span).reduce(Span::to) else { return };
 
         // A single insertion, like `? 1 : 0` after a value, doesn't show which expression it extends.
@@ -52,8 +56,7 @@ impl ParenthesisCheck {
             return;
         }
 
-        if !diagnostic.lint_has(LintTrait::RewritesExpressions)
-            || diagnostic.has_migration()
+        if fix.is_migration()
             || self.rejected.is_some_and(|attribute| attribute.covers(extent))
             || is_plainly_separate(text, extent, &fix.edits)
         {
@@ -79,23 +82,17 @@ impl ParenthesisCheck {
 
         // Quotes keep the text of a template apart from other code, but not from other edits of that text.
         if code.is_empty() || (target.is_template && target.span.start < extent.start) {
-            diagnostic.set_edited_template(target.span);
+            fix.edited_template = Some(target.span);
             return;
         }
 
         match FixContext::around(code, document).separate(&fix.edits, target.span) {
             Separation::Unneeded => {
-                if let Some(edit) = without_surplus_parentheses(text, target.span, &fix.edits)
-                    && let Some(fix) = &mut diagnostic.fix
-                {
+                if let Some(edit) = without_surplus_parentheses(text, target.span, &fix.edits) {
                     fix.edits = vec![edit];
                 }
             }
-            Separation::Parenthesized(edits) => {
-                if let Some(fix) = &mut diagnostic.fix {
-                    fix.edits = edits;
-                }
-            }
+            Separation::Parenthesized(edits) => fix.edits = edits,
             Separation::Impossible => diagnostic.withhold_fix(Refusal::MergesWithSurroundings),
         }
     }

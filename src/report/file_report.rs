@@ -83,11 +83,7 @@ mod tests {
     #[test]
     fn diagnostics_are_sorted_and_allowed_ones_dropped() {
         let diagnostic = |lint, start, end| Diagnostic::new(lint, Span::new(start, end), "x");
-        let fix = Fix {
-            message: "y".into(),
-            safety: Safety::Safe,
-            edits: vec![Edit::delete(Span::new(0, 1))],
-        };
+        let fix = Fix::safe("y", [Edit::delete(Span::new(0, 1))]);
         let diagnostics = vec![
             (Level::Warn, diagnostic("c", 2, 3)),
             (Level::Allow, diagnostic("d", 0, 1).fix(fix.clone())),

@@ -121,7 +121,7 @@ impl<'a> JsonFile<'a> {
             .iter()
             .map(|edit| JsonEdit::new(edit, self.path.into(), &self.index))
             .collect();
-        for file_edits in diagnostic.other_edits() {
+        for file_edits in &fix.other_files {
             let path = file_edits.file.path.to_slash_lossy();
             let index = self.related_lines.index_of(&file_edits.file);
             edits.extend(

@@ -1,10 +1,11 @@
-//! What the engine knows about some diagnostics besides their text: their subjects, the inputs that cause them, and how
-//! they are resolved.
+//! What the engine knows about some diagnostics besides their text: their subjects, the inputs that cause them, and why
+//! they have no fix.
 //!
 //! A mistake can depend on the values of variables. An *environment* is one set of inputs for a root module, such
 //! as `env/prod.tfvars`. A *run* is an environment with the calls that lead to a module, such as
 //! `envs/prod: module.disk`.
 
+mod command;
 mod environment;
 mod note;
 mod precedence;
@@ -13,7 +14,7 @@ mod remedy;
 pub(crate) use environment::{EnvironmentKind, FailingEnvironment, PathBase};
 pub(crate) use note::Note;
 pub(crate) use precedence::DiagnosticPrecedence;
-pub(crate) use remedy::{FormatPreview, OtherFileEdits, ProviderRelease};
+pub(crate) use remedy::FormatPreview;
 
 use crate::diagnostic::program::{CommandAdvice, TerraformTool};
 use crate::diagnostic::run_names::RunNames;
@@ -65,10 +66,8 @@ pub(crate) struct Facts {
     /// The address of the provider on whose version it depends.
     provider: Option<SmolStr>,
     precedence: DiagnosticPrecedence,
-    /// How it is resolved, or why it has no fix.
-    remedy: Remedy,
-    /// The first release of a provider that accepts the result of its fix.
-    fix_needs: Option<Arc<ProviderRelease>>,
+    /// Why it has no fix.
+    remedy: Option<Remedy>,
     /// See [`Diagnostic::needs_old_version`].
     needs_old_version: bool,
     /// The lines to show, if it is about a file that is not formatted.
@@ -77,8 +76,8 @@ pub(crate) struct Facts {
     is_old_syntax: bool,
     /// See [`Diagnostic::is_overflow`].
     is_overflow: bool,
-    /// Its help, if that ends in a command.
-    command: Option<CommandAdvice>,
+    /// See [`Diagnostic::help_with_command`].
+    pending_help: Option<CommandAdvice>,
     note: Option<Note>,
     /// Further places in its file where a suppression applies to it.
     further_spans: Vec<Span>,
@@ -139,7 +138,9 @@ impl Diagnostic {
 
     /// Keeps only its subjects and what users see, for a diagnostic that moves to a place where its facts don't apply.
     #[must_use]
-    pub(crate) fn without_facts(self) -> Self {
+    pub(crate) fn without_facts(mut self) -> Self {
+        self.write_pending_help();
+
         // What made it harmless or unconfirmed is among those facts.
         let severity = self.severity.max(Severity::LikelyMistake);
         let Self { facts, .. } = self;
@@ -150,6 +151,7 @@ impl Diagnostic {
     #[must_use]
     pub(crate) fn with_note_in_help(mut self) -> Self {
         self.describe_fix_in_other_files();
+        self.write_pending_help();
         if let Some(note) = self.missing_fix_note() {
             self.help = Some(match &self.help {
                 Some(help) => format!("{help}; {note}"),
@@ -162,11 +164,18 @@ impl Diagnostic {
     /// Turns a fix that edits other files into a help, for a client that can only edit the file of the diagnostic.
     /// Those edits alone would break the code.
     pub(crate) fn describe_fix_in_other_files(&mut self) {
-        if !self.other_edits().is_empty()
-            && let Some(fix) = self.fix.take()
-        {
+        if let Some(fix) = self.fix.take_if(|fix| !fix.other_files.is_empty()) {
             self.help = Some(format!("{}, with `rf lint --fix --unsafe-fixes`", fix.message));
         }
+    }
+
+    /// Checks whether an upgrade only reports it because a root module still has the provider's old version.
+    pub(crate) fn needs_old_version(&self) -> bool {
+        self.facts.needs_old_version
+    }
+
+    pub(crate) fn mark_as_needing_old_version(&mut self) {
+        self.facts.needs_old_version = true;
     }
 
     /// Records that the code was valid in an early version of Rootform, so that `rf migrate` applies its fix.
@@ -314,7 +323,7 @@ impl Diagnostic {
         for failure in &mut self.facts.inputs.further_failures {
             Arc::make_mut(failure).text = failure.text.clone().in_mapped_checkout();
         }
-        self.facts.remedy = Remedy::InText;
+        self.remove_remedy();
         self.message
             .push_str(" (in the mapped checkout, which may differ from the pinned version)");
         self.doubt();

@@ -300,7 +300,7 @@ mod tests {
 
     fn errors(text: &str) -> Vec<(&str, String, Option<String>)> {
         let parsed = parse_text(text).expect("a directive");
-        let suggestion = |fix: Fix| fix.edits[0].text.clone();
+        let suggestion = |mut fix: Fix| fix.edits.remove(0).text;
         parsed
             .errors
             .into_iter()

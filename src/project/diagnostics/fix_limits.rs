@@ -23,11 +23,9 @@ impl ProjectFile {
         checked: &CheckedFile,
         project: &Project,
     ) {
-        if diagnostic.fix.is_none() {
-            return;
-        }
+        let Some(fix) = &mut diagnostic.fix else { return };
         if checked.fix_hazards.may_be_for_old_terraform {
-            diagnostic.mark_unsafe_for_old_terraform();
+            fix.mark_unsafe_for_old_terraform();
         }
 
         // A quiet refusal keeps the title of the fix as the help, which needs no further explanation.
@@ -136,15 +134,12 @@ fn is_writable(path: &Path, project: &Project) -> bool {
 /// visible error into valid code that is wrong.
 fn suggests_different_thing(diagnostic: &Diagnostic, text: &str) -> bool {
     let Some(fix) = &diagnostic.fix else { return false };
-    let [edit] = &fix.edits[..] else { return false };
-
-    // A remedy for a whole call, like `lower(x)` for `tolower(x)`, replaces the guess of a similar name.
-    if !diagnostic.assumptions.intersects(Assumptions::TYPO) || edit.text.contains('(') {
+    let ([edit], Some(suggestion)) = (&fix.edits[..], &fix.suggestion) else { return false };
+    if !diagnostic.assumptions.intersects(Assumptions::TYPO) {
         return false;
     }
 
     let name = text[edit.span.range()].trim_matches('"');
-    let suggestion = edit.text.trim_matches('"');
 
     // `var.zone_a` becomes `var.zone_b`.
     if are_siblings(name, suggestion) {

@@ -3,7 +3,7 @@
 use super::bisection::{FixBatch, FixInFile};
 use super::ineffective::DiagnosticShape;
 use super::{FixFormatting, FixSelection, FixSource, format_fixed};
-use crate::diagnostic::edit::{Edit, Safety, apply};
+use crate::diagnostic::edit::{Edit, FixPurpose, Safety, apply};
 use crate::diagnostic::redact::SecretSource;
 use crate::diagnostic::{Diagnostic, Level};
 use crate::lint::fix::{FixCandidate, choose_compatible};
@@ -144,9 +144,9 @@ impl RoundBuilder<'_> {
     fn apply<'d>(&self, selected: impl Iterator<Item = &'d SelectedFix>) -> Vec<PendingFile> {
         // Two files of a unit must not both add the same definition.
         let mut extended_units = BTreeSet::new();
-        let selected = selected.filter(|fix| {
-            !fix.diagnostic.has_defining_fix()
-                || extended_units.insert(self.project.files[fix.file].unit_or_self())
+        let selected = selected.filter(|SelectedFix { file, diagnostic, .. }| {
+            diagnostic.fix.as_ref().is_none_or(|fix| fix.purpose != FixPurpose::Definition)
+                || extended_units.insert(self.project.files[*file].unit_or_self())
         });
         let chosen = choose_compatible(selected.filter_map(|fix| self.candidate(fix)).collect());
 
@@ -174,11 +174,11 @@ impl RoundBuilder<'_> {
 
         // Two edits that each preserve the text of a template might not do so together, for example by changing how much
         // indentation `<<-` strips. The next round checks the second edit against the result of the first.
-        if let Some(template) = diagnostic.edited_template() {
+        if let Some(template) = fix.edited_template {
             candidate.reserve(template);
         }
 
-        for other in diagnostic.other_edits() {
+        for other in &fix.other_files {
             let other_file = self.project.position(&other.file.path)?;
             candidate = candidate.with_part(other_file, &other.file.text, &other.edits);
         }

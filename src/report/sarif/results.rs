@@ -79,7 +79,7 @@ impl ResultBuilder<'_> {
         }
 
         // A fix is left out if it also edits other files.
-        let fix = diagnostic.fix.as_ref().filter(|_| diagnostic.other_edits().is_empty());
+        let fix = diagnostic.fix.as_ref().filter(|fix| fix.other_files.is_empty());
         let fixes = Vec::from_iter(fix.and_then(|fix| self.file.fix(fix, self.hidden)));
 
         SarifResult {

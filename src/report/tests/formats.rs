@@ -54,20 +54,13 @@ fn files() -> Vec<FileReport<'static>> {
     let quotes = [Edit::insert(host.end as usize, ")"), Edit::insert(host.start as usize, "a(")];
     let rename = Diagnostic::new("unknown-attribute", host, "100% of <\"wéb\"> & 'co', \u{1b}[31m")
         .code("UNKNOWN_ATTRIBUTE")
-        .fix(Fix {
-            message: "write `a(\"wéb\")`".into(),
-            safety: Safety::Unsafe,
-            edits: quotes.into(),
-        });
+        .fix(Fix::risky("write `a(\"wéb\")`", quotes.into()));
     let block = Span::new(0, SERVICE.len() - 1);
     let block = Diagnostic::new("missing-description", block, "missing\ndescription");
     let end =
         Diagnostic::new("syntax-error", Span::at(SERVICE.len()), "unexpected end of the file");
-    let mark = Diagnostic::new("byte-order-mark", Span::new(0, 3), "byte-order mark").fix(Fix {
-        message: "remove it".into(),
-        safety: Safety::Safe,
-        edits: vec![Edit::delete(Span::new(0, 3))],
-    });
+    let mark = Diagnostic::new("byte-order-mark", Span::new(0, 3), "byte-order mark")
+        .fix(Fix::safe("remove it", [Edit::delete(Span::new(0, 3))]));
     let mut elsewhere = Diagnostic::new(
         "duplicate-definition",
         nth(MARKED, "b", 0),

@@ -59,11 +59,7 @@ fn rename() -> Diagnostic {
     Diagnostic::new("unknown-attribute", span, "unknown attribute `host` in `service`")
         .code("UNKNOWN_ATTRIBUTE")
         .label("not defined in the schema")
-        .fix(Fix {
-            message: "did you mean `hosts`?".into(),
-            safety: Safety::Unsafe,
-            edits: vec![Edit::replace(span, "hosts")],
-        })
+        .fix(Fix::risky("did you mean `hosts`?", [Edit::replace(span, "hosts")]))
 }
 
 /// Returns diagnostics of several levels and kinds for one file.
@@ -97,11 +93,7 @@ fn json() {
         Span::new(0, 3),
         "the file starts with a byte-order mark",
     )
-    .fix(Fix {
-        message: "remove it".into(),
-        safety: Safety::Safe,
-        edits: vec![Edit::delete(Span::new(0, 3))],
-    });
+    .fix(Fix::safe("remove it", [Edit::delete(Span::new(0, 3))]));
     let files = [
         FileReport::new("stack/service.hcl", SERVICE, service()),
         FileReport::new("none.hcl", "", vec![]),
@@ -198,17 +190,13 @@ fn long_lines_are_truncated() {
         .label("expected `right` or `left`")
         .related(nth(&source, "list", 0), "in this list")
         .help("this help text is so long that it does not fit on one line of the terminal and must be wrapped")
-        .fix(Fix {
-            message: "did you mean `right`?".into(),
-            safety: Safety::Safe,
-            edits: vec![Edit::replace(span, "right")],
-        });
+        .fix(Fix::safe("did you mean `right`?", [Edit::replace(span, "right")]));
     assert_snapshot("text_long_line", &text("a.hcl", &source, vec![(Level::Deny, diagnostic)]));
 }
 
 #[test]
 fn patches() {
-    let fix = |message: &str, edits| Fix { message: message.into(), safety: Safety::Safe, edits };
+    let fix = |message: &str, edits| Fix::safe(message, edits);
     let line = nth(SERVICE, "  port = 80\n", 0);
     let a = Diagnostic::new(
         "redundant-default",
@@ -282,11 +270,7 @@ fn output_for_a_very_long_line_is_short() {
     let half = "x".repeat(5_000_000);
     let source = format!("a = \"{half}\u{1b}{half}\"");
     let at = 5_000_005;
-    let fix = Fix {
-        message: "remove it".into(),
-        safety: Safety::Safe,
-        edits: vec![Edit::delete(Span::new(at, at + 1))],
-    };
+    let fix = Fix::safe("remove it", [Edit::delete(Span::new(at, at + 1))]);
     let mut diagnostics =
         vec![(Level::Deny, Diagnostic::new("x", Span::new(at, at + 1), "y").fix(fix))];
     let all = Span::new(0, source.len());

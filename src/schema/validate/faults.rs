@@ -1,7 +1,7 @@
 //! Diagnostics for unknown, missing and repeated items, with references to the rules of the schema.
 
 use super::{BodyPosition, OWN_ATTRIBUTES, SchemaRole, SchemaValidator};
-use crate::diagnostic::edit::Edit;
+use crate::diagnostic::edit::{Edit, Fix};
 use crate::diagnostic::name_remedies::{item_remedy, item_rename, name_remedy};
 use crate::diagnostic::{Diagnostic, Severity};
 use crate::messages::unknown_attribute;
@@ -122,9 +122,7 @@ impl<'t, 's> SchemaValidator<'t, 's> {
         context: FaultContext<'_>,
     ) -> Diagnostic {
         let mut diagnostic = fault.diagnostic(context);
-        if let Some(fix) = &diagnostic.fix
-            && !self.fits_name(fault, fix.edits[0].text.trim_matches('"'), context.body)
-        {
+        if diagnostic.suggestion().is_some_and(|name| !self.fits_name(fault, name, context.body)) {
             diagnostic.fix_in_words();
         }
 
@@ -137,15 +135,20 @@ impl<'t, 's> SchemaValidator<'t, 's> {
         }
         let diagnostic =
             diagnostic.help_if_any(help_in_built_in_language(fault, contents, context));
-        diagnostic.fix_from_help(self.rename_borrowed_item(fault, context))
+        let fix = diagnostic
+            .help
+            .as_ref()
+            .and_then(|help| self.rename_borrowed_item(help, fault, context));
+        diagnostic.fix_if_any(fix)
     }
 
-    /// Returns the edit for an item that has the name it would have in another tool, like `replicas` for `count`.
+    /// Returns the fix for an item that has the name it would have in another tool, like `replicas` for `count`.
     fn rename_borrowed_item(
         &self,
+        title: &str,
         fault: &Fault<'t, 's>,
         context: FaultContext<'_>,
-    ) -> Option<[Edit; 1]> {
+    ) -> Option<Fix> {
         let FaultContext { block_type, body, full: taken_names, .. } = context;
         let (kind, name) = fault.unknown_item()?;
         let new_name = item_rename(block_type, &|name| body.declares(name), &name.text)?;
@@ -153,7 +156,8 @@ impl<'t, 's> SchemaValidator<'t, 's> {
         let fits = body.names(kind).contains(&new_name)
             && !taken_names.contains(&new_name)
             && self.fits_name(fault, new_name, body);
-        fits.then(|| [Edit::replace(self.document.without_quotes(name.span), new_name)])
+        let edit = Edit::replace(self.document.without_quotes(name.span), new_name);
+        fits.then(|| Fix::risky(title, [edit]).suggesting(new_name))
     }
 
     /// Checks whether the value or the labels of an unknown item may fit the item `name` of a body.

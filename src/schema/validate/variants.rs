@@ -139,7 +139,7 @@ fn common_diagnostic(diagnostic: &Diagnostic, others: &[&VariantResult<'_>]) -> 
     for other in others {
         let counterpart =
             other.diagnostics.iter().find(|candidate| is_same_problem(candidate, diagnostic))?;
-        if counterpart.fix != diagnostic.fix {
+        if !counterpart.has_same_fix_as(diagnostic) {
             common.fix = None;
         }
     }

@@ -78,7 +78,7 @@ impl<'t> ConditionText<'t> {
             }
         }
 
-        diagnostic.fix(Fix { message: title.to_owned(), safety, edits })
+        diagnostic.fix(Fix::new(title, safety, edits))
     }
 }
 

@@ -44,7 +44,7 @@ proptest! {
             .related(span(&text, spans[1]), label.as_str())
             .related(span(&text, spans[2]), "")
             .help(text.as_str())
-            .fix(Fix { message: label, safety: Safety::Safe, edits });
+            .fix(Fix::safe(label, edits));
         let diagnostics = vec![(Level::Deny, diagnostic)];
         for format in [Format::Text, Format::Concise, Format::Json] {
             for color in [false, true] {

@@ -68,11 +68,7 @@ mod tests {
 
     #[test]
     fn statistics_are_sorted_by_count_and_name() {
-        let fix = Fix {
-            message: "x".into(),
-            safety: Safety::Safe,
-            edits: vec![Edit::delete(Span::new(0, 1))],
-        };
+        let fix = Fix::safe("x", [Edit::delete(Span::new(0, 1))]);
         let find = |lint| Diagnostic::new(lint, Span::at(0), "x");
         let diagnostics = [find("b"), find("c").fix(fix.clone()), find("a"), find("c").fix(fix)];
         let report = FileReport::new(

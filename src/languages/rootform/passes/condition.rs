@@ -106,13 +106,11 @@ impl<'a, 't> Source<'a, 't> {
         safety: Safety,
     ) -> Diagnostic {
         if let Some(edit) = without_item(self.document, attribute) {
-            return diagnostic.fix(Fix { message: title, safety, edits: vec![edit] });
+            return diagnostic.fix(Fix::new(title, safety, [edit]));
         }
 
         match removal::attribute(self.document, attribute) {
-            Some(edit) => {
-                diagnostic.fix(Fix { message: title, safety: Safety::Unsafe, edits: vec![edit] })
-            }
+            Some(edit) => diagnostic.fix(Fix::risky(title, [edit])),
             None => diagnostic.help(title),
         }
     }

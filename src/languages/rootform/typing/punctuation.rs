@@ -12,7 +12,7 @@ use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Fix, Safety};
 use crate::languages::rootform::expression::{ParsedExpr, parse_json, parse_native};
 use crate::languages::rootform::value::attribute_fault;
-use crate::messages::invalid_expression::wrap_in_interpolation;
+use crate::messages::invalid_expression::{interpolated, wrap_in_interpolation};
 use crate::semantic::condition::expr::Kind;
 use crate::semantic::condition::form::Form;
 use crate::span::Span;
@@ -94,13 +94,12 @@ impl Expected {
         }
 
         // A line comment in the content would swallow the `}`.
-        let fix =
-            wrap_in_interpolation(span, &text[span.start as usize + 1..span.end as usize - 1]);
-        let repaired = &*fix.edits[0].text;
+        let code = &text[span.start as usize + 1..span.end as usize - 1];
+        let repaired = &interpolated(code);
         if json::parse(repaired)
             .is_ok_and(|json| self.accepts(&parse_json(repaired, &json.value), repaired))
         {
-            diagnostic.set_fix(Fix { safety: Safety::Safe, ..fix });
+            diagnostic.set_fix(Fix { safety: Safety::Safe, ..wrap_in_interpolation(span, code) });
         }
     }
 }

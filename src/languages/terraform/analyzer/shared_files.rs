@@ -117,7 +117,7 @@ impl SharedDiagnostics {
     fn withhold_differing_fixes(&self, diagnostics: &mut [Diagnostic]) {
         for diagnostic in diagnostics {
             let common = self.common.get(&SharedDiagnosticKey::of(diagnostic));
-            if common.is_none_or(|common| common.fix != diagnostic.fix) {
+            if common.is_none_or(|common| !common.has_same_fix_as(diagnostic)) {
                 diagnostic.withhold_fix(Refusal::WrongForSomeModules);
             }
         }
@@ -206,7 +206,7 @@ fn intersect(
         let key = SharedDiagnosticKey::of(diagnostic);
         let Some(mut earlier) = earlier_diagnostics.remove(&key) else { continue };
 
-        if earlier.fix != diagnostic.fix {
+        if !earlier.has_same_fix_as(diagnostic) {
             earlier.withhold_fix(Refusal::WrongForSomeModules);
         }
         common.insert(key, earlier);

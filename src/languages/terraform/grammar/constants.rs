@@ -127,9 +127,8 @@ impl<'t> GrammarRules<'_, 't> {
             else {
                 continue;
             };
-            let Some(fix) = &diagnostic.fix else { continue };
+            let Some(new_name) = diagnostic.suggestion() else { continue };
 
-            let new_name = fix.edits[0].text.trim_matches('"');
             if !matches!(new_name, "type" | "value" | "depends_on")
                 && find_computed_part(self.document, attribute.value).is_some()
             {

@@ -64,7 +64,7 @@ fn check_backend(backend: Node<'_>, context: &ModuleContext<'_>) -> Vec<Diagnost
         let mut diagnostic = setting.diagnostic();
         if let Some(replacement) = &setting.deprecation.replacement {
             match fix(setting, replacement, since, backend.file, context) {
-                Ok(fix) => diagnostic.set_fix_in(None, fix),
+                Ok(fix) => diagnostic.set_fix(fix),
                 Err(refusal) => diagnostic.refuse_fix(refusal),
             }
         }

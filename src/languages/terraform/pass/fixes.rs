@@ -50,10 +50,9 @@ impl ModuleContext<'_> {
                 refusals[edited_file].get_or_insert_with(|| self.why_not_rewritable(edited_file));
             if let Some(refusal) = refusal {
                 diagnostic.refuse_fix(refusal.clone());
-            } else if edited_file == *file {
-                diagnostic.set_fix_in(None, fix);
             } else {
-                diagnostic.set_fix_in(Some(self.as_related_file(edited_file)), fix);
+                let other_file = (edited_file != *file).then(|| self.as_related_file(edited_file));
+                diagnostic.set_fix(fix.in_file(other_file));
             }
         }
     }

@@ -239,9 +239,8 @@ impl<'a> SchemaCursor<'a> {
 
     /// Rejects the index in `metadata[0].name`, after the list has become a single object.
     fn reject_former_index(&self, span: Span) -> StepOutcome {
-        let mut diagnostic = invalid_index::index_on_former_list(span, &self.member.name);
-        diagnostic.set_migration(Fix::risky("remove the index", [Edit::delete(span)]), Vec::new());
-        self.reject(diagnostic)
+        let fix = Fix::risky("remove the index", [Edit::delete(span)]).migration();
+        self.reject(invalid_index::index_on_former_list(span, &self.member.name).fix(fix))
     }
 
     /// Moves to the elements of the outermost collection.

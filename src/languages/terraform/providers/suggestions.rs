@@ -33,9 +33,9 @@ impl<'m> BodyChecker<'_, 'm> {
         diagnostic: &mut Diagnostic,
         parent: &SchemaMember,
     ) {
-        let Some(fix) = &diagnostic.fix else { return };
-        let [rename] = &fix.edits[..] else { return };
-        let Some(member) = parent.get(rename.text.trim_matches('"')) else { return };
+        let Some(member) = diagnostic.suggestion().and_then(|name| parent.get(name)) else {
+            return;
+        };
 
         // A read-only attribute cannot be set either.
         if member.is(Flags::READ_ONLY) {

@@ -10,7 +10,7 @@
 use super::UpgradeRun;
 use super::raised_constraint::{RaisedConstraint, raise};
 use crate::db::parent;
-use crate::diagnostic::edit::{Edit, Fix};
+use crate::diagnostic::edit::Fix;
 use crate::diagnostic::refusal::{Refusal, UpgradeRefusal};
 use crate::diagnostic::{Diagnostic, UnitDiagnostic};
 use crate::id::FileId;
@@ -134,10 +134,8 @@ fn set_fix(
     upgrade: &ProviderUpgrade,
 ) {
     let RaisedConstraint { text, constraint } = raised;
-    let fix = Fix::risky(format!("write `{text}`"), [Edit::replace(span, text)]);
-    diagnostic.set_migration(fix, Vec::new());
-    diagnostic
-        .set_fix_needs(&upgrade.address, constraint.lower_bound().unwrap_or(&Version::default()));
+    let lowest = constraint.lower_bound().cloned().unwrap_or_default();
+    diagnostic.set_fix(Fix::write(span, &text).migration_to(&upgrade.address, &lowest));
 }
 
 /// Returns why the run must not change a `file` of the module, which is at `path`.

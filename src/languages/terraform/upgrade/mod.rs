@@ -16,7 +16,7 @@ use super::model::{GeneratedSource, Module, ModuleFile, ModuleSources};
 use super::pass::ModuleContext;
 use super::providers::{ModuleProviders, RootVersion, SchemaBinder};
 use crate::db::Files;
-use crate::diagnostic::facts::ProviderRelease;
+use crate::diagnostic::edit::ProviderRelease;
 use crate::diagnostic::refusal::UpgradeRefusal;
 use crate::diagnostic::{Diagnostic, UnitDiagnostic};
 use crate::providers::{CatalogOptions, ProviderUpgrade};
@@ -174,14 +174,8 @@ pub(crate) fn release_needed_by_fix<'d>(
     diagnostic: &'d Diagnostic,
     upgrade: &ProviderUpgrade,
 ) -> Option<&'d Version> {
-    let ProviderRelease { address, version } = diagnostic.fix_needs()?;
-    if !diagnostic.has_migration() {
-        return None;
-    }
-    if *address != upgrade.address {
-        return None;
-    }
-    Some(version)
+    let ProviderRelease { address, version } = diagnostic.fix.as_ref()?.needed_release()?;
+    (*address == upgrade.address).then_some(version)
 }
 
 /// Checks a file that Terragrunt generates in a directory against the new versions. Returns a module with only that

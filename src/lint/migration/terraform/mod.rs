@@ -41,7 +41,7 @@ use super::custom::custom_matches;
 use super::error::{MigrationError, MigrationResult};
 use crate::diagnostic::edit::{Edit, Fix};
 use crate::diagnostic::refusal::MigrationRefusal;
-use crate::diagnostic::{Diagnostic, UnitDiagnostic};
+use crate::diagnostic::{Diagnostic, Location, UnitDiagnostic};
 use crate::id::FileId;
 use crate::languages::lint_files::migrations::Migration;
 use crate::languages::terraform::model::{Declaration, NameAbsence};
@@ -162,16 +162,20 @@ impl<'a> MigrationFixer<'a> {
         match patch {
             MigrationPatch::EachReference { new_name } => {
                 let edit = Edit::replace(diagnostic.span, new_name);
-                let fix = deprecated_attribute::replacement(new_name, edit);
-                diagnostic.set_migration(fix, Vec::new());
+                diagnostic.set_fix(deprecated_attribute::replacement(new_name, edit).migration());
             }
             MigrationPatch::Together { title, files } => {
                 let shown_path = self.context.files().shown(&self.context.module.files[file].path);
-                let (in_this_file, in_other_files): (Vec<_>, Vec<_>) =
+                let (in_this_file, other_files): (Vec<_>, Vec<_>) =
                     files.iter().map(Arc::clone).partition(|part| part.file.path == shown_path);
+                for other in &other_files {
+                    let file = Some(Arc::clone(&other.file));
+                    let place = Location { file, span: other.edits[0].span };
+                    diagnostic.add_related(place, "this has to change with it");
+                }
 
                 let edits = in_this_file.first().map_or_default(|part| part.edits.clone());
-                diagnostic.set_migration(Fix::risky(title, edits), in_other_files);
+                diagnostic.set_fix(Fix { other_files, ..Fix::risky(title, edits).migration() });
             }
         }
         Ok(())
@@ -225,7 +229,7 @@ impl<'a> MigrationFixer<'a> {
         // Without a migration, the fix follows from the schema of the new major version.
         let release = newest_migration.unwrap_or_else(|| Version::start_of(new_version.major));
         let address = self.context.module.requirements.address(provider_name);
-        diagnostic.set_fix_needs(&address, &release);
+        diagnostic.fix = diagnostic.fix.take().map(|fix| fix.migration_to(&address, &release));
     }
 }
 

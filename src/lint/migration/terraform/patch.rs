@@ -11,8 +11,8 @@
 
 use super::choice::SettingRewrite;
 use super::{FixTarget, MigrationFixer, check_only_definition};
+use crate::diagnostic::edit::OtherFileEdits;
 use crate::diagnostic::edit::{Edit, are_disjoint};
-use crate::diagnostic::facts::OtherFileEdits;
 use crate::diagnostic::refusal::{MigrationRefusal, Refusal};
 use crate::id::FileId;
 use crate::languages::lint_files::migrations::Migration;

@@ -108,7 +108,8 @@ impl WaitingRootSearch<'_> {
 
     /// Checks whether a migration needs a version that one of the roots of its module does not get.
     fn is_held_back(&self, migration: &PendingMigration<'_>) -> bool {
-        let Some(release) = migration.diagnostic.fix_needs() else { return false };
+        let Some(fix) = &migration.diagnostic.fix else { return false };
+        let Some(release) = fix.needed_release() else { return false };
 
         let key = (migration.directory.to_owned(), release.address.clone());
         let Some(roots) = self.run.roots_before.get(&key) else { return false };

@@ -83,8 +83,8 @@ impl<'a> Inference<'a> {
     /// Turns the fix of the problem at `index` into a help if the suggested function rejects the `arguments`.
     fn review_suggestion(&mut self, index: usize, call: &FuncCall, arguments: &[Type]) {
         let diagnostic = &mut self.problems[index].diagnostic;
-        let Some(fix) = &diagnostic.fix else { return };
-        let suggested = self.scope.functions().and_then(|table| table.get(&fix.edits[0].text));
+        let Some(name) = diagnostic.suggestion() else { return };
+        let suggested = self.scope.functions().and_then(|table| table.get(name));
         let Some(suggested) = suggested.filter(|_| !call.args.expand_final()) else { return };
 
         let fits = |(position, value)| {

@@ -157,7 +157,7 @@ impl ConditionPart {
 
         let safety = if is_ambiguous { Safety::Unsafe } else { Safety::Safe };
         let edits = vec![self.replace_with(&part.source[part.span.range()])];
-        Some(Fix { message: "remove the quotes and `${…}`".to_owned(), safety, edits })
+        Some(Fix::new("remove the quotes and `${…}`", safety, edits))
     }
 
     /// Returns the span of the first wrapper in the part.
@@ -210,7 +210,7 @@ impl ConditionPart {
 
         let safety = if self.may_be_second_value(content) { Safety::Unsafe } else { Safety::Safe };
         let edits = vec![self.replace_with(&replacement)];
-        Some(Fix { message: "remove the quotes".to_owned(), safety, edits })
+        Some(Fix::new("remove the quotes", safety, edits))
     }
 
     /// Checks whether the `content` of a string may be another value of `x`, as in `x == "no" || "false"`.
@@ -254,11 +254,7 @@ impl ConditionPart {
         }
 
         let title = if if_true { "use the condition directly" } else { "negate the condition" };
-        Some(Fix {
-            message: title.to_owned(),
-            safety,
-            edits: vec![self.replace_with(&replacement)],
-        })
+        Some(Fix::new(title, safety, [self.replace_with(&replacement)]))
     }
 
     /// Returns the edit that writes `code` in place of the part.

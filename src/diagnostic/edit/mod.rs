@@ -1,8 +1,11 @@
-//! Changes to a text as byte-range edits: [`Edit`], [`Fix`] with its [`Safety`], and applying them.
-//! Independent of HCL.
+//! Changes to a text as byte-range edits, and how they are applied. A [`Fix`] consists of such edits.
+
+mod fix;
+
+pub use fix::{Fix, Safety};
+pub(crate) use fix::{FixPurpose, OtherFileEdits, ProviderRelease};
 
 use crate::span::Span;
-use crate::suggest::did_you_mean;
 
 /// The replacement of one span of a text.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -37,55 +40,6 @@ impl Edit {
     /// Creates an edit that deletes `span`.
     pub(crate) fn delete(span: Span) -> Self {
         Self::replace(span, "")
-    }
-}
-
-/// Whether a fix can be applied without review.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-pub enum Safety {
-    /// Preserves meaning and comments.
-    Safe,
-    /// May change the meaning, or is based on a guess.
-    Unsafe,
-}
-
-/// Edits that are applied together or not at all.
-#[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
-pub struct Fix {
-    /// The title, such as "remove the parentheses". It is also the help of the diagnostic.
-    pub message: String,
-    /// Whether it can be applied without review.
-    pub safety: Safety,
-    /// The edits, in any order. They do not overlap.
-    pub edits: Vec<Edit>,
-}
-
-impl Fix {
-    /// Creates a fix that preserves meaning and comments.
-    pub(crate) fn safe(message: impl Into<String>, edits: impl Into<Vec<Edit>>) -> Self {
-        Self { message: message.into(), safety: Safety::Safe, edits: edits.into() }
-    }
-
-    /// Creates a fix that may change the meaning, or that is based on a guess.
-    pub(crate) fn risky(message: impl Into<String>, edits: impl Into<Vec<Edit>>) -> Self {
-        Self { message: message.into(), safety: Safety::Unsafe, edits: edits.into() }
-    }
-
-    /// Creates a fix that passes the expression at `span` to `function`.
-    pub(crate) fn call(span: Span, function: &str) -> Self {
-        let edits = Edit::around(span, format!("{function}("), ")");
-        Self::risky(format!("convert it with `{function}`"), edits)
-    }
-
-    /// Creates a fix that replaces the string at `span` with its `content`.
-    pub(crate) fn unquote(span: Span, content: &str) -> Self {
-        Self::risky("remove the quotes", [Edit::replace(span, content)])
-    }
-
-    /// Creates a fix that replaces the misspelled name at `span` with `name`.
-    pub(crate) fn rename(span: Span, name: &str) -> Self {
-        Self::risky(did_you_mean(name), [Edit::replace(span, name)])
     }
 }
 

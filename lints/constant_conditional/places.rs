@@ -6,9 +6,9 @@ use crate::semantic::condition::{constant, exact_span, lower};
 use crate::span::Span;
 use crate::syntax::document::ValueTree;
 use crate::syntax::parse::without_parentheses;
+use crate::syntax::visit::{self, Visit};
 use hcl_edit::expr::{Conditional, Expression, ForExpr, ObjectKey, Traversal, TraversalOperator};
 use hcl_edit::template::{Directive, Element, IfDirective, Interpolation, Template};
-use hcl_edit::visit::{self, Visit};
 
 /// A condition with the same value for all inputs.
 pub(super) struct ConstantCondition<'e> {

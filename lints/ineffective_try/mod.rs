@@ -22,10 +22,9 @@ use crate::semantic::types::TypeShape;
 use crate::suggest::{did_you_mean, similar_name};
 use crate::syntax::document::ValueTree;
 use crate::syntax::parse::{is_call_of, unwrapped};
-use crate::syntax::reach::visit_for_template_expr;
+use crate::syntax::visit::{Visit, visit_for_directive, visit_for_intro, visit_func_call};
 use hcl_edit::expr::{Expression, ForIntro, FuncCall, Traversal, TraversalOperator};
-use hcl_edit::template::ForTemplateExpr;
-use hcl_edit::visit::{Visit, visit_for_intro, visit_func_call};
+use hcl_edit::template::ForDirective;
 use hcl_edit::{Decorated, Ident};
 
 declare_lint! {
@@ -208,9 +207,9 @@ impl Visit for TryChecker<'_> {
         visit_for_intro(self, node);
     }
 
-    fn visit_for_template_expr(&mut self, node: &ForTemplateExpr) {
-        self.loop_variables.push(node.value_var.value().clone());
-        visit_for_template_expr(self, node);
+    fn visit_for_directive(&mut self, node: &ForDirective) {
+        self.loop_variables.push(node.for_expr.value_var.value().clone());
+        visit_for_directive(self, node);
     }
 
     fn visit_func_call(&mut self, node: &FuncCall) {

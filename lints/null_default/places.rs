@@ -15,10 +15,9 @@ use crate::messages::wrong_type;
 use crate::span::Span;
 use crate::syntax::document::{Document, ValueTree};
 use crate::syntax::parse::{builtin_name, unwrapped};
-use crate::syntax::reach;
+use crate::syntax::visit::{self, Visit};
 use hcl_edit::expr::{BinaryOp, Conditional, Expression, ForCond, ForIntro, FuncCall, UnaryOp};
-use hcl_edit::template::{ForTemplateExpr, IfTemplateExpr};
-use hcl_edit::visit::{self, Visit};
+use hcl_edit::template::{ForDirective, IfTemplateExpr};
 
 /// Describes the place of a failure for the message, as in "`for`". Returns `None` for all other places.
 pub(super) fn describe(document: Document<'_>, failure: &Diagnostic) -> Option<String> {
@@ -75,9 +74,9 @@ impl Visit for PlaceFinder<'_> {
         visit::visit_for_intro(self, node);
     }
 
-    fn visit_for_template_expr(&mut self, node: &ForTemplateExpr) {
-        self.consider(&node.collection_expr, "`for`");
-        reach::visit_for_template_expr(self, node);
+    fn visit_for_directive(&mut self, node: &ForDirective) {
+        self.consider(&node.for_expr.collection_expr, "`for`");
+        visit::visit_for_directive(self, node);
     }
 
     fn visit_conditional(&mut self, node: &Conditional) {

@@ -11,8 +11,8 @@ use crate::span::Span;
 use crate::syntax::document::{Document, Node, ValueRef, ValueTree};
 use crate::syntax::parse::{is_call_of, key_name, step_name};
 use crate::syntax::token::{Token, TokenKind};
+use crate::syntax::visit::{Visit, visit_func_call, visit_traversal_operator};
 use hcl_edit::expr::{FuncCall, ObjectKey, ObjectValue, TraversalOperator};
-use hcl_edit::visit::{Visit, visit_func_call, visit_traversal_operator};
 use hcl_edit::{Decorated, Spanned};
 
 /// The names of the items that contain addresses. `quoted-reference` reports quotes in them.

@@ -15,10 +15,8 @@ use crate::lint::migration::setting_name;
 use crate::span::Span;
 use crate::syntax::document::{Expressions, Node, ValueTree};
 use crate::syntax::parse::{builtin_name, is_call_of, key_name};
-use crate::syntax::reach::visit_for_template_expr;
+use crate::syntax::visit::{Visit, visit_expr, visit_object_item};
 use hcl_edit::expr::{Expression, FuncCall, ObjectKey, ObjectValue};
-use hcl_edit::template::ForTemplateExpr;
-use hcl_edit::visit::{Visit, visit_expr, visit_object_item};
 
 declare_lint! {
     name: "unstable-argument",
@@ -124,11 +122,6 @@ struct UnstableCallFinder<'a> {
 }
 
 impl Visit for UnstableCallFinder<'_> {
-    fn visit_for_template_expr(&mut self, node: &ForTemplateExpr) {
-        // The default method leaves out the collection.
-        visit_for_template_expr(self, node);
-    }
-
     fn visit_expr(&mut self, node: &Expression) {
         match node {
             // A branch may only be a fallback, as in `var.id != null ? var.id : uuid()`.

@@ -19,14 +19,14 @@ use crate::languages::terraform::typing::FUNCTIONS;
 use crate::semantic::types::{CollectionKind, FunctionProperty, Type};
 use crate::syntax::document::{Node, ValueTree};
 use crate::syntax::parse::{builtin_name, step_name, unwrapped};
-use crate::syntax::reach::{catches_failures, visit_for_template_expr};
+use crate::syntax::reach::catches_failures;
+use crate::syntax::visit::{Visit, visit_expr};
 use foldhash::HashMap;
 use hcl_edit::expr::{
     BinaryOp, BinaryOperator, Conditional, Expression, ForExpr, FuncCall, ObjectKey, Traversal,
     TraversalOperator, UnaryOp, UnaryOperator,
 };
-use hcl_edit::template::{ForTemplateExpr, IfTemplateExpr, Interpolation};
-use hcl_edit::visit::{Visit, visit_expr};
+use hcl_edit::template::{IfTemplateExpr, Interpolation};
 
 /// The direct usages of each variable and local value.
 pub(super) type UsagesByDeclaration = HashMap<DeclarationId, Vec<ValueUsage>>;
@@ -294,11 +294,6 @@ impl Visit for UsageCollector<'_> {
     fn visit_if_template_expr(&mut self, node: &IfTemplateExpr) {
         self.visit_as(&node.cond_expr, AS_BOOL);
         self.visit_template(&node.template);
-    }
-
-    fn visit_for_template_expr(&mut self, node: &ForTemplateExpr) {
-        // The default method leaves out the collection.
-        visit_for_template_expr(self, node);
     }
 }
 

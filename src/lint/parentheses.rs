@@ -20,10 +20,8 @@ use crate::syntax::document::{Document, Node, ValueTree};
 use crate::syntax::fingerprint::Fingerprint;
 use crate::syntax::native::Reader;
 use crate::syntax::parse::expression;
-use crate::syntax::reach::visit_for_template_expr;
+use crate::syntax::visit::{self, Visit};
 use hcl_edit::expr::{Expression, ObjectKey, ObjectValue};
-use hcl_edit::template::ForTemplateExpr;
-use hcl_edit::visit::{self, Visit};
 use std::iter;
 
 /// The check for the fixes of one file.
@@ -237,10 +235,6 @@ impl Visit for OutlineBuilder<'_> {
         self.visit_object_key(key);
         self.delimiters = Some(Delimiters::Assignment);
         self.visit_object_value(value);
-    }
-
-    fn visit_for_template_expr(&mut self, node: &ForTemplateExpr) {
-        visit_for_template_expr(self, node);
     }
 
     fn visit_expr(&mut self, node: &Expression) {

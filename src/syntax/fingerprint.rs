@@ -3,13 +3,12 @@
 use super::lexer::lex;
 use super::literal::{decimal, is_trivia};
 use super::parse::{unwrapped, without_parentheses};
-use super::reach::visit_for_template_expr;
+use super::visit::{self, Visit};
 use hcl_edit::expr::{
     BinaryOperator, Expression, ForExpr, FuncArgs, ObjectKey, Traversal, TraversalOperator,
     UnaryOperator,
 };
-use hcl_edit::template::{Directive, Element, ForTemplateExpr, Strip, Template};
-use hcl_edit::visit::{self, Visit};
+use hcl_edit::template::{Directive, Element, Strip, Template};
 use hcl_edit::{Decorated, Formatted, Ident, Number, Span as _, Spanned};
 use std::hash::{Hash, Hasher};
 use std::mem::discriminant;
@@ -76,10 +75,6 @@ impl Hasher for FingerprintWriter<'_> {
 }
 
 impl Visit for FingerprintWriter<'_> {
-    fn visit_for_template_expr(&mut self, node: &ForTemplateExpr) {
-        visit_for_template_expr(self, node);
-    }
-
     fn visit_expr(&mut self, node: &Expression) {
         let node = self.bare(node);
 

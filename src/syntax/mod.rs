@@ -37,3 +37,4 @@ pub(crate) mod token;
 pub(crate) mod unwrap;
 pub(crate) mod url_credentials;
 pub(crate) mod validator;
+pub(crate) mod visit;

@@ -2,9 +2,9 @@
 //! failure counts.
 
 use super::parse::{is_call_of, unwrapped};
-use hcl_edit::expr::{BinaryOp, BinaryOperator, Expression, ForExpr, FuncCall};
-use hcl_edit::template::{Directive, ForTemplateExpr};
-use hcl_edit::visit::{self, Visit};
+use super::visit::{self, Visit, visit_loop_body};
+use hcl_edit::expr::{BinaryOp, BinaryOperator, Expression, FuncCall};
+use hcl_edit::template::Directive;
 use std::iter;
 
 /// Visits an expression, and then its parts.
@@ -67,24 +67,6 @@ pub(crate) fn null_test(expression: &Expression) -> Option<(&Expression, BinaryO
     }
 }
 
-/// Visits `%{ for name in collection }` with its collection, which the function of hcl-edit leaves out.
-pub(crate) fn visit_for_template_expr(visitor: &mut impl Visit, node: &ForTemplateExpr) {
-    visitor.visit_expr(&node.collection_expr);
-    visit::visit_for_template_expr(visitor, node);
-}
-
-/// Visits the parts of a `for` expression that are evaluated for each element: the key, the value and
-/// the condition.
-pub(super) fn visit_loop_body(visitor: &mut impl Visit, node: &ForExpr) {
-    if let Some(key) = &node.key_expr {
-        visitor.visit_expr(key);
-    }
-    visitor.visit_expr(&node.value_expr);
-    if let Some(condition) = &node.cond {
-        visitor.visit_expr(&condition.expr);
-    }
-}
-
 struct ReachVisitor<'a> {
     /// The circumstances of the current expression.
     reach: ExpressionReach<'a>,
@@ -100,10 +82,6 @@ impl ReachVisitor<'_> {
 }
 
 impl Visit for ReachVisitor<'_> {
-    fn visit_for_template_expr(&mut self, node: &ForTemplateExpr) {
-        visit_for_template_expr(self, node);
-    }
-
     fn visit_expr(&mut self, node: &Expression) {
         let reach = self.reach;
         (self.visit)(node, reach);

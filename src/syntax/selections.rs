@@ -7,13 +7,12 @@
 
 use super::document::{Document, ValueTree};
 use super::parse::{is_call_of, unwrapped};
-use super::reach::visit_loop_body;
+use super::visit::{Visit, visit_expr, visit_loop_body};
 use crate::span::{Name, Span};
 use crate::syntax::document::PlainText;
 use hcl_edit::Span as _;
 use hcl_edit::expr::{Expression, ForExpr, FuncCall, TraversalOperator};
 use hcl_edit::template::ForDirective;
-use hcl_edit::visit::{Visit, visit_expr};
 
 /// A value with all that is selected from it in a row, such as `a.b[0]["c"]`, or a name by itself.
 #[derive(Default)]

@@ -13,9 +13,9 @@ use crate::syntax::literal::{decimal, group};
 use crate::syntax::parse::unwrapped;
 use crate::syntax::token::{Token, TokenKind};
 use crate::syntax::unwrap::without_delimiters;
+use crate::syntax::visit::Visit;
 use hcl_edit::expr::Expression;
 use hcl_edit::template::Element;
-use hcl_edit::visit::Visit;
 use hcl_edit::{Formatted, Number, Span as _};
 
 /// Number of digits in the largest signed integer of 64 bits.

@@ -3,11 +3,11 @@
 use super::{UNQUOTE_REFERENCE, may_spell_reference};
 use crate::syntax::lexer::lex;
 use crate::syntax::parse::unwrapped;
-use crate::syntax::reach::{visit_for_template_expr, visit_parts};
+use crate::syntax::reach::visit_parts;
 use crate::syntax::token::TokenKind;
+use crate::syntax::visit::{self, Visit};
 use hcl_edit::expr::{BinaryOp, BinaryOperator, Conditional, Expression, ForCond};
-use hcl_edit::template::{ForTemplateExpr, IfTemplateExpr};
-use hcl_edit::visit::{self, Visit};
+use hcl_edit::template::IfTemplateExpr;
 use std::mem::discriminant;
 
 /// The reason why a condition is constant, from the least to the most likely mistake.
@@ -91,10 +91,6 @@ impl MistakenConditionFinder {
 }
 
 impl Visit for MistakenConditionFinder {
-    fn visit_for_template_expr(&mut self, node: &ForTemplateExpr) {
-        visit_for_template_expr(self, node);
-    }
-
     /// Outside of a condition, only a quoted reference makes a comparison suspicious.
     fn visit_binary_op(&mut self, node: &BinaryOp) {
         let mut operands = [&node.lhs_expr, &node.rhs_expr].into_iter();

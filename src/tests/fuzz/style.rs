@@ -9,8 +9,8 @@ use crate::syntax::literal::{is_trivia, span_of};
 use crate::syntax::native::Reader;
 use crate::syntax::parse::expression;
 use crate::syntax::token::{Token, TokenKind};
+use crate::syntax::visit::{Visit, visit_expr};
 use hcl_edit::expr::Expression;
-use hcl_edit::visit::{Visit, visit_expr};
 use std::mem::{Discriminant, discriminant};
 
 /// Checks all of these properties for `text`, at a width that depends on it.

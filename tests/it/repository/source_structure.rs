@@ -28,6 +28,17 @@ fn names_of_lints_are_only_in_their_folders() {
 }
 
 #[test]
+fn trees_are_walked_with_our_visitor() {
+    let package = Path::new(env!("CARGO_MANIFEST_DIR"));
+    let found: Vec<PathBuf> = ["src", "lints"]
+        .into_iter()
+        .flat_map(|directory| sources(&package.join(directory)))
+        .filter(|path| code(path).contains("hcl_edit::visit::"))
+        .collect();
+    assert!(found.is_empty(), "use `crate::syntax::visit` in {found:?}");
+}
+
+#[test]
 fn a_lint_lists_the_other_modules_that_report_it() {
     let package = Path::new(env!("CARGO_MANIFEST_DIR"));
     let call = Regex::new(r"\w+::new\(\s*(\w+)::NAME|\b(\w+)::([a-z{]\w*)").unwrap();

@@ -3,10 +3,9 @@
 use crate::languages::terraform::model::ModuleSources;
 use crate::span::Span;
 use crate::syntax::document::{Node, ValueTree};
-use crate::syntax::reach::visit_for_template_expr;
+use crate::syntax::visit::{self, Visit};
 use hcl_edit::expr::{Expression, ForExpr};
 use hcl_edit::template::ForDirective;
-use hcl_edit::visit::{self, Visit};
 use hcl_edit::{Decorated, Ident};
 
 /// Returns the `for_each` that defines an iterator in an attribute. The `name` is `each`, or the iterator of a `dynamic`
@@ -102,7 +101,7 @@ impl Visit for LoopFinder<'_> {
         if self.contains_use(node) {
             let header = &node.for_expr;
             self.enter_loop(header.key_var.as_ref(), &header.value_var, &header.collection_expr);
-            visit_for_template_expr(self, header);
+            visit::visit_for_directive(self, node);
         }
     }
 }

@@ -21,7 +21,7 @@ use crate::syntax::json::JsonString;
 use crate::syntax::literal::trimmed;
 use crate::syntax::template::is_template;
 use crate::syntax::token::{Token, TokenKind};
-use hcl_edit::visit::Visit;
+use crate::syntax::visit::Visit;
 use std::mem;
 
 /// The state of the walk over one file.

@@ -5,8 +5,8 @@ use super::expression::ExpressionVisitor;
 use super::traversal::TraversalStep;
 use super::uses::{CallSelector, CallUse};
 use crate::syntax::parse::{is_call_of, unwrapped};
+use crate::syntax::visit::Visit;
 use hcl_edit::expr::{Expression, FuncCall};
-use hcl_edit::visit::Visit;
 
 /// Returns the argument of a call of one of the built-in `functions`, if it has exactly one.
 pub(super) fn only_argument<'e>(

@@ -11,9 +11,9 @@ use crate::syntax::document::ValueTree;
 use crate::syntax::parse::unwrapped;
 use crate::syntax::reach::catches_failures;
 use crate::syntax::token::{Token, TokenKind};
+use crate::syntax::visit::{self, Visit};
 use hcl_edit::expr::{Expression, ForExpr, FuncCall, ObjectKey, Traversal, TraversalOperator};
-use hcl_edit::template::ForTemplateExpr;
-use hcl_edit::visit::{self, Visit};
+use hcl_edit::template::ForDirective;
 use hcl_edit::{Decorated, Ident};
 use smallvec::SmallVec;
 use std::{iter, mem};
@@ -279,16 +279,7 @@ impl Visit for ExpressionVisitor<'_> {
     }
 
     fn visit_for_expr(&mut self, node: &ForExpr) {
-        let visit_body = |visitor: &mut Self| {
-            if let Some(key) = &node.key_expr {
-                visitor.visit_expr(key);
-            }
-            visitor.visit_expr(&node.value_expr);
-            if let Some(condition) = &node.cond {
-                visitor.visit_expr(&condition.expr);
-            }
-        };
-
+        let visit_body = |visitor: &mut Self| visit::visit_loop_body(visitor, node);
         let intro = &node.intro;
         self.visit_iteration(
             intro.key_var.as_deref(),
@@ -298,7 +289,8 @@ impl Visit for ExpressionVisitor<'_> {
         );
     }
 
-    fn visit_for_template_expr(&mut self, node: &ForTemplateExpr) {
+    fn visit_for_directive(&mut self, directive: &ForDirective) {
+        let node = &directive.for_expr;
         let visit_body = |visitor: &mut Self| {
             visitor.visit_template(&node.template);
         };

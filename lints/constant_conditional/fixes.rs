@@ -5,11 +5,11 @@ use super::template_edits;
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::Safety;
 use crate::diagnostic::refusal::FixHazard;
-use crate::semantic::condition::{ConditionText, ConstantCause, exact_span, quote};
+use crate::semantic::condition::{ConditionText, ConstantCause, quote};
 use crate::semantic::eval::{Constant, ConstantType, Value, evaluate};
 use crate::span::Span;
 use crate::syntax::document::{Document, ValueTree};
-use crate::syntax::parse::{builtin_call, without_parentheses};
+use crate::syntax::parse::{builtin_call, span_in_tree, without_parentheses};
 use crate::syntax::reach::visit_parts;
 use hcl_edit::expr::{Expression, ForExpr};
 use hcl_edit::template::{Element, IfDirective};
@@ -31,7 +31,7 @@ impl ConditionFixer<'_> {
     ) -> Diagnostic {
         let mut title = replacement_title(&quote(
             self.document,
-            self.tree.span_in_file(self.span(decided.taken)),
+            self.tree.span_in_file(span_in_tree(decided.taken)),
         ));
         let safety = if self.is_equivalent_to_branch(decided) {
             self.safety_without_condition()
@@ -55,9 +55,9 @@ impl ConditionFixer<'_> {
 
         let bare_branch = without_parentheses(decided.taken);
         let (whole, kept) = if self.needs_no_parentheses(bare_branch, decided.position) {
-            (self.span(decided.enclosed), self.span(bare_branch))
+            (span_in_tree(decided.enclosed), span_in_tree(bare_branch))
         } else {
-            (self.span(decided.conditional), self.span(decided.taken))
+            (span_in_tree(decided.conditional), span_in_tree(decided.taken))
         };
 
         self.with_deletions(diagnostic, &around(whole, kept), &title, safety)
@@ -92,7 +92,7 @@ impl ConditionFixer<'_> {
         }
 
         // The filter starts after the value, or after the `...` that groups the values.
-        let mut start = self.span(&for_expr.value_expr).end;
+        let mut start = span_in_tree(&for_expr.value_expr).end;
         if for_expr.grouping {
             let between = Span { start, end: self.condition.span.start };
             let Some(position) = self.tree.source()[between.range()].find("...") else {
@@ -118,13 +118,13 @@ impl ConditionFixer<'_> {
 
         // With these characters, the content would mean something else outside of the quotes.
         let string = without_parentheses(decided.taken);
-        let quoted = self.span(string);
+        let quoted = span_in_tree(string);
         if !string.is_str() || self.tree.source()[quoted.range()].contains(['\\', '$', '%']) {
             return None;
         }
 
         let text = self.document.text();
-        let expression = self.tree.span_in_file(self.span(decided.enclosed));
+        let expression = self.tree.span_in_file(span_in_tree(decided.enclosed));
         let start = text[..expression.start as usize].trim_end().strip_suffix("${")?.len();
         let rest = text[expression.end as usize..].trim_start().strip_prefix('}')?;
 
@@ -136,7 +136,7 @@ impl ConditionFixer<'_> {
     fn needs_no_parentheses(&self, branch: &Expression, position: ExpressionPosition<'_>) -> bool {
         // Parentheses let an expression continue on the next line. Brackets do that themselves.
         let has_brackets = branch.is_array() || branch.is_object() || branch.is_func_call();
-        if !has_brackets && self.tree.source()[self.span(branch).range()].contains('\n') {
+        if !has_brackets && self.tree.source()[span_in_tree(branch).range()].contains('\n') {
             return false;
         }
 
@@ -228,10 +228,6 @@ impl ConditionFixer<'_> {
             Constant::Known(value) => Some(value),
             Constant::NotConstant(_) | Constant::Error(_) => None,
         }
-    }
-
-    fn span(&self, node: &impl hcl_edit::Span) -> Span {
-        exact_span(self.tree, node)
     }
 }
 

@@ -2,10 +2,10 @@
 
 use crate::semantic::condition::expr::{Expr, Kind};
 use crate::semantic::condition::signs::{Parent, walk};
-use crate::semantic::condition::{constant, exact_span, lower};
+use crate::semantic::condition::{constant, lower};
 use crate::span::Span;
 use crate::syntax::document::ValueTree;
-use crate::syntax::parse::without_parentheses;
+use crate::syntax::parse::{span_in_tree, without_parentheses};
 use crate::syntax::visit::{self, Visit};
 use hcl_edit::expr::{Conditional, Expression, ForExpr, ObjectKey, Traversal, TraversalOperator};
 use hcl_edit::template::{Directive, Element, IfDirective, Interpolation, Template};
@@ -212,7 +212,7 @@ impl ConditionFinder<'_> {
         place: impl FnOnce(bool) -> ConditionPlace<'e>,
     ) -> Option<bool> {
         let value = constant_value(self.tree, expression)?;
-        let span = exact_span(self.tree, expression);
+        let span = span_in_tree(expression);
         (self.visit)(ConstantCondition { expression, span, value, place: place(value) });
         Some(value)
     }

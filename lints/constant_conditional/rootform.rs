@@ -10,11 +10,11 @@ use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, Fix};
 use crate::languages::rootform::bodies::SourceBody;
 use crate::languages::rootform::passes::Source;
-use crate::semantic::condition::{exact_span, has_more_than_its_value};
+use crate::semantic::condition::has_more_than_its_value;
 use crate::semantic::eval::{StaticFault, as_literal, source_string};
 use crate::syntax::document::PlainText;
 use crate::syntax::document::{Document, ValueRef, ValueTree};
-use crate::syntax::parse::{unwrapped, without_parentheses};
+use crate::syntax::parse::{span_in_tree, unwrapped, without_parentheses};
 use crate::text::shorten;
 use std::ptr;
 
@@ -95,12 +95,12 @@ fn replace_with_literal(tree: &ValueTree<'_>, decided: &DecidedConditional<'_>) 
     }
 
     let literal = as_literal(tree.expression(), tree.source(), &string)?;
-    let value = tree.span_in_file(exact_span(tree, tree.expression()));
+    let value = tree.span_of(tree.expression());
     Some(Fix::safe(replacement_title(&shorten(&literal)), [Edit::replace(value, literal)]))
 }
 
 /// Checks whether the branch that is taken is a constant without the conditional.
 fn is_valid_alone(tree: &ValueTree<'_>, decided: &DecidedConditional<'_>) -> bool {
-    let branch = &tree.source()[exact_span(tree, decided.taken).range()];
+    let branch = &tree.source()[span_in_tree(decided.taken).range()];
     matches!(source_string(branch), Ok(_) | Err(StaticFault::NotString { .. }))
 }

@@ -7,11 +7,10 @@
 use super::fixes::around;
 use super::places::ConstantCondition;
 use crate::diagnostic::edit::{Edit, apply};
-use crate::semantic::condition::exact_span;
 use crate::span::Span;
 use crate::syntax::document::ValueTree;
 use crate::syntax::fingerprint::Fingerprint;
-use crate::syntax::parse::without_parentheses;
+use crate::syntax::parse::{span_in_tree, without_parentheses};
 use crate::syntax::template_parts::{TemplatePart, heredoc_parts, quoted_parts};
 use hcl_edit::Span as _;
 use hcl_edit::expr::Expression;
@@ -67,7 +66,7 @@ pub(super) fn inline_string(
         return None;
     }
 
-    let quoted = exact_span(tree, string);
+    let quoted = span_in_tree(string);
     let content = Span { start: quoted.start + 1, end: quoted.end - 1 };
     let deletions = around(interpolation.span()?.into(), content).to_vec();
 
@@ -123,7 +122,7 @@ fn keeps_text(
 
 /// Returns the source of a `template` after the `deletions`.
 fn source_after(tree: &ValueTree<'_>, template: &Expression, deletions: &[Span]) -> Option<String> {
-    let whole = exact_span(tree, template);
+    let whole = span_in_tree(template);
     let rest_of_tree = around(Span::new(0, tree.source().len()), whole);
 
     let edits: Vec<Edit> =

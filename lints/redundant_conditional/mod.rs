@@ -11,13 +11,13 @@ use crate::diagnostic::edit::Safety;
 use crate::diagnostic::refusal::FixHazard;
 use crate::languages::interface::{ExpressionPass, UnitContext, UnitPass};
 use crate::lint::declare_lint;
-use crate::semantic::condition::{ConditionText, constant, exact_span, is_boolean, lower};
+use crate::semantic::condition::{ConditionText, constant, is_boolean, lower};
 use crate::semantic::types::TypeShape;
 use crate::source::file_types::{FileType, Language, Semantics};
 use crate::span::Span;
 use crate::syntax::document::{Document, Expressions, ValueTree};
 use crate::syntax::fingerprint::Fingerprint;
-use crate::syntax::parse::{builtin_call, without_parentheses};
+use crate::syntax::parse::{builtin_call, span_in_tree, without_parentheses};
 use crate::syntax::reach::visit_parts;
 use hcl_edit::expr::{BinaryOp, BinaryOperator, Conditional, Expression, UnaryOp, UnaryOperator};
 
@@ -92,7 +92,7 @@ fn check_same_branches(tree: &ValueTree<'_>, conditional: &Conditional) -> Optio
         return None;
     }
 
-    let branches = exact_span(tree, true_expr).to(exact_span(tree, false_expr));
+    let branches = span_in_tree(true_expr).to(span_in_tree(false_expr));
     let message = "both branches of this conditional are the same";
     let diagnostic = Diagnostic::new(NAME, tree.span_in_file(branches), message);
     Some(diagnostic.help("change one of the branches, or remove the condition"))
@@ -172,7 +172,7 @@ impl<'a> RepeatedCondition<'a> {
         if let Some(negation) = as_negation(condition) {
             // Parentheses are only needed to continue on the next line.
             let is_on_one_line =
-                !self.tree.source()[exact_span(self.tree, condition).range()].contains('\n');
+                !self.tree.source()[span_in_tree(condition).range()].contains('\n');
             if is_on_one_line {
                 let kept = self.span(without_parentheses(&negation.expr));
                 let before = Span { start: self.span(condition).start, end: kept.start };
@@ -196,7 +196,7 @@ impl<'a> RepeatedCondition<'a> {
     }
 
     fn span(&self, node: &impl hcl_edit::Span) -> Span {
-        self.tree.span_in_file(exact_span(self.tree, node))
+        self.tree.span_of(node)
     }
 }
 

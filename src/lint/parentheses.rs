@@ -14,7 +14,6 @@ use super::LintTrait;
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, apply};
 use crate::diagnostic::refusal::Refusal;
-use crate::semantic::condition::exact_span;
 use crate::span::Span;
 use crate::syntax::document::{Document, Node, ValueTree};
 use crate::syntax::fingerprint::Fingerprint;
@@ -238,7 +237,7 @@ impl Visit for OutlineBuilder<'_> {
     }
 
     fn visit_expr(&mut self, node: &Expression) {
-        let span = self.tree.span_in_file(exact_span(self.tree, node));
+        let span = self.tree.span_of(node);
         let is_template = node.is_string_template() || node.is_heredoc_template();
         let Self { parent, delimiters, .. } = *self;
 

@@ -109,19 +109,12 @@ impl SplitFinder<'_> {
         expr: &Expression,
         context: SplitContext,
     ) -> Result<Range<usize>, MissingTokens> {
-        // hcl-edit has no reliable spans for operations, so they return the range of their operands.
-        match expr {
-            Expression::BinaryOp(operation) => match operation.operator.value() {
-                BinaryOperator::And | BinaryOperator::Or => self.visit_logic(operation, context),
-                _ => self.visit_comparison_or_arithmetic(operation, context),
-            },
-            Expression::Conditional(conditional) => self.visit_conditional(conditional, context),
-            _ => {
-                let shape = self.visit_parts(expr, context)?;
-                let tokens = self.tokens_of(expr.span().ok_or(MissingTokens)?);
-                Ok(self.record(tokens, shape, context))
-            }
+        let shape = self.visit_parts(expr, context)?;
+        let tokens = self.tokens_of(expr.span().ok_or(MissingTokens)?);
+        if let Some(shape) = shape {
+            self.points.by_tokens.insert(tokens.clone(), Splittable { shape, context });
         }
+        Ok(tokens)
     }
 
     /// Visits the expressions inside of `expr`. Returns the shape of `expr`, or `None` if it cannot be split.
@@ -154,6 +147,15 @@ impl SplitFinder<'_> {
                 let arguments = self.visit_all(call.args.iter(), argument_context)?;
                 self.shape_of_call(call, &arguments)
             }
+            Expression::Conditional(conditional) => {
+                Some(self.visit_conditional(conditional, context)?)
+            }
+            Expression::BinaryOp(operation) => match operation.operator.value() {
+                BinaryOperator::And | BinaryOperator::Or => {
+                    Some(self.visit_logic(operation, context)?)
+                }
+                _ => self.visit_comparison_or_arithmetic(operation)?,
+            },
             Expression::UnaryOp(operation) => {
                 let operand = self.visit(&operation.expr, context)?;
                 self.can_split(&operand).then_some(SplitShape::Operation(operand))
@@ -204,7 +206,7 @@ impl SplitFinder<'_> {
         &mut self,
         conditional: &Conditional,
         context: SplitContext,
-    ) -> Result<Range<usize>, MissingTokens> {
+    ) -> Result<SplitShape, MissingTokens> {
         let condition =
             self.visit(&conditional.cond_expr, context.of_operand(SplitContext::Enclosed))?;
         let true_branch =
@@ -212,13 +214,11 @@ impl SplitFinder<'_> {
         let false_branch =
             self.visit(&conditional.false_expr, context.of_operand(SplitContext::Open))?;
 
-        let tokens = condition.start..false_branch.end;
-        let shape = SplitShape::Conditional {
+        Ok(SplitShape::Conditional {
             question: self.doc.next_code(condition.end - 1).ok_or(MissingTokens)?,
             colon: self.doc.next_code(true_branch.end - 1).ok_or(MissingTokens)?,
             false_branch,
-        };
-        Ok(self.record(tokens, Some(shape), context))
+        })
     }
 
     /// Visits `a && b && c` or `a || b || c` as one expression.
@@ -226,30 +226,25 @@ impl SplitFinder<'_> {
         &mut self,
         operation: &BinaryOp,
         context: SplitContext,
-    ) -> Result<Range<usize>, MissingTokens> {
+    ) -> Result<SplitShape, MissingTokens> {
         let mut operands = Vec::new();
         add_operands(operation, &mut operands);
         let operands =
             self.visit_all(operands.into_iter(), context.of_operand(SplitContext::Open))?;
-        let [first, .., last] = &operands[..] else { return Err(MissingTokens) };
-
-        let later_starts = operands[1..].iter().map(|operand| operand.start).collect();
-        Ok(self.record(first.start..last.end, Some(SplitShape::Logic(later_starts)), context))
+        Ok(SplitShape::Logic(operands[1..].iter().map(|operand| operand.start).collect()))
     }
 
     /// Visits an operation that is only split if it compares a `for` with a word: `length([for …]) == 0`.
     fn visit_comparison_or_arithmetic(
         &mut self,
         operation: &BinaryOp,
-        context: SplitContext,
-    ) -> Result<Range<usize>, MissingTokens> {
+    ) -> Result<Option<SplitShape>, MissingTokens> {
         let BinaryOp { lhs_expr: left, rhs_expr: right, .. } = operation;
         let left_tokens = self.visit(left, SplitContext::Fixed)?;
         let right_tokens = self.visit(right, SplitContext::Fixed)?;
-        let tokens = left_tokens.start..right_tokens.end;
 
         // Any other operand would hide the operator after a closing bracket.
-        let shape = if !is_comparison(*operation.operator.value()) {
+        Ok(if !is_comparison(*operation.operator.value()) {
             None
         } else if is_wrapped_for(left) && is_word(right) {
             Some(SplitShape::Operation(left_tokens))
@@ -257,8 +252,7 @@ impl SplitFinder<'_> {
             Some(SplitShape::Operation(right_tokens))
         } else {
             None
-        };
-        Ok(self.record(tokens, shape, context))
+        })
     }
 
     fn shape_of_call(&self, call: &FuncCall, arguments: &[Range<usize>]) -> Option<SplitShape> {
@@ -286,19 +280,6 @@ impl SplitFinder<'_> {
 
     fn can_split(&self, tokens: &Range<usize>) -> bool {
         self.points.by_tokens.contains_key(tokens)
-    }
-
-    /// Adds the expression with these `tokens` if it has a shape, and returns them.
-    fn record(
-        &mut self,
-        tokens: Range<usize>,
-        shape: Option<SplitShape>,
-        context: SplitContext,
-    ) -> Range<usize> {
-        if let Some(shape) = shape {
-            self.points.by_tokens.insert(tokens.clone(), Splittable { shape, context });
-        }
-        tokens
     }
 
     fn tokens_of(&self, span: Range<usize>) -> Range<usize> {

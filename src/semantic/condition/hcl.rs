@@ -7,7 +7,6 @@ use super::lower::{lower, operator_of};
 use super::{Observation, is_independent, review_except_null_guards};
 use crate::semantic::types::{FunctionSignature, STANDARD_FUNCTIONS};
 use crate::source::file_types::{FileType, Semantics};
-use crate::span::Span;
 use crate::syntax::document::{Expressions, ValueTree};
 use crate::syntax::parse::{unwrapped, without_parentheses};
 use crate::syntax::reach::{ExpressionReach, visit_parts};
@@ -111,14 +110,4 @@ pub(crate) fn is_boolean(expression: &Expression) -> bool {
         }
         other => is_condition(other),
     }
-}
-
-/// Returns the span of a node in [`ValueTree::source`], without the whitespace that hcl-edit includes in the spans of
-/// some operations.
-pub(crate) fn exact_span(tree: &ValueTree<'_>, node: &impl hcl_edit::Span) -> Span {
-    let range = node.span().unwrap_or_default();
-    let source = tree.source().get(range.clone()).unwrap_or_default();
-
-    let start = range.start + source.len() - source.trim_start().len();
-    Span::new(start, start + source.trim().len())
 }

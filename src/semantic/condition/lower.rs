@@ -12,7 +12,7 @@
 
 use super::expr::{Binary, Call, Expr, Kind, Operator, Traversal};
 use super::form::Form;
-use super::hcl::{exact_span, logical_operands};
+use super::hcl::logical_operands;
 use crate::semantic::eval::{Constant, Number, Value, evaluate};
 use crate::semantic::types::{FunctionProperty, STANDARD_FUNCTIONS};
 use crate::span::{Name, Span};
@@ -236,7 +236,7 @@ impl ConditionTranslator<'_> {
     }
 
     fn span(&self, node: &impl hcl_edit::Span) -> Span {
-        self.tree.span_in_file(exact_span(self.tree, node))
+        self.tree.span_of(node)
     }
 }
 

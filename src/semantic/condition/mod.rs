@@ -38,7 +38,7 @@ mod verdict;
 pub(crate) use causes::{ConstantCause, has_leading_zero, has_more_than_its_value};
 pub(crate) use constant::constant;
 pub(crate) use hcl::{
-    LOGICAL_OPERATORS, OPERATORS, exact_span, is_boolean, visit_conditions, visit_observations,
+    LOGICAL_OPERATORS, OPERATORS, is_boolean, visit_conditions, visit_observations,
 };
 pub(crate) use implication::implies;
 pub(crate) use independent::is_independent;

@@ -4,6 +4,7 @@ use super::{Document, ValueRef};
 use crate::span::Span;
 use crate::syntax::json::{Decoded, JsonString};
 use crate::syntax::literal::span_of;
+use crate::syntax::parse::span_in_tree;
 use crate::syntax::recent_trees;
 use crate::syntax::template::JsonTemplate;
 use hcl_edit::expr::Expression;
@@ -126,7 +127,7 @@ impl<'t> ValueTree<'t> {
 
     /// Returns the span in the file of a part of the tree.
     pub(crate) fn span_of(&self, part: &impl hcl_edit::Span) -> Span {
-        self.span_in_file(part.span().map_or_default(Span::from))
+        self.span_in_file(span_in_tree(part))
     }
 }
 

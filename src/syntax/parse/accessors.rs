@@ -6,6 +6,11 @@ use hcl_edit::Span as _;
 use hcl_edit::expr::{Expression, FuncCall, ObjectKey, TraversalOperator};
 use hcl_edit::template::Element;
 
+/// Returns the span of a node in the text that its tree was parsed from.
+pub(crate) fn span_in_tree(node: &impl hcl_edit::Span) -> Span {
+    node.span().map_or_default(Span::from)
+}
+
 /// Removes the parentheses and the wrappers `"${…}"` around a whole expression.
 pub(crate) fn unwrapped(expr: &Expression) -> &Expression {
     match expr {

@@ -16,7 +16,7 @@ mod simplify;
 pub(crate) use accessors::unwrapped;
 pub(crate) use accessors::{
     builtin_call, builtin_name, calls_any, first_argument, is_call_of, key_name, keys,
-    qualified_function_name, step_name, without_parentheses,
+    qualified_function_name, span_in_tree, step_name, without_parentheses,
 };
 
 use hcl_edit::expr::Expression;
@@ -148,6 +148,21 @@ mod tests {
                 // Unlike `==`, this also compares the spans.
                 let [masked, direct] = trees.map(|tree| format!("{tree:?}"));
                 assert_eq!(masked, direct, "{text}");
+            }
+        }
+    }
+
+    #[test]
+    fn a_line_break_ends_an_item_whatever_the_next_key_is() {
+        let values = ["b", "b.c", "f()", "1", "1e400", "b + c", "!b", "b ? c : d", "[b]", "\"b\""];
+        for value in values {
+            for gap in ["\n", "\r\n", " # c\n", "\n\n/* c */ "] {
+                for key in ["(k)", "-1", "-k"] {
+                    let text = format!("[1e400, f({{ a = {value}{gap}{key} = 2 }})]");
+                    let tree = parse(&text).unwrap();
+                    let call = tree.as_array().unwrap().get(1).unwrap().as_func_call().unwrap();
+                    assert_eq!(call.args.get(0).unwrap().as_object().unwrap().len(), 2, "{text}");
+                }
             }
         }
     }

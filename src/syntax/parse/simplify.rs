@@ -2,8 +2,6 @@
 //!
 //! - Comments and insignificant line breaks become spaces.
 //! - Numbers that are not finite floats become zeros.
-//! - A line break before a key such as `(a)` becomes a comma, since hcl-edit would continue the value
-//!   before it.
 
 use super::limits::may_have_bare_exponent;
 use crate::syntax::lexer::lex;
@@ -17,7 +15,7 @@ pub(super) fn simplify(text: &str) -> String {
         output: String::with_capacity(text.len()),
         brackets: Vec::new(),
         previous_code: None,
-        line_end: None,
+        has_line_break: false,
     };
 
     for token in lex(text) {
@@ -41,8 +39,8 @@ struct Simplifier {
     brackets: Vec<BracketKind>,
     /// The kind of the last token that is not trivia.
     previous_code: Option<TokenKind>,
-    /// The offset of the first significant line break after that token.
-    line_end: Option<usize>,
+    /// Whether a significant line break has followed that token.
+    has_line_break: bool,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -58,13 +56,13 @@ impl Simplifier {
     fn add_trivia(&mut self, kind: TokenKind, source: &str) {
         let separates_items = self.brackets.last() == Some(&BracketKind::Object);
         let ends_heredoc =
-            self.previous_code == Some(TokenKind::CloseHeredoc) && self.line_end.is_none();
+            self.previous_code == Some(TokenKind::CloseHeredoc) && !self.has_line_break;
         if !(kind.ends_line() && (separates_items || ends_heredoc)) {
             self.add_repeated(' ', source.len());
             return;
         }
 
-        self.line_end.get_or_insert(self.output.len());
+        self.has_line_break = true;
         if kind == TokenKind::Newline {
             self.output.push_str(source);
         } else if let Some(comment) = source.strip_suffix('\n') {
@@ -76,9 +74,6 @@ impl Simplifier {
     }
 
     fn add_code(&mut self, kind: TokenKind, source: &str) {
-        if matches!(kind, TokenKind::OpenParen | TokenKind::Minus) {
-            self.end_previous_item();
-        }
         self.track_brackets(kind, source);
 
         // The number in `list.0` is an index.
@@ -90,27 +85,7 @@ impl Simplifier {
         }
 
         self.previous_code = Some(kind);
-        self.line_end = None;
-    }
-
-    /// Replaces the line break after the previous item of an object with a comma.
-    ///
-    /// ```hcl
-    /// {
-    ///   a   = b
-    ///   (c) = d # hcl-edit would read the call `b(c)`
-    /// }
-    /// ```
-    fn end_previous_item(&mut self) {
-        let Some(line_end) = self.line_end else { return };
-
-        let takes_comma = !matches!(
-            self.previous_code,
-            Some(TokenKind::OpenBrace | TokenKind::Comma | TokenKind::CloseHeredoc)
-        );
-        if takes_comma {
-            self.output.replace_range(line_end..=line_end, ",");
-        }
+        self.has_line_break = false;
     }
 
     fn track_brackets(&mut self, kind: TokenKind, source: &str) {

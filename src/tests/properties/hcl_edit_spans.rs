@@ -1,5 +1,5 @@
 //! Spans of the syntax trees of `hcl-edit`: for any document, each span must contain the text of
-//! its node.
+//! its node, and no whitespace around it.
 
 use super::rootform_documents::Maker;
 use crate::properties::config;
@@ -34,7 +34,7 @@ impl Visit for Spans<'_> {
             Some(Expression::Parenthesis(read)) => discriminant(read.inner()) == discriminant(expr),
             _ => false,
         };
-        if !right {
+        if !right || text != text.trim() {
             self.wrong.push(text.to_owned());
         }
         visit::visit_expr(self, expr);

@@ -24,6 +24,7 @@ pub mod languages;
 mod lint;
 #[path = "../lints/mod.rs"]
 mod lints;
+mod migration;
 #[cfg(target_family = "wasm")]
 mod playground;
 pub mod project;

@@ -5,7 +5,7 @@ use crate::diagnostic::edit::{Edit, Fix};
 use crate::diagnostic::refusal::MigrationRefusal;
 use crate::languages::terraform::model::Declaration;
 use crate::languages::terraform::pass::ModuleContext;
-use crate::lint::migration::{MigrationMatch, is_fixable_block};
+use crate::migration::{MigrationMatch, is_fixable_block};
 use crate::providers::ProviderUpgrade;
 
 /// Gives a diagnostic the fix that keeps the old default, or the reason why there is no fix.

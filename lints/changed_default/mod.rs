@@ -22,7 +22,7 @@ use crate::languages::terraform::pass::{ModuleContext, ModulePass};
 use crate::languages::terraform::providers::RootVersion;
 use crate::languages::terraform::upgrade::{crosses_major, roots_before, upgrades};
 use crate::lint::declare_lint;
-use crate::lint::migration::{MigrationMatch, migration_matches, setting_name};
+use crate::migration::{MigrationMatch, migration_matches, setting_name};
 use crate::providers::ProviderUpgrade;
 use crate::semantic::types::Type;
 use crate::span::Span;

@@ -17,8 +17,8 @@
 //! - `src/languages/terraform/grammar/backend_settings.rs`
 //! - `src/languages/terraform/providers/deprecations.rs`
 //! - `src/languages/terragrunt/checks/deprecations.rs`
-//! - `src/lint/migration/custom.rs`
-//! - `src/lint/migration/terraform/mod.rs`
+//! - `src/migration/custom.rs`
+//! - `src/migration/terraform/mod.rs`
 //! - `src/schema/tool_deprecation/mod.rs`
 //! - `src/schema/validate/deprecated.rs`
 
@@ -30,7 +30,8 @@ mod passed_resources;
 use crate::diagnostic::UnitDiagnostic;
 use crate::languages::terraform::pass::deprecations::{check_backends, check_remote_states};
 use crate::languages::terraform::pass::{ModuleContext, ModulePass};
-use crate::lint::{declare_lint, migration};
+use crate::lint::declare_lint;
+use crate::migration;
 use foldhash::HashSet;
 
 declare_lint! {

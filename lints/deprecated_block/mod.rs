@@ -11,7 +11,7 @@
 //!
 //! - `src/languages/packer/components.rs`
 //! - `src/languages/terraform/`
-//! - `src/lint/migration/custom.rs`
+//! - `src/migration/custom.rs`
 //! - `src/schema/tool_deprecation/mod.rs`
 //! - `src/schema/validate/deprecated.rs`
 
@@ -22,7 +22,8 @@ mod archived;
 use crate::diagnostic::UnitDiagnostic;
 use crate::languages::terraform::pass::deprecations::check_backends;
 use crate::languages::terraform::pass::{ModuleContext, ModulePass};
-use crate::lint::{declare_lint, migration};
+use crate::lint::declare_lint;
+use crate::migration;
 
 declare_lint! {
     name: "deprecated-block",

@@ -4,7 +4,7 @@ use super::NAME;
 use crate::diagnostic::Diagnostic;
 use crate::languages::terraform::pass::ModuleContext;
 use crate::languages::terraform::providers::SchemaFit;
-use crate::lint::migration::{MigrationMatch, new_demands, offer_fixes};
+use crate::migration::{MigrationMatch, new_demands, offer_fixes};
 use crate::semantic::types::{Type, TypeShape, convert};
 
 pub(super) fn check(context: &ModuleContext<'_>) {

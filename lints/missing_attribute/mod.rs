@@ -27,7 +27,7 @@ pub(crate) mod messages;
 use crate::diagnostic::Diagnostic;
 use crate::languages::terraform::pass::{ModuleContext, ModulePass};
 use crate::lint::declare_lint;
-use crate::lint::migration::{MigrationMatch, new_demands};
+use crate::migration::{MigrationMatch, new_demands};
 
 declare_lint! {
     name: "missing-attribute",

@@ -11,7 +11,7 @@ use crate::languages::terraform::constructs::ignore_changes::may_cover;
 use crate::languages::terraform::model::{Declaration, SymbolKind};
 use crate::languages::terraform::pass::{ModuleContext, ModulePass};
 use crate::lint::declare_lint;
-use crate::lint::migration::setting_name;
+use crate::migration::setting_name;
 use crate::span::Span;
 use crate::syntax::document::{Expressions, Node, ValueTree};
 use crate::syntax::parse::{builtin_name, is_call_of, key_name};

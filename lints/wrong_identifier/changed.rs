@@ -16,7 +16,7 @@ use crate::languages::terraform::model::{
 use crate::languages::terraform::origins::{ResourceAttribute, ValueOrigin, origins};
 use crate::languages::terraform::pass::ModuleContext;
 use crate::languages::terraform::providers::SchemaFit;
-use crate::lint::migration::matches_in_sources;
+use crate::migration::matches_in_sources;
 use crate::span::Span;
 use crate::syntax::document::Node;
 use std::collections::BTreeSet;

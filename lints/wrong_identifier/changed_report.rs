@@ -13,7 +13,7 @@ use crate::languages::terraform::model::Declaration;
 use crate::languages::terraform::origins::SelectedName;
 use crate::languages::terraform::pass::ModuleContext;
 use crate::languages::terraform::providers::SchemaFit;
-use crate::lint::migration::is_fixable_block;
+use crate::migration::is_fixable_block;
 use crate::span::Span;
 
 /// Reports a use of an old identifier, where `selected_name` is the `id` in `azuread_group.admins.id`.

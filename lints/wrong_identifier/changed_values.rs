@@ -23,7 +23,7 @@ use crate::languages::terraform::origins::{
 use crate::languages::terraform::pass::ModuleContext;
 use crate::languages::terraform::providers::RootVersion;
 use crate::languages::terraform::upgrade::{crosses_major, roots_before, upgrades};
-use crate::lint::migration::is_fixable_block;
+use crate::migration::is_fixable_block;
 use crate::providers::ProviderUpgrade;
 use crate::source::file_types::Role;
 use crate::span::Span;

@@ -22,7 +22,7 @@ pub(crate) mod messages;
 
 use crate::languages::terraform::pass::ModulePass;
 use crate::lint::declare_lint;
-use crate::lint::migration;
+use crate::migration;
 
 declare_lint! {
     name: "wrong-type",

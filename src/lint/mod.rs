@@ -11,7 +11,6 @@ mod filter;
 pub(crate) mod fix;
 mod group;
 mod level;
-pub(crate) mod migration;
 mod mistakes;
 mod options;
 mod overrides;

@@ -20,7 +20,7 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 /// The manual of the rows, which lists all of their arguments.
-const FORMAT: &str = include_str!("../../src/lint/migration/providers/README.md");
+const FORMAT: &str = include_str!("../../src/migration/providers/README.md");
 
 /// Maximum number of examples of one migration. A pattern can match hundreds of types.
 const MAX_EXAMPLES: usize = 6;

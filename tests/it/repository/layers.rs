@@ -66,7 +66,7 @@ fn layers() -> BTreeMap<String, usize> {
         }
     }
 
-    layers.insert("lints".to_owned(), layers["lint"]);
+    layers.insert("lints".to_owned(), layers["migration"]);
     // Any layer may use the messages of a lint.
     layers.insert("messages".to_owned(), usize::MAX);
     layers
@@ -89,10 +89,9 @@ fn imports_follow_the_order_of_the_layers() {
                     ));
                     continue;
                 }
+                Some(_) if module == "lint" && used == "lints" => true,
                 // The single files are in the last line of the tree, and may use each other.
-                Some(other) if other == layer => {
-                    matches!(&*module, "lint" | "lints") || is_single_file(&module)
-                }
+                Some(other) if other == layer => module == "lints" || is_single_file(&module),
                 Some(other) => other > layer,
             };
             if !is_allowed {

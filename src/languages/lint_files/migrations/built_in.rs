@@ -21,7 +21,7 @@ macro_rules! migration_file {
     ($namespace:literal, $name:literal) => {
         MigrationFile {
             address: concat!($namespace, "/", $name),
-            text: include_str!(concat!("../../../lint/migration/providers/", $name, ".hcl")),
+            text: include_str!(concat!("../../../migration/providers/", $name, ".hcl")),
             migrations: OnceLock::new(),
         }
     };

@@ -10,7 +10,7 @@
 //! ```
 //!
 //! Teams write them in `*.lint.hcl`. The migrations of providers are built in, and have the further arguments that
-//! `src/lint/migration/providers/README.md` describes. [`crate::lint::migration`] applies both kinds.
+//! `src/migration/providers/README.md` describes. [`crate::migration`] applies both kinds.
 
 mod built_in;
 mod reader;

@@ -13,8 +13,8 @@ use crate::languages::terraform::model::{
     Module, ModuleDirectories, ModuleSources, callers, reachable_directories,
 };
 use crate::languages::terraform::upgrade::{UpgradeProgress, UpgradeRun, release_needed_by_fix};
-use crate::lint::migration::release_needed_by;
 use crate::lint::{LintTrait, is_error};
+use crate::migration::release_needed_by;
 use crate::project::Project;
 use crate::providers::{ProviderUpgrade, schema_address};
 use crate::span::Span;

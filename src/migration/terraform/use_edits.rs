@@ -12,7 +12,7 @@ use super::{FixTarget, MigrationFixer};
 use crate::diagnostic::edit::Edit;
 use crate::diagnostic::refusal::MigrationRefusal;
 use crate::languages::lint_files::migrations::Migration;
-use crate::lint::migration::error::{MigrationError, MigrationResult};
+use crate::migration::error::{MigrationError, MigrationResult};
 
 impl<'a> MigrationFixer<'a> {
     /// Returns the edits of the references, mocks and entries of `ignore_changes` that name a setting. Refuses if

@@ -7,7 +7,7 @@ use crate::id::{DeclarationId, FileId};
 use crate::languages::terraform::model::{
     Declaration, Module, ModuleSources, ReferencedAddress, SymbolKind,
 };
-use crate::lint::migration::error::{MigrationError, MigrationResult};
+use crate::migration::error::{MigrationError, MigrationResult};
 use crate::span::{Name, Span};
 use crate::syntax::selections::{SelectionChain, Selections};
 use foldhash::HashMap;

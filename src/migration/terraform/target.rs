@@ -5,8 +5,8 @@ use crate::languages::lint_files::migrations::Migration;
 use crate::languages::terraform::model::Declaration;
 use crate::languages::terraform::pass::ModuleContext;
 use crate::languages::terraform::providers::BoundMember;
-use crate::lint::migration::setting::BlockSetting;
 use crate::messages::{deprecated_attribute, deprecated_block};
+use crate::migration::setting::BlockSetting;
 use crate::providers::SchemaMember;
 use crate::syntax::document::Node;
 

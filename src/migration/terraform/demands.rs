@@ -9,7 +9,7 @@
 use crate::languages::lint_files::migrations::{Migration, provider_migrations};
 use crate::languages::terraform::pass::ModuleContext;
 use crate::languages::terraform::providers::SchemaFit;
-use crate::lint::migration::matching::{MigrationMatch, migration_matches};
+use crate::migration::matching::{MigrationMatch, migration_matches};
 
 /// A setting to which a built-in migration of a new version applies.
 pub(crate) struct VersionDemand<'a> {

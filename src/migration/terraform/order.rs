@@ -8,8 +8,8 @@ use super::split::ResourceSplit;
 use crate::diagnostic::refusal::MigrationRefusal;
 use crate::languages::terraform::model::{Declaration, SymbolKind, callers};
 use crate::languages::terraform::pass::ModuleContext;
-use crate::lint::migration::error::{MigrationError, MigrationResult};
-use crate::lint::migration::setting::BlockSetting;
+use crate::migration::error::{MigrationError, MigrationResult};
+use crate::migration::setting::BlockSetting;
 use foldhash::HashSet;
 
 /// The dependency graph of a module, from each declaration to the declarations that depend on it.

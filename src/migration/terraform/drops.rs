@@ -11,9 +11,9 @@ use crate::diagnostic::refusal::ItemProblem;
 use crate::languages::lint_files::migrations::{ItemChange, ItemDestination};
 use crate::languages::terraform::model::Declaration;
 use crate::languages::terraform::origins::ValueOrigin;
-use crate::lint::migration::error::{MigrationError, MigrationResult};
-use crate::lint::migration::rewriter::{ItemRewriter, ItemRule};
-use crate::lint::migration::setting::BlockSetting;
+use crate::migration::error::{MigrationError, MigrationResult};
+use crate::migration::rewriter::{ItemRewriter, ItemRule};
+use crate::migration::setting::BlockSetting;
 use crate::syntax::document::Node;
 use crate::syntax::fingerprint::Fingerprint;
 

@@ -20,8 +20,8 @@ use crate::id::FileId;
 use crate::languages::terraform::model::{
     Declaration, Module, SymbolKind, callers, local_calls, reachable_directories,
 };
-use crate::lint::migration::error::{MigrationError, MigrationResult, OrUnusualForm};
-use crate::lint::migration::item::selections_in;
+use crate::migration::error::{MigrationError, MigrationResult, OrUnusualForm};
+use crate::migration::item::selections_in;
 use crate::source::file_types::FileType;
 use crate::span::{Name, Span};
 use crate::syntax::document::ValueTree;

@@ -7,7 +7,7 @@ use crate::languages::lint_files::migrations::{ItemDestination, Migration};
 use crate::languages::terraform::model::{Module, callers, has_callers, reachable_directories};
 use crate::languages::terraform::providers::{LockedProviders, provider_usage};
 use crate::languages::terraform::purpose::may_rely_on_lock_file;
-use crate::lint::migration::error::{MigrationError, MigrationResult};
+use crate::migration::error::{MigrationError, MigrationResult};
 use crate::version::{Version, VersionConstraint};
 
 impl MigrationFixer<'_> {

@@ -20,12 +20,12 @@ use crate::languages::lint_files::migrations::{
 };
 use crate::languages::terraform::constructs::ignore_changes::may_cover;
 use crate::languages::terraform::model::{Declaration, Repetition, SymbolKind};
-use crate::lint::migration::body_edits::remove_items;
-use crate::lint::migration::error::{MigrationError, MigrationResult, OrUnusualForm};
-use crate::lint::migration::fragment::{BodyFragment, format_and_indent};
-use crate::lint::migration::item::{extent_with_comments, setting_name, span_after_name};
-use crate::lint::migration::rewriter::{ItemRewriter, ItemRule};
-use crate::lint::migration::setting::{BlockSetting, check_not_set};
+use crate::migration::body_edits::remove_items;
+use crate::migration::error::{MigrationError, MigrationResult, OrUnusualForm};
+use crate::migration::fragment::{BodyFragment, format_and_indent};
+use crate::migration::item::{extent_with_comments, setting_name, span_after_name};
+use crate::migration::rewriter::{ItemRewriter, ItemRule};
+use crate::migration::setting::{BlockSetting, check_not_set};
 use crate::syntax::document::Node;
 
 /// The meta-arguments that a companion copies from the old resource.

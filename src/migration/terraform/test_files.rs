@@ -5,7 +5,7 @@ use crate::diagnostic::refusal::{MigrationRefusal, TestProblem};
 use crate::languages::terraform::model::{
     FileReferences, Module, callers, module_directory, reachable_directories,
 };
-use crate::lint::migration::error::MigrationError;
+use crate::migration::error::MigrationError;
 use crate::source::file_types::{FileType, Role, Semantics};
 use crate::text::PathText;
 use foldhash::HashSet;

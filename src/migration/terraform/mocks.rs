@@ -19,7 +19,7 @@ use crate::diagnostic::edit::Edit;
 use crate::diagnostic::refusal::TestProblem;
 use crate::languages::terraform::constructs::identifiers::reference_names;
 use crate::languages::terraform::model::{Declaration, SymbolKind, module_directory};
-use crate::lint::migration::error::MigrationResult;
+use crate::migration::error::MigrationResult;
 use crate::syntax::document::{BodyItems, Document, Node};
 use crate::syntax::selections::{SelectionChain, Selections};
 

@@ -1,6 +1,6 @@
 //! The declaration of `unqualified-reference`. Its texts are in `messages.rs`, and it is reported by:
 //!
-//! - `src/languages/rootform/analyzer/qualify.rs`
+//! - `src/languages/rootform/analyzer/findings.rs`
 //! - `src/languages/rootform/typing/reference_mistakes.rs`
 
 pub(crate) mod messages;

@@ -23,21 +23,11 @@ bitflags! {
         /// The tool is not newer than the tables of its language. If it is, the diagnostic is only
         /// [doubtful](super::Diagnostic::doubt).
         const KNOWN_RELEASE = 1 << 6;
-        /// It is not known which dialects define the symbol that a reference names without its owner.
-        const UNKNOWN_OWNER = 1 << 7;
         /// The name that the fix replaces is a typo of the new name. If that is not likely, only the fix is dropped.
-        const TYPO = 1 << 8;
+        const TYPO = 1 << 7;
         /// The release of Terraform can be 1.7 or later. Earlier releases accept the code.
-        const TERRAFORM_1_7 = 1 << 9;
-        /// The schema of the resource that an invalid path reads is not known, so it cannot decide about the fix.
-        const UNKNOWN_SCHEMA = 1 << 10;
-        /// The providers of the dialect are not known, so they cannot show that a bare word is a resource type.
-        const UNKNOWN_PROVIDERS = 1 << 11;
-        /// The identity of a link's target is not known, so it cannot rule out the attribute that the fix puts in `by`.
-        const UNKNOWN_IDENTITY = 1 << 13;
-        /// The check of a dialect reports the diagnostic again, with the fix that it supports.
-        const UNREVIEWED = Self::UNKNOWN_SCHEMA.bits() | Self::UNKNOWN_PROVIDERS.bits() | Self::UNKNOWN_IDENTITY.bits();
+        const TERRAFORM_1_7 = 1 << 8;
         /// The release of Terraform can be 0.15 or later. If it can't, the code works, and the diagnostic is harmless.
-        const TERRAFORM_0_15 = 1 << 12;
+        const TERRAFORM_0_15 = 1 << 9;
     }
 }

@@ -9,11 +9,13 @@ mod command;
 mod environment;
 mod note;
 mod precedence;
+mod question;
 mod remedy;
 
 pub(crate) use environment::{EnvironmentKind, FailingEnvironment, PathBase};
 pub(crate) use note::Note;
 pub(crate) use precedence::DiagnosticPrecedence;
+pub(crate) use question::{PathQuestion, RootQuestion};
 pub(crate) use remedy::FormatPreview;
 
 use crate::diagnostic::program::{CommandAdvice, TerraformTool};
@@ -66,6 +68,8 @@ pub(crate) struct Facts {
     /// The address of the provider on whose version it depends.
     provider: Option<SmolStr>,
     precedence: DiagnosticPrecedence,
+    /// See [`Diagnostic::pending`].
+    question: Option<Arc<RootQuestion>>,
     /// Why it has no fix.
     remedy: Option<Remedy>,
     /// See [`Diagnostic::needs_old_version`].

@@ -55,6 +55,17 @@ pub(crate) trait Analyzer: SymbolResolver + Any + Sync {
     /// Runs the checks of a file that do not depend on other files.
     fn check_file(&self, _file: &SingleFile<'_>, _report: &mut FileReport) {}
 
+    /// Returns the diagnostics for the errors that [`Self::check_file`] has left in the `summary` of a file, because their
+    /// advice depends on other files.
+    fn diagnose_findings(
+        &self,
+        _path: &Path,
+        _summary: &UnitFileSummary,
+        _files: Files<'_>,
+    ) -> Vec<Diagnostic> {
+        Vec::new()
+    }
+
     /// Returns the units that the check of a unit reads. They are queued right before it, and
     /// freed after the last unit that reads them.
     fn prerequisites(&self, _unit: &Path, _files: Files<'_>) -> Vec<PathBuf> {

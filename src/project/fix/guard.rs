@@ -9,7 +9,7 @@
 use super::round::PendingFile;
 use crate::db::Files;
 use crate::diagnostic::edit::Safety;
-use crate::diagnostic::{Assumptions, Diagnostic, Severity};
+use crate::diagnostic::{Diagnostic, Severity};
 use crate::lint::{is_error, is_syntax_error};
 use crate::messages::legacy_syntax;
 use crate::project::file::ProjectFile;
@@ -18,7 +18,6 @@ use crate::project::results::checked_file::CheckedFile;
 use crate::project::secrets::{FileSecrets, Redactor};
 use crate::project::{Problem, Project, analyzers};
 use crate::source::file_types::Semantics;
-use crate::span::Span;
 use crate::text::PathText;
 use foldhash::HashSet;
 use std::collections::BTreeMap;
@@ -310,19 +309,9 @@ fn errors_in_file(path: &Path, project: &Project) -> Vec<(ErrorCounter, CountedE
         return vec![(file_counter(), error(None))];
     };
 
-    // The unit only gives another fix to these errors, so they stay errors of the file.
-    let own_diagnostics = &checked.file_check.report.diagnostics;
-    let reviewed_spans: HashSet<Span> = own_diagnostics
-        .iter()
-        .filter(|diagnostic| diagnostic.assumptions.intersects(Assumptions::UNREVIEWED))
-        .map(|diagnostic| diagnostic.span)
-        .collect();
-    let is_reviewed = |span| reviewed_spans.contains(&span);
-
     let mut errors = Vec::new();
-    for diagnostic in own_diagnostics {
-        let is_refuted = diagnostic.assumptions.intersects(checked.refuted);
-        if is_error(diagnostic) && (!is_refuted || is_reviewed(diagnostic.span)) {
+    for diagnostic in checked.own_diagnostics() {
+        if is_error(diagnostic) && !diagnostic.assumptions.intersects(checked.refuted) {
             let lint_counter = ErrorCounter::LintInFile(path.to_owned(), diagnostic.lint);
             for counter in [file_counter(), lint_counter] {
                 errors.push((counter, error(Some(diagnostic.clone()))));
@@ -342,7 +331,6 @@ fn errors_in_file(path: &Path, project: &Project) -> Vec<(ErrorCounter, CountedE
         }
 
         let counter = match diagnostic.severity {
-            _ if is_reviewed(diagnostic.span) => continue,
             Severity::Error if lint.finds_errors() => ErrorCounter::Errors(lint.name),
             _ if counts_warnings => ErrorCounter::Warnings(lint.name),
             _ => continue,

@@ -57,7 +57,7 @@ impl ShapeCounts {
             let Some(checked) = project.files[index].checked() else { continue };
             let report = &checked.file_check.report;
 
-            let diagnostics = report.diagnostics.iter().chain(&checked.from_unit);
+            let diagnostics = checked.own_diagnostics().chain(&checked.from_unit);
             for diagnostic in diagnostics.filter(|diagnostic| diagnostic.lint == lint) {
                 *counts
                     .entry(DiagnosticShape::new(diagnostic, index, &report.text))

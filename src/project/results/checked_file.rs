@@ -59,6 +59,8 @@ pub(crate) struct SingleCheck {
 pub(crate) struct CheckedFile {
     /// The result of checking the file on its own.
     pub(crate) file_check: Arc<FileCheck>,
+    /// The errors that it has on its own, but whose advice depends on other files.
+    from_findings: Vec<Diagnostic>,
     /// The report of the unit that it was checked with.
     pub(crate) unit: Option<Arc<UnitReport>>,
     /// The diagnostics of the check of its unit.
@@ -100,10 +102,10 @@ impl FixHazards {
     fn find(
         path: &Path,
         file_check: &FileCheck,
-        from_unit: &[Diagnostic],
+        diagnostics: &[&Diagnostic],
         files: Files<'_>,
     ) -> Self {
-        let has_fix = has_fix(file_check, from_unit);
+        let has_fix = has_fix(diagnostics);
 
         // An unused suppression gets a fix too, but it is only found when the diagnostics are filtered.
         let may_get_fix = has_fix || !file_check.directives.is_empty();
@@ -115,6 +117,11 @@ impl FixHazards {
 }
 
 impl CheckedFile {
+    /// Returns the diagnostics that it would have in any unit.
+    pub(crate) fn own_diagnostics(&self) -> impl Iterator<Item = &Diagnostic> {
+        self.file_check.report.diagnostics.iter().chain(&self.from_findings)
+    }
+
     /// Checks whether the file should belong to a unit, but none was found.
     pub(crate) fn lacks_unit(&self) -> bool {
         self.file_check.analyzer.is_some() && self.unit.is_none()
@@ -128,7 +135,8 @@ impl CheckedFile {
 
 impl Derived for CheckedFile {
     fn derive(path: &Path, files: Files<'_>) -> Self {
-        let file_check = Arc::clone(&files.get::<SingleCheck>(path).file_check);
+        let single = files.get::<SingleCheck>(path);
+        let file_check = Arc::clone(&single.file_check);
         let unit = check_unit(path, &file_check, files);
 
         let member = unit.as_ref().and_then(|report| report.member(path));
@@ -143,13 +151,16 @@ impl Derived for CheckedFile {
             from_unit.retain(|diagnostic| diagnostic.lint == syntax_error::NAME);
         }
 
+        let from_findings = diagnose_findings(path, &single, files);
+        let all: Vec<&Diagnostic> =
+            file_check.report.diagnostics.iter().chain(&from_findings).chain(&from_unit).collect();
+
         let has_suppressions = !file_check.directives.is_empty();
-        let may_be_reported = !file_check.report.diagnostics.is_empty()
+        let may_be_reported = !all.is_empty()
             || has_suppressions
             || (file_check.directives.has_tflint_comments()
                 && file_check.settings.has_forbidding_setting())
             || file_check.unformatted.is_some()
-            || !from_unit.is_empty()
             || files.option::<UpgradeRun>().is_some();
         let secrets = if may_be_reported {
             secrets_in_diagnostics(path, &file_check.report.text, files)
@@ -158,12 +169,13 @@ impl Derived for CheckedFile {
         };
 
         let is_shared = unit.is_some() && has_suppressions && files.aliases(path).len() > 1;
-        let skip_cause = why_not_linted(path, &file_check, &from_unit, files);
-        let other_release = other_release(path, &file_check, &from_unit, files);
-        let fix_hazards = FixHazards::find(path, &file_check, &from_unit, files);
+        let skip_cause = why_not_linted(path, &file_check, &all, files);
+        let other_release = other_release(path, &file_check, &all, files);
+        let fix_hazards = FixHazards::find(path, &file_check, &all, files);
 
         Self {
             file_check,
+            from_findings,
             unit,
             from_unit,
             refuted,
@@ -195,16 +207,18 @@ fn check_unit(path: &Path, file_check: &FileCheck, files: Files<'_>) -> Option<A
     Some(analyzer.report(&unit, files))
 }
 
-/// Returns the diagnostics that a file has on its own, followed by the diagnostics from its unit.
-fn all_diagnostics<'a>(
-    file_check: &'a FileCheck,
-    from_unit: &'a [Diagnostic],
-) -> impl Iterator<Item = &'a Diagnostic> {
-    file_check.report.diagnostics.iter().chain(from_unit)
+/// Returns the diagnostics for the errors in a file whose advice depends on other files.
+fn diagnose_findings(path: &Path, single: &SingleCheck, files: Files<'_>) -> Vec<Diagnostic> {
+    match (single.file_check.analyzer, &single.summary) {
+        (Some(analyzer), Some(summary)) if !single.file_check.has_conflict => {
+            within_limit(analyzer.diagnose_findings(path, summary, files), |diagnostic| diagnostic)
+        }
+        _ => Vec::new(),
+    }
 }
 
-fn has_fix(file_check: &FileCheck, from_unit: &[Diagnostic]) -> bool {
-    all_diagnostics(file_check, from_unit).any(|diagnostic| diagnostic.fix.is_some())
+fn has_fix(diagnostics: &[&Diagnostic]) -> bool {
+    diagnostics.iter().any(|diagnostic| diagnostic.fix.is_some())
 }
 
 /// Returns the release that a file needs, if one of its diagnostics assumes another. Most files have no such diagnostic, so
@@ -212,12 +226,11 @@ fn has_fix(file_check: &FileCheck, from_unit: &[Diagnostic]) -> bool {
 fn other_release(
     path: &Path,
     file_check: &FileCheck,
-    from_unit: &[Diagnostic],
+    diagnostics: &[&Diagnostic],
     files: Files<'_>,
 ) -> Option<OtherRelease> {
-    let assumes = |assumption| {
-        all_diagnostics(file_check, from_unit).any(|found| found.assumptions.intersects(assumption))
-    };
+    let assumes =
+        |assumption| diagnostics.iter().any(|found| found.assumptions.intersects(assumption));
 
     if assumes(Assumptions::KNOWN_RELEASE)
         && file_check.analyzer.is_some_and(|analyzer| analyzer.needs_newer_tool(path, files))
@@ -235,7 +248,7 @@ fn other_release(
 fn why_not_linted(
     path: &Path,
     file_check: &FileCheck,
-    from_unit: &[Diagnostic],
+    diagnostics: &[&Diagnostic],
     files: Files<'_>,
 ) -> Option<SkipCause> {
     let FileReport { file_type, text, .. } = &*file_check.report;
@@ -246,18 +259,18 @@ fn why_not_linted(
     }
 
     let errors: Vec<&Diagnostic> =
-        all_diagnostics(file_check, from_unit).filter(|diagnostic| is_error(diagnostic)).collect();
+        diagnostics.iter().copied().filter(|diagnostic| is_error(diagnostic)).collect();
 
     // A file with errors can always be skipped. This decides whether its warnings are a reason too.
     let has_suspect_interpolations = match file_type.semantics() {
         // References are not checked here, so a template may have only warnings.
-        Semantics::Unknown => all_diagnostics(file_check, from_unit).next().is_some(),
+        Semantics::Unknown => !diagnostics.is_empty(),
         // Most variables of a template cause errors here. But one like `values` is valid in Terragrunt, and a module
         // for Terraform 0.11 may have only warnings too. Their fixes would break the file. A placeholder only gets a
         // warning without a fix where Terraform may not evaluate it.
         _ => {
-            has_fix(file_check, from_unit)
-                || all_diagnostics(file_check, from_unit).any(|diagnostic| {
+            has_fix(diagnostics)
+                || diagnostics.iter().any(|diagnostic| {
                     diagnostic.lint == invalid_reference::NAME
                         && starts_interpolation(text, diagnostic.span)
                 })

@@ -16,10 +16,9 @@ use super::roots::{EnclosingRoot, SourceRoot};
 use super::selections::SelectingLocks;
 use crate::db::{Files, ParsedFile};
 use crate::diagnostic::omission::{OmissionKind, OmissionReason, Omissions};
-use crate::diagnostic::{Assumptions, Diagnostic, Location, UnitDiagnostic};
+use crate::diagnostic::{Assumptions, Location, UnitDiagnostic};
 use crate::id::{FileId, Id};
 use crate::languages::interface::{EnabledPasses, UnitReport};
-use crate::languages::rootform::builtins;
 use crate::languages::rootform::evidence::{self, DialectProviders};
 use crate::languages::rootform::passes::{Peer, RootContext, check_presentation, check_root};
 use crate::languages::rootform::root::{Root, RootKind};
@@ -107,8 +106,10 @@ fn check_with_manifest(
 
     let refuted_by_dialects = match source.root.kind {
         RootKind::Dialect => {
-            check_dialect(source, &providers, files, &mut diagnostics, report);
-            Assumptions::UNREVIEWED
+            let texts = |file: usize| files.get(&source.paths[file]);
+            let omissions = &mut report.omissions;
+            evidence::check(&source.root, &providers, &texts, &mut diagnostics, omissions);
+            Assumptions::empty()
         }
         RootKind::Pack => link_pack(unit, source, &passes, files, &mut diagnostics, report),
     };
@@ -221,75 +222,6 @@ fn enclosing_manifest(unit: &Path, files: Files<'_>) -> Option<Location> {
     files.get::<SourceRoot>(&outer_directory).manifest_location(files)
 }
 
-/// Returns the diagnostic for a `by` in the file with this index again. It loses its fix if the identity of the link's
-/// target lacks the attribute.
-fn review_compared_attribute(original: &Diagnostic, file: usize, root: &Root) -> Diagnostic {
-    let mut diagnostic = original.clone();
-    diagnostic.assumptions.remove(Assumptions::UNKNOWN_IDENTITY);
-
-    let links =
-        root.emitted().filter(|it| it.file == file && it.link.header.start < original.span.start);
-    let Some(to) = links.max_by_key(|it| it.link.header.start).map(|it| it.to) else {
-        return diagnostic;
-    };
-    let (Some(fix), Some(declared)) = (&original.fix, root.identity_attributes(to)) else {
-        return diagnostic;
-    };
-
-    // Other dialects may have the rules for a shared concept.
-    let is_unknown = declared.is_empty() && to.owner() == Some(builtins::OWNER);
-    let path = fix.edits[0].text.trim_matches(['"', '$', '{', '}']).trim_start_matches("target.");
-    if !is_unknown && !declared.contains(&path) {
-        diagnostic.fix_in_words();
-    }
-    diagnostic
-}
-
-/// Checks a dialect against the schemas of its providers.
-fn check_dialect(
-    source: &SourceRoot,
-    providers: &DialectProviders,
-    files: Files<'_>,
-    diagnostics: &mut Vec<UnitDiagnostic>,
-    report: &mut UnitReport,
-) {
-    let SourceRoot { root, paths, .. } = source;
-    let texts = |file: usize| files.get(&paths[file]);
-    evidence::check(root, providers, &texts, diagnostics, &mut report.omissions);
-
-    // The check of a single file cannot know the schemas, so these diagnostics are reported again.
-    for (file, (path, index)) in paths.iter().zip(&root.files).enumerate() {
-        if source.unread.contains(path) {
-            continue;
-        }
-        let file_report = files.engine().file_report(path, files);
-        for original in &file_report.diagnostics {
-            let diagnostic = if original.assumptions.intersects(Assumptions::UNKNOWN_SCHEMA) {
-                evidence::review_fix(original, &index.evidence, providers)
-            } else if original.assumptions.intersects(Assumptions::UNKNOWN_PROVIDERS) {
-                review_bare_type(original, &file_report.text, root)
-            } else if original.assumptions.intersects(Assumptions::UNKNOWN_IDENTITY) {
-                review_compared_attribute(original, file, root)
-            } else {
-                continue;
-            };
-            diagnostics.push(UnitDiagnostic { file: FileId::new(file), diagnostic });
-        }
-    }
-}
-
-/// Returns the diagnostic for `type = aws_subnet` again. Its quotes are safe if a provider of the `dialect` has that prefix.
-fn review_bare_type(original: &Diagnostic, text: &str, dialect: &Root) -> Diagnostic {
-    let mut diagnostic = original.clone();
-    diagnostic.assumptions.remove(Assumptions::UNKNOWN_PROVIDERS);
-
-    let word = &text[original.span.range()];
-    if dialect.bindings().iter().any(|binding| binding.owns(word)) {
-        diagnostic.mark_fix_safe();
-    }
-    diagnostic
-}
-
 /// Reads all dialects that a link in the file at `path` may be meant for, even if no project has both yet.
 fn available_dialects(path: &Path, files: Files<'_>) -> Vec<Arc<Root>> {
     let dialects = DialectSet::possible(path, files);
@@ -316,7 +248,8 @@ fn record_refuted_assumptions(
     };
 
     for (file, (path, refuted)) in source.paths.iter().zip(source.root.refuted()).enumerate() {
-        if reported_files.contains(&file) || has_own_diagnostics(path) {
+        let has_findings = !source.root.files[file].findings.is_empty();
+        if reported_files.contains(&file) || has_findings || has_own_diagnostics(path) {
             report.member_mut(path).refuted = refuted | refuted_by_dialects;
         }
     }

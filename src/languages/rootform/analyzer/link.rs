@@ -2,7 +2,6 @@
 
 use super::dialects::DialectSet;
 use super::lock_file::{LockFormat, RootformLock};
-use super::qualify::report_unqualified_references;
 use super::resources::RepositoryResources;
 use super::roots::{EnclosingRoot, SourceRoot, file_index};
 use super::scope::{DialectScope, ProjectDialects};
@@ -166,7 +165,7 @@ pub(super) fn link_pack(
     diagnostics: &mut Vec<UnitDiagnostic>,
     report: &mut UnitReport,
 ) -> Assumptions {
-    let mut refuted = Assumptions::UNKNOWN_OWNER;
+    let mut refuted = Assumptions::empty();
 
     for (position, scope) in DialectScope::all_of(&pack.paths[0], files).iter().enumerate() {
         let dialects = PackDialects::of(scope, &pack.root, files);
@@ -202,9 +201,6 @@ pub(super) fn link_pack(
         // The rest is the same in every project.
         if position == 0 {
             report.unread.extend_from_slice(&dialects.available.missing_directories);
-
-            // These diagnostics replace those of the single files, which assume that the owner is not known.
-            report_unqualified_references(pack, &linked, files, diagnostics);
         }
     }
     refuted

@@ -4,12 +4,12 @@ mod built_in_peers;
 mod check;
 mod dialects;
 mod editor;
+mod findings;
 mod foreign_files;
 mod link;
 mod lock_file;
 mod locks;
 mod policies;
-mod qualify;
 mod resources;
 mod roots;
 mod scope;
@@ -23,13 +23,14 @@ pub(crate) use locks::{LocalSource, LockContext, LockPass, RootformLocks};
 pub(crate) use unread_files::check_file_name;
 
 use crate::db::{Files, parent};
+use crate::diagnostic::Diagnostic;
 use crate::languages::interface::editor::LanguageEditor;
 use crate::languages::interface::{
-    Analyzer, EdgeReason, FileReport, SingleFile, UnitEdge, UnitReport,
+    Analyzer, EdgeReason, FileReport, SingleFile, UnitEdge, UnitFileSummary, UnitReport,
 };
 use crate::languages::rootform::grammar::STRUCTURE;
 use crate::languages::rootform::passes::check_source;
-use crate::languages::rootform::root::{Root, RootKind};
+use crate::languages::rootform::root::{FileIndex, Root, RootKind};
 use crate::providers::UsedProvider;
 use crate::schema::{BodyId, Schema};
 use crate::source::file_types::{FileType, ROOTFORM_LOCK, Semantics};
@@ -66,6 +67,16 @@ impl Analyzer for Rootform {
 
     fn check_file(&self, file: &SingleFile<'_>, report: &mut FileReport) {
         report.summary = Some(Arc::new(check_source(file, report)));
+    }
+
+    fn diagnose_findings(
+        &self,
+        path: &Path,
+        summary: &UnitFileSummary,
+        files: Files<'_>,
+    ) -> Vec<Diagnostic> {
+        let index = summary.downcast_ref::<FileIndex>();
+        index.map_or_default(|index| findings::diagnose_all(&index.findings, path, files))
     }
 
     fn prerequisites(&self, unit: &Path, files: Files<'_>) -> Vec<PathBuf> {

@@ -11,17 +11,14 @@
 
 use super::comparison::LiteralComparison;
 use super::{
-    CompositionMember, Evidence, InvalidPath, MatchedType, PathRead, PathUsage, ScalarType,
-    StoredText, TemplateOperand, type_kind,
+    CompositionMember, Evidence, MatchedType, PathRead, PathUsage, ScalarType, StoredText,
+    type_kind,
 };
 use crate::languages::rootform::model::{
     Composition, Field, File, Identity, Match, Rule, Traversal,
 };
-use crate::languages::rootform::typing::{
-    Path, PathPosition, is_match_attribute, is_unquoted_string,
-};
+use crate::languages::rootform::typing::Path;
 use crate::semantic::condition::expr::{Binary, Expr, Kind, Operator, Step};
-use crate::semantic::condition::form::Form;
 use crate::semantic::condition::signs::{Parent, walk};
 use crate::span::Span;
 use foldhash::HashMap;
@@ -37,16 +34,12 @@ impl Evidence {
             buffer: String::with_capacity(rule_count * BYTES_PER_RULE),
             matched_types: Vec::with_capacity(rule_count),
             reads: Vec::with_capacity(rule_count * READS_PER_RULE),
-            invalid_paths: Vec::new(),
-            templates: Vec::new(),
             members: Vec::new(),
         };
 
         for rule in &file.rules {
             evidence.add_rule(rule);
-            evidence.add_invalid_paths(rule);
         }
-        evidence.invalid_paths.sort_by_key(|path| path.span);
         evidence
     }
 
@@ -170,68 +163,6 @@ impl Evidence {
                 comparison: LiteralComparison::new(span, operator, other).map(Box::new),
             });
             previous_path = Some(in_buffer);
-        }
-    }
-
-    /// Adds the traversals in each `where` and `via` of a rule that Rootform rejects.
-    fn add_invalid_paths(&mut self, rule: &Rule) {
-        let members = rule.composition.iter().flat_map(|composition| &composition.members);
-        for matching in rule.matching.iter().chain(members.flat_map(|member| &member.matching)) {
-            if let Some(Field { value: predicate, .. }) = &matching.predicate
-                && !predicate.fits
-            {
-                walk(&predicate.parsed.expr, Parent::None, &mut |expr, parent| {
-                    self.add_invalid_path(matching, expr, parent, PathPosition::Where);
-                    self.add_template(matching, expr);
-                });
-            }
-        }
-
-        for emission in &rule.emissions {
-            if let (Some(matching), Some(via)) = (&rule.matching, &emission.via)
-                && valid_path(Some(via)).is_none()
-            {
-                let position = PathPosition::Via { matched: emission.matching.is_some() };
-                self.add_invalid_path(
-                    matching,
-                    via.value.parsed.expr.bare(),
-                    Parent::None,
-                    position,
-                );
-            }
-        }
-    }
-
-    /// Adds a part of an invalid expression, if it is a traversal. It starts at the type that `matching` selects.
-    fn add_invalid_path(
-        &mut self,
-        matching: &Match,
-        expr: &Expr,
-        parent: Parent<'_, '_>,
-        position: PathPosition,
-    ) {
-        let Kind::Traversal(traversal) = &expr.kind else { return };
-        let Some(matched_type) = self.read_type(matching) else { return };
-
-        let mut steps = String::new();
-        Step::write_all(&traversal.steps, &mut steps);
-        self.invalid_paths.push(InvalidPath {
-            matched_type,
-            span: expr.span,
-            root: Box::from(&*traversal.root.text),
-            steps: steps.into(),
-            may_read_provider: position == PathPosition::Via { matched: false },
-            is_match_attribute: is_match_attribute(traversal, position),
-            may_be_string: matches!(parent, Parent::Operator(comparison) if is_unquoted_string(traversal, comparison)),
-        });
-    }
-
-    /// Adds a part of an invalid `where`, if it is a template.
-    fn add_template(&mut self, matching: &Match, expr: &Expr) {
-        if matches!(expr.kind, Kind::Rejected(Form::Template))
-            && let Some(matched_type) = self.read_type(matching)
-        {
-            self.templates.push(TemplateOperand { matched_type, span: expr.span });
         }
     }
 

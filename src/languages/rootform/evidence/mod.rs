@@ -27,7 +27,7 @@ mod usage_check;
 
 pub(crate) use check::check;
 pub(crate) use kind::{type_kind, with_kind};
-pub(crate) use path_fixes::review_fix;
+pub(crate) use path_fixes::advise_on_path;
 pub(crate) use providers::{DialectProviders, ProviderBinding, TypeDefinition};
 pub(crate) use steps::{member_at, type_at};
 pub(crate) use type_check::check_presented_types;
@@ -43,9 +43,6 @@ pub(crate) struct Evidence {
     buffer: String,
     matched_types: Vec<MatchedType>,
     reads: Vec<PathRead>,
-    /// In the order of the file.
-    invalid_paths: Vec<InvalidPath>,
-    templates: Vec<TemplateOperand>,
     pub(super) members: Vec<CompositionMember>,
 }
 
@@ -89,29 +86,6 @@ struct PathRead {
     path: StoredText,
     usage: PathUsage,
     comparison: Option<Box<LiteralComparison>>,
-}
-
-/// A traversal in a `via` or a `where` that Rootform rejects.
-#[derive(Clone, Debug)]
-struct InvalidPath {
-    matched_type: MatchedType,
-    span: Span,
-    /// The first name, which may not be `source`.
-    root: Box<str>,
-    steps: Box<str>,
-    /// Whether a path in its place can also start with `provider`.
-    may_read_provider: bool,
-    /// Whether it may be meant as the `kind` or `type` of its `match` block.
-    is_match_attribute: bool,
-    /// Whether it may be meant as a string, like the last word in `source.mode == active`.
-    may_be_string: bool,
-}
-
-/// A template such as `"${source.size}"` in a `where`, which Rootform rejects.
-#[derive(Clone, Debug)]
-struct TemplateOperand {
-    matched_type: MatchedType,
-    span: Span,
 }
 
 impl PathRead {

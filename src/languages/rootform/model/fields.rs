@@ -2,8 +2,9 @@
 
 use super::decoder::{CheckedBody, FileDecoder, LintCode};
 use super::{Field, Predicate, Reference, Traversal};
+use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, Fix};
-use crate::diagnostic::{Assumptions, Diagnostic};
+use crate::diagnostic::facts::RootQuestion;
 use crate::languages::rootform::builtins;
 use crate::languages::rootform::expression::{ParsedExpr, parse_json, parse_native};
 use crate::languages::rootform::typing::{
@@ -320,9 +321,9 @@ fn refine_advice(diagnostic: &mut Diagnostic, declared: &schema::Attribute, sour
             diagnostic.fix = None;
             diagnostic.set_help(format!("write {}", listed(&strings, "or")));
         }
-        // `type = aws_subnet`. The providers of the dialect decide whether that can only be a type.
+        // type = aws_subnet
         (_, "type") if is_like_resource_type(source) => {
-            diagnostic.assumptions |= Assumptions::UNKNOWN_PROVIDERS;
+            diagnostic.set_pending(RootQuestion::BareType(source.to_owned()));
         }
         // message = "${name} needs a subnet."
         (_, "message") if refers_to_name(source) => {

@@ -16,8 +16,9 @@ use super::bodies::{is_wrong_count_of, unchanged};
 use super::decoder::{CheckedBody, DecodedPart, FileDecoder, LintCode};
 use super::legacy::Conversion;
 use super::{Field, Policy, Reference, Target};
+use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::Edit;
-use crate::diagnostic::{Assumptions, Diagnostic};
+use crate::diagnostic::facts::RootQuestion;
 use crate::languages::rootform::builtins;
 use crate::languages::rootform::expression::ParsedExpr;
 use crate::languages::rootform::typing::{Assertion, Position, Static, Symbol, Written, assertion};
@@ -151,10 +152,13 @@ impl<'t> FileDecoder<'_, 't> {
             let rule = self.decode_reference(element, Position::TargetRule);
 
             // `"aws_s3_bucket"` is a resource type, and only the dialects know which rule matches it.
-            if self.text()[element.span().range()].contains('_')
+            let text = self.text();
+            if text[element.span().range()].contains('_')
                 && let [diagnostic] = &mut self.diagnostics[first_diagnostic..]
+                && !diagnostic.is_pending()
             {
-                diagnostic.assumptions |= Assumptions::UNKNOWN_OWNER;
+                let type_name = text[diagnostic.span.range()].trim_matches('"');
+                diagnostic.set_pending(RootQuestion::TypeAsRule(type_name.to_owned()));
             }
 
             if let Some(symbol) = &rule.symbol {

@@ -14,7 +14,7 @@ pub(crate) use explanation::without_comment;
 use super::bodies::{SourceBody, bodies};
 use super::evidence::{DialectProviders, ProviderBinding};
 use super::model::{File, decode};
-use super::root::{FileIndex, Linked, PolicyIndex, Root};
+use super::root::{FileIndex, Finding, Linked, PolicyIndex, Root};
 use super::typing::SymbolKind;
 use crate::diagnostic::{Diagnostic, Location, Texts, UnitDiagnostic};
 use crate::languages::interface::{EnabledPasses, FileReport, Options, Pass, SingleFile};
@@ -168,6 +168,10 @@ pub(crate) fn check_source(input: &SingleFile<'_>, report: &mut FileReport) -> F
     }
 
     let mut index = FileIndex::of(&file);
+    index.findings = Finding::take_all(&mut report.diagnostics, &file);
+    if !syntax_errors.is_empty() {
+        index.findings.iter_mut().for_each(|finding| finding.draft.fix_in_words());
+    }
     if !file.dialects.is_empty() {
         index.bindings = ProviderBinding::read_all(document).unwrap_or_default();
     }

@@ -3,7 +3,7 @@
 use super::pack_size::PackSize;
 use super::policy_index::PolicyIndex;
 use super::rule_index::{Link, RuleIndex};
-use super::{Key, RootKind, SpannedName};
+use super::{Finding, Key, RootKind, SpannedName};
 use crate::languages::rootform::evidence::{Evidence, ProviderBinding};
 use crate::languages::rootform::grammar::STRUCTURE;
 use crate::languages::rootform::model::{Emission, Field, File, Manifest, Reference, Rule};
@@ -35,6 +35,7 @@ pub(crate) struct FileIndex {
     pub(crate) evidence: Evidence,
     /// The providers in the `dialect` block. Empty if one is invalid.
     pub(crate) bindings: Box<[ProviderBinding]>,
+    pub(crate) findings: Vec<Finding>,
     pub(super) pack_size: PackSize,
     /// Whether the file may contain blocks that were not found because of a syntax error.
     pub(crate) incomplete: bool,

@@ -22,9 +22,8 @@ mod tests;
 
 pub(crate) use assertion::{Assertion, assertion};
 pub(crate) use limits::{MAX_BYTES, MAX_DEPTH, MAX_NODES};
-pub(crate) use path::{PATH_ROOTS, is_match_attribute};
-pub(crate) use path::{Path, PathPosition, path};
-pub(crate) use predicate::{is_unquoted_string, predicate};
+pub(crate) use path::{PATH_ROOTS, Path, PathPosition, path};
+pub(crate) use predicate::predicate;
 pub(crate) use punctuation::Expected;
 pub(crate) use reference::is_reference;
 pub(crate) use reference::{Position, reference};

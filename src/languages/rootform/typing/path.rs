@@ -4,8 +4,9 @@ use super::operand::noun;
 use super::punctuation::{Expected, as_json, plain_json_content};
 use super::reference::{is_kind, starts_path};
 use super::{Report, form, limits};
+use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, Fix, Safety};
-use crate::diagnostic::{Assumptions, Diagnostic};
+use crate::diagnostic::facts::{PathQuestion, RootQuestion};
 use crate::languages::rootform::builtins;
 use crate::languages::rootform::expression::ParsedExpr;
 use crate::languages::rootform::value::{attribute_fault, attribute_path_fault};
@@ -109,7 +110,11 @@ impl PathPosition {
 
         let span = diagnostic.span;
         let diagnostic = diagnostic.write(span, &spell(&format!("{}.{name}", self.roots()[0])));
-        if self == Self::By { diagnostic.given(Assumptions::UNKNOWN_IDENTITY) } else { diagnostic }
+        if self == Self::By {
+            diagnostic.pending(RootQuestion::ComparedAttribute(name.to_owned()))
+        } else {
+            diagnostic
+        }
     }
 }
 
@@ -186,7 +191,12 @@ pub(super) fn check_path<'e, 't>(
         report.push(short_path(span, &source, "attribute", &format!("{source}.name")));
         return None;
     }
-    if let Some(diagnostic) = check_steps(parts.steps) {
+    if let Some(mut diagnostic) = check_steps(parts.steps) {
+        if root.text == "source"
+            && let Some(question) = hyphenated_step(parts.steps, diagnostic.span)
+        {
+            diagnostic.set_pending(question);
+        }
         report.push(diagnostic);
         return None;
     }
@@ -313,7 +323,7 @@ fn is_upper_case_word(traversal: &Traversal) -> bool {
 
 /// Checks for `kind` in `where = kind == "data"`, which is probably meant as the attribute of the `match` block. With
 /// `source.` before it, the rule would compile and never match.
-pub(crate) fn is_match_attribute(traversal: &Traversal, position: PathPosition) -> bool {
+fn is_match_attribute(traversal: &Traversal, position: PathPosition) -> bool {
     position == PathPosition::Where
         && traversal.steps.is_empty()
         && MATCH_ATTRIBUTES.contains(&&*traversal.root.text)
@@ -322,8 +332,13 @@ pub(crate) fn is_match_attribute(traversal: &Traversal, position: PathPosition) 
 /// Returns the diagnostic for a path that [lacks its first name](lacks_root). The schema of the provider can confirm
 /// or refute its fix later.
 pub(super) fn missing_root(traversal: &Traversal, position: PathPosition) -> Diagnostic {
-    let diagnostic = wrong_root(traversal, position).given(Assumptions::UNKNOWN_SCHEMA);
-    if is_match_attribute(traversal, position) {
+    let is_match_attribute = is_match_attribute(traversal, position);
+    let diagnostic = wrong_root(traversal, position).pending(PathQuestion::MissingRoot {
+        steps: format!("{}.{}", traversal.root.text, written(&traversal.steps)),
+        may_read_provider: position == PathPosition::Via { matched: false },
+        is_match_attribute,
+    });
+    if is_match_attribute {
         return diagnostic;
     }
 
@@ -371,7 +386,8 @@ fn wrong_root(traversal: &Traversal, position: PathPosition) -> Diagnostic {
     {
         let title = format!("write `target.{}`; `target` is the resource to link to", name.text);
         let edit = Edit::replace(root.span.to(*span), format!("target.{}", name.text));
-        return diagnostic.fix(Fix::risky(title, [edit])).given(Assumptions::UNKNOWN_IDENTITY);
+        let question = RootQuestion::ComparedAttribute(name.text.to_string());
+        return diagnostic.fix(Fix::risky(title, [edit])).pending(question);
     }
 
     if is_match_attribute(traversal, position) {
@@ -411,10 +427,25 @@ fn check_attribute_name(name: &Name) -> Option<Diagnostic> {
     if let Some(diagnostic) = limits::name_length_error(name) {
         return Some(diagnostic);
     }
-    let reason = attribute_fault(&name.text)?;
+    Some(invalid_reference::attribute_name(name, attribute_fault(&name.text)?))
+}
 
-    // Only the schema can show that `cost-center` is a misspelled attribute, and not the key of a map.
-    Some(invalid_reference::attribute_name(name, reason).given(Assumptions::UNKNOWN_SCHEMA))
+/// Returns the question about the step at `span`, if it's a name like `cost-center`.
+fn hyphenated_step(steps: &[Step], span: Span) -> Option<PathQuestion> {
+    steps.iter().enumerate().find_map(|(position, step)| match &step.kind {
+        StepKind::Attribute(name) if name.span == span && name.text.contains('-') => {
+            let parent = written(&steps[..position]);
+            Some(PathQuestion::HyphenatedStep { parent, name: name.text.to_string() })
+        }
+        _ => None,
+    })
+}
+
+/// Returns the `steps` of a path as in `a[0].b`.
+pub(super) fn written(steps: &[Step]) -> String {
+    let mut text = String::new();
+    Step::write_all(steps, &mut text);
+    text
 }
 
 /// Reports the first index such as `.0` among the `steps` of a path. The fix replaces all of them.

@@ -7,11 +7,14 @@
 use super::assertion::FUNCTIONS;
 use super::chain::{as_comparison, unchained};
 use super::operand::noun;
-use super::path::{PATH_ROOTS, PathPosition, check_path, corrected_root, lacks_root, missing_root};
+use super::path::{
+    PATH_ROOTS, PathPosition, check_path, corrected_root, lacks_root, missing_root, written,
+};
 use super::punctuation::Expected;
 use super::{Report, SymbolKind, fits, form, habits, limits};
+use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, Fix};
-use crate::diagnostic::{Assumptions, Diagnostic};
+use crate::diagnostic::facts::PathQuestion;
 use crate::languages::rootform::expression::{ParsedExpr, Size};
 use crate::messages::invalid_expression::{self, CODE};
 use crate::messages::{invalid_reference, unresolved_predicate};
@@ -96,9 +99,9 @@ impl PredicateChecker<'_, '_> {
                 if let Some(boolean) = boolean_in_other_case(traversal) {
                     self.report.push(invalid_expression::boolean_case(&traversal.root, boolean));
                 } else if is_unquoted_string(traversal, comparison) {
+                    let question = PathQuestion::BareWord(traversal.root.text.to_string());
                     self.report.push(
-                        invalid_reference::unquoted_string(&traversal.root)
-                            .given(Assumptions::UNKNOWN_SCHEMA),
+                        invalid_reference::unquoted_string(&traversal.root).pending(question),
                     );
                 } else if traversal.steps.is_empty()
                     && traversal.root.text.eq_ignore_ascii_case("null")
@@ -167,7 +170,7 @@ impl PredicateChecker<'_, '_> {
         let edit = Edit::replace(span, format!("{path} == {expected}"));
         diagnostic
             .fix(Fix::risky(format!("compare it with `{expected}`"), [edit]))
-            .given(Assumptions::UNKNOWN_SCHEMA)
+            .pending(PathQuestion::AsCondition { steps: written(&traversal.steps) })
     }
 
     /// Returns the source of the traversal at `span` if it is a valid path. A misspelled `source` is
@@ -299,7 +302,7 @@ fn boolean_in_other_case(traversal: &Traversal) -> Option<&'static str> {
 
 /// Checks for `ACTIVE` in `source.mode == ACTIVE`: a single name whose equality with a path is tested. In
 /// `mode == ACTIVE`, the case of the names tells the value from the attribute.
-pub(crate) fn is_unquoted_string(operand: &Traversal, comparison: &Binary) -> bool {
+pub(super) fn is_unquoted_string(operand: &Traversal, comparison: &Binary) -> bool {
     let is_single_name = operand.steps.is_empty() && !PATH_ROOTS.contains(&&*operand.root.text);
     // `NULL` is probably meant as the keyword.
     let is_keyword =

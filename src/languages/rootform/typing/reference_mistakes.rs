@@ -3,6 +3,7 @@
 use super::limits;
 use super::reference::{Position, is_kind, starts_path};
 use super::symbol::{Symbol, SymbolKind};
+use crate::diagnostic::facts::RootQuestion;
 use crate::diagnostic::{Assumptions, Diagnostic};
 use crate::languages::rootform::builtins;
 use crate::languages::rootform::value::identifier_fault;
@@ -140,7 +141,8 @@ pub(super) fn check_has_owner(symbol: &Symbol, position: Position) -> Option<Dia
     let is_built_in = symbol.kind.built_in().contains(&&*symbol.name.text);
     let owner = is_built_in.then_some(builtins::OWNER);
     let diagnostic = unqualified_reference::unqualified(symbol.span, &symbol.written(), owner);
-    Some(diagnostic.given(Assumptions::UNKNOWN_OWNER))
+    let name = symbol.name.text.to_string();
+    Some(diagnostic.pending(RootQuestion::MissingOwner { kind: symbol.kind.word(), name }))
 }
 
 /// Reports a symbol of the dialect `rf` that does not exist.

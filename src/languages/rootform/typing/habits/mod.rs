@@ -14,8 +14,8 @@ mod rewrites;
 use super::path::MATCH_ATTRIBUTES;
 use super::statics::constant_template;
 use super::{Expected, Report};
-use crate::diagnostic::Assumptions;
 use crate::diagnostic::edit::{Edit, Fix, Safety, apply};
+use crate::diagnostic::facts::PathQuestion;
 use crate::languages::rootform::expression::ParsedExpr;
 use crate::messages::invalid_reference;
 use crate::semantic::condition::expr::{Expr, Kind};
@@ -61,9 +61,13 @@ pub(super) fn add_fixes(
         } else if let Some(fix) = part.fix(expr, parent, kind) {
             diagnostic.set_fix(fix);
 
-            // Only the schema can tell whether `"${source.size}"` is meant to convert a number.
-            if kind == Expected::Where && is_template(expr) && may_need_string(expr, parent) {
-                diagnostic.assumptions |= Assumptions::UNKNOWN_SCHEMA;
+            if kind == Expected::Where
+                && is_template(expr)
+                && may_need_string(expr, parent)
+                && let Some(steps) =
+                    part.unwrapped_source().trim_matches(['(', ')']).strip_prefix("source.")
+            {
+                diagnostic.set_pending(PathQuestion::InTemplate { steps: steps.to_owned() });
             }
         }
     });

@@ -9,7 +9,7 @@
 
 use super::{ConditionPart, is_place_of_condition, other_side_of_equality};
 use crate::diagnostic::edit::{Edit, Fix};
-use crate::languages::rootform::typing::{Expected, is_unquoted_string};
+use crate::languages::rootform::typing::{Expected, predicate::is_unquoted_string};
 use crate::messages::invalid_reference::is_null_in_other_languages;
 use crate::semantic::condition::expr::{Expr, Kind, Operator, Traversal};
 use crate::semantic::condition::signs::Parent;

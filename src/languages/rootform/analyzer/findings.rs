@@ -1,0 +1,163 @@
+//! Makes the diagnostic for each [`Finding`] of a file, with what its source root knows.
+//!
+//! ```hcl
+//! type  = aws_subnet    # the quotes are a safe fix if the dialect has the provider `aws`
+//! by    = "arn"         # the fix writes `target.arn`, unless the target's identity lacks it
+//! rules = [rule.subnet] # the fix adds the dialect, if only one defines the rule
+//! ```
+
+use super::dialects::DialectSet;
+use super::roots::{EnclosingRoot, SourceRoot, file_index};
+use super::scope::DialectScope;
+use crate::db::Files;
+use crate::diagnostic::Diagnostic;
+use crate::diagnostic::facts::RootQuestion;
+use crate::languages::rootform::built_in_dialects::BUILT_IN_DIALECTS;
+use crate::languages::rootform::builtins;
+use crate::languages::rootform::evidence::{DialectProviders, advise_on_path};
+use crate::languages::rootform::root::{Finding, Key, QualifiedName, Root, RootKind};
+use crate::languages::rootform::typing::SymbolKind;
+use crate::messages::unqualified_reference::unqualified;
+use crate::text::listed;
+use std::collections::BTreeSet;
+use std::path::Path;
+use std::sync::Arc;
+
+/// Returns the diagnostics for the `findings` of the file at `path`.
+pub(super) fn diagnose_all(findings: &[Finding], path: &Path, files: Files<'_>) -> Vec<Diagnostic> {
+    if findings.is_empty() {
+        return Vec::new();
+    }
+
+    let context = FindingContext::of(path, files);
+    findings.iter().map(|finding| diagnose(finding, context.as_ref())).collect()
+}
+
+/// The source root around a file.
+struct FindingContext<'a> {
+    root: Arc<Root>,
+    providers: DialectProviders,
+    path: &'a Path,
+    files: Files<'a>,
+}
+
+impl<'a> FindingContext<'a> {
+    /// Returns `None` if there is no manifest, or if Rootform doesn't read the file.
+    fn of(path: &'a Path, files: Files<'a>) -> Option<Self> {
+        let source = files.get::<SourceRoot>(&EnclosingRoot::of_file(path, files)?);
+        source.paths.iter().any(|member| member == path).then(|| Self {
+            root: Arc::clone(&source.root),
+            providers: DialectProviders::new(source.providers(files)),
+            path,
+            files,
+        })
+    }
+}
+
+fn diagnose(finding: &Finding, context: Option<&FindingContext<'_>>) -> Diagnostic {
+    let mut diagnostic = finding.draft.clone();
+    let Some(FindingContext { root, providers, path, files }) = context else { return diagnostic };
+
+    match (&*finding.question, root.kind) {
+        (RootQuestion::Path(question), RootKind::Dialect) => {
+            if let Some((kind, name)) = &finding.source_type
+                && let [definition] = &providers.definitions(*kind, name)[..]
+            {
+                advise_on_path(&mut diagnostic, question, definition);
+            }
+        }
+        (RootQuestion::BareType(word), RootKind::Dialect) => {
+            if root.bindings().iter().any(|binding| binding.owns(word)) {
+                diagnostic.mark_fix_safe();
+            }
+        }
+        (RootQuestion::ComparedAttribute(name), RootKind::Dialect) => {
+            if finding.target.as_ref().is_some_and(|to| identity_lacks(to, name, root)) {
+                diagnostic.fix_in_words();
+            }
+        }
+        (RootQuestion::MissingOwner { kind, name }, RootKind::Pack) => {
+            advise_on_owner(&mut diagnostic, kind, name, path, *files);
+        }
+        (RootQuestion::TypeAsRule(type_name), RootKind::Pack) => {
+            diagnostic = diagnostic.help_if_any(help_for_type(type_name, path, *files));
+        }
+        // The block isn't allowed in this kind of root, which refutes an assumption of the diagnostic.
+        _ => {}
+    }
+    diagnostic
+}
+
+/// Checks whether the target `to` is known not to have an `attribute` in its identity.
+fn identity_lacks(to: &Key, attribute: &str, dialect: &Root) -> bool {
+    let Some(declared) = dialect.identity_attributes(to) else { return false };
+
+    // Other dialects may have the rules for a shared concept.
+    let is_unknown = declared.is_empty() && to.owner() == Some(builtins::OWNER);
+    !is_unknown && !declared.contains(&attribute)
+}
+
+/// Adds the fix for a reference without its owner, if only one dialect defines the symbol.
+fn advise_on_owner(
+    diagnostic: &mut Diagnostic,
+    kind_word: &str,
+    name: &str,
+    path: &Path,
+    files: Files<'_>,
+) {
+    let Some(kind) = SymbolKind::from_word(kind_word) else { return };
+    let owners = Vec::from_iter(defining_dialects(kind, name, path, files).unwrap_or_default());
+
+    let owner = match &owners[..] {
+        // There is no fix if both a dialect and `rf` define the symbol.
+        [_, ..] if kind.built_in().contains(&name) => None,
+        // The author may mean a dialect that is not in the repository, such as a built-in dialect.
+        [owner] if !file_index(path, files).may_exclude(owner) => Some(owner.as_str()),
+        _ => return,
+    };
+    *diagnostic = unqualified(diagnostic.span, &format!("{kind_word}.{name}"), owner);
+}
+
+/// Returns the help that names the rules for a resource type, if any dialect has one.
+fn help_for_type(type_name: &str, path: &Path, files: Files<'_>) -> Option<String> {
+    let mut names = BTreeSet::new();
+    let mut add_rules = |owner: &str, dialect: &Root| {
+        let rules = dialect.rules().filter(|rule| *rule.matching.of_type == *type_name);
+        names.extend(rules.map(|rule| QualifiedName::of_rule(owner, &rule.name.name).to_string()));
+    };
+
+    let available = DialectSet::available(path, files);
+    for (owner, directory) in available.named_roots() {
+        add_rules(owner, &files.get::<SourceRoot>(directory).root);
+    }
+
+    let lock = DialectScope::first_of(path, files).lock();
+    for dialect in &BUILT_IN_DIALECTS {
+        if !lock.deselects(dialect.name) && !available.contains(dialect.name) {
+            add_rules(dialect.name, dialect.root());
+        }
+    }
+
+    let names = Vec::from_iter(names);
+    (!names.is_empty())
+        .then(|| format!("refer to the rule that matches this type: {}", listed(&names, "or")))
+}
+
+/// Returns the names of the dialects that define a symbol, or `None` if errors in a dialect leave that open.
+fn defining_dialects(
+    kind: SymbolKind,
+    name: &str,
+    path: &Path,
+    files: Files<'_>,
+) -> Option<BTreeSet<String>> {
+    let mut owners = BTreeSet::new();
+    for directory in DialectSet::available(path, files).roots.keys() {
+        let dialect = &files.get::<SourceRoot>(directory).root;
+        if dialect.names.defines(kind, name) {
+            owners.insert(dialect.names.owner.as_deref()?.to_owned());
+        } else if dialect.incomplete || dialect.names.may_define(kind, name) {
+            return None;
+        }
+    }
+    Some(owners)
+}

@@ -6,7 +6,7 @@
 //! ```
 
 use crate::diagnostic::{Diagnostic, Texts, UnitDiagnostic};
-use crate::id::{FileId, Id};
+use crate::id::FileId;
 use crate::languages::rootform::passes::{RootContext, RootPass, locate};
 use crate::languages::rootform::root::Root;
 use crate::languages::rootform::typing::SymbolKind;
@@ -31,12 +31,12 @@ struct NameUses {
     /// The number of links that name it in `as`.
     references: usize,
     /// The file and header of each link that has it as its label.
-    labels: Vec<(usize, Span)>,
+    labels: Vec<(FileId, Span)>,
 }
 
 impl NameUses {
     /// Returns the link with this label, if nothing else has the name.
-    fn only_label(&self) -> Option<(usize, Span)> {
+    fn only_label(&self) -> Option<(FileId, Span)> {
         match self.labels[..] {
             [label] if !self.is_defined && self.references == 0 => Some(label),
             _ => None,
@@ -101,7 +101,7 @@ fn check_shared_names(
             )
             .label(format!("policies that query `{shared}` never see this link"))
             .help(format!("remove the label, and add `as = {shared}`"));
-            out.push(UnitDiagnostic::new(FileId::new(file), diagnostic));
+            out.push(UnitDiagnostic::new(file, diagnostic));
         }
     }
 }
@@ -141,6 +141,6 @@ fn check_typos(
                 .help(format!("if it is the same as `{intended}`, spell both alike")),
             None => diagnostic.help(did_you_mean(intended)),
         };
-        out.push(UnitDiagnostic::new(FileId::new(file), diagnostic));
+        out.push(UnitDiagnostic::new(file, diagnostic));
     }
 }

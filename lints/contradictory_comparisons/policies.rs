@@ -7,7 +7,7 @@
 
 use super::NAME;
 use crate::diagnostic::{Diagnostic, Texts, UnitDiagnostic};
-use crate::id::{FileId, Id};
+use crate::id::FileId;
 use crate::languages::rootform::passes::{RootContext, locate};
 use crate::languages::rootform::root::{CountSubject, CountTest, PolicyIndex, Root};
 use crate::text::listed;
@@ -20,7 +20,7 @@ const MAX_REQUIREMENTS: usize = 16;
 /// A test that must be true for its policy to pass.
 #[derive(Clone, Copy)]
 struct Requirement<'a> {
-    file: usize,
+    file: FileId,
     policy_name: &'a str,
     test: &'a CountTest,
 }
@@ -50,7 +50,7 @@ pub(super) fn check(root: &Root, context: &RootContext<'_>, out: &mut Vec<UnitDi
                 .collect();
             if let Some(opposites) = opposites {
                 let diagnostic = contradiction(file, policy_name, tests, &opposites, context.texts);
-                out.push(UnitDiagnostic::new(FileId::new(file), diagnostic));
+                out.push(UnitDiagnostic::new(file, diagnostic));
             } else if let [test] = tests {
                 requirements.add(policy, Requirement { file, policy_name, test });
             }
@@ -93,7 +93,7 @@ impl<'a> Requirements<'a> {
 
 /// Reports the tests in a `clause` of a policy, each of which is ruled out by one of the `opposites`.
 fn contradiction(
-    file: usize,
+    file: FileId,
     policy_name: &str,
     clause: &[CountTest],
     opposites: &[Requirement<'_>],

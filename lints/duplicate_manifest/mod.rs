@@ -1,7 +1,6 @@
 //! `duplicate-manifest`: a second `dialect` or `policy_pack` block in a source root.
 
 use crate::diagnostic::{Diagnostic, UnitDiagnostic};
-use crate::id::{FileId, Id};
 use crate::languages::rootform::passes::{RootContext, RootPass, locate};
 use crate::languages::rootform::root::{FileSpan, Root, RootKind};
 use crate::lint::declare_lint;
@@ -30,7 +29,7 @@ fn check(root: &Root, context: &RootContext<'_>, out: &mut Vec<UnitDiagnostic>) 
                 .code(code)
                 .related_at(locate(first.file, first.span, file, context.texts), "first block")
                 .help("remove it or move it to another directory");
-            out.push(UnitDiagnostic::new(FileId::new(file), diagnostic));
+            out.push(UnitDiagnostic::new(file, diagnostic));
         }
     }
 }

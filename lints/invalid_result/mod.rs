@@ -85,7 +85,7 @@ fn check_provider_links(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
 
 /// Reports `external = "allow"` in the links to a rule without a concept.
 fn check_external_targets(root: &Root, context: &RootContext<'_>, out: &mut Vec<UnitDiagnostic>) {
-    for (file, index) in root.files.iter().enumerate() {
+    for (file, index) in FileId::enumerate(&root.files) {
         for (to, external) in &index.external_links {
             if to.kind != SymbolKind::Rule {
                 continue;
@@ -102,7 +102,7 @@ fn check_external_targets(root: &Root, context: &RootContext<'_>, out: &mut Vec<
             let diagnostic = Diagnostic::new(NAME, *external, message)
                 .related_at(location, "rule without `as`")
                 .help("add `as` to that rule, or remove `external`");
-            out.push(UnitDiagnostic::new(FileId::new(file), diagnostic));
+            out.push(UnitDiagnostic::new(file, diagnostic));
         }
     }
 }

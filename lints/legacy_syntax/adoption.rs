@@ -21,8 +21,9 @@ use std::slice;
 
 pub(super) fn check(root: &Root, context: &RootContext<'_>, out: &mut Vec<UnitDiagnostic>) {
     // Fast path: finding the former dialect searches the repository.
-    let is_adopting = |file| root.adoptable_references(file).next().is_some();
-    if root.kind != RootKind::Dialect || !(0..root.files.len()).any(is_adopting) {
+    let is_adopting = |file: &FileId| root.adoptable_references(*file).next().is_some();
+    let mut adopting = FileId::all(root.files.len()).filter(is_adopting).peekable();
+    if root.kind != RootKind::Dialect || adopting.peek().is_none() {
         return;
     }
 
@@ -35,11 +36,9 @@ pub(super) fn check(root: &Root, context: &RootContext<'_>, out: &mut Vec<UnitDi
         shared_descriptions: former.map(|dialect| dialect.descriptions()).unwrap_or_default(),
     };
 
-    for file in (0..root.files.len()).filter(|file| is_adopting(*file)) {
+    for file in adopting {
         let diagnostics = adopter.check_file(file, &(context.texts)(file).text).into_iter();
-        out.extend(
-            diagnostics.map(|diagnostic| UnitDiagnostic { file: FileId::new(file), diagnostic }),
-        );
+        out.extend(diagnostics.map(|diagnostic| UnitDiagnostic { file, diagnostic }));
     }
 }
 
@@ -51,7 +50,7 @@ struct SymbolAdopter<'a> {
 }
 
 impl<'a> SymbolAdopter<'a> {
-    fn check_file(&self, file: usize, text: &str) -> Vec<Diagnostic> {
+    fn check_file(&self, file: FileId, text: &str) -> Vec<Diagnostic> {
         let mut seen = HashSet::default();
         let mut undefined: Vec<&Key> = self.root.adoptable_references(file).collect();
         undefined.retain(|key| !self.is_defined(key) && seen.insert(symbol_of(key)));

@@ -1,7 +1,6 @@
 //! `misplaced-policy`: a policy among the sources of a dialect.
 
 use crate::diagnostic::{Diagnostic, UnitDiagnostic};
-use crate::id::{FileId, Id};
 use crate::languages::rootform::passes::{RootContext, RootPass, locate};
 use crate::languages::rootform::root::Root;
 use crate::lint::declare_lint;
@@ -26,6 +25,6 @@ fn check(root: &Root, context: &RootContext<'_>, out: &mut Vec<UnitDiagnostic>) 
                 .code("POLICY_NOT_ALLOWED")
                 .related_at(dialect, "dialect defined here")
                 .help("move it to a policy pack in another directory");
-        out.push(UnitDiagnostic::new(FileId::new(file), diagnostic));
+        out.push(UnitDiagnostic::new(file, diagnostic));
     }
 }

@@ -1,7 +1,6 @@
 //! `missing-provider`: a dialect that has rules, but no `provider` block.
 
 use crate::diagnostic::{Diagnostic, UnitDiagnostic};
-use crate::id::{FileId, Id};
 use crate::languages::rootform::passes::{RootContext, RootPass};
 use crate::languages::rootform::root::{FileSpan, Root};
 use crate::lint::declare_lint;
@@ -26,5 +25,5 @@ fn check(root: &Root, _: &RootContext<'_>, out: &mut Vec<UnitDiagnostic>) {
         Diagnostic::new(NAME, span, "missing `provider` block in a dialect with rules")
             .code("PROVIDER_REQUIRED")
             .help("add a block such as `provider \"hashicorp/aws\" { version = \">= 5.0.0\" }`");
-    out.push(UnitDiagnostic::new(FileId::new(file), diagnostic));
+    out.push(UnitDiagnostic::new(file, diagnostic));
 }

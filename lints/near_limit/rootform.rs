@@ -2,7 +2,6 @@
 
 use super::{DECLARATION, NAME, is_near, near_limit, percent_option};
 use crate::diagnostic::{Diagnostic, UnitDiagnostic};
-use crate::id::{FileId, Id};
 use crate::languages::rootform::expression::{ParsedExpr, Size};
 use crate::languages::rootform::model::{Member, Policy, Rule};
 use crate::languages::rootform::passes::{Presentation, RootContext, Source};
@@ -56,7 +55,7 @@ pub(super) fn check_root(root: &Root, context: &RootContext<'_>, out: &mut Vec<U
             let diagnostic =
                 near_limit(span, "this policy pack", total.count, total.limit, total.what)
                     .help("split it into several policy packs");
-            out.push(UnitDiagnostic::new(FileId::new(file), diagnostic));
+            out.push(UnitDiagnostic::new(file, diagnostic));
         }
     }
 }

@@ -1,7 +1,6 @@
 //! `nested-root`: a source root that Rootform also reads as a part of an outer one.
 
 use crate::diagnostic::{Diagnostic, UnitDiagnostic};
-use crate::id::{FileId, Id};
 use crate::languages::rootform::passes::{RootContext, RootPass};
 use crate::languages::rootform::root::Root;
 use crate::lint::declare_lint;
@@ -22,5 +21,5 @@ fn check(root: &Root, context: &RootContext<'_>, out: &mut Vec<UnitDiagnostic>) 
     let diagnostic = Diagnostic::new(NAME, header, "this source root is inside another one")
         .related_at(outer, "Rootform reads both as one root, and rejects it")
         .help("move the two into separate directories");
-    out.push(UnitDiagnostic::new(FileId::new(file), diagnostic));
+    out.push(UnitDiagnostic::new(file, diagnostic));
 }

@@ -5,7 +5,6 @@ use super::{CODE, NAME};
 use crate::diagnostic::omission::UnknownDialect;
 use crate::diagnostic::verdict::Verdict;
 use crate::diagnostic::{Diagnostic, UnitDiagnostic};
-use crate::id::{FileId, Id};
 use crate::languages::rootform::built_in_dialects::{BuiltInDialect, TableRule, as_of_release};
 use crate::languages::rootform::root::{Matched, Root, RuleRef};
 use crate::text::listed;
@@ -49,8 +48,5 @@ pub(super) fn check(
         .help(format!(
             "match other types, or exclude it with `rootform remove dialects {name} --embedded`"
         ));
-    Verdict::Failed(UnitDiagnostic {
-        file: FileId::new(first_rule.file),
-        diagnostic: as_of_release(diagnostic),
-    })
+    Verdict::Failed(UnitDiagnostic { file: first_rule.file, diagnostic: as_of_release(diagnostic) })
 }

@@ -22,7 +22,6 @@ mod built_in;
 mod peers;
 
 use crate::diagnostic::{Diagnostic, Location, Texts, UnitDiagnostic};
-use crate::id::{FileId, Id};
 use crate::languages::rootform::built_in_dialects::BuiltInPeerPass;
 use crate::languages::rootform::expression::ParsedExpr;
 use crate::languages::rootform::passes::{RootContext, RootPass};
@@ -264,5 +263,5 @@ fn ambiguous_match(
         let location = Location { file: other_file, span: header };
         diagnostic = diagnostic.related_at(location, "other rule");
     }
-    UnitDiagnostic::new(FileId::new(rule.file), diagnostic)
+    UnitDiagnostic::new(rule.file, diagnostic)
 }

@@ -2,7 +2,6 @@
 
 use super::{CODE, MAX_COMPARED, NAME};
 use crate::diagnostic::{Diagnostic, UnitDiagnostic};
-use crate::id::{FileId, Id};
 use crate::languages::rootform::evidence::ProviderBinding;
 use crate::languages::rootform::passes::{Peer, RootContext};
 use crate::languages::rootform::root::{Matched, Root, RuleRef};
@@ -45,7 +44,7 @@ fn compare_with_peer(root: &Root, peer: &Peer<'_>, out: &mut Vec<UnitDiagnostic>
             .with_subjects([other_name])
             .related_in((peer.texts)(peer_rule.file), peer_rule.header, "other rule")
             .help("change `where` or remove one rule, unless the dialects are never used together");
-        out.push(UnitDiagnostic::new(FileId::new(rule.file), diagnostic));
+        out.push(UnitDiagnostic::new(rule.file, diagnostic));
     }
 }
 

@@ -27,10 +27,10 @@ declare_lint! {
 fn check(root: &Root, _context: &RootContext<'_>, out: &mut Vec<UnitDiagnostic>) {
     let Some(dialect) = root.names.owner.as_deref() else { return };
 
-    for (file, index) in root.files.iter().enumerate() {
+    for (file, index) in FileId::enumerate(&root.files) {
         for reference in index.references() {
             if let Some(diagnostic) = check_reference(reference, dialect) {
-                out.push(UnitDiagnostic::new(FileId::new(file), diagnostic));
+                out.push(UnitDiagnostic::new(file, diagnostic));
             }
         }
     }

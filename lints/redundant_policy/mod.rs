@@ -1,7 +1,6 @@
 //! `redundant-policy`: a policy with the same target and assertion as another one in its pack.
 
 use crate::diagnostic::{Diagnostic, UnitDiagnostic};
-use crate::id::{FileId, Id};
 use crate::languages::rootform::passes::{RootContext, RootPass, locate};
 use crate::languages::rootform::root::Root;
 use crate::lint::declare_lint;
@@ -39,7 +38,7 @@ fn check(root: &Root, context: &RootContext<'_>, out: &mut Vec<UnitDiagnostic>) 
                     "first checked here",
                 )
                 .help("change its `target` or `assert`, or remove it");
-            out.push(UnitDiagnostic::new(FileId::new(file), diagnostic));
+            out.push(UnitDiagnostic::new(file, diagnostic));
         }
     }
 }

@@ -11,7 +11,6 @@
 //! ```
 
 use crate::diagnostic::{Diagnostic, UnitDiagnostic};
-use crate::id::{FileId, Id};
 use crate::languages::rootform::passes::{RootContext, RootPass};
 use crate::languages::rootform::root::{Root, RuleIndex};
 use crate::languages::rootform::typing::SymbolKind;
@@ -69,7 +68,7 @@ fn check(root: &Root, context: &RootContext<'_>, out: &mut Vec<UnitDiagnostic>) 
         );
         let diagnostic = Diagnostic::new(NAME, rule.header, message)
             .help("add a link to or from this rule, or remove the rule and the concept");
-        out.push(UnitDiagnostic::new(FileId::new(file), diagnostic));
+        out.push(UnitDiagnostic::new(file, diagnostic));
     }
 }
 

@@ -9,7 +9,7 @@
 
 use super::NAME;
 use crate::diagnostic::{Diagnostic, Texts, UnitDiagnostic};
-use crate::id::{FileId, Id};
+use crate::id::FileId;
 use crate::languages::rootform::evidence::DialectProviders;
 use crate::languages::rootform::passes::locate;
 use crate::languages::rootform::root::{Emitted, Key, Root, RuleIndex, SpannedName};
@@ -54,7 +54,7 @@ pub(super) fn check(
             locate(target_file, target.header, file, texts),
             "rule with other endpoints",
         );
-        out.push(UnitDiagnostic::new(FileId::new(file), diagnostic));
+        out.push(UnitDiagnostic::new(file, diagnostic));
     }
 }
 
@@ -64,7 +64,7 @@ fn find_rule_without_endpoint<'a>(
     to: &Key,
     attribute: &str,
     providers: &DialectProviders,
-) -> Option<(usize, &'a RuleIndex)> {
+) -> Option<(FileId, &'a RuleIndex)> {
     let lacks_endpoint = |rule: &RuleIndex| {
         !rule.endpoints.is_empty()
             && rule.endpoints.iter().all(|endpoint| **endpoint != *attribute)

@@ -22,7 +22,7 @@ mod compared_attributes;
 mod fix;
 
 use crate::diagnostic::{Diagnostic, Texts, UnitDiagnostic};
-use crate::id::{FileId, Id};
+use crate::id::FileId;
 use crate::languages::rootform::passes::{ProviderPass, RootContext, RootPass, locate};
 use crate::languages::rootform::root::{Emitted, LinkTarget, Root, RuleIndex};
 use crate::lint::declare_lint;
@@ -59,7 +59,7 @@ fn check(root: &Root, context: &RootContext<'_>, out: &mut Vec<UnitDiagnostic>) 
         let is_harmless = linked.rule.has_endpoint && !linked.has_link_with_match;
         let diagnostic =
             undeclared_endpoint(&name.name, &linked, context.texts).harmless_if(is_harmless);
-        out.push(UnitDiagnostic::new(FileId::new(linked.file), diagnostic));
+        out.push(UnitDiagnostic::new(linked.file, diagnostic));
     }
 }
 
@@ -67,7 +67,7 @@ fn check(root: &Root, context: &RootContext<'_>, out: &mut Vec<UnitDiagnostic>) 
 struct LinkedRule<'a> {
     rule: &'a RuleIndex,
     /// The index of the file that contains the rule.
-    file: usize,
+    file: FileId,
     /// The link that the diagnostic points to.
     first_link: Emitted<'a>,
     /// The attributes that the links to the rule compare: `id` for `by = target.id`.

@@ -19,7 +19,7 @@ pub(super) mod messages;
 
 use crate::diagnostic::edit::{Edit, Fix};
 use crate::diagnostic::{Diagnostic, Texts, UnitDiagnostic};
-use crate::id::{FileId, Id};
+use crate::id::FileId;
 use crate::languages::rootform::passes::{RootContext, RootPass, locate};
 use crate::languages::rootform::root::{
     Emitted, FileSpan, Key, Root, RootKind, RuleIndex, SpannedName,
@@ -47,7 +47,7 @@ const MAX_SHOWN: usize = 3;
 /// The rules that the `to` of an emission resolves to.
 struct TargetRules<'a> {
     /// Each rule with the index of its file.
-    rules: Vec<(usize, &'a RuleIndex)>,
+    rules: Vec<(FileId, &'a RuleIndex)>,
     /// The identity attributes of all rules, sorted and without duplicates.
     attributes: Vec<&'a str>,
 }
@@ -102,14 +102,14 @@ fn check(root: &Root, context: &RootContext<'_>, out: &mut Vec<UnitDiagnostic>) 
             // After `attributes = ["source.id"]`, the mistake is there, and not in each link.
             let Some(item) = targets.item_with_root(&path.name) else {
                 let diagnostic = diagnose(file, to, path, targets, context.texts);
-                out.push(UnitDiagnostic::new(FileId::new(file), diagnostic));
+                out.push(UnitDiagnostic::new(file, diagnostic));
                 continue;
             };
             if let Some(FileSpan { file, span }) = targets.identity_with(item)
                 && items_with_root.insert((file, span, item))
             {
                 let diagnostic = messages::item_with_root(span, item, &path.name);
-                out.push(UnitDiagnostic::new(FileId::new(file), diagnostic));
+                out.push(UnitDiagnostic::new(file, diagnostic));
             }
         }
     }
@@ -131,7 +131,7 @@ fn target_rules<'a>(root: &'a Root, to: &Key) -> Option<TargetRules<'a>> {
 
 /// Returns the diagnostic for a `path` in `file` that none of the `targets` declares.
 fn diagnose(
-    file: usize,
+    file: FileId,
     to: &Key,
     path: &SpannedName,
     targets: &TargetRules<'_>,

@@ -11,7 +11,6 @@
 //! ```
 
 use crate::diagnostic::{Diagnostic, UnitDiagnostic};
-use crate::id::{FileId, Id};
 use crate::languages::rootform::passes::{RootContext, RootPass};
 use crate::languages::rootform::root::{Emitted, Key, Root};
 use crate::languages::rootform::typing::SymbolKind;
@@ -50,7 +49,7 @@ fn check(root: &Root, _context: &RootContext<'_>, out: &mut Vec<UnitDiagnostic>)
         let message = format!("no rule assigns the concept `{name}`");
         let help = format!("add `as = concept.{name}` to a rule, or link to another concept");
         let diagnostic = Diagnostic::new(NAME, target.span, message).help(help);
-        out.push(UnitDiagnostic::new(FileId::new(file), diagnostic));
+        out.push(UnitDiagnostic::new(file, diagnostic));
     }
 }
 

@@ -3,7 +3,6 @@
 
 use super::undeclared_identity::messages::undeclared;
 use crate::diagnostic::{Diagnostic, UnitDiagnostic};
-use crate::id::{FileId, Id};
 use crate::languages::rootform::built_in_dialects::BUILT_IN_DIALECTS;
 use crate::languages::rootform::builtins;
 use crate::languages::rootform::passes::{RootContext, RootPass};
@@ -65,10 +64,7 @@ fn check(root: &Root, context: &RootContext<'_>, out: &mut Vec<UnitDiagnostic>) 
         // It reads like `undeclared-identity`, but has no diagnostic code in Rootform.
         let target = format!("any rule with the concept `rf.concept.{}`", to.name.name);
         let text = undeclared(first_path.span, &first_path.name, &target, own_attributes);
-        out.push(UnitDiagnostic::new(
-            FileId::new(file),
-            Diagnostic { lint: NAME, code: None, ..text },
-        ));
+        out.push(UnitDiagnostic::new(file, Diagnostic { lint: NAME, code: None, ..text }));
     }
 }
 

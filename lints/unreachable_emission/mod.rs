@@ -16,7 +16,6 @@
 //! ```
 
 use crate::diagnostic::{Diagnostic, Texts, UnitDiagnostic};
-use crate::id::{FileId, Id};
 use crate::languages::rootform::evidence::DialectProviders;
 use crate::languages::rootform::passes::{ProviderPass, RootContext, RootPass, locate};
 use crate::languages::rootform::root::{Emitted, LinkTarget, Root};
@@ -54,7 +53,7 @@ fn check(root: &Root, context: &RootContext<'_>, out: &mut Vec<UnitDiagnostic>) 
         for emitted in &target.links {
             if target.is_unreachable(emitted.link) {
                 let diagnostic = unreachable_target(emitted, &target, context.texts);
-                out.push(UnitDiagnostic::new(FileId::new(emitted.file), diagnostic));
+                out.push(UnitDiagnostic::new(emitted.file, diagnostic));
             }
         }
     }
@@ -100,7 +99,7 @@ fn check_read_only_paths(
             let diagnostic = Diagnostic::new(NAME, via.span, message)
                 .label("without `match`, a link only follows references that users write")
                 .help("add a `match` block to find the target by this value, or set `via` to an argument that users write");
-            out.push(UnitDiagnostic::new(FileId::new(file), diagnostic));
+            out.push(UnitDiagnostic::new(file, diagnostic));
         }
     }
 }

@@ -2,7 +2,6 @@
 
 use super::NAME;
 use crate::diagnostic::{Diagnostic, UnitDiagnostic};
-use crate::id::{FileId, Id};
 use crate::languages::rootform::passes::RootContext;
 use crate::languages::rootform::root::Root;
 use crate::languages::rootform::typing::SymbolKind;
@@ -59,6 +58,6 @@ pub(super) fn check(root: &Root, _context: &RootContext<'_>, out: &mut Vec<UnitD
             _ => format!("use it in a rule with `as = {word}.{name}`, or remove it"),
         };
         let diagnostic = Diagnostic::new(NAME, definition.header, message).help(help);
-        out.push(UnitDiagnostic::new(FileId::new(definition.file), diagnostic));
+        out.push(UnitDiagnostic::new(definition.file, diagnostic));
     }
 }

@@ -10,7 +10,7 @@
 
 use super::NAME;
 use crate::diagnostic::{Diagnostic, Texts, UnitDiagnostic};
-use crate::id::{FileId, Id};
+use crate::id::FileId;
 use crate::languages::rootform::built_in_dialects::BUILT_IN_DIALECTS;
 use crate::languages::rootform::builtins;
 use crate::languages::rootform::passes::link_names::{TargetWords, last_name, subject_of};
@@ -22,7 +22,7 @@ use foldhash::{HashMap, HashSet};
 /// A link whose `via` starts at `source`.
 #[derive(Clone, Copy)]
 pub(super) struct NamedLink<'a> {
-    pub(super) file: usize,
+    pub(super) file: FileId,
     pub(super) via: &'a SpannedName,
     /// The last name in `via`.
     name: &'a str,
@@ -37,7 +37,7 @@ pub(super) struct Contradiction<'a> {
 
 pub(super) fn check(root: &Root, context: &RootContext<'_>, out: &mut Vec<UnitDiagnostic>) {
     for contradiction in find_all(root) {
-        let file = FileId::new(contradiction.link.file);
+        let file = contradiction.link.file;
         out.push(UnitDiagnostic::new(file, contradiction.diagnose(context.texts)));
     }
 }
@@ -126,7 +126,7 @@ impl<'a> ContradictionFinder<'a> {
     }
 }
 
-fn words_of<'a>(to: &'a Key, rules: Vec<(usize, &'a RuleIndex)>) -> TargetWords<'a> {
+fn words_of<'a>(to: &'a Key, rules: Vec<(FileId, &'a RuleIndex)>) -> TargetWords<'a> {
     let types = rules.into_iter().filter_map(|(_, rule)| Some(&*rule.matching.as_ref()?.of_type));
     TargetWords::new(&to.name.name, types)
 }

@@ -11,7 +11,6 @@
 use super::identifiers::AwsIdentifier;
 use super::{NAME, contradictions};
 use crate::diagnostic::{Diagnostic, Texts, UnitDiagnostic};
-use crate::id::{FileId, Id};
 use crate::languages::rootform::evidence::DialectProviders;
 use crate::languages::rootform::passes::link_names::last_name;
 use crate::languages::rootform::root::{Emitted, Key, Root, SpannedName};
@@ -69,7 +68,7 @@ pub(super) fn check(
             && providers.describe(rule, &via.name).is_some()
             && !contradicting.contains(&(file, via.span))
         {
-            out.push(UnitDiagnostic::new(FileId::new(file), diagnostic));
+            out.push(UnitDiagnostic::new(file, diagnostic));
         }
     }
 }

@@ -92,9 +92,9 @@ impl UnitDiagnostic {
     }
 }
 
-/// Function that returns the path and text of the file with this index, for diagnostics that refer
+/// Function that returns the path and text of a file in the unit, for diagnostics that refer
 /// to two files. Called at most once per file.
-pub(crate) type Texts<'a> = &'a dyn Fn(usize) -> Arc<RelatedFile>;
+pub(crate) type Texts<'a> = &'a dyn Fn(FileId) -> Arc<RelatedFile>;
 
 impl Diagnostic {
     /// Creates a diagnostic of `lint` at `span` that has only a message.

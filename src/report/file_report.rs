@@ -78,7 +78,7 @@ fn sort_key(diagnostic: &Diagnostic) -> impl Ord {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::diagnostic::edit::{Edit, Fix, Safety};
+    use crate::diagnostic::edit::{Edit, Fix};
 
     #[test]
     fn diagnostics_are_sorted_and_allowed_ones_dropped() {

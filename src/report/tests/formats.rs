@@ -2,7 +2,7 @@
 //! official schemas.
 
 use crate::diagnostic::Level;
-use crate::diagnostic::edit::{Edit, Fix, Safety};
+use crate::diagnostic::edit::{Edit, Fix};
 use crate::diagnostic::{Diagnostic, Related, RelatedFile};
 use crate::lints::CATALOG;
 use crate::report::{Counts, FileReport, Format, Reporter, Style};
@@ -54,7 +54,7 @@ fn files() -> Vec<FileReport<'static>> {
     let quotes = [Edit::insert(host.end as usize, ")"), Edit::insert(host.start as usize, "a(")];
     let rename = Diagnostic::new("unknown-attribute", host, "100% of <\"wéb\"> & 'co', \u{1b}[31m")
         .code("UNKNOWN_ATTRIBUTE")
-        .fix(Fix::risky("write `a(\"wéb\")`", quotes.into()));
+        .fix(Fix::risky("write `a(\"wéb\")`", quotes));
     let block = Span::new(0, SERVICE.len() - 1);
     let block = Diagnostic::new("missing-description", block, "missing\ndescription");
     let end =

@@ -1,7 +1,7 @@
 //! Snapshots of diagnostics in the text format, in `snapshots/`.
 
 use crate::diagnostic::Level;
-use crate::diagnostic::edit::{Edit, Fix, Safety};
+use crate::diagnostic::edit::{Edit, Fix};
 use crate::diagnostic::{Diagnostic, Related, RelatedFile};
 use crate::report::{self, FileReport, Format, LabeledSpan, Reporter, Style};
 use crate::source::file_types::FileType;

@@ -3,7 +3,7 @@
 
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::Level;
-use crate::diagnostic::edit::{Edit, Fix, Safety};
+use crate::diagnostic::edit::{Edit, Fix};
 use crate::properties::config;
 use crate::report::{FileReport, Format, Reporter, Style};
 use crate::span::Span;
@@ -35,7 +35,7 @@ proptest! {
         spans in prop::collection::vec((any::<usize>(), 0_usize..90), 3),
         edits in prop::collection::vec((any::<usize>(), 0_usize..20, texts()), 0..4),
     ) {
-        let edits = edits
+        let edits: Vec<Edit> = edits
             .into_iter()
             .map(|(start, length, new)| Edit::replace(span(&text, (start, length)), new))
             .collect();

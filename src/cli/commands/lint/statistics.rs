@@ -63,7 +63,7 @@ impl Statistics {
 mod tests {
     use super::*;
     use crate::diagnostic::Diagnostic;
-    use crate::diagnostic::edit::{Edit, Fix, Safety};
+    use crate::diagnostic::edit::{Edit, Fix};
     use crate::span::Span;
 
     #[test]

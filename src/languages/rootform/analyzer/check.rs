@@ -106,7 +106,7 @@ fn check_with_manifest(
 
     let refuted_by_dialects = match source.root.kind {
         RootKind::Dialect => {
-            let texts = |file: usize| files.get(&source.paths[file]);
+            let texts = |file: FileId| files.get(&source.paths[file]);
             let omissions = &mut report.omissions;
             evidence::check(&source.root, &providers, &texts, &mut diagnostics, omissions);
             Assumptions::empty()
@@ -185,7 +185,7 @@ fn check_manifest_extension(source: &SourceRoot) -> Option<UnitDiagnostic> {
     }
 
     let diagnostic = missing_manifest::unread(header, source.root.kind.block_type());
-    Some(UnitDiagnostic { file: FileId::new(file), diagnostic })
+    Some(UnitDiagnostic { file, diagnostic })
 }
 
 /// Visits the other dialects that share a provider with the source root in `unit`.
@@ -240,14 +240,15 @@ fn record_refuted_assumptions(
     files: Files<'_>,
     report: &mut UnitReport,
 ) {
-    let reported_files: BTreeSet<usize> =
-        root_diagnostics.iter().map(|diagnostic| diagnostic.file.index()).collect();
+    let reported_files: BTreeSet<FileId> =
+        root_diagnostics.iter().map(|diagnostic| diagnostic.file).collect();
     let has_own_diagnostics = |path: &PathBuf| {
         !source.unread.contains(path)
             && !files.engine().file_report(path, files).diagnostics.is_empty()
     };
 
-    for (file, (path, refuted)) in source.paths.iter().zip(source.root.refuted()).enumerate() {
+    for (file, (path, refuted)) in FileId::enumerate(source.paths.iter().zip(source.root.refuted()))
+    {
         let has_findings = !source.root.files[file].findings.is_empty();
         if reported_files.contains(&file) || has_findings || has_own_diagnostics(path) {
             report.member_mut(path).refuted = refuted | refuted_by_dialects;

@@ -33,7 +33,7 @@ pub(crate) fn check(
     let mut uncovered = UncoveredRules::default();
     let compared_paths = OnceCell::new();
 
-    for (file, index) in root.files.iter().enumerate() {
+    for (file, index) in FileId::enumerate(&root.files) {
         let context = EvidenceContext {
             root,
             compared_paths: &compared_paths,
@@ -54,7 +54,7 @@ pub(crate) fn check(
 }
 
 /// For each provider without a schema, the files and headers of its rules, and the types that they match.
-type UncoveredRules = BTreeMap<String, (HashSet<(usize, Option<Span>)>, Vec<String>)>;
+type UncoveredRules = BTreeMap<String, (HashSet<(FileId, Option<Span>)>, Vec<String>)>;
 
 /// The evidence of one file, with everything that its checks read.
 pub(super) struct EvidenceContext<'a> {
@@ -65,7 +65,7 @@ pub(super) struct EvidenceContext<'a> {
     pub(super) providers: &'a DialectProviders,
     texts: Texts<'a>,
     /// An index into [`Root::files`].
-    file: usize,
+    file: FileId,
     /// The file, if a fix has needed its syntax.
     parsed: OnceCell<ParsedFile>,
 }
@@ -87,7 +87,7 @@ impl<'a> EvidenceContext<'a> {
 
             if definitions.is_empty() {
                 if let Some(diagnostic) = check_unknown_type(self, matched_type, budget) {
-                    out.push(UnitDiagnostic { file: FileId::new(self.file), diagnostic });
+                    out.push(UnitDiagnostic { file: self.file, diagnostic });
                 } else {
                     self.record_unchecked_type(matched_type, uncovered, omissions);
                 }
@@ -140,10 +140,7 @@ impl<'a> EvidenceContext<'a> {
         for read in &self.evidence.reads {
             match check_path(self, read, &definitions_by_type[read.matched_type]) {
                 Some(PathObjection::Certain(diagnostic)) => {
-                    out.push(UnitDiagnostic {
-                        file: FileId::new(self.file),
-                        diagnostic: *diagnostic,
-                    });
+                    out.push(UnitDiagnostic { file: self.file, diagnostic: *diagnostic });
                 }
                 Some(PathObjection::Doubtful) => {
                     let name =

@@ -1,5 +1,6 @@
 //! Finds the links whose `by` compares an identity attribute of a rule.
 
+use crate::id::FileId;
 use crate::languages::rootform::root::{Emitted, Root, RuleIndex, SymbolId};
 use crate::languages::rootform::typing::SymbolKind;
 use crate::span::Span;
@@ -9,7 +10,7 @@ use foldhash::HashMap;
 pub(super) struct ComparedPaths<'a> {
     root: &'a Root,
     /// The file and the span of each path, by the target of its link and its steps.
-    places: HashMap<(SymbolId<'a>, &'a str), Vec<(usize, Span)>>,
+    places: HashMap<(SymbolId<'a>, &'a str), Vec<(FileId, Span)>>,
 }
 
 impl<'a> ComparedPaths<'a> {
@@ -31,7 +32,7 @@ impl<'a> ComparedPaths<'a> {
         &self,
         rule: &'a RuleIndex,
         path: &'a str,
-    ) -> impl Iterator<Item = (usize, Span)> {
+    ) -> impl Iterator<Item = (FileId, Span)> {
         let by_name = rule.name.as_ref().map(|name| (None, SymbolKind::Rule, &*name.name));
         let by_concept = rule.concept.as_ref().map(|concept| self.root.symbol_id(concept));
 

@@ -10,6 +10,7 @@
 //! A graph can be limited to one rule, its *center*, with the links that start or end at this rule.
 
 use super::{Graph, GraphEdge, GraphNode, GraphNodeKind};
+use crate::id::FileId;
 use crate::languages::rootform::builtins;
 use crate::languages::rootform::evidence::CompositionMember;
 use crate::languages::rootform::model::EmissionKind;
@@ -95,7 +96,7 @@ impl<'a> GraphBuilder<'a> {
     }
 
     /// Adds the members of the composition of a rule, each with an edge from `rule_node`.
-    fn add_members(&mut self, file: usize, rule: &RuleIndex, rule_node: NodeKey<'a>) {
+    fn add_members(&mut self, file: FileId, rule: &RuleIndex, rule_node: NodeKey<'a>) {
         for CompositionMember { rule_name, name, type_name } in
             &self.root.files[file].evidence.members
         {

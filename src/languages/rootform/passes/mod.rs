@@ -17,6 +17,7 @@ use super::model::{File, decode};
 use super::root::{FileIndex, Finding, Linked, PolicyIndex, Root};
 use super::typing::SymbolKind;
 use crate::diagnostic::{Diagnostic, Location, Texts, UnitDiagnostic};
+use crate::id::FileId;
 use crate::languages::interface::{EnabledPasses, FileReport, Options, Pass, SingleFile};
 use crate::source::file_types::FileType;
 use crate::span::Span;
@@ -93,9 +94,9 @@ pub(crate) struct RootContext<'a> {
 
 /// Returns the location of `span` in `file`, for a diagnostic in `diagnostic_file` of the same source root.
 pub(crate) fn locate(
-    file: usize,
+    file: FileId,
     span: Span,
-    diagnostic_file: usize,
+    diagnostic_file: FileId,
     texts: Texts<'_>,
 ) -> Location {
     Location { file: (file != diagnostic_file).then(|| texts(file)), span }

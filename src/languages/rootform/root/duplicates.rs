@@ -1,6 +1,7 @@
 //! Checks that no two blocks of one type in a source root have the same name.
 
 use super::{FileIndex, FileSpan, Root, RootChecker, RootKind, SpannedName};
+use crate::id::{FileId, Id};
 use crate::messages::duplicate_definition;
 use crate::span::Span;
 use foldhash::{HashMap, HashMapExt};
@@ -20,7 +21,7 @@ impl RootChecker<'_> {
             root.files.iter().map(|index| index.definitions.len() + index.rules.len()).sum();
         let mut first_headers = HashMap::with_capacity(capacity);
 
-        for (file, index) in root.files.iter().enumerate() {
+        for (file, index) in FileId::enumerate(&root.files) {
             for NamedBlock { block_type, name, header } in named_blocks(index, root) {
                 match first_headers.entry((block_type, name)) {
                     Entry::Vacant(entry) => {

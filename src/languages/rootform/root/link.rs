@@ -11,7 +11,6 @@
 use super::policy_index::PolicyIndex;
 use super::{Key, Root, RootKind, RuleMatch, SpannedName, TargetedRule};
 use crate::diagnostic::{Assumptions, Diagnostic, Location, UnitDiagnostic};
-use crate::id::{FileId, Id};
 use crate::languages::rootform::built_in_dialects::{BuiltInDialect, as_of_release};
 use crate::languages::rootform::builtins;
 use crate::languages::rootform::evidence::DialectProviders;
@@ -159,7 +158,7 @@ impl<'a> Linked<'a> {
                 found.extend(self.check_counts(policy));
             }
 
-            let in_file = |diagnostic| UnitDiagnostic::new(FileId::new(file), diagnostic);
+            let in_file = |diagnostic| UnitDiagnostic::new(file, diagnostic);
             diagnostics.extend(found.into_iter().map(in_file));
         }
         diagnostics

@@ -2,6 +2,7 @@
 
 use super::symbol_table::RuleId;
 use super::{Key, Link, Matched, PolicyIndex, Root, RootKind, RuleIndex, SpannedName, SymbolId};
+use crate::id::{FileId, Id};
 use crate::languages::rootform::builtins;
 use crate::languages::rootform::evidence::ProviderBinding;
 use crate::languages::rootform::typing::SymbolKind;
@@ -13,7 +14,7 @@ use std::collections::BTreeMap;
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Defined<'a> {
     /// The file, as an index into [`Root::files`].
-    pub(crate) file: usize,
+    pub(crate) file: FileId,
     /// Kind of the defined symbol.
     pub(crate) kind: SymbolKind,
     /// Name, with its span.
@@ -26,7 +27,7 @@ pub(crate) struct Defined<'a> {
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct RuleRef<'a> {
     /// The file, as an index into [`Root::files`].
-    pub(crate) file: usize,
+    pub(crate) file: FileId,
     /// Name, with its span.
     pub(crate) name: &'a SpannedName,
     /// Span of the block type and the label.
@@ -39,7 +40,7 @@ pub(crate) struct RuleRef<'a> {
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Emitted<'a> {
     /// The file, as an index into [`Root::files`].
-    pub(crate) file: usize,
+    pub(crate) file: FileId,
     /// Rule that contains the emission.
     pub(crate) rule: &'a RuleIndex,
     /// The emission.
@@ -53,8 +54,8 @@ pub(crate) struct Emitted<'a> {
 pub(crate) struct LinkTarget<'a> {
     /// Reference to the target in the first emission.
     pub(crate) to: &'a Key,
-    /// Rules of this dialect that it resolves to, each with the index of its file.
-    pub(crate) rules: Vec<(usize, &'a RuleIndex)>,
+    /// Rules of this dialect that it resolves to, each with its file.
+    pub(crate) rules: Vec<(FileId, &'a RuleIndex)>,
     /// Emissions to the target.
     pub(crate) links: Vec<Emitted<'a>>,
     /// Whether the target belongs to this dialect. Other dialects can also have rules for built-in
@@ -100,8 +101,8 @@ impl Root {
     }
 
     /// Returns the file index and the header of the first manifest.
-    pub(crate) fn manifest(&self) -> Option<(usize, Span)> {
-        self.files.iter().enumerate().find_map(|(file, index)| {
+    pub(crate) fn manifest(&self) -> Option<(FileId, Span)> {
+        FileId::enumerate(&self.files).find_map(|(file, index)| {
             let manifest = index.packs.first().or(index.dialects.first())?;
             Some((file, manifest.header))
         })
@@ -109,7 +110,7 @@ impl Root {
 
     /// Returns the concepts, contexts and relations that have a valid name.
     pub(crate) fn definitions(&self) -> impl Iterator<Item = Defined<'_>> {
-        self.files.iter().enumerate().flat_map(|(file, index)| {
+        FileId::enumerate(&self.files).flat_map(|(file, index)| {
             index.definitions.iter().filter_map(move |definition| {
                 let name = definition.name.as_ref()?;
                 Some(Defined { file, kind: definition.kind, name, header: definition.header })
@@ -127,22 +128,20 @@ impl Root {
         self.files.iter().flat_map(|file| &file.introduced).map(|(kind, name)| (*kind, &**name))
     }
 
-    /// Returns the rules, each with the index of its file.
-    pub(crate) fn all_rules(&self) -> impl Iterator<Item = (usize, &RuleIndex)> {
-        self.files
-            .iter()
-            .enumerate()
+    /// Returns the rules, each with its file.
+    pub(crate) fn all_rules(&self) -> impl Iterator<Item = (FileId, &RuleIndex)> {
+        FileId::enumerate(&self.files)
             .flat_map(|(file, index)| index.rules.iter().map(move |rule| (file, rule)))
     }
 
-    /// Returns the policies, each with the index of its file.
-    pub(crate) fn all_policies(&self) -> impl Iterator<Item = (usize, &PolicyIndex)> {
-        let files = self.files.iter().enumerate();
+    /// Returns the policies, each with its file.
+    pub(crate) fn all_policies(&self) -> impl Iterator<Item = (FileId, &PolicyIndex)> {
+        let files = FileId::enumerate(&self.files);
         files.flat_map(|(file, index)| index.policies.iter().map(move |policy| (file, policy)))
     }
 
     /// Returns each group of several policies that have the same valid target, with the indexes of their files.
-    pub(crate) fn policies_by_target(&self) -> Vec<Vec<(usize, &PolicyIndex)>> {
+    pub(crate) fn policies_by_target(&self) -> Vec<Vec<(FileId, &PolicyIndex)>> {
         let mut positions = HashMap::default();
         let mut groups: Vec<Vec<_>> = Vec::new();
 
@@ -165,7 +164,7 @@ impl Root {
     }
 
     /// Returns the rule that contains a `span` in a `file`, given that some rule does.
-    pub(crate) fn rule_around(&self, file: usize, span: Span) -> Option<&RuleIndex> {
+    pub(crate) fn rule_around(&self, file: FileId, span: Span) -> Option<&RuleIndex> {
         let rules = &self.files[file].rules;
         rules[..rules.partition_point(|rule| rule.header.start <= span.start)].last()
     }
@@ -217,8 +216,8 @@ impl Root {
         LinkTarget { to, rules, links, is_own, lacks_endpoint }
     }
 
-    /// Returns the rules of this dialect that `to` resolves to, each with the index of its file.
-    pub(crate) fn rules_of(&self, to: &Key) -> Vec<(usize, &RuleIndex)> {
+    /// Returns the rules of this dialect that `to` resolves to, each with its file.
+    pub(crate) fn rules_of(&self, to: &Key) -> Vec<(FileId, &RuleIndex)> {
         let name = &to.name.name;
         let is_own = self.names.is_own(to.owner());
 

@@ -2,6 +2,7 @@
 
 use super::{FileIndex, FileSpan, Root, RootChecker, RootKind};
 use crate::diagnostic::Assumptions;
+use crate::id::{FileId, Id};
 use crate::messages::{missing_manifest, unknown_block};
 use std::sync::Arc;
 
@@ -37,7 +38,7 @@ impl Root {
         let refuses_pack_blocks = self.refuses(RootKind::Pack);
 
         let mut refuted_by_file = Vec::with_capacity(self.files.len());
-        for (file, index) in self.files.iter().enumerate() {
+        for (file, index) in FileId::enumerate(&self.files) {
             let mut refuted = refuted_everywhere;
             if refuses_dialect_blocks && index.is_of_dialect() {
                 refuted |= Assumptions::IN_DIALECT;
@@ -82,7 +83,7 @@ impl Root {
     /// Returns the headers of all manifests of this kind.
     pub(crate) fn manifest_headers(&self, kind: RootKind) -> Vec<FileSpan> {
         let mut headers = Vec::new();
-        for (file, index) in self.files.iter().enumerate() {
+        for (file, index) in FileId::enumerate(&self.files) {
             for manifest in index.manifests(kind) {
                 headers.push(FileSpan { file, span: manifest.header });
             }
@@ -117,12 +118,12 @@ impl RootChecker<'_> {
         }
 
         if !files.iter().any(|file| file.has_manifest() || file.has_unknown_blocks()) {
-            self.push(0, missing_manifest::missing(kind.block_type()));
+            self.push(FileId::FIRST, missing_manifest::missing(kind.block_type()));
         }
     }
 
     fn report_dialect_blocks_in_pack(&mut self, manifest: FileSpan) {
-        for (file, index) in self.root.files.iter().enumerate() {
+        for (file, index) in FileId::enumerate(&self.root.files) {
             let definitions =
                 index.definitions.iter().map(|block| (block.kind.word(), block.header));
             let rules = index.rules.iter().map(|rule| ("rule", rule.header));

@@ -41,7 +41,7 @@ pub(crate) use rule_index::{Link, Matched, RuleIndex};
 pub(crate) use symbol_table::Names;
 
 use crate::diagnostic::{Diagnostic, Location, RelatedFile, Texts, UnitDiagnostic};
-use crate::id::{FileId, Id};
+use crate::id::FileId;
 use crate::span::Span;
 use std::cell::OnceCell;
 use std::sync::{Arc, OnceLock};
@@ -138,8 +138,7 @@ impl Root {
 /// A span in one of the files of a root.
 #[derive(Clone, Copy)]
 pub(crate) struct FileSpan {
-    /// An index into [`Root::files`].
-    pub(crate) file: usize,
+    pub(crate) file: FileId,
     pub(crate) span: Span,
 }
 
@@ -153,12 +152,12 @@ struct RootChecker<'a> {
 }
 
 impl RootChecker<'_> {
-    fn push(&mut self, file: usize, diagnostic: Diagnostic) {
-        self.diagnostics.push(UnitDiagnostic { file: FileId::new(file), diagnostic });
+    fn push(&mut self, file: FileId, diagnostic: Diagnostic) {
+        self.diagnostics.push(UnitDiagnostic { file, diagnostic });
     }
 
     /// Returns the location of `target`, for use in a diagnostic in `file`.
-    fn location(&self, file: usize, target: FileSpan) -> Location {
+    fn location(&self, file: FileId, target: FileSpan) -> Location {
         if target.file == file {
             return Location { file: None, span: target.span };
         }

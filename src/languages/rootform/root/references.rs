@@ -15,6 +15,7 @@
 use super::{Key, Root, RootChecker, SpannedName};
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, Fix};
+use crate::id::{FileId, Id};
 use crate::languages::rootform::builtins;
 use crate::languages::rootform::typing::SymbolKind;
 use crate::messages::unknown_symbol::UndefinedSymbol;
@@ -49,7 +50,7 @@ impl<'a> RootChecker<'a> {
         let root = self.root;
         let unused = LazyCell::new(|| root.only_unused_definitions());
 
-        for (file, index) in root.files.iter().enumerate() {
+        for (file, index) in FileId::enumerate(&root.files) {
             for key in index.references() {
                 let diagnostic = match root.classify_reference(key) {
                     ReferenceTarget::BuiltIn
@@ -160,7 +161,7 @@ impl Key {
 
 impl Root {
     /// Returns the references in a `file` to symbols of the former built-in dialect that this dialect can adopt.
-    pub(crate) fn adoptable_references(&self, file: usize) -> impl Iterator<Item = &Key> {
+    pub(crate) fn adoptable_references(&self, file: FileId) -> impl Iterator<Item = &Key> {
         let references = self.files[file].references();
         references.filter(|key| matches!(self.classify_reference(key), ReferenceTarget::Adoptable))
     }

@@ -2,6 +2,7 @@
 
 use super::file_index::BrokenBlock;
 use super::{FileIndex, RootKind, RuleIndex};
+use crate::id::{FileId, Id};
 use crate::languages::rootform::builtins;
 use crate::languages::rootform::typing::SymbolKind;
 use crate::suggest;
@@ -11,7 +12,7 @@ use std::sync::Arc;
 /// Position of a rule in a source root.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct RuleId {
-    pub(super) file: usize,
+    pub(super) file: FileId,
     /// Index among the rules of the file.
     pub(super) rule: usize,
 }
@@ -46,7 +47,7 @@ impl Names {
         let mut names = Self { owner: owner(files), ..Self::default() };
         names.rules.reserve(files.iter().map(|index| index.rules.len()).sum());
 
-        for (file, index) in files.iter().enumerate() {
+        for (file, index) in FileId::enumerate(files) {
             names.has_reserved_owner |= index.dialects.iter().any(|dialect| dialect.is_reserved);
             names.add_definitions(index);
             for (position, rule) in index.rules.iter().enumerate() {

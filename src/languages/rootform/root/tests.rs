@@ -1,6 +1,7 @@
 //! Tests of cross-file checks, and of policies linked with dialects.
 
 use super::*;
+use crate::id::{FileId, Id};
 use crate::languages::rootform::model::decode;
 use crate::syntax::document::Document;
 use crate::syntax::native::Reader;
@@ -39,7 +40,7 @@ fn shown(files: &[&str], diagnostics: &[UnitDiagnostic]) -> Vec<String> {
 }
 
 fn check(files: &[&str]) -> Vec<String> {
-    let texts = |file: usize| Arc::new(RelatedFile::new(file.to_string(), files[file]));
+    let texts = |file: FileId| Arc::new(RelatedFile::new(file.index().to_string(), files[file]));
     shown(files, &root(files).check(true, &texts))
 }
 
@@ -191,7 +192,7 @@ fn names_after_a_missing_brace_are_not_unknown() {
 fn names_may_be_defined_in_an_unreadable_file() {
     let user = rule("r", "as = concept.y");
     let files = vec![index(DIALECT), index(&user), FileIndex::unread()];
-    let texts = |_: usize| Arc::new(RelatedFile::new("x", ""));
+    let texts = |_| Arc::new(RelatedFile::new("x", ""));
     assert_eq!(Root::new(files).check(true, &texts), []);
 }
 
@@ -217,9 +218,9 @@ fn text_of_a_file_is_requested_once() {
     let second = concept.repeat(3);
     let files = [first.as_str(), second.as_str()];
     let asked = std::cell::RefCell::new(Vec::new());
-    let texts = |file: usize| {
-        asked.borrow_mut().push(file);
-        Arc::new(RelatedFile::new(file.to_string(), files[file]))
+    let texts = |file: FileId| {
+        asked.borrow_mut().push(file.index());
+        Arc::new(RelatedFile::new(file.index().to_string(), files[file]))
     };
     let diagnostics = root(&files).check(true, &texts);
     let again = "1 DUPLICATE_ID concept \"a\" < concept \"a\"";

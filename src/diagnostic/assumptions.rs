@@ -3,9 +3,8 @@
 use bitflags::bitflags;
 
 bitflags! {
-    /// Assumptions that a diagnostic in one file makes about its source root, and that only a check of
-    /// the whole root can refute. A diagnostic is dropped if one of its assumptions is refuted, unless the
-    /// constant names another effect.
+    /// Assumptions that a diagnostic makes about its unit, its tool's release, or its author's intent. A diagnostic is
+    /// dropped if one of its assumptions is refuted, unless the constant names another effect.
     #[derive(Clone, Copy, Default, PartialEq, Eq, Debug)]
     pub(crate) struct Assumptions: u16 {
         /// The blocks of a dialect are allowed in the file.

@@ -17,6 +17,8 @@ pub(super) const fn is_literal(token: &Token) -> bool {
 
 /// The secrets that fixes have moved or copied, by the texts that have them. At their new places, nothing else may
 /// show that they are secret.
+///
+/// The cache doesn't notice a new entry, so add it before a file gets its text.
 #[derive(Default)]
 pub(crate) struct CarriedSecrets {
     by_text: Mutex<HashMap<String, Vec<Span>>>,

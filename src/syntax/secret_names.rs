@@ -57,7 +57,11 @@ const STAGES: [&str; 14] = [
 ];
 
 /// The last words of the keys that say which secret an object is about, and don't contain it.
-const DESCRIPTIVE_WORDS: [&str; 2] = ["description", "name"];
+const DESCRIPTIVE_WORDS: [&str; 6] =
+    ["description", "email", "name", "namespace", "type", "username"];
+
+/// The keys of an object that says where a secret is stored, like `{ key = "prod/db", property = "password" }`.
+const LOCATING_KEYS: [&str; 4] = ["field", "kind", "path", "property"];
 
 /// `password_wo` is the write-only form of `password`.
 const WRITE_ONLY_SUFFIX: &str = "_wo";
@@ -104,6 +108,11 @@ fn is_listed_name(name: &str) -> bool {
 pub(crate) fn describes_secret(key: &str) -> bool {
     let (_, word) = split_last_word(key);
     is_one_of(word, &DESCRIPTIVE_WORDS)
+}
+
+/// Checks whether a key like `path` shows that its object only refers to a secret.
+pub(crate) fn locates_secret(key: &str) -> bool {
+    is_one_of(key, &LOCATING_KEYS)
 }
 
 /// Checks for the first key in a pair like `{ name = "DB_PASSWORD", value = "…" }`.

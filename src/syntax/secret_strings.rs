@@ -10,7 +10,8 @@ use super::lexer::lex_into;
 use super::literal::{group, is_trivia, span_of};
 use super::misquoted::{KEYWORDS, lone_words, loop_variables};
 use super::secret_names::{
-    describes_secret, has_ending_of_secret, is_name_of_pair, is_named_like_secret, is_value_of_pair,
+    describes_secret, has_ending_of_secret, is_name_of_pair, is_named_like_secret,
+    is_value_of_pair, locates_secret,
 };
 use super::token::{Token, TokenKind};
 use crate::span::Span;
@@ -96,6 +97,8 @@ struct Body {
 enum BodyKind {
     /// A map that is assigned to a secret's name.
     SecretMap,
+    /// Such a map that says where the secret is stored.
+    SecretLocation,
     /// A variable with a secret's name.
     SecretVariable,
     /// The inside of `object({`, in which a word is a type, even if it's misspelled.
@@ -130,7 +133,8 @@ impl StringSearch<'_> {
         let name = name_of_body(before, self.text);
 
         if self.secret_maps.contains(&position) {
-            return BodyKind::SecretMap;
+            let is_location = keys_of_map(&self.tokens[position..], self.text).any(locates_secret);
+            return if is_location { BodyKind::SecretLocation } else { BodyKind::SecretMap };
         }
         if name.is_some_and(is_named_like_secret) && !self.is_in(BodyKind::Labels(1)) {
             return BodyKind::SecretVariable;
@@ -187,6 +191,7 @@ impl StringSearch<'_> {
         let is_secret = match kind {
             _ if is_named_like_secret(key) => true,
             BodyKind::SecretMap => !describes_secret(key),
+            BodyKind::SecretLocation => is_value_of_pair(key),
             BodyKind::SecretVariable => matches!(key, "default" | "expression"),
             BodyKind::Type | BodyKind::Labels(_) | BodyKind::Other => false,
         };
@@ -274,6 +279,17 @@ const fn is_text(token: &Token) -> bool {
 /// Checks for an object that isn't a `for` expression.
 fn is_map(value: &[Token], text: &str) -> bool {
     matches!(value, [open, first, ..] if open.kind == TokenKind::OpenBrace && first.text(text) != "for")
+}
+
+/// Returns the keys of the map that `tokens` start with, without those of nested maps.
+fn keys_of_map<'t>(tokens: &'t [Token], text: &'t str) -> impl Iterator<Item = &'t str> {
+    let mut depth = 0;
+    (0..group(tokens).unwrap_or(tokens.len())).filter_map(move |position| {
+        let kind = tokens[position].kind;
+        depth += kind.nesting();
+        let is_separator = depth == 1 && matches!(kind, TokenKind::Equal | TokenKind::Colon);
+        if is_separator { key_at_end(&tokens[..position], text) } else { None }
+    })
 }
 
 /// Returns the text at the end of the string that `tokens` start with, like `_PASSWORD` for `"${var.app}_PASSWORD"`.

@@ -3,7 +3,7 @@
 use super::{CollectionKind, ObjectField, Type};
 use crate::semantic::types::{Marks, known_parts};
 use crate::syntax::secret_names::{
-    describes_secret, is_name_of_pair, is_named_like_secret, is_value_of_pair,
+    describes_secret, is_name_of_pair, is_named_like_secret, is_value_of_pair, locates_secret,
 };
 use std::collections::BTreeSet;
 
@@ -37,7 +37,7 @@ impl Type {
         }
     }
 
-    /// Hides the known text in the value, apart from keys and from attributes like `description`.
+    /// Hides the known text in the value, apart from keys and from attributes that only describe or locate the secret.
     fn with_hidden_strings(&self) -> Self {
         if !self.has_text() {
             return self.clone();
@@ -46,12 +46,12 @@ impl Type {
             return self.hidden();
         }
 
+        let is_location = self.names().into_iter().any(locates_secret);
+        let is_harmless =
+            |name: &str| if is_location { !is_value_of_pair(name) } else { describes_secret(name) };
+
         let changed = self.map_named_parts(|name, part| {
-            if name.is_some_and(describes_secret) {
-                part.clone()
-            } else {
-                part.with_hidden_strings()
-            }
+            if name.is_some_and(is_harmless) { part.clone() } else { part.with_hidden_strings() }
         });
         Self { inner_marks: self.inner_marks | Marks::HIDDEN, ..changed }
     }

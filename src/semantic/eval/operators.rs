@@ -2,7 +2,7 @@
 //! arithmetic is in [`super::number`].
 
 use super::evaluate::{ConstantEvaluator, span_of};
-use super::failure::{EvalResult, error};
+use super::failure::{EvalFailure, EvalResult, FailureCause, error};
 use super::number::{Number, UndefinedOperation};
 use super::value::{ConstantType, Value};
 use hcl_edit::expr::{BinaryOp, BinaryOperator, Expression, UnaryOp, UnaryOperator};
@@ -25,8 +25,8 @@ impl ConstantEvaluator<'_> {
         match operation.operator.value() {
             BinaryOperator::Eq => Ok(Value::Bool(self.has_equal_operands(operation)?)),
             BinaryOperator::NotEq => Ok(Value::Bool(!self.has_equal_operands(operation)?)),
-            BinaryOperator::And => self.logical(operation, |left, right| left && right),
-            BinaryOperator::Or => self.logical(operation, |left, right| left || right),
+            BinaryOperator::And => self.logical(operation, false),
+            BinaryOperator::Or => self.logical(operation, true),
             BinaryOperator::Less => self.comparison(operation, Number::lt),
             BinaryOperator::LessEq => self.comparison(operation, Number::le),
             BinaryOperator::Greater => self.comparison(operation, Number::gt),
@@ -45,10 +45,37 @@ impl ConstantEvaluator<'_> {
         Ok(left.equals(&right))
     }
 
-    fn logical(&mut self, operation: &BinaryOp, combine: fn(bool, bool) -> bool) -> EvalResult {
-        let (left, right) =
-            self.operands(operation, Self::evaluate_condition, ConstantType::Bool)?;
-        Ok(Value::Bool(combine(left, right)))
+    /// Evaluates `||` or `&&`. Since HCL 2.24, an operand with the `decisive` value hides an error in the other
+    /// one, as in `a == null || a > 0`.
+    fn logical(&mut self, operation: &BinaryOp, decisive: bool) -> EvalResult {
+        match self.operands(operation, Self::logical_operand, ConstantType::Bool)? {
+            (Ok(Some(value)), _) | (_, Ok(Some(value))) if value == decisive => {
+                Ok(Value::Bool(decisive))
+            }
+            // HCL's shortcut for `&&` takes `null` as false.
+            (Ok(None), _) | (_, Ok(None)) if !decisive => Ok(Value::Bool(false)),
+            (Ok(Some(_)), Ok(Some(_))) => Ok(Value::Bool(!decisive)),
+            (Err(failure), _) | (_, Err(failure)) => Err(failure.with_type(ConstantType::Bool)),
+            _ => Err(error("unexpected `null`", span_of(operation)).with_type(ConstantType::Bool)),
+        }
+    }
+
+    /// Evaluates an operand of `||` or `&&`, which can be `null`. The inner result has a failure that the other operand
+    /// can hide, which excludes an operand of the wrong type.
+    fn logical_operand(&mut self, expr: &Expression) -> EvalResult<EvalResult<Option<bool>>> {
+        match self.evaluate(expr) {
+            Ok(value) => match value.into_bool().map_err(|reason| error(reason, span_of(expr)))? {
+                Value::Bool(value) => Ok(Ok(Some(value))),
+                _ => Ok(Ok(None)),
+            },
+            Err(
+                failure @ EvalFailure {
+                    cause: FailureCause::Error(_),
+                    value_type: ConstantType::Bool | ConstantType::Dynamic,
+                },
+            ) => Ok(Err(failure)),
+            Err(failure) => Err(failure),
+        }
     }
 
     fn comparison(

@@ -239,6 +239,25 @@ fn templates_are_evaluated() {
     }
 }
 
+/// The results are those of `terraform console`.
+#[test]
+fn a_decisive_operand_hides_an_error_in_the_other() {
+    for (expr, expected) in [
+        ("true || null > 0", "true"),
+        ("false && \"a\" > 0", "false"),
+        ("[][0] || true", "true"),
+        ("null || true", "true"),
+        ("false || [][0]", "ERR"),
+        ("false || null", "ERR"),
+        ("true && null", "false"),
+        ("true || \"x\"", "ERR"),
+        ("true || 0 / 0", "ERR"),
+        ("true || [null > 0]", "ERR"),
+    ] {
+        assert_eq!(json_of(expr), expected, "{expr}");
+    }
+}
+
 #[test]
 fn first_variable_or_function_is_reported() {
     let variable = |name: &str, start| {

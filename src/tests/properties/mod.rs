@@ -10,6 +10,7 @@ mod rootform_punctuation;
 mod schema_documents;
 mod schema_instances;
 
+mod evaluators;
 mod fix_hcl;
 mod fix_rootform;
 mod fix_style;

@@ -15,11 +15,16 @@ pub(crate) fn ephemeral_output(span: Span) -> Diagnostic {
     Diagnostic::new(NAME, span, "a root module cannot have an ephemeral output")
 }
 
-/// Reports a sensitive value in an output of a root module.
-pub(crate) fn sensitive_output(span: Span, name: &str) -> Diagnostic {
-    Diagnostic::new(NAME, span, format!("output `{name}` contains a sensitive value"))
-        .quoting_no_secret()
-        .help("add `sensitive = true` to the output")
+/// Reports a sensitive value in an output of a root module. It may only be one `attribute` of that value.
+pub(crate) fn sensitive_output(span: Span, name: &str, attribute: Option<String>) -> Diagnostic {
+    let diagnostic =
+        Diagnostic::new(NAME, span, format!("output `{name}` contains a sensitive value"))
+            .quoting_no_secret()
+            .help("add `sensitive = true` to the output");
+    match attribute {
+        Some(attribute) => diagnostic.label(format!("its attribute `{attribute}` is sensitive")),
+        None => diagnostic,
+    }
 }
 
 /// Reports a sensitive `for_each`.

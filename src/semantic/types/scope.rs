@@ -182,6 +182,11 @@ pub(crate) trait InferenceScope {
         true
     }
 
+    /// Checks whether an expression reads an instance that may not exist, like `module.db[0].password`.
+    fn may_lack_instance(&self, _expression: &Expression) -> bool {
+        false
+    }
+
     /// Checks whether `jsondecode` rejects every key that is repeated with a value of another type.
     fn rejects_conflicting_keys(&self) -> bool {
         true

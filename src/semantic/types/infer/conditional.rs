@@ -132,10 +132,14 @@ impl<'a> Inference<'a> {
         }
 
         let problems = &self.problems[start..];
-        let is_ignored = self.is_planning
-            && is_never_taken
-            && value.is_unknown()
-            && problems.iter().any(|problem| problem.certainty == Certainty::Always);
+        let is_ignored = is_never_taken
+            && if self.is_planning {
+                value.is_unknown()
+                    && problems.iter().any(|problem| problem.certainty == Certainty::Always)
+            } else {
+                // `local.on ? module.db[0].password : null` isn't sensitive if the module is off as well.
+                value.all_marks().intersects(Marks::SENSITIVE) && self.scope.may_lack_instance(expr)
+            };
 
         // A branch that is written to fail serves as an assertion about the inputs.
         let fails_on_purpose =

@@ -11,6 +11,7 @@ use super::evaluator::BlockEvaluator;
 use super::functions::{EXPERIMENTAL_FUNCTIONS, FUNCTIONS};
 use crate::diagnostic::omission::UncheckedValues;
 use crate::languages::terraform::constructs::identifiers;
+use crate::languages::terraform::model::ReferencedAddress;
 use crate::languages::terraform::providers;
 use crate::languages::terraform::providers::ModuleProviders;
 use crate::languages::terraform::tool::Toolchain;
@@ -27,6 +28,7 @@ use crate::semantic::types::{
 };
 use crate::span::Span;
 use crate::syntax::parse::builtin_name;
+use crate::syntax::reach::visit_parts;
 use hcl_edit::expr::{Expression, FuncCall};
 use std::rc::Rc;
 
@@ -114,6 +116,16 @@ impl InferenceScope for BlockEvaluator<'_> {
         let first_release =
             if is_condition_known { MARKED_KNOWN_CONDITIONALS } else { MARKED_CONDITIONALS };
         !Toolchain::of(self.facts.module, self.facts.files).is_before(first_release)
+    }
+
+    fn may_lack_instance(&self, expression: &Expression) -> bool {
+        let mut reads_repeated_block = false;
+        visit_parts(expression, &mut |part, _| {
+            let address = part.as_traversal().and_then(ReferencedAddress::of_traversal);
+            let block = address.and_then(|address| self.referenced(address));
+            reads_repeated_block |= block.is_some_and(|block| block.repetition.is_some());
+        });
+        reads_repeated_block
     }
 
     fn rejects_conflicting_keys(&self) -> bool {

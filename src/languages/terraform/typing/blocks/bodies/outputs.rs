@@ -105,9 +105,27 @@ fn report_exposed_output(
         let is_guess = marks.intersects(Marks::DEFERRED) && evaluator.values.has_guess.get();
         let edits = if is_guess { None } else { mark_as_sensitive(evaluator, output, attribute) };
         let diagnostic =
-            exposed_value::sensitive_output(span, output.symbol.name()).fix_from_help(edits);
+            exposed_value::sensitive_output(span, output.symbol.name(), sensitive_attribute(value))
+                .fix_from_help(edits);
         let severity = Severity::warning_if(is_guess);
         evaluator.report_in_root(attribute.file, diagnostic.at_most(severity));
+    }
+}
+
+/// Returns the name of the first sensitive attribute inside a value, unless its name may be secret.
+fn sensitive_attribute(value: &Type) -> Option<String> {
+    let is_sensitive = |part: &Type| part.all_marks().intersects(Marks::SENSITIVE);
+    if value.marks().intersects(Marks::SECRET) || !is_sensitive(value) {
+        return None;
+    }
+
+    match value.fields() {
+        Some(fields) => {
+            let field = fields.iter().find(|field| is_sensitive(&field.value))?;
+            sensitive_attribute(&field.value).or_else(|| Some(field.name.to_string()))
+        }
+        None if value.items().is_some() => value.parts().find_map(sensitive_attribute),
+        None => sensitive_attribute(&value.element()),
     }
 }
 

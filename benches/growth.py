@@ -379,6 +379,20 @@ def units_of_one_module(n: Input, input_name: str = "size") -> Files:
     }
 
 
+def units_with_generated_mistake(n: Input) -> Files:
+    """Returns Terragrunt units that each generate their own text, with a removed argument in five providers."""
+    tags = 'default_tags {\ntags = { Unit = "${path_relative_to_include()}" }\n}\n'
+    aliases = ["", *(f'alias = "region{number}"\n' for number in range(4))]
+    providers = "".join(f'provider "aws" {{\n{alias}skip_get_ec2_platforms = true\n{tags}}}\n' for alias in aliases)
+    settings = f'path = "providers.tf"\nif_exists = "overwrite"\ncontents = <<EOT\n{providers}EOT\n'
+    requirement = 'aws = { source = "hashicorp/aws", version = "~> 6.0" }'
+
+    units = units_of_one_module(n)
+    units["root.hcl"] += f'generate "providers" {{\n{settings}}}\n'
+    units["module/aws.tf"] = f'terraform {{\nrequired_providers {{\n{requirement}\n}}\n}}\nresource "aws_vpc" "a" {{}}\n'
+    return units
+
+
 def modules_among_other_files(n: Input) -> Files:
     module = 'variable "unused" {}\noutput "limits" { value = "${file("limits.json")}" }\n'
     return {**n.files("m#/main.tf", module), **n.files("m#/limits.json", "{}\n"), **n.files("app/p#/main.go", "")}
@@ -442,6 +456,7 @@ COUNTED = {
     "changed-other-files": Benchmark(
         modules_among_other_files, f"{HOOK} m#/main.tf m#/limits.json app/p#/main.go", size=210
     ),
+    "generated-mistake": Benchmark(units_with_generated_mistake, "lint --format concise", size=80),
     "fixed-units": Benchmark(lambda n: units_of_one_module(n, "szie"), UNSAFE_FIXES, size=210, has_fixes=True),
     # The larger map has more keys than hcl-edit is given.
     "large-map": fixable_items('k# = "${var.v#}" // note', "{}")._replace(size=210),

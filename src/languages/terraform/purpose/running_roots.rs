@@ -3,8 +3,9 @@
 //! A module is a root if Terragrunt runs it, if it has a backend, or if no module calls it.
 
 use super::is_root;
-use crate::db::Files;
+use crate::db::{Derived, Files};
 use crate::languages::terraform::deployment::deployed::with_added_files;
+use crate::languages::terraform::deployment::orchestrator;
 use crate::languages::terraform::model::{
     Module, ModuleDirectories, callers, reachable_directories,
 };
@@ -88,14 +89,24 @@ impl<'a> RootModules<'a> {
 
 /// Returns the module in `directory` with the files that Terragrunt adds to it, if it is a root.
 fn read_root(directory: &Path, files: Files<'_>) -> Option<Arc<Module>> {
-    let module = files.get::<Module>(directory);
-    if let Some(extended) = with_added_files(&module, files)
-        && extended.is_deployed
+    if !orchestrator(files).deployments_of(directory, files).is_empty()
+        && let Some(extended) = &files.get::<DeployedModule>(directory).0
     {
-        return Some(Arc::new(extended));
+        return Some(Arc::clone(extended));
     }
 
+    let module = files.get::<Module>(directory);
     is_root(&module, files).then_some(module)
+}
+
+/// A module that units run, with the files of all of them. It's cached, since the check of each unit may need it.
+struct DeployedModule(Option<Arc<Module>>);
+
+impl Derived for DeployedModule {
+    fn derive(directory: &Path, files: Files<'_>) -> Self {
+        let extended = with_added_files(&files.get::<Module>(directory), files);
+        Self(extended.filter(|extended| extended.is_deployed).map(Arc::new))
+    }
 }
 
 #[cfg(test)]

@@ -33,6 +33,7 @@ use crate::span::Span;
 use crate::syntax::document::Node;
 use crate::text::PathText;
 use crate::version::MinorRelease;
+use std::cell::OnceCell;
 use std::path::Path;
 use std::ptr;
 
@@ -83,7 +84,7 @@ pub(super) fn check(code: &UnitCode<'_>, mistakes: &mut HandoverMistakes) {
             continue;
         };
 
-        let check = FileCheck { code, file, generator };
+        let check = FileCheck { code, file, generator, has_secret: OnceCell::new() };
         let by_version: Vec<_> = file
             .versions
             .iter()
@@ -110,6 +111,7 @@ struct FileCheck<'a> {
     code: &'a UnitCode<'a>,
     file: &'a CodeFile<'a>,
     generator: &'a FileGenerator,
+    has_secret: OnceCell<bool>,
 }
 
 impl FileCheck<'_> {
@@ -263,7 +265,7 @@ impl FileCheck<'_> {
         // Inference hides all values of generated code, but a message can still quote its source.
         let attribute =
             parsed.document().and_then(|document| document.attribute_at(diagnostic.span));
-        let has_secret = uses_secret(origin, *header, copy);
+        let has_secret = *self.has_secret.get_or_init(|| uses_secret(origin, *header, copy));
         // The secret can also stand in a name or a label, unless that is close to a known name.
         let hides_names = has_secret && !diagnostic.assumptions.intersects(Assumptions::TYPO);
         let hidden = if hides_names {

@@ -108,7 +108,8 @@ impl<'a> UnitCode<'a> {
             && !copy.generated_files().any(|source| source.name.has_root())
     }
 
-    /// Checks whether Terraform certainly evaluates the code at `span`. It skips overridden code and unused providers.
+    /// Checks whether the code at `span` is meant to be evaluated. Terraform skips overridden code and unused providers.
+    /// A provider with an alias counts anyway, as it does in a module: it's only there to be used.
     pub(super) fn is_evaluated(&self, file: &ModuleFile, span: Span) -> bool {
         let module = self.module();
         let Some(owner) = file.definitions.iter().find(|definition| definition.span.covers(span))
@@ -119,7 +120,8 @@ impl<'a> UnitCode<'a> {
             return false;
         }
 
-        owner.provider().is_none() || is_provider_used(owner, module, self.copy.files)
+        let is_default_provider = owner.provider().is_some() && owner.symbol.type_name().is_none();
+        !is_default_provider || is_provider_used(owner, module, self.copy.files)
     }
 
     /// Checks that no unknown part or condition in generated code can select another provider or version.

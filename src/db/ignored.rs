@@ -1,18 +1,23 @@
-//! The files that Git ignores.
+//! The files that Git ignores, or that are missing from it on purpose.
 
 use super::git_config::GitConfig;
 use super::{Derived, Files, Listing, SMALL_FILE, Storage, parent};
 use crate::db::EntryKind;
+use crate::diagnostic::omission::FileProblem;
 use crate::source::absolute;
 use crate::source::path::is_same_path;
 use crate::source::text::BOM;
 use ignore::Match;
 use ignore::gitignore::{Gitignore, GitignoreBuilder};
+use std::iter;
 use std::path::Path;
 use std::sync::Arc;
 
 /// The ignore files of each directory. A later file takes precedence.
 pub(crate) const IGNORE_FILES: [&str; 2] = [".gitignore", ".ignore"];
+
+/// The extensions of a file that users copy, since Git shouldn't have their version.
+const SAMPLE_EXTENSIONS: [&str; 3] = ["example", "sample", "template"];
 
 impl Files<'_> {
     /// Checks whether the ignore rules of the repository match `path`, or a directory above it.
@@ -32,6 +37,27 @@ impl Files<'_> {
     /// Checks whether the configuration or an ignore file of the repository skips `directory`.
     pub(crate) fn is_ignored_or_excluded(self, directory: &Path) -> bool {
         self.is_ignored_in_own_repository(directory) || self.is_excluded(directory)
+    }
+
+    /// Returns why the missing file at `path`, which is relative to the directory `from`, probably exists in a
+    /// user's checkout.
+    pub(crate) fn why_created_locally(self, from: &Path, path: &Path) -> Option<FileProblem> {
+        if self.is_build_product(from, path) {
+            return Some(FileProblem::MissingAndIgnored);
+        }
+        self.has_sample(from, path).then_some(FileProblem::MissingWithSample)
+    }
+
+    /// Checks whether a file like `site.hcl.example` or `site.example.hcl` is committed beside the missing `site.hcl`.
+    pub(crate) fn has_sample(self, from: &Path, path: &Path) -> bool {
+        let sample_paths = SAMPLE_EXTENSIONS.iter().flat_map(|word| {
+            let in_middle =
+                path.extension().map(|last| path.with_extension(word).with_added_extension(last));
+            iter::once(path.with_added_extension(word)).chain(in_middle)
+        });
+        sample_paths
+            .filter_map(|sample| self.file(from, sample))
+            .any(|sample| !self.is_ignored(&sample, EntryKind::File))
     }
 
     /// Checks whether Git ignores the missing `path`, which is relative to the directory `from`. A build

@@ -58,6 +58,8 @@ pub(crate) enum FileUnavailability {
     Missing,
     #[error("is missing and ignored by Git")]
     Ignored,
+    #[error("is missing, and has a sample beside it")]
+    HasSample,
     #[error("is not generated yet")]
     NotGenerated,
     #[error("is not copied by Terragrunt")]

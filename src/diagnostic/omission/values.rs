@@ -98,7 +98,7 @@ pub(crate) enum UncheckedValues {
     #[error("an argument of `plan` overrides an invalid input, which `init` may still reject")]
     InputBeforePlan,
     #[error(
-        "the block is a Terragrunt experiment, so neither it nor the inputs, values, or outputs that it sets are checked"
+        "`rf` does not read this block of Terragrunt 1.3, or check the inputs, values, or outputs that it sets"
     )]
     ExperimentalBlock,
     #[error(
@@ -132,6 +132,8 @@ impl UncheckedValues {
 pub(crate) enum FileProblem {
     #[error("is missing and ignored by Git, so it is probably a build artifact")]
     MissingAndIgnored,
+    #[error("is missing, and is probably copied from the sample beside it")]
+    MissingWithSample,
     #[error("is larger than {} KiB, so `rf` does not check its contents", .limit >> 10)]
     TooLarge { limit: usize },
     #[error(transparent)]

@@ -79,7 +79,7 @@ impl InferenceScope for CheckerScope<'_, '_> {
         }
 
         match files.locate(base, path.as_ref()) {
-            None if files.is_build_product(base, path.as_ref()) => FileLookup::Unknown,
+            None if files.why_created_locally(base, path.as_ref()).is_some() => FileLookup::Unknown,
             None if files.is_in_missing_submodule(base, path.as_ref()) => FileLookup::Unknown,
             None => FileLookup::Missing,
             Some((path, EntryKind::File)) if request == FileRequest::Template => {

@@ -373,5 +373,5 @@ fn is_certainly_absent(from: UnitPlace<'_>, path: &str, files: Files<'_>) -> boo
     let original = from.copies().find_map(|copy| copy.original_of(&path));
 
     from.locate(&path, files).is_none()
-        && !files.is_build_product(home, original.as_ref().unwrap_or(&path))
+        && files.why_created_locally(home, original.as_ref().unwrap_or(&path)).is_none()
 }

@@ -386,7 +386,7 @@ fn a_stack_only_excuses_the_paths_of_unknown_copies() {
     for (block, errors) in [
         (
             indoc! {r#"
-                source = "../parts/dbproxy"
+                source = "../parts/dbproxy/main"
                 path = "db""#},
             1,
         ),

@@ -75,6 +75,8 @@ impl Deployment {
 pub(crate) struct CopySettings {
     /// The directory that the first step copies, if it is known and local.
     pub(crate) root: Option<PathBuf>,
+    /// Whether `no_dot_terragrunt_cache` may turn the copy off.
+    pub(crate) is_turned_off: bool,
     /// Whether some releases of Terragrunt copy the whole repository instead.
     pub(crate) may_copy_repository: bool,
     /// Whether a hook runs a script before Terraform, which may do anything to the copy.

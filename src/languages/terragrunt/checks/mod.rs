@@ -66,7 +66,7 @@ pub(crate) static STACK: ToolLanguage =
     tool("terragrunt-stack", include_str!("stack.schema.hcl"), &[&LOCAL]);
 
 /// The release that the tables describe.
-const NEWEST_RELEASE: MinorRelease = MinorRelease::new(1, 2);
+const NEWEST_RELEASE: MinorRelease = MinorRelease::new(1, 3);
 
 const DEPENDENCY: ToolNameKind = ToolNameKind {
     is_public: false,

@@ -10,10 +10,15 @@ use crate::languages::terragrunt::model::experiments::{EXPERIMENTAL_BLOCKS, FIRS
 use crate::languages::terragrunt::model::settings::allowed_releases_at;
 use crate::languages::terragrunt::{ConfigReaders, STACK_FILE};
 use crate::messages::unknown_symbol;
-use crate::semantic::types::{ResolvedSymbol, Type, TypeProblem, ValueReference};
+use crate::semantic::types::{CollectionKind, ResolvedSymbol, Type, TypeProblem, ValueReference};
 
 /// The names that a reference in a stack can start with in some version, besides `local`.
 const STACK_ROOTS: [&str; 5] = ["count", "each", "stack", "unit", "values"];
+
+/// The attributes of `commands` and `path`, which are experiments in Terragrunt 1.2 and stable in 1.3.
+const COMMAND_LISTS: [&str; 4] =
+    ["accept_input", "accept_locking", "accept_parallelism", "accept_vars"];
+const PATHS: [&str; 5] = ["download", "include", "read", "stack", "unit"];
 
 /// Resolves a reference in `attribute`. Returns `None` to leave it to the table checker.
 pub(super) fn resolve<'a>(
@@ -40,6 +45,10 @@ pub(super) fn resolve<'a>(
             checker.resolve(&LOCAL, attribute, reference, problems);
             Some(resolved)
         }
+        "commands" | "path" if has_new_variables(attribute, reference, checker.files) => {
+            return Some(resolve_new_variable(reference));
+        }
+        _ if EXPERIMENTAL_BLOCKS.contains(&attribute.top().name()) && is_in_stack => None,
         root if is_in_stack => return resolve_in_stack(attribute, root),
         "values" => read_values_file(attribute.path(), checker.files).map(ResolvedSymbol::root),
         // An `expansion` repeats its block, and defines these names.
@@ -51,21 +60,27 @@ pub(super) fn resolve<'a>(
         "dependency" => dependency_references::check(checker, attribute, reference, problems),
         "include" => imports::check_include(checker, attribute, reference, problems),
         "feature" => resolve_feature(checker, attribute, reference, problems),
-        "path" if may_be_path_variable(attribute, reference, checker.files) => None,
         _ if EXPERIMENTAL_BLOCKS.contains(&attribute.top().name()) => None,
         _ => return None,
     };
     Some(resolved.unwrap_or(ResolvedSymbol::UNKNOWN))
 }
 
-/// Checks whether `path.NAME` may be the variable of an experiment in Terragrunt 1.2.3, and not a Terraform habit.
-fn may_be_path_variable(
+/// Checks whether `commands` or `path` may be defined. `path.module` is a habit from Terraform, which has its own help.
+fn has_new_variables(
     item: TableItem<'_>,
     reference: &ValueReference<'_>,
     files: Files<'_>,
 ) -> bool {
     !matches!(reference.name(0), Some("module" | "root" | "cwd"))
-        && allowed_releases_at(item.path(), files).is_at_least(FIRST_RELEASE)
+        && !allowed_releases_at(item.path(), files).is_before(FIRST_RELEASE)
+}
+
+fn resolve_new_variable(reference: &ValueReference<'_>) -> ResolvedSymbol {
+    ResolvedSymbol::root(match reference.root {
+        "path" => uniform_object(&PATHS, &Type::STRING),
+        _ => uniform_object(&COMMAND_LISTS, &Type::collection(CollectionKind::List, Type::STRING)),
+    })
 }
 
 /// Accepts a name other than `local` in a stack, or returns `None` if a stack does not define it.

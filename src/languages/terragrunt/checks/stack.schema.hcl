@@ -1,5 +1,5 @@
 # Stacks of Terragrunt.
-# Describes Terragrunt 1.2.
+# Describes Terragrunt 1.3.
 
 body {
   block_header "locals" {
@@ -18,6 +18,9 @@ body {
       }
     }
   }
+
+  # It accepts any content, and a run lists it as not checked.
+  block_header "values" { description = "The values that an outer stack passes to this one." }
 
   block_header "unit" {
     description   = "Unit to generate."

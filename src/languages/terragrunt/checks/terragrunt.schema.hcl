@@ -1,5 +1,5 @@
 # Units of Terragrunt, and the files that they include or read.
-# Describes Terragrunt 1.2.4.
+# Describes Terragrunt 1.3.
 
 body {
   attribute "inputs" { description = "Values for the variables of the module." }
@@ -50,7 +50,7 @@ body {
   }
 
   attribute "skip" {
-    deprecated       = "Terragrunt 0.93 needs an `exclude` block instead"
+    deprecated       = "Terragrunt 0.93 needs an `exclude` block instead, with `if`, `actions = [\"all\"]`, and `no_run = true`"
     deprecated_since = ["Terragrunt 0.69.10"]
     type             = bool
   }
@@ -132,7 +132,7 @@ body {
         type        = list(string)
       }
       attribute "no_dot_terragrunt_cache" {
-        description = "Runs the module in the directory of the unit (experiment)."
+        description = "Whether the module runs in the directory of the unit, and not in a copy."
         type        = bool
       }
       attribute "copy_terraform_lock_file" {
@@ -499,8 +499,8 @@ body {
     }
   }
 
-  # These three are experiments whose syntax may still change, so they accept any content.
-  block_header "variables" { description = "Inputs, and how they reach the module (experimental)." }
-  block_header "values" { description = "The values that a stack passes to the unit (experimental)." }
-  block_header "outputs" { description = "The outputs of the unit (experimental)." }
+  # These three accept any content, and a run lists them as not checked.
+  block_header "variables" { description = "Inputs, and how they reach the module." }
+  block_header "values" { description = "The values that a stack passes to the unit." }
+  block_header "outputs" { description = "The outputs of the unit." }
 }

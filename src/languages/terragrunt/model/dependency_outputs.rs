@@ -47,6 +47,10 @@ pub(crate) fn check_reference(
     if let Some(section) = named_step(reference, 1).filter(|section| section.name == "outputs")
         && let Some(cause) = dependency.why_no_outputs()
     {
+        if declares_outputs(dependency, files) {
+            return ReferenceVerdict::Unchecked(UncheckedValues::ExperimentalBlock.into());
+        }
+
         let help = match cause {
             MissingOutputs::Disabled => {
                 "the dependency sets `enabled = false`; add `mock_outputs`, or wrap this in `try`"
@@ -78,9 +82,7 @@ pub(crate) fn check_reference(
         return ReferenceVerdict::Valid(known_type.map(type_in_state));
     }
 
-    if let Some(target) = &dependency.target
-        && has_block(&files.get(target), OUTPUTS_BLOCK, files)
-    {
+    if declares_outputs(dependency, files) {
         return ReferenceVerdict::Unchecked(UncheckedValues::ExperimentalBlock.into());
     }
 
@@ -104,6 +106,12 @@ pub(crate) fn check_reference(
         Some(directory) => files.get::<UnitModule>(directory).qualify(diagnostic),
         None => diagnostic,
     })
+}
+
+/// Checks whether the unit of a dependency has an `outputs` block, which can supply outputs and mocks.
+fn declares_outputs(dependency: &UnitDependency, files: Files<'_>) -> bool {
+    let target = dependency.target.as_ref();
+    target.is_some_and(|target| has_block(&files.get(target), OUTPUTS_BLOCK, files))
 }
 
 /// Adds the fix from `dependency.vpc.id` to `dependency.vpc.outputs.id`, unless there's a fix already.

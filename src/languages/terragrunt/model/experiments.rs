@@ -1,13 +1,13 @@
-//! The blocks that Terragrunt 1.2.3 and 1.2.4 add behind experiments.
+//! The blocks that are experiments in Terragrunt 1.2, and stable in 1.3.
 //!
-//! Only their names are known from the release notes. `rf` accepts any content, and stops comparing what they can change.
+//! `rf` accepts any content, and stops comparing what they can change.
 
 use super::unit::TerragruntUnit;
 use crate::db::{Files, ParsedFile};
 use crate::syntax::document::{Document, Node};
 use crate::version::MinorRelease;
 
-/// No earlier release has any of the blocks.
+/// No earlier release has any of the blocks, or the variables `commands` and `path`.
 pub(crate) const FIRST_RELEASE: MinorRelease = MinorRelease::new(1, 2);
 
 /// Sets inputs, like the attribute `inputs`.

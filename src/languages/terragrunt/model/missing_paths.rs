@@ -18,6 +18,7 @@ pub(crate) fn is_missing(directory: &Path, path: &str, files: Files<'_>) -> bool
     }
 
     let may_exist_later = files.is_ignored_or_excluded(&absolute_path)
+        || files.has_sample(directory, &absolute_path)
         || may_create(&absolute_path, files)
         || files.is_in_missing_submodule(directory, &absolute_path);
     !may_exist_later

@@ -5,6 +5,7 @@
 
 use crate::db::{Files, ParsedFile, parent};
 use crate::languages::terragrunt::{ConfigReaders, StackIndex, TerragruntUnit, VALUES_FILE};
+use crate::source::file_types::UNIT_FILE;
 use crate::syntax::selections::Selections;
 use std::path::Path;
 
@@ -22,15 +23,19 @@ pub(crate) fn is_run(unit: &TerragruntUnit, files: Files<'_>) -> bool {
 pub(super) fn is_only_copied(path: &Path, files: Files<'_>) -> bool {
     let stacks = StackIndex::around(path, files);
     !stacks.instances_of(path).is_empty()
-        && (uses_values(&files.get(path)) || is_among_templates(parent(path), &stacks, files))
+        && (uses_values(&files.get(path)) || is_among_templates(path, &stacks, files))
 }
 
-/// Checks whether a directory is in a `catalog`, or in a `units` directory that stacks take their units from.
-fn is_among_templates(directory: &Path, stacks: &StackIndex, files: Files<'_>) -> bool {
+/// Checks whether a file is in a `catalog`, in a `units` directory that stacks take their units from, or is a unit beside
+/// one that a stack copies.
+fn is_among_templates(path: &Path, stacks: &StackIndex, files: Files<'_>) -> bool {
+    let directory = parent(path);
     let holds_templates =
         |ancestor: &Path| ancestor.ends_with("units") && stacks.has_source_in(ancestor);
     stacks.has_sources()
-        && (is_below_catalog(directory, files) || files.ancestors(directory).any(holds_templates))
+        && (is_below_catalog(directory, files)
+            || files.ancestors(directory).any(holds_templates)
+            || (path.ends_with(UNIT_FILE) && stacks.copies_sibling_of(directory)))
 }
 
 pub(crate) fn is_below_catalog(directory: &Path, files: Files<'_>) -> bool {
@@ -53,7 +58,7 @@ pub(crate) fn may_run_in_copy(path: &Path, files: Files<'_>) -> bool {
     }
 
     let stacks = StackIndex::around(path, files);
-    is_among_templates(directory, &stacks, files)
+    is_among_templates(path, &stacks, files)
         || stacks.may_copy(directory)
         || stacks.is_template(path)
         || files.is_target_of_links(path)

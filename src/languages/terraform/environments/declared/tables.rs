@@ -130,6 +130,7 @@ pub(super) fn find_variable_file(
         Some((target, EntryKind::File)) => return Some(ValueSource::File(target)),
         Some((_, EntryKind::Unreadable)) => FileUnavailability::OutsideRepository,
         None if files.is_ignored(path, EntryKind::File) => FileUnavailability::Ignored,
+        None if files.has_sample(directory, path) => FileUnavailability::HasSample,
         None if is_generated() => FileUnavailability::NotGenerated,
         Some((_, EntryKind::Directory)) | None => return None,
     };

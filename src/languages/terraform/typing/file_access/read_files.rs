@@ -125,7 +125,7 @@ fn find_in_roots(
         |root: &Path| !files.get::<Replacements>(&absolute(root, relative)).is_empty();
     let is_missing = |root: PathBuf| {
         files.locate(&root, relative).is_none()
-            && !is_created_later(&root, relative, files)
+            && why_created_later(&root, relative, files).is_none()
             && !is_replaced(&root)
     };
 
@@ -226,9 +226,9 @@ fn classify_absent_file(
         return None;
     }
 
-    if is_created_later(directory, relative, files) {
+    if let Some(problem) = why_created_later(directory, relative, files) {
         if request != FileRequest::Existence {
-            evaluator.omit(unchecked_file(path, FileProblem::MissingAndIgnored));
+            evaluator.omit(unchecked_file(path, problem));
         }
         return None;
     }
@@ -311,11 +311,12 @@ fn exists_in_tests(directory: &Path, relative: &Path, files: Files<'_>) -> bool 
         .any(|owner| files.locate(owner, relative).is_some() && runs_module(owner))
 }
 
-/// Checks whether a file that does not exist comes from a build, `terraform init` or a Git submodule.
-fn is_created_later(directory: &Path, relative: &Path, files: Files<'_>) -> bool {
-    relative.iter().any(|name| name == ".terraform")
-        || files.is_build_product(directory, relative)
-        || files.is_in_missing_submodule(directory, relative)
+/// Returns why a missing file may exist later: it comes from a build, a sample, or `terraform init`.
+fn why_created_later(directory: &Path, relative: &Path, files: Files<'_>) -> Option<FileProblem> {
+    if relative.iter().any(|name| name == ".terraform") {
+        return Some(FileProblem::MissingAndIgnored);
+    }
+    files.why_created_locally(directory, relative)
 }
 
 /// The cached result of parsing a data file as JSON.

@@ -113,6 +113,7 @@ fn needs_to_run_in_place(
 
     unit.source_location.is_none()
         && unit.copy.root.is_none()
+        && !unit.copy.is_turned_off
         && needed_paths.0.iter().any(is_left_out)
         && !unit.allowed_releases(files).is_before(COPY_OF_EVERY_UNIT)
 }

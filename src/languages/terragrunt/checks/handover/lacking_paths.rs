@@ -69,7 +69,7 @@ pub(super) fn find_lacking_paths(
 /// Checks whether the unit has to report a path whose `target` does not exist. Usually the check of its file does.
 fn is_left_to_unit(needed: &NeededPath, target: &Path, copy: UnitFiles<'_>) -> bool {
     let (files, home) = (copy.files, copy.unit.home());
-    if files.is_build_product(copy.module, target)
+    if files.why_created_locally(copy.module, target).is_some()
         || files.is_in_missing_submodule(copy.module, target)
     {
         return false;

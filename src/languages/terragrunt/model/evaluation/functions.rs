@@ -17,8 +17,8 @@ use hcl_edit::expr::FuncCall;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-/// The result of `get_terraform_commands_that_need_vars()`.
-const COMMANDS_WITH_VARIABLES: [&str; 7] =
+/// The result of `get_terraform_commands_that_need_vars()`, and the value of `commands.accept_vars`.
+pub(super) const COMMANDS_WITH_VARIABLES: [&str; 7] =
     ["apply", "console", "destroy", "import", "plan", "push", "refresh"];
 
 /// The value in a YAML file. Hundreds of units can decode the same file.
@@ -86,6 +86,7 @@ impl ConfigScope<'_, '_> {
                 self.render_template(path.as_str()?, variables)?
             }
             ("yamldecode", [text]) => self.decode_last_file(text.as_str()?)?,
+            ("to_slash" | "from_slash", [path]) if path.text().is_some() => path.clone(),
             ("abspath", [path]) => {
                 let path = Path::new(path.as_str()?);
                 let value = path_value(&absolute(self.config.place.directory, path));

@@ -40,7 +40,12 @@ impl ConfigScope<'_, '_> {
         let unit_directory = self.config.place.directory;
         let has_fallback = arguments.len() > 1;
 
-        match builtin_name(call)? {
+        let function = builtin_name(call)?;
+        if !has_fallback {
+            self.record_local_file(function, path, text);
+        }
+
+        match function {
             "find_in_parent_folders" if !has_fallback && self.is_missing_in_parents(text) => {
                 Some(invalid_source::not_above(span, shown_text))
             }
@@ -73,6 +78,25 @@ impl ConfigScope<'_, '_> {
         }
     }
 
+    /// Lists the file that a `function` needs as not checked, if it's missing since each user creates it.
+    fn record_local_file(&mut self, function: &str, path: &Type, text: &str) {
+        let UnitConfig { files, place, .. } = self.config;
+        let why_missing = |start: &Path| files.why_created_locally(start, text.as_ref());
+
+        let problem = match function {
+            "find_in_parent_folders" if self.find_in_parents(text).is_none() => {
+                files.ancestors(place.directory).skip(1).find_map(why_missing)
+            }
+            READ_CONFIG | "read_tfvars_file" if place.locate(text.as_ref(), files).is_none() => {
+                why_missing(place.directory)
+            }
+            _ => None,
+        };
+        if let Some(problem) = problem {
+            self.record_omission(unchecked_file(path, problem));
+        }
+    }
+
     /// Looks for the file that a standard function reads. [`Self::call_function`] has already read most files.
     pub(super) fn look_up_file(&mut self, path: &Type, request: FileRequest) -> Option<FileLookup> {
         let UnitConfig { evaluator, files, .. } = self.config;
@@ -85,6 +109,11 @@ impl ConfigScope<'_, '_> {
                 self.record_omission(UncheckedValues::GuessedPath);
             }
             let start = self.config.place.directory_of(self.config.file);
+            if request != FileRequest::Existence
+                && let Some(problem) = files.why_created_locally(&start, path.as_str()?.as_ref())
+            {
+                self.record_omission(unchecked_file(path, problem));
+            }
             return self.is_missing(&start, path).then_some(FileLookup::Missing);
         };
         if request == FileRequest::Existence {

@@ -4,6 +4,7 @@
 
 use super::choices::BranchChoices;
 use super::failures::FailureTrace;
+use super::functions::COMMANDS_WITH_VARIABLES;
 use super::{ConfigFailure, EnvVariables, UnitConfig, local_attributes, native_tree};
 use crate::db::ParsedFile;
 use crate::diagnostic::Diagnostic;
@@ -216,6 +217,9 @@ impl InferenceScope for ConfigScope<'_, '_> {
                 self.values().map(ResolvedSymbol::root)
             }
             ("include", _) => self.resolve_include(reference),
+            ("commands", Some("accept_vars")) => {
+                Some(ResolvedSymbol::new(Type::tuple(COMMANDS_WITH_VARIABLES.map(Type::string)), 1))
+            }
             ("dependency", _) if self.state.has_outputs => {
                 self.resolve_dependency(reference, problems)
             }

@@ -27,6 +27,8 @@ pub(crate) struct StackIndex {
     templates: HashSet<PathBuf>,
     /// The sources of all blocks.
     sources: HashSet<SourceLocation>,
+    /// The number of exact sources directly in each directory.
+    source_counts: HashMap<PathBuf, usize>,
 }
 
 impl Derived for StackIndex {
@@ -43,6 +45,11 @@ impl Derived for StackIndex {
         let mut index = Self::default();
         for file in &stack_files {
             index.add_sources(root, &files.get(parent(file)));
+        }
+        for source in &index.sources {
+            if let SourceLocation::Exact(directory) = source {
+                *index.source_counts.entry(parent(directory).to_owned()).or_default() += 1;
+            }
         }
         for file in stack_files {
             if index.copies(parent(file)) || looks_like_template(file, files) {
@@ -119,6 +126,12 @@ impl StackIndex {
     /// Checks whether the directory is the source of a block in a stack.
     pub(crate) fn copies(&self, directory: &Path) -> bool {
         self.sources.contains(&SourceLocation::Exact(directory.to_owned()))
+    }
+
+    /// Checks whether another directory with the same parent is the source of a block in a stack.
+    pub(crate) fn copies_sibling_of(&self, directory: &Path) -> bool {
+        let sources = self.source_counts.get(parent(directory)).copied().unwrap_or(0);
+        sources > usize::from(self.copies(directory))
     }
 
     /// Checks whether a stack may copy the directory to another place.

@@ -13,13 +13,18 @@ use super::dependencies::MergedBlock;
 use crate::db::{Files, ParsedFile};
 use crate::languages::terragrunt::model::deep_merge::merge_deeply;
 use crate::languages::terragrunt::model::merge_strategy::MergeStrategy;
+use crate::languages::terragrunt::model::settings::allowed_releases_at;
 use crate::semantic::types::Type;
 use crate::span::Span;
+use crate::version::MinorRelease;
 use std::path::{Path, PathBuf};
 
 /// The settings that merge the mocks with the state. The first is deprecated.
 const MERGE_SETTINGS: [&str; 2] =
     ["mock_outputs_merge_with_state", "mock_outputs_merge_strategy_with_state"];
+
+/// The release from which a unit overrides these settings in a deep merge.
+const MERGE_OF_SETTINGS: MinorRelease = MinorRelease::new(1, 3);
 
 /// The merged `mock_outputs` of a dependency.
 #[derive(PartialEq)]
@@ -43,10 +48,8 @@ impl MockOutputs {
         let commands = merged("mock_outputs_allowed_terraform_commands");
         let skip = block.values("skip_outputs").next();
 
-        // A deep merge only keeps the merge settings of the included block. The defaults, which are `false` and
-        // `"no_merge"`, change nothing.
-        let merge_settings =
-            MERGE_SETTINGS.iter().filter_map(|name| block.parts.last()?.value(name));
+        // The defaults, which are `false` and `"no_merge"`, change nothing.
+        let merge_settings = MERGE_SETTINGS.iter().filter_map(|name| merge_setting(block, name));
         let may_keep_mocks = merge_settings.chain(skip.clone()).any(|value| {
             value.as_bool() != Some(false)
                 && MergeStrategy::from_value(&value) != MergeStrategy::NoMerge
@@ -80,6 +83,17 @@ impl MockOutputs {
             Some((path.as_path(), value.span()))
         })
     }
+}
+
+/// Returns one of the [`MERGE_SETTINGS`]. Before Terragrunt 1.3, a deep merge only keeps that of the included block.
+fn merge_setting(block: &MergedBlock<'_>, name: &str) -> Option<Type> {
+    let (included, overriding) = block.parts.split_last()?;
+    let overriding_value = overriding.iter().find_map(|part| {
+        let value = part.value(name)?;
+        let releases = allowed_releases_at(part.config.file, part.config.files);
+        releases.is_at_least(MERGE_OF_SETTINGS).then_some(value)
+    });
+    overriding_value.or_else(|| included.value(name))
 }
 
 /// Looks up a command such as `plan` in the `commands` that may use mocks. Returns `None` if these are not known.

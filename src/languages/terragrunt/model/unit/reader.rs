@@ -126,7 +126,7 @@ impl UnitReader<'_> {
         let Some((source, config)) = source else {
             // Without a `source`, the unit runs the Terraform files in its own directory. Since 1.0, it copies them too.
             let home = self.deployment.home().to_owned();
-            if self.copies_every_unit() {
+            if self.copies_every_unit() && !self.deployment.copy.is_turned_off {
                 self.deployment.copy.root = Some(home.clone());
             }
             self.deployment.modules.push(home);
@@ -200,6 +200,7 @@ impl UnitReader<'_> {
             self.deployment.unknown_files.get_or_insert(UnknownUnitFiles::CopyingHook);
         }
         self.deployment.copy.runs_script |= runs_script_first(block, config);
+        self.deployment.copy.is_turned_off |= may_be_true(block, "no_dot_terragrunt_cache");
 
         let globs = |name| {
             let Some(attribute) = block.attribute(name) else { return Vec::new() };

@@ -38,7 +38,7 @@ pub(crate) fn not_known_yet(span: Span, name: &str) -> Diagnostic {
 pub(crate) fn only_in_opentofu(span: Span, name: &str) -> Diagnostic {
     let message = format!("Terraform needs a constant for `{name}`");
     Diagnostic::new(NAME, span, message)
-        .label("only OpenTofu evaluates this")
+        .label("only OpenTofu 1.8 and later evaluate this")
         .help("set it with `init -backend-config`, or move the block to a `*.tofu` file")
         .warning()
 }

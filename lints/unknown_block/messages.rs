@@ -25,7 +25,7 @@ pub(crate) fn unknown(
 pub(crate) fn too_new_for_terragrunt(name: &Name<'_>) -> Diagnostic {
     let message = format!("unknown block `{}` {}", name.text, in_body(None));
     Diagnostic::new(NAME, name.span, message).help(
-        "it is an experiment of Terragrunt 1.2, which the pinned or required version excludes",
+        "it needs Terragrunt 1.3 or an experiment of 1.2, which the pinned or required version excludes",
     )
 }
 
@@ -98,10 +98,10 @@ pub(crate) fn not_allowed(name: &Name<'_>, place: &str) -> Diagnostic {
 
 /// Reports an `import` block in a module with a caller.
 pub(crate) fn import_in_called_module(span: Span) -> Diagnostic {
-    let message = "`import` block in a child module";
+    let message = "`import` block in a child module needs Terraform 1.16";
     Diagnostic::new(NAME, span, message)
-        .label("OpenTofu and older versions of Terraform reject this")
-        .help("move it to the root module")
+        .label("OpenTofu and earlier releases reject this")
+        .help("move it to the root module, or raise `required_version`")
         .warning()
 }
 

@@ -101,7 +101,8 @@ impl BuiltInChecks<'_> {
                 continue;
             }
             if !self.toolchain().is_opentofu() {
-                self.report(block.file, non_constant_value::only_in_opentofu(cause.span, &name));
+                let diagnostic = non_constant_value::only_in_opentofu(cause.span, &name);
+                self.report(block.file, diagnostic.at_most(self.severity_without_opentofu()));
             }
         }
     }
@@ -145,7 +146,7 @@ impl BuiltInChecks<'_> {
             None
         } else {
             // The module may be run with an older release or with a newer release.
-            Some(Severity::LikelyMistake)
+            Some(Severity::Caution)
         }
     }
 
@@ -170,10 +171,19 @@ impl BuiltInChecks<'_> {
                 continue;
             }
 
-            let severity = Severity::error_if(self.toolchain().is_before(COMPUTED_PREVENT_DESTROY));
+            let severity = if self.toolchain().is_before(COMPUTED_PREVENT_DESTROY) {
+                Severity::Error
+            } else {
+                self.severity_without_opentofu()
+            };
             let diagnostic = diagnostic.label("only OpenTofu 1.12 and later evaluate this");
             self.report(resource.file, diagnostic.at_most(severity));
         }
+    }
+
+    /// Returns the severity of a feature of OpenTofu in a module that shows no sign of that tool.
+    fn severity_without_opentofu(&self) -> Severity {
+        if self.toolchain().is_unknown() { Severity::Caution } else { Severity::LikelyMistake }
     }
 
     /// Returns the address of a variable without `const = true` that the value at `span` uses, also through local

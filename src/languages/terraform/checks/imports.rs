@@ -28,7 +28,11 @@ impl BuiltInChecks<'_> {
             let file = block.file;
             let is_child_module = has_callers(&self.module.directory, self.files);
             if is_child_module && !self.toolchain().is_at_least(IMPORT_IN_MODULES) {
-                self.report(file, unknown_block::import_in_called_module(block.header()));
+                let toolchain = self.toolchain();
+                let is_ruled_out =
+                    toolchain.is_before(IMPORT_IN_MODULES) || toolchain.is_opentofu();
+                let diagnostic = unknown_block::import_in_called_module(block.header());
+                self.report(file, if is_ruled_out { diagnostic } else { diagnostic.unconfirmed() });
             }
 
             let Some(to) = AddressArgument::of(block, "to") else { continue };

@@ -163,6 +163,12 @@ impl<'a> Toolchain<'a> {
         self.allowed_versions_pass(|versions| versions.is_at_least(release))
     }
 
+    /// Checks that no pin and no constraint says anything about the tool or its release.
+    pub(crate) fn is_unknown(&self) -> bool {
+        self.selected_pin().is_none()
+            && !self.allowed_versions_pass(|versions| !versions.clauses.is_empty())
+    }
+
     /// Checks whether the module is known to run with one tool, or only with old releases of Terraform.
     pub(crate) fn has_known_limit(&self) -> bool {
         if self.selected_pin().is_some() {

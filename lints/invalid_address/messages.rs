@@ -35,6 +35,11 @@ pub(crate) fn quoted(name: &Name<'_>) -> Diagnostic {
     Diagnostic::new(NAME, name.span, message).fix(Fix::unquote(name.span, name.text.trim()))
 }
 
+/// Reports a quoted address with an index like `.0`. The `code` has brackets instead.
+pub(crate) fn quoted_legacy_index(span: Span, code: &str) -> Diagnostic {
+    Diagnostic::new(NAME, span, "a quoted address needs brackets around an index").write(span, code)
+}
+
 /// Reports `"*"` in `ignore_changes`.
 pub(crate) fn wildcard(span: Span) -> Diagnostic {
     let message = "`ignore_changes` has no wildcard";

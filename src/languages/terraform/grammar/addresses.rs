@@ -4,6 +4,8 @@
 
 use super::GrammarRules;
 use super::address_forms::{AddressForm, QuotedAddress, VALUE_ROOTS, has_value_root};
+use crate::diagnostic::Diagnostic;
+use crate::diagnostic::edit::{Edit, apply};
 use crate::languages::terraform::constructs::address::ObjectAddress;
 use crate::languages::terraform::model::SymbolKind;
 use crate::messages::{invalid_address, invalid_value, quoted_reference, unknown_attribute};
@@ -238,8 +240,45 @@ impl<'t> GrammarRules<'_, 't> {
             return None;
         }
 
-        self.check_quotes(value, form.quotes());
+        // In JSON, the target of an `import` is an expression, which can have a legacy index.
+        let allows_quotes =
+            self.document.is_json() || matches!(form.quotes(), QuotedAddress::Deprecated);
+        if allows_quotes
+            && !matches!(form, AddressForm::ImportTarget)
+            && let Some(diagnostic) = self.diagnose_legacy_index(value)
+        {
+            self.report(diagnostic);
+        } else {
+            self.check_quotes(value, form.quotes());
+        }
         address
+    }
+
+    /// Returns the diagnostic for a string like `"disk.0.size"`. Only an address without quotes can have a `.0`.
+    fn diagnose_legacy_index(&self, value: ValueRef<'t>) -> Option<Diagnostic> {
+        let address = value.string(self.document.text())?.text;
+
+        let tokens = lex(&address);
+        let edits: Vec<Edit> = tokens
+            .array_windows()
+            .filter(|[dot, index]| [dot.kind, index.kind] == [TokenKind::Dot, TokenKind::Number])
+            .map(|[dot, index]| {
+                // `.0.1` has a single number.
+                let indexes = index.text(&address).replace('.', "][");
+                Edit::replace(dot.span.to(index.span), format!("[{indexes}]"))
+            })
+            .collect();
+        if edits.is_empty() {
+            return None;
+        }
+
+        let corrected = apply(&address, &edits)?;
+        let code = if self.document.is_json() {
+            serde_json::Value::from(corrected).to_string()
+        } else {
+            corrected
+        };
+        Some(invalid_address::quoted_legacy_index(value.span(), &code))
     }
 
     /// Reports an address or a keyword that is in quotes in native syntax.

@@ -1,8 +1,8 @@
 //! Messages of `invalid-value`. Other lints also use the messages about lists and accepted words.
 
 pub(crate) use super::NAME;
-use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::Edit;
+use crate::diagnostic::{Diagnostic, Severity};
 use crate::span::Span;
 use crate::text::{self, listed, shorten, shorten_value};
 use std::fmt::Arguments;
@@ -109,6 +109,12 @@ pub(crate) fn compared_runtime_name(span: Span, placeholder: &str, result: bool)
 /// Reports a runtime name of Nomad whose `placeholder` doesn't survive a call to `function`.
 pub(crate) fn computed_runtime_name(span: Span, placeholder: &str, function: &str) -> Diagnostic {
     too_early(span, format!("`{function}` gets the text `{}`, not its value", shorten(placeholder)))
+}
+
+/// Reports a runtime name of Nomad, with this `placeholder`, as an operand that must have the `expected` type.
+pub(crate) fn runtime_name_as_operand(span: Span, placeholder: &str, expected: &str) -> Diagnostic {
+    let message = format!("expected {expected}, found the text `{}`", shorten(placeholder));
+    Diagnostic { severity: Severity::Error, ..too_early(span, message) }
 }
 
 fn too_early(span: Span, message: String) -> Diagnostic {

@@ -36,7 +36,7 @@ use std::sync::Arc;
 /// help shows the comments on the variants.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, ValueEnum, Debug)]
 pub(crate) enum OmissionKind {
-    /// A file that isn't HCL 2, or a `rootform.lock` in an unknown format.
+    /// A file that isn't HCL 2, a Nomad pack's job template, or a `rootform.lock` in an unknown format.
     File,
     /// HCL files in a hidden directory.
     HiddenDirectory,

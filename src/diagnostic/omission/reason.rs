@@ -31,6 +31,10 @@ pub(crate) enum OmissionReason {
     )]
     UncertainJob,
     #[error(
+        "it is a job template of a Nomad pack; check the output of `nomad-pack render` instead"
+    )]
+    PackTemplate,
+    #[error(
         "the directory is hidden; to check it, add `include = {}` to `[files]` in `rf-lint.toml`",
         toml_array(&[.pattern])
     )]

@@ -2,8 +2,11 @@
 
 mod groups;
 mod job_parts;
+mod packs;
 mod placeholders;
 mod runtime_names;
+
+pub(crate) use packs::job_templates;
 
 use crate::db::ParsedFile;
 use crate::diagnostic::Severity;

@@ -3,29 +3,30 @@
 //! ```hcl
 //! HOST    = upper("${node.unique.name}") # `${NODE.UNIQUE.NAME}`, which names nothing
 //! IS_LIVE = "${meta.tier}" == "live"     # always false
+//! HEAP    = NOMAD_MEMORY_LIMIT * 0.8     # rejected, since the text isn't a number
 //! ```
 
-use super::runtime_names::is_runtime_name;
-use crate::diagnostic::Diagnostic;
+use super::runtime_names::{is_runtime_name, is_used_as_number, may_have_runtime_name};
+use crate::diagnostic::{Diagnostic, Severity};
 use crate::languages::table_checker::{TableChecker, TableItem};
 use crate::messages::invalid_value;
 use crate::span::Span;
 use crate::syntax::document::ValueTree;
 use crate::syntax::parse::{builtin_name, is_call_of, unwrapped};
-use crate::syntax::reach::visit_parts;
+use crate::syntax::reach::{ExpressionReach, visit_parts};
 use crate::syntax::selections::loop_variables;
 use foldhash::HashSet;
 use hcl_edit::Span as _;
-use hcl_edit::expr::{BinaryOp, BinaryOperator, Expression, FuncCall};
+use hcl_edit::expr::{BinaryOp, BinaryOperator, Expression, FuncCall, UnaryOperator};
 use hcl_edit::template::Element;
 
 /// The functions whose result contains the text of their arguments.
 const PRESERVING_FUNCTIONS: [&str; 5] = ["concat", "format", "join", "jsonencode", "trimspace"];
 
 pub(super) fn check<'a>(checker: &mut TableChecker<'a>, attribute: TableItem<'a>) {
-    // Fast path: most values have neither a call nor a comparison.
+    // Fast path: most values have no runtime name.
     let Some(value) = attribute.value() else { return };
-    if !attribute.node.text(value.span()).contains(['(', '=']) {
+    if !may_have_runtime_name(attribute.node.text(value.span())) {
         return;
     }
     let Some(tree) = attribute.node.document().template_tree(value) else { return };
@@ -35,7 +36,9 @@ pub(super) fn check<'a>(checker: &mut TableChecker<'a>, attribute: TableItem<'a>
     let bound_names = loop_variables(&tree).into_iter().chain(iterators).collect();
     let finder = PlaceholderFinder { tree: &tree, bound_names };
 
-    visit_parts(tree.expression(), &mut |part, _| {
+    visit_parts(tree.expression(), &mut |part, reach| {
+        checker.report_in(attribute.file, finder.check_operands(part, reach, attribute));
+
         let diagnostic = match part {
             Expression::BinaryOp(operation) => finder.check_comparison(operation),
             Expression::FuncCall(call) => finder.check_call(call),
@@ -59,6 +62,29 @@ struct PlaceholderFinder<'a> {
 }
 
 impl PlaceholderFinder<'_> {
+    /// Reports the placeholders that an operation in `attribute` needs as a number or a boolean.
+    fn check_operands(
+        &self,
+        operation: &Expression,
+        reach: ExpressionReach<'_>,
+        attribute: TableItem<'_>,
+    ) -> Vec<Diagnostic> {
+        let Some((expected, operands)) = typed_operands(operation).filter(|_| !reach.is_caught)
+        else {
+            return Vec::new();
+        };
+
+        let severity = Severity::error_if(reach.is_always_evaluated());
+        operands
+            .into_iter()
+            .filter_map(|operand| self.placeholder(unwrapped(operand)))
+            .filter(|placeholder| !is_used_as_number(attribute, placeholder.span))
+            .map(|Placeholder { span, text }| {
+                invalid_value::runtime_name_as_operand(span, &text, expected).at_most(severity)
+            })
+            .collect()
+    }
+
     fn check_comparison(&self, comparison: &BinaryOp) -> Option<Diagnostic> {
         let result = match comparison.operator.value() {
             BinaryOperator::Eq => false,
@@ -124,6 +150,29 @@ impl PlaceholderFinder<'_> {
         let name = self.tree.source().get(reference.span()?)?;
         Some(Placeholder { span: self.tree.span_of(reference), text: format!("${{{name}}}") })
     }
+}
+
+/// Returns the type that an operation needs, and the operands that must have it.
+fn typed_operands(operation: &Expression) -> Option<(&'static str, Vec<&Expression>)> {
+    const BOOLEAN: &str = "a boolean";
+    const NUMBER: &str = "a number";
+
+    Some(match operation {
+        Expression::BinaryOp(binary) => {
+            let operands = vec![&binary.lhs_expr, &binary.rhs_expr];
+            match binary.operator.value() {
+                BinaryOperator::Eq | BinaryOperator::NotEq => return None,
+                BinaryOperator::And | BinaryOperator::Or => (BOOLEAN, operands),
+                _ => (NUMBER, operands),
+            }
+        }
+        Expression::UnaryOp(unary) => match unary.operator.value() {
+            UnaryOperator::Not => (BOOLEAN, vec![&unary.expr]),
+            UnaryOperator::Neg => (NUMBER, vec![&unary.expr]),
+        },
+        Expression::Conditional(conditional) => (BOOLEAN, vec![&conditional.cond_expr]),
+        _ => return None,
+    })
 }
 
 /// Checks for a literal that isn't the text of a placeholder itself.

@@ -21,24 +21,31 @@ pub(super) fn is_runtime_name(root: &str) -> bool {
     RUNTIME_ROOTS.contains(&root) || root.starts_with("NOMAD_")
 }
 
+/// Checks whether some `code` has the text of a runtime name.
+pub(super) fn may_have_runtime_name(code: &str) -> bool {
+    code.contains("NOMAD_") || RUNTIME_ROOTS.iter().any(|root| code.contains(root))
+}
+
 /// Reports a `reference` to a runtime name that a numeric `attribute` is computed from.
 pub(super) fn check_as_number(
     attribute: TableItem<'_>,
     reference: &ValueReference<'_>,
 ) -> Option<Diagnostic> {
-    if !is_runtime_name(reference.root) || !matches!(attribute.rules?.of, SchemaType::Number) {
-        return None;
-    }
-
-    let ValueRef::Native(value) = attribute.value()? else { return None };
     let span = reference.span_to(reference.steps.len());
-    if !is_used_directly(bare(value), span) {
+    if !is_runtime_name(reference.root) || !is_used_as_number(attribute, span) {
         return None;
     }
 
     let reason = "expected a number, found a name that Nomad only fills in at runtime";
     let diagnostic = wrong_type::mismatch(span, attribute.name(), reason, None);
     Some(diagnostic.help("write the number, or use a `variable`"))
+}
+
+/// Checks whether `attribute` takes a number, and gets it from the code at `span`.
+pub(super) fn is_used_as_number(attribute: TableItem<'_>, span: Span) -> bool {
+    let Some(ValueRef::Native(value)) = attribute.value() else { return false };
+    attribute.rules.is_some_and(|rules| matches!(rules.of, SchemaType::Number))
+        && is_used_directly(bare(value), span)
 }
 
 /// Checks whether a `value` only interpolates the code at `span`, or calculates with it. A function, a condition, or an

@@ -3,6 +3,7 @@
 use super::missing_schemas::find_missing_schemas;
 use super::unused_settings::find_unused_settings;
 use crate::diagnostic::omission::{Omission, OmissionKind, OmissionReason, UncheckedInputs};
+use crate::languages::nomad;
 use crate::languages::terraform::model::Module;
 use crate::project::file::{CheckState, ProjectFile};
 use crate::project::graph::{modules_behind, modules_with_values_in};
@@ -24,6 +25,12 @@ pub(super) fn collect_omissions(project: &Project) -> Vec<(PathBuf, Omission)> {
             omissions.push((file.entry.path.clone(), in_terms_of(file, omission, project)));
         }
 
+        let files = project.workspace.files();
+        for template in nomad::job_templates(&file.key, files) {
+            let omission = Omission::new(OmissionKind::File, OmissionReason::PackTemplate);
+            omissions.push((files.shown(&template).to_owned(), omission));
+        }
+
         if file.formatting_difference(&project.scope).is_some()
             && !file.accepts_skipping(project)
             && file.is_kept_for_embedding(project)
@@ -35,7 +42,7 @@ pub(super) fn collect_omissions(project: &Project) -> Vec<(PathBuf, Omission)> {
             && let Some(report) = &checked.unit
             && seen_units.insert(Arc::as_ptr(report))
         {
-            let unit = project.workspace.files().shown_directory(&report.unit);
+            let unit = files.shown_directory(&report.unit);
             for omission in report.omissions.iter() {
                 omissions.push((unit.to_owned(), in_terms_of(file, omission.clone(), project)));
             }

@@ -333,5 +333,5 @@ catalog! {
     unused_provider
     full_module_clone
     loose_required_version
-    unportable_schema
+    unportable_schema + messages
 }

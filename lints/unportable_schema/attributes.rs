@@ -11,6 +11,9 @@ use crate::syntax::token::{Token, TokenKind};
 const SIBLING_LISTS: [&str; 4] =
     ["at_least_one_of", "conflicts_with", "exactly_one_of", "required_with"];
 
+/// The keys that hcl-schema's `god_schema.go` lacks.
+const OWN_KEYS: [&str; 4] = ["converted_to", "deprecated_since", "moves_with", "replaced_by"];
+
 /// Returns what hcl-schema does differently with an `attribute` of a `block`, as the end of a sentence. `siblings` are
 /// the items of the body that contains the block.
 pub(super) fn difference_in(
@@ -23,6 +26,9 @@ pub(super) fn difference_in(
 
     let difference = match (block_type, &*attribute.name()) {
         ("variant", "description") => "has no `description` for a variant",
+        ("attribute" | "block_header", name) if OWN_KEYS.contains(&name) => {
+            "rejects this key, which is an extension of `rf`"
+        }
 
         // "condition": "self > 2"
         ("validation", "condition") if attribute.is_json() && !has_interpolation(attribute) => {

@@ -11,8 +11,13 @@
 //! ```
 //!
 //! Source: `pkg/hclschema` in the repository `avestura/hcl-schema`, at commit `9b9102d`.
+//!
+//! The pass checks one document. Mixed drafts are reported by:
+//!
+//! - `src/schema/load/imports.rs`
 
 mod attributes;
+pub(crate) mod messages;
 mod patterns;
 
 use crate::diagnostic::Diagnostic;
@@ -28,6 +33,7 @@ declare_lint! {
     group: Pedantic,
     summary: "schema that only works with `rf`",
     languages: [WithSchema],
+    reported_for: File,
     passes: [DocumentPass(check)],
 }
 

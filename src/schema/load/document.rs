@@ -33,6 +33,8 @@ use std::sync::Arc;
 pub(super) struct DocumentState {
     /// The value of `__id`.
     pub(super) id: Option<String>,
+    /// `None` until the top level is read.
+    pub(super) draft: Option<Draft>,
     pub(super) root: Option<BodyId>,
     /// The bodies that `ref` can refer to, by the `id` of their block.
     pub(super) shared_bodies: HashMap<String, SharedBody>,
@@ -55,6 +57,7 @@ impl SchemaLoader<'_> {
         self.schema.files.push(Arc::new(RelatedFile::new(path, text)));
         self.documents.push(DocumentState {
             id: None,
+            draft: None,
             root: None,
             shared_bodies: HashMap::new(),
             aliases: HashMap::new(),
@@ -122,6 +125,7 @@ impl SchemaLoader<'_> {
             file.tolerances = settings.tolerances();
         }
 
+        self.documents[index].draft = Some(file.draft);
         self.documents[index].id = settings.string("__id").map(|id| id.value);
 
         for import in settings.contents.blocks("import") {

@@ -16,7 +16,7 @@ use super::SchemaLoader;
 use super::files::{beside, digest};
 use super::settings::{ParsedSchemaFile, SchemaSettings};
 use crate::diagnostic::{Related, Severity};
-use crate::messages::{invalid_schema, unresolved_schema};
+use crate::messages::{invalid_schema, unportable_schema, unresolved_schema};
 use crate::schema::meta_schema::LANGUAGE;
 use crate::schema::rules::Located;
 use crate::source::is_url;
@@ -86,6 +86,10 @@ impl SchemaLoader<'_> {
             None => self.load_new_import(file, span, &path)?,
         };
 
+        // hcl-schema applies the draft of the root to all documents. Stored schemas rely on each having its own.
+        if self.documents[imported].draft.is_some_and(|draft| draft != settings.file.draft) {
+            self.report(file, unportable_schema::mixed_drafts(span));
+        }
         if let Some(expected) = settings.string("sha256") {
             self.check_digest(file, &source.value, &expected, imported);
         }

@@ -83,6 +83,7 @@ pub use crate::config::ConfigError;
 pub use crate::schema::find::SchemaFailure;
 pub use crate::source::atomic_write::ReplaceError;
 pub(crate) use diagnostics::baseline::BaselineChanges;
+pub(crate) use diagnostics::error_cluster::ErrorCluster;
 pub(crate) use discovery::UncheckedReason;
 pub use discovery::error::Problem;
 pub(crate) use editor::FileOccurrences;

@@ -207,6 +207,7 @@ impl Config {
             }
 
             let help = match suggest_lint(name, known_names) {
+                _ if let Some(help) = help_for_per_file_ignores(name) => help,
                 Some(similar) => did_you_mean(similar),
                 None => "run `rf lints` to list all lints and groups".to_owned(),
             };
@@ -285,4 +286,10 @@ impl Config {
         };
         self.error(option.name.span, format!("unknown option `{name}` for `{lint}`")).help(help)
     }
+}
+
+/// Returns the help for ruff's `per-file-ignores`, if a key has that `name`.
+pub(super) fn help_for_per_file_ignores(name: &str) -> Option<String> {
+    let help = r#"write an `[[overrides]]` table for each glob, with `files = ["GLOB"]` and `lints = { NAME = "allow" }`"#;
+    name.ends_with("per-file-ignores").then(|| help.to_owned())
 }

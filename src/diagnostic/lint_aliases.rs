@@ -48,6 +48,12 @@ const NAMED_THINGS: [&str; 8] =
 
 /// Returns the candidate that the unknown `name` of a lint probably means.
 pub(crate) fn suggest_lint<'c>(name: &str, candidates: &[&'c str]) -> Option<&'c str> {
+    // clippy::pedantic
+    if let Some((_, unqualified)) = name.rsplit_once("::")
+        && let Some(candidate) = candidates.iter().find(|candidate| **candidate == unqualified)
+    {
+        return Some(candidate);
+    }
     similar_name(name, candidates).or_else(|| lint_for_foreign_name(name, candidates))
 }
 

@@ -155,6 +155,10 @@ fn tip_for(command: Option<&str>, unknown: &str) -> Option<&'static str> {
         (Some("fmt" | "lint" | "check"), "--line-length") => {
             "use `--config fmt.line-width=N`, which only applies with `--config fmt.style=full`"
         }
+        (_, "--print-config") => "run `rf lint --show-settings FILE` to see a file's settings",
+        (Some("fmt" | "lint" | "check"), "--per-file-ignores" | "--extend-per-file-ignores") => {
+            "add an `[[overrides]]` table with `files` and `lints` to `rf-lint.toml`"
+        }
         (Some("fmt" | "lint" | "check"), "--watch") => {
             "for diagnostics as you type, connect your editor to `rf lsp`"
         }

@@ -2,11 +2,13 @@
 
 use super::settings::{FILES, FMT, LINK, TERRAFORM, keys};
 use super::{ConfigDecoder, TOP_LEVEL_VALUE_KEYS, TomlKey, TomlValue, lints, terraform};
+use crate::config::lints::help_for_per_file_ignores;
 use crate::config::{ConfigError, InlineSetting};
 use crate::quoting::toml_array;
 use crate::span::Span;
 use crate::suggest::{did_you_mean, is_plural_of, similar_name};
 use crate::text::{listed, with_article};
+use std::iter;
 use toml::de::DeValue;
 
 /// The settings of ruff and rustfmt, each with our table and key for it.
@@ -70,6 +72,13 @@ impl ConfigDecoder<'_> {
                 "the table is `{}`",
                 if self.is_inline() { "fmt" } else { "[fmt]" }
             ));
+        }
+
+        // `[lint.per-file-ignores]`
+        let inner_names = value.get_ref().as_table().into_iter().flat_map(|table| table.keys());
+        let mut names = iter::once(name).chain(inner_names.map(|key| key.get_ref().as_ref()));
+        if let Some(help) = names.find_map(help_for_per_file_ignores) {
+            return Some(help);
         }
 
         let (_, table, key) = FOREIGN_KEYS.iter().find(|(foreign, ..)| *foreign == name)?;

@@ -3,6 +3,8 @@
 use crate::diagnostic::Diagnostic;
 use std::sync::Arc;
 
+use crate::span::Span;
+
 /// A question that only the source root can answer.
 #[derive(PartialEq, Eq, Debug)]
 pub(crate) enum RootQuestion {
@@ -16,6 +18,8 @@ pub(crate) enum RootQuestion {
     MissingOwner { kind: &'static str, name: String },
     /// Which rules match the resource type in `rules = ["aws_subnet"]`?
     TypeAsRule(String),
+    /// Which rule of the dialect matches the resource type in `to = aws_subnet`?
+    TypeAsTarget { type_name: String, value: Span, is_json: bool },
 }
 
 /// A question about a path that Rootform rejects. Its steps don't include `source`.

@@ -172,9 +172,10 @@ fn each_fix_for_a_name_removes_the_error_in_its_example() {
 
 #[test]
 fn each_renamed_item_is_valid_under_its_new_name() {
-    // Rootform only renames an item to one that is missing. `cases/rootform/punctuation.md` covers its rows.
-    let rows =
-        NAMES.lines().filter(|line| !line.starts_with("policy+") && !line.starts_with("match+"));
+    // `punctuation.md` and `slips.md` in `cases/rootform` cover Rootform's rows.
+    let is_for_rootform =
+        |line: &str| ["concept ", "match+", "policy+"].iter().any(|start| line.starts_with(start));
+    let rows = NAMES.lines().filter(|line| !is_for_rootform(line));
     let rows: Vec<_> = rows.filter_map(|line| line.split_once(" -> ")).collect();
     assert!(rows.len() > 5);
 

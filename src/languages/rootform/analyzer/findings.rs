@@ -2,6 +2,7 @@
 //!
 //! ```hcl
 //! type  = aws_subnet    # the quotes are a safe fix if the dialect has the provider `aws`
+//! to    = aws_subnet    # the fix names the rule that matches this type
 //! by    = "arn"         # the fix writes `target.arn`, unless the target's identity lacks it
 //! rules = [rule.subnet] # the fix adds the dialect, if only one defines the rule
 //! ```
@@ -16,7 +17,7 @@ use crate::languages::rootform::built_in_dialects::BUILT_IN_DIALECTS;
 use crate::languages::rootform::builtins;
 use crate::languages::rootform::evidence::{DialectProviders, advise_on_path};
 use crate::languages::rootform::root::{Finding, Key, QualifiedName, Root, RootKind};
-use crate::languages::rootform::typing::SymbolKind;
+use crate::languages::rootform::typing::{SymbolKind, as_json};
 use crate::messages::unqualified_reference::unqualified;
 use crate::text::listed;
 use std::collections::BTreeSet;
@@ -82,6 +83,19 @@ fn diagnose(finding: &Finding, context: Option<&FindingContext<'_>>) -> Diagnost
         (RootQuestion::TypeAsRule(type_name), RootKind::Pack) => {
             diagnostic = diagnostic.help_if_any(help_for_type(type_name, path, *files));
         }
+        (RootQuestion::TypeAsTarget { type_name, value, is_json }, RootKind::Dialect) => {
+            let rules = root.rules().filter(|rule| *rule.matching.of_type == **type_name);
+            let names: Vec<_> = rules.map(|rule| format!("rule.{}", rule.name.name)).collect();
+            match &names[..] {
+                [] => {}
+                [name] if *is_json => diagnostic = diagnostic.write(*value, &as_json(name)),
+                [name] => diagnostic = diagnostic.write(*value, name),
+                _ => {
+                    diagnostic.fix = None;
+                    diagnostic.set_help(help_for_rules(&names));
+                }
+            }
+        }
         // The block isn't allowed in this kind of root, which refutes an assumption of the diagnostic.
         _ => {}
     }
@@ -139,8 +153,11 @@ fn help_for_type(type_name: &str, path: &Path, files: Files<'_>) -> Option<Strin
     }
 
     let names = Vec::from_iter(names);
-    (!names.is_empty())
-        .then(|| format!("refer to the rule that matches this type: {}", listed(&names, "or")))
+    (!names.is_empty()).then(|| help_for_rules(&names))
+}
+
+fn help_for_rules(names: &[String]) -> String {
+    format!("refer to the rule that matches this type: {}", listed(names, "or"))
 }
 
 /// Returns the names of the dialects that define a symbol, or `None` if errors in a dialect leave that open.

@@ -19,6 +19,7 @@ use super::decoder::{CheckedBody, FileDecoder};
 use super::null_policies::NULL_POLICIES;
 use super::{Emission, EmissionIdentity, EmissionKind, FactMatch, Field, Reference, Traversal};
 use crate::diagnostic::Diagnostic;
+use crate::diagnostic::facts::RootQuestion;
 use crate::languages::rootform::typing::{PathPosition, Position};
 use crate::messages::{
     disclosure_without_external, invalid_fact, invalid_reference, invalid_value,
@@ -89,7 +90,7 @@ impl<'t> FileDecoder<'_, 't> {
             EmissionKind::Context => Position::ContextAs,
             EmissionKind::Relation => Position::RelationAs,
             EmissionKind::Contribution => {
-                return [None, self.reference_field(body, "to", Position::To)];
+                return [None, self.decode_link_target(body)];
             }
         };
 
@@ -102,7 +103,7 @@ impl<'t> FileDecoder<'_, 't> {
                 .set_help(invalid_reference::link_type_help(intended.word()));
         }
 
-        let to = self.reference_field(body, "to", Position::To);
+        let to = self.decode_link_target(body);
         if self.diagnostics.len() > first_diagnostic
             && let Some(fix) = self.swap_references(body, position)
         {
@@ -110,6 +111,25 @@ impl<'t> FileDecoder<'_, 't> {
             self.add_fix(first_diagnostic, fix);
         }
         [symbol, to]
+    }
+
+    /// Decodes `to`. A name like `aws_subnet` is a resource type, and only the dialect knows which rule matches it.
+    fn decode_link_target(&mut self, body: &CheckedBody<'t>) -> Option<Field<Reference<'t>>> {
+        let first_diagnostic = self.diagnostics.len();
+        let to = self.reference_field(body, "to", Position::To);
+
+        let (text, is_json) = (self.text(), self.document.is_json());
+        if let [diagnostic] = &mut self.diagnostics[first_diagnostic..]
+            && let value = body.attribute("to")?.value.span()
+            && let code = text[value.range()].trim_matches(['"', '$', '{', '}'])
+            && let type_name = code.strip_prefix("rule.").unwrap_or(code)
+            && type_name.contains('_')
+            && !diagnostic.is_pending()
+        {
+            let type_name = type_name.to_owned();
+            diagnostic.set_pending(RootQuestion::TypeAsTarget { type_name, value, is_json });
+        }
+        to
     }
 
     /// Returns the kind of link that can have the `as` in `body`.

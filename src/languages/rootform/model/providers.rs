@@ -81,14 +81,17 @@ impl<'t> FileDecoder<'_, 't> {
             return;
         }
 
-        // Quotes alone don't repair `version = 5.0`.
+        // `version = 5.0`, `[">= 1.0.0", "< 2.0.0"]`, or `">= 1.0.0" && "< 2.0.0"`
         let Some(attribute) = provider.attribute("version") else { return };
         let span = attribute.value.span();
-        if let Some(constraint) = translate_constraint(&self.text()[span.range()])
+        let source = &self.text()[span.range()];
+        let clauses = source.replace(['[', ']', '"'], "");
+        if let Some(constraint) = translate_constraint(clauses.trim().trim_end_matches(','))
             && let Some(diagnostic) = self.diagnostics.get_mut(first_diagnostic)
         {
             let string = format!("\"{constraint}\"");
-            let title = format!("write `{string}` to allow only this version");
+            let purpose = if clauses == source { " to allow only this version" } else { "" };
+            let title = format!("write `{string}`{purpose}");
             diagnostic.set_fix(Fix::risky(title, [Edit::replace(span, string)]));
         }
     }
@@ -136,8 +139,12 @@ fn invalid_constraint(constraint: &Static<'_>, reason: String) -> Diagnostic {
 
 /// Translates a constraint of Terraform to Rootform, where each version has three numbers.
 fn translate_constraint(text: &str) -> Option<String> {
+    let text = VersionConstraint::with_commas(&text.replace("&&", " ").replace(" and ", " "))?;
+    // `["1.0.0", "2.0.0"]` lists alternatives, which a constraint can't express.
+    let constraint = VersionConstraint::parse(&text).ok().filter(|it| !it.is_contradictory())?;
+
     let mut clauses = Vec::new();
-    for clause in VersionConstraint::parse(&VersionConstraint::with_commas(text)?).ok()?.clauses {
+    for clause in constraint.clauses {
         // `~> 6.0.0` would exclude 6.1, which `~> 6.0` allows.
         if clause.operator == VersionOperator::Pessimistic && clause.precision < 3 {
             let next_major = clause.version.major.checked_add(1)?;

@@ -42,6 +42,14 @@ impl<'t> FileDecoder<'_, 't> {
                 };
                 Some(Fix::risky("move it into the `match` block", edits?))
             }
+            // rule = aws.rule.subnet
+            Fault::UnknownAttribute(attribute)
+                if attribute.name.text == "rule"
+                    && body.declared.declares("rules")
+                    && body.attribute("rules").is_none() =>
+            {
+                self.convert_to_rules(attribute)
+            }
             Fault::NotAnAttribute(attribute, declared)
                 if matches!(&*declared.block_type, "identity" | "endpoint")
                     && self.is_list_of_strings(attribute.value)
@@ -188,9 +196,15 @@ impl<'t> FileDecoder<'_, 't> {
     /// Returns the fix for `concept = aws.rule.subnet` in the `body` of a target.
     pub(super) fn select_rule(&self, body: &CheckedBody<'t>) -> Option<Fix> {
         let attribute = body.attribute("concept")?;
-        if !self.is_reference(attribute.value, Position::TargetRule)
-            || self.may_have_attribute(body, "rules")
-        {
+        if self.may_have_attribute(body, "rules") {
+            return None;
+        }
+        self.convert_to_rules(attribute)
+    }
+
+    /// Returns the fix that turns an attribute with one rule into `rules`.
+    fn convert_to_rules(&self, attribute: &Attribute<'t>) -> Option<Fix> {
+        if !self.is_reference(attribute.value, Position::TargetRule) {
             return None;
         }
 

@@ -14,7 +14,7 @@ use super::reference::{Position, check_symbol, not_a_reference, starts_path};
 use super::symbol::{Symbol, SymbolKind};
 use super::{Report, fits, form, habits, limits};
 use crate::diagnostic::Diagnostic;
-use crate::diagnostic::edit::{Edit, Fix};
+use crate::diagnostic::edit::{Edit, Fix, apply};
 use crate::languages::rootform::expression::{ParsedExpr, Size};
 use crate::messages::invalid_policy::{self, CODE};
 use crate::messages::{invalid_reference, unresolved_predicate};
@@ -249,11 +249,13 @@ impl<'t> AssertionChecker<'_, '_, 't> {
             && is_call_of_query(&comparison.left)
         {
             let parenthesis = Span { start: argument.span.end, end: span.end };
-            self.report
-                .push(invalid_policy::late_parenthesis(parenthesis, comparison.operator.as_str()));
+            let diagnostic =
+                invalid_policy::late_parenthesis(parenthesis, comparison.operator.as_str());
+            self.report.push(diagnostic.fix_from_help(self.move_parenthesis(span, call)));
             return None;
         }
 
+        let first_diagnostic = self.report.diagnostics.len();
         if let Some(ellipsis) = call.expanded {
             self.report.push(invalid_policy::expanded(ellipsis, function));
         } else if let [argument] = call.arguments.as_slice() {
@@ -262,7 +264,39 @@ impl<'t> AssertionChecker<'_, '_, 't> {
             let count = call.arguments.len();
             self.report.push(invalid_policy::arguments(span, function, "one query", count));
         }
+
+        if self.report.diagnostics.len() > first_diagnostic
+            && let Some(edits) = self.move_parenthesis(span, call)
+        {
+            self.report.diagnostics[first_diagnostic].set_fix(Fix::risky("move the `)`", edits));
+        }
         Some(result)
+    }
+
+    /// Returns the edits that move one `)` in the `call` of `exists` or `length` at `span`, if that makes it valid.
+    fn move_parenthesis(&self, span: Span, call: &Call<'t>) -> Option<[Edit; 2]> {
+        let last_byte = |span: Span| Span { start: span.end - 1, ..span };
+        let edits = match &call.arguments[..] {
+            // exists(contexts(rf.context.network), rf.concept.subnet)
+            [query, subject] if is_call_of_query(query) => {
+                [Edit::delete(last_byte(query.span)), Edit::insert(subject.span.end as usize, ")")]
+            }
+            // `length(facts > 0)`. After a `!`, the move would change what is negated.
+            [argument] if !self.report.text[..span.start as usize].trim_end().ends_with('!') => {
+                let query = first_operand(argument);
+                if query.span == argument.span || !is_call_of_query(query) {
+                    return None;
+                }
+                [Edit::insert(query.span.end as usize, ")"), Edit::delete(last_byte(span))]
+            }
+            _ => return None,
+        };
+
+        let in_call = edits.clone().map(|Edit { span: at, text }| {
+            Edit::replace(Span { start: at.start - span.start, end: at.end - span.start }, text)
+        });
+        let corrected = apply(self.report.source(span), &in_call)?;
+        Expected::Assert.accepts_source(&corrected).then_some(edits)
     }
 
     /// Reports a query that is not inside of `exists` or `length`.
@@ -415,6 +449,14 @@ fn leading_comparison<'e, 't>(expr: &'e Expr<'t>) -> Option<&'e Binary<'t>> {
     match &expr.kind {
         Kind::Binary(binary) if binary.operator.is_logical() => leading_comparison(&binary.left),
         _ => as_comparison(expr),
+    }
+}
+
+/// Returns the `a` in `a > 0 && b`.
+fn first_operand<'e, 't>(expr: &'e Expr<'t>) -> &'e Expr<'t> {
+    match &expr.kind {
+        Kind::Binary(binary) => first_operand(&binary.left),
+        _ => expr,
     }
 }
 

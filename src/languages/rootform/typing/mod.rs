@@ -24,7 +24,7 @@ pub(crate) use assertion::{Assertion, assertion};
 pub(crate) use limits::{MAX_BYTES, MAX_DEPTH, MAX_NODES};
 pub(crate) use path::{PATH_ROOTS, Path, PathPosition, path};
 pub(crate) use predicate::predicate;
-pub(crate) use punctuation::Expected;
+pub(crate) use punctuation::{Expected, as_json};
 pub(crate) use reference::is_reference;
 pub(crate) use reference::{Position, reference};
 pub(crate) use statics::refers_to_name;

@@ -113,6 +113,6 @@ pub(super) fn plain_json_content(parsed: &ParsedExpr<'_>, text: &str) -> Option<
 }
 
 /// Returns the JSON string for some `code`.
-pub(super) fn as_json(code: &str) -> String {
+pub(crate) fn as_json(code: &str) -> String {
     format!("\"${{{code}}}\"")
 }

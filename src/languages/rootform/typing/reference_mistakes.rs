@@ -1,6 +1,7 @@
 //! Diagnostics for a traversal that is not a valid reference.
 
 use super::limits;
+use super::punctuation::Expected;
 use super::reference::{Position, is_kind, starts_path};
 use super::symbol::{Symbol, SymbolKind};
 use crate::diagnostic::facts::RootQuestion;
@@ -82,11 +83,27 @@ impl ReferenceNames<'_, '_> {
         let lacks_owner = self.names.len() < 3 && self.position.in_policy();
         let has_invalid_name =
             self.names.iter().any(|name| name.span != kind.span && check_name(name).is_some());
-        if lacks_owner || has_invalid_name {
-            invalid_reference::misspelled_and_invalid(kind, &kinds, suggestion)
-        } else {
-            invalid_reference::misspelled(kind, &kinds, suggestion)
+        if !lacks_owner && !has_invalid_name {
+            return invalid_reference::misspelled(kind, &kinds, suggestion);
         }
+
+        let diagnostic = invalid_reference::misspelled_and_invalid(kind, &kinds, suggestion);
+        match self.respelled(suggestion) {
+            Some(reference) => diagnostic.write(self.span, &reference),
+            None => diagnostic,
+        }
+    }
+
+    /// Returns `rf.concept.virtual-network` for `rf.concepts.virtual_network`, unless that's invalid too.
+    fn respelled(&self, kind: &str) -> Option<String> {
+        let (name, owners) = self.names.split_last()?;
+        let name = to_identifier(&name.text)?;
+
+        let reference = match owners {
+            [owner, _] => format!("{}.{kind}.{name}", to_identifier(&owner.text)?),
+            _ => format!("{kind}.{name}"),
+        };
+        Expected::Reference(self.position).accepts_source(&reference).then_some(reference)
     }
 
     /// Returns the full reference for `rf.subnet`, if one kind has that name, and fits the position.

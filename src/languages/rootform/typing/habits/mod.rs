@@ -139,6 +139,9 @@ impl ConditionPart {
             Kind::Rejected(Form::Conditional) => {
                 self.drop_branches().or_else(|| self.join_branches(kind))
             }
+            Kind::Rejected(Form::RelativeTraversal) if kind == Expected::Assert => {
+                self.call_property()
+            }
             Kind::String(content) if is_place_of_condition(parent) => self.unquote(content, kind),
             Kind::Call(_) if kind == Expected::Where => self.expand_contains(expr, parent),
             Kind::Traversal(word) if kind == Expected::Where => self.quote_word(word, parent),
@@ -187,6 +190,17 @@ impl ConditionPart {
         let end = source.len() - (self.source.len() - self.span.end as usize);
         let span = Span::new(self.span.start as usize, end);
         Some(Self { tokens: lex(&source), source, span, ..*self })
+    }
+
+    /// Turns `contexts(…).exists` into a call.
+    fn call_property(&self) -> Option<Fix> {
+        let (query, function) = self.source[self.span.range()].rsplit_once('.')?;
+        let call = format!("{function}({query})");
+
+        let example = if function == "length" { format!("{call} > 0") } else { call.clone() };
+        let fix =
+            Fix::risky(format!("pass the query to `{function}()`"), [self.replace_with(&call)]);
+        Expected::Assert.accepts_source(&example).then_some(fix)
     }
 
     /// Writes the value of `"a-${"b"}"`.

@@ -200,15 +200,17 @@ pub(crate) fn spelled(text: &str) -> String {
 
 /// Returns the first [`MAX_EXCERPT`] characters of `text`, without backticks, which would end the quotation.
 fn excerpt(text: &str) -> String {
-    let mut excerpt = String::new();
-    for (index, character) in text.chars().enumerate() {
-        if index == MAX_EXCERPT {
-            excerpt.push('…');
-            break;
-        }
-        excerpt.push(if character == '`' { '\'' } else { character });
-    }
-    excerpt
+    let Some((limit, next)) = text.char_indices().nth(MAX_EXCERPT) else {
+        return text.replace('`', "'");
+    };
+
+    // End between words, unless that loses much of the text.
+    let start = &text[..limit];
+    let whole_words = start.trim_end_matches(|c: char| c.is_alphanumeric() || c == '_');
+    let splits_short_word = (next.is_alphanumeric() || next == '_')
+        && start.len() - whole_words.len() <= MAX_EXCERPT / 3;
+    let shown = if splits_short_word { whole_words } else { start };
+    format!("{}…", shown.replace('`', "'"))
 }
 
 /// Escapes line breaks and control characters in `text`: names can come from strings, but a message

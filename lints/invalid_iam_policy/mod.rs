@@ -22,6 +22,7 @@ use crate::languages::terraform::pass::policies::{
 };
 use crate::languages::terraform::pass::{ModuleContext, ModulePass};
 use crate::lint::declare_lint;
+use crate::semantic::types::known_parts;
 use crate::suggest::{did_you_mean, similar_name};
 use crate::text::listed;
 use foldhash::HashSet;
@@ -131,7 +132,15 @@ impl PolicyChecker<'_> {
                 if let Some(text) = resource.text()
                     && let Some(problem) = arns::check_resource(text, self.policy.kind)
                 {
-                    let message = format!("invalid ARN {}", resource.place.quote(text));
+                    let message = if resource.place.is_secret {
+                        format!(
+                            "`{key}` has an invalid ARN, which is not shown because it contains a secret"
+                        )
+                    } else if known_parts(text).all(str::is_empty) {
+                        format!("`{key}` has a name or an ID instead of an ARN")
+                    } else {
+                        format!("invalid ARN {}", resource.place.quote(text))
+                    };
                     self.report_text(resource.place, text, message, &problem.help());
                 }
             }

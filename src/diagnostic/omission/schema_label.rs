@@ -43,7 +43,12 @@ impl fmt::Display for SchemaSource {
         match self {
             Self::Releases { versions } => {
                 let versions: Vec<String> = versions.iter().map(Version::to_string).collect();
-                f.write_str(&versions.join(" and "))
+                match &versions[..] {
+                    [leading @ .., last] if leading.len() > 1 => {
+                        write!(f, "{}, and {last}", leading.join(", "))
+                    }
+                    _ => f.write_str(&versions.join(" and ")),
+                }
             }
             Self::Export { path } => write!(f, "in {}", path.with_slashes()),
         }

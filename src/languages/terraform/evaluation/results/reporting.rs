@@ -123,6 +123,9 @@ impl Planner<'_> {
         // No input in the repository leads to this finding, so it is not an error.
         finding.diagnostic = finding.diagnostic.warning();
         finding.diagnostic.message.extend([", ", message_suffix]);
+        if finding.diagnostic.label.is_empty() {
+            finding.diagnostic.label.push_str("`rf` made up the input that reaches this");
+        }
         reporter.report_in_scenario(finding, FindingOrigin::Plan, MistakeCause::default);
     }
 

@@ -15,9 +15,10 @@ use crate::languages::terraform::typing::FUNCTIONS;
 use crate::messages::failed_validation;
 use crate::semantic::types::{
     Certainty, FunctionTable, InferredValue, StepBudget, Type, ValidationScope, infer_attribute,
-    infer_constant,
+    infer_constant, known_parts,
 };
 use crate::syntax::document::{Node, NodeId};
+use crate::syntax::parse::first_argument;
 use crate::text::shorten;
 use std::rc::Rc;
 use std::sync::Arc;
@@ -121,7 +122,10 @@ impl VariableInput {
             result.problems.iter().find(|problem| problem.certainty == Certainty::Always)
             && infer_with(&self.constraint)?.problems.is_empty()
         {
-            let message = format!("`{}` fails for this value", shorten(source));
+            let message = match error_message(block) {
+                Some(text) => format!("{text} (the condition fails for this value)"),
+                None => format!("`{}` fails for this value", shorten(source)),
+            };
             let diagnostic = UnitDiagnostic { file, diagnostic: failure.diagnostic.clone() };
             return Some(ValidationViolation {
                 message,
@@ -135,16 +139,14 @@ impl VariableInput {
             return None;
         }
 
-        let message_value =
-            block.attribute("error_message").map(|attribute| infer_constant(attribute).value);
-        let error_message = message_value.as_ref().and_then(Type::as_str);
-        let diagnostic =
-            failed_validation::unmet(condition.value_span(), "validation", error_message);
+        let error_message = error_message(block);
+        let diagnostic = failed_validation::unmet(
+            condition.value_span(),
+            "validation",
+            error_message.as_deref(),
+        );
 
-        let message = match error_message {
-            Some(error_message) => error_message.trim().to_owned(),
-            None => format!("`{}` is false", shorten(source)),
-        };
+        let message = error_message.unwrap_or_else(|| format!("`{}` is false", shorten(source)));
         Some(ValidationViolation {
             message,
             condition: source.to_owned(),
@@ -152,4 +154,22 @@ impl VariableInput {
             diagnostic: UnitDiagnostic::new(file, diagnostic),
         })
     }
+}
+
+/// Returns the author's message in a `validation` block, with `…` for each part that's computed.
+fn error_message(block: Node<'_>) -> Option<String> {
+    let attribute = block.attribute("error_message")?;
+    let value = infer_constant(attribute).value;
+
+    // `format("Expected %s.", …)`
+    let pattern = || {
+        Some(first_argument(attribute.tree()?.expression(), "format")?.as_str()?.replace("%s", "…"))
+    };
+    let text = match value.text() {
+        Some(text) => known_parts(text).collect::<Vec<_>>().join("…"),
+        None => pattern()?,
+    };
+
+    let text = text.trim().trim_end_matches('.');
+    text.contains(char::is_alphanumeric).then(|| text.to_owned())
 }

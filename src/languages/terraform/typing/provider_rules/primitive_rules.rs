@@ -7,7 +7,7 @@
 use super::size_limit::USER_DATA;
 use crate::diagnostic::Diagnostic;
 use crate::messages::{invalid_value, out_of_bounds, pattern_mismatch};
-use crate::providers::MemberRules;
+use crate::providers::{MemberRules, StringFormat};
 use crate::semantic::types::{known_parts, may_equal};
 use crate::span::Span;
 use crate::text::{ByteSet, spelled};
@@ -146,7 +146,13 @@ impl PrimitivePart<'_> {
         }
 
         let format = self.rules.format?.violated_by(self.text)?;
-        Some(invalid_value::expected(Span::default(), self.name, format.noun()))
+        let expected = match self.display_text() {
+            Some(text) if format != StringFormat::Json => {
+                format!("{}, found `{text}`", format.noun())
+            }
+            _ => format.noun().to_owned(),
+        };
+        Some(invalid_value::expected(Span::default(), self.name, &expected))
     }
 
     /// Checks that a constant string matches the required regular expression.

@@ -9,9 +9,11 @@
 //! ```
 
 use super::value_rules::find_broken_rules;
+use crate::diagnostic::Location;
 use crate::languages::terraform::model::SymbolKind;
 use crate::languages::terraform::providers::{BoundMember, PROVIDER_BLOCK};
 use crate::languages::terraform::typing::analysis::evaluator::BlockEvaluator;
+use crate::languages::terraform::typing::analysis::facts::ModuleFacts;
 use crate::languages::terraform::typing::analysis::functions::FUNCTIONS;
 use crate::languages::terraform::typing::analysis::walk::WalkEvent;
 use crate::languages::terraform::typing::inputs::ValueSite;
@@ -81,7 +83,7 @@ fn check_rules(
     BoundMember { schema_fit, member }: BoundMember<'_>,
 ) -> Vec<TypeProblem> {
     let path = || schema_path(evaluator, argument, schema_fit.kind);
-    let result = find_broken_rules(argument, value, member, schema_fit, &path);
+    let mut result = find_broken_rules(argument, value, member, schema_fit, &path);
 
     // Of several major versions, the newest can have rules that the older versions lack.
     let mut has_unchecked_rule = result.has_unchecked_rule;
@@ -96,7 +98,27 @@ fn check_rules(
     if has_unchecked_rule {
         evaluator.omit_argument(argument, schema_fit.uncertain_rule_limit());
     }
+
+    // A plan adds its own notes on where a value comes from.
+    if !evaluator.walk.has_inputs() {
+        for TypeProblem { diagnostic, .. } in &mut result.problems {
+            if let Some(definition) = local_definition(evaluator, argument.text(diagnostic.span)) {
+                diagnostic.add_related(definition, "defined here");
+            }
+        }
+    }
     result.problems
+}
+
+/// Returns the location of a local value, if the `code` is just its name.
+fn local_definition(evaluator: &BlockEvaluator<'_>, code: &str) -> Option<Location> {
+    let local = evaluator.declaration(SymbolKind::Local, &[code.strip_prefix("local.")?])?;
+    let value = evaluator.facts.sources.nodes(local).last()?;
+
+    let ModuleFacts { module, files, .. } = evaluator.facts;
+    let is_elsewhere = value.file != evaluator.current_file();
+    let file = is_elsewhere.then(|| files.get(&module.files[value.file].path));
+    Some(Location { file, span: value.value_span() })
 }
 
 /// Returns the path of an argument in the schema of its provider, such as `["aws_instance", "ami"]`.

@@ -3,15 +3,19 @@
 use super::{add_dependencies, check_conditions};
 use crate::diagnostic::Severity;
 use crate::diagnostic::edit::Edit;
-use crate::languages::terraform::model::Declaration;
+use crate::languages::terraform::model::{Declaration, ReferencedAddress};
 use crate::languages::terraform::typing::analysis::context::BlockSection;
 use crate::languages::terraform::typing::analysis::evaluator::{BlockEvaluator, item_named};
 use crate::languages::terraform::typing::blocks::flags::FlagValue;
 use crate::languages::terraform::typing::blocks::variables::read_constraint;
+use crate::languages::terraform::typing::references::block_references::call_instance;
 use crate::messages::exposed_value;
 use crate::schema::insertion::{Position, insert_into};
+use crate::semantic::eval::Number;
 use crate::semantic::types::{Certainty, Marks, Type};
 use crate::syntax::document::Node;
+use crate::syntax::reach::visit_parts;
+use hcl_edit::expr::{Expression, TraversalOperator};
 
 /// The value of an output.
 pub(crate) struct OutputValue {
@@ -101,14 +105,82 @@ fn report_exposed_output(
     } else if flags.ephemeral.is_true() {
         evaluator.report_in_root(output.file, exposed_value::ephemeral_output(output.name));
     } else if marks.intersects(Marks::SENSITIVE) && !flags.sensitive.may_be_true() {
+        let count = count_of_optional_source(evaluator, attribute);
+        if count == InstanceCount::Zero {
+            return;
+        }
+
         // The mark can come from a schema that does not match the provider version in use.
         let is_guess = marks.intersects(Marks::DEFERRED) && evaluator.values.has_guess.get();
         let edits = if is_guess { None } else { mark_as_sensitive(evaluator, output, attribute) };
         let diagnostic =
             exposed_value::sensitive_output(span, output.symbol.name(), sensitive_attribute(value))
                 .fix_from_help(edits);
-        let severity = Severity::warning_if(is_guess);
+        let severity = Severity::warning_if(is_guess || count == InstanceCount::Unknown);
         evaluator.report_in_root(attribute.file, diagnostic.at_most(severity));
+    }
+}
+
+/// The number of instances that a module call has with any inputs.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum InstanceCount {
+    Zero,
+    Unknown,
+    Some,
+}
+
+/// Returns the number of instances of the calls whose sensitive outputs a `value` reads in a branch. A plan ignores
+/// that branch if there are none, as in `length(module.db) > 0 ? module.db[0].password : ""`.
+fn count_of_optional_source(evaluator: &mut BlockEvaluator<'_>, value: Node<'_>) -> InstanceCount {
+    // A plan knows the instances.
+    let Some(tree) = value.tree().filter(|_| !evaluator.walk.has_inputs()) else {
+        return InstanceCount::Some;
+    };
+
+    let mut counts = Vec::new();
+    visit_parts(tree.expression(), &mut |part, reach| {
+        let Some(call) = call_with_sensitive_output(evaluator, part) else { return };
+        let is_in_branch = reach.conditions().next().is_some();
+        counts.push(if is_in_branch {
+            instance_count(evaluator, call)
+        } else {
+            InstanceCount::Some
+        });
+        evaluator.enter_file(value.file);
+    });
+    counts.into_iter().max().unwrap_or(InstanceCount::Some)
+}
+
+/// Returns the call in `module.db[0].password`, if that output is sensitive.
+fn call_with_sensitive_output<'a>(
+    evaluator: &BlockEvaluator<'a>,
+    expression: &Expression,
+) -> Option<&'a Declaration> {
+    let traversal = expression.as_traversal()?;
+    let call = evaluator.referenced(ReferencedAddress::of_traversal(traversal)?)?;
+    call.call()?;
+
+    let output = traversal.operators.iter().skip(1).find_map(|step| match step.value() {
+        TraversalOperator::GetAttr(name) => Some(name),
+        _ => None,
+    })?;
+    let marks = call_instance(call, evaluator.facts).field(output.as_str())?.all_marks();
+    marks.intersects(Marks::SENSITIVE).then_some(call)
+}
+
+fn instance_count(evaluator: &mut BlockEvaluator<'_>, call: &Declaration) -> InstanceCount {
+    let sources = &evaluator.facts.sources;
+    let Some(repetition) =
+        sources.argument(call, "count").or_else(|| sources.argument(call, "for_each"))
+    else {
+        return InstanceCount::Some;
+    };
+
+    let value = evaluator.infer_without_reporting(repetition);
+    match value.as_number().map_or_else(|| value.length(), Number::as_index) {
+        Some(0) => InstanceCount::Zero,
+        Some(_) => InstanceCount::Some,
+        None => InstanceCount::Unknown,
     }
 }
 

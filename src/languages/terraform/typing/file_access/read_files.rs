@@ -126,6 +126,7 @@ fn find_in_roots(
     let is_missing = |root: PathBuf| {
         files.locate(&root, relative).is_none()
             && why_created_later(&root, relative, files).is_none()
+            && !files.is_in_missing_submodule(&root, relative)
             && !is_replaced(&root)
     };
 

@@ -96,12 +96,10 @@ pub(crate) fn not_allowed(name: &Name<'_>, place: &str) -> Diagnostic {
     Diagnostic::new(NAME, name.span, message).help_if_any(help_for_reserved(&name.text, place))
 }
 
-/// Reports an `import` block in a module with a caller.
-pub(crate) fn import_in_called_module(span: Span) -> Diagnostic {
-    let message = "`import` block in a child module needs Terraform 1.16";
-    Diagnostic::new(NAME, span, message)
-        .label("OpenTofu and earlier releases reject this")
-        .help("move it to the root module, or raise `required_version`")
+/// Reports an `import` block in a module with a caller. The `reason` says which tool rejects it.
+pub(crate) fn import_in_called_module(span: Span, reason: &str) -> Diagnostic {
+    Diagnostic::new(NAME, span, format!("`import` block in a child module: {reason}"))
+        .help("move it to the root module")
         .warning()
 }
 

@@ -13,6 +13,7 @@ use crate::diagnostic::Diagnostic;
 use crate::languages::terraform::constructs::address::{AddressStep, is_string_key};
 use crate::languages::terraform::model::{Module, Repetition, SymbolKind, has_callers};
 use crate::messages::{invalid_address, unknown_block};
+use crate::span::Span;
 use crate::version::MinorRelease;
 use foldhash::HashMap;
 use std::sync::Arc;
@@ -21,18 +22,35 @@ use std::sync::Arc;
 const IMPORT_IN_MODULES: MinorRelease = MinorRelease::new(1, 16);
 
 impl BuiltInChecks<'_> {
+    /// Returns the diagnostic for an `import` block in a child module, unless the tool is known to accept that.
+    fn diagnose_import_in_child(&self, header: Span) -> Option<Diagnostic> {
+        let toolchain = self.toolchain();
+        if toolchain.is_opentofu() {
+            return Some(unknown_block::import_in_called_module(header, "OpenTofu rejects this"));
+        }
+        if toolchain.is_at_least(IMPORT_IN_MODULES) {
+            return None;
+        }
+
+        let diagnostic =
+            unknown_block::import_in_called_module(header, "this needs Terraform 1.16");
+        Some(if toolchain.is_before(IMPORT_IN_MODULES) {
+            diagnostic
+        } else {
+            diagnostic.unconfirmed()
+        })
+    }
+
     /// Reports imports in a child module, to an undefined resource, or twice to the same address.
     pub(super) fn check_imports(&mut self) {
         let mut targets = HashMap::default();
         for block in self.primary_blocks("import") {
             let file = block.file;
             let is_child_module = has_callers(&self.module.directory, self.files);
-            if is_child_module && !self.toolchain().is_at_least(IMPORT_IN_MODULES) {
-                let toolchain = self.toolchain();
-                let is_ruled_out =
-                    toolchain.is_before(IMPORT_IN_MODULES) || toolchain.is_opentofu();
-                let diagnostic = unknown_block::import_in_called_module(block.header());
-                self.report(file, if is_ruled_out { diagnostic } else { diagnostic.unconfirmed() });
+            if is_child_module
+                && let Some(diagnostic) = self.diagnose_import_in_child(block.header())
+            {
+                self.report(file, diagnostic);
             }
 
             let Some(to) = AddressArgument::of(block, "to") else { continue };

@@ -86,17 +86,17 @@ pub(crate) fn restore_outside_of_run(diagnostics: &mut [Diagnostic], project: &P
 /// Checks whether a mistake at `span`, which supersedes a diagnostic of `lint`, is only left out because the run lacks
 /// the file at `path` or the lint that reports it there.
 fn is_missed_by_run(lint: &str, path: &Path, span: Span, project: &Project) -> bool {
-    let place =
-        OtherPlace::new(path.to_owned(), project, |diagnostic| span.covers(diagnostic.span));
-
-    let settings = &place.checked.file_check.settings;
+    // Each of hundreds of units can ask about one diagnostic, which lists them all. So it's only copied if necessary.
+    let checked = project.workspace.files().get::<CheckedFile>(path);
+    let settings = &checked.file_check.settings;
     let needs_other_lint = |better: &Diagnostic| {
         better.lint != lint && better.span == span && !settings.reports(better.lint)
     };
-    if project.position(path).is_some() && !place.diagnostics.iter().any(needs_other_lint) {
+    if project.position(path).is_some() && !checked.from_unit.iter().any(needs_other_lint) {
         return false;
     }
 
     // A suppression or an entry of the baseline for that file still counts.
-    !place.has_hidden_diagnostic(project)
+    !OtherPlace::new(path.to_owned(), project, |diagnostic| span.covers(diagnostic.span))
+        .has_hidden_diagnostic(project)
 }

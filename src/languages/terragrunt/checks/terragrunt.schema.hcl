@@ -50,7 +50,7 @@ body {
   }
 
   attribute "skip" {
-    deprecated       = "Terragrunt 0.93 needs an `exclude` block instead, with `if`, `actions = [\"all\"]`, and `no_run = true`"
+    deprecated       = "Terragrunt 0.93 needs an `exclude` block instead, with this value as `if`, `actions = [\"all\"]`, and `no_run = true`"
     deprecated_since = ["Terragrunt 0.69.10"]
     type             = bool
   }

@@ -30,8 +30,12 @@ pub(super) fn is_only_copied(path: &Path, files: Files<'_>) -> bool {
 /// one that a stack copies.
 fn is_among_templates(path: &Path, stacks: &StackIndex, files: Files<'_>) -> bool {
     let directory = parent(path);
-    let holds_templates =
-        |ancestor: &Path| ancestor.ends_with("units") && stacks.has_source_in(ancestor);
+    // The name of a checkout is arbitrary.
+    let holds_templates = |ancestor: &Path| {
+        ancestor.ends_with("units")
+            && !files.is_git_root(ancestor)
+            && stacks.has_source_in(ancestor)
+    };
     stacks.has_sources()
         && (is_below_catalog(directory, files)
             || files.ancestors(directory).any(holds_templates)

@@ -1,6 +1,6 @@
 //! Finds a directory that has nearly all errors of a run. It often contains snippets that aren't meant to run.
 
-use crate::config::literal_glob;
+use crate::config::{FILE_NAME, literal_glob};
 use crate::db::parent;
 use crate::diagnostic::Level;
 use crate::project::{FileDiagnostics, Project};
@@ -16,7 +16,9 @@ pub(crate) struct ErrorCluster {
     /// The path, as it is shown.
     pub(crate) directory: String,
     pub(crate) error_count: usize,
-    /// The entry for `exclude`.
+    /// The configuration that applies to the directory, or the one to create, as it is shown.
+    pub(crate) config: String,
+    /// The entry for its `exclude`.
     pub(crate) glob: String,
     /// Whether the configuration has an `exclude` already.
     pub(crate) has_exclusions: bool,
@@ -52,10 +54,15 @@ impl Project {
         } else {
             files.repository(&directory)
         };
-        let below = directory.strip_prefix(base).ok().filter(|below| *below != Path::new(""))?;
+        let below = directory.strip_prefix(&base).ok().filter(|below| *below != Path::new(""))?;
+        let config_file = config
+            .path
+            .as_deref()
+            .map_or_else(|| base.join(FILE_NAME), |path| self.workspace.key(path));
         Some(ErrorCluster {
             directory: files.shown(&directory).with_slashes(),
             error_count,
+            config: files.shown_with_dots(&config_file).with_slashes(),
             glob: format!("./{}", literal_glob(below)),
             has_exclusions: !config.settings.exclude.is_empty(),
         })

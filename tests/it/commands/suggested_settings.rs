@@ -24,6 +24,7 @@ fn the_suggested_setting_excludes_the_directory_with_most_errors() {
         ("docs/snippets [1]/a/main.tf", &errors(30)),
         ("docs/snippets [1]/b/main.tf", &errors(19)),
         ("main.tf", ""),
+        (".git/HEAD", ""),
     ]);
     let suggestion = |path| {
         let run = dir.rf(&["lint", path]).status(1);
@@ -33,6 +34,10 @@ fn the_suggested_setting_excludes_the_directory_with_most_errors() {
 
     dir.write("docs/snippets [1]/b/main.tf", errors(20));
     assert_eq!(suggestion("docs"), None, "nothing would be left to check");
+
+    dir.write("docs/main.tf", "");
+    let from_docs = dir.command(&["lint"]).current_dir(dir.path("docs")).output().unwrap();
+    assert!(String::from_utf8_lossy(&from_docs.stderr).contains("in `../rf-lint.toml`"));
 
     dir.write("main.tf", errors(13));
     assert_eq!(suggestion("."), None, "less than four fifths are in the directory");

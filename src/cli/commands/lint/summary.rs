@@ -231,10 +231,10 @@ impl RunSummary {
 }
 
 fn note_error_cluster(cluster: &ErrorCluster, output: &mut CommandOutput) {
-    let ErrorCluster { directory, error_count, glob, has_exclusions } = cluster;
+    let ErrorCluster { directory, error_count, config, glob, has_exclusions } = cluster;
     let action = if *has_exclusions { "extend the `exclude`" } else { "add this" };
     output.note(&on_one_line(format!(
-        "{} of the errors are in `{directory}`; if that code is not meant to run, {action} under `[files]` in `rf-lint.toml`:",
+        "{} of the errors are in `{directory}`; if that code is not meant to run, {action} under `[files]` in `{config}`:",
         grouped(*error_count)
     )));
 

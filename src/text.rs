@@ -175,7 +175,7 @@ pub(crate) fn shorten_pair(first: &str, second: &str) -> [String; 2] {
 }
 
 /// Replaces each newline and the whitespace around it with one space. Other spaces stay, since they can be the mistake.
-fn join_lines(text: &str) -> String {
+pub(crate) fn join_lines(text: &str) -> String {
     if !text.contains('\n') {
         return text.to_owned();
     }

@@ -296,7 +296,8 @@ impl<'t> AssertionChecker<'_, '_, 't> {
             Edit::replace(Span { start: at.start - span.start, end: at.end - span.start }, text)
         });
         let corrected = apply(self.report.source(span), &in_call)?;
-        Expected::Assert.accepts_source(&corrected).then_some(edits)
+        let accepts = |code: &str| Expected::Assert.accepts_source(code);
+        (accepts(&corrected) || accepts(&format!("{corrected} > 0"))).then_some(edits)
     }
 
     /// Reports a query that is not inside of `exists` or `length`.

@@ -19,7 +19,7 @@ use crate::semantic::types::{
 };
 use crate::syntax::document::{Node, NodeId};
 use crate::syntax::parse::first_argument;
-use crate::text::shorten;
+use crate::text::{join_lines, shorten};
 use std::rc::Rc;
 use std::sync::Arc;
 
@@ -170,6 +170,7 @@ fn error_message(block: Node<'_>) -> Option<String> {
         None => pattern()?,
     };
 
+    let text = join_lines(&text);
     let text = text.trim().trim_end_matches('.');
     text.contains(char::is_alphanumeric).then(|| text.to_owned())
 }

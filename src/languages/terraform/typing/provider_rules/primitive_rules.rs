@@ -147,7 +147,7 @@ impl PrimitivePart<'_> {
 
         let format = self.rules.format?.violated_by(self.text)?;
         let expected = match self.display_text() {
-            Some(text) if format != StringFormat::Json => {
+            Some(text) if !matches!(format, StringFormat::Json | StringFormat::NotEmpty) => {
                 format!("{}, found `{text}`", format.noun())
             }
             _ => format.noun().to_owned(),

@@ -12,11 +12,21 @@ use crate::text::PathText;
 use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 
+/// The settings of `rf init --recommended`.
+pub(crate) const RECOMMENDED: &str = include_str!("recommended.toml");
+
+/// The settings that a new configuration starts with.
+#[derive(Clone, Copy)]
+pub(crate) enum StartingSettings {
+    /// The main settings with their defaults. Below another configuration there are none, since they would replace the
+    /// inherited ones.
+    Defaults,
+    Recommended,
+}
+
 /// A configuration for the current directory that is not written yet.
-///
-/// It has the main settings with their defaults and comments. Below another configuration, it only extends that file,
-/// since the defaults would replace the inherited settings.
 pub(crate) struct NewConfig {
+    settings: StartingSettings,
     /// The relative path of the configuration that it extends.
     pub(crate) extends: Option<String>,
     pub(crate) tflint: Option<TflintConversion>,
@@ -29,10 +39,10 @@ pub(crate) struct TflintConversion {
 }
 
 impl NewConfig {
-    pub(crate) fn for_current_directory() -> Self {
+    pub(crate) fn for_current_directory(settings: StartingSettings) -> Self {
         let tflint = tflint::config_in(Path::new(""))
             .map(|path| TflintConversion { result: tflint::convert(&path), path });
-        Self { extends: find_config_above(), tflint }
+        Self { settings, extends: find_config_above(), tflint }
     }
 
     /// Writes the file. Fails with [`io::ErrorKind::AlreadyExists`] if the directory has a configuration.
@@ -55,16 +65,27 @@ impl NewConfig {
 
     /// Returns the settings, with `lint_lines` at the end of the table `[lints]`.
     fn text_with_lints(&self, lint_lines: &str) -> String {
-        match &self.extends {
-            Some(path) => format!(
+        let extension = self.extends.as_deref().map_or_default(|path| {
+            format!(
                 "# The settings of the following file apply here too, unless this one changes them.\n\
-                 extend = {}\n\n[lints]\n{lint_lines}",
+                 extend = {}\n\n",
                 toml_string(path)
-            ),
-            None if lint_lines.is_empty() => EXAMPLE.to_owned(),
-            // In the example, `[link]` is the table after `[lints]`.
-            None => EXAMPLE.replacen("\n[link]", &format!("\n{lint_lines}\n[link]"), 1),
+            )
+        });
+
+        let settings = match self.settings {
+            StartingSettings::Defaults if self.extends.is_some() => {
+                return format!("{extension}[lints]\n{lint_lines}");
+            }
+            StartingSettings::Defaults => EXAMPLE,
+            StartingSettings::Recommended => RECOMMENDED,
+        };
+        if lint_lines.is_empty() {
+            return extension + settings;
         }
+
+        // In both, `[link]` is the table after `[lints]`.
+        extension + &settings.replacen("\n[link]", &format!("\n{lint_lines}\n[link]"), 1)
     }
 }
 

@@ -308,6 +308,10 @@ pub(super) struct FmtArgs {
 
 #[derive(Args, Debug)]
 pub(super) struct InitArgs {
+    /// Write only the recommended settings: the canonical form, and failing on likely mistakes
+    #[arg(long, conflicts_with = "schema")]
+    pub(super) recommended: bool,
+
     /// Print the JSON Schema for rf-lint.toml instead of creating a file
     #[arg(long)]
     pub(super) schema: bool,

@@ -5,7 +5,9 @@ use crate::cli::output::CommandOutput;
 use crate::cli::output::problems::unused_tflint_config;
 use crate::cli::status::Status;
 use crate::config::FILE_NAME;
-use crate::project::init::{NewConfig, TflintConversion, config_schema};
+use crate::project::init::{
+    NewConfig, RECOMMENDED, StartingSettings, TflintConversion, config_schema,
+};
 use crate::project::{Overrides, Project};
 use crate::source::describe_io_error;
 use crate::text::PathText;
@@ -17,17 +19,25 @@ pub(crate) fn run(args: &InitArgs) -> Status {
     let status = if args.schema {
         output.print(format!("{:#}\n", config_schema()));
         Status::Success
+    } else if args.recommended {
+        create_config(StartingSettings::Recommended, &mut output)
     } else {
-        create_config(&mut output)
+        create_config(StartingSettings::Defaults, &mut output)
     };
     output.finish(status)
 }
 
-fn create_config(output: &mut CommandOutput) -> Status {
-    let config = NewConfig::for_current_directory();
+fn create_config(settings: StartingSettings, output: &mut CommandOutput) -> Status {
+    let is_recommended = matches!(settings, StartingSettings::Recommended);
+    let config = NewConfig::for_current_directory(settings);
     if let Err(error) = config.write() {
         if error.kind() == ErrorKind::AlreadyExists {
-            return output.usage_error(&format!("`{FILE_NAME}` already exists"));
+            let status = output.usage_error(&format!("`{FILE_NAME}` already exists"));
+            if is_recommended {
+                output.help("set these in it, without repeating a table or key that it has:");
+                output.print_error(RECOMMENDED);
+            }
+            return status;
         }
         output.error(&format!("cannot write `{FILE_NAME}`: {}", describe_io_error(&error)));
         return Status::Io;
@@ -42,7 +52,7 @@ fn create_config(output: &mut CommandOutput) -> Status {
     warn_of_unconverted_configs(output);
 
     output.print(format!("{FILE_NAME}\n"));
-    if output.is_terminal() {
+    if output.is_terminal() && !is_recommended {
         output.note(&format!(
             "created `{FILE_NAME}`; consider `canonical = true` under `[fmt]`, and `mistakes = \"deny\"` under `[lints]`"
         ));

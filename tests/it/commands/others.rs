@@ -22,6 +22,38 @@ fn init_writes_every_setting() {
 }
 
 #[test]
+#[cfg(unix)]
+fn init_writes_the_settings_that_the_readme_recommends() {
+    let (name, settings) = crate::helpers::recipes::recommended_settings();
+    let dir = TestDir::new(&[("a.hcl", "a = true ? 1 : 2\n")]);
+    dir.rf(&["lint"]).status(0);
+
+    dir.rf(&["init", "--recommended"]).status(0).out("rf-lint.toml\n").err("");
+    assert_eq!(dir.read(name), settings);
+    dir.rf(&["lint"]).status(1);
+
+    dir.write(name, "# mine\n");
+    dir.rf(&["init", "--recommended"]).status(2).err_contains(&["already exists", settings]);
+    assert_eq!(dir.read(name), "# mine\n");
+}
+
+#[test]
+fn the_recommended_settings_combine_with_inherited_and_converted_ones() {
+    let dir = TestDir::new(&[
+        ("rf-lint.toml", "[lints]\nlegacy-index = \"deny\"\n"),
+        ("app/.tflint.hcl", "rule \"terraform_documented_variables\" {\n  enabled = true\n}\n"),
+        ("app/main.tf", "variable \"a\" {}\n\nlocals {\n  b = var.a.0\n  c = true ? 1 : 2\n}\n"),
+    ]);
+    let mut init = dir.command(&["init", "--recommended"]);
+    assert!(init.current_dir(dir.path("app")).output().unwrap().status.success());
+
+    let found = dir.rf(&["lint", "--format", "concise", "app"]).status(1).out;
+    for expected in ["error[legacy-index]", "error[constant-conditional]", "missing description"] {
+        assert!(found.contains(expected), "{expected}: {found}");
+    }
+}
+
+#[test]
 fn explain_prints_the_page_of_a_lint_or_code() {
     let dir = TestDir::new(&[]);
     for lint in LINTS {

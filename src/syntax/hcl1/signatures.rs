@@ -1,7 +1,7 @@
 //! Recognizes the files of programs that read HCL 1, by a top-level item that only they have.
 //!
 //! Only add a signature if no HCL 2 format is likely to have it, because it hides the typos in every file that matches.
-//! That rules out `data_dir`, `bind_addr`, `listener "tcp"`, and file names.
+//! That rules out `data_dir`, `bind_addr`, a lone `listener "tcp"`, and file names.
 
 use super::Item;
 
@@ -18,6 +18,8 @@ enum Condition {
     Contains(&'static [&'static str]),
     /// Like `Contains`, for an item without a label.
     UnlabeledContains(&'static [&'static str]),
+    /// It has a label, and so does another top-level item with this name.
+    LabeledBeside(&'static str),
     /// Its value is a string with this prefix.
     StartsWith(&'static str),
 }
@@ -38,7 +40,7 @@ const CONSUL: [Signature; 4] = [
     Signature { names: &["kind"], condition: Condition::StartsWith("service-") },
 ];
 
-const OTHER_PROGRAMS: [Signature; 7] = [
+const OTHER_PROGRAMS: [Signature; 8] = [
     // Policies of Vault, OpenBao, Consul, and Nomad
     Signature {
         names: &["path", "namespace", "key_prefix", "node_prefix", "service_prefix"],
@@ -49,6 +51,7 @@ const OTHER_PROGRAMS: [Signature; 7] = [
         names: &["listener"],
         condition: Condition::Contains(&["tls_disable", "tls_cert_file"]),
     },
+    Signature { names: &["storage"], condition: Condition::LabeledBeside("listener") },
     Signature { names: &["seal", "auto_auth", "disable_mlock"], condition: Condition::None },
     // Nomad agents and volumes
     Signature { names: &["client"], condition: Condition::Contains(&["enabled", "meta"]) },
@@ -68,11 +71,11 @@ pub(super) fn has_consul_signature(items: &[Item<'_>]) -> bool {
 }
 
 fn has_any(items: &[Item<'_>], signatures: &[Signature]) -> bool {
-    items.iter().any(|item| signatures.iter().any(|signature| signature.matches(item)))
+    items.iter().any(|item| signatures.iter().any(|signature| signature.matches(item, items)))
 }
 
 impl Signature {
-    fn matches(&self, item: &Item<'_>) -> bool {
+    fn matches(&self, item: &Item<'_>, top_level: &[Item<'_>]) -> bool {
         if !self.names.contains(&item.name) {
             return false;
         }
@@ -83,6 +86,10 @@ impl Signature {
             Condition::None => true,
             Condition::Contains(names) => contains(names),
             Condition::UnlabeledContains(names) => !item.has_labels && contains(names),
+            Condition::LabeledBeside(name) => {
+                item.has_labels
+                    && top_level.iter().any(|other| other.name == name && other.has_labels)
+            }
             Condition::StartsWith(prefix) => {
                 item.string.is_some_and(|text| text.starts_with(prefix))
             }

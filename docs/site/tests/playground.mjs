@@ -25,7 +25,7 @@ async function typeAtEnd(page, text) {
 
 visit("a typed mistake is underlined and fixed, and the file is formatted", withMain(""), async (page) => {
   await expectStatus(page, "no problems found");
-  await typeAtEnd(page, 'variable "region" { type = string }\noutput "where" {\nvalue=var.regoin');
+  await typeAtEnd(page, 'variable "region" { type = string }\noutput "where" {\nvalue=var.regoin\n}');
   await page.locator(".cm-lintRange-error", { hasText: "regoin" }).waitFor();
   await button(page, "Unsafe fix: did you mean region?").click();
   await expectStatus(page, "no problems found");
@@ -471,13 +471,71 @@ visit("each file keeps its scroll position", linkTo(["a", "b"].map((name) => ({
   await expectInView("a298");
 });
 
-visit("a typed bracket steps over the inserted one, unless one is missing", withMain(""), async (page) => {
-  await typeAtEnd(page, "locals {\na = [\n1,\n]\nb = {\nc = 1\n}\n}");
-  const text = "locals {\n  a = [\n    1,\n  ]\n  b = {\n    c = 1\n  }\n}";
-  assert.equal(await shownText(page), text);
+visit("the editor contains exactly what was typed", withMain(""), async (page) => {
+  for (const text of [
+    "a = merge(a, {\n  b = 1\n})",
+    "a = b and 'c'",
+    'a = [\n  "${b}",\n  { c = ("d") },\n]',
+    "a = <<EOT\n  {\n}\n    it's \"(\nEOT\n",
+    "locals {\n\n      a = {}\n  }",
+  ]) {
+    await editor(page).press("Control+a");
+    await page.keyboard.type(text);
+    assert.equal(await shownText(page), text);
+  }
+});
 
-  for (const key of ["ArrowUp", "End", "Backspace", "}"]) await page.keyboard.press(key);
-  assert.equal(await shownText(page), text);
+const UNFORMATTED = ["a", "b", "c"].map((name) => ({ name: `${name}.hcl`, text: `${name}=1\n` }));
+visit("Format names the other files that it changed", linkTo(UNFORMATTED), async (page) => {
+  await button(page, "Format").click();
+  await expectMessage(page, "Also changed b.hcl and c.hcl.");
+});
+
+const MANY_FILES = Array.from({ length: 50 }, (_, index) => ({ name: `modules/part-${index}/app.hcl`, text: "" }));
+visit("the selected tab is in sight, and stays selected after a reload", linkTo([
+  ...MANY_FILES.slice(0, -1),
+  { name: "last.tf", text: 'output "a" {\n  value = path.rot\n}\n' },
+]), async (page) => {
+  const expectLastInSight = async () => {
+    const list = await page.getByRole("tablist", { name: "Files" }).boundingBox();
+    const tab = await page.getByRole("tab", { name: "last.tf", selected: true }).boundingBox();
+    assert.ok(tab.y >= list.y - 1 && tab.y + tab.height <= list.y + list.height + 1, JSON.stringify({ list, tab }));
+  };
+  await button(page, "last.tf:2").click();
+  await expectLastInSight();
+  await page.reload();
+  await expectStatus(page, "1 error");
+  await expectLastInSight();
+});
+
+visit("a Fix button waits for the check that's running", withMain('output "a" {\n  value = path.rot\n}\n'), async (page) => {
+  await expectStatus(page, "1 error");
+  await editor(page).press("Control+Home");
+  // The edit and the click are in one task, so that the engine can't answer between them.
+  await page.evaluate(`
+    const clipboardData = new DataTransfer();
+    clipboardData.setData("text/plain", "# mine\\n");
+    document.querySelector(".cm-content").dispatchEvent(new ClipboardEvent("paste", { clipboardData, bubbles: true }));
+    document.querySelector("[aria-busy=true] li > button").click();`);
+  await expectStatus(page, "no problems found");
+  assert.equal(await shownText(page), '# mine\noutput "a" {\n  value = path.root\n}\n');
+});
+
+visit("a draft can be removed, and the others stay", PAGE, async (page) => {
+  await typeAtEnd(page, "# first");
+  await chooseExample(page, "Nomad", "web.nomad.hcl");
+  assert.ok(await button(page, "Remove draft").isHidden());
+  await typeAtEnd(page, "# second");
+
+  page.on("dialog", (dialog) => dialog.accept());
+  await button(page, "Remove draft").click();
+  await expectLine(page, "# first");
+  await button(page, "Remove draft").click();
+  await button(page, "Remove draft").waitFor({ state: "hidden" });
+
+  await leaveAndReturn(page);
+  assert.doesNotMatch(await page.evaluate("JSON.stringify(sessionStorage)"), /# first|# second/);
+  assert.match(await shownText(page), /aws_sqs_queue/);
 });
 
 visit("a file with an unknown name gets a reason", linkTo([{ name: "main", text: "a = 1\n" }]), async (page) => {

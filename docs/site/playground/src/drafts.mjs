@@ -51,3 +51,34 @@ export function store(key, files, { isEdit }) {
     return false;
   }
 }
+
+/**
+ * Deletes a draft.
+ * @param {string} key
+ */
+export function remove(key) {
+  const keys = draftKeys().filter((other) => other !== key);
+  for (const entry of [key, shownFileEntry(key), LAST_DRAFT]) sessionStorage.removeItem(`rf-playground-${entry}`);
+
+  sessionStorage.setItem(`rf-playground-${ALL_DRAFTS}`, JSON.stringify(keys));
+  const last = keys.at(-1);
+  if (last) sessionStorage.setItem(`rf-playground-${LAST_DRAFT}`, last);
+}
+
+/** @param {string} key That of a draft, or the name of an example. */
+const shownFileEntry = (key) => `shown-in-${key}`;
+
+/** @param {string} key */
+export const loadShownFile = (key) => load(shownFileEntry(key));
+
+/**
+ * @param {string} key
+ * @param {string} name
+ */
+export function storeShownFile(key, name) {
+  try {
+    sessionStorage.setItem(`rf-playground-${shownFileEntry(key)}`, name);
+  } catch {
+    // A reload then shows the first file. `store` reports the failure that matters.
+  }
+}

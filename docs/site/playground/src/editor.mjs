@@ -3,27 +3,26 @@
 /** @import { File } from "./protocol.mjs" */
 /** @import { Diagnostic } from "@codemirror/lint" */
 /** @import { StateEffect, Text } from "@codemirror/state" */
-import { defaultKeymap, history, historyKeymap, isolateHistory } from "@codemirror/commands";
+import { defaultKeymap, history, historyKeymap, insertNewline, isolateHistory } from "@codemirror/commands";
 import { json } from "@codemirror/lang-json";
-import { StreamLanguage, bracketMatching, indentOnInput, syntaxHighlighting } from "@codemirror/language";
+import { StreamLanguage, bracketMatching, syntaxHighlighting } from "@codemirror/language";
 import { toml } from "@codemirror/legacy-modes/mode/toml";
 import { nextDiagnostic, previousDiagnostic, setDiagnostics } from "@codemirror/lint";
 import { Compartment, EditorState } from "@codemirror/state";
 import { EditorView, highlightSpecialChars, keymap, lineNumbers } from "@codemirror/view";
 import { classHighlighter } from "@lezer/highlight";
 import { hcl } from "codemirror-lang-hcl";
-import { BRACKETS } from "./brackets.mjs";
 
-// Tab is not bound, so that it leaves the editor.
+// Nothing closes brackets or indents lines, so the text is exactly what was typed. Tab is not bound, so that it leaves
+// the editor.
 const EXTENSIONS = [
   lineNumbers(),
   history(),
-  indentOnInput(),
   bracketMatching(),
-  BRACKETS,
   highlightSpecialChars(),
   syntaxHighlighting(classHighlighter),
   keymap.of([
+    { key: "Enter", run: insertNewline, shift: insertNewline },
     ...defaultKeymap,
     ...historyKeymap,
     { key: "F8", run: nextDiagnostic, shift: previousDiagnostic },
@@ -92,13 +91,14 @@ export class Editor {
   }
 
   /**
-   * Replaces all files and shows the first, or throws an error with a message for the visitor.
+   * Replaces all files, or throws an error with a message for the visitor.
    * @param {File[]} files
+   * @param {string | null} shownName The file to show. If there's no such file, it's the first.
    */
-  open(files) {
+  open(files, shownName) {
     try {
       this.#files = files.map((file) => ({ name: file.name, state: newState(file) }));
-      this.#showAt(0);
+      this.#showAt(Math.max(0, files.findIndex(({ name }) => name === shownName)));
     } catch (error) {
       throw new Error(`The editor cannot open these files (${error}).`, { cause: error });
     }

@@ -2,7 +2,7 @@
 // entry that both headings and mdBook's search preserve: the search overwrites the state and the fragment.
 
 /** @import { File } from "./protocol.mjs" */
-import { lastKey, load, newKey, store } from "./drafts.mjs";
+import { lastKey, load, newKey, remove, store } from "./drafts.mjs";
 import { PREFIX, fromFragment, toFragment } from "./link.mjs";
 
 const DEFAULT_EXAMPLE = "terraform";
@@ -120,6 +120,12 @@ export function setLocation(query) {
   const address = `${location.pathname}?${new URLSearchParams(query)}`;
   if (parameter("draft")) history.pushState(null, "", address);
   else history.replaceState(null, "", address);
+}
+
+/** Deletes the draft in the editor, and changes the address to that of another draft or of the first example. */
+export function removeDraft() {
+  if (draft) remove(draft);
+  history.replaceState(null, "", location.pathname);
 }
 
 /**

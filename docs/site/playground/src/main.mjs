@@ -1,18 +1,29 @@
 // Connects the editor, the engine and the controls of the playground.
 
-/** @import { Action, Answer } from "./protocol.mjs" */
+/** @import { Action, Answer, Problem } from "./protocol.mjs" */
 /** @import { Handlers } from "./results.mjs" */
 import { Client } from "./client.mjs";
 import { element, part, withCode } from "./dom.mjs";
-import { draftKeys } from "./drafts.mjs";
+import { draftKeys, loadShownFile, storeShownFile } from "./drafts.mjs";
 import { Editor } from "./editor.mjs";
-import { isOutdated, readFallback, readLocation, save, setLocation, setShown, share, shownKey } from "./location.mjs";
+import {
+  isOutdated,
+  readFallback,
+  readLocation,
+  removeDraft,
+  save,
+  setLocation,
+  setShown,
+  share,
+  shownKey,
+} from "./location.mjs";
 import { showDiff, showProblems, toDiagnostic } from "./results.mjs";
 import { Tabs } from "./tabs.mjs";
 
 const root = part("root", HTMLElement);
 const exampleMenu = part("example", HTMLSelectElement);
 const draftMenu = part("draft", HTMLSelectElement);
+const removeDraftButton = part("remove-draft", HTMLButtonElement);
 const client = new Client();
 const editor = new Editor(part("editor", HTMLElement), onChange);
 const tabs = new Tabs(editor, show);
@@ -21,7 +32,13 @@ const tabs = new Tabs(editor, show);
 let revision = 0;
 /** @type {{revision: number, answer: Answer} | undefined} */
 let lastCheck;
-let isChecking = false;
+/**
+ * The checks that are running.
+ * @type {Promise<void> | undefined}
+ */
+let checking;
+/** The example that was opened last, which the editor shows until it's edited. */
+let example = "";
 
 /** @type {Handlers} */
 const handlers = {
@@ -30,13 +47,31 @@ const handlers = {
     show(file);
     editor.moveCursor(from);
   },
-  fix(problem) {
-    const index = currentAnswer()?.problems.indexOf(problem) ?? -1;
-    if (index < 0) return;
-    handlers.goTo(problem);
+  async fix(clicked) {
+    const listed = lastCheck?.answer.problems ?? [];
+    await checking;
+
+    const problems = currentAnswer()?.problems ?? [];
+    const index = findAgain(clicked, listed, problems);
+    if (index < 0) return tell("This problem has changed in the meantime.");
+    handlers.goTo(problems[index]);
     apply({ kind: "fix", problem: index }, "This fix changes nothing.");
   },
 };
+
+/**
+ * Returns the index that a problem from the list `before` has in the list `after`, or -1 if that's unclear.
+ * @param {Problem} problem
+ * @param {Problem[]} before
+ * @param {Problem[]} after
+ */
+function findAgain(problem, before, after) {
+  const describe = (/** @type {Problem} */ { file, message, fix }) => JSON.stringify([file, message, fix]);
+  const isAlike = (/** @type {Problem} */ other) => describe(other) === describe(problem);
+
+  const [oldProblems, newProblems] = [before.filter(isAlike), after.filter(isAlike)];
+  return oldProblems.length === newProblems.length ? after.indexOf(newProblems[oldProblems.indexOf(problem)]) : -1;
+}
 
 /** Returns the result of the last check, unless the files have changed since. */
 const currentAnswer = () => (lastCheck?.revision === revision ? lastCheck.answer : undefined);
@@ -53,6 +88,7 @@ function show(name) {
 }
 
 function render() {
+  storeShownFile(shownKey() ?? example, editor.shownName);
   tabs.render(lastCheck?.answer.problems ?? []);
   const answer = currentAnswer();
   if (!answer) return;
@@ -68,6 +104,7 @@ function renderDrafts() {
   draftMenu.replaceChildren(draftMenu.options[0], ...options);
   draftMenu.value = keys.find((key) => key === shownKey()) ?? "";
   draftMenu.hidden = keys.every((key) => key === shownKey());
+  removeDraftButton.hidden = draftMenu.value === "";
 }
 
 function onChange() {
@@ -93,11 +130,13 @@ async function ask(action) {
 }
 
 /** Checks the files after a change. Changes during a check lead to one more. */
-async function check() {
+function check() {
   revision += 1;
   render();
-  if (isChecking) return;
-  isChecking = true;
+  checking ??= checkUntilCurrent();
+}
+
+async function checkUntilCurrent() {
   root.ariaBusy = "true";
   let checked;
   let answer;
@@ -105,7 +144,7 @@ async function check() {
     checked = revision;
     answer = await ask({ kind: "check" });
   }
-  isChecking = false;
+  checking = undefined;
   root.ariaBusy = "false";
   const failure = { changes: [], problems: [], sources: [], omissions: ["all files: the engine has stopped"] };
   lastCheck = { revision, answer: answer ?? failure };
@@ -126,8 +165,15 @@ async function apply(action, ifUnchanged) {
   const failures = answer.sources.flatMap(({ name, form }) =>
     form.kind === "failed" ? [`Cannot format \`${name}\`: ${form.reason}.`] : [],
   );
+  const sentences = action.kind === "format" ? failures : [];
+  const others = answer.changes.filter(({ name }) => name !== editor.shownName).map(({ name }) => `\`${name}\``);
+  if (others.length > 0) {
+    const verb = others.length < answer.changes.length ? "Also changed" : "Changed";
+    sentences.push(`${verb} ${new Intl.ListFormat("en").format(others)}.`);
+  }
+
   if (answer.sources.length === 0) tell("No file could be checked.");
-  else if (action.kind === "format" && failures.length > 0) tell(failures.join(" "));
+  else if (sentences.length > 0) tell(sentences.join(" "));
   else if (answer.changes.length === 0) tell(ifUnchanged);
 }
 
@@ -154,9 +200,10 @@ async function open(message = "", read = readLocation) {
     const content = await read();
     // An edit or another address takes precedence over a slow download.
     if (revision !== before) return;
-    editor.open(content.files);
+    editor.open(content.files, loadShownFile(content.draft ?? content.example ?? ""));
+    example = content.example ?? "";
     setShown(content);
-    exampleMenu.value = content.example ?? "";
+    exampleMenu.value = example;
     // The examples of lints are not in the menu.
     exampleMenu.value ||= "";
   } catch (error) {
@@ -192,6 +239,11 @@ exampleMenu.onchange = () => {
 };
 draftMenu.onchange = () => {
   setLocation({ draft: draftMenu.value });
+  open();
+};
+removeDraftButton.onclick = () => {
+  if (!confirm("Remove this draft with all its files?")) return;
+  removeDraft();
   open();
 };
 part("format", HTMLButtonElement).onclick = (click) => {

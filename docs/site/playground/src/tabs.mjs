@@ -10,6 +10,7 @@ export class Tabs {
   #deleteButton = part("delete", HTMLButtonElement);
   #editor;
   #onShow;
+  #selectedName = "";
 
   /**
    * @param {Editor} editor
@@ -40,11 +41,23 @@ export class Tabs {
       const state = { role: "tab", ariaSelected: String(isShown), tabIndex: isShown ? 0 : -1 };
       return element("button", { ...state, onclick: () => this.#onShow(name) }, name, ...badge);
     });
+    // The visitor may have scrolled away from the selected tab to look at the others.
+    const followsSelection = shownName !== this.#selectedName || this.#distanceToSelected() === 0;
     const { scrollTop } = this.#list;
     this.#list.replaceChildren(...tabs);
     this.#list.scrollTop = scrollTop;
+    if (followsSelection) this.#list.scrollTop += this.#distanceToSelected();
+    this.#selectedName = shownName;
+
     if (hadFocus) tabs[names.indexOf(shownName)].focus();
     this.#deleteButton.disabled = names.length === 1;
+  }
+
+  /** Returns how far the list has to scroll to show the selected tab. `scrollIntoView` would also move the page. */
+  #distanceToSelected() {
+    const list = this.#list.getBoundingClientRect();
+    const tab = this.#list.querySelector("[aria-selected=true]")?.getBoundingClientRect() ?? list;
+    return Math.trunc(Math.min(0, tab.top - list.top) + Math.max(0, tab.bottom - list.bottom));
   }
 
   /** @param {KeyboardEvent} event */

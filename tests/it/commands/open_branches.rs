@@ -28,7 +28,7 @@ const CHANGES: [&str; 2] = [
 
 /// Returns the scripts under "Open branches": the one that updates a branch, and the one that rebases it.
 fn recipes() -> [String; 2] {
-    let (_, section) = PAGE.split_once("### Open branches").expect("the page has the section");
+    let (_, section) = PAGE.split_once("## Open branches").expect("the page has the section");
     let mut scripts =
         section.split("```sh\n").skip(1).map(|rest| rest.split("```").next().unwrap());
 

@@ -6,7 +6,7 @@ mod exports;
 mod offsets;
 
 use crate::config::ConfigError;
-use crate::diagnostic::edit::Safety;
+use crate::diagnostic::edit::{OtherFileEdits, Safety};
 use crate::diagnostic::{Diagnostic, Level};
 use crate::lint::LintDeclaration;
 use crate::project::{
@@ -17,6 +17,7 @@ use offsets::Utf16Offsets;
 use serde::{Deserialize, Serialize};
 use similar::TextDiff;
 use std::path::{Path, PathBuf};
+use std::sync::Arc;
 
 /// Checks the files of a request, and carries out its action.
 fn answer(request: &PlaygroundRequest) -> PlaygroundAnswer {
@@ -76,7 +77,7 @@ fn problems(project: &Project) -> Vec<PlaygroundProblem> {
 
 /// Returns the diagnostics in the order of their files and positions.
 fn sorted_diagnostics(project: &Project) -> impl Iterator<Item = FileDiagnostics<'_>> {
-    project.diagnostics().map(|mut file| {
+    project.reported().map(|mut file| {
         file.diagnostics.sort_by_key(|(_, diagnostic)| diagnostic.span.start);
         file
     })
@@ -155,7 +156,9 @@ fn run_action(
 ) -> Vec<PlaygroundFile> {
     let changes = match *action {
         PlaygroundAction::Check => return Vec::new(),
-        PlaygroundAction::Fix { problem } => return Vec::from_iter(fix_problem(project, problem)),
+        PlaygroundAction::Fix { problem } => {
+            return fix_problem(project, problem).unwrap_or_default();
+        }
         PlaygroundAction::FixAll { is_unsafe } => {
             let allowed = if is_unsafe { Safety::Unsafe } else { Safety::Safe };
             project.fix(allowed).changes
@@ -175,12 +178,20 @@ fn run_action(
         .collect()
 }
 
-/// Returns the file of the problem with this index, after the fix of the problem.
-fn fix_problem(project: &Project, mut index: usize) -> Option<PlaygroundFile> {
+/// Returns the files that the fix of the problem with this index changes.
+fn fix_problem(project: &Project, mut index: usize) -> Option<Vec<PlaygroundFile>> {
     for file in sorted_diagnostics(project) {
         if let Some((_, diagnostic)) = file.diagnostics.get(index) {
-            let text = project.with_fix(file.path, diagnostic)?;
-            return Some(PlaygroundFile { name: file.path.to_owned(), text });
+            let mut changes = Vec::new();
+            if !diagnostic.fix.as_ref()?.edits.is_empty() {
+                let text = project.with_fix(file.path, diagnostic)?;
+                changes.push(PlaygroundFile { name: file.path.to_owned(), text });
+            }
+            for OtherFileEdits { file, edits } in diagnostic.other_edits().iter().map(Arc::as_ref) {
+                let text = project.with_edits(&file.path, &file.text, edits)?;
+                changes.push(PlaygroundFile { name: file.path.clone(), text });
+            }
+            return Some(changes);
         }
         index -= file.diagnostics.len();
     }

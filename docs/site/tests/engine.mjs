@@ -88,7 +88,7 @@ test("the fixtures of all lints have the diagnostics, notes, fixes and format of
     for (const { name, files } of [...readFixtures(lint, "bad"), ...readFixtures(lint, "good")]) {
       count += 1;
       try {
-        assertSameAsProgram(undefined, withConfig(files, lint));
+        assertSameAsProgram(name, withConfig(files, lint));
       } catch (error) {
         differences.push(`${lint.name}/${name}: ${error.message}`);
       }
@@ -144,6 +144,17 @@ test("plain HCL has the notes of the program, with and without an unlinked schem
   const plain = { name: "app.hcl", text: "port = 80\n" };
   assertSameAsProgram("alone", [plain]);
   assertSameAsProgram("with a schema", [plain, { name: "app.schema.hcl", text: "body {}\n" }]);
+});
+
+test("a single fix can change another file", () => {
+  const lint = lints.find(({ name }) => name === "undeclared-identity");
+  const files = withConfig(readFixtures(lint, "bad").find(({ name }) => name === "bad_dialect").files, lint);
+  const { problems } = check(files);
+  const changedElsewhere = problems.flatMap(({ file }, problem) => {
+    return engine({ files, action: { kind: "fix", problem } }).changes.filter(({ name }) => name !== file);
+  });
+  assert.ok(changedElsewhere.some(({ name }) => name.endsWith("targets.rf.hcl")));
+  assert.ok(changedElsewhere.every(({ name, text }) => files.find((file) => file.name === name).text !== text));
 });
 
 test("the help says why there is no fix", () => {

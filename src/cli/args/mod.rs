@@ -308,7 +308,7 @@ pub(super) struct FmtArgs {
 
 #[derive(Args, Debug)]
 pub(super) struct InitArgs {
-    /// Write only the recommended settings: the canonical form, and failing on likely mistakes
+    /// Write only the recommended settings: `canonical`, `mistakes`, and `complete`
     #[arg(long, conflicts_with = "schema")]
     pub(super) recommended: bool,
 

@@ -34,7 +34,9 @@ fn create_config(settings: StartingSettings, output: &mut CommandOutput) -> Stat
         if error.kind() == ErrorKind::AlreadyExists {
             let status = output.usage_error(&format!("`{FILE_NAME}` already exists"));
             if is_recommended {
-                output.help("set these in it, without repeating a table or key that it has:");
+                output.help(
+                    "make sure that it has these settings, with each table and key only once:",
+                );
                 output.print_error(RECOMMENDED);
             }
             return status;

@@ -33,7 +33,7 @@ pub(super) fn check(root: &Root, context: &RootContext<'_>, out: &mut Vec<UnitDi
     let adopter = SymbolAdopter {
         root,
         own_descriptions: root.descriptions(),
-        shared_descriptions: former.map(|dialect| dialect.descriptions()).unwrap_or_default(),
+        shared_descriptions: former.map_or_default(|dialect| dialect.descriptions()),
     };
 
     for file in adopting {

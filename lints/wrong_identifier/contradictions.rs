@@ -52,7 +52,7 @@ pub(super) fn find_all(root: &Root) -> Vec<Contradiction<'_>> {
         let via = link.via.as_ref()?;
         Some(NamedLink { file, via, name: last_name(&via.name), to })
     });
-    let mut links = Vec::from_iter(named);
+    let mut links: Vec<_> = named.collect();
     links.sort_by_key(|link| link.name);
 
     let mut finder = ContradictionFinder { root, words: HashMap::default(), found: Vec::new() };

@@ -61,7 +61,6 @@ impl<'s> FormatContext<'s> {
 
 /// The parts of the [pipeline](super::pipeline) that apply to one file.
 #[derive(Clone, Copy)]
-#[expect(clippy::struct_excessive_bools, reason = "they are independent steps")]
 pub(super) struct FormatPlan<'s> {
     /// The form that the language always has.
     pub(super) form: Form,

@@ -54,7 +54,7 @@ impl ProjectFile {
 
     /// Returns the diagnostics that the checks of the file and of its unit have found, and those of an upgrade.
     fn collect_diagnostics(&self, checked: &CheckedFile, project: &Project) -> Vec<Diagnostic> {
-        let mut diagnostics = Vec::from_iter(checked.own_diagnostics().cloned());
+        let mut diagnostics: Vec<_> = checked.own_diagnostics().cloned().collect();
         add_from_unit(&mut diagnostics, &checked.from_unit);
         superseded::restore_outside_of_run(&mut diagnostics, project);
         diagnostics.extend_from_slice(&self.obstacles);

@@ -17,9 +17,8 @@ fn the_suggested_setting_includes_a_hidden_directory_of_any_name() {
 
 #[test]
 fn the_suggested_setting_excludes_the_directory_with_most_errors() {
-    let errors = |count| -> String {
-        (0..count).map(|n| format!("output \"o{n}\" {{\n  value = module.m{n}.id\n}}\n")).collect()
-    };
+    let output = |n| format!("output \"o{n}\" {{\n  value = module.m{n}.id\n}}\n");
+    let errors = |count| (0..count).map(output).collect::<Vec<_>>().concat();
     let dir = TestDir::new(&[
         ("docs/snippets [1]/a/main.tf", &errors(30)),
         ("docs/snippets [1]/b/main.tf", &errors(19)),

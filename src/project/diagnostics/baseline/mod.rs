@@ -174,7 +174,7 @@ impl Baselines {
             }
             Some(BaselineStatus::NewAbout(hashes)) => {
                 let names = listed(&subjects_with(&hashes, diagnostic), "or");
-                diagnostic.message += &format!("; the baseline does not list {names}");
+                diagnostic.message.extend(["; the baseline does not list ", &names]);
                 true
             }
             Some(BaselineStatus::New) | None => true,

@@ -63,9 +63,8 @@ pub(crate) fn carried_secrets(
         let (tag, old_range, new_range) = operation.as_tag_tuple();
         if tag == DiffTag::Equal {
             for (old_index, new_index) in old_range.zip(new_range) {
-                if is_secret(old_index) {
-                    carried.push(new.spans[new_index]);
-                }
+                let (old_span, new_span) = (old.spans[old_index], new.spans[new_index]);
+                carried.extend(parts_in_copy(before.secrets, old_span, new_span));
             }
             continue;
         }
@@ -87,6 +86,15 @@ pub(crate) fn carried_secrets(
         }
     }
     carried
+}
+
+/// Returns the parts of a literal's `copy` that are secret in the `original`. Of a URL, that's only the password.
+fn parts_in_copy(secrets: &[Span], original: Span, copy: Span) -> impl Iterator<Item = Span> {
+    let in_copy = move |offset: u32| {
+        copy.start + (offset.clamp(original.start, original.end) - original.start)
+    };
+    let parts = overlapping(secrets, original).iter();
+    parts.map(move |part| Span { start: in_copy(part.start), end: in_copy(part.end) })
 }
 
 /// Returns the new texts of the fixes that edit a secret. Such a fix may have put the secret into any of its texts.

@@ -23,6 +23,13 @@ const EXCEPTIONS: &[(&str, &str, &str)] = &[
     // A file that is named is checked whatever it looks like, and an ignored one is not found.
     ("one file", "skipped-file", ""),
     (IGNORED_VALUES, "skipped-file", ""),
+    ("one directory", "syntax-error", "files/broken_ignored_files - An environment"),
+    // A broken `--var-file` stops the run, before it gets to the other file.
+    ("values by flag", "syntax-error", "files/broken_ignored_files - An environment"),
+    // A template that parses is only skipped if a lint reports something in it.
+    ("one lint", "skipped-file", "fmt/placeholders - A template with only placeholders"),
+    // One verdict stands for all queries of a policy, so a suppression at any of them applies.
+    ("line suppression", "", "rootform/verdicts - An alternative that is unknown"),
     // A sample only counts where it repeats a default, and the values of an ignored file are not compared.
     (IGNORED_VALUES, "wrong-type", "terraform/value_files - Sample file hides value"),
     // `rf eval` evaluates the module with the code of one unit. The lints do not, and list that gap.
@@ -49,6 +56,9 @@ const EXCEPTIONS: &[(&str, &str, &str)] = &[
     (DELETION, "", "terragrunt/inputs - Input set by workflow"),
     (DELETION, "", "terragrunt/instances - A recipe of just sets the variable"),
     (DELETION, "", "terragrunt/instances - Terraform files at the destination"),
+    (DELETION, "", "terragrunt/recent_releases - Mocks in the outputs block"),
+    (DELETION, "", "terragrunt/stacks - An unused unit beside one that a stack copies"),
+    (LIKELY_MISTAKE, "", "terragrunt/stacks - An unused unit beside one that a stack copies"),
     // Only the old text embedded the unformatted file, which `rf check` has to report from then on.
     ("hook", "", "commands/safe_defaults - Embedded file in set"),
     ("hook", "", "commands/safe_defaults - Valid embedded file named"),
@@ -61,6 +71,7 @@ const EXCEPTIONS: &[(&str, &str, &str)] = &[
     // The hook doesn't get samples like `*.tfvars.example`.
     (DELETION, "", "files/accurate_verdicts - Input from ignored variable file"),
     (LIKELY_MISTAKE, "", "files/accurate_verdicts - Input from ignored variable file"),
+    (DELETION, "", "files/samples - A file that Terragrunt reads"),
     (DELETION, "", "terragrunt/valid_code - An input in the sample of an ignored file"),
     (LIKELY_MISTAKE, "", "terragrunt/valid_code - An input in the sample of an ignored file"),
     // A lint that isn't selected is not forbidden either.

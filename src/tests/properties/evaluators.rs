@@ -23,31 +23,43 @@ fn constant() -> impl Strategy<Value = String> {
     })
 }
 
+fn compare_evaluators(text: &str) -> Result<(), TestCaseError> {
+    let expr = expression(text).unwrap();
+    let inferred = infer(&mut NoScope, &expr, text, &|span| span);
+    let inferred_value = inferred.value.to_value();
+
+    match evaluate(&expr, text) {
+        Constant::Known(value) => {
+            let fails =
+                inferred.problems.iter().any(|problem| problem.certainty == Certainty::Always);
+            prop_assert!(!fails, "only inference rejects {}", text);
+            prop_assert!(inferred_value.is_none_or(|other| other.equals(&value)), "{}", text);
+        }
+        // Inference doesn't ask for the type of an operand that's `null` or that it skips.
+        Constant::Error(_) if text.contains("||") || text.contains("&&") => {}
+        Constant::Error(_) => {
+            let is_accepted = inferred_value.is_some() && inferred.problems.is_empty();
+            prop_assert!(!is_accepted, "only inference accepts {}", text);
+        }
+        Constant::NotConstant(_) => prop_assert!(false, "{} has no name", text),
+    }
+    Ok(())
+}
+
+/// `terraform console` accepts both.
+#[test]
+fn a_conjunction_with_null_hides_an_error_beside_it() {
+    compare_evaluators("[][0] && (true && null)").unwrap();
+    compare_evaluators("[][0] || !(null && true)").unwrap();
+}
+
 proptest! {
     #![proptest_config(config())]
 
     #[test]
     fn both_evaluators_agree(texts in prop::collection::vec(constant(), 40)) {
         for text in texts {
-            let expr = expression(&text).unwrap();
-            let inferred = infer(&mut NoScope, &expr, &text, &|span| span);
-            let inferred_value = inferred.value.to_value();
-
-            match evaluate(&expr, &text) {
-                Constant::Known(value) => {
-                    let fails =
-                        inferred.problems.iter().any(|problem| problem.certainty == Certainty::Always);
-                    prop_assert!(!fails, "only inference rejects {}", text);
-                    prop_assert!(inferred_value.is_none_or(|other| other.equals(&value)), "{}", text);
-                }
-                // Inference doesn't ask for the type of an operand that's `null` or that it skips.
-                Constant::Error(_) if text.contains("||") || text.contains("&&") => {}
-                Constant::Error(_) => {
-                    let is_accepted = inferred_value.is_some() && inferred.problems.is_empty();
-                    prop_assert!(!is_accepted, "only inference accepts {}", text);
-                }
-                Constant::NotConstant(_) => prop_assert!(false, "{} has no name", text),
-            }
+            compare_evaluators(&text)?;
         }
     }
 }

@@ -100,7 +100,11 @@ impl<'a> Inference<'a> {
         let operands = [(&operation.lhs_expr, &left), (&operation.rhs_expr, &right)];
         self.add_remedy(start, operator.as_str(), &operands);
 
-        let result = logical_result(left_bool.as_bool(), right_bool.as_bool(), decisive);
+        // HCL's shortcut for `&&` takes `null` as false.
+        let truth = |operand: &Type| {
+            operand.as_bool().or((operator == Op::And && operand.is_null()).then_some(false))
+        };
+        let result = logical_result(truth(&left_bool), truth(&right_bool), decisive);
         with_operand_marks(result, left_bool.marks() | right_bool.marks())
     }
 

@@ -27,7 +27,8 @@ pub(crate) struct Item<'a> {
     /// The name without quotes.
     name: &'a str,
     name_span: Span,
-    has_labels: bool,
+    /// Its first label, without quotes.
+    label: Option<&'a str>,
     /// Whether its value is in braces.
     is_object: bool,
     /// The content of its value, if that is a quoted string.
@@ -179,9 +180,12 @@ impl<'a> Hcl1Parser<'a, '_> {
         let name = self.check_name()?;
 
         let mut header = name;
+        let mut first_label = None;
         if !self.eat(TokenKind::Equal) {
             while self.peek() != Some(TokenKind::OpenBrace) {
-                header = header.to(self.check_name()?);
+                let label = self.check_name()?;
+                first_label.get_or_insert(label);
+                header = header.to(label);
             }
         }
 
@@ -193,7 +197,7 @@ impl<'a> Hcl1Parser<'a, '_> {
         let mut item = Item {
             name: self.unquoted(name),
             name_span: name,
-            has_labels: header != name,
+            label: first_label.map(|label| self.unquoted(label)),
             is_object: self.peek() == Some(TokenKind::OpenBrace),
             string: None,
             children: Vec::new(),

@@ -18,8 +18,8 @@ enum Condition {
     Contains(&'static [&'static str]),
     /// Like `Contains`, for an item without a label.
     UnlabeledContains(&'static [&'static str]),
-    /// It has a label, and so does another top-level item with this name.
-    LabeledBeside(&'static str),
+    /// It has one of these labels.
+    Labeled(&'static [&'static str]),
     /// Its value is a string with this prefix.
     StartsWith(&'static str),
 }
@@ -40,7 +40,7 @@ const CONSUL: [Signature; 4] = [
     Signature { names: &["kind"], condition: Condition::StartsWith("service-") },
 ];
 
-const OTHER_PROGRAMS: [Signature; 8] = [
+const OTHER_PROGRAMS: [Signature; 7] = [
     // Policies of Vault, OpenBao, Consul, and Nomad
     Signature {
         names: &["path", "namespace", "key_prefix", "node_prefix", "service_prefix"],
@@ -51,7 +51,6 @@ const OTHER_PROGRAMS: [Signature; 8] = [
         names: &["listener"],
         condition: Condition::Contains(&["tls_disable", "tls_cert_file"]),
     },
-    Signature { names: &["storage"], condition: Condition::LabeledBeside("listener") },
     Signature { names: &["seal", "auto_auth", "disable_mlock"], condition: Condition::None },
     // Nomad agents and volumes
     Signature { names: &["client"], condition: Condition::Contains(&["enabled", "meta"]) },
@@ -61,9 +60,41 @@ const OTHER_PROGRAMS: [Signature; 8] = [
     Signature { names: &["template"], condition: Condition::UnlabeledContains(&["destination"]) },
 ];
 
+/// The two blocks that a Vault server needs. Other programs have each of them, so they only count together.
+const VAULT_SERVER: [Signature; 2] = [
+    Signature { names: &["storage"], condition: Condition::Labeled(&VAULT_BACKENDS) },
+    Signature { names: &["listener"], condition: Condition::Labeled(&["tcp", "unix"]) },
+];
+
+const VAULT_BACKENDS: [&str; 23] = [
+    "aerospike",
+    "alicloudoss",
+    "azure",
+    "cassandra",
+    "cockroachdb",
+    "consul",
+    "couchdb",
+    "dynamodb",
+    "etcd",
+    "file",
+    "foundationdb",
+    "gcs",
+    "inmem",
+    "manta",
+    "mssql",
+    "mysql",
+    "oci",
+    "postgresql",
+    "raft",
+    "s3",
+    "spanner",
+    "swift",
+    "zookeeper",
+];
+
 /// Checks whether the top-level `items` of a file show that its program reads HCL 1.
 pub(crate) fn has_signature(items: &[Item<'_>]) -> bool {
-    has_consul_signature(items) || has_any(items, &OTHER_PROGRAMS)
+    has_consul_signature(items) || has_any(items, &OTHER_PROGRAMS) || has_all(items, &VAULT_SERVER)
 }
 
 pub(super) fn has_consul_signature(items: &[Item<'_>]) -> bool {
@@ -71,11 +102,15 @@ pub(super) fn has_consul_signature(items: &[Item<'_>]) -> bool {
 }
 
 fn has_any(items: &[Item<'_>], signatures: &[Signature]) -> bool {
-    items.iter().any(|item| signatures.iter().any(|signature| signature.matches(item, items)))
+    items.iter().any(|item| signatures.iter().any(|signature| signature.matches(item)))
+}
+
+fn has_all(items: &[Item<'_>], signatures: &[Signature]) -> bool {
+    signatures.iter().all(|signature| items.iter().any(|item| signature.matches(item)))
 }
 
 impl Signature {
-    fn matches(&self, item: &Item<'_>, top_level: &[Item<'_>]) -> bool {
+    fn matches(&self, item: &Item<'_>) -> bool {
         if !self.names.contains(&item.name) {
             return false;
         }
@@ -85,11 +120,8 @@ impl Signature {
         match self.condition {
             Condition::None => true,
             Condition::Contains(names) => contains(names),
-            Condition::UnlabeledContains(names) => !item.has_labels && contains(names),
-            Condition::LabeledBeside(name) => {
-                item.has_labels
-                    && top_level.iter().any(|other| other.name == name && other.has_labels)
-            }
+            Condition::UnlabeledContains(names) => item.label.is_none() && contains(names),
+            Condition::Labeled(labels) => item.label.is_some_and(|label| labels.contains(&label)),
             Condition::StartsWith(prefix) => {
                 item.string.is_some_and(|text| text.starts_with(prefix))
             }

@@ -12,6 +12,7 @@ use super::literal::{breaks_line, span_of, wrapped};
 use super::token::{Token, TokenKind};
 use crate::diagnostic::edit::Edit;
 use crate::span::Span;
+use crate::text::is_name_part;
 
 /// Position of a value, which determines how it can span lines.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -42,11 +43,17 @@ pub(crate) fn innermost(mut tokens: &[Token]) -> &[Token] {
 pub(crate) fn has_wrapped_word(text: &str) -> bool {
     use TokenKind::{CloseSequence, Identifier, OpenInterpolation, OpenQuote};
 
+    // Fast path: nearly all interpolations start with a reference or a call.
+    let is_longer = |rest: &str| rest.trim_start_matches(is_name_part).starts_with(['.', '(']);
+    if text.split("\"${").skip(1).all(is_longer) {
+        return false;
+    }
+
     let is_wrapped_word = |tokens: &[Token]| {
         let kinds = tokens.iter().map(|token| token.kind);
         kinds.eq([OpenQuote, OpenInterpolation, Identifier, CloseSequence])
     };
-    text.contains("\"${") && lex(text).windows(4).any(is_wrapped_word)
+    lex(text).windows(4).any(is_wrapped_word)
 }
 
 /// Checks whether the expression in a wrapper starts on a later line than its `"${`.

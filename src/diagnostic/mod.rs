@@ -16,6 +16,7 @@ pub(crate) mod redact;
 pub(crate) mod refusal;
 mod related;
 pub(crate) mod run_names;
+mod subjects;
 pub(crate) mod verdict;
 
 pub(crate) use assumptions::Assumptions;
@@ -26,6 +27,7 @@ pub use related::{Related, RelatedFile};
 
 use self::edit::{Edit, Fix, FixPurpose, OtherFileEdits, Safety};
 use self::facts::BoxedFacts;
+use self::subjects::Subjects;
 use crate::id::FileId;
 use crate::span::Span;
 use crate::suggest::{did_you_mean, is_plural_of};
@@ -65,6 +67,7 @@ pub struct Diagnostic {
     pub(crate) quoted_code: QuotedCode,
     /// What it assumes about the source root.
     pub(crate) assumptions: Assumptions,
+    pub(crate) subjects: Subjects,
     pub(crate) facts: BoxedFacts,
 }
 
@@ -114,6 +117,7 @@ impl Diagnostic {
             severity: Severity::Error,
             quoted_code: QuotedCode::MarkedPlaces,
             assumptions: Assumptions::empty(),
+            subjects: Subjects::default(),
             facts: BoxedFacts::default(),
         }
     }

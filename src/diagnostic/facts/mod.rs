@@ -1,5 +1,5 @@
-//! What the engine knows about some diagnostics besides their text: their subjects, the inputs that cause them, and why
-//! they have no fix.
+//! What the engine knows about some diagnostics besides their text, like the inputs that cause them and why they have
+//! no fix.
 //!
 //! A mistake can depend on the values of variables. An *environment* is one set of inputs for a root module, such
 //! as `env/prod.tfvars`. A *run* is an environment with the calls that lead to a module, such as
@@ -62,8 +62,6 @@ impl Eq for BoxedFacts {}
 #[derive(Clone, Default, PartialEq, Eq, Debug)]
 pub(crate) struct Facts {
     block_part: Option<Arc<BlockPart>>,
-    /// See [`Diagnostic::subjects`].
-    subjects: BTreeSet<SmolStr>,
     inputs: FailingInputs,
     /// The address of the provider on whose version it depends.
     provider: Option<SmolStr>,
@@ -121,25 +119,6 @@ pub(crate) struct BlockPart {
 }
 
 impl Diagnostic {
-    /// Returns the names that it's about, apart from its underlined source: each missing argument, for example. An entry
-    /// in a baseline only hides it if that has recorded all of them.
-    pub(crate) fn subjects(&self) -> impl Iterator<Item = &str> {
-        self.facts.subjects.iter().map(SmolStr::as_str)
-    }
-
-    /// Adds [subjects](Self::subjects). Counts, versions, and positions change by themselves, so they must not be among
-    /// them, and neither must secrets.
-    #[must_use]
-    pub(crate) fn with_subjects(
-        mut self,
-        names: impl IntoIterator<Item = impl AsRef<str>>,
-    ) -> Self {
-        for name in names {
-            self.facts.subjects.insert(name.as_ref().into());
-        }
-        self
-    }
-
     /// Keeps only its subjects and what users see, for a diagnostic that moves to a place where its facts don't apply.
     #[must_use]
     pub(crate) fn without_facts(mut self) -> Self {
@@ -147,8 +126,7 @@ impl Diagnostic {
 
         // What made it harmless or unconfirmed is among those facts.
         let severity = self.severity.max(Severity::LikelyMistake);
-        let Self { facts, .. } = self;
-        Self { severity, facts: BoxedFacts::default(), ..self }.with_subjects(&facts.subjects)
+        Self { severity, facts: BoxedFacts::default(), ..self }
     }
 
     /// Like [`Self::without_facts`], but keeps the note about a missing fix as a part of the help.
@@ -257,7 +235,7 @@ impl Diagnostic {
         // It's a mistake if it does harm in any run.
         self.severity = self.severity.max(repeat.severity.min(Severity::LikelyMistake));
 
-        self.facts.subjects.extend(repeat.facts.subjects.iter().cloned());
+        self.add_subjects(repeat.subjects());
 
         let FailingInputs { runs, further_failures, .. } = &mut self.facts.inputs;
 
@@ -297,6 +275,7 @@ impl Diagnostic {
         *self = Self {
             lint: self.lint,
             severity: self.severity,
+            subjects: mem::take(&mut self.subjects),
             facts: mem::take(&mut self.facts),
             ..text
         };

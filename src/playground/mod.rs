@@ -287,6 +287,12 @@ struct QuickFix {
 
 impl PlaygroundProblem {
     fn new(file: &Path, offsets: &Utf16Offsets<'_>, level: Level, diagnostic: &Diagnostic) -> Self {
+        // The button also applies a fix in another file, so its help needs no command.
+        let shown = match diagnostic.fix {
+            Some(_) => diagnostic.clone().without_facts(),
+            None => diagnostic.clone().with_note_in_help(),
+        };
+
         Self {
             file: file.to_owned(),
             from: offsets.in_utf16(diagnostic.span.start),
@@ -296,7 +302,7 @@ impl PlaygroundProblem {
             lint: Some(diagnostic.lint),
             has_page: diagnostic.declaration().is_some(),
             message: diagnostic.message.clone(),
-            help: diagnostic.clone().with_note_in_help().help,
+            help: shown.help,
             fix: diagnostic.fix.as_ref().map(|fix| QuickFix {
                 title: fix.message.clone(),
                 is_unsafe: fix.safety == Safety::Unsafe,

@@ -119,7 +119,7 @@ def test_packages_with_the_program_have_the_notices():
 def test_notices_name_all_built_in_providers():
     lists = (ROOT / "src/providers").glob("*.txt")
     names = [line.split()[0] for path in lists for line in path.read_text().splitlines()]
-    assert set(names) <= set(re.findall(r"\w+", (ROOT / "src/NOTICES.txt").read_text()))
+    assert set(names) <= set(re.findall(r"[\w-]+", (ROOT / "src/NOTICES.txt").read_text()))
 
 
 def test_npm_launcher_names_the_missing_package():

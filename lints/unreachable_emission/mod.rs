@@ -71,6 +71,7 @@ fn unreachable_target(
         _ => format!("unreachable target: no rule for concept `{name}` has an `endpoint`"),
     };
     let mut diagnostic = Diagnostic::new(NAME, emitted.link.header, message)
+        .with_subjects([format!("{}.{name}", emitted.to.kind.word())])
         .help("add an `endpoint` block to the rule, or a `match` block here");
 
     for &(rule_file, rule) in target.rules.iter().take(MAX_SHOWN) {

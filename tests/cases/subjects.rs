@@ -1,5 +1,7 @@
 //! Finds the lints that need subjects. An entry in a baseline hides any diagnostic with its item, lint, source, and
 //! subjects, so two such diagnostics must be about the same thing. This compares those of all fixtures and cases.
+//!
+//! A lint with subjects must also have two examples that only they tell apart. Otherwise, it could lose them unnoticed.
 
 use crate::fixtures;
 use crate::helpers::catalog::lints;
@@ -69,6 +71,20 @@ const EXCEPTIONS: &[(Difference, &[&str])] = &[
     (Difference::Names, &["invalid-source"]),
 ];
 
+/// The lints that need no examples for their subjects.
+const WITHOUT_EXAMPLES: &[&str] = &[
+    // They only have subjects through code that other lints share, like that for generated files.
+    "duplicate-attribute",
+    "invalid-composition",
+    "invalid-policy",
+    "invalid-reference",
+    "invalid-rule",
+    "invalid-version",
+    "unknown-block",
+    // Its exception allows any two messages.
+    "invalid-source",
+];
+
 /// How two messages differ.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 enum Difference {
@@ -107,8 +123,10 @@ struct Identity {
 }
 
 /// The messages for each identity, with one fixture or case that has the message.
+type MessagesByIdentity = BTreeMap<Identity, BTreeMap<String, String>>;
+
 #[derive(Default)]
-struct Messages(Mutex<BTreeMap<Identity, BTreeMap<String, String>>>);
+struct Messages(Mutex<MessagesByIdentity>);
 
 pub(crate) fn check() -> Result<(), String> {
     let messages = Messages::default();
@@ -129,17 +147,48 @@ pub(crate) fn check() -> Result<(), String> {
     }
     let mut unused = allowed.clone();
 
+    let messages = messages.0.into_inner().unwrap();
     let mut failures = Vec::new();
-    for (Identity { lint, .. }, texts) in messages.0.into_inner().unwrap() {
+    for (Identity { lint, .. }, texts) in &messages {
         let Some(difference) = greatest_difference(texts.keys()) else { continue };
-        match allowed.get(&*lint) {
-            Some(limit) if difference == *limit => _ = unused.remove(&*lint),
+        match allowed.get(&**lint) {
+            Some(limit) if difference == *limit => _ = unused.remove(&**lint),
             Some(limit) if difference < *limit => {}
             _ => failures.push(format!("`{lint}` needs subjects, or an exception: {texts:#?}")),
         }
     }
     failures.extend(unused.keys().map(|lint| format!("`{lint}` no longer needs its exception")));
+
+    for lint in lints_with_untested_subjects(&messages, &allowed) {
+        failures.push(format!("`{lint}` needs two examples that only differ in their subjects"));
+    }
     if failures.is_empty() { Ok(()) } else { Err(failures.join("\n")) }
+}
+
+/// Returns the lints that have subjects, but whose examples would pass without them.
+fn lints_with_untested_subjects<'a>(
+    messages: &'a MessagesByIdentity,
+    allowed: &BTreeMap<&str, Difference>,
+) -> BTreeSet<&'a str> {
+    let mut lints = BTreeSet::new();
+    let mut without_subjects = BTreeMap::<_, BTreeSet<&String>>::new();
+    for (Identity { lint, item, source, subjects }, texts) in messages {
+        // The first one is the diagnostic's place, which the engine adds.
+        let (place, own_subjects) = subjects.split_first().unwrap();
+        if !own_subjects.is_empty() && !WITHOUT_EXAMPLES.contains(&&**lint) {
+            lints.insert(lint.as_str());
+        }
+
+        let identity = (lint.as_str(), item, source, place);
+        without_subjects.entry(identity).or_default().extend(texts.keys());
+    }
+
+    for ((lint, ..), texts) in without_subjects {
+        if greatest_difference(texts.into_iter()) > allowed.get(lint).copied() {
+            lints.remove(lint);
+        }
+    }
+    lints
 }
 
 fn greatest_difference<'a>(

@@ -14,6 +14,7 @@ pub(crate) mod invisible_chars;
 pub(crate) mod json;
 pub(crate) mod lexer;
 pub(crate) mod literal;
+mod loop_parts;
 pub(crate) mod markdown;
 pub(crate) mod misquoted;
 pub(crate) mod named_values;

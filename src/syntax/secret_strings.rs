@@ -8,12 +8,14 @@
 
 use super::lexer::lex_into;
 use super::literal::{group, is_trivia, span_of};
+use super::loop_parts::LoopParts;
 use super::misquoted::{KEYWORDS, lone_words, loop_variables};
 use super::secret_names::{
     describes_secret, has_ending_of_secret, is_name_of_pair, is_named_like_secret,
     is_value_of_pair, locates_secret,
 };
 use super::token::{Token, TokenKind};
+use super::validator::MAX_NESTING;
 use crate::span::Span;
 use crate::text::is_ascii_name_part;
 use foldhash::HashSet;
@@ -59,16 +61,33 @@ pub(crate) fn strings_named_like_secrets(text: &str, outer_objects: OuterObjects
     lex_into(text, &mut tokens);
     tokens.retain(|token| !is_trivia(token.kind));
 
+    // Each level of a value is searched again, which would take quadratic time without a limit.
+    let (tokens, too_deep) = split_at_nesting_limit(&tokens);
+
     let search = StringSearch {
         text,
-        tokens: &tokens,
+        tokens,
         outer_objects,
         loop_variables: OnceCell::new(),
         open_bodies: Vec::new(),
         secret_maps: HashSet::default(),
         spans: Vec::new(),
     };
-    search.run()
+    let mut spans = search.run();
+    if !too_deep.is_empty() {
+        spans.push(span_of(too_deep));
+    }
+    spans
+}
+
+/// Splits `tokens` before the first bracket that makes the file too deep to parse.
+fn split_at_nesting_limit(tokens: &[Token]) -> (&[Token], &[Token]) {
+    let mut depth = 0_usize;
+    let first_too_deep = tokens.iter().position(|token| {
+        depth = depth.saturating_add_signed(token.kind.nesting() as isize);
+        depth > MAX_NESTING
+    });
+    tokens.split_at(first_too_deep.unwrap_or(tokens.len()))
 }
 
 /// The search in one text. Positions are indexes in `tokens`, which have no trivia.
@@ -214,23 +233,31 @@ impl StringSearch<'_> {
     }
 
     /// Adds the strings and records the maps that the value at `position` consists of: `"a"`, `["a", "b"]`,
-    /// `c ? "a" : "b"`, or `coalesce(c, "a")`. Strings in an index or in other calls are names, as in `var.tokens["ci"]` and
-    /// `env("TOKEN")`.
+    /// `c ? "a" : "b"`, `[for x in c : "a"]`, or `coalesce(c, "a")`. Strings in an index or in other calls are names, as in
+    /// `var.tokens["ci"]` and `env("TOKEN")`.
     fn add_strings(&mut self, mut position: usize, body: BodyKind) {
         use TokenKind::{
-            Colon, Comma, Equal, Identifier, OpenBracket, OpenHeredoc, OpenParen, OpenQuote,
-            Question,
+            Colon, Comma, Equal, Identifier, OpenBrace, OpenBracket, OpenHeredoc, OpenParen,
+            OpenQuote, Question,
         };
 
         let mut starts_value = true;
-        let mut open_conditions = 0;
-        // For each open list or call, the number of elements to skip before those that are passed on.
+        // The conditions and loops whose `:` is still to come.
+        let mut expected_colons = 0;
+        // For each open list, loop, or call, the number of elements to skip before those that are passed on.
         let mut skipped_elements: Vec<usize> = Vec::new();
 
         while let tokens @ [token, ..] = &self.tokens[position..] {
             let mut length = 1;
             let mut starts_next_value = true;
             match token.kind {
+                OpenBrace | OpenBracket
+                    if starts_value && let Some(parts) = LoopParts::find(tokens, self.text) =>
+                {
+                    skipped_elements.push(0);
+                    length = if parts.yields_element { parts.collection } else { parts.result };
+                    expected_colons += usize::from(parts.yields_element);
+                }
                 OpenParen | OpenBracket if starts_value => skipped_elements.push(0),
                 Identifier if starts_value => match first_passed_argument(tokens, self.text) {
                     Some(argument) => {
@@ -243,8 +270,8 @@ impl StringSearch<'_> {
                     let Some(skipped) = skipped_elements.last_mut() else { return };
                     *skipped = skipped.saturating_sub(1);
                 }
-                Question => open_conditions += 1,
-                Colon if open_conditions > 0 => open_conditions -= 1,
+                Question => expected_colons += 1,
+                Colon if expected_colons > 0 => expected_colons -= 1,
                 Colon | Equal => return,
                 kind => {
                     starts_next_value = false;

@@ -1,6 +1,7 @@
 //! Deep nesting of every construct that can be nested.
 
-use super::{assert_said, handle};
+use super::{assert_said, handle, rf};
+use crate::helpers::program::TestDir;
 use indoc::formatdoc;
 
 const DEPTH: usize = 12_000;
@@ -52,6 +53,18 @@ fn native_syntax() {
     let depth = 256;
     let text = format!("{}{}", "b {\n".repeat(depth), "}\n".repeat(depth));
     assert_eq!(handle("a.hcl", &text), [""; 0]);
+}
+
+#[test]
+#[ignore = "takes long; .ci/run long-tests runs it"]
+fn secrets_inside_secrets() {
+    let depth = 200_000;
+    for (open, close) in [("{password=", "}"), ("f(password=", ")"), ("[for x in ", ":x]")] {
+        let text = format!("password = {}\"plum\"{}\n", open.repeat(depth), close.repeat(depth));
+        let run = rf(&TestDir::new(&[("a.hcl", &text)]), &["lint"]);
+        assert_eq!(run.status, Some(1));
+        assert!(!run.out.contains("plum"), "{open}");
+    }
 }
 
 #[test]

@@ -25,7 +25,8 @@ TOLERANCE_PERCENT = 3
 # The lowest count of several runs is taken, for the same reason.
 RUNS = 3
 TEAMS = 150
-KEYS = 60
+# The start of a session varies by a few million instructions, which 60 keys would turn into 2% of their count.
+KEYS = 240
 # Counts without a profile, and without the simulation of caches, which is much faster than callgrind.
 COUNTER = ["valgrind", "--tool=cachegrind", "--cache-sim=no", "--cachegrind-out-file=/dev/null"]
 SAMPLES = ["samples/rootform/aws/messaging.rf.json", "samples/rootform/kubernetes/custom-resources.rf.json"]

@@ -4,7 +4,7 @@
 //! | In | Hidden |
 //! | --- | --- |
 //! | any file | the values that its schema or [its language](crate::languages::interface::Analyzer::secrets) calls secret |
-//! | any file | the strings that are assigned to a name like `password`, and the credentials in URLs |
+//! | any file | the strings that are assigned to a name like `password`, and the credentials in URLs and after `NAME=` |
 //! | a text after fixes | also the literals that were secret before them, wherever they are now |
 //! | `rf-lint.toml` | the values of `variables` |
 //! | a [confidential](Files::is_confidential) file | all values, unless it is code that users have asked to check |
@@ -37,12 +37,12 @@ use crate::source::file_types::{FileType, Language, has_variable_file_name};
 use crate::source::is_outside;
 use crate::source::path::in_current_directory;
 use crate::span::{Span, merged, overlapping};
+use crate::syntax::embedded_credentials::credentials_in;
 use crate::syntax::markdown::MarkdownFile;
 use crate::syntax::misquoted::{add_possible_rests, with_attached_comment};
 use crate::syntax::named_values::{literal_arguments, revealing_values_in_broken};
 use crate::syntax::secret_names::{defaults_in_type, is_named_like_secret};
 use crate::syntax::secret_strings::{OuterObjects, strings_named_like_secrets};
-use crate::syntax::url_credentials::credentials_in_urls;
 use crate::text::is_name_part;
 use parts::revealing_parts;
 use std::cell::LazyCell;
@@ -95,7 +95,7 @@ impl Derived for FileSecrets {
 
         let mut hidden = sensitive.clone();
         hidden.extend(named_strings(path, &report, &is_secret));
-        hidden.extend(credentials_in_urls(text));
+        hidden.extend(credentials_in(text));
         if let Some(carried) = files.option::<CarriedSecrets>() {
             let carried = carried.spans_in(text);
             let named = merged(hidden.clone());

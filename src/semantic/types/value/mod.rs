@@ -24,7 +24,7 @@ pub(crate) mod set_order;
 use super::Marks;
 use super::causes::CauseId;
 use crate::semantic::eval::Number;
-use crate::syntax::url_credentials::credentials_in_urls;
+use crate::syntax::embedded_credentials::credentials_in;
 use crate::text::compare_names;
 use knowledge::Knowledge;
 use smol_str::SmolStr;
@@ -223,7 +223,7 @@ impl Type {
             if value == partial::UNKNOWN_TEXT { Knowledge::Partial } else { Knowledge::Constant };
 
         let weight = 1 + (value.len() / BYTES_PER_PART) as u32;
-        let marks = Marks::HIDDEN.when(!credentials_in_urls(&value).is_empty());
+        let marks = Marks::HIDDEN.when(!credentials_in(&value).is_empty());
         Self { weight, marks, ..Self::leaf(TypeShape::String(Some(value)), knowledge) }
     }
 

@@ -10,21 +10,25 @@
 
 use super::diagnostic;
 use crate::diagnostic::Diagnostic;
+use crate::fmt::{WrapperAnalysis, WrapperRules};
 use crate::languages::rootform::passes::Source;
 use crate::languages::rootform::typing::refers_to_name;
 use crate::schema::Value;
+use crate::span::Span;
 use crate::syntax::document::{Document, ValueRef};
 use crate::syntax::literal::{elements, group, layers, span_of};
 use crate::syntax::token::{Token, TokenKind};
-use crate::syntax::unwrap::{ValuePosition, innermost};
+use crate::syntax::unwrap::{ValuePosition, find_wrappers, innermost};
+use foldhash::HashSet;
 
 pub(super) fn check(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
-    let Document::Native { text, tokens, .. } = source.document else { return };
+    let Document::Native { text, tokens, outline } = source.document else { return };
     // This search only saves time.
     if !source.document.may_hold("${") {
         return;
     }
 
+    let mut diagnostics = Vec::new();
     for body in source.bodies() {
         for (attribute, expected) in body.attributes() {
             let ValueRef::Native(value) = attribute.value else { continue };
@@ -34,9 +38,18 @@ pub(super) fn check(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
                 Some(token) if token.kind == TokenKind::Newline => ValuePosition::EndOfLine,
                 _ => ValuePosition::WithinLine,
             };
-            check_value(text, expected, value, position, out);
+            check_value(text, expected, value, position, &mut diagnostics);
         }
     }
+
+    // A bare name is an error with or without its wrapper, and only the wrapper lets another program fill it in.
+    let analysis = WrapperAnalysis::new(text, tokens, outline, WrapperRules::Hcl2);
+    let placeholders: HashSet<Span> =
+        find_wrappers(text, tokens, source.document.words(TokenKind::OpenInterpolation))
+            .filter(|wrapper| analysis.is_placeholder(wrapper))
+            .map(|wrapper| wrapper.around.span)
+            .collect();
+    out.extend(diagnostics.into_iter().filter(|found| !placeholders.contains(&found.span)));
 }
 
 /// Checks a value and, if the schema expects a list, its items.

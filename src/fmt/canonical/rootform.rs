@@ -8,12 +8,15 @@ use super::passes::{
     as_integer, may_have_wrapper, remove_wrapper, write_as_literal, write_integers,
 };
 use super::suppressed::SuppressedValues;
+use super::unneeded_wrappers::{WrapperAnalysis, WrapperRules};
 use super::value::{AttributeValue, LineJoining};
+use super::wrappers::wrappers_in;
 use crate::diagnostic::edit::Edit;
 use crate::fmt::document::TokenDocument;
 use crate::languages::rootform::grammar::STRUCTURE;
 use crate::schema::{BodyId, Value};
-use crate::syntax::literal::is_trivia;
+use crate::span::{merged, overlapping};
+use crate::syntax::literal::{is_trivia, span_of};
 use crate::syntax::token::{Token, TokenKind};
 use hcl_edit::expr::Expression;
 
@@ -22,8 +25,7 @@ pub(in crate::fmt) fn edits(doc: &TokenDocument, writes_literals: bool) -> Vec<E
     let mut edits = Vec::new();
     label::quote_all(doc, &mut edits);
 
-    let passes = ValuePasses { doc, writes_literals, suppressed: SuppressedValues::find(doc) };
-    passes.edit_body(None, STRUCTURE.file, &mut edits);
+    ValuePasses::new(doc, writes_literals).edit_body(None, STRUCTURE.file, &mut edits);
     edits
 }
 
@@ -33,9 +35,15 @@ struct ValuePasses<'a> {
     /// Whether constant strings and integers become direct literals.
     writes_literals: bool,
     suppressed: SuppressedValues,
+    wrappers: WrapperAnalysis<'a>,
 }
 
-impl ValuePasses<'_> {
+impl<'a> ValuePasses<'a> {
+    fn new(doc: &'a TokenDocument<'a>, writes_literals: bool) -> Self {
+        let wrappers = WrapperAnalysis::new(doc.text, doc.tokens, doc.outline, WrapperRules::Hcl2);
+        Self { doc, writes_literals, suppressed: SuppressedValues::find(doc), wrappers }
+    }
+
     /// Adds the edits for the values in `block`, at any depth. `None` stands for the file.
     fn edit_body(&self, block: Option<usize>, body: BodyId, edits: &mut Vec<Edit>) {
         let doc = self.doc;
@@ -67,7 +75,21 @@ impl ValuePasses<'_> {
         let equivalence = Equivalence::OfKind(kind);
         let value =
             AttributeValue { doc, attribute, equivalence, joining: LineJoining::KeepingShape };
-        value.rewrite(|parsed, edits| self.run(parsed, &parsed.expr, kind, edits), edits);
+        let pass = |parsed: &ParsedValue, edits: &mut Vec<Edit>| {
+            self.run(parsed, &parsed.expr, kind, edits);
+            self.keep_placeholders(attribute, edits);
+        };
+        value.rewrite(pass, edits);
+    }
+
+    /// Drops the `edits` for the value of an attribute that would unwrap a placeholder like `"${VERSION}"`.
+    fn keep_placeholders(&self, attribute: usize, edits: &mut Vec<Edit>) {
+        let wrappers = wrappers_in(self.doc, attribute);
+        let placeholders = wrappers.filter(|wrapper| self.wrappers.is_placeholder(wrapper));
+        let spans = merged(placeholders.map(|wrapper| wrapper.around.span).collect());
+
+        let value_start = span_of(self.doc.value(attribute)).start;
+        edits.retain(|edit| overlapping(&spans, edit.span.shifted(value_start)).is_empty());
     }
 
     /// Checks whether a pass may change a value. This only needs the tokens, so that most values are not parsed.
@@ -174,8 +196,7 @@ mod tests {
             let list = Value::List(Box::new(Value::Static));
             for kind in [Value::Static, Value::Assertion, Value::Reference, list] {
                 for writes_literals in [true, false] {
-                    let suppressed = SuppressedValues::find(&doc);
-                    let passes = ValuePasses { doc: &doc, writes_literals, suppressed };
+                    let passes = ValuePasses::new(&doc, writes_literals);
 
                     let mut edits = Vec::new();
                     passes.run(&value, &value.expr, &kind, &mut edits);

@@ -57,7 +57,7 @@ impl FileRenderer<'_> {
         }
 
         // If there is a preview, the help becomes its title.
-        let preview = diagnostic.format_preview();
+        let preview = diagnostic.format_preview().filter(|preview| preview.has_lines());
         if let Some(text) = &diagnostic.help
             && preview.is_none()
         {
@@ -110,6 +110,16 @@ impl FileRenderer<'_> {
 
     /// Returns the source at a diagnostic and at its related places, with the renderer that knows their origins.
     fn snippets(&self, diagnostic: &Diagnostic) -> (SnippetRenderer, Vec<LabeledSnippet>) {
+        if let Some(preview) = diagnostic.format_preview() {
+            let (text, span) = unformatted::excerpt_source(preview);
+            let file = ShownFile { index: &LineIndex::new(&text), hidden: &[], ..self.file };
+            let labels = [SnippetLabel { span, text: &diagnostic.label }];
+
+            let mut renderer = SnippetRenderer::new(self.style, preview.first_line as u32);
+            let snippets = renderer.snippets(file, &labels, AnnotationKind::Primary);
+            return (renderer, snippets);
+        }
+
         let mut labels = vec![SnippetLabel { span: diagnostic.span, text: &diagnostic.label }];
         let in_same_file = diagnostic.related.iter().filter(|related| related.file.is_none());
         labels.extend(in_same_file.map(label_of));

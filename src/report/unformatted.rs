@@ -33,6 +33,11 @@ fn first_changed_line(text: &str, formatted: &str) -> Span {
         .map(|(old, _)| old.len())
         .sum();
 
+    line_at(text, start)
+}
+
+/// Returns the span of the line that starts at the offset `start`, without its indentation.
+fn line_at(text: &str, start: usize) -> Span {
     let line = text[start..].lines().next().unwrap_or_default();
     let indentation = line.len() - line.trim_start().len();
     Span::new(start + indentation, start + line.len())
@@ -41,6 +46,14 @@ fn first_changed_line(text: &str, formatted: &str) -> Span {
 /// Returns the diagnostic for a file whose formatted text has not passed a check.
 pub(crate) fn rejected(reason: &Rejection) -> Diagnostic {
     Diagnostic::new(NAME, Span::default(), format!("cannot format the file: {reason}"))
+}
+
+/// Returns a text that only has the first difference of a preview, on its own line, and the span to underline there.
+pub(super) fn excerpt_source(preview: &FormatPreview) -> (String, Span) {
+    let start = preview.first_line - 1;
+    let text = "\n".repeat(start) + &preview.first_difference;
+    let span = line_at(&text, start);
+    (text, span)
 }
 
 /// Appends the lines before and after formatting, in the layout of the patch of a fix.
@@ -55,7 +68,7 @@ pub(super) fn render_preview(preview: &FormatPreview, style: Style, out: &mut St
     const RED: anstyle::Style = AnsiColor::BrightRed.on_default();
     const GREEN: anstyle::Style = AnsiColor::BrightGreen.on_default();
 
-    let FormatPreview { first_line, removed, added } = preview;
+    let FormatPreview { first_line, removed, added, .. } = preview;
     let last_line = first_line + removed.len().max(added.len()) - 1;
     let digits = last_line.to_string().len();
     let width = style.width.saturating_sub(digits + " + ".len()).max(MIN_SOURCE_WIDTH);

@@ -20,13 +20,22 @@ pub(super) enum Remedy {
     QuietlyRefused(Arc<Refusal>),
 }
 
-/// The first lines that formatting would change, without their secrets.
+/// The first lines that formatting would change, without their secrets and the text of their strings.
 #[derive(PartialEq, Eq, Debug)]
 pub(crate) struct FormatPreview {
     /// The number of the first line, from 1.
     pub(crate) first_line: usize,
+    /// That line, which takes the place of the source in the diagnostic's excerpt.
+    pub(crate) first_difference: String,
+    /// The lines before and after formatting. Both are empty if they wouldn't explain the change.
     pub(crate) removed: Vec<String>,
     pub(crate) added: Vec<String>,
+}
+
+impl FormatPreview {
+    pub(crate) const fn has_lines(&self) -> bool {
+        !self.removed.is_empty() || !self.added.is_empty()
+    }
 }
 
 impl Diagnostic {

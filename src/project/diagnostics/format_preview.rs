@@ -1,13 +1,15 @@
 //! The first lines of a file that formatting would change, for the text output of `rf check`.
 
+use super::string_texts::{string_texts, unchanged_strings};
 use crate::diagnostic::facts::FormatPreview;
 use crate::diagnostic::{Diagnostic, HIDDEN};
-use crate::report::masked;
 use crate::source::diff;
-use crate::span::{Span, overlapping};
+use crate::source::file_types::FileType;
+use crate::span::{Span, merged, overlapping};
 use foldhash::HashMap;
 use similar::DiffTag;
 use std::cell::LazyCell;
+use std::iter::zip;
 
 /// Maximum number of lines that are shown, both before and after formatting.
 const MAX_LINES: usize = 6;
@@ -15,42 +17,81 @@ const MAX_LINES: usize = 6;
 /// Number of lines that are compared, from the first difference on.
 const COMPARED_LINES: usize = 100;
 
-/// A line of the unformatted file.
+/// A line of a file, with the parts that aren't shown. Their spans are relative to its start.
 struct SourceLine<'a> {
     text: &'a str,
-    /// The parts of the line that are secret, relative to its start.
     secrets: Vec<Span>,
+    /// The text of its strings.
+    strings: Vec<Span>,
 }
 
-/// Adds the first change to the `diagnostic` for an unformatted `text` with these sorted `secrets`.
+/// A file that formatting would change.
+#[derive(Clone, Copy)]
+pub(super) struct UnformattedText<'a> {
+    pub(super) text: &'a str,
+    pub(super) file_type: FileType,
+    /// In order.
+    pub(super) secrets: &'a [Span],
+}
+
+/// Adds the first change to the `diagnostic` for an unformatted file.
 pub(super) fn with_first_change(
     diagnostic: Diagnostic,
-    text: &str,
-    secrets: &[Span],
+    UnformattedText { text, file_type, secrets }: UnformattedText<'_>,
     formatted: &str,
 ) -> Diagnostic {
     let old_lines: Vec<&str> = text.split_inclusive('\n').collect();
     let new_lines: Vec<&str> = formatted.split_inclusive('\n').collect();
-    let first = old_lines.iter().zip(&new_lines).take_while(|(old, new)| old == new).count();
+    let first = zip(&old_lines, &new_lines).take_while(|(old, new)| old == new).count();
     let (removed, added) = first_change(&old_lines[first..], &new_lines[first..]);
+
+    let [old_strings, new_strings] = unchanged_strings([text, formatted], file_type);
+    let source = source_lines(&old_lines, secrets, &old_strings);
+    let mut preview = excerpt_at(first, &source);
 
     // The first lines of a long move would read as if other code replaced the moved code.
     let is_too_long = removed.len().max(added.len()) > MAX_LINES;
     if is_too_long && is_reordered(removed, added) {
-        return diagnostic.label("formatting changes the order of the items");
+        let diagnostic = diagnostic.label("formatting changes the order of the items");
+        return diagnostic.with_format_preview(preview);
     }
 
-    let source = with_secrets(&old_lines, secrets);
     let removed = &source[first..][..removed.len()];
-    let show_new_line = |line: &&str| {
-        if secrets.is_empty() { (*line).to_owned() } else { hide_secrets(line, removed, &source) }
+    let show_new_line = |line: SourceLine<'_>| {
+        if secrets.is_empty() {
+            return line.shown();
+        }
+        match trace_secrets(line.text, removed, &source) {
+            Some(secrets) => SourceLine { secrets, ..line }.shown(),
+            None => HIDDEN.to_owned(),
+        }
     };
+    let added = source_lines(&new_lines[..first + added.len()], &[], &new_strings);
 
-    diagnostic.with_format_preview(FormatPreview {
+    preview.removed = first_lines(removed.iter().map(SourceLine::shown));
+    preview.added = first_lines(added.into_iter().skip(first).map(show_new_line));
+    diagnostic.with_format_preview(preview)
+}
+
+/// Hides the strings in the excerpt of a `diagnostic` for a file that has no formatted text to compare with.
+pub(super) fn without_change(
+    diagnostic: Diagnostic,
+    UnformattedText { text, file_type, secrets }: UnformattedText<'_>,
+) -> Diagnostic {
+    let lines: Vec<&str> = text.split_inclusive('\n').collect();
+    let source = source_lines(&lines, secrets, &string_texts(text, file_type));
+    let first = text[..diagnostic.span.start as usize].matches('\n').count();
+    diagnostic.with_format_preview(excerpt_at(first, &source))
+}
+
+/// Returns a preview that only has the line with the index `first`.
+fn excerpt_at(first: usize, source: &[SourceLine<'_>]) -> FormatPreview {
+    FormatPreview {
         first_line: first + 1,
-        removed: first_lines(removed.iter().map(SourceLine::masked)),
-        added: first_lines(added.iter().map(show_new_line)),
-    })
+        first_difference: source.get(first).map_or_default(SourceLine::shown),
+        removed: Vec::new(),
+        added: Vec::new(),
+    }
 }
 
 /// Returns the lines at the start of `old`, and the lines at the start of `new` that take their place. If code moves,
@@ -113,49 +154,61 @@ fn first_lines(lines: impl ExactSizeIterator<Item = String>) -> Vec<String> {
     lines.take(MAX_LINES).chain(ellipsis).collect()
 }
 
-/// Gives each line the parts of the `secrets` that it contains.
-fn with_secrets<'a>(lines: &[&'a str], secrets: &[Span]) -> Vec<SourceLine<'a>> {
+/// Gives each line the parts of the `secrets` and `strings` that it contains.
+fn source_lines<'a>(lines: &[&'a str], secrets: &[Span], strings: &[Span]) -> Vec<SourceLine<'a>> {
     let mut source = Vec::with_capacity(lines.len());
     let mut start = 0;
     for text in lines {
         let line = Span::new(start, start + text.len());
-        let within_line = |secret: &Span| Span {
-            start: secret.start.max(line.start) - line.start,
-            end: secret.end.min(line.end) - line.start,
+        let within_line = |span: &Span| Span {
+            start: span.start.max(line.start) - line.start,
+            end: span.end.min(line.end) - line.start,
         };
-        source.push(SourceLine {
-            text,
-            secrets: overlapping(secrets, line).iter().map(within_line).collect(),
-        });
+        let [secrets, strings] = [secrets, strings]
+            .map(|spans| overlapping(spans, line).iter().map(within_line).collect());
+        source.push(SourceLine { text, secrets, strings });
         start += text.len();
     }
     source
 }
 
-/// Returns a formatted `line` without its secrets. Only the unformatted file was searched for secrets, so the line is
-/// traced back to that file. `replaced` are the lines whose place it takes.
-fn hide_secrets(line: &str, replaced: &[SourceLine<'_>], source: &[SourceLine<'_>]) -> String {
+/// Returns the secrets in a formatted `line`, or `None` if any part may be one. Only the unformatted file was searched
+/// for secrets, so the line is traced back to that file. `replaced` are the lines whose place it takes.
+fn trace_secrets(
+    line: &str,
+    replaced: &[SourceLine<'_>],
+    source: &[SourceLine<'_>],
+) -> Option<Vec<Span>> {
     // Most lines only get other spaces.
     let mut candidates = replaced.iter().chain(source);
     if let Some(original) = candidates.find(|original| original.differs_only_in_spaces(line)) {
-        let secrets: Vec<Span> =
-            original.secrets.iter().map(|secret| original.span_in(line, *secret)).collect();
-        return masked(line, &secrets).into_owned();
+        return Some(
+            original.secrets.iter().map(|secret| original.span_in(line, *secret)).collect(),
+        );
     }
 
     // `name = "${var.name}"` becomes `name = var.name`.
     let is_public = replaced.iter().all(|original| original.secrets.is_empty());
     let is_old_word = |word: &str| replaced.iter().any(|original| original.text.contains(word));
-    if is_public && line.split(|c: char| !c.is_alphanumeric()).all(is_old_word) {
-        return line.to_owned();
-    }
-
-    if line.trim().is_empty() { line.to_owned() } else { HIDDEN.to_owned() }
+    let has_old_words = is_public && line.split(|c: char| !c.is_alphanumeric()).all(is_old_word);
+    (has_old_words || line.trim().is_empty()).then(Vec::new)
 }
 
 impl SourceLine<'_> {
-    fn masked(&self) -> String {
-        masked(self.text, &self.secrets).into_owned()
+    /// Returns the line without its secrets, and with `…` for the text of its strings.
+    fn shown(&self) -> String {
+        let mut omitted = [&self.secrets[..], &self.strings].concat();
+        omitted.retain(|span| !span.is_empty());
+
+        let mut line = String::new();
+        let mut end = 0;
+        for span in merged(omitted) {
+            let is_string = self.strings.binary_search(&span).is_ok();
+            line += &self.text[end..span.start as usize];
+            line += if is_string { "…" } else { HIDDEN };
+            end = span.end as usize;
+        }
+        line + &self.text[end..]
     }
 
     fn differs_only_in_spaces(&self, other: &str) -> bool {

@@ -12,6 +12,7 @@ mod of_file;
 mod omissions;
 mod renamed_blocks;
 mod skipped;
+mod string_texts;
 pub(super) mod superseded;
 mod unformatted;
 mod unmatched_patterns;

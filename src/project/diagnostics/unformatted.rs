@@ -1,6 +1,6 @@
 //! Completes the diagnostic for an unformatted file with its first change, and with a command that formats it.
 
-use super::format_preview::with_first_change;
+use super::format_preview::{UnformattedText, with_first_change, without_change};
 use crate::diagnostic::Diagnostic;
 use crate::project::file::{FilePurpose, ProjectFile};
 use crate::project::{FileDiagnostics, Project};
@@ -15,6 +15,8 @@ impl Project {
         results: &FileDiagnostics<'_>,
     ) -> Option<Diagnostic> {
         let mut diagnostic = file.unformatted(self)?.clone();
+        let FileDiagnostics { text, sensitive, .. } = *results;
+        let source = UnformattedText { text, file_type: file.entry.file_type, secrets: sensitive };
         if !diagnostic.is_fixed_by_formatting() {
             return Some(diagnostic);
         }
@@ -31,12 +33,11 @@ impl Project {
             diagnostic = diagnostic.fixed_by_formatting_elsewhere();
         }
 
-        let FileDiagnostics { text, sensitive, .. } = *results;
         Some(match self.formatted_text(&file.entry.path, text, None) {
             Some(formatted) if formatted != text => {
-                with_first_change(diagnostic, text, sensitive, &formatted)
+                with_first_change(diagnostic, source, &formatted)
             }
-            _ => diagnostic,
+            _ => without_change(diagnostic, source),
         })
     }
 }

@@ -68,7 +68,8 @@ fn values_stay_hidden_if_their_declaration_cannot_be_read() {
                 let run = dir.rf(command);
                 let output = run.out + &run.err;
                 assert!(output.contains("pin") && !output.contains("zqx"), "{output}");
-                assert_eq!(output.contains("\"./m\""), file.0 == "main.tf", "{output}");
+                let shows_source = file.0 == "main.tf" && command.contains(&"--diff");
+                assert_eq!(output.contains("\"./m\""), shows_source, "{output}");
             }
         }
     }

@@ -300,6 +300,17 @@ def validations(n: Input) -> Files:
     return {"main.tf": calls, "called/main.tf": COSTLY_VALIDATION}
 
 
+def recorded_instances(n: Input) -> Files:
+    """Returns a block whose instances all fail, and a baseline entry for them that has to be compared and replaced."""
+    entry = {"path": "main.tf", "item": "resource.terraform_data.a.input", "lint": "wrong-type", "source": "5d1dde99"}
+    instances = {"*": dict.fromkeys(n.each("#"), 1)}
+    return {
+        "main.tf": 'resource "terraform_data" "a" {\n  for_each = local.a\n  input = 1 + each.value\n}\n',
+        "locals.tf": "locals {\n  a = {\n" + n.text('key_# = "text"\n') + "}\n}\n",
+        "rf-baseline.jsonl": '{"version":1}\n' + json.dumps({**entry, "message": "", "instances": instances}),
+    }
+
+
 def templates(n: Input) -> Files:
     calls = n.text('t# = templatefile("${path.module}/page.tftpl", { port = # })\n')
     return {**local_values(calls), "page.tftpl": 'line ${port} ${lower("A")}\n' * 5000}
@@ -507,6 +518,7 @@ TIMED = {
     "changed-files": COUNTED["changed-files"],
     # These cost much more than the size of their text.
     "copies": Benchmark(copies, size=3000),
+    "recorded-instances": Benchmark(recorded_instances, "lint --write-baseline", size=199),
     "validations": Benchmark(validations, size=30),
     "templates": Benchmark(templates, size=30),
     "patterns": Benchmark(patterns, size=150),

@@ -13,6 +13,7 @@
 mod fix;
 
 use crate::diagnostic::Diagnostic;
+use crate::diagnostic::facts::SilentChange;
 use crate::diagnostic::refusal::MigrationRefusal;
 use crate::languages::lint_files::migrations::{Migration, provider_migrations};
 use crate::languages::terraform::constructs::ignore_changes::may_cover;
@@ -68,7 +69,7 @@ fn check_upgrade(upgrade: &ProviderUpgrade, context: &ModuleContext<'_>) {
 
         let mut diagnostic = default_use.diagnostic(&matched, upgrade);
         if !matched.migration.is_required {
-            diagnostic.mark_as_needing_old_version();
+            diagnostic.set_silent_change(SilentChange::NeedsOldVersion);
         }
         fix::add_fix(&mut diagnostic, &matched, default_use.owner, upgrade, context);
 

@@ -15,6 +15,7 @@ mod coverage;
 mod suggestions;
 
 use crate::diagnostic::Diagnostic;
+use crate::diagnostic::facts::InstanceKey;
 use crate::languages::terraform::pass::policies::{
     ANY, ActionScope, IamPolicy, IamService, PolicyPart, PolicyPlace,
 };
@@ -68,7 +69,8 @@ fn check_action(
         // An unknown action that resembles no known action may be newer than the table.
         let shown_name = if place.is_secret { "…" } else { name };
         let suggestion = suggest_action(text, &prefix, name, shown_name)?;
-        let diagnostic = unknown_action(place, text, &suggestion);
+        let mut diagnostic = unknown_action(place, text, &suggestion);
+        diagnostic.nest_in_instance(&[InstanceKey::Named(suggestion.as_str().into())]);
         return Some(diagnostic.harmless_if(coverage.has_action(&suggestion)));
     };
 

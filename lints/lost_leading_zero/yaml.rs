@@ -15,14 +15,14 @@ use std::path::PathBuf;
 
 pub(super) fn check(context: &ModuleContext<'_>) {
     // A file is reported at the first call that decodes it.
-    let mut decoded_files = BTreeMap::new();
+    let mut decoded_files: BTreeMap<_, Vec<_>> = BTreeMap::new();
     context.visit_first_arguments("yamldecode", &mut |file, argument| {
         for path in files_behind(context, file, argument) {
-            decoded_files.entry(path).or_insert((file, argument));
+            decoded_files.entry(path).or_default().push((file, argument));
         }
     });
 
-    for (path, (file, argument)) in decoded_files {
+    for (path, calls) in decoded_files {
         let text = context.files().text_up_to(&path, FileLookup::MAX_TEXT_SIZE).unwrap_or_default();
 
         // Fast path: most files need not be parsed again.
@@ -35,7 +35,8 @@ pub(super) fn check(context: &ModuleContext<'_>) {
         for line in lines_of_plain_scalars(&text, is_account_id) {
             let message = format!("the number in line {line} of `{name}` loses its leading zero");
             let help = "if it is an account ID, put it in quotes";
-            context.report(file, Diagnostic::new(NAME, argument, message).help(help));
+            let diagnostic = Diagnostic::new(NAME, Span::at(0), message).help(help);
+            context.report_module_fact(calls.iter().copied(), &diagnostic);
         }
     }
 }

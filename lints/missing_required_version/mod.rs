@@ -38,12 +38,17 @@ fn check(context: &ModuleContext<'_>) {
     }
 
     let tflint_locations = locations_in_tflint(module);
-    let (noun, location) = if context.options.text("modules") == "all" {
-        ("module", tflint_locations.first().copied())
+    let (noun, mut locations) = if context.options.text("modules") == "all" {
+        ("module", tflint_locations.clone())
     } else {
-        ("root module", location_in_unconstrained_root(context))
+        ("root module", locations_in_unconstrained_root(context))
     };
-    let Some((file, span)) = location else { return };
+    let Some(&(_, span)) = locations.first() else { return };
+
+    // Without a `terraform` block, the choice of the file depends on which other files there are.
+    if span.is_empty() {
+        locations.extend(module.configuration_files().map(|(file, _)| (file, span)));
+    }
 
     // A `tflint-ignore` comment is where `tflint` reports the problem, which can differ from `span`.
     let mut comments = TflintLookup::new(context);
@@ -55,7 +60,7 @@ fn check(context: &ModuleContext<'_>) {
 
     let diagnostic = Diagnostic::new(NAME, span, format!("{noun} without `required_version`"))
         .help("add `required_version = \">= …\"` to the `terraform` block");
-    context.report(file, diagnostic);
+    context.report_module_fact(locations, &diagnostic);
     context.fix_with(|context, diagnostics| {
         context.fix_each(diagnostics, &|_file, _span| add_constraint(context));
     });
@@ -69,32 +74,31 @@ fn has_constraint(module: &Module) -> bool {
 }
 
 /// Returns where to report the module, if it looks like a root module and no caller constrains the version for it.
-fn location_in_unconstrained_root(context: &ModuleContext<'_>) -> Option<(FileId, Span)> {
-    let location = first_root_block(context.module)?;
+fn locations_in_unconstrained_root(context: &ModuleContext<'_>) -> Vec<(FileId, Span)> {
+    let locations = root_blocks(context.module);
 
     // A module with a `provider` block can still be a called module. It then needs no constraint if its
     // callers have one.
-    if context.holds_on_all_call_chains(&has_constraint) {
-        return None;
+    if locations.is_empty() || context.holds_on_all_call_chains(&has_constraint) {
+        return Vec::new();
     }
-    Some(location)
+    locations
 }
 
-/// Returns the file and the header of the first block that only a root module should have: a backend, or
-/// the configuration of a provider.
-fn first_root_block(module: &Module) -> Option<(FileId, Span)> {
+/// Returns the files and the headers of the blocks that only a root module should have: a backend, or the configuration
+/// of a provider.
+fn root_blocks(module: &Module) -> Vec<(FileId, Span)> {
+    let mut locations = Vec::new();
     for (file_id, file) in module.configuration_files() {
-        if let Some(backend) = file.backend {
-            return Some((file_id, backend));
-        }
+        locations.extend(file.backend.map(|backend| (file_id, backend)));
 
         for definition in &file.definitions {
             if definition.provider().is_some_and(|provider| !provider.is_passed_by_caller) {
-                return Some((file_id, definition.header));
+                locations.push((file_id, definition.header));
             }
         }
     }
-    None
+    locations
 }
 
 /// Returns where `tflint` may report the module: at a `terraform` block, or else at the start of the main file.

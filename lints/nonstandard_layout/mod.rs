@@ -36,11 +36,8 @@ fn check_missing_files(context: &ModuleContext<'_>) {
         return;
     }
 
-    let mut file_ids = module.configuration_files().map(|(file_id, _)| file_id);
-    let Some(first_file) = file_ids.find(|&file_id| !context.module.files[file_id].is_json())
-    else {
-        return;
-    };
+    let native_files = module.configuration_files().filter(|(_, file)| !file.is_json());
+    let starts: Vec<_> = native_files.map(|(file_id, _)| (file_id, Span::at(0))).collect();
 
     let require_file = |stem: &str| {
         if module.configuration_files().all(|(_, file)| &*file.stem != stem) {
@@ -48,7 +45,7 @@ fn check_missing_files(context: &ModuleContext<'_>) {
             let diagnostic = Diagnostic::new(NAME, Span::at(0), message)
                 .with_subjects([stem])
                 .help("create the file; it can be empty");
-            context.report(first_file, diagnostic);
+            context.report_module_fact(starts.iter().copied(), &diagnostic);
         }
     };
 

@@ -2,7 +2,7 @@
 
 pub(crate) use super::NAME;
 use crate::diagnostic::edit::Fix;
-use crate::diagnostic::{Assumptions, Diagnostic, Location};
+use crate::diagnostic::{Assumptions, Diagnostic};
 use crate::span::{Name, Span};
 use crate::suggest::{did_you_mean, similar_name};
 use crate::text::{listed, spelled};
@@ -65,22 +65,13 @@ impl UndefinedSymbol<'_> {
 }
 
 /// Reports the first use of a `variable` in a Terraform directory that does not look like a module. `local` is
-/// the address of a local value with the same name. The `value` in a variable file shows that the directory is run on its own.
-pub(crate) fn fragment(
-    span: Span,
-    variable: &str,
-    local: Option<&str>,
-    value: Option<Location>,
-) -> Diagnostic {
+/// the address of a local value with the same name.
+pub(crate) fn fragment(span: Span, variable: &str, local: Option<&str>) -> Diagnostic {
     let message = format!("`{variable}` is used, but this directory declares no variables");
-    let diagnostic = Diagnostic::new(NAME, span, message)
+    Diagnostic::new(NAME, span, message)
         .help("is `variables.tf` missing? if this directory is a module of its own, declare the variables")
-        .help_if_any(local.map(did_you_mean));
-
-    match value {
-        Some(value) => diagnostic.related_at(value, "a variable file sets one here").warning(),
-        None => diagnostic.harmless(),
-    }
+        .help_if_any(local.map(did_you_mean))
+        .warning()
 }
 
 /// Changes the diagnostic for a name in a Nomad job, if the file at `part` declares it.

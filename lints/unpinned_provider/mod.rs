@@ -22,6 +22,7 @@ use crate::lint::{TflintLookup, declare_lint};
 use crate::span::Span;
 use foldhash::HashSet;
 use std::cell::LazyCell;
+use std::collections::BTreeMap;
 use uses::{ProviderUse, provider_uses};
 
 declare_lint! {
@@ -46,48 +47,58 @@ fn check(context: &ModuleContext<'_>) {
         return;
     }
 
-    // Each provider is reported once: at its entry in `required_providers`, or else at its first use.
-    let pinned = pinned_providers(module);
-    let pinned_or_listed = check_entries(pinned, context);
-    check_first_uses(pinned_or_listed, context);
+    let tflint_suppressions = LazyCell::new(|| providers_with_tflint_comment(context));
+    for (name, UnpinnedProvider { entries, uses }) in unpinned_providers(module) {
+        if (entries.is_empty() && tflint_suppressions.contains(name))
+            || is_pinned_by_callers(context, name)
+        {
+            continue;
+        }
+
+        let help = if entries.is_empty() {
+            help_for_missing_entry(context, name)
+        } else {
+            "add a `version`".to_owned()
+        };
+        let message = format!("no version constraint for provider `{name}`");
+        let diagnostic = Diagnostic::new(NAME, Span::at(0), message).with_subjects([name]);
+
+        // It's reported at its entry in `required_providers`, or else at its first use.
+        context.report_module_fact(entries.into_iter().chain(uses), &diagnostic.help(help));
+    }
 }
 
-/// Reports the first entry in `required_providers` of each provider that is not among the `skipped` providers.
-/// Returns those providers together with all providers that have an entry.
-fn check_entries<'a>(
-    mut skipped: HashSet<&'a str>,
-    context: &ModuleContext<'a>,
-) -> HashSet<&'a str> {
-    for (file_id, file) in context.module.configuration_files() {
+/// The places of a provider without a constraint.
+#[derive(Default)]
+struct UnpinnedProvider {
+    /// Its names in `required_providers`.
+    entries: Vec<(FileId, Span)>,
+    /// The headers of the blocks that use it.
+    uses: Vec<(FileId, Span)>,
+}
+
+/// Returns the providers for which a module has no constraint, by their local names.
+fn unpinned_providers(module: &Module) -> BTreeMap<&str, UnpinnedProvider> {
+    let pinned = pinned_providers(module);
+    let mut providers: BTreeMap<&str, UnpinnedProvider> = BTreeMap::new();
+
+    for (file_id, file) in module.configuration_files() {
         for entry in &file.required_providers {
             let name = &*entry.name.name;
-
-            let is_first_entry = skipped.insert(name);
-            if is_first_entry && !is_pinned_by_callers(context, name) {
-                let diagnostic = missing_constraint(name, entry.name.span).help("add a `version`");
-                context.report(file_id, diagnostic);
+            if !pinned.contains(name) {
+                providers.entry(name).or_default().entries.push((file_id, entry.name.span));
             }
         }
     }
-    skipped
-}
 
-/// Reports the first block that uses each provider, except for the `skipped` providers.
-fn check_first_uses<'a>(mut skipped: HashSet<&'a str>, context: &ModuleContext<'a>) {
-    let suppressed_providers = LazyCell::new(|| providers_with_tflint_comment(context));
-
-    for (file_id, definition) in configuration_definitions(context.module) {
-        let Some(name) = definition.provider_name() else { continue };
-
-        let is_first_use = skipped.insert(name);
-        if is_first_use
-            && !suppressed_providers.contains(name)
-            && !is_pinned_by_callers(context, name)
+    for (file_id, definition) in configuration_definitions(module) {
+        if let Some(name) = definition.provider_name()
+            && !pinned.contains(name)
         {
-            let help = help_for_missing_entry(context, name);
-            context.report(file_id, missing_constraint(name, definition.header).help(help));
+            providers.entry(name).or_default().uses.push((file_id, definition.header));
         }
     }
+    providers
 }
 
 /// Returns the help for a provider that is not in `required_providers`.
@@ -106,11 +117,6 @@ pub(super) fn other_source_in_caller(context: &ModuleContext<'_>, name: &str) ->
     let mut addresses =
         context.callers().into_iter().filter_map(|caller| caller.requirements.known_address(name));
     addresses.find(|address| *address != address_here)
-}
-
-fn missing_constraint(name: &str, span: Span) -> Diagnostic {
-    Diagnostic::new(NAME, span, format!("no version constraint for provider `{name}`"))
-        .with_subjects([name])
 }
 
 /// Returns the definitions outside of tests and variable files, each with its file.

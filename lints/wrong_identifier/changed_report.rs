@@ -5,6 +5,7 @@
 use super::NAME;
 use super::changed::AttributeUse;
 use crate::diagnostic::edit::{Edit, Fix};
+use crate::diagnostic::facts::SilentChange;
 use crate::diagnostic::refusal::{MigrationRefusal, OrRefusal, refuse_if};
 use crate::diagnostic::{Diagnostic, Location};
 use crate::id::FileId;
@@ -13,6 +14,7 @@ use crate::languages::terraform::model::Declaration;
 use crate::languages::terraform::origins::SelectedName;
 use crate::languages::terraform::pass::ModuleContext;
 use crate::languages::terraform::providers::SchemaFit;
+use crate::languages::terraform::upgrade::{crosses_major, roots_before, upgrades};
 use crate::migration::is_fixable_block;
 use crate::span::Span;
 
@@ -35,6 +37,9 @@ pub(super) fn report(
     );
     let mut diagnostic = Diagnostic::new(NAME, site.span, message);
     diagnostic.set_provider(&schema_fit.address);
+    if is_changed_by_upgrade(&schema_fit.address, major, context) {
+        diagnostic.set_silent_change(SilentChange::StaysVisible);
+    }
     if let Some(argument) = distant_argument(attribute_use, &site, context) {
         diagnostic.add_related(argument, "the value is used here");
     }
@@ -51,6 +56,15 @@ pub(super) fn report(
     }
 
     context.report(site.file, diagnostic);
+}
+
+/// Checks whether the run upgrades a root of the module to the `major` version of the provider with an address.
+fn is_changed_by_upgrade(address: &str, major: u64, context: &ModuleContext<'_>) -> bool {
+    let files = context.files();
+    upgrades(files).iter().filter(|upgrade| upgrade.address == address).any(|upgrade| {
+        let roots = roots_before(&context.module.directory, address, files);
+        roots.iter().any(|root| crosses_major(root, major, upgrade, files.option()))
+    })
 }
 
 /// The place of a diagnostic in the checked module.

@@ -13,6 +13,7 @@ use super::NAME;
 use super::changed::{AttributeReach, collect_uses, connected_modules};
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, Fix};
+use crate::diagnostic::facts::SilentChange;
 use crate::diagnostic::refusal::{MigrationRefusal, OrRefusal, UpgradeRefusal, refuse_if};
 use crate::languages::lint_files::migrations::{Migration, ReferenceChange, provider_migrations};
 use crate::languages::terraform::constructs::nested_blocks::attributes_in;
@@ -221,7 +222,7 @@ impl<'a> ChangeChecker<'a> {
         let mut diagnostic = Diagnostic::new(NAME, read.name_span, message).quoting_no_secret();
         diagnostic.set_provider(provider);
         if self.has_old_root {
-            diagnostic.mark_as_needing_old_version();
+            diagnostic.set_silent_change(SilentChange::NeedsOldVersion);
         }
         let new_name = read.attribute.text(read.name_span).replacen(from, to, 1);
         let fix = Fix::risky(

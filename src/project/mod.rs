@@ -82,7 +82,7 @@ mod usage;
 pub use crate::config::ConfigError;
 pub use crate::schema::find::SchemaFailure;
 pub use crate::source::atomic_write::ReplaceError;
-pub(crate) use diagnostics::baseline::BaselineChanges;
+pub(crate) use diagnostics::baseline::{BaselineChanges, BaselineEdit};
 pub(crate) use diagnostics::error_cluster::ErrorCluster;
 pub(crate) use discovery::UncheckedReason;
 pub use discovery::error::Problem;

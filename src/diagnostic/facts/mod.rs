@@ -7,12 +7,14 @@
 
 mod command;
 mod environment;
+mod instances;
 mod note;
 mod precedence;
 mod question;
 mod remedy;
 
 pub(crate) use environment::{EnvironmentKind, FailingEnvironment, PathBase};
+pub(crate) use instances::{ANY_RUN, InstanceCounts, InstanceKey, InstancePath};
 pub(crate) use note::Note;
 pub(crate) use precedence::DiagnosticPrecedence;
 pub(crate) use question::{PathQuestion, RootQuestion};
@@ -24,6 +26,7 @@ use crate::diagnostic::{Diagnostic, Severity};
 use crate::id::FileId;
 use crate::messages::legacy_syntax;
 use crate::span::Span;
+use instances::FailingInstance;
 use remedy::Remedy;
 use smol_str::SmolStr;
 use std::collections::BTreeSet;
@@ -70,8 +73,7 @@ pub(crate) struct Facts {
     question: Option<Arc<RootQuestion>>,
     /// Why it has no fix.
     remedy: Option<Remedy>,
-    /// See [`Diagnostic::needs_old_version`].
-    needs_old_version: bool,
+    silent_change: Option<SilentChange>,
     /// The lines to show, if it is about a file that is not formatted.
     format_preview: Option<Arc<FormatPreview>>,
     /// Whether the code was valid in an early version of Rootform, although its lint isn't `legacy-syntax`.
@@ -87,7 +89,7 @@ pub(crate) struct Facts {
     program: TerraformTool,
 }
 
-/// The inputs with which a diagnostic shows. All fields are empty if it does not depend on inputs.
+/// The inputs and instances with which a diagnostic shows. All fields are empty if it does not depend on either.
 #[derive(Clone, Default, PartialEq, Eq, Debug)]
 struct FailingInputs {
     environments: Vec<FailingEnvironment>,
@@ -97,6 +99,9 @@ struct FailingInputs {
     runs: Option<RunNames>,
     /// The other runs that fail at the same place. It is empty without `runs`.
     further_failures: Vec<Arc<FurtherFailure>>,
+    /// See [`Diagnostic::fails_in_any_run`].
+    fails_in_any_run: bool,
+    instances: Vec<FailingInstance>,
 }
 
 /// How further runs fail at the place of a diagnostic. It is shown if a baseline hides the first failure.
@@ -105,6 +110,15 @@ struct FurtherFailure {
     runs: RunNames,
     /// The diagnostic for these runs, without its facts.
     text: Diagnostic,
+}
+
+/// A default or an `id` that the requested upgrade changes, although the code is valid in both versions.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum SilentChange {
+    /// It's only reported while a root module has the provider's old version.
+    NeedsOldVersion,
+    /// `rf lint` still reports it after the upgrade.
+    StaysVisible,
 }
 
 /// The part of a top-level block that a diagnostic is about, wherever that is reported. Both `acl = "private"` and
@@ -151,13 +165,12 @@ impl Diagnostic {
         }
     }
 
-    /// Checks whether an upgrade only reports it because a root module still has the provider's old version.
-    pub(crate) fn needs_old_version(&self) -> bool {
-        self.facts.needs_old_version
+    pub(crate) fn silent_change(&self) -> Option<SilentChange> {
+        self.facts.silent_change
     }
 
-    pub(crate) fn mark_as_needing_old_version(&mut self) {
-        self.facts.needs_old_version = true;
+    pub(crate) fn set_silent_change(&mut self, change: SilentChange) {
+        self.facts.silent_change = Some(change);
     }
 
     /// Records that the code was valid in an early version of Rootform, so that `rf migrate` applies its fix.
@@ -226,16 +239,36 @@ impl Diagnostic {
         if names.is_empty() { None } else { Some(names) }
     }
 
+    pub(crate) fn has_runs(&self) -> bool {
+        self.facts.inputs.runs.is_some()
+    }
+
     pub(crate) fn set_failing_runs(&mut self, runs: RunNames) {
+        for instance in &mut self.facts.inputs.instances {
+            instance.runs = Some(runs.clone());
+        }
         self.facts.inputs.runs = Some(runs);
     }
 
-    /// Adds the runs and the subjects of `repeat`, which is another diagnostic about the same mistake.
+    /// Like [`Self::set_failing_runs`], for a mistake that was found in these `runs`, but reads none of their inputs.
+    pub(crate) fn set_incidental_runs(&mut self, runs: RunNames) {
+        self.facts.inputs.runs = Some(runs);
+        self.facts.inputs.fails_in_any_run = true;
+    }
+
+    /// Checks whether its runs are [incidental](Self::set_incidental_runs), so that a further run adds no mistake.
+    pub(crate) fn fails_in_any_run(&self) -> bool {
+        self.facts.inputs.fails_in_any_run
+    }
+
+    /// Adds the runs, instances, and subjects of `repeat`, which is another diagnostic about the same mistake.
     pub(crate) fn add_failing_runs(&mut self, repeat: &Self) {
         // It's a mistake if it does harm in any run.
         self.severity = self.severity.max(repeat.severity.min(Severity::LikelyMistake));
 
         self.add_subjects(repeat.subjects());
+        self.add_failing_instances(repeat);
+        self.facts.inputs.fails_in_any_run &= repeat.fails_in_any_run();
 
         let FailingInputs { runs, further_failures, .. } = &mut self.facts.inputs;
 

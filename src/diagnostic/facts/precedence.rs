@@ -8,9 +8,11 @@
 //! variable "port" { type = number }
 //! ```
 
-use crate::diagnostic::Diagnostic;
-use crate::diagnostic::Location;
+use crate::diagnostic::{Diagnostic, Location, UnitDiagnostic};
+use crate::id::FileId;
 use crate::span::Span;
+use indexmap::IndexMap;
+use indexmap::map::Entry;
 use std::path::PathBuf;
 
 /// The role of a diagnostic if its mistake has several places, such as a wrong value and its variable.
@@ -28,9 +30,33 @@ pub(crate) enum DiagnosticPrecedence {
         /// run, this diagnostic is shown after all.
         by: Vec<(PathBuf, Span)>,
     },
+    /// It is one of the places of a [fact about a whole unit](Diagnostic::at_first_of).
+    UnitFact { is_shown: bool },
 }
 
 impl Diagnostic {
+    /// Reports a fact about a whole unit, like an unpinned provider, at the first of its `places`. A suppression or a
+    /// baseline entry at any of them hides it, so that neither is lost when a new file comes first.
+    ///
+    /// The result has one diagnostic for each file.
+    pub(crate) fn at_first_of(
+        &self,
+        places: impl IntoIterator<Item = (FileId, Span)>,
+    ) -> Vec<UnitDiagnostic> {
+        let mut by_file: IndexMap<FileId, Self> = IndexMap::new();
+        for (file, span) in places {
+            let is_shown = by_file.is_empty();
+            match by_file.entry(file) {
+                Entry::Occupied(earlier) => earlier.into_mut().facts.further_spans.push(span),
+                Entry::Vacant(entry) => {
+                    let diagnostic = entry.insert(Self { span, ..self.clone() });
+                    diagnostic.set_precedence(DiagnosticPrecedence::UnitFact { is_shown });
+                }
+            }
+        }
+        by_file.into_iter().map(|(file, diagnostic)| UnitDiagnostic { file, diagnostic }).collect()
+    }
+
     pub(crate) fn precedence(&self) -> &DiagnosticPrecedence {
         &self.facts.precedence
     }
@@ -40,7 +66,16 @@ impl Diagnostic {
     }
 
     pub(crate) fn is_superseded(&self) -> bool {
-        matches!(self.facts.precedence, DiagnosticPrecedence::Superseded { .. })
+        matches!(
+            self.facts.precedence,
+            DiagnosticPrecedence::Superseded { .. }
+                | DiagnosticPrecedence::UnitFact { is_shown: false }
+        )
+    }
+
+    /// Checks whether it reports a [fact about a whole unit](Self::at_first_of).
+    pub(crate) fn is_unit_fact(&self) -> bool {
+        matches!(self.facts.precedence, DiagnosticPrecedence::UnitFact { .. })
     }
 
     /// Marks it as [superseded](DiagnosticPrecedence::Superseded).

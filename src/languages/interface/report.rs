@@ -128,6 +128,17 @@ pub(crate) enum Loading {
 }
 
 impl UnitReport {
+    /// Returns the paths of the files that have a matching diagnostic, in no particular order.
+    pub(crate) fn files_with(
+        &self,
+        is_match: impl Fn(&Diagnostic) -> bool,
+    ) -> impl Iterator<Item = &Path> {
+        let members = self.members.iter();
+        members
+            .filter(move |(_, member)| member.diagnostics.iter().any(&is_match))
+            .map(|(path, _)| Path::new(path))
+    }
+
     /// Checks a unit with the analyzer `A`, unless the last result still holds.
     pub(crate) fn of<A: Analyzer + Default + 'static>(unit: &Path, files: Files<'_>) -> Arc<Self> {
         Arc::clone(&files.get::<ReportOf<A>>(unit).0)

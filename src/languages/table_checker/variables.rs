@@ -1,8 +1,10 @@
 //! The defaults and the `validation` blocks of variables.
 
 use super::{TableChecker, TableItem, ToolNameKind, VARIABLE};
+use crate::diagnostic::facts::InstancePath;
 use crate::diagnostic::{Diagnostic, Severity};
 use crate::messages::{failed_validation, invalid_value};
+use crate::semantic::types::false_elements;
 use crate::semantic::types::{Type, ValidationScope, convert, infer_attribute};
 use crate::span::Span;
 use crate::syntax::document::ValueRef;
@@ -40,21 +42,25 @@ impl<'a> TableChecker<'a> {
         let mut failures = Vec::new();
         for validation in variable.select("validation") {
             let Some(condition) = validation.attribute("condition") else { continue };
-            if !self.is_false_for(condition, name, value) {
-                continue;
-            }
+            let Some(elements) = self.rejected_elements(condition, name, value) else { continue };
 
             let message =
                 validation.attribute("error_message").map(|message| self.type_of(message));
             let text = message.as_ref().and_then(Type::as_str).unwrap_or("the condition is false");
             let source = condition.node.text(condition.span());
-            failures.push(failed_validation::failed(span, name, text).with_subjects([source]));
+            let diagnostic = failed_validation::failed(span, name, text).with_subjects([source]);
+            failures.push(diagnostic.failing_at(elements));
         }
         failures
     }
 
-    /// Checks whether a condition is certainly false if the variable `name` has this value.
-    fn is_false_for(&self, condition: TableItem<'a>, name: &str, value: &Type) -> bool {
+    /// Returns the [`false_elements`] of a condition, if it is certainly false when the variable `name` has this value.
+    fn rejected_elements(
+        &self,
+        condition: TableItem<'a>,
+        name: &str,
+        value: &Type,
+    ) -> Option<Vec<InstancePath>> {
         // A condition refers to its variable as `var.NAME`, or by its bare name.
         let variable_kind = self.tool.kinds.iter().copied().find(|kind| **kind == VARIABLE);
         let mut scope = ValidationScope {
@@ -65,8 +71,8 @@ impl<'a> TableChecker<'a> {
             budget: &self.inference.step_budget,
         };
 
-        let result = infer_attribute(&mut scope, condition.node);
-        result.is_some_and(|result| result.value.as_bool() == Some(false))
+        let is_false = infer_attribute(&mut scope, condition.node)?.value.as_bool() == Some(false);
+        is_false.then(|| false_elements(&mut scope, condition.node))
     }
 
     /// Reports each `optional(…)` in the types of variables.

@@ -78,25 +78,30 @@ impl<'a> UsageTracker<'a> {
 
     /// Removes the suppressed `diagnostics`, and marks the names that suppress them as used.
     fn remove_suppressed<D: Borrow<Diagnostic>>(&mut self, diagnostics: &mut Vec<D>) {
-        let mut spans_by_lint: HashMap<&'static str, Vec<Span>> = HashMap::new();
+        // A changed default can replace a resource. An old comment for a whole group must not accept that.
+        let key_of = |found: &Diagnostic| (found.lint, found.silent_change().is_some());
+
+        let mut spans_by_lint: HashMap<_, Vec<Span>> = HashMap::new();
         for diagnostic in diagnostics.iter().map(D::borrow) {
             let starts = diagnostic.suppressible_spans().map(first_byte);
-            spans_by_lint.entry(diagnostic.lint).or_default().extend(starts);
+            spans_by_lint.entry(key_of(diagnostic)).or_default().extend(starts);
         }
 
         let mut covers_by_lint = HashMap::new();
-        for (lint, spans) in spans_by_lint {
-            let includes_lint = |target: AllowTarget| target.includes(lint);
+        for (key @ (lint, needs_own_name), spans) in spans_by_lint {
+            let includes_lint = |target: AllowTarget| {
+                target.includes(lint) && (!needs_own_name || target.name() == lint)
+            };
             let reported = InnerSpans::of(&spans);
             for allow in &mut self.allows {
                 allow.mark_used(includes_lint, &reported);
             }
-            covers_by_lint.insert(lint, self.covers(includes_lint));
+            covers_by_lint.insert(key, self.covers(includes_lint));
         }
 
         diagnostics.retain(|diagnostic| {
             let diagnostic = diagnostic.borrow();
-            let covers = &covers_by_lint[diagnostic.lint];
+            let covers = &covers_by_lint[&key_of(diagnostic)];
             !diagnostic.suppressible_spans().any(|span| covers.any_around(first_byte(span)))
                 || self.levels.forbids(diagnostic)
         });

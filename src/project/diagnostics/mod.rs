@@ -155,8 +155,21 @@ impl Project {
         })
     }
 
-    /// Returns the diagnostics of a file that are not in a baseline.
+    /// Returns the diagnostics of a file that are not in a baseline, and the one that says that it's not formatted.
     pub(super) fn reported_diagnostics<'f>(
+        &self,
+        file: &'f ProjectFile,
+        fixes: FixTexts,
+    ) -> Option<FileDiagnostics<'f>> {
+        let mut results = self.new_diagnostics(file, fixes)?;
+        if let Some(unformatted) = self.unformatted_diagnostic(file, &results) {
+            results.diagnostics.push((Level::Deny, unformatted));
+        }
+        Some(results)
+    }
+
+    /// Returns the diagnostics of a file that are not in a baseline.
+    fn new_diagnostics<'f>(
         &self,
         file: &'f ProjectFile,
         fixes: FixTexts,
@@ -167,15 +180,12 @@ impl Project {
         // `-A mistakes` and `-A warnings` turn off only some diagnostics of a lint. The baseline keeps their entries.
         results.diagnostics.retain(|(level, _)| *level != Level::Allow);
 
-        // An entry for the other place of a mistake hides it too.
+        // An entry for another place of a mistake hides it too.
+        let has_entries = |path: &Path| !self.baselines.entries_for(path).is_empty();
         results.diagnostics.retain(|(_, diagnostic)| {
-            let other_place = superseded::superseded_place(diagnostic, file, self);
-            !other_place.is_some_and(|place| self.baselines.has_entry_for(place))
+            let other_places = superseded::other_places(diagnostic, file, self, &has_entries);
+            !other_places.into_iter().any(|place| self.baselines.has_entry_for(place))
         });
-
-        if let Some(unformatted) = self.unformatted_diagnostic(file, &results) {
-            results.diagnostics.push((Level::Deny, unformatted));
-        }
         Some(results)
     }
 

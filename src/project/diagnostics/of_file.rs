@@ -13,7 +13,9 @@ use crate::project::file::skip::FileSkip;
 use crate::project::file::{CheckState, FilePurpose, ProjectFile, prevents_loading};
 use crate::project::results::checked_file::{CheckedFile, FileCheck, OtherRelease};
 use crate::project::{FileDiagnostics, Project};
+use crate::syntax::directives::MARK;
 use std::cell::LazyCell;
+use std::path::Path;
 use std::sync::Arc;
 
 impl ProjectFile {
@@ -90,8 +92,9 @@ impl ProjectFile {
             refuted: checked.refuted,
         };
         let is_suppressed_elsewhere = |diagnostic: &Diagnostic| {
-            superseded::superseded_place(diagnostic, self, project)
-                .is_some_and(|other| other.is_suppressed())
+            let has_comments = |path: &Path| project.workspace.files().may_contain(path, MARK);
+            let other_places = superseded::other_places(diagnostic, self, project, &has_comments);
+            other_places.iter().any(superseded::OtherPlace::is_suppressed)
         };
 
         let mut diagnostics = filter.apply(diagnostics);

@@ -8,6 +8,8 @@
 //! # variables.tf
 //! variable "port" { type = number } # superseded
 //! ```
+//!
+//! The same goes for a fact about a whole unit, which is only reported at the first of its places.
 
 use crate::diagnostic::facts::DiagnosticPrecedence;
 use crate::diagnostic::{Diagnostic, Location};
@@ -47,9 +49,35 @@ impl OtherPlace {
     }
 }
 
+/// Returns the places where a suppression or a baseline entry hides a `diagnostic` of `file` too. A fact about a unit can
+/// have a place in every file, so only the files that `may_hide` it are checked.
+pub(super) fn other_places(
+    diagnostic: &Diagnostic,
+    file: &ProjectFile,
+    project: &Project,
+    may_hide: &dyn Fn(&Path) -> bool,
+) -> Vec<OtherPlace> {
+    if !diagnostic.is_unit_fact() {
+        return Vec::from_iter(superseded_place(diagnostic, file, project));
+    }
+    let Some(unit) = file.checked().and_then(|checked| checked.unit.as_ref()) else {
+        return Vec::new();
+    };
+
+    let is_other_place = |other: &Diagnostic| {
+        *other.precedence() == DiagnosticPrecedence::UnitFact { is_shown: false }
+            && other.lint == diagnostic.lint
+            && other.message == diagnostic.message
+    };
+    unit.files_with(is_other_place)
+        .filter(|path| may_hide(path))
+        .map(|path| OtherPlace::new(path.to_owned(), project, |other| is_other_place(other)))
+        .collect()
+}
+
 /// Returns the diagnostics that a `diagnostic` of `file` supersedes. Of several places, it prefers one that is not
 /// hidden, since the mistake has to be reported for that place.
-pub(crate) fn superseded_place(
+fn superseded_place(
     diagnostic: &Diagnostic,
     file: &ProjectFile,
     project: &Project,

@@ -1,10 +1,12 @@
 //! The key that identifies a diagnostic in a baseline. It does not depend on positions, layout or
 //! sensitive values. Any change of how it is computed needs a new version of the file.
 
+use super::instances::RecordedInstances;
 use super::place::find_places;
 use crate::diagnostic::lint_aliases::current_lint_name;
 use crate::diagnostic::{Diagnostic, Level};
 use crate::lint::is_syntax_error;
+use crate::lints::slash_comment;
 use crate::lints::split::SPLIT_LINTS;
 use crate::span::Span;
 use crate::syntax::document::Document;
@@ -39,6 +41,20 @@ pub(crate) struct BaselineKey {
     /// The environments and calls in which the diagnostic shows. An entry without this field hides it everywhere.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(super) fails_in: Option<BTreeSet<String>>,
+    /// The instances and elements that fail. An entry without this field hides it whichever they are.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(super) instances: Option<RecordedInstances>,
+    #[serde(skip)]
+    pub(super) tolerance: Tolerance,
+}
+
+/// The differences from an entry that don't make a diagnostic new. Only the key of a current diagnostic knows them.
+#[derive(Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) struct Tolerance {
+    /// The mistake reads no input, so it has always failed in every run.
+    pub(super) other_runs: bool,
+    /// The same diagnostic can appear in another item: it is about a comment, or about a whole unit.
+    pub(super) other_items: bool,
 }
 
 impl BaselineKey {
@@ -100,6 +116,33 @@ impl BaselineKey {
         self.lint == other.lint && self.item == other.item && self.source == other.source
     }
 
+    /// Returns this entry without the subjects, runs, and instances that its `current` diagnostic no longer has. Returns
+    /// `None` if none of its runs are left.
+    pub(crate) fn shrunk_to(&self, current: &Self) -> Option<Self> {
+        let mut entry = self.clone();
+
+        if let Some(subjects) = &mut entry.subjects {
+            let current: HashSet<&String> = current.other_subjects().iter().collect();
+            let kept = self.other_subjects().iter().filter(|hash| current.contains(hash));
+            subjects.truncate(1);
+            subjects.extend(kept.cloned());
+        }
+
+        if let (Some(runs), Some(current_runs)) = (&mut entry.fails_in, &current.fails_in)
+            && !current.tolerance.other_runs
+        {
+            runs.retain(|run| current_runs.contains(run));
+            if runs.is_empty() {
+                return None;
+            }
+        }
+
+        if let (Some(instances), Some(current)) = (&mut entry.instances, &current.instances) {
+            instances.shrink_to(current);
+        }
+        Some(entry)
+    }
+
     /// Returns the hash of the place, unless this is an entry without subjects.
     pub(super) fn place(&self) -> Option<&str> {
         Some(self.subjects.as_ref()?.first()?)
@@ -135,6 +178,12 @@ impl BaselineKey {
             message: hash(&diagnostic.message),
             subjects: Some(iter::once(place).chain(diagnostic.subjects()).map(hash).collect()),
             fails_in: diagnostic.failing_runs(),
+            instances: RecordedInstances::of(diagnostic),
+            tolerance: Tolerance {
+                other_runs: diagnostic.fails_in_any_run(),
+                other_items: diagnostic.is_unit_fact()
+                    || diagnostic.lint == slash_comment::DECLARATION.name,
+            },
         }
     }
 }
@@ -146,7 +195,7 @@ pub(crate) fn subjects_with<'d>(hashes: &[String], diagnostic: &'d Diagnostic) -
 }
 
 /// Returns the 32-bit FNV-1a hash of the bytes of `text`, without ASCII spaces and punctuation.
-fn hash(text: &str) -> String {
+pub(super) fn hash(text: &str) -> String {
     const OFFSET_BASIS: u32 = 0x811c_9dc5;
     const PRIME: u32 = 0x0100_0193;
 

@@ -7,11 +7,13 @@
 //!
 //! Users commit this file, so every release has to read version 1 and compute the same keys for it.
 
+mod instances;
 mod key;
 mod pairing;
 mod place;
 mod skipped_files;
 
+pub(crate) use instances::instances_with;
 pub(crate) use key::{BaselineKey, subjects_with};
 pub(crate) use pairing::{BaselineStatus, EntryPairing, pair_entries};
 pub(crate) use skipped_files::is_recorded_as_skipped;

@@ -1,7 +1,7 @@
 //! Pairs the entries that a baseline has for a file with the current diagnostics of that file.
 
 use super::BaselineKey;
-use crate::lints::{missing_required_version, slash_comment, unpinned_provider};
+use super::instances::RecordedInstances;
 use foldhash::{HashMap, HashSet};
 use std::collections::BTreeSet;
 
@@ -9,6 +9,8 @@ use std::collections::BTreeSet;
 pub(crate) struct EntryPairing<'k> {
     /// The status of each diagnostic, in the order of their keys.
     pub(crate) statuses: Vec<BaselineStatus>,
+    /// The entries of each diagnostic, in the same order. A merge can leave several.
+    pub(crate) entries: Vec<Vec<&'k BaselineKey>>,
     /// The entries without a diagnostic.
     pub(crate) unmatched: Vec<&'k BaselineKey>,
 }
@@ -22,12 +24,14 @@ pub(crate) enum BaselineStatus {
     NewIn(Vec<String>),
     /// It has an entry, but now also has the subjects with these hashes.
     NewAbout(Vec<String>),
+    /// It has an entry, but the instances with these stored names now have more failures.
+    NewFor(BTreeSet<String>),
     /// It has no entry.
     New,
 }
 
-/// Pairs each of the `entries` of a file with at most one of the `keys` of its diagnostics. A diagnostic that also
-/// fails in a new environment, or also has a new subject, is paired but not hidden.
+/// Pairs each of the `entries` of a file with at most one of the `keys` of its diagnostics. A diagnostic that
+/// has a new environment, subject, or instance is paired but not hidden.
 pub(crate) fn pair_entries<'k>(
     entries: impl IntoIterator<Item = &'k BaselineKey>,
     keys: &[Option<BaselineKey>],
@@ -42,21 +46,21 @@ pub(crate) fn pair_entries<'k>(
     }
 
     let mut statuses = Vec::with_capacity(keys.len());
-    for (key, mut entries) in keys.iter().zip(entries_by_key) {
+    for (key, entries) in keys.iter().zip(&mut entries_by_key) {
         let (Some(key), Some(&first)) = (key, entries.first()) else {
             statuses.push(BaselineStatus::New);
             continue;
         };
 
-        if key.fails_in.is_some() || key.other_subjects().len() > 1 {
+        if key.fails_in.is_some() || key.instances.is_some() || key.other_subjects().len() > 1 {
             entries.extend(unmatched.extract_if(.., |entry| is_further_line(entry, first, key)));
         }
-        statuses.push(match (compare_failures(&entries, key), new_subjects(&entries, key)) {
-            (BaselineStatus::Known, new) if !new.is_empty() => BaselineStatus::NewAbout(new),
-            (status, _) => status,
-        });
+        let news = compare_failures(entries, key)
+            .or_else(|| compare_subjects(entries, key))
+            .or_else(|| compare_instances(entries, key));
+        statuses.push(news.unwrap_or(BaselineStatus::Known));
     }
-    EntryPairing { statuses, unmatched }
+    EntryPairing { statuses, entries: entries_by_key, unmatched }
 }
 
 /// Moves each of the `unmatched` entries to the first key without an entry that it matches in this way.
@@ -76,6 +80,7 @@ fn pair_by<'k>(
     for (index, key) in keys.iter().enumerate().rev() {
         if let Some(key) = key
             && entries_by_key[index].is_empty()
+            && rule.applies_to(key)
         {
             candidates.entry(rule.fields(key, coverage)).or_default().push((index, key));
         }
@@ -93,10 +98,13 @@ fn pair_by<'k>(
     });
 }
 
-/// Checks whether an entry records other runs or subjects for the same diagnostic as the `first` entry of a `key`. A
-/// merge leaves two such lines if both branches have changed them.
+/// Checks whether an entry records other runs, subjects, or instances for the same diagnostic as the `first` entry of a
+/// `key`. A merge leaves two such lines if both branches have changed them.
 fn is_further_line(entry: &BaselineKey, first: &BaselineKey, key: &BaselineKey) -> bool {
-    if entry.fails_in == first.fails_in && entry.subjects == first.subjects {
+    if entry.fails_in == first.fails_in
+        && entry.subjects == first.subjects
+        && entry.instances == first.instances
+    {
         return false;
     }
 
@@ -108,26 +116,40 @@ fn is_further_line(entry: &BaselineKey, first: &BaselineKey, key: &BaselineKey) 
     SubjectCoverage::ALL.into_iter().any(applies)
 }
 
-/// Returns the hashes of the subjects of a diagnostic that none of its `entries` has recorded.
-fn new_subjects(entries: &[&BaselineKey], current: &BaselineKey) -> Vec<String> {
+/// Returns the status of a diagnostic if it has subjects that none of its `entries` has recorded.
+fn compare_subjects(entries: &[&BaselineKey], current: &BaselineKey) -> Option<BaselineStatus> {
     if entries.iter().any(|entry| entry.subjects.is_none()) {
-        return Vec::new();
+        return None;
     }
 
     let recorded: HashSet<&String> =
         entries.iter().flat_map(|entry| entry.other_subjects()).collect();
-    current.other_subjects().iter().filter(|hash| !recorded.contains(hash)).cloned().collect()
+    let is_new = |hash: &&String| !recorded.contains(hash);
+    let hashes: Vec<String> = current.other_subjects().iter().filter(is_new).cloned().collect();
+    (!hashes.is_empty()).then_some(BaselineStatus::NewAbout(hashes))
 }
 
-/// Compares the runs in which a diagnostic fails now with the runs that its `entries` have recorded.
-fn compare_failures(entries: &[&BaselineKey], current: &BaselineKey) -> BaselineStatus {
-    let recorded: Option<Vec<_>> = entries.iter().map(|entry| entry.fails_in.as_ref()).collect();
-    let Some(recorded_runs) = recorded else { return BaselineStatus::Known };
-    let Some(current_runs) = &current.fails_in else { return BaselineStatus::New };
+/// Returns the status of a diagnostic if it fails in runs that none of its `entries` has recorded.
+fn compare_failures(entries: &[&BaselineKey], current: &BaselineKey) -> Option<BaselineStatus> {
+    if current.tolerance.other_runs {
+        return None;
+    }
+
+    let recorded_runs: Vec<_> =
+        entries.iter().map(|entry| entry.fails_in.as_ref()).collect::<Option<_>>()?;
+    let Some(current_runs) = &current.fails_in else { return Some(BaselineStatus::New) };
 
     let is_new = |run: &&String| recorded_runs.iter().all(|runs| !runs.contains(*run));
     let new_runs: Vec<String> = current_runs.iter().filter(is_new).cloned().collect();
-    if new_runs.is_empty() { BaselineStatus::Known } else { BaselineStatus::NewIn(new_runs) }
+    (!new_runs.is_empty()).then_some(BaselineStatus::NewIn(new_runs))
+}
+
+/// Returns the status of a diagnostic if it has failing instances that none of its `entries` has recorded.
+fn compare_instances(entries: &[&BaselineKey], current: &BaselineKey) -> Option<BaselineStatus> {
+    let recorded: Vec<_> =
+        entries.iter().map(|entry| entry.instances.as_ref()).collect::<Option<_>>()?;
+    let names = current.instances.as_ref()?.exceeding(&recorded);
+    (!names.is_empty()).then_some(BaselineStatus::NewFor(names))
 }
 
 /// How many subjects of a diagnostic an entry has recorded.
@@ -146,7 +168,8 @@ impl SubjectCoverage {
 
     /// Checks whether an `entry` covers a `key` in this way, apart from their [`ComparedFields`].
     fn holds(self, entry: &BaselineKey, key: &BaselineKey) -> bool {
-        let is_recorded = |subject| entry.other_subjects().contains(subject);
+        let recorded: HashSet<&String> = entry.other_subjects().iter().collect();
+        let is_recorded = |subject| recorded.contains(&subject);
         match self {
             Self::All => entry.subjects.is_some() && key.other_subjects().iter().all(is_recorded),
             Self::Unrecorded => entry.subjects.is_none(),
@@ -159,13 +182,13 @@ impl SubjectCoverage {
 #[derive(Clone, Copy)]
 enum PairingRule {
     Exact,
-    /// The same mistake can show in other environments than before.
+    /// The same mistake can show in other environments or instances than before.
     IgnoreFailures,
     /// Releases change messages.
     IgnoreMessage,
     /// The formatter changes sources.
     IgnoreSource,
-    /// Also ignores the item and the place, if the diagnostics of the lint [can move](can_move).
+    /// Also ignores the item and the place, for a diagnostic that can move to another item.
     IgnoreSourceAndMove,
 }
 
@@ -177,7 +200,7 @@ struct ComparedFields<'k> {
     source: &'k str,
     message: &'k str,
     place: Option<&'k str>,
-    fails_in: Option<&'k BTreeSet<String>>,
+    failures: (Option<&'k BTreeSet<String>>, Option<&'k RecordedInstances>),
 }
 
 impl PairingRule {
@@ -190,33 +213,25 @@ impl PairingRule {
         Self::IgnoreSourceAndMove,
     ];
 
+    const fn applies_to(self, key: &BaselineKey) -> bool {
+        !matches!(self, Self::IgnoreSourceAndMove) || key.tolerance.other_items
+    }
+
     fn fields(self, key: &BaselineKey, coverage: SubjectCoverage) -> ComparedFields<'_> {
-        let BaselineKey { lint, item, source, message, fails_in, .. } = key;
+        let BaselineKey { lint, item, source, message, fails_in, instances, .. } = key;
         let place = key.place().filter(|_| coverage != SubjectCoverage::Unrecorded);
-        let fields = ComparedFields { lint, item, source, message, place, fails_in: None };
+        let fields = ComparedFields { lint, item, source, message, place, failures: (None, None) };
 
         match self {
-            Self::Exact => ComparedFields { fails_in: fails_in.as_ref(), ..fields },
+            Self::Exact => {
+                ComparedFields { failures: (fails_in.as_ref(), instances.as_ref()), ..fields }
+            }
             Self::IgnoreFailures => fields,
             Self::IgnoreMessage => ComparedFields { message: "", ..fields },
-            Self::IgnoreSourceAndMove if can_move(lint) => {
+            Self::IgnoreSource => ComparedFields { source: "", ..fields },
+            Self::IgnoreSourceAndMove => {
                 ComparedFields { item: "", source: "", place: None, ..fields }
-            }
-            Self::IgnoreSource | Self::IgnoreSourceAndMove => {
-                ComparedFields { source: "", ..fields }
             }
         }
     }
-}
-
-/// Checks whether the same diagnostic of `lint` can appear in another item: it is about a comment,
-/// or is only reported at the first of several blocks.
-fn can_move(lint: &str) -> bool {
-    [
-        &missing_required_version::DECLARATION,
-        &slash_comment::DECLARATION,
-        &unpinned_provider::DECLARATION,
-    ]
-    .iter()
-    .any(|declaration| declaration.name == lint)
 }

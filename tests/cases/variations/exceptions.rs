@@ -1,11 +1,30 @@
 //! The variations that need not hold, each with its reason.
 
 use super::hook::{DELETION, LIKELY_MISTAKE};
+use super::instances::{FAILING_COPY, VALID_COPY};
 use super::rewrite::{FROM_LOCAL, FROM_VALUES, IGNORED_VALUES};
 use std::sync::atomic::{AtomicBool, Ordering};
 
 /// The kind of a variation, a lint, and the start of the names of the cases.
 const EXCEPTIONS: &[(&str, &str, &str)] = &[
+    // These are one mistake about a whole value or block, which only needs some element to show.
+    (FAILING_COPY, "competing-resources", "cloud/conflicts - Inline rules from an input"),
+    (FAILING_COPY, "exposed-value", "terraform/references"),
+    (FAILING_COPY, "invalid-repetition", "terraform/instances"),
+    (FAILING_COPY, "late-repetition", "terraform/instances"),
+    (FAILING_COPY, "missing-instance", "terraform/guards"),
+    (FAILING_COPY, "misspelled-move", ""),
+    (FAILING_COPY, "reference-cycle", "terraform/references"),
+    // The type of the elements shows these, so no element is evaluated.
+    (FAILING_COPY, "unknown-attribute", "terraform/instances"),
+    (FAILING_COPY, "unknown-attribute", "terraform/module_calls"),
+    (FAILING_COPY, "wrong-type", "terraform/expressions"),
+    // Only the last element fails, however many there are.
+    (FAILING_COPY, "invalid-index", "terraform/guards"),
+    // The copy is valid alone, but not beside its original.
+    (VALID_COPY, "competing-resources", "cloud/conflicts"),
+    (VALID_COPY, "dropped-attribute", "terraform/module_calls"),
+    (VALID_COPY, "duplicate-resource", "cloud/conflicts"),
     // These lints are about how a literal is written for one argument. Elsewhere it is an ordinary value.
     (FROM_LOCAL, "lost-leading-zero", ""),
     (FROM_VALUES, "lost-leading-zero", ""),

@@ -6,6 +6,7 @@ pub(crate) mod exceptions;
 mod failed_values;
 mod gates;
 mod hook;
+mod instances;
 pub(crate) mod misquoted;
 mod repository;
 mod rewrite;
@@ -32,7 +33,7 @@ const HIDING_LINTS: [&str; 2] = ["legacy-syntax", "syntax-error"];
 
 /// The kinds of variations, each with the least number that all cases must have. With fewer, a
 /// pattern no longer matches the cases.
-const KINDS: [(&str, usize); 27] = [
+const KINDS: [(&str, usize); 29] = [
     ("affected", 1000),
     ("declared values", 5),
     ("default path", 1000),
@@ -42,6 +43,8 @@ const KINDS: [(&str, usize); 27] = [
     (hook::DELETION, 300),
     (hook::LIKELY_MISTAKE, 1000),
     ("ignored values", 5),
+    (instances::FAILING_COPY, 30),
+    (instances::VALID_COPY, 10),
     ("kept comments", 1000),
     ("line suppression", 50),
     ("literal from a variable file", 30),
@@ -124,6 +127,7 @@ pub(crate) fn run(case: &Case) -> Result<(), String> {
         }
         check.rewritten_files();
         check.parts_of_the_run();
+        check.instances();
         check.secrets();
         check.used_files();
     }
@@ -196,6 +200,13 @@ impl Check<'_> {
     fn failed_values(&mut self) {
         for fault in failed_values::check(self.repository, self.original) {
             self.record("failed value", Vec::from_iter(fault.map(|fault| ("", fault))));
+        }
+    }
+
+    /// Expects that a baseline reports a further instance that fails, but not one that is valid.
+    fn instances(&mut self) {
+        for instances::Outcome { kind, lint, fault } in instances::check(self.repository) {
+            self.record(kind, Vec::from_iter(fault.map(|fault| (&*lint, fault))));
         }
     }
 

@@ -1,6 +1,7 @@
 //! Tests of the linter that do not belong to one language.
 
 mod baseline;
+mod baseline_instances;
 mod baseline_subjects;
 mod command;
 mod custom;
@@ -16,3 +17,4 @@ mod pages;
 mod remedies;
 mod safe_fixes;
 mod single_mistakes;
+mod unit_facts;

@@ -8,6 +8,7 @@ use crate::config::terraform::SourceMapping;
 use crate::diagnostic::Level;
 use crate::diagnostic::omission::OmissionKind;
 use crate::lint::MISTAKES;
+use crate::project::BaselineEdit;
 use crate::report::Format;
 use clap::{ArgGroup, ArgMatches, Args, ValueEnum};
 use std::collections::BTreeMap;
@@ -85,6 +86,14 @@ pub(crate) struct LintArgs {
     #[arg(conflicts_with_all = ["var_file", "var", "workspace"])]
     pub(super) write_baseline: bool,
 
+    /// Remove what you've fixed from rf-baseline.jsonl, without recording anything new
+    ///
+    /// Modules with new diagnostics keep their entries, and so do files and lints outside this run.
+    #[arg(help_heading = "Baseline", long)]
+    #[arg(conflicts_with_all = ["diff", "no_baseline", "write_baseline"])]
+    #[arg(conflicts_with_all = ["var_file", "var", "workspace"])]
+    pub(super) prune_baseline: bool,
+
     /// Also report the diagnostics recorded in rf-baseline.jsonl
     #[arg(help_heading = "Baseline", long)]
     pub(super) no_baseline: bool,
@@ -113,7 +122,7 @@ pub(crate) struct LintArgs {
     pub(super) show_all: bool,
 
     /// Print a file's language, settings, and lint levels, or why it's skipped
-    #[arg(help_heading = "Output", long, value_name = "PATH", conflicts_with_all = ["paths", "repair", "format", "write_baseline"])]
+    #[arg(help_heading = "Output", long, value_name = "PATH", conflicts_with_all = ["paths", "repair", "format", "write_baseline", "prune_baseline"])]
     pub(super) show_settings: Option<PathBuf>,
 
     /// Check all files against this schema, except schemas and Rootform files
@@ -162,6 +171,17 @@ impl LintArgs {
         let with_level = self.allow.iter().chain(&self.warn).chain(&self.deny).chain(&self.forbid);
         let with_level = with_level.filter(|name| *name != MISTAKES && *name != "warnings");
         selected.chain(with_level).map(String::as_str)
+    }
+
+    /// Returns how the run changes the baselines, with the flag that asks for it.
+    pub(super) const fn baseline_edit(&self) -> Option<(BaselineEdit, &'static str)> {
+        if self.write_baseline {
+            Some((BaselineEdit::Record, "--write-baseline"))
+        } else if self.prune_baseline {
+            Some((BaselineEdit::Prune, "--prune-baseline"))
+        } else {
+            None
+        }
     }
 
     /// Returns the kinds of omissions that make the run fail.

@@ -165,8 +165,10 @@ fn open(
     check_lint_names(args, input.project(), output)?;
     args.providers.apply(&mut input, output)?;
 
-    if args.write_baseline && !matches!(input, CommandInput::Files(_)) {
-        return Err(output.usage_error("`--write-baseline` cannot be combined with standard input"));
+    if let Some((_, flag)) = args.baseline_edit()
+        && !matches!(input, CommandInput::Files(_))
+    {
+        return Err(output.usage_error(&format!("`{flag}` cannot be combined with standard input")));
     }
     if !args.no_baseline
         && let Some(project) = input.project_mut()

@@ -11,7 +11,7 @@ use crate::cli::output::progress::with_progress;
 use crate::cli::status::Status;
 use crate::diagnostic::Level;
 use crate::diagnostic::edit::Safety;
-use crate::project::{BaselineChanges, Change, Project};
+use crate::project::{BaselineChanges, BaselineEdit, Change, Project};
 use crate::source::raw_bytes::encode;
 use crate::text::{PathText, counted, grouped};
 use std::collections::HashSet;
@@ -61,8 +61,8 @@ impl ProjectRun<'_, '_> {
         self.report.summary.has_read_all_files =
             self.report.summary.checked_files > 0 && status != Status::Io;
 
-        if self.args.write_baseline {
-            status = status.max(self.write_baselines());
+        if let Some((edit, _)) = self.args.baseline_edit() {
+            status = status.max(self.write_baselines(edit));
         }
         self.summarize_hidden_results();
 
@@ -166,11 +166,19 @@ impl ProjectRun<'_, '_> {
         if project.problems().is_empty() { Status::Success } else { Status::Io }
     }
 
-    fn write_baselines(&mut self) -> Status {
+    fn write_baselines(&mut self, edit: BaselineEdit) -> Status {
+        if edit == BaselineEdit::Prune && !self.project.has_baseline() {
+            self.output.note("there is no `rf-baseline.jsonl` to prune");
+        }
+
+        let describe = match edit {
+            BaselineEdit::Record => describe_recording,
+            BaselineEdit::Prune => describe_pruning,
+        };
         let mut status = Status::Success;
-        for result in self.project.write_baselines() {
+        for result in self.project.write_baselines(edit) {
             match result {
-                Ok((path, changes)) => self.output.note(&describe_baseline(&path, changes)),
+                Ok((path, changes)) => self.output.note(&describe(&path, changes)),
                 Err(error) => {
                     self.output.error(&error);
                     status = Status::Io;
@@ -221,9 +229,9 @@ fn describe_change(path: &Path, is_formatted: bool, project: &Project) -> String
 }
 
 /// Returns a sentence like ``wrote `rf-baseline.jsonl`: 3 entries added (1 error), 2 removed``.
-fn describe_baseline(
+fn describe_recording(
     path: &Path,
-    BaselineChanges { added, added_errors, removed }: BaselineChanges,
+    BaselineChanges { added, added_errors, removed, .. }: BaselineChanges,
 ) -> String {
     let entries = if added == 1 { "entry" } else { "entries" };
     let errors = counted(added_errors, "error");
@@ -232,6 +240,20 @@ fn describe_baseline(
         "wrote `{}`: {added} {entries} added ({errors}), {removed} removed",
         path.with_slashes()
     )
+}
+
+/// Returns a sentence like ``pruned `rf-baseline.jsonl`: 2 entries removed, 1 narrowed``.
+fn describe_pruning(path: &Path, changes: BaselineChanges) -> String {
+    let BaselineChanges { removed, shrunk, skipped, .. } = changes;
+    let entries =
+        |count| format!("{} {}", grouped(count), if count == 1 { "entry" } else { "entries" });
+
+    let mut parts =
+        vec![format!("{} removed", entries(removed)), format!("{} narrowed", grouped(shrunk))];
+    if skipped > 0 {
+        parts.push(format!("{} kept until the new diagnostics nearby are fixed", grouped(skipped)));
+    }
+    format!("pruned `{}`: {}", path.with_slashes(), parts.join(", "))
 }
 
 /// Checks whether a change adds or removes lines.

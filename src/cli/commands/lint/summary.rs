@@ -217,13 +217,13 @@ impl RunSummary {
         match (self.hidden_by_baseline, self.fixed_in_baseline) {
             (0, 0) => String::new(),
             (_, 0) => format!("; baseline: {hidden} hidden"),
-            // An update would also hide whatever this run reports.
+            // Pruning skips the modules with new diagnostics.
             _ if self.counts != Counts::default() => {
                 format!("; baseline: {hidden} hidden, {fixed} no longer needed")
             }
             _ => {
                 format!(
-                    "; baseline: {hidden} hidden, {fixed} no longer needed (run `rf lint --write-baseline`)"
+                    "; baseline: {hidden} hidden, {fixed} no longer needed (run `rf lint --prune-baseline`)"
                 )
             }
         }

@@ -4,6 +4,7 @@ use super::{FileIndex, FileSpan, Root, RootChecker, RootKind};
 use crate::diagnostic::Assumptions;
 use crate::id::{FileId, Id};
 use crate::messages::{missing_manifest, unknown_block};
+use crate::span::Span;
 use std::sync::Arc;
 
 impl RootKind {
@@ -118,7 +119,9 @@ impl RootChecker<'_> {
         }
 
         if !files.iter().any(|file| file.has_manifest() || file.has_unknown_blocks()) {
-            self.push(FileId::FIRST, missing_manifest::missing(kind.block_type()));
+            let starts = FileId::all(files.len()).map(|file| (file, Span::at(0)));
+            let diagnostics = missing_manifest::missing(kind.block_type()).at_first_of(starts);
+            self.diagnostics.extend(diagnostics);
         }
     }
 

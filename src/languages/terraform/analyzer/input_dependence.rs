@@ -3,13 +3,8 @@
 //! With other inputs, such code can have diagnostics that this run does not report.
 
 use crate::db::Files;
-use crate::id::{DeclarationId, Id};
-use crate::languages::interface::cycles::dependencies_first;
-use crate::languages::terraform::model::{
-    Declaration, SymbolKind, has_finite_calls, module_directory,
-};
+use crate::languages::terraform::model::{Declaration, has_finite_calls, module_directory};
 use crate::languages::terraform::typing::ModuleInterface;
-use crate::languages::terraform::typing::dependencies::cycles::DependencyEdge;
 use crate::source::file_types::Role;
 use crate::span::{Span, merged};
 use std::path::Path;
@@ -47,21 +42,8 @@ pub(crate) fn spans_depending_on_inputs(path: &Path, files: Files<'_>) -> Vec<Sp
 
 /// Returns the declarations that use a variable or the workspace, directly or through other declarations.
 fn declarations_depending_on_inputs(interface: &ModuleInterface) -> Vec<&Declaration> {
-    let ModuleInterface { module, graph, .. } = interface;
-    let count = module.declarations.len();
-    let dependencies_of = |id| graph.references(id).iter().map(DependencyEdge::target);
-    let order = dependencies_first(count, DeclarationId::all(count), dependencies_of);
-
-    // In a cycle, a declaration can be visited before its dependency, so all declarations count as dependent.
-    let mut depends_on_inputs = vec![order.has_cycle; count];
-    for id in order.vertices {
-        let child_module = graph.called_interfaces[id].as_ref();
-        let reads_input = module.declarations[id].symbol.kind == SymbolKind::Variable
-            || !graph.workspace_uses(id).is_empty()
-            || child_module.is_some_and(|child| child.graph.needs_workspace);
-        depends_on_inputs[id] |=
-            reads_input || dependencies_of(id).any(|dependency| depends_on_inputs[dependency]);
-    }
+    let module = &interface.module;
+    let depends_on_inputs = interface.input_readers();
 
     // Some lints compare resources, so the inputs of one resource can cause a diagnostic in another.
     let is_resource = |declaration: &Declaration| declaration.resource().is_some();

@@ -104,7 +104,8 @@ impl<'a> ModuleCheck<'a> {
     /// by one.
     fn check_fragment(&mut self) -> Option<Module> {
         let ModuleAnalysis { module, files, .. } = *self.analysis;
-        let (file, reference) = self.queries.references().fragment_evidence(module)?;
+        let uses = self.queries.references().fragment_evidence(module);
+        let (_, reference) = uses.first()?;
         if is_whole_module(module, files) {
             return None;
         }
@@ -118,11 +119,18 @@ impl<'a> ModuleCheck<'a> {
         if module.is_complete {
             let local = module.find_by_names(SymbolKind::Local, &[reference.symbol.name()]);
             let local = local.map(|local| &*local.symbol.address);
-            // A file that a build generates may declare the variables.
-            let value = value.filter(|_| module.missing_files.is_empty());
             let variable = &reference.symbol.address;
-            self.reporter
-                .report(file, unknown_symbol::fragment(reference.span, variable, local, value));
+            let diagnostic = unknown_symbol::fragment(reference.span, variable, local);
+
+            // Fragments have neither a variable file nor a `main.tf`, but a generated file may declare the variables.
+            let has_main_file = module.configuration_files().any(|(_, file)| &*file.stem == "main");
+            let diagnostic = match value {
+                _ if !module.missing_files.is_empty() => diagnostic.harmless(),
+                Some(value) => diagnostic.related_at(value, "a variable file sets one here"),
+                None => diagnostic.harmless_if(!has_main_file),
+            };
+            let places = uses.iter().map(|(file, reference)| (*file, reference.span));
+            self.reporter.extend(diagnostic.at_first_of(places));
         }
 
         let mut fragment = Module::clone(module);

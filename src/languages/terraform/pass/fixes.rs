@@ -38,6 +38,10 @@ impl ModuleContext<'_> {
         let mut refusals = vec![None; self.module.files.len()];
 
         for UnitDiagnostic { file, diagnostic } in diagnostics {
+            if diagnostic.is_superseded() {
+                continue;
+            }
+
             let (edited_file, fix) = match fix_at(*file, diagnostic.span) {
                 Ok(fix_in_file) => fix_in_file,
                 Err(refusal) => {

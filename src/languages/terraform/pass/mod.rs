@@ -249,6 +249,15 @@ impl<'a> ModuleContext<'a> {
         self.reporter.borrow_mut().report_together(mistakes, |file| self.as_related_file(file));
     }
 
+    /// Reports a fact about the whole module at the first of its `places`. See [`Diagnostic::at_first_of`].
+    pub(crate) fn report_module_fact(
+        &self,
+        places: impl IntoIterator<Item = (FileId, Span)>,
+        diagnostic: &Diagnostic,
+    ) {
+        self.reporter.borrow_mut().extend(diagnostic.at_first_of(places));
+    }
+
     pub(crate) fn report(&self, file: FileId, diagnostic: Diagnostic) {
         self.reporter.borrow_mut().report(file, diagnostic);
     }

@@ -24,6 +24,7 @@ impl ModuleContext<'_> {
             diagnostic.quoted_code = QuotedCode::NoSecret;
         }
 
+        diagnostic.nest_in_instance(&values[0].element);
         let InstanceValue { instance, file, .. } = *values[0];
         self.report_due_to_values(instance, file, diagnostic, &places);
     }
@@ -56,8 +57,19 @@ impl ModuleContext<'_> {
             return;
         };
 
-        let runs = self.scenario_values().runs_with_values_of(instance.declaration, scenario);
-        diagnostic.set_failing_runs(runs);
+        let values = self.scenario_values();
+        let declaration = &self.module.declarations[instance.declaration];
+        if let Some(evaluation) = values.evaluation_in(declaration, scenario) {
+            diagnostic.nest_in_instance(&evaluation.path_of(instance.index));
+        }
+
+        let runs = values.runs_with_values_of(instance.declaration, scenario);
+        let owners = places.iter().filter_map(|&(file, span)| self.declaration_at(file, span));
+        if owners.chain([declaration]).any(|owner| self.typing().reads_inputs(owner.id)) {
+            diagnostic.set_failing_runs(runs);
+        } else {
+            diagnostic.set_incidental_runs(runs);
+        }
 
         let find_cause = || self.find_combined_cause(instance, places, file);
         self.reporter.borrow_mut().report_in_instance(instance, file, diagnostic, find_cause);

@@ -1,6 +1,7 @@
 //! The values of arguments in each scenario and instance.
 
 use super::{InstanceId, ModuleContext};
+use crate::diagnostic::facts::InstancePath;
 use crate::id::{FileId, ScenarioId};
 use crate::languages::terraform::evaluation::{DeclarationValues, ScenarioValues};
 use crate::languages::terraform::model::Declaration;
@@ -26,6 +27,8 @@ pub(crate) struct ScenarioInstance<'a> {
 pub(crate) struct InstanceValue {
     inferred: Type,
     pub(super) instance: InstanceId,
+    /// The element of the `dynamic` blocks around the attribute.
+    pub(super) element: InstancePath,
     pub(super) file: FileId,
     pub(crate) span: Span,
 }
@@ -77,14 +80,21 @@ impl ScenarioInstance<'_> {
     /// Returns the values that the scenario gives an attribute. It has several in a `dynamic` block.
     fn values_in_scenario(&self, attribute: Node<'_>) -> Vec<InstanceValue> {
         let Some(evaluation) = self.evaluation else { return Vec::new() };
-        let values = evaluation.values_at(self.id.index, attribute.file, attribute.value_span());
-        values.into_iter().map(|value| self.wrap_value(attribute, value.clone())).collect()
+        evaluation
+            .values_by_element(self.id.index, attribute.file, attribute.value_span())
+            .into_iter()
+            .map(|(value, element)| InstanceValue {
+                element,
+                ..self.wrap_value(attribute, value.clone())
+            })
+            .collect()
     }
 
     fn wrap_value(&self, attribute: Node<'_>, value: Type) -> InstanceValue {
         InstanceValue {
             inferred: value,
             instance: self.id,
+            element: InstancePath::new(),
             file: attribute.file,
             span: attribute.value_span(),
         }

@@ -60,7 +60,7 @@ use analysis::validation::GivenValues;
 use foldhash::{HashMap, HashSet};
 use reporter::ValueFinding;
 use std::path::{Path, PathBuf};
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock};
 
 /// The types of a module, and the mistakes in its values.
 pub(crate) struct Typing {
@@ -91,6 +91,8 @@ pub(crate) struct Typing {
     pub(crate) known_elements: HashMap<DeclarationId, Vec<(FileId, Span)>>,
     /// The declarations that read a file which some Terragrunt units replace.
     pub(crate) overlay_readers: HashSet<DeclarationId>,
+    /// See [`Self::reads_inputs`].
+    input_readers: OnceLock<Vec<bool>>,
     /// The schemas of the resources and their arguments.
     schemas: SchemaBindings,
     /// For each file, whether all its values are secret.
@@ -110,6 +112,12 @@ impl Derived for Typing {
 }
 
 impl Typing {
+    /// Checks whether the values in a declaration can differ between runs.
+    pub(crate) fn reads_inputs(&self, declaration: DeclarationId) -> bool {
+        let readers = self.input_readers.get_or_init(|| self.interface.input_readers());
+        readers[declaration] || !self.overlay_readers.is_empty()
+    }
+
     /// Checks whether the step budget was enough to infer all values.
     pub(crate) const fn is_complete(&self) -> bool {
         self.steps_left > 0

@@ -246,6 +246,17 @@ impl ModuleReporter {
         }
     }
 
+    /// Adds the instances of a finding with made-up inputs to the diagnostic at the `site` that it overlaps, unless a
+    /// real run has that diagnostic.
+    pub(crate) fn add_instances_of_witness(&mut self, site: FindingSite, finding: &ValueFinding) {
+        if let Some(first) = self.first_findings.get(&site)
+            && let reported = &mut self.findings[first.position].diagnostic
+            && !reported.has_runs()
+        {
+            reported.add_failing_instances(&finding.diagnostic);
+        }
+    }
+
     /// Reports the mistakes that inference has found for all inputs and in the scenarios. Their levels depend on
     /// how the module is run.
     pub(crate) fn report_type_errors(

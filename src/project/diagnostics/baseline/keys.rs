@@ -120,9 +120,10 @@ fn pair_the_rest(
     }
 
     let mut pairing = pair_entries(earlier.unmatched, &other_keys);
-    for (status, earlier_status) in pairing.statuses.iter_mut().zip(earlier.statuses) {
-        if earlier_status != BaselineStatus::New {
-            *status = earlier_status;
+    for (index, (status, entries)) in iter::zip(earlier.statuses, earlier.entries).enumerate() {
+        pairing.entries[index].extend(entries);
+        if status != BaselineStatus::New {
+            pairing.statuses[index] = status;
         }
     }
     pairing

@@ -1,9 +1,10 @@
 //! Finds the baselines of a project, and hides the diagnostics that they list.
 //!
 //! A baseline is a file that lists known diagnostics. Each entry is a [`BaselineKey`], which identifies a
-//! diagnostic by its lint, its enclosing blocks, and hashes of its source, message, and subjects.
+//! diagnostic by its lint, its enclosing blocks, and hashes of its source, message, subjects, and instances.
 
 mod keys;
+mod prune;
 mod update;
 
 pub(crate) use update::BaselineChanges;
@@ -15,12 +16,13 @@ use crate::project::discovery::BASELINE_FILE;
 use crate::project::file::ProjectFile;
 use crate::project::secrets::Redactor;
 use crate::project::stored_baseline::{
-    Baseline, BaselineKey, BaselineStatus, pair_entries, subjects_with,
+    Baseline, BaselineKey, BaselineStatus, instances_with, pair_entries, subjects_with,
 };
 use crate::project::{FileDiagnostics, Project};
 use crate::source::atomic_write::{FileUpdate, ReplaceError, ReplaceErrorKind};
 use crate::source::{Source, is_repository_root};
-use crate::text::{PathText, listed};
+use crate::span::overlapping;
+use crate::text::{PathText, listed, on_one_line};
 use keys::{compute_keys, match_entries, superseded_keys};
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
@@ -47,6 +49,15 @@ pub(crate) struct BaselineCounts {
     pub(crate) hidden: usize,
     /// The number of entries whose diagnostic no longer exists.
     pub(crate) fixed: usize,
+}
+
+/// A way to bring a baseline up to date.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum BaselineEdit {
+    /// Record all current diagnostics.
+    Record,
+    /// Only remove what has been fixed.
+    Prune,
 }
 
 /// What to do for a repository that has no baseline.
@@ -88,17 +99,25 @@ impl Project {
         counts
     }
 
-    /// Writes the diagnostics of the last check to the baselines, and reads them again. Returns the written
-    /// path with the changes, or the error, for each baseline.
-    pub(crate) fn write_baselines(&mut self) -> Vec<Result<(PathBuf, BaselineChanges), String>> {
-        let results = self.baselines.by_root.keys().map(|root| self.write_baseline(root)).collect();
+    /// Updates the baselines with the last check, and reads them again. Returns the path with the changes, or the error,
+    /// for each baseline.
+    pub(crate) fn write_baselines(
+        &mut self,
+        edit: BaselineEdit,
+    ) -> Vec<Result<(PathBuf, BaselineChanges), String>> {
+        let roots = self.baselines.by_root.keys();
+        let results = roots.map(|root| self.write_baseline(root, edit)).collect();
         self.read_baselines();
         results
     }
 
-    /// Records the last check in the baseline at `root`. Another run may have written it during the check, so it's read
-    /// again under its lock.
-    fn write_baseline(&self, root: &Path) -> Result<(PathBuf, BaselineChanges), String> {
+    /// Updates the baseline at `root`. Another run may have written it during the check, so it's read again under its
+    /// lock.
+    fn write_baseline(
+        &self,
+        root: &Path,
+        edit: BaselineEdit,
+    ) -> Result<(PathBuf, BaselineChanges), String> {
         let files = self.workspace.files();
         let path = root.join(BASELINE_FILE);
         let shown_path = files.shown_with_dots(&path);
@@ -110,7 +129,16 @@ impl Project {
                 result => result.map_err(describe)?,
             };
             let stored = read_baseline(&path, files)?.unwrap_or_default();
-            let BaselineUpdate { baseline, changes, .. } = BaselineUpdate::new(root, &stored, self);
+            let (baseline, changes) = match edit {
+                BaselineEdit::Record => {
+                    let update = BaselineUpdate::new(root, &stored, self);
+                    (update.baseline, update.changes)
+                }
+                BaselineEdit::Prune => prune::prune(root, &stored, self),
+            };
+            if edit == BaselineEdit::Prune && changes.removed + changes.shrunk == 0 {
+                return Ok((shown_path, changes));
+            }
 
             match file.commit(&baseline.into_text()) {
                 Ok(()) => return Ok((shown_path, changes)),
@@ -169,12 +197,23 @@ impl Baselines {
                     Redactor::new(&file.key, results.text, results.sensitive, files)
                         .redact(diagnostic);
                 }
-                name_new_failures(diagnostic, &runs);
+                name_new_failures(diagnostic, "in", &runs);
                 true
             }
             Some(BaselineStatus::NewAbout(hashes)) => {
                 let names = listed(&subjects_with(&hashes, diagnostic), "or");
                 diagnostic.message.extend(["; the baseline does not list ", &names]);
+                true
+            }
+            Some(BaselineStatus::NewFor(hashes)) => {
+                // The keys of an object that is written inside a secret have no marks.
+                let is_public = overlapping(results.sensitive, diagnostic.span).is_empty();
+                let names = instances_with(&hashes, diagnostic);
+                if is_public && !names.is_empty() {
+                    name_new_failures(diagnostic, "for", &names);
+                } else {
+                    diagnostic.message.push_str("; it fails more often than the baseline lists");
+                }
                 true
             }
             Some(BaselineStatus::New) | None => true,
@@ -197,7 +236,7 @@ impl Baselines {
         })
     }
 
-    fn entries_for(&self, path: &Path) -> &[BaselineKey] {
+    pub(super) fn entries_for(&self, path: &Path) -> &[BaselineKey] {
         self.nearest(path).map_or_default(|(_, baseline, name)| baseline.entries(&name))
     }
 }
@@ -243,14 +282,15 @@ fn repository_on_disk(directory: &Path, project: &Project) -> PathBuf {
     }
 }
 
-/// Says why a diagnostic is reported despite its entry.
-fn name_new_failures(diagnostic: &mut Diagnostic, runs: &[String]) {
-    let (first_runs, others) = runs.split_at(runs.len().min(MAX_NAMED_FAILURES));
-    let names = listed(first_runs, "and");
+/// Says that a diagnostic is reported despite its entry, because of the runs or instances with these `names`.
+fn name_new_failures(diagnostic: &mut Diagnostic, preposition: &str, names: &[String]) {
+    let (first_names, others) = names.split_at(names.len().min(MAX_NAMED_FAILURES));
+    let names = on_one_line(listed(first_names, "and"));
     let more =
         if others.is_empty() { String::new() } else { format!(", and {} more", others.len()) };
 
     let message = &mut diagnostic.message;
-    *message =
-        format!("{message}; it also fails in {names}{more}, which the baseline does not list");
+    *message = format!(
+        "{message}; it also fails {preposition} {names}{more}, which the baseline does not list"
+    );
 }

@@ -22,7 +22,7 @@ pub(super) struct BaselineUpdate {
     pub(super) changes: BaselineChanges,
 }
 
-/// How a baseline that records the last check differs from the stored one.
+/// How a new baseline differs from the stored one.
 #[derive(Clone, Copy, Default)]
 pub(crate) struct BaselineChanges {
     /// The number of entries for diagnostics that weren't hidden before.
@@ -30,6 +30,10 @@ pub(crate) struct BaselineChanges {
     pub(crate) added_errors: usize,
     /// The number of entries whose diagnostic no longer exists.
     pub(crate) removed: usize,
+    /// The number of entries that have lost some of their subjects, runs, or instances.
+    pub(crate) shrunk: usize,
+    /// The number of entries that look fixed, but stay because their unit has new diagnostics.
+    pub(crate) skipped: usize,
 }
 
 /// The result of comparing the last check of one file with its entries.
@@ -49,17 +53,7 @@ impl BaselineUpdate {
     /// Compares the last check of a project with the `stored` baseline at `root`. An entry is only fixed if the check
     /// could have found its diagnostic.
     pub(super) fn new(root: &Path, stored: &Baseline, project: &Project) -> Self {
-        let mut files = Vec::new();
-        for file in project.files.iter() {
-            // A baseline is committed, so it must not describe a file that isn't.
-            if !file.is_ignored()
-                && !matches!(file.state, CheckState::Unchecked | CheckState::Failed)
-                && let Some((nearest_root, _, name)) = project.baselines.nearest(&file.key)
-                && nearest_root == root
-            {
-                files.push((file, name));
-            }
-        }
+        let files = checked_files(root, project);
         let comparisons = project.map_in_parallel(&files, |(file, name)| {
             compare_file(file, stored.entries(name), project)
         });
@@ -89,8 +83,7 @@ impl BaselineUpdate {
     fn without_removed_files(root: &Path, stored: &Baseline, project: &Project) -> Self {
         let mut update = Self::default();
         for (name, entries) in &stored.files {
-            let path = root.join(name);
-            if project.scope.is_searched(&path) && matches!(path.try_exists(), Ok(false)) {
+            if is_removed(&root.join(name), project) {
                 update.changes.removed += entries.len();
             } else {
                 update.baseline.files.insert(name.clone(), entries.clone());
@@ -98,6 +91,30 @@ impl BaselineUpdate {
         }
         update
     }
+}
+
+/// Returns the checked files that belong to the baseline at `root`, each with its name there.
+pub(super) fn checked_files<'p>(
+    root: &Path,
+    project: &'p Project,
+) -> Vec<(&'p ProjectFile, String)> {
+    let mut files = Vec::new();
+    for file in project.files.iter() {
+        // A baseline is committed, so it must not describe a file that isn't.
+        if !file.is_ignored()
+            && !matches!(file.state, CheckState::Unchecked | CheckState::Failed)
+            && let Some((nearest_root, _, name)) = project.baselines.nearest(&file.key)
+            && nearest_root == root
+        {
+            files.push((file, name));
+        }
+    }
+    files
+}
+
+/// Checks whether the file at `path` is missing from a searched directory.
+pub(super) fn is_removed(path: &Path, project: &Project) -> bool {
+    project.scope.is_searched(path) && matches!(path.try_exists(), Ok(false))
 }
 
 /// Compares the last check of a file with its `entries`.
@@ -129,7 +146,7 @@ fn compare_file<'a>(
         Some(checked) => superseded_keys(checked.superseded(), checked),
         None => Vec::new(),
     };
-    let EntryPairing { unmatched, statuses } = pair_entries(pairing.unmatched, &superseded);
+    let EntryPairing { unmatched, statuses, .. } = pair_entries(pairing.unmatched, &superseded);
     for (key, status) in superseded.into_iter().zip(statuses) {
         if status == BaselineStatus::Known {
             hidden += 1;
@@ -165,7 +182,7 @@ fn keep_complete_entries(
 }
 
 /// Checks whether the last check would have reported each diagnostic of `lint` in a file.
-fn could_find(lint: &str, file: &ProjectFile, project: &Project) -> bool {
+pub(super) fn could_find(lint: &str, file: &ProjectFile, project: &Project) -> bool {
     let Some(checked) = file.checked() else { return false };
 
     // Standard input is not the text that the entries are about.

@@ -8,10 +8,11 @@
 use super::obstacles::excluding_constraints;
 use super::readiness::upgrade_diagnostics;
 use crate::db::{Files, parent};
+use crate::diagnostic::facts::SilentChange;
 use crate::languages::terraform::model::Module;
 use crate::languages::terraform::upgrade::{roots_before, upgrades};
 use crate::project::Project;
-use crate::project::file::FilePurpose;
+use crate::project::file::{FilePurpose, ProjectFile};
 use crate::text::PathText;
 use foldhash::{HashMap, HashSet};
 use std::collections::BTreeSet;
@@ -24,10 +25,14 @@ pub(super) fn find_held_modules(
 ) -> HashMap<PathBuf, String> {
     let files = project.workspace.files();
 
-    // The roots of a file that is not in the run are waiting already.
+    // The roots of a file that is not in the run are waiting already, unless the change is in a module that it calls.
+    let may_hold =
+        |file: &&ProjectFile| file.purpose != FilePurpose::Dependency || !file.obstacles.is_empty();
+
     let mut unfinished = Vec::new();
-    for file in project.files.iter().filter(|file| file.purpose != FilePurpose::Dependency) {
-        if upgrade_diagnostics(file, project).any(|diagnostic| diagnostic.needs_old_version()) {
+    for file in project.files.iter().filter(may_hold) {
+        let mut changes = upgrade_diagnostics(file, project).map(|found| found.silent_change());
+        if changes.any(|change| change == Some(SilentChange::NeedsOldVersion)) {
             unfinished.push((parent(&file.key), file.entry.path.with_slashes()));
         }
     }

@@ -16,6 +16,7 @@
 //! [`UpgradeProgress`].
 
 mod holds;
+mod installed;
 mod leftovers;
 mod needs;
 mod obstacles;
@@ -31,7 +32,7 @@ use crate::db::{Files, parent};
 use crate::diagnostic::edit::Safety;
 use crate::languages::interface::{EdgeReason, UnitEdge};
 use crate::languages::terraform::deployment::orchestrator;
-use crate::languages::terraform::model::{Module, module_paths};
+use crate::languages::terraform::model::{Module, SymbolKind, module_paths};
 use crate::languages::terraform::providers::RootVersion;
 use crate::languages::terraform::upgrade::{ModuleProvider, UpgradeProgress, UpgradeRun};
 use crate::lints::changed_default;
@@ -44,6 +45,7 @@ use crate::providers::{CatalogOptions, ProviderUpgrade};
 use foldhash::{HashMap, HashSet};
 use leftovers::EarlierDiagnostics;
 use needs::ModuleNeed;
+use std::cell::LazyCell;
 use std::collections::BTreeSet;
 use std::path::PathBuf;
 use steps::UpgradeStep;
@@ -107,7 +109,9 @@ impl Project {
         let default_notes = apply_steps(&steps, &mut progress, &mut fixer);
 
         let result = if run.raises_constraints {
+            obstacles::add_obstacles(fixer.project, &run);
             progress.held_modules = holds::find_held_modules(&modules, fixer.project);
+            obstacles::remove_obstacles(fixer.project);
             fixer.project.check_with(&upgrades, &progress);
 
             let migrated_texts = fixer.fixed_texts();
@@ -197,12 +201,22 @@ fn find_root_versions(
     upgrades: &[ProviderUpgrade],
     files: Files<'_>,
 ) -> HashMap<ModuleProvider, Vec<RootVersion>> {
-    let mut versions = HashMap::default();
-    for ProviderUpgrade { address, .. } in upgrades {
-        for directory in modules {
-            if uses_provider(&files.get(directory), address) {
-                let roots = RootVersion::in_all_roots(directory, address, files);
-                versions.insert((directory.clone(), address.clone()), roots);
+    let mut versions: HashMap<_, Vec<_>> = HashMap::default();
+    for directory in modules {
+        // An installed module has no known callers, so it gets the roots of the modules that call it here.
+        let module = files.get::<Module>(directory);
+        let calls = module.symbols(SymbolKind::Module);
+        let mut directories: BTreeSet<PathBuf> =
+            calls.flat_map(|call| installed::installed_directories(call, &module, files)).collect();
+        directories.insert(directory.clone());
+
+        for ProviderUpgrade { address, .. } in upgrades {
+            let roots = LazyCell::new(|| RootVersion::in_all_roots(directory, address, files));
+            for user in directories.iter().filter(|it| uses_provider(&files.get(it), address)) {
+                versions
+                    .entry((user.clone(), address.clone()))
+                    .or_default()
+                    .extend_from_slice(&roots);
             }
         }
     }

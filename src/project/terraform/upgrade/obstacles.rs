@@ -1,27 +1,24 @@
 //! The code that stops an upgrade, but that `rf` cannot change: installed modules, files that Terragrunt generates, and
 //! the providers of tests.
 
+use super::installed::check_installed_module;
 use crate::db::{Files, parent};
+use crate::diagnostic::Diagnostic;
 use crate::diagnostic::refusal::UpgradeRefusal;
-use crate::diagnostic::{Diagnostic, Location};
-use crate::languages::interface::Analyzer;
-use crate::languages::terraform::analyzer::Terraform;
 use crate::languages::terraform::deployment::orchestrator;
 use crate::languages::terraform::model::{
-    Declaration, GeneratedSource, Module, ModuleSources, SymbolKind, VersionDemand,
-    child_directories, reachable_directories,
+    GeneratedSource, Module, ModuleSources, SymbolKind, VersionDemand,
 };
 use crate::languages::terraform::upgrade::{
-    UpgradeRun, check_generated, excludes_new_version, is_about_upgrade, upgrades,
+    UpgradeRun, check_generated, excludes_new_version, upgrades,
 };
-use crate::lint::is_of_error_lint;
 use crate::messages::{invalid_version, syntax_error};
 use crate::project::Project;
 use crate::providers::ProviderUpgrade;
 use crate::source::file_types::Role;
 use crate::span::Span;
 use crate::syntax::document::Node;
-use crate::text::{PathText, counted, find_word};
+use crate::text::{PathText, find_word};
 use foldhash::HashSet;
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
@@ -54,11 +51,11 @@ struct Obstacle {
     diagnostic: Diagnostic,
 }
 
-/// A place in an installed module that the new version breaks.
-struct BrokenPlace {
-    path: PathBuf,
-    lint: &'static str,
-    span: Span,
+/// Removes the obstacles again, since further fixes would move their spans.
+pub(super) fn remove_obstacles(project: &mut Project) {
+    for file in project.files.iter_mut() {
+        file.obstacles.clear();
+    }
 }
 
 /// An obstacle in a file that Terragrunt generates. Many units generate the same file, with different values in it.
@@ -85,80 +82,15 @@ impl ObstacleSearch<'_> {
         let module = files.get::<Module>(directory);
 
         for call in module.symbols(SymbolKind::Module) {
-            self.check_installed_module(call, &module);
+            for diagnostic in check_installed_module(call, &module, files) {
+                let path = &module.files[call.file].path;
+                self.add_obstacle(path, diagnostic, UpgradeRefusal::InstalledModule);
+            }
         }
         self.check_providers_of_tests(&module);
         for generated in &orchestrator(files).deployment_in(directory, files).generated {
             self.check_generated_file(generated, directory);
         }
-    }
-
-    /// Reports the constraints and the errors in the installed module of a `call`, and in its child modules.
-    ///
-    /// ```hcl
-    /// module "network" {
-    ///   source  = "terraform-aws-modules/vpc/aws"
-    ///   version = "3.0.0"
-    /// }
-    /// ```
-    fn check_installed_module(&mut self, call: &Declaration, caller: &Module) {
-        let files = self.files;
-
-        let is_remote = call.source().is_some_and(|source| source.local_path().is_none());
-        if !is_remote {
-            return;
-        }
-        let Ok(installed_directory) = caller.call_directory(call, files) else { return };
-
-        let mut constraints = Vec::new();
-        let mut errors = Vec::new();
-        for directory in
-            reachable_directories(&installed_directory, |module| child_directories(module, files))
-        {
-            let module = files.get::<Module>(&directory);
-            for (demand, _) in excluding_constraints(&module, files) {
-                let path = demand.path.clone();
-                constraints.push(BrokenPlace {
-                    path,
-                    lint: invalid_version::NAME,
-                    span: demand.span,
-                });
-            }
-            errors.extend(find_new_errors(&directory, &module, files));
-        }
-
-        self.report_broken_places(call, caller, &constraints, "version constraint");
-        self.report_broken_places(call, caller, &errors, "place");
-    }
-
-    /// Adds one diagnostic for all `places` in the installed module of a `call`. `noun` says what they are.
-    fn report_broken_places(
-        &mut self,
-        call: &Declaration,
-        caller: &Module,
-        places: &[BrokenPlace],
-        noun: &str,
-    ) {
-        let Some(first) = places.first() else { return };
-
-        let message = format!(
-            "the installed module of `{}` has {} that the new version breaks",
-            call.symbol.address,
-            counted(places.len(), noun)
-        );
-        let location = Location { file: Some(self.files.get(&first.path)), span: first.span };
-        let diagnostic = Diagnostic::new(first.lint, call.header, message)
-            .related_at(location, "the first one")
-            .help_with_command(
-                "use a release of the module that supports the new version, and run",
-                "get",
-            );
-
-        self.add_obstacle(
-            &caller.files[call.file].path,
-            diagnostic,
-            UpgradeRefusal::InstalledModule,
-        );
     }
 
     /// Checks the `provider` blocks in the tests of a module, which lints do not compare with schemas.
@@ -271,26 +203,6 @@ pub(super) fn excluding_constraints<'a>(
             None
         }
     })
-}
-
-/// Returns the errors that the `module` in a directory has due to the upgrade, apart from its constraints.
-fn find_new_errors(directory: &Path, module: &Module, files: Files<'_>) -> Vec<BrokenPlace> {
-    let report = Terraform.report(directory, files);
-
-    let mut errors = Vec::new();
-    for (_, file) in module.configuration_files() {
-        let Some(member) = report.member(&file.path) else { continue };
-        for diagnostic in &member.diagnostics {
-            if is_about_upgrade(diagnostic, files)
-                && is_of_error_lint(diagnostic)
-                && diagnostic.lint != invalid_version::NAME
-            {
-                let path = file.path.clone();
-                errors.push(BrokenPlace { path, lint: diagnostic.lint, span: diagnostic.span });
-            }
-        }
-    }
-    errors
 }
 
 /// Returns the name of an upgraded provider, such as `aws`, that is a word in `text`.

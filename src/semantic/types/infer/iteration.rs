@@ -9,11 +9,12 @@
 
 use super::Inference;
 use super::problems::Reachability;
+use crate::diagnostic::facts::InstanceKey;
 use crate::messages::wrong_type;
 use crate::semantic::types::scope::Certainty;
 use crate::semantic::types::unify::is_same;
+use crate::semantic::types::value::Type;
 use crate::semantic::types::value::marks::Marks;
-use crate::semantic::types::value::{CollectionKind, Type};
 use hcl_edit::expr::Expression;
 use hcl_edit::{Decorated, Ident};
 
@@ -77,20 +78,60 @@ impl<'a> Inference<'a> {
     ) -> Option<Iterations<T>> {
         let start = self.problems.len();
         let mut results = Vec::new();
-        for (index, item) in collection.parts().enumerate() {
-            let key = match collection.fields() {
-                Some(fields) => Type::string(fields[index].name.clone()),
-                None if collection.kind() == Some(CollectionKind::Set) => item.clone(),
-                None => Type::count(index),
-            };
+        let mut elements = collection.keyed_parts().enumerate();
+        while let Some((position, (key, item))) = elements.next() {
             results.push(self.run_iteration(variables, collection, key, item.clone(), &mut body));
 
-            // Stopping at the first problem avoids reporting it again for each element.
-            if self.problems.len() > start || !self.work.has_fuel() {
+            if self.problems.len() > start {
+                self.attribute_failures(start, element_key(collection, position));
+                self.add_further_failures(start, elements, |this, (position, (key, item))| {
+                    this.run_iteration(variables, collection, key, item.clone(), &mut body);
+                    element_key(collection, position)
+                });
+                return None;
+            }
+            if !self.work.has_fuel() {
                 return None;
             }
         }
         Some(Iterations { results, is_exact: true, marks: collection.marks() })
+    }
+
+    /// Records that the failures from index `start` on are those of the element with this `key`.
+    fn attribute_failures(&mut self, start: usize, key: InstanceKey) {
+        let path = [key];
+        for problem in self.problems[start..].iter_mut().filter(|it| !it.is_reported_in_try) {
+            problem.diagnostic.nest_in_instance(&path);
+        }
+    }
+
+    /// Runs the remaining `elements` of a loop that has had problems from index `start` on. The loop is only reported
+    /// once, so those that fail too are added to the first failure.
+    #[cold]
+    fn add_further_failures<E>(
+        &mut self,
+        start: usize,
+        elements: impl Iterator<Item = E>,
+        mut run: impl FnMut(&mut Self, E) -> InstanceKey,
+    ) {
+        let end = self.problems.len();
+        let Some(first) = (start..end).find(|&index| !self.problems[index].is_reported_in_try)
+        else {
+            return;
+        };
+
+        for element in elements {
+            // Nobody sees the failures in `try` or `can`.
+            if self.is_guarded || !self.work.has_fuel() {
+                return;
+            }
+
+            let key = run(self, element);
+            self.attribute_failures(end, key);
+            for problem in self.problems.split_off(end) {
+                self.problems[first].diagnostic.add_failing_instances(&problem.diagnostic);
+            }
+        }
     }
 
     /// Runs `body` once, for an arbitrary element of `collection`.
@@ -149,7 +190,7 @@ impl<'a> Inference<'a> {
     }
 
     /// Runs `body` with `variables` set to one `key` and `item` of `collection`.
-    fn run_iteration<T>(
+    pub(super) fn run_iteration<T>(
         &mut self,
         variables: IterationVariables<'a>,
         collection: &Type,
@@ -171,6 +212,17 @@ impl<'a> Inference<'a> {
     }
 }
 
+/// Returns what identifies the element of a loop at a `position`. Only a map has names, since the keys of a set are its
+/// values.
+pub(super) fn element_key(collection: &Type, position: usize) -> InstanceKey {
+    match collection.fields() {
+        Some(fields) => {
+            Type::string(fields[position].name.clone()).marked(collection.marks()).as_key(position)
+        }
+        None => InstanceKey::Unnamed(position),
+    }
+}
+
 /// Returns whether the tool runs the body of a loop whose elements are not visited one by one.
 fn reach_of_body(collection: &Type) -> Reachability {
     if visible_length(collection) == Some(0) {
@@ -185,7 +237,7 @@ fn reach_of_body(collection: &Type) -> Reachability {
 }
 
 /// Returns the length of a collection whose elements a loop can visit one by one.
-fn visible_length(collection: &Type) -> Option<usize> {
+pub(super) fn visible_length(collection: &Type) -> Option<usize> {
     // The elements of a secret must not appear in messages.
     if !collection.is_present() || collection.marks().intersects(Marks::CONFIDENTIAL) {
         return None;

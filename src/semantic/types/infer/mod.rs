@@ -5,6 +5,7 @@
 //! What is wrong on the way is collected as [problems].
 
 mod conditional;
+pub(super) mod false_elements;
 mod helps;
 mod index;
 mod iteration;

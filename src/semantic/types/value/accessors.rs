@@ -13,6 +13,7 @@
 
 use super::marks::Marks;
 use super::{CollectionKind, Knowledge, ObjectField, Type, TypeShape};
+use crate::diagnostic::facts::InstanceKey;
 use crate::semantic::eval::Number;
 use crate::semantic::types::known_parts;
 use crate::semantic::types::unify::common;
@@ -169,6 +170,28 @@ impl Type {
     pub(crate) fn parts(&self) -> impl Iterator<Item = &Self> + Clone {
         let fields = self.fields().unwrap_or_default().iter().map(|field| &field.value);
         self.items().unwrap_or_default().iter().chain(fields)
+    }
+
+    /// Like [`Self::parts`], with the key that a loop gives each of them.
+    pub(crate) fn keyed_parts(&self) -> impl Iterator<Item = (Self, &Self)> {
+        self.parts().enumerate().map(|(index, part)| {
+            let key = match self.fields() {
+                Some(fields) => Self::string(fields[index].name.clone()),
+                None if self.kind() == Some(CollectionKind::Set) => part.clone(),
+                None => Self::count(index),
+            };
+            (key, part)
+        })
+    }
+
+    /// Returns how a baseline identifies the instance with this key, which is at a `position` among its siblings.
+    pub(crate) fn as_key(&self, position: usize) -> InstanceKey {
+        match self.as_str() {
+            Some(name) if !self.marks().intersects(Marks::SECRET) => {
+                InstanceKey::Named(name.into())
+            }
+            _ => InstanceKey::Unnamed(position),
+        }
     }
 
     /// Returns the type of an arbitrary element or attribute.

@@ -220,9 +220,9 @@ impl Planner<'_> {
 
             let Verdict::Failed(UnitDiagnostic { file, diagnostic }) = verdict else { continue };
             let mut finding = ValueFinding::new(file, diagnostic);
-            if let Some(runs) = visit.run_names() {
-                finding.diagnostic.set_failing_runs(runs.clone());
-            }
+            finding.diagnostic.nest_in_instance(&visit.instance.instance_path());
+            self.set_runs(&mut finding.diagnostic, visit);
+            visit.fails_custom_lint = true;
 
             // The inputs are searched from the item whose value the scenario has changed.
             let span = affected_item.unwrap_or_default();

@@ -10,7 +10,7 @@ use crate::languages::terraform::typing::blocks::remote_state::check_remote_stat
 use crate::languages::terraform::typing::blocks::repetition::check_collection;
 use crate::languages::terraform::typing::blocks::template_source::check_template_source;
 use crate::messages::failed_validation;
-use crate::semantic::types::{Certainty, Type, infer_constant};
+use crate::semantic::types::{Certainty, Type, false_elements, infer_constant};
 use crate::syntax::document::{DynamicNode, Node};
 use std::rc::Rc;
 
@@ -76,8 +76,9 @@ pub(super) fn visit_dynamic_elements(
         evaluator.omit(UncheckedValues::TooManyDynamicBlocks { limit: MAX_EVALUATIONS });
     }
 
-    for element in element_objects(&collection) {
-        let iterator = BlockIterator { name: Rc::from(&*dynamic.iterator), element };
+    for (position, element) in element_objects(&collection).enumerate() {
+        let name = Rc::from(&*dynamic.iterator);
+        let iterator = BlockIterator { name, element, position: Some(position) };
         evaluator.context.iterators.push(iterator);
         visit(evaluator);
         evaluator.context.iterators.pop();
@@ -108,6 +109,7 @@ fn plan_condition(evaluator: &mut BlockEvaluator<'_>, condition: Node<'_>, block
             block.attribute("error_message").map(|attribute| infer_constant(attribute).value);
         let message = error_message.as_ref().and_then(Type::as_str);
         let diagnostic = failed_validation::unmet(condition.value_span(), &block.name(), message);
-        evaluator.report_failure(Certainty::Evaluated, diagnostic);
+        let elements = evaluator.without_reporting(|scope| false_elements(scope, condition));
+        evaluator.report_failure(Certainty::Evaluated, diagnostic.failing_at(elements));
     }
 }

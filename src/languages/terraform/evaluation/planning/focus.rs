@@ -72,10 +72,13 @@ impl Focus {
             .is_some_and(|(file, span)| *file == item.file && extent.covers(*span))
     }
 
-    /// Takes the values in the instance that was just evaluated, and narrows the focus: for the next
-    /// instance, only the items that use `each` or `count` are evaluated again.
-    pub(super) fn finish_instance(&mut self) -> ObservedValues {
+    /// Narrows the focus for the next instance, in which only the items that use `each` or `count` are evaluated again.
+    pub(super) fn narrow(&mut self) {
         self.references.clear();
+    }
+
+    /// Takes the values in the instance that was just evaluated.
+    pub(super) fn take_values(&mut self) -> ObservedValues {
         self.observed_values.as_mut().map_or_default(std::mem::take)
     }
 }
@@ -90,6 +93,11 @@ impl ModuleWalk for Focus {
 
     fn on_event(&mut self, event: WalkEvent<'_>) {
         match event {
+            WalkEvent::Attribute { context, .. } => {
+                if let Some(observed_values) = &mut self.observed_values {
+                    observed_values.enter(context);
+                }
+            }
             WalkEvent::Secret => self.has_secret = true,
             WalkEvent::ReadFile(reader, path) => {
                 self.read_files.insert((reader, path.to_owned()));

@@ -5,7 +5,7 @@ use crate::languages::terraform::model::Repetition;
 use crate::languages::terraform::typing::analysis::context::ValueContext;
 use crate::languages::terraform::typing::analysis::evaluator::{BlockEvaluator, item_named};
 use crate::languages::terraform::typing::blocks::repetition::{check_count, check_for_each};
-use crate::semantic::types::{CollectionKind, Marks, ObjectField, Type, convert};
+use crate::semantic::types::{Marks, ObjectField, Type, convert};
 use crate::syntax::document::Node;
 use std::iter::repeat;
 
@@ -50,14 +50,18 @@ impl BlockInstances {
         let with_index =
             |index| ValueContext { count_index: Some(index), ..ValueContext::default() };
         let with_each = |element| ValueContext { each: Some(element), ..ValueContext::default() };
+        let numbered = |(position, context)| ValueContext { position: Some(position), ..context };
 
         match self {
             Self::Disabled => Vec::new(),
             Self::Single | Self::Unknown(None) => vec![ValueContext::default()],
             Self::Count(count) => {
-                (0..MAX_EVALUATIONS.min(*count)).map(Type::count).map(with_index).collect()
+                let indexes = (0..MAX_EVALUATIONS.min(*count)).map(Type::count);
+                indexes.map(with_index).enumerate().map(numbered).collect()
             }
-            Self::ForEach(collection) => element_objects(collection).map(with_each).collect(),
+            Self::ForEach(collection) => {
+                element_objects(collection).map(with_each).enumerate().map(numbered).collect()
+            }
             Self::Unknown(Some(Repetition::Count)) => vec![with_index(Type::NUMBER.not_null())],
             Self::Unknown(Some(Repetition::ForEach)) => {
                 vec![with_each(element_object(Type::STRING.not_null(), Type::UNKNOWN))]
@@ -105,12 +109,7 @@ fn element_object(key: Type, value: Type) -> Type {
 
 /// Returns the [`element_object`] for each element of a known collection, up to [`MAX_EVALUATIONS`].
 pub(super) fn element_objects(collection: &Type) -> impl Iterator<Item = Type> {
-    collection.parts().take(MAX_EVALUATIONS).enumerate().map(|(index, value)| {
-        let key = match collection.fields() {
-            Some(fields) => Type::string(fields[index].name.clone()),
-            None if collection.kind() == Some(CollectionKind::Set) => value.clone(),
-            None => Type::count(index),
-        };
+    collection.keyed_parts().take(MAX_EVALUATIONS).map(|(key, value)| {
         element_object(key, value.clone())
             .marked(collection.marks() & (Marks::SECRET | Marks::ORIGIN))
     })

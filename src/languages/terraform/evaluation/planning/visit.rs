@@ -19,6 +19,8 @@ pub(crate) struct DeclarationVisit<'a> {
     /// The context of the current instance.
     pub(crate) instance: ValueContext,
     pub(crate) problems: EvaluationReport,
+    /// Whether a custom lint has failed for an instance.
+    pub(crate) fails_custom_lint: bool,
     /// See [`Self::run_names`].
     run_names: OnceCell<RunNames>,
 }
@@ -33,6 +35,7 @@ impl<'a> DeclarationVisit<'a> {
             is_affected,
             instance: ValueContext::default(),
             problems: EvaluationReport::default(),
+            fails_custom_lint: false,
             run_names: OnceCell::new(),
         }
     }
@@ -51,6 +54,10 @@ impl<'a> DeclarationVisit<'a> {
 
     /// Takes the values in the current instance, and prepares the focus for the next instance.
     pub(super) fn finish_instance(&mut self) -> ObservedValues {
-        self.focus.finish_instance().with_keys(self.instance.known_keys())
+        // A baseline records each instance that fails, so a failing item can't be skipped in the next one.
+        if self.problems.findings.is_empty() && !self.fails_custom_lint {
+            self.focus.narrow();
+        }
+        self.focus.take_values().with_keys(self.instance.known_keys())
     }
 }

@@ -1,6 +1,8 @@
 //! The recorded values of the expressions in one declaration, for each of its instances in a scenario.
 
+use crate::diagnostic::facts::InstancePath;
 use crate::id::{FileId, ScenarioId};
+use crate::languages::terraform::typing::analysis::context::ValueContext;
 use crate::semantic::types::{Type, common_type};
 use crate::span::Span;
 use std::sync::OnceLock;
@@ -34,15 +36,46 @@ impl DeclarationValues {
     /// Returns the values of an expression in one instance. An expression in a loop or in a `dynamic` block has
     /// several values. The list is empty if the scenario does not affect the expression.
     pub(crate) fn values_at(&self, instance: usize, file: FileId, span: Span) -> Vec<&Type> {
+        let found = self.evaluations_at(instance, file, span);
+        let mut values: Vec<&Type> = found.map(|(observed, at)| observed.value_at(at)).collect();
+        values.dedup();
+        values
+    }
+
+    /// Like [`Self::values_at`], but has one value for each element of the `dynamic` blocks, with the path of that
+    /// element in its instance.
+    pub(crate) fn values_by_element(
+        &self,
+        instance: usize,
+        file: FileId,
+        span: Span,
+    ) -> Vec<(&Type, InstancePath)> {
+        let found = self.evaluations_at(instance, file, span);
+        let mut values: Vec<_> =
+            found.map(|(observed, at)| (observed.value_at(at), observed.element_at(at))).collect();
+        values.dedup();
+        values
+    }
+
+    /// Returns each evaluation of an expression in one instance, as a position in the values that have it.
+    fn evaluations_at(
+        &self,
+        instance: usize,
+        file: FileId,
+        span: Span,
+    ) -> impl Iterator<Item = (&ObservedValues, usize)> {
         // An expression that does not depend on the instance key is only evaluated for the first instance.
-        for observed_values in [self.instance(instance), self.instance(0)].into_iter().flatten() {
-            let mut values: Vec<&Type> = observed_values.find(file, span).collect();
-            values.dedup();
-            if !values.is_empty() {
-                return values;
-            }
-        }
-        Vec::new()
+        let candidates = [self.instance(instance), self.instance(0)].into_iter().flatten();
+        candidates
+            .map(move |observed| (observed, observed.find(file, span)))
+            .find(|(_, positions)| !positions.is_empty())
+            .into_iter()
+            .flat_map(|(observed, positions)| positions.iter().map(move |at| (observed, *at)))
+    }
+
+    /// Returns what identifies an instance in a baseline. It is empty if the declaration is not repeated.
+    pub(crate) fn path_of(&self, instance: usize) -> InstancePath {
+        self.keys_of(instance).iter().map(|key| key.as_key(instance)).collect()
     }
 
     /// Returns what all values of an expression in one instance have in common, or `None` if the scenario does not
@@ -84,6 +117,8 @@ pub(crate) struct ObservedValues {
     keys: Vec<Type>,
     /// The expressions, in the order of their evaluation.
     expressions: Vec<EvaluatedExpression>,
+    /// The elements of `dynamic` blocks, each with the position in `expressions` from which on it applies.
+    elements: Vec<(usize, InstancePath)>,
     /// The positions in `expressions`, sorted by file and span. It is lazy, since few instances are searched.
     sorted_positions: OnceLock<Vec<usize>>,
 }
@@ -110,6 +145,19 @@ impl ObservedValues {
         Self { keys, ..self }
     }
 
+    /// Records the elements of the `dynamic` blocks around the next expressions.
+    pub(crate) fn enter(&mut self, context: &ValueContext) {
+        // Fast path: most blocks have no `dynamic` block.
+        if context.iterators.is_empty() && self.elements.is_empty() {
+            return;
+        }
+
+        let path = context.element_path();
+        if self.elements.last().is_none_or(|(_, previous)| *previous != path) {
+            self.elements.push((self.expressions.len(), path));
+        }
+    }
+
     /// Adds the value of the expression at a span.
     pub(crate) fn record(&mut self, file: FileId, span: Span, value: &Type) {
         // Even one reference has several values, so a small list would have to grow again and again.
@@ -121,14 +169,24 @@ impl ObservedValues {
         if let Some(previous) = self.expressions.last()
             && previous.is_at(file, span)
             && previous.value == *value
+            && self.elements.last().is_none_or(|(start, _)| *start < self.expressions.len())
         {
             return;
         }
         self.expressions.push(EvaluatedExpression { file, span, value: value.clone() });
     }
 
-    /// Returns the value of each evaluation of the expression at a span.
-    fn find(&self, file: FileId, span: Span) -> impl Iterator<Item = &Type> {
+    fn value_at(&self, position: usize) -> &Type {
+        &self.expressions[position].value
+    }
+
+    fn element_at(&self, position: usize) -> InstancePath {
+        let count = self.elements.partition_point(|(start, _)| *start <= position);
+        self.elements[..count].last().map_or_default(|(_, path)| path.clone())
+    }
+
+    /// Returns the position of each evaluation of the expression at a span.
+    fn find(&self, file: FileId, span: Span) -> &[usize] {
         let key_at = |position: &usize| self.expressions[*position].sort_key();
         let sorted_positions = self.sorted_positions.get_or_init(|| {
             let mut positions: Vec<usize> = (0..self.expressions.len()).collect();
@@ -137,10 +195,8 @@ impl ObservedValues {
         });
 
         let start = sorted_positions.partition_point(|position| key_at(position) < (file, span));
-        sorted_positions[start..]
-            .iter()
-            .map(|position| &self.expressions[*position])
-            .take_while(move |expression| expression.is_at(file, span))
-            .map(|expression| &expression.value)
+        let rest = &sorted_positions[start..];
+        let count = rest.iter().take_while(|at| self.expressions[**at].is_at(file, span)).count();
+        &rest[..count]
     }
 }

@@ -5,6 +5,7 @@
 
 use super::declaration_values::DeclarationValues;
 use super::reported_spans::ReportedPlaces;
+use crate::diagnostic::Diagnostic;
 use crate::diagnostic::omission::{OmissionKind, Omissions, UncheckedValues};
 use crate::id::{DeclarationId, FileId};
 use crate::languages::terraform::environments::MAX_EVALUATIONS;
@@ -78,9 +79,7 @@ impl Planner<'_> {
                 continue;
             }
 
-            if let Some(runs) = visit.run_names() {
-                finding.diagnostic.set_failing_runs(runs.clone());
-            }
+            self.set_runs(&mut finding.diagnostic, visit);
             if let ScenarioOrigin::Witness { message_suffix } = &visit.scenario.origin {
                 self.report_with_witness(finding, message_suffix, &mut reporter);
             } else {
@@ -89,6 +88,16 @@ impl Planner<'_> {
             }
         }
         self.results.reporter = reporter;
+    }
+
+    /// Gives a diagnostic in the declaration of a `visit` the runs of that visit.
+    pub(crate) fn set_runs(&self, diagnostic: &mut Diagnostic, visit: &DeclarationVisit<'_>) {
+        let Some(runs) = visit.run_names().cloned() else { return };
+        if self.typing.reads_inputs(visit.declaration.id) {
+            diagnostic.set_failing_runs(runs);
+        } else {
+            diagnostic.set_incidental_runs(runs);
+        }
     }
 
     /// Reports a finding outside of the declaration of a `visit`, which an attribute of that declaration causes.
@@ -115,7 +124,10 @@ impl Planner<'_> {
         message_suffix: &str,
         reporter: &mut ModuleReporter,
     ) {
-        if self.results.reported_places.overlapped_by(&finding).is_some() {
+        if let Some(place) = self.results.reported_places.overlapped_by(&finding) {
+            if let Some(site) = place.site {
+                reporter.add_instances_of_witness(site, &finding);
+            }
             return;
         }
         self.results.reported_places.insert(&finding);

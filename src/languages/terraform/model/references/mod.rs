@@ -168,21 +168,22 @@ impl ModuleReferences {
         })
     }
 
-    /// Returns the first use of a variable, if the module has no `variable`, `terraform` or `provider` block.
+    /// Returns the uses of variables, if the module has no `variable`, `terraform` or `provider` block.
     /// This suggests that the directory is a fragment, which another program combines with other files.
-    pub(crate) fn fragment_evidence(&self, module: &Module) -> Option<(FileId, &Reference)> {
+    pub(crate) fn fragment_evidence(&self, module: &Module) -> Vec<(FileId, &Reference)> {
         let has_terraform_block =
             module.files.iter().any(|file| !file.terraform_headers.is_empty());
         let is_variable_or_provider = |declaration: &Declaration| {
             matches!(declaration.symbol.kind, SymbolKind::Variable | SymbolKind::Provider)
         };
         if has_terraform_block || module.declarations.iter().any(is_variable_or_provider) {
-            return None;
+            return Vec::new();
         }
 
-        self.all().find(|(file, reference)| {
+        let is_variable_use = |(file, reference): &(FileId, &Reference)| {
             reference.symbol.kind == SymbolKind::Variable
                 && module.files[*file].role.is_configuration()
-        })
+        };
+        self.all().filter(is_variable_use).collect()
     }
 }

@@ -8,6 +8,7 @@
 
 use super::{ANY, FIELD, IamPolicy, PolicyPlace};
 use crate::db::{Derived, Files, SMALL_FILE};
+use crate::diagnostic::facts::InstanceKey;
 use crate::diagnostic::{Diagnostic, RelatedFile};
 use crate::id::DeclarationId;
 use crate::languages::terraform::evaluation::ScenarioResults;
@@ -42,6 +43,11 @@ impl ModuleContext<'_> {
         text: &str,
         mut diagnostic: Diagnostic,
     ) {
+        // All mistakes in a policy that is computed or read from a file have the same span.
+        if !diagnostic.has_failing_instances() {
+            diagnostic.nest_in_instance(&[InstanceKey::concealing(text)]);
+        }
+
         if place.is_secret
             && let Some((file, span)) = self.find_in_policy_files(place, text)
         {

@@ -1,5 +1,6 @@
 //! The place of a value in a module, which decides what it can refer to and when it is evaluated.
 
+use crate::diagnostic::facts::{InstanceKey, InstancePath};
 use crate::languages::terraform::model::Module;
 use crate::languages::terraform::typing::dependencies::cycles::ReferringPart;
 use crate::semantic::types::Type;
@@ -17,6 +18,8 @@ pub(crate) struct ValueContext {
     pub(crate) each: Option<Type>,
     /// The value of `count.index`, if there is a `count`.
     pub(crate) count_index: Option<Type>,
+    /// The position of the current instance, if the block is repeated and its instances are known.
+    pub(crate) position: Option<usize>,
     /// Whether the value is in an action, which can refer to its `caller`.
     pub(crate) is_in_action: bool,
     /// In a test file, the module whose names the value refers to.
@@ -42,6 +45,18 @@ impl ValueContext {
             .collect()
     }
 
+    /// Returns what identifies the current instance and the elements of the `dynamic` blocks in a baseline.
+    pub(crate) fn instance_path(&self) -> InstancePath {
+        let instance = self.position.map(|position| instance_key(self.each.as_ref(), position));
+        instance.into_iter().chain(self.element_path()).collect()
+    }
+
+    /// Returns the part of [`Self::instance_path`] for the `dynamic` blocks.
+    pub(crate) fn element_path(&self) -> InstancePath {
+        let key_of = |it: &BlockIterator| Some(instance_key(Some(&it.element), it.position?));
+        self.iterators.iter().filter_map(key_of).collect()
+    }
+
     /// Records that Terraform evaluates the following values at most on these `occasions`. An earlier limit
     /// stays in effect if it is stricter.
     pub(crate) fn limit(&mut self, occasions: Occasions) {
@@ -52,6 +67,11 @@ impl ValueContext {
 /// Returns the `key` of `each` or of an iterator, with the marks of the whole element.
 fn key_of_element(element: &Type) -> Option<Type> {
     Some(element.field("key")?.clone().marked(element.marks()))
+}
+
+/// Returns the key of the instance at a `position`, which has an `element` unless it comes from `count`.
+fn instance_key(element: Option<&Type>, position: usize) -> InstanceKey {
+    element.and_then(key_of_element).unwrap_or(Type::UNKNOWN).as_key(position)
 }
 
 /// The module that a `run` block of a test runs.
@@ -71,6 +91,8 @@ pub(crate) enum TestedModule {
 pub(crate) struct BlockIterator {
     pub(crate) name: Rc<str>,
     pub(crate) element: Type,
+    /// The position of the element, unless it stands for all of them.
+    pub(crate) position: Option<usize>,
 }
 
 /// Part of a block with its own rules for references.

@@ -322,6 +322,7 @@ impl BlockEvaluator<'_> {
             return;
         };
         finding.keys = self.context.known_keys();
+        finding.diagnostic.nest_in_instance(&self.context.instance_path());
         self.report.findings.push(finding);
     }
 

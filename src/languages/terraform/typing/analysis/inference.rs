@@ -24,7 +24,7 @@ use crate::messages::{deprecated_attribute, deprecated_block};
 use crate::span::{Areas, Span};
 use foldhash::HashSet;
 use std::mem;
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock};
 
 /// Maximum number of times that a module is checked again, for single versions of its providers.
 const MAX_VERSIONS: usize = 6;
@@ -154,6 +154,7 @@ fn infer_for_versions(
         known_instance_blocks: records.known_instance_blocks,
         known_elements: records.known_elements,
         overlay_readers: records.overlay_readers,
+        input_readers: OnceLock::new(),
         schemas: binder.schema_bindings,
         confidential_files,
         steps_left: values.budget.remaining_steps(),

@@ -10,7 +10,7 @@ use crate::languages::terraform::typing::inputs::requirements::VariableInput;
 use crate::languages::terraform::typing::inputs::validation_blocks::{
     ConditionOutcome, ValidationBlock,
 };
-use crate::messages::{failed_validation, invalid_type, wrong_type};
+use crate::messages::{invalid_type, wrong_type};
 use crate::semantic::types::may_hide_secret_flag;
 use crate::semantic::types::{
     CollectionKind, FunctionTable, Marks, Type, declared_type, infer_constant,
@@ -149,7 +149,7 @@ fn check_default(
         let is_intended = is_empty && violation.outcome == ConditionOutcome::False;
         if !is_intended {
             let diagnostic =
-                failed_validation::failed(default.value_span(), &input.name, &violation.message).with_subjects([&violation.condition])
+                violation.at_value(default.value_span(), &input.name)
                     .help("the default fails its own validation; change it, or remove it to make the variable required");
             evaluator.report_mistake(diagnostic.warning());
             return None;

@@ -1,6 +1,8 @@
 //! Queries about which declarations of a module depend on which other declarations.
 
-use crate::id::{DeclarationId, FileId};
+use super::cycles::DependencyEdge;
+use crate::id::{DeclarationId, FileId, Id};
+use crate::languages::interface::cycles::dependencies_first;
 use crate::languages::terraform::model::{Declaration, SymbolKind};
 use crate::languages::terraform::typing::ModuleInterface;
 use crate::span::Span;
@@ -26,6 +28,25 @@ impl ModuleInterface {
             .references(owner.id)
             .iter()
             .map(|edge| (&self.module.declarations[edge.target()], edge.file, edge.span))
+    }
+
+    /// Returns for each declaration whether it uses a variable or the workspace, directly or not.
+    pub(crate) fn input_readers(&self) -> Vec<bool> {
+        let Self { module, graph, .. } = self;
+        let count = module.declarations.len();
+        let dependencies_of = |id| graph.references(id).iter().map(DependencyEdge::target);
+        let order = dependencies_first(count, DeclarationId::all(count), dependencies_of);
+
+        // In a cycle, a declaration can be visited before its dependency, so all declarations count as readers.
+        let mut is_reader = vec![order.has_cycle; count];
+        for id in order.vertices {
+            let child_module = graph.called_interfaces[id].as_ref();
+            let reads_input = module.declarations[id].symbol.kind == SymbolKind::Variable
+                || !graph.workspace_uses(id).is_empty()
+                || child_module.is_some_and(|child| child.graph.needs_workspace);
+            is_reader[id] |= reads_input || dependencies_of(id).any(|other| is_reader[other]);
+        }
+        is_reader
     }
 
     /// Checks whether a new reference from `owner` to `target` could create a cycle.

@@ -5,7 +5,7 @@ use super::{CheckedValue, ValueSite, first_failure};
 use crate::diagnostic::{Diagnostic, QuotedCode, UnitDiagnostic};
 use crate::id::{DeclarationId, FileId};
 use crate::languages::terraform::typing::{FUNCTIONS, ModuleInterface};
-use crate::messages::{failed_validation, wrong_type};
+use crate::messages::wrong_type;
 use crate::semantic::types::{Certainty, Marks, StepBudget, Type, TypeProblem};
 use crate::span::Span;
 use std::rc::Rc;
@@ -120,9 +120,7 @@ fn diagnose_violation(
 ) -> TypeProblem {
     let is_known = value.is_constant() && !value.all_marks().intersects(Marks::DEFERRED);
     let certainty = if is_known { Certainty::Always } else { Certainty::Evaluated };
-    let diagnostic = failed_validation::failed(site.span, &site.name, &violation.message);
-    let mut problem =
-        TypeProblem::failure(certainty, diagnostic.with_subjects([&violation.condition]));
+    let mut problem = TypeProblem::failure(certainty, violation.at_value(site.span, &site.name));
 
     // The message is about the condition, and not about the value.
     problem.diagnostic.quoted_code = QuotedCode::NoSecret;

@@ -9,14 +9,16 @@
 
 use super::requirements::VariableInput;
 use crate::db::ParsedFile;
-use crate::diagnostic::UnitDiagnostic;
+use crate::diagnostic::facts::InstanceKey;
+use crate::diagnostic::{Diagnostic, UnitDiagnostic};
 use crate::id::FileId;
 use crate::languages::terraform::typing::FUNCTIONS;
 use crate::messages::failed_validation;
 use crate::semantic::types::{
-    Certainty, FunctionTable, InferredValue, StepBudget, Type, ValidationScope, infer_attribute,
+    Certainty, FunctionTable, StepBudget, Type, ValidationScope, false_elements, infer_attribute,
     infer_constant, known_parts,
 };
+use crate::span::Span;
 use crate::syntax::document::{Node, NodeId};
 use crate::syntax::parse::first_argument;
 use crate::text::{join_lines, shorten};
@@ -41,11 +43,21 @@ impl ValidationBlock {
 pub(crate) struct ValidationViolation {
     pub(crate) outcome: ConditionOutcome,
     /// The explanation for the diagnostic at the value.
-    pub(crate) message: String,
+    message: String,
     /// The source of the condition, which tells this validation from the others of its variable.
-    pub(crate) condition: String,
+    condition: String,
     /// The diagnostic at the condition.
     pub(crate) diagnostic: UnitDiagnostic,
+}
+
+impl ValidationViolation {
+    /// Returns the diagnostic at the `span` of the value, which is for the variable or argument `name`.
+    pub(crate) fn at_value(&self, span: Span, name: &str) -> Diagnostic {
+        let mut diagnostic =
+            failed_validation::failed(span, name, &self.message).with_subjects([&self.condition]);
+        diagnostic.add_failing_instances(&self.diagnostic.diagnostic);
+        diagnostic
+    }
 }
 
 /// The way in which a condition does not accept a value.
@@ -62,12 +74,13 @@ impl VariableInput {
     pub(crate) fn is_certainly_valid(&self, value: &Type, budget: &Rc<StepBudget>) -> bool {
         let result_of = |validation: &ValidationBlock| {
             let condition = validation.block()?.attribute("condition")?;
-            self.evaluate_condition(condition, value, &FUNCTIONS, budget)?.value.as_bool()
+            infer_attribute(&mut self.scope(value, &FUNCTIONS, budget), condition)?.value.as_bool()
         };
         self.validations.iter().all(|validation| result_of(validation) == Some(true))
     }
 
-    /// Returns the first validation that does not accept `value`, which must have the right type.
+    /// Returns the first validation that does not accept `value`, which must have the right type. It also stands for
+    /// the elements that fail later validations.
     pub(crate) fn find_violation(
         &self,
         value: &Type,
@@ -82,22 +95,27 @@ impl VariableInput {
             return None;
         }
 
-        self.validations
-            .iter()
-            .find_map(|validation| self.check_validation(validation, value, functions, budget))
+        let mut violations = self.validations.iter().enumerate().filter_map(|(position, block)| {
+            let mut violation = self.check_validation(block, value, functions, budget)?;
+            violation.diagnostic.diagnostic.nest_in_instance(&[InstanceKey::Unnamed(position)]);
+            Some(violation)
+        });
+
+        let mut first = violations.next()?;
+        for later in violations {
+            first.diagnostic.diagnostic.add_failing_instances(&later.diagnostic.diagnostic);
+        }
+        Some(first)
     }
 
-    /// Evaluates a condition with `value` for the variable.
-    fn evaluate_condition(
-        &self,
-        condition: Node<'_>,
-        value: &Type,
+    /// Returns the scope of a condition, with `value` for the variable.
+    fn scope<'a>(
+        &'a self,
+        value: &'a Type,
         functions: &'static FunctionTable,
-        budget: &Rc<StepBudget>,
-    ) -> Option<InferredValue> {
-        let mut scope =
-            ValidationScope { root: Some("var"), name: &self.name, value, functions, budget };
-        infer_attribute(&mut scope, condition)
+        budget: &'a Rc<StepBudget>,
+    ) -> ValidationScope<'a> {
+        ValidationScope { root: Some("var"), name: &self.name, value, functions, budget }
     }
 
     /// Checks a value against one `validation` block.
@@ -111,7 +129,7 @@ impl VariableInput {
         let block = validation.block()?;
         let condition = block.attribute("condition")?;
         let infer_with =
-            |value: &Type| self.evaluate_condition(condition, value, functions, budget);
+            |value: &Type| infer_attribute(&mut self.scope(value, functions, budget), condition);
         let result = infer_with(value)?;
         let source = condition.text(condition.value()?.without_parentheses().span());
 
@@ -144,7 +162,8 @@ impl VariableInput {
             condition.value_span(),
             "validation",
             error_message.as_deref(),
-        );
+        )
+        .failing_at(false_elements(&mut self.scope(value, functions, budget), condition));
 
         let message = error_message.unwrap_or_else(|| format!("`{}` is false", shorten(source)));
         Some(ValidationViolation {

@@ -107,7 +107,8 @@ fn check_dynamic(evaluator: &mut BlockEvaluator<'_>, dynamic: &DynamicNode<'_>) 
             }
         }
 
-        let iterator = BlockIterator { name: Rc::from(&*dynamic.iterator), element };
+        let iterator =
+            BlockIterator { name: Rc::from(&*dynamic.iterator), element, position: None };
         evaluator.context.iterators.push(iterator);
         check_items_except(evaluator, dynamic.block.items().iter(), &["for_each", "iterator"]);
     });

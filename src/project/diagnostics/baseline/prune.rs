@@ -1,0 +1,109 @@
+//! Computes a baseline without what has been fixed. Unlike an [update](super::update), it never records anything.
+
+use super::keys::{compute_keys, match_entries, superseded_keys};
+use super::update::{BaselineChanges, checked_files, could_find, is_removed};
+use crate::db::parent;
+use crate::project::Project;
+use crate::project::diagnostics::FixTexts;
+use crate::project::file::ProjectFile;
+use crate::project::stored_baseline::{Baseline, BaselineKey, pair_entries};
+use foldhash::HashSet;
+use std::iter::zip;
+use std::path::Path;
+
+/// Returns the `stored` baseline at `root` without the failures that the last check shows to be fixed.
+///
+/// A unit with a new diagnostic keeps all its entries. The new mistake may keep `rf` from seeing the old ones, or may be
+/// an old one under another name.
+pub(super) fn prune(
+    root: &Path,
+    stored: &Baseline,
+    project: &Project,
+) -> (Baseline, BaselineChanges) {
+    let files = checked_files(root, project);
+    let has_news = project.map_in_parallel(&files, |(file, _)| {
+        let results = project.new_diagnostics(file, FixTexts::WithoutSecrets);
+        results.is_some_and(|results| !results.diagnostics.is_empty())
+    });
+    let files_with_news = || zip(&files, &has_news).filter(|(_, has_news)| **has_news);
+    let skipped_units: HashSet<&Path> =
+        files_with_news().map(|((file, _), _)| file.unit_or_self()).collect();
+
+    // A removed file has no unit anymore.
+    let skipped_directories: HashSet<&Path> =
+        files_with_news().map(|((file, _), _)| parent(&file.key)).collect();
+
+    let mut baseline = Baseline { files: stored.files.clone() };
+    let mut changes = BaselineChanges::default();
+    for (name, entries) in &stored.files {
+        let path = root.join(name);
+        if !is_removed(&path, project) {
+            continue;
+        }
+
+        if skipped_directories.contains(parent(&path)) {
+            changes.skipped += entries.len();
+        } else {
+            changes.removed += entries.len();
+            baseline.files.remove(name);
+        }
+    }
+
+    let outcomes = project
+        .map_in_parallel(&files, |(file, name)| prune_file(file, stored.entries(name), project));
+    for ((file, name), outcomes) in zip(&files, outcomes) {
+        let changed = outcomes.iter().filter(|(entry, rest)| rest.as_ref() != Some(entry)).count();
+        if skipped_units.contains(file.unit_or_self()) {
+            changes.skipped += changed;
+            continue;
+        }
+
+        let kept: Vec<BaselineKey> = outcomes.into_iter().filter_map(|(_, rest)| rest).collect();
+        let removed = stored.entries(name).len() - kept.len();
+        changes.removed += removed;
+        changes.shrunk += changed - removed;
+        baseline.files.insert(name.clone(), kept);
+    }
+    (baseline, changes)
+}
+
+/// Returns each of the `entries` of a file with what is left of it.
+fn prune_file<'a>(
+    file: &ProjectFile,
+    entries: &'a [BaselineKey],
+    project: &Project,
+) -> Vec<(&'a BaselineKey, Option<BaselineKey>)> {
+    if entries.is_empty() {
+        return Vec::new();
+    }
+
+    let mut paired: Vec<(Option<BaselineKey>, Vec<&BaselineKey>)> = Vec::new();
+    let mut unmatched = Vec::from_iter(entries);
+
+    if let Some(results) = project.redacted_diagnostics(file, FixTexts::WithoutSecrets) {
+        let keys = compute_keys(file.checked(), &results, file.secret_values());
+        let pairing = match_entries(entries, &keys, file, &results);
+        paired.extend(zip(keys, pairing.entries));
+        unmatched = pairing.unmatched;
+    }
+
+    // An entry for a superseded diagnostic still hides something.
+    if let Some(checked) = file.checked() {
+        let keys = superseded_keys(checked.superseded(), checked);
+        let pairing = pair_entries(unmatched, &keys);
+        paired.extend(zip(keys, pairing.entries));
+        unmatched = pairing.unmatched;
+    }
+    paired.push((None, unmatched));
+
+    let mut outcomes = Vec::new();
+    for (current, entries) in paired {
+        for entry in entries {
+            let remainder = current.as_ref().and_then(|current| entry.shrunk_to(current));
+            let is_proven =
+                remainder.as_ref() == Some(entry) || could_find(&entry.lint, file, project);
+            outcomes.push((entry, if is_proven { remainder } else { Some(entry.clone()) }));
+        }
+    }
+    outcomes
+}

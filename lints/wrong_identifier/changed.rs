@@ -9,9 +9,11 @@
 //! A *migration* describes one such change: the argument, and the attribute that it takes before and after the release.
 
 use super::changed_report::report;
+use crate::db::Files;
 use crate::languages::lint_files::migrations::{Migration, ReferenceChange, provider_migrations};
 use crate::languages::terraform::model::{
-    Declaration, Module, ModuleSources, callers, local_calls, reachable_directories,
+    Declaration, Module, ModuleDirectories, ModuleSources, callers, child_directories, local_calls,
+    reachable_directories,
 };
 use crate::languages::terraform::origins::{ResourceAttribute, ValueOrigin, origins};
 use crate::languages::terraform::pass::ModuleContext;
@@ -20,7 +22,7 @@ use crate::migration::matches_in_sources;
 use crate::span::Span;
 use crate::syntax::document::Node;
 use std::collections::BTreeSet;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 /// Resource types whose identifiers a migration changes.
 struct ChangedTypes {
@@ -141,13 +143,25 @@ fn identifier_migrations(schema_fit: &SchemaFit) -> Option<Vec<&'static Migratio
 
 /// Returns the directories of the other modules that a value of this module can reach: its direct and indirect callers,
 /// and all local modules that are called from this module or from those callers.
-pub(super) fn connected_modules(context: &ModuleContext<'_>) -> BTreeSet<PathBuf> {
+fn connected_modules(context: &ModuleContext<'_>) -> BTreeSet<PathBuf> {
+    modules_below_callers(context, local_calls)
+}
+
+/// Like [`connected_modules`], with the installed modules, whose outputs can bring values into this module.
+pub(super) fn providing_modules(context: &ModuleContext<'_>) -> BTreeSet<PathBuf> {
+    modules_below_callers(context, child_directories)
+}
+
+fn modules_below_callers(
+    context: &ModuleContext<'_>,
+    children: fn(&Path, Files<'_>) -> ModuleDirectories,
+) -> BTreeSet<PathBuf> {
     let directory = &context.module.directory;
     let files = context.files();
 
     let mut directories = BTreeSet::new();
     for caller in reachable_directories(directory, |module| callers(module, files)) {
-        directories.extend(reachable_directories(&caller, |module| local_calls(module, files)));
+        directories.extend(reachable_directories(&caller, |module| children(module, files)));
     }
     directories.remove(directory);
     directories

@@ -10,7 +10,7 @@
 //! upgrade reports it. [`super::changed`] covers the arguments that are known to need one of them.
 
 use super::NAME;
-use super::changed::{AttributeReach, collect_uses, connected_modules};
+use super::changed::{AttributeReach, collect_uses, providing_modules};
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, Fix};
 use crate::diagnostic::facts::SilentChange;
@@ -18,6 +18,7 @@ use crate::diagnostic::refusal::{MigrationRefusal, OrRefusal, UpgradeRefusal, re
 use crate::languages::lint_files::migrations::{Migration, ReferenceChange, provider_migrations};
 use crate::languages::terraform::constructs::nested_blocks::attributes_in;
 use crate::languages::terraform::model::Module;
+use crate::languages::terraform::model::copies::is_downloaded_module;
 use crate::languages::terraform::origins::{
     CallerSearch, NamedRead, ResourceAttribute, ValueOrigin, origins_of_part, visit_named_reads,
 };
@@ -83,7 +84,7 @@ impl<'a> ChangeChecker<'a> {
         let directory = if has_resource(context.module) {
             context.module.directory.clone()
         } else {
-            connected_modules(context).into_iter().find(|other| has_resource(&files.get(other)))?
+            providing_modules(context).into_iter().find(|other| has_resource(&files.get(other)))?
         };
 
         let roots = roots_before(&directory, &upgrade.address, files);
@@ -120,8 +121,14 @@ impl<'a> ChangeChecker<'a> {
                 visit_named_reads(attribute, &|name| name == self.change.from, &mut |read| {
                     let origins =
                         read.origins(CallerSearch::All, context.sources(), context.files());
-                    if let Some(changed) = origins.iter().find_map(|it| self.as_changed(it, read))
-                        && !known_reads.contains(&(module_file.path.clone(), read.name_span))
+                    let Some(changed) = origins.iter().find_map(|it| self.as_changed(it, read))
+                    else {
+                        return;
+                    };
+
+                    // A known argument is reported by the module with the resource, unless that's installed.
+                    if is_downloaded_module(&changed.directory)
+                        || !known_reads.contains(&(module_file.path.clone(), read.name_span))
                     {
                         self.report(read, changed, &origins);
                     }

@@ -6,7 +6,7 @@
 use super::UpgradeOutcome;
 use crate::db::parent;
 use crate::diagnostic::Severity;
-use crate::diagnostic::refusal::MigrationRefusal;
+use crate::diagnostic::refusal::{MigrationRefusal, UpgradeRefusal};
 use crate::diagnostic::{Diagnostic, Level};
 use crate::languages::terraform::upgrade::is_about_upgrade;
 use crate::lint::{is_error, is_of_error_lint};
@@ -78,11 +78,13 @@ impl UpgradeOutcome {
 
     /// Checks whether a diagnostic that is due to the upgrade has to fail the run, whatever its level is.
     fn is_blocker(&self, diagnostic: &Diagnostic, key: &DiagnosticKey, project: &Project) -> bool {
-        // The old default is not written into a module that was not requested. Once a person raises the constraints,
-        // nothing shows that the module still needs that default.
+        // The old default is not written into a module that is installed or was not requested. Once a person raises the
+        // constraints, nothing shows that the module still needs that default.
         if diagnostic.lint == changed_default::NAME {
             let path = project.workspace.key(&key.path);
-            if !self.run.directories.contains(parent(&path)) {
+            let is_installed =
+                diagnostic.refusal() == Some(&UpgradeRefusal::InstalledModule.into());
+            if is_installed || !self.run.directories.contains(parent(&path)) {
                 return true;
             }
         }

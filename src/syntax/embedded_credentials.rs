@@ -65,9 +65,22 @@ fn assigned_credentials(text: &str) -> Vec<Span> {
         // In `TOKEN=${var.token} ./deploy.sh`, a command follows the value.
         let parts =
             literal_parts(value).into_iter().take_while(|part| rest[part.range()][0] != b' ');
-        spans.extend(parts.map(|part| part.shifted(equals as u32 + 1)));
+        let mut parts: Vec<Span> = parts.chain(strings_in_interpolations(value)).collect();
+        parts.sort_unstable();
+        spans.extend(parts.into_iter().map(|part| part.shifted(equals as u32 + 1)));
     }
     spans
+}
+
+/// Returns the texts of the strings inside the interpolations of a value, like the default in `${try(var.a, "hunter2")}`.
+fn strings_in_interpolations(value: Match<'_>) -> impl Iterator<Item = Span> {
+    static STRING: LazyLock<Regex> =
+        LazyLock::new(|| Regex::new(r#"(?-u)\\.|"((?:\\.|[^"\\])*)""#).expect("a valid pattern"));
+
+    let texts = STRING.captures_iter(value.as_bytes()).filter_map(|found| found.get(1));
+    texts
+        .filter(|text| !text.is_empty())
+        .map(move |text| Span::new(text.start(), text.end()).shifted(value.start() as u32))
 }
 
 /// Checks whether a text ends with a secret's name that starts a string, or follows `?`, `&`, or `;`.
@@ -159,7 +172,7 @@ mod tests {
             (r#""PASSWORD=\"hünter2\"""#, &[r#"\"hünter2\""#]),
             ("https://example.com/hook?token=one&page=2&api_key=two==", &["one", "two=="]),
             ("Server=db; Password=one;User Id=app;Pwd=two;", &["one", "two"]),
-            (r#""SECRET=ab${lookup(var.a, "b")}cd""#, &["ab", "cd"]),
+            (r#""SECRET=ab${var.a != "" ? var.a : "x"}cd""#, &["ab", "x", "cd"]),
         ] {
             assert_eq!(credentials(text), expected, "{text}");
         }

@@ -2,9 +2,7 @@
 
 use super::{NAME, PolicyChecker};
 use crate::diagnostic::Diagnostic;
-use crate::languages::terraform::pass::policies::{
-    KeyRule, PolicyKind, PolicyPart, PolicyPlace, PolicyValue,
-};
+use crate::languages::terraform::pass::policies::{KeyRule, PolicyKind, PolicyPart, PolicyValue};
 
 pub(super) const STATEMENT_KEYS: [&str; 9] = [
     "Sid",
@@ -56,13 +54,10 @@ impl PolicyChecker<'_> {
 
         let Some(first) = values.iter().flatten().next() else {
             let message = format!("missing `{key}` in a statement of {policy_noun}");
-            let PolicyPlace { file, span, .. } = statement.place;
-            let diagnostic = Diagnostic::new(NAME, span, message).help(format!("add `{key}`"));
-            self.context.report_in_instance(
-                self.policy.instance,
-                file,
-                diagnostic.with_subjects([key]),
-            );
+            let place = statement.place;
+            let diagnostic =
+                Diagnostic::new(NAME, place.span, message).help(format!("add `{key}`"));
+            self.context.report_at_part(self.policy, place, diagnostic.with_subjects([key]));
             return;
         };
 

@@ -199,7 +199,7 @@ impl PolicyChecker<'_> {
     /// Reports a mistake in the structure of the policy.
     fn report(&self, place: PolicyPlace, message: String, help: &str) {
         let diagnostic = Diagnostic::new(NAME, place.span, message).help(help);
-        self.context.report_in_instance(self.policy.instance, place.file, diagnostic);
+        self.context.report_at_part(self.policy, place, diagnostic);
     }
 }
 

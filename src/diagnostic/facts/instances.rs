@@ -10,11 +10,9 @@
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::run_names::RunNames;
 use foldhash::HashSet;
-use foldhash::fast::FixedState;
 use smallvec::SmallVec;
 use smol_str::SmolStr;
 use std::collections::{BTreeMap, BTreeSet};
-use std::hash::BuildHasher;
 
 /// Stands for the name of a run if an instance fails whatever the inputs are.
 pub(crate) const ANY_RUN: &str = "*";
@@ -26,13 +24,6 @@ pub(crate) enum InstanceKey {
     Named(SmolStr),
     /// A number that is only meaningful in this process, like a position. Such failures can only be counted.
     Unnamed(usize),
-}
-
-impl InstanceKey {
-    /// Returns a key that tells a `text` from others, without keeping it.
-    pub(crate) fn concealing(text: &str) -> Self {
-        Self::Unnamed(FixedState::default().hash_one(text) as usize)
-    }
 }
 
 /// The keys of nested instances and elements, starting with the outermost.

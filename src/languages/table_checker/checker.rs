@@ -21,7 +21,7 @@ use crate::schema::built_in::mark_release_dependent;
 use crate::semantic::types::TypeTable;
 use crate::span::Span;
 use crate::suggest::SuggestionBudget;
-use foldhash::HashSet;
+use foldhash::HashMap;
 use std::iter::zip;
 use std::mem;
 use std::path::{Path, PathBuf};
@@ -171,8 +171,8 @@ impl<'a> TableChecker<'a> {
         let is_valid: Vec<bool> =
             self.unit.parsed.iter().map(|file| file.valid_document().is_some()).collect();
 
-        let mut seen = HashSet::default();
-        let mut reported = Vec::new();
+        let mut positions: HashMap<DuplicateKey, usize> = HashMap::default();
+        let mut reported: Vec<UnitDiagnostic> = Vec::new();
         for UnitDiagnostic { file, diagnostic } in mem::take(&mut self.diagnostics) {
             if !is_valid[file] || is_about_placeholder(&diagnostic, &self.unit.parsed[file].text) {
                 continue;
@@ -182,7 +182,11 @@ impl<'a> TableChecker<'a> {
             let Some(diagnostic) = filter(item, diagnostic) else { continue };
 
             // The body of a loop is visited for each element, which repeats its diagnostics.
-            if seen.insert(DuplicateKey::new(file, &diagnostic)) {
+            let key = DuplicateKey::new(file, &diagnostic);
+            let position = *positions.entry(key).or_insert(reported.len());
+            if let Some(first) = reported.get_mut(position) {
+                first.diagnostic.add_failing_instances(&diagnostic);
+            } else {
                 let diagnostic = mark_release_dependent(Diagnostic { code: None, ..diagnostic });
                 reported.push(UnitDiagnostic { file, diagnostic });
             }

@@ -54,4 +54,4 @@ use model::unit::{TerragruntUnit, UnitIndex};
 const STACK_FILE: &str = "terragrunt.stack.hcl";
 
 /// The file in which a stack gives a generated unit its `values`.
-const VALUES_FILE: &str = "terragrunt.values.hcl";
+pub(crate) const VALUES_FILE: &str = "terragrunt.values.hcl";

@@ -4,11 +4,12 @@
 //! The silence is then *conclusive*. It is not if the check had to do without something, which is an *omission*. For
 //! example, no lint can report a misspelled argument of a resource while the schema of its provider is missing.
 
-use crate::db::ParsedFile;
+use crate::db::{ParsedFile, parent};
 use crate::diagnostic::omission::{OmissionKind, OmissionReason};
 use crate::languages::terraform::analyzer::{
     may_concern_other_units, may_lack_values, spans_depending_on_inputs,
 };
+use crate::languages::terragrunt::VALUES_FILE;
 use crate::lint::LintTrait;
 use crate::lint::{Group, LintDeclaration, ReportedFor};
 use crate::lints::{missing_required_version, unpinned_provider};
@@ -16,7 +17,7 @@ use crate::messages::{invalid_schema, legacy_file_name, unresolved_schema};
 use crate::project::Project;
 use crate::project::file::ProjectFile;
 use crate::project::results::checked_file::CheckedFile;
-use crate::source::file_types::{Family, Role, Semantics};
+use crate::source::file_types::{Family, LOCK_FILE, Role, Semantics};
 use crate::span::{Span, overlapping};
 use std::cell::OnceCell;
 use std::path::Path;
@@ -171,8 +172,13 @@ impl<'p> LintCoverage<'p> {
         let Some(report) = &checked.unit else { return false };
 
         let files = self.project.workspace.files();
+        let is_left_out = |path: &Path| {
+            let mut optional = [LOCK_FILE, VALUES_FILE].into_iter().filter(|it| path.ends_with(it));
+            optional.any(|name| files.file(parent(path), name).is_none())
+        };
         analyzer.edges(&report.unit, files).iter().any(|edge| {
             edge.to.extension() == Some("hcl".as_ref())
+                && !is_left_out(&edge.to)
                 && files.get::<ParsedFile>(&edge.to).valid_document().is_none()
         })
     }

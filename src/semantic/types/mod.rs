@@ -42,7 +42,7 @@ pub(crate) use functions::{
     STANDARD_FUNCTIONS, STANDARD_TABLE, TemplateSpans, check_template_file, decode_yaml,
     encode_json, is_data_file, lines_of_plain_scalars, may_be_key_file, unchecked_file,
 };
-pub(crate) use infer::false_elements::false_elements;
+pub(crate) use infer::false_elements::{false_elements, false_elements_in};
 pub(crate) use misspellings::misspelled_attributes;
 pub(crate) use passed::{PassedReference, passed_references};
 pub(crate) use remedies::{FailedOperation, Operand};

@@ -157,6 +157,75 @@ fn elements_that_fail_validations_count() {
 }
 
 #[test]
+fn elements_count_however_a_validation_is_written() {
+    for condition in [
+        "!anytrue([for port in var.ports : port > 443])",
+        "length([for port in var.ports : port if port > 443]) == 0",
+    ] {
+        let variable = formatdoc! {r#"
+            variable "ports" {{
+              validation {{
+                condition     = {condition}
+                error_message = "A port is too high."
+              }}
+            }}
+        "#};
+        let values = ["8080", "22, 8080", "8080, 8443"];
+        assert_grows(&[("main.tf", &variable)], "terraform.tfvars", "ports = […]\n", values);
+    }
+}
+
+#[test]
+fn elements_that_fail_a_custom_lint_count() {
+    let rule = indoc! {r#"
+        lint "lowercase-tags" {
+          blocks    = ["resource.aws_sqs_queue"]
+          condition = alltrue([for tag in self.tags : tag == lower(tag)])
+          message   = "write tags in lowercase"
+          level     = "deny"
+        }
+    "#};
+    let others =
+        [("rf-lint.toml", "custom-lints = [\"team.lint.hcl\"]\n"), ("team.lint.hcl", rule)];
+    let queue = "resource \"aws_sqs_queue\" \"jobs\" {\n  tags = { … }\n}\n";
+    let values = [r#"b = "X""#, r#"a = "x", b = "X""#, r#"b = "X", c = "X""#];
+    assert_grows(&others, "main.tf", queue, values);
+}
+
+#[test]
+fn parts_of_a_computed_terragrunt_input_count_and_are_pruned() {
+    let module = [("jobs/main.tf", "variable \"delays\" {\n  type = map(number)\n}\n")];
+    let unit = indoc! {r#"
+        terraform {
+          source = "../jobs"
+        }
+
+        locals {
+          delays = { … }
+        }
+
+        inputs = { delays = local.delays }
+    "#};
+    let values = [r#"b = "x""#, r#"a = 1, b = "x""#, r#"b = "x", c = "x""#];
+    assert_grows(&module, "live/terragrunt.hcl", unit, values);
+
+    let dir = recorded(&[module[0], ("live/terragrunt.hcl", &unit.replace('…', values[0]))]);
+    dir.write("live/terragrunt.hcl", unit.replace('…', "b = 1"));
+    prune(&dir, &[]).err_contains(&["1 entry removed"]);
+}
+
+#[test]
+fn a_repeated_mistake_in_a_policy_file_counts() {
+    let policy = "resource \"aws_iam_policy\" \"jobs\" {\n  policy = file(\"policy.json\")\n}\n";
+    let valid = r#"{"Effect": "Allow", "Resource": "*", "Action": "sqs:TagQueue"}"#;
+
+    for wrong in [valid.replace("Allow", "allow"), valid.replace(r#""Resource": "*", "#, "")] {
+        let values = [&*wrong, &format!("{valid}, {wrong}"), &format!("{wrong}, {wrong}")];
+        assert_grows(&[("main.tf", policy)], "policy.json", r#"{"Statement": […]}"#, values);
+    }
+}
+
+#[test]
 fn instances_that_fail_a_custom_lint_count() {
     let rule = indoc! {r#"
         lint "short-delay" {
@@ -278,6 +347,7 @@ fn pruning_keeps_what_the_run_did_not_check() {
     prune(&dir, &["--select", "style"]).status(0);
     prune(&dir, &["versions.tf"]).status(0);
     prune(&dir, &["--var", "queues={}"]).status(2);
+    prune(&dir, &["--exclude", "*.tfvars"]).status(2);
     dir.write("terraform.tfvars", "queues = {\n");
     prune(&dir, &[]).status(1);
     assert_eq!(dir.read(FILE), stored);

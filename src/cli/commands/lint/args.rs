@@ -91,7 +91,7 @@ pub(crate) struct LintArgs {
     /// Modules with new diagnostics keep their entries, and so do files and lints outside this run.
     #[arg(help_heading = "Baseline", long)]
     #[arg(conflicts_with_all = ["diff", "no_baseline", "write_baseline"])]
-    #[arg(conflicts_with_all = ["var_file", "var", "workspace"])]
+    #[arg(conflicts_with_all = ["var_file", "var", "workspace", "exclude"])]
     pub(super) prune_baseline: bool,
 
     /// Also report the diagnostics recorded in rf-baseline.jsonl

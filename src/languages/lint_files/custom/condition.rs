@@ -11,12 +11,14 @@
 use super::AttributeValues;
 use super::block::{ALL_TAGS, BlockConverter, BlockWithSchema, DEPTH_OF_SELF};
 use crate::diagnostic::Diagnostic;
+use crate::diagnostic::facts::InstancePath;
 use crate::diagnostic::omission::UndecidedCondition;
 use crate::diagnostic::verdict::Verdict;
 use crate::messages::{unknown_function, unknown_symbol, wrong_type};
 use crate::semantic::types::{
     Certainty, CollectionKind, FunctionTable, InferenceScope, InferredValue, Marks, ResolvedSymbol,
-    StepAccess, StepBudget, Type, TypeProblem, ValueReference, convert, infer, infer_tree,
+    StepAccess, StepBudget, Type, TypeProblem, ValueReference, convert, false_elements_in, infer,
+    infer_tree,
 };
 use crate::span::{Name, Span};
 use crate::syntax::document::{Node, ValueTree};
@@ -114,7 +116,13 @@ impl BlockCondition {
 
         match result.as_bool() {
             Some(true) => Verdict::Passed,
-            Some(false) => Verdict::Failed(Violation::IsFalse),
+            Some(false) => {
+                // The search must not use up the steps that other blocks need.
+                let budget = StepBudget::for_size(block.node.extent().len()).into();
+                let mut scope = self.scope(block, labels, values, &budget);
+                let elements = false_elements_in(&mut scope, &self.expression, &self.source);
+                Verdict::Failed(Violation::IsFalse(elements))
+            }
             None if result.marks().intersects(Marks::LATE) => {
                 Verdict::Undecided(UndecidedCondition::AfterApply)
             }
@@ -140,15 +148,26 @@ impl BlockCondition {
         values: &mut dyn AttributeValues<'a>,
         budget: &Rc<StepBudget>,
     ) -> InferredValue {
-        let converter = BlockConverter { values, selected_names: &self.selected_names };
-        let mut scope = BlockScope { functions: self.functions, block, labels, converter, budget };
+        let mut scope = self.scope(block, labels, values, budget);
         infer(&mut scope, &self.expression, &self.source, &|span| span)
+    }
+
+    fn scope<'s, 'a>(
+        &'s self,
+        block: &'s BlockWithSchema<'a>,
+        labels: &'s [Name<'s>],
+        values: &'s mut dyn AttributeValues<'a>,
+        budget: &'s Rc<StepBudget>,
+    ) -> BlockScope<'s, 'a> {
+        let converter = BlockConverter { values, selected_names: &self.selected_names };
+        BlockScope { functions: self.functions, block, labels, converter, budget }
     }
 }
 
 /// The way in which a block does not satisfy a condition.
 pub(super) enum Violation {
-    IsFalse,
+    /// The condition is false because of these elements.
+    IsFalse(Vec<InstancePath>),
     /// The condition cannot be evaluated, for this reason.
     Fails(String),
 }

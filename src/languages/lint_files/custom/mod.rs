@@ -262,8 +262,9 @@ fn violation_diagnostic(
 ) -> UnitDiagnostic {
     let mut diagnostic = Diagnostic::new(lint.name, block.header(), &lint.message);
     diagnostic.help.clone_from(&lint.help);
-    if let Violation::Fails(reason) = violation {
-        diagnostic.label = format!("the condition fails: {reason}");
+    match violation {
+        Violation::IsFalse(elements) => diagnostic = diagnostic.failing_at(elements),
+        Violation::Fails(reason) => diagnostic.label = format!("the condition fails: {reason}"),
     }
     UnitDiagnostic::new(block.file, diagnostic)
 }

@@ -31,7 +31,8 @@ impl PolicyPart {
             Some(span) => first_line.at(span.shifted(first_line.span.start)),
             None => first_line,
         };
-        let to_part = |json| Self::from_json(json, hcl_source, first_line);
+        let to_part =
+            |(position, json)| Self::from_json(json, hcl_source, first_line.nested(position));
 
         let value = match json {
             Json::Null => PolicyValue::Null,
@@ -40,18 +41,20 @@ impl PolicyPart {
             Json::String(text) => {
                 return Self { place: place_of(text), value: PolicyValue::Text(text.clone()) };
             }
-            Json::Array(items) => PolicyValue::List(items.iter().map(to_part).collect()),
+            Json::Array(items) => {
+                PolicyValue::List(items.iter().enumerate().map(to_part).collect())
+            }
             // A key with a gap could be any key, so no key is certainly missing.
             Json::Object(entries) if entries.keys().any(|key| key.contains(ANY)) => {
                 PolicyValue::Unknown
             }
             Json::Object(entries) => {
-                let to_entry = |(key, value): (&String, _)| PolicyEntry {
+                let to_entry = |(position, (key, value)): (_, (&String, _))| PolicyEntry {
                     key: key.clone(),
-                    place: place_of(key),
-                    value: to_part(value),
+                    place: place_of(key).nested(position),
+                    value: to_part((position, value)),
                 };
-                PolicyValue::Object(entries.iter().map(to_entry).collect())
+                PolicyValue::Object(entries.iter().enumerate().map(to_entry).collect())
             }
             Json::Bool(_) | Json::Number(_) => PolicyValue::Text(json.to_string()),
         };

@@ -8,7 +8,6 @@
 
 use super::{ANY, FIELD, IamPolicy, PolicyPlace};
 use crate::db::{Derived, Files, SMALL_FILE};
-use crate::diagnostic::facts::InstanceKey;
 use crate::diagnostic::{Diagnostic, RelatedFile};
 use crate::id::DeclarationId;
 use crate::languages::terraform::evaluation::ScenarioResults;
@@ -43,16 +42,22 @@ impl ModuleContext<'_> {
         text: &str,
         mut diagnostic: Diagnostic,
     ) {
-        // All mistakes in a policy that is computed or read from a file have the same span.
-        if !diagnostic.has_failing_instances() {
-            diagnostic.nest_in_instance(&[InstanceKey::concealing(text)]);
-        }
-
         if place.is_secret
             && let Some((file, span)) = self.find_in_policy_files(place, text)
         {
             diagnostic = diagnostic.related_in(file, span, "written here");
         }
+        self.report_at_part(policy, place, diagnostic);
+    }
+
+    /// Reports a mistake in the part of a policy at `place`.
+    pub(crate) fn report_at_part(
+        &self,
+        policy: &IamPolicy,
+        place: PolicyPlace,
+        mut diagnostic: Diagnostic,
+    ) {
+        diagnostic.nest_in_instance(&[place.instance_key()]);
         self.report_in_instance(policy.instance, place.file, diagnostic);
     }
 

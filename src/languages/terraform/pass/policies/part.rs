@@ -5,12 +5,15 @@
 //! becomes `arn:aws:s3:::`, then [`ANY`], then `/*`.
 
 use super::FIELD;
+use crate::diagnostic::facts::InstanceKey;
 use crate::id::FileId;
 use crate::languages::terraform::constructs::nested_blocks::NestedBlock;
 use crate::semantic::types::{Marks, ObjectField, Type, convert, is_gap, known_parts};
 use crate::span::Span;
 use crate::text::spelled;
 use foldhash::HashSet;
+use foldhash::fast::FixedState;
+use std::hash::BuildHasher;
 
 /// The gap that stands for any text.
 pub(crate) const ANY: char = crate::semantic::types::UNKNOWN_GAP;
@@ -27,6 +30,8 @@ pub(crate) struct PolicyPart {
 pub(crate) struct PolicyPlace {
     pub(crate) file: FileId,
     pub(crate) span: Span,
+    /// Tells apart the parts of a computed value, which share their span.
+    part: u64,
     /// Whether the value must not appear in a message.
     pub(crate) is_secret: bool,
     /// Whether a `dynamic` block generates the value, so that it may not exist.
@@ -56,7 +61,17 @@ pub(crate) struct PolicyEntry {
 
 impl PolicyPlace {
     pub(super) const fn new(file: FileId, span: Span) -> Self {
-        Self { file, span, is_secret: false, is_generated: false }
+        Self { file, span, part: 0, is_secret: false, is_generated: false }
+    }
+
+    /// Returns the place of the element or entry at a `position`.
+    pub(super) fn nested(self, position: usize) -> Self {
+        Self { part: FixedState::default().hash_one((self.part, position)), ..self }
+    }
+
+    /// Returns how a baseline counts a mistake at this place.
+    pub(crate) const fn instance_key(self) -> InstanceKey {
+        InstanceKey::Unnamed(self.part as usize)
     }
 
     /// Returns this place with another span in the same file.
@@ -90,14 +105,15 @@ impl PolicyPart {
         } else if !inferred.is_present() {
             PolicyValue::Unknown
         } else if let Some(fields) = inferred.fields() {
-            let to_entry = |field: &ObjectField| PolicyEntry {
+            let to_entry = |(position, field): (usize, &ObjectField)| PolicyEntry {
                 key: field.name.to_string(),
-                place,
-                value: Self::from_inferred(&field.value, place),
+                place: place.nested(position),
+                value: Self::from_inferred(&field.value, place.nested(position)),
             };
-            PolicyValue::Object(fields.iter().map(to_entry).collect())
+            PolicyValue::Object(fields.iter().enumerate().map(to_entry).collect())
         } else if let Some(items) = inferred.items() {
-            PolicyValue::List(items.iter().map(|item| Self::from_inferred(item, place)).collect())
+            let to_part = |(position, item)| Self::from_inferred(item, place.nested(position));
+            PolicyValue::List(items.iter().enumerate().map(to_part).collect())
         } else if let Some(text) = text_with_gaps(inferred) {
             PolicyValue::Text(text)
         } else {

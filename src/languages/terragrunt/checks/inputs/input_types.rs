@@ -5,6 +5,7 @@
 
 use super::input_override::InputOverride;
 use crate::db::Files;
+use crate::diagnostic::facts::InstanceKey;
 use crate::diagnostic::{Diagnostic, Severity};
 use crate::languages::table_checker::{TableChecker, TableItem};
 use crate::languages::terraform::deployment::unit_files::UnitFiles;
@@ -16,6 +17,7 @@ use crate::languages::terragrunt::arguments::may_pass_variable;
 use crate::languages::terragrunt::model::unit_module::UnitModule;
 use foldhash::HashMap;
 use std::borrow::Cow;
+use std::iter::once;
 use std::path::Path;
 
 /// Returns the diagnostics for the inputs that do not fit the variables of the unit's module.
@@ -65,7 +67,15 @@ pub(super) fn check<'a>(
             let severity =
                 Severity::warning_if(may_be_replaced(name, unit, module_directory, files));
             let is_evaluated = true;
-            diagnostics.push(problem.into_diagnostic(is_evaluated).at_most(severity));
+            let mut diagnostic = problem.into_diagnostic(is_evaluated).at_most(severity);
+
+            // All mistakes in a computed value have its span, so only the first is reported.
+            if diagnostic.span == node.span() {
+                let part = diagnostic.subjects().map(|name| InstanceKey::Named(name.into()));
+                let path: Vec<_> = once(InstanceKey::Named(name.into())).chain(part).collect();
+                diagnostic.nest_in_instance(&path);
+            }
+            diagnostics.push(diagnostic);
         }
     }
     diagnostics

@@ -52,9 +52,9 @@ fn write_default(matched: &MigrationMatch<'_>) -> Option<Fix> {
         }
     } else if let Some((_, attribute)) = path.split_once('.') {
         // The path `block.attribute` is written as `block { attribute = … }`.
-        vec![setting.block_insertion(attribute, old_default)?]
+        setting.block_insertion(attribute, old_default)?
     } else {
-        vec![setting.attribute_insertion(old_default)?]
+        setting.attribute_insertion(old_default)?
     };
     Some(Fix::risky(format!("write `{path} = {old_default}`"), edits))
 }

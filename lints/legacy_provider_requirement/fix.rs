@@ -9,11 +9,11 @@ use crate::languages::terraform::pass::ModuleContext;
 use crate::languages::terraform::providers::LockedProviders;
 use crate::lints::unpinned_provider::other_source_in_caller;
 use crate::providers::{address, is_built_in, main_address};
-use crate::source::text::{indent_at, line_break};
 use crate::span::Span;
 use crate::syntax::document::{Node, ValueRef};
+use crate::syntax::edit::{Position, block_around};
 use crate::syntax::literal::trimmed;
-use crate::syntax::token::{Token, TokenKind};
+use crate::syntax::token::TokenKind;
 use crate::version::MinorRelease;
 use foldhash::HashMap;
 
@@ -81,35 +81,12 @@ fn has_default_source(name: &str, context: &ModuleContext<'_>) -> bool {
 /// Returns the edits that add an `attribute` to an entry, which is a version or an object.
 fn insert_attribute(entry: Node<'_>, attribute: &str) -> Option<Vec<Edit>> {
     let ValueRef::Native(tokens) = entry.value()? else { return None };
-    let [first, second, ..] = trimmed(tokens) else { return None };
+    if trimmed(tokens).first()?.kind != TokenKind::OpenQuote {
+        return entry.edit().insert(attribute, Position::First);
+    }
 
-    let text = entry.document().text();
-    let newline = line_break(text);
-    let indent = indent_at(text, entry.name_span().start);
-    let inner_indent = format!("{indent}{}", if indent.ends_with('\t') { "\t" } else { "  " });
-    let insert_after = |token: &Token, code| vec![Edit::insert(token.span.end as usize, code)];
-
-    let edits = match (first.kind, second.kind) {
-        // random = "~> 3.6"
-        (TokenKind::OpenQuote, _) => {
-            let opening =
-                format!("{{{newline}{inner_indent}{attribute}{newline}{inner_indent}version = ");
-            let closing = format!("{newline}{indent}}}");
-            Edit::around(entry.value_span(), opening, closing).into()
-        }
-        // random = {}
-        (TokenKind::OpenBrace, TokenKind::CloseBrace) => {
-            insert_after(first, format!(" {attribute} "))
-        }
-        // random = {
-        //   version = "~> 3.6"
-        // }
-        (TokenKind::OpenBrace, next) if next.ends_line() => {
-            insert_after(second, format!("{inner_indent}{attribute}{newline}"))
-        }
-        // random = { version = "~> 3.6" }
-        (TokenKind::OpenBrace, _) => insert_after(first, format!(" {attribute},")),
-        _ => return None,
-    };
-    Some(edits)
+    // random = "~> 3.6"
+    let header = entry.text(Span { end: entry.value_span().start, ..entry.extent() }).trim_end();
+    let entries = format!("{attribute}\nversion = {}", entry.text(entry.value_span()));
+    Some(vec![entry.edit().replace(block_around(header, &entries))?])
 }

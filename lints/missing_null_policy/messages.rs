@@ -5,9 +5,9 @@ use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, Fix};
 use crate::span::Span;
 
-/// Reports a link without `on_null`, `on_empty` or both. `names` are the missing attributes, and `addition` is the edit
-/// that adds them, if there is one.
-pub(crate) fn missing(span: Span, names: &[&str], addition: Option<Edit>) -> Diagnostic {
+/// Reports a link without `on_null`, `on_empty` or both. `names` are the missing attributes, and `addition` has the edits
+/// that add them, if there are any.
+pub(crate) fn missing(span: Span, names: &[&str], addition: Option<Vec<Edit>>) -> Diagnostic {
     let (attributes, values, code) = match names {
         ["on_null"] => ("`on_null`", "a null", "EMISSION_ON_NULL_REQUIRED"),
         ["on_empty"] => ("`on_empty`", "an empty", "EMISSION_ON_EMPTY_REQUIRED"),
@@ -22,7 +22,7 @@ pub(crate) fn missing(span: Span, names: &[&str], addition: Option<Edit>) -> Dia
     };
     let title = format!("{addition_title}, or `\"absent\"` if there is no link");
     match addition {
-        Some(edit) => diagnostic.fix(Fix::risky(title, [edit])),
+        Some(edits) => diagnostic.fix(Fix::risky(title, edits)),
         None => diagnostic.help(title),
     }
 }

@@ -15,8 +15,8 @@ use crate::languages::terraform::model::{Module, ToolPins};
 use crate::languages::terraform::pass::{ModuleContext, ModulePass};
 use crate::languages::terraform::scripts::RepositoryScripts;
 use crate::lint::{TflintLookup, declare_lint};
-use crate::schema::insertion::Position;
 use crate::span::Span;
+use crate::syntax::edit::Position;
 use crate::text::PathText;
 use crate::version::MinorRelease;
 

@@ -13,8 +13,8 @@ use crate::languages::rootform::bodies::SourceBody;
 use crate::languages::rootform::passes::{Source, SourcePass};
 use crate::languages::rootform::typing::{Report, static_json, static_native};
 use crate::lint::declare_lint;
-use crate::schema::removal::removal;
 use crate::syntax::document::ValueRef;
+use crate::syntax::edit::Comments;
 
 declare_lint! {
     name: "redundant-default",
@@ -46,7 +46,7 @@ fn check(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
 
             let message = format!("`{name} = \"{default}\"` is the default");
             let diagnostic = Diagnostic::new(NAME, attribute.span, message);
-            out.push(match removal(source.document, attribute.span) {
+            out.push(match source.document.edit(attribute.span).remove(Comments::Refuse) {
                 Some(edit) => diagnostic.fix(Fix::safe("remove the attribute", [edit])),
                 None => diagnostic.help("remove the attribute and update the comments near it"),
             });

@@ -21,7 +21,7 @@
 mod compared_attributes;
 mod fix;
 
-use crate::diagnostic::{Diagnostic, Texts, UnitDiagnostic};
+use crate::diagnostic::{Diagnostic, UnitDiagnostic};
 use crate::id::FileId;
 use crate::languages::rootform::passes::{ProviderPass, RootContext, RootPass, locate};
 use crate::languages::rootform::root::{Emitted, LinkTarget, Root, RuleIndex};
@@ -57,8 +57,7 @@ fn check(root: &Root, context: &RootContext<'_>, out: &mut Vec<UnitDiagnostic>) 
 
         // Only a link with a `match` block reads `identity`.
         let is_harmless = linked.rule.has_endpoint && !linked.has_link_with_match;
-        let diagnostic =
-            undeclared_endpoint(&name.name, &linked, context.texts).harmless_if(is_harmless);
+        let diagnostic = undeclared_endpoint(&name.name, &linked, context).harmless_if(is_harmless);
         out.push(UnitDiagnostic::new(linked.file, diagnostic));
     }
 }
@@ -143,17 +142,24 @@ fn missing_blocks(rule: &RuleIndex) -> Vec<&'static str> {
 }
 
 /// Creates the diagnostic for the rule `name`, which lacks one of the blocks or both.
-fn undeclared_endpoint(name: &str, linked: &LinkedRule<'_>, texts: Texts<'_>) -> Diagnostic {
+fn undeclared_endpoint(
+    name: &str,
+    linked: &LinkedRule<'_>,
+    context: &RootContext<'_>,
+) -> Diagnostic {
     let missing = missing_blocks(linked.rule);
     let message =
         format!("rule `{name}` is the target of a link, but has no {}", listed(&missing, "or"));
     let help = format!("add {} with the attributes that identify it", listed(&missing, "and"));
 
     let Emitted { file: link_file, link, .. } = linked.first_link;
+    let parsed = (context.parsed)(linked.file);
 
     Diagnostic::new(NAME, linked.rule.header, message)
         .with_subjects(&missing)
-        .related_at(locate(link_file, link.header, linked.file, texts), "link to this rule")
+        .related_at(locate(link_file, link.header, linked.file, context.texts), "link to this rule")
         .help(help)
-        .fix_if_any(fix::add_blocks(linked, &missing, &texts(linked.file).text))
+        .fix_if_any(
+            parsed.document().and_then(|document| fix::add_blocks(linked, &missing, document)),
+        )
 }

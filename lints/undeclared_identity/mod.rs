@@ -17,8 +17,9 @@
 
 pub(super) mod messages;
 
+use crate::db::ParsedFile;
 use crate::diagnostic::edit::{Edit, Fix};
-use crate::diagnostic::{Diagnostic, Texts, UnitDiagnostic};
+use crate::diagnostic::{Diagnostic, UnitDiagnostic};
 use crate::id::FileId;
 use crate::languages::rootform::passes::{RootContext, RootPass, locate};
 use crate::languages::rootform::root::{
@@ -26,8 +27,8 @@ use crate::languages::rootform::root::{
 };
 use crate::languages::rootform::typing::SymbolKind;
 use crate::lint::declare_lint;
-use crate::source::text::line_break;
 use crate::span::Span;
+use crate::syntax::edit::{NewItems, Position, Spacing};
 use foldhash::{HashMap, HashMapExt, HashSet};
 
 declare_lint! {
@@ -101,7 +102,7 @@ fn check(root: &Root, context: &RootContext<'_>, out: &mut Vec<UnitDiagnostic>) 
 
             // After `attributes = ["source.id"]`, the mistake is there, and not in each link.
             let Some(item) = targets.item_with_root(&path.name) else {
-                let diagnostic = diagnose(file, to, path, targets, context.texts);
+                let diagnostic = diagnose(file, to, path, targets, context);
                 out.push(UnitDiagnostic::new(file, diagnostic));
                 continue;
             };
@@ -135,8 +136,9 @@ fn diagnose(
     to: &Key,
     path: &SpannedName,
     targets: &TargetRules<'_>,
-    texts: Texts<'_>,
+    context: &RootContext<'_>,
 ) -> Diagnostic {
+    let texts = context.texts;
     let description = match to.kind {
         SymbolKind::Rule => format!("rule `{}`", to.name.name),
         _ => format!("any rule with the concept `{}`", to.name.name),
@@ -148,10 +150,11 @@ fn diagnose(
     if let [(target_file, rule)] = targets.rules[..]
         && rule.identity.is_none()
         && let Some(help) = &diagnostic.help
-        && let Some(edit) = insert_identity(&texts(target_file).text, rule.header, &path.name)
+        && let Some(edits) =
+            insert_identity(&(context.parsed)(target_file), rule.header, &path.name)
     {
         let other_file = (target_file != file).then(|| texts(target_file));
-        diagnostic.set_fix(Fix::risky(help, [edit]).in_file(other_file));
+        diagnostic.set_fix(Fix::risky(help, edits).in_file(other_file));
     }
 
     for &(target_file, rule) in targets.rules.iter().take(MAX_SHOWN) {
@@ -165,15 +168,12 @@ fn diagnose(
     diagnostic
 }
 
-/// Returns the edit that adds an `identity` block with one `path` to the rule with this `header`.
-fn insert_identity(text: &str, header: Span, path: &str) -> Option<Edit> {
-    // There is no room for a block in JSON, or in `rule "a" { as = concept.a }`.
-    let rest_of_line = text[header.end as usize..].split_inclusive('\n').next()?;
-    if rest_of_line.trim() != "{" {
-        return None;
-    }
-
-    let block = format!("  identity {{\n    attributes = [\"{path}\"]\n  }}\n\n");
-    let next_line = header.end as usize + rest_of_line.len();
-    Some(Edit::insert(next_line, block.replace('\n', line_break(text))))
+/// Returns the edits that add an `identity` block with one `path` to the native rule with this `header`.
+fn insert_identity(file: &ParsedFile, header: Span, path: &str) -> Option<Vec<Edit>> {
+    let document = file.document()?;
+    let block = document.block_code("identity", &format!("attributes = [\"{path}\"]"));
+    document
+        .native_item_at(header)?
+        .edit()
+        .insert(NewItems::new([block], Spacing::BlankLine), Position::First)
 }

@@ -78,7 +78,7 @@ fn move_prefix_to_kind(
 
     let mut edits = vec![Edit::replace(type_name.inner(), without_prefix)];
     if kind != DefinitionKind::Data {
-        edits.push(with_kind(source.document, type_name.span, DefinitionKind::Data)?);
+        edits.extend(with_kind(source.document, type_name.span, DefinitionKind::Data)?);
     }
     Some(edits)
 }

@@ -19,8 +19,8 @@ use crate::languages::terraform::pass::ModuleContext;
 use crate::languages::terraform::providers::{LockedProviders, ProviderLock};
 use crate::languages::terraform::purpose::is_run_by_others;
 use crate::providers::{is_built_in, main_address};
-use crate::schema::insertion::{Position, block_around, insert_into};
 use crate::span::Span;
+use crate::syntax::edit::{Position, block_around};
 use crate::version::MinorRelease;
 
 /// Returns the fix for the provider that is declared or used at a span, and the file that it edits.
@@ -106,9 +106,11 @@ fn add_requirement(
         [] => context.add_setting(&block_around("required_providers", &new_entry), Position::Last),
         [block] => {
             let edits = match block.attribute(name) {
-                Some(entry) => insert_into(entry, version_line, Position::Last)?,
-                None => insert_into(block, &new_entry, Position::Last)?,
+                Some(entry) => entry.edit().insert(version_line, Position::Last),
+                None => block.edit().insert(&new_entry, Position::Last),
             };
+            // The new code is in native syntax.
+            let edits = edits.filter(|_| !block.is_json()).ok_or(Refusal::UnusualLayout)?;
             Ok((block.file, edits))
         }
         _ => Err(VersionRefusal::SeveralRequiredProviders.into()),

@@ -15,6 +15,7 @@ use super::inputs::VariableInputs;
 use super::usage::{PrimitiveType, SimpleType};
 use super::uses::{UsageIndex, UsageVerdict};
 use crate::diagnostic::UnitDiagnostic;
+use crate::diagnostic::edit::Edit;
 use crate::diagnostic::edit::Fix;
 use crate::diagnostic::refusal::{
     HiddenCode, OrRefusal, Refusal, TypeRefusal, refuse_for_gap, refuse_if,
@@ -22,10 +23,10 @@ use crate::diagnostic::refusal::{
 use crate::id::{FileId, Id};
 use crate::languages::terraform::model::Declaration;
 use crate::languages::terraform::pass::ModuleContext;
-use crate::schema::insertion::{Position, insert_into};
 use crate::semantic::types::Type;
 use crate::source::file_types::Role;
 use crate::syntax::document::Node;
+use crate::syntax::edit::Position;
 use crate::version::MinorRelease;
 
 /// The first release with types that are not quoted.
@@ -55,19 +56,22 @@ fn add_type(
     refuse_if(context.toolchain().is_before(TYPE_EXPRESSIONS), TypeRefusal::OldTerraform)?;
 
     let block = context.sources().nodes(variable).next().ok_or(Refusal::UnusualLayout)?;
-    let edits = insert_into(block, &line, position_of_type(block))?;
+    let edits = insert_type(block, &line).ok_or(Refusal::UnusualLayout)?;
     Ok(Fix::risky(format!("add `{line}`"), edits))
 }
 
-/// Returns where `type` belongs in a `variable` block: above `default`, or else above all items but `description`.
-fn position_of_type(block: Node<'_>) -> Position {
-    let next_item = block
-        .attribute("default")
-        .or_else(|| block.items().iter().find(|item| !item.is("description")));
+/// Adds the `line` with a type to a `variable` block: above `default`, or else above all items but `description`.
+fn insert_type(block: Node<'_>, line: &str) -> Option<Vec<Edit>> {
+    if block.is_json() {
+        return None;
+    }
 
-    match next_item {
-        Some(item) => Position::Above(item.extent().start),
-        None => Position::Last,
+    let has_default = block.attribute("default").is_some();
+    let precedes_type =
+        |item: &Node<'_>| if has_default { !item.is("default") } else { item.is("description") };
+    match block.items().iter().take_while(precedes_type).last() {
+        Some(previous) => previous.edit().insert_after(line),
+        None => block.edit().insert(line, Position::First),
     }
 }
 

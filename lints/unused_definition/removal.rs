@@ -19,10 +19,11 @@ use crate::languages::terraform::purpose::ModuleExamples;
 use crate::languages::terraform::scripts::{RepositoryScripts, find_copying_script};
 use crate::lints::missing_argument::unset_variables;
 use crate::lints::reference_in_string::spelled_addresses;
-use crate::schema::removal::removal_with_comments;
 use crate::span::Span;
 use crate::syntax::document::{Document, Node};
+use crate::syntax::edit::Comments;
 use crate::syntax::literal::is_trivia;
+use crate::syntax::literal::span_of;
 use crate::syntax::token::{Token, TokenKind};
 use crate::text::PathText;
 use foldhash::{HashMap, HashSet};
@@ -296,13 +297,16 @@ fn removal_edit(definition: Node<'_>, name: &str) -> Option<Edit> {
     let Document::Native { text, tokens, .. } = definition.document() else { return None };
     let removed_tokens = with_own_comments(text, tokens, definition.extent(), name);
 
+    let remove =
+        |range| definition.document().edit(span_of(&tokens[range])).remove(Comments::TakeInside);
+
     let is_not_newline = |token: &&Token| token.kind != TokenKind::Newline;
     let before = tokens[..removed_tokens.start].iter().rfind(is_not_newline);
     let after = tokens[removed_tokens.end..].iter().find(is_not_newline);
     let is_only_item = before.is_some_and(|token| token.kind == TokenKind::OpenBrace)
         && after.is_some_and(|token| token.kind == TokenKind::CloseBrace);
     if !is_only_item {
-        return Some(removal_with_comments(text, tokens, removed_tokens));
+        return remove(removed_tokens);
     }
 
     // A `locals` block is removed with its last value. Its keyword is the token before the `{`.
@@ -311,6 +315,5 @@ fn removal_edit(definition: Node<'_>, name: &str) -> Option<Edit> {
     if keyword.text(text) != "locals" {
         return None;
     }
-    let block = with_own_comments(text, tokens, keyword.span.to(after?.span), name);
-    Some(removal_with_comments(text, tokens, block))
+    remove(with_own_comments(text, tokens, keyword.span.to(after?.span), name))
 }

@@ -2,8 +2,9 @@
 
 use super::markers::MarkerExtents;
 use super::skip;
-use crate::source::text::{line_break, strip_bom};
+use crate::source::text::strip_bom;
 use crate::syntax::directives::applies_to_next_line;
+use crate::syntax::edit::line_break;
 use crate::syntax::literal::{is_trivia, trimmed};
 use crate::syntax::native::Reader;
 use crate::syntax::outline::Outline;

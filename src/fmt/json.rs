@@ -3,8 +3,8 @@
 
 use super::Formatted;
 use super::checks::check_size;
-use crate::source::text::line_break;
 use crate::span::Span;
+use crate::syntax::edit::line_break;
 use crate::syntax::json::visit_tokens;
 
 const INDENT: &str = "  ";

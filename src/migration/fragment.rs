@@ -1,11 +1,8 @@
 //! Pieces of a new body. They are not indented until the whole text is formatted.
 
-use crate::diagnostic::edit::{Edit, apply};
 use crate::fmt::canonical::Options;
 use crate::fmt::{Formatted, Formatter};
 use crate::source::file_types::FileType;
-use crate::syntax::lexer::lex;
-use crate::syntax::token::TokenKind;
 
 /// The text of an attribute, a block or comments.
 #[derive(Clone, Default)]
@@ -91,22 +88,14 @@ impl BodyFragment {
     }
 }
 
-/// Formats the items of a body, and indents all lines but the first. Returns `None` if the items are not valid.
-pub(super) fn format_and_indent(code: &str, indent: &str) -> Option<String> {
+/// Formats the items of a body. Returns `None` if they are not valid.
+pub(super) fn formatted(code: &str) -> Option<String> {
     // A heredoc at the end needs a line break.
     let code = format!("{code}\n");
-    let formatted = match Formatter::default().format(&code, FileType::HCL, Options::default()) {
+    let text = match Formatter::default().format(&code, FileType::HCL, Options::default()) {
         Formatted::Changed(formatted) => formatted,
         Formatted::Unchanged => code,
         Formatted::Invalid(_) | Formatted::Rejected(_) => return None,
     };
-
-    // The lines of a heredoc are a part of its value. No token ends them, so they are not indented.
-    let mut edits = Vec::new();
-    for pair in lex(&formatted).windows(2) {
-        if pair[0].kind.ends_line() && pair[1].kind != TokenKind::Newline {
-            edits.push(Edit::insert(pair[0].span.end as usize, indent));
-        }
-    }
-    Some(apply(&formatted, &edits)?.trim_end().to_owned())
+    Some(text.trim_end().to_owned())
 }

@@ -9,18 +9,18 @@
 //! filter {}
 //! ```
 
-use super::body_edits::{ItemSpacing, append_to_block, remove_items, replace_item};
+use super::body_edits::{append_to_block, remove_items, replace_item};
 use super::error::{MigrationError, MigrationResult, OrUnusualForm};
-use super::fragment::{BodyFragment, format_and_indent};
+use super::fragment::{BodyFragment, formatted};
 use super::item::name_span;
 use super::iterator::rename_iterator;
 use super::rewriter::{ItemRewriter, ItemRule};
 use super::setting::{BlockSetting, check_not_set};
-use crate::diagnostic::edit::Edit;
+use crate::diagnostic::edit::{Edit, are_disjoint};
 use crate::diagnostic::refusal::ItemProblem;
 use crate::languages::lint_files::migrations::{ItemChange, ItemDestination};
-use crate::source::text::indent_at;
 use crate::syntax::document::Node;
+use crate::syntax::edit::Spacing;
 use crate::text::listed;
 
 impl ItemRewriter<'_> {
@@ -104,9 +104,8 @@ impl ItemRewriter<'_> {
         let fragments = rewriter.rewrite_body(content, body_change)?;
 
         let code = BodyFragment::block("content", fragments, self.line_break).text;
-        let indent = indent_at(block.document().text(), content.extent().start);
-        let new_content = format_and_indent(&code, indent).or_unusual_form(block)?;
-        Ok(vec![rename, Edit::replace(content.extent(), new_content)])
+        let new_content = formatted(&code).and_then(|code| content.edit().replace(code));
+        Ok(vec![rename, new_content.or_unusual_form(block)?])
     }
 
     /// Returns the edits for a setting that is removed, becomes several items, or moves into a nested block.
@@ -140,9 +139,11 @@ impl ItemRewriter<'_> {
         }
 
         let remaining_items = setting.parent.items().iter().count() - removed_items.len();
-        edits.extend(remove_items(&removed_items));
+        edits.extend(remove_items(setting.parent, &removed_items).or_unusual_form(setting.parent)?);
         edits.extend(self.insert_fragments(setting.parent, nested_fragments, remaining_items)?);
-        Ok(edits)
+
+        // In a block on one line, a removal and an insertion both change the spaces inside the braces.
+        are_disjoint(&edits).then_some(edits).or_unusual_form(setting.parent)
     }
 
     /// Returns the edits that add fragments to a block that keeps `item_count` of its items. A fragment such as
@@ -176,25 +177,25 @@ impl ItemRewriter<'_> {
         Ok(edits)
     }
 
-    /// Returns the edit that adds fragments after the `item_count` items of a block, unless there are no fragments.
+    /// Returns the edits that add fragments after the `item_count` items of a block.
     fn append_fragments(
         &self,
         block: Node<'_>,
         fragments: Vec<BodyFragment>,
         item_count: usize,
-    ) -> MigrationResult<Option<Edit>> {
-        let Some(first) = fragments.first() else { return Ok(None) };
+    ) -> MigrationResult<Vec<Edit>> {
+        let Some(first) = fragments.first() else { return Ok(Vec::new()) };
         for fragment in &fragments {
             check_room_for(block, fragment)?;
         }
 
         let spacing = if first.becomes_block() && item_count > 0 {
-            ItemSpacing::BlankLine
+            Spacing::BlankLine
         } else {
-            ItemSpacing::None
+            Spacing::None
         };
         let code = BodyFragment::join(fragments, self.line_break);
-        Ok(Some(append_to_block(block, &code, spacing).or_unusual_form(block)?))
+        append_to_block(block, &code, spacing).or_unusual_form(block)
     }
 }
 

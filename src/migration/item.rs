@@ -3,6 +3,7 @@
 use crate::span::Span;
 use crate::syntax::comments::with_comments;
 use crate::syntax::document::{Document, Node};
+use crate::syntax::literal::span_of;
 use crate::syntax::selections::{SelectionChain, selections};
 use crate::syntax::token::{Token, TokenKind};
 use std::borrow::Cow;
@@ -39,7 +40,7 @@ pub(super) fn span_between_braces(block: Node<'_>) -> Option<Span> {
 }
 
 /// Returns the tokens of the file of a node. A file in JSON has none, and is never rewritten.
-pub(super) fn file_tokens(node: Node<'_>) -> &[Token] {
+fn file_tokens(node: Node<'_>) -> &[Token] {
     match node.document() {
         Document::Native { tokens, .. } => tokens,
         Document::Json { .. } => &[],
@@ -83,14 +84,13 @@ pub(super) fn extent_with_comments(item: Node<'_>) -> Span {
 /// port = 80
 /// ```
 pub(super) fn heading_of(item: Node<'_>) -> &str {
-    let tokens = file_tokens(item);
-    let first = with_heading(tokens, item.extent()).start;
-    item.text(Span { start: tokens[first].span.start, end: extent_with_comments(item).start })
+    item.text(Span { end: extent_with_comments(item).start, ..extent_with_heading(item) })
 }
 
-/// Returns the range of the tokens of an item with its comments and its [heading](heading_of).
-pub(super) fn with_heading(tokens: &[Token], item: Span) -> Range<usize> {
-    let Range { start, end } = with_comments(tokens, item);
+/// Returns the span of an item with its comments and its [heading](heading_of).
+pub(super) fn extent_with_heading(item: Node<'_>) -> Span {
+    let tokens = file_tokens(item);
+    let Range { start, end } = with_comments(tokens, item.extent());
     let previous_code = tokens[..start]
         .iter()
         .rposition(|token| token.kind != TokenKind::Newline && !token.kind.is_comment())
@@ -102,18 +102,7 @@ pub(super) fn with_heading(tokens: &[Token], item: Span) -> Range<usize> {
         .skip(1)
         .find(|&index| tokens[index].kind.is_comment());
 
-    first_comment.unwrap_or(start)..end
-}
-
-/// Checks whether an item has lines of its own. An item in a block of one line cannot become several items.
-pub(super) fn starts_line(item: Node<'_>) -> bool {
-    start_of_indent(item.document().text(), extent_with_comments(item).start).is_some()
-}
-
-/// Returns the start of the line that contains `offset`, if only indentation precedes the offset.
-pub(super) fn start_of_indent(text: &str, offset: u32) -> Option<usize> {
-    let before = text[..offset as usize].trim_end_matches([' ', '\t']);
-    before.ends_with('\n').then_some(before.len())
+    span_of(&tokens[first_comment.unwrap_or(start)..end])
 }
 
 /// Returns the selections in all values of a block, unless a value cannot be parsed.

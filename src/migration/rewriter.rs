@@ -23,9 +23,9 @@ use crate::diagnostic::edit::{Edit, apply};
 use crate::diagnostic::refusal::ItemProblem;
 use crate::languages::lint_files::migrations::{BodyChange, BodyItem, ItemChange, ItemDestination};
 use crate::languages::terraform::pass::ModuleContext;
-use crate::source::text::line_break;
 use crate::span::Span;
 use crate::syntax::document::Node;
+use crate::syntax::edit::line_break;
 
 /// A rewriter for the items of one file. Its methods refuse if a change does not cover an item as it is written.
 #[derive(Clone)]

@@ -1,13 +1,13 @@
 //! The unit that a migration changes: an attribute of a block, or all its nested blocks of one type.
 
-use super::body_edits::{ItemSpacing, append_to_block};
+use super::body_edits::append_to_block;
 use super::error::{MigrationError, MigrationResult};
-use super::item::{comments_in, extent_with_comments, setting_name, starts_line};
+use super::item::{comments_in, extent_with_comments, setting_name};
 use crate::diagnostic::edit::Edit;
 use crate::diagnostic::refusal::ItemProblem;
 use crate::lint::comment_allows;
-use crate::source::text::{indent_at, line_break};
 use crate::syntax::document::Node;
+use crate::syntax::edit::{Spacing, block_around};
 
 /// The meta-arguments that come first in a block by convention.
 const FIRST_ITEMS: [&str; 3] = ["count", "for_each", "provider"];
@@ -66,16 +66,15 @@ impl<'a> BlockSetting<'a> {
         Ok(())
     }
 
-    /// Returns the edit that writes a missing setting as a block with one attribute.
-    pub(crate) fn block_insertion(&self, attribute: &str, value: &str) -> Option<Edit> {
-        let line_break = line_break(self.parent.document().text());
-        let block = format!("{} {{{line_break}{attribute} = {value}{line_break}}}", self.name);
-        append_to_block(self.parent, &block, ItemSpacing::BlankLine)
+    /// Returns the edits that write a missing setting as a block with one attribute.
+    pub(crate) fn block_insertion(&self, attribute: &str, value: &str) -> Option<Vec<Edit>> {
+        let block = block_around(&self.name, &format!("{attribute} = {value}"));
+        append_to_block(self.parent, &block, Spacing::BlankLine)
     }
 
-    /// Returns the edit that writes a missing setting as an attribute, after the plain attributes at the start
+    /// Returns the edits that write a missing setting as an attribute, after the plain attributes at the start
     /// of its block.
-    pub(crate) fn attribute_insertion(&self, value: &str) -> Option<Edit> {
+    pub(crate) fn attribute_insertion(&self, value: &str) -> Option<Vec<Edit>> {
         let attribute = format!("{} = {value}", self.name);
 
         let last_plain_attribute = self
@@ -85,14 +84,10 @@ impl<'a> BlockSetting<'a> {
             .skip_while(|item| FIRST_ITEMS.contains(&&*item.name()))
             .take_while(|item| is_plain_attribute(*item))
             .last();
-        let Some(previous) = last_plain_attribute.filter(|item| starts_line(*item)) else {
-            return append_to_block(self.parent, &attribute, ItemSpacing::None);
-        };
-
-        let text = self.parent.document().text();
-        let indent = indent_at(text, previous.extent().start);
-        let end = extent_with_comments(previous).end as usize;
-        Some(Edit::insert(end, format!("{}{indent}{attribute}", line_break(text))))
+        match last_plain_attribute {
+            Some(previous) => previous.edit().insert_after(attribute),
+            None => append_to_block(self.parent, &attribute, Spacing::None),
+        }
     }
 }
 

@@ -11,8 +11,9 @@
 //! A *setting* is all blocks with one name in a body. The `member` is the attribute in the provider's schema. The
 //! *heading* of a block is the comments above it that a blank line separates from it.
 
-use super::body_edits::{remove_items_with_headings, replace_item};
+use super::body_edits::replace_item;
 use super::error::{MigrationError, MigrationResult, OrUnusualForm};
+use super::item::extent_with_heading;
 use super::item::{
     comments_in, extent_with_comments, has_comments_in_value, heading_of, setting_name,
     span_between_braces,
@@ -26,6 +27,7 @@ use crate::providers::{Flags, SchemaMember};
 use crate::semantic::types::CollectionKind;
 use crate::span::Span;
 use crate::syntax::document::{DynamicNode, Node};
+use crate::syntax::edit::Comments;
 use crate::syntax::parse::unwrapped;
 use std::collections::BTreeMap;
 
@@ -87,7 +89,9 @@ impl ItemRewriter<'_> {
             self.with_block_comments(first, &format!("{name} = {value}"))
         };
 
-        let mut edits = remove_items_with_headings(later_blocks);
+        let extents = later_blocks.iter().map(|block| extent_with_heading(*block));
+        let mut edits =
+            first.document().remove_all(extents, Comments::TakeInside).or_unusual_form(first)?;
         edits.push(replace_item(first, &code).or_unusual_form(first)?);
         Ok(edits)
     }

@@ -8,7 +8,7 @@
 //! content = ["name = \"vpc-id\"", "values = [old]"]
 //! ```
 
-use super::body_edits::{remove_items, replace_item};
+use super::body_edits::replace_item;
 use super::error::{MigrationError, MigrationResult, OrUnusualForm};
 use super::item::{comments_in, extent_with_comments, has_comments_in_value};
 use super::rewriter::ItemRewriter;
@@ -18,6 +18,7 @@ use crate::languages::lint_files::migrations::ItemChange;
 use crate::semantic::types::Type;
 use crate::span::Span;
 use crate::syntax::document::{Node, ValueTree};
+use crate::syntax::edit::Comments;
 use crate::syntax::parse::unwrapped;
 
 /// The body of each new block, with placeholders. Only built-in migrations have one, so its text is not user code.
@@ -85,7 +86,9 @@ impl ItemRewriter<'_> {
         // An empty list becomes no block at all.
         let code = self.with_attribute_comments(attribute, &blocks);
         if code.is_empty() {
-            return Ok(remove_items(&[attribute]));
+            return Ok(vec![
+                attribute.edit().remove(Comments::TakeAlong).or_unusual_form(attribute)?,
+            ]);
         }
         Ok(vec![replace_item(attribute, &code).or_unusual_form(attribute)?])
     }

@@ -197,20 +197,6 @@ fn line_ending_at(text: &str, newline: usize) -> (LineEnding, Span) {
     }
 }
 
-/// Returns the line break of the first line, or `\n` if there is only one line.
-pub(crate) fn line_break(text: &str) -> &'static str {
-    let Some(newline) = text.find('\n') else { return LineEnding::Lf.as_str() };
-    let (ending, _) = line_ending_at(text, newline);
-    ending.as_str()
-}
-
-/// Returns the spaces and tabs at the start of the line that contains `offset`.
-pub(crate) fn indent_at(text: &str, offset: u32) -> &str {
-    let start = text[..offset as usize].rfind('\n').map_or(0, |line_end| line_end + 1);
-    let line = &text[start..];
-    &line[..line.len() - line.trim_start_matches([' ', '\t']).len()]
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -6,6 +6,7 @@ pub(crate) mod conflict;
 pub(crate) mod directives;
 pub(crate) mod document;
 pub(crate) mod duplicates;
+pub(crate) mod edit;
 pub(crate) mod embedded_credentials;
 pub(crate) mod escape;
 pub(crate) mod fingerprint;

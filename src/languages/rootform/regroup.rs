@@ -8,8 +8,8 @@ use super::typing::MAX_BYTES;
 use crate::diagnostic::edit::{Edit, Fix};
 use crate::semantic::condition::expr::{Expr, Kind, Operator};
 use crate::semantic::condition::signs::spans_lines;
-use crate::source::text::line_break;
 use crate::span::Span;
+use crate::syntax::edit::line_break;
 
 /// The numbers of operands in a group that are tried, starting with the fewest parentheses.
 const GROUP_SIZES: [usize; 4] = [16, 8, 4, 2];

@@ -7,7 +7,8 @@ use super::parse::{AllowScope, parse_comment};
 use super::{Cover, Directives, tflint};
 use crate::span::Span;
 use crate::syntax::directives::CommentPosition;
-use crate::syntax::json::{Kind, Property, Value, removal};
+use crate::syntax::edit::json_removal;
+use crate::syntax::json::{Kind, Property, Value};
 
 /// Collects the suppressions in `text`. `custom_names` are the names of the custom lints.
 pub(super) fn collect(text: &str, root: &Value, custom_names: &[&'static str]) -> Directives {
@@ -81,7 +82,7 @@ impl CommentedObject<'_> {
                 AllowScope::File if is_at_start_of_file => Cover::Span(whole_file),
                 AllowScope::File => Cover::TooLate,
             };
-            let remove_comment = || removal(self.text, property.span());
+            let remove_comment = || json_removal(self.text, property.span());
             for parsed in parse_comment(content, CommentPosition::OwnLine, &to_span, custom_names) {
                 directives.add(parsed, &to_span, find_cover, remove_comment);
             }

@@ -11,10 +11,9 @@ use crate::diagnostic::edit::Edit;
 use crate::diagnostic::refusal::TestProblem;
 use crate::languages::terraform::pass::is_written_by_hand;
 use crate::migration::error::MigrationResult;
-use crate::migration::item::start_of_indent;
-use crate::source::text::{indent_at, line_break};
 use crate::span::Span;
 use crate::syntax::document::{Node, ValueTree};
+use crate::syntax::edit::{NewItems, Spacing};
 use crate::syntax::parse::{key_name, unwrapped};
 use hcl_edit::expr::{Expression, Object};
 
@@ -81,24 +80,20 @@ impl<'t> ResourceMock<'t> {
 
         let key_span = tree.span_of(old_key);
         if self.is_shared {
-            Some(vec![self.copy_entry(key_span, value_span, new_name)])
+            Some(vec![self.copy_entry(key_span, value_span, new_name)?])
         } else {
             Some(vec![Edit::replace(key_span, new_name)])
         }
     }
 
     /// Returns the edit that writes a copy of the entry `key = value` before it, with `new_name` as its key.
-    fn copy_entry(&self, key: Span, value: Span, new_name: &str) -> Edit {
-        let text = &self.file.parsed.text;
-        let separator = match start_of_indent(text, key.start) {
-            Some(_) => format!("{}{}", line_break(text), indent_at(text, key.start)),
-            None => ", ".to_owned(),
-        };
+    fn copy_entry(&self, key: Span, value: Span, new_name: &str) -> Option<Edit> {
+        let document = self.block.document();
+        let entry = document.edit(key.to(value));
+        let copy = document.attribute_code(new_name, &document.edit(value).code());
 
         // The edit covers the value that it copies, so that a secret in the value is not shown.
-        let entry = key.to(value);
-        let copy = format!("{new_name} = {}", self.block.text(value));
-        Edit::replace(entry, format!("{copy}{separator}{}", self.block.text(entry)))
+        entry.replace(NewItems::new([copy, entry.code()], Spacing::None))
     }
 
     /// Adds edits in the file of the mock. Refuses if that file is generated.

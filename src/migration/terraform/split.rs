@@ -22,7 +22,7 @@ use crate::languages::terraform::constructs::ignore_changes::may_cover;
 use crate::languages::terraform::model::{Declaration, Repetition, SymbolKind};
 use crate::migration::body_edits::remove_items;
 use crate::migration::error::{MigrationError, MigrationResult, OrUnusualForm};
-use crate::migration::fragment::{BodyFragment, format_and_indent};
+use crate::migration::fragment::{BodyFragment, formatted};
 use crate::migration::item::{extent_with_comments, setting_name, span_after_name};
 use crate::migration::rewriter::{ItemRewriter, ItemRule};
 use crate::migration::setting::{BlockSetting, check_not_set};
@@ -103,12 +103,13 @@ impl<'a> MigrationFixer<'a> {
     ) -> MigrationResult<MigrationPatch> {
         let block = split.block;
         let code = split.companion_code(moved.fragments, rewriter.line_break);
-        let code = format_and_indent(&code, "").or_unusual_form(block)?;
+        let code = formatted(&code).or_unusual_form(block)?;
         let offset = self.end_of_companions(split).or_unusual_form(block)?;
         let insertion = Edit::insert(offset, rewriter.line_break.repeat(2) + &code);
 
         let mut edits = EditsByFile::new();
-        self.add_edits(&mut edits, block.file, remove_items(&moved.old_items))?;
+        let removals = remove_items(block, &moved.old_items).or_unusual_form(block)?;
+        self.add_edits(&mut edits, block.file, removals)?;
         self.add_edits(&mut edits, block.file, [insertion])?;
 
         let title = format!("move it to the new resource `{}`", split.companion_address());

@@ -8,9 +8,9 @@
 use super::{BodyContents, Fault};
 use crate::diagnostic::edit::{Edit, apply};
 use crate::schema::Schema;
-use crate::source::text::{indent_at, line_break};
 use crate::span::Span;
 use crate::syntax::document::{Attribute, Block, Document, Item, ValueRef};
+use crate::syntax::edit::{indent_at, line_break};
 use crate::syntax::native::Reader;
 use crate::syntax::token::{Token, TokenKind};
 use crate::syntax::validator::Vocabulary;

@@ -15,10 +15,9 @@
 use super::{DeprecatedItem, EquivalentAttribute, ValueConversion};
 use crate::diagnostic::edit::{Edit, Fix, are_disjoint};
 use crate::diagnostic::refusal::{OrRefusal, Refusal, refuse_if};
-use crate::schema::removal::{is_set_again, removal};
 use crate::semantic::types::constant_bool;
-use crate::source::text::{indent_at, line_break};
 use crate::syntax::document::Node;
+use crate::syntax::edit::{Comments, block_around};
 
 impl DeprecatedItem<'_> {
     /// Returns the fix that writes the `replacement` of the item, or the reason why there is none.
@@ -53,10 +52,12 @@ impl DeprecatedItem<'_> {
         }
         let (first, others) = attributes.split_first().ok_or(Refusal::NoKnownEdit)?;
 
-        let mut edits = vec![Edit::replace(first.extent(), object_at(*first, object, &entries))];
-        for other in others {
-            edits.push(removal(other.document(), other.extent()).ok_or(Refusal::UnusualLayout)?);
-        }
+        let code = block_around(&format!("{object} ="), &entries.join("\n"));
+        let removals =
+            first.document().remove_all(others.iter().map(|it| it.extent()), Comments::Refuse);
+        let (replacement, mut edits) =
+            first.edit().replace(code).zip(removals).ok_or(Refusal::UnusualLayout)?;
+        edits.insert(0, replacement);
         refuse_if(!are_disjoint(&edits), Refusal::UnusualLayout)?;
         Ok(edits)
     }
@@ -86,7 +87,7 @@ fn rename(attribute: Node<'_>, replacement: &EquivalentAttribute) -> OrRefusal<V
 /// Returns the source of the value that the `replacement` of an attribute needs.
 fn new_value(attribute: Node<'_>, replacement: &EquivalentAttribute) -> OrRefusal<String> {
     // A change to one of two duplicates would hide the error.
-    let is_duplicate = is_set_again(attribute.document(), attribute.extent());
+    let is_duplicate = attribute.edit().is_set_again();
     refuse_if(is_duplicate || attribute.value().is_none(), Refusal::NoKnownEdit)?;
 
     let source = attribute.text(attribute.value_span());
@@ -110,12 +111,4 @@ fn new_value(attribute: Node<'_>, replacement: &EquivalentAttribute) -> OrRefusa
             Ok(format!("\"{seconds}s\""))
         }
     }
-}
-
-/// Returns `NAME = { … }` with a line for each entry, indented like `attribute`.
-fn object_at(attribute: Node<'_>, name: &str, entries: &[String]) -> String {
-    let text = attribute.document().text();
-    let new_line = format!("{}{}", line_break(text), indent_at(text, attribute.extent().start));
-    let body = entries.join(&format!("{new_line}  "));
-    format!("{name} = {{{new_line}  {body}{new_line}}}")
 }

@@ -4,7 +4,8 @@ use super::block::label_texts;
 use crate::diagnostic::edit::Edit;
 use crate::span::Span;
 use crate::syntax::document::{Block, BodyRef, Document};
-use crate::syntax::json::{self, Kind, Property, Value};
+use crate::syntax::edit::Comments;
+use crate::syntax::json::{Kind, Property, Value};
 use crate::syntax::token::{Token, TokenKind};
 
 /// Returns the edit that removes `block`, if it is identical to `original` and nothing is lost.
@@ -17,10 +18,13 @@ pub(super) fn removal_of_copy(
         return None;
     }
 
-    match document {
-        Document::Native { text, .. } => own_lines(text, block.span).map(Edit::delete),
-        Document::Json { text, value } => Some(json::removal(text, outermost_span(value, block)?)),
-    }
+    let item = match document {
+        Document::Native { .. } => document.edit(block.span),
+        Document::Json { value, .. } => document.edit(outermost_span(value, block)?),
+    };
+
+    // A comment on its line may say why it's there.
+    if item.shares_line() { None } else { item.remove(Comments::TakeInside) }
 }
 
 /// Checks whether two blocks are identical. A native block with comments is not a copy.
@@ -85,26 +89,6 @@ fn is_same_json(text: &str, left: &Value, right: &Value) -> bool {
         }
     }
     true
-}
-
-/// Returns the lines of the native block at `span`, with one blank line above them if there is one.
-/// Returns `None` if the block shares a line with other code or with a comment.
-fn own_lines(text: &str, span: Span) -> Option<Span> {
-    let block = span.range();
-    let line_start = text[..block.start].rfind('\n').map_or(0, |newline| newline + 1);
-    let line_end =
-        text[block.end..].find('\n').map_or(text.len(), |newline| block.end + newline + 1);
-
-    let before = &text[line_start..block.start];
-    let after = &text[block.end..line_end];
-    if !before.trim().is_empty() || !after.trim().is_empty() {
-        return None;
-    }
-
-    // Keep only one of the blank lines around the block.
-    let has_blank_line_above = text[..line_start].ends_with("\n\n");
-    let start = if has_blank_line_above { line_start - 1 } else { line_start };
-    Some(Span::new(start, line_end))
 }
 
 /// Returns the span of the largest part of a JSON document that contains only `block`. To remove

@@ -80,12 +80,10 @@ impl<'t, 's> SchemaValidator<'t, 's> {
             Fault::TooFewBlocks(declared) => {
                 self.report_too_few_blocks(declared, contents, position)
             }
-            Fault::MissingAttribute(declared) => {
-                match self.fix_missing_attribute(declared, body, position.depth) {
-                    Some(fix) => fault.diagnostic(context).fix(fix),
-                    None => fault.diagnostic(context),
-                }
-            }
+            Fault::MissingAttribute(declared) => match self.fix_missing_attribute(declared, body) {
+                Some(fix) => fault.diagnostic(context).fix(fix),
+                None => fault.diagnostic(context),
+            },
             Fault::UnknownAttribute(_) | Fault::UnknownBlock(_) => {
                 self.report_unknown_item(fault, contents, context)
             }

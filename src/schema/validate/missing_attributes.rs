@@ -1,23 +1,19 @@
 //! The fix for a missing attribute that can only have one value, as with `enum = ["v1"]`.
 
 use super::SchemaValidator;
-use crate::diagnostic::edit::{Edit, Fix};
+use crate::diagnostic::edit::Fix;
 use crate::messages::missing_attribute;
 use crate::schema::Attribute as AttributeSchema;
 use crate::semantic::eval::Value;
-use crate::source::text::line_break;
-use crate::span::Span;
 use crate::syntax::document::{BodyRef, Document};
-use crate::syntax::json;
+use crate::syntax::edit::Position;
 
 impl<'t> SchemaValidator<'t, '_> {
-    /// Returns a fix that adds a required attribute to a `body` with the nesting `depth`, if only
-    /// one value is permitted.
+    /// Returns a fix that adds a required attribute to a `body`, if only one value is permitted.
     pub(super) fn fix_missing_attribute(
         &self,
         declared: &AttributeSchema,
         body: BodyRef<'t>,
-        depth: usize,
     ) -> Option<Fix> {
         let rules = declared.rules.as_ref()?;
         if rules.sensitive {
@@ -26,74 +22,19 @@ impl<'t> SchemaValidator<'t, '_> {
         let [value] = rules.permitted.as_ref()?.value.as_slice() else { return None };
 
         // A value without a simple native literal gets no fix in JSON either.
-        let literal = native_literal(value)?;
+        let document = self.document;
+        let native = native_literal(value)?;
+        let literal = if document.is_json() { json_literal(value)?.to_string() } else { native };
+        let code = document.attribute_code(&declared.name, &literal);
 
-        let (code, edit) = match body {
-            BodyRef::Native(block) => {
-                let attribute = format!("{} = {literal}", declared.name);
-                let edit = match block {
-                    Some(index) => append_to_block(self.document, index, &attribute, depth)?,
-                    None => append_to_file(self.document.text(), &attribute),
-                };
-                (attribute, edit)
+        let edits = match (body, document) {
+            (BodyRef::Json(object), _) => document.edit(object.span).insert(&code, Position::End),
+            (BodyRef::Native(Some(block)), Document::Native { tokens, outline, .. }) => {
+                document.edit(outline.item(block).span(tokens)).insert(&code, Position::End)
             }
-            BodyRef::Json(object) => {
-                let property = format!("\"{}\": {}", declared.name, json_literal(value)?);
-                let edit = append_to_object(object, &property)?;
-                (property, edit)
-            }
+            (BodyRef::Native(_), _) => document.append(&code),
         };
-        Some(missing_attribute::addition(&code, edit))
-    }
-}
-
-/// Returns the edit that adds `attribute` as the last line of a native file.
-fn append_to_file(text: &str, attribute: &str) -> Edit {
-    let newline = line_break(text);
-    let separator = if text.is_empty() || text.ends_with('\n') { "" } else { newline };
-    Edit::insert(text.len(), format!("{separator}{attribute}{newline}"))
-}
-
-/// Returns the edit that adds `attribute` as the last line of the native block with this `index`.
-fn append_to_block(
-    document: Document<'_>,
-    index: usize,
-    attribute: &str,
-    depth: usize,
-) -> Option<Edit> {
-    let Document::Native { text, tokens, outline } = document else { return None };
-    let block = outline.item(index);
-    let open_brace = tokens[block.brace?].span;
-    let close_brace = tokens.get(block.end.checked_sub(1)?)?.span;
-
-    let content_span = Span { start: open_brace.end, end: close_brace.start };
-    let content = text.get(content_span.range())?;
-
-    let newline = line_break(text);
-    let line = format!("{}{attribute}{newline}", "  ".repeat(depth));
-
-    // The closing brace is on its own line.
-    if let Some((_, indent)) = content.rsplit_once('\n')
-        && indent.trim().is_empty()
-    {
-        return Some(Edit::insert(close_brace.start as usize - indent.len(), line));
-    }
-
-    // listener {}
-    if content.trim().is_empty() {
-        let outer_indent = "  ".repeat(depth.saturating_sub(1));
-        return Some(Edit::replace(content_span, format!("{newline}{line}{outer_indent}")));
-    }
-
-    // `listener { port = 80 }` has no room for a second attribute.
-    None
-}
-
-/// Returns the edit that adds `property` at the end of a JSON object.
-fn append_to_object(object: &json::Value, property: &str) -> Option<Edit> {
-    match object.as_object()?.last() {
-        Some(last) => Some(Edit::insert(last.span().end as usize, format!(", {property}"))),
-        None => Some(Edit::replace(object.span, format!("{{ {property} }}"))),
+        Some(missing_attribute::addition(&code, edits?))
     }
 }
 

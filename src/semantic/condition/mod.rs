@@ -13,7 +13,6 @@
 //! other languages are translated by [`lower()`], in a way that keeps the meaning which they have in HCL.
 
 mod causes;
-pub(crate) mod comments;
 mod conjunction;
 mod constant;
 pub(crate) mod expr;

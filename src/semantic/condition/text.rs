@@ -1,12 +1,12 @@
 //! Quotes the parts of a condition in messages, and edits them in fixes.
 
-use super::comments::{Replacement, keeping_comments};
 use super::expr::{Expr, Kind};
 use super::{Part, Term};
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Fix, Safety};
 use crate::span::Span;
 use crate::syntax::document::Document;
+use crate::syntax::edit::{Replacement, keeping_comments};
 use crate::syntax::json::JsonString;
 use crate::text::{shorten, shorten_pair};
 use std::borrow::Cow;

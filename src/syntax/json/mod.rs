@@ -12,7 +12,6 @@ mod build;
 mod duplicates;
 mod embedded;
 mod error;
-mod removal;
 mod string;
 mod tokens;
 mod tree;
@@ -22,7 +21,6 @@ mod tests;
 
 pub(crate) use duplicates::{Dialect, duplicates};
 pub(crate) use embedded::point_to_error;
-pub(crate) use removal::removal;
 pub(crate) use string::{Decoded, JsonString};
 pub(crate) use tokens::visit_tokens;
 pub(crate) use tree::{Document, Kind, Property, Value};

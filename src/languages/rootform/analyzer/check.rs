@@ -159,6 +159,7 @@ fn run_passes(
     let SourceRoot { root, paths, .. } = source;
     let context = RootContext {
         texts: &|file| files.get(&paths[file]),
+        parsed: &|file| files.get(&paths[file]),
         options: &passes.options,
         providers,
         visit_peers: &|visit| visit_peers(unit, files, visit),

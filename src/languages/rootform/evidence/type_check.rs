@@ -41,7 +41,7 @@ pub(super) fn check_unknown_type(
     Some(match mistake {
         // type = "aws_caller_identity", without kind = "data"
         TypeMistake::OtherKind(other_kind) => {
-            let edit = context
+            let edits = context
                 .document()
                 .and_then(|document| with_kind(document, stored_name.span, other_kind));
             let help = if other_kind == DefinitionKind::Data {
@@ -49,7 +49,7 @@ pub(super) fn check_unknown_type(
             } else {
                 unknown_match_type::IS_RESOURCE_TYPE
             };
-            diagnostic.help(help).fix_from_help(edit.map(|edit| [edit]))
+            diagnostic.help(help).fix_from_help(edits)
         }
         // type = "aws_s3_buckett"
         TypeMistake::OtherName(suggestion) => {

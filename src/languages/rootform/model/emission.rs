@@ -27,9 +27,9 @@ use crate::messages::{
 };
 use crate::schema;
 use crate::schema::match_body::Fault;
-use crate::schema::removal::element_removal;
 use crate::syntax::document::{Block, ValueRef};
 use crate::syntax::duplicates::for_each_twice;
+use crate::syntax::edit::element_removal;
 use std::borrow::Cow;
 
 impl<'t> FileDecoder<'_, 't> {

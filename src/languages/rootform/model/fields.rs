@@ -13,11 +13,11 @@ use crate::languages::rootform::typing::{
 };
 use crate::messages::invalid_policy;
 use crate::messages::invalid_value::{self, AcceptedWords};
-use crate::schema::removal::element_removal;
 use crate::schema::{self, Value};
 use crate::suggest::similar_name;
 use crate::syntax::document::{Attribute, ValueRef};
 use crate::syntax::duplicates::for_each_twice;
+use crate::syntax::edit::element_removal;
 use crate::syntax::escape::in_quotes;
 use crate::text::{listed, shorten};
 use smallvec::SmallVec;

@@ -6,9 +6,9 @@ use crate::languages::rootform::builtins;
 use crate::languages::rootform::typing::{SymbolKind, is_reference};
 use crate::languages::rootform::value::{MAX_NAME, identifier_fault};
 use crate::messages::invalid_label;
-use crate::source::text::{indent_at, line_break};
 use crate::span::Name;
-use crate::syntax::document::{Block, Document};
+use crate::syntax::document::Block;
+use crate::syntax::edit::Position;
 use crate::text::to_identifier;
 
 impl<'t> FileDecoder<'_, 't> {
@@ -59,18 +59,12 @@ impl<'t> FileDecoder<'_, 't> {
     }
 
     /// Returns the edits that remove the label of a block, and set `as` in its first line.
-    fn move_label_to_as(&self, block: &Block<'t>, reference: &str) -> Option<[Edit; 2]> {
-        let Document::Native { text, tokens, .. } = self.document else { return None };
-        let [removal] = self.remove_labels(block)?;
-
-        let brace = tokens.partition_point(|token| token.span.start < block.header.end);
-        let line_end = tokens.get(brace + 1).filter(|token| token.kind.ends_line())?;
-        let line = format!(
-            "{}  as = {reference}{}",
-            indent_at(text, block.header.start),
-            line_break(text)
+    fn move_label_to_as(&self, block: &Block<'t>, reference: &str) -> Option<Vec<Edit>> {
+        let mut edits = Vec::from(self.remove_labels(block)?);
+        edits.extend(
+            self.document.edit(block.span).insert(format!("as = {reference}"), Position::First)?,
         );
-        Some([removal, Edit::insert(line_end.span.end as usize, line)])
+        Some(edits)
     }
 }
 

@@ -4,13 +4,12 @@ use super::decoder::FileDecoder;
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::Edit;
 use crate::messages::legacy_syntax;
-use crate::schema::removal::removal;
-use crate::source::text::{indent_at, line_break};
 use crate::syntax::comments::with_comments;
 use crate::syntax::document::{Attribute, Block, BodyRef, Document};
+use crate::syntax::edit::{Comments, line_break};
 use crate::syntax::json;
 use crate::syntax::literal::is_trivia;
-use crate::syntax::token::{Token, TokenKind};
+use crate::syntax::token::Token;
 
 /// How a legacy attribute can become a block.
 #[derive(Clone, Copy)]
@@ -24,17 +23,18 @@ pub(super) enum Conversion {
 impl<'t> FileDecoder<'_, 't> {
     /// Returns the diagnostic for a `requires` block in a manifest.
     pub(super) fn legacy_requires(&self, block: &Block<'t>) -> Diagnostic {
-        // `removal` only protects the comments of native syntax. In JSON, comments are properties.
+        // `remove` only protects the comments of native syntax. In JSON, comments are properties.
         let edit = match block.body {
             BodyRef::Json(value) if has_json_comment(self.text(), value) => None,
-            _ => removal(self.document, block.span),
+            _ => self.document.edit(block.span).remove(Comments::Refuse),
         };
         legacy_syntax::requires(block.block_type.span, edit)
     }
 
     /// Returns the diagnostic for a `kind` attribute in a `concept`.
     pub(super) fn legacy_kind(&self, attribute: &Attribute<'t>) -> Diagnostic {
-        legacy_syntax::concept_kind(attribute.name.span, removal(self.document, attribute.span))
+        let removal = self.document.edit(attribute.span).remove(Comments::Refuse);
+        legacy_syntax::concept_kind(attribute.name.span, removal)
     }
 
     /// Returns the diagnostic for `match = "type"` in a rule or a member.
@@ -67,21 +67,15 @@ impl<'t> FileDecoder<'_, 't> {
 
     /// Returns the edit that converts `name = value` to `name { inner = value }`.
     pub(super) fn convert_to_block(&self, attribute: &Attribute<'t>, inner: &str) -> Option<Edit> {
-        let value_span = attribute.value.span();
-        let value = self.text().get(value_span.range())?;
-
-        let Document::Native { text, tokens, .. } = self.document else {
-            return Some(Edit::replace(value_span, format!("{{ \"{inner}\": {value} }}")));
-        };
-        if !is_plain_line(tokens, attribute) {
+        let document = self.document;
+        if let Document::Native { tokens, .. } = document
+            && has_comment_before_value(tokens, attribute)
+        {
             return None;
         }
 
-        let name = &attribute.name.text;
-        let newline = line_break(text);
-        let indent = indent_at(text, attribute.span.start);
-        let block = format!("{name} {{{newline}{indent}  {inner} = {value}{newline}{indent}}}");
-        Some(Edit::replace(attribute.span, block))
+        let item = document.attribute_code(inner, &document.edit(attribute.value.span()).code());
+        document.edit(attribute.span).replace(document.block_code(&attribute.name.text, &item))
     }
 
     /// Returns the edits that move the `policies` out of `pack`, with the comments above them.
@@ -130,10 +124,10 @@ impl<'t> FileDecoder<'_, 't> {
         let properties = body.as_object()?;
         let policies = properties.iter().find(|property| property.name.value(text) == "policy")?;
 
-        let moved_text = format!("{}, ", &text[policies.span().range()]);
-        let insertion = Edit::insert(pack.block_type.span.start as usize, moved_text);
-        let deletion = removal(self.document, policies.span())?;
-        Some(vec![insertion, deletion])
+        let policies = self.document.edit(policies.span());
+        let mut edits = self.document.edit(pack.block_type.span).insert_before(policies.code())?;
+        edits.push(policies.remove(Comments::Refuse)?);
+        Some(edits)
     }
 }
 
@@ -150,17 +144,9 @@ fn has_json_comment(text: &str, value: &json::Value) -> bool {
     }
 }
 
-/// Checks whether an attribute starts its line, and has no comment between its name and its value.
-fn is_plain_line(tokens: &[Token], attribute: &Attribute<'_>) -> bool {
+fn has_comment_before_value(tokens: &[Token], attribute: &Attribute<'_>) -> bool {
     let name = tokens.partition_point(|token| token.span.start < attribute.name.span.start);
-    let (before, from_name) = tokens.split_at(name);
-    let (Some(previous), [_name, equal, value, ..]) = (before.last(), from_name) else {
-        return false;
-    };
-
-    previous.kind.ends_line()
-        && equal.kind == TokenKind::Equal
-        && value.span.start == attribute.value.span().start
+    tokens.get(name + 2).is_none_or(|value| value.span.start != attribute.value.span().start)
 }
 
 /// Returns the offset after the last line of a block.

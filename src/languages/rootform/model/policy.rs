@@ -27,9 +27,9 @@ use crate::messages::limit_exceeded::{self, RootformLimit};
 use crate::messages::{invalid_policy, invalid_value};
 use crate::schema;
 use crate::schema::match_body::Fault;
-use crate::schema::removal::element_removal;
 use crate::span::Span;
 use crate::syntax::document::{Attribute, Block, ValueRef};
+use crate::syntax::edit::element_removal;
 use crate::text::to_identifier;
 use std::collections::hash_map::{Entry, HashMap};
 

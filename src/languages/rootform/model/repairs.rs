@@ -12,13 +12,11 @@
 use super::decoder::{CheckedBody, FileDecoder};
 use crate::diagnostic::edit::{Edit, Fix};
 use crate::languages::rootform::typing::{Expected, Position};
-use crate::schema::insertion::{self, block_around, insert_into_item};
 use crate::schema::match_body::Fault;
-use crate::schema::removal::removal;
 use crate::schema::{self, Value};
-use crate::source::text::{indent_at, line_break};
 use crate::suggest::similar_name;
-use crate::syntax::document::{Attribute, Block, BodyRef, ValueRef};
+use crate::syntax::document::{Attribute, Block, ValueRef};
+use crate::syntax::edit::{self, Comments};
 use crate::text::is_name_part;
 
 impl<'t> FileDecoder<'_, 't> {
@@ -81,19 +79,10 @@ impl<'t> FileDecoder<'_, 't> {
 
     /// Returns the edit that puts a new `match` block around an attribute.
     fn wrap_in_match(&self, attribute: &Attribute<'t>) -> Option<Vec<Edit>> {
-        // An attribute that cannot be removed has a comment, a duplicate, or no line of its own.
-        removal(self.document, attribute.span)?;
-
-        let text = self.text();
-        let source = &text[attribute.span.range()];
-        let block = if self.document.is_json() {
-            format!("\"match\": {{ {source} }}")
-        } else {
-            let next_line =
-                format!("{}{}", line_break(text), indent_at(text, attribute.span.start));
-            block_around("match", source).replace('\n', &next_line)
-        };
-        Some(vec![Edit::replace(attribute.span, block)])
+        // An attribute that cannot be removed has a comment or a duplicate.
+        let attribute = self.document.edit(attribute.span);
+        attribute.remove(Comments::Refuse)?;
+        Some(vec![attribute.replace(self.document.block_code("match", &attribute.code()))?])
     }
 
     /// Returns the edits that move an attribute into a `block`, unless that has one with its name or a typo of it.
@@ -102,21 +91,10 @@ impl<'t> FileDecoder<'_, 't> {
             return None;
         }
 
-        let source = &self.text()[attribute.span.range()];
-        let mut edits = match block.body {
-            // Indenting a heredoc would change its value.
-            BodyRef::Native(_) if source.contains("<<") => return None,
-            BodyRef::Native(_) => {
-                let code = source.replace("\r\n", "\n");
-                insert_into_item(self.document, block.span, &code, insertion::Position::Last)
-                    .ok()?
-            }
-            BodyRef::Json(object) => vec![match object.as_object()?.last() {
-                Some(last) => Edit::insert(last.span().end as usize, format!(", {source}")),
-                None => Edit::insert(object.span.start as usize + 1, source),
-            }],
-        };
-        edits.push(removal(self.document, attribute.span)?);
+        let attribute = self.document.edit(attribute.span);
+        let mut edits =
+            self.document.edit(block.span).insert(attribute.code(), edit::Position::Last)?;
+        edits.push(attribute.remove(Comments::Refuse)?);
         Some(edits)
     }
 
@@ -150,9 +128,7 @@ impl<'t> FileDecoder<'_, 't> {
 
         let code = format!("type = \"{}\"", label.text);
         let mut edits = Vec::from(self.remove_labels(block)?);
-        edits.extend(
-            insert_into_item(self.document, block.span, &code, insertion::Position::First).ok()?,
-        );
+        edits.extend(self.document.edit(block.span).insert(&code, edit::Position::First)?);
         Some(Fix::risky(format!("replace the label with `{code}`"), edits))
     }
 

@@ -1,16 +1,16 @@
 //! The conditions of a Rootform source with their suspicious parts, and the edits that fix them.
 //! Shared by the lints about conditions.
 
-use super::{Source, removal};
+use super::Source;
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Fix, Safety};
 use crate::languages::rootform::expression::ParsedExpr;
 use crate::languages::rootform::model::{Field, File};
 use crate::languages::rootform::typing::MAX_BYTES;
-use crate::schema::removal::removal as without_item;
 use crate::semantic::condition::expr::{Binary, Expr, Kind};
 use crate::semantic::condition::{ConditionText, Observation, is_independent, review};
 use crate::span::Span;
+use crate::syntax::edit::Comments;
 use smallvec::{SmallVec, smallvec};
 use std::cell::OnceCell;
 
@@ -105,11 +105,12 @@ impl<'a, 't> Source<'a, 't> {
         title: String,
         safety: Safety,
     ) -> Diagnostic {
-        if let Some(edit) = without_item(self.document, attribute) {
+        let attribute = self.document.edit(attribute);
+        if let Some(edit) = attribute.remove(Comments::Refuse) {
             return diagnostic.fix(Fix::new(title, safety, [edit]));
         }
 
-        match removal::attribute(self.document, attribute) {
+        match attribute.remove(Comments::Keep) {
             Some(edit) => diagnostic.fix(Fix::risky(title, [edit])),
             None => diagnostic.help(title),
         }

@@ -6,7 +6,6 @@ mod condition;
 mod explanation;
 pub(crate) mod link_names;
 mod one_line;
-pub(crate) mod removal;
 
 pub(crate) use condition::{Condition, ConditionKind, Conditions};
 pub(crate) use explanation::without_comment;
@@ -16,6 +15,7 @@ use super::evidence::{DialectProviders, ProviderBinding};
 use super::model::{File, decode};
 use super::root::{FileIndex, Finding, Linked, PolicyIndex, Root};
 use super::typing::SymbolKind;
+use crate::db::ParsedFile;
 use crate::diagnostic::{Diagnostic, Location, Texts, UnitDiagnostic};
 use crate::id::FileId;
 use crate::languages::interface::{EnabledPasses, FileReport, Options, Pass, SingleFile};
@@ -78,6 +78,8 @@ pub(crate) type VisitPeers<'a> = &'a dyn Fn(&mut dyn FnMut(&Peer<'_>));
 /// What a [`RootPass`] gets in addition to the source root.
 pub(crate) struct RootContext<'a> {
     pub(crate) texts: Texts<'a>,
+    /// Parses a file of the root again, for a fix that edits it.
+    pub(crate) parsed: &'a dyn Fn(FileId) -> Arc<ParsedFile>,
     /// The options of the file that contains the manifest.
     pub(crate) options: &'a Options,
     pub(crate) providers: &'a DialectProviders,

@@ -5,10 +5,9 @@ use crate::diagnostic::edit::Edit;
 use crate::diagnostic::refusal::{HiddenCode, OrRefusal, Refusal, refuse_for_gap};
 use crate::id::FileId;
 use crate::languages::terraform::model::ModuleFile;
-use crate::schema::insertion::{Position, block_around, insert_into};
-use crate::source::text::line_break;
 use crate::syntax::comments::with_comments;
 use crate::syntax::document::{Document, Node};
+use crate::syntax::edit::{NewItems, Position, Spacing, block_around};
 
 impl ModuleContext<'_> {
     /// Returns the edits that add `code` to a `terraform` block, with their file.
@@ -20,12 +19,15 @@ impl ModuleContext<'_> {
         refuse_for_gap(self.module.overriding_gap(), HiddenCode::Settings)?;
 
         if let Some(block) = self.best_terraform_block() {
-            return Ok((block.file, insert_into(block, code, position)?));
+            return Ok((
+                block.file,
+                block.edit().insert(code, position).ok_or(Refusal::UnusualLayout)?,
+            ));
         }
         if let Some(file) = self.file_for_new_block()
-            && let Some(edit) = self.insert_block(file, &block_around("terraform", code))
+            && let Some(edits) = self.insert_block(file, &block_around("terraform", code))
         {
-            return Ok((file, vec![edit]));
+            return Ok((file, edits));
         }
 
         // No file can be edited. The first file with a reason explains why.
@@ -59,21 +61,21 @@ impl ModuleContext<'_> {
             .map(|(id, _)| id)
     }
 
-    /// Returns the edit that adds a block above the first item of a file and its comments.
-    fn insert_block(&self, file: FileId, block: &str) -> Option<Edit> {
+    /// Returns the edits that add a block above the first item of a file and its comments.
+    fn insert_block(&self, file: FileId, block: &str) -> Option<Vec<Edit>> {
         let first_item = self.sources().top_level(file).next()?;
-        let Document::Native { text, tokens, .. } = first_item.document() else { return None };
-        let first_token = with_comments(tokens, first_item.extent()).start;
+        let document @ Document::Native { tokens, .. } = first_item.document() else { return None };
+        let block = NewItems::new([block], Spacing::BlankLine);
 
         // Comments at the very top can be about the file or about its first block. To separate them from neither, the
         // new block goes to the end of the file.
-        let starts_with_comment = first_token == 0 && tokens[0].kind.is_comment();
-        let (offset, code) = if starts_with_comment {
-            (text.trim_end().len(), format!("\n\n{block}"))
+        let starts_with_comment =
+            with_comments(tokens, first_item.extent()).start == 0 && tokens[0].kind.is_comment();
+        if starts_with_comment {
+            document.append(block)
         } else {
-            (tokens[first_token].span.start as usize, format!("{block}\n\n"))
-        };
-        Some(Edit::insert(offset, code.replace('\n', line_break(text))))
+            first_item.edit().insert_before(block)
+        }
     }
 }
 

@@ -63,18 +63,21 @@ impl<'t> Document<'t> {
     /// Returns the attribute at any depth that contains `span`. In native syntax, this is a binary
     /// search.
     pub(crate) fn attribute_at(self, span: Span) -> Option<Node<'t>> {
-        let Self::Native { tokens, outline, .. } = self else {
+        if self.is_json() {
             let (attribute, _) = self.top_level().attribute_around(span)?;
             return Some(attribute);
-        };
+        }
+        self.native_item_at(span).filter(|node| !node.is_block())
+    }
+
+    /// Returns the native attribute that contains `span`, or the block whose header does.
+    pub(crate) fn native_item_at(self, span: Span) -> Option<Node<'t>> {
+        let Self::Native { tokens, outline, .. } = self else { return None };
 
         let token = tokens.partition_point(|token| token.span.end <= span.start);
         let position = outline.last_starting_by(token)? as u32;
         let node = self.node(FileId::FIRST, NodeId { position, label_count: 0 })?;
-        if node.is_block() || !node.extent().covers(span) {
-            return None;
-        }
-        Some(node)
+        node.extent().covers(span).then_some(node)
     }
 
     /// Returns the node that [`Node::id`] was called on.

@@ -10,10 +10,10 @@ use crate::languages::terraform::typing::blocks::flags::FlagValue;
 use crate::languages::terraform::typing::blocks::variables::read_constraint;
 use crate::languages::terraform::typing::references::block_references::call_instance;
 use crate::messages::exposed_value;
-use crate::schema::insertion::{Position, insert_into};
 use crate::semantic::eval::Number;
 use crate::semantic::types::{Certainty, Marks, Type};
 use crate::syntax::document::Node;
+use crate::syntax::edit::Position;
 use crate::syntax::reach::visit_parts;
 use hcl_edit::expr::{Expression, TraversalOperator};
 
@@ -214,5 +214,6 @@ fn mark_as_sensitive(
 
     let has_value =
         |block: &Node<'_>| block.file == value.file && block.extent().covers(value.extent());
-    insert_into(sources.nodes(output).find(has_value)?, "sensitive = true", Position::Last).ok()
+    let block = sources.nodes(output).find(has_value)?;
+    block.edit().insert(block.document().attribute_code("sensitive", "true"), Position::Last)
 }

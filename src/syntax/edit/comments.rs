@@ -70,7 +70,7 @@ fn can_move(comments: &[Token], after: &str) -> bool {
     }
 }
 
-pub(crate) fn comments_in(tokens: &[Token], span: Span) -> Vec<Token> {
+pub(super) fn comments_in(tokens: &[Token], span: Span) -> Vec<Token> {
     let first = tokens.partition_point(|token| token.span.start < span.start);
     tokens[first..]
         .iter()

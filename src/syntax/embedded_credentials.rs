@@ -57,7 +57,10 @@ fn assigned_credentials(text: &str) -> Vec<Span> {
         {
             continue;
         }
-        let Some(value) = VALUE.captures(rest).and_then(|found| found.name("value")) else {
+
+        // The time of a search grows with its whole input.
+        let line = memchr::memchr(b'\n', rest).map_or(rest, |end| &rest[..=end]);
+        let Some(value) = VALUE.captures(line).and_then(|found| found.name("value")) else {
             continue;
         };
         searched_end = equals + 1 + value.end();

@@ -23,11 +23,11 @@ use crate::span::Span;
 use crate::syntax::document::{Document, Node};
 use crate::syntax::edit::Comments;
 use crate::syntax::literal::is_trivia;
-use crate::syntax::literal::span_of;
 use crate::syntax::token::{Token, TokenKind};
 use crate::text::PathText;
 use foldhash::{HashMap, HashSet};
 use std::cell::OnceCell;
+use std::ops::Range;
 use std::sync::Arc;
 
 /// Adds a fix to each diagnostic whose definition has no effect, and is not used from outside of the module.
@@ -297,8 +297,10 @@ fn removal_edit(definition: Node<'_>, name: &str) -> Option<Edit> {
     let Document::Native { text, tokens, .. } = definition.document() else { return None };
     let removed_tokens = with_own_comments(text, tokens, definition.extent(), name);
 
-    let remove =
-        |range| definition.document().edit(span_of(&tokens[range])).remove(Comments::TakeInside);
+    let remove = |Range { start, end }: Range<usize>| {
+        let extent = tokens[start].span.to(tokens[end - 1].span);
+        definition.document().edit(extent).remove(Comments::TakeInside)
+    };
 
     let is_not_newline = |token: &&Token| token.kind != TokenKind::Newline;
     let before = tokens[..removed_tokens.start].iter().rfind(is_not_newline);

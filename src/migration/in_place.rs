@@ -16,7 +16,7 @@ use super::item::name_span;
 use super::iterator::rename_iterator;
 use super::rewriter::{ItemRewriter, ItemRule};
 use super::setting::{BlockSetting, check_not_set};
-use crate::diagnostic::edit::{Edit, are_disjoint};
+use crate::diagnostic::edit::Edit;
 use crate::diagnostic::refusal::ItemProblem;
 use crate::languages::lint_files::migrations::{ItemChange, ItemDestination};
 use crate::syntax::document::Node;
@@ -141,9 +141,7 @@ impl ItemRewriter<'_> {
         let remaining_items = setting.parent.items().iter().count() - removed_items.len();
         edits.extend(remove_items(setting.parent, &removed_items).or_unusual_form(setting.parent)?);
         edits.extend(self.insert_fragments(setting.parent, nested_fragments, remaining_items)?);
-
-        // In a block on one line, a removal and an insertion both change the spaces inside the braces.
-        are_disjoint(&edits).then_some(edits).or_unusual_form(setting.parent)
+        Ok(edits)
     }
 
     /// Returns the edits that add fragments to a block that keeps `item_count` of its items. A fragment such as

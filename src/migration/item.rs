@@ -3,7 +3,6 @@
 use crate::span::Span;
 use crate::syntax::comments::with_comments;
 use crate::syntax::document::{Document, Node};
-use crate::syntax::literal::span_of;
 use crate::syntax::selections::{SelectionChain, selections};
 use crate::syntax::token::{Token, TokenKind};
 use std::borrow::Cow;
@@ -102,7 +101,7 @@ pub(super) fn extent_with_heading(item: Node<'_>) -> Span {
         .skip(1)
         .find(|&index| tokens[index].kind.is_comment());
 
-    span_of(&tokens[first_comment.unwrap_or(start)..end])
+    tokens[first_comment.unwrap_or(start)].span.to(tokens[end - 1].span)
 }
 
 /// Returns the selections in all values of a block, unless a value cannot be parsed.

@@ -1,7 +1,8 @@
 //! Lays out new items in native syntax. They get lines of their own, except in an object that is written on one line.
 
 use super::layout::{
-    body_start, indent_at, kind_at, line_break, offset_after, reindent, starts_line,
+    body_start, ends_at_newline, indent_at, kind_at, line_break, offset_after, reindent,
+    starts_line,
 };
 use super::{NewItems, Position, Spacing};
 use crate::diagnostic::edit::Edit;
@@ -107,11 +108,18 @@ impl NativeInserter<'_> {
         self.lines_at(self.tokens.len(), "", has_code.then_some(Side::After)).remove(0)
     }
 
-    /// Returns the code that takes the place of the item that starts with the token `first`.
-    pub(super) fn in_place_of(&self, first: usize) -> Option<String> {
+    /// Returns the code that takes the place of the `item` with these tokens.
+    pub(super) fn in_place_of(&self, item: Range<usize>) -> Option<String> {
+        let first = item.start;
         let indent = self.indent_of(first);
         if starts_line(self.tokens, comments::above(self.tokens, first)) {
-            return Some(self.joined(indent));
+            let mut code = self.joined(indent);
+
+            // The comment beside the old item moves down if nothing can follow the new one.
+            if !ends_at_newline(self.tokens, item.end) && takes_rest_of_line(&code) {
+                code.extend([line_break(self.text), indent]);
+            }
+            return Some(code);
         }
 
         // A block on one line only has room for a single attribute.
@@ -223,6 +231,13 @@ impl NativeInserter<'_> {
         let outer = self.indent_of(braces.open);
         format!("{outer}{}", if outer.ends_with('\t') { "\t" } else { "  " })
     }
+}
+
+/// Checks whether `code` ends with a heredoc or a line comment.
+fn takes_rest_of_line(code: &str) -> bool {
+    let tokens = lex(&format!("{code}\n"));
+    let last = tokens.iter().rfind(|token| token.kind != TokenKind::Newline);
+    last.is_some_and(|last| matches!(last.kind, TokenKind::CloseHeredoc | TokenKind::LineComment))
 }
 
 /// Checks whether `code` is one attribute that other code can follow on its last line.

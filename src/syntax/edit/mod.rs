@@ -169,7 +169,7 @@ impl ItemEditor<'_> {
         let code = match self.document {
             Document::Native { text, tokens, .. } => {
                 NativeInserter { text, tokens, new: items.into() }
-                    .in_place_of(tokens_in(tokens, self.span).start)?
+                    .in_place_of(tokens_in(tokens, self.span))?
             }
             Document::Json { text, .. } => {
                 items.into().items.join(&json::separator(text, self.span))

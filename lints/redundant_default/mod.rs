@@ -10,6 +10,7 @@
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::Fix;
 use crate::languages::rootform::bodies::SourceBody;
+use crate::languages::rootform::grammar::STRUCTURE;
 use crate::languages::rootform::passes::{Source, SourcePass};
 use crate::languages::rootform::typing::{Report, static_json, static_native};
 use crate::lint::declare_lint;
@@ -26,15 +27,11 @@ declare_lint! {
     passes: [SourcePass(check)],
 }
 
-/// The attributes that have a default, each with its default value.
-const DEFAULTS: [(&str, &str); 4] =
-    [("kind", "resource"), ("scope", "provider"), ("external", "deny"), ("disclose", "none")];
-
 fn check(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
     for body in source.bodies() {
         for (attribute, _) in body.attributes() {
             let name = &*attribute.name.text;
-            let Some(default) = default_of(name) else { continue };
+            let Some(default) = STRUCTURE.traits_of(name).default else { continue };
 
             // If the attribute is set twice, the other value may be different.
             if !is_set_once(name, body) {
@@ -52,10 +49,6 @@ fn check(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
             });
         }
     }
-}
-
-fn default_of(attribute: &str) -> Option<&'static str> {
-    DEFAULTS.iter().find(|(name, _)| *name == attribute).map(|(_, default)| *default)
 }
 
 fn is_set_once(name: &str, body: &SourceBody<'_>) -> bool {

@@ -6,12 +6,10 @@
 
 use super::NAME;
 use crate::diagnostic::Diagnostic;
+use crate::languages::rootform::grammar::STRUCTURE;
 use crate::languages::rootform::passes::Source;
 use crate::messages::invalid_policy;
 use crate::syntax::document::ValueRef;
-
-/// The static strings that can have any text. In all others, `${` is an error.
-const FREE_TEXTS: [&str; 4] = ["description", "message", "prefix", "type"];
 
 pub(super) fn check(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
     if !source.document.is_json() {
@@ -21,7 +19,7 @@ pub(super) fn check(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
     for body in source.bodies() {
         for (attribute, _) in body.attributes() {
             let name = &*attribute.name.text;
-            if FREE_TEXTS.contains(&name)
+            if STRUCTURE.traits_of(name).is_free_text
                 && let ValueRef::Json(value) = attribute.value
                 && let Some(string) = value.as_string()
                 && let Some((_, rest)) = string.value(source.document.text()).split_once("${")

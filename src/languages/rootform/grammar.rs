@@ -35,6 +35,25 @@ pub(crate) struct Structure {
     pub(crate) schema: Schema,
     /// Schema of the top level of a file.
     pub(crate) file: BodyId,
+    /// The attributes with any traits. A name means the same in every body that has it.
+    traits: Vec<(String, AttributeTraits)>,
+}
+
+/// What the formatter and the lints know about an attribute besides its type.
+#[derive(Clone, Copy, Default, PartialEq, Eq)]
+pub(crate) struct AttributeTraits {
+    /// The word that applies if it's left out.
+    pub(crate) default: Option<&'static str>,
+    /// Whether it's a static string with any text. In all others, `${` is an error.
+    pub(crate) is_free_text: bool,
+    /// Whether it may also follow the `match` block that the grammar puts after it.
+    pub(crate) may_follow_match: bool,
+}
+
+impl Structure {
+    pub(crate) fn traits_of(&self, attribute: &str) -> AttributeTraits {
+        self.traits.iter().find(|(name, _)| name == attribute).map_or_default(|(_, traits)| *traits)
+    }
 }
 
 /// Schema of the Rootform language.
@@ -43,8 +62,12 @@ pub(crate) static STRUCTURE: LazyLock<Structure> = LazyLock::new(structure);
 #[rustfmt::skip]
 fn structure() -> Structure {
     let mut schema = Schema::default();
-    let mut body = |section: &str, items: Vec<Item>| {
-        let items = items.into_iter().map(|item| described(section, item)).collect();
+    let mut traits = Vec::new();
+    let mut body = |section: &str, rules: Vec<Rule>| {
+        let with_traits = rules.iter().filter(|rule| rule.traits != AttributeTraits::default());
+        traits.extend(with_traits.map(|rule| (rule.item.name().to_string(), rule.traits)));
+
+        let items = rules.into_iter().map(|rule| described(section, rule.item)).collect();
         schema.add(Body { items, ..Body::default() })
     };
 
@@ -57,18 +80,18 @@ fn structure() -> Structure {
         block("provider", LABELED, Occurs::Any, provider),
     ]);
     let definition = body("definition", vec![
-        optional("description", Static),
+        optional("description", Static).free_text(),
     ]);
 
     // Rules
     let instance_match = body("match", vec![
-        optional("kind", Enum(MATCH_KINDS)),
-        required("type", Static),
+        optional("kind", Enum(MATCH_KINDS)).by_default("resource"),
+        required("type", Static).free_text(),
         optional("where", Predicate),
     ]);
     let identity = body("identity", vec![
         required("attributes", list(Static)),
-        optional("scope", Enum(&["provider", "global"])),
+        optional("scope", Enum(&["provider", "global"])).by_default("provider"),
     ]);
     let endpoint = body("endpoint", vec![
         required("attributes", list(Static)),
@@ -111,7 +134,7 @@ fn structure() -> Structure {
     let policy = body("policy", vec![
         block("target", UNLABELED, Occurs::Once, target),
         required("assert", Assertion),
-        required("message", Static),
+        required("message", Static).free_text(),
     ]);
 
     let file = body("file", vec![
@@ -123,7 +146,7 @@ fn structure() -> Structure {
         block("policy_pack", LABELED, Occurs::AtMostOnce, pack),
         block("policy", LABELED, Occurs::Any, policy),
     ]);
-    Structure { schema, file }
+    Structure { schema, file, traits }
 }
 
 /// Adds the description that an item has in a `section` of `descriptions.txt`.
@@ -149,25 +172,54 @@ fn described(section: &str, mut item: Item) -> Item {
 }
 
 /// Returns the items that all kinds of emissions have.
-fn emission_items(fact_match: BodyId) -> Vec<Item> {
+fn emission_items(fact_match: BodyId) -> Vec<Rule> {
     vec![
         required("to", Reference),
         required("via", Traversal),
         required("on_null", Enum(&["absent", "indeterminate"])),
         required("on_empty", Enum(&["absent", "indeterminate"])),
-        optional("external", Enum(&["deny", "allow"])),
-        optional("disclose", Enum(&["none", "record", "report"])),
-        optional("prefix", Static),
+        optional("external", Enum(&["deny", "allow"])).by_default("deny").or_after_match(),
+        optional("disclose", Enum(&["none", "record", "report"]))
+            .by_default("none")
+            .or_after_match(),
+        optional("prefix", Static).free_text().or_after_match(),
         block("match", UNLABELED, Occurs::AtMostOnce, fact_match),
     ]
 }
 
-fn required(name: &'static str, value: Value) -> Item {
-    Item::Attribute(Attribute { name: name.into(), required: true, value, rules: None })
+/// One line of the grammar.
+struct Rule {
+    item: Item,
+    traits: AttributeTraits,
 }
 
-fn optional(name: &'static str, value: Value) -> Item {
-    Item::Attribute(Attribute { name: name.into(), required: false, value, rules: None })
+impl Rule {
+    fn new(item: Item) -> Self {
+        Self { item, traits: AttributeTraits::default() }
+    }
+
+    const fn by_default(mut self, word: &'static str) -> Self {
+        self.traits.default = Some(word);
+        self
+    }
+
+    const fn free_text(mut self) -> Self {
+        self.traits.is_free_text = true;
+        self
+    }
+
+    const fn or_after_match(mut self) -> Self {
+        self.traits.may_follow_match = true;
+        self
+    }
+}
+
+fn required(name: &'static str, value: Value) -> Rule {
+    Rule::new(Item::Attribute(Attribute { name: name.into(), required: true, value, rules: None }))
+}
+
+fn optional(name: &'static str, value: Value) -> Rule {
+    Rule::new(Item::Attribute(Attribute { name: name.into(), required: false, value, rules: None }))
 }
 
 fn list(value: Value) -> Value {
@@ -188,7 +240,7 @@ enum Occurs {
     AmongPrevious,
 }
 
-fn block(block_type: &'static str, labels: Labels, occurs: Occurs, body: BodyId) -> Item {
+fn block(block_type: &'static str, labels: Labels, occurs: Occurs, body: BodyId) -> Rule {
     let (min, max) = match occurs {
         Occurs::Once => (1, Some(1)),
         Occurs::AtMostOnce => (0, Some(1)),
@@ -196,7 +248,7 @@ fn block(block_type: &'static str, labels: Labels, occurs: Occurs, body: BodyId)
         Occurs::Any | Occurs::AmongPrevious => (0, None),
     };
 
-    Item::Block(Block {
+    Rule::new(Item::Block(Block {
         block_type: block_type.into(),
         labels,
         min,
@@ -204,7 +256,7 @@ fn block(block_type: &'static str, labels: Labels, occurs: Occurs, body: BodyId)
         mixed_with_previous: occurs == Occurs::AmongPrevious,
         body,
         rules: None,
-    })
+    }))
 }
 
 #[cfg(test)]
@@ -213,7 +265,7 @@ mod tests {
 
     #[test]
     fn match_blocks_of_rules_and_emissions_differ() {
-        let Structure { schema, file } = &*STRUCTURE;
+        let Structure { schema, file, .. } = &*STRUCTURE;
         let rule = schema.body(schema.body(*file).block("rule").unwrap().body);
         let instances = schema.body(rule.block("match").unwrap().body);
         let relation = schema.body(rule.block("relation").unwrap().body);
@@ -224,7 +276,7 @@ mod tests {
 
     #[test]
     fn emissions_of_a_rule_have_the_same_rank() {
-        let Structure { schema, file } = &*STRUCTURE;
+        let Structure { schema, file, .. } = &*STRUCTURE;
         let rule = schema.body(schema.body(*file).block("rule").unwrap().body);
         let rank = |name| rule.rank(name, true).unwrap();
         assert!(rank("endpoint") < rank("context"));

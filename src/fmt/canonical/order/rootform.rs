@@ -7,9 +7,6 @@ use crate::fmt::gap::{BodyItem, BodyItems, ItemGap};
 use crate::languages::rootform::grammar::STRUCTURE;
 use crate::schema::Body;
 
-/// The attributes of an emission that may also follow its `match` block.
-const MAY_FOLLOW_MATCH: [&str; 3] = ["external", "disclose", "prefix"];
-
 /// The rank of the items that come after all others.
 const LAST: usize = usize::MAX;
 
@@ -194,7 +191,7 @@ impl RankAssigner {
         }
         self.seen_attributes |= 1 << rank;
 
-        if self.is_after_match && MAY_FOLLOW_MATCH.contains(&name) {
+        if self.is_after_match && STRUCTURE.traits_of(name).may_follow_match {
             return self.declared.items.len() + rank;
         }
         rank

@@ -33,7 +33,7 @@ pub(crate) struct ProviderBinding {
 impl ProviderBinding {
     /// Reads the `provider` blocks of a manifest. Returns `None` if any of them is invalid.
     pub(crate) fn read_all(document: Document<'_>) -> Option<Box<[Self]>> {
-        let Structure { schema, file } = &*STRUCTURE;
+        let Structure { schema, file, .. } = &*STRUCTURE;
         let dialect_schema = schema.body(schema.body(*file).block("dialect")?.body);
         let provider_schema = dialect_schema.block("provider")?.body;
 

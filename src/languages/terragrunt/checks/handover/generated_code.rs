@@ -34,6 +34,7 @@ use crate::syntax::document::Node;
 use crate::text::PathText;
 use crate::version::MinorRelease;
 use std::cell::OnceCell;
+use std::iter::zip;
 use std::path::Path;
 use std::ptr;
 
@@ -91,19 +92,32 @@ pub(super) fn check(code: &UnitCode<'_>, mistakes: &mut HandoverMistakes) {
             .map(|version| check.check_version(version, &mut mistakes.omissions))
             .collect();
 
-        for mistake in by_version.iter().flatten() {
-            // An unknown condition does not matter if each branch has the mistake.
-            let is_in_every_version = by_version.iter().all(|others| {
-                others.iter().any(|other| other.is_certain && other.is_same(mistake))
-            });
+        for (version, found) in zip(&file.versions, &by_version) {
+            for mistake in &found.mistakes {
+                // An unknown condition does not matter if each branch has the mistake.
+                let is_in_every_version = by_version.iter().all(|others| {
+                    others.mistakes.iter().any(|other| other.is_certain && other.is_same(mistake))
+                });
+                if !is_in_every_version || !file.is_certainly_loaded(code.copy) {
+                    mistakes.omissions.push(UncheckedValues::UncertainCodeOfUnit);
+                    continue;
+                }
 
-            let failure = ConfigFailure {
-                generated_subject: Some(mistake.subject.clone()),
-                ..ConfigFailure::new(&generator.origin, mistake.diagnostic.clone())
-            };
-            mistakes.add(failure, is_in_every_version && file.is_certainly_loaded(code.copy));
+                let diagnostic =
+                    check.at_header(mistake.diagnostic.clone(), version, &found.secrets);
+                mistakes.failures.push(ConfigFailure {
+                    generated_subject: Some(mistake.subject.clone()),
+                    ..ConfigFailure::new(&generator.origin, diagnostic)
+                });
+            }
         }
     }
+}
+
+/// The mistakes in one version of a generated file. Their spans are in its text, and they can still quote its `secrets`.
+struct VersionMistakes {
+    mistakes: Vec<CodeMistake>,
+    secrets: Vec<Span>,
 }
 
 /// The check of one generated file.
@@ -115,12 +129,11 @@ struct FileCheck<'a> {
 }
 
 impl FileCheck<'_> {
-    /// Returns the mistakes in one version of the file, at the header of its generator.
     fn check_version(
         &self,
         version: &ModuleFile,
         omissions: &mut Vec<UncheckedValues>,
-    ) -> Vec<CodeMistake> {
+    ) -> VersionMistakes {
         let code = self.code;
         let files = code.copy.files;
 
@@ -128,12 +141,9 @@ impl FileCheck<'_> {
         if version.is_broken() {
             let place = version.parsed(files).errors().next().map_or_default(|error| error.span);
             let diagnostic = invalid_template::generated_syntax(place).quoting_no_secret();
-            let diagnostic = self.at_header(diagnostic, version, &[]);
-            return vec![CodeMistake {
-                diagnostic,
-                subject: String::new(),
-                is_certain: !version.text(files).contains(UNKNOWN_NAME),
-            }];
+            let is_certain = !version.text(files).contains(UNKNOWN_NAME);
+            let mistake = CodeMistake { diagnostic, subject: String::new(), is_certain };
+            return VersionMistakes { mistakes: vec![mistake], secrets: Vec::new() };
         }
 
         let checked = self.context().check(version, &self.generator.path);
@@ -162,11 +172,7 @@ impl FileCheck<'_> {
             mistakes.push(CodeMistake::in_item(text, is_certain, version, files));
         }
 
-        for mistake in &mut mistakes {
-            mistake.diagnostic =
-                self.at_header(mistake.diagnostic.clone(), version, &checked.secrets);
-        }
-        mistakes
+        VersionMistakes { mistakes, secrets: checked.secrets }
     }
 
     fn context(&self) -> CodeContext<'_> {

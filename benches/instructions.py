@@ -67,6 +67,9 @@ def inputs(program, root):
     canonical = str(root / "k")
     repository.write_repository(root / "k", TEAMS)
     subprocess.run([program, "fmt", "--canonical", "--quiet", canonical], check=True)
+    # One unformatted file with a loop variable in a string must not start a search for templates.
+    with_loop = str(shutil.copytree(canonical, root / "l"))
+    repository.write(root / "l/copies.tf", 'locals {\ncopies = [for db in ["shop"] : "${db}_copy"]\n}\n')
     repository.write(root / "s/main.tf", repository.SETTINGS + repository.LOGS)
     # Outside of a repository, `rf` would also list the directories above, whatever they contain.
     for directory in list(root.iterdir()):
@@ -77,6 +80,7 @@ def inputs(program, root):
         "fmt-plain": (check, plain, 0),
         "fmt-plain-untidy": (check, messy, 1),
         "fmt-canonical": ([*check, "--canonical"], canonical, 0),
+        "fmt-one-untidy": (check, with_loop, 1),
         "fmt-rootform": (check, rootform, 0),
         "fmt-rootform-untidy": (check, careless, 1),
         "fmt-json": (check, json, 0),

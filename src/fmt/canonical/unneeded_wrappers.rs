@@ -24,7 +24,7 @@ use crate::syntax::reach::visit_parts;
 use crate::syntax::selections::selections;
 use crate::syntax::token::{Token, TokenKind};
 use crate::syntax::unwrap::{
-    EVALUATED_ROOTS, RUNTIME_ROOTS, Wrapper, WrapperRole, is_evidently_hcl2,
+    EVALUATED_ROOTS, RUNTIME_ROOTS, Wrapper, WrapperRole, is_evidently_hcl2, wrapped_words,
 };
 use foldhash::{HashMap, HashSet};
 use std::cell::{OnceCell, RefCell};
@@ -135,7 +135,7 @@ impl<'a> WrapperAnalysis<'a> {
             return wrapper.role;
         }
 
-        let parts = &self.value_around(wrapper).object_parts;
+        let parts = &self.value_around(wrapper.around.span).object_parts;
         parts.get(&wrapper.around.span).copied().unwrap_or(wrapper.role)
     }
 
@@ -152,6 +152,14 @@ impl<'a> WrapperAnalysis<'a> {
     pub(crate) fn is_placeholder(&self, wrapper: &Wrapper<'_>) -> bool {
         matches!(bare(wrapper.expression), [name] if name.kind == TokenKind::Identifier)
             && !self.is_evaluated(wrapper)
+    }
+
+    /// Checks for a string that starts with a name without a value in HCL, like `"${PROJECT}-logs"`.
+    pub(crate) fn has_free_word(&self) -> bool {
+        wrapped_words(self.doc.tokens).any(|word| {
+            let names = &self.value_around(word).free_names;
+            names.binary_search_by_key(&word.start, |name| name.span.start).is_ok()
+        })
     }
 
     /// Checks whether the file has the signature of a program that reads HCL 1, where `${…}` is plain text.
@@ -183,7 +191,7 @@ impl<'a> WrapperAnalysis<'a> {
             _ => {}
         }
 
-        let value = self.value_around(wrapper);
+        let value = self.value_around(wrapper.around.span);
         let [first, end] = [wrapper.around.span.start, wrapper.around.span.end]
             .map(|offset| value.free_names.partition_point(|name| name.span.start < offset));
         (is_whole_value && value.is_constant_string)
@@ -222,18 +230,17 @@ impl<'a> WrapperAnalysis<'a> {
         }
     }
 
-    fn attribute_of(&self, wrapper: &Wrapper<'_>) -> usize {
-        let start = wrapper.around.span.start;
-        let token = self.doc.tokens.partition_point(|token| token.span.start < start);
+    fn attribute_around(&self, span: Span) -> usize {
+        let token = self.doc.tokens.partition_point(|token| token.span.start < span.start);
         self.doc.outline.last_starting_by(token).expect("a wrapper is in an attribute")
     }
 
     fn is_whole_value(&self, wrapper: &Wrapper<'_>) -> bool {
-        span_of(self.doc.value(self.attribute_of(wrapper))) == wrapper.around.span
+        span_of(self.doc.value(self.attribute_around(wrapper.around.span))) == wrapper.around.span
     }
 
-    fn value_around(&self, wrapper: &Wrapper<'_>) -> Rc<ValueFacts> {
-        let attribute = self.attribute_of(wrapper);
+    fn value_around(&self, span: Span) -> Rc<ValueFacts> {
+        let attribute = self.attribute_around(span);
         let mut last_value = self.last_value.borrow_mut();
         if let Some((last, facts)) = &*last_value
             && *last == attribute
@@ -242,12 +249,10 @@ impl<'a> WrapperAnalysis<'a> {
         }
 
         let TokenDocument { text, tokens, outline, .. } = self.doc;
-        let facts = Document::Native { text, tokens, outline }
-            .tree_around(wrapper.around.span)
-            .map_or_else(
-                || ValueFacts::of_unparsed(self.doc.value(attribute), text),
-                |tree| ValueFacts::of(&tree, &self.iterators_around(attribute)),
-            );
+        let facts = Document::Native { text, tokens, outline }.tree_around(span).map_or_else(
+            || ValueFacts::of_unparsed(self.doc.value(attribute), text),
+            |tree| ValueFacts::of(&tree, &self.iterators_around(attribute)),
+        );
         Rc::clone(&last_value.insert((attribute, Rc::new(facts))).1)
     }
 

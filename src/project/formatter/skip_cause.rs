@@ -4,11 +4,12 @@ use super::file_formatter::variable_file_at;
 use crate::db::{Files, ParsedFile};
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::omission::SkipCause;
-use crate::fmt::{Formatted, VariableFile};
+use crate::fmt::{Formatted, VariableFile, WrapperAnalysis, WrapperRules};
 use crate::languages::terraform::purpose::VariableFileTemplate;
 use crate::project::not_hcl::SkipCandidate;
 use crate::project::pinned::is_pinned;
 use crate::source::file_types::{FileType, Form};
+use crate::syntax::document::Document;
 use crate::syntax::unwrap::has_wrapped_word;
 use std::iter::zip;
 use std::path::Path;
@@ -33,7 +34,9 @@ pub(crate) fn why_not_formatted(
                 Form::Layout => false,
                 Form::Rootform => true,
                 // Whitespace is too common a change for a hook to search the repository, unless there is a placeholder.
-                Form::Terraform => differs_beyond_layout(formatted, text) || has_wrapped_word(text),
+                Form::Terraform => {
+                    differs_beyond_layout(formatted, text) || has_free_word(text, file_type)
+                }
             };
             candidate
                 .skip_cause(files)
@@ -45,6 +48,20 @@ pub(crate) fn why_not_formatted(
         }
         Formatted::Unchanged | Formatted::Rejected(_) => candidate.skip_cause(files),
     }
+}
+
+/// Checks for a string like `"${PROJECT}-logs"`, unless the name is a loop's variable.
+fn has_free_word(text: &str, file_type: FileType) -> bool {
+    // Fast path: skip parsing.
+    if !has_wrapped_word(text) {
+        return false;
+    }
+
+    let file = ParsedFile::new(text.into(), file_type);
+    let Some(Document::Native { text, tokens, outline }) = file.valid_document() else {
+        return true;
+    };
+    WrapperAnalysis::new(text, tokens, outline, WrapperRules::Terraform).has_free_word()
 }
 
 /// Checks for a variable file with a value like `"${PROJECT}"`, which `terraform fmt` would unwrap.

@@ -39,21 +39,22 @@ pub(crate) fn innermost(mut tokens: &[Token]) -> &[Token] {
     tokens
 }
 
-/// Checks whether a text has a wrapper like `"${word}"`.
+/// Checks whether a text has a string that starts like `"${word}`.
 pub(crate) fn has_wrapped_word(text: &str) -> bool {
-    use TokenKind::{CloseSequence, Identifier, OpenInterpolation, OpenQuote};
-
     // Fast path: nearly all interpolations start with a reference or a call.
     let is_longer = |rest: &str| rest.trim_start_matches(is_name_part).starts_with(['.', '(']);
-    if text.split("\"${").skip(1).all(is_longer) {
-        return false;
-    }
+    !text.split("\"${").skip(1).all(is_longer) && wrapped_words(&lex(text)).next().is_some()
+}
 
-    let is_wrapped_word = |tokens: &[Token]| {
-        let kinds = tokens.iter().map(|token| token.kind);
-        kinds.eq([OpenQuote, OpenInterpolation, Identifier, CloseSequence])
-    };
-    lex(text).windows(4).any(is_wrapped_word)
+/// Returns the span of each word that [`has_wrapped_word`] looks for.
+pub(crate) fn wrapped_words(tokens: &[Token]) -> impl Iterator<Item = Span> {
+    use TokenKind::{CloseSequence, Identifier, OpenInterpolation, OpenQuote};
+
+    tokens.array_windows::<4>().filter_map(|window| {
+        let kinds = window.each_ref().map(|token| token.kind);
+        (kinds == [OpenQuote, OpenInterpolation, Identifier, CloseSequence])
+            .then_some(window[2].span)
+    })
 }
 
 /// Checks whether the expression in a wrapper starts on a later line than its `"${`.

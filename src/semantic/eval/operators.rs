@@ -63,17 +63,23 @@ impl ConstantEvaluator<'_> {
     /// Evaluates an operand of `||` or `&&`, which can be `null`. The inner result has a failure that the other operand
     /// can hide, which excludes an operand of the wrong type.
     fn logical_operand(&mut self, expr: &Expression) -> EvalResult<EvalResult<Option<bool>>> {
+        let is_convertible = |from: &ConstantType| {
+            matches!(from, ConstantType::Bool | ConstantType::String | ConstantType::Dynamic)
+        };
+
         match self.evaluate(expr) {
+            Ok(Value::Null(null_type)) if !is_convertible(&null_type) => {
+                Err(error("expected a boolean, found `null` of another type", span_of(expr)))
+            }
             Ok(value) => match value.into_bool().map_err(|reason| error(reason, span_of(expr)))? {
                 Value::Bool(value) => Ok(Ok(Some(value))),
                 _ => Ok(Ok(None)),
             },
-            Err(
-                failure @ EvalFailure {
-                    cause: FailureCause::Error(_),
-                    value_type: ConstantType::Bool | ConstantType::Dynamic,
-                },
-            ) => Ok(Err(failure)),
+            Err(failure @ EvalFailure { cause: FailureCause::Error(_), .. })
+                if is_convertible(&failure.value_type) =>
+            {
+                Ok(Err(failure))
+            }
             Err(failure) => Err(failure),
         }
     }

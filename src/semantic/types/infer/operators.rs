@@ -13,9 +13,10 @@ use crate::messages::invalid_call;
 use crate::semantic::eval::Number;
 use crate::semantic::types::convert::convert;
 use crate::semantic::types::scope::Certainty;
-use crate::semantic::types::value::Type;
 use crate::semantic::types::value::constant::equals;
 use crate::semantic::types::value::marks::Marks;
+use crate::semantic::types::value::{Type, TypeShape};
+use crate::syntax::parse::unwrapped;
 use hcl_edit::expr::{BinaryOp, BinaryOperator as Op, Expression, UnaryOp, UnaryOperator};
 
 impl<'a> Inference<'a> {
@@ -75,14 +76,15 @@ impl<'a> Inference<'a> {
         let to_bool = |value: &Type| convert(value, &Type::BOOL).unwrap_or(Type::BOOL);
 
         let start = self.problems.len();
-        let left = self.infer_expression(&operation.lhs_expr);
+        let (left, left_lacks_type) = self.infer_logical_operand(&operation.lhs_expr);
         let left_bool = to_bool(&left);
 
         let right_reach = match operator {
             Op::Or => Reachability::if_false(&left_bool),
             _ => Reachability::if_true(&left_bool),
         };
-        let right = self.with_reach(right_reach, |this| this.infer_expression(&operation.rhs_expr));
+        let (right, right_lacks_type) =
+            self.with_reach(right_reach, |this| this.infer_logical_operand(&operation.rhs_expr));
         let right_bool = to_bool(&right);
 
         // The right operand can also hide a failure in the left operand, as in `local.a.b || true`. A guard or
@@ -105,12 +107,44 @@ impl<'a> Inference<'a> {
             operand.as_bool().or((operator == Op::And && operand.is_null()).then_some(false))
         };
         let result = logical_result(truth(&left_bool), truth(&right_bool), decisive);
-        with_operand_marks(result, left_bool.marks() | right_bool.marks())
+
+        // The one for `||` only hides a `null` beside `true`.
+        let is_not_true = |operand: &Type| operand.is_null() || operand.as_bool() == Some(false);
+        if operator == Op::Or
+            && is_not_true(&left_bool)
+            && is_not_true(&right_bool)
+            && let Some((expr, null)) = operands.into_iter().find(|(_, value)| value.is_null())
+        {
+            let subject = "the operand of `||`";
+            return self.require(null, self.span(expr), &Type::BOOL, &subject, Certainty::Always);
+        }
+
+        // A hidden failure still needs the right type, which `true || 0 / 0` lacks. So the result is open, but might
+        // hide other failures.
+        let marks = left_bool.marks() | right_bool.marks();
+        if (left_lacks_type || right_lacks_type) && result.is_present() {
+            return Type::UNKNOWN.marked(marks | Marks::GUARD);
+        }
+        with_operand_marks(result, marks)
     }
 
-    /// Reports an operand of `&&` or `||` that is neither a boolean nor `null`.
+    /// Infers an operand of `&&` or `||`. If it fails, and the type that the tool then gives it isn't known, returns the
+    /// unknown value and `true`.
+    fn infer_logical_operand(&mut self, expr: &'a Expression) -> (Type, bool) {
+        let start = self.problems.len();
+        let value = self.infer_expression(expr);
+        let fails = self.problems[start..].iter().any(|it| it.certainty == Certainty::Always);
+
+        let is_bool = matches!(value.shape(), TypeShape::Bool(_));
+        if fails && !is_bool && !fails_without_type(expr) {
+            return (Type::UNKNOWN.marked(value.marks()), true);
+        }
+        (value, false)
+    }
+
+    /// Reports an operand of `&&` or `||` that is neither a boolean nor a `null` that converts to one.
     fn check_logical_operand(&mut self, value: &Type, expr: &Expression, operator: Op) {
-        if value.is_null() {
+        if value.is_null() && convert(&value.erased(), &Type::BOOL).is_ok() {
             return;
         }
 
@@ -179,6 +213,14 @@ impl<'a> Inference<'a> {
 pub(crate) fn with_operand_marks(result: Type, marks: Marks) -> Type {
     let dropped = Marks::DEFERRED.when(!result.is_present());
     result.marked(marks.difference(dropped))
+}
+
+/// Checks for a reference or a call, to which the tool gives no type if it fails.
+fn fails_without_type(expr: &Expression) -> bool {
+    match unwrapped(expr) {
+        Expression::Traversal(traversal) => fails_without_type(&traversal.expr),
+        expr => expr.is_variable() || expr.is_func_call(),
+    }
 }
 
 /// Returns the result of `&&` or `||`, which one operand with the value `decisive` decides alone.

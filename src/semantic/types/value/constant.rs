@@ -41,7 +41,8 @@ pub(crate) fn equals(a: &Type, b: &Type) -> Option<bool> {
         return Some(is_equal_to_null(a)? == is_equal_to_null(b)?);
     }
 
-    if a.is_open() || b.is_open() {
+    // A `null` has no type either, but the tool knows that.
+    if (a.is_open() || b.is_open()) && !(a.is_constant() && b.is_constant()) {
         return None;
     }
     if !is_same(a, b) {

@@ -188,8 +188,10 @@ mod tests {
     fn the_example_of_the_guide_finds_a_value_in_a_variable_file() {
         let words = |text: &str| text.split_whitespace().collect::<String>();
         let guide = include_str!("../../../../CONTRIBUTING.md");
-        let example =
-            guide.split("```").find_map(|code| Some(&code[code.find("fn check(")?..])).unwrap();
+        let example = guide
+            .split("```")
+            .find_map(|code| Some(&code[code.find("fn check(context")?..]))
+            .unwrap();
         assert!(words(include_str!("queries.rs")).contains(&words(example)));
 
         let directory = std::path::absolute("/memory").unwrap();

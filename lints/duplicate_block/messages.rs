@@ -5,6 +5,8 @@ use crate::diagnostic::{Diagnostic, Location};
 use crate::span::Span;
 use crate::text::in_body;
 
+pub(crate) const CODE: &str = "DUPLICATE_BLOCK";
+
 /// Reports a second block at `span` of a type that is allowed only once.
 pub(crate) fn duplicate(
     block_type: &str,
@@ -14,7 +16,6 @@ pub(crate) fn duplicate(
 ) -> Diagnostic {
     let message = format!("only one `{block_type}` block is allowed {}", in_body(body));
     Diagnostic::new(NAME, span, message)
-        .code("DUPLICATE_BLOCK")
         .related(first, "first block")
         .help("merge the blocks or remove one of them")
 }

@@ -4,7 +4,7 @@ pub(crate) use super::NAME;
 use crate::diagnostic::{Diagnostic, Location};
 use crate::span::Span;
 
-const CODE: &str = "DUPLICATE_ID";
+pub(crate) const CODE: &str = "DUPLICATE_ID";
 
 /// Reports a second definition with the same `kind`, such as "concept", and name.
 pub(crate) fn duplicate(
@@ -18,7 +18,6 @@ pub(crate) fn duplicate(
         _ => "rename or remove one of them",
     };
     Diagnostic::new(NAME, span, format!("{kind} `{name}` is already defined"))
-        .code(CODE)
         .related_at(first.into(), "first defined here")
         .help(help)
 }

@@ -6,7 +6,7 @@ use crate::diagnostic::{Assumptions, Diagnostic};
 use crate::span::{Name, Span};
 use crate::text::{self, counted, listed, shorten};
 
-const CODE: &str = "INVALID_LABEL";
+pub(crate) const CODE: &str = "INVALID_LABEL";
 
 /// Number of labels that a block needs.
 #[derive(Clone, Copy)]
@@ -53,7 +53,7 @@ pub(crate) fn wrong_count(
             format!("move the contents of `{name}` one level up; each nested object adds a label")
         }
     };
-    Diagnostic::new(NAME, span, message).code(CODE).help(help)
+    Diagnostic::new(NAME, span, message).help(help)
 }
 
 /// Labels that a schema accepts.

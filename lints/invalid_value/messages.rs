@@ -37,7 +37,7 @@ pub(crate) fn unknown_word(
         _ => format!("invalid value `{}` for `{name}`", shorten_value(value)),
     };
 
-    let diagnostic = error(span, message);
+    let diagnostic = Diagnostic::new(NAME, span, message);
     match accepted {
         AcceptedWords::Similar(suggestion, span) => diagnostic.suggest(span, suggestion),
         AcceptedWords::Words(words) => diagnostic.help(format!("use {}", listed(words, "or"))),
@@ -65,7 +65,7 @@ pub(crate) fn duplicate_item(
     first: Span,
     removal: Option<Edit>,
 ) -> Diagnostic {
-    error(span, format!("`{}` is already in this list", shorten(item)))
+    Diagnostic::new(NAME, span, format!("`{}` is already in this list", shorten(item)))
         .related(first, "first occurrence")
         .help("remove the duplicate")
         .fix_from_help(removal.map(|edit| [edit]))

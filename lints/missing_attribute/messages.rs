@@ -6,11 +6,12 @@ use crate::diagnostic::edit::{Edit, Fix};
 use crate::span::Span;
 use crate::text::in_body;
 
+pub(crate) const CODE: &str = "MISSING_ATTRIBUTE";
+
 /// Reports a body at `span` without a required attribute. `example` shows how to write the
 /// attribute.
 pub(crate) fn missing(span: Span, name: &str, body: Option<&str>, example: &str) -> Diagnostic {
     Diagnostic::new(NAME, span, format!("missing required attribute `{name}` {}", in_body(body)))
-        .code("MISSING_ATTRIBUTE")
         .with_subjects([name])
         .help(format!("add `{example}`"))
 }

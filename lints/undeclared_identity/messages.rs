@@ -11,9 +11,20 @@ const CODE: &str = "MATCH_IDENTITY_UNDECLARED";
 
 /// Reports an attribute `path` that no `identity` of its `target`, such as "rule `bucket`", contains.
 /// `declared` are the paths that the rules for the target declare.
-pub(crate) fn undeclared(span: Span, path: &str, target: &str, declared: &[&str]) -> Diagnostic {
+pub(super) fn undeclared(span: Span, path: &str, target: &str, declared: &[&str]) -> Diagnostic {
+    undeclared_for(NAME, span, path, target, declared).code(CODE)
+}
+
+/// Like [`undeclared`], for any `lint`.
+pub(crate) fn undeclared_for(
+    lint: &'static str,
+    span: Span,
+    path: &str,
+    target: &str,
+    declared: &[&str],
+) -> Diagnostic {
     let message = format!("`{path}` is not declared in the `identity` of {target}");
-    let diagnostic = Diagnostic::new(NAME, span, message).code(CODE);
+    let diagnostic = Diagnostic::new(lint, span, message);
 
     if let Some(suggestion) = similar_name(path, declared) {
         let rename = Fix::rename(span, &format!("target.{suggestion}"));

@@ -10,7 +10,7 @@ use crate::suggest::{did_you_mean, similar_name, suggest_related};
 use crate::text::{MAX_LISTED, in_body, listed, on_one_line, quoted};
 use std::fmt::Display;
 
-const CODE: &str = "UNKNOWN_ATTRIBUTE";
+pub(crate) const CODE: &str = "UNKNOWN_ATTRIBUTE";
 
 /// The correction of an unknown name of an attribute or a block.
 pub(crate) enum UnknownNameHint<'a> {
@@ -120,7 +120,7 @@ pub(crate) fn unknown(
     hint: UnknownNameHint<'_>,
 ) -> Diagnostic {
     let message = format!("unknown attribute `{}` {}", name.text, in_body(body));
-    let diagnostic = Diagnostic::new(NAME, name.span, message).code(CODE);
+    let diagnostic = Diagnostic::new(NAME, name.span, message);
     hint.add_to(diagnostic, UnknownItem::Attribute, name, body)
 }
 
@@ -239,7 +239,7 @@ fn dropped(span: Span, path: &str) -> Diagnostic {
 /// Reports an attribute with the name of a block type. `example` shows how to write the block.
 pub(crate) fn not_a_block(name: &Name<'_>, example: &str) -> Diagnostic {
     let message = format!("expected a block, found the attribute `{}`", name.text);
-    Diagnostic::new(NAME, name.span, message).code(CODE).help(format!("write `{example}`"))
+    Diagnostic::new(NAME, name.span, message).help(format!("write `{example}`"))
 }
 
 /// Reports a JSON value that is not an object where a block is expected.
@@ -250,7 +250,7 @@ pub(crate) fn not_an_object(
     example: &str,
 ) -> Diagnostic {
     let message = format!("expected an object for the block `{block_type}`, found {found}");
-    Diagnostic::new(NAME, span, message).code(CODE).help(format!("write `{example}`"))
+    Diagnostic::new(NAME, span, message).help(format!("write `{example}`"))
 }
 
 /// Returns the help for an unknown name that was probably meant to be the required name `missing`.

@@ -8,7 +8,7 @@ use crate::span::{Name, Span};
 use crate::suggest::did_you_mean;
 use crate::text::{in_body, spelled};
 
-const CODE: &str = "UNKNOWN_BLOCK";
+pub(crate) const CODE: &str = "UNKNOWN_BLOCK";
 
 /// Reports a block that its body does not define.
 pub(crate) fn unknown(
@@ -17,7 +17,7 @@ pub(crate) fn unknown(
     hint: UnknownNameHint<'_>,
 ) -> Diagnostic {
     let message = format!("unknown block `{}` {}", name.text, in_body(body));
-    let diagnostic = Diagnostic::new(NAME, name.span, message).code(CODE);
+    let diagnostic = Diagnostic::new(NAME, name.span, message);
     hint.add_to(diagnostic, UnknownItem::Block, name, body)
 }
 
@@ -43,7 +43,7 @@ pub(crate) fn dynamic_in_driver_config(name: &Name<'_>, label: &str) -> Diagnost
 /// Reports a block with the name of an attribute.
 pub(crate) fn not_an_attribute(name: &Name<'_>) -> Diagnostic {
     let message = format!("expected an attribute, found the block `{}`", name.text);
-    Diagnostic::new(NAME, name.span, message).code(CODE).help(format!("write `{} = …`", name.text))
+    Diagnostic::new(NAME, name.span, message).help(format!("write `{} = …`", name.text))
 }
 
 /// Like [`not_an_attribute`]. A block with `labels`, such as `variable "zone"`, was not meant as an attribute.

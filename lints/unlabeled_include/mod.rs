@@ -1,6 +1,6 @@
 //! The declaration of `unlabeled-include`. Its texts are in `messages.rs`, and it is reported by:
 //!
-//! - `src/languages/terragrunt/checks/leniency.rs`
+//! - `src/languages/terragrunt/checks/top_level.rs`
 
 pub(crate) mod messages;
 

@@ -1,8 +1,8 @@
 //! `unmatched-identity`: a link to a built-in concept whose `by` compares no identity: neither in this dialect, nor in
 //! the other available ones, nor in those that are built into Rootform.
 
-use super::undeclared_identity::messages::undeclared;
-use crate::diagnostic::{Diagnostic, UnitDiagnostic};
+use super::undeclared_identity::messages::undeclared_for;
+use crate::diagnostic::UnitDiagnostic;
 use crate::languages::rootform::built_in_dialects::BUILT_IN_DIALECTS;
 use crate::languages::rootform::builtins;
 use crate::languages::rootform::passes::{RootContext, RootPass};
@@ -61,10 +61,10 @@ fn check(root: &Root, context: &RootContext<'_>, out: &mut Vec<UnitDiagnostic>) 
             continue;
         }
 
-        // It reads like `undeclared-identity`, but has no diagnostic code in Rootform.
         let target = format!("any rule with the concept `rf.concept.{}`", to.name.name);
-        let text = undeclared(first_path.span, &first_path.name, &target, own_attributes);
-        out.push(UnitDiagnostic::new(file, Diagnostic { lint: NAME, code: None, ..text }));
+        let diagnostic =
+            undeclared_for(NAME, first_path.span, &first_path.name, &target, own_attributes);
+        out.push(UnitDiagnostic::new(file, diagnostic));
     }
 }
 

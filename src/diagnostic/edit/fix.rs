@@ -46,6 +46,8 @@ pub(crate) enum FixPurpose {
     Definition,
     /// It repairs a syntax error. `--fix` applies it together with all other repairs of the file.
     Repair,
+    /// It rewrites an early form of the language, so `rf migrate` applies it whatever its lint is.
+    NewSyntax,
     /// It turns old code into new code, which is what `rf upgrade` applies.
     Migration {
         /// The first release that accepts the result, if earlier ones don't.

@@ -16,28 +16,28 @@ impl Diagnostic {
         arguments: &'static str,
     ) -> Self {
         self.help = None;
-        self.facts.pending_help = Some(CommandAdvice::new(before.into(), arguments, ""));
+        self.facts.terraform.pending_help = Some(CommandAdvice::new(before.into(), arguments, ""));
         self
     }
 
     /// Checks whether its advice has a command that depends on the [`TerraformTool`].
     pub(crate) fn suggests_command(&self) -> bool {
-        self.facts.pending_help.is_some()
+        self.facts.terraform.pending_help.is_some()
             || matches!(self.facts.note, Some(Note::Command(_)))
             || self.refusal().and_then(Refusal::command).is_some()
     }
 
     pub(crate) fn set_program(&mut self, program: TerraformTool) {
-        self.facts.program = program;
+        self.facts.terraform.program = program;
         self.write_pending_help();
     }
 
     pub(super) fn write_pending_help(&mut self) {
-        if let Some(advice) = &self.facts.pending_help
+        if let Some(advice) = &self.facts.terraform.pending_help
             && self.help.is_none()
             && self.fix.is_none()
         {
-            self.help = Some(on_one_line(advice.text(self.facts.program)));
+            self.help = Some(on_one_line(advice.text(self.facts.terraform.program)));
         }
     }
 }

@@ -24,7 +24,6 @@ use crate::diagnostic::program::{CommandAdvice, TerraformTool};
 use crate::diagnostic::run_names::RunNames;
 use crate::diagnostic::{Diagnostic, Severity};
 use crate::id::FileId;
-use crate::messages::legacy_syntax;
 use crate::span::Span;
 use instances::FailingInstance;
 use remedy::Remedy;
@@ -64,27 +63,32 @@ impl Eq for BoxedFacts {}
 
 #[derive(Clone, Default, PartialEq, Eq, Debug)]
 pub(crate) struct Facts {
-    block_part: Option<Arc<BlockPart>>,
     inputs: FailingInputs,
-    /// The address of the provider on whose version it depends.
-    provider: Option<SmolStr>,
     precedence: DiagnosticPrecedence,
     /// See [`Diagnostic::pending`].
     question: Option<Arc<RootQuestion>>,
     /// Why it has no fix.
     remedy: Option<Remedy>,
-    silent_change: Option<SilentChange>,
     /// The lines to show, if it is about a file that is not formatted.
     format_preview: Option<Arc<FormatPreview>>,
-    /// Whether the code was valid in an early version of Rootform, although its lint isn't `legacy-syntax`.
-    is_old_syntax: bool,
     /// See [`Diagnostic::is_overflow`].
     is_overflow: bool,
-    /// See [`Diagnostic::help_with_command`].
-    pending_help: Option<CommandAdvice>,
     note: Option<Note>,
     /// Further places in its file where a suppression applies to it.
     further_spans: Vec<Span>,
+    terraform: TerraformFacts,
+}
+
+/// The facts that only Terraform sets. Migrations and `rf upgrade` read the first three to find what a provider's version
+/// has caused. The others let the project word a command for Terraform or OpenTofu.
+#[derive(Clone, Default, PartialEq, Eq, Debug)]
+struct TerraformFacts {
+    /// The address of the provider on whose version it depends.
+    provider: Option<SmolStr>,
+    block_part: Option<Arc<BlockPart>>,
+    silent_change: Option<SilentChange>,
+    /// See [`Diagnostic::help_with_command`].
+    pending_help: Option<CommandAdvice>,
     /// The program in the commands that it suggests.
     program: TerraformTool,
 }
@@ -166,23 +170,11 @@ impl Diagnostic {
     }
 
     pub(crate) fn silent_change(&self) -> Option<SilentChange> {
-        self.facts.silent_change
+        self.facts.terraform.silent_change
     }
 
     pub(crate) fn set_silent_change(&mut self, change: SilentChange) {
-        self.facts.silent_change = Some(change);
-    }
-
-    /// Records that the code was valid in an early version of Rootform, so that `rf migrate` applies its fix.
-    #[must_use]
-    pub(crate) fn old_syntax(mut self) -> Self {
-        self.facts.is_old_syntax = true;
-        self
-    }
-
-    /// Checks whether it's about code for an early version of Rootform.
-    pub(crate) fn is_old_syntax(&self) -> bool {
-        self.lint == legacy_syntax::NAME || self.facts.is_old_syntax
+        self.facts.terraform.silent_change = Some(change);
     }
 
     #[must_use]
@@ -317,12 +309,12 @@ impl Diagnostic {
     }
 
     pub(crate) fn provider(&self) -> Option<&str> {
-        self.facts.provider.as_deref()
+        self.facts.terraform.provider.as_deref()
     }
 
     /// Records that it depends on the version of the provider with this address.
     pub(crate) fn set_provider(&mut self, address: &str) {
-        self.facts.provider = Some(address.into());
+        self.facts.terraform.provider = Some(address.into());
     }
 
     /// Returns the message for a format that has no room for related places.
@@ -347,12 +339,12 @@ impl Diagnostic {
     }
 
     pub(crate) fn block_part(&self) -> Option<&Arc<BlockPart>> {
-        self.facts.block_part.as_ref()
+        self.facts.terraform.block_part.as_ref()
     }
 
     /// Removes the [`BlockPart`], so that no migration applies.
     pub(crate) fn remove_block_part(&mut self) {
-        self.facts.block_part = None;
+        self.facts.terraform.block_part = None;
     }
 
     /// Sets the [`BlockPart`], for the block with a `header` in a file.
@@ -363,7 +355,7 @@ impl Diagnostic {
         path: &[impl AsRef<str>],
     ) -> Self {
         let path = path.iter().map(|name| name.as_ref().to_owned()).collect();
-        self.facts.block_part = Some(Arc::new(BlockPart { file, header, path }));
+        self.facts.terraform.block_part = Some(Arc::new(BlockPart { file, header, path }));
         self
     }
 }

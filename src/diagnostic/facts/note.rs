@@ -37,7 +37,7 @@ impl Diagnostic {
     pub(crate) fn note(&self) -> Option<String> {
         Some(on_one_line(match self.facts.note.as_ref()? {
             Note::Text(text) => text.clone(),
-            Note::Command(advice) => advice.text(self.facts.program),
+            Note::Command(advice) => advice.text(self.facts.terraform.program),
         }))
     }
 }

@@ -86,7 +86,7 @@ impl Diagnostic {
     pub(crate) fn why_no_fix(&self) -> Option<String> {
         let refusal = self.refusal()?;
         Some(match refusal.command() {
-            Some(command) => format!("{refusal}; {}", command.text(self.facts.program)),
+            Some(command) => format!("{refusal}; {}", command.text(self.facts.terraform.program)),
             None => refusal.to_string(),
         })
     }

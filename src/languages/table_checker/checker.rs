@@ -187,7 +187,7 @@ impl<'a> TableChecker<'a> {
             if let Some(first) = reported.get_mut(position) {
                 first.diagnostic.add_failing_instances(&diagnostic);
             } else {
-                let diagnostic = mark_release_dependent(Diagnostic { code: None, ..diagnostic });
+                let diagnostic = mark_release_dependent(diagnostic);
                 reported.push(UnitDiagnostic { file, diagnostic });
             }
         }

@@ -41,8 +41,14 @@ impl<'a> TableChecker<'a> {
         }
 
         for item in body.deprecated_items(items) {
+            let allowed = self.tool.rules.allowed_versions(self.unit.paths, self.files);
+            if self.tool.rules.has_removed(item.deprecation, &allowed) {
+                self.report_in(file, [item.removal()]);
+                continue;
+            }
+
             let fix =
-                match (self.affected_releases(item.deprecation), &item.deprecation.replacement) {
+                match (item.deprecation.affected_among(&allowed), &item.deprecation.replacement) {
                     (AffectedReleases::None, _) => continue,
                     (AffectedReleases::All, Some(replacement)) => item.fix(replacement).ok(),
                     (AffectedReleases::Newer, _) | (_, None) => None,

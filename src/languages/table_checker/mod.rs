@@ -45,6 +45,7 @@ use crate::db::{Files, ParsedFile};
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::omission::Omission;
 use crate::schema::built_in::BuiltIn;
+use crate::schema::tool_deprecation::ToolDeprecation;
 use crate::schema::{Body, BodyId};
 use crate::semantic::types::{FunctionTable, ResolvedSymbol, TypeProblem, ValueReference};
 use crate::source::file_types::{Family, Language};
@@ -164,6 +165,11 @@ pub(crate) trait ToolRules: Sync {
     /// Returns the versions of the tool that the unit with these files allows.
     fn allowed_versions(&self, _paths: &[PathBuf], _: Files<'_>) -> VersionConstraint {
         VersionConstraint::default()
+    }
+
+    /// Checks whether all `allowed` releases have removed a deprecated attribute.
+    fn has_removed(&self, _: &ToolDeprecation, _allowed: &VersionConstraint) -> bool {
+        false
     }
 
     /// Checks whether the unit with these files only works with releases that are newer than the tables.

@@ -8,6 +8,7 @@ use crate::messages::{invalid_source, unknown_argument, unknown_attribute, unkno
 use crate::project::Project;
 use crate::project::file::{FilePurpose, FixId, ProjectFile};
 use crate::project::results::checked_file::CheckedFile;
+use crate::source::file_types::Semantics;
 use crate::suggest::{are_siblings, is_plural_of};
 use crate::syntax::lexer::lex;
 use crate::syntax::token::TokenKind;
@@ -30,7 +31,7 @@ impl ProjectFile {
 
         // A quiet refusal keeps the title of the fix as the help, which needs no further explanation.
         let text = &checked.file_check.report.text;
-        if suggests_different_thing(diagnostic, text)
+        if suggests_different_thing(diagnostic, text, self.entry.file_type.semantics())
             || self.leads_nowhere(diagnostic, text, project)
         {
             diagnostic.refuse_fix_quietly(Refusal::DoubtfulSuggestion);
@@ -132,7 +133,7 @@ fn is_writable(path: &Path, project: &Project) -> bool {
 
 /// Checks whether the fix for a supposed typo writes a name that probably means something else. That would turn a
 /// visible error into valid code that is wrong.
-fn suggests_different_thing(diagnostic: &Diagnostic, text: &str) -> bool {
+fn suggests_different_thing(diagnostic: &Diagnostic, text: &str, language: Semantics) -> bool {
     let Some(fix) = &diagnostic.fix else { return false };
     let ([edit], Some(suggestion)) = (&fix.edits[..], &fix.suggestion) else { return false };
     if !diagnostic.assumptions.intersects(Assumptions::TYPO) {
@@ -152,16 +153,16 @@ fn suggests_different_thing(diagnostic: &Diagnostic, text: &str) -> bool {
     }
 
     // `var.zone` becomes `var.zones`. In `var.zone[0]`, the index shows that a collection is meant.
-    is_about_name_of_value(diagnostic)
+    is_about_name_of_value(diagnostic, language)
         && is_plural_of(suggestion, name)
         && !starts_with_index(&text[edit.span.end as usize..])
 }
 
-fn is_about_name_of_value(diagnostic: &Diagnostic) -> bool {
+fn is_about_name_of_value(diagnostic: &Diagnostic, language: Semantics) -> bool {
     match diagnostic.lint {
         unknown_argument::NAME | unknown_attribute::NAME => true,
-        // The symbols of Rootform, whose diagnostics have codes, have no values.
-        unknown_symbol::NAME => diagnostic.code.is_none(),
+        // The symbols of Rootform have no values.
+        unknown_symbol::NAME => language != Semantics::Rootform,
         _ => false,
     }
 }

@@ -16,12 +16,12 @@ use super::formatter::file_formatter::FileFormatter;
 use crate::config::{BlankLines, FmtStyle};
 use crate::db::Files;
 use crate::diagnostic::Diagnostic;
-use crate::diagnostic::edit::Safety;
+use crate::diagnostic::edit::{FixPurpose, Safety};
 use crate::diagnostic::refusal::Refusal;
 use crate::fmt::Formatted;
 use crate::languages::interface::CountsErrors;
 use crate::languages::terraform::upgrade::is_about_upgrade;
-use crate::messages::invalid_version;
+use crate::messages::{invalid_version, legacy_syntax};
 use crate::source::atomic_write::ReplaceError;
 use crate::source::file_types::{FileType, Form};
 use crate::source::text::strip_bom;
@@ -73,7 +73,13 @@ impl<'a> FixSelection<'a> {
         let is_selected = match self.source {
             FixSource::All => true,
             FixSource::Lint(lint) => diagnostic.lint == lint,
-            FixSource::LegacySyntax => diagnostic.is_old_syntax(),
+            FixSource::LegacySyntax => {
+                diagnostic.lint == legacy_syntax::NAME
+                    || diagnostic
+                        .fix
+                        .as_ref()
+                        .is_some_and(|fix| fix.purpose == FixPurpose::NewSyntax)
+            }
             FixSource::UpgradedCode => is_upgrade() && diagnostic.lint != invalid_version::NAME,
             FixSource::UpgradedConstraints => {
                 is_upgrade() && diagnostic.lint == invalid_version::NAME

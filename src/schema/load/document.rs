@@ -164,7 +164,6 @@ impl SchemaLoader<'_> {
 
                 // In a schema document, an unknown name or a wrong type makes the schema invalid.
                 diagnostic.lint = invalid_schema::NAME;
-                diagnostic.code = None;
             }
             self.report(file, diagnostic);
         }

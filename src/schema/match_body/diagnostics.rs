@@ -39,7 +39,7 @@ impl FaultContext<'_> {
 }
 
 impl Fault<'_, '_> {
-    /// Returns the diagnostic for the fault. Callers can change its lint and code.
+    /// Returns the diagnostic for the fault.
     pub(crate) fn diagnostic(&self, context: FaultContext) -> Diagnostic {
         let FaultContext { block_type: parent, header, .. } = context;
 

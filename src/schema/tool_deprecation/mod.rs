@@ -14,7 +14,7 @@ mod fix;
 
 use super::{Body, SchemaItemKind};
 use crate::diagnostic::Diagnostic;
-use crate::messages::{deprecated_attribute, deprecated_block};
+use crate::messages::{deprecated_attribute, deprecated_block, unknown_attribute};
 use crate::syntax::document::{BodyItems, Node};
 use crate::version::{Version, VersionConstraint};
 use std::fmt;
@@ -125,6 +125,13 @@ impl DeprecatedItem<'_> {
             SchemaItemKind::Block => deprecated_block::block(self.node.key().span, name, text),
         };
         diagnostic.quoting_no_secret()
+    }
+
+    /// Returns the error for an attribute that no allowed release has anymore.
+    pub(crate) fn removal(self) -> Diagnostic {
+        let ToolDeprecation { name, text, .. } = self.deprecation;
+        unknown_attribute::not_allowed(&self.node.key(), "the required version")
+            .help(deprecated_attribute::deprecated("attribute", name, text))
     }
 }
 

@@ -97,10 +97,7 @@ impl<'t, 's> SchemaValidator<'t, 's> {
             diagnostic.fix_from_help(contents.form_fix(fault, self.schema, self.document));
 
         let (origin, label) = declaration_for(fault, context);
-        let mut diagnostic = self.schema.pointed(diagnostic, origin, label);
-
-        // The default diagnostics have the codes of Rootform.
-        diagnostic.code = None;
+        let diagnostic = self.schema.pointed(diagnostic, origin, label);
 
         let mistake = match fault {
             Fault::MissingAttribute(_) => Tolerances::MISSING_ATTRIBUTES,

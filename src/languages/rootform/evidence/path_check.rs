@@ -279,8 +279,9 @@ impl PathChecker<'_, '_> {
             return None;
         }
 
-        let is_via = matches!(self.read.usage, PathUsage::Via | PathUsage::ProviderVia);
-        diagnostic.code = is_via.then_some(via_code);
+        if matches!(self.read.usage, PathUsage::Via | PathUsage::ProviderVia) {
+            diagnostic = diagnostic.code(via_code);
+        }
 
         if let Some(fix) = &diagnostic.fix
             && fix.edits.iter().any(|edit| creates_duplicate(self.context, self.read, edit))

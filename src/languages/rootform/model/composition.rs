@@ -92,7 +92,10 @@ impl<'t> FileDecoder<'_, 't> {
             .collect();
 
         for_each_twice(&names, |name, first, again| {
-            self.push(duplicate_definition::duplicate(again, "member", name, first));
+            self.push(
+                duplicate_definition::duplicate(again, "member", name, first)
+                    .code(duplicate_definition::CODE),
+            );
         });
     }
 }

@@ -7,13 +7,34 @@
 
 use crate::diagnostic::Diagnostic;
 use crate::languages::rootform::grammar::STRUCTURE;
+use crate::messages::{
+    duplicate_block, invalid_label, missing_attribute, unknown_attribute, unknown_block,
+};
 use crate::schema::match_body::{Fault, FaultContext};
 use crate::schema::{Block, Body, Item, Schema};
 use std::ptr;
 
-/// Returns the diagnostic for a fault. An unknown item is only sent to a place in its own top-level block, or to the top
-/// level or the manifest of its source root.
+/// Rootform's codes for the lints that report faults in any language.
+const CODES: [(&str, &str); 5] = [
+    (duplicate_block::NAME, duplicate_block::CODE),
+    (invalid_label::NAME, invalid_label::CODE),
+    (missing_attribute::NAME, missing_attribute::CODE),
+    (unknown_attribute::NAME, unknown_attribute::CODE),
+    (unknown_block::NAME, unknown_block::CODE),
+];
+
+/// Returns the diagnostic for a fault, with its code.
 pub(super) fn describe_fault(fault: &Fault<'_, 'static>, context: FaultContext<'_>) -> Diagnostic {
+    let diagnostic = with_destination(fault, context);
+    match CODES.iter().find(|(lint, _)| *lint == diagnostic.lint) {
+        Some((_, code)) => diagnostic.code(code),
+        None => diagnostic,
+    }
+}
+
+/// Describes a fault. An unknown item is only sent to a place in its own top-level block, or to the top level or the
+/// manifest of its source root.
+fn with_destination(fault: &Fault<'_, 'static>, context: FaultContext<'_>) -> Diagnostic {
     let file = STRUCTURE.schema.body(STRUCTURE.file);
     let outermost =
         blocks(file).find(|block| contains_body(block, &|body| ptr::eq(body, context.body)));

@@ -257,8 +257,8 @@ impl<'t> FileDecoder<'_, 't> {
             let removal = element_removal(elements, again);
 
             // This has no error code, since Rootform only rejects the path when it uses the dialect.
-            let diagnostic = invalid_value::duplicate_item(again, &path, first, removal).warning();
-            self.report().push(Diagnostic { code: None, ..diagnostic });
+            self.report()
+                .push(invalid_value::duplicate_item(again, &path, first, removal).warning());
         });
     }
 

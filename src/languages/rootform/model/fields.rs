@@ -216,7 +216,8 @@ impl<'t> FileDecoder<'_, 't> {
         let mut duplicates = Vec::new();
         for_each_twice(&texts, |text, first, again| {
             let removal = element_removal(elements, again);
-            let diagnostic = invalid_value::duplicate_item(again, text, first, removal);
+            let diagnostic = invalid_value::duplicate_item(again, text, first, removal)
+                .code(invalid_value::CODE);
             self.report().push(lint.assign(diagnostic));
             duplicates.push(again);
         });
@@ -360,7 +361,7 @@ fn unknown_keyword(attribute: &str, string: &Static, keywords: &[&str]) -> Diagn
             &string.value,
             AcceptedWords::Words(keywords),
         );
-        return diagnostic.write(string.inner(), "resource");
+        return diagnostic.code(invalid_value::CODE).write(string.inner(), "resource");
     }
 
     let accepted = if is_quoted && let Some(similar) = similar_name(&string.value, keywords) {
@@ -371,4 +372,5 @@ fn unknown_keyword(attribute: &str, string: &Static, keywords: &[&str]) -> Diagn
         AcceptedWords::Words(useful_keywords(attribute, keywords))
     };
     invalid_value::unknown_word(string.span, attribute, &string.value, accepted)
+        .code(invalid_value::CODE)
 }

@@ -180,7 +180,8 @@ impl<'t> FileDecoder<'_, 't> {
     /// Reports a `rule` that repeats the item at `first`, in a list with these `elements`.
     fn report_duplicate_rule(&mut self, rule: &Symbol<'t>, first: Span, elements: &[ValueRef<'t>]) {
         let removal = element_removal(elements, rule.span);
-        let diagnostic = invalid_value::duplicate_item(rule.span, &rule.written(), first, removal);
+        let diagnostic = invalid_value::duplicate_item(rule.span, &rule.written(), first, removal)
+            .code(invalid_value::CODE);
         self.report().push(INVALID_POLICY.assign(diagnostic));
     }
 

@@ -60,12 +60,9 @@ impl<'t> FileDecoder<'_, 't> {
         for &(address, header) in providers {
             let normalized = normalize_address(&address.text);
             if let Some(&first) = first_headers.get(&normalized) {
-                self.push(duplicate_definition::duplicate(
-                    header,
-                    "provider",
-                    &address.text,
-                    first,
-                ));
+                let diagnostic =
+                    duplicate_definition::duplicate(header, "provider", &address.text, first);
+                self.push(diagnostic.code(duplicate_definition::CODE));
             } else {
                 first_headers.insert(normalized, header);
             }

@@ -31,7 +31,8 @@ impl RootChecker<'_> {
                         let first = self.location(file, *entry.get());
                         self.push(
                             file,
-                            duplicate_definition::duplicate(header, block_type, name, first),
+                            duplicate_definition::duplicate(header, block_type, name, first)
+                                .code(duplicate_definition::CODE),
                         );
                     }
                 }

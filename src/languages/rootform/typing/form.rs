@@ -2,7 +2,7 @@
 
 use super::Report;
 use crate::diagnostic::Diagnostic;
-use crate::diagnostic::edit::{Edit, Fix};
+use crate::diagnostic::edit::{Edit, Fix, FixPurpose};
 use crate::languages::rootform::expression::ParsedExpr;
 use crate::languages::rootform::value::attribute_fault;
 use crate::languages::rootform::value::is_plain_reference;
@@ -93,11 +93,15 @@ impl<'a> Report<'a> {
             Form::NotWrapped(WrapperFault::Plain) => {
                 let source = self.source(span);
                 let text = source.get(1..source.len().saturating_sub(1)).unwrap_or_default();
-                let diagnostic = plain_text(span, attribute, text);
+                let mut diagnostic = plain_text(span, attribute, text);
 
                 // Early versions wrote `"concept.subnet"` for `"${concept.subnet}"`.
-                let is_old = is_plain_reference(source);
-                return Some(if is_old { diagnostic.old_syntax() } else { diagnostic });
+                if is_plain_reference(source)
+                    && let Some(fix) = &mut diagnostic.fix
+                {
+                    fix.purpose = FixPurpose::NewSyntax;
+                }
+                return Some(diagnostic);
             }
             Form::NotWrapped(WrapperFault::Before) => "text before `${`",
             Form::NotWrapped(WrapperFault::After) => "text after `}`",

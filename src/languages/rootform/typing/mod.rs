@@ -82,8 +82,7 @@ fn comments(source: &str) -> String {
         .collect()
 }
 
-/// Checks whether Rootform accepts the source of these diagnostics. Only diagnostics for errors
-/// that Rootform reports have a code.
-fn fits(diagnostics: &[Diagnostic]) -> bool {
-    diagnostics.iter().all(|diagnostic| diagnostic.code.is_none())
+/// Checks whether Rootform accepts the source of these diagnostics.
+const fn fits(diagnostics: &[Diagnostic]) -> bool {
+    diagnostics.is_empty()
 }

@@ -99,7 +99,8 @@ impl Expected {
         if json::parse(repaired)
             .is_ok_and(|json| self.accepts(&parse_json(repaired, &json.value), repaired))
         {
-            diagnostic.set_fix(Fix { safety: Safety::Safe, ..wrap_in_interpolation(span, code) });
+            let fix = diagnostic.fix.take().unwrap_or_else(|| wrap_in_interpolation(span, code));
+            diagnostic.set_fix(Fix { safety: Safety::Safe, ..fix });
         }
     }
 }

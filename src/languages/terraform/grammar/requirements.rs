@@ -1,8 +1,8 @@
 //! Checks the syntax of the sources and version constraints of providers and modules.
 
 use super::{AddressForm, GrammarRules, find_non_constant, is_provider_name};
+use crate::diagnostic::Severity;
 use crate::diagnostic::edit::Edit;
-use crate::diagnostic::{Diagnostic, Severity};
 use crate::languages::terraform::model::SourceKind;
 use crate::messages::unknown_attribute::{self, NameAlternatives, UnknownNameHint};
 use crate::messages::{invalid_source, invalid_version, wrong_type};
@@ -192,8 +192,7 @@ impl<'t> GrammarRules<'_, 't> {
 
         let diagnostic = unknown_attribute::unknown(key, Some("required_providers"), hint);
         let severity = Severity::error_if(suggestion.is_some());
-        // The shared message has a diagnostic code of Rootform, which does not apply to Terraform.
-        self.report(Diagnostic { code: None, ..diagnostic }.at_most(severity));
+        self.report(diagnostic.at_most(severity));
     }
 }
 

@@ -171,7 +171,7 @@ impl<'m> BodyChecker<'_, 'm> {
             Fault::UnknownAttribute(attribute) if self.belongs_in_lifecycle(&attribute.name) => {
                 // This is wrong in every version of the provider, so the message does not name a schema.
                 let help = format!("move `{}` to a `lifecycle` block", attribute.name.text);
-                Verdict::Failed(Diagnostic { code: None, ..diagnostic }.help(help))
+                Verdict::Failed(diagnostic.help(help))
             }
             Fault::UnknownAttribute(_) | Fault::UnknownBlock(_) => {
                 self.complete_unknown_name(diagnostic, fault, matched_body)

@@ -102,8 +102,7 @@ impl SchemaFit {
             .at_most(Severity::warning_if(!self.has_certain_rules()))
     }
 
-    /// Appends the `label` of a schema to the message, in parentheses. Removes the error code, since the shared
-    /// messages have the codes of Rootform.
+    /// Appends the `label` of a schema to the message, in parentheses.
     pub(super) fn with_schema(
         &self,
         mut diagnostic: Diagnostic,
@@ -112,7 +111,6 @@ impl SchemaFit {
         let label = on_one_line(label.name_in_message());
 
         diagnostic.message = format!("{} ({label})", diagnostic.message);
-        diagnostic.code = None;
         diagnostic.set_provider(&self.address);
         diagnostic
     }

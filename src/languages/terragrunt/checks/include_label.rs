@@ -15,6 +15,11 @@ use hcl_edit::expr::{Expression, Traversal, TraversalOperator};
 /// The labels that the fix can give to an `include`. It takes the first label that is still free.
 const LABELS: [&str; 4] = ["root", "parent", "base", "common"];
 
+/// Checks whether an `item` is an `include` block without a label.
+pub(super) fn is_missing(item: TableItem<'_>) -> bool {
+    item.is_block && item.name() == "include" && item.labels().is_empty()
+}
+
 /// Returns the fix that adds a label to an `include` and to the references to it.
 pub(super) fn fix(include: TableItem<'_>) -> Option<Fix> {
     let document = include.node.document();

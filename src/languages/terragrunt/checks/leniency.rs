@@ -1,23 +1,15 @@
 //! Adjusts the diagnostics of the schema to what Terragrunt really accepts.
 //!
-//! A diagnostic is dropped if another file can complete the code. A deprecated attribute
-//! becomes an error if the required version has removed it. The fixes for deprecated forms are attached here.
+//! A diagnostic is dropped if Terragrunt overlooks the mistake, or if another file can complete the code.
 
 use super::{include_label, merge_switch};
 use crate::db::Files;
 use crate::diagnostic::Diagnostic;
 use crate::languages::table_checker::TableItem;
 use crate::languages::terragrunt::ConfigReaders;
-use crate::languages::terragrunt::model::settings::allowed_releases_at;
-use crate::messages::{
-    deprecated_attribute, invalid_label, missing_attribute, unknown_attribute, unlabeled_include,
-};
-use crate::version::MinorRelease;
+use crate::messages::{deprecated_attribute, invalid_label, missing_attribute};
 
-/// The release that removed the deprecated top-level attributes, such as `skip` and `retryable_errors`.
-const REMOVAL_RELEASE: MinorRelease = MinorRelease::new(0, 93);
-
-/// Returns a diagnostic in `item` with the severity and the fix that apply in Terragrunt, or `None` to drop
+/// Returns a diagnostic in `item` with the fix that applies in Terragrunt, or `None` to drop
 /// the diagnostic.
 pub(super) fn adjust_diagnostic(
     item: TableItem<'_>,
@@ -25,26 +17,12 @@ pub(super) fn adjust_diagnostic(
     files: Files<'_>,
 ) -> Option<Diagnostic> {
     let is_top_level = item.parent().is_none();
-    let is_about_name = item.key().span == diagnostic.span;
 
     match diagnostic.lint {
-        // `include { … }` is only deprecated.
-        invalid_label::NAME
-            if is_top_level && item.name() == "include" && item.labels().is_empty() =>
-        {
-            let deprecation = unlabeled_include::missing_label(diagnostic.span);
-            Some(deprecation.fix_if_any(include_label::fix(item)))
-        }
+        // That is only deprecated, which `top_level` reports.
+        invalid_label::NAME if is_top_level && include_label::is_missing(item) => None,
         deprecated_attribute::NAME if item.name() == merge_switch::MERGE_SWITCH => {
             Some(diagnostic.fix_if_any(merge_switch::fix(item, files)))
-        }
-        deprecated_attribute::NAME
-            if is_top_level
-                && is_about_name
-                && allowed_releases_at(item.path(), files).is_at_least(REMOVAL_RELEASE) =>
-        {
-            let error = unknown_attribute::not_allowed(item.key(), "the required version");
-            Some(error.help(diagnostic.message))
         }
         missing_attribute::NAME
             if is_top_level && may_get_path_from_merge(item, &diagnostic, files) =>

@@ -46,12 +46,14 @@ use crate::languages::table_checker::{
 };
 use crate::messages::invalid_label;
 use crate::schema::built_in::BuiltIn;
+use crate::schema::tool_deprecation::ToolDeprecation;
 use crate::semantic::types::{ResolvedSymbol, TypeProblem, ValueReference, is_assertion};
 use crate::source::file_types::{Family, Language};
 use crate::syntax::parse::{calls_any, unwrapped};
 use crate::version::{MinorRelease, VersionConstraint};
 use exported_locals::ExportedLocals;
 use std::path::{Path, PathBuf};
+use std::ptr;
 use std::sync::Arc;
 
 /// The tables and rules for all configurations except stacks.
@@ -67,6 +69,9 @@ pub(crate) static STACK: ToolLanguage =
 
 /// The release that the tables describe.
 const NEWEST_RELEASE: MinorRelease = MinorRelease::new(1, 3);
+
+/// The release that removed the deprecated top-level attributes, such as `skip` and `retryable_errors`.
+const REMOVAL_RELEASE: MinorRelease = MinorRelease::new(0, 93);
 
 const DEPENDENCY: ToolNameKind = ToolNameKind {
     is_public: false,
@@ -191,6 +196,11 @@ impl ToolRules for TerragruntRules {
 
     fn allowed_versions(&self, paths: &[PathBuf], files: Files<'_>) -> VersionConstraint {
         allowed_releases_at(&paths[CHECKED_FILE], files)
+    }
+
+    fn has_removed(&self, deprecation: &ToolDeprecation, allowed: &VersionConstraint) -> bool {
+        let mut at_top_level = TERRAGRUNT.top_level().tool_deprecations.iter();
+        allowed.is_at_least(REMOVAL_RELEASE) && at_top_level.any(|it| ptr::eq(it, deprecation))
     }
 
     fn needs_newer_tool(&self, paths: &[PathBuf], files: Files<'_>) -> bool {

@@ -1,12 +1,12 @@
 //! Checks the items at the top level of a configuration, as far as the schema cannot describe them.
 
-use super::{CHECKED_FILE, deprecations, remote_state};
+use super::{CHECKED_FILE, deprecations, include_label, remote_state};
 use crate::diagnostic::omission::{OmissionKind, UncheckedValues};
 use crate::languages::table_checker::TableChecker;
 use crate::languages::terragrunt::model::experiments::{EXPERIMENTAL_BLOCKS, FIRST_RELEASE};
 use crate::languages::terragrunt::model::settings::allowed_releases_at;
 use crate::languages::terragrunt::{ConfigReaders, TerragruntUnit};
-use crate::messages::unknown_block;
+use crate::messages::{unknown_block, unlabeled_include};
 use crate::semantic::types::Type;
 
 /// Checks the values of the items, and reports nested includes. `unit` is `None` unless the file is a unit
@@ -16,6 +16,11 @@ pub(super) fn check(checker: &mut TableChecker<'_>, unit: Option<&TerragruntUnit
     let path = &checker.unit.paths[CHECKED_FILE];
 
     for item in checker.unit.top_level() {
+        if include_label::is_missing(item) {
+            let diagnostic = unlabeled_include::missing_label(item.node.header());
+            checker.report_structure(item, diagnostic.fix_if_any(include_label::fix(item)));
+        }
+
         match item.name() {
             "remote_state" if item.node.is_block() => {
                 deprecations::check_remote_state(checker, item);

@@ -6,7 +6,6 @@
 //! - `src/languages/packer/requirements.rs`
 //! - `src/languages/rootform/model/bodies.rs`
 //! - `src/languages/terraform/`
-//! - `src/languages/terragrunt/checks/leniency.rs`
 //! - `src/languages/terragrunt/model/dependency_outputs.rs`
 //! - `src/schema/`
 //! - `src/semantic/types/infer/traversal.rs`

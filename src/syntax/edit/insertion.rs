@@ -1,8 +1,7 @@
 //! Lays out new items in native syntax. They get lines of their own, except in an object that is written on one line.
 
 use super::layout::{
-    body_start, ends_at_newline, indent_at, kind_at, line_break, offset_after, reindent,
-    starts_line,
+    body_start, indent_at, kind_at, line_break, offset_after, reindent, starts_line, tokens_in,
 };
 use super::{NewItems, Position, Spacing};
 use crate::diagnostic::edit::Edit;
@@ -108,15 +107,16 @@ impl NativeInserter<'_> {
         self.lines_at(self.tokens.len(), "", has_code.then_some(Side::After)).remove(0)
     }
 
-    /// Returns the code that takes the place of the `item` with these tokens.
-    pub(super) fn in_place_of(&self, item: Range<usize>) -> Option<String> {
-        let first = item.start;
+    /// Returns the code that takes the place of the item with this `extent`.
+    pub(super) fn in_place_of(&self, extent: Span) -> Option<String> {
+        let first = tokens_in(self.tokens, extent).start;
         let indent = self.indent_of(first);
         if starts_line(self.tokens, comments::above(self.tokens, first)) {
             let mut code = self.joined(indent);
 
             // The comment beside the old item moves down if nothing can follow the new one.
-            if !ends_at_newline(self.tokens, item.end) && takes_rest_of_line(&code) {
+            let rest_of_line = self.text[extent.end as usize..].lines().next().unwrap_or_default();
+            if !rest_of_line.trim().is_empty() && takes_rest_of_line(&code) {
                 code.extend([line_break(self.text), indent]);
             }
             return Some(code);
@@ -145,12 +145,11 @@ impl NativeInserter<'_> {
 
     /// Fills the empty `{}`.
     fn fill(&self, braces: Braces) -> Edit {
-        let code = match self.on_same_line(braces) {
-            Some(code) => format!(" {code} "),
-            None => {
-                let lines = self.lines(&self.indent_inside(braces), None);
-                format!("{}{lines}{}", line_break(self.text), self.indent_of(braces.open))
-            }
+        let code = if let Some(code) = self.on_same_line(braces) {
+            format!(" {code} ")
+        } else {
+            let lines = self.lines(&self.indent_inside(braces), None);
+            format!("{}{lines}{}", line_break(self.text), self.indent_of(braces.open))
         };
         Edit::replace(self.gap_before(braces.close), code)
     }

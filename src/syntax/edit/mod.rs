@@ -168,8 +168,7 @@ impl ItemEditor<'_> {
     pub(crate) fn replace(self, items: impl Into<NewItems>) -> Option<Edit> {
         let code = match self.document {
             Document::Native { text, tokens, .. } => {
-                NativeInserter { text, tokens, new: items.into() }
-                    .in_place_of(tokens_in(tokens, self.span))?
+                NativeInserter { text, tokens, new: items.into() }.in_place_of(self.span)?
             }
             Document::Json { text, .. } => {
                 items.into().items.join(&json::separator(text, self.span))

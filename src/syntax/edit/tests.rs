@@ -62,7 +62,7 @@ fn native_file() -> impl Strategy<Value = String> {
                 "",
                 &format!("\n{indent}"),
             );
-            write!(text, "{gap}{indent}{item}\n").unwrap();
+            writeln!(text, "{gap}{indent}{item}").unwrap();
         }
         text + "}\n"
     });

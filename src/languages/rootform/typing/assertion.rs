@@ -12,7 +12,7 @@ use super::operand::noun;
 use super::punctuation::Expected;
 use super::reference::{Position, check_symbol, not_a_reference, starts_path};
 use super::symbol::{Symbol, SymbolKind};
-use super::{Report, fits, form, habits, limits};
+use super::{Report, form, habits, limits};
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, Fix, apply};
 use crate::languages::rootform::expression::{ParsedExpr, Size};
@@ -84,7 +84,7 @@ pub(crate) fn assertion<'t>(parsed: &ParsedExpr<'t>, report: &mut Report) -> Ass
     }
 
     let queries = checker.queries;
-    let fits = fits(&report.diagnostics[first_diagnostic..]);
+    let fits = report.diagnostics.len() == first_diagnostic;
     if !fits {
         habits::add_fixes(parsed, Expected::Assert, first_diagnostic, report);
     }

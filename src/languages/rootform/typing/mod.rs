@@ -81,8 +81,3 @@ fn comments(source: &str) -> String {
         .map(|token| token.text(source).trim_end())
         .collect()
 }
-
-/// Checks whether Rootform accepts the source of these diagnostics.
-const fn fits(diagnostics: &[Diagnostic]) -> bool {
-    diagnostics.is_empty()
-}

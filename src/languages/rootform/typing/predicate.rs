@@ -11,7 +11,7 @@ use super::path::{
     PATH_ROOTS, PathPosition, check_path, corrected_root, lacks_root, missing_root, written,
 };
 use super::punctuation::Expected;
-use super::{Report, SymbolKind, fits, form, habits, limits};
+use super::{Report, SymbolKind, form, habits, limits};
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, Fix};
 use crate::diagnostic::facts::PathQuestion;
@@ -38,7 +38,7 @@ pub(crate) fn predicate(parsed: &ParsedExpr, report: &mut Report) -> (Option<Siz
     let first_diagnostic = report.diagnostics.len();
     PredicateChecker { report }.check_condition(parsed.expr.unwrapped());
 
-    let is_valid = fits(&report.diagnostics[first_diagnostic..]);
+    let is_valid = report.diagnostics.len() == first_diagnostic;
     if !is_valid {
         habits::add_fixes(parsed, Expected::Where, first_diagnostic, report);
     }

@@ -7,7 +7,7 @@
 //!
 //! A safe repair keeps every word as it was typed. In JSON, the same strings lack their `${…}`.
 
-use super::{PathPosition, Position, Report, assertion, fits, path, predicate, reference};
+use super::{PathPosition, Position, Report, assertion, path, predicate, reference};
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Fix, Safety};
 use crate::languages::rootform::expression::{ParsedExpr, parse_json, parse_native};
@@ -41,7 +41,7 @@ impl Expected {
             Self::Where => predicate(parsed, report).1,
             Self::Assert => assertion(parsed, report).fits,
         };
-        is_valid && fits(report.diagnostics)
+        is_valid && report.diagnostics.is_empty()
     }
 
     /// Like [`Self::accepts`], for code in native syntax.

@@ -52,16 +52,16 @@ pub(super) fn prune(
     let outcomes = project
         .map_in_parallel(&files, |(file, name)| prune_file(file, stored.entries(name), project));
     for ((file, name), outcomes) in zip(&files, outcomes) {
-        let changed = outcomes.iter().filter(|(entry, rest)| rest.as_ref() != Some(entry)).count();
+        let touched = outcomes.iter().filter(|(entry, rest)| rest.as_ref() != Some(entry)).count();
         if skipped_units.contains(file.unit_or_self()) {
-            changes.skipped += changed;
+            changes.skipped += touched;
             continue;
         }
 
         let kept: Vec<BaselineKey> = outcomes.into_iter().filter_map(|(_, rest)| rest).collect();
         let removed = stored.entries(name).len() - kept.len();
         changes.removed += removed;
-        changes.shrunk += changed - removed;
+        changes.shrunk += touched - removed;
         baseline.files.insert(name.clone(), kept);
     }
     (baseline, changes)

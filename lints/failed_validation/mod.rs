@@ -4,7 +4,6 @@
 //! - `src/languages/terraform/checks/test_runs/expected_failures.rs`
 //! - `src/languages/terraform/evaluation/planning/bodies.rs`
 //! - `src/languages/terraform/evaluation/terraform_tests/assertions.rs`
-//! - `src/languages/terraform/typing/inputs/requirements.rs`
 //! - `src/languages/terraform/typing/inputs/validation_blocks.rs`
 //! - `src/schema/validate/limits.rs`
 

@@ -14,8 +14,8 @@ use crate::id::{FileId, Id};
 use crate::languages::rootform::passes::RootContext;
 use crate::languages::rootform::root::{Key, Root, RootKind};
 use crate::languages::rootform::typing::SymbolKind;
-use crate::source::text::strip_bom;
-use crate::syntax::edit::line_break;
+use crate::syntax::document::Document;
+use crate::syntax::edit::{NewItems, Spacing, block_around};
 use foldhash::{HashMap, HashSet};
 use hcl_edit::expr::Expression;
 use std::slice;
@@ -38,7 +38,7 @@ pub(super) fn check(root: &Root, context: &RootContext<'_>, out: &mut Vec<UnitDi
     };
 
     for file in adopting {
-        let diagnostics = adopter.check_file(file, &(context.texts)(file).text).into_iter();
+        let diagnostics = adopter.check_file(file, (context.parsed)(file).document()).into_iter();
         out.extend(diagnostics.map(|diagnostic| UnitDiagnostic { file, diagnostic }));
     }
 }
@@ -51,7 +51,7 @@ struct SymbolAdopter<'a> {
 }
 
 impl<'a> SymbolAdopter<'a> {
-    fn check_file(&self, file: FileId, text: &str) -> Vec<Diagnostic> {
+    fn check_file(&self, file: FileId, document: Option<Document<'_>>) -> Vec<Diagnostic> {
         let mut seen = HashSet::default();
         let mut undefined: Vec<&Key> = self.root.adoptable_references(file).collect();
         undefined.retain(|key| !self.is_defined(key) && seen.insert(symbol_of(key)));
@@ -74,9 +74,14 @@ impl<'a> SymbolAdopter<'a> {
                 let is_first = undefined[0].span == key.span;
                 let symbols = if is_first { &undefined[..] } else { slice::from_ref(&key) };
 
-                let mut edits = vec![rename, self.insert_definitions(symbols, text)];
-                edits.sort_by_key(|edit| edit.span);
-                diagnostic.set_fix(Fix::risky(title, edits).with_purpose(FixPurpose::Definition));
+                if let Some(mut edits) =
+                    document.and_then(|it| self.insert_definitions(symbols, it))
+                {
+                    edits.push(rename);
+                    edits.sort_by_key(|edit| edit.span);
+                    diagnostic
+                        .set_fix(Fix::risky(title, edits).with_purpose(FixPurpose::Definition));
+                }
             }
             diagnostics.push(diagnostic);
         }
@@ -95,23 +100,20 @@ impl<'a> SymbolAdopter<'a> {
             && self.own_descriptions.get(&symbol) != self.shared_descriptions.get(&symbol)
     }
 
-    /// Returns the edit that adds a definition for each of the `keys` to the file with this `text`.
-    fn insert_definitions(&self, keys: &[&'a Key], text: &str) -> Edit {
-        let symbols =
-            keys.iter().map(|key| (*key, self.shared_descriptions.get(&symbol_of(key)).copied()));
+    /// Returns the edits that add a definition for each of the `keys` to a `document`.
+    fn insert_definitions(&self, keys: &[&'a Key], document: Document<'_>) -> Option<Vec<Edit>> {
+        let code = if document.is_json() { json_definition } else { native_definition };
+        let definitions = keys
+            .iter()
+            .map(|key| code(key, self.shared_descriptions.get(&symbol_of(key)).copied()));
+        let definitions = NewItems::new(definitions, Spacing::BlankLine);
 
-        // In JSON, the definitions precede the first property.
-        if strip_bom(text).trim_start().starts_with(['{', '['])
-            && let Some(first_property) = text.find('"')
-        {
-            let code: String =
-                symbols.map(|(key, description)| json_definition(key, description)).collect();
-            return Edit::insert(first_property, code);
+        // The top level of JSON can also be a list of objects.
+        if document.is_json() {
+            document.top_level().iter().next()?.edit().insert_before(definitions)
+        } else {
+            document.append(definitions)
         }
-
-        let code: String =
-            symbols.map(|(key, description)| native_definition(key, description)).collect();
-        Edit::insert(text.len(), code.replace('\n', line_break(text)))
     }
 }
 
@@ -119,12 +121,12 @@ fn symbol_of(key: &Key) -> (SymbolKind, &str) {
     (key.kind, &key.name.name)
 }
 
-/// Returns a block like `context "network" {}`, with a newline on both sides.
+/// Returns a block like `context "network" {}`.
 fn native_definition(key: &Key, description: Option<&str>) -> String {
     let header = format!("{} \"{}\"", key.kind.word(), key.name.name);
     match description {
-        Some(text) => format!("\n{header} {{\n  description = {}\n}}\n", Expression::from(text)),
-        None => format!("\n{header} {{}}\n"),
+        Some(text) => block_around(&header, &format!("description = {}", Expression::from(text))),
+        None => format!("{header} {{}}"),
     }
 }
 
@@ -133,5 +135,5 @@ fn json_definition(key: &Key, description: Option<&str>) -> String {
         Some(text) => format!("{{ \"description\": {} }}", serde_json::Value::from(text)),
         None => "{}".to_owned(),
     };
-    format!("\"{}\": {{ \"{}\": {body} }},", key.kind.word(), key.name.name)
+    format!("\"{}\": {{ \"{}\": {body} }}", key.kind.word(), key.name.name)
 }

@@ -12,7 +12,6 @@
 
 use super::patch::{EditsByFile, MigrationPatch};
 use super::{FixTarget, MigrationFixer};
-use crate::diagnostic::edit::Edit;
 use crate::diagnostic::refusal::{ItemProblem, MigrationRefusal};
 use crate::id::Id;
 use crate::languages::lint_files::migrations::{
@@ -23,10 +22,11 @@ use crate::languages::terraform::model::{Declaration, Repetition, SymbolKind};
 use crate::migration::body_edits::remove_items;
 use crate::migration::error::{MigrationError, MigrationResult, OrUnusualForm};
 use crate::migration::fragment::{BodyFragment, formatted};
-use crate::migration::item::{extent_with_comments, setting_name, span_after_name};
+use crate::migration::item::{setting_name, span_after_name};
 use crate::migration::rewriter::{ItemRewriter, ItemRule};
 use crate::migration::setting::{BlockSetting, check_not_set};
 use crate::syntax::document::Node;
+use crate::syntax::edit::{NewItems, Spacing};
 
 /// The meta-arguments that a companion copies from the old resource.
 const META_ARGUMENTS: [&str; 3] = ["count", "for_each", "provider"];
@@ -104,13 +104,14 @@ impl<'a> MigrationFixer<'a> {
         let block = split.block;
         let code = split.companion_code(moved.fragments, rewriter.line_break);
         let code = formatted(&code).or_unusual_form(block)?;
-        let offset = self.end_of_companions(split).or_unusual_form(block)?;
-        let insertion = Edit::insert(offset, rewriter.line_break.repeat(2) + &code);
+        let previous = self.last_companion(split).or_unusual_form(block)?;
+        let companion = NewItems::new([code], Spacing::BlankLine);
+        let insertion = previous.edit().insert_after(companion).or_unusual_form(block)?;
 
         let mut edits = EditsByFile::new();
         let removals = remove_items(block, &moved.old_items).or_unusual_form(block)?;
         self.add_edits(&mut edits, block.file, removals)?;
-        self.add_edits(&mut edits, block.file, [insertion])?;
+        self.add_edits(&mut edits, block.file, insertion)?;
 
         let title = format!("move it to the new resource `{}`", split.companion_address());
         self.joint_patch(title, edits)
@@ -203,8 +204,8 @@ impl<'a> MigrationFixer<'a> {
         Ok(())
     }
 
-    /// Returns the offset after the old resource and the companions that follow it.
-    fn end_of_companions(&self, split: ResourceSplit<'a>) -> Option<usize> {
+    /// Returns the last of the old resource and the companions that follow it.
+    fn last_companion(&self, split: ResourceSplit<'a>) -> Option<Node<'a>> {
         let resource = split.resource;
         let type_name = resource.symbol.type_name()?;
         let is_resource_or_companion = |other: &&Declaration| {
@@ -216,8 +217,7 @@ impl<'a> MigrationFixer<'a> {
 
         let from_resource = &self.context.module.declarations[resource.id.index()..];
         let last = from_resource.iter().take_while(is_resource_or_companion).last()?;
-        let last_block = self.context.sources().nodes(last).next()?;
-        Some(extent_with_comments(last_block).end as usize)
+        self.context.sources().nodes(last).next()
     }
 }
 

@@ -145,7 +145,9 @@ impl Pipeline<'_> {
                 Form::Rootform => {
                     apply_if_any(doc.text, &rootform::edits(doc, plan.writes_literals))
                 }
-                Form::Terraform => apply_if_any(doc.text, &terraform::edits(doc)),
+                Form::Terraform => {
+                    apply_if_any(doc.text, &terraform::edits(doc, plan.wrappers.is_some()))
+                }
             },
             Step::GeneralForm => plan.wrappers.and_then(|wrappers| {
                 apply_if_any(doc.text, &general::edits(doc, wrappers, plan.writes_literals))

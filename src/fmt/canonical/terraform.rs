@@ -20,7 +20,11 @@ use hcl_edit::Span as _;
 use std::cell::LazyCell;
 
 /// Returns the edits that bring a file into the canonical form, except for its layout.
-pub(in crate::fmt) fn edits(doc: &TokenDocument) -> Vec<Edit> {
+///
+/// `terraform fmt` puts parentheses around every unwrapped value of several lines. With `is_canonical`, only the values
+/// that need them get any, as in the fix of `interpolation-only`.
+pub(in crate::fmt) fn edits(doc: &TokenDocument, is_canonical: bool) -> Vec<Edit> {
+    let joining = if is_canonical { LineJoining::Minimal } else { LineJoining::LikeTerraform };
     let suppressed = LazyCell::new(|| SuppressedValues::find(doc));
     let wrappers = LazyCell::new(|| {
         WrapperAnalysis::new(doc.text, doc.tokens, doc.outline, WrapperRules::Terraform)
@@ -43,7 +47,7 @@ pub(in crate::fmt) fn edits(doc: &TokenDocument) -> Vec<Edit> {
                     doc,
                     attribute: item,
                     equivalence: Equivalence::OfKind(&Value::Reference),
-                    joining: LineJoining::LikeTerraform,
+                    joining,
                 };
                 value.rewrite(remove_all_wrappers, &mut edits);
             }

@@ -218,10 +218,15 @@ impl OrderRules<'_> {
         let is_among_blocks = if is_block {
             !MAY_LEAD_ATTRIBUTES.contains(&name) || above.blocks != BlocksAbove::None
         } else {
-            above.blocks == BlocksAbove::Any && MAY_FOLLOW_BLOCKS.contains(&name)
+            above.blocks == BlocksAbove::Any && may_follow_blocks(name)
         };
         SortKey::unranked(if is_among_blocks { Blocks } else { Attributes })
     }
+}
+
+/// Checks whether an attribute may stay below nested blocks. One like `volume_tags` belongs next to `tags`.
+fn may_follow_blocks(name: &str) -> bool {
+    MAY_FOLLOW_BLOCKS.contains(&name) || name.ends_with("_tags") || name.ends_with("_labels")
 }
 
 impl SortKey {

@@ -30,7 +30,7 @@ pub(crate) fn regrouping(
         return None;
     }
 
-    let groups = find_groups(&parsed.expr, is_low)?;
+    let groups = find_groups(text, &parsed.expr, is_low)?;
     let edits = add_parentheses(text, parsed, &groups)?;
     Some(Fix::safe(
         "group the operands with parentheses; each operator in a row adds a level",
@@ -39,9 +39,9 @@ pub(crate) fn regrouping(
 }
 
 /// Returns the spans to put in parentheses, for the largest groups that make the depth low enough.
-fn find_groups(expr: &Expr<'_>, is_low: impl Fn(usize) -> bool) -> Option<Vec<Span>> {
+fn find_groups(text: &str, expr: &Expr<'_>, is_low: impl Fn(usize) -> bool) -> Option<Vec<Span>> {
     for group_size in GROUP_SIZES {
-        let mut grouper = ChainGrouper { group_size, groups: Vec::new() };
+        let mut grouper = ChainGrouper { text, group_size, groups: Vec::new() };
         if is_low(grouper.group(expr)) {
             return Some(grouper.groups);
         }
@@ -70,7 +70,7 @@ fn add_parentheses(text: &str, parsed: &ParsedExpr<'_>, groups: &[Span]) -> Opti
     Some(edits)
 }
 
-/// Returns the edits that put each parenthesis in a line of its own, if all groups span lines and
+/// Returns the edits that put each parenthesis in a line of its own, if each group spans or starts a line, and
 /// no comment would be separated from its operand.
 fn parentheses_on_own_lines(text: &str, groups: &[Span]) -> Option<Vec<Edit>> {
     let line_break = line_break(text);
@@ -78,11 +78,12 @@ fn parentheses_on_own_lines(text: &str, groups: &[Span]) -> Option<Vec<Edit>> {
 
     for &group in groups {
         let rest_of_line = text[group.end as usize..].lines().next()?;
-        if !spans_lines(text, group) || rest_of_line.contains(['#', '/']) {
+        let (_, line) = text[..group.start as usize].rsplit_once('\n')?;
+        let has_own_lines = spans_lines(text, group) || line.trim().is_empty();
+        if !has_own_lines || rest_of_line.contains(['#', '/']) {
             return None;
         }
 
-        let (_, line) = text[..group.start as usize].rsplit_once('\n')?;
         let indent = &line[..line.len() - line.trim_start().len()];
         let new_line = format!("{line_break}{indent}");
         edits.extend(Edit::around(group, format!("({new_line}"), format!("{new_line})")));
@@ -108,13 +109,15 @@ impl GroupedOperand {
 }
 
 /// Divides all chains in an expression into groups.
-struct ChainGrouper {
+struct ChainGrouper<'t> {
+    text: &'t str,
+    /// Maximum number of operands in a group.
     group_size: usize,
     /// The spans that get parentheses.
     groups: Vec<Span>,
 }
 
-impl ChainGrouper {
+impl ChainGrouper<'_> {
     /// Groups the chains in `expr`, and returns its new depth.
     fn group(&mut self, expr: &Expr<'_>) -> usize {
         let expr = expr.bare();
@@ -142,17 +145,36 @@ impl ChainGrouper {
         operands.reverse();
 
         while operands.len() > self.group_size {
-            let groups = operands.chunks(self.group_size);
+            let groups = self.split(&operands);
 
             // With one group and a single operand, as in `(a || b) || c`, the parentheses are redundant.
-            if operands.len() > self.group_size + 1 {
-                for group in groups.clone().filter(|group| group.len() > 1) {
+            if !matches!(groups[..], [_, [_]]) {
+                for group in groups.iter().filter(|group| group.len() > 1) {
                     self.groups.push(GroupedOperand::joined(group).span);
                 }
             }
-            operands = groups.map(GroupedOperand::joined).collect();
+            operands = groups.into_iter().map(GroupedOperand::joined).collect();
         }
         GroupedOperand::joined(&operands).depth
+    }
+
+    /// Divides `operands` into groups. Each ends where the author has ended a line, unless that line is too long.
+    fn split<'o>(&self, mut operands: &'o [GroupedOperand]) -> Vec<&'o [GroupedOperand]> {
+        let mut groups = Vec::new();
+        while operands.len() > self.group_size {
+            let ends_line = |&length: &usize| {
+                let gap =
+                    Span { start: operands[length - 1].span.end, end: operands[length].span.start };
+                spans_lines(self.text, gap)
+            };
+            let length = (2..=self.group_size).rfind(ends_line).unwrap_or(self.group_size);
+
+            let (group, rest) = operands.split_at(length);
+            groups.push(group);
+            operands = rest;
+        }
+        groups.push(operands);
+        groups
     }
 
     fn group_operand(&mut self, expr: &Expr<'_>) -> GroupedOperand {

@@ -102,7 +102,7 @@ impl ReadChecker<'_> {
 
         let replacement = schema_fit.replacement(path, Some(member));
         let diagnostic = schema_fit
-            .diagnose_deprecated(read.name_span, read.name, replacement.as_deref())
+            .diagnose_deprecated(read.name_span, member, replacement.as_deref())
             .label(format!("read from `{address}`"));
         self.context.report(read.attribute.file, diagnostic);
     }

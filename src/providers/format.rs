@@ -140,6 +140,8 @@ bitflags::bitflags! {
         const INHERITED = 1 << 14;
         /// It is the `id` that the older SDK adds to each type, and then rejects.
         const ADDED_BY_SDK = 1 << 15;
+        /// In a union of major versions, only the newest deprecates it. This flag is never stored.
+        const NEWLY_DEPRECATED = 1 << 16;
         /// The flags of a value that no output may show.
         const SECRET = Self::SENSITIVE.bits() | Self::WRITE_ONLY.bits() | Self::SECRET_IN_SOME.bits();
     }

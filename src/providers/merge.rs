@@ -34,13 +34,23 @@ impl VersionGap {
     }
 }
 
-/// Returns the union of two versions of a definition. Within a major version, the deprecations of `new` apply.
+/// Which deprecations a union of major versions has. Within a major version, those of the newer release always apply.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Deprecations {
+    /// Those of the newest release, which `terraform init` selects.
+    OfNewest,
+    /// Only those that all major versions agree on.
+    Common,
+}
+
+/// Returns the union of two versions of a definition.
 pub(super) fn merge(
     old: &Arc<SchemaMember>,
     new: &Arc<SchemaMember>,
     gap: VersionGap,
+    deprecations: Deprecations,
 ) -> Arc<SchemaMember> {
-    MemberMerger { gap, merged_bodies: HashMap::default() }.merge_members(old, new)
+    MemberMerger { gap, deprecations, merged_bodies: HashMap::default() }.merge_members(old, new)
 }
 
 /// Returns a member of a provider with the members that a variant adds to it, at any depth.
@@ -64,6 +74,7 @@ pub(super) fn with_additions(
 
 struct MemberMerger {
     gap: VersionGap,
+    deprecations: Deprecations,
     /// The results by the addresses of both bodies. The same bodies can occur thousands of times in a definition.
     merged_bodies: HashMap<[*const MemberBody; 2], Arc<MemberBody>>,
 }
@@ -159,9 +170,15 @@ impl MemberMerger {
     fn merge_flags(&self, old: &SchemaMember, new: &SchemaMember) -> Flags {
         let in_both = old.flags & new.flags;
         let permissions = (old.flags | new.flags) & PERMISSIONS;
-        let deprecation = match self.gap {
-            VersionGap::SameMajor => new.flags & Flags::DEPRECATED,
-            VersionGap::DifferentMajors => Flags::empty(),
+        let deprecation = match (self.gap, self.deprecations) {
+            _ if !new.is(Flags::DEPRECATED) => Flags::empty(),
+            (VersionGap::SameMajor, _) => new.flags & (Flags::DEPRECATED | Flags::NEWLY_DEPRECATED),
+            (_, Deprecations::OfNewest)
+                if !in_both.contains(Flags::DEPRECATED) || new.is(Flags::NEWLY_DEPRECATED) =>
+            {
+                Flags::DEPRECATED | Flags::NEWLY_DEPRECATED
+            }
+            _ => Flags::empty(),
         };
         in_both | permissions | deprecation
     }

@@ -8,10 +8,10 @@
 
 use super::choice::choose_built_in;
 use super::definition_cache::DefinitionCache;
-use super::merge::{VersionGap, merge, with_additions};
+use super::merge::{Deprecations, VersionGap, merge, with_additions};
 use super::release::{ReleaseDefinitions, SchemaRelease};
 use super::saved::{Descriptions, SavedFiles};
-use super::{DefinitionKind, SchemaMember, builtin, is_misspelled, registry, replacements};
+use super::{DefinitionKind, Flags, SchemaMember, builtin, is_misspelled, registry, replacements};
 use crate::db::Files;
 use crate::diagnostic::omission::{SchemaLabel, SchemaSource};
 use crate::version::{Version, VersionConstraint};
@@ -63,6 +63,9 @@ pub(crate) struct ProviderSchema {
     pub(super) previous_major: Option<Arc<SchemaRelease>>,
     /// A release of the major version after the `releases`.
     pub(super) next_major: Option<Arc<SchemaRelease>>,
+    deprecations: Deprecations,
+    /// The cached result of [`Self::with_newest_deprecations`].
+    deprecating: OnceLock<Arc<Self>>,
     /// The built-in schema that a module without constraints gets.
     unconstrained: OnceLock<Option<Arc<Self>>>,
     /// The cached result of [`builtin::keeps_types`].
@@ -87,10 +90,32 @@ impl ProviderSchema {
             releases,
             previous_major: None,
             next_major: None,
+            deprecations: Deprecations::Common,
+            deprecating: OnceLock::new(),
             unconstrained: OnceLock::new(),
             keeps_types: OnceLock::new(),
             cache: DefinitionCache::default(),
         }
+    }
+
+    /// Returns the same schema, but with everything that its newest release deprecates.
+    pub(crate) fn with_newest_deprecations(&self) -> Arc<Self> {
+        Arc::clone(self.deprecating.get_or_init(|| {
+            Arc::new(Self {
+                is_of_variant: self.is_of_variant,
+                additions: self.additions,
+                may_be_newer: self.may_be_newer,
+                is_at_oldest_release: self.is_at_oldest_release,
+                previous_major: self.previous_major.clone(),
+                next_major: self.next_major.clone(),
+                deprecations: Deprecations::OfNewest,
+                ..Self::new(self.releases.clone(), self.fit, self.label.source.clone())
+            })
+        }))
+    }
+
+    pub(crate) fn newest_version(&self) -> &Version {
+        &self.newest().version
     }
 
     pub(super) fn oldest(&self) -> &SchemaRelease {
@@ -161,10 +186,19 @@ impl ProviderSchema {
 
     /// Returns the label for deprecations, which come from the newest release of a major version.
     pub(crate) fn newest_label(&self) -> SchemaLabel {
-        if !self.fit.is_older() {
-            return self.label.clone();
-        }
+        if self.fit.is_older() { self.label_of_newest_release() } else { self.label.clone() }
+    }
 
+    /// Returns the label for the deprecation of a `member`.
+    pub(crate) fn label_of_deprecation(&self, member: &SchemaMember) -> SchemaLabel {
+        if member.is(Flags::NEWLY_DEPRECATED) {
+            self.label_of_newest_release()
+        } else {
+            self.newest_label()
+        }
+    }
+
+    fn label_of_newest_release(&self) -> SchemaLabel {
         let newest = self.newest();
         SchemaLabel {
             address: newest.address.clone(),
@@ -201,7 +235,8 @@ impl ProviderSchema {
         }
 
         for (major, older) in newest_first {
-            union = merge(&older, &union, VersionGap::between(major, later_major));
+            union =
+                merge(&older, &union, VersionGap::between(major, later_major), self.deprecations);
             later_major = major;
         }
         Some(union)

@@ -27,6 +27,8 @@ pub(crate) struct ModuleRequirements {
     pub(crate) provider_addresses: BTreeMap<String, Option<String>>,
     /// The version constraints that are known and valid.
     pub(crate) demands: Vec<VersionDemand>,
+    /// Whether another constraint is computed or invalid, or may be in a file with a syntax error.
+    pub(crate) has_unknown_constraint: bool,
     /// The constraints in `compatible_with`, which only OpenTofu 1.12 and later read.
     pub(crate) compatible_with: VersionConstraint,
     /// The local names in called modules to which a call passes a provider with a different name, such as
@@ -189,6 +191,7 @@ impl ModuleRequirements {
         let mut constraints = ConstraintCollector::default();
         for file in files {
             requirements.add_provider_names(file);
+            requirements.has_unknown_constraint |= file.is_broken();
             constraints.add_file(file);
 
             for constraint in file.opentofu_versions.iter().filter_map(VersionText::constraint) {
@@ -221,7 +224,10 @@ impl ModuleRequirements {
     }
 
     fn add_demand(&mut self, LocalConstraint { name, version, file }: &LocalConstraint<'_>) {
-        let Some(constraint) = version.constraint() else { return };
+        let Some(constraint) = version.constraint() else {
+            self.has_unknown_constraint = true;
+            return;
+        };
         self.demands.push(VersionDemand {
             address: self.address(name),
             constraint,

@@ -153,9 +153,11 @@ impl<'m> SchemaBinder<'m> {
             _ => local_name,
         };
 
+        let is_deprecated = self.schema_bindings.deprecated_types.contains_key(&position);
         let mut checker = BodyChecker {
             override_role,
             is_validated: &|| *is_validated,
+            deprecated_type: is_deprecated.then_some(&member),
             ..BodyChecker::new(
                 self,
                 block,

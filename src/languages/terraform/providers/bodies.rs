@@ -71,6 +71,8 @@ pub(super) struct BodyChecker<'a, 'm> {
     pub(super) schema_fit: &'a SchemaFit,
     /// The index of `schema_fit` in [`super::SchemaBindings`], which each [`MemberBinding`] stores.
     pub(super) schema_fit_index: usize,
+    /// The definition of the block's type, if that's reported as deprecated.
+    pub(super) deprecated_type: Option<&'a SchemaMember>,
     /// The address of the block, for the list of arguments that are not checked.
     pub(super) address: &'a str,
     pub(super) override_role: OverrideRole,
@@ -121,6 +123,7 @@ impl<'a, 'm> BodyChecker<'a, 'm> {
             document: block.document(),
             schema_fit,
             schema_fit_index,
+            deprecated_type: None,
             address,
             override_role: OverrideRole::Unaffected,
             is_validated: &|| true,
@@ -263,7 +266,11 @@ impl<'a, 'm> BodyChecker<'a, 'm> {
     /// Checks whether a member of the current body is deprecated in the version in use. If that version may lack
     /// the replacement, records the member as unchecked and returns `false`.
     fn confirm_deprecation(&mut self, member: &SchemaMember) -> bool {
-        if !member.is(Flags::DEPRECATED) {
+        // A deprecated type is one problem, apart from the arguments that were deprecated long before it.
+        let is_part_of_type = self.deprecated_type.is_some_and(|definition| {
+            !definition.is(Flags::NEWLY_DEPRECATED) || member.is(Flags::NEWLY_DEPRECATED)
+        });
+        if !member.is(Flags::DEPRECATED) || is_part_of_type {
             return false;
         }
 
@@ -312,7 +319,10 @@ impl<'a, 'm> BodyChecker<'a, 'm> {
                 &member.name,
                 replacement.as_deref(),
             );
-            self.report_item(&member.name, self.schema_fit.with_newest_schema(diagnostic));
+            self.report_item(
+                &member.name,
+                self.schema_fit.with_deprecating_schema(diagnostic, member),
+            );
         }
     }
 

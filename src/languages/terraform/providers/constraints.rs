@@ -8,9 +8,12 @@
 use super::runs::RefusedLocks;
 use super::runs::{RootRun, RootRuns};
 use super::{LockedProviders, ModuleProviders};
-use crate::languages::terraform::model::{ModuleRequirements, callers, reachable_directories};
+use crate::languages::terraform::model::{
+    Module, ModuleRequirements, callers, reachable_directories,
+};
 use crate::providers::{CORE, NoSchema};
-use crate::version::{VersionConstraint, VersionOperator};
+use crate::version::{Version, VersionConstraint, VersionOperator};
+use std::path::PathBuf;
 
 impl ModuleProviders<'_> {
     /// Returns the distinct constraints for a provider in all the ways in which the module is run.
@@ -55,6 +58,32 @@ impl ModuleProviders<'_> {
             return guessed_constraints;
         }
         constraints
+    }
+
+    /// Checks whether some run with one of the `constraints` gets at least this `release` of a provider, and no other
+    /// constraint may hold it back.
+    pub(super) fn selects(
+        &self,
+        name: &str,
+        release: &Version,
+        constraints: &[VersionConstraint],
+    ) -> bool {
+        let Self { module, files, .. } = *self;
+        let address = module.requirements.address(name);
+        let reaches = |constraint: &VersionConstraint| constraint.lowest_from(release).is_some();
+        if !constraints.iter().any(reaches) {
+            return false;
+        }
+
+        let is_unknown = |directory: PathBuf| {
+            let caller = files.get::<Module>(&directory);
+            let runs = files.get::<RootRuns>(&directory);
+            !caller.is_complete
+                || caller.requirements.remapped_names.iter().any(|remapped| remapped == name)
+                || runs.runs.iter().any(RootRun::has_unknown_constraint)
+        };
+        !reachable_directories(&module.directory, |child| callers(child, files)).any(is_unknown)
+            && self.nearest_ancestor_constraint(&address).is_none_or(|above| reaches(&above))
     }
 
     fn refused_locks(&self, address: &str) -> RefusedLocks {

@@ -77,17 +77,27 @@ impl SchemaFit {
             name,
             replacement.as_deref(),
         );
-        Some(self.with_newest_schema(diagnostic))
+        Some(self.with_deprecating_schema(diagnostic, definition))
     }
 
     /// Returns the diagnostic for a deprecated attribute.
     pub(crate) fn diagnose_deprecated(
         &self,
         span: Span,
-        name: &str,
+        attribute: &SchemaMember,
         replacement: Option<&str>,
     ) -> Diagnostic {
         let advice = deprecated_attribute::advice(replacement);
-        self.with_newest_schema(deprecated_attribute::attribute(span, name, &advice))
+        let diagnostic = deprecated_attribute::attribute(span, &attribute.name, &advice);
+        self.with_deprecating_schema(diagnostic, attribute)
+    }
+
+    /// Appends the name of the schema that deprecates a `member` to its diagnostic.
+    pub(super) fn with_deprecating_schema(
+        &self,
+        diagnostic: Diagnostic,
+        member: &SchemaMember,
+    ) -> Diagnostic {
+        self.with_schema(diagnostic, &self.provider.label_of_deprecation(member))
     }
 }

@@ -299,7 +299,7 @@ impl<'a> SchemaCursor<'a> {
             }
         }
         if member.is(Flags::DEPRECATED) && self.deprecation.is_none() {
-            self.record_deprecation(member, name, span);
+            self.record_deprecation(member, span);
         }
 
         self.member = member;
@@ -326,7 +326,7 @@ impl<'a> SchemaCursor<'a> {
     }
 
     /// Records the deprecation of the `member` at the end of the current path.
-    fn record_deprecation(&mut self, member: &SchemaMember, name: &str, span: Span) {
+    fn record_deprecation(&mut self, member: &SchemaMember, span: Span) {
         if !self.schema_fit.should_report_deprecation(&self.path, member) {
             let reason = self.schema_fit.uncertain_deprecation_limit();
             self.unchecked.push((self.format_reference(&self.path), reason));
@@ -334,7 +334,7 @@ impl<'a> SchemaCursor<'a> {
         }
 
         let replacement = self.schema_fit.replacement(&self.path, Some(member));
-        let deprecation = self.schema_fit.diagnose_deprecated(span, name, replacement.as_deref());
+        let deprecation = self.schema_fit.diagnose_deprecated(span, member, replacement.as_deref());
         self.deprecation = Some(self.about_part(&self.path, deprecation));
     }
 

@@ -64,6 +64,10 @@ impl RootRun {
         self.modules.iter().flat_map(|module| &module.demands)
     }
 
+    pub(super) fn has_unknown_constraint(&self) -> bool {
+        self.modules.iter().any(|module| module.has_unknown_constraint)
+    }
+
     /// Returns the versions of a provider that all modules of the run allow.
     pub(super) fn allowed_versions(&self, address: &str) -> VersionConstraint {
         let mut allowed = VersionConstraint::default();

@@ -160,7 +160,14 @@ impl<'m> ModuleProviders<'m> {
                 common_schema.as_ref().ok(),
             );
         }
-        (common_schema, constraints)
+
+        let with_deprecations = |schema: Arc<ProviderSchema>| {
+            let is_newest_selected = schema.spans_majors()
+                && self.catalog.upgrade(address).is_none()
+                && self.selects(name, schema.newest_version(), &constraints);
+            if is_newest_selected { schema.with_newest_deprecations() } else { schema }
+        };
+        (common_schema.map(with_deprecations), constraints)
     }
 
     /// Records a [`SingleVersion`] for each constraint whose schema is neither the common schema nor recorded yet.

@@ -68,8 +68,7 @@ fn check_argument_value(
 
     if member.is(Flags::DEPRECATED) && !value.is_null() {
         let replacement = member.replacement.as_deref();
-        let deprecation =
-            schema_fit.diagnose_deprecated(argument.name_span(), &member.name, replacement);
+        let deprecation = schema_fit.diagnose_deprecated(argument.name_span(), member, replacement);
         evaluator.report_in_argument(argument, TypeProblem::mistake(deprecation));
     }
 }

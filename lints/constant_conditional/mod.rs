@@ -11,11 +11,13 @@
 //! | --- | --- |
 //! | [`places`] | finds the conditionals, directives and filters that a constant decides |
 //! | [`fixes`], [`template_edits`] | replace them with the code that is used |
+//! | [`decided_values`] | finds the other values that a literal decides, like `a && false` |
 //! | [`useless_tests`] | finds the tests of a value that every value passes |
 //! | [`rootform`], [`template_files`] | apply these checks to Rootform sources and to the files of `templatefile` |
 
 pub(crate) mod messages;
 
+mod decided_values;
 mod fixes;
 mod places;
 mod rootform;
@@ -69,9 +71,10 @@ fn check(expressions: Expressions<'_>, file_type: FileType, out: &mut Vec<Diagno
     }
 
     expressions.visit_trees_with(CONDITION_WORDS, |tree| {
-        let document = expressions.document;
+        let (document, start) = (expressions.document, out.len());
         out.extend(check_condition_attribute(document, tree));
         diagnose_conditions(document, tree, &mut |_, diagnostic| out.push(diagnostic));
+        out.extend(decided_values::check(tree, &out[start..]));
         out.extend(useless_tests::find(tree).iter().map(UselessTest::diagnostic));
     });
 }

@@ -6,7 +6,6 @@
 use super::places::visit_constant_conditions;
 use super::{NAME, useless_tests};
 use crate::diagnostic::Diagnostic;
-use crate::id::FileId;
 use crate::languages::terraform::pass::ModuleContext;
 use crate::semantic::condition::{Observation, review_except_null_guards, visit_conditions};
 use crate::semantic::types::TemplateFile;
@@ -20,7 +19,7 @@ pub(super) fn check(context: &ModuleContext<'_>) {
     let mut checked_templates = HashSet::default();
 
     context.visit_first_arguments("templatefile", &mut |file, span| {
-        if let Some(path) = find_template(context, file, span)
+        if let Some(path) = context.template_at(file, span)
             && checked_templates.insert(path)
         {
             for diagnostic in check_template(&context.files().get(path), path, span) {
@@ -28,24 +27,6 @@ pub(super) fn check(context: &ModuleContext<'_>) {
             }
         }
     });
-}
-
-/// Returns the file that inference has read for the path at `span`, unless that path depends on the inputs.
-fn find_template<'a>(context: &ModuleContext<'a>, file: FileId, span: Span) -> Option<&'a Path> {
-    let declaration = context.declaration_at(file, span)?;
-    let value = context.type_at(file, span);
-    let name = Path::new(value.as_path()?).file_name()?;
-
-    let mut paths = context
-        .typing()
-        .read_files
-        .iter()
-        .filter(|(reader, path)| *reader == declaration.id && path.ends_with(name))
-        .map(|(_, path)| path.as_path());
-
-    // One declaration can read several files with the same name.
-    let first_path = paths.next()?;
-    if paths.all(|path| path == first_path) { Some(first_path) } else { None }
 }
 
 /// Returns a diagnostic at `argument` for each constant condition in the template at `path`.

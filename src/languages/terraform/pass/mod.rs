@@ -33,15 +33,18 @@ use crate::languages::lint_files::migrations::Migration;
 use crate::languages::terraform::guards::GuardContext;
 use crate::languages::terraform::model::ModuleFile;
 use crate::languages::terraform::tool::Toolchain;
+use crate::languages::terraform::tool::old_releases::has_quoted_type;
 use crate::providers::SchemaMember;
 use crate::semantic::types::Type;
 use crate::span::Span;
 use crate::syntax::document::Node;
 use crate::syntax::parse::first_argument;
 use crate::syntax::reach::visit_parts;
+use crate::version::MinorRelease;
 use policies::ModulePolicies;
 use std::cell::{Cell, RefCell};
 use std::ops::Deref;
+use std::path::Path;
 use std::sync::Arc;
 
 /// The function with which a lint checks a module.
@@ -275,6 +278,31 @@ impl<'a> ModuleContext<'a> {
     /// Checks whether the module asks for Terraform before 0.12.
     pub(crate) fn is_before_0_12(&self) -> bool {
         legacy::is_untyped(self.module, self.files())
+    }
+
+    /// Like [`Self::is_before_0_12`], but also for a module that only shows it by a type in quotes.
+    pub(crate) fn may_be_for_0_11(&self) -> bool {
+        self.is_before_0_12()
+            || has_quoted_type(&self.module.directory, self.files())
+            || self.toolchain().is_before(MinorRelease::new(0, 12))
+    }
+
+    /// Returns the template that inference has read for the path at `span`, unless that path depends on the inputs.
+    pub(crate) fn template_at(&self, file: FileId, span: Span) -> Option<&'a Path> {
+        let declaration = self.declaration_at(file, span)?;
+        let value = self.type_at(file, span);
+        let name = Path::new(value.as_path()?).file_name()?;
+
+        let mut paths = self
+            .typing()
+            .read_files
+            .iter()
+            .filter(|(reader, path)| *reader == declaration.id && path.ends_with(name))
+            .map(|(_, path)| path.as_path());
+
+        // One declaration can read several files with the same name.
+        let first_path = paths.next()?;
+        paths.all(|path| path == first_path).then_some(first_path)
     }
 
     /// Registers `fixer`, which is called once all diagnostics of the lint are known, including any that the

@@ -15,11 +15,16 @@ use std::path::Path;
 /// quotes, which no version since 0.15 accepts.
 pub(crate) fn may_be_for_0_11(path: &Path, report: &FileReport, files: Files<'_>) -> bool {
     report.file_type.semantics() == Semantics::Terraform
-        && files.get::<ModuleTypeSyntax>(parent(path)).has_quoted_type
+        && has_quoted_type(parent(path), files)
         && hcl1::is_valid(&report.text)
 }
 
-/// The cached answer to whether the module in a directory has a type in quotes, such as `"string"`.
+/// Checks whether the module in a `directory` has a type in quotes, such as `"string"`.
+pub(crate) fn has_quoted_type(directory: &Path, files: Files<'_>) -> bool {
+    files.get::<ModuleTypeSyntax>(directory).has_quoted_type
+}
+
+/// The cached result of [`has_quoted_type`].
 #[derive(PartialEq, Eq)]
 struct ModuleTypeSyntax {
     has_quoted_type: bool,

@@ -26,6 +26,12 @@ pub(crate) fn deprecated_provider_type(
     Diagnostic::new(NAME, span, deprecated(noun, name, &advice(successor)))
 }
 
+/// Reports the requirement of a `provider` that is no longer maintained, and that nothing uses.
+pub(super) fn archived_provider(span: Span, provider: &str) -> Diagnostic {
+    Diagnostic::new(NAME, span, format!("{provider} is archived, and nothing here uses it"))
+        .help("remove it, so that it is no longer downloaded")
+}
+
 /// Reports a `noun`, such as "data source", whose whole `provider` is no longer maintained.
 pub(super) fn archived_type(span: Span, noun: &str, name: &str, provider: &str) -> Diagnostic {
     Diagnostic::new(NAME, span, deprecated(noun, name, &format!("{provider} is archived")))

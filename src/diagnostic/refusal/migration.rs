@@ -16,6 +16,8 @@ pub(crate) enum MigrationRefusal {
     Item { name: String, problem: ItemProblem },
     #[error("the test `{file_name}` {problem}")]
     Test { file_name: String, problem: TestProblem },
+    #[error(transparent)]
+    Template(#[from] TemplateProblem),
     #[error("the changes would overlap")]
     OverlappingEdits,
     #[error("an earlier fix also changes this code")]
@@ -88,6 +90,41 @@ pub(crate) enum MigrationRefusal {
     MayHaveNewValue { root: String, major: u64 },
     #[error("the value can also come from something other than that resource")]
     OtherOrigin,
+}
+
+/// What keeps a data source of the `template` provider from being replaced.
+#[derive(Clone, PartialEq, Eq, Debug, Error)]
+pub(crate) enum TemplateProblem {
+    #[error("the module may be for Terraform 0.11, which has no `templatefile`")]
+    OldTerraform,
+    #[error("a local value cannot have `{name}`")]
+    OtherArgument { name: String },
+    #[error("the template is not read with `file`")]
+    Inline,
+    #[error("the template depends on inputs, or cannot be read")]
+    Unreadable,
+    #[error("the names in `vars` are not known")]
+    UnknownVariables,
+    #[error("`templatefile` rejects a name in `vars`")]
+    InvalidName,
+    #[error("the template uses a variable that `vars` does not set")]
+    MissingVariable,
+    #[error("`templatefile` treats the `{code}` in the template differently")]
+    RenderedDifferently { code: &'static str },
+    #[error("`templatefile` would drop the template's byte order mark")]
+    ByteOrderMark,
+    #[error("the template is one interpolation, for which `templatefile` may not return a string")]
+    NotAString,
+    #[error("other code uses more of the data source than `rendered`")]
+    OtherUse,
+    #[error("the result of `templatefile` could be sensitive, which `{address}` may not accept")]
+    WouldBeSensitive { address: String },
+    #[error("a test mocks the data source")]
+    Mocked,
+    #[error("`cloudinit_config` treats an empty `content_type` differently")]
+    EmptyContentType,
+    #[error("the data source selects its provider with `provider`")]
+    ExplicitProvider,
 }
 
 /// The result of a migration, as the subject of a sentence.

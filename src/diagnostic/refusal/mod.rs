@@ -12,7 +12,8 @@ pub(crate) use housekeeping::{
     PublicationSign, RemovalRefusal, TypeRefusal, VariableSetter, VersionRefusal,
 };
 pub(crate) use migration::{
-    ItemProblem, MigrationRefusal, NewForm, TestProblem, UpgradeRefusal, WaitReason,
+    ItemProblem, MigrationRefusal, NewForm, TemplateProblem, TestProblem, UpgradeRefusal,
+    WaitReason,
 };
 
 use super::program::CommandAdvice;

@@ -102,6 +102,11 @@ impl MigrationFixer<'_> {
         Ok(())
     }
 
+    /// Checks whether a test mocks or overrides a resource.
+    pub(super) fn is_mocked(&self, resource: &Declaration) -> MigrationResult<bool> {
+        Ok(!self.mocks_of(resource)?.is_empty())
+    }
+
     /// Returns the mocks of a resource. Refuses if a file that may have such a mock cannot be read.
     fn mocks_of(&self, resource: &Declaration) -> MigrationResult<Vec<ResourceMock<'_>>> {
         let type_name = resource.symbol.type_name().unwrap_or_default();

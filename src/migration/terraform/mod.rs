@@ -28,6 +28,7 @@ mod patch;
 mod renamed_type;
 mod split;
 mod target;
+mod templates;
 mod test_files;
 mod use_edits;
 mod use_index;

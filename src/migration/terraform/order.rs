@@ -31,6 +31,10 @@ impl<'a> DependentsGraph<'a> {
         Self { context, direct_dependents }
     }
 
+    pub(super) fn direct_dependents(&self, declaration: &Declaration) -> &[&'a Declaration] {
+        &self.direct_dependents[declaration.id]
+    }
+
     /// Returns the declarations that depend on a declaration, directly or indirectly.
     pub(super) fn transitive_dependents(&self, declaration: &Declaration) -> Vec<&'a Declaration> {
         let mut dependents = Vec::new();

@@ -52,6 +52,9 @@ enum SettingsOutcome<'a> {
 impl<'a> MigrationFixer<'a> {
     /// Returns the changes that migrate a target, or the reason why it has no fix.
     pub(super) fn patch(&self, target: &FixTarget<'a>) -> MigrationResult<MigrationPatch> {
+        if let Some(patch) = self.patch_archived_type(target) {
+            return patch;
+        }
         if target.block.is_json() {
             return Err(if target.built_in_migrations.is_empty() {
                 MigrationError::NoMigration

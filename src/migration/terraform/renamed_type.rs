@@ -15,6 +15,7 @@ use crate::migration::setting::BlockSetting;
 use crate::providers::DefinitionKind;
 use crate::semantic::types::CollectionKind;
 use crate::span::Span;
+use crate::syntax::document::Node;
 use crate::syntax::parse::builtin_call;
 use crate::syntax::reach::visit_parts;
 use std::sync::Arc;
@@ -37,11 +38,29 @@ impl<'a> MigrationFixer<'a> {
             self.wrap_former_sets(target, data_source, &new_type, &mut edits)?;
         }
 
-        let label = target.block.label().or_unusual_form(target.block)?;
+        self.rename_type(data_source, target.block, &new_type, edits)
+    }
+
+    /// Returns the patch with the `edits`, and with the new type in the `block` of a data source and in all references.
+    pub(super) fn rename_type(
+        &self,
+        data_source: &Declaration,
+        block: Node<'_>,
+        new_type: &str,
+        mut edits: EditsByFile,
+    ) -> MigrationResult<MigrationPatch> {
+        let new_labels = [new_type, data_source.symbol.name()];
+        if let Some(existing) = self.context.module.find_by_names(SymbolKind::Data, &new_labels) {
+            let address = existing.symbol.address.to_string();
+            let refusal = MigrationRefusal::AddressInUse { address };
+            return Err(MigrationError::at(existing.file, existing.header, refusal));
+        }
+
+        let label = block.label().or_unusual_form(block)?;
         let mut places = self.type_references(data_source)?;
-        places.push((data_source.file, target.block.document().without_quotes(label.span)));
+        places.push((data_source.file, block.document().without_quotes(label.span)));
         for (file, span) in places {
-            self.add_edits(&mut edits, file, [Edit::replace(span, &new_type)])?;
+            self.add_edits(&mut edits, file, [Edit::replace(span, new_type)])?;
         }
 
         self.joint_patch(format!("rename it to `{new_type}`"), edits)
@@ -60,13 +79,6 @@ impl<'a> MigrationFixer<'a> {
         if !is_in_provider {
             let refusal = MigrationRefusal::MissingInProvider { name: new_type.to_owned() };
             return Err(MigrationError::new(refusal));
-        }
-
-        let new_labels = [new_type, declaration.symbol.name()];
-        if let Some(existing) = self.context.module.find_by_names(SymbolKind::Data, &new_labels) {
-            let address = existing.symbol.address.to_string();
-            let refusal = MigrationRefusal::AddressInUse { address };
-            return Err(MigrationError::at(existing.file, existing.header, refusal));
         }
         Ok(())
     }

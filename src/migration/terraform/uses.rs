@@ -210,13 +210,13 @@ impl MigrationFixer<'_> {
     }
 
     /// Returns the selections that may contain the type of a resource.
-    fn uses_of_type(&self, resource: &Declaration) -> MigrationResult<Rc<NameUses>> {
+    pub(super) fn uses_of_type(&self, resource: &Declaration) -> MigrationResult<Rc<NameUses>> {
         let type_name = resource.symbol.type_name().unwrap_or_default();
         self.uses.search(type_name, self.context.sources())
     }
 
     /// Refuses if a place is in a test that runs other modules, where an address may belong to those modules.
-    fn check_not_in_tests_of_other_modules(
+    pub(super) fn check_not_in_tests_of_other_modules(
         &self,
         places: &[(FileId, Span)],
     ) -> MigrationResult<()> {

@@ -81,6 +81,11 @@ impl TemplateFile {
         self.line_and_column(self.span_in_heredoc(span))
     }
 
+    /// Checks whether it consists of one interpolation, like `${port}`, whose value is then the result.
+    pub(crate) const fn is_one_interpolation(&self) -> bool {
+        self.is_one_interpolation
+    }
+
     /// Infers its expressions, for a scope that observes them.
     pub(crate) fn visit(&self, scope: &mut dyn InferenceScope) {
         if let Ok(Some(tree)) = &self.tree {

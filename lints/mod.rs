@@ -98,6 +98,7 @@ pub(crate) mod overlapping_rules;
 pub(crate) mod own_owner_reference;
 pub(crate) mod pattern_mismatch;
 pub(crate) mod prefix_without_match;
+pub(crate) mod quoted_literal;
 pub(crate) mod quoted_reference;
 pub(crate) mod redundant_comparison;
 pub(crate) mod redundant_conditional;
@@ -308,6 +309,7 @@ catalog! {
     // style
     interpolation_only + messages
     redundant_parentheses + messages
+    quoted_literal + messages
     double_negation
     redundant_conditional
     mixed_logical_operators

@@ -141,12 +141,7 @@ pub(crate) fn replacement_without_deprecation(span: Span) -> Diagnostic {
 /// Reports a `replaced_by` that names a block.
 pub(crate) fn block_as_replacement(span: Span, name: &str) -> Diagnostic {
     error(span, format!("expected an attribute for `replaced_by`, found block `{name}`"))
-        .help(deprecation_help(name))
-}
-
-/// Returns the help for a `replaced_by` with a block, which only the message of a deprecation can name.
-pub(crate) fn deprecation_help(successor: &str) -> String {
-    format!("write `deprecated = \"use {successor}\"` instead")
+        .help(format!("write `deprecated = \"use {name}\"` instead"))
 }
 
 // Conditions.

@@ -1,6 +1,6 @@
 __schema = "pool.schema.hcl"
 
-workers = "64"
+workers = 64
 name    = "größe"
 hosts   = ["a", "b", "a"]
 key     = "correct horse"

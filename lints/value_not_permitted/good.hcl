@@ -1,5 +1,5 @@
 __schema = "upstream.schema.hcl"
 
 balance  = "least-requests"
-replicas = "3"
+replicas = 3
 tier     = "gold"

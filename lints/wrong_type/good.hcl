@@ -1,10 +1,10 @@
 __schema = "service.schema.hcl"
 
-port    = "8080"
+port    = 8080
 name    = 1
-enabled = "true"
+enabled = true
 hosts   = ["a", 1]
-weights = { a = 1, b = "2" }
+weights = { a = 1, b = 2 }
 span    = [1, 2]
 owner   = { team = "net" }
 key     = pick(secrets)

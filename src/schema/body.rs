@@ -144,11 +144,8 @@ pub(crate) struct DeclaredReplacement {
 }
 
 /// Adds the name of a `replacement` to a deprecation `message` that lacks it.
-pub(super) fn with_replacement<'m>(
-    message: &'m str,
-    replacement: Option<&DeclaredReplacement>,
-) -> Cow<'m, str> {
-    let Some(DeclaredReplacement { name, .. }) = replacement else { return message.into() };
+pub(super) fn with_replacement<'m>(message: &'m str, replacement: Option<&str>) -> Cow<'m, str> {
+    let Some(name) = replacement else { return message.into() };
     match message.trim().trim_end_matches('.') {
         "" => format!("use `{name}` instead").into(),
         reason if find_word(reason, name).is_none() => {
@@ -383,6 +380,11 @@ impl Block {
     /// Returns the location of the declaration.
     pub(super) fn origin(&self) -> Option<Origin> {
         self.rules.as_ref()?.origin
+    }
+
+    /// Returns the block type in its `replaced_by`.
+    pub(super) fn replacement(&self) -> Option<&str> {
+        Some(&self.rules.as_ref()?.replacement.as_ref()?.value)
     }
 
     /// Returns the message of `deprecated`, if the block type is deprecated.

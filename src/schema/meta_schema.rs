@@ -134,6 +134,7 @@ fn items_of_block_header(label: BodyId, body: BodyId) -> Vec<Item> {
         optional("unique_labels", SchemaType::Bool),
         optional("deprecated", SchemaType::String),
         optional("deprecated_since", list_of_strings()),
+        optional("replaced_by", SchemaType::String),
         optional("description", SchemaType::String),
         block("label", &["name"], ANY_NUMBER, label),
         block("body", &[], AT_MOST_ONE, body),

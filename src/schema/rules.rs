@@ -158,6 +158,8 @@ pub(crate) struct BlockRules {
     pub(crate) unique_labels: Option<Located<()>>,
     /// Deprecation message.
     pub(crate) deprecated: Option<Located<String>>,
+    /// What `replaced_by` says about the deprecated type.
+    pub(crate) replacement: Option<Located<String>>,
     /// Description of the blocks.
     pub(crate) description: Option<String>,
     /// Location of the minimum count.

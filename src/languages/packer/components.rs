@@ -41,6 +41,13 @@ pub(super) fn check<'a>(checker: &mut TableChecker<'a>, block: TableItem<'a>) {
 
     report_deprecated_component(checker, block, label);
     checker.check_deprecations_in(block, body(settings));
+    for item in block.children() {
+        if let Some(rules) =
+            body(settings).attribute(item.name()).and_then(|it| it.rules.as_deref())
+        {
+            checker.check_quotes(item, &rules.of.constraint());
+        }
+    }
 
     let mut diagnostics = check_against_schema(checker, block, settings);
     diagnostics.extend(check_values(checker, block, settings));

@@ -8,7 +8,7 @@ use crate::schema::evaluate::place;
 use crate::schema::rules::AttributeRules;
 use crate::schema::types::SchemaType;
 use crate::schema::types::fit::Step;
-use crate::semantic::types::{Marks, PathKey, Type, convert};
+use crate::semantic::types::{Marks, PathKey, Type, convert, find_quoted_literals};
 use crate::span::Span;
 use crate::syntax::document::{Document, ValueRef};
 use crate::version::VersionConstraint;
@@ -58,6 +58,7 @@ impl<'a> TableChecker<'a> {
             rules.of.constraint()
         };
         self.expect(attribute, &expected);
+        self.check_quotes(attribute, &expected);
 
         match attribute.name() {
             "default" => self.validate_default(attribute, &expected),
@@ -68,6 +69,20 @@ impl<'a> TableChecker<'a> {
                 self.report_invalid(attribute, "a list without `null`");
             }
             _ => {}
+        }
+    }
+
+    /// Reports the numbers and Booleans in an attribute that only have quotes for the `expected` type to remove.
+    pub(crate) fn check_quotes(&mut self, attribute: TableItem<'a>, expected: &Type) {
+        let Some(value) = attribute.value() else { return };
+        let diagnostics = find_quoted_literals(attribute.node.document(), value, expected);
+
+        let is_secret = || {
+            let is_flagged = |block: TableItem<'_>| block.attribute("sensitive").is_some();
+            attribute.name() == "default" && attribute.parent().is_some_and(is_flagged)
+        };
+        if !diagnostics.is_empty() && !self.has_user_schema[attribute.file] && !is_secret() {
+            self.report_in(attribute.file, diagnostics);
         }
     }
 

@@ -205,6 +205,9 @@ impl SchemaBundler<'_> {
             self.out.set("unique_labels", "true");
         }
         self.write_deprecation(rules.deprecated.as_ref());
+        if let Some(replacement) = &rules.replacement {
+            self.out.set("replaced_by", &in_quotes(&replacement.value));
+        }
         self.write_description(rules.description.as_deref());
 
         if rules.labels.iter().any(needs_label_block) {

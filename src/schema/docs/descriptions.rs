@@ -19,6 +19,7 @@ pub(super) fn describe_replaced_attribute(
     rules: &AttributeRules,
     replacement: Option<&DeclaredReplacement>,
 ) -> String {
+    let replacement = replacement.map(|replacement| &*replacement.name);
     let deprecation =
         rules.deprecated.as_ref().map(|message| with_replacement(&message.value, replacement));
     let mut sentences = introduction(deprecation.as_deref(), rules.description.as_deref());
@@ -55,8 +56,10 @@ pub(super) fn describe_replaced_attribute(
 pub(crate) fn block_sentences(block: &Block) -> Vec<String> {
     let Some(rules) = block.rules.as_deref() else { return Vec::new() };
 
-    let deprecation = rules.deprecated.as_ref().map(|message| message.value.as_str());
-    let mut sentences = introduction(deprecation, rules.description.as_deref());
+    let deprecation = rules.deprecated.as_ref();
+    let deprecation =
+        deprecation.map(|message| with_replacement(&message.value, block.replacement()));
+    let mut sentences = introduction(deprecation.as_deref(), rules.description.as_deref());
     sentences.extend(rules.labels.iter().filter_map(describe_label));
     if rules.unique_labels.is_some() {
         sentences.push("No two have the same labels.".to_owned());

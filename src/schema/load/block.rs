@@ -52,12 +52,21 @@ impl SchemaLoader<'_> {
         let labels = self.read_labels(&settings);
         let BlockLimits { min, max } = self.read_limits(&settings);
 
+        let (deprecated, replacement) = (settings.deprecation(), settings.string("replaced_by"));
+        if let (None, Some(successor)) = (&deprecated, &replacement) {
+            self.report(
+                file.index,
+                invalid_schema::replacement_without_deprecation(successor.span()),
+            );
+        }
+
         let rules = BlockRules {
             origin: Some(origin),
             id: id.map(|id| id.value),
             labels,
             unique_labels: settings.flag("unique_labels").map(|span| file.locate((), span)),
-            deprecated: settings.deprecation(),
+            deprecated,
+            replacement,
             description: settings.description(),
             min_origin: min.origin,
             max_origin: max.as_ref().and_then(|max| max.origin),

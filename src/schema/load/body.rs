@@ -99,9 +99,6 @@ impl SchemaLoader<'_> {
                     Item::Attribute(self.read_attribute(file, block, name, &mut body))
                 }
                 SchemaItemKind::Block => {
-                    if !self.faults.is_empty() {
-                        self.explain_replacement_of_block(file, block.body);
-                    }
                     Item::Block(self.read_block_header(file, block, name, depth))
                 }
             };
@@ -169,6 +166,7 @@ impl SchemaLoader<'_> {
             self.report(file, diagnostic.warning());
         }
 
+        self.check_replacements_of_blocks(file, &items);
         if self.author != SchemaAuthor::BuiltIn {
             self.check_stated_replacements(file, &items, &declared_names);
         }
@@ -199,19 +197,16 @@ impl SchemaLoader<'_> {
         }
     }
 
-    /// Corrects the help of the error about `replaced_by` in a `block_header`, which only attributes can have.
-    fn explain_replacement_of_block(&mut self, file: ParsedSchemaFile<'_>, body: BodyRef<'_>) {
-        for (name, value) in file.document.values(body) {
-            let is_at_name = |(index, fault): &&mut (usize, Diagnostic)| {
-                *index == file.index && fault.span == name.span
-            };
-            if name.text == "replaced_by"
-                && let Some((_, fault)) = self.faults.iter_mut().find(is_at_name)
-            {
-                let successor = value.string(file.document.text());
-                fault.help = Some(invalid_schema::deprecation_help(
-                    successor.as_ref().map_or("NAME", |name| &name.text),
-                ));
+    /// Reports each `replaced_by` of a block type that names no other block type among the `items`.
+    fn check_replacements_of_blocks(&mut self, file: usize, items: &[&Item]) {
+        let blocks = || items.iter().filter_map(|item| item.as_block());
+        for successor in blocks().filter_map(|block| block.rules.as_ref()?.replacement.as_ref()) {
+            let name = successor.value.as_str();
+            let block_types: Vec<&str> = blocks().map(|block| &*block.block_type).collect();
+            if !block_types.contains(&name) {
+                let diagnostic =
+                    invalid_schema::unknown_sibling(successor.span(), name, &block_types);
+                self.report(file, diagnostic.warning());
             }
         }
     }

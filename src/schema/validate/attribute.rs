@@ -13,7 +13,7 @@ use crate::schema::types::SchemaType;
 use crate::schema::types::fit::{Misfit, Step};
 use crate::schema::{Attribute as AttributeSchema, ExampleSyntax};
 use crate::semantic::eval::Value;
-use crate::semantic::types::{self, convert, misspelled_attributes};
+use crate::semantic::types::{self, convert, find_quoted_literals, misspelled_attributes};
 use crate::span::Span;
 use crate::syntax::document::{Attribute, ValueRef};
 
@@ -102,6 +102,15 @@ impl<'t> SchemaValidator<'t, '_> {
         // A built-in language knows its variables, and checks its own objects.
         if matches!(self.role, SchemaRole::User | SchemaRole::SchemaLanguage) {
             self.check_spelling(attribute, constant.as_ref(), diagnostics);
+        }
+
+        // Another variant may take a string.
+        if matches!(self.role, SchemaRole::User)
+            && self.variant_depth == 0
+            && !attribute.rules.sensitive
+        {
+            let constraint = attribute.rules.of.constraint();
+            diagnostics.extend(find_quoted_literals(self.document, attribute.value, &constraint));
         }
 
         match constant {

@@ -14,7 +14,7 @@ use super::{BodyPosition, SchemaValidator};
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, Fix};
 use crate::diagnostic::refusal::{OrRefusal, Refusal, refuse_if};
-use crate::messages::{deprecated_attribute, deprecated_block};
+use crate::messages::{deprecated_attribute, deprecated_block, quoted_literal};
 use crate::schema::block_references::BlockReferences;
 use crate::schema::body::with_replacement;
 use crate::schema::match_body::{BodyContents, Fault};
@@ -55,7 +55,7 @@ impl<'t, 's> SchemaValidator<'t, 's> {
 
         let span = attribute.name.span;
         let replacement = contents.declared.replacements.get(&*declared.name);
-        let text = with_replacement(&message.value, replacement);
+        let text = with_replacement(&message.value, replacement.map(|it| &*it.name));
         let mut diagnostic = deprecated_attribute::attribute(span, &declared.name, &text);
 
         if let Some(successor) = mentioned_attribute(declared, contents.declared)
@@ -89,14 +89,15 @@ impl<'t, 's> SchemaValidator<'t, 's> {
             return;
         }
 
-        let mut diagnostic =
-            deprecated_block::block(block.header, &declared.block_type, &message.value);
+        let text = with_replacement(&message.value, declared.replacement());
+        let mut diagnostic = deprecated_block::block(block.header, &declared.block_type, &text);
 
         if let Some(successor) = mentioned_block(declared, contents.declared) {
             // The trial runs even if there will be no fix, so that sensitive values are hidden.
             let trial = self.try_block_rename(block, successor, contents, position);
 
-            if states_replacement(&message.value, &successor.block_type) {
+            if declared.replacement().is_some() || states_replacement(&text, &successor.block_type)
+            {
                 match trial.and_then(|()| self.refuse_if_referenced(declared, position)) {
                     Ok(()) => diagnostic
                         .set_fix(self.rename_fix(block.block_type.span, &successor.block_type)),
@@ -153,7 +154,7 @@ impl<'t, 's> SchemaValidator<'t, 's> {
         self.check_attribute(successor, attribute, Tolerances::empty(), &mut diagnostics);
         self.notes.forget_undecided_since(checkpoint);
 
-        diagnostics.is_empty()
+        is_trial_passed(&diagnostics)
     }
 
     /// Runs the trial of all blocks that the rename of `block` affects. In JSON, one property can contain several
@@ -225,7 +226,7 @@ impl<'t, 's> SchemaValidator<'t, 's> {
 
         check_room_for(block, successor, contents)?;
 
-        let is_valid = diagnostics.is_empty()
+        let is_valid = is_trial_passed(&diagnostics)
             && successor.labels.accepts(block.labels.len())
             && self.check_labels(successor, block).is_empty();
         refuse_if(
@@ -240,6 +241,11 @@ impl<'t, 's> SchemaValidator<'t, 's> {
             if self.document.is_json() { format!("\"{successor}\"") } else { successor.to_owned() };
         deprecated_attribute::replacement(successor, Edit::replace(span, name))
     }
+}
+
+/// Checks whether the `diagnostics` of a trial are only about style.
+fn is_trial_passed(diagnostics: &[Diagnostic]) -> bool {
+    diagnostics.iter().all(|diagnostic| diagnostic.lint == quoted_literal::NAME)
 }
 
 /// Refuses if the other blocks in the `contents` leave no room for `block` as a `successor`.

@@ -45,9 +45,13 @@ pub(super) fn mentioned_attribute<'s>(
     parent.attribute(name)
 }
 
-/// Returns the block type of `parent` that the deprecation message of `declared` mentions.
+/// Like [`mentioned_attribute`], for a block type.
 pub(super) fn mentioned_block<'s>(declared: &Block, parent: &'s Body) -> Option<&'s Block> {
     let message = &declared.deprecation()?.value;
+    if let Some(replacement) = declared.replacement() {
+        return parent.block(replacement).filter(|successor| successor.deprecation().is_none());
+    }
+
     let name =
         only_mentioned_sibling(message, SchemaItemKind::Block, &declared.block_type, parent)?;
     parent.block(name)

@@ -21,6 +21,7 @@ mod infer;
 mod json;
 mod misspellings;
 mod passed;
+mod quoted_literals;
 mod remedies;
 mod scope;
 mod secret_flags;
@@ -45,6 +46,7 @@ pub(crate) use functions::{
 pub(crate) use infer::false_elements::{false_elements, false_elements_in};
 pub(crate) use misspellings::misspelled_attributes;
 pub(crate) use passed::{PassedReference, passed_references};
+pub(crate) use quoted_literals::{find_quoted_literals, quoted_literal_spans};
 pub(crate) use remedies::{FailedOperation, Operand};
 pub(crate) use scope::{
     Certainty, FileLookup, FileRequest, InferenceScope, NoScope, ResolvedSymbol, StepAccess,

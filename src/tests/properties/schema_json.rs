@@ -5,6 +5,7 @@
 use super::schema_documents::{document, loaded};
 use super::schema_instances::{self, Random, Written};
 use crate::diagnostic::Diagnostic;
+use crate::messages::quoted_literal;
 use crate::properties::config;
 use crate::schema::load::Loaded;
 use crate::schema::validate::{Checked, check_document};
@@ -100,8 +101,9 @@ fn compare(
     seen: &mut BTreeMap<&'static str, usize>,
 ) {
     let all = |(file, checked): (&Written, &Checked)| {
-        let mut all: Vec<_> =
-            checked.diagnostics.iter().map(|diagnostic| said(file, diagnostic)).collect();
+        // Only native syntax is checked for needless quotes.
+        let shared = checked.diagnostics.iter().filter(|it| it.lint != quoted_literal::NAME);
+        let mut all: Vec<_> = shared.map(|diagnostic| said(file, diagnostic)).collect();
         all.sort();
         all
     };

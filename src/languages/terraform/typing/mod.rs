@@ -40,6 +40,7 @@ pub(crate) use analysis::functions::{FUNCTIONS, OLDER_FUNCTIONS};
 pub(super) use analysis::inference::infer_for_run;
 pub(crate) use analysis::interface::{ModuleInterface, PassedResource};
 pub(crate) use analysis::query::{ModulePosition, type_at_position, type_of_source};
+pub(crate) use blocks::bodies::provisioner_argument_type;
 pub(crate) use inputs::ValueSite;
 pub(crate) use provider_rules::value_rules::find_broken_rules;
 

@@ -23,7 +23,7 @@ use std::rc::Rc;
 pub(crate) use imports::ImportedInstance;
 pub(crate) use other_blocks::check_other_blocks;
 pub(crate) use outputs::{OutputValue, check_output, infer_output_value};
-pub(crate) use provisioners::check_provisioners;
+pub(crate) use provisioners::{check_provisioners, provisioner_argument_type};
 
 /// Maximum depth of nested blocks that are checked.
 pub(crate) const MAX_DEPTH: usize = 32;

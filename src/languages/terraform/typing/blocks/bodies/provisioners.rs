@@ -158,6 +158,19 @@ pub(crate) fn check_provisioners(
     });
 }
 
+/// Returns the type of an `attribute` in a provisioner or a `connection` of a `resource`.
+pub(crate) fn provisioner_argument_type(resource: Node<'_>, attribute: Node<'_>) -> Option<Type> {
+    let block = match &resource.path_to(attribute)?[..] {
+        [.., connection, _] if connection == "connection" => "connection".into(),
+        [provisioner, _] if provisioner == "provisioner" => {
+            let mut items = resource.items().iter();
+            items.find(|item| item.extent().covers(attribute.extent()))?.label()?.text
+        }
+        _ => return None,
+    };
+    Some(ArgumentType::of(&block, &attribute.name())?.constraint())
+}
+
 fn runs_on_destroy(provisioner: Node<'_>) -> bool {
     provisioner.attribute("when").is_some_and(|when| when.word() == "destroy")
 }

@@ -54,10 +54,15 @@ fn check(context: &ModuleContext<'_>) {
             };
             checked_end = attribute.extent().end;
 
-            if let Some(constraint) = constraint_of(attribute, context)
+            if let Some(owner) = context.declaration_at(file, attribute.extent())
+                && let Some(constraint) = constraint_of(attribute, owner, context)
                 && let Some(value) = attribute.value()
             {
-                let diagnostics = find_quoted_literals(document, value, &constraint);
+                let name = match owner.symbol.kind {
+                    SymbolKind::Variable => owner.symbol.name().into(),
+                    _ => attribute.name(),
+                };
+                let diagnostics = find_quoted_literals(document, &name, value, &constraint);
                 for diagnostic in diagnostics.into_iter().filter(|_| !*may_be_for_0_11) {
                     context.report(file, diagnostic);
                 }
@@ -67,8 +72,11 @@ fn check(context: &ModuleContext<'_>) {
 }
 
 /// Returns the type to which Terraform converts an `attribute`, unless it's secret or other code may see it as written.
-fn constraint_of(attribute: Node<'_>, context: &ModuleContext<'_>) -> Option<Type> {
-    let owner = context.declaration_at(attribute.file, attribute.extent())?;
+fn constraint_of(
+    attribute: Node<'_>,
+    owner: &Declaration,
+    context: &ModuleContext<'_>,
+) -> Option<Type> {
     if owner.symbol.kind == SymbolKind::Local {
         return None;
     }

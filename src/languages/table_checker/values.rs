@@ -75,13 +75,12 @@ impl<'a> TableChecker<'a> {
     /// Reports the numbers and Booleans in an attribute that only have quotes for the `expected` type to remove.
     pub(crate) fn check_quotes(&mut self, attribute: TableItem<'a>, expected: &Type) {
         let Some(value) = attribute.value() else { return };
-        let diagnostics = find_quoted_literals(attribute.node.document(), value, expected);
+        let variable = attribute.parent().filter(|_| attribute.name() == "default");
+        let name = variable.and_then(TableItem::label).unwrap_or(attribute.name());
+        let diagnostics = find_quoted_literals(attribute.node.document(), name, value, expected);
 
-        let is_secret = || {
-            let is_flagged = |block: TableItem<'_>| block.attribute("sensitive").is_some();
-            attribute.name() == "default" && attribute.parent().is_some_and(is_flagged)
-        };
-        if !diagnostics.is_empty() && !self.has_user_schema[attribute.file] && !is_secret() {
+        let is_sensitive = || variable.is_some_and(|block| block.attribute("sensitive").is_some());
+        if !diagnostics.is_empty() && !self.has_user_schema[attribute.file] && !is_sensitive() {
             self.report_in(attribute.file, diagnostics);
         }
     }

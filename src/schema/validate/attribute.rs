@@ -110,7 +110,12 @@ impl<'t> SchemaValidator<'t, '_> {
             && !attribute.rules.sensitive
         {
             let constraint = attribute.rules.of.constraint();
-            diagnostics.extend(find_quoted_literals(self.document, attribute.value, &constraint));
+            diagnostics.extend(find_quoted_literals(
+                self.document,
+                attribute.name,
+                attribute.value,
+                &constraint,
+            ));
         }
 
         match constant {

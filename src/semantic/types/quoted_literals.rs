@@ -11,15 +11,18 @@ use crate::messages::quoted_literal;
 use crate::span::Span;
 use crate::syntax::document::{Document, ValueRef, ValueTree};
 use crate::syntax::parse::key_name;
+use crate::syntax::secret_names::is_named_like_secret;
 use crate::syntax::token::{Token, TokenKind};
 use hcl_edit::expr::Expression;
 
 /// Maximum length of a number that loses its quotes. Some readers of HCL round longer ones.
 const MAX_LENGTH: usize = 15;
 
-/// Returns a diagnostic for each such literal in the `value` of an attribute with a type `constraint`.
+/// Returns a diagnostic for each such literal in the `value` of the attribute or variable `name`, which has a type
+/// `constraint`.
 pub(crate) fn find_quoted_literals(
     document: Document<'_>,
+    name: &str,
     value: ValueRef<'_>,
     constraint: &Type,
 ) -> Vec<Diagnostic> {
@@ -30,8 +33,8 @@ pub(crate) fn find_quoted_literals(
         && quoted_literal_spans(document.text(), tokens).next().is_some()
         && let Some(tree) = document.tree(value)
     {
-        let search = LiteralSearch { text: document.text(), tree: &tree };
-        search.check(tree.expression(), constraint, &mut diagnostics);
+        let search = LiteralSearch { text: document.text(), tree: &tree, is_secret: false };
+        search.under(Some(name)).check(tree.expression(), constraint, &mut diagnostics);
     }
     diagnostics
 }
@@ -44,19 +47,27 @@ pub(crate) fn quoted_literal_spans(text: &str, tokens: &[Token]) -> impl Iterato
         .map(|token| token.span)
 }
 
+#[derive(Clone, Copy)]
 struct LiteralSearch<'a> {
     text: &'a str,
     tree: &'a ValueTree<'a>,
+    /// Whether the value has a name like `password`. Output only masks it as long as it's a string.
+    is_secret: bool,
 }
 
 impl LiteralSearch<'_> {
+    /// Returns the search for the value of a `name`.
+    fn under(self, name: Option<&str>) -> Self {
+        Self { is_secret: self.is_secret || name.is_some_and(is_named_like_secret), ..self }
+    }
+
     /// Checks the literals in `value` against the matching parts of `constraint`.
     fn check(&self, value: &Expression, constraint: &Type, out: &mut Vec<Diagnostic>) {
         match (value, constraint.shape()) {
             (Expression::String(_), TypeShape::Bool(_)) => {
                 out.extend(self.diagnose(value, is_bool, "Boolean"));
             }
-            (Expression::String(_), TypeShape::Number(_)) => {
+            (Expression::String(_), TypeShape::Number(_)) if !self.is_secret => {
                 out.extend(self.diagnose(value, is_number, "number"));
             }
             (Expression::Array(items), TypeShape::Collection(kind, elements))
@@ -74,14 +85,14 @@ impl LiteralSearch<'_> {
             (Expression::Object(object), TypeShape::Collection(kind, elements))
                 if kind.is_keyed() =>
             {
-                for (_, element) in object {
-                    self.check(element.expr(), &elements.element_type, out);
+                for (key, element) in object {
+                    self.under(key_name(key)).check(element.expr(), &elements.element_type, out);
                 }
             }
             (Expression::Object(object), TypeShape::Object(_)) => {
                 for (key, element) in object {
                     if let Some(field) = key_name(key).and_then(|name| constraint.field(name)) {
-                        self.check(element.expr(), field, out);
+                        self.under(key_name(key)).check(element.expr(), field, out);
                     }
                 }
             }

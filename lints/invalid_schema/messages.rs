@@ -124,6 +124,12 @@ pub(crate) fn unknown_sibling(span: Span, name: &str, candidates: &[&str]) -> Di
     with_suggestion(diagnostic, name, candidates)
 }
 
+/// Reports an unknown name where another block type in the same body is expected.
+pub(crate) fn unknown_sibling_block(span: Span, name: &str, candidates: &[&str]) -> Diagnostic {
+    let diagnostic = error(span, format!("no other block in this body is named `{name}`"));
+    with_suggestion(diagnostic, name, candidates)
+}
+
 /// Reports a deprecation message whose replacement `name` is a typo of a `declared` name.
 pub(crate) fn misspelled_replacement(span: Span, name: &str, declared: &str) -> Diagnostic {
     error(span, format!("unknown replacement `{name}` in this body"))

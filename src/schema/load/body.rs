@@ -200,12 +200,18 @@ impl SchemaLoader<'_> {
     /// Reports each `replaced_by` of a block type that names no other block type among the `items`.
     fn check_replacements_of_blocks(&mut self, file: usize, items: &[&Item]) {
         let blocks = || items.iter().filter_map(|item| item.as_block());
-        for successor in blocks().filter_map(|block| block.rules.as_ref()?.replacement.as_ref()) {
+        for block in blocks() {
+            let successor = block.rules.as_ref().and_then(|rules| rules.replacement.as_ref());
+            let Some(successor) = successor else { continue };
+
             let name = successor.value.as_str();
-            let block_types: Vec<&str> = blocks().map(|block| &*block.block_type).collect();
-            if !block_types.contains(&name) {
+            let other_types: Vec<&str> = blocks()
+                .map(|other| &*other.block_type)
+                .filter(|other| *other != &*block.block_type)
+                .collect();
+            if !other_types.contains(&name) {
                 let diagnostic =
-                    invalid_schema::unknown_sibling(successor.span(), name, &block_types);
+                    invalid_schema::unknown_sibling_block(successor.span(), name, &other_types);
                 self.report(file, diagnostic.warning());
             }
         }

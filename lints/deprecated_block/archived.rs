@@ -6,6 +6,7 @@ use crate::languages::terraform::model::{
     Module, ModuleFile, SymbolKind, child_directories, reachable_directories,
 };
 use crate::languages::terraform::pass::ModuleContext;
+use crate::source::file_types::Role;
 use crate::syntax::document::Node;
 use crate::syntax::edit::Comments;
 
@@ -71,16 +72,24 @@ fn check_requirements(context: &ModuleContext<'_>) {
         return;
     }
 
+    let names_provider = |block: &Node<'_>| block.label().is_some_and(|it| is_archived(&it.text));
+    let is_in_test = |block_type| {
+        let blocks = context.sources().blocks(block_type, |file| file.role == Role::Test);
+        blocks.iter().any(names_provider)
+    };
+    if is_in_test("provider") || is_in_test("mock_provider") {
+        return;
+    }
+
     for block in context.sources().blocks("provider", ModuleFile::is_primary) {
-        if block.label().is_some_and(|label| is_archived(&label.text)) {
-            report_requirement(block, block, context);
+        if names_provider(&block) {
+            report_requirement(block, &[], context);
         }
     }
     for settings in context.sources().blocks("terraform", ModuleFile::is_primary) {
         for list in settings.items().blocks("required_providers", 0) {
             for entry in list.items().iter().filter(|entry| is_archived(&entry.name())) {
-                let is_only_entry = list.items().iter().count() == 1;
-                report_requirement(entry, if is_only_entry { list } else { entry }, context);
+                report_requirement(entry, &[list, settings], context);
             }
         }
     }
@@ -117,14 +126,18 @@ fn may_be_used(context: &ModuleContext<'_>) -> bool {
         .any(|directory| is_user(&files.get::<Module>(&directory)))
 }
 
-/// Reports an `item` that requires the provider, with a fix that deletes the `removed` item.
-fn report_requirement(item: Node<'_>, removed: Node<'_>, context: &ModuleContext<'_>) {
+/// Reports an `item` that requires the provider. The fix also removes those `parents`, from the inside out, that have
+/// nothing else.
+fn report_requirement(item: Node<'_>, parents: &[Node<'_>], context: &ModuleContext<'_>) {
+    let emptied = parents.iter().take_while(|block| block.items().iter().count() == 1);
+    let removals = [&item].into_iter().chain(emptied).map(|it| it.edit().remove(Comments::Keep));
+
     let span = if item.is_block() { item.header() } else { item.name_span() };
     let mut diagnostic = archived_provider(span, PROVIDER);
 
     if let Some(refusal) = context.why_not_rewritable(item.file) {
         diagnostic.refuse_fix(refusal);
-    } else if let Some(edit) = removed.edit().remove(Comments::TakeAlong) {
+    } else if let Some(edit) = removals.flatten().last() {
         diagnostic.set_fix(Fix::risky("remove it", [edit]));
     }
     context.report(item.file, diagnostic);

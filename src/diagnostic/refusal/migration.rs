@@ -109,8 +109,8 @@ pub(crate) enum TemplateProblem {
     InvalidName,
     #[error("the template uses a variable that `vars` does not set")]
     MissingVariable,
-    #[error("`templatefile` treats the `{code}` in the template differently")]
-    RenderedDifferently { code: &'static str },
+    #[error("`templatefile` may treat the `{code}` in the template differently")]
+    RenderedDifferently { code: String },
     #[error("`templatefile` would drop the template's byte order mark")]
     ByteOrderMark,
     #[error("the template is one interpolation, for which `templatefile` may not return a string")]
@@ -119,7 +119,7 @@ pub(crate) enum TemplateProblem {
     OtherUse,
     #[error("the result of `templatefile` could be sensitive, which `{address}` may not accept")]
     WouldBeSensitive { address: String },
-    #[error("a test mocks the data source")]
+    #[error("a test mocks the data source or its provider")]
     Mocked,
     #[error("`cloudinit_config` treats an empty `content_type` differently")]
     EmptyContentType,

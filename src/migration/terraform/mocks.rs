@@ -107,6 +107,15 @@ impl MigrationFixer<'_> {
         Ok(!self.mocks_of(resource)?.is_empty())
     }
 
+    /// Checks whether a test has a `mock_provider` block for the provider of a resource.
+    pub(super) fn has_mocked_provider(&self, resource: &Declaration) -> bool {
+        let tests = self.mock_files().iter().filter_map(|file| file.parsed.valid_document());
+        tests
+            .flat_map(|test| test.top_level().blocks("mock_provider", 1))
+            .filter_map(Node::label)
+            .any(|label| resource.provider_name() == Some(&label.text))
+    }
+
     /// Returns the mocks of a resource. Refuses if a file that may have such a mock cannot be read.
     fn mocks_of(&self, resource: &Declaration) -> MigrationResult<Vec<ResourceMock<'_>>> {
         let type_name = resource.symbol.type_name().unwrap_or_default();

@@ -57,6 +57,15 @@ impl MigrationFixer<'_> {
         Ok(places)
     }
 
+    /// Checks whether other code may see the argument `name` of a resource, on its own or in the whole object.
+    pub(super) fn may_expose_argument(&self, resource: &Declaration, name: &str) -> bool {
+        let Ok(uses) = self.uses_of_type(resource) else { return true };
+        let path = [name.to_owned()];
+
+        self.first_use_as_whole(resource, &path, &uses).is_some()
+            || self.check_not_read(resource, &path).is_err()
+    }
+
     /// Refuses if an object with the attribute at `path` is passed on, and the attribute may be selected from it.
     fn check_not_read_indirectly(
         &self,

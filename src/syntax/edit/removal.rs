@@ -31,7 +31,9 @@ pub(super) fn remove_native(
             }
             Comments::Refuse if has_comments() || is_near_comment(tokens, &item) => return None,
             Comments::Keep if has_comments() => {
-                edits.push(keeping_comments(document, extent, "")?.edit);
+                // The item's own line ending stays, so a line comment doesn't need another.
+                let kept = keeping_comments(document, extent, "")?.edit;
+                edits.push(Edit::replace(kept.span, kept.text.trim_end_matches(['\r', '\n'])));
                 continue;
             }
             Comments::TakeAlong => with_comments(tokens, extent),

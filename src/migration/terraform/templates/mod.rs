@@ -56,7 +56,7 @@ impl<'a> MigrationFixer<'a> {
             Err(refusal(TemplateProblem::OldTerraform))
         } else if let Some(provider) = block.attribute("provider") {
             Err(refusal_at(provider, TemplateProblem::ExplicitProvider))
-        } else if self.is_mocked(declaration)? {
+        } else if self.is_mocked(declaration)? || self.has_mocked_provider(declaration) {
             Err(refusal(TemplateProblem::Mocked))
         } else {
             Ok(())

@@ -8,6 +8,7 @@
 
 use crate::diagnostic::edit::Edit;
 use crate::diagnostic::refusal::{MigrationRefusal, TemplateProblem};
+use crate::id::FileId;
 use crate::languages::terraform::model::{Declaration, Repetition, SymbolKind};
 use crate::migration::error::{MigrationError, MigrationResult};
 use crate::migration::terraform::MigrationFixer;
@@ -103,11 +104,22 @@ impl MigrationFixer<'_> {
                 context.argument(reader, "sensitive").is_none_or(|flag| flag.word() != "true")
             }
             _ => context.interface().references_in(reader).any(|(target, file, span)| {
-                let attribute = || context.sources().valid_document(file)?.attribute_at(span);
-                target.id == source.id
-                    && attribute().is_none_or(|it| it.is("for_each") || it.is("count"))
+                target.id == source.id && !self.is_harmless_if_sensitive(reader, file, span)
             }),
         }
+    }
+
+    /// Checks whether a value at `span` in the block of a `reader` goes into an argument that no other code sees.
+    fn is_harmless_if_sensitive(&self, reader: &Declaration, file: FileId, span: Span) -> bool {
+        let mut blocks = self.context.sources().nodes(reader);
+        let block = blocks.find(|block| block.file == file && block.extent().covers(span));
+        let path = block.and_then(|block| block.path_to(block.items().attribute_around(span)?.0));
+        let Some(path) = path else { return false };
+
+        // `terraform_data` copies its `input` to its `output`.
+        !path.last().is_some_and(|name| name == "count" || name == "for_each")
+            && reader.symbol.type_name() != Some("terraform_data")
+            && (reader.resource().is_none() || !self.may_expose_argument(reader, &path[0]))
     }
 }
 

@@ -15,9 +15,16 @@ use hcl_edit::template::{Directive, Element, Template};
 /// The escapes that the provider's old version of HCL reads differently.
 const OTHER_ESCAPES: [&str; 2] = ["$$${", "%%%{"];
 
-/// The functions that have changed or gone since then, and those whose results a data source fixes at plan time.
-const OTHER_FUNCTIONS: [&str; 7] =
-    ["substr", "list", "map", "templatefile", "timestamp", "uuid", "bcrypt"];
+/// The functions whose results were compared with the provider's. Many others differ: `substr`, `slice`, and `flatten`
+/// have changed, `list` is gone, and a data source fixes the result of `timestamp` at plan time.
+#[rustfmt::skip]
+const SAME_FUNCTIONS: &[&str] = &[
+    "abs", "base64decode", "base64encode", "base64sha256", "basename", "chomp", "cidrhost", "cidrnetmask",
+    "cidrsubnet", "coalesce", "compact", "concat", "contains", "dirname", "distinct", "element", "file", "filebase64",
+    "format", "formatlist", "indent", "index", "join", "jsondecode", "jsonencode", "keys", "length", "lookup", "lower",
+    "max", "md5", "merge", "min", "replace", "sha1", "sha256", "sha512", "sort", "split", "title", "tobool", "tonumber",
+    "tostring", "trimspace", "upper", "urlencode", "values", "zipmap",
+];
 
 /// How a template uses its variables.
 #[derive(Default)]
@@ -37,17 +44,20 @@ pub(super) fn check_template(
         return Err(TemplateProblem::ByteOrderMark);
     }
 
-    let mut difference = OTHER_ESCAPES.into_iter().find(|escape| text.contains(escape));
-    let mut interpolated = HashSet::default();
+    let mut difference =
+        OTHER_ESCAPES.into_iter().find(|escape| text.contains(escape)).map(str::to_owned);
     visit_parts(tree.expression(), &mut |part, _| {
-        if let Some(name) = part.as_func_call().and_then(builtin_name) {
-            difference = difference.or(OTHER_FUNCTIONS.into_iter().find(|other| *other == name));
+        if let Some(call) = part.as_func_call()
+            && builtin_name(call).is_none_or(|name| !SAME_FUNCTIONS.contains(&name))
+        {
+            difference.get_or_insert_with(|| call.name.name.to_string());
         }
     });
     if let Some(code) = difference {
         return Err(TemplateProblem::RenderedDifferently { code });
     }
 
+    let mut interpolated = HashSet::default();
     match tree.expression() {
         Expression::HeredocTemplate(heredoc) if !template.is_one_interpolation() => {
             add_interpolated_names(&heredoc.template, &tree, &mut interpolated);

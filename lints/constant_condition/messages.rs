@@ -5,23 +5,41 @@ use crate::diagnostic::Diagnostic;
 use crate::span::Span;
 use crate::text::listed;
 
-/// Reports a test that needs more than the `max_count` facts that the links of the `rules` can establish.
+/// What it means for a policy that a count has a limit.
+#[derive(Clone, Copy)]
+pub(crate) enum CountOutcome {
+    NeverPasses,
+    NeverFails,
+}
+
+/// Reports a test that is about more than the `max_count` facts that the links of the `rules` can establish.
 /// `indexed_path` is the `via` of such a link after `source.`, if it has an index.
 pub(crate) fn unreachable_count(
     span: Span,
     rules: &[String],
     max_count: i64,
     indexed_path: Option<&str>,
+    outcome: CountOutcome,
 ) -> Diagnostic {
+    let (consequence, remedy) = match outcome {
+        CountOutcome::NeverPasses => ("", "lower the number"),
+        CountOutcome::NeverFails => {
+            (", so the policy cannot fail", "use `exists` to require the link")
+        }
+    };
     let help = match indexed_path {
         Some(path) => indexed_path_help(path),
-        None => "lower the number, or target a rule whose link reads a list".to_owned(),
+        None => format!("{remedy}, or target a rule whose link reads a list"),
     };
 
-    let message = format!("this count is at most {max_count} for {}", listed(rules, "and"));
-    Diagnostic::new(NAME, span, message)
-        .label("a link finds one target at most, unless its `via` is a list")
-        .help(help)
+    let rules = listed(rules, "and");
+    Diagnostic::new(
+        NAME,
+        span,
+        format!("this count is at most {max_count} for {rules}{consequence}"),
+    )
+    .label("a link finds one target at most, unless its `via` is a list")
+    .help(help)
 }
 
 fn indexed_path_help(path: &str) -> String {

@@ -70,13 +70,8 @@ fn why_excluded(linked: &Linked<'_>, rule: &Key, policy: &PolicyIndex) -> Option
         return Some("not in `dialects`".to_owned());
     }
 
-    // A later release may give a built-in rule a concept that is not known yet.
-    let concept = policy.concept.as_ref()?;
-    if linked.is_built_in(owner) && linked.is_missing_from_table(concept) {
-        return None;
-    }
-
     // The rule has to lack the concept in each copy of the dialect.
+    let concept = policy.concept.as_ref()?;
     let mut reason = None;
     for dialect in linked.copies(owner) {
         reason = Some(why_lacks_concept(dialect, rule, concept)?);
@@ -120,7 +115,7 @@ fn check_concept(linked: &Linked<'_>, policy: &PolicyIndex) -> Option<Diagnostic
 
 /// Checks whether the dialect `owner` may have a rule with this concept.
 fn may_assign(linked: &Linked<'_>, owner: &str, concept: &Key) -> bool {
-    if !linked.is_available(owner) || linked.is_missing_from_table(concept) {
+    if !linked.is_available(owner) {
         return true;
     }
     linked.copies(owner).any(|root| !root.is_resolved() || !root.rules_of(concept).is_empty())

@@ -31,6 +31,16 @@ pub(crate) fn emission(span: Span, block_type: &str, first: Span) -> Diagnostic 
         .help("remove one of them")
 }
 
+/// Reports an emission that repeats the block at `first` with another `on_null` or `on_empty`. Rootform compiles both.
+pub(crate) fn emission_with_other_nulls(span: Span, block_type: &str, first: Span) -> Diagnostic {
+    let message = format!("another `{block_type}` block only differs in `on_null` or `on_empty`");
+    Diagnostic::new(NAME, span, message)
+        .label("if one of them is indeterminate, an unset `via` never proves absence")
+        .related(first, "first defined here")
+        .help("remove one of them, or change its `to` or `via`")
+        .warning()
+}
+
 /// Reports a `generate` block that stops at the file at `path`. With `setting`, it would not.
 pub(crate) fn existing_file(span: Span, path: &str, setting: &str) -> Diagnostic {
     Diagnostic::new(NAME, span, format!("Terragrunt stops here, since `{path}` already exists"))

@@ -79,7 +79,7 @@ rule "topic" {
   as = concept.topic
 
   identity {
-    attributes = ["arn", "id", "", "a..b", "tags[x]", "tags[0", "a-b", "0", source.id, "3"]
+    attributes = ["arn", "id", "", "a..b", "tags[x]", "tags[0", "a-b", "0", "3"]
     scope      = "region"
   }
 

@@ -22,6 +22,7 @@ mod built_in;
 mod peers;
 
 use crate::diagnostic::{Diagnostic, Location, Texts, UnitDiagnostic};
+use crate::languages::rootform::analyzer::{LockContext, LockPass};
 use crate::languages::rootform::built_in_dialects::BuiltInPeerPass;
 use crate::languages::rootform::expression::ParsedExpr;
 use crate::languages::rootform::passes::{RootContext, RootPass};
@@ -42,7 +43,16 @@ declare_lint! {
     languages: [Rootform],
     codes: [CODE],
     traits: [ComparesSelectedDialects],
-    passes: [RootPass(check), RootPass(peers::check), BuiltInPeerPass(built_in::check)],
+    passes: [
+        RootPass(check),
+        RootPass(peers::check),
+        BuiltInPeerPass(built_in::check),
+        LockPass(check_lock),
+    ],
+}
+
+fn check_lock(context: &LockContext<'_>, out: &mut Vec<Diagnostic>) {
+    context.check_vendored_copies(NAME, out);
 }
 
 /// Rootform's diagnostic code for this problem.

@@ -8,40 +8,34 @@
 //! ```
 
 use super::NAME;
-use crate::diagnostic::{Diagnostic, Texts, UnitDiagnostic};
+use crate::diagnostic::{Diagnostic, UnitDiagnostic};
 use crate::id::FileId;
 use crate::languages::rootform::evidence::DialectProviders;
-use crate::languages::rootform::passes::locate;
+use crate::languages::rootform::passes::{RootContext, locate};
 use crate::languages::rootform::root::{Emitted, Key, Root, RuleIndex, SpannedName};
 use crate::text::listed;
 use foldhash::HashMap;
+use smallvec::SmallVec;
 
-pub(super) fn check(
-    root: &Root,
-    providers: &DialectProviders,
-    texts: Texts<'_>,
-    out: &mut Vec<UnitDiagnostic>,
-) {
+pub(super) fn check(root: &Root, context: &RootContext<'_>, out: &mut Vec<UnitDiagnostic>) {
+    let providers = context.providers;
+
     // A rule that could not be parsed may have the endpoint.
     if !root.names_are_known() {
         return;
     }
 
-    // Many links can share a target with many rules, which are only searched once for each attribute.
+    // Many links can share a target with many rules, which are only searched once for each `by`.
     let mut cache = HashMap::default();
 
     for Emitted { file, rule, link, to } in root.emitted() {
         let (Some(via), paths @ [first, ..]) = (&link.via, link.compared_paths()) else { continue };
 
-        let rules: Option<Vec<_>> = paths
-            .iter()
-            .map(|path| {
-                *cache
-                    .entry((to.id(), &*path.name))
-                    .or_insert_with(|| find_rule_without_endpoint(root, to, &path.name, providers))
-            })
-            .collect();
-        let Some(&[(target_file, target), ..]) = rules.as_deref() else { continue };
+        let attributes: SmallVec<[&str; 2]> = paths.iter().map(|path| &*path.name).collect();
+        let found = cache.entry((to.id(), attributes)).or_insert_with_key(|(_, attributes)| {
+            find_rule_without_endpoint(root, to, attributes, providers)
+        });
+        let Some((target_file, target)) = *found else { continue };
 
         // An endpoint only helps if `via` can be a bare reference to the compared attribute.
         if link.may_have_prefix
@@ -51,35 +45,46 @@ pub(super) fn check(
         }
 
         let diagnostic = not_an_endpoint(first, paths).related_at(
-            locate(target_file, target.header, file, texts),
+            locate(target_file, target.header, file, context.texts),
             "rule with other endpoints",
         );
         out.push(UnitDiagnostic::new(file, diagnostic));
     }
 }
 
-/// Returns the first rule for `to` that `attribute` identifies, if it is read-only and not an endpoint in all of them.
+/// Returns the first rule for `to` that one of the `attributes` identifies, and in which all of them are read-only and
+/// not endpoints.
 fn find_rule_without_endpoint<'a>(
     root: &'a Root,
     to: &Key,
-    attribute: &str,
+    attributes: &[&str],
     providers: &DialectProviders,
 ) -> Option<(FileId, &'a RuleIndex)> {
-    let lacks_endpoint = |rule: &RuleIndex| {
+    root.rules_of(to).into_iter().find(|(_, rule)| {
         !rule.endpoints.is_empty()
-            && rule.endpoints.iter().all(|endpoint| **endpoint != *attribute)
-            // A data source is usually read while planning, so its values are known.
-            && rule.matching.as_ref().is_some_and(|matching| &*matching.kind == "resource")
-            && providers.describe(rule, attribute).is_some_and(|path| path.is_read_only)
-            // An unknown endpoint may be a misspelling of the attribute.
-            && rule.endpoints.iter().all(|endpoint| providers.describe(rule, endpoint).is_some())
-    };
+            && rule.endpoints.iter().all(|endpoint| !attributes.contains(&&**endpoint))
+            && attributes.iter().any(|attribute| rule.is_identified_by(attribute))
+            && are_unknown_until_apply(rule, attributes, providers)
+    })
+}
 
-    let rules = root.rules_of(to);
-    if !rules.iter().all(|(_, rule)| lacks_endpoint(rule)) {
-        return None;
+fn are_unknown_until_apply(
+    rule: &RuleIndex,
+    attributes: &[&str],
+    providers: &DialectProviders,
+) -> bool {
+    // A data source is usually read while planning, so its values are known.
+    let resource = rule.matching.as_ref().filter(|matching| &*matching.kind == "resource");
+    let Some(resource) = resource else { return false };
+
+    if providers.may_lack_schema_for(&resource.of_type) {
+        return attributes == ["id"];
     }
-    rules.into_iter().find(|(_, rule)| rule.is_identified_by(attribute))
+
+    let describe = |path: &str| providers.describe(rule, path);
+    attributes.iter().all(|attribute| describe(attribute).is_some_and(|path| path.is_read_only))
+        // An unknown endpoint may be a misspelling of the attribute.
+        && rule.endpoints.iter().all(|endpoint| describe(endpoint).is_some())
 }
 
 fn not_an_endpoint(first: &SpannedName, paths: &[SpannedName]) -> Diagnostic {

@@ -23,7 +23,7 @@ mod fix;
 
 use crate::diagnostic::{Diagnostic, UnitDiagnostic};
 use crate::id::FileId;
-use crate::languages::rootform::passes::{ProviderPass, RootContext, RootPass, locate};
+use crate::languages::rootform::passes::{RootContext, RootPass, locate};
 use crate::languages::rootform::root::{Emitted, LinkTarget, Root, RuleIndex};
 use crate::lint::declare_lint;
 use crate::text::listed;
@@ -35,7 +35,8 @@ declare_lint! {
     summary: "link target with no `identity` or `endpoint`",
     languages: [Rootform],
     fix: Unsafe,
-    passes: [RootPass(check), ProviderPass(compared_attributes::check)],
+    traits: [NeedsAllDialects],
+    passes: [RootPass(check), RootPass(compared_attributes::check)],
 }
 
 fn check(root: &Root, context: &RootContext<'_>, out: &mut Vec<UnitDiagnostic>) {

@@ -32,6 +32,14 @@ pub(crate) fn unknown(span: Span, noun: &str, name: &str, schemas: &[String]) ->
     Diagnostic::new(NAME, span, message).label("never matches")
 }
 
+/// Reports the `address` of a provider whose rules match the types of the `usual` one.
+pub(crate) fn wrong_provider(span: Span, address: &str, usual: &str) -> Diagnostic {
+    let message = format!("the rules match types of `{usual}`, but the dialect binds `{address}`");
+    Diagnostic::new(NAME, span, message)
+        .label("a rule only applies to the resources of its dialect's providers")
+        .write(span, usual)
+}
+
 /// The help for a type that only exists as a data source.
 pub(crate) const IS_DATA_SOURCE: &str = "it is a data source: set `kind = \"data\"`";
 

@@ -11,6 +11,7 @@
 //!
 //! Besides its pass, these modules report it, with the texts in `messages.rs`:
 //!
+//! - `src/languages/rootform/evidence/provider_check.rs`
 //! - `src/languages/rootform/evidence/type_check.rs`
 
 pub(crate) mod messages;

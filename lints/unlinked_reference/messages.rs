@@ -76,6 +76,16 @@ pub(crate) fn unknown(
     }
 }
 
+/// Adds the advice for a symbol of this `kind` that a built-in `dialect` lacks, and that resembles none that it has.
+pub(crate) fn not_in_release(diagnostic: Diagnostic, kind: &str, dialect: &str) -> Diagnostic {
+    let note = format!(
+        "if a newer release has it, add a copy of that release's `{dialect}` to `[link] dialects`"
+    );
+    diagnostic
+        .help(format!("use another {kind}, or define one in a dialect of your own"))
+        .with_note(Some(note.into()))
+}
+
 /// Adds the location of the dialect that was read.
 pub(crate) fn with_dialect(diagnostic: Diagnostic, dialect: Location) -> Diagnostic {
     diagnostic.related_at(dialect, "checked against this dialect")

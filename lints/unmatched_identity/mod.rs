@@ -2,15 +2,15 @@
 //! the other available ones, nor in those that are built into Rootform.
 
 use super::undeclared_identity::messages::undeclared_for;
-use crate::diagnostic::UnitDiagnostic;
-use crate::languages::rootform::built_in_dialects::BUILT_IN_DIALECTS;
+use crate::diagnostic::{Diagnostic, UnitDiagnostic};
+use crate::languages::rootform::built_in_dialects::{BUILT_IN_DIALECTS, as_of_release};
 use crate::languages::rootform::builtins;
-use crate::languages::rootform::passes::{RootContext, RootPass};
+use crate::languages::rootform::passes::{RootContext, RootPass, SelectedDialects};
 use crate::languages::rootform::root::{Emitted, Key, Root, RootKind, SpannedName};
 use crate::lint::declare_lint;
+use crate::text::listed;
 use foldhash::{HashMap, HashMapExt};
 use std::cell::LazyCell;
-use std::sync::Arc;
 
 declare_lint! {
     name: "unmatched-identity",
@@ -18,7 +18,7 @@ declare_lint! {
     summary: "link to a built-in concept using non-identity attributes",
     languages: [Rootform],
     fix: Unsafe,
-    traits: [NeedsAllDialects],
+    traits: [ComparesSelectedDialects, NeedsAllDialects],
     passes: [RootPass(check)],
 }
 
@@ -27,8 +27,13 @@ fn check(root: &Root, context: &RootContext<'_>, out: &mut Vec<UnitDiagnostic>) 
         return;
     }
 
-    let others = LazyCell::new(context.available_dialects);
+    let selected = LazyCell::new(context.selected_dialects);
+    let available = LazyCell::new(|| SelectedDialects {
+        found: (context.available_dialects)(),
+        built_in: BUILT_IN_DIALECTS.iter().collect(),
+    });
     let mut attributes_by_concept = HashMap::new();
+    let mut other_attributes_by_concept = HashMap::new();
 
     for Emitted { file, link, to, .. } in root.emitted() {
         if to.owner() != Some(builtins::OWNER) {
@@ -42,60 +47,70 @@ fn check(root: &Root, context: &RootContext<'_>, out: &mut Vec<UnitDiagnostic>) 
         // An identity that could not be read may have any attribute.
         let Some(own_attributes) = own_attributes else { continue };
 
-        // Without an identity of its own, the link is meant for a dialect that may not be known.
-        if own_attributes.is_empty() {
-            continue;
-        }
         if compares_any(paths, own_attributes) {
             continue;
         }
+
+        // Without an identity of its own, the link is meant for another dialect, so all of those have to be known.
+        let others = if own_attributes.is_empty() { selected.as_ref() } else { Some(&*available) };
+        let Some(others) = others else { continue };
+
+        let other_attributes = other_attributes_by_concept
+            .entry(&to.name.name)
+            .or_insert_with(|| attributes_in_other_dialects(root, others, to));
+        let Some(other_attributes) = other_attributes else { continue };
+
         // A mistake in the dialect may hide the rule that the link is meant for.
-        if !root.is_resolved() {
-            continue;
-        }
-        if compares_any(paths, &attributes_in_built_in_dialects(root, to)) {
-            continue;
-        }
-        // This comes last, because it reads the other dialects.
-        if may_match_in_other_dialect(root, &others, to, paths) {
+        if compares_any(paths, other_attributes) || !root.is_resolved() {
             continue;
         }
 
         let target = format!("any rule with the concept `rf.concept.{}`", to.name.name);
-        let diagnostic =
-            undeclared_for(NAME, first_path.span, &first_path.name, &target, own_attributes);
+        let diagnostic = match (&own_attributes[..], &other_attributes[..]) {
+            // Without any such rule, the link can only have an external target.
+            ([], []) => continue,
+            ([], others) => only_in_other_dialects(first_path, &target, others),
+            (own, _) => undeclared_for(NAME, first_path.span, &first_path.name, &target, own),
+        };
         out.push(UnitDiagnostic::new(file, diagnostic));
     }
 }
 
-/// Checks whether one of the `others` may have a rule for `concept` whose identity has one of the `paths`.
-fn may_match_in_other_dialect(
-    root: &Root,
-    others: &[Arc<Root>],
-    concept: &Key,
-    paths: &[SpannedName],
-) -> bool {
-    // `others` can have this dialect itself, and copies of it.
-    let mut dialects = others.iter().filter(|other| other.names.owner != root.names.owner);
-    dialects.any(|other| match other.identity_attributes(concept) {
-        Some(attributes) => compares_any(paths, &attributes),
-        None => true,
-    })
-}
-
-/// Returns the identity attributes that the built-in dialects have for `concept`.
+/// Returns the sorted identity attributes that the `others` have for `concept`, unless some could not be read.
 ///
 /// Neither their providers nor their `scope` matter, because a direct reference finds its target across providers. The
 /// built-in dialect `hcp` relies on that to find an Azure network by `name`.
-fn attributes_in_built_in_dialects(root: &Root, concept: &Key) -> Vec<&'static str> {
+fn attributes_in_other_dialects<'a>(
+    root: &Root,
+    others: &'a SelectedDialects,
+    concept: &Key,
+) -> Option<Vec<&'a str>> {
+    // They can include this dialect itself, its copies, and the built-in one that it replaces.
+    let own_name = root.names.owner.as_deref();
+
     let mut attributes = Vec::new();
-    for dialect in &BUILT_IN_DIALECTS {
-        // A dialect replaces the built-in one with its name.
-        if root.names.owner.as_deref() != Some(dialect.name) {
-            attributes.extend(dialect.identity_attributes(&concept.name.name));
+    for dialect in others.found.iter().filter(|it| it.names.owner.as_deref() != own_name) {
+        if dialect.may_have_unread_rules_of(concept) {
+            return None;
         }
+        attributes.extend(dialect.identity_attributes(concept)?);
     }
-    attributes
+    for dialect in others.built_in.iter().filter(|it| Some(it.name) != own_name) {
+        attributes.extend(dialect.identity_attributes(&concept.name.name));
+    }
+
+    attributes.sort_unstable();
+    attributes.dedup();
+    Some(attributes)
+}
+
+/// Reports a `path` for a `target` whose rules are all in other dialects, so that their `attributes` can't be changed.
+fn only_in_other_dialects(path: &SpannedName, target: &str, attributes: &[&str]) -> Diagnostic {
+    let mut diagnostic = undeclared_for(NAME, path.span, &path.name, target, attributes);
+    if diagnostic.fix.is_none() {
+        diagnostic.set_help(format!("use {}", listed(attributes, "or")));
+    }
+    as_of_release(diagnostic)
 }
 
 /// Checks whether one of the `paths` in `by` is among the identity `attributes`.

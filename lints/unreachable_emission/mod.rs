@@ -15,10 +15,12 @@
 //! }
 //! ```
 
+mod missing_match;
+
 use crate::diagnostic::{Diagnostic, Texts, UnitDiagnostic};
 use crate::languages::rootform::evidence::DialectProviders;
 use crate::languages::rootform::passes::{ProviderPass, RootContext, RootPass, locate};
-use crate::languages::rootform::root::{Emitted, LinkTarget, Root};
+use crate::languages::rootform::root::{Emitted, Link, LinkTarget, Root, RuleIndex};
 use crate::languages::rootform::typing::SymbolKind;
 use crate::lint::declare_lint;
 
@@ -27,6 +29,7 @@ declare_lint! {
     group: Suspicious,
     summary: "link that can never find its target",
     languages: [Rootform],
+    fix: Unsafe,
     passes: [RootPass(check), ProviderPass(check_read_only_paths)],
 }
 
@@ -39,17 +42,16 @@ fn check(root: &Root, context: &RootContext<'_>, out: &mut Vec<UnitDiagnostic>) 
         return;
     }
 
-    // Fast path: the links only need to be resolved if some rule lacks an `endpoint`, and some link needs it.
-    if root.all_rules().all(|(_, rule)| rule.has_endpoint) {
-        return;
-    }
+    // Fast path: the links only need to be resolved if one of them lacks a `match`.
     let needs_endpoint =
         |Emitted { link, to, .. }| link.by.is_none() && root.names.is_own(to.owner());
     if !root.emitted().any(needs_endpoint) {
         return;
     }
 
-    for target in root.link_targets() {
+    for target in root.link_targets().into_iter().filter(|target| target.is_own) {
+        out.extend(missing_match::check(&target, context));
+
         for emitted in &target.links {
             if target.is_unreachable(emitted.link) {
                 let diagnostic = unreachable_target(emitted, &target, context.texts);
@@ -91,7 +93,7 @@ fn check_read_only_paths(
     for Emitted { file, rule, link, .. } in root.emitted() {
         if link.by.is_none()
             && let Some(via) = &link.via
-            && providers.describe(rule, &via.name).is_some_and(|path| path.is_read_only)
+            && is_via_read_only(rule, link, providers)
         {
             let message = format!(
                 "unreachable target: the provider computes `{}`, so it never refers to another resource",
@@ -103,4 +105,9 @@ fn check_read_only_paths(
             out.push(UnitDiagnostic::new(file, diagnostic));
         }
     }
+}
+
+fn is_via_read_only(rule: &RuleIndex, link: &Link, providers: &DialectProviders) -> bool {
+    let facts = link.via.as_ref().and_then(|via| providers.describe(rule, &via.name));
+    facts.is_some_and(|path| path.is_read_only)
 }

@@ -7,8 +7,11 @@
 //! to  = concept.meadow
 //! via = source.pond_id # a copy in which one field wasn't changed
 //! ```
+//!
+//! In a small dialect, the first link often doesn't exist. A rule or a concept named `pond` shows as much.
 
 use super::NAME;
+use super::identifiers::AwsIdentifier;
 use crate::diagnostic::{Diagnostic, Texts, UnitDiagnostic};
 use crate::id::FileId;
 use crate::languages::rootform::built_in_dialects::BUILT_IN_DIALECTS;
@@ -18,6 +21,10 @@ use crate::languages::rootform::passes::{RootContext, locate};
 use crate::languages::rootform::root::{Emitted, Key, Root, RuleIndex, SpannedName, SymbolId};
 use crate::languages::rootform::typing::SymbolKind;
 use foldhash::{HashMap, HashSet};
+use std::ptr;
+
+/// The endings that follow the name of a target in an argument like `pond_id`.
+const KEY_SUFFIXES: [&str; 4] = ["_id", "_ids", "_name", "_arn"];
 
 /// A link whose `via` starts at `source`.
 #[derive(Clone, Copy)]
@@ -26,13 +33,23 @@ pub(super) struct NamedLink<'a> {
     pub(super) via: &'a SpannedName,
     /// The last name in `via`.
     name: &'a str,
+    rule: &'a RuleIndex,
     to: &'a Key,
 }
 
-/// A link whose target doesn't fit its name, and a link with the same name whose target does.
+/// A link whose target doesn't fit its name.
 pub(super) struct Contradiction<'a> {
     pub(super) link: NamedLink<'a>,
-    example: NamedLink<'a>,
+    evidence: Evidence<'a>,
+}
+
+/// What shows where a name usually leads.
+#[derive(Clone, Copy)]
+enum Evidence<'a> {
+    /// A link with the same name, whose target fits.
+    Link(NamedLink<'a>),
+    /// The rule or concept that has this name, with a rule that identifies its resources.
+    Definition { kind: SymbolKind, name: &'a str, file: FileId, rule: &'a RuleIndex },
 }
 
 pub(super) fn check(root: &Root, context: &RootContext<'_>, out: &mut Vec<UnitDiagnostic>) {
@@ -48,9 +65,9 @@ pub(super) fn find_all(root: &Root) -> Vec<Contradiction<'_>> {
         return Vec::new();
     }
 
-    let named = root.emitted().filter_map(|Emitted { file, link, to, .. }| {
+    let named = root.emitted().filter_map(|Emitted { file, rule, link, to }| {
         let via = link.via.as_ref()?;
-        Some(NamedLink { file, via, name: last_name(&via.name), to })
+        Some(NamedLink { file, via, name: last_name(&via.name), rule, to })
     });
     let mut links: Vec<_> = named.collect();
     links.sort_by_key(|link| link.name);
@@ -74,12 +91,12 @@ impl<'a> ContradictionFinder<'a> {
     fn check_namesakes(&mut self, links: &[NamedLink<'a>]) {
         let root = self.root;
 
-        // Fast path: most names always lead to the same target.
-        if links.iter().all(|link| link.to.id() == links[0].to.id()) {
+        // Fast path: most names always lead to the same target, so their links confirm each other.
+        if links.len() > 1 && links.iter().all(|link| link.to.id() == links[0].to.id()) {
             return;
         }
         let Some(subject) = subject_of(links[0].name) else { return };
-        let Some(&example) = links.iter().find(|link| self.fits(link.to, subject)) else { return };
+        let Some(evidence) = self.find_evidence(links, subject) else { return };
 
         // Two different targets only share a rule if they are that rule and its concept.
         let mut direct_links: HashMap<_, usize> = HashMap::default();
@@ -97,10 +114,37 @@ impl<'a> ContradictionFinder<'a> {
             if !is_confirmed
                 && !self.fits(link.to, subject)
                 && !self.may_fit_elsewhere(link.to, subject)
+                && !evidence.agrees_with(link, root)
             {
-                self.found.push(Contradiction { link, example });
+                self.found.push(Contradiction { link, evidence });
             }
         }
+    }
+
+    fn find_evidence(&mut self, links: &[NamedLink<'a>], subject: &str) -> Option<Evidence<'a>> {
+        if links.len() > 1
+            && let Some(&example) = links.iter().find(|link| self.fits(link.to, subject))
+        {
+            return Some(Evidence::Link(example));
+        }
+
+        // For such an argument, `links.rs` knows the type of resource, and needs no guess from a name.
+        let of_type = &links[0].rule.matching.as_ref()?.of_type;
+        if of_type.starts_with("aws_") && AwsIdentifier::for_argument(links[0].name).is_some() {
+            return None;
+        }
+
+        let stem = KEY_SUFFIXES.iter().find_map(|suffix| links[0].name.strip_suffix(suffix))?;
+        let name = stem.replace('_', "-");
+        [SymbolKind::Concept, SymbolKind::Rule].into_iter().find_map(|kind| {
+            let mut rules = self.root.own_rules_of(kind, &name).into_iter();
+            let (file, rule) = rules.find(|(_, rule)| rule.identity.is_some())?;
+            let name = match kind {
+                SymbolKind::Rule => rule.name.as_ref()?,
+                _ => &rule.concept.as_ref()?.name,
+            };
+            Some(Evidence::Definition { kind, name: &name.name, file, rule })
+        })
     }
 
     fn fits(&mut self, to: &'a Key, subject: &str) -> bool {
@@ -139,22 +183,48 @@ fn concept_of_rule<'a>(root: &'a Root, to: &Key) -> Option<SymbolId<'a>> {
     Some(root.symbol_id(root.rule_named(&to.name.name)?.concept.as_ref()?))
 }
 
+impl Evidence<'_> {
+    /// Checks whether a `link` leads to the named rule after all, or belongs to it and so reads its own identifier.
+    fn agrees_with(self, link: NamedLink<'_>, root: &Root) -> bool {
+        let Self::Definition { kind, name, .. } = self else { return false };
+
+        let mut targets = root.rules_of(link.to).into_iter().map(|(_, rule)| rule);
+        let is_named = |rule: &RuleIndex| match kind {
+            SymbolKind::Rule => root.rule_named(name).is_some_and(|named| ptr::eq(named, rule)),
+            _ => rule.concept.as_ref().is_some_and(|concept| &*concept.name.name == name),
+        };
+        is_named(link.rule) || targets.any(is_named)
+    }
+}
+
 impl Contradiction<'_> {
     fn diagnose(&self, texts: Texts<'_>) -> Diagnostic {
-        let Self { link, example } = self;
-        let [target, usual_target] =
-            [link.to, example.to].map(|to| format!("{} `{}`", to.kind.word(), to.name.name));
+        let Self { link, evidence } = *self;
+        let describe = |kind: SymbolKind, name: &str| format!("{} `{name}`", kind.word());
+        let (name, target) = (link.name, describe(link.to.kind, &link.to.name.name));
 
-        let message = format!(
-            "`{}` leads to {usual_target} in another link, but to {target} here",
-            link.name
-        );
-        let other_link = locate(example.file, example.via.span, link.file, texts);
+        let (message, location, label) = match evidence {
+            Evidence::Link(example) => {
+                let usual = describe(example.to.kind, &example.to.name.name);
+                (
+                    format!("`{name}` leads to {usual} in another link, but to {target} here"),
+                    locate(example.file, example.via.span, link.file, texts),
+                    format!("this link leads to {usual}"),
+                )
+            }
+            Evidence::Definition { kind, name: usual, file, rule } => {
+                let usual = describe(kind, usual);
+                (
+                    format!("`{name}` is named after {usual}, but the link leads to {target}"),
+                    locate(file, rule.header, link.file, texts),
+                    format!("`{name}` probably identifies these resources"),
+                )
+            }
+        };
         Diagnostic::new(NAME, link.via.span, message)
-            .related_at(other_link, &format!("this link leads to {usual_target}"))
+            .related_at(location, &label)
             .help(format!(
-                "change `to` or `via`; if `{}` can name both, add `# rf-lint: allow({NAME})` above the link",
-                link.name
+                "change `to` or `via`; if `{name}` can name both, add `# rf-lint: allow({NAME})` above the link"
             ))
     }
 }

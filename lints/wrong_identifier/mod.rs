@@ -10,6 +10,7 @@ mod changed;
 mod changed_report;
 mod changed_values;
 mod contradictions;
+mod dimensions;
 mod group_names;
 mod identifiers;
 mod links;
@@ -36,7 +37,12 @@ declare_lint! {
     languages: [Terraform, Rootform],
     fix: Unsafe,
     traits: [HoldsUpgrades],
-    passes: [ModulePass(check), RootPass(contradictions::check), ProviderPass(links::check)],
+    passes: [
+        ModulePass(check),
+        RootPass(contradictions::check),
+        RootPass(dimensions::check),
+        ProviderPass(links::check),
+    ],
 }
 
 fn check(context: &ModuleContext<'_>) {

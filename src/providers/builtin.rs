@@ -88,6 +88,20 @@ pub(crate) fn main_address(address: &str) -> &str {
     main_address.unwrap_or(address)
 }
 
+/// Returns the address of the only built-in provider with a `name`, such as `hashicorp/aws` for `aws`.
+pub(crate) fn built_in_named(name: &str) -> Option<&'static str> {
+    let mut addresses = main_addresses().filter(|address| address.rsplit('/').next() == Some(name));
+    let first = addresses.next()?;
+    addresses.all(|other| other == first).then_some(first)
+}
+
+/// Returns the address of the built-in provider that has a resource type or a data source.
+pub(crate) fn built_in_with_type(type_name: &str) -> Option<&'static str> {
+    let address = built_in_named(type_name.split('_').next()?)?;
+    let kinds = [DefinitionKind::Resource, DefinitionKind::Data];
+    kinds.into_iter().find_map(|kind| in_any_release(address, kind, type_name)).map(|_| address)
+}
+
 fn main_addresses() -> impl Iterator<Item = &'static str> {
     let variants = VARIANTS.map(|(variant, _)| variant);
     RELEASES.iter().map(|release| &*release.address).chain(variants)

@@ -29,7 +29,8 @@ mod upgrade;
 
 pub(crate) use crate::diagnostic::omission::{CORE, NoSchema};
 pub(crate) use builtin::{
-    in_any_release, is_built_in, is_built_in_release, main_address, schema_address,
+    built_in_named, built_in_with_type, in_any_release, is_built_in, is_built_in_release,
+    main_address, schema_address,
 };
 pub(crate) use catalog::{CatalogOptions, ProviderCatalog, UsedProvider};
 pub(crate) use choice::fallback_constraint;

@@ -4,9 +4,9 @@ policy_pack "messaging" {
 
 policy "queues-are-read" {
   target {
-    concept = aws.concept.queue
+    concept = shop.concept.queue
   }
 
-  assert  = exists(relations(aws.relation.reads-from))
+  assert  = exists(relations(shop.relation.reads-from))
   message = "Nothing reads this queue."
 }

@@ -1,8 +1,8 @@
 policy "queues-are-read" {
   target {
-    rules = [aws.rule.queue]
+    rules = [shop.rule.queue]
   }
 
-  assert  = length(relations(aws.relation.reads-from)) >= 2
+  assert  = length(relations(shop.relation.reads-from)) >= 2
   message = "One reader is too few."
 }

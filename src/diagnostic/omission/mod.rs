@@ -64,7 +64,7 @@ pub(crate) enum OmissionKind {
     Rules,
     /// A Rootform policy pack's references to a missing dialect.
     Dialect,
-    /// Rootform code that relies on unknown details of a built-in dialect.
+    /// Rootform rules that may overlap with those of a built-in dialect.
     BuiltInDialect,
     /// Values past a limit or with unknown inputs, inputs to modules outside the run, and unused variable files.
     Values,
@@ -136,7 +136,7 @@ impl OmissionKind {
             Self::Rules if count == 1 => "1 provider type or path".to_owned(),
             Self::Rules => format!("{count} provider types or paths"),
             Self::Dialect => counted(count, "missing dialect"),
-            Self::BuiltInDialect => format!("{} to built-in dialects", counted(count, "reference")),
+            Self::BuiltInDialect => format!("overlaps with {}", counted(count, "built-in dialect")),
             Self::Values => counted(count, "value"),
             Self::Inputs => format!("the inputs to {} outside this run", counted(count, "module")),
             Self::Condition => counted(count, "undecided condition"),
@@ -190,7 +190,7 @@ impl Omission {
     /// Returns the address of a provider without a schema and its number of Rootform rules, if it's about those.
     pub(crate) fn rules_without_schema(&self) -> Option<(&str, usize)> {
         match &self.reason {
-            OmissionReason::Schema(SchemaLimit::RulesWithoutSchema { provider, count }) => {
+            OmissionReason::Schema(SchemaLimit::RulesWithoutSchema { provider, count, .. }) => {
                 Some((provider, *count))
             }
             _ => None,

@@ -221,8 +221,6 @@ pub(crate) enum UnknownDialect {
     NotVendored,
     #[error("the dialect is not at the path that `rootform.lock` has for it")]
     Misplaced,
-    #[error("not in {release}, but a later release may have it")]
-    NotInRelease { release: &'static str },
     #[error("`rootform.lock` cannot be read, so `rf` does not know which dialects are selected")]
     UnreadableLock,
     #[error("a built-in rule matches the same type, with a `where` that `rf` does not know")]
@@ -241,7 +239,7 @@ impl UnknownDialect {
                 Some("run `rootform vendor`, or add a copy of the dialect to `[link] dialects`")
             }
             Self::Misplaced => Some("record its path with `rootform update`"),
-            Self::NotInRelease { .. } | Self::UnreadableLock | Self::UnknownCondition => None,
+            Self::UnreadableLock | Self::UnknownCondition => None,
         }
     }
 }

@@ -54,9 +54,13 @@ pub(crate) enum SchemaLimit {
     TooManyVersions { limit: usize },
 
     // The rules of a Rootform dialect.
-    /// `count` rules match types of a provider that `rf` has no schema for.
-    #[error("{}", NoSchema::Provider.describe(.provider))]
-    RulesWithoutSchema { provider: String, count: usize },
+    /// `count` rules match types of a provider that `rf` has no schema for. The `usual` one has the same types.
+    #[error(
+        "{}{}",
+        NoSchema::Provider.describe(.provider),
+        .usual.map_or_default(|usual| format!(", although `{usual}` has these types"))
+    )]
+    RulesWithoutSchema { provider: String, usual: Option<&'static str>, count: usize },
     #[error("a newer provider version might have this type")]
     UnknownTypeInRule,
     #[error("the built-in schema lacks this type, but your older version might have it")]
@@ -98,6 +102,8 @@ pub(crate) enum NoSchema {
     /// Only the `known` versions are built in or saved.
     #[error("no built-in schema for this version, only for {}", list_versions(.known))]
     Version { known: Vec<Version> },
+    #[error("`rf` cannot compute its version constraint; commit a lock file")]
+    ComputedVersion,
     #[error("the built-in schemas are turned off")]
     Disabled,
     #[error("an exported schema cannot be read")]

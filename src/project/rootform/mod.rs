@@ -1,6 +1,7 @@
-//! The engine of the commands that only work on Rootform: `rf graph` and `rf migrate`.
+//! The parts of the engine that only work on Rootform: `rf graph`, `rf migrate`, and a note of `rf lint`.
 
 pub(crate) mod dialect_graph;
 pub(super) mod migrate;
 #[cfg(test)]
 mod tables;
+mod unselected_packs;

@@ -34,7 +34,7 @@ const CONCEPT: &str = indoc! {r#"
 const RULE: &str = indoc! {r#"
     rule "r" {
       match { type = "t" }
-      endpoint { attributes = ["arn"] }
+      endpoint { attributes = ["id"] }
 
       identity {
         attributes = ["id"]

@@ -196,7 +196,11 @@ fn links_that_differ_in_any_setting_are_not_duplicates() {
             "#};
             let dir = TestDir::new(&[("a.rf.hcl", &text)]);
             let found = dir.rf(&["lint", "--select", "duplicate-definition"]).out;
-            assert_eq!(!found.is_empty(), is_duplicate, "{text}{found}");
+            assert_eq!(
+                found.contains("error[duplicate-definition]"),
+                is_duplicate,
+                "{text}{found}"
+            );
         }
     }
 }

@@ -34,7 +34,7 @@ policy "dialects" {
 policy "both" {
   target {
     concept  = aws.concept.function
-    rules    = [aws.rule.function, azure.rule.function]
+    rules    = [aws.rule.function, other.rule.function]
     dialects = ["kubernetes"]
   }
 
@@ -45,7 +45,7 @@ policy "both" {
 policy "each-fails-one" {
   target {
     concept  = aws.concept.function
-    rules    = [aws.rule.role, azure.rule.function]
+    rules    = [aws.rule.role, other.rule.function]
     dialects = ["aws"]
   }
 

@@ -32,8 +32,8 @@ policy "dialects" {
 policy "elsewhere" {
   target {
     concept  = aws.concept.function
-    rules    = [azure.rule.function]
-    dialects = ["azure"]
+    rules    = [other.rule.function]
+    dialects = ["other"]
   }
 
   assert  = exists(contexts(rf.context.network))

@@ -48,7 +48,7 @@ policy "introduced" {
 # This dialect is not at hand.
 policy "elsewhere" {
   target {
-    concept = azure.concept.anything
+    concept = other.concept.anything
   }
 
   assert  = exists(contexts(rf.context.network))

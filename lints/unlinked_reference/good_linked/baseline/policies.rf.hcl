@@ -18,7 +18,7 @@ policy "introduced" {
 
 policy "elsewhere" {
   target {
-    concept = azure.concept.anything
+    concept = other.concept.anything
   }
 
   assert  = exists(contexts(rf.context.network))

@@ -13,7 +13,7 @@ use crate::diagnostic::Level;
 use crate::diagnostic::edit::Safety;
 use crate::project::{BaselineChanges, BaselineEdit, Change, Project};
 use crate::source::raw_bytes::encode;
-use crate::text::{PathText, counted, grouped};
+use crate::text::{PathText, counted, grouped, listed};
 use std::collections::HashSet;
 use std::path::Path;
 
@@ -74,6 +74,8 @@ impl ProjectRun<'_, '_> {
             status = status.max(self.report_skipped_files());
             self.report.add_diagnostics(self.project, self.output);
         }
+        self.note_unselected_packs();
+
         if self.report.summary.counts.errors > 0 { status.max(Status::Diagnostics) } else { status }
     }
 
@@ -201,6 +203,20 @@ impl ProjectRun<'_, '_> {
 
         summary.omissions = self.project.omissions();
         summary.files_with_unrelated_warnings = self.project.files_with_unrelated_warnings();
+    }
+
+    /// Names the policy packs that no lock selects. Some teams do that on purpose, so it's no diagnostic.
+    fn note_unselected_packs(&mut self) {
+        let names = Vec::from_iter(self.project.unselected_packs());
+        let (noun, pronoun) = match names.len() {
+            0 => return,
+            1 => ("pack", "it"),
+            _ => ("packs", "them"),
+        };
+        self.output.note(&format!(
+            "no `rootform.lock` selects the policy {noun} {}, so Rootform only runs {pronoun} with `--policy-pack`",
+            listed(&names, "or")
+        ));
     }
 
     /// Reports the files that are not HCL 2.

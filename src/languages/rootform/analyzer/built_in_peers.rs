@@ -24,7 +24,7 @@ pub(super) fn check_built_in_peers(
     for (_, BuiltInPeerPass(check)) in passes.of_type() {
         for peer in BUILT_IN_DIALECTS.iter().filter(|dialect| is_peer(dialect, source)) {
             let scopes = DialectScope::all_of(&source.paths[0], files);
-            let Some(scope) = scopes.iter().find(|scope| selects(scope, peer)) else { continue };
+            let Some(scope) = scopes.iter().find(|scope| scope.selects(peer)) else { continue };
 
             let reason = match check(&source.root, peer) {
                 Verdict::Passed => continue,
@@ -48,9 +48,4 @@ pub(super) fn check_built_in_peers(
 fn is_peer(dialect: &BuiltInDialect, source: &SourceRoot) -> bool {
     dialect.shares_provider_with(&source.root)
         && source.root.names.owner.as_deref() != Some(dialect.name)
-}
-
-/// Checks whether a built-in dialect is neither excluded nor replaced.
-fn selects(scope: &DialectScope<'_>, dialect: &BuiltInDialect) -> bool {
-    !scope.lock().deselects(dialect.name) && !scope.defines(dialect.name)
 }

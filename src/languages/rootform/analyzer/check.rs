@@ -13,14 +13,18 @@ use super::link::link_pack;
 use super::policies::PolicyReferences;
 use super::presentation_path;
 use super::roots::{EnclosingRoot, SourceRoot};
+use super::scope::DialectScope;
 use super::selections::SelectingLocks;
 use crate::db::{Files, ParsedFile};
 use crate::diagnostic::omission::{OmissionKind, OmissionReason, Omissions};
 use crate::diagnostic::{Assumptions, Location, UnitDiagnostic};
 use crate::id::{FileId, Id};
 use crate::languages::interface::{EnabledPasses, UnitReport};
+use crate::languages::rootform::built_in_dialects::BUILT_IN_DIALECTS;
 use crate::languages::rootform::evidence::{self, DialectProviders};
-use crate::languages::rootform::passes::{Peer, RootContext, check_presentation, check_root};
+use crate::languages::rootform::passes::{
+    Peer, RootContext, SelectedDialects, check_presentation, check_root,
+};
 use crate::languages::rootform::root::{Root, RootKind};
 use crate::messages::missing_manifest;
 use crate::source::file_types::FileType;
@@ -168,7 +172,8 @@ fn run_passes(
             let references = files.get::<PolicyReferences>(&files.repository(unit));
             references.may_include(owner, kind, name, files)
         },
-        available_dialects: &|| available_dialects(&paths[0], files),
+        available_dialects: &|| read_dialects(&DialectSet::possible(&paths[0], files), files),
+        selected_dialects: &|| selected_dialects(&paths[0], files),
         enclosing_manifest: &|| enclosing_manifest(unit, files),
     };
 
@@ -223,9 +228,17 @@ fn enclosing_manifest(unit: &Path, files: Files<'_>) -> Option<Location> {
     files.get::<SourceRoot>(&outer_directory).manifest_location(files)
 }
 
-/// Reads all dialects that a link in the file at `path` may be meant for, even if no project has both yet.
-fn available_dialects(path: &Path, files: Files<'_>) -> Vec<Arc<Root>> {
-    let dialects = DialectSet::possible(path, files);
+/// Reads the dialects that the file at `path` is used with, unless some may be missing.
+fn selected_dialects(path: &Path, files: Files<'_>) -> Option<SelectedDialects> {
+    let mut selected = SelectedDialects::default();
+    for scope in DialectScope::all_of(path, files) {
+        selected.found.extend(read_dialects(&*scope.all_if_complete()?, files));
+        selected.built_in.extend(BUILT_IN_DIALECTS.iter().filter(|it| scope.selects(it)));
+    }
+    Some(selected)
+}
+
+fn read_dialects(dialects: &DialectSet, files: Files<'_>) -> Vec<Arc<Root>> {
     dialects
         .roots
         .keys()

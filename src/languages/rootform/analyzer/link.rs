@@ -10,7 +10,7 @@ use crate::db::{Files, parent};
 use crate::diagnostic::omission::{OmissionKind, OmissionReason, Omissions, UnknownDialect};
 use crate::diagnostic::{Assumptions, Location, UnitDiagnostic};
 use crate::languages::interface::{EnabledPasses, UnitReport};
-use crate::languages::rootform::built_in_dialects::{BuiltInDialect, RELEASE};
+use crate::languages::rootform::built_in_dialects::BuiltInDialect;
 use crate::languages::rootform::evidence::DialectProviders;
 use crate::languages::rootform::passes::check_policies;
 use crate::languages::rootform::root::{
@@ -191,7 +191,6 @@ pub(super) fn link_pack(
         refuted |= linked.refuted;
 
         dialects.record_gaps(&pack.root, &linked, &mut report.omissions);
-        record_gaps_in_tables(&pack.root, &linked, &mut report.omissions);
         // One reason is enough, and a repository can have thousands of broken modules.
         if let Some(reason) = resources.as_ref().and_then(RepositoryResources::first_gap) {
             let policies = linked.policies_needing_resources(&pack.root);
@@ -239,12 +238,4 @@ pub(super) fn possible_former_manifests<'p>(
         None => !names.is_empty() || pack.root.may_need_resources(),
     };
     changed.iter().copied().filter(|path| may_have_declared(path)).collect()
-}
-
-/// Records the references that the tables of the built-in dialects lack.
-fn record_gaps_in_tables(pack: &Root, linked: &Linked<'_>, omissions: &mut Omissions) {
-    let kind = OmissionKind::BuiltInDialect;
-    for reference in linked.unchecked_references(pack) {
-        omissions.add(kind, UnknownDialect::NotInRelease { release: RELEASE }, [reference]);
-    }
 }

@@ -28,11 +28,13 @@ pub(crate) struct RootformLock {
     pub(crate) format: LockFormat,
     pub(crate) selections: Vec<Selection>,
     /// The `excluded_owners`, with their spans.
-    pub(super) excluded: BTreeMap<String, Span>,
-    /// The names of the dialects that it adds, and of those that replace a built-in one.
-    pub(super) selected: BTreeSet<String>,
+    pub(crate) excluded: BTreeMap<String, Span>,
+    /// The `replacements`, with their spans. Only a selection puts another dialect in the place of a built-in one.
+    pub(crate) replacements: BTreeMap<String, Span>,
+    /// The names of the dialects among the `selections`.
+    pub(crate) selected: BTreeSet<String>,
     /// Whether it may select a dialect whose name is not known.
-    pub(super) is_partial: bool,
+    pub(crate) is_partial: bool,
 }
 
 /// How much of a lock `rf` understands.
@@ -82,10 +84,13 @@ impl RootformLock {
         document.value.as_object()?;
         let top = LockValue { value: &document.value, text };
 
-        let owners = |field| top.items(field).filter_map(LockValue::string);
+        let owners = |field| {
+            let names = top.items(field).filter_map(LockValue::string);
+            names.map(|owner| (owner.text, owner.span)).collect()
+        };
         let mut lock = Self {
-            excluded: owners("excluded_owners").map(|owner| (owner.text, owner.span)).collect(),
-            selected: owners("replacements").map(|owner| owner.text).collect(),
+            excluded: owners("excluded_owners"),
+            replacements: owners("replacements"),
             is_partial: top.get("dialects").is_some_and(|list| list.value.as_array().is_none()),
             ..Self::default()
         };
@@ -130,7 +135,7 @@ impl RootformLock {
         files.ancestors(directory).map(|ancestor| ancestor.join(ROOTFORM_LOCK))
     }
 
-    pub(super) fn dialects(&self) -> impl Iterator<Item = &Selection> {
+    pub(crate) fn dialects(&self) -> impl Iterator<Item = &Selection> {
         self.selections.iter().filter(|selection| selection.kind == RootKind::Dialect)
     }
 

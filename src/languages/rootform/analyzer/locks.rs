@@ -2,14 +2,16 @@
 
 use super::lock_file::{LockFormat, RootformLock, Selection};
 use super::roots::{declared_version, is_rootform_path};
-use super::selections::SelectedSource;
-use crate::db::{Files, ParsedFile, parent};
+use super::selections::{SelectedSource, vendor_directory};
+use crate::db::{EntryKind, Files, Listing, ParsedFile, parent};
 use crate::diagnostic::omission::{OmissionKind, OmissionReason};
 use crate::diagnostic::{Diagnostic, Location};
 use crate::languages::interface::symbols::{Occurrence, Symbol, SymbolResolver};
 use crate::languages::interface::{Analyzer, EdgeReason, Pass, UnitEdge, UnitReport};
+use crate::languages::rootform::root::RootKind;
 use crate::source::absolute;
 use crate::source::file_types::FileType;
+use crate::source::path::is_hidden;
 use crate::span::Span;
 use regex::Regex;
 use std::path::{Path, PathBuf};
@@ -32,11 +34,11 @@ impl Pass for LockPass {
 pub(crate) struct LockContext<'a> {
     pub(crate) text: &'a str,
     pub(crate) lock: &'a RootformLock,
-    path: &'a Path,
-    files: Files<'a>,
+    pub(super) path: &'a Path,
+    pub(super) files: Files<'a>,
 }
 
-/// What Rootform finds at the path of a selection.
+/// What Rootform finds at the path of a selection, or at that of its vendored copy.
 pub(crate) enum LocalSource {
     /// No source root of that kind and name.
     Missing,
@@ -60,6 +62,27 @@ impl LockContext<'_> {
                 Some(LocalSource::Found { version: declared_version(&root, files) })
             }
             SelectedSource::Root(_) | SelectedSource::Missing => Some(LocalSource::Missing),
+        }
+    }
+
+    /// Returns the names of the vendored dialects or policy packs, unless the project has no directory for them.
+    pub(crate) fn vendored_names(&self, kind: RootKind) -> Option<Vec<String>> {
+        let directory = self.files.directory(parent(self.path), vendor_directory(kind))?;
+        let listing = self.files.get::<Listing>(&directory);
+
+        let copies = listing
+            .entries
+            .iter()
+            .filter(|entry| entry.kind == EntryKind::Directory && !is_hidden(&entry.path));
+        let names =
+            copies.filter_map(|entry| Some(entry.path.file_name()?.to_string_lossy().into()));
+        (!listing.is_unreadable).then(|| names.collect())
+    }
+
+    pub(crate) fn vendored_copy(&self, selection: &Selection) -> LocalSource {
+        match selection.vendored_copy(self.path, self.files) {
+            Some(root) => LocalSource::Found { version: declared_version(&root, self.files) },
+            None => LocalSource::Missing,
         }
     }
 }
@@ -91,7 +114,8 @@ impl Analyzer for RootformLocks {
             SelectedSource::Root(root) => Some(root),
             SelectedSource::Elsewhere | SelectedSource::Missing => None,
         });
-        UnitEdge::all(EdgeReason::Overlaps, roots)
+        let copies = lock.selections.iter().filter_map(|it| it.vendored_copy(unit, files));
+        UnitEdge::all(EdgeReason::Overlaps, roots.chain(copies))
     }
 
     fn possible_former_dependencies<'p>(&self, changed: &[&'p Path]) -> Vec<&'p Path> {
@@ -137,15 +161,17 @@ impl Analyzer for RootformLocks {
         for diagnostic in diagnostics {
             report.add(path, diagnostic);
         }
+        context.record_gaps_in_vendored_copies(&mut report.omissions);
         report
     }
 }
 
-/// Returns the directories in which the selections of a `lock` can be. They need not exist.
+/// Returns the directories in which the selections of a `lock` and other vendored copies can be. They need not exist.
 fn selected_directories(lock: &Path, files: Files<'_>) -> Vec<PathBuf> {
     let contents = files.get::<RootformLock>(lock);
     let paths = contents.selections.iter().flat_map(Selection::paths);
-    paths.map(|path| absolute(parent(lock), &path)).collect()
+    let vendored = [RootKind::Dialect, RootKind::Pack].map(|kind| vendor_directory(kind).into());
+    paths.chain(vendored).map(|path| absolute(parent(lock), &path)).collect()
 }
 
 impl SymbolResolver for RootformLocks {

@@ -16,10 +16,12 @@ mod scope;
 mod selections;
 mod symbols;
 mod unread_files;
+mod vendored;
 
 pub(crate) use foreign_files::{is_foreign_legacy_file, may_be_json_source};
 pub(crate) use lock_file::{Selection, path_fault};
 pub(crate) use locks::{LocalSource, LockContext, LockPass, RootformLocks};
+pub(crate) use selections::{unselected_pack, vendor_directory};
 pub(crate) use unread_files::check_file_name;
 
 use crate::db::{Files, parent};

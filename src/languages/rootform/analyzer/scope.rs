@@ -56,6 +56,25 @@ impl<'a> DialectScope<'a> {
         }
     }
 
+    /// Returns [`Self::all`], if the lock or `[link] complete` says that there are no others.
+    pub(super) fn all_if_complete(&self) -> Option<Arc<DialectSet>> {
+        if self.project.is_none() && !self.files.config(self.path).settings.link.complete {
+            return None;
+        }
+
+        let (dialects, lock) = (self.all(), self.lock());
+        let is_complete = (self.project.is_some() || dialects.is_complete(self.path, self.files))
+            && dialects.missing_directories.is_empty()
+            && !lock.is_partial
+            && lock.selected.iter().all(|name| dialects.contains(name));
+        is_complete.then_some(dialects)
+    }
+
+    /// Checks whether a built-in dialect is neither excluded nor replaced.
+    pub(super) fn selects(&self, dialect: &BuiltInDialect) -> bool {
+        !self.lock().deselects(dialect.name) && !self.defines(dialect.name)
+    }
+
     /// Returns at least the dialects with these `names`, or with names that they may be misspellings of.
     pub(super) fn including(&self, names: &BTreeSet<&str>) -> Arc<DialectSet> {
         match &self.project {
@@ -94,15 +113,21 @@ impl<'a> DialectScope<'a> {
             return DialectSet::guess_peers(directory, self.path, self.files);
         };
 
-        // Two dialects with sources in the repository are compared only once, in the check of the later directory.
         let project = self.files.get::<ProjectDialects>(lock);
-        let is_later = |other: &Path| {
-            let name = &self.files.get::<RootManifest>(other).name;
-            let source = name.as_ref().and_then(|name| project.sources.get(name));
-            source.is_some_and(|source| source.as_path() >= directory)
+        let source_of = |copy: &Path| {
+            let name = &self.files.get::<RootManifest>(copy).name;
+            name.as_ref().and_then(|name| project.sources.get(name))
+        };
+        let is_only_vendored =
+            |copy: &Path| project.copies.roots.contains_key(copy) && source_of(copy).is_none();
+
+        // Two dialects are compared only once: in the check of the one with a source, or else of the later directory.
+        let compares_itself = |other: &Path| match source_of(other) {
+            Some(source) => is_only_vendored(directory) || source.as_path() >= directory,
+            None => is_only_vendored(directory) && is_only_vendored(other) && other > directory,
         };
         let dialects = self.all();
-        DialectSet::peers_in(&[&dialects], directory, &is_later, self.files)
+        DialectSet::peers_in(&[&dialects], directory, &compares_itself, self.files)
     }
 
     /// Returns the dialects of the project with this `lock`. `[link]` can supply a dialect that the project has no copy

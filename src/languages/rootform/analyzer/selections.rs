@@ -74,7 +74,7 @@ impl Selection {
 }
 
 /// Returns the directory in which a project keeps its vendored source roots of a `kind`.
-pub(super) const fn vendor_directory(kind: RootKind) -> &'static str {
+pub(crate) const fn vendor_directory(kind: RootKind) -> &'static str {
     match kind {
         RootKind::Dialect => ".rootform/dialects",
         RootKind::Pack => ".rootform/policy-packs",
@@ -124,11 +124,30 @@ impl Derived for SelectingLocks {
     }
 }
 
+/// Returns the name of the policy pack in the directory `root`, if the repository has locks and none selects it.
+pub(crate) fn unselected_pack(root: &Path, files: Files<'_>) -> Option<String> {
+    let RootManifest { kind: RootKind::Pack, name: Some(name), .. } = &*files.get(root) else {
+        return None;
+    };
+
+    // A lock that selects the name from a registry probably means a release of this pack.
+    let locks = files.get::<RepositoryLocks>(&files.repository(root));
+    let is_unselected = locks.has_projects
+        && locks.unreadable.is_empty()
+        && !locks.pack_names.contains(name)
+        && files.get::<SelectingLocks>(root).0.is_empty();
+    is_unselected.then(|| name.clone())
+}
+
 /// The locks in a repository.
 #[derive(Default, PartialEq, Eq)]
 pub(super) struct RepositoryLocks {
     /// The paths of the locks, by the directories and the kinds of their selections.
     by_directory: BTreeMap<(PathBuf, RootKind), Vec<PathBuf>>,
+    /// Whether any of them is neither ignored nor excluded.
+    has_projects: bool,
+    /// The names of the policy packs that those select.
+    pack_names: BTreeSet<String>,
     /// The paths of the locks that can't be read.
     pub(super) unreadable: Vec<PathBuf>,
 }
@@ -144,8 +163,13 @@ impl Derived for RepositoryLocks {
         for entry in entries.filter(|entry| entry.file_type == Some(FileType::ROOTFORM_LOCK)) {
             let project = parent(&entry.path);
             let lock = files.get::<RootformLock>(&entry.path);
-            if lock.format == LockFormat::Unreadable && !files.is_ignored_or_excluded(project) {
-                locks.unreadable.push(entry.path.clone());
+            if !files.is_ignored_or_excluded(project) {
+                locks.has_projects = true;
+                let packs = lock.selections.iter().filter(|it| it.kind == RootKind::Pack);
+                locks.pack_names.extend(packs.map(|pack| pack.name.text.clone()));
+                if lock.format == LockFormat::Unreadable {
+                    locks.unreadable.push(entry.path.clone());
+                }
             }
 
             for selection in &lock.selections {

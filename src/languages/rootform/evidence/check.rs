@@ -2,6 +2,7 @@
 
 use super::compared_paths::ComparedPaths;
 use super::path_check::{PathObjection, check_path};
+use super::provider_check::{check_address, usual_provider};
 use super::providers::TypeDefinition;
 use super::type_check::check_unknown_type;
 use super::{DialectProviders, Evidence, MatchedType, PathRead, StoredText};
@@ -48,7 +49,10 @@ pub(crate) fn check(
     }
 
     for (provider, (rules, types)) in uncovered {
-        let reason = SchemaLimit::RulesWithoutSchema { provider, count: rules.len() };
+        let usual = usual_provider(&types);
+        out.extend(usual.and_then(|usual| check_address(root, &provider, usual)));
+
+        let reason = SchemaLimit::RulesWithoutSchema { provider, usual, count: rules.len() };
         omissions.add(OmissionKind::Rules, reason, types);
     }
 }

@@ -20,6 +20,7 @@ mod kind;
 mod path_check;
 mod path_facts;
 mod path_fixes;
+mod provider_check;
 mod providers;
 mod steps;
 mod type_check;

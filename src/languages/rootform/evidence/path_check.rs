@@ -177,7 +177,7 @@ impl PathChecker<'_, '_> {
     /// Checks a step that the value before it does not have.
     fn check_invalid_step(&self, step: &InvalidStep<'_>) -> Option<PathObjection> {
         let is_doubtful = self.may_be_valid_in_used_version(step);
-        if is_doubtful && step.with_key_suffix(self.path).is_none() {
+        if is_doubtful && step.with_other_suffix(self.path).is_none() {
             return Some(PathObjection::Doubtful);
         }
 
@@ -246,12 +246,11 @@ impl PathChecker<'_, '_> {
                 }
 
                 // In `where`, `source.vcn == "shop"` may be meant to test the name of the network.
-                let is_via = matches!(self.read.usage, PathUsage::Via);
-                unknown_path::suggest(
-                    diagnostic,
-                    step.with_key_suffix(self.path),
-                    step_span.filter(|_| is_via),
-                )
+                let suggestion = step.with_other_suffix(self.path);
+                let is_certain = matches!(self.read.usage, PathUsage::Via)
+                    || self.read.is_list_item()
+                    || suggestion.is_some_and(|shorter| name.starts_with(shorter));
+                unknown_path::suggest(diagnostic, suggestion, step_span.filter(|_| is_certain))
             }
         })
     }

@@ -12,6 +12,7 @@ use crate::providers::{
 use crate::schema::evaluate::value_of;
 use crate::schema::{BodyId, match_body};
 use crate::semantic::eval::Value;
+use crate::span::{Name, Span};
 use crate::syntax::document::{Block, Document, Item};
 use crate::version::VersionConstraint;
 use std::path::Path;
@@ -27,6 +28,8 @@ use std::sync::Arc;
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(crate) struct ProviderBinding {
     pub(crate) address: String,
+    /// The span of the address in the manifest, without its quotes.
+    pub(super) span: Span,
     versions: VersionConstraint,
 }
 
@@ -50,11 +53,15 @@ impl ProviderBinding {
 
     /// Returns a binding that accepts all versions of the provider at `address`.
     pub(crate) fn in_any_version(address: &str) -> Self {
-        Self { address: address.to_owned(), versions: VersionConstraint::default() }
+        Self {
+            address: address.to_owned(),
+            span: Span::at(0),
+            versions: VersionConstraint::default(),
+        }
     }
 
     fn read(document: Document<'_>, block: &Block<'_>, provider_schema: BodyId) -> Option<Self> {
-        let source = &block.labels.first()?.text;
+        let Name { text: source, span } = block.labels.first()?;
         if provider_fault(source).is_some() {
             return None;
         }
@@ -70,7 +77,7 @@ impl ProviderBinding {
         }
 
         let versions = VersionConstraint::parse(&constraint).ok()?;
-        Some(Self { address: address(source), versions })
+        Some(Self { address: address(source), span: document.without_quotes(*span), versions })
     }
 
     /// Returns the provider with its schema, for the manifest at `path`.

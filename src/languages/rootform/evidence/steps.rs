@@ -190,17 +190,22 @@ pub(super) enum StepFault {
 }
 
 impl<'m> InvalidStep<'m> {
-    /// Returns `vcn_id` for the last step of `source.vcn`, if the object before the step has such an attribute.
-    pub(super) fn with_key_suffix(&self, path: &str) -> Option<&'m str> {
-        const SUFFIXES: [&str; 4] = ["_id", "_ids", "_arn", "_arns"];
+    /// Returns the attribute that only differs from the last step of `path` by a suffix, such as `vcn_id` for
+    /// `source.vcn`, or `role` for `source.role_arn`.
+    pub(super) fn with_other_suffix(&self, path: &str) -> Option<&'m str> {
+        const SUFFIXES: [&str; 5] = ["_id", "_ids", "_arn", "_arns", "_name"];
 
         if !matches!(self.fault(), StepFault::UnknownAttribute) || self.range.end < path.len() {
             return None;
         }
         let name = path.get(self.range.clone())?;
-        let member = SUFFIXES
-            .iter()
-            .find_map(|suffix| self.before.member.get(&format!("{name}{suffix}")))?;
+
+        let parent = self.before.member;
+        let longer = SUFFIXES.iter().filter_map(|suffix| parent.get(&format!("{name}{suffix}")));
+        let shorter = SUFFIXES.iter().filter_map(|suffix| parent.get(name.strip_suffix(suffix)?));
+
+        // A block like `network` can't stand in for a `network_id`.
+        let member = longer.chain(shorter).find(|member| member.body().is_none())?;
         Some(&member.name)
     }
 

@@ -141,7 +141,7 @@ impl<'t> FileDecoder<'_, 't> {
         self.is_reference(value, Position::RelationAs).then_some(EmissionKind::Relation)
     }
 
-    /// Reports the emissions of a rule that have the same identity.
+    /// Reports the emissions of a rule that have the same identity, or that only differ in their null policies.
     pub(super) fn check_unique_emissions(&mut self, emissions: &[Emission<'t>]) {
         if emissions.len() < 2 {
             return;
@@ -153,8 +153,18 @@ impl<'t> FileDecoder<'_, 't> {
                 identities.push((identity, emission.header));
             }
         }
+        let mut duplicates = Vec::new();
         for_each_twice(&identities, |identity, first, again| {
+            duplicates.push(again);
             self.diagnostics.push(identity.twice(first, again));
+        });
+
+        duplicates.sort_unstable();
+        identities.retain_mut(|(identity, header)| {
+            duplicates.binary_search(header).is_err() && identity.clear_null_policies()
+        });
+        for_each_twice(&identities, |identity, first, again| {
+            self.diagnostics.push(identity.twice_with_other_nulls(first, again));
         });
     }
 

@@ -91,9 +91,19 @@ impl<'e> EmissionIdentity<'e> {
         }
     }
 
+    /// Removes `on_null` and `on_empty`, and returns whether both were set.
+    pub(super) fn clear_null_policies(&mut self) -> bool {
+        [self.on_null.take(), self.on_empty.take()].iter().all(Option::is_some)
+    }
+
     /// Returns the diagnostic for a duplicate emission.
     pub(crate) fn twice(&self, first: Span, again: Span) -> Diagnostic {
         duplicate_definition::emission(again, self.kind.word(), first)
+    }
+
+    /// Returns the diagnostic for an emission that is a duplicate apart from its null policies.
+    pub(super) fn twice_with_other_nulls(&self, first: Span, again: Span) -> Diagnostic {
+        duplicate_definition::emission_with_other_nulls(again, self.kind.word(), first)
     }
 }
 

@@ -11,6 +11,7 @@ use crate::languages::rootform::typing::{
     Expected, PathPosition, Position, Static, Written, path, predicate, reference, refers_to_name,
     static_json, static_native,
 };
+use crate::languages::rootform::value::attribute_path_fault;
 use crate::messages::invalid_policy;
 use crate::messages::invalid_value::{self, AcceptedWords};
 use crate::schema::{self, Value};
@@ -194,13 +195,31 @@ impl<'t> FileDecoder<'_, 't> {
 
         let mut strings = Vec::with_capacity(elements.len());
         for &element in &elements {
+            let first_diagnostic = self.diagnostics.len();
             if let Some(string) = self.decode_string(element, format_args!("an item of `{name}`")) {
                 strings.push(string);
+            } else if name == "attributes"
+                && let Some(fix) = self.quote_steps(element)
+            {
+                self.add_fix(first_diagnostic, fix);
             }
         }
 
         self.remove_duplicates(&mut strings, &elements, lint);
         Some(Field::new(attribute, strings))
+    }
+
+    /// Returns the fix for an `item` like `source.id`, in a list that takes `"id"`.
+    #[cold]
+    fn quote_steps(&self, item: ValueRef<'t>) -> Option<Fix> {
+        let source = &self.text()[item.span().range()];
+        let (root, steps) = source.split_once('.')?;
+        if !matches!(root, "source" | "target") || attribute_path_fault(steps).is_some() {
+            return None;
+        }
+
+        let string = in_quotes(steps);
+        Some(Fix::risky(format!("write `{string}`"), [Edit::replace(item.span(), string)]))
     }
 
     /// Reports and removes the repeated `strings` of a list with these `elements`.
@@ -325,6 +344,10 @@ fn refine_advice(diagnostic: &mut Diagnostic, declared: &schema::Attribute, sour
         // type = aws_subnet
         (_, "type") if is_like_resource_type(source) => {
             diagnostic.set_pending(RootQuestion::BareType(source.to_owned()));
+        }
+        // type = ["aws_subnet", "aws_default_subnet"]
+        (_, "type") if source.starts_with('[') => {
+            diagnostic.set_help("a `match` takes a single type, so write one rule for each");
         }
         // message = "${name} needs a subnet."
         (_, "message") if refers_to_name(source) => {

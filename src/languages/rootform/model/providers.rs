@@ -12,6 +12,7 @@ use crate::diagnostic::edit::{Edit, Fix};
 use crate::languages::rootform::typing::{Static, Written};
 use crate::languages::rootform::value::{constraint_fault, provider_fault, version_fault};
 use crate::messages::{duplicate_definition, invalid_provider};
+use crate::providers::built_in_named;
 use crate::schema::match_body::Fault;
 use crate::span::{Name, Span};
 use crate::syntax::document::Block;
@@ -41,7 +42,7 @@ impl<'t> FileDecoder<'_, 't> {
                 // An invalid label is a part of the same mistake.
                 self.push(check_address(block).unwrap_or(unknown_attribute).help(help));
             } else if let Some(diagnostic) = check_address(block) {
-                self.push(diagnostic);
+                self.push(diagnostic.fix_if_any(add_namespace(&block.labels[0])));
             }
 
             if let [label] = block.labels.as_slice()
@@ -99,6 +100,12 @@ fn check_address(provider: &Block<'_>) -> Option<Diagnostic> {
     let [label] = provider.labels.as_slice() else { return None };
     let reason = provider_fault(&label.text)?;
     Some(invalid_provider::address(label.span, &label.text, &reason))
+}
+
+/// Returns the fix for a `label` like `aws`, which is the name of a built-in provider.
+fn add_namespace(label: &Name<'_>) -> Option<Fix> {
+    let address = format!("\"{}\"", built_in_named(&label.text)?);
+    Some(Fix::risky(format!("write `{address}`"), [Edit::replace(label.span, address)]))
 }
 
 /// Returns the diagnostic for a version constraint that is invalid or allows no version.

@@ -11,6 +11,7 @@ pub(crate) use condition::{Condition, ConditionKind, Conditions};
 pub(crate) use explanation::without_comment;
 
 use super::bodies::{SourceBody, bodies};
+use super::built_in_dialects::BuiltInDialect;
 use super::evidence::{DialectProviders, ProviderBinding};
 use super::model::{File, decode};
 use super::root::{FileIndex, Finding, Linked, PolicyIndex, Root};
@@ -90,8 +91,17 @@ pub(crate) struct RootContext<'a> {
     pub(crate) is_in_policy: &'a dyn Fn(SymbolKind, &str) -> bool,
     /// Reads all dialects that are available to this root, which may include itself. Searches the repository.
     pub(crate) available_dialects: &'a dyn Fn() -> Vec<Arc<Root>>,
+    /// Like `available_dialects`, if a lock or `[link] complete` says that there are no others.
+    pub(crate) selected_dialects: &'a dyn Fn() -> Option<SelectedDialects>,
     /// Returns the manifest of an outer root that Rootform reads this one as a part of.
     pub(crate) enclosing_manifest: &'a dyn Fn() -> Option<Location>,
+}
+
+/// All dialects that are used together with a root, in any of its projects.
+#[derive(Default)]
+pub(crate) struct SelectedDialects {
+    pub(crate) found: Vec<Arc<Root>>,
+    pub(crate) built_in: Vec<&'static BuiltInDialect>,
 }
 
 /// Returns the location of `span` in `file`, for a diagnostic in `diagnostic_file` of the same source root.

@@ -70,6 +70,7 @@ fn rule(rule: &TableRule) -> RuleIndex {
 fn link(link: &TableLink) -> Link {
     Link {
         header: NOWHERE,
+        span: NOWHERE,
         kind: link.kind,
         label: None,
         symbol: link.symbol.map(key),

@@ -21,6 +21,8 @@ pub(crate) struct CountTests {
     pub(crate) all: Vec<CountTest>,
     /// Ranges of `all`. Tests in an `&&` inside an `||` are in no clause.
     clauses: SmallVec<[Range<usize>; 2]>,
+    /// Whether the policy can fail although all its clauses hold.
+    pub(super) has_other_conditions: bool,
 }
 
 /// A part of an assertion that only depends on one query, or that compares the lengths of two.
@@ -77,7 +79,10 @@ impl TestCollector<'_> {
                 let needs_both = (binary.operator == Operator::And) != is_negated;
                 let left = self.add(&binary.left, is_negated, is_required && needs_both);
                 let right = self.add(&binary.right, is_negated, is_required && needs_both);
-                left && right && !needs_both
+                if needs_both {
+                    return false;
+                }
+                left && right
             }
             _ => false,
         };
@@ -85,6 +90,7 @@ impl TestCollector<'_> {
         if is_clause && is_required {
             self.tests.clauses.push(start..self.tests.all.len());
         }
+        self.tests.has_other_conditions |= is_required && !is_clause;
         is_clause
     }
 

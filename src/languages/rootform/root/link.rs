@@ -164,21 +164,6 @@ impl<'a> Linked<'a> {
         diagnostics
     }
 
-    /// Returns the references in `pack` that [`Self::check`] neither accepts nor reports, because a later release of a
-    /// built-in dialect may define them.
-    pub(crate) fn unchecked_references(&self, pack: &Root) -> BTreeSet<String> {
-        let mut references = BTreeSet::new();
-        for key in pack.policies().flat_map(PolicyIndex::references) {
-            if let Some(owner) = key.owner()
-                && self.is_missing_from_table(key)
-                && self.check_reference(key).is_none()
-            {
-                references.insert(format!("{owner}.{}.{}", key.kind.word(), key.name.name));
-            }
-        }
-        references
-    }
-
     /// Checks whether a dialect with the name `owner` was found or is built in.
     pub(crate) fn is_available(&self, owner: &str) -> bool {
         self.dialects.contains_key(owner) || self.is_built_in(owner)
@@ -226,7 +211,7 @@ impl<'a> Linked<'a> {
     }
 
     /// Checks whether `key` refers to a built-in dialect whose table does not have that symbol.
-    pub(crate) fn is_missing_from_table(&self, key: &Key) -> bool {
+    pub(super) fn is_missing_from_table(&self, key: &Key) -> bool {
         let dialect = key.owner().and_then(|owner| self.built_in(owner));
         dialect.is_some_and(|dialect| !dialect.root().names.may_define(key.kind, &key.name.name))
     }
@@ -313,8 +298,7 @@ impl<'a> Linked<'a> {
     }
 }
 
-/// Checks a reference to a dialect that is built into Rootform. An unknown name is only reported if
-/// it is close to a known name or type, since any other may be from a later release.
+/// Checks a reference to a dialect that is built into Rootform.
 fn check_built_in_symbol(key: &Key, dialect: &BuiltInDialect) -> Option<Diagnostic> {
     let name = &*key.name.name;
     let names = &dialect.root().names;
@@ -344,11 +328,14 @@ fn check_built_in_symbol(key: &Key, dialect: &BuiltInDialect) -> Option<Diagnost
         }
     }
 
-    let similar = similar_name(name, &names.candidates(key.kind))?;
-    if are_siblings(name, similar) {
-        return None;
+    if let Some(similar) = similar_name(name, &names.candidates(key.kind))
+        && !are_siblings(name, similar)
+    {
+        return Some(unknown_symbol(key, dialect.name, &[similar]));
     }
-    Some(unknown_symbol(key, dialect.name, &[similar]))
+
+    let diagnostic = unknown_symbol(key, dialect.name, &[]);
+    Some(unlinked_reference::not_in_release(diagnostic, key.kind.word(), dialect.name))
 }
 
 /// Reports that the dialect `owner` does not define a symbol, which may be one of the `candidates`.

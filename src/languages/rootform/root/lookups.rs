@@ -219,17 +219,26 @@ impl Root {
     /// Returns the rules of this dialect that `to` resolves to, each with its file.
     pub(crate) fn rules_of(&self, to: &Key) -> Vec<(FileId, &RuleIndex)> {
         let name = &to.name.name;
-        let is_own = self.names.is_own(to.owner());
+        if self.names.is_own(to.owner()) {
+            self.own_rules_of(to.kind, name)
+        } else if to.kind == SymbolKind::Concept && to.owner() == Some(builtins::OWNER) {
+            self.rules_at(self.names.establishing_built_in(name))
+        } else {
+            Vec::new()
+        }
+    }
 
-        let ids = match to.kind {
-            SymbolKind::Rule if is_own => Vec::from_iter(self.names.rule(name)),
-            SymbolKind::Concept if is_own => self.names.establishing(name).to_vec(),
-            SymbolKind::Concept if to.owner() == Some(builtins::OWNER) => {
-                self.names.establishing_built_in(name).to_vec()
-            }
+    /// Like [`Self::rules_of`], for a rule or a concept of this dialect.
+    pub(crate) fn own_rules_of(&self, kind: SymbolKind, name: &str) -> Vec<(FileId, &RuleIndex)> {
+        match kind {
+            SymbolKind::Rule => self.rules_at(self.names.rule(name).as_slice()),
+            SymbolKind::Concept => self.rules_at(self.names.establishing(name)),
             _ => Vec::new(),
-        };
-        ids.into_iter().map(|id| (id.file, self.rule_at(id))).collect()
+        }
+    }
+
+    fn rules_at(&self, ids: &[RuleId]) -> Vec<(FileId, &RuleIndex)> {
+        ids.iter().map(|&id| (id.file, self.rule_at(id))).collect()
     }
 
     /// Returns the sorted identity attributes of the rules for `to`, unless some could not be read.

@@ -56,6 +56,13 @@ pub(crate) enum RootKind {
 }
 
 impl RootKind {
+    pub(crate) const fn noun(self) -> &'static str {
+        match self {
+            Self::Dialect => "dialect",
+            Self::Pack => "policy pack",
+        }
+    }
+
     /// Returns the type of the block that the root must contain.
     pub(crate) const fn block_type(self) -> &'static str {
         match self {

@@ -47,6 +47,8 @@ pub(crate) struct RuleIndex {
 pub(crate) struct Link {
     /// Span of the block type and the label.
     pub(crate) header: Span,
+    /// Span of the whole block.
+    pub(crate) span: Span,
     /// Kind of the emission.
     pub(crate) kind: EmissionKind,
     /// The label, which defines a new name.
@@ -130,6 +132,7 @@ impl Link {
 
         Self {
             header: emission.header,
+            span: emission.span,
             kind: emission.kind,
             label: emission.label.as_ref().map(|label| label.text.as_ref().into()),
             symbol,

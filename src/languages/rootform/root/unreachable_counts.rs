@@ -1,7 +1,9 @@
-//! Tests in policies that ask for a number of facts that the links of a rule cannot establish.
+//! Tests in policies that require or forbid a number of facts that the links of a rule cannot establish.
 //!
 //! ```hcl
-//! assert = length(contexts(rf.context.network)) >= 2 # the rule has one such link, whose `via` is a string
+//! # The rule has one such link, whose `via` is a string.
+//! assert = length(contexts(rf.context.network)) >= 2 # can't pass
+//! assert = length(contexts(rf.context.network)) <= 1 # can't fail
 //! ```
 //!
 //! Contributions are not checked, because any number of resources can contribute, including none.
@@ -10,17 +12,24 @@ use super::queries::{LinkQuery, TargetedRule, targeted_rules};
 use super::{CountTest, Link, Linked, PolicyIndex};
 use crate::diagnostic::Diagnostic;
 use crate::languages::rootform::built_in_dialects::as_of_release;
-use crate::messages::constant_condition;
+use crate::messages::constant_condition::{CountOutcome, unreachable_count};
 use crate::semantic::condition::Integers;
 use std::collections::BTreeSet;
 
+/// The greatest number of facts that a query can find for the rules that a policy targets.
+struct CountLimit<'a> {
+    max_count: i64,
+    query: LinkQuery<'a>,
+    rules: Vec<TargetedRule<'a>>,
+}
+
 impl Linked<'_> {
-    /// Reports the tests of a policy that need more facts than the rules that it targets can have.
+    /// Reports the tests of a policy that need more facts than the rules that it targets can have, and an assertion
+    /// that only fails for more.
     pub(super) fn check_counts(&self, policy: &PolicyIndex) -> Vec<Diagnostic> {
-        let needs_several =
-            |test: &&CountTest| test.accepted.bounds().is_some_and(|(least, _)| least >= 2);
-        let tests = policy.count_tests.all.iter().filter(needs_several);
-        tests.filter_map(|test| self.check_lower_bound(policy, test)).collect()
+        let tests = policy.count_tests.all.iter();
+        let lower_bounds = tests.filter_map(|test| self.check_lower_bound(policy, test));
+        lower_bounds.chain(self.check_upper_bounds(policy)).collect()
     }
 
     /// Returns the query whose facts a `test` compares with a number, and all rules that the policy targets.
@@ -52,6 +61,37 @@ impl Linked<'_> {
     }
 
     fn check_lower_bound(&self, policy: &PolicyIndex, test: &CountTest) -> Option<Diagnostic> {
+        let (2.., _) = test.accepted.bounds()? else { return None };
+        let limit = self.count_limit(policy, test)?;
+        let can_pass = test.accepted.intersects(&Integers::interval(0, limit.max_count));
+        (!can_pass).then(|| self.diagnose_count(test, &limit, CountOutcome::NeverPasses))
+    }
+
+    /// Reports an assertion in which each clause has a test that can't fail. In `exists(q) && length(q) <= 1`, the
+    /// second test is harmless.
+    fn check_upper_bounds(&self, policy: &PolicyIndex) -> Option<Diagnostic> {
+        if policy.count_tests.has_other_conditions {
+            return None;
+        }
+
+        let unfailing = |test: &CountTest| {
+            // A test that accepts every count has its own diagnostic.
+            let rejected = Integers::interval(0, i64::MAX).without(&test.accepted);
+            let (least_rejected @ 2.., _) = rejected.bounds()? else { return None };
+
+            let limit = self.count_limit(policy, test)?;
+            (limit.max_count < least_rejected)
+                .then(|| self.diagnose_count(test, &limit, CountOutcome::NeverFails))
+        };
+        let by_clause = policy.count_tests.clauses().map(|tests| tests.iter().find_map(unfailing));
+        by_clause.collect::<Option<Vec<_>>>()?.into_iter().next()
+    }
+
+    fn count_limit<'a>(
+        &'a self,
+        policy: &'a PolicyIndex,
+        test: &CountTest,
+    ) -> Option<CountLimit<'a>> {
         let (query, rules) = self.counted_links(policy, test)?;
         let mut max_count = 0;
         for &rule in &rules {
@@ -59,9 +99,16 @@ impl Linked<'_> {
         }
 
         // If no rule has the link, `undecidable-query` reports the query.
-        if max_count == 0 || test.accepted.intersects(&Integers::interval(0, max_count)) {
-            return None;
-        }
+        (max_count > 0).then_some(CountLimit { max_count, query, rules })
+    }
+
+    fn diagnose_count(
+        &self,
+        test: &CountTest,
+        limit: &CountLimit<'_>,
+        outcome: CountOutcome,
+    ) -> Diagnostic {
+        let CountLimit { max_count, query, ref rules } = *limit;
         let names: BTreeSet<_> = rules.iter().map(|rule| rule.name().to_string()).collect();
         let names = Vec::from_iter(names);
 
@@ -70,11 +117,10 @@ impl Linked<'_> {
         // An index at the end is the likelier cause, since one before it may select the only block of its type.
         let indexed_path =
             paths.filter(|path| path.contains('[')).min_by_key(|path| !path.ends_with(']'));
-        let diagnostic =
-            constant_condition::unreachable_count(test.span, &names, max_count, indexed_path);
+        let diagnostic = unreachable_count(test.span, &names, max_count, indexed_path, outcome);
 
         let rests_on_table = rules.iter().any(|rule| self.is_built_in(rule.owner));
-        Some(if rests_on_table { as_of_release(diagnostic) } else { diagnostic })
+        if rests_on_table { as_of_release(diagnostic) } else { diagnostic }
     }
 
     /// Returns the greatest number of facts that `query` can find for `rule`, if there is a known limit.

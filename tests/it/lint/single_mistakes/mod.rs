@@ -210,9 +210,9 @@ fn unbalanced_brace_or_quote_is_reported_once() {
             "a.rf.hcl:115:1 syntax-error",
         ),
         (
-            "attributes = [\"url\"]\n  }\n",
+            "attributes = [\"id\", \"url\"]\n  }\n",
             indoc! {r#"
-                attributes = ["url"]
+                attributes = ["id", "url"]
                   }
                 }
             "#},
@@ -229,7 +229,7 @@ fn mistake_in_a_value_is_reported_once() {
         ("[acme.rule.service]", "5"),
         ("[acme.rule.service]", "acme.rule.service"),
         ("[\"acme\"]", "var.dialects"),
-        ("[\"url\"]", "\"url\""),
+        ("[\"id\", \"url\"]", "\"id\""),
         ("as       = context.placement", "as = context.placement[\"a\"]"),
         ("to       = rule.bucket", "to = var.bucket"),
         ("source.enabled == true", "source.enabled == TRUE"),

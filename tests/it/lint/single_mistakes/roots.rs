@@ -44,7 +44,7 @@ rule "bucket" {
   }
 
   endpoint {
-    attributes = ["url"]
+    attributes = ["id", "url"]
   }
 
   context "region" {

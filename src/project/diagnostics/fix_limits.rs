@@ -1,6 +1,7 @@
 //! Withholds the fixes that may do harm in a file, or that would change a file which the run must not write.
 
 use super::renamed_blocks::why_not_renamed;
+use crate::db::ParsedFile;
 use crate::db::parent;
 use crate::diagnostic::refusal::Refusal;
 use crate::diagnostic::{Assumptions, Diagnostic};
@@ -10,6 +11,7 @@ use crate::project::file::{FilePurpose, FixId, ProjectFile};
 use crate::project::results::checked_file::CheckedFile;
 use crate::source::file_types::Semantics;
 use crate::suggest::{are_siblings, is_plural_of};
+use crate::syntax::document::ItemNames;
 use crate::syntax::lexer::lex;
 use crate::syntax::token::TokenKind;
 use crate::text::PathText;
@@ -77,7 +79,8 @@ impl ProjectFile {
         if self.rejected_fixes.is_empty() {
             return None;
         }
-        let id = FixId::of(diagnostic, &report.text);
+        let parsed = project.workspace.files().get::<ParsedFile>(&self.key);
+        let id = FixId::of(diagnostic, &parsed.text, &mut ItemNames::new(parsed.document()));
         self.rejected_fixes.get(&id).cloned()
     }
 

@@ -3,6 +3,7 @@
 use super::bisection::{FixBatch, FixInFile};
 use super::ineffective::DiagnosticShape;
 use super::{FixFormatting, FixSelection, FixSource, format_fixed};
+use crate::db::ParsedFile;
 use crate::diagnostic::edit::{Edit, FixPurpose, Safety, apply};
 use crate::diagnostic::redact::SecretSource;
 use crate::diagnostic::{Diagnostic, Level};
@@ -14,6 +15,7 @@ use crate::project::secrets::carried_secrets;
 use crate::project::{Problem, Project, Text};
 use crate::source::file_types::Semantics;
 use crate::span::Span;
+use crate::syntax::document::ItemNames;
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
 
@@ -52,6 +54,7 @@ impl PendingFile {
 struct SelectedFix {
     /// The index of the file with the diagnostic.
     file: usize,
+    id: FixId,
     diagnostic: Diagnostic,
     /// Whether the fix lets the checks read code for the first time. The errors that they then find are not new.
     uncovers_code: bool,
@@ -121,21 +124,26 @@ impl RoundBuilder<'_> {
             return Vec::new();
         };
 
+        let mut diagnostics = results.diagnostics;
+        diagnostics.retain(|(level, diagnostic)| {
+            *level != Level::Allow
+                && self.selection.includes(diagnostic, self.project.workspace.files())
+        });
+        if diagnostics.is_empty() {
+            return Vec::new();
+        }
+
+        let parsed = ParsedFile::new(results.text.into(), file.entry.file_type);
+        let mut items = ItemNames::new(parsed.document());
+
         let mut selected = Vec::new();
-        for (level, diagnostic) in results.diagnostics {
-            if level == Level::Allow
-                || !self.selection.includes(&diagnostic, self.project.workspace.files())
-            {
-                continue;
+        for (_, diagnostic) in diagnostics {
+            let fix =
+                FixInFile { id: FixId::of(&diagnostic, results.text, &mut items), file: index };
+            if self.trial.is_none_or(|trial| trial.contains(&fix)) {
+                let uncovers_code = uncovers_code(&diagnostic, file.entry.file_type.semantics());
+                selected.push(SelectedFix { file: index, id: fix.id, diagnostic, uncovers_code });
             }
-            if let Some(trial) = self.trial {
-                let fix = FixInFile { id: FixId::of(&diagnostic, results.text), file: index };
-                if !trial.contains(&fix) {
-                    continue;
-                }
-            }
-            let uncovers_code = uncovers_code(&diagnostic, file.entry.file_type.semantics());
-            selected.push(SelectedFix { file: index, diagnostic, uncovers_code });
         }
         selected
     }
@@ -220,7 +228,7 @@ impl RoundBuilder<'_> {
             fixed_lints,
             has_unsafe_fix: !is_repair && fixes.iter().any(|fix| fix.safety == Safety::Unsafe),
             uncovers_code: fixes.iter().all(|fix| fix.source.uncovers_code),
-            batch: self.fixes_starting_in(index, fixes)?,
+            batch: Self::fixes_starting_in(index, fixes),
             shapes: if is_repair { Vec::new() } else { self.shapes_of_fixes(index, fixes) },
             origin_units: self.origin_units(fixes),
         })
@@ -257,14 +265,9 @@ impl RoundBuilder<'_> {
     }
 
     /// Returns the identities of the `fixes` whose first edits are in the file with this `index`.
-    fn fixes_starting_in(&self, index: usize, fixes: &[&RoundCandidate<'_>]) -> Option<FixBatch> {
-        let mut batch = FixBatch::new();
-        for fix in fixes.iter().filter(|fix| fix.parts[0].file == index) {
-            let SelectedFix { file, diagnostic, .. } = fix.source;
-            let id = FixId::of(diagnostic, self.project.files[*file].text()?);
-            batch.insert(FixInFile { id, file: *file });
-        }
-        Some(batch)
+    fn fixes_starting_in(index: usize, fixes: &[&RoundCandidate<'_>]) -> FixBatch {
+        let starting = fixes.iter().filter(|fix| fix.parts[0].file == index);
+        starting.map(|fix| FixInFile { id: fix.source.id.clone(), file: fix.source.file }).collect()
     }
 
     /// Returns the value of [`PendingFile::shapes`] for the file with this `index`.
@@ -274,10 +277,10 @@ impl RoundBuilder<'_> {
         fixes: &[&RoundCandidate<'_>],
     ) -> Vec<(FixInFile, DiagnosticShape)> {
         let with_shape = |fix: &&RoundCandidate<'_>| {
-            let SelectedFix { file, diagnostic, .. } = fix.source;
+            let SelectedFix { file, id, diagnostic, .. } = fix.source;
             let text = self.project.files[*file].text()?;
             let shape = DiagnosticShape::if_code_stays(diagnostic, *file, text)?;
-            Some((FixInFile { id: FixId::of(diagnostic, text), file: *file }, shape))
+            Some((FixInFile { id: id.clone(), file: *file }, shape))
         };
         fixes.iter().filter(|fix| fix.parts[0].file == index).filter_map(with_shape).collect()
     }

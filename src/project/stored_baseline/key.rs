@@ -9,20 +9,14 @@ use crate::lint::is_syntax_error;
 use crate::lints::slash_comment;
 use crate::lints::split::SPLIT_LINTS;
 use crate::span::Span;
-use crate::syntax::document::Document;
-use crate::syntax::json;
-use crate::syntax::outline::Outline;
-use crate::syntax::token::{Token, TokenKind};
-use foldhash::{HashMap, HashSet};
+use crate::syntax::document::{Document, ItemNames};
+use foldhash::HashSet;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 use std::iter;
 
 /// Maximum number of characters in an item and in the input of a hash.
 const MAX_LENGTH: usize = 256;
-
-/// Maximum number of names in an item.
-const MAX_NAMES: usize = 16;
 
 /// The identity of a diagnostic in its file.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
@@ -72,7 +66,7 @@ impl BaselineKey {
             None => vec![String::new(); offsets.len()],
         };
 
-        let mut bodies = BodyCache::default();
+        let mut items = ItemNames::new(document);
         let mut keys = Vec::with_capacity(diagnostics.len());
         for ((_, diagnostic), place) in diagnostics.iter().zip(places) {
             if is_syntax_error(diagnostic) {
@@ -80,14 +74,7 @@ impl BaselineKey {
                 continue;
             }
 
-            let start = diagnostic.span.start;
-            let names = match document {
-                Some(Document::Native { tokens, outline, .. }) => {
-                    native_names(tokens, outline, start, &mut bodies)
-                }
-                Some(Document::Json { value, .. }) => json_names(value, start),
-                None => Vec::new(),
-            };
+            let names = items.around(diagnostic.span.start);
             keys.push(Some(Self::new(diagnostic, text, &names, &place, sensitive)));
         }
         keys
@@ -166,7 +153,7 @@ impl BaselineKey {
         // Baselines are committed, so no text from the next sensitive value on is used.
         let next_secret = sensitive.get(sensitive.partition_point(|secret| secret.end <= start));
         let limit = next_secret.map_or(u32::MAX, |secret| secret.start);
-        let names = names.iter().take(MAX_NAMES).filter(|name| name.end <= limit);
+        let names = names.iter().filter(|name| name.end <= limit);
         let source = text.get(start as usize..end.min(limit) as usize).unwrap_or("");
 
         // Each name gets a dot before it, and the first dot is skipped.
@@ -205,62 +192,4 @@ pub(super) fn hash(text: &str) -> String {
         hash = (hash ^ u32::from(byte)).wrapping_mul(PRIME);
     }
     format!("{hash:08x}")
-}
-
-/// The indexes of the items in each body, by the index of its block; `None` is the top level.
-type BodyCache = HashMap<Option<usize>, Vec<usize>>;
-
-/// Returns the names and labels of the items around `offset`, from the outside to the inside.
-fn native_names(
-    tokens: &[Token],
-    outline: &Outline,
-    offset: u32,
-    bodies: &mut BodyCache,
-) -> Vec<Span> {
-    let token = tokens.partition_point(|token| token.span.end <= offset);
-
-    let mut names = Vec::new();
-    let mut parent = None;
-    while names.len() < MAX_NAMES {
-        // Only the first item that ends after the token can contain it.
-        let body = bodies.entry(parent).or_insert_with(|| outline.body(parent).collect());
-        let position = body.partition_point(|index| outline.item(*index).end <= token);
-        let Some(&index) = body.get(position) else { break };
-        let item = outline.item(index);
-        if token < item.name {
-            break;
-        }
-
-        // The words of `resource "aws_eip" "nat"`, without the quotes.
-        let words = tokens[item.name..item.labels().end]
-            .iter()
-            .filter(|token| matches!(token.kind, TokenKind::Identifier | TokenKind::QuotedText));
-        names.extend(words.take(MAX_NAMES).map(|word| word.span));
-        parent = Some(index);
-    }
-    names
-}
-
-/// Returns the names of the properties around `offset`, from the outside to the inside.
-fn json_names(mut value: &json::Value, offset: u32) -> Vec<Span> {
-    let mut names = Vec::new();
-    for _ in 0..MAX_NAMES {
-        if let Some(properties) = value.as_object() {
-            let position = properties.partition_point(|property| property.value.span.end <= offset);
-            let Some(property) = properties.get(position) else { break };
-            if offset < property.span().start {
-                break;
-            }
-
-            names.push(property.name.inner());
-            value = &property.value;
-        } else if let Some(elements) = value.as_array() {
-            let position = elements.partition_point(|element| element.span.end <= offset);
-            let Some(element) = elements.get(position) else { break };
-            value = element;
-        } else {
-            break;
-        }
-    }
-    names
 }

@@ -2,6 +2,7 @@
 
 mod expressions;
 mod item;
+mod item_names;
 pub(crate) mod json;
 mod node;
 mod plain_text;
@@ -11,6 +12,7 @@ mod value;
 pub(crate) use expressions::Expressions;
 pub(crate) use item::native_item;
 pub(crate) use item::{Attribute, Block, Item};
+pub(crate) use item_names::ItemNames;
 pub(crate) use json::is_bodies;
 pub(crate) use node::{BodyItems, DynamicNode, Node, NodeId};
 pub(crate) use plain_text::PlainText;

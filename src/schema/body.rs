@@ -5,6 +5,7 @@ use super::tool_deprecation::ToolDeprecation;
 use super::{BodyId, Name};
 use crate::schema::tolerance::Tolerances;
 use crate::syntax::document::Document;
+use crate::syntax::escape::in_quotes;
 use crate::text::find_word;
 use foldhash::HashMap;
 use std::borrow::Cow;
@@ -206,6 +207,16 @@ impl Body {
         items.map(|item| item.name().as_ref()).collect()
     }
 
+    /// Like [`Self::names`], without the attributes that no help should suggest.
+    pub(super) fn documented_names(&self, kind: SchemaItemKind) -> Vec<&str> {
+        let is_internal = |item: &Item| {
+            let Item::Attribute(attribute) = item else { return false };
+            attribute.rules.as_ref().is_some_and(|rules| rules.is_internal)
+        };
+        let items = self.items.iter().filter(|item| item.kind() == kind && !is_internal(item));
+        items.map(|item| item.name().as_ref()).collect()
+    }
+
     #[inline]
     pub(super) fn find(&self, kind: SchemaItemKind, name: &str) -> Option<&Item> {
         Some(&self.items[self.position(kind, name)?])
@@ -336,34 +347,34 @@ impl Block {
         self.example(ExampleSyntax::json_if(json))
     }
 
-    /// Returns an example of a block of this type, with `…` as its content.
+    /// Returns an example of a block of this type, with the names of its labels in capitals and `…` as its content.
     pub(crate) fn example(&self, syntax: ExampleSyntax) -> String {
+        let labels: Vec<_> = self.label_names().into_iter().map(str::to_uppercase).collect();
+        self.example_with(&labels, syntax)
+    }
+
+    /// Returns an example with these `labels`, such as `service "web" { … }` or `"service": { "web": { … } }`.
+    pub(super) fn example_with(&self, labels: &[String], syntax: ExampleSyntax) -> String {
+        let labels = labels.iter().map(|label| in_quotes(label));
         match syntax {
-            ExampleSyntax::Native => self.native_example(),
-            ExampleSyntax::Json => self.json_example(),
+            ExampleSyntax::Native => {
+                let header =
+                    labels.fold(self.block_type.to_string(), |header, label| header + " " + &label);
+                header + " { … }"
+            }
+            ExampleSyntax::Json => {
+                let nest = |value, label| format!("{{ {label}: {value} }}");
+                format!("\"{}\": {}", self.block_type, labels.rfold("{ … }".to_owned(), nest))
+            }
         }
     }
 
-    /// Returns an example such as `service "name" { … }`.
-    fn native_example(&self) -> String {
-        let mut example = self.block_type.to_string();
-        for label in self.example_labels() {
-            example.extend([" \"", label, "\""]);
-        }
-        example + " { … }"
-    }
-
-    /// Returns an example such as `"service": { "name": { … } }`.
     pub(super) fn json_example(&self) -> String {
-        let mut value = "{ … }".to_owned();
-        for label in self.example_labels().into_iter().rev() {
-            value = format!("{{ \"{label}\": {value} }}");
-        }
-        format!("\"{}\": {value}", self.block_type)
+        self.example(ExampleSyntax::Json)
     }
 
     /// Returns the names of the labels, with placeholders for the labels that have no name.
-    fn example_labels(&self) -> Vec<&str> {
+    pub(super) fn label_names(&self) -> Vec<&str> {
         let label_rules = self.rules.iter().flat_map(|rules| &rules.labels);
         let mut names: Vec<&str> = label_rules.map(|label| label.name.as_str()).collect();
 

@@ -106,10 +106,10 @@ fn items_of_attribute(validation: BodyId) -> Vec<Item> {
         optional("description", SchemaType::String),
         optional("sensitive", SchemaType::Bool),
         optional("deprecated", SchemaType::String),
-        optional("deprecated_since", list_of_strings()),
+        internal("deprecated_since", list_of_strings()),
         optional("replaced_by", SchemaType::String),
-        optional("converted_to", SchemaType::String),
-        optional("moves_with", SchemaType::String),
+        internal("converted_to", SchemaType::String),
+        internal("moves_with", SchemaType::String),
         optional("enum", SchemaType::Any),
         optional("pattern", SchemaType::String),
         optional("min", SchemaType::Number),
@@ -133,7 +133,7 @@ fn items_of_block_header(label: BodyId, body: BodyId) -> Vec<Item> {
         optional("required", SchemaType::Bool),
         optional("unique_labels", SchemaType::Bool),
         optional("deprecated", SchemaType::String),
-        optional("deprecated_since", list_of_strings()),
+        internal("deprecated_since", list_of_strings()),
         optional("replaced_by", SchemaType::String),
         optional("description", SchemaType::String),
         block("label", &["name"], ANY_NUMBER, label),
@@ -147,6 +147,10 @@ fn list_of_strings() -> SchemaType {
 
 fn optional(name: &'static str, value_type: SchemaType) -> Item {
     Item::Attribute(attribute(name, rules_for(value_type)))
+}
+
+fn internal(name: &'static str, value_type: SchemaType) -> Item {
+    Item::Attribute(attribute(name, AttributeRules { is_internal: true, ..rules_for(value_type) }))
 }
 
 fn required(name: &'static str, value_type: SchemaType) -> Item {

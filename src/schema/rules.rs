@@ -52,6 +52,8 @@ pub(crate) struct AttributeRules {
     pub(crate) sensitive: bool,
     /// Whether the value must be constant, as in schema documents.
     pub(crate) constant: bool,
+    /// Whether it's a key of schema documents that only the built-in ones use.
+    pub(crate) is_internal: bool,
     /// Deprecation message.
     pub(crate) deprecated: Option<Located<String>>,
     /// Permitted values.

@@ -78,6 +78,7 @@ impl SchemaLoader<'_> {
             description: settings.description(),
             sensitive: is_sensitive,
             constant: false,
+            is_internal: false,
             deprecated: settings.deprecation(),
             permitted,
             pattern,

@@ -1,6 +1,7 @@
 //! Default diagnostics for faults in bodies, as reported for Rootform sources.
 
 use super::Fault;
+use super::form_fixes::label_attribute;
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::Edit;
 use crate::messages::invalid_label::{self, ExpectedLabels, LabelCorrection};
@@ -11,11 +12,11 @@ use crate::messages::{
 use crate::schema::{Block as BlockSchema, Body, ExampleSyntax, Labels, Schema, SchemaItemKind};
 use crate::span::{Name, Span};
 use crate::suggest::similar_name;
-use crate::syntax::document::{Attribute, Block, BodyRef, ValueRef};
+use crate::syntax::document::{Attribute, Block, BodyRef, Document, ValueRef};
 use crate::syntax::token::TokenKind;
 
 /// Context of a fault in a body, from which its diagnostic is created.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Copy)]
 pub(crate) struct FaultContext<'s> {
     /// Type of the enclosing block, or `None` for the top level of a file.
     pub(crate) block_type: Option<&'s str>,
@@ -28,13 +29,12 @@ pub(crate) struct FaultContext<'s> {
     /// Names that must not be suggested, because no more items with these names are allowed. See
     /// [`BodyContents::taken_names`](super::BodyContents::taken_names).
     pub(crate) full: &'s [&'s str],
-    /// Whether names are written in quotes, as in JSON.
-    pub(crate) quoted: bool,
+    pub(crate) document: Document<'s>,
 }
 
 impl FaultContext<'_> {
     fn syntax(self) -> ExampleSyntax {
-        ExampleSyntax::json_if(self.quoted)
+        ExampleSyntax::json_if(self.document.is_json())
     }
 }
 
@@ -98,11 +98,15 @@ fn hint_for_unknown<'s>(
     name: &Name,
     context: FaultContext<'s>,
 ) -> UnknownNameHint<'s> {
-    let declared_names = context.body.names(kind);
+    let declared_names = context.body.documented_names(kind);
+    let parents = || context.schema.destinations(kind, &name.text, context.body);
 
-    let Some(suggestion) = similar_name(&name.text, &declared_names) else {
+    // The type of a block rarely has several meanings, so `device` is misplaced and not a typo of `service`.
+    let suggestion = similar_name(&name.text, &declared_names)
+        .filter(|_| kind == SchemaItemKind::Attribute || parents().is_empty());
+    let Some(suggestion) = suggestion else {
         return UnknownNameHint::Other(NameAlternatives {
-            parents: context.schema.destinations(kind, &name.text, context.body),
+            parents: parents(),
             at_top: kind == SchemaItemKind::Block && context.schema.top_declares(&name.text),
             names: declared_names,
         });
@@ -112,8 +116,11 @@ fn hint_for_unknown<'s>(
         return UnknownNameHint::AlreadyUsed(suggestion);
     }
 
-    let replacement =
-        if context.quoted { format!("\"{suggestion}\"") } else { suggestion.to_owned() };
+    let replacement = if context.document.is_json() {
+        format!("\"{suggestion}\"")
+    } else {
+        suggestion.to_owned()
+    };
     UnknownNameHint::Rename(suggestion, Edit::replace(name.span, replacement))
 }
 
@@ -164,9 +171,36 @@ fn report_wrong_labels(block: &Block, declared: &BlockSchema, context: FaultCont
 
     let first_extra_label = block.labels.get(max_count);
     let (span, correction) = match first_extra_label {
-        None => (block.header, LabelCorrection::Write(declared.example(context.syntax()))),
-        Some(label) if context.quoted => (label.span, LabelCorrection::Flatten(&label.text)),
+        None => return report_missing_labels(block, declared, expected, context),
+        Some(label) if context.document.is_json() => {
+            (label.span, LabelCorrection::Flatten(&label.text))
+        }
         Some(label) => (label.span, LabelCorrection::RemoveLast(count - max_count)),
     };
     invalid_label::wrong_count(span, &block.block_type.text, expected, count, &correction)
+}
+
+/// Reports a block with too few labels. The help keeps the written ones, and names each of the others in capitals unless
+/// an attribute has its value.
+fn report_missing_labels(
+    block: &Block,
+    declared: &BlockSchema,
+    expected: ExpectedLabels,
+    context: FaultContext,
+) -> Diagnostic {
+    let mut labels: Vec<String> = block.labels.iter().map(|label| label.text.to_string()).collect();
+    let mut quoted_code = block.header;
+    for name in declared.label_names().into_iter().skip(block.labels.len()) {
+        if let Some((attribute, value)) = label_attribute(block, name, context.document) {
+            labels.push(value);
+            quoted_code = quoted_code.to(attribute);
+        } else {
+            labels.push(name.to_uppercase());
+        }
+    }
+
+    let correction = LabelCorrection::Write(declared.example_with(&labels, context.syntax()));
+    let count = block.labels.len();
+    invalid_label::wrong_count(block.header, &block.block_type.text, expected, count, &correction)
+        .about(quoted_code)
 }

@@ -1,16 +1,18 @@
-//! The fixes for an attribute that's written as a block, and the reverse. They only change punctuation.
+//! The fixes for an attribute that's written as a block, for the reverse, and for a label that's written as an attribute.
 //!
 //! ```hcl
 //! tags {         # `tags = {`
 //! lifecycle = {  # `lifecycle {`
+//! listener {     # `listener "https" {`, if it has `protocol = "https"`
 //! ```
 
 use super::{BodyContents, Fault};
 use crate::diagnostic::edit::{Edit, apply};
-use crate::schema::Schema;
+use crate::schema::{Block as BlockSchema, Schema};
 use crate::span::Span;
 use crate::syntax::document::{Attribute, Block, Document, Item, ValueRef};
-use crate::syntax::edit::{indent_at, line_break};
+use crate::syntax::edit::{Comments, indent_at, line_break};
+use crate::syntax::escape::in_quotes;
 use crate::syntax::native::Reader;
 use crate::syntax::token::{Token, TokenKind};
 use crate::syntax::validator::Vocabulary;
@@ -98,6 +100,41 @@ fn without_commas(object: &[Token], text: &str) -> Vec<Edit> {
     if has_comma { edits } else { Vec::new() }
 }
 
+/// Returns the span and the string of the attribute in a native `block` that has the `name` of a label.
+pub(super) fn label_attribute(
+    block: &Block<'_>,
+    name: &str,
+    document: Document<'_>,
+) -> Option<(Span, String)> {
+    let attribute = document.native_item_at(block.header)?.attribute(name)?;
+    Some((attribute.extent(), attribute.literal()?.text.into_owned()))
+}
+
+/// Returns the edits that turn attributes into the labels that a `block` lacks, if there's one for each.
+fn attributes_to_labels(
+    block: &Block<'_>,
+    declared: &BlockSchema,
+    schema: &Schema,
+    document: Document<'_>,
+) -> Option<Vec<Edit>> {
+    let mut edits = Vec::new();
+    let mut attributes = Vec::new();
+    let mut labels = String::new();
+    for name in declared.label_names().into_iter().skip(block.labels.len()) {
+        let (attribute, value) = label_attribute(block, name, document)?;
+        labels.extend([" ", &in_quotes(&value)]);
+        if schema.body(declared.body).attribute(name).is_none() {
+            attributes.push(attribute);
+        }
+    }
+
+    attributes.sort_unstable();
+    attributes.dedup();
+    edits.push(Edit::insert(block.header.end as usize, &labels));
+    edits.extend(document.remove_all(attributes, Comments::Keep)?);
+    (!labels.is_empty()).then_some(edits)
+}
+
 impl<'t> BodyContents<'t, '_> {
     /// Returns the edit that gives the item of a `fault` the form that the `schema` expects.
     pub(crate) fn form_fix(
@@ -117,6 +154,9 @@ impl<'t> BodyContents<'t, '_> {
                 attribute_to_block(attribute, document.text(), &|name| {
                     schema.body(declared.body).block(name).is_none()
                 })
+            }
+            Fault::WrongLabels(block, declared) => {
+                attributes_to_labels(block, declared, schema, document)
             }
             _ => None,
         }

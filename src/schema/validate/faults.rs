@@ -37,7 +37,7 @@ impl<'t, 's> SchemaValidator<'t, 's> {
             body: contents.declared,
             schema: self.schema,
             full: &taken_names,
-            quoted: self.document.is_json(),
+            document: self.document,
         };
 
         contents

@@ -189,12 +189,12 @@ fn help_uses_the_syntax_of_the_file() {
         max = 3
         }"#};
     for (body, name, text, help) in [
-        (labels, "a.hcl", "k = {}\n", "write `k \"method\" \"path\" { … }`"),
-        (labels, "a.hcl", "k \"a\" {}\n", "write `k \"method\" \"path\" { … }`"),
+        (labels, "a.hcl", "k = {}\n", "write `k \"METHOD\" \"PATH\" { … }`"),
+        (labels, "a.hcl", "k \"a\" {}\n", "write `k \"a\" \"PATH\" { … }`"),
         (labels, "a.hcl", "k \"a\" \"b\" \"c\" \"d\" {}\n", "remove the last 2 labels"),
-        (labels, "a.hcl", "", "add `k \"method\" \"path\" { … }`"),
-        (labels, "a.hcl.json", "{}", "add `\"k\": { \"method\": { \"path\": { … } } }`"),
-        (labels, "a.hcl.json", "{\"k\": 1}", "write `\"k\": { \"method\": { \"path\": { … } } }`"),
+        (labels, "a.hcl", "", "add `k \"METHOD\" \"PATH\" { … }`"),
+        (labels, "a.hcl.json", "{}", "add `\"k\": { \"METHOD\": { \"PATH\": { … } } }`"),
+        (labels, "a.hcl.json", "{\"k\": 1}", "write `\"k\": { \"METHOD\": { \"PATH\": { … } } }`"),
         (must, "a.hcl", "", "add `a = …`"),
         (must, "a.hcl.json", "{}", "add `\"a\": …`"),
         (size, "a.hcl", "a = [1]\n", "at least 2 elements, found 1"),

@@ -103,7 +103,7 @@ impl<'t> FileDecoder<'_, 't> {
             body: body.declared,
             schema: &self.structure.schema,
             full: &body.taken_names(),
-            quoted: self.document.is_json(),
+            document: self.document,
         };
 
         for fault in &body.faults {

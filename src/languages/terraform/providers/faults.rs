@@ -208,7 +208,6 @@ impl<'m> BodyChecker<'_, 'm> {
     ) -> Option<Diagnostic> {
         let MatchedBody { block, schema, contents, .. } = matched_body;
         let block_type = Some(matched_body.name);
-        let quoted = self.document.is_json();
 
         match fault {
             Fault::TooManyBlocks { declared, first, again } => {
@@ -229,7 +228,7 @@ impl<'m> BodyChecker<'_, 'm> {
             Fault::TooFewBlocks(declared) => {
                 let name = &declared.block_type;
                 let counts = (contents.blocks(name).count(), declared.min);
-                let example = declared.written(quoted);
+                let example = declared.written(self.document.is_json());
                 Some(too_few_blocks::too_few(block.header, name, block_type, counts, &example))
             }
             _ => Some(fault.diagnostic(FaultContext {
@@ -238,7 +237,7 @@ impl<'m> BodyChecker<'_, 'm> {
                 body: contents.declared,
                 schema,
                 full: taken_names,
-                quoted,
+                document: self.document,
             })),
         }
     }

@@ -97,6 +97,12 @@ pub(crate) fn expected(span: Span, name: &str, expected: &str) -> Diagnostic {
     Diagnostic::new(NAME, span, format!("invalid value for `{name}`: expected {expected}"))
 }
 
+/// Reports a string in the attribute `name` that is not a valid regular expression.
+pub(crate) fn not_a_pattern(span: Span, name: &str) -> Diagnostic {
+    expected(span, name, "a regular expression")
+        .help(r"write `.*` for any text, and `\\` before a literal `*`, `(`, or `[`")
+}
+
 /// Reports a runtime name of Nomad, with this `placeholder`, in a comparison that always has the same `result`.
 pub(crate) fn compared_runtime_name(span: Span, placeholder: &str, result: bool) -> Diagnostic {
     let message = format!(

@@ -33,6 +33,7 @@ pub(crate) static BAKE: ToolLanguage = ToolLanguage {
     functions: &FUNCTIONS,
     kinds: &[&VARIABLE, &TARGET, &FUNCTION],
     durations: &[],
+    patterns: &[],
     reads_directory: true,
     rules: &BakeRules,
 };

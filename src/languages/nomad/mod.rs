@@ -57,6 +57,7 @@ pub(crate) static NOMAD: ToolLanguage = ToolLanguage {
         "timeout",
         "ttl",
     ],
+    patterns: &[],
     reads_directory: false,
     rules: &NomadRules,
 };

@@ -1470,7 +1470,7 @@ body {
                             type       = number
                           }
                           block_header "network" {
-                            deprecated = "move it to the group"
+                            deprecated = "move it to the group; a Docker task then needs the port labels in `ports`, and `to` in each port instead of `port_map`"
                             ref        = block_header.network
                           }
                           block_header "device" {

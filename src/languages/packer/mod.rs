@@ -34,6 +34,7 @@ pub(crate) static PACKER: ToolLanguage = ToolLanguage {
     functions: &FUNCTIONS,
     kinds: &[&VARIABLE, &LOCAL, &DATA, &SOURCE],
     durations: &["pause_before", "timeout"],
+    patterns: &[],
     reads_directory: true,
     rules: &PackerRules,
 };

@@ -64,6 +64,10 @@ impl<'a> TableChecker<'a> {
             (Some("variable"), "type") if attribute.rules.is_some() => {
                 self.read_type_constraint(attribute)
             }
+            // Terragrunt's `values { value "zones" { type = list(string) } }`
+            (Some("value"), "type") if attribute.top().name() == "values" => {
+                self.read_type_constraint(attribute)
+            }
             // These attributes declare names, and do not refer to any.
             (Some("dynamic"), "iterator")
             | (Some("function"), "params" | "variadic_params" | "variadic_param") => Type::UNKNOWN,

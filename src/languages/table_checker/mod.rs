@@ -64,6 +64,8 @@ pub(crate) struct ToolLanguage {
     pub(crate) kinds: &'static [&'static ToolNameKind],
     /// Attributes of the schema whose strings are durations.
     pub(crate) durations: &'static [&'static str],
+    /// Attributes of the schema whose strings are regular expressions, which a leading `!` negates.
+    pub(crate) patterns: &'static [&'static str],
     /// Whether the files of a directory are read together.
     pub(crate) reads_directory: bool,
     pub(crate) rules: &'static dyn ToolRules,

@@ -11,6 +11,7 @@ use crate::schema::types::fit::Step;
 use crate::semantic::types::{Marks, PathKey, Type, convert, find_quoted_literals};
 use crate::span::Span;
 use crate::syntax::document::{Document, ValueRef};
+use crate::syntax::pattern;
 use crate::version::VersionConstraint;
 
 /// The units of a duration in Go. Microseconds can be written with two different characters.
@@ -85,7 +86,7 @@ impl<'a> TableChecker<'a> {
         }
     }
 
-    /// Checks the format of numbers and durations. All numbers except weights have to be whole.
+    /// Checks the format of numbers, durations, and patterns. All numbers except weights have to be whole.
     fn check_format(&mut self, attribute: TableItem<'a>, rules: &AttributeRules, value: &Type) {
         if matches!(rules.of, SchemaType::Number) {
             if attribute.name() != "weight"
@@ -99,6 +100,17 @@ impl<'a> TableChecker<'a> {
             && !is_duration(text)
         {
             self.report_invalid(attribute, "a duration such as `90s` or `1h30m`");
+        } else if self.tool.patterns.contains(&attribute.name()) && value.is_sequence() {
+            self.check_patterns(attribute);
+        }
+    }
+
+    fn check_patterns(&mut self, attribute: TableItem<'a>) {
+        for WrittenString { text, span } in self.strings(attribute) {
+            let Some(text) = text else { continue };
+            if pattern::groups(text.strip_prefix('!').unwrap_or(&text)).is_err() {
+                self.report(attribute, invalid_value::not_a_pattern(span, attribute.name()));
+            }
         }
     }
 

@@ -9,8 +9,10 @@ use crate::diagnostic::Diagnostic;
 use crate::diagnostic::omission::{OmissionKind, OmissionReason, Omissions};
 use crate::diagnostic::refusal::Refusal;
 use crate::languages::terraform::deployment::orchestrator;
-use crate::languages::terraform::model::{Module, ModuleFile, module_directory};
-use crate::messages::{unknown_argument, unknown_symbol, unused_definition};
+use crate::languages::terraform::model::{Module, ModuleFile, has_callers, module_directory};
+use crate::messages::{
+    duplicate_block, duplicate_definition, unknown_argument, unknown_symbol, unused_definition,
+};
 use crate::source::file_types::{FileType, Role, Semantics};
 use crate::span::Span;
 use foldhash::{HashMap, HashSet};
@@ -27,6 +29,11 @@ pub(super) fn reconcile(
     omissions: &mut Omissions,
     files: Files<'_>,
 ) {
+    // A directory can offer `generate` blocks a choice of files, which then never meet.
+    if diagnostics.iter().any(repeats_other_file) && is_store_of_fragments(&checked.module, files) {
+        diagnostics.retain(|diagnostic| !repeats_other_file(diagnostic));
+    }
+
     // The real path comes first, followed by the symlinks to it.
     let aliases = files.aliases(&file.path);
     let is_copied = is_copied_by_unit(file, files);
@@ -60,6 +67,19 @@ pub(super) fn reconcile(
             _ => true,
         }
     });
+}
+
+/// Checks whether a diagnostic is about a definition or a block that another file has too.
+fn repeats_other_file(diagnostic: &Diagnostic) -> bool {
+    matches!(diagnostic.lint, duplicate_definition::NAME | duplicate_block::NAME)
+        && diagnostic.related.iter().any(|first| first.file.is_some())
+}
+
+/// Checks whether Terragrunt copies files out of a directory that nothing runs or calls.
+fn is_store_of_fragments(module: &Module, files: Files<'_>) -> bool {
+    module.files.iter().any(|file| is_copied_by_unit(file, files))
+        && !module.is_deployed
+        && !has_callers(&module.directory, files)
 }
 
 /// Checks whether a Terragrunt unit reads the text of a file.

@@ -109,6 +109,7 @@ const fn tool(
         functions: &FUNCTIONS,
         kinds,
         durations: &[],
+        patterns: &["ignorable_errors", "retryable_errors"],
         reads_directory: false,
         rules: &TerragruntRules,
     }

@@ -6,11 +6,15 @@ use super::{DEPENDENCY, FEATURE, dependency_references, imports};
 use crate::db::Files;
 use crate::diagnostic::Severity;
 use crate::languages::table_checker::{LOCAL, TableChecker, TableItem, failure, uniform_object};
-use crate::languages::terragrunt::model::experiments::{EXPERIMENTAL_BLOCKS, FIRST_RELEASE};
+use crate::languages::terragrunt::model::experiments::{
+    EXPERIMENTAL_BLOCKS, FIRST_RELEASE, VALUES_BLOCK,
+};
 use crate::languages::terragrunt::model::settings::allowed_releases_at;
 use crate::languages::terragrunt::{ConfigReaders, STACK_FILE};
 use crate::messages::unknown_symbol;
-use crate::semantic::types::{CollectionKind, ResolvedSymbol, Type, TypeProblem, ValueReference};
+use crate::semantic::types::{
+    CollectionKind, ObjectField, ResolvedSymbol, Type, TypeProblem, ValueReference,
+};
 
 /// The names that a reference in a stack can start with in some version, besides `local`.
 const STACK_ROOTS: [&str; 5] = ["count", "each", "stack", "unit", "values"];
@@ -49,6 +53,9 @@ pub(super) fn resolve<'a>(
             return Some(resolve_new_variable(reference));
         }
         _ if EXPERIMENTAL_BLOCKS.contains(&attribute.top().name()) && is_in_stack => None,
+        "values" if let Some(declared) = declared_values(checker) => {
+            Some(ResolvedSymbol::root(declared))
+        }
         root if is_in_stack => return resolve_in_stack(attribute, root),
         "values" => read_values_file(attribute.path(), checker.files).map(ResolvedSymbol::root),
         // An `expansion` repeats its block, and defines these names.
@@ -64,6 +71,20 @@ pub(super) fn resolve<'a>(
         _ => return None,
     };
     Some(resolved.unwrap_or(ResolvedSymbol::UNKNOWN))
+}
+
+/// Returns the object `values` of a file with a `values` block. It has exactly the declared names, whether or not
+/// anything sets them.
+fn declared_values(checker: &TableChecker<'_>) -> Option<Type> {
+    let block = checker.unit.top_level().find(|item| item.name() == VALUES_BLOCK)?;
+
+    // In JSON, the labels look like attributes.
+    let fields: Option<Vec<_>> = block
+        .children()
+        .map(|value| Some(ObjectField::new(value.label()?, Type::UNKNOWN)))
+        .collect();
+    let fields = fields.filter(|_| block.is_block && checker.unit.is_complete);
+    Some(fields.map_or(Type::UNKNOWN, Type::object))
 }
 
 /// Checks whether `commands` or `path` may be defined. `path.module` is a habit from Terraform, which has its own help.

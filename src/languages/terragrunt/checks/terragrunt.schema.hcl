@@ -428,11 +428,13 @@ body {
             description = "Number of attempts."
             type        = number
             required    = true
+            min         = 1
           }
           attribute "sleep_interval_sec" {
             description = "Pause between attempts in seconds."
             type        = number
             required    = true
+            min         = 0
           }
         }
       }

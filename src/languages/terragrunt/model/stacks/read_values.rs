@@ -22,7 +22,7 @@ const VALUES: &str = "values";
 pub(crate) struct ReadValues {
     /// Whether the file refers to `values` at all.
     pub(super) is_used: bool,
-    /// All names that may be read.
+    /// All names that may be read, or that a `values` block declares.
     pub(crate) names: BTreeSet<String>,
     /// The names that are always evaluated, so that the file fails without them.
     pub(crate) required: BTreeSet<String>,
@@ -46,8 +46,10 @@ impl ReadValues {
         let Some(document) = file.document() else { return values };
 
         values.visit_document(document);
-        if find_block(document, VALUES_BLOCK).is_some() {
+        if let Some(block) = find_block(document, VALUES_BLOCK) {
             values.required.clear();
+            let labels = block.items().blocks("value", 1).filter_map(Node::label);
+            values.names.extend(labels.map(|label| label.text.into_owned()));
         }
         for component in StackComponent::all(path, document) {
             values.add_forwarded_values(component, visited, files);

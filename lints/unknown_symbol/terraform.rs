@@ -68,12 +68,24 @@ fn check_undefined_references(context: &ModuleContext<'_>, budget: &mut Suggesti
             }
             SymbolVerdict::ProbablyUndefined => unknown_reference(reference)
                 .label("not defined, unless an ignored file is generated here")
-                .help_if_any(how_to_define(symbol))
+                .help_if_any(how_to_define_or_generate(symbol, module))
                 .warning(),
             SymbolVerdict::MayBeDefined => continue,
         };
         report_with_severity_of_place(context, file, diagnostic);
     }
+}
+
+/// Returns the help for a symbol that only an ignored file could define.
+fn how_to_define_or_generate(symbol: &Symbol, module: &Module) -> Option<String> {
+    let file = module.doubtful_file()?;
+    let declare = format!(
+        "if it comes from the ignored `{file}`, add that file to `generated-files` under `[terraform]`"
+    );
+    Some(match how_to_define(symbol) {
+        Some(define) => format!("{define}; {declare}"),
+        None => declare,
+    })
 }
 
 /// The conclusion about a symbol that the readable parts of a module do not define.

@@ -53,6 +53,14 @@ impl Module {
         }
     }
 
+    /// Returns the name of a file that makes an absence only [probable](NameAbsence::Probable). It may have wildcards.
+    pub(crate) fn doubtful_file(&self) -> Option<&str> {
+        self.gaps.iter().find_map(|gap| match &gap.reason {
+            GapReason::IgnoredFile { name } if gap.is_doubtful() => Some(name.as_str()),
+            _ => None,
+        })
+    }
+
     /// Returns the severity for a diagnostic that would be wrong if a gap contained the word `name`. Returns `None`
     /// if a gap may well contain the word, so that nothing should be reported.
     pub(crate) fn severity_if_missing(&self, name: &str) -> Option<Severity> {

@@ -1,4 +1,5 @@
-//! The values that a module has before any input or any other module is known. They can select the source of a call.
+//! The values that a module has before any input or any other module is known. They can select the source of a call, or
+//! the version of a provider.
 //!
 //! ```hcl
 //! locals {
@@ -16,7 +17,7 @@ use crate::id::DeclarationId;
 use crate::semantic::types::partial::{MODULE_GAP, ROOT_GAP};
 use crate::semantic::types::{
     FunctionTable, InferenceScope, ResolvedSymbol, STANDARD_FUNCTIONS, Type, TypeProblem,
-    ValueReference, infer_attribute,
+    ValueReference, infer_attribute, infer_constant,
 };
 use crate::syntax::document::Node;
 use crate::syntax::parse::builtin_name;
@@ -36,11 +37,24 @@ pub(crate) struct ConstantScope<'a> {
     depth: usize,
     /// Set if the outputs of child modules are evaluated too.
     files: Option<Files<'a>>,
+    /// Whether variables with `const = true` are evaluated too.
+    has_constant_variables: bool,
 }
 
 impl<'a> ConstantScope<'a> {
     pub(crate) fn new(sources: &'a ModuleSources<'a>) -> Self {
-        Self { sources, locals: HashMap::default(), depth: 0, files: None }
+        Self {
+            sources,
+            locals: HashMap::default(),
+            depth: 0,
+            files: None,
+            has_constant_variables: false,
+        }
+    }
+
+    /// Like [`Self::new`], for what `init` evaluates: module sources and version constraints.
+    pub(super) fn for_init(sources: &'a ModuleSources<'a>) -> Self {
+        Self { has_constant_variables: true, ..Self::new(sources) }
     }
 
     /// Like [`Self::new`], but also knows the paths that child modules return from their own directories.
@@ -76,6 +90,19 @@ impl<'a> ConstantScope<'a> {
         Some(value)
     }
 
+    /// Returns the default of a variable with `const = true`, unless a variable file of the module sets it.
+    fn evaluate_variable(&self, name: &str) -> Option<Type> {
+        let (sources, module) = (self.sources, self.sources.module);
+        let variable = module.find_by_names(SymbolKind::Variable, &[name])?;
+
+        let mut assignments = module.files.iter().flat_map(|file| &file.values);
+        let is_known = variable.alternatives.is_empty()
+            && sources.argument(variable, "const")?.word() == "true"
+            && !assignments.any(|assignment| *assignment.name.name == *name);
+        let default = sources.argument(variable, "default").filter(|_| is_known)?;
+        Some(infer_constant(default).value)
+    }
+
     /// Evaluates `module.NAME.OUTPUT`. The child doesn't follow its own calls, which keeps the work linear.
     fn evaluate_output(&self, reference: &ValueReference<'_>) -> Option<ResolvedSymbol> {
         let (module, files) = (self.sources.module, self.files?);
@@ -103,6 +130,9 @@ impl InferenceScope for ConstantScope<'_> {
         match (reference.root, reference.name(0)) {
             ("local", Some(name)) => {
                 ResolvedSymbol::new(self.evaluate_local(name).unwrap_or(Type::UNKNOWN), 1)
+            }
+            ("var", Some(name)) if self.has_constant_variables => {
+                ResolvedSymbol::new(self.evaluate_variable(name).unwrap_or(Type::UNKNOWN), 1)
             }
             ("module", _) => self.evaluate_output(reference).unwrap_or(ResolvedSymbol::UNKNOWN),
             ("path", Some("module")) => ResolvedSymbol::new(Type::gap(MODULE_GAP), 1),

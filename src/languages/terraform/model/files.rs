@@ -1,5 +1,6 @@
 //! The files of a module. They are in its directory, or Terragrunt copies or generates them.
 
+use super::VersionText;
 use super::generated_files::{GeneratedSource, ParsedGeneratedFile};
 use super::{FileDefinitions, FileReferences, ModuleGap, Symbol};
 use crate::db::{Files, ParsedFile};
@@ -19,6 +20,8 @@ pub(crate) struct ModuleFile {
     pub(crate) origin: FileOrigin,
     /// Whether OpenTofu skips it, as it skips `main.tf` if there is a `main.tofu`.
     pub(crate) is_replaced: bool,
+    /// The values of the versions in `required_providers` that the constants of its module decide.
+    pub(super) computed_versions: Box<[VersionText]>,
     contents: Arc<FileDefinitions>,
 }
 
@@ -70,7 +73,13 @@ impl Deref for ModuleFile {
 
 impl ModuleFile {
     pub(crate) fn own(path: PathBuf, contents: Arc<FileDefinitions>) -> Self {
-        Self { path, origin: FileOrigin::Own, is_replaced: false, contents }
+        Self {
+            path,
+            origin: FileOrigin::Own,
+            is_replaced: false,
+            computed_versions: Box::default(),
+            contents,
+        }
     }
 
     pub(crate) fn generated(generated: &GeneratedSource, files: Files<'_>) -> Self {

@@ -10,8 +10,11 @@
 //! ```
 
 use super::file_definitions::ProviderSource;
-use super::{FileAudience, Module, ModuleFile, VersionText, WrittenDefinition};
+use super::{
+    ConstantScope, FileAudience, Module, ModuleFile, ModuleSources, VersionText, WrittenDefinition,
+};
 use crate::db::{Derived, Files};
+use crate::id::{FileId, Id};
 use crate::providers::{CORE, address};
 use crate::source::file_types::Role;
 use crate::span::Span;
@@ -29,6 +32,8 @@ pub(crate) struct ModuleRequirements {
     pub(crate) demands: Vec<VersionDemand>,
     /// Whether another constraint is computed or invalid, or may be in a file with a syntax error.
     pub(crate) has_unknown_constraint: bool,
+    /// The addresses of the providers whose constraints are computed from something unknown.
+    pub(crate) with_unknown_version: Vec<String>,
     /// The constraints in `compatible_with`, which only OpenTofu 1.12 and later read.
     pub(crate) compatible_with: VersionConstraint,
     /// The local names in called modules to which a call passes a provider with a different name, such as
@@ -129,7 +134,9 @@ impl<'a> ConstraintCollector<'a> {
     fn add_file(&mut self, file: &'a ModuleFile) {
         for provider in &file.required_providers {
             let name = &*provider.name.name;
-            if let Some(version) = &provider.version {
+            if let Some(written) = &provider.version {
+                let mut computed = file.computed_versions.iter();
+                let version = computed.find(|it| it.span == written.span).unwrap_or(written);
                 self.required_providers.insert(name, LocalConstraint { name, version, file });
             } else {
                 // A later entry replaces the whole earlier entry, including its version.
@@ -171,6 +178,36 @@ impl<'a> ConstraintCollector<'a> {
     }
 }
 
+impl Module {
+    /// Evaluates the versions like `version = local.aws_release`, which Terraform 1.17 accepts in `required_providers`.
+    pub(super) fn compute_versions(&mut self, files: Files<'_>) {
+        if self.requirements.with_unknown_version.is_empty() {
+            return;
+        }
+
+        let sources = ModuleSources::new(self, files);
+        let mut scope = ConstantScope::for_init(&sources);
+        let mut compute = |file, written: &VersionText| {
+            let entry = scope.value_of(sources.attribute_at(file, written.span)?);
+            let text = entry.field("version")?.as_str()?;
+            Some(VersionText { text: Some(text.into()), span: written.span })
+        };
+
+        let by_file: Vec<Box<[VersionText]>> = FileId::enumerate(&self.files)
+            .map(|(id, file)| {
+                let versions = file.required_providers.iter().filter_map(|it| it.version.as_ref());
+                versions.filter(|it| it.text.is_none()).filter_map(|it| compute(id, it)).collect()
+            })
+            .collect();
+        drop(sources);
+
+        for (file, versions) in self.files.iter_mut().zip(by_file) {
+            file.computed_versions = versions;
+        }
+        self.requirements = Arc::new(ModuleRequirements::new(&self.files));
+    }
+}
+
 /// Returns the address of a provider without a `source`.
 fn implied_address(name: &str) -> String {
     if name == "terraform" { CORE.to_owned() } else { address(name) }
@@ -203,6 +240,10 @@ impl ModuleRequirements {
         for constraint in constraints.iter() {
             requirements.add_demand(constraint);
         }
+        let computed =
+            constraints.required_providers.values().filter(|it| it.version.text.is_none());
+        requirements.with_unknown_version =
+            computed.map(|it| requirements.address(it.name)).collect();
         requirements
     }
 

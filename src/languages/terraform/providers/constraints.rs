@@ -86,6 +86,23 @@ impl ModuleProviders<'_> {
             && self.nearest_ancestor_constraint(&address).is_none_or(|above| reaches(&above))
     }
 
+    /// Checks whether some run of the module computes the version of a provider from something unknown. `constraints`
+    /// are the known ones.
+    pub(super) fn has_unknown_version(
+        &self,
+        address: &str,
+        constraints: &[VersionConstraint],
+    ) -> bool {
+        if address == CORE || constraints.iter().all(is_exact) {
+            return false;
+        }
+
+        let files = self.files;
+        reachable_directories(&self.module.directory, |child| callers(child, files)).any(|root| {
+            files.get::<RootRuns>(&root).runs.iter().any(|run| run.has_unknown_version(address))
+        })
+    }
+
     fn refused_locks(&self, address: &str) -> RefusedLocks {
         if self.catalog.upgrade(address).is_some() {
             RefusedLocks::Keep
@@ -97,10 +114,6 @@ impl ModuleProviders<'_> {
     /// Checks whether the module's own `constraints` for a provider select its version, whatever runs the
     /// module. `locks` is the lock file of the module.
     fn is_pinned(&self, constraints: &[VersionConstraint], locks: &LockedProviders) -> bool {
-        let is_exact = |constraint: &VersionConstraint| {
-            constraint.clauses.iter().any(|clause| clause.operator == VersionOperator::Equal)
-        };
-
         // Callers ignore the lock file of a module, so it only decides if a backend shows that this is a root
         // module.
         let holds_for_callers = locks.providers.is_empty() || self.module.has_backend();
@@ -170,4 +183,8 @@ impl ModuleProviders<'_> {
         }
         None
     }
+}
+
+fn is_exact(constraint: &VersionConstraint) -> bool {
+    constraint.clauses.iter().any(|clause| clause.operator == VersionOperator::Equal)
 }

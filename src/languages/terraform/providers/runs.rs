@@ -68,6 +68,12 @@ impl RootRun {
         self.modules.iter().any(|module| module.has_unknown_constraint)
     }
 
+    /// Checks whether the constraint for a provider is computed from something unknown, and no lock file decides.
+    pub(super) fn has_unknown_version(&self, address: &str) -> bool {
+        let mut computed = self.modules.iter().flat_map(|module| &module.with_unknown_version);
+        computed.any(|other| other == address) && self.locks_of(address).next().is_none()
+    }
+
     /// Returns the versions of a provider that all modules of the run allow.
     pub(super) fn allowed_versions(&self, address: &str) -> VersionConstraint {
         let mut allowed = VersionConstraint::default();

@@ -152,6 +152,10 @@ impl<'m> ModuleProviders<'m> {
             constraints.clone()
         });
 
+        if self.has_unknown_version(address, &constraints) {
+            return (Err(NoSchema::ComputedVersion), constraints);
+        }
+
         // With a single constraint, the common schema is already as strict as possible.
         if constraints.len() > 1 {
             self.record_stricter_versions(

@@ -33,7 +33,8 @@ impl Derived for Module {
             ModuleFile::own(path, definitions)
         };
         let own_files = module_paths(directory, files).into_iter().map(read_file).collect();
-        let module = Self { is_excerpt, ..Self::new(directory.to_owned(), own_files, gaps) };
+        let mut module = Self { is_excerpt, ..Self::new(directory.to_owned(), own_files, gaps) };
+        module.compute_versions(files);
 
         let computed_sources = module.compute_sources(files);
         module.with_computed_sources(computed_sources)

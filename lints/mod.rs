@@ -281,7 +281,7 @@ catalog! {
     dropped_attribute + messages
     unstable_argument
     null_default
-    unsupported_feature
+    unsupported_feature + messages
     redundant_ignore_changes
     invalid_task_size
     invalid_iam_policy

@@ -22,7 +22,7 @@ mod uses;
 
 use crate::diagnostic::Diagnostic;
 use crate::languages::terraform::guards::Guard;
-use crate::languages::terraform::model::{Declaration, Repetition};
+use crate::languages::terraform::model::{Declaration, Repetition, SymbolKind};
 use crate::languages::terraform::pass::{ModuleContext, ModulePass};
 use crate::lint::declare_lint;
 use crate::semantic::eval::Number;
@@ -30,6 +30,7 @@ use crate::semantic::types::Marks;
 use crate::span::Span;
 use crate::syntax::document::Node;
 use crate::text::is_name_part;
+use foldhash::HashSet;
 use uses::{InstanceUse, uses_in};
 
 declare_lint! {
@@ -140,7 +141,11 @@ fn check_conditions(
 
     // The use needs the condition of the `count` too. This is only a warning, since the condition may be true for
     // all real inputs.
-    let missing_condition = count_condition.without(guard)?;
+    let missing_condition = count_condition.clone().without(guard)?;
+    if may_follow_from_validations([&count_condition, guard], context) {
+        return None;
+    }
+
     let attribute = attribute_after(span, context.sources().text(file));
     let diagnostic = Diagnostic::new(NAME, span, format!("`{address}` may have no instance here"))
         .label(format!("`{address}[0]` may not exist"))
@@ -150,6 +155,25 @@ fn check_conditions(
              or use `one({address}[*]{attribute})` to get `null` instead"
         ));
     Some(diagnostic.warning())
+}
+
+/// Checks whether a validation ties a variable in one of the `guards` to another variable. A chain of such validations
+/// can make one guard imply the other.
+fn may_follow_from_validations(guards: [&Guard; 2], context: &ModuleContext<'_>) -> bool {
+    let interface = context.interface();
+    let operands = guards.into_iter().flat_map(|guard| guard.requirements(context.typing()));
+
+    let mut tested = HashSet::default();
+    for (file, span) in operands.map(|operand| operand.place) {
+        let Some(owner) = context.declaration_at(file, span) else { continue };
+        tested.extend(interface.variables_at(owner, file, span).iter().map(|it| it.id));
+    }
+
+    context.module.symbols(SymbolKind::Variable).any(|variable| {
+        let mut others = interface.variables_at(variable, variable.file, variable.span);
+        others.retain(|other| other.id != variable.id);
+        others.iter().any(|other| tested.contains(&variable.id) || tested.contains(&other.id))
+    })
 }
 
 /// Returns the step like `.id` that follows the reference at `span`, or an empty text.

@@ -18,10 +18,11 @@ mod places;
 use crate::diagnostic::{Diagnostic, UnitDiagnostic};
 use crate::id::DeclarationId;
 use crate::languages::terraform::evaluation::failures_with_defaults;
-use crate::languages::terraform::model::{Declaration, SymbolKind};
+use crate::languages::terraform::model::Declaration;
 use crate::languages::terraform::pass::{ModuleContext, ModulePass};
 use crate::lint::declare_lint;
 use crate::messages::failed_validation;
+use crate::semantic::types::Type;
 use std::collections::BTreeMap;
 
 declare_lint! {
@@ -38,14 +39,8 @@ fn check(context: &ModuleContext<'_>) {
         return;
     }
 
-    // Fast path: without such a default, the module need not be evaluated.
-    let mut variables = context.module.symbols(SymbolKind::Variable);
-    if !variables.any(|variable| typing.is_null_by_default(variable)) {
-        return;
-    }
-
     let (false_conditions, failures): (Vec<_>, Vec<_>) =
-        failures_with_defaults(typing, context.sources(), context.files())
+        failures_with_defaults(Type::is_null, typing, context.sources(), context.files())
             .into_iter()
             .partition(|failure| failure.diagnostic.lint == failed_validation::NAME);
 

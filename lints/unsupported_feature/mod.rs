@@ -9,7 +9,13 @@
 //!   value = strcontains(terraform.workspace, "test") # needs Terraform 1.5
 //! }
 //! ```
+//!
+//! Besides its pass, these modules report it, with the texts in `messages.rs`:
+//!
+//! - `src/semantic/types/infer/operators.rs`
 
+mod empty_defaults;
+pub(crate) mod messages;
 mod releases;
 mod winrm;
 
@@ -24,6 +30,7 @@ declare_lint! {
     group: Suspicious,
     summary: "feature unavailable in every allowed Terraform version",
     languages: [Terraform],
+    reported_for: Unit,
     traits: [BlocksFixes],
     passes: [ModulePass(check)],
 }
@@ -37,6 +44,7 @@ fn check(context: &ModuleContext<'_>) {
     for feature_use in find_feature_uses(context, &|since| toolchain.lacks(since)) {
         report(&feature_use, context);
     }
+    empty_defaults::check(context);
     winrm::check(context);
 }
 

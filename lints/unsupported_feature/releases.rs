@@ -38,6 +38,7 @@ pub(super) fn unsupported_feature(
 
     let help = match toolchain.configured_version(&context.module.directory) {
         Some(_) => format!("upgrade to {release}, and raise `version` in the configuration"),
+        None if version_file.contains(".tofu") => format!("allow {release} in `required_version`"),
         None => format!("allow {release} in `required_version` and in `{version_file}`"),
     };
     Diagnostic::new(NAME, span, format!("{feature} needs {tool} {release}")).help(help)

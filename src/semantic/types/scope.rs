@@ -187,6 +187,11 @@ pub(crate) trait InferenceScope {
         false
     }
 
+    /// Returns the name of the first release that skips an operand of `&&` or `||`, if only older ones can run the code.
+    fn missing_short_circuit(&self) -> Option<String> {
+        None
+    }
+
     /// Checks whether `jsondecode` rejects every key that is repeated with a value of another type.
     fn rejects_conflicting_keys(&self) -> bool {
         true

@@ -86,6 +86,7 @@ pub(crate) fn infer(
 ) -> InferredValue {
     let mut inference = Inference::new(scope, text, span_in_file);
     let value = inference.infer_expression(expr);
+    inference.explain_skipped_elements();
     InferredValue { value, problems: inference.problems }
 }
 

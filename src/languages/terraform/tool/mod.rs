@@ -55,12 +55,15 @@ impl<'a> Toolchain<'a> {
         }
     }
 
-    /// Returns the pin that selects the tool: the pin in the configuration, or else a pin on which all roots agree.
+    /// Returns the pin that selects the tool: the pin in the configuration, or else a pin on which all roots agree, or
+    /// else the module's own constraint for OpenTofu.
     pub(crate) fn selected_pin(&self) -> Option<&ToolPin> {
         let pin = self.pin.get_or_init(|| {
             let configured =
                 self.files.get::<ToolPins>(&self.module.directory).configured_pin.clone();
-            configured.or_else(|| self.common_pin_of_roots())
+            configured
+                .or_else(|| self.common_pin_of_roots())
+                .or_else(|| self.pin_in_tofu_file(self.module))
         });
         pin.as_ref()
     }
@@ -95,8 +98,21 @@ impl<'a> Toolchain<'a> {
         // Terragrunt runs the module in the directory of a unit, where another file may apply.
         match &pins.version_file_pins[..] {
             [pin] if !root.is_deployed => Some(pin.clone()),
-            _ => None,
+            _ => self.pin_in_tofu_file(root),
         }
+    }
+
+    /// Selects OpenTofu if a `module` only has its `required_version` in `*.tofu` files. With another in a `*.tf` file,
+    /// it's meant for both tools.
+    fn pin_in_tofu_file(&self, module: &Module) -> Option<ToolPin> {
+        let mut demands = module.requirements.demands.iter();
+        let demand = demands.find(|demand| demand.address == CORE)?;
+        if demand.is_only_for_terraform() || demands.any(VersionDemand::is_only_for_terraform) {
+            return None;
+        }
+
+        let location = Location { file: Some(self.files.get(&demand.path)), span: demand.span };
+        Some(ToolPin { tool: TerraformTool::OpenTofu, version: None, location })
     }
 
     /// Checks whether OpenTofu is selected, or there is evidence of it.

@@ -10,6 +10,7 @@ use crate::semantic::types::value::marks::Marks;
 use crate::span::Span;
 use crate::suggest::{did_you_mean, similar_name};
 use crate::text::{find_word, shorten};
+use foldhash::HashMap;
 use hcl_edit::expr::{Expression, FuncCall};
 use std::fmt::Write as _;
 
@@ -33,6 +34,15 @@ impl WrittenTraversal<'_, '_> {
     pub(super) fn splat(&self) -> Option<usize> {
         self.steps.iter().position(|step| is_splat(step.access))
     }
+}
+
+/// A reference like `var.pools.public`, where `public` is an attribute of each pool. It's valid, and selects the pool with
+/// that key.
+#[derive(Clone, Copy)]
+pub(crate) struct SkippedElement<'a> {
+    pub(super) map: Span,
+    pub(super) name: &'a str,
+    pub(super) step: Span,
 }
 
 const fn is_splat(access: StepAccess<'_>) -> bool {
@@ -277,6 +287,27 @@ impl<'a> Inference<'a> {
             replacement: if has_rival { None } else { Some(corrected) },
             operand: None,
         })
+    }
+
+    /// Gives each problem with the whole value of a [`SkippedElement`] the help to select an element.
+    pub(crate) fn explain_skipped_elements(&mut self) {
+        if self.problems.is_empty() {
+            return;
+        }
+
+        let by_span: HashMap<_, _> =
+            self.skipped_elements.iter().map(|it| (it.map.to(it.step), *it)).collect();
+        for index in 0..self.problems.len() {
+            let skipped = by_span.get(&self.problems[index].diagnostic.span);
+            let Some(&SkippedElement { map, name, .. }) = skipped else { continue };
+            let Some(map) = self.code_at(map).map(shorten) else { continue };
+
+            let diagnostic = &mut self.problems[index].diagnostic;
+            diagnostic.fix = None;
+            diagnostic.set_help(format!(
+                "`{map}` is a map; select an element with `{map}[\"KEY\"].{name}`, or go through all of them with `for`"
+            ));
+        }
     }
 
     /// Returns the help for an attribute that an `entry` of a data file lacks. `access` is the code that reads it.

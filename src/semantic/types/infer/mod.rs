@@ -26,6 +26,7 @@ use super::value::marks::Marks;
 use crate::messages::wrong_type;
 use crate::span::Span;
 use hcl_edit::expr::Expression;
+use helps::SkippedElement;
 use std::fmt::Display;
 use work::{ValueCost, WorkAllowance};
 
@@ -52,6 +53,8 @@ pub(super) struct Inference<'a> {
     /// The spans of the arguments that are collections in place of primitive values, as in `lower(["a"])`. They
     /// fail for every input, so no test can prevent that.
     pub(super) misplaced_collections: Vec<Span>,
+    /// The references that take a name for a key of a map whose elements have an attribute of that name.
+    pub(super) skipped_elements: Vec<SkippedElement<'a>>,
     /// Number of visited expressions that are not constant, and can therefore fail unnoticed.
     pub(super) non_constant_count: usize,
     /// Whether the expression is in `try` or `can`, whose failures are common and need no help.
@@ -76,6 +79,7 @@ impl<'a> Inference<'a> {
             loop_variables: Vec::new(),
             problems: Vec::new(),
             misplaced_collections: Vec::new(),
+            skipped_elements: Vec::new(),
             non_constant_count: 0,
             is_guarded: false,
             operand_causes: Vec::new(),

@@ -10,6 +10,7 @@ use super::Inference;
 use super::problems::Reachability;
 use crate::diagnostic::QuotedCode;
 use crate::messages::invalid_call;
+use crate::messages::unsupported_feature::unskipped_operand;
 use crate::semantic::eval::Number;
 use crate::semantic::types::convert::convert;
 use crate::semantic::types::scope::Certainty;
@@ -17,6 +18,7 @@ use crate::semantic::types::value::constant::equals;
 use crate::semantic::types::value::marks::Marks;
 use crate::semantic::types::value::{Type, TypeShape};
 use crate::syntax::parse::unwrapped;
+use crate::syntax::reach::{null_test, visit_parts};
 use hcl_edit::expr::{BinaryOp, BinaryOperator as Op, Expression, UnaryOp, UnaryOperator};
 
 impl<'a> Inference<'a> {
@@ -83,9 +85,15 @@ impl<'a> Inference<'a> {
             Op::Or => Reachability::if_false(&left_bool),
             _ => Reachability::if_true(&left_bool),
         };
-        let (right, right_lacks_type) =
-            self.with_reach(right_reach, |this| this.infer_logical_operand(&operation.rhs_expr));
+        let right_start = self.problems.len();
+        let (right, right_lacks_type) = self.infer_logical_operand(&operation.rhs_expr);
         let right_bool = to_bool(&right);
+
+        let has_hidden_problems =
+            right_reach == Reachability::Guarded && self.problems.len() > right_start;
+        if !has_hidden_problems || !self.reveal_in_old_release(right_start, operation) {
+            self.downgrade_problems(right_start, right_reach);
+        }
 
         // The right operand can also hide a failure in the left operand, as in `local.a.b || true`. A guard or
         // `null` on the right is treated in the same way.
@@ -126,6 +134,27 @@ impl<'a> Inference<'a> {
             return Type::UNKNOWN.marked(marks | Marks::GUARD);
         }
         with_operand_marks(result, marks)
+    }
+
+    /// Reports the failures from index `start` on, which are in a right operand that newer releases skip, if the release
+    /// in use meets them. Returns whether it does.
+    #[cold]
+    fn reveal_in_old_release(&mut self, start: usize, operation: &BinaryOp) -> bool {
+        // `unsupported-feature` reports a test for `null`, even if no value shows the failure.
+        let mut tests_for_null = false;
+        visit_parts(&operation.lhs_expr, &mut |part, _| {
+            tests_for_null |= null_test(part).is_some();
+        });
+        if tests_for_null || self.is_guarded {
+            return false;
+        }
+        let Some(release) = self.scope.missing_short_circuit() else { return false };
+
+        let result = *operation.operator.value() == Op::Or;
+        for problem in self.problems[start..].iter_mut().filter(|it| !it.is_reported_in_try) {
+            problem.diagnostic = unskipped_operand(problem.diagnostic.span, result, &release);
+        }
+        true
     }
 
     /// Infers an operand of `&&` or `||`. If it fails, and the type that the tool then gives it isn't known, returns the

@@ -10,6 +10,7 @@
 //! The step `.size` is *inside* the splat `[*]`: it is applied to each disk.
 
 use super::Inference;
+use super::helps::SkippedElement;
 use super::helps::WrittenTraversal;
 use super::splat::steps_inside_splat;
 use crate::diagnostic::Diagnostic;
@@ -191,7 +192,16 @@ impl<'a> Inference<'a> {
 
         let start = self.problems.len();
         let part = match step.access {
-            StepAccess::Attribute(name) => self.infer_attribute(&value, name, step.span),
+            StepAccess::Attribute(name) => {
+                let part = self.infer_attribute(&value, name, step.span);
+                if value.fields().is_none() && later.steps.is_empty() && part.field(name).is_some()
+                {
+                    let skipped =
+                        value_span.map(|map| SkippedElement { map, name, step: step.span });
+                    self.skipped_elements.extend(skipped);
+                }
+                part
+            }
             StepAccess::Index(_) | StepAccess::LegacyIndex(_) => {
                 value = keep_selected_attribute(value, &key, later.steps);
                 self.infer_index(&value, value_span, &key, step.span)

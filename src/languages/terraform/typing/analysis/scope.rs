@@ -16,7 +16,8 @@ use crate::languages::terraform::providers;
 use crate::languages::terraform::providers::ModuleProviders;
 use crate::languages::terraform::tool::Toolchain;
 use crate::languages::terraform::tool::features::{
-    MARKED_CONDITIONALS, MARKED_KNOWN_CONDITIONALS, STRICT_JSON_KEYS, function_releases,
+    MARKED_CONDITIONALS, MARKED_KNOWN_CONDITIONALS, SHORT_CIRCUIT, STRICT_JSON_KEYS,
+    function_releases,
 };
 use crate::languages::terraform::typing::file_access::directories::absolute_path;
 use crate::languages::terraform::typing::file_access::fileset::evaluate_fileset;
@@ -126,6 +127,16 @@ impl InferenceScope for BlockEvaluator<'_> {
             reads_repeated_block |= block.is_some_and(|block| block.repetition.is_some());
         });
         reads_repeated_block
+    }
+
+    fn missing_short_circuit(&self) -> Option<String> {
+        let toolchain = Toolchain::of(self.facts.module, self.facts.files);
+        if !toolchain.lacks(SHORT_CIRCUIT) || !toolchain.has_known_limit() {
+            return None;
+        }
+
+        let tool = toolchain.tool();
+        Some(format!("{tool} {}", SHORT_CIRCUIT.for_tool(tool)?))
     }
 
     fn rejects_conflicting_keys(&self) -> bool {

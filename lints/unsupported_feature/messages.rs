@@ -1,0 +1,19 @@
+//! Messages of `unsupported-feature` that type inference reports.
+
+pub(crate) use super::NAME;
+use crate::diagnostic::Diagnostic;
+use crate::span::Span;
+
+/// Reports a failure in an operand that `release` would skip, since the left one already has the `result`.
+pub(crate) fn unskipped_operand(span: Span, result: bool, release: &str) -> Diagnostic {
+    let (operator, conditional) =
+        if result { ("||", "a ? true : b") } else { ("&&", "a ? b : false") };
+    Diagnostic::new(
+        NAME,
+        span,
+        format!("this fails although the test before `{operator}` is `{result}`"),
+    )
+    .label(format!("before {release}, both operands are evaluated"))
+    .help(format!("write `{conditional}` instead of `a {operator} b`"))
+    .warning()
+}

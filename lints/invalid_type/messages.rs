@@ -91,6 +91,11 @@ pub(crate) fn quoted(span: Span, text: &str) -> Diagnostic {
     diagnostic.fix(Fix::risky(format!("write `{suggestion}`"), [Edit::replace(span, suggestion)]))
 }
 
+/// Like [`quoted`], for a variable whose default needs the type `suggestion`.
+pub(crate) fn quoted_for_default(span: Span, text: &str, suggestion: &str) -> Diagnostic {
+    quoted(span, text).write(span, suggestion)
+}
+
 /// Reports an expression that is not a type.
 pub(crate) fn not_a_type(span: Span) -> Diagnostic {
     Diagnostic::new(NAME, span, "expected a type").help(HELP).given(Assumptions::KNOWN_RELEASE)

@@ -31,7 +31,6 @@ declare_lint! {
     languages: [Rootform, Terraform, Terragrunt],
     codes: ["INVALID_EXPRESSION", "INVALID_REFERENCE", "POLICY_INVALID"],
     fix: Safe,
-    no_fix: "adding parentheses is not enough to stay within the limit",
     reported_for: File,
     passes: [ModulePass(check_sizes)],
 }

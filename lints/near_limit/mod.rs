@@ -26,7 +26,6 @@ declare_lint! {
     summary: "value approaching a Rootform or AWS limit",
     languages: [Rootform, Terraform],
     fix: Safe,
-    no_fix: "adding parentheses is not enough to stay clear of the limit",
     options: [OptionEntry {
         name: "percent",
         default: OptionDefault::Integer { value: 80, within: 1..=100 },

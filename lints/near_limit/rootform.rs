@@ -5,7 +5,7 @@ use crate::diagnostic::{Diagnostic, UnitDiagnostic};
 use crate::languages::rootform::expression::{ParsedExpr, Size};
 use crate::languages::rootform::model::{Member, Policy, Rule};
 use crate::languages::rootform::passes::{Presentation, RootContext, Source};
-use crate::languages::rootform::regroup::regrouping;
+use crate::languages::rootform::regroup::with_regrouping;
 use crate::languages::rootform::root::{Root, RootKind};
 use crate::languages::rootform::typing::{MAX_BYTES, MAX_DEPTH, MAX_NODES};
 use crate::languages::rootform::value::{
@@ -126,8 +126,7 @@ impl LimitChecker<'_> {
             // The fix adds parentheses to a long chain of `&&` or `||`, if that lowers the depth enough.
             let is_low_enough =
                 |depth| depth <= MAX_DEPTH && !is_near(depth, MAX_DEPTH, self.percent);
-            let fix = regrouping(self.text, parsed, is_low_enough);
-            self.out.push(diagnostic.fix_if_any(fix));
+            self.out.push(with_regrouping(diagnostic, self.text, parsed, is_low_enough));
         }
         self.check_count(
             span,

@@ -111,6 +111,8 @@ pub(crate) enum Refusal {
     #[error("`{name}` has to move with it, and is not in this block")]
     CompanionIsElsewhere { name: String },
 
+    #[error("adding parentheses is not enough to stay clear of the limit")]
+    ParenthesesAreNotEnough,
     /// The lint has not given a reason for this diagnostic, so the `no_fix` of its declaration applies.
     #[error("{0}")]
     UsualForLint(&'static str),

@@ -5,7 +5,9 @@
 
 use super::expression::{ParsedExpr, size};
 use super::typing::MAX_BYTES;
+use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, Fix};
+use crate::diagnostic::refusal::Refusal;
 use crate::semantic::condition::expr::{Expr, Kind, Operator};
 use crate::semantic::condition::signs::spans_lines;
 use crate::span::Span;
@@ -17,13 +19,23 @@ const GROUP_SIZES: [usize; 4] = [16, 8, 4, 2];
 /// The bytes that the formatter may add to each line of nested groups.
 const ADDED_INDENTATION: usize = 4;
 
-/// Returns the fix that gives an expression in the file `text` a depth that `is_low` accepts, unless
-/// that makes it too long.
-pub(crate) fn regrouping(
+/// Gives a `diagnostic` the fix from [`regrouping`], or the reason why there is none.
+pub(crate) fn with_regrouping(
+    mut diagnostic: Diagnostic,
     text: &str,
     parsed: &ParsedExpr<'_>,
     is_low: impl Fn(usize) -> bool,
-) -> Option<Fix> {
+) -> Diagnostic {
+    match regrouping(text, parsed, is_low) {
+        Some(fix) => diagnostic.set_fix(fix),
+        None => diagnostic.refuse_fix_quietly(Refusal::ParenthesesAreNotEnough),
+    }
+    diagnostic
+}
+
+/// Returns the fix that gives an expression in the file `text` a depth that `is_low` accepts, unless
+/// that makes it too long.
+fn regrouping(text: &str, parsed: &ParsedExpr<'_>, is_low: impl Fn(usize) -> bool) -> Option<Fix> {
     let source = text.get(parsed.expr.span.range())?;
     // A parenthesis cannot follow a heredoc in its line.
     if source.contains("<<") {

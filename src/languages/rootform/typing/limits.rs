@@ -3,7 +3,7 @@
 use super::Report;
 use crate::diagnostic::Diagnostic;
 use crate::languages::rootform::expression::{ParsedExpr, Size, size};
-use crate::languages::rootform::regroup::regrouping;
+use crate::languages::rootform::regroup::with_regrouping;
 use crate::languages::rootform::value::MAX_NAME;
 use crate::messages::invalid_reference;
 use crate::messages::limit_exceeded::{self, ExpressionMeasure, RootformLimit, exceeded};
@@ -45,8 +45,7 @@ pub(super) fn check_condition_size(
     // Parentheses can make a long chain flat enough: `(a || b) || (c || d)`.
     let mut diagnostic = excess.diagnostic(parsed, code);
     if let SizeExcess::Depth(_) = excess {
-        let fix = regrouping(report.text, parsed, |depth| depth <= MAX_DEPTH);
-        diagnostic = diagnostic.fix_if_any(fix);
+        diagnostic = with_regrouping(diagnostic, report.text, parsed, |depth| depth <= MAX_DEPTH);
     }
 
     report.push(diagnostic);

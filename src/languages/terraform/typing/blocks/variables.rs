@@ -2,6 +2,7 @@
 
 use super::bodies::check_conditions;
 use super::flags::FlagValue;
+use crate::diagnostic::Diagnostic;
 use crate::languages::terraform::model::{Declaration, Module};
 use crate::languages::terraform::typing::analysis::context::BlockSection;
 use crate::languages::terraform::typing::analysis::evaluator::{BlockEvaluator, item_named};
@@ -13,7 +14,7 @@ use crate::languages::terraform::typing::inputs::validation_blocks::{
 use crate::messages::{invalid_type, wrong_type};
 use crate::semantic::types::may_hide_secret_flag;
 use crate::semantic::types::{
-    CollectionKind, FunctionTable, Marks, Type, declared_type, infer_constant,
+    CollectionKind, FunctionTable, Marks, Type, convert, declared_type, infer_constant,
 };
 use crate::syntax::document::Node;
 use crate::version::MinorRelease;
@@ -46,6 +47,11 @@ fn read_input(
     items: &[Node<'_>],
 ) -> VariableInput {
     let constraint = match item_named(items, "type") {
+        Some(attribute) if let Some(mistake) = check_quoted_collection(attribute, items) => {
+            evaluator.enter_file(attribute.file);
+            evaluator.report_mistake(mistake);
+            Type::UNKNOWN
+        }
         Some(attribute) => read_constraint(evaluator, attribute),
         None => Type::UNKNOWN,
     };
@@ -80,6 +86,26 @@ fn read_input(
         validations,
         forwards: Vec::new(),
     }
+}
+
+/// Reports `type = "list"` or `"map"`, if the default among the `items` has elements that the usual replacement for
+/// strings would reject.
+fn check_quoted_collection(attribute: Node<'_>, items: &[Node<'_>]) -> Option<Diagnostic> {
+    let (word, kind) = match attribute.text(attribute.value_span()) {
+        _ if attribute.is_json() => return None,
+        "\"list\"" => ("list", CollectionKind::List),
+        "\"map\"" => ("map", CollectionKind::Map),
+        _ => return None,
+    };
+    let default = infer_constant(item_named(items, "default")?).value;
+    if default.parts().all(|element| convert(element, &Type::STRING).is_ok()) {
+        return None;
+    }
+
+    // All elements of a `list(any)` need the same type.
+    let is_uniform = convert(&default, &Type::collection(kind, Type::UNKNOWN)).is_ok();
+    let suggestion = if is_uniform { format!("{word}(any)") } else { "any".to_owned() };
+    Some(invalid_type::quoted_for_default(attribute.value_span(), word, &suggestion))
 }
 
 /// Reads the `type` of a variable or an output.

@@ -10,8 +10,9 @@
 use super::{NAME, is_via_read_only};
 use crate::diagnostic::edit::Fix;
 use crate::diagnostic::{Diagnostic, UnitDiagnostic};
+use crate::languages::rootform::passes::link_names::last_name;
 use crate::languages::rootform::passes::{RootContext, locate};
-use crate::languages::rootform::root::{Emitted, Link, LinkTarget};
+use crate::languages::rootform::root::{Emitted, Link, LinkTarget, RuleIndex};
 use crate::syntax::document::Document;
 use crate::syntax::edit::{NewItems, Position, Spacing, block_around};
 
@@ -36,13 +37,29 @@ pub(super) fn check(target: &LinkTarget<'_>, context: &RootContext<'_>) -> Optio
         format!("this is the only link to {} `{}` without `match`", to.kind.word(), to.name.name);
     let other_link = locate(example.file, example.link.header, file, context.texts);
     let parsed = (context.parsed)(file);
+    let document = parsed.document().filter(|_| holds_same_identifier(link, &others, target));
     let diagnostic = Diagnostic::new(NAME, link.header, message)
         .label("only resolves from a saved plan")
         .related_at(other_link, "this link has one")
         .help("add a `match` block, so that it also resolves from a state or a literal value")
-        .fix_if_any(parsed.document().and_then(|document| copy_match(link, &others, document)))
+        .fix_if_any(document.and_then(|document| copy_match(link, &others, document)))
         .unconfirmed();
     Some(UnitDiagnostic::new(file, diagnostic))
+}
+
+/// Checks whether the `via` of a `link` probably holds the same attribute of its `target` as those of the `others`: the
+/// target has no other, or the names end in the same word.
+fn holds_same_identifier(link: &Link, others: &[&Emitted<'_>], target: &LinkTarget<'_>) -> bool {
+    fn last_word(link: &Link) -> Option<&str> {
+        let word = last_name(&link.via.as_ref()?.name).rsplit('_').next()?;
+        Some(word.strip_suffix('s').unwrap_or(word))
+    }
+
+    let has_one_identifier = |(_, rule): &(_, &RuleIndex)| {
+        rule.identity.as_ref().is_some_and(|(_, paths)| matches!(paths.as_deref(), Some([_])))
+    };
+    target.rules.iter().all(has_one_identifier)
+        || others.iter().any(|other| last_word(other.link) == last_word(link))
 }
 
 /// Returns the fix that gives a `link` the `match` block of the `others`, if they all have the same.

@@ -12,15 +12,19 @@
 
 use super::NAME;
 use super::identifiers::AwsIdentifier;
+use super::links::how_to_allow;
 use crate::diagnostic::{Diagnostic, Texts, UnitDiagnostic};
 use crate::id::FileId;
 use crate::languages::rootform::built_in_dialects::BUILT_IN_DIALECTS;
 use crate::languages::rootform::builtins;
 use crate::languages::rootform::passes::link_names::{TargetWords, last_name, subject_of};
 use crate::languages::rootform::passes::{RootContext, locate};
-use crate::languages::rootform::root::{Emitted, Key, Root, RuleIndex, SpannedName, SymbolId};
+use crate::languages::rootform::root::{
+    Emitted, Key, Link, Root, RuleIndex, SpannedName, SymbolId,
+};
 use crate::languages::rootform::typing::SymbolKind;
 use foldhash::{HashMap, HashSet};
+use std::hash::Hash;
 use std::ptr;
 
 /// The endings that follow the name of a target in an argument like `pond_id`.
@@ -34,6 +38,7 @@ pub(super) struct NamedLink<'a> {
     /// The last name in `via`.
     name: &'a str,
     rule: &'a RuleIndex,
+    link: &'a Link,
     to: &'a Key,
 }
 
@@ -67,7 +72,7 @@ pub(super) fn find_all(root: &Root) -> Vec<Contradiction<'_>> {
 
     let named = root.emitted().filter_map(|Emitted { file, rule, link, to }| {
         let via = link.via.as_ref()?;
-        Some(NamedLink { file, via, name: last_name(&via.name), rule, to })
+        Some(NamedLink { file, via, name: last_name(&via.name), rule, link, to })
     });
     let mut links: Vec<_> = named.collect();
     links.sort_by_key(|link| link.name);
@@ -106,12 +111,19 @@ impl<'a> ContradictionFinder<'a> {
             concepts_of_rules.extend(concept_of_rule(root, link.to));
         }
 
+        // A rule says "either kind" with links that only differ in their targets.
+        let mut alternatives: HashMap<_, usize> = HashMap::default();
+        for link in links {
+            *alternatives.entry(link.without_target()).or_default() += 1;
+        }
+
         for &link in links {
             let target = root.symbol_id(link.to);
             let is_confirmed = direct_links[&target] > 1
                 || concepts_of_rules.contains(&target)
                 || concept_of_rule(root, link.to).is_some_and(|it| direct_links.contains_key(&it));
             if !is_confirmed
+                && alternatives[&link.without_target()] == 1
                 && !self.fits(link.to, subject)
                 && !self.may_fit_elsewhere(link.to, subject)
                 && !evidence.agrees_with(link, root)
@@ -183,8 +195,18 @@ fn concept_of_rule<'a>(root: &'a Root, to: &Key) -> Option<SymbolId<'a>> {
     Some(root.symbol_id(root.rule_named(&to.name.name)?.concept.as_ref()?))
 }
 
+impl<'a> NamedLink<'a> {
+    /// Returns its rule, its name, and its `via`.
+    fn without_target(self) -> impl Eq + Hash + use<'a> {
+        let Link { kind, label, symbol, .. } = self.link;
+        let name = (kind.word(), label, symbol.as_ref().map(Key::id));
+        (self.file, self.rule.header, name, &self.via.name)
+    }
+}
+
 impl Evidence<'_> {
-    /// Checks whether a `link` leads to the named rule after all, or belongs to it and so reads its own identifier.
+    /// Checks whether a `link` leads to the named rule after all, belongs to it and so reads its own identifier, or
+    /// compares an attribute of the target with the same name.
     fn agrees_with(self, link: NamedLink<'_>, root: &Root) -> bool {
         let Self::Definition { kind, name, .. } = self else { return false };
 
@@ -193,7 +215,8 @@ impl Evidence<'_> {
             SymbolKind::Rule => root.rule_named(name).is_some_and(|named| ptr::eq(named, rule)),
             _ => rule.concept.as_ref().is_some_and(|concept| &*concept.name.name == name),
         };
-        is_named(link.rule) || targets.any(is_named)
+        let is_compared = link.link.compared_paths().iter().any(|path| *path.name == *link.name);
+        is_compared || is_named(link.rule) || targets.any(is_named)
     }
 }
 
@@ -221,10 +244,9 @@ impl Contradiction<'_> {
                 )
             }
         };
+        let allow = how_to_allow(link.file, texts);
         Diagnostic::new(NAME, link.via.span, message)
             .related_at(location, &label)
-            .help(format!(
-                "change `to` or `via`; if `{name}` can name both, add `# rf-lint: allow({NAME})` above the link"
-            ))
+            .help(format!("change `to` or `via`; if `{name}` can name both, {allow}"))
     }
 }

@@ -7,6 +7,7 @@
 //! ```
 
 use super::NAME;
+use super::links::how_to_allow;
 use crate::diagnostic::{Diagnostic, UnitDiagnostic};
 use crate::languages::rootform::builtins;
 use crate::languages::rootform::model::EmissionKind;
@@ -100,7 +101,8 @@ impl<'a> ContextLink<'a> {
         Diagnostic::new(NAME, link.header, message)
             .related_at(other_link, &format!("this link is in `{usual_dimension}`"))
             .help(format!(
-                "change its context or its `to`; if it's deliberate, add `# rf-lint: allow({NAME})` above the link"
+                "change its context or its `to`; if it's deliberate, {}",
+                how_to_allow(file, context.texts)
             ))
             .unconfirmed()
     }

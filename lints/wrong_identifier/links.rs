@@ -11,9 +11,11 @@
 use super::identifiers::AwsIdentifier;
 use super::{NAME, contradictions};
 use crate::diagnostic::{Diagnostic, Texts, UnitDiagnostic};
+use crate::id::FileId;
 use crate::languages::rootform::evidence::DialectProviders;
 use crate::languages::rootform::passes::link_names::last_name;
 use crate::languages::rootform::root::{Emitted, Key, Root, SpannedName};
+use crate::source::file_types::FileType;
 use crate::text::listed;
 use foldhash::{HashMap, HashSet};
 use std::cell::LazyCell;
@@ -70,6 +72,15 @@ pub(super) fn check(
         {
             out.push(UnitDiagnostic::new(file, diagnostic));
         }
+    }
+}
+
+/// Returns the advice to suppress this lint for a link in a `file`.
+pub(super) fn how_to_allow(file: FileId, texts: Texts<'_>) -> String {
+    if FileType::of(&texts(file).path).is_json {
+        format!("add `\"//\": \"rf-lint: allow({NAME})\"` to the link")
+    } else {
+        format!("add `# rf-lint: allow({NAME})` above the link")
     }
 }
 

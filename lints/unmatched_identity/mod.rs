@@ -28,10 +28,9 @@ fn check(root: &Root, context: &RootContext<'_>, out: &mut Vec<UnitDiagnostic>) 
     }
 
     let selected = LazyCell::new(context.selected_dialects);
-    let available = LazyCell::new(|| SelectedDialects {
-        found: (context.available_dialects)(),
-        built_in: BUILT_IN_DIALECTS.iter().collect(),
-    });
+    let with_built_in =
+        |found| SelectedDialects { found, built_in: BUILT_IN_DIALECTS.iter().collect() };
+    let available = LazyCell::new(|| with_built_in((context.available_dialects)()));
     let mut attributes_by_concept = HashMap::new();
     let mut other_attributes_by_concept = HashMap::new();
 
@@ -48,6 +47,14 @@ fn check(root: &Root, context: &RootContext<'_>, out: &mut Vec<UnitDiagnostic>) 
         let Some(own_attributes) = own_attributes else { continue };
 
         if compares_any(paths, own_attributes) {
+            continue;
+        }
+
+        // Fast path: the dialects in the repository need not be read if a built-in one has the attribute.
+        if !own_attributes.is_empty()
+            && attributes_in_other_dialects(root, &with_built_in(Vec::new()), to)
+                .is_some_and(|attributes| compares_any(paths, &attributes))
+        {
             continue;
         }
 

@@ -90,7 +90,8 @@ pub(crate) fn main_address(address: &str) -> &str {
 
 /// Returns the address of the only built-in provider with a `name`, such as `hashicorp/aws` for `aws`.
 pub(crate) fn built_in_named(name: &str) -> Option<&'static str> {
-    let mut addresses = main_addresses().filter(|address| address.rsplit('/').next() == Some(name));
+    let has_name = |address: &&str| address.strip_suffix(name).is_some_and(|it| it.ends_with('/'));
+    let mut addresses = main_addresses().filter(has_name);
     let first = addresses.next()?;
     addresses.all(|other| other == first).then_some(first)
 }

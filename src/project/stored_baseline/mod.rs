@@ -71,7 +71,7 @@ impl Baseline {
                         "is not an entry; remove that line, or restore the file",
                     )
                 })?;
-            key.update_lint_name();
+            key.migrate();
             baseline.files.entry(path).or_default().push(key);
         }
         Ok(baseline)

@@ -52,6 +52,28 @@ fn version_1_is_written_and_read() {
 }
 
 #[test]
+fn an_entry_still_applies_after_its_message_was_reworded() {
+    let job = indoc! {r#"
+        job "a" {
+          group "a" {
+            task "a" {
+              driver = "docker"
+              resources {
+                network {}
+              }
+            }
+          }
+        }
+    "#};
+    let baseline = indoc! {r#"
+        {"version":1}
+        {"path":"a.nomad.hcl","item":"job.a.group.a.task.a.resources.network","lint":"deprecated-block","source":"521886c5","message":"ec6f9746","subjects":["811c9dc5"]}
+    "#};
+    let dir = TestDir::new(&[("a.nomad.hcl", job), (FILE, baseline)]);
+    lint(&dir).status(0).err_contains(&["baseline: 1 hidden"]);
+}
+
+#[test]
 fn only_the_new_mistake_is_reported_after_formatting() {
     let dir = TestDir::new(&[
         (

@@ -4,7 +4,8 @@
 //! is_north = length(var.zones) > 0 && var.zones[0] == "north" # `default = []`
 //! ```
 //!
-//! Type inference reports them for any value that it sees, but nothing else evaluates a module with its defaults.
+//! Type inference reports them for any value that it sees. If the repository gives a module no inputs, its defaults are
+//! the only values there are.
 
 use super::NAME;
 use crate::diagnostic::UnitDiagnostic;
@@ -19,12 +20,13 @@ pub(super) fn check(context: &ModuleContext<'_>) {
     }
 
     let typing = context.typing();
-    let is_empty = |default: &Type| default.length() == Some(0);
+    let is_empty = |default: &Type| default.is_null() || default.length() == Some(0);
     for failure in failures_with_defaults(is_empty, typing, context.sources(), context.files()) {
         let UnitDiagnostic { file, diagnostic } = failure;
         if diagnostic.lint == NAME
             && !typing.has_mistake_at(file, diagnostic.span)
             && !context.scenarios().has_mistake_at(file, diagnostic.span)
+            && !context.scenarios().has_inputs()
         {
             context.report(file, diagnostic);
         }

@@ -14,6 +14,6 @@ pub(crate) fn unskipped_operand(span: Span, result: bool, release: &str) -> Diag
         format!("this fails although the test before `{operator}` is `{result}`"),
     )
     .label(format!("before {release}, both operands are evaluated"))
-    .help(format!("write `{conditional}` instead of `a {operator} b`"))
+    .help(format!("write `({conditional})` instead of `a {operator} b`"))
     .warning()
 }

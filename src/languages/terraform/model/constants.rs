@@ -39,6 +39,8 @@ pub(crate) struct ConstantScope<'a> {
     files: Option<Files<'a>>,
     /// Whether variables with `const = true` are evaluated too.
     has_constant_variables: bool,
+    /// Whether any value so far came from the default of such a variable.
+    pub(super) has_used_default: bool,
 }
 
 impl<'a> ConstantScope<'a> {
@@ -49,6 +51,7 @@ impl<'a> ConstantScope<'a> {
             depth: 0,
             files: None,
             has_constant_variables: false,
+            has_used_default: false,
         }
     }
 
@@ -91,7 +94,7 @@ impl<'a> ConstantScope<'a> {
     }
 
     /// Returns the default of a variable with `const = true`, unless a variable file of the module sets it.
-    fn evaluate_variable(&self, name: &str) -> Option<Type> {
+    fn evaluate_variable(&mut self, name: &str) -> Option<Type> {
         let (sources, module) = (self.sources, self.sources.module);
         let variable = module.find_by_names(SymbolKind::Variable, &[name])?;
 
@@ -100,6 +103,7 @@ impl<'a> ConstantScope<'a> {
             && sources.argument(variable, "const")?.word() == "true"
             && !assignments.any(|assignment| *assignment.name.name == *name);
         let default = sources.argument(variable, "default").filter(|_| is_known)?;
+        self.has_used_default = true;
         Some(infer_constant(default).value)
     }
 

@@ -34,6 +34,8 @@ pub(crate) struct ModuleRequirements {
     pub(crate) has_unknown_constraint: bool,
     /// The addresses of the providers whose constraints are computed from something unknown.
     pub(crate) with_unknown_version: Vec<String>,
+    /// The addresses of the providers whose constraints may come from a default, which a caller can override.
+    pub(crate) with_default_version: Vec<String>,
     /// The constraints in `compatible_with`, which only OpenTofu 1.12 and later read.
     pub(crate) compatible_with: VersionConstraint,
     /// The local names in called modules to which a call passes a provider with a different name, such as
@@ -199,12 +201,18 @@ impl Module {
                 versions.filter(|it| it.text.is_none()).filter_map(|it| compute(id, it)).collect()
             })
             .collect();
+        let with_default_version = if scope.has_used_default {
+            self.requirements.with_unknown_version.clone()
+        } else {
+            Vec::new()
+        };
         drop(sources);
 
         for (file, versions) in self.files.iter_mut().zip(by_file) {
             file.computed_versions = versions;
         }
-        self.requirements = Arc::new(ModuleRequirements::new(&self.files));
+        let requirements = ModuleRequirements::new(&self.files);
+        self.requirements = Arc::new(ModuleRequirements { with_default_version, ..requirements });
     }
 }
 

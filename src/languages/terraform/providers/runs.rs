@@ -70,7 +70,9 @@ impl RootRun {
 
     /// Checks whether the constraint for a provider is computed from something unknown, and no lock file decides.
     pub(super) fn has_unknown_version(&self, address: &str) -> bool {
-        let mut computed = self.modules.iter().flat_map(|module| &module.with_unknown_version);
+        let from_callers = self.modules[1..].iter().flat_map(|child| &child.with_default_version);
+        let mut computed =
+            self.modules.iter().flat_map(|module| &module.with_unknown_version).chain(from_callers);
         computed.any(|other| other == address) && self.locks_of(address).next().is_none()
     }
 

@@ -18,7 +18,7 @@ use crate::semantic::types::value::constant::equals;
 use crate::semantic::types::value::marks::Marks;
 use crate::semantic::types::value::{Type, TypeShape};
 use crate::syntax::parse::unwrapped;
-use crate::syntax::reach::{null_test, visit_parts};
+use crate::syntax::reach::null_test;
 use hcl_edit::expr::{BinaryOp, BinaryOperator as Op, Expression, UnaryOp, UnaryOperator};
 
 impl<'a> Inference<'a> {
@@ -139,22 +139,38 @@ impl<'a> Inference<'a> {
     /// Reports the failures from index `start` on, which are in a right operand that newer releases skip, if the release
     /// in use meets them. Returns whether it does.
     #[cold]
-    fn reveal_in_old_release(&mut self, start: usize, operation: &BinaryOp) -> bool {
-        // `unsupported-feature` reports a test for `null`, even if no value shows the failure.
-        let mut tests_for_null = false;
-        visit_parts(&operation.lhs_expr, &mut |part, _| {
-            tests_for_null |= null_test(part).is_some();
-        });
-        if tests_for_null || self.is_guarded {
+    fn reveal_in_old_release(&mut self, start: usize, operation: &'a BinaryOp) -> bool {
+        if self.is_guarded {
             return false;
         }
         let Some(release) = self.scope.missing_short_circuit() else { return false };
+
+        // The pass of `unsupported-feature` reports a test for `null`, even if no value shows the failure.
+        if self.finds_null(&operation.lhs_expr) {
+            return false;
+        }
 
         let result = *operation.operator.value() == Op::Or;
         for problem in self.problems[start..].iter_mut().filter(|it| !it.is_reported_in_try) {
             problem.diagnostic = unskipped_operand(problem.diagnostic.span, result, &release);
         }
         true
+    }
+
+    /// Checks whether a chain of `&&` or `||` tests a value for `null` that may be `null`.
+    fn finds_null(&mut self, chain: &'a Expression) -> bool {
+        let chain = unwrapped(chain);
+        if let Some((tested, _)) = null_test(chain) {
+            let start = self.problems.len();
+            let value = self.infer_expression(tested);
+            self.problems.truncate(start);
+            return !value.is_present();
+        }
+
+        chain.as_binary_op().is_some_and(|operation| {
+            matches!(*operation.operator, Op::And | Op::Or)
+                && (self.finds_null(&operation.rhs_expr) || self.finds_null(&operation.lhs_expr))
+        })
     }
 
     /// Infers an operand of `&&` or `||`. If it fails, and the type that the tool then gives it isn't known, returns the

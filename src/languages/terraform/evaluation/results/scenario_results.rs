@@ -45,6 +45,11 @@ impl ScenarioResults {
         Arc::clone(&files.get::<CachedResults>(directory).results)
     }
 
+    /// Checks whether the repository gives the module any inputs, through a call or a variable file.
+    pub(crate) const fn has_inputs(&self) -> bool {
+        !self.presence.is_empty()
+    }
+
     /// Checks whether every scenario has an instance of `needed`, or certainly no instance of `user`. Returns
     /// `false` if the repository gives the module no inputs.
     pub(crate) fn has_instance_when_needed(
@@ -52,7 +57,7 @@ impl ScenarioResults {
         needed: &Declaration,
         user: &Declaration,
     ) -> bool {
-        if self.presence.is_empty() {
+        if !self.has_inputs() {
             return false;
         }
 

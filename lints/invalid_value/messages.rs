@@ -97,10 +97,15 @@ pub(crate) fn expected(span: Span, name: &str, expected: &str) -> Diagnostic {
     Diagnostic::new(NAME, span, format!("invalid value for `{name}`: expected {expected}"))
 }
 
-/// Reports a string in the attribute `name` that is not a valid regular expression.
-pub(crate) fn not_a_pattern(span: Span, name: &str) -> Diagnostic {
-    expected(span, name, "a regular expression")
-        .help(r"write `.*` for any text, and `\\` before a literal `*`, `(`, or `[`")
+/// Reports a `text` in the attribute `name` that is not a valid regular expression.
+pub(crate) fn not_a_pattern(span: Span, name: &str, text: &str) -> Diagnostic {
+    let has_lookaround = ["(?!", "(?=", "(?<!", "(?<="].iter().any(|start| text.contains(start));
+    let help = if has_lookaround {
+        "Go has no lookaround; to exclude some errors, add a pattern that starts with `!`"
+    } else {
+        r"write `.*` for any text, and `\\` before a literal `*`, `(`, or `[`"
+    };
+    expected(span, name, "a regular expression").help(help)
 }
 
 /// Reports a runtime name of Nomad, with this `placeholder`, in a comparison that always has the same `result`.

@@ -1,5 +1,6 @@
 //! The declaration of `out-of-bounds`. Its texts are in `messages.rs`, and it is reported by:
 //!
+//! - `src/languages/table_checker/values.rs`
 //! - `src/languages/terraform/typing/provider_rules/primitive_rules.rs`
 //! - `src/languages/terraform/typing/provider_rules/value_rules.rs`
 //! - `src/schema/validate/limits.rs`

@@ -3,6 +3,7 @@
 
 use super::types::SchemaType;
 use super::{BodyId, Name};
+use crate::messages::out_of_bounds::BrokenLimit;
 use crate::semantic::eval::{Number, Value};
 use crate::span::Span;
 use hcl_edit::expr::Expression;
@@ -73,6 +74,20 @@ pub(crate) struct AttributeRules {
 }
 
 impl AttributeRules {
+    /// Returns the limit that a number, a length, or a count breaks, with its location.
+    pub(crate) fn broken_limit(&self, amount: &Number) -> Option<(BrokenLimit, Option<Origin>)> {
+        let text = |limit: &Located<Number>| limit.value.text().unwrap_or_default();
+        match (&self.min, &self.max) {
+            (Some(min), _) if *amount < min.value => {
+                Some((BrokenLimit::Min(text(min)), min.origin))
+            }
+            (_, Some(max)) if *amount > max.value => {
+                Some((BrokenLimit::Max(text(max)), max.origin))
+            }
+            _ => None,
+        }
+    }
+
     /// Checks whether any rule depends on the value, so that it must be evaluated.
     pub(crate) fn constrains(&self) -> bool {
         self.of != SchemaType::Any || self.has_limits()

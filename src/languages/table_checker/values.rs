@@ -2,13 +2,14 @@
 
 use super::{TableChecker, TableItem, has_placeholder};
 use crate::diagnostic::{Diagnostic, Severity};
+use crate::messages::out_of_bounds::out_of_bounds;
 use crate::messages::{invalid_value, invalid_version, unknown_block, wrong_type};
 use crate::schema::conversion_helps::FailedConversion;
 use crate::schema::evaluate::place;
 use crate::schema::rules::AttributeRules;
 use crate::schema::types::SchemaType;
 use crate::schema::types::fit::Step;
-use crate::semantic::types::{Marks, PathKey, Type, convert, find_quoted_literals};
+use crate::semantic::types::{Marks, PathKey, Type, convert, find_quoted_literals, infer_constant};
 use crate::span::Span;
 use crate::syntax::document::{Document, ValueRef};
 use crate::syntax::pattern;
@@ -45,6 +46,7 @@ impl<'a> TableChecker<'a> {
         if let Some(rules) = item.rules {
             self.check_type(item, rules, &value);
             self.check_format(item, rules, &value);
+            self.check_computed_bounds(item, rules, &value);
         }
     }
 
@@ -105,11 +107,27 @@ impl<'a> TableChecker<'a> {
         }
     }
 
+    /// Compares a number like `local.attempts` with its limits. The check of the schema only knows constants.
+    fn check_computed_bounds(
+        &mut self,
+        attribute: TableItem<'a>,
+        rules: &AttributeRules,
+        value: &Type,
+    ) {
+        if let Some((limit, _)) = value.as_number().and_then(|number| rules.broken_limit(number))
+            && !infer_constant(attribute.node).value.is_constant()
+        {
+            let span = attribute.node.value_span();
+            self.report(attribute, out_of_bounds(span, attribute.name(), &limit, None, None));
+        }
+    }
+
     fn check_patterns(&mut self, attribute: TableItem<'a>) {
         for WrittenString { text, span } in self.strings(attribute) {
             let Some(text) = text else { continue };
             if pattern::groups(text.strip_prefix('!').unwrap_or(&text)).is_err() {
-                self.report(attribute, invalid_value::not_a_pattern(span, attribute.name()));
+                let diagnostic = invalid_value::not_a_pattern(span, attribute.name(), &text);
+                self.report(attribute, diagnostic);
             }
         }
     }

@@ -3,7 +3,7 @@
 use super::SchemaValidator;
 use super::attribute::CheckedAttribute;
 use crate::diagnostic::Diagnostic;
-use crate::messages::out_of_bounds::{self, BrokenLimit};
+use crate::messages::out_of_bounds;
 use crate::messages::value_not_permitted::{self, AcceptedValues};
 use crate::messages::{failed_validation, pattern_mismatch};
 use crate::schema::evaluate::into_string;
@@ -70,15 +70,7 @@ impl SchemaValidator<'_, '_> {
 
     fn check_bounds(&self, attribute: &CheckedAttribute<'_>, value: &Value) -> Option<Diagnostic> {
         let ValueSize { amount, unit } = ValueSize::of(value)?;
-        let (limit, origin) = match (&attribute.rules.min, &attribute.rules.max) {
-            (Some(min), _) if amount < min.value => {
-                (BrokenLimit::Min(min.value.text().unwrap_or_default()), min.origin)
-            }
-            (_, Some(max)) if amount > max.value => {
-                (BrokenLimit::Max(max.value.text().unwrap_or_default()), max.origin)
-            }
-            _ => return None,
-        };
+        let (limit, origin) = attribute.rules.broken_limit(&amount)?;
 
         let diagnostic = out_of_bounds::out_of_bounds(
             attribute.diagnostic_span(),

@@ -80,7 +80,7 @@ fn check_undefined_references(context: &ModuleContext<'_>, budget: &mut Suggesti
 fn how_to_define_or_generate(symbol: &Symbol, module: &Module) -> Option<String> {
     let file = module.doubtful_file()?;
     let declare = format!(
-        "if it comes from the ignored `{file}`, add that file to `generated-files` under `[terraform]`"
+        "if it comes from the ignored `{file}`, add `\"**/{file}\"` to `generated-files` under `[terraform]`"
     );
     Some(match how_to_define(symbol) {
         Some(define) => format!("{define}; {declare}"),

@@ -8,7 +8,7 @@ use crate::diagnostic::omission::{OmissionKind, Omissions, UncheckedValues};
 use crate::diagnostic::overflow::within_limit;
 use crate::languages::interface::{Analyzer, FileReport};
 use crate::languages::lint_files::custom::{BlockSchema, CustomCheck, RecordedValues};
-use crate::languages::rootform::analyzer::check_file_name;
+use crate::languages::rootform::analyzer::{advise_file_name, check_file_name};
 use crate::languages::rootform::custom_lints::symbolic_value;
 use crate::languages::terraform::purpose::VariableFileTemplate;
 use crate::lint::settings::FileLintSettings;
@@ -84,6 +84,7 @@ impl SingleFileChecker<'_> {
             check_file(parsed, Some(&subject), analyzer, &self.settings.passes, &wrapper_rules)
         };
         report.add_all(check_file_name(path, parsed, report.has_schema, files));
+        advise_file_name(parsed, &mut report.diagnostics);
 
         // The quotes around a placeholder belong to the value that replaces it.
         let template = VariableFileTemplate::of(path, parsed, files);

@@ -123,7 +123,10 @@ fn attributes_to_labels(
     for name in declared.label_names().into_iter().skip(block.labels.len()) {
         let (attribute, value) = label_attribute(block, name, document)?;
         labels.extend([" ", &in_quotes(&value)]);
-        if schema.body(declared.body).attribute(name).is_none() {
+
+        // The `name` of a Terraform resource is an argument of its own.
+        let body = schema.body(declared.body);
+        if !body.open && body.attribute(name).is_none() {
             attributes.push(attribute);
         }
     }

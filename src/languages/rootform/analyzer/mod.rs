@@ -22,7 +22,7 @@ pub(crate) use foreign_files::{is_foreign_legacy_file, may_be_json_source};
 pub(crate) use lock_file::{Selection, path_fault};
 pub(crate) use locks::{LocalSource, LockContext, LockPass, RootformLocks};
 pub(crate) use selections::{unselected_pack, vendor_directory};
-pub(crate) use unread_files::check_file_name;
+pub(crate) use unread_files::{advise_file_name, check_file_name};
 
 use crate::db::{Files, parent};
 use crate::diagnostic::Diagnostic;

@@ -1,15 +1,43 @@
-//! Plain HCL files that are meant for Rootform, which does not read them.
+//! Code that is meant for Rootform, but is in a file that Rootform does not read.
 
 use super::roots::EnclosingRoot;
 use crate::db::{Files, ParsedFile};
 use crate::diagnostic::Diagnostic;
-use crate::messages::legacy_file_name;
-use crate::source::file_types::FileType;
+use crate::languages::rootform::grammar::STRUCTURE;
+use crate::messages::{legacy_file_name, unknown_block};
+use crate::source::file_types::{FileType, Semantics};
 use crate::syntax::document::{Node, ValueRef};
 use crate::syntax::token::TokenKind;
+use foldhash::HashSet;
+use std::cell::LazyCell;
 use std::path::Path;
 
-/// Reports the manifest in such a file, or else its first rule or policy.
+/// Gives the `diagnostics` about Rootform's blocks in a Terraform file the help to move them.
+pub(crate) fn advise_file_name(file: &ParsedFile, diagnostics: &mut [Diagnostic]) {
+    if file.file_type.semantics() != Semantics::Terraform {
+        return;
+    }
+
+    // Terraform's nested blocks of the same types, such as `rule`, have no label.
+    let is_rootform = |block: &Node<'_>| {
+        block.labels().len() == 1
+            && STRUCTURE.schema.body(STRUCTURE.file).block(&block.name()).is_some()
+    };
+    let block_types = LazyCell::new(|| {
+        let blocks = file.document().into_iter().flat_map(|document| document.top_level().iter());
+        blocks.filter(is_rootform).map(|block| block.key().span).collect::<HashSet<_>>()
+    });
+
+    for diagnostic in diagnostics {
+        if diagnostic.lint == unknown_block::NAME && block_types.contains(&diagnostic.span) {
+            diagnostic.fix = None;
+            diagnostic
+                .set_help("this is a Rootform block, which belongs in a file named `*.rf.hcl`");
+        }
+    }
+}
+
+/// Reports the manifest in a plain HCL file, or else its first rule or policy.
 pub(crate) fn check_file_name(
     path: &Path,
     file: &ParsedFile,

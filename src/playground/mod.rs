@@ -60,8 +60,9 @@ fn answer(request: &PlaygroundRequest) -> PlaygroundAnswer {
     let omissions = omissions(&project);
 
     // The action comes last, since it can change the project.
-    let changes = run_action(&mut project, &request.action, outcomes);
-    PlaygroundAnswer { changes, problems, sources, omissions }
+    let mut summary = Vec::new();
+    let changes = run_action(&mut project, &request.action, outcomes, &mut summary);
+    PlaygroundAnswer { changes, summary, problems, sources, omissions }
 }
 
 fn problems(project: &Project) -> Vec<PlaygroundProblem> {
@@ -148,11 +149,12 @@ fn omissions(project: &Project) -> Vec<String> {
     sentences
 }
 
-/// Carries out an action, and returns the files that it changes.
+/// Carries out an action, and returns the files that it changes. Fixing everything also fills the `summary`.
 fn run_action(
     project: &mut Project,
     action: &PlaygroundAction,
     format_outcomes: Vec<FormatOutcome>,
+    summary: &mut Vec<String>,
 ) -> Vec<PlaygroundFile> {
     let changes = match *action {
         PlaygroundAction::Check => return Vec::new(),
@@ -161,7 +163,10 @@ fn run_action(
         }
         PlaygroundAction::FixAll { is_unsafe } => {
             let allowed = if is_unsafe { Safety::Unsafe } else { Safety::Safe };
-            project.fix(allowed).changes
+            let fixes = project.fix(allowed);
+            summary.extend(fixes.changes.iter().map(|it| project.describe_change(&it.path, false)));
+            summary.extend(project.describe_reverted_fixes(&fixes));
+            fixes.changes
         }
         PlaygroundAction::Format => format_outcomes
             .into_iter()
@@ -228,8 +233,10 @@ enum PlaygroundAction {
 #[derive(Serialize, Default)]
 #[serde(rename_all = "camelCase")]
 struct PlaygroundAnswer {
-    /// The files that the action has changed. The other fields describe the files before the action.
+    /// The files that the action has changed.
     changes: Vec<PlaygroundFile>,
+    /// The lines that `rf lint --fix` prints about those changes. The remaining fields describe the files before them.
+    summary: Vec<String>,
     problems: Vec<PlaygroundProblem>,
     sources: Vec<PlaygroundSource>,
     /// Sentences about what was not checked.

@@ -491,6 +491,119 @@ visit("Format names the other files that it changed", linkTo(UNFORMATTED), async
   await expectMessage(page, "Also changed b.hcl and c.hcl.");
 });
 
+async function textOf(page, name) {
+  await page.getByRole("tab", { name }).click();
+  return shownText(page);
+}
+
+visit("Ctrl+Z undoes Format in a file that isn't shown, and only then the last edit", withMain("locals {\na=1\n}\n"), async (page) => {
+  const pasted = 'output "a" {\n  value = local.a\n}\n';
+  await button(page, "New file").click();
+  await page.keyboard.type("outputs.tf\n");
+  await page.keyboard.insertText(pasted);
+  await expectStatus(page, "Checked 2 files");
+  await button(page, "Format").click();
+  await expectMessage(page, "Changed main.tf.");
+
+  await page.keyboard.press("Control+z");
+  await expectMessage(page, "Undid the changes in main.tf.");
+  assert.equal(await shownText(page), pasted);
+  await page.keyboard.press("Control+z");
+  assert.equal(await shownText(page), "");
+  assert.equal(await textOf(page, "main.tf"), "locals {\na=1\n}\n");
+});
+
+visit("an action is undone and redone in all its files, even after a rename", linkTo(UNFORMATTED), async (page) => {
+  await button(page, "Format").click();
+  await expectMessage(page, "Also changed");
+  await button(page, "Rename").click();
+  await page.keyboard.type("d.hcl\n");
+  const texts = async () => [await textOf(page, "d.hcl"), await textOf(page, "b.hcl"), await textOf(page, "c.hcl")];
+
+  await page.getByRole("textbox", { name: "Text of d.hcl" }).press("Control+z");
+  await page.getByRole("textbox", { name: "Text of d.hcl" }).waitFor();
+  assert.deepEqual(await texts(), ["a=1\n", "b=1\n", "c=1\n"]);
+  await editor(page).press("Control+y");
+  assert.deepEqual(await texts(), ["a = 1\n", "b = 1\n", "c = 1\n"]);
+});
+
+visit("undoing an action keeps later edits", linkTo(UNFORMATTED), async (page) => {
+  await button(page, "Format").click();
+  await expectMessage(page, "Also changed");
+  await page.getByRole("tab", { name: "b.hcl" }).click();
+  await editor(page).press("Control+End");
+  await page.keyboard.insertText("# kept");
+  await page.getByRole("tab", { name: "a.hcl" }).click();
+  await editor(page).press("Control+End");
+  await page.keyboard.insertText("# undone");
+
+  await page.keyboard.press("Control+z");
+  assert.equal(await shownText(page), "a = 1\n");
+  await page.keyboard.press("Control+z");
+  await expectMessage(page, "Undid the changes in a.hcl and c.hcl.");
+  assert.equal(await textOf(page, "b.hcl"), "b = 1\n# kept");
+});
+
+visit("Fix all names every lint that it fixed, and Ctrl+Z restores every file", linkTo([
+  { name: "main.tf", text: "locals {\n  spare = local.other\n}\n" },
+  { name: "more.tf", text: 'locals {\n  other = 1\n}\n\noutput "a" {\n  value = "${path.root}"\n}\n' },
+]), async (page) => {
+  await expectStatus(page, "Checked 2 files");
+  assert.doesNotMatch(await page.locator("#playground-problems").textContent(), /other/);
+  await page.getByLabel("with unsafe fixes").check();
+  await button(page, "Fix all").click();
+  await expectMessage(page, "Fixed main.tf: unused-definition (1). Fixed more.tf: interpolation-only (1), unused-definition (1).");
+
+  await page.keyboard.press("Control+z");
+  assert.match(await shownText(page), /spare/);
+  assert.match(await textOf(page, "more.tf"), /other = 1.*"\${path.root}"/s);
+});
+
+for (const width of [1280, 400]) {
+  visit(`no button moves after the first edit, ${width} pixels wide`, withMain("a=1\n"), async (page) => {
+    const places = () => page.locator(".toolbar > *, [role=tablist]").evaluateAll((controls) => {
+      return controls.map((control) => [control.offsetLeft, control.offsetTop]);
+    });
+    await expectStatus(page, "Checked 1 file");
+    const before = await places();
+    await button(page, "Format").click();
+    await button(page, "Remove draft").waitFor();
+    await expectLine(page, "a = 1");
+    await expectStatus(page, "Checked 1 file");
+    await button(page, "Format").click();
+    await expectMessage(page, "There is nothing to format.");
+    assert.deepEqual(await places(), before);
+  }, { viewport: { width, height: 800 } });
+}
+
+visit("a click survives a check that ends while the button is down", linkTo([
+  { name: "main.tf", text: 'output "a" {\n  value = path.rot\n}\n' },
+  { name: "b.hcl", text: "b = 1\n" },
+]), async (page) => {
+  const clickDuringCheck = async (target) => {
+    await expectStatus(page, "Checked 2 files");
+    await target.hover();
+    await page.mouse.down();
+    await page.evaluate(`
+      const clipboardData = new DataTransfer();
+      clipboardData.setData("text/plain", "\\n");
+      document.querySelector(".cm-content").dispatchEvent(new ClipboardEvent("paste", { clipboardData, bubbles: true }));`);
+    await page.waitForTimeout(500);
+    await page.mouse.up();
+  };
+  await clickDuringCheck(button(page, "did you mean root?"));
+  await expectLine(page, "value = path.root");
+  await clickDuringCheck(page.getByRole("tab", { name: "b.hcl" }));
+  await expectLine(page, "b = 1");
+});
+
+visit("a Rootform block in a Terraform file gets a hint, and Rename selects the old name", withMain('concept "queue" {}\n'), async (page) => {
+  await page.locator("#playground-problems").getByText("belongs in a file named *.rf.hcl").waitFor();
+  await button(page, "Rename").click();
+  await page.keyboard.type("shop.rf.hcl\n");
+  assert.deepEqual(await tabNames(page), ["shop.rf.hcl"]);
+});
+
 const MANY_FILES = Array.from({ length: 50 }, (_, index) => ({ name: `modules/part-${index}/app.hcl`, text: "" }));
 visit("the selected tab is in sight, and stays selected after a reload", linkTo([
   ...MANY_FILES.slice(0, -1),

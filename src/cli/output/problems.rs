@@ -9,7 +9,7 @@ use crate::project::{Fixes, OpenError, Problem, Project, SkippedFile, secrets_in
 use crate::report::unchecked::UncheckedFile;
 use crate::report::{self, LabeledSpan};
 use crate::source::file_types::FileType;
-use crate::text::{PathText, counted, quoted};
+use crate::text::{PathText, counted};
 use std::path::Path;
 
 /// Maximum number of errors in the configuration that are shown, each with its lines.
@@ -126,13 +126,8 @@ pub(crate) fn report_leftovers(fixes: &Fixes, project: &Project, output: &mut Co
         output.note(&format!("the fixes leave no code in `{path}`, so you can delete it"));
     }
 
-    for (path, lints) in &fixes.undone {
-        let lints = quoted(&Vec::from_iter(lints));
-        let errors = Vec::from_iter(project.errors_of_reverted_fixes(path)).join("; ");
-        output.warning(&format!(
-            "fixes for {lints} in `{}` were reverted because they caused new errors: {errors}",
-            path.with_slashes(),
-        ));
+    for line in project.describe_reverted_fixes(fixes) {
+        output.warning(&line);
     }
 }
 

@@ -3,6 +3,7 @@
 mod after_fixes;
 mod attempt;
 pub(super) mod bisection;
+mod descriptions;
 mod emptied_files;
 pub(super) mod fixer;
 mod guard;
@@ -17,7 +18,6 @@ use crate::config::{BlankLines, FmtStyle};
 use crate::db::Files;
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{FixPurpose, Safety};
-use crate::diagnostic::refusal::Refusal;
 use crate::fmt::Formatted;
 use crate::languages::interface::CountsErrors;
 use crate::languages::terraform::upgrade::is_about_upgrade;
@@ -112,21 +112,6 @@ impl Project {
         if self.workspace.files().option::<CountsErrors>().is_none() {
             self.workspace.set_option(CountsErrors);
         }
-    }
-
-    /// Returns the lints that were fixed in the file at `path`, each with its number of fixes.
-    pub(crate) fn applied_fixes(&self, path: &Path) -> impl Iterator<Item = (&'static str, usize)> {
-        self.file_at(path).into_iter().flat_map(|file| file.applied_fixes.clone())
-    }
-
-    /// Returns the different errors that the reverted fixes of the file at `path` have caused.
-    pub(crate) fn errors_of_reverted_fixes(&self, path: &Path) -> BTreeSet<&str> {
-        let Some(file) = self.file_at(path) else { return BTreeSet::new() };
-        let errors = file.rejected_fixes.values().filter_map(|refusal| match refusal {
-            Refusal::CausesError { error } => Some(error.as_str()),
-            _ => None,
-        });
-        errors.collect()
     }
 
     /// Writes the files that [`Project::fix`] has changed. Files that cannot be written are removed

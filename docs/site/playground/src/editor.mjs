@@ -3,7 +3,7 @@
 /** @import { File } from "./protocol.mjs" */
 /** @import { Diagnostic } from "@codemirror/lint" */
 /** @import { StateEffect, Text } from "@codemirror/state" */
-import { defaultKeymap, history, historyKeymap, insertNewline, isolateHistory } from "@codemirror/commands";
+import { defaultKeymap, history, historyKeymap, insertNewline, isolateHistory, redo, undo } from "@codemirror/commands";
 import { json } from "@codemirror/lang-json";
 import { StreamLanguage, bracketMatching, syntaxHighlighting } from "@codemirror/language";
 import { toml } from "@codemirror/legacy-modes/mode/toml";
@@ -12,6 +12,7 @@ import { Compartment, EditorState } from "@codemirror/state";
 import { EditorView, highlightSpecialChars, keymap, lineNumbers } from "@codemirror/view";
 import { classHighlighter } from "@lezer/highlight";
 import { hcl } from "codemirror-lang-hcl";
+import { ActionHistory, statesOf } from "./actions.mjs";
 
 // Nothing closes brackets or indents lines, so the text is exactly what was typed. Tab is not bound, so that it leaves
 // the editor.
@@ -24,7 +25,6 @@ const EXTENSIONS = [
   keymap.of([
     { key: "Enter", run: insertNewline, shift: insertNewline },
     ...defaultKeymap,
-    ...historyKeymap,
     { key: "F8", run: nextDiagnostic, shift: previousDiagnostic },
   ]),
   EditorView.clipboardInputFilter.of((text, state) => text.replace(/\r?\n/g, state.lineBreak)),
@@ -48,25 +48,29 @@ const BY_NAME = new Compartment();
 /** @param {string} name */
 const extensionsFor = (name) => [language(name), EditorView.contentAttributes.of({ "aria-label": `Text of ${name}` })];
 
-/** @param {File} file */
-function newState({ name, text }) {
-  const lineBreak = EditorState.lineSeparator.of(lineBreakOf(text));
-  return EditorState.create({ doc: text, extensions: [EXTENSIONS, BY_NAME.of(extensionsFor(name)), lineBreak] });
-}
-
 export class Editor {
   /** @type {{name: string, state: EditorState, scroll?: StateEffect<unknown>}[]} */
   #files = [];
   #shown = 0;
   #view;
   #onChange;
+  #onRestore;
+  #actions = new ActionHistory();
+  #historyKeys = keymap.of(historyKeymap.map((binding) => {
+    if (binding.run === undo) return { ...binding, run: () => this.#travel("undo") || undo(this.#view) };
+    if (binding.run === redo) return { ...binding, run: () => this.#travel("redo") || redo(this.#view) };
+    return binding;
+  }));
 
   /**
    * @param {HTMLElement} parent
    * @param {() => void} onChange Is called after a text or the list of files has changed.
+   * @param {(direction: "undo" | "redo", names: string[]) => void} onRestore Is also called after an action was undone
+   *   or redone in these files.
    */
-  constructor(parent, onChange) {
+  constructor(parent, onChange, onRestore) {
     this.#onChange = onChange;
+    this.#onRestore = onRestore;
     this.#view = new EditorView({
       parent,
       dispatchTransactions: (transactions, view) => {
@@ -97,11 +101,19 @@ export class Editor {
    */
   open(files, shownName) {
     try {
-      this.#files = files.map((file) => ({ name: file.name, state: newState(file) }));
+      this.#files = files.map((file) => ({ name: file.name, state: this.#newState(file) }));
+      this.#actions = new ActionHistory();
       this.#showAt(Math.max(0, files.findIndex(({ name }) => name === shownName)));
     } catch (error) {
       throw new Error(`The editor cannot open these files (${error}).`, { cause: error });
     }
+  }
+
+  /** @param {File} file */
+  #newState({ name, text }) {
+    const lineBreak = EditorState.lineSeparator.of(lineBreakOf(text));
+    const extensions = [EXTENSIONS, this.#historyKeys, BY_NAME.of(extensionsFor(name)), lineBreak];
+    return EditorState.create({ doc: text, extensions });
   }
 
   /** @param {string} name */
@@ -125,7 +137,7 @@ export class Editor {
 
   /** @param {string} name */
   add(name) {
-    this.#files.push({ name, state: newState({ name, text: "" }) });
+    this.#files.push({ name, state: this.#newState({ name, text: "" }) });
     this.show(name);
     this.#view.focus();
     this.#onChange();
@@ -146,15 +158,44 @@ export class Editor {
   }
 
   /**
-   * Changes the text of a file in one step that can be undone. The cursor stays if it is outside of the change.
+   * Changes the texts of some files in one step that can be undone from any file.
+   * @param {File[]} changes
+   */
+  applyAction(changes) {
+    const before = statesOf(this.#files.filter((file) => changes.some(({ name }) => name === file.name)));
+    for (const change of changes) this.#setText(change);
+    if (changes.length > 0) this.#actions.record(before, this.#files);
+  }
+
+  /**
+   * Undoes or redoes an action, and returns whether one was next.
+   * @param {"undo" | "redo"} direction
+   */
+  #travel(direction) {
+    const restored = this.#actions.travel(direction, this.#files[this.#shown], this.#files);
+    if (restored.length === 0) return false;
+
+    for (const file of restored) {
+      // The file may have been renamed since, and its scroll position refers to the other text.
+      file.state = file.state.update({ effects: BY_NAME.reconfigure(extensionsFor(file.name)) }).state;
+      file.scroll = undefined;
+    }
+    if (restored.includes(this.#files[this.#shown])) this.#view.setState(this.#files[this.#shown].state);
+    this.#onChange();
+    this.#onRestore(direction, restored.map(({ name }) => name));
+    return true;
+  }
+
+  /**
+   * Changes the text of a file in one step of its history. The cursor stays if it is outside of the change.
    * @param {File} changed
    */
-  setText({ name, text }) {
+  #setText({ name, text }) {
     const index = this.names.indexOf(name);
     const file = this.#files[index];
     if (file.state.lineBreak === "\r\n" && lineBreakOf(text) === "\n") {
       // A state cannot change its line break.
-      file.state = newState({ name, text });
+      file.state = this.#newState({ name, text });
     } else {
       const changes = difference(file.state.doc, file.state.toText(text));
       const change = file.state.update({ changes, annotations: isolateHistory.of("full") });

@@ -25,7 +25,7 @@ const exampleMenu = part("example", HTMLSelectElement);
 const draftMenu = part("draft", HTMLSelectElement);
 const removeDraftButton = part("remove-draft", HTMLButtonElement);
 const client = new Client();
-const editor = new Editor(part("editor", HTMLElement), onChange);
+const editor = new Editor(part("editor", HTMLElement), onChange, onRestore);
 const tabs = new Tabs(editor, show);
 
 /** Counts the changes of the files. */
@@ -48,11 +48,11 @@ const handlers = {
     editor.moveCursor(from);
   },
   async fix(clicked) {
-    const listed = lastCheck?.answer.problems ?? [];
+    const shown = lastCheck?.answer.problems ?? [];
     await checking;
 
     const problems = currentAnswer()?.problems ?? [];
-    const index = findAgain(clicked, listed, problems);
+    const index = findAgain(clicked, shown, problems);
     if (index < 0) return tell("This problem has changed in the meantime.");
     handlers.goTo(problems[index]);
     apply({ kind: "fix", problem: index }, "This fix changes nothing.");
@@ -66,8 +66,8 @@ const handlers = {
  * @param {Problem[]} after
  */
 function findAgain(problem, before, after) {
-  const describe = (/** @type {Problem} */ { file, message, fix }) => JSON.stringify([file, message, fix]);
-  const isAlike = (/** @type {Problem} */ other) => describe(other) === describe(problem);
+  const keyOf = (/** @type {Problem} */ { file, message, fix }) => JSON.stringify([file, message, fix]);
+  const isAlike = (/** @type {Problem} */ other) => keyOf(other) === keyOf(problem);
 
   const [oldProblems, newProblems] = [before.filter(isAlike), after.filter(isAlike)];
   return oldProblems.length === newProblems.length ? after.indexOf(newProblems[oldProblems.indexOf(problem)]) : -1;
@@ -116,6 +116,18 @@ function onChange() {
 }
 
 /**
+ * @param {"undo" | "redo"} direction
+ * @param {string[]} names
+ */
+function onRestore(direction, names) {
+  const isVisible = names.every((name) => name === editor.shownName);
+  if (!isVisible) tell(`${direction === "undo" ? "Undid" : "Redid"} the changes in ${listed(names)}.`);
+}
+
+/** @param {string[]} names */
+const listed = (names) => new Intl.ListFormat("en").format(names.map((name) => `\`${name}\``));
+
+/**
  * Returns the answer for the current files, or nothing if the engine has failed.
  * @param {Action} action
  */
@@ -143,10 +155,13 @@ async function checkUntilCurrent() {
   while (checked !== revision) {
     checked = revision;
     answer = await ask({ kind: "check" });
+    // The results replace the tabs and the problems, and a click is lost if its button is replaced while it's down.
+    while (root.querySelector(":is(a, button):active")) await new Promise(requestAnimationFrame);
   }
   checking = undefined;
   root.ariaBusy = "false";
-  const failure = { changes: [], problems: [], sources: [], omissions: ["all files: the engine has stopped"] };
+  const omissions = ["all files: the engine has stopped"];
+  const failure = { changes: [], summary: [], problems: [], sources: [], omissions };
   lastCheck = { revision, answer: answer ?? failure };
   showProblems(lastCheck.answer, handlers);
   render();
@@ -161,20 +176,29 @@ async function apply(action, ifUnchanged) {
   const answer = await ask(action);
   if (!answer) return;
   if (revision !== before) return tell("The files have changed in the meantime. Try again.");
-  for (const file of answer.changes) editor.setText(file);
-  const failures = answer.sources.flatMap(({ name, form }) =>
-    form.kind === "failed" ? [`Cannot format \`${name}\`: ${form.reason}.`] : [],
-  );
-  const sentences = action.kind === "format" ? failures : [];
-  const others = answer.changes.filter(({ name }) => name !== editor.shownName).map(({ name }) => `\`${name}\``);
-  if (others.length > 0) {
-    const verb = others.length < answer.changes.length ? "Also changed" : "Changed";
-    sentences.push(`${verb} ${new Intl.ListFormat("en").format(others)}.`);
-  }
+  editor.applyAction(answer.changes);
 
+  const sentences = describe(action, answer);
   if (answer.sources.length === 0) tell("No file could be checked.");
   else if (sentences.length > 0) tell(sentences.join(" "));
   else if (answer.changes.length === 0) tell(ifUnchanged);
+}
+
+/**
+ * Returns sentences about what an action did, apart from what the editor shows.
+ * @param {Action} action
+ * @param {Answer} answer
+ */
+function describe(action, { changes, summary, sources }) {
+  if (action.kind === "fix-all") return summary.map((line) => `${line[0].toUpperCase()}${line.slice(1)}.`);
+
+  const failures = sources.flatMap(({ name, form }) =>
+    form.kind === "failed" ? [`Cannot format \`${name}\`: ${form.reason}.`] : [],
+  );
+  const sentences = action.kind === "format" ? failures : [];
+  const others = changes.map(({ name }) => name).filter((name) => name !== editor.shownName);
+  if (others.length > 0) sentences.push(`${others.length < changes.length ? "Also changed" : "Changed"} ${listed(others)}.`);
+  return sentences;
 }
 
 /**

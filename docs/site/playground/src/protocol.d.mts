@@ -41,6 +41,7 @@ export interface Source {
 
 export interface Answer {
   changes: File[];
+  summary: string[];
   problems: Problem[];
   sources: Source[];
   omissions: string[];

@@ -90,4 +90,5 @@ function askForName(initial, others, onName) {
   };
   part("cancel", HTMLButtonElement).onclick = () => dialog.close();
   dialog.showModal();
+  input.select();
 }

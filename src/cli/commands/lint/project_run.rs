@@ -102,7 +102,7 @@ impl ProjectRun<'_, '_> {
             changes.iter().filter(|change| formatted_paths.contains(&change.path)).count();
         if self.mode == FixMode::Write {
             let describe = |Change { path, .. }: &Change| {
-                describe_change(path, formatted_paths.contains(path), self.project)
+                self.project.describe_change(path, formatted_paths.contains(path))
             };
             summary.changed_files = changes.iter().map(describe).collect();
         }
@@ -232,16 +232,6 @@ impl ProjectRun<'_, '_> {
         }
         status
     }
-}
-
-/// Returns a line like ``fixed `main.tf`: legacy-index (2), formatting``.
-fn describe_change(path: &Path, is_formatted: bool, project: &Project) -> String {
-    let mut parts: Vec<String> =
-        project.applied_fixes(path).map(|(lint, count)| format!("{lint} ({count})")).collect();
-    if is_formatted {
-        parts.push("formatting".to_owned());
-    }
-    format!("fixed `{}`: {}", path.with_slashes(), parts.join(", "))
 }
 
 /// Returns a sentence like ``wrote `rf-baseline.jsonl`: 3 entries added (1 error), 2 removed``.

@@ -306,7 +306,8 @@ def recorded_instances(n: Input) -> Files:
     instances = {"*": dict.fromkeys(n.each("#"), 1)}
     return {
         "main.tf": 'resource "terraform_data" "a" {\n  for_each = local.a\n  input = 1 + each.value\n}\n',
-        "locals.tf": "locals {\n  a = {\n" + n.text('key_# = "text"\n') + "}\n}\n",
+        # For a map, hcl-edit's comparison of each key with all earlier ones would hide the cost of the baseline.
+        "locals.tf": "locals {\n  a = toset([\n" + n.text('"key_#",\n') + "])\n}\n",
         "rf-baseline.jsonl": '{"version":1}\n' + json.dumps({**entry, "message": "", "instances": instances}),
     }
 
@@ -434,6 +435,27 @@ def copied_links(n: Input) -> Files:
     return {"d/dialect.rf.hcl": manifest + subnet, **n.files("d/r#.rf.hcl", rule)}
 
 
+def lost_matches(n: Input) -> Files:
+    """Returns a dialect in which each concept is the target of three links, one of which is a wrong copy."""
+    link = 'context "{}" {{\nto = concept.c#\nvia = source.{}_c#_id\non_null = "absent"\non_empty = "absent"\n{}}}\n'
+    match = 'match {\nby = target.id\nstrategy = "exact"\n}\n'
+    target = 'concept "c#" {}\nrule "t#" {\nmatch { type = "shop_c#" }\nas = concept.c#\n'
+    target += 'identity { attributes = ["id"] }\nendpoint { attributes = ["id"] }\n}\n'
+    usual = 'rule "a#" {\nmatch { type = "shop_a#" }\n' + link.format("home", "x", match) + link.format("home", "y", match)
+    copy = 'rule "b#" {\nmatch { type = "shop_b#" }\n' + link.format("supply", "z", "")
+    manifest = DIALECT.replace("#", "").replace("hashicorp/aws", "example/shop")
+    return {"d/dialect.rf.hcl": manifest, **n.files("d/r#.rf.hcl", target + usual + "}\n" + copy + "}\n")}
+
+
+def quoted_literals(n: Input) -> Files:
+    return {"main.tf": n.text('resource "aws_sqs_queue" "q#" {\n  delay_seconds = "30"\n  fifo_queue = "false"\n}\n')}
+
+
+def template_files(n: Input) -> Files:
+    block = 'data "template_file" "t#" {\n  template = file("boot.tpl")\n  vars = { port = "p#" }\n}\n'
+    return {"main.tf": n.text(block + 'output "t#" { value = data.template_file.t#.rendered }\n'), "boot.tpl": "${port}\n"}
+
+
 def rootform_projects(n: Input) -> Files:
     """Returns projects that each select their own dialect and pack, and one pack that they all share."""
 
@@ -462,6 +484,9 @@ COUNTED = {
     "rootform-projects": Benchmark(rootform_projects, "lint --format concise", size=20),
     "changed-locks": Benchmark(rootform_projects, f"{HOOK} e#/infra/rootform.lock", size=20),
     "copied-links": Benchmark(copied_links, "lint --format concise", size=200, max_growth=12),
+    "lost-matches": Benchmark(lost_matches, "lint", size=100, has_fixes=True, max_growth=12),
+    "quoted-literals": Benchmark(quoted_literals, "lint --fix", size=200, has_fixes=True),
+    "template-files": Benchmark(template_files, UNSAFE_FIXES, size=50, has_fixes=True),
     "changed-root": Benchmark(units_of_one_module, f"{HOOK} root.hcl", size=210),
     "changed-units": Benchmark(units_of_one_module, f"{HOOK} root.hcl live/u#/terragrunt.hcl", size=210),
     "changed-other-files": Benchmark(

@@ -35,6 +35,10 @@ use std::sync::Arc;
 /// A diagnostic with this many related places gets no further places.
 pub(crate) const ENOUGH_RELATED: usize = 10;
 
+/// Maximum number of repetitions of a mistake whose causes are traced. Each trace reads the whole input, and thousands
+/// of instances can share one cause.
+const MAX_TRACED_REPEATS: usize = 200;
+
 /// A mistake in a value.
 pub(crate) struct ValueFinding {
     pub(crate) file: FileId,
@@ -122,6 +126,8 @@ struct FirstFinding {
     /// The index of the finding in [`ModuleReporter::findings`].
     position: usize,
     origin: FindingOrigin,
+    /// The number of later instances and scenarios with the same mistake.
+    repeats: usize,
 }
 
 /// The evaluation in which a mistake was found.
@@ -217,11 +223,14 @@ impl ModuleReporter {
             // No input is the cause of a mistake that is there for all inputs.
             Some(first) if first.origin == FindingOrigin::AllInputs => {}
             Some(first) if origin.repeats(first.origin) => {
+                let counted = FirstFinding { repeats: first.repeats + 1, ..first };
+                self.first_findings.insert(FindingSite::of(&finding), counted);
+
                 let reported = &mut self.findings[first.position].diagnostic;
                 let mut repeat = finding.diagnostic;
 
                 // Tracing the causes is skipped if there is no room to show them.
-                if reported.related.len() < ENOUGH_RELATED {
+                if reported.related.len() < ENOUGH_RELATED && first.repeats < MAX_TRACED_REPEATS {
                     let cause = causes();
                     add_cause(&mut repeat, cause.clone());
                     add_cause(reported, cause);
@@ -340,7 +349,7 @@ impl ModuleReporter {
             }
         }
 
-        self.first_findings.entry(site).or_insert(FirstFinding { position, origin });
+        self.first_findings.entry(site).or_insert(FirstFinding { position, origin, repeats: 0 });
         position
     }
 

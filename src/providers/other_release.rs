@@ -43,7 +43,7 @@ impl ProviderSchema {
         }
     }
 
-    /// Returns the note for a diagnostic about a name, a type, or a requirement, if it rests on a release that one of the
+    /// Returns the note for a diagnostic about a name, a type, or a requirement, if it comes from a release that one of the
     /// `constraints` rules out.
     pub(crate) fn note_on_release(&self, constraints: &[VersionConstraint]) -> Option<Note> {
         let contrast = contrast(&self.label, self.fit, constraints)?;

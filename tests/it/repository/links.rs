@@ -75,6 +75,31 @@ fn links_lead_to_files_and_headings() {
     assert!(broken.is_empty(), "{broken:#?}");
 }
 
+/// The site shows any other Markdown file as raw text.
+#[test]
+fn guides_only_link_to_markdown_that_is_on_the_site() {
+    let package = Path::new(env!("CARGO_MANIFEST_DIR")).canonicalize().unwrap();
+    let linked_pages = |page: &Path| -> Vec<PathBuf> {
+        let links = links(&fs::read_to_string(page).unwrap());
+        let files = links.iter().filter_map(|link| link.split('#').next()).map(Path::new);
+        let pages = files.filter(|file| {
+            file.extension().is_some_and(|extension| extension == "md")
+                && !file.ends_with("page.md")
+        });
+        pages.map(|file| page.with_file_name(file).canonicalize().unwrap()).collect()
+    };
+
+    let site = linked_pages(&package.join("docs/site/SUMMARY.md"));
+    let is_guide = |page: &&PathBuf| {
+        page.parent() == Some(&package.join("docs")) || **page == package.join("README.md")
+    };
+    for guide in site.iter().filter(is_guide) {
+        for page in linked_pages(guide) {
+            assert!(site.contains(&page), "{} links to {}", guide.display(), page.display());
+        }
+    }
+}
+
 #[test]
 fn a_missing_file_or_heading_is_a_broken_link() {
     let dir = TestDir::new(&[

@@ -135,7 +135,7 @@ fn in_block(header: &str, items: &str) -> String {
 
 #[test]
 fn the_table_of_rewrites_is_true() {
-    let page = include_str!("../../../src/fmt/README.md");
+    let page = include_str!("../../../docs/canonical-form.md");
     let lines = page.lines().skip_while(|line| !line.starts_with("| Before |"));
     let table: Vec<Vec<&str>> = lines
         .take_while(|line| !line.is_empty())

@@ -1,7 +1,7 @@
 //! The dialects that are built into Rootform, such as `aws`. Every project can use them without adding them.
 //!
 //! Each dialect has a *table* in `tables/`, with facts about one [`RELEASE`] of Rootform. A table is only parsed when a
-//! check asks for it. Another release may differ, so a diagnostic that rests on a table goes through [`as_of_release`].
+//! check asks for it. Another release may differ, so a diagnostic that relies on a table goes through [`as_of_release`].
 
 #[cfg(test)]
 pub(crate) mod generator;
@@ -134,7 +134,7 @@ impl Pass for BuiltInPeerPass {
     }
 }
 
-/// Turns a diagnostic that rests on a table into a warning that names the release.
+/// Turns a diagnostic that relies on a table into a warning that names the release.
 pub(crate) fn as_of_release(mut diagnostic: Diagnostic) -> Diagnostic {
     diagnostic.message = format!("{}, as of {RELEASE}", diagnostic.message);
     diagnostic.warning()

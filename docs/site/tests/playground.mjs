@@ -576,25 +576,29 @@ for (const width of [1280, 400]) {
   }, { viewport: { width, height: 800 } });
 }
 
-visit("a click survives a check that ends while the button is down", linkTo([
-  { name: "main.tf", text: 'output "a" {\n  value = path.rot\n}\n' },
-  { name: "b.hcl", text: "b = 1\n" },
-]), async (page) => {
-  const clickDuringCheck = async (target) => {
-    await expectStatus(page, "Checked 2 files");
-    await target.hover();
-    await page.mouse.down();
-    await page.evaluate(`
-      const clipboardData = new DataTransfer();
-      clipboardData.setData("text/plain", "\\n");
-      document.querySelector(".cm-content").dispatchEvent(new ClipboardEvent("paste", { clipboardData, bubbles: true }));`);
-    await page.waitForTimeout(500);
-    await page.mouse.up();
-  };
-  await clickDuringCheck(button(page, "did you mean root?"));
+visit("a click on a fix survives a check that ends while the button is down", withMain('output "a" {\n  value = path.rot\n}\n'), async (page) => {
+  await expectStatus(page, "1 error");
+  await button(page, "did you mean root?").hover();
+  await page.mouse.down();
+  await page.evaluate(`
+    const clipboardData = new DataTransfer();
+    clipboardData.setData("text/plain", "\\n");
+    document.querySelector(".cm-content").dispatchEvent(new ClipboardEvent("paste", { clipboardData, bubbles: true }));`);
+  await page.waitForTimeout(500);
+  await page.mouse.up();
   await expectLine(page, "value = path.root");
-  await clickDuringCheck(page.getByRole("tab", { name: "b.hcl" }));
-  await expectLine(page, "b = 1");
+});
+
+visit("a click on a tab survives a check that ends while the button is down", "index.html", async (page) => {
+  const download = new Promise((resolve) => page.context().route("**/engine.wasm", resolve));
+  await page.goto(base + linkTo(UNFORMATTED));
+  await page.getByRole("tab", { name: "b.hcl" }).hover();
+  await page.mouse.down();
+  await (await download).continue();
+  await page.waitForTimeout(3000);
+  await page.mouse.up();
+  await expectLine(page, "b=1");
+  await expectStatus(page, "Checked 3 files");
 });
 
 visit("a Rootform block in a Terraform file gets a hint, and Rename selects the old name", withMain('concept "queue" {}\n'), async (page) => {

@@ -30,6 +30,20 @@ use std::ptr;
 /// The endings that follow the name of a target in an argument like `pond_id`.
 const KEY_SUFFIXES: [&str; 4] = ["_id", "_ids", "_name", "_arn"];
 
+/// The subjects that name a role, which resources of several kinds can play.
+const ROLES: [&str; 10] = [
+    "destination",
+    "identity",
+    "member",
+    "owner",
+    "parent",
+    "principal",
+    "resource",
+    "scope",
+    "target",
+    "user",
+];
+
 /// A link whose `via` starts at `source`.
 #[derive(Clone, Copy)]
 pub(super) struct NamedLink<'a> {
@@ -111,7 +125,8 @@ impl<'a> ContradictionFinder<'a> {
             concepts_of_rules.extend(concept_of_rule(root, link.to));
         }
 
-        // A rule says "either kind" with links that only differ in their targets.
+        // For a role, a rule says "either kind" with links that only differ in their targets.
+        let is_role = ROLES.contains(&subject);
         let mut alternatives: HashMap<_, usize> = HashMap::default();
         for link in links {
             *alternatives.entry(link.without_target()).or_default() += 1;
@@ -122,8 +137,9 @@ impl<'a> ContradictionFinder<'a> {
             let is_confirmed = direct_links[&target] > 1
                 || concepts_of_rules.contains(&target)
                 || concept_of_rule(root, link.to).is_some_and(|it| direct_links.contains_key(&it));
+            let is_alternative = is_role && alternatives[&link.without_target()] > 1;
             if !is_confirmed
-                && alternatives[&link.without_target()] == 1
+                && !is_alternative
                 && !self.fits(link.to, subject)
                 && !self.may_fit_elsewhere(link.to, subject)
                 && !evidence.agrees_with(link, root)

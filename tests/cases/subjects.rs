@@ -63,10 +63,11 @@ const EXCEPTIONS: &[(Difference, &[&str])] = &[
             "redundant-rule",
             "unknown-argument",
             "unknown-path",
+            "unsupported-feature",
         ],
     ),
     // A block is reported once, whichever other block or instance it collides with.
-    (Difference::Wording, &["competing-resources", "duplicate-resource"]),
+    (Difference::Wording, &["competing-resources", "duplicate-definition", "duplicate-resource"]),
     // A path has several spellings.
     (Difference::Names, &["invalid-source"]),
 ];

@@ -49,6 +49,9 @@ const EXCEPTIONS: &[(&str, &str, &str)] = &[
     ("one lint", "skipped-file", "fmt/placeholders - A template with only placeholders"),
     // One verdict stands for all queries of a policy, so a suppression at any of them applies.
     ("line suppression", "", "rootform/verdicts - An alternative that is unknown"),
+    // The same goes for the undefined variables in a directory that declares none.
+    ("line suppression", "", "fmt/canonical_values - The lines that tflint ignores"),
+    ("line suppression", "", "fmt/full_style - Call comma"),
     // A sample only counts where it repeats a default, and the values of an ignored file are not compared.
     (IGNORED_VALUES, "wrong-type", "terraform/value_files - Sample file hides value"),
     // `rf eval` evaluates the module with the code of one unit. The lints do not, and list that gap.

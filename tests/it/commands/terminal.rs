@@ -97,7 +97,7 @@ fn harmless_warnings_are_counted_like_advice() {
     dir.write("app/main.tf", module);
     dir.write("app/terraform.tfvars", "budget = 1\nregiom = \"b\"\n");
     dir.write("live/terragrunt.hcl", unit);
-    dir.write("snippets/main.tf", "output \"zone\" {\n  value = var.zone\n}\n");
+    dir.write("snippets/outputs.tf", "output \"zone\" {\n  value = var.zone\n}\n");
 
     let shown = dir.on_terminal("lint");
     assert_in_order(

@@ -70,7 +70,7 @@ COMMANDS = {
     "mistakes/draw.py {clones} acme/site": r"\+ +length += var\.length",
     "mistakes/replay.py {rf} {clones}/mistakes.jsonl {clones}": r"all +1 of 1",
     "plant.py {rf} {module}": "1 planted, 1 reported",
-    "plant_links.py {rf} {dialects}": "via: 2 of 2 stopped",
+    "plant_links.py {rf} {dialects}": "via: 2 of 2 reported, 2 stopped",
     "plant_values.py {rf} target/tools/plugins {module} --count 1": r"provider random +[1-9]",
     "server.py --rf {rf} --modules 2 --keys 10": r"median: \d",
 }

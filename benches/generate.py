@@ -139,19 +139,25 @@ def rule_of(noun, owner):
     via      = source.peer
     on_null  = "absent"
     on_empty = "absent"
+
+    match {{
+      by       = target.arn
+      strategy = "exact"
+    }}
   }}
 }}
 """
 
 
 def policy(rng, index, owners):
+    """A policy with a threshold of its own, so that it repeats no other."""
     owner, noun = rng.choice(owners), rng.choice(NOUNS)
     return f"""policy "{noun}-{index}" {{
   target {{
     rules = [{owner}.rule.{noun}]
   }}
 
-  assert  = length(relations({owner}.relation.feeds)) >= {rng.randrange(1, 4)}
+  assert  = length(relations({owner}.relation.feeds)) >= {index}
   message = "Let every {noun} be fed by another one."
 }}
 """
@@ -160,7 +166,7 @@ def policy(rng, index, owners):
 def pack(directory, name, files, rng, owners):
     write(os.path.join(directory, "pack.rf.hcl"), f'policy_pack "{name}" {{\n  version = "0.1.0"\n}}\n')
     for index in range(files - 1):
-        policies = [policy(rng, f"{index}-{n}", owners) for n in range(rng.randrange(1, 6))]
+        policies = [policy(rng, 5 * index + n + 1, owners) for n in range(rng.randrange(1, 6))]
         write(os.path.join(directory, f"unit-{index:05}.rf.hcl"), "\n".join(policies))
 
 

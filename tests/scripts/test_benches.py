@@ -63,6 +63,7 @@ COMMANDS = {
     "compare.sh 10": r"\| `rf lint \.` \|",
     "completion.py {rf} {module}/main.tf": r"without closing brackets: [1-9]",
     "generate.py {empty} --files 2 && {rf} fmt --check {empty} && ls -R {empty}": r"\.tf\n",
+    "generate.py {empty} --rootform --files 100 --per-root 10 && {rf} check {empty}": "no problems found",
     "generate_schema.py {empty} --files 2 --declarations 20 && {rf} lint {empty}": "no problems found",
     "growth.py {rf} files.exclude --size 2": r"\| `files.exclude` \|",
     "growth.py {rf} --time fmt-rootform fixes --size 1": r"\| `fixes` \| 10 \|",

@@ -82,11 +82,13 @@ visit("the search of the whole site finds the manual", "index.html?search=neovim
   await page.getByRole("heading", { name: "Neovim" }).waitFor();
 });
 
-visit("a search for CI has the page on continuous integration among its first results", "index.html?search=CI", async (page) => {
-  const results = page.locator("#mdbook-searchresults a");
-  await results.first().waitFor();
-  assert.match((await results.allTextContents()).slice(0, 5).join(), /Continuous integration/);
-});
+for (const query of ["CI", "check formatting"]) {
+  visit(`a search for "${query}" has the CI page among its first results`, `index.html?search=${query}`, async (page) => {
+    const results = page.locator("#mdbook-searchresults a");
+    await results.first().waitFor();
+    assert.match((await results.allTextContents()).slice(0, 5).join(), /Continuous integration/);
+  });
+}
 
 visit("the front page links to a list of all pages", "index.html", async (page) => {
   await page.locator("main").getByRole("link", { name: "all pages" }).click();

@@ -540,8 +540,34 @@ visit("undoing an action keeps later edits", linkTo(UNFORMATTED), async (page) =
   await page.keyboard.press("Control+z");
   assert.equal(await shownText(page), "a = 1\n");
   await page.keyboard.press("Control+z");
-  await expectMessage(page, "Undid the changes in a.hcl and c.hcl.");
+  await expectMessage(page, "Undid the changes in a.hcl and c.hcl. Cannot undo the changes in b.hcl");
   assert.equal(await textOf(page, "b.hcl"), "b = 1\n# kept");
+});
+
+visit("an action that cannot be undone says so, and spares the edit before it", withMain("a=1\n"), async (page) => {
+  await button(page, "New file").click();
+  await page.keyboard.type("b.hcl\n");
+  await page.keyboard.insertText("# pasted\n");
+  await button(page, "Format").click();
+  await expectMessage(page, "Changed main.tf.");
+  await page.getByRole("tab", { name: "main.tf" }).click();
+  await typeAtEnd(page, "# kept");
+  await page.getByRole("tab", { name: "b.hcl" }).click();
+
+  await page.keyboard.press("Control+z");
+  await expectMessage(page, "Cannot undo the changes in main.tf, which you have edited since.");
+  assert.equal(await shownText(page), "# pasted\n");
+  assert.equal(await textOf(page, "main.tf"), "a = 1\n# kept");
+});
+
+visit("Ctrl+Z works right after a file was deleted", linkTo(UNFORMATTED), async (page) => {
+  await button(page, "Format").click();
+  await expectMessage(page, "Also changed");
+  page.once("dialog", (dialog) => dialog.accept());
+  await button(page, "Delete").click();
+
+  await page.keyboard.press("Control+z");
+  await expectMessage(page, "Undid the changes in b.hcl and c.hcl.");
 });
 
 visit("Fix all names every lint that it fixed, and Ctrl+Z restores every file", linkTo([
@@ -685,7 +711,7 @@ visit("the keyboard reaches the tabs, the files and the fixes", linkTo([
   await press("Tab", "Tab", "Tab", "Enter");
   await expectStatus(page, "Checked 2 files");
 
-  await press("Tab", "Tab", "Tab", "Enter");
+  await press(...Array(6).fill("Tab"), "Enter");
   await expectStatus(page, "no problems found");
   assert.match(await shownText(page), /value = path.root/);
 });

@@ -44,23 +44,25 @@ export class ActionHistory {
 
   /**
    * Undoes or redoes the last action, unless the shown file has a later edit. Other files with later edits keep the
-   * action in their own histories. Returns the files that it restored.
+   * action in their own histories. Returns both kinds of files, or nothing if no action is next.
    * @template {OpenFile} File
    * @param {"undo" | "redo"} direction
    * @param {File} shown
    * @param {File[]} files All files.
    */
   travel(direction, shown, files) {
-    const restorable = (/** @type {Step} */ step) => files.filter((file) => step.to.has(file) && isUnedited(file, step));
     const steps = this.#steps[direction];
-    const index = steps.findLastIndex((step) => isUnedited(shown, step) && restorable(step).length > 0);
-    if (index < 0) return [];
+    const index = steps.findLastIndex((step) => isUnedited(shown, step) && files.some((file) => step.to.has(file)));
+    if (index < 0) return undefined;
 
     const [step] = steps.splice(index, 1);
-    const restored = restorable(step);
+    const changed = files.filter((file) => step.to.has(file));
+    const restored = changed.filter((file) => isUnedited(file, step));
+    const edited = changed.filter((file) => !restored.includes(file));
+
     const before = statesOf(restored);
     for (const file of restored) file.state = step.to.get(file) ?? file.state;
     this.#steps[direction === "undo" ? "redo" : "undo"].push({ from: statesOf(files), to: before });
-    return restored;
+    return { restored, edited };
   }
 }

@@ -65,8 +65,8 @@ export class Editor {
   /**
    * @param {HTMLElement} parent
    * @param {() => void} onChange Is called after a text or the list of files has changed.
-   * @param {(direction: "undo" | "redo", names: string[]) => void} onRestore Is also called after an action was undone
-   *   or redone in these files.
+   * @param {(direction: "undo" | "redo", restored: string[], edited: string[]) => void} onRestore Is also called after
+   *   an action was undone or redone, with the files that were restored and those that were skipped for later edits.
    */
   constructor(parent, onChange, onRestore) {
     this.#onChange = onChange;
@@ -154,6 +154,7 @@ export class Editor {
   deleteShown() {
     this.#files.splice(this.#shown, 1);
     this.#showAt(Math.max(0, this.#shown - 1));
+    this.#view.focus();
     this.#onChange();
   }
 
@@ -172,9 +173,10 @@ export class Editor {
    * @param {"undo" | "redo"} direction
    */
   #travel(direction) {
-    const restored = this.#actions.travel(direction, this.#files[this.#shown], this.#files);
-    if (restored.length === 0) return false;
+    const outcome = this.#actions.travel(direction, this.#files[this.#shown], this.#files);
+    if (!outcome) return false;
 
+    const { restored, edited } = outcome;
     for (const file of restored) {
       // The file may have been renamed since, and its scroll position refers to the other text.
       file.state = file.state.update({ effects: BY_NAME.reconfigure(extensionsFor(file.name)) }).state;
@@ -182,7 +184,7 @@ export class Editor {
     }
     if (restored.includes(this.#files[this.#shown])) this.#view.setState(this.#files[this.#shown].state);
     this.#onChange();
-    this.#onRestore(direction, restored.map(({ name }) => name));
+    this.#onRestore(direction, restored.map(({ name }) => name), edited.map(({ name }) => name));
     return true;
   }
 

@@ -117,11 +117,15 @@ function onChange() {
 
 /**
  * @param {"undo" | "redo"} direction
- * @param {string[]} names
+ * @param {string[]} restored
+ * @param {string[]} edited
  */
-function onRestore(direction, names) {
-  const isVisible = names.every((name) => name === editor.shownName);
-  if (!isVisible) tell(`${direction === "undo" ? "Undid" : "Redid"} the changes in ${listed(names)}.`);
+function onRestore(direction, restored, edited) {
+  const sentences = [];
+  const isVisible = restored.every((name) => name === editor.shownName);
+  if (!isVisible) sentences.push(`${direction === "undo" ? "Undid" : "Redid"} the changes in ${listed(restored)}.`);
+  if (edited.length > 0) sentences.push(`Cannot ${direction} the changes in ${listed(edited)}, which you have edited since.`);
+  if (sentences.length > 0) tell(sentences.join(" "));
 }
 
 /** @param {string[]} names */

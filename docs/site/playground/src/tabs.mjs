@@ -39,7 +39,7 @@ export class Tabs {
       const count = problems.filter(({ file }) => file === name).length;
       const badge = count > 0 ? [" ", element("span", { className: "count" }, String(count))] : [];
       const state = { role: "tab", ariaSelected: String(isShown), tabIndex: isShown ? 0 : -1 };
-      return element("button", { ...state, onclick: () => this.#onShow(name) }, name, ...badge);
+      return element("button", { ...state, onclick: (click) => this.#select(name, click) }, name, ...badge);
     });
     // The visitor may have scrolled away from the selected tab to look at the others.
     const followsSelection = shownName !== this.#selectedName || this.#distanceToSelected() === 0;
@@ -51,6 +51,16 @@ export class Tabs {
 
     if (hadFocus) tabs[names.indexOf(shownName)].focus();
     this.#deleteButton.disabled = names.length === 1;
+  }
+
+  /**
+   * @param {string} name
+   * @param {PointerEvent} click
+   */
+  #select(name, { pointerType }) {
+    this.#onShow(name);
+    // Ctrl+Z only works in the editor. After a touch, the focus would open the on-screen keyboard.
+    if (pointerType === "mouse") this.#editor.focus();
   }
 
   /** Returns how far the list has to scroll to show the selected tab. `scrollIntoView` would also move the page. */

@@ -152,9 +152,9 @@ export class Editor {
   }
 
   deleteShown() {
+    this.#view.focus();
     this.#files.splice(this.#shown, 1);
     this.#showAt(Math.max(0, this.#shown - 1));
-    this.#view.focus();
     this.#onChange();
   }
 

@@ -58,9 +58,10 @@ export class Tabs {
    * @param {PointerEvent} click
    */
   #select(name, { pointerType }) {
-    this.#onShow(name);
     // Ctrl+Z only works in the editor. After a touch, the focus would open the on-screen keyboard.
     if (pointerType === "mouse") this.#editor.focus();
+    // This comes last, since CodeMirror returns to its previous scroll position when it gets the focus.
+    this.#onShow(name);
   }
 
   /** Returns how far the list has to scroll to show the selected tab. `scrollIntoView` would also move the page. */

@@ -86,7 +86,12 @@ fn a_conjunction_with_null_hides_an_error_beside_it() {
 /// `terraform console` rejects all of them.
 #[test]
 fn an_operand_that_is_skipped_or_null_still_needs_a_type() {
-    for text in ["true || 0 / 0", "null || false", "false && (false ? 0 : null)"] {
+    for text in [
+        "true || 0 / 0",
+        "null || false",
+        "false && (false ? 0 : null)",
+        "false && (true ? 0 : [][0])",
+    ] {
         assert!(matches!(evaluate(&expression(text).unwrap(), text), Constant::Error(_)), "{text}");
         compare_evaluators(text).unwrap();
     }

@@ -180,8 +180,14 @@ impl<'a> Inference<'a> {
         let value = self.infer_expression(expr);
         let fails = self.problems[start..].iter().any(|it| it.certainty == Certainty::Always);
 
+        // A branch that isn't taken hides its failure, but the type of `true ? 0 : [][0]` is lost as well.
+        let may_hide_failure = unwrapped(expr).is_conditional()
+            && value.is_unknown()
+            && value.marks().intersects(Marks::GUARD)
+            && !self.is_planning;
+
         let is_bool = matches!(value.shape(), TypeShape::Bool(_));
-        if fails && !is_bool && !fails_without_type(expr) {
+        if may_hide_failure || (fails && !is_bool && !fails_without_type(expr)) {
             return (Type::UNKNOWN.marked(value.marks()), true);
         }
         (value, false)

@@ -1,7 +1,11 @@
 //! Recognizes the comments that mark the start and the end of a part of a file, for an editor or another tool.
 
 use super::document::TokenDocument;
+use crate::syntax::comments::{looks_like_code, strip_delimiters};
+use foldhash::HashMap;
+use std::iter::zip;
 use std::ops::Range;
+use std::sync::LazyLock;
 
 /// The first words of the two comments of a pair.
 const LEADING_PAIRS: [[&str; 2]; 7] = [
@@ -29,10 +33,23 @@ const PAIRS: [[&str; 2]; 11] = [
     ["keep-sorted start", "keep-sorted end"],
 ];
 
-const PAIR_COUNT: usize = LEADING_PAIRS.len() + PAIRS.len();
+/// All pairs as they are spelled above, and then in lowercase.
+static PAIR_WORDS: LazyLock<[Vec<[String; 2]>; 2]> = LazyLock::new(|| {
+    [str::to_owned, str::to_ascii_lowercase]
+        .map(|spell| LEADING_PAIRS.iter().chain(&PAIRS).map(|pair| pair.map(spell)).collect())
+});
 
 /// For each pair, the first comment of a file that has its start and the last one that has its end.
-pub(super) struct MarkerExtents([Extent; PAIR_COUNT]);
+pub(super) struct MarkerExtents(HashMap<MarkerPair, Extent>);
+
+/// What the two comments of a pair have in common. An index counts [`LEADING_PAIRS`] and then [`PAIRS`].
+#[derive(PartialEq, Eq, Hash)]
+enum MarkerPair {
+    Exact(usize),
+    InAnyCase(usize),
+    /// `<name>` and `</name>`
+    Tag(String),
+}
 
 #[derive(Clone, Copy, Default)]
 struct Extent {
@@ -46,12 +63,21 @@ enum MarkerSide {
     End,
 }
 
+/// How sure it is that a comment with a counterpart only marks a range.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum MarkerKind {
+    /// It's spelled as tools spell it, like `# BEGIN` or `#region`.
+    Conventional,
+    /// It may also be about the item below it, like `# start the agent` in a file with `# end of agents`.
+    Informal,
+}
+
 impl MarkerExtents {
     pub(super) fn find(doc: &TokenDocument) -> Self {
-        let mut extents = [Extent::default(); PAIR_COUNT];
+        let mut extents = HashMap::<_, Extent>::default();
         for comment in doc.comments(0..doc.tokens.len()) {
             for (pair, side) in marker_words(doc.token_text(comment)) {
-                let extent = &mut extents[pair];
+                let extent = extents.entry(pair).or_default();
                 match side {
                     MarkerSide::Start => extent.first_start = extent.first_start.or(Some(comment)),
                     MarkerSide::End => extent.last_end = Some(comment),
@@ -62,16 +88,23 @@ impl MarkerExtents {
     }
 }
 
-/// Checks whether a `comment` is a marker whose counterpart is in the file too. Without `# endregion`, the comment
-/// `# region of the bucket` is only text.
+/// Returns the kind of a `comment` that is a marker whose counterpart is in the file too. Without `# endregion`, the
+/// comment `# region of the bucket` is only text.
+pub(super) fn marker_kind(doc: &TokenDocument, comment: usize) -> Option<MarkerKind> {
+    Some(match paired_word(doc, comment)? {
+        (MarkerPair::Exact(_), _) => MarkerKind::Conventional,
+        (MarkerPair::InAnyCase(_) | MarkerPair::Tag(_), _) => MarkerKind::Informal,
+    })
+}
+
 pub(super) fn is_paired_marker(doc: &TokenDocument, comment: usize) -> bool {
-    paired_side(doc, comment).is_some()
+    paired_word(doc, comment).is_some()
 }
 
 /// Checks whether a marker among `tokens` has its counterpart elsewhere in the file.
 pub(super) fn has_unbalanced_markers(doc: &TokenDocument, tokens: Range<usize>) -> bool {
     let mut open_count = 0_usize;
-    for side in doc.comments(tokens).filter_map(|comment| paired_side(doc, comment)) {
+    for (_, side) in doc.comments(tokens).filter_map(|comment| paired_word(doc, comment)) {
         match side {
             MarkerSide::Start => open_count += 1,
             MarkerSide::End if open_count == 0 => return true,
@@ -81,25 +114,54 @@ pub(super) fn has_unbalanced_markers(doc: &TokenDocument, tokens: Range<usize>) 
     open_count > 0
 }
 
-fn paired_side(doc: &TokenDocument, comment: usize) -> Option<MarkerSide> {
-    marker_words(doc.token_text(comment)).find_map(|(pair, side)| {
-        let Extent { first_start, last_end } = doc.marker_extents().0[pair];
-        let has_counterpart = match side {
-            MarkerSide::Start => last_end? > comment,
-            MarkerSide::End => first_start? < comment,
-        };
-        has_counterpart.then_some(side)
+fn paired_word(doc: &TokenDocument, comment: usize) -> Option<(MarkerPair, MarkerSide)> {
+    // Fast path: most files have no markers.
+    let MarkerExtents(extents) = doc.marker_extents();
+    if extents.is_empty() {
+        return None;
+    }
+
+    marker_words(doc.token_text(comment)).into_iter().find(|(pair, side)| {
+        let Extent { first_start, last_end } = extents[pair];
+        match side {
+            MarkerSide::Start => last_end.is_some_and(|end| end > comment),
+            MarkerSide::End => first_start.is_some_and(|start| start < comment),
+        }
     })
 }
 
-/// Returns the index of each pair that has a word in a `comment`, and which of its two words that is.
-fn marker_words(comment: &str) -> impl Iterator<Item = (usize, MarkerSide)> {
-    let leading = LEADING_PAIRS.iter().map(|pair| pair.map(|word| starts_with_word(comment, word)));
-    let others = PAIRS.iter().map(|pair| pair.map(|word| contains_word(comment, word)));
+/// Returns each pair that has a word in a `comment`, and which of its two words that is. Exact spellings come first.
+fn marker_words(comment: &str) -> Vec<(MarkerPair, MarkerSide)> {
+    let exact = listed_words(comment, &PAIR_WORDS[0]);
+    let mut words: Vec<_> = exact.map(|(index, side)| (MarkerPair::Exact(index), side)).collect();
 
-    leading.chain(others).enumerate().flat_map(|(pair, [has_start, has_end])| {
-        let start = has_start.then_some((pair, MarkerSide::Start));
-        start.into_iter().chain(has_end.then_some((pair, MarkerSide::End)))
+    // # start_time = "08:00"
+    if !looks_like_code(comment) {
+        let lowercase = comment.to_ascii_lowercase();
+        // `# [END mail]` belongs to `# [START mail]`, and doesn't make a marker of `# Begin with the port.`
+        let has_own_pair = words
+            .iter()
+            .any(|(pair, _)| matches!(pair, MarkerPair::Exact(i) if *i >= LEADING_PAIRS.len()));
+        let in_any_case = listed_words(&lowercase, &PAIR_WORDS[1])
+            .filter(|&(index, _)| !has_own_pair || index >= LEADING_PAIRS.len());
+        words.extend(in_any_case.map(|(index, side)| (MarkerPair::InAnyCase(index), side)));
+    }
+
+    let content = strip_delimiters(comment).1.trim();
+    if let Some(tag) = content.strip_circumfix('<', '>') {
+        let side = if tag.starts_with('/') { MarkerSide::End } else { MarkerSide::Start };
+        words.push((MarkerPair::Tag(tag.trim_prefix('/').to_ascii_lowercase()), side));
+    }
+    words
+}
+
+/// Returns the index and the side of each of the `pairs` that has a word in a `comment`.
+fn listed_words(comment: &str, pairs: &[[String; 2]]) -> impl Iterator<Item = (usize, MarkerSide)> {
+    pairs.iter().enumerate().flat_map(move |(index, words)| {
+        let has_word = if index < LEADING_PAIRS.len() { starts_with_word } else { contains_word };
+        zip(words, [MarkerSide::Start, MarkerSide::End])
+            .filter(move |(word, _)| has_word(comment, word))
+            .map(move |(_, side)| (index, side))
     })
 }
 

@@ -16,11 +16,13 @@
 
 use crate::fmt::document::TokenDocument;
 use crate::fmt::gap::line_end;
-use crate::fmt::markers::is_paired_marker;
+use crate::fmt::markers::{MarkerKind, is_paired_marker, marker_kind};
 use crate::syntax::comments::{
     FILE_HEADER_WORDS, has_only_signs, is_ruler, looks_like_code, strip_delimiters,
 };
-use crate::syntax::directives::{applies_to_file, applies_to_next_item, has_other_directive};
+use crate::syntax::directives::{
+    applies_to_file, applies_to_next_item, belongs_to_item, has_other_directive,
+};
 use crate::syntax::generated::has_mark_of_generator;
 use crate::syntax::token::TokenKind;
 use std::ops::Range;
@@ -50,6 +52,8 @@ enum CommentRole {
     BlockDirective,
     /// `# tflint-ignore-file: a # rf-lint: allow(b)`
     MixedDirectives,
+    /// A marker that may also be about the block: `# cspell:disable`, or `# begin required inputs`.
+    AmbiguousMarker,
     Text,
 }
 
@@ -67,14 +71,17 @@ pub(super) fn find_heading(
     let mut is_open = false;
     let mut follows_directive = false;
     for comment in doc.comments(above) {
-        let role = directive_role(doc.tokens[comment].text(doc.text))
+        let role = directive_role(doc, comment)
             .or_else(|| file_header_role(doc, comment, block))
             .or_else(|| banner_role(doc, comment, first_comment))
-            .or_else(|| is_title_or_marker(doc, comment).then_some(CommentRole::Title))
+            .or_else(|| title_role(doc, comment))
             .unwrap_or(CommentRole::Text);
 
         match role {
-            CommentRole::MixedDirectives => return Some(ItemHeading::Inseparable),
+            CommentRole::AmbiguousMarker if is_open => last_comment = Some(comment),
+            CommentRole::MixedDirectives | CommentRole::AmbiguousMarker => {
+                return Some(ItemHeading::Inseparable);
+            }
             CommentRole::OpensHeading | CommentRole::ClosesHeading if follows_directive => {
                 return Some(ItemHeading::Inseparable);
             }
@@ -114,29 +121,32 @@ pub(super) fn find_heading(
 
 /// Checks whether a comment starts or ends a section wherever it is.
 pub(super) fn is_section_boundary(doc: &TokenDocument, comment: usize) -> bool {
-    is_ruler(doc.tokens[comment].text(doc.text)) || is_title_or_marker(doc, comment)
+    is_ruler(doc.tokens[comment].text(doc.text)) || title_role(doc, comment).is_some()
 }
 
 /// Checks whether a `heading` only has titles and markers. They need no blank line, since no comment below them could
 /// be taken for a part of them.
 pub(super) fn ends_by_itself(doc: &TokenDocument, heading: Range<usize>) -> bool {
     doc.comments(heading).all(|comment| {
-        is_title_or_marker(doc, comment) && !is_ruler(doc.tokens[comment].text(doc.text))
+        title_role(doc, comment).is_some() && !is_ruler(doc.tokens[comment].text(doc.text))
     })
 }
 
 /// Returns the role of a comment that has a directive for `rf` or for another tool.
-fn directive_role(comment: &str) -> Option<CommentRole> {
-    let is_suppression = applies_to_next_item(comment);
-    if applies_to_file(comment) {
+fn directive_role(doc: &TokenDocument, comment: usize) -> Option<CommentRole> {
+    let text = doc.token_text(comment);
+    let is_suppression = applies_to_next_item(text);
+    if applies_to_file(text) {
         let role =
             if is_suppression { CommentRole::MixedDirectives } else { CommentRole::ClosesHeading };
         return Some(role);
     }
-    if is_suppression || has_other_directive(comment) {
-        return Some(CommentRole::BlockDirective);
+    if !is_suppression && !has_other_directive(text) {
+        return None;
     }
-    None
+
+    let is_marker = is_paired_marker(doc, comment);
+    Some(if is_marker { CommentRole::AmbiguousMarker } else { CommentRole::BlockDirective })
 }
 
 /// Returns the role of a `comment` that is a license, the signature of a generator, or the
@@ -189,8 +199,15 @@ fn banner_role(doc: &TokenDocument, comment: usize, first_comment: usize) -> Opt
     if is_title || is_bottom_line { Some(CommentRole::ClosesHeading) } else { None }
 }
 
-fn is_title_or_marker(doc: &TokenDocument, comment: usize) -> bool {
-    is_title(doc.tokens[comment].text(doc.text)) || is_paired_marker(doc, comment)
+/// Returns the role of a `comment` that is a title or a marker.
+fn title_role(doc: &TokenDocument, comment: usize) -> Option<CommentRole> {
+    if is_title(doc.token_text(comment)) {
+        return Some(CommentRole::Title);
+    }
+    Some(match marker_kind(doc, comment)? {
+        MarkerKind::Conventional => CommentRole::Title,
+        MarkerKind::Informal => CommentRole::AmbiguousMarker,
+    })
 }
 
 /// Checks whether a `comment` that starts with `##` goes on in the next line, in the same style.
@@ -251,21 +268,25 @@ fn may_be_title(doc: &TokenDocument, comment: usize, item: usize) -> bool {
         return true;
     }
 
-    doc.is_block(item) && names_another_topic(doc, comment, item)
+    doc.is_block(item) && starts_with_capital(&words) && names_another_topic(doc, &words, item)
 }
 
-/// Checks for a `comment` such as `# Boot settings` or `# Storage`, which is a heading if its body has more like it.
+/// Checks for a `comment` such as `# Boot settings` or `# storage`, which is a heading if its body has more like it.
 pub(super) fn is_plain_title(doc: &TokenDocument, comment: usize, item: usize) -> bool {
-    may_be_title(doc, comment, item) || names_another_topic(doc, comment, item)
+    let text = doc.token_text(comment);
+    let names_topic = |words: Vec<&str>| {
+        // `# size = 2` and `# nosemgrep` are as short as a title.
+        let is_prose =
+            starts_with_capital(&words) || !(looks_like_code(text) || belongs_to_item(text));
+        is_prose && names_another_topic(doc, &words, item)
+    };
+    may_be_title(doc, comment, item) || words_of_title(text).is_some_and(names_topic)
 }
 
-/// Checks for a `comment` of one or two words that the `item` doesn't have, like `# Network` above `variable "cidr"`.
-fn names_another_topic(doc: &TokenDocument, comment: usize, item: usize) -> bool {
-    let Some(words) = words_of_title(doc.tokens[comment].text(doc.text)) else { return false };
+/// Checks for one or two `words` that the `item` doesn't have, like `# Network` above `variable "cidr"`.
+fn names_another_topic(doc: &TokenDocument, words: &[&str], item: usize) -> bool {
     let header = &doc.text[doc.outline.item(item).header(doc.tokens).range()];
-    words.len() <= 2
-        && starts_with_capital(&words)
-        && words.iter().all(|word| !header.contains(&word.to_lowercase()))
+    words.len() <= 2 && words.iter().all(|word| !header.contains(&word.to_lowercase()))
 }
 
 /// Returns the words of a comment that is short enough for a title, and is neither a sentence nor a note.

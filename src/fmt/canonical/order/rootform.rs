@@ -4,6 +4,7 @@ use super::{BodyOrder, OrderedBlock, PlacedItem, SortedSection, ordered_blocks};
 use crate::config::BlankLines;
 use crate::fmt::document::TokenDocument;
 use crate::fmt::gap::{BodyItem, BodyItems, ItemGap};
+use crate::fmt::markers::has_unbalanced_markers;
 use crate::languages::rootform::grammar::STRUCTURE;
 use crate::schema::Body;
 
@@ -22,6 +23,8 @@ pub(crate) struct RootformOrder {
 struct RankedItem {
     placed: PlacedItem,
     rank: usize,
+    /// Whether it's skipped, or has one marker of a pair. It then stays, and no other item moves past it.
+    is_pinned: bool,
     /// Whether it ends with comment lines. Without a blank line below, they would belong to the next item.
     has_trailing_comments: bool,
 }
@@ -51,25 +54,15 @@ impl RootformOrder {
 
     /// Checks whether no item that is directly in `block` has to move.
     fn has_sorted_body(self, doc: &TokenDocument, block: usize) -> bool {
-        // Skipped items only matter if the ranks are not in order, so most bodies need no search for them.
+        // Pinned items only matter if the ranks are not in order, so most bodies need no search for them.
         if doc.outline.body(Some(block)).map(self.ranks(doc)).is_sorted() {
             return true;
         }
 
-        let mut rank_of = self.ranks(doc);
-        let mut previous = 0;
-        for item in doc.outline.body(Some(block)) {
-            let rank = rank_of(item);
-            if doc.is_skipped(item) {
-                // The items after a skipped item are sorted on their own.
-                previous = 0;
-            } else if rank < previous {
-                return false;
-            } else {
-                previous = rank;
-            }
-        }
-        true
+        BodyItems::of_block(doc, block).is_none_or(|body| {
+            let ranked = self.ranked_items(doc, body);
+            ranked.split(|item| item.is_pinned).all(|run| run.is_sorted_by_key(|item| item.rank))
+        })
     }
 
     /// Returns a function that gives an item its rank. It must be called for each item of one body, in turn.
@@ -107,6 +100,8 @@ impl RootformOrder {
             items.push(RankedItem {
                 placed: PlacedItem { index, tokens: start..trailing_end, blank_lines },
                 rank: rank_of(index),
+                is_pinned: doc.is_skipped(index)
+                    || has_unbalanced_markers(doc, start..trailing_end),
                 has_trailing_comments: trailing_end > end,
             });
             follows_block = doc.is_multiline_block(index);
@@ -125,7 +120,7 @@ impl BodyOrder for RootformOrder {
         let mut ranked = self.ranked_items(doc, BodyItems::of_block(doc, block?)?);
         let tokens = ranked.first()?.placed.tokens.start..ranked.last()?.placed.tokens.end;
 
-        for run in ranked.split_mut(|item| doc.is_skipped(item.placed.index)) {
+        for run in ranked.split_mut(|item| item.is_pinned) {
             run.sort_by_key(|item| item.rank);
         }
         ranked[0].placed.blank_lines = 0;

@@ -9,6 +9,6 @@ computed = {
   "${team}" = 3
   1.0       = 4
   "1.0"     = 5
-  (null)    = 6
+  (true)    = 6
   null      = 7
 }

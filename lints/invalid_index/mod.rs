@@ -27,7 +27,7 @@ declare_lint! {
     name: "invalid-index",
     group: Correctness,
     summary: "out-of-range index or nonexistent key",
-    languages: [Terraform, Nomad, Packer, Bake, Terragrunt],
+    languages: [Terraform, Nomad, Packer, Bake, Terragrunt, PlainHcl],
     fix: Unsafe,
     reported_for: Unit,
     traits: [RewritesExpressions, QuotesCodeInHelp],

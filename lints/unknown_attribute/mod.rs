@@ -20,7 +20,7 @@ declare_lint! {
     name: "unknown-attribute",
     group: Correctness,
     summary: "attribute not supported by its block",
-    languages: [Rootform, Terraform, Nomad, Packer, Bake, Terragrunt, WithSchema],
+    languages: [Rootform, Terraform, Nomad, Packer, Bake, Terragrunt, PlainHcl, WithSchema],
     codes: ["UNKNOWN_ATTRIBUTE"],
     fix: Either,
     reported_for: File,

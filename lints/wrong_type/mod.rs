@@ -28,7 +28,7 @@ declare_lint! {
     name: "wrong-type",
     group: Schema,
     summary: "value of the wrong type",
-    languages: [Terraform, Nomad, Packer, Bake, Terragrunt, WithSchema],
+    languages: [Terraform, Nomad, Packer, Bake, Terragrunt, PlainHcl, WithSchema],
     fix: Unsafe,
     reported_for: File,
     traits: [RewritesExpressions, QuotesCodeInHelp],

@@ -1,6 +1,6 @@
 //! Checking a single file: its syntax, its schema, and the passes that need no other file.
 
-use super::{Directives, custom, is_syntax_error};
+use super::{Directives, constants, custom, is_syntax_error};
 use crate::db::ParsedFile;
 use crate::diagnostic::Diagnostic;
 use crate::fmt::WrapperRules;
@@ -172,6 +172,14 @@ impl DocumentChecker<'_> {
             self.run_passes(document, report);
             if let Some(subject) = self.subject {
                 grammar_path = check_schema(subject, document, report);
+
+                // An analyzer infers the values of its files itself, and so does the reader of custom lints.
+                if file.file_type == FileType::HCL
+                    && self.analyzer.is_none()
+                    && custom::lint_file_grammar(subject.path).is_none()
+                {
+                    report.add_all(constants::check(document, report.has_schema));
+                }
             }
         } else if let Some(subject) = self.subject {
             // The schema is not checked, but its sensitive values still have to be hidden.

@@ -4,6 +4,7 @@
 //! The lints themselves are in the directory `lints/` ([`crate::lints`]).
 
 mod canceled;
+mod constants;
 pub(crate) mod custom;
 mod declaration;
 mod file;

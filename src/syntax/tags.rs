@@ -62,6 +62,11 @@ pub(crate) fn has_opening(text: &str) -> bool {
     DELIMITERS.iter().any(|(_, opening, _)| text.contains(opening))
 }
 
+/// Checks whether valid HCL has a tag in a string, or one like `[[ name ]]`, which HCL reads as a list.
+pub(crate) fn has_tag(code: &str) -> bool {
+    ["{{", "<%", "{%", "[[ "].iter().any(|opening| code.contains(opening))
+}
+
 /// Checks whether there are `errors`, and all are at a `${` or `%{` outside of a string, as in a file
 /// for `templatefile` or `envsubst`.
 pub(crate) fn are_hcl_sequences(text: &str, errors: &[Span]) -> bool {

@@ -86,12 +86,7 @@ fn elements_of_collections_are_checked() {
 
 #[test]
 fn values_that_are_not_constant_are_skipped() {
-    for (native, json) in [
-        ("x", "\"${x}\""),
-        ("f(1)", "\"${f(1)}\""),
-        ("[x]", "[\"${x}\"]"),
-        ("1 + \"a\"", "\"${1 + \\\"a\\\"}\""),
-    ] {
+    for (native, json) in [("x", "\"${x}\""), ("f(1)", "\"${f(1)}\""), ("[x]", "[\"${x}\"]")] {
         value("type = list(number)\nmin = 9", native, json, "");
         value("enum = [1]", native, json, "");
     }

@@ -2,7 +2,8 @@
 
 pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
-use crate::diagnostic::edit::{Edit, Fix};
+use crate::diagnostic::edit::{Edit, Fix, FixPurpose, Safety};
+use crate::diagnostic::refusal::UnsafeReason;
 use crate::span::Span;
 use crate::text::on_one_line;
 
@@ -21,6 +22,16 @@ pub(crate) fn attribute(span: Span, name: &str, text: &str) -> Diagnostic {
 /// Returns the fix that renames an attribute or block to `name`.
 pub(crate) fn replacement(name: &str, edit: Edit) -> Fix {
     Fix::risky(format!("rename it to `{name}`"), [edit])
+}
+
+/// Like [`replacement`], for a rename that a schema declares. It's safe unless there is a `doubt`.
+pub(crate) fn declared_rename(name: &str, edit: Edit, doubt: Option<UnsafeReason>) -> Fix {
+    let mut fix = Fix { safety: Safety::Safe, ..replacement(name, edit) };
+    match doubt {
+        Some(reason) => fix.mark_unsafe(reason),
+        None => fix.purpose = FixPurpose::DeclaredRename,
+    }
+    fix
 }
 
 /// Returns a message such as "block `a` is deprecated: TEXT", which keeps the line breaks of `text`.

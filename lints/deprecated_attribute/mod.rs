@@ -39,7 +39,7 @@ declare_lint! {
     group: Deprecated,
     summary: "use of a deprecated attribute",
     languages: [Terraform, Nomad, Packer, Terragrunt, WithSchema],
-    fix: Unsafe,
+    fix: Either,
     reported_for: File,
     passes: [ModulePass(check)],
 }

@@ -10,6 +10,12 @@ body {
     deprecated = "use idle_timeout"
   }
 
+  attribute "idle" {
+    type        = string
+    deprecated  = "it has been renamed"
+    replaced_by = "idle_timeout"
+  }
+
   attribute "retry" {
     deprecated = "clients retry automatically"
   }

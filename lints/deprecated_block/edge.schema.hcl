@@ -18,6 +18,13 @@ body {
     deprecated  = "use listener instead"
   }
 
+  block_header "frontend" {
+    label_names = ["name"]
+    open        = true
+    deprecated  = "it has been renamed"
+    replaced_by = "listener"
+  }
+
   block_header "tuning" {
     open       = true
     deprecated = "it no longer has an effect"

@@ -30,7 +30,7 @@ declare_lint! {
     group: Deprecated,
     summary: "use of a deprecated block",
     languages: [Terraform, Nomad, Packer, WithSchema],
-    fix: Unsafe,
+    fix: Either,
     reported_for: File,
     passes: [ModulePass(check)],
 }

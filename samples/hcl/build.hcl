@@ -107,17 +107,17 @@ target "api" {
   context  = local.components.api.context
   tags     = [image("api")]
 
-  secret "netrc" {
-    path     = "/root/.netrc"
-    required = !local.is_release || length(platforms) > 1
-  }
-
   script = <<EOT
 #!/bin/sh
 set -eu
 go build -trimpath -ldflags "-X main.version=${revision}" ./cmd/api
 test "$(./api --version)" = "${revision}"
 EOT
+
+  secret "netrc" {
+    path     = "/root/.netrc"
+    required = !local.is_release || length(platforms) > 1
+  }
 }
 
 target "indexer" {

@@ -24,8 +24,9 @@ pub(super) const SORTABLE_BODIES: [&str; 2] = ["locals", "required_providers"];
 #[derive(Clone)]
 #[expect(clippy::struct_excessive_bools, reason = "they are independent settings")]
 pub(crate) struct FmtStyle {
-    /// Whether all files get the canonical form, and not only Rootform's.
-    pub(crate) canonical: bool,
+    /// Whether a file gets the canonical form, which Rootform has either way. If it's unset, the project decides for each
+    /// file, and the formatter itself takes that for `false`.
+    pub(crate) canonical: Option<bool>,
     /// Whether the canonical form sorts items.
     pub(crate) order: bool,
     /// Whether the canonical form converts constant strings, and integers in Rootform, to plain literals.
@@ -48,14 +49,18 @@ pub(crate) struct FmtStyle {
 }
 
 impl FmtStyle {
+    pub(crate) const fn is_canonical(&self) -> bool {
+        matches!(self.canonical, Some(true))
+    }
+
     /// Checks whether Rootform files in JSON get the canonical form, and not only a layout.
     pub(crate) const fn has_canonical_json(&self) -> bool {
-        self.canonical_json || self.canonical
+        self.canonical_json || self.is_canonical()
     }
 
     /// Checks whether attributes are sorted in every language.
     pub(crate) const fn has_canonical_order(&self) -> bool {
-        self.canonical && self.order
+        self.is_canonical() && self.order
     }
 
     /// Returns the team's own order for a block type, if it has one and the canonical form sorts items.
@@ -77,7 +82,7 @@ impl FmtStyle {
     }
 
     pub(crate) fn with_canonical(self, canonical: bool) -> Self {
-        Self { canonical, ..self }
+        Self { canonical: Some(canonical), ..self }
     }
 
     pub(crate) fn with_blank_lines(self, blank_lines: BlankLines) -> Self {
@@ -186,7 +191,7 @@ impl FmtTable {
         };
 
         FmtStyle {
-            canonical: self.canonical.unwrap_or(false),
+            canonical: self.canonical,
             order: self.order.unwrap_or(true),
             literals: self.literals.unwrap_or(true),
             blank_lines,

@@ -19,11 +19,20 @@ pub(crate) struct FormatContext<'s> {
     pub(crate) style: &'s FmtStyle,
     pub(crate) schema: FileSchema<'s>,
     pub(crate) variable_file: VariableFile,
+    /// The version that the file is read as, if something other than the text shows it.
+    pub(crate) hcl_version: Option<HclVersion>,
     /// Whether the text is only some of the file's top-level items. They keep their order, because the text may lack
     /// comments that have to move with them.
     pub(crate) is_excerpt: bool,
     /// Whether the caller only asks if the text is formatted. A changed text is then unfinished, and must not be used.
     pub(crate) stops_at_first_change: bool,
+}
+
+/// A major version of HCL. In the first, `${…}` is plain text.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum HclVersion {
+    One,
+    Two,
 }
 
 /// Whether a text only assigns constants to variables, so that any reference in it is a placeholder.
@@ -53,6 +62,7 @@ impl<'s> FormatContext<'s> {
             style,
             schema: FileSchema::None,
             variable_file: VariableFile::No,
+            hcl_version: None,
             is_excerpt: false,
             stops_at_first_change: false,
         }
@@ -95,7 +105,7 @@ impl<'s> FormatPlan<'s> {
 
         let common = Self {
             form,
-            wrappers: style.canonical.then(|| WrapperRules::of(context)),
+            wrappers: style.is_canonical().then(|| WrapperRules::of(context)),
             writes_literals: style.literals,
             order: ItemOrder::of(context),
             spaces_groups: form == Form::Terraform && style.terraform_order,

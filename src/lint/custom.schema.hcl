@@ -39,13 +39,12 @@ body {
   }
 
   block_header "migration" {
-    description = "Replacement of an attribute or a nested block."
+    description = "Replacement of an attribute or a block."
     label_names = ["name"]
     body {
       attribute "blocks" {
-        description = "Paths of the blocks that contain it, such as `module.*`."
+        description = "Paths of the blocks that contain it, such as `module.*`. The default is the top level of a file, outside Terraform."
         type        = list(string)
-        required    = true
         min         = 1
       }
       attribute "languages" {
@@ -54,10 +53,11 @@ body {
         min         = 1
       }
       attribute "where" {
-        description = "Expression with `self` and `labels` that must be known to be true."
+        description   = "Expression with `self` and `labels` that must be known to be true."
+        required_with = ["blocks"]
       }
       attribute "from" {
-        description = "Name of the old attribute or nested block."
+        description = "Name of the old attribute or block."
         type        = string
         required    = true
       }

@@ -2,8 +2,9 @@
 
 use super::fragment::formatted;
 use super::item::extent_with_comments;
+use super::setting::SettingParent;
 use crate::diagnostic::edit::Edit;
-use crate::syntax::document::Node;
+use crate::syntax::document::{Document, Node};
 use crate::syntax::edit::{Comments, NewItems, Position, Spacing};
 
 /// The items that come last in a block by convention.
@@ -14,18 +15,29 @@ pub(super) fn replace_item(item: Node<'_>, code: &str) -> Option<Edit> {
     item.document().edit(extent_with_comments(item)).replace(formatted(code)?)
 }
 
-/// Returns the edits that add `code` at the end of a block, but before its [`LAST_ITEMS`].
-pub(super) fn append_to_block(block: Node<'_>, code: &str, spacing: Spacing) -> Option<Vec<Edit>> {
+/// Returns the edits that add `code` at the end of a block or a file, but before its [`LAST_ITEMS`].
+pub(super) fn append_to_body(
+    parent: SettingParent<'_>,
+    code: &str,
+    spacing: Spacing,
+) -> Option<Vec<Edit>> {
     let code = [formatted(code)?];
-    let items: Vec<_> = block.items().iter().collect();
+    let items: Vec<_> = parent.items().iter().collect();
+    let next_item =
+        items.iter().rev().take_while(|item| LAST_ITEMS.contains(&&*item.name())).last();
 
-    match items.iter().rev().take_while(|item| LAST_ITEMS.contains(&&*item.name())).last() {
-        Some(next_item) => next_item.edit().insert_before(NewItems::new(code, Spacing::BlankLine)),
-        None => block.edit().insert(NewItems::new(code, spacing), Position::End),
+    match (next_item, parent) {
+        (Some(next_item), _) => {
+            next_item.edit().insert_before(NewItems::new(code, Spacing::BlankLine))
+        }
+        (None, SettingParent::Block(block)) => {
+            block.edit().insert(NewItems::new(code, spacing), Position::End)
+        }
+        (None, SettingParent::File(document)) => document.append(NewItems::new(code, spacing)),
     }
 }
 
-/// Returns the edits that remove `items` of one block with their comments.
-pub(super) fn remove_items(block: Node<'_>, items: &[Node<'_>]) -> Option<Vec<Edit>> {
-    block.document().remove_all(items.iter().map(|item| item.extent()), Comments::TakeAlong)
+/// Returns the edits that remove `items` of one body with their comments.
+pub(super) fn remove_items(document: Document<'_>, items: &[Node<'_>]) -> Option<Vec<Edit>> {
+    document.remove_all(items.iter().map(|item| item.extent()), Comments::TakeAlong)
 }

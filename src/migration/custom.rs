@@ -15,16 +15,19 @@ use super::in_place::fix_title;
 use super::item::name_span;
 use super::matching::{MatchFinder, MatchedSettings, MigrationMatch};
 use super::rewriter::{ItemRewriter, ItemRule};
+use super::setting::{BlockSetting, SettingParent};
 use crate::diagnostic::edit::{Fix, are_disjoint};
 use crate::diagnostic::refusal::{MigrationRefusal, Refusal};
 use crate::diagnostic::{Diagnostic, UnitDiagnostic};
+use crate::id::FileId;
 use crate::languages::interface::FileReport;
 use crate::languages::lint_files::custom::BlockSchema;
 use crate::languages::lint_files::migrations::Migration;
 use crate::languages::terraform::pass::{ModuleContext, is_written_by_hand};
 use crate::messages::{deprecated_attribute, deprecated_block};
 use crate::source::file_types::Language;
-use crate::syntax::document::Document;
+use crate::span::Span;
+use crate::syntax::document::{Document, Node};
 use foldhash::HashSet;
 use std::sync::Arc;
 
@@ -34,9 +37,10 @@ pub(crate) fn custom_deprecations(context: &ModuleContext<'_>, lint: &str) -> Ve
     let mut diagnostics = Vec::new();
     for matched in custom_matches(context) {
         let file = matched.block.file;
-        for diagnostic in matched.deprecations() {
+        for diagnostic in deprecations(matched.migration, &matched.setting) {
             if diagnostic.lint == lint && !context.typing().has_mistake_at(file, diagnostic.span) {
-                diagnostics.push(UnitDiagnostic { file, diagnostic });
+                diagnostics
+                    .push(UnitDiagnostic { file, diagnostic: matched.attach_part(diagnostic) });
             }
         }
     }
@@ -51,7 +55,10 @@ pub(super) fn custom_matches<'a>(context: &ModuleContext<'a>) -> Vec<MigrationMa
     }
 
     let finder = MatchFinder::new(&migrations, Some(context), MatchedSettings::Written);
-    first_for_each_setting(finder.search_module(context.sources()))
+    let mut matches = finder.search_module(context.sources());
+    let mut seen = HashSet::default();
+    matches.retain(|matched| is_first_match(&matched.setting, &mut seen));
+    matches
 }
 
 /// Adds the diagnostics for a file in another language than Terraform to its report, with their fixes.
@@ -64,18 +71,27 @@ pub(crate) fn check_file(
 ) {
     let migrations = for_language(migrations, language);
     let finder = MatchFinder::new(&migrations, None, MatchedSettings::Written);
-    let matches = first_for_each_setting(finder.search_document(document, schema));
+    let in_blocks = finder.search_document(document, schema);
+    let at_top_level =
+        migrations.iter().filter(|it| it.is_for_top_level()).flat_map(|&migration| {
+            let settings = migration.from.iter();
+            settings.map(move |name| {
+                (migration, BlockSetting::new(SettingParent::File(document), name))
+            })
+        });
+    let matches = at_top_level.chain(in_blocks.into_iter().map(|it| (it.migration, it.setting)));
 
     let can_rewrite = is_written_by_hand(document);
+    let mut seen = HashSet::default();
     let mut deprecations = Vec::new();
-    for matched in matches {
+    for (migration, setting) in matches.filter(|(_, setting)| is_first_match(setting, &mut seen)) {
         let fix = if can_rewrite {
-            matched.fix()
+            fix(migration, &setting)
         } else {
             Err(MigrationError::new(Refusal::NotWrittenByHand))
         };
 
-        deprecations.extend(matched.deprecations_with_fix(&fix));
+        deprecations.extend(deprecations_with_fix(migration, &setting, &fix));
     }
 
     // If a schema deprecates the same name, the diagnostic of the migration replaces its diagnostic.
@@ -93,68 +109,63 @@ fn for_language(migrations: &[Arc<Migration>], language: Language) -> Vec<&Migra
         .collect()
 }
 
-/// Keeps only the first migration of each setting that several migrations match.
-fn first_for_each_setting(mut matches: Vec<MigrationMatch<'_>>) -> Vec<MigrationMatch<'_>> {
-    let mut seen = HashSet::default();
-    matches.retain(|matched| match matched.setting.items.first() {
-        Some(item) => seen.insert((item.file, item.extent())),
-        None => false,
-    });
-    matches
+/// Checks whether a `setting` is written and not yet `seen`. If several migrations match it, the first one applies.
+fn is_first_match(setting: &BlockSetting<'_>, seen: &mut HashSet<(FileId, Span)>) -> bool {
+    setting.items.first().is_some_and(|item| seen.insert((item.file, item.extent())))
 }
 
-impl MigrationMatch<'_> {
-    /// Returns a diagnostic for each item of the setting.
-    fn deprecations(&self) -> impl Iterator<Item = Diagnostic> {
-        let name = &self.setting.name;
-        let advice = match self.migration.replacement(name) {
-            Some(replacement) => deprecated_attribute::advice(Some(&replacement)),
-            None => "remove it".to_owned(),
+/// Returns a diagnostic for each item of a `setting`.
+fn deprecations(migration: &Migration, setting: &BlockSetting<'_>) -> Vec<Diagnostic> {
+    let name = &setting.name;
+    let advice = match migration.replacement(name) {
+        Some(replacement) => deprecated_attribute::advice(Some(&replacement)),
+        None => "remove it".to_owned(),
+    };
+    let label = format!("by the migration `{}`", migration.name);
+
+    let diagnose = |&item: &Node<'_>| {
+        let diagnostic = if item.is_block() {
+            deprecated_block::block(name_span(item), name, &advice)
+        } else {
+            deprecated_attribute::attribute(name_span(item), name, &advice)
         };
-        let label = format!("by the migration `{}`", self.migration.name);
+        diagnostic.label(&label)
+    };
+    setting.items.iter().map(diagnose).collect()
+}
 
-        self.setting.items.iter().map(move |&item| {
-            let diagnostic = if item.is_block() {
-                deprecated_block::block(name_span(item), name, &advice)
-            } else {
-                deprecated_attribute::attribute(name_span(item), name, &advice)
-            };
-            self.attach_part(diagnostic.label(&label))
-        })
-    }
+/// Returns the diagnostics of a `setting`, each with their common `fix` or the reason why it has none.
+fn deprecations_with_fix(
+    migration: &Migration,
+    setting: &BlockSetting<'_>,
+    fix: &MigrationResult<Fix>,
+) -> Vec<Diagnostic> {
+    let mut diagnostics = deprecations(migration, setting);
 
-    /// Returns the diagnostics of the setting, each with their common `fix` or the reason why it has none.
-    fn deprecations_with_fix(&self, fix: &MigrationResult<Fix>) -> Vec<Diagnostic> {
-        let mut diagnostics: Vec<_> = self.deprecations().collect();
-
-        for (index, diagnostic) in diagnostics.iter_mut().enumerate() {
-            // Only Terraform's migrations look for that part, and this diagnostic gets its fix here.
-            diagnostic.remove_block_part();
-
-            match fix {
-                Ok(fix) if index < MAX_FIX_COPIES => diagnostic.set_fix(fix.clone()),
-                Ok(_) => diagnostic.refuse_fix(MigrationRefusal::FixedByEarlierDiagnostic),
-                Err(error) => {
-                    // Only one file is checked, so the obstacle is in the file of the diagnostic.
-                    error.add_place(diagnostic, self.block.file, |_, span| span.into());
-                    diagnostic.refuse_fix(error.refusal());
-                }
+    for (index, diagnostic) in diagnostics.iter_mut().enumerate() {
+        match fix {
+            Ok(fix) if index < MAX_FIX_COPIES => diagnostic.set_fix(fix.clone()),
+            Ok(_) => diagnostic.refuse_fix(MigrationRefusal::FixedByEarlierDiagnostic),
+            Err(error) => {
+                // Only one file is checked, so the obstacle is in the file of the diagnostic.
+                error.add_place(diagnostic, FileId::FIRST, |_, span| span.into());
+                diagnostic.refuse_fix(error.refusal());
             }
         }
-        diagnostics
+    }
+    diagnostics
+}
+
+/// Returns the fix for all items of a `setting`, without regard to references to it.
+fn fix(migration: &Migration, setting: &BlockSetting<'_>) -> MigrationResult<Fix> {
+    setting.check_not_suppressed(deprecated_block::NAME)?;
+
+    let change = &migration.change;
+    let rewriter = ItemRewriter::new(setting.parent, None);
+    let edits = rewriter.rewrite_in_place(setting, ItemRule::optional(change))?;
+    if !are_disjoint(&edits) {
+        return Err(MigrationError::overlapping_edits());
     }
 
-    /// Returns the fix for all items of the setting, without regard to references to it.
-    fn fix(&self) -> MigrationResult<Fix> {
-        self.setting.check_not_suppressed(deprecated_block::NAME)?;
-
-        let change = &self.migration.change;
-        let rewriter = ItemRewriter::new(self.block, None);
-        let edits = rewriter.rewrite_in_place(&self.setting, ItemRule::optional(change))?;
-        if !are_disjoint(&edits) {
-            return Err(MigrationError::overlapping_edits());
-        }
-
-        Ok(Fix::risky(fix_title(&self.setting.name, change), edits))
-    }
+    Ok(Fix::risky(fix_title(&setting.name, change), edits))
 }

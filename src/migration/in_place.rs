@@ -9,13 +9,13 @@
 //! filter {}
 //! ```
 
-use super::body_edits::{append_to_block, remove_items, replace_item};
+use super::body_edits::{append_to_body, remove_items, replace_item};
 use super::error::{MigrationError, MigrationResult, OrUnusualForm};
 use super::fragment::{BodyFragment, formatted};
 use super::item::name_span;
 use super::iterator::rename_iterator;
 use super::rewriter::{ItemRewriter, ItemRule};
-use super::setting::{BlockSetting, check_not_set};
+use super::setting::{BlockSetting, SettingParent, check_not_set};
 use crate::diagnostic::edit::Edit;
 use crate::diagnostic::refusal::ItemProblem;
 use crate::languages::lint_files::migrations::{ItemChange, ItemDestination};
@@ -139,7 +139,10 @@ impl ItemRewriter<'_> {
         }
 
         let remaining_items = setting.parent.items().iter().count() - removed_items.len();
-        edits.extend(remove_items(setting.parent, &removed_items).or_unusual_form(setting.parent)?);
+        edits.extend(
+            remove_items(setting.parent.document(), &removed_items)
+                .or_unusual_form(setting.parent.first_node())?,
+        );
         edits.extend(self.insert_fragments(setting.parent, nested_fragments, remaining_items)?);
         Ok(edits)
     }
@@ -148,7 +151,7 @@ impl ItemRewriter<'_> {
     /// `filter.prefix` goes into the existing block `filter`, if there is one.
     fn insert_fragments(
         &self,
-        block: Node<'_>,
+        block: SettingParent<'_>,
         mut fragments: Vec<BodyFragment>,
         item_count: usize,
     ) -> MigrationResult<Vec<Edit>> {
@@ -163,7 +166,7 @@ impl ItemRewriter<'_> {
                 [parent] if parent.is_block() && !parent.is("dynamic") => {
                     let children = BodyFragment::take_children(&mut fragments, &parent_type);
                     let sibling_count = parent.items().iter().count();
-                    edits.extend(self.insert_fragments(parent, children, sibling_count)?);
+                    edits.extend(self.insert_fragments(parent.into(), children, sibling_count)?);
                 }
                 [.., last] => {
                     return Err(MigrationError::for_item(last, ItemProblem::NotSingleBlock));
@@ -178,7 +181,7 @@ impl ItemRewriter<'_> {
     /// Returns the edits that add fragments after the `item_count` items of a block.
     fn append_fragments(
         &self,
-        block: Node<'_>,
+        block: SettingParent<'_>,
         fragments: Vec<BodyFragment>,
         item_count: usize,
     ) -> MigrationResult<Vec<Edit>> {
@@ -193,12 +196,12 @@ impl ItemRewriter<'_> {
             Spacing::None
         };
         let code = BodyFragment::join(fragments, self.line_break);
-        append_to_block(block, &code, spacing).or_unusual_form(block)
+        append_to_body(block, &code, spacing).or_unusual_form(block.first_node())
     }
 }
 
 /// Refuses if a block already has an item with the name of a fragment.
-fn check_room_for(block: Node<'_>, fragment: &BodyFragment) -> MigrationResult<()> {
+fn check_room_for(block: SettingParent<'_>, fragment: &BodyFragment) -> MigrationResult<()> {
     match fragment.path.first() {
         Some(name) => check_not_set(block, name),
         None => Ok(()),

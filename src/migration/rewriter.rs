@@ -18,7 +18,7 @@ use super::item::{
     comments_in, extent_with_comments, setting_name, span_after_name, span_between_braces,
 };
 use super::matching::condition_holds;
-use super::setting::BlockSetting;
+use super::setting::{BlockSetting, SettingParent};
 use crate::diagnostic::edit::{Edit, apply};
 use crate::diagnostic::refusal::ItemProblem;
 use crate::languages::lint_files::migrations::{BodyChange, BodyItem, ItemChange, ItemDestination};
@@ -54,9 +54,12 @@ impl<'a> ItemRule<'a> {
 }
 
 impl<'a> ItemRewriter<'a> {
-    /// Creates a rewriter for the file of a node.
-    pub(super) fn new(node: Node<'a>, module: Option<&'a ModuleContext<'a>>) -> Self {
-        let text = node.document().text();
+    /// Creates a rewriter for the file that has this `parent`.
+    pub(super) fn new(
+        parent: impl Into<SettingParent<'a>>,
+        module: Option<&'a ModuleContext<'a>>,
+    ) -> Self {
+        let text = parent.into().document().text();
         Self { module, line_break: line_break(text), text, edits: Vec::new() }
     }
 

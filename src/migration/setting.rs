@@ -1,12 +1,12 @@
 //! The unit that a migration changes: an attribute of a block, or all its nested blocks of one type.
 
-use super::body_edits::append_to_block;
+use super::body_edits::append_to_body;
 use super::error::{MigrationError, MigrationResult};
 use super::item::{comments_in, extent_with_comments, setting_name};
 use crate::diagnostic::edit::Edit;
 use crate::diagnostic::refusal::ItemProblem;
 use crate::lint::comment_allows;
-use crate::syntax::document::Node;
+use crate::syntax::document::{BodyItems, Document, Node};
 use crate::syntax::edit::{Spacing, block_around};
 
 /// The meta-arguments that come first in a block by convention.
@@ -22,14 +22,51 @@ const FIRST_ITEMS: [&str; 3] = ["count", "for_each", "provider"];
 /// ```
 pub(crate) struct BlockSetting<'a> {
     pub(crate) name: String,
-    /// The block that contains the setting.
-    pub(super) parent: Node<'a>,
+    pub(super) parent: SettingParent<'a>,
     /// The attribute, or the blocks and `dynamic` blocks. The list is empty if the setting is not written.
     pub(crate) items: Vec<Node<'a>>,
 }
 
+/// What contains a setting.
+#[derive(Clone, Copy)]
+pub(super) enum SettingParent<'a> {
+    Block(Node<'a>),
+    File(Document<'a>),
+}
+
+impl<'a> From<Node<'a>> for SettingParent<'a> {
+    fn from(block: Node<'a>) -> Self {
+        Self::Block(block)
+    }
+}
+
+impl<'a> SettingParent<'a> {
+    pub(super) fn items(self) -> BodyItems<'a> {
+        match self {
+            Self::Block(block) => block.items(),
+            Self::File(document) => document.top_level(),
+        }
+    }
+
+    pub(super) fn document(self) -> Document<'a> {
+        match self {
+            Self::Block(block) => block.document(),
+            Self::File(document) => document,
+        }
+    }
+
+    /// Returns the node that an error about its layout points at: the block, or the first item of the file.
+    pub(super) fn first_node(self) -> Node<'a> {
+        match self {
+            Self::Block(block) => block,
+            Self::File(_) => self.items().iter().next().expect("a file's setting is written"),
+        }
+    }
+}
+
 impl<'a> BlockSetting<'a> {
-    pub(super) fn new(parent: Node<'a>, name: &str) -> Self {
+    pub(super) fn new(parent: impl Into<SettingParent<'a>>, name: &str) -> Self {
+        let parent = parent.into();
         let items = parent.items().iter().filter(|item| setting_name(*item) == name).collect();
         Self { name: name.to_owned(), parent, items }
     }
@@ -69,7 +106,7 @@ impl<'a> BlockSetting<'a> {
     /// Returns the edits that write a missing setting as a block with one attribute.
     pub(crate) fn block_insertion(&self, attribute: &str, value: &str) -> Option<Vec<Edit>> {
         let block = block_around(&self.name, &format!("{attribute} = {value}"));
-        append_to_block(self.parent, &block, Spacing::BlankLine)
+        append_to_body(self.parent, &block, Spacing::BlankLine)
     }
 
     /// Returns the edits that write a missing setting as an attribute, after the plain attributes at the start
@@ -86,14 +123,17 @@ impl<'a> BlockSetting<'a> {
             .last();
         match last_plain_attribute {
             Some(previous) => previous.edit().insert_after(attribute),
-            None => append_to_block(self.parent, &attribute, Spacing::None),
+            None => append_to_body(self.parent, &attribute, Spacing::None),
         }
     }
 }
 
 /// Refuses if a block already has the setting `name`.
-pub(super) fn check_not_set(block: Node<'_>, name: &str) -> MigrationResult<()> {
-    match BlockSetting::new(block, name).items.first() {
+pub(super) fn check_not_set<'a>(
+    parent: impl Into<SettingParent<'a>>,
+    name: &str,
+) -> MigrationResult<()> {
+    match BlockSetting::new(parent, name).items.first() {
         Some(&item) => Err(MigrationError::for_item(item, ItemProblem::AlsoSet)),
         None => Ok(()),
     }

@@ -52,7 +52,7 @@ fn value_form(setting: &BlockSetting<'_>, member: &SchemaMember) -> MigrationRes
     }
 
     let old_attribute = items.iter().copied().find(|item| !item.is_block());
-    if let Some(attribute) = old_attribute.or(setting.parent.attribute(&member.name)) {
+    if let Some(attribute) = old_attribute.or(setting.parent.items().attribute(&member.name)) {
         return Err(MigrationError::for_item(attribute, ItemProblem::AlsoSetAsAttribute));
     }
 

@@ -14,6 +14,7 @@
 // | `options` | Holds the options of a whole run |
 // | `threads` | Does work in parallel, and counts the progress |
 // | `pinned` | Recognizes the schemas that must not change, because a checksum pins them |
+// | `schema_users` | Finds the files that a schema may apply to |
 // | `analyzers` | Lists the languages, and picks the analyzer of a file |
 // | `usage` | Says whether other code renders or embeds a file |
 // | `not_hcl` | Recognizes the files to skip, such as HCL 1, templates, and encrypted text (`source::decode` recognizes binary formats) |
@@ -69,6 +70,7 @@ mod repair;
 mod report;
 mod results;
 pub(crate) mod rootform;
+mod schema_users;
 pub(crate) mod schemas;
 mod secrets;
 mod settings;
@@ -250,19 +252,6 @@ impl Project {
         // A configuration can use the width of one that it extends.
         let paths = unused.iter().filter_map(|config| config.origin_of("fmt.line-width"));
         paths.filter(|path| !others.iter().any(|config| config.extended.contains(path))).collect()
-    }
-
-    /// Checks whether a configuration has an `attribute-order`, although nothing turns on the canonical form.
-    pub(crate) fn has_unused_attribute_order(&self) -> bool {
-        let configs = self.workspace.finder.loaded_configs();
-        configs.iter().any(|config| config.ordered_block_types().next().is_some())
-            && !self.may_be_canonical()
-    }
-
-    /// Checks whether the flag or any configuration turns on the canonical form.
-    pub(crate) fn may_be_canonical(&self) -> bool {
-        let configs = self.workspace.finder.loaded_configs();
-        self.scope.options.canonical || configs.iter().any(|config| config.enables_canonical())
     }
 
     /// Checks whether a changed `path` only makes sense from the root of the repository. Even in a subdirectory, Git

@@ -4,7 +4,7 @@ use super::discovery::discover::{self, FileEntry, LeavesOut, SearchBounds};
 use super::discovery::unrelated::{is_foreign_json, is_shell_settings};
 use super::discovery::{PathFilter, UncheckedReason, has_other_format};
 use super::file::CheckState;
-use super::formatter::file_formatter::style_of;
+use super::formatter::file_formatter::decided_style_of;
 use super::{Project, analyzers};
 use crate::config::Config;
 use crate::config::shown::ShownSetting;
@@ -40,7 +40,8 @@ impl Project {
         let levels = self.lint_levels(path, language, &config);
         let skipped = self.why_not_found(path).or_else(|| self.why_skipped(path));
 
-        let fmt = style_of(&self.workspace.key(path), &config, self.workspace.files()).shown();
+        let fmt =
+            decided_style_of(&self.workspace.key(path), &config, self.workspace.files()).shown();
         let terraform = match language {
             Language::Terraform | Language::Terragrunt => config.shown_terraform_settings(),
             _ => Vec::new(),

@@ -7,9 +7,10 @@
 //!
 //! A schema doesn't say what a reference means, so they are never renamed with the block.
 
+use super::validate::OWN_ATTRIBUTES;
 use crate::span::{Name, Span};
 use crate::syntax::document::json::string_values;
-use crate::syntax::document::{Document, PlainText, ValueTree};
+use crate::syntax::document::{Document, Node, PlainText, ValueTree};
 use crate::syntax::selections::{SelectionChain, selections};
 
 /// The names in a document that may be addresses of blocks.
@@ -25,7 +26,9 @@ impl BlockReferences {
 
         // JSON also spells an address without `${…}`, as in `"depends_on": ["listener.https"]`.
         if let Document::Json { text, value } = document {
+            let links = schema_links(document);
             let trees = string_values(text, value)
+                .filter(|string| !links.iter().any(|link| link.covers(string.span)))
                 .filter_map(|string| ValueTree::of_json_string(text, string));
             let addresses = trees.flat_map(|tree| selections(&tree));
             chains.extend(addresses.filter(|chain| !chain.steps.is_empty()));
@@ -51,4 +54,10 @@ impl BlockReferences {
         })?;
         Some(name.span)
     }
+}
+
+/// Returns the extents of the attributes that link a schema. A path like `server.schema.hcl` looks like an address.
+pub(crate) fn schema_links(document: Document<'_>) -> Vec<Span> {
+    let items = document.top_level().iter();
+    items.filter(|item| OWN_ATTRIBUTES.contains(&&*item.name())).map(Node::extent).collect()
 }

@@ -387,15 +387,23 @@ visit("plain HCL only gets a note if a schema is not linked", linkTo([{ name: "a
 
 const panel = (page) => page.getByRole("region", { name: "Canonical form" });
 
-visit("the panel shows the canonical form, and names the setting until Format applies it", linkTo([
-  { name: "service.hcl", text: readFileSync(new URL("samples/untidy/service.hcl", ROOT), "utf8") },
+visit("the panel names the setting that a file needs for the canonical form", linkTo([
+  { name: "main.tf", text: 'output "kind" {\n  value = true ? "http" : "grpc"\n}\n' },
   { name: "rf-lint.toml", text: "[fmt]\n" },
 ]), async (page) => {
   await expectStatus(page, "Checked 1 file");
-  assert.match(await panel(page).textContent(), /With canonical = true under \[fmt].*\+service "web" {.*\+ {2}kind = "http"/s);
+  assert.match(await panel(page).textContent(), /With canonical = true under \[fmt].*\+ {2}value = "http"/s);
   await page.getByRole("tab", { name: "rf-lint.toml" }).click();
   await typeAtEnd(page, "canonical = true");
-  await page.getByRole("tab", { name: "service.hcl" }).click();
+  await page.getByRole("tab", { name: "main.tf" }).click();
+  await panel(page).getByText(/^Format would change this/).waitFor();
+});
+
+visit("the panel shows the canonical form of plain HCL until Format applies it", linkTo([
+  { name: "service.hcl", text: readFileSync(new URL("samples/untidy/service.hcl", ROOT), "utf8") },
+]), async (page) => {
+  await expectStatus(page, "Checked 1 file");
+  assert.match(await panel(page).textContent(), /\+service "web" {.*\+ {2}kind = "http"/s);
   await panel(page).getByText(/^Format would change this/).waitFor();
   await button(page, "Format").click();
   await panel(page).getByText("Format would change nothing").waitFor();

@@ -45,7 +45,7 @@ const FMT_EXAMPLES: &str = "\
 Examples:
   rf fmt                           format all HCL files in this directory
   rf fmt --check                   list unformatted files, for CI
-  rf fmt --canonical               also unwrap, simplify, and sort
+  rf fmt --canonical               simplify and sort in every language
   rf fmt --diff modules/           show what would change
   rf fmt main.tf job.nomad         format two files
   rf fmt --stdin-filename x.tf -   format standard input
@@ -111,9 +111,9 @@ pub(super) enum Command {
     Check(CheckArgs),
     /// Format HCL files
     ///
-    /// By default, this matches `terraform fmt`, gives Rootform files their canonical form, and only
-    /// changes whitespace elsewhere. Pass --canonical to unwrap interpolations, write constant strings
-    /// as literals, and order attributes in every language.
+    /// Plain HCL, schemas, Bake, and Rootform get the canonical form, which unwraps interpolations, writes
+    /// constants as literals, and orders attributes. Terraform comes out as from `terraform fmt`, and other
+    /// languages only get their whitespace fixed, unless you pass --canonical.
     #[command(after_help = format!("{SKIP_COMMENT}\n\n{STATUSES}"))]
     #[command(after_long_help = format!("{FMT_EXAMPLES}\n\n{SKIP_COMMENT}\n\n{STATUSES}"))]
     #[command(visible_alias = "format")]
@@ -253,10 +253,11 @@ pub(super) enum Color {
 // The switch that `rf fmt` and `rf check` share.
 #[derive(Args, Debug)]
 pub(super) struct CanonicalFlag {
-    /// Unwrap `"${…}"`, write constant strings as literals, and order attributes in every language
+    /// Unwrap `"${…}"`, write constants as literals, and order attributes in every language
     ///
     /// `"${var.name}"` becomes `var.name`, `true ? "a" : "b"` becomes `"a"`, and attributes move above
-    /// nested blocks. To make this permanent, set `canonical = true` under `[fmt]` in rf-lint.toml.
+    /// nested blocks. Plain HCL, schemas, Bake, and Rootform get this form without the flag. To make it
+    /// permanent for the others, set `canonical = true` under `[fmt]` in rf-lint.toml.
     #[arg(long = "canonical", id = "canonical", help_heading = None)]
     pub(super) is_set: bool,
 }
@@ -284,7 +285,7 @@ pub(super) struct FmtArgs {
     #[command(flatten)]
     pub(super) canonical: CanonicalFlag,
 
-    /// With --canonical, order the attributes of plain HCL files as this schema declares them
+    /// Order the attributes of plain HCL files as this schema declares them
     ///
     /// By default, the schema comes from the configuration or the file itself.
     #[arg(long, value_name = "FILE")]

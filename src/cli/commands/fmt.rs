@@ -65,6 +65,9 @@ pub(crate) fn run(args: &FmtArgs, terraform: TerraformFlags) -> Status {
                 }
             }
             if on_change.action == FmtAction::Write && output.is_terminal() && !args.quiet {
+                if let Some(hint) = project.canonical_hint() {
+                    output.note(&hint.to_string());
+                }
                 output.print_sentence(&format!("reformatted {}", counted(changed.len(), "file")));
             }
             if project.problems().is_empty() { status } else { Status::Io }
@@ -104,7 +107,8 @@ pub(crate) fn run(args: &FmtArgs, terraform: TerraformFlags) -> Status {
 
 fn note_unused_schema(args: &FmtArgs, input: &CommandInput, output: &mut CommandOutput) {
     if args.schema.is_some() && input.project().is_some_and(|project| !project.may_be_canonical()) {
-        output.note("`--schema` has no effect without `--canonical`");
+        output
+            .note("`--schema` has no effect, because none of these files gets the canonical form");
     }
 }
 

@@ -98,13 +98,14 @@ pub(in crate::config) const FMT: &[Setting<FmtTable, FmtStyle>] = &[
     Setting {
         key: "canonical",
         schema: || {
-            boolean(
-                "In every language, unwrap `\"${…}\"`, write constant strings as literals, and put attributes in order.",
-                false,
+            described(
+                "Unwrap `\"${…}\"`, write constants as literals, and put attributes in order. If this is not set, \
+                 `rf` does so in plain HCL, schemas, and Bake files. Rootform gets its canonical form either way.",
+                json!({"type": "boolean"}),
             )
         },
         decode: |decoder, key, value, table| table.canonical = decoder.boolean(key, value),
-        show: Some(|style| style.canonical.to_string()),
+        show: Some(|style| style.is_canonical().to_string()),
     },
     Setting {
         key: "style",
@@ -132,9 +133,7 @@ pub(in crate::config) const FMT: &[Setting<FmtTable, FmtStyle>] = &[
     },
     Setting {
         key: "order",
-        schema: || {
-            boolean("In Rootform, and with `canonical`, put the items of a block in order.", true)
-        },
+        schema: || boolean("In the canonical form, put the items of a block in order.", true),
         decode: |decoder, key, value, table| table.order = decoder.boolean(key, value),
         show: Some(|style| style.order.to_string()),
     },
@@ -142,8 +141,8 @@ pub(in crate::config) const FMT: &[Setting<FmtTable, FmtStyle>] = &[
         key: "literals",
         schema: || {
             boolean(
-                "In Rootform, and with `canonical`, write constant strings as literals. In Rootform, this also turns \
-                 `2.0` into `2`.",
+                "In the canonical form, write constant strings as literals, and remove the parentheses around a \
+                 literal. In Rootform, this also turns `2.0` into `2`.",
                 true,
             )
         },
@@ -185,8 +184,8 @@ pub(in crate::config) const FMT: &[Setting<FmtTable, FmtStyle>] = &[
         key: "attribute-order",
         schema: || {
             described(
-                "With `canonical`, the order of the attributes in each block type. `\"*\"` stands for all other \
-                 attributes and the nested blocks.",
+                "In the canonical form, the order of the attributes in each block type. `\"*\"` stands for all \
+                 other attributes and the nested blocks.",
                 json!({"type": "object", "additionalProperties": {"type": "array", "items": {"type": "string"}, "uniqueItems": true}}),
             )
         },

@@ -2,6 +2,7 @@
 
 use super::Edit;
 use crate::diagnostic::RelatedFile;
+use crate::diagnostic::refusal::UnsafeReason;
 use crate::span::Span;
 use crate::suggest::did_you_mean;
 use crate::version::Version;
@@ -34,8 +35,8 @@ pub struct Fix {
     pub(crate) suggestion: Option<Box<str>>,
     /// The template whose text it edits. It's only known to be right if no other fix edits that text too.
     pub(crate) edited_template: Option<Span>,
-    /// Whether it would be safe if the module could not be for Terraform 0.11.
-    pub(crate) is_unsafe_for_old_terraform: bool,
+    /// Why it's unsafe, if the same fix is safe elsewhere.
+    pub(crate) why_unsafe: Option<Arc<UnsafeReason>>,
 }
 
 /// What a fix is for, which decides when it's applied.
@@ -44,6 +45,8 @@ pub(crate) enum FixPurpose {
     Correction,
     /// It adds a definition that the fixes in other files would add again, so a round applies only one to each unit.
     Definition,
+    /// It gives an item the name in its schema's `replaced_by`, which is only safe if no value has the old name.
+    DeclaredRename,
     /// It repairs a syntax error. `--fix` applies it together with all other repairs of the file.
     Repair,
     /// It rewrites an early form of the language, so `rf migrate` applies it whatever its lint is.
@@ -83,7 +86,7 @@ impl Fix {
             purpose: FixPurpose::Correction,
             suggestion: None,
             edited_template: None,
-            is_unsafe_for_old_terraform: false,
+            why_unsafe: None,
         }
     }
 
@@ -168,9 +171,11 @@ impl Fix {
         }
     }
 
-    /// Makes it unsafe, since Terraform 0.11 may have to read its result.
-    pub(crate) fn mark_unsafe_for_old_terraform(&mut self) {
-        self.is_unsafe_for_old_terraform |= self.safety == Safety::Safe;
-        self.safety = Safety::Unsafe;
+    /// Makes it unsafe for this `reason`, unless it's unsafe already.
+    pub(crate) fn mark_unsafe(&mut self, reason: UnsafeReason) {
+        if self.safety == Safety::Safe {
+            self.safety = Safety::Unsafe;
+            self.why_unsafe = Some(Arc::new(reason));
+        }
     }
 }

@@ -5,8 +5,6 @@ use crate::diagnostic::refusal::Refusal;
 use crate::text::on_one_line;
 use std::sync::Arc;
 
-const OLD_TERRAFORM_NOTE: &str = "unsafe because this module might still run on Terraform 0.11: a variable has a `type` in quotes";
-
 /// The reason why a diagnostic has no fix.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(super) enum Remedy {
@@ -94,7 +92,7 @@ impl Diagnostic {
     /// Returns the note that says why the fix is missing or unsafe, if there is a reason to name.
     pub fn fix_note(&self) -> Option<String> {
         match &self.fix {
-            Some(fix) => fix.is_unsafe_for_old_terraform.then(|| OLD_TERRAFORM_NOTE.to_owned()),
+            Some(fix) => Some(on_one_line(format!("unsafe because {}", fix.why_unsafe.as_ref()?))),
             None => self.missing_fix_note(),
         }
     }

@@ -33,3 +33,26 @@ impl FixHazard {
         }
     }
 }
+
+/// What keeps a fix from being safe in this place. The sentence follows "unsafe because" in a note.
+#[derive(Clone, PartialEq, Eq, Debug, Error)]
+pub(crate) enum UnsafeReason {
+    #[error("this module might still run on Terraform 0.11: a variable has a `type` in quotes")]
+    OldTerraform,
+    #[error("the schema only names the replacement in a message, and not with `replaced_by`")]
+    GuessedReplacement,
+    #[error("`{name}` has another type")]
+    OtherType { name: String },
+    #[error("`{name}` has other labels")]
+    OtherLabels { name: String },
+    #[error("a sensitive value would no longer be `sensitive` in `{name}`")]
+    NotSensitive { name: String },
+    #[error("`{name}` might use a different unit")]
+    DifferentUnit { name: String },
+    #[error("`{name}` might mean the opposite")]
+    Opposite { name: String },
+    #[error("`{name}` also replaces `{other}`, which is set too")]
+    SharedReplacement { name: String, other: String },
+    #[error("the value at `{path}:{line}` might refer to `{name}`")]
+    Mentioned { name: String, path: String, line: u32 },
+}

@@ -7,7 +7,7 @@ mod hazard;
 mod housekeeping;
 mod migration;
 
-pub(crate) use hazard::FixHazard;
+pub(crate) use hazard::{FixHazard, UnsafeReason};
 pub(crate) use housekeeping::{
     PublicationSign, RemovalRefusal, TypeRefusal, VariableSetter, VersionRefusal,
 };

@@ -1,13 +1,17 @@
-//! The labels and values that the setting `canonical` rewrites in every language other than Rootform.
+//! The labels and values that the canonical form rewrites in every language other than Rootform.
 //!
 //! ```hcl
 //! service web {                   # service "web" {
 //!   kind = true ? "http" : "grpc" #   kind = "http"
 //!   tags = ["${local.team}"]      #   tags = [local.team]
+//!   port = (8080)                 #   port = 8080
 //! }
 //! ```
 
 use super::label;
+use super::literals::{
+    fold_strings, may_have_parenthesized_literal, may_have_string_in_template, remove_parentheses,
+};
 use super::meaning::{Equivalence, ParsedValue};
 use super::passes::{may_have_wrapper, write_as_literal};
 use super::suppressed::SuppressedValues;
@@ -58,7 +62,11 @@ impl ValuePasses<'_> {
         let tokens = doc.value(attribute);
         let tries_literal = self.writes_literals && may_become_literal(doc.text, tokens);
         let tries_wrappers = may_have_wrapper(tokens);
-        if !(tries_literal || tries_wrappers) || self.suppressed.contains(doc, attribute) {
+        let tries_parentheses = self.writes_literals && may_have_parenthesized_literal(tokens);
+        let tries_folding = self.writes_literals && may_have_string_in_template(tokens);
+        if !(tries_literal || tries_wrappers || tries_parentheses || tries_folding)
+            || self.suppressed.contains(doc, attribute)
+        {
             return;
         }
 
@@ -70,12 +78,19 @@ impl ValuePasses<'_> {
         };
         let earlier_edits = edits.len();
 
+        // Only one pass edits the value in each step, so that their edits can't overlap.
         if tries_literal && !(tries_wrappers && self.wrappers.has_kept_wrapper(attribute)) {
             value(Equivalence::OfKind(&Value::Static)).rewrite(write_constant, edits);
         }
         if tries_wrappers && edits.len() == earlier_edits {
             let unwrap = |_: &ParsedValue, edits: &mut _| self.wrappers.run(attribute, edits);
             value(Equivalence::ApartFromWrappers).rewrite(unwrap, edits);
+        }
+        if tries_parentheses && edits.len() == earlier_edits {
+            value(Equivalence::ApartFromWrappers).rewrite(remove_parentheses, edits);
+        }
+        if tries_folding && edits.len() == earlier_edits && !self.wrappers.is_for_hcl1() {
+            value(Equivalence::ApartFromFolding).rewrite(fold_strings, edits);
         }
     }
 }

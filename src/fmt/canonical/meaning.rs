@@ -8,6 +8,9 @@ use crate::semantic::eval::static_string;
 use crate::syntax::fingerprint::Fingerprint;
 use crate::syntax::parse::{expression, unwrapped};
 use hcl_edit::expr::Expression;
+use hcl_edit::template::{Element, StringTemplate, Template};
+use hcl_edit::visit_mut::{VisitMut, visit_expr_mut, visit_template_mut};
+use std::mem;
 
 /// The part of a value that formatting must not change.
 #[derive(PartialEq, Eq, Debug)]
@@ -34,6 +37,8 @@ pub(super) enum Equivalence<'a> {
     OfKind(&'a Value),
     /// Both are the same expression, apart from wrappers and redundant parentheses at any depth.
     ApartFromWrappers,
+    /// Like `ApartFromWrappers`, once each constant string in a template counts as a part of its text.
+    ApartFromFolding,
 }
 
 impl Equivalence<'_> {
@@ -47,7 +52,54 @@ impl Equivalence<'_> {
                     Fingerprint::of(&rewritten) == Fingerprint::of(&original.expr)
                 })
             }
+            Self::ApartFromFolding => expression(&parenthesized(rewritten))
+                .is_some_and(|rewritten| folded(rewritten) == folded(original.expr.clone())),
         }
+    }
+}
+
+fn folded(mut expr: Expression) -> Fingerprint {
+    ConstantJoiner.visit_expr_mut(&mut expr);
+    Fingerprint::of(&expr)
+}
+
+/// Joins the decoded constants in each quoted template. The formatter joins their source instead, so a comparison shows
+/// if that has formed or broken an escape.
+struct ConstantJoiner;
+
+impl VisitMut for ConstantJoiner {
+    fn visit_expr_mut(&mut self, node: &mut Expression) {
+        visit_expr_mut(self, node);
+        let Expression::StringTemplate(template) = node else { return };
+
+        if let Some(Element::Literal(text)) = template.as_single_element() {
+            *node = text.value().clone().into();
+        }
+    }
+
+    fn visit_string_template_mut(&mut self, node: &mut StringTemplate) {
+        self.visit_template_mut(node);
+    }
+
+    fn visit_template_mut(&mut self, node: &mut Template) {
+        visit_template_mut(self, node);
+
+        let mut joined = Template::new();
+        let mut text = String::new();
+        for element in mem::take(node) {
+            match &element {
+                Element::Literal(literal) => text += literal.value(),
+                Element::Interpolation(part) if let Some(string) = part.expr.as_str() => {
+                    text += string
+                }
+                _ => {
+                    joined.push(mem::take(&mut text));
+                    joined.push(element);
+                }
+            }
+        }
+        joined.push(text);
+        *node = joined;
     }
 }
 

@@ -1,7 +1,7 @@
 //! The canonical form, and the [`Options`] that choose its parts.
 
 // `rootform` and `terraform` have the forms that those languages always get, and `general` has
-// what the setting `canonical` adds outside Rootform. `json` applies Rootform's form to its JSON syntax.
+// the canonical form outside Rootform. `json` applies Rootform's form to its JSON syntax.
 //
 // Passes (`passes`) change values, based on trees from hcl-edit. A pass adds edits for spans, and
 // everything else stays unchanged. `value` runs passes on a value and drops their edits if they
@@ -20,6 +20,7 @@ pub(super) mod general;
 pub(super) mod json;
 mod label;
 pub(super) mod length;
+mod literals;
 mod meaning;
 pub(super) mod order;
 mod passes;
@@ -60,7 +61,7 @@ impl Options {
     pub(crate) fn style(self) -> FmtStyle {
         let Self { order, literals, blank_lines } = self;
         let blank_lines = if blank_lines { BlankLines::Everywhere } else { BlankLines::Nowhere };
-        let mut style = FmtStyle::default();
+        let mut style = FmtStyle::default().with_canonical(false);
         (style.order, style.literals, style.blank_lines) = (order, literals, blank_lines);
         style
     }

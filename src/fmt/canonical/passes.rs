@@ -79,7 +79,7 @@ pub(super) fn write_as_literal(
 }
 
 /// Deletes `span` except for `kept`.
-fn delete_around(span: Span, kept: Span, edits: &mut Vec<Edit>) {
+pub(super) fn delete_around(span: Span, kept: Span, edits: &mut Vec<Edit>) {
     let before = Span { start: span.start, end: kept.start };
     let after = Span { start: kept.end, end: span.end };
     edits.extend([before, after].into_iter().filter(|part| !part.is_empty()).map(Edit::delete));

@@ -12,19 +12,20 @@
 
 use crate::diagnostic::refusal::FixHazard;
 use crate::fmt::document::TokenDocument;
-use crate::fmt::plan::{FileSchema, FormatContext, VariableFile};
+use crate::fmt::plan::{FileSchema, FormatContext, HclVersion, VariableFile};
 use crate::semantic::eval::static_string;
 use crate::source::file_types::{Form, Language};
 use crate::span::{Name, Span};
 use crate::syntax::document::{Document, ValueTree};
 use crate::syntax::hcl1;
-use crate::syntax::literal::{bare, group, is_trivia, span_of};
+use crate::syntax::literal::{bare, group, is_literal, is_single_digit, is_trivia, span_of};
 use crate::syntax::outline::Outline;
 use crate::syntax::reach::visit_parts;
 use crate::syntax::selections::selections;
 use crate::syntax::token::{Token, TokenKind};
 use crate::syntax::unwrap::{
-    EVALUATED_ROOTS, RUNTIME_ROOTS, Wrapper, WrapperRole, is_evidently_hcl2, wrapped_words,
+    EVALUATED_ROOTS, RUNTIME_ROOTS, Wrapper, WrapperRole, find_wrappers, is_evidently_hcl2,
+    wrapped_words,
 };
 use foldhash::{HashMap, HashSet};
 use std::cell::{OnceCell, RefCell};
@@ -42,6 +43,8 @@ pub(crate) enum WrapperRules {
     Nomad,
     /// A `*.tfvars` or `*.pkrvars.hcl` file, which can't have references.
     VariableFile,
+    /// A program that reads HCL 1, although the text may only be a part of the file that shows it.
+    Hcl1,
     /// Another program that reads HCL 2.
     Hcl2,
     /// Any program, so only the file itself can show that it's HCL 2.
@@ -60,7 +63,9 @@ impl WrapperRules {
             Language::Terragrunt => Self::Terragrunt,
             Language::Packer => Self::Packer,
             Language::Bake => Self::Bake,
+            _ if context.hcl_version == Some(HclVersion::One) => Self::Hcl1,
             Language::Nomad => Self::Nomad,
+            _ if context.hcl_version == Some(HclVersion::Two) => Self::Hcl2,
             _ if has_schema || kind.language == Language::Schema => Self::Hcl2,
             _ if context.file_type.is_terraform_stack() => Self::Hcl2,
             _ => Self::Unknown,
@@ -162,10 +167,26 @@ impl<'a> WrapperAnalysis<'a> {
         })
     }
 
+    /// Checks for a wrapper that only stays because the file has the signature of a program that reads HCL 1.
+    pub(crate) fn keeps_wrapper_for_hcl1(&self) -> bool {
+        let TokenDocument { text, tokens, outline, .. } = self.doc;
+        let starts = Document::Native { text, tokens, outline }.words(TokenKind::OpenInterpolation);
+        find_wrappers(text, tokens, starts).any(|wrapper| {
+            self.is_for_hcl1()
+                && self.rules.covers(self.role(&wrapper))
+                && self.is_evaluated(&wrapper)
+        })
+    }
+
     /// Checks whether the file has the signature of a program that reads HCL 1, where `${…}` is plain text.
     pub(super) fn is_for_hcl1(&self) -> bool {
-        matches!(self.rules, WrapperRules::Unknown | WrapperRules::Hcl2 | WrapperRules::Nomad)
-            && *self.is_for_hcl1.get_or_init(|| hcl1::is_for_known_program(self.doc.text))
+        match self.rules {
+            WrapperRules::Hcl1 => true,
+            WrapperRules::Unknown | WrapperRules::Hcl2 | WrapperRules::Nomad => {
+                *self.is_for_hcl1.get_or_init(|| hcl1::is_for_known_program(self.doc.text))
+            }
+            _ => false,
+        }
     }
 
     /// Checks whether HCL 2 evaluates a wrapper, and no other program fills it in.
@@ -185,6 +206,12 @@ impl<'a> WrapperAnalysis<'a> {
             // Fast path: only a bare name needs the tree.
             WrapperRules::Terraform | WrapperRules::Terragrunt | WrapperRules::Packer
                 if expression.len() > 1 =>
+            {
+                return true;
+            }
+            // No program fills in a literal, except that `${1}` is usually a regex group or a shell argument.
+            _ if is_literal(self.doc.text, expression)
+                && !is_single_digit(&self.doc.text[span_of(expression).range()]) =>
             {
                 return true;
             }
@@ -222,6 +249,7 @@ impl<'a> WrapperAnalysis<'a> {
             | WrapperRules::TerraformExcerpt
             | WrapperRules::Terragrunt
             | WrapperRules::Packer => true,
+            WrapperRules::Hcl1 => false,
             WrapperRules::Bake | WrapperRules::Hcl2 => !has_runtime_name,
             WrapperRules::Unknown => !has_runtime_name && is_hcl2(),
             WrapperRules::VariableFile => names.is_empty(),

@@ -32,6 +32,10 @@ impl<'a> WrapperPass<'a> {
             .any(|wrapper| self.is_ignored(&wrapper) || self.analysis.is_for_hcl1())
     }
 
+    pub(super) fn is_for_hcl1(&self) -> bool {
+        self.analysis.is_for_hcl1()
+    }
+
     fn is_ignored(&self, wrapper: &Wrapper<'_>) -> bool {
         self.ignored.get_or_init(|| IgnoredWrappers::find(self.doc)).contains(wrapper)
     }

@@ -1866,8 +1866,9 @@ body {
               block_header "scaling" {
                 description = "Policy for scaling `cpu` or `mem`."
                 label_names = ["resource"]
+                ref         = block_header.scaling
+
                 label "resource" { enum = ["cpu", "mem"] }
-                ref = block_header.scaling
               }
               block_header "lifecycle" {
                 description = "When the task runs, relative to the main tasks."

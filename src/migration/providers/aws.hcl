@@ -416,12 +416,13 @@ release "4.0.0" {
     to      = "aws_subnets"
     derived = ["id"]
     help    = "replace `vpc_id` with a `filter` named `vpc-id`; `ids` is now a list, so `for_each` needs `toset`"
+
+    example = "vpc_id = \"example\""
+
     item "vpc_id" {
       to      = "filter"
       content = ["name = \"vpc-id\"", "values = [old]"]
     }
-
-    example = "vpc_id = \"example\""
   }
 }
 
@@ -606,10 +607,11 @@ release "5.0.0" {
       "bucket_arn", "cloudwatch_logging_options", "compression_format", "error_output_prefix", "kms_key_arn", "prefix",
       "role_arn",
     ]
-    item "buffer_size" { to = "buffering_size" }
-    item "buffer_interval" { to = "buffering_interval" }
 
     resource_example = "destination = \"elasticsearch\"\nelasticsearch_configuration {}"
+
+    item "buffer_size" { to = "buffering_size" }
+    item "buffer_interval" { to = "buffering_interval" }
   }
 
   migration "firehose-http-endpoint" {
@@ -621,10 +623,11 @@ release "5.0.0" {
       "bucket_arn", "cloudwatch_logging_options", "compression_format", "error_output_prefix", "kms_key_arn", "prefix",
       "role_arn",
     ]
-    item "buffer_size" { to = "buffering_size" }
-    item "buffer_interval" { to = "buffering_interval" }
 
     resource_example = "destination = \"http_endpoint\"\nhttp_endpoint_configuration {}"
+
+    item "buffer_size" { to = "buffering_size" }
+    item "buffer_interval" { to = "buffering_interval" }
   }
 
   migration "firehose-opensearch" {
@@ -636,10 +639,11 @@ release "5.0.0" {
       "bucket_arn", "cloudwatch_logging_options", "compression_format", "error_output_prefix", "kms_key_arn", "prefix",
       "role_arn",
     ]
-    item "buffer_size" { to = "buffering_size" }
-    item "buffer_interval" { to = "buffering_interval" }
 
     resource_example = "destination = \"opensearch\"\nopensearch_configuration {}"
+
+    item "buffer_size" { to = "buffering_size" }
+    item "buffer_interval" { to = "buffering_interval" }
   }
 
   migration "firehose-redshift" {
@@ -651,10 +655,11 @@ release "5.0.0" {
       "bucket_arn", "cloudwatch_logging_options", "compression_format", "error_output_prefix", "kms_key_arn", "prefix",
       "role_arn",
     ]
-    item "buffer_size" { to = "buffering_size" }
-    item "buffer_interval" { to = "buffering_interval" }
 
     resource_example = "destination = \"redshift\"\nredshift_configuration {}"
+
+    item "buffer_size" { to = "buffering_size" }
+    item "buffer_interval" { to = "buffering_interval" }
   }
 
   migration "firehose-splunk" {
@@ -666,10 +671,11 @@ release "5.0.0" {
       "bucket_arn", "cloudwatch_logging_options", "compression_format", "error_output_prefix", "kms_key_arn", "prefix",
       "role_arn",
     ]
-    item "buffer_size" { to = "buffering_size" }
-    item "buffer_interval" { to = "buffering_interval" }
 
     resource_example = "destination = \"splunk\"\nsplunk_configuration {}"
+
+    item "buffer_size" { to = "buffering_size" }
+    item "buffer_interval" { to = "buffering_interval" }
   }
 
   migration "firehose-s3" {
@@ -751,13 +757,14 @@ release "5.0.0" {
     blocks = ["resource.aws_cloudwatch_metric_alarm", "resource.aws_cloudwatch_metric_alarm.*.metric_query.metric"]
     from   = "dimensions"
     where  = contains(keys(self.dimensions), "DBInstanceIdentifier") && length(self.dimensions) == 1
+
+    example = "dimensions = { DBInstanceIdentifier = aws_db_instance.other.id }"
+
     reference {
       types = ["aws_db_instance"]
       from  = "id"
       to    = "identifier"
     }
-
-    example = "dimensions = { DBInstanceIdentifier = aws_db_instance.other.id }"
   }
 
   migration "task-tags" {
@@ -1260,13 +1267,14 @@ release "6.46.0" {
     from   = "log_group_name"
     to     = "log_destination"
     help   = "the value must be the log group's ARN, and older releases replace the flow log"
+
+    resource_example = "vpc_id = \"vpc-01234567\""
+
     reference {
       types = ["aws_cloudwatch_log_group"]
       from  = "name"
       to    = "arn"
     }
-
-    resource_example = "vpc_id = \"vpc-01234567\""
   }
 
   migration "offering-id" {

@@ -243,13 +243,14 @@ release "4.0.0" {
     from   = "log"
     to     = null
     keep   = ["category", "category_group", "retention_policy"]
+
+    resource_example = "log_analytics_workspace_id = var.text\nenabled_log { category = \"a\" }"
+
     item "enabled" {
       required = true
       only     = [false]
       to       = null
     }
-
-    resource_example = "log_analytics_workspace_id = var.text\nenabled_log { category = \"a\" }"
   }
 
   migration "disabled-retention" {
@@ -558,10 +559,11 @@ release "4.0.0" {
     from = "gallery_applications"
     to   = "gallery_application"
     keep = ["order", "tag"]
-    item "package_reference_id" { to = "version_id" }
-    item "configuration_reference_blob_uri" { to = "configuration_blob_uri" }
 
     resource_example = "source_image_id = var.text"
+
+    item "package_reference_id" { to = "version_id" }
+    item "configuration_reference_blob_uri" { to = "configuration_blob_uri" }
   }
 
   migration "incident" {
@@ -1152,6 +1154,9 @@ release "4.12.0" {
     to     = "enabled_log"
     keep   = ["category"]
     help   = "replace each enabled `log` block with an `enabled_log` block, and remove the disabled ones"
+
+    resource_example = "log_analytics_workspace_id = var.text"
+
     item "enabled" {
       only = [true]
       to   = null
@@ -1167,8 +1172,6 @@ release "4.12.0" {
         to   = null
       }
     }
-
-    resource_example = "log_analytics_workspace_id = var.text"
   }
 }
 
@@ -2104,20 +2107,25 @@ release "5.0.0" {
     to     = null
     keep   = ["category", "retention_policy"]
     help   = "add an `enabled_metric` block for each enabled category, and drop `retention_policy`"
+
+    example = "metric {\ncategory = \"AllMetrics\"\nenabled = false\n}"
+
     item "enabled" {
       required = true
       only     = [false]
     }
-
-    example = "metric {\ncategory = \"AllMetrics\"\nenabled = false\n}"
   }
 
   migration "queue-properties" {
-    blocks = ["resource.azurerm_storage_account"]
-    from   = "queue_properties"
-    to     = ""
-    keep   = ["cors_rule", "logging"]
-    help   = "remove any disabled metrics blocks, and remove `enabled` from the rest"
+    blocks    = ["resource.azurerm_storage_account"]
+    from      = "queue_properties"
+    to        = ""
+    keep      = ["cors_rule", "logging"]
+    help      = "remove any disabled metrics blocks, and remove `enabled` from the rest"
+    needs_any = ["cors_rule", "hour_metrics", "logging", "minute_metrics"]
+
+    example = "queue_properties {\nlogging {\nread = true\nwrite = true\ndelete = true\nversion = \"1.0\"\n}\n}"
+
     item "hour_metrics" {
       keep = ["include_apis", "retention_policy_days", "version"]
       item "enabled" {
@@ -2136,9 +2144,6 @@ release "5.0.0" {
       type = "azurerm_storage_account_queue_properties"
       link = "storage_account_id"
     }
-    needs_any = ["cors_rule", "hour_metrics", "logging", "minute_metrics"]
-
-    example = "queue_properties {\nlogging {\nread = true\nwrite = true\ndelete = true\nversion = \"1.0\"\n}\n}"
   }
 
   migration "probe-grace-period" {

@@ -72,7 +72,12 @@ impl<'a> MigrationFixer<'a> {
         let module = Some(self.context);
 
         if !condition_holds(resource_condition.as_ref(), target.block, definition, module)
-            || !condition_holds(condition.as_ref(), setting.parent, target.parent_member(), module)
+            || !condition_holds(
+                condition.as_ref(),
+                setting.parent.first_node(),
+                target.parent_member(),
+                module,
+            )
         {
             return Err(MigrationError::for_item(setting.items[0], ItemProblem::ConditionNotMet));
         }

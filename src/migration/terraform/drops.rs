@@ -27,7 +27,7 @@ impl<'a> MigrationFixer<'a> {
     ) -> MigrationResult<Vec<Edit>> {
         let mut arguments = Vec::new();
         for name in names {
-            let Some(argument) = setting.parent.attribute(name) else { continue };
+            let Some(argument) = setting.parent.items().attribute(name) else { continue };
 
             let is_implied = self.source_resources(setting.items[0]).is_some_and(|resources| {
                 resources.iter().all(|resource| self.is_implied_by(argument, resource))

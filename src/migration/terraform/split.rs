@@ -109,7 +109,7 @@ impl<'a> MigrationFixer<'a> {
         let insertion = previous.edit().insert_after(companion).or_unusual_form(block)?;
 
         let mut edits = EditsByFile::new();
-        let removals = remove_items(block, &moved.old_items).or_unusual_form(block)?;
+        let removals = remove_items(block.document(), &moved.old_items).or_unusual_form(block)?;
         self.add_edits(&mut edits, block.file, removals)?;
         self.add_edits(&mut edits, block.file, insertion)?;
 

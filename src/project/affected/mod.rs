@@ -12,12 +12,13 @@ use super::discovery::discover::Discovered;
 use super::discovery::error::Problem;
 use super::discovery::scope::Subdirectories;
 use super::file::{ChangeEffect, FileDiscovery, FilePurpose};
-use super::formatter::file_formatter::style_of;
+use super::formatter::file_formatter::decided_style_of;
 use super::graph::UnitGraph;
+use super::schema_users::{checked_files_below, with_subject};
 use crate::db::{Files, ParsedFile, parent};
 use crate::languages::interface::Analyzer;
 use crate::languages::terraform::example_calls::ExampleCalls;
-use crate::schema::find::{Subject, may_be_schema};
+use crate::schema::find::may_be_schema;
 use crate::source::file_types::{FileType, Semantics};
 use foldhash::HashSet;
 use settings::ChangedSettings;
@@ -61,7 +62,7 @@ impl FileDiscovery<'_> {
         for path in paths {
             let files = self.workspace.files();
             let is_reordered = schema_users.contains(path)
-                && style_of(path, &files.config(path), files).has_canonical_order();
+                && decided_style_of(path, &files.config(path), files).has_canonical_order();
             let effect =
                 if is_reordered { ChangeEffect::Reordered } else { ChangeEffect::Dependent };
             self.add_found(files.shown_with_dots(path), FilePurpose::Affected(effect));
@@ -220,19 +221,8 @@ fn users_of_schemas(changed: &[&Path], files: Files<'_>) -> HashSet<PathBuf> {
         schemas.iter().map(|schema| files.repository(parent(schema))).collect();
     let has_removed_schema = schemas.iter().any(|schema| files.text(schema).is_none());
 
-    // A glob can give a schema to a file with any name.
-    let is_checked = |path: &Path| {
-        let config = files.config(path);
-        FileType::recognize(path).is_some() || config.takes(config.for_globs(path))
-    };
-
-    let entries = repositories.iter().flat_map(|root| files.entries_below(root));
-    entries
-        .map(|(path, _)| path)
-        .filter(|path| {
-            is_checked(path) && uses_any_schema(path, &schemas, has_removed_schema, files)
-        })
-        .collect()
+    let paths = repositories.iter().flat_map(|root| checked_files_below(root, files));
+    paths.filter(|path| uses_any_schema(path, &schemas, has_removed_schema, files)).collect()
 }
 
 /// Checks whether the file at `path` is validated against one of the `schemas`. If one of them was removed, any
@@ -244,14 +234,8 @@ fn uses_any_schema(
     files: Files<'_>,
 ) -> bool {
     let file = files.get::<ParsedFile>(path);
-    let config = files.config(path);
-    let subject = Subject {
-        schemas: files.schemas(),
-        path: files.shown(path),
-        file_type: file.file_type,
-        config: &config,
-    };
-    file.valid_document().is_some_and(|document| {
+    let Some(document) = file.valid_document() else { return false };
+    with_subject(path, &file, files, |subject| {
         // The path of a missing file still has its `..`.
         subject.schema_files(document).iter().any(|used| schemas.contains(&*files.absolute(used)))
             || (has_removed_schema && subject.has_unresolved_import(document))

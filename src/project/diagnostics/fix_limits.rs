@@ -1,9 +1,10 @@
 //! Withholds the fixes that may do harm in a file, or that would change a file which the run must not write.
 
 use super::renamed_blocks::why_not_renamed;
+use super::renamed_items::check_mentions;
 use crate::db::ParsedFile;
 use crate::db::parent;
-use crate::diagnostic::refusal::Refusal;
+use crate::diagnostic::refusal::{Refusal, UnsafeReason};
 use crate::diagnostic::{Assumptions, Diagnostic};
 use crate::messages::{invalid_source, unknown_argument, unknown_attribute, unknown_symbol};
 use crate::project::Project;
@@ -28,7 +29,7 @@ impl ProjectFile {
     ) {
         let Some(fix) = &mut diagnostic.fix else { return };
         if checked.fix_hazards.may_be_for_old_terraform {
-            fix.mark_unsafe_for_old_terraform();
+            fix.mark_unsafe(UnsafeReason::OldTerraform);
         }
 
         // A quiet refusal keeps the title of the fix as the help, which needs no further explanation.
@@ -43,6 +44,8 @@ impl ProjectFile {
             why_not_writable().or_else(|| self.why_not_fixed(diagnostic, checked, project))
         {
             diagnostic.withhold_fix(refusal);
+        } else {
+            check_mentions(diagnostic, &self.key, text, project.workspace.files());
         }
     }
 

@@ -11,6 +11,7 @@ mod missing_schemas;
 mod of_file;
 mod omissions;
 mod renamed_blocks;
+mod renamed_items;
 mod skipped;
 mod string_texts;
 pub(super) mod superseded;

@@ -6,7 +6,7 @@ use crate::db::{RequestedFile, Workspace};
 use crate::project::discovery::discover::FileEntry;
 use crate::project::discovery::error::Problem;
 use crate::project::discovery::hidden::HiddenDirectory;
-use crate::project::formatter::file_formatter::{has_canonical_flag, style_of};
+use crate::project::formatter::file_formatter::{style_of, with_flag};
 use crate::source::path::SharedPath;
 use foldhash::HashMap;
 use std::collections::hash_map::Entry;
@@ -97,7 +97,7 @@ impl FileList {
         }
 
         let style = if entry.config.is_default() {
-            FmtStyle::default().with_canonical(has_canonical_flag(workspace.files()))
+            with_flag(FmtStyle::default(), workspace.files())
         } else {
             style_of(&key, &workspace.finder.for_file(&entry.path), workspace.files())
         };

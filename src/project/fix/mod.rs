@@ -23,7 +23,7 @@ use crate::languages::interface::CountsErrors;
 use crate::languages::terraform::upgrade::is_about_upgrade;
 use crate::messages::{invalid_version, legacy_syntax};
 use crate::source::atomic_write::ReplaceError;
-use crate::source::file_types::{FileType, Form};
+use crate::source::file_types::Form;
 use crate::source::text::strip_bom;
 use fixer::ProjectFixer;
 use std::collections::{BTreeMap, BTreeSet};
@@ -150,7 +150,7 @@ pub(super) fn format_fixed(
     formatting: FixFormatting<'_>,
     fixed: String,
 ) -> String {
-    let styles = styles_to_keep(formatter.file_type, formatter.style.clone());
+    let styles = styles_to_keep(formatter);
 
     // Fast path: most fixes leave a formatted file formatted. In any other file, this check stops early.
     if let (FixFormatting::IfFormatted { .. }, Some(style)) = (formatting, styles.last())
@@ -174,11 +174,12 @@ pub(super) fn format_fixed(
 }
 
 /// Returns the styles that a file keeps through a fix if it had them before. Each includes the one before it.
-fn styles_to_keep(file_type: FileType, style: FmtStyle) -> Vec<FmtStyle> {
-    let is_rootform = file_type.kind.form == Form::Rootform;
+fn styles_to_keep(formatter: FileFormatter<'_>) -> Vec<FmtStyle> {
+    let style = formatter.style.clone();
+    let is_rootform = formatter.file_type.kind.form == Form::Rootform;
 
     // A file that isn't in the canonical form yet should still pass `terraform fmt -check`.
-    if !is_rootform && style.canonical {
+    if !is_rootform && formatter.may_be_canonical() {
         return vec![style.clone().with_canonical(false), style];
     }
     if !is_rootform || style.blank_lines != BlankLines::InSortedBlocks {

@@ -25,6 +25,13 @@ pub(crate) enum IneffectiveOrder {
 }
 
 impl Project {
+    /// Checks whether a configuration has an `attribute-order`, although no file can get the canonical form.
+    pub(crate) fn has_unused_attribute_order(&self) -> bool {
+        let configs = self.workspace.finder.loaded_configs();
+        configs.iter().any(|config| config.ordered_block_types().next().is_some())
+            && !self.may_be_canonical()
+    }
+
     /// Returns the entries of `[fmt.attribute-order]` that the requested files show to be mistakes.
     pub(crate) fn ineffective_orders(&self) -> Vec<IneffectiveOrder> {
         let configs = self.workspace.finder.loaded_configs();
@@ -62,7 +69,8 @@ impl Project {
                 .documents
                 .read_regular(&file.entry.path, String::new(), file.entry.config.max_size())
                 .ok()?;
-            Some(BlockTypes::of(&source.text, file.entry.file_type, &file.style))
+            let style = self.formatter(file).decided_style();
+            Some(BlockTypes::of(&source.text, file.entry.file_type, &style))
         });
 
         let mut types = BlockTypes::default();

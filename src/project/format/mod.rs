@@ -1,6 +1,7 @@
 //! Formatting the files of a project.
 
 mod attribute_order;
+mod canonical;
 mod text;
 
 use super::formatter::file_formatter::{CanonicalExemption, FileFormatter};

@@ -2,22 +2,38 @@
 
 use crate::config::{Config, FmtStyle};
 use crate::db::{Files, ParsedFile, Storage};
-use crate::fmt::{FileSchema, FormatContext, Formatted, Formatter, VariableFile, WrapperRules};
+use crate::fmt::{
+    FileSchema, FormatContext, Formatted, Formatter, HclVersion, VariableFile, WrapperRules,
+};
+use crate::lint::custom::lint_file_grammar;
 use crate::project::Overrides;
 use crate::project::analyzers::linted_type;
 use crate::project::not_hcl::needs_its_quotes;
-use crate::schema::find::{SchemaFailure, Subject, UsableSchema};
-use crate::source::file_types::{FileType, has_variable_file_name};
+use crate::project::schema_users::with_subject;
+use crate::schema::find::{SchemaFailure, UsableSchema};
+use crate::source::file_types::{FileType, Language, has_name_of_tool, has_variable_file_name};
+use crate::syntax::hcl1;
 use std::path::Path;
 
-/// Returns the formatter's settings for the file at the absolute `path`. `--canonical` wins over the configuration.
+/// Returns the formatter's settings for the file at the absolute `path`.
 pub(in crate::project) fn style_of(path: &Path, config: &Config, files: Files<'_>) -> FmtStyle {
-    let style = config.style_for(path);
-    if has_canonical_flag(files) { style.with_canonical(true) } else { style }
+    with_flag(config.style_for(path), files)
 }
 
-pub(in crate::project) fn has_canonical_flag(files: Files<'_>) -> bool {
-    files.option::<Overrides>().is_some_and(|options| options.canonical)
+/// Like [`style_of`], with the default of `canonical` [filled in](FileFormatter::decided_style).
+pub(in crate::project) fn decided_style_of(
+    path: &Path,
+    config: &Config,
+    files: Files<'_>,
+) -> FmtStyle {
+    let style = &style_of(path, config, files);
+    FileFormatter { path, file_type: FileType::of(path), style, files }.decided_style()
+}
+
+/// Applies `--canonical`, which wins over the configuration.
+pub(in crate::project) fn with_flag(style: FmtStyle, files: Files<'_>) -> FmtStyle {
+    let has_flag = files.option::<Overrides>().is_some_and(|options| options.canonical);
+    if has_flag { style.with_canonical(true) } else { style }
 }
 
 /// Returns what the name of the file at `path` says about its being a variable file.
@@ -37,6 +53,8 @@ pub(in crate::project) enum CanonicalExemption {
     Generated,
     /// The form could break it.
     NeedsItsQuotes,
+    /// It would only get the form by default, but turns out to be for Terragrunt or for a program that reads HCL 1.
+    OtherTool,
 }
 
 /// A file with its settings. Every command formats through it, so that they all agree.
@@ -70,8 +88,13 @@ impl<'a> FileFormatter<'a> {
     /// Formats a `text` with some of the file's top-level items.
     pub(in crate::project) fn format_excerpt(self, text: &str) -> Formatted {
         let mut formatter = Formatter::default();
+        let signature = self.has_hcl1_signature().then_some(HclVersion::One);
         self.format_with(|context| {
-            formatter.format_in_context(text, &FormatContext { is_excerpt: true, ..context })
+            let hcl_version = context.hcl_version.or(signature);
+            formatter.format_in_context(
+                text,
+                &FormatContext { is_excerpt: true, hcl_version, ..context },
+            )
         })
     }
 
@@ -88,29 +111,93 @@ impl<'a> FileFormatter<'a> {
         self,
         mut format: impl FnMut(FormatContext<'_>) -> Formatted,
     ) -> (Formatted, Option<CanonicalExemption>) {
-        let by_name = self.context_by_name();
+        let Some(file_type) = self.type_for_canonical_form() else {
+            return (format(self.context_by_name()), None);
+        };
 
-        // Only the canonical form depends on more than the file's name.
-        if !self.style.canonical {
-            return (format(by_name), None);
+        let style = &self.style.clone().with_canonical(true);
+        let result = FileFormatter { style, ..self }.with_canonical_context(file_type, &mut format);
+        if !matches!(result, Formatted::Changed(_) | Formatted::Rejected(_)) {
+            return (result, None);
         }
 
-        let result = self.with_canonical_context(&mut format);
+        let style = &self.style.clone().with_canonical(false);
+        let plain = format(FormatContext { style, ..self.context_by_name() });
 
-        // This may search the repository, so it's only asked of files that would change.
-        let is_changed = matches!(result, Formatted::Changed(_) | Formatted::Rejected(_));
-        if is_changed && let Some(exemption) = self.canonical_exemption() {
-            let style = self.style.clone().with_canonical(false);
-            let plain = format(FormatContext { style: &style, ..by_name });
-            let makes_difference = plain != result;
-            return (plain, makes_difference.then_some(exemption));
+        // This may search the repository, so it's only asked where the form makes a difference.
+        if plain != result
+            && let Some(exemption) = self.canonical_exemption()
+        {
+            return (plain, Some(exemption));
         }
         (result, None)
     }
 
+    /// Returns the settings with the default of `canonical` filled in. That may search the repository.
+    pub(in crate::project) fn decided_style(self) -> FmtStyle {
+        let is_canonical = self
+            .style
+            .canonical
+            .unwrap_or_else(|| self.may_be_canonical() && !self.is_for_other_tool());
+        self.style.clone().with_canonical(is_canonical)
+    }
+
+    /// Checks whether the settings or the default give the file the canonical form, unless it's exempt.
+    pub(in crate::project) fn may_be_canonical(self) -> bool {
+        self.style.canonical.unwrap_or_else(|| self.type_for_default().is_some())
+    }
+
+    /// Returns the type whose canonical form the file gets, unless it's exempt.
+    fn type_for_canonical_form(self) -> Option<FileType> {
+        match self.style.canonical {
+            Some(true) => Some(self.linted_type()),
+            Some(false) => None,
+            None => self.type_for_default(),
+        }
+    }
+
+    /// Returns the type of a file that gets the canonical form by default, as far as the file itself shows that.
+    ///
+    /// The users of the other languages run a formatter that comes with their tool, and most of their files would change.
+    fn type_for_default(self) -> Option<FileType> {
+        let Self { path, file_type, files, .. } = self;
+        let is_plain = |file_type: FileType| {
+            // Other programs use this name too. Only a search can tell whether it's Terragrunt's.
+            let is_shared_name =
+                file_type.language() == Language::Terragrunt && path.ends_with("root.hcl");
+            matches!(file_type.language(), Language::Hcl | Language::Schema | Language::Bake)
+                || is_shared_name
+        };
+
+        // The language of standard input without a name is only a guess.
+        if !is_plain(file_type)
+            || file_type.is_json
+            || files.storage() == Storage::Excerpt
+            || (file_type == FileType::HCL && has_name_of_tool(path))
+        {
+            return None;
+        }
+
+        let by_content = files.file_type(path);
+        let is_terragrunt = by_content == FileType::TERRAGRUNT;
+        is_plain(by_content).then_some(if is_terragrunt { FileType::HCL } else { by_content })
+    }
+
+    fn is_for_other_tool(self) -> bool {
+        self.has_hcl1_signature() || self.linted_type() == FileType::TERRAGRUNT
+    }
+
+    fn has_hcl1_signature(self) -> bool {
+        self.files.text(self.path).is_some_and(|text| hcl1::is_for_known_program(&text))
+    }
+
+    fn linted_type(self) -> FileType {
+        linted_type(self.path, self.file_type, self.files)
+    }
+
     /// Returns the rules by which the canonical form removes wrappers, whether or not the file gets that form.
     pub(in crate::project) fn wrapper_rules(self) -> WrapperRules {
-        self.with_canonical_context(|context| WrapperRules::of(&context))
+        self.with_canonical_context(self.linted_type(), |context| WrapperRules::of(&context))
     }
 
     fn context_by_name(self) -> FormatContext<'a> {
@@ -120,8 +207,12 @@ impl<'a> FileFormatter<'a> {
         }
     }
 
-    /// Calls `work` with the context that also has the file's schema, and the language that its content shows.
-    fn with_canonical_context<T>(self, work: impl FnOnce(FormatContext<'_>) -> T) -> T {
+    /// Calls `work` with the context that also has the file's schema, and the `file_type` that its content shows.
+    fn with_canonical_context<T>(
+        self,
+        file_type: FileType,
+        work: impl FnOnce(FormatContext<'_>) -> T,
+    ) -> T {
         let schema = self.schema();
         work(FormatContext {
             schema: match &schema {
@@ -129,13 +220,17 @@ impl<'a> FileFormatter<'a> {
                 Ok(Some(usable)) => FileSchema::Loaded(usable.schema(), usable.root),
                 Err(_) => FileSchema::Unusable,
             },
-            file_type: linted_type(self.path, self.file_type, self.files),
+            file_type,
+            hcl_version: lint_file_grammar(self.path).map(|_| HclVersion::Two),
             ..self.context_by_name()
         })
     }
 
     fn canonical_exemption(self) -> Option<CanonicalExemption> {
         let Self { path, file_type, files, .. } = self;
+        if self.style.canonical.is_none() && self.is_for_other_tool() {
+            return Some(CanonicalExemption::OtherTool);
+        }
 
         // Fast path: most files start with a name, and so have no header to parse.
         let may_have_header =
@@ -148,7 +243,7 @@ impl<'a> FileFormatter<'a> {
 
     /// Returns why the file isn't sorted, if that's due to its schema.
     pub(crate) fn schema_failure(self) -> Option<SchemaFailure> {
-        if !self.style.has_canonical_order() {
+        if !self.style.order || !self.may_be_canonical() {
             return None;
         }
         self.schema().err().filter(|_| self.canonical_exemption().is_none())
@@ -156,25 +251,27 @@ impl<'a> FileFormatter<'a> {
 
     /// Returns the schema of a plain HCL file.
     fn schema(self) -> Result<Option<UsableSchema>, SchemaFailure> {
-        let Self { path, files, .. } = self;
-
-        // A format with `job` or `target` blocks can look like Nomad or Bake, and still have its own schema.
-        let linted_type = linted_type(self.path, self.file_type, self.files);
-        let is_plain = linted_type == FileType::HCL
-            || (self.file_type == FileType::HCL && linted_type != FileType::TERRAGRUNT);
-        if !is_plain {
+        if !self.file_type.is_uncertain() {
             return Ok(None);
         }
 
+        // Most files have none, which saves the search for their language.
+        let schema = self.selected_schema();
+        if matches!(schema, Ok(None)) {
+            return schema;
+        }
+
+        // A format with `job` or `target` blocks can look like Nomad or Bake, and still have its own schema.
+        let linted_type = self.linted_type();
+        let is_plain = linted_type == FileType::HCL
+            || (self.file_type == FileType::HCL && linted_type != FileType::TERRAGRUNT);
+        if is_plain { schema } else { Ok(None) }
+    }
+
+    fn selected_schema(self) -> Result<Option<UsableSchema>, SchemaFailure> {
+        let Self { path, files, .. } = self;
         let file = files.get::<ParsedFile>(path);
         let Some(document) = file.document() else { return Ok(None) };
-        let config = &files.config(path);
-        Subject {
-            schemas: files.schemas(),
-            path: files.shown(path),
-            file_type: file.file_type,
-            config,
-        }
-        .usable_schema(document)
+        with_subject(path, &file, files, |subject| subject.usable_schema(document))
     }
 }

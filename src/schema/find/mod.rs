@@ -147,7 +147,7 @@ impl Subject<'_> {
         if may_have_secrets { recover::values(text, self.file_type.is_json) } else { Vec::new() }
     }
 
-    fn is_schema_document(&self, text: &str) -> bool {
+    pub(crate) fn is_schema_document(&self, text: &str) -> bool {
         // `--schema schema.hcl` and `files = ["*.hcl"]` also select the schema itself, whatever its name.
         let includes_file =
             |schema: &PathBuf| self.with_imports(schema).contains(&in_current_directory(self.path));

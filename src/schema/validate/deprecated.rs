@@ -5,15 +5,20 @@
 //! it had the name of the successor. The diagnostics of a trial are dropped. The sensitive values that
 //! it finds stay hidden, because the item is probably meant to be the successor.
 //!
+//! The rename is safe if the schema declares it with `replaced_by`, unless [`super::pure_renames`] has a doubt.
+//!
 //! A deprecation that depends on the release of a tool is left to [`crate::schema::tool_deprecation`].
 
 use super::block::label_texts;
-use super::successors::{mentioned_attribute, mentioned_block, states_replacement};
-use super::units::suggest_different_units;
-use super::{BodyPosition, SchemaValidator};
-use crate::diagnostic::Diagnostic;
+use super::name_words::suggest_different_units;
+use super::pure_renames::{doubt_about_attribute, doubt_about_block};
+use super::successors::{
+    mentioned_attribute, mentioned_block, replacements_of, states_replacement,
+};
+use super::{BodyPosition, SchemaRole, SchemaValidator};
 use crate::diagnostic::edit::{Edit, Fix};
-use crate::diagnostic::refusal::{OrRefusal, Refusal, refuse_if};
+use crate::diagnostic::refusal::{OrRefusal, Refusal, UnsafeReason, refuse_if};
+use crate::diagnostic::{Diagnostic, Severity};
 use crate::messages::{deprecated_attribute, deprecated_block, quoted_literal};
 use crate::schema::block_references::BlockReferences;
 use crate::schema::body::with_replacement;
@@ -59,17 +64,19 @@ impl<'t, 's> SchemaValidator<'t, 's> {
         let mut diagnostic = deprecated_attribute::attribute(span, &declared.name, &text);
 
         if let Some(successor) = mentioned_attribute(declared, contents.declared)
-            && replacement.map_or_else(
-                || states_replacement(&text, &successor.name),
-                |replacement| replacement.further_changes.is_empty(),
-            )
+            && (replacement.is_some() || states_replacement(&text, &successor.name))
+            && replacements_of(declared, contents.declared).all(|it| it.further_changes.is_empty())
             && self.try_attribute_rename(attribute, successor, contents)
         {
-            if suggest_different_units(&declared.name, &successor.name) {
+            if replacement.is_some() {
+                let doubt = doubt_about_attribute(declared, successor, contents);
+                diagnostic.set_fix(self.rename_fix(span, &successor.name, doubt));
+            } else if suggest_different_units(&declared.name, &successor.name) {
                 let refusal = Refusal::DifferentUnit { name: successor.name.to_string() };
                 self.refusals.insert((diagnostic.lint, diagnostic.span), refusal);
             } else {
-                diagnostic.set_fix(self.rename_fix(span, &successor.name));
+                let doubt = Some(UnsafeReason::GuessedReplacement);
+                diagnostic.set_fix(self.rename_fix(span, &successor.name, doubt));
             }
         }
 
@@ -99,8 +106,11 @@ impl<'t, 's> SchemaValidator<'t, 's> {
             if declared.replacement().is_some() || states_replacement(&text, &successor.block_type)
             {
                 match trial.and_then(|()| self.refuse_if_referenced(declared, position)) {
-                    Ok(()) => diagnostic
-                        .set_fix(self.rename_fix(block.block_type.span, &successor.block_type)),
+                    Ok(()) => {
+                        let doubt = self.doubt_about_block(declared, successor, contents);
+                        let span = block.block_type.span;
+                        diagnostic.set_fix(self.rename_fix(span, &successor.block_type, doubt));
+                    }
                     Err(refusal) => {
                         self.refusals.insert((diagnostic.lint, diagnostic.span), refusal);
                     }
@@ -109,6 +119,22 @@ impl<'t, 's> SchemaValidator<'t, 's> {
         }
 
         diagnostics.push(self.schema.pointed(diagnostic, message.origin, "deprecated here"));
+    }
+
+    fn doubt_about_block(
+        &self,
+        declared: &BlockSchema,
+        successor: &BlockSchema,
+        contents: &BodyContents<'t, 's>,
+    ) -> Option<UnsafeReason> {
+        if declared.replacement().is_none() {
+            return Some(UnsafeReason::GuessedReplacement);
+        }
+
+        // In JSON, the two old properties would get the same name.
+        let can_repeat =
+            successor.max.is_none() && !has_unique_labels(successor) && !self.document.is_json();
+        doubt_about_block(declared, successor, can_repeat, contents, self.schema)
     }
 
     /// Refuses to rename a block type that the document refers to. Nothing would report the reference afterwards.
@@ -235,17 +261,26 @@ impl<'t, 's> SchemaValidator<'t, 's> {
         )
     }
 
-    /// Returns the fix that replaces the name at `span` with `successor`.
-    fn rename_fix(&self, span: Span, successor: &str) -> Fix {
+    /// Returns the fix that replaces the name at `span` with `successor`. A `doubt` makes it unsafe.
+    fn rename_fix(&self, span: Span, successor: &str, doubt: Option<UnsafeReason>) -> Fix {
         let name =
             if self.document.is_json() { format!("\"{successor}\"") } else { successor.to_owned() };
-        deprecated_attribute::replacement(successor, Edit::replace(span, name))
+        let edit = Edit::replace(span, name);
+
+        // Users can't add `replaced_by` to a built-in schema, so they need no note about it.
+        if matches!(self.role, SchemaRole::User) {
+            deprecated_attribute::declared_rename(successor, edit, doubt)
+        } else {
+            deprecated_attribute::replacement(successor, edit)
+        }
     }
 }
 
-/// Checks whether the `diagnostics` of a trial are only about style.
+/// Checks whether none of the `diagnostics` of a trial is an error.
 fn is_trial_passed(diagnostics: &[Diagnostic]) -> bool {
-    diagnostics.iter().all(|diagnostic| diagnostic.lint == quoted_literal::NAME)
+    const WARNINGS: [&str; 3] =
+        [deprecated_attribute::NAME, deprecated_block::NAME, quoted_literal::NAME];
+    diagnostics.iter().all(|it| it.severity < Severity::Error || WARNINGS.contains(&it.lint))
 }
 
 /// Refuses if the other blocks in the `contents` leave no room for `block` as a `successor`.

@@ -1,5 +1,6 @@
 //! Diagnostics for unknown, missing and repeated items, with references to the rules of the schema.
 
+use super::successors::{mentioned_attribute, mentioned_block};
 use super::{BodyPosition, OWN_ATTRIBUTES, SchemaRole, SchemaValidator};
 use crate::diagnostic::edit::{Edit, Fix};
 use crate::diagnostic::name_remedies::{item_remedy, item_rename, name_remedy};
@@ -77,8 +78,11 @@ impl<'t, 's> SchemaValidator<'t, 's> {
             Fault::TooManyBlocks { declared, first, again } => {
                 return self.report_too_many_blocks(declared, *first, again, contents, position);
             }
-            Fault::TooFewBlocks(declared) => {
-                self.report_too_few_blocks(declared, contents, position)
+            Fault::TooFewBlocks(declared) => self
+                .report_too_few_blocks(declared, contents, position)
+                .help_if_any(help_for_old_name(fault, contents)),
+            Fault::MissingAttribute(_) if let Some(help) = help_for_old_name(fault, contents) => {
+                fault.diagnostic(context).help(help)
             }
             Fault::MissingAttribute(declared) => match self.fix_missing_attribute(declared, body) {
                 Some(fix) => fault.diagnostic(context).fix(fix),
@@ -179,6 +183,22 @@ impl<'t, 's> SchemaValidator<'t, 's> {
             SchemaRole::BuiltInBlock => may_be_new(fault, body, None),
         }
     }
+}
+
+/// Returns the help for a missing item that is there under its deprecated name.
+fn help_for_old_name(fault: &Fault<'_, '_>, contents: &BodyContents<'_, '_>) -> Option<String> {
+    let (old, new) = match fault {
+        Fault::MissingAttribute(new) => contents.attributes.iter().find_map(|(old, _)| {
+            (mentioned_attribute(old, contents.declared)?.name == new.name)
+                .then_some((&old.name, &new.name))
+        }),
+        Fault::TooFewBlocks(new) => contents.blocks.iter().find_map(|(old, _)| {
+            (mentioned_block(old, contents.declared)?.block_type == new.block_type)
+                .then_some((&old.block_type, &new.block_type))
+        }),
+        _ => None,
+    }?;
+    Some(format!("rename the deprecated `{old}` to `{new}`"))
 }
 
 /// Returns the help for an unknown item whose name is in the table of remedies.

@@ -17,11 +17,12 @@ mod deprecated;
 mod faults;
 mod limits;
 mod missing_attributes;
+mod name_words;
 mod notes;
+mod pure_renames;
 mod secrets;
 mod siblings;
 pub(super) mod successors;
-mod units;
 mod variants;
 
 pub(super) use limits::broken_rule;

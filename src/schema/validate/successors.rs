@@ -7,9 +7,11 @@
 //! attribute "hostname" {}
 //! ```
 
+use crate::schema::body::DeclaredReplacement;
 use crate::schema::{Attribute, Block, Body, Item, SchemaItemKind};
 use crate::text::is_name_part;
 use regex::Regex;
+use std::iter;
 use std::sync::LazyLock;
 
 /// A sentence that ends by naming a replacement, such as "use `b` instead" or "renamed to b in v2".
@@ -35,21 +37,32 @@ pub(super) fn mentioned_attribute<'s>(
     parent: &'s Body,
 ) -> Option<&'s Attribute> {
     let message = &declared.deprecation()?.value;
-    if let Some(replacement) = parent.replacements.get(&*declared.name) {
-        return parent
-            .attribute(&replacement.name)
-            .filter(|successor| successor.deprecation().is_none());
+    if parent.replacements.contains_key(&*declared.name) {
+        let last = replacements_of(declared, parent).last()?;
+        return parent.attribute(&last.name).filter(|successor| successor.deprecation().is_none());
     }
 
     let name = only_mentioned_sibling(message, SchemaItemKind::Attribute, &declared.name, parent)?;
     parent.attribute(name)
 }
 
+/// Returns the `replaced_by` of an attribute, then that of its replacement, and so on. A cycle is cut off.
+pub(super) fn replacements_of<'s>(
+    declared: &Attribute,
+    parent: &'s Body,
+) -> impl Iterator<Item = &'s DeclaredReplacement> + use<'s> {
+    let first = parent.replacements.get(&*declared.name);
+    iter::successors(first, |it| parent.replacements.get(&it.name)).take(parent.replacements.len())
+}
+
 /// Like [`mentioned_attribute`], for a block type.
 pub(super) fn mentioned_block<'s>(declared: &Block, parent: &'s Body) -> Option<&'s Block> {
     let message = &declared.deprecation()?.value;
-    if let Some(replacement) = declared.replacement() {
-        return parent.block(replacement).filter(|successor| successor.deprecation().is_none());
+    if declared.replacement().is_some() {
+        let next = |block: &Block| parent.block(block.replacement()?);
+        let mut chain =
+            iter::successors(next(declared), |block| next(block)).take(parent.items.len());
+        return chain.find(|successor| successor.deprecation().is_none());
     }
 
     let name =

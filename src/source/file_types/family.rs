@@ -12,6 +12,8 @@ pub(crate) enum Family {
     Packer,
     Bake,
     Terragrunt,
+    /// Files without a known language.
+    PlainHcl,
     /// Files that a schema of the user applies to.
     WithSchema,
 }
@@ -27,6 +29,7 @@ impl Family {
             Self::Packer => language == Language::Packer,
             Self::Bake => language == Language::Bake,
             Self::Terragrunt => language == Language::Terragrunt,
+            Self::PlainHcl => language == Language::Hcl,
             Self::WithSchema => matches!(language, Language::Hcl | Language::Schema),
         }
     }
@@ -41,6 +44,7 @@ impl Family {
             Self::Packer => "Packer",
             Self::Bake => "Bake",
             Self::Terragrunt => "Terragrunt",
+            Self::PlainHcl => "plain HCL",
             Self::WithSchema => "with a schema",
         }
     }

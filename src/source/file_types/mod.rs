@@ -19,6 +19,7 @@ pub(crate) use content::{
     PLAIN_STDIN, UNNAMED, is_backend_file, is_template, name_of_stdin, needs_content,
 };
 pub(crate) use family::Family;
+pub(crate) use hcl::has_name_of_tool;
 pub(crate) use language::Language;
 pub(crate) use rootform::ROOTFORM_LOCK;
 pub(crate) use scripts::may_run_terraform;

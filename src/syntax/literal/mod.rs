@@ -43,6 +43,22 @@ pub(crate) fn span_of(tokens: &[Token]) -> Span {
     }
 }
 
+/// Checks whether `tokens` are a number, a Boolean, `null`, or a quoted string without interpolations.
+pub(crate) fn is_literal(text: &str, tokens: &[Token]) -> bool {
+    match tokens {
+        [word] if word.kind == TokenKind::Identifier => {
+            matches!(word.text(text), "true" | "false" | "null")
+        }
+        [number] => number.kind == TokenKind::Number,
+        [sign, number] if sign.kind == TokenKind::Minus => number.kind == TokenKind::Number,
+        _ => quoted(text, tokens).is_some(),
+    }
+}
+
+pub(crate) fn is_single_digit(source: &str) -> bool {
+    matches!(source.as_bytes(), [b'0'..=b'9'])
+}
+
 /// Returns the number of tokens in the bracket pair or template at the start of `tokens`, including
 /// the delimiters.
 pub(crate) fn group(tokens: &[Token]) -> Option<usize> {

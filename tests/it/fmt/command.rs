@@ -337,3 +337,29 @@ fn a_suggested_command_says_if_it_omits_a_setting_that_it_needs() {
         run.err_contains(&["run `rf fmt` with your other settings"]);
     }
 }
+
+#[test]
+fn the_file_of_rf_init_keeps_the_default_form() {
+    let dir = TestDir::new(&[("a.hcl", "pool a {}\n")]);
+    dir.rf(&["init"]);
+    dir.rf(&["fmt"]);
+    assert_eq!(dir.read("a.hcl"), "pool \"a\" {}\n");
+}
+
+#[test]
+#[ignore = "needs script of util-linux"]
+fn a_terminal_names_one_file_that_lacks_the_canonical_form() {
+    let module = "locals {\n  a = [\"${var.a}\"]\n}\n";
+    let dir = TestDir::new(&[("a.tf", module), ("b.tf", module)]);
+    let shown = dir.on_terminal("fmt");
+    assert!(shown.contains("`--canonical` would also simplify or reorder `a.tf`"), "{shown}");
+    assert!(!shown.contains("b.tf"), "{shown}");
+
+    for args in ["fmt --check", "fmt --config fmt.canonical=false"] {
+        assert!(!dir.on_terminal(args).contains("--canonical"), "{args}");
+    }
+
+    dir.write("web.hcl", "service {\n  name = \"${var.name}\"\n}\n");
+    let shown = dir.on_terminal("fmt web.hcl");
+    assert!(shown.contains("`web.hcl` keeps its `\"${…}\"`"), "{shown}");
+}

@@ -155,7 +155,7 @@ fn the_table_of_rewrites_is_true() {
                 other => panic!("unknown answer `{other}`"),
             };
 
-            let found = [&[][..], &["--canonical"]].map(|flags| {
+            let found = [&["--config", "fmt.canonical=false"][..], &["--canonical"]].map(|flags| {
                 dir.pipe(&[&["fmt", "--stdin-filename", file], flags].concat(), &before).out
             });
             assert_eq!(found.each_ref(), expected, "{} in {language}", row[0]);

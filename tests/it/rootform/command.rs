@@ -74,9 +74,12 @@ fn fmt_writes_a_stable_canonical_form() {
     assert_eq!(dir.read("d/b.rf"), CANONICAL);
     dir.rf(&["fmt"]).status(0).out("").err("");
     dir.pipe(&["fmt", "-"], UNTIDY).status(0).out(CANONICAL).err("");
-    // Plain HCL has no canonical form, only a layout.
+    // Plain HCL has no form of its own, so only the layout is left without the canonical form.
     dir.write("d/c.hcl", UNTIDY);
-    dir.rf(&["fmt", "d/c.hcl"]).status(0).out("d/c.hcl\n").err("");
+    dir.rf(&["fmt", "--config", "fmt.canonical=false", "d/c.hcl"])
+        .status(0)
+        .out("d/c.hcl\n")
+        .err("");
     let laid_out = UNTIDY
         .replace("on_null =", "on_null  =")
         .replace("via =", "via      =")

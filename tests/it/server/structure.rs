@@ -174,6 +174,25 @@ fn a_range_gets_the_canonical_form_of_its_file() {
 }
 
 #[test]
+fn a_range_keeps_the_wrappers_of_a_file_for_hcl_1() {
+    let text = "client {\n  enabled = true\n}\n\nplugin exec {\n  root=\"${var.root}\"\n}\n";
+    for (config, label) in [("", "exec"), ("fmt.canonical = true", "\"exec\"")] {
+        let mut client = Client::new(&[("rf-lint.toml", config)]);
+        client.open("agent.hcl", text);
+        let params = json!({
+            "textDocument": client.document("agent.hcl"),
+            "range": {"start": {"line": 4, "character": 0}, "end": {"line": 6, "character": 1}},
+            "options": {"tabSize": 2, "insertSpaces": true},
+        });
+
+        let edits = client.request("textDocument/rangeFormatting", params);
+        client.apply("agent.hcl", &edits);
+        let expected = format!("plugin {label} {{\n  root = \"${{var.root}}\"\n}}\n");
+        assert!(client.texts["agent.hcl"].ends_with(&expected), "{}", client.texts["agent.hcl"]);
+    }
+}
+
+#[test]
 fn the_outline_is_flat_unless_the_client_supports_trees() {
     let mut client = Client::new(&[]);
     client.open("a.hcl", TEXT);

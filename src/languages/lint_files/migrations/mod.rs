@@ -29,7 +29,7 @@ use crate::version::Version;
 /// A `migration` block.
 pub(crate) struct Migration {
     pub(crate) name: String,
-    /// The patterns of the blocks that it applies to.
+    /// The patterns of the blocks that it applies to. Without any, it applies to the top level of a file.
     pub(crate) blocks: Vec<BlockPattern>,
     /// The names of the languages that it applies to; `None` for all.
     pub(crate) languages: Option<Vec<Language>>,
@@ -166,6 +166,10 @@ impl Migration {
     /// Checks whether it applies to a block. `headers` lead from the top level to that block.
     pub(crate) fn is_for(&self, headers: &[BlockHeader<'_>]) -> bool {
         self.blocks.iter().any(|pattern| pattern.matches(headers))
+    }
+
+    pub(crate) const fn is_for_top_level(&self) -> bool {
+        self.blocks.is_empty()
     }
 
     pub(crate) fn is_for_language(&self, language: Language) -> bool {

@@ -8,6 +8,7 @@ use super::{
 use crate::languages::lint_files::custom::{BlockCondition, LintFileReader};
 use crate::messages::invalid_label;
 use crate::semantic::types::{Type, constant_bool, convert, infer_constant};
+use crate::source::file_types::Language;
 use crate::syntax::document::Node;
 use crate::version::Version;
 use foldhash::{HashMap, HashSet};
@@ -43,6 +44,16 @@ impl LintFileReader {
             return None;
         }
         self.check_destination(to, &migration, earlier);
+
+        // Terraform's own blocks are all that its top level can have.
+        if migration.is_for_top_level()
+            && migration.languages.as_deref() == Some(&[Language::Terraform])
+        {
+            self.reject(
+                block.attribute("languages")?,
+                "another language, since there are no `blocks`",
+            );
+        }
 
         let migration = Arc::new(migration);
         let with_same_old_name = earlier.by_old_name.entry(migration.from.concat()).or_default();
@@ -82,7 +93,10 @@ impl LintFileReader {
             condition: self.read_optional_condition(block, "where"),
             from: strings(block, "from"),
             change: self.read_change(block),
-            blocks: self.read_blocks(block)?,
+            blocks: match block.attribute("blocks") {
+                Some(_) => self.read_blocks(block)?,
+                None => Vec::new(),
+            },
             since,
             resource_condition: self.read_optional_condition(block, "resource_where"),
             is_by_hand: by_hand.is_some(),

@@ -1,4 +1,4 @@
-//! The units of measurement that names like `timeout_ms` suggest.
+//! What the name of an item says about its value: the unit of `timeout_ms`, or the negation in `skip_verify`.
 
 use std::collections::BTreeSet;
 
@@ -36,6 +36,19 @@ const UNITS: [&[&str]; 28] = [
 
 /// The spellings that only mean a unit at the end of a name: `delay_min`, but not `min_delay`.
 const AMBIGUOUS: [&str; 7] = ["ns", "us", "s", "second", "min", "h", "d"];
+
+/// The words that turn a setting into its opposite.
+const NEGATIONS: [&str; 18] = [
+    "deny", "disable", "disabled", "disallow", "dont", "exclude", "excluded", "hide", "ignore",
+    "insecure", "no", "non", "not", "off", "omit", "skip", "unsafe", "without",
+];
+
+/// Checks whether only one of two names is negated, like `disable_tls` and `enable_tls`.
+pub(super) fn suggest_opposites(old_name: &str, new_name: &str) -> bool {
+    let is_negated =
+        |name| snake_case(name).split(['_', '-']).any(|word| NEGATIONS.contains(&word));
+    is_negated(old_name) != is_negated(new_name)
+}
 
 /// Checks whether a value might need converting between two attributes, judging by their names.
 pub(super) fn suggest_different_units(old_name: &str, new_name: &str) -> bool {

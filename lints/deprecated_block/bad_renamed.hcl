@@ -1,0 +1,5 @@
+__schema = "edge.schema.hcl"
+
+frontend "https" {
+  port = 443
+}

@@ -1,0 +1,70 @@
+//! Tells a user where the canonical form applies, and where the default leaves it out.
+
+use crate::db::ParsedFile;
+use crate::fmt::{Formatted, WrapperAnalysis};
+use crate::project::Project;
+use crate::project::file::ProjectFile;
+use crate::project::formatter::file_formatter::FileFormatter;
+use crate::syntax::document::Document;
+use crate::text::PathText;
+use thiserror::Error;
+
+/// The reason why a formatted file may not look as its author expects.
+#[derive(Debug, Error)]
+pub(crate) enum CanonicalHint {
+    #[error("`--canonical` would also simplify or reorder `{path}`")]
+    NeedsFlag { path: String },
+    #[error(
+        "`{path}` keeps its `\"${{…}}\"`, because it looks like a file for Consul, Vault, or another program that reads HCL 1"
+    )]
+    LooksLikeHcl1 { path: String },
+}
+
+impl Project {
+    /// Checks whether the flag or a configuration turns on the canonical form, or any file gets it by default.
+    pub(crate) fn may_be_canonical(&self) -> bool {
+        let configs = self.workspace.finder.loaded_configs();
+        self.scope.options.canonical
+            || configs.iter().any(|config| config.enables_canonical())
+            || self
+                .files_to_format()
+                .any(|file| self.formatter(file).decided_style().is_canonical())
+    }
+
+    /// Returns the hint for the first file that lacks a part of the canonical form while `canonical` is unset.
+    pub(crate) fn canonical_hint(&self) -> Option<CanonicalHint> {
+        let mut undecided = self.files_to_format().filter(|file| file.style.canonical.is_none());
+        undecided.find_map(|file| self.canonical_hint_for(file))
+    }
+
+    fn canonical_hint_for(&self, file: &ProjectFile) -> Option<CanonicalHint> {
+        let documents = &self.workspace.documents;
+        let max_size = file.entry.config.max_size();
+        let text = documents.read_regular(&file.entry.path, String::new(), max_size).ok()?.text;
+        let path = file.entry.path.with_slashes();
+
+        let formatter = self.formatter(file);
+        if keeps_wrapper_for_hcl1(&text, formatter) {
+            return Some(CanonicalHint::LooksLikeHcl1 { path });
+        }
+
+        let style = &file.style.clone().with_canonical(true);
+        let canonical = FileFormatter { style, ..formatter }.format(&text);
+        let needs_flag = matches!(canonical, Formatted::Changed(_))
+            && canonical != formatter.format(&text)
+            && self.skip_cause(file, &text, &canonical).is_none();
+        needs_flag.then_some(CanonicalHint::NeedsFlag { path })
+    }
+}
+
+fn keeps_wrapper_for_hcl1(text: &str, formatter: FileFormatter<'_>) -> bool {
+    if !text.contains("\"${") || !formatter.may_be_canonical() {
+        return false;
+    }
+
+    let parsed = ParsedFile::new(text.into(), formatter.file_type);
+    let Some(Document::Native { text, tokens, outline }) = parsed.valid_document() else {
+        return false;
+    };
+    WrapperAnalysis::new(text, tokens, outline, formatter.wrapper_rules()).keeps_wrapper_for_hcl1()
+}

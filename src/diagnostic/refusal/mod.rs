@@ -92,6 +92,8 @@ pub(crate) enum Refusal {
         "the block would not be a valid `{name}`; fix its errors first, or rename it by hand to see them"
     )]
     InvalidAsReplacement { name: String },
+    #[error("`{name}` does not accept this value")]
+    InvalidValueOfReplacement { name: String },
     #[error("`{name}` might use a different unit; check the value when you rename it")]
     DifferentUnit { name: String },
     #[error("the policy would never fail")]

@@ -178,6 +178,12 @@ impl<'a> WrapperAnalysis<'a> {
         })
     }
 
+    /// Returns the first wrapper that only stays because another program may fill it in.
+    pub(crate) fn first_possible_placeholder(&self) -> Option<Span> {
+        let mut covered = self.wrappers().filter(|wrapper| self.rules.covers(self.role(wrapper)));
+        Some(covered.find(|wrapper| !self.is_evaluated(wrapper))?.around.span)
+    }
+
     /// Checks whether the file has the signature of a program that reads HCL 1, where `${…}` is plain text.
     pub(super) fn is_for_hcl1(&self) -> bool {
         match self.rules {

@@ -5,6 +5,8 @@ use crate::fmt::{Formatted, WrapperAnalysis};
 use crate::project::Project;
 use crate::project::file::ProjectFile;
 use crate::project::formatter::file_formatter::FileFormatter;
+use crate::source::file_types::FileType;
+use crate::source::text::LineIndex;
 use crate::syntax::document::Document;
 use crate::text::PathText;
 use thiserror::Error;
@@ -18,6 +20,10 @@ pub(crate) enum CanonicalHint {
         "`{path}` keeps its `\"${{…}}\"`, because it looks like a file for Consul, Vault, or another program that reads HCL 1"
     )]
     LooksLikeHcl1 { path: String },
+    #[error(
+        "`{path}:{line}` keeps its `\"${{…}}\"`, because a script or a program that reads HCL 1 might fill it in"
+    )]
+    MayBePlaceholder { path: String, line: u32 },
 }
 
 impl Project {
@@ -44,8 +50,8 @@ impl Project {
         let path = file.entry.path.with_slashes();
 
         let formatter = self.formatter(file);
-        if keeps_wrapper_for_hcl1(&text, formatter) {
-            return Some(CanonicalHint::LooksLikeHcl1 { path });
+        if let Some(hint) = explain_kept_wrapper(&text, &path, formatter) {
+            return Some(hint);
         }
 
         let style = &file.style.clone().with_canonical(true);
@@ -57,14 +63,27 @@ impl Project {
     }
 }
 
-fn keeps_wrapper_for_hcl1(text: &str, formatter: FileFormatter<'_>) -> bool {
+fn explain_kept_wrapper(
+    text: &str,
+    path: &str,
+    formatter: FileFormatter<'_>,
+) -> Option<CanonicalHint> {
     if !text.contains("\"${") || !formatter.may_be_canonical() {
-        return false;
+        return None;
     }
 
     let parsed = ParsedFile::new(text.into(), formatter.file_type);
-    let Some(Document::Native { text, tokens, outline }) = parsed.valid_document() else {
-        return false;
-    };
-    WrapperAnalysis::new(text, tokens, outline, formatter.wrapper_rules()).keeps_wrapper_for_hcl1()
+    let Document::Native { text, tokens, outline } = parsed.valid_document()? else { return None };
+    let analysis = WrapperAnalysis::new(text, tokens, outline, formatter.wrapper_rules());
+
+    let path = path.to_owned();
+    if analysis.keeps_wrapper_for_hcl1() {
+        return Some(CanonicalHint::LooksLikeHcl1 { path });
+    }
+
+    // A tool like Nomad fills in many names, and its users know that.
+    let wrapper = analysis.first_possible_placeholder()?;
+    let line = LineIndex::new(text).position(wrapper.start).line;
+    let is_plain = formatter.file_type == FileType::HCL && formatter.decided_style().is_canonical();
+    is_plain.then_some(CanonicalHint::MayBePlaceholder { path, line })
 }

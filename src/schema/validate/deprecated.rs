@@ -66,17 +66,22 @@ impl<'t, 's> SchemaValidator<'t, 's> {
         if let Some(successor) = mentioned_attribute(declared, contents.declared)
             && (replacement.is_some() || states_replacement(&text, &successor.name))
             && replacements_of(declared, contents.declared).all(|it| it.further_changes.is_empty())
-            && self.try_attribute_rename(attribute, successor, contents)
+            && !is_set_twice(attribute, contents)
         {
-            if replacement.is_some() {
-                let doubt = doubt_about_attribute(declared, successor, contents);
-                diagnostic.set_fix(self.rename_fix(span, &successor.name, doubt));
-            } else if suggest_different_units(&declared.name, &successor.name) {
-                let refusal = Refusal::DifferentUnit { name: successor.name.to_string() };
-                self.refusals.insert((diagnostic.lint, diagnostic.span), refusal);
-            } else {
-                let doubt = Some(UnsafeReason::GuessedReplacement);
-                diagnostic.set_fix(self.rename_fix(span, &successor.name, doubt));
+            let doubt = self.try_attribute_rename(attribute, successor, contents).and_then(|()| {
+                if replacement.is_some() {
+                    Ok(doubt_about_attribute(declared, successor, contents))
+                } else if suggest_different_units(&declared.name, &successor.name) {
+                    Err(Refusal::DifferentUnit { name: successor.name.to_string() })
+                } else {
+                    Ok(Some(UnsafeReason::GuessedReplacement))
+                }
+            });
+            match doubt {
+                Ok(doubt) => diagnostic.set_fix(self.rename_fix(span, &successor.name, doubt)),
+                Err(refusal) => {
+                    self.refusals.insert((diagnostic.lint, diagnostic.span), refusal);
+                }
             }
         }
 
@@ -155,32 +160,25 @@ impl<'t, 's> SchemaValidator<'t, 's> {
         line.map_or(Ok(()), |line| Err(Refusal::ReferencedInSameFile { name, line }))
     }
 
-    /// Runs the trial of `attribute` as `successor`, and returns whether it passes.
+    /// Runs the trial of `attribute` as `successor`.
     fn try_attribute_rename(
         &mut self,
         attribute: &Attribute<'t>,
         successor: &AttributeSchema,
         contents: &BodyContents<'t, 's>,
-    ) -> bool {
-        if contents.mentions(&successor.name) {
-            return false;
-        }
-
-        // Renaming one of two duplicates would hide the error.
-        let is_set_twice = contents.faults.iter().any(|fault| match fault {
-            Fault::DuplicateAttribute { again, .. } => again.name.text == attribute.name.text,
-            _ => false,
-        });
-        if is_set_twice {
-            return false;
-        }
+    ) -> OrRefusal<()> {
+        let name = || successor.name.to_string();
+        refuse_if(contents.mentions(&successor.name), Refusal::ReplacementIsSet { name: name() })?;
 
         let checkpoint = self.notes.checkpoint();
         let mut diagnostics = Vec::new();
         self.check_attribute(successor, attribute, Tolerances::empty(), &mut diagnostics);
         self.notes.forget_undecided_since(checkpoint);
 
-        is_trial_passed(&diagnostics)
+        refuse_if(
+            !is_trial_passed(&diagnostics),
+            Refusal::InvalidValueOfReplacement { name: name() },
+        )
     }
 
     /// Runs the trial of all blocks that the rename of `block` affects. In JSON, one property can contain several
@@ -274,6 +272,14 @@ impl<'t, 's> SchemaValidator<'t, 's> {
             deprecated_attribute::replacement(successor, edit)
         }
     }
+}
+
+/// Checks whether an `attribute` has a duplicate. Renaming one of the two would hide that error.
+fn is_set_twice(attribute: &Attribute<'_>, contents: &BodyContents<'_, '_>) -> bool {
+    contents.faults.iter().any(|fault| match fault {
+        Fault::DuplicateAttribute { again, .. } => again.name.text == attribute.name.text,
+        _ => false,
+    })
 }
 
 /// Checks whether none of the `diagnostics` of a trial is an error.

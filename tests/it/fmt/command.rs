@@ -362,4 +362,8 @@ fn a_terminal_names_one_file_that_lacks_the_canonical_form() {
     dir.write("web.hcl", "service {\n  name = \"${var.name}\"\n}\n");
     let shown = dir.on_terminal("fmt web.hcl");
     assert!(shown.contains("`web.hcl` keeps its `\"${…}\"`"), "{shown}");
+
+    dir.write("pool.hcl", "size  = 2\nhosts = [\"${HOST}\"]\n");
+    let shown = dir.on_terminal("fmt pool.hcl");
+    assert!(shown.contains("`pool.hcl:2` keeps its `\"${…}\"`"), "{shown}");
 }

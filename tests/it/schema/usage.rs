@@ -486,3 +486,15 @@ fn missing_block_span_covers_a_whole_character() {
     let missing = missing.filter(|one| one["message"] == message).collect::<Vec<_>>();
     assert_eq!(missing[0]["span"]["end"]["offset"], 3, "{}", run.out);
 }
+
+#[test]
+#[ignore = "needs script of util-linux"]
+fn a_terminal_says_what_plain_hcl_needs_a_schema_for() {
+    let dir = TestDir::new(&[("a.hcl", "legacy {}\n"), ("main.tf", "locals {}\n")]);
+    let has_note = |args| dir.on_terminal(args).contains("without a schema");
+    assert!(has_note("lint a.hcl"));
+    assert!(!has_note("lint"));
+
+    dir.write("a.schema.hcl", "body {\n  block_header \"legacy\" {}\n}\n");
+    assert!(!has_note("lint a.hcl --schema a.schema.hcl"));
+}

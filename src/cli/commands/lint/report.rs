@@ -133,6 +133,9 @@ impl<'args> LintReport<'args> {
         }
         let mistakes = files.iter().map(|file| project.count_unaddressed_mistakes(file));
         self.summary.likely_mistakes = mistakes.sum();
+        self.summary.lacks_schemas = output.is_terminal()
+            && files.iter().all(|file| file.diagnostics.is_empty())
+            && project.lacks_schemas();
 
         self.summary.copied_files = project.find_copied_files(&files);
         self.summary.error_cluster = project.find_error_cluster(&files);

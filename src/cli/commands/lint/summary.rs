@@ -23,6 +23,8 @@ pub(super) struct RunSummary {
     /// The number of errors in `counts` that only mean that a file is not formatted.
     pub(super) unformatted_files: usize,
     pub(super) files_with_syntax_errors: usize,
+    /// Whether a terminal shows a run without diagnostics that only has plain HCL without a schema.
+    pub(super) lacks_schemas: bool,
     /// The number of warnings that `-D mistakes` would raise, in files that have no level for `mistakes`.
     pub(super) likely_mistakes: usize,
     /// The entries for files that were not checked, which `--max-warnings` does not count.
@@ -101,6 +103,9 @@ impl RunSummary {
         self.note_hidden_diagnostics(output);
         if passes && !self.style.is_quiet {
             self.note_likely_mistakes(output);
+            if self.lacks_schemas && self.checked_files > 0 {
+                output.note("without a schema, no block or attribute is unknown or deprecated; `rf schema infer` drafts one");
+            }
         }
 
         for setting in self.unused_settings() {

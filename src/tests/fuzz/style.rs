@@ -38,7 +38,7 @@ pub(crate) fn assert_stable_at_width(text: &str, line_width: usize) {
 
 /// Returns `text` in the full style, or `None` if it does not change.
 fn in_full_style(text: &str, line_width: usize) -> Option<String> {
-    let config = format!("[fmt]\nstyle = \"full\"\nline-width = {line_width}\n");
+    let config = format!("[fmt]\ncanonical = false\nstyle = \"full\"\nline-width = {line_width}\n");
     let files =
         [("/memory/a.hcl".into(), text.to_owned()), ("/memory/rf-lint.toml".into(), config)];
     let project = Project::in_memory(files, Overrides::default()).expect("a valid configuration");

@@ -2,7 +2,7 @@
 //!
 //! A computed value carries its secrecy, so a message never gets it. Source code does not: syntax errors and the
 //! lints of single files are reported before it is known what is secret. So a diagnostic says which source it
-//! [is about](Diagnostic::about), and loses all its texts if that source is secret. No text is searched or rewritten.
+//! [is about](Diagnostic::about), and loses all its texts if that source is secret. No text is rewritten.
 //! Excerpts of the source are masked by [`crate::report`].
 
 use super::QuotedCode;
@@ -139,7 +139,7 @@ impl Diagnostic {
 }
 
 /// Gives the fix a title that only names the lint.
-fn replace_title(diagnostic: &mut Diagnostic) {
+pub(crate) fn replace_title(diagnostic: &mut Diagnostic) {
     if let Some(fix) = &mut diagnostic.fix {
         fix.message = format!("fix the {}", diagnostic.lint.replace('-', " "));
     }

@@ -1,4 +1,4 @@
-//! Finds the passwords and tokens inside longer strings: in URLs, and after `NAME=`.
+//! Finds the passwords and tokens inside strings, heredocs, and comments: in URLs, and after `NAME=`.
 //!
 //! ```hcl
 //! database = "postgres://app:hunter2@${var.host}/main"
@@ -7,11 +7,17 @@
 //! #                      ^^^^^^^^^^^^^^^^^^^^
 //! env = ["POSTGRES_PASSWORD=hunter2"]
 //! #                         ^^^^^^^
+//! command = "docker run -e DB_PASSWORD='hunter2' app"
+//! #                                     ^^^^^^^
 //! ```
 
+use super::lexer::lex;
 use super::secret_names::is_named_like_secret;
+use super::token::{Token, TokenKind};
 use crate::span::Span;
+use crate::text::is_ascii_name_part;
 use regex::bytes::{Match, Regex};
+use std::cell::LazyCell;
 use std::sync::LazyLock;
 
 /// Minimum length of a user that is taken for a token.
@@ -24,21 +30,140 @@ const SCHEMES_WITHOUT_USER: [&[u8]; 4] = [b"abfs", b"abfss", b"wasb", b"wasbs"];
 /// partly known string.
 const PLACEHOLDER: &str = r"\$?\$\{[^}\n]*\}|\{\{[^}\n]*\}\}|\$[A-Z_]+\b|\$\(\w+\)|<[\w-]+>|%(?:\[\d+\])?[sv]|[\x00-\x08]";
 
-/// Returns the literal parts of the credentials in a `text`, which can be a file or the value of a string.
-pub(crate) fn credentials_in(text: &str) -> Vec<Span> {
+/// What surrounds an assignment, which decides where its value ends.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Surroundings {
+    /// Any `"` without a backslash ends the string.
+    QuotedString,
+    /// A heredoc, or the value of a string.
+    Text,
+    Comment,
+    Code,
+}
+
+/// Returns the literal parts of the credentials in the value of a string.
+pub(crate) fn credentials_in(value: &str) -> Vec<Span> {
     // Fast path: this runs for every string that is evaluated.
-    if memchr::memchr2(b'@', b'=', text.as_bytes()).is_none() {
+    if memchr::memchr2(b'@', b'=', value.as_bytes()).is_none() {
         return Vec::new();
     }
 
-    let mut spans = credentials_in_urls(text);
-    spans.extend(assigned_credentials(text));
+    let mut spans = credentials_in_urls(value);
+    spans.extend(assigned_credentials(value, &|_| Surroundings::Text));
     spans
 }
 
-/// Returns the literal parts of the values that follow a secret's name and `=`, as in an environment variable, a query
-/// string, or a connection string.
-fn assigned_credentials(text: &str) -> Vec<Span> {
+/// Like [`credentials_in`], for the `text` of a whole file.
+pub(crate) fn credentials_in_file(text: &str) -> Vec<Span> {
+    let tokens = LazyCell::new(|| lex(text));
+    let surroundings = |offset: usize| {
+        let index = tokens.partition_point(|token| token.span.end as usize <= offset);
+        match tokens.get(index).map(|token| token.kind) {
+            Some(TokenKind::QuotedText) => Surroundings::QuotedString,
+            Some(TokenKind::HeredocText) => Surroundings::Text,
+            Some(TokenKind::LineComment | TokenKind::BlockComment) => Surroundings::Comment,
+            _ => Surroundings::Code,
+        }
+    };
+
+    let mut spans = credentials_in_urls(text);
+    spans.extend(assigned_credentials(text, &surroundings));
+    spans
+}
+
+/// Returns the quoted texts in the comments that share a line with one of the `secrets`, or with a secret's name. People
+/// keep the former value there: `password = var.password # was "hunter2"`.
+pub(crate) fn quotations_beside(text: &str, secrets: &[Span]) -> Vec<Span> {
+    static QUOTATION: LazyLock<Regex> = LazyLock::new(|| {
+        Regex::new(r#"(?-u)"((?:\\.|[^"\\\n])+)"|\B'([^'\n]+)'\B"#).expect("a valid pattern")
+    });
+
+    let names = secret_assignments(text).map(|equals| equals as u32);
+    let mut offsets: Vec<u32> = secrets.iter().map(|secret| secret.end).chain(names).collect();
+    offsets.sort_unstable();
+
+    let tokens = LazyCell::new(|| lex(text));
+    let mut spans = Vec::new();
+    let mut line_end = 0;
+    for offset in offsets {
+        if offset < line_end {
+            continue;
+        }
+        let rest = text[offset as usize..].lines().next().unwrap_or_default();
+        line_end = offset + rest.len() as u32;
+
+        // Fast path: skip lexing unless a quote follows what may start a comment.
+        if !rest.split_once(['#', '/']).is_some_and(|(_, after)| after.contains(['"', '\''])) {
+            continue;
+        }
+
+        let first = tokens.partition_point(|token| token.span.start < offset);
+        let on_line = tokens[first..].iter().take_while(|token| token.span.start < line_end);
+        for Token { span, .. } in on_line.filter(|token| token.kind.is_comment()) {
+            let quotations = QUOTATION.captures_iter(text[span.range()].as_bytes());
+            let contents = quotations.filter_map(|found| found.get(1).or(found.get(2)));
+            spans.extend(contents.map(|it| Span::from(it.range()).shifted(span.start)));
+        }
+    }
+    spans
+}
+
+/// Returns the offset of each `=` that follows a secret's name.
+fn secret_assignments(text: &str) -> impl Iterator<Item = usize> {
+    memchr::memchr_iter(b'=', text.as_bytes()).filter(|&equals| {
+        let name = name_at_end(text[..equals].trim_end_matches([' ', '\t']));
+
+        // `token==other` is a comparison, and `token => value` is part of a loop.
+        !name.is_empty()
+            && is_named_like_secret(name)
+            && !text[equals + 1..].starts_with(['=', '>'])
+    })
+}
+
+fn name_at_end(text: &str) -> &str {
+    let is_in_name = |byte: &u8| is_ascii_name_part(*byte) || *byte == b'.';
+    &text[text.len() - text.bytes().rev().take_while(is_in_name).count()..]
+}
+
+/// Returns the literal parts of the values that follow a secret's name and `=`.
+fn assigned_credentials(text: &str, surroundings: &dyn Fn(usize) -> Surroundings) -> Vec<Span> {
+    let mut spans = Vec::new();
+    let mut searched_end = 0;
+    for equals in secret_assignments(text) {
+        if equals < searched_end {
+            continue;
+        }
+
+        let (before, rest) = (&text[..equals], &text[equals + 1..]);
+        let value = if starts_field(before) {
+            field_value(rest)
+        } else {
+            word_value(rest, before.ends_with([' ', '\t']), || surroundings(equals))
+        };
+        let Some(value) = value else { continue };
+        searched_end = equals + 1 + value.end();
+
+        // In `TOKEN=${var.token} ./deploy.sh`, a command follows the value.
+        let parts = literal_parts(value)
+            .into_iter()
+            .take_while(|part| !rest[part.range()].starts_with(' '));
+        let mut parts: Vec<Span> = parts.chain(strings_in_interpolations(value)).collect();
+        parts.sort_unstable();
+        spans.extend(parts.into_iter().map(|part| part.shifted(equals as u32 + 1)));
+    }
+    spans
+}
+
+/// Checks whether the name at the end of a text starts a string, or follows `?`, `&`, or `;`.
+fn starts_field(text: &str) -> bool {
+    let name = name_at_end(text);
+    let before = &text[..text.len() - name.len()];
+    !name.is_empty()
+        && (before.is_empty() || before.ends_with(['"', '?', '&', ';']) || before.ends_with("; "))
+}
+
+/// Returns the value at the start of `rest` in an environment variable, a query string, or a connection string.
+fn field_value(rest: &str) -> Option<Match<'_>> {
     // A value can contain `;` and `&`, so only the next assignment ends it.
     static VALUE: LazyLock<Regex> = LazyLock::new(|| {
         let value = format!(r#"(?:{PLACEHOLDER}|\\.|[^"\n])*?"#);
@@ -46,33 +171,64 @@ fn assigned_credentials(text: &str) -> Vec<Span> {
         Regex::new(&pattern).expect("a valid pattern")
     });
 
-    let mut spans = Vec::new();
-    let mut searched_end = 0;
-    for equals in memchr::memchr_iter(b'=', text.as_bytes()) {
-        // `token==other` is a comparison.
-        let rest = &text.as_bytes()[equals + 1..];
-        if equals < searched_end
-            || !ends_with_secret_name(&text[..equals])
-            || rest.starts_with(b"=")
-        {
-            continue;
-        }
+    // The time of a search grows with its whole input.
+    let line = rest.split_inclusive('\n').next().unwrap_or_default();
+    let is_filled_in = line.starts_with("$(") || line.starts_with('`');
+    VALUE.captures(line.as_bytes())?.name("value").filter(|_| !is_filled_in)
+}
 
-        // The time of a search grows with its whole input.
-        let line = memchr::memchr(b'\n', rest).map_or(rest, |end| &rest[..=end]);
-        let Some(value) = VALUE.captures(line).and_then(|found| found.name("value")) else {
-            continue;
-        };
-        searched_end = equals + 1 + value.end();
+/// Returns the value at the start of `rest` in a command, in a file of settings, or in commented-out code. It's a single
+/// word, unless it has quotes.
+fn word_value(
+    rest: &str,
+    is_spaced: bool,
+    surroundings: impl FnOnce() -> Surroundings,
+) -> Option<Match<'_>> {
+    static VALUE: LazyLock<Regex> = LazyLock::new(|| {
+        let until = |end: &str| format!(r"((?:{PLACEHOLDER}|[^{end}\n])*)");
+        let escaped = format!(r#"\\"((?:{PLACEHOLDER}|\\[^"]|[^"\\\n])*)"#);
+        let double = format!(r#""((?:{PLACEHOLDER}|\\.|[^"\n])*)"#);
+        let word = format!(r#"((?:{PLACEHOLDER}|\\[^nrt"]|[^\s"\\])+)"#);
+        let pattern = format!(r"(?-u)^[ \t]*(?:{escaped}|{double}|'{}|{word})", until("'\""));
+        Regex::new(&pattern).expect("a valid pattern")
+    });
+    const REFERENCES: [&str; 7] = ["$(", "`", "data.", "each.", "local.", "module.", "var."];
+    const KEYWORDS: [&str; 3] = ["false", "null", "true"];
 
-        // In `TOKEN=${var.token} ./deploy.sh`, a command follows the value.
-        let parts =
-            literal_parts(value).into_iter().take_while(|part| rest[part.range()][0] != b' ');
-        let mut parts: Vec<Span> = parts.chain(strings_in_interpolations(value)).collect();
-        parts.sort_unstable();
-        spans.extend(parts.into_iter().map(|part| part.shifted(equals as u32 + 1)));
+    // In `PASSWORD= ./run`, the value is empty.
+    let start = rest.trim_start_matches([' ', '\t']);
+    let is_quoted = start.starts_with(['"', '\'']) || start.starts_with("\\\"");
+    if !is_spaced && !is_quoted && start.len() < rest.len() {
+        return None;
     }
-    spans
+
+    // Fast path: most such assignments are code, with a reference or a call.
+    let word = start.trim_start_matches(['\\', '"', '\'']);
+    let is_variable =
+        word.strip_prefix('$').is_some_and(|name| name.starts_with(char::is_alphanumeric));
+    if is_variable || REFERENCES.iter().any(|reference| word.starts_with(reference)) {
+        return None;
+    }
+
+    let is_plain_setting = || {
+        let line = start.lines().next().unwrap_or_default().trim_end();
+        !line.contains([' ', '.', '(', '[', '{', '<', ','])
+    };
+    let is_value = match surroundings() {
+        Surroundings::Code => false,
+        Surroundings::QuotedString if start.starts_with('"') => false,
+        _ if is_quoted || !is_spaced => true,
+        // Among other words, `the token = its hash` is prose.
+        Surroundings::Text => is_plain_setting(),
+        Surroundings::QuotedString | Surroundings::Comment => false,
+    };
+    if !is_value {
+        return None;
+    }
+
+    let line = rest.lines().next()?;
+    let value = VALUE.captures(line.as_bytes())?.iter().skip(1).flatten().next()?;
+    KEYWORDS.iter().all(|keyword| value.as_bytes() != keyword.as_bytes()).then_some(value)
 }
 
 /// Returns the texts of the strings inside the interpolations of a value, like the default in `${try(var.a, "hunter2")}`.
@@ -84,18 +240,6 @@ fn strings_in_interpolations(value: Match<'_>) -> impl Iterator<Item = Span> {
     texts
         .filter(|text| !text.is_empty())
         .map(move |text| Span::new(text.start(), text.end()).shifted(value.start() as u32))
-}
-
-/// Checks whether a text ends with a secret's name that starts a string, or follows `?`, `&`, or `;`.
-fn ends_with_secret_name(text: &str) -> bool {
-    let is_in_name = |byte: &u8| byte.is_ascii_alphanumeric() || b"_-.".contains(byte);
-    let length = text.bytes().rev().take_while(is_in_name).count();
-    let (before, name) = text.split_at(text.len() - length);
-    if name.is_empty() || !is_named_like_secret(name) {
-        return false;
-    }
-
-    before.is_empty() || before.ends_with(['"', '?', '&', ';']) || before.ends_with("; ")
 }
 
 /// Returns the literal parts of the credentials in all URLs of a `text`.
@@ -182,6 +326,32 @@ mod tests {
     }
 
     #[test]
+    fn names_are_recognized_in_commands_heredocs_and_comments() {
+        for (text, expected) in [
+            (r#"a = "docker run -e DB_PASSWORD=hunter2 ${var.image}""#, &["hunter2"][..]),
+            (r#"a = "env API_TOKEN=\"one two\" PWD='three' run""#, &["one two", "three"]),
+            (r#"a = "set -e\nexport DB_PASS=one\nrun""#, &["one"]),
+            ("a = <<E\nexport DB_PASSWORD=\"a${b}c\"\npassword = two\nE\n", &["a", "c", "two"]),
+            ("# password = \"one\"\n/* run --token=two */", &["one", "two"]),
+            ("a {\n  password=hunter2\n  token = \"x\"\n}", &[]),
+            ("a = \"run DB_PASSWORD=\" # the token = its hash", &[]),
+            ("a = <<E\npassword = aws_secret.db.value\nE\n# token=var.token", &[]),
+        ] {
+            let spans = credentials_in_file(text);
+            let found: Vec<_> = spans.iter().map(|span| &text[span.range()]).collect();
+            assert_eq!(found, expected, "{text}");
+        }
+    }
+
+    #[test]
+    fn only_the_comments_beside_a_secret_lose_their_quotations() {
+        let text = "token = var.a # isn't \"one\" or 'two'\nname = var.b # \"three\"\n";
+        let spans = quotations_beside(text, &[]);
+        let found: Vec<_> = spans.iter().map(|span| &text[span.range()]).collect();
+        assert_eq!(found, ["one", "two"]);
+    }
+
+    #[test]
     fn other_assignments_are_not() {
         for text in [
             "PASSWORD_FILE=/run/db",
@@ -189,7 +359,11 @@ mod tests {
             "PASSWORD=$(DB_PASSWORD)",
             "Password=${var.password};Server=db;",
             "TOKEN=${var.token} ./deploy.sh",
-            "a {\n  password=var.password\n}",
+            "export TOKEN=$(curl -s example.com)",
+            "export TOKEN=\"$(curl -s example.com)\"",
+            "run --token=$token",
+            "env PASSWORD= ./run",
+            "set use_token=true",
             "a = b&&token==c",
         ] {
             assert_eq!(credentials(text), [""; 0], "{text}");

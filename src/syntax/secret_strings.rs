@@ -41,6 +41,8 @@ pub(crate) enum OuterObjects {
     Values,
     /// In JSON code, `"random_password": {` starts a block and not a map of passwords.
     Blocks,
+    /// Rootform has no maps, so `"external-secret": {` is the label of a block at any depth.
+    OnlyBlocks,
 }
 
 /// Returns the spans of the strings and heredocs that are assigned to a name like `password`, at any depth. That includes
@@ -148,6 +150,10 @@ impl StringSearch<'_> {
 
     /// Returns the kind of the body whose `{` is at `position`.
     fn kind_of_body(&self, position: usize) -> BodyKind {
+        if self.outer_objects == OuterObjects::OnlyBlocks {
+            return BodyKind::Labels(0);
+        }
+
         let before = &self.tokens[..position];
         let name = name_of_body(before, self.text);
 

@@ -13,6 +13,7 @@ mod helpers {
 }
 
 mod fixtures;
+mod quotations;
 mod subjects;
 mod variations;
 
@@ -56,12 +57,19 @@ fn main() -> ExitCode {
         Trial::test(format!("secret of a variable with {name}"), check)
     });
 
+    // These run each fixture four times for each of its strings.
+    let quotations = helpers::catalog::lints().iter().map(|lint| {
+        let name = format!("quotations::{}", lint.name.replace('-', "_"));
+        Trial::test(name, || Ok(quotations::check(lint)?)).with_ignored_flag(true)
+    });
+
     // This runs all fixtures and cases again.
     let subjects = Trial::test("subjects", || Ok(subjects::check()?)).with_ignored_flag(true);
 
     let all_trials = [subjects]
         .into_iter()
         .chain(fixtures)
+        .chain(quotations)
         .chain(trials)
         .chain(varied)
         .chain(misquoted)

@@ -28,6 +28,8 @@ pub(crate) struct FormatPreview {
     /// The lines before and after formatting. Both are empty if they wouldn't explain the change.
     pub(crate) removed: Vec<String>,
     pub(crate) added: Vec<String>,
+    /// Whether the old lines have `…` for the text of a string.
+    pub(crate) hides_strings: bool,
 }
 
 impl FormatPreview {

@@ -68,6 +68,7 @@ pub(super) fn with_first_change(
     };
     let added = source_lines(&new_lines[..first + added.len()], &[], &new_strings);
 
+    preview.hides_strings |= removed.iter().take(MAX_LINES).any(|line| !line.strings.is_empty());
     preview.removed = first_lines(removed.iter().map(SourceLine::shown));
     preview.added = first_lines(added.into_iter().skip(first).map(show_new_line));
     diagnostic.with_format_preview(preview)
@@ -91,6 +92,7 @@ fn excerpt_at(first: usize, source: &[SourceLine<'_>]) -> FormatPreview {
         first_difference: source.get(first).map_or_default(SourceLine::shown),
         removed: Vec::new(),
         added: Vec::new(),
+        hides_strings: source.get(first).is_some_and(|line| !line.strings.is_empty()),
     }
 }
 

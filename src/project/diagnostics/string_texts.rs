@@ -7,7 +7,7 @@
 //! }
 //! ```
 
-use crate::source::file_types::FileType;
+use crate::source::file_types::{FileType, Semantics};
 use crate::span::Span;
 use crate::syntax::json;
 use crate::syntax::lexer::lex;
@@ -32,6 +32,10 @@ pub(super) fn unchanged_strings(texts: [&str; 2], file_type: FileType) -> [Vec<S
 
 /// Returns the spans of the literal text in all strings and heredocs, apart from labels and keys. None spans two lines.
 pub(super) fn string_texts(text: &str, file_type: FileType) -> Vec<Span> {
+    // Its strings are type names and descriptions, which are published with the dialect.
+    if file_type.semantics() == Semantics::Rootform {
+        return Vec::new();
+    }
     if file_type.is_json {
         return in_json(text);
     }

@@ -5,6 +5,7 @@
 //! | --- | --- |
 //! | any file | the values that its schema or [its language](crate::languages::interface::Analyzer::secrets) calls secret |
 //! | any file | the strings that are assigned to a name like `password`, and the credentials in URLs and after `NAME=` |
+//! | any file | the quoted texts in a comment on the line of a secret |
 //! | a text after fixes | also the literals that were secret before them, wherever they are now |
 //! | `rf-lint.toml` | the values of `variables` |
 //! | a [confidential](Files::is_confidential) file | all values, unless it is code that users have asked to check |
@@ -16,6 +17,7 @@ mod configuration;
 pub(crate) mod literals;
 mod names;
 mod parts;
+mod quotations;
 mod redactor;
 mod spacing;
 
@@ -37,7 +39,7 @@ use crate::source::file_types::{FileType, Language, has_variable_file_name};
 use crate::source::is_outside;
 use crate::source::path::in_current_directory;
 use crate::span::{Span, merged, overlapping};
-use crate::syntax::embedded_credentials::credentials_in;
+use crate::syntax::embedded_credentials::{credentials_in_file, quotations_beside};
 use crate::syntax::markdown::MarkdownFile;
 use crate::syntax::misquoted::{add_possible_rests, with_attached_comment};
 use crate::syntax::named_values::{literal_arguments, revealing_values_in_broken};
@@ -95,7 +97,8 @@ impl Derived for FileSecrets {
 
         let mut hidden = sensitive.clone();
         hidden.extend(named_strings(path, &report, &is_secret));
-        hidden.extend(credentials_in(text));
+        hidden.extend(credentials_in_file(text));
+        hidden.extend(quotations_beside(text, &[&hidden[..], &values.in_code].concat()));
         if let Some(carried) = files.option::<CarriedSecrets>() {
             let carried = carried.spans_in(text);
             let named = merged(hidden.clone());
@@ -123,7 +126,11 @@ fn defaults_in_secret_types(path: &Path, files: Files<'_>) -> Vec<Span> {
 fn named_strings(path: &Path, report: &FileReport, is_secret: &dyn Fn(&str) -> bool) -> Vec<Span> {
     let FileReport { text, file_type, .. } = report;
     let is_json_code = file_type.is_json && !has_variable_file_name(path);
-    let outer_objects = if is_json_code { OuterObjects::Blocks } else { OuterObjects::Values };
+    let outer_objects = match file_type.language() {
+        Language::Rootform if is_json_code => OuterObjects::OnlyBlocks,
+        _ if is_json_code => OuterObjects::Blocks,
+        _ => OuterObjects::Values,
+    };
 
     let in_code = |code: &str| -> Vec<Span> {
         // In Bake, a lone word may be a variable. Its analyzer knows which ones are declared.

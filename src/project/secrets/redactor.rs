@@ -1,6 +1,7 @@
 //! The last step before a diagnostic is shown: withholds the texts and fixes that may show a secret, and masks the
 //! secrets in the related files.
 
+use super::quotations::hide_quotations;
 use super::{FileSecrets, spans_to_hide, whole_text_spans, with_hidden};
 use crate::db::Files;
 use crate::diagnostic::edit::Edit;
@@ -107,6 +108,7 @@ impl<'a> Redactor<'a> {
         if !diagnostic.has_migration() {
             self.source.hide_title(diagnostic);
         }
+        hide_quotations(diagnostic, self.source);
         if !self.keeps_fixes && self.shows_secret_in_fix(diagnostic) {
             diagnostic.refuse_fix_quietly(Refusal::ShowsSecret);
         }

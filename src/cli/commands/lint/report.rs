@@ -137,6 +137,14 @@ impl<'args> LintReport<'args> {
             && files.iter().all(|file| file.diagnostics.is_empty())
             && project.lacks_schemas();
 
+        let mut previews = files
+            .iter()
+            .flat_map(|file| &file.diagnostics)
+            .filter_map(|(_, it)| it.format_preview());
+        self.summary.has_hidden_strings = self.shows_diagnostics()
+            && self.args.format == Format::Text
+            && previews.any(|preview| preview.hides_strings);
+
         self.summary.copied_files = project.find_copied_files(&files);
         self.summary.error_cluster = project.find_error_cluster(&files);
 

@@ -22,6 +22,8 @@ pub(super) struct RunSummary {
     pub(super) counts: Counts,
     /// The number of errors in `counts` that only mean that a file is not formatted.
     pub(super) unformatted_files: usize,
+    /// Whether the preview of such a file was printed without the text of a string.
+    pub(super) has_hidden_strings: bool,
     pub(super) files_with_syntax_errors: usize,
     /// Whether a terminal shows a run without diagnostics that only has plain HCL without a schema.
     pub(super) lacks_schemas: bool,
@@ -98,6 +100,9 @@ impl RunSummary {
         match (&self.copied_files, &self.error_cluster) {
             (None, Some(cluster)) => note_error_cluster(cluster, output),
             _ => suggest_exclusion(self.unchecked.errors + self.files_with_syntax_errors, output),
+        }
+        if self.has_hidden_strings && !self.style.is_quiet {
+            output.note("previews show strings as `…`, which formatting leaves unchanged; pass `--diff` to see them");
         }
         self.note_copied_files(output);
         self.note_hidden_diagnostics(output);

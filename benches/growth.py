@@ -267,6 +267,11 @@ def broken_line(item: str) -> Benchmark:
     return Benchmark(lambda n: local_values(f"  a = {{{n.text(item)}}}\n  @\n"))
 
 
+def nested_wrappers(path: str, template: str) -> Benchmark:
+    """Returns a benchmark with a value that is far past the nesting limit, in place of the `@` in `template`."""
+    return Benchmark(lambda n: {path: template.replace("@", n.text('"${') + "a.b" + n.text('}"'))}, size=4000)
+
+
 def fixable_items(item: str, brackets: str) -> Benchmark:
     """Returns a benchmark with one collection, in which each item has a fix."""
 
@@ -527,6 +532,9 @@ COUNTED = {
     ),
     "too-many-conditionals": Benchmark(lambda n: {"main.tf": constant_conditionals(n)}, "lint --fix", size=100),
     "broken-line-of-entries": broken_line("k# = 1, ")._replace(size=3000),
+    "nested-wrappers-in-rootform": nested_wrappers("a.rf.hcl", 'rule "a" {\n  as = @\n}\n'),
+    "nested-wrappers-in-terraform": nested_wrappers("main.tf", "locals {\n  a = @\n}\n"),
+    "nested-wrappers-in-plain-hcl": nested_wrappers("a.hcl", "a = @\n"),
     "broken-line-of-secrets": broken_line('k# = sensitive("a"), '),
 }
 

@@ -20,6 +20,7 @@ use crate::db::ParsedFile;
 use crate::diagnostic::{Diagnostic, Location, Texts, UnitDiagnostic};
 use crate::id::FileId;
 use crate::languages::interface::{EnabledPasses, FileReport, Options, Pass, SingleFile};
+use crate::messages::nesting_too_deep;
 use crate::source::file_types::FileType;
 use crate::span::Span;
 use crate::syntax::document::Document;
@@ -166,8 +167,12 @@ pub(crate) fn check_source(input: &SingleFile<'_>, report: &mut FileReport) -> F
         conditions: Conditions::default(),
         bodies: OnceCell::new(),
     };
-    for (_, SourcePass(check)) in passes.of_type() {
-        check(&source, &mut out);
+
+    // The syntax check stops at the limit, and a pass would take quadratic time in the rest of the value.
+    if syntax_errors.iter().all(|error| error.lint != nesting_too_deep::NAME) {
+        for (_, SourcePass(check)) in passes.of_type() {
+            check(&source, &mut out);
+        }
     }
 
     assumptions::remove_in_refused_blocks(&file.refused, passes_start, passes, &mut out);

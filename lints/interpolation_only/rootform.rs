@@ -14,12 +14,10 @@ use crate::fmt::{WrapperAnalysis, WrapperRules};
 use crate::languages::rootform::passes::Source;
 use crate::languages::rootform::typing::refers_to_name;
 use crate::schema::Value;
-use crate::span::Span;
 use crate::syntax::document::{Document, ValueRef};
 use crate::syntax::literal::{elements, group, layers, span_of};
 use crate::syntax::token::{Token, TokenKind};
-use crate::syntax::unwrap::{ValuePosition, find_wrappers, innermost};
-use foldhash::HashSet;
+use crate::syntax::unwrap::{ValuePosition, innermost};
 
 pub(super) fn check(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
     let Document::Native { text, tokens, outline } = source.document else { return };
@@ -44,12 +42,8 @@ pub(super) fn check(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
 
     // A bare name is an error with or without its wrapper, and only the wrapper lets another program fill it in.
     let analysis = WrapperAnalysis::new(text, tokens, outline, WrapperRules::Hcl2);
-    let placeholders: HashSet<Span> =
-        find_wrappers(text, tokens, source.document.words(TokenKind::OpenInterpolation))
-            .filter(|wrapper| analysis.is_placeholder(wrapper))
-            .map(|wrapper| wrapper.around.span)
-            .collect();
-    out.extend(diagnostics.into_iter().filter(|found| !placeholders.contains(&found.span)));
+    let placeholders = analysis.placeholders();
+    out.extend(diagnostics.into_iter().filter(|it| placeholders.binary_search(&it.span).is_err()));
 }
 
 /// Checks a value and, if the schema expects a list, its items.

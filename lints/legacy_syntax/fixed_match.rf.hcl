@@ -1,7 +1,7 @@
 rule "subnet" {
-  match {
+  match { # one for each zone
     type = "acme_subnet"
-  } # one for each zone
+  }
   as    = rf.concept.subnet
 }
 

@@ -9,6 +9,7 @@ use crate::diagnostic::edit::{Edit, Fix};
 use crate::diagnostic::refusal::{
     HiddenCode, OrRefusal, Refusal, RemovalRefusal, refuse_for_gap, refuse_if,
 };
+use crate::fmt::is_range_marker;
 use crate::id::FileId;
 use crate::languages::terraform::environments::variable_setters::VariableSetters;
 use crate::languages::terraform::model::{
@@ -295,7 +296,11 @@ fn is_defined_once(declaration: &Declaration) -> bool {
 /// Returns the edit that removes the definition of `name` with its comments.
 fn removal_edit(definition: Node<'_>, name: &str) -> Option<Edit> {
     let Document::Native { text, tokens, .. } = definition.document() else { return None };
-    let removed_tokens = with_own_comments(text, tokens, definition.extent(), name);
+    let with_comments = |extent| {
+        let range = with_own_comments(text, tokens, extent, name);
+        without_markers(definition.document(), tokens, range, extent)
+    };
+    let removed_tokens = with_comments(definition.extent());
 
     let remove = |Range { start, end }: Range<usize>| {
         let extent = tokens[start].span.to(tokens[end - 1].span);
@@ -317,5 +322,24 @@ fn removal_edit(definition: Node<'_>, name: &str) -> Option<Edit> {
     if keyword.text(text) != "locals" {
         return None;
     }
-    remove(with_own_comments(text, tokens, keyword.span.to(after?.span), name))
+    remove(with_comments(keyword.span.to(after?.span)))
+}
+
+/// Narrows the `range` of an item with its comments, so that a marker like `# keep-sorted start` keeps its counterpart.
+fn without_markers(
+    document: Document<'_>,
+    tokens: &[Token],
+    range: Range<usize>,
+    extent: Span,
+) -> Range<usize> {
+    let is_marker =
+        |index: &usize| tokens[*index].kind.is_comment() && is_range_marker(document, *index);
+    let [first, end] = [extent.start, extent.end]
+        .map(|offset| tokens.partition_point(|it| it.span.start < offset));
+
+    let below_marker = (range.start..first).rfind(is_marker).map(|marker| {
+        if tokens[marker + 1].kind == TokenKind::Newline { marker + 2 } else { marker + 1 }
+    });
+    let has_trailing_marker = (end..range.end).any(|index| is_marker(&index));
+    below_marker.unwrap_or(range.start)..if has_trailing_marker { end } else { range.end }
 }

@@ -2,6 +2,7 @@
 
 use super::document::TokenDocument;
 use crate::syntax::comments::{looks_like_code, strip_delimiters};
+use crate::syntax::document::Document;
 use foldhash::HashMap;
 use std::iter::zip;
 use std::ops::Range;
@@ -99,6 +100,15 @@ pub(super) fn marker_kind(doc: &TokenDocument, comment: usize) -> Option<MarkerK
 
 pub(super) fn is_paired_marker(doc: &TokenDocument, comment: usize) -> bool {
     paired_word(doc, comment).is_some()
+}
+
+/// Like [`is_paired_marker`], for a single question about a `document`.
+pub(crate) fn is_range_marker(document: Document<'_>, comment: usize) -> bool {
+    let Document::Native { text, tokens, outline } = document else { return false };
+
+    // Fast path: finding a counterpart takes a search of all comments.
+    !marker_words(tokens[comment].text(text)).is_empty()
+        && is_paired_marker(&TokenDocument::of_parts(text, tokens, outline), comment)
 }
 
 /// Checks whether a marker among `tokens` has its counterpart elsewhere in the file.

@@ -3,7 +3,9 @@
 use super::{Directives, constants, custom, is_syntax_error};
 use crate::db::ParsedFile;
 use crate::diagnostic::Diagnostic;
-use crate::fmt::WrapperRules;
+use crate::diagnostic::edit::Edit;
+use crate::diagnostic::refusal::Refusal;
+use crate::fmt::{WrapperAnalysis, WrapperRules};
 use crate::languages::interface::{
     Analyzer, DocumentPass, EnabledPasses, ExpressionPass, FileReport, Pass, SingleFile, TextPass,
 };
@@ -12,12 +14,12 @@ use crate::schema::find::Subject;
 use crate::source::file_types::FileType;
 use crate::source::file_types::Semantics;
 use crate::source::text::BOM;
-use crate::span::Span;
+use crate::span::{Span, overlapping};
 use crate::syntax::document::{Document, PlainText, is_bodies};
 use crate::syntax::hcl1;
 use crate::syntax::json;
 use crate::syntax::native::Reader;
-use crate::text::contains_rare;
+use crate::text::{contains_rare, find_word, is_name_part};
 use foldhash::HashSet;
 use std::cell::LazyCell;
 use std::path::Path;
@@ -198,6 +200,10 @@ impl DocumentChecker<'_> {
                 passes: self.passes,
             };
             analyzer.check_file(&single_file, report);
+
+            if file.file_type.semantics() == Semantics::Rootform && syntax_errors.is_empty() {
+                keep_placeholders(document, &mut report.diagnostics);
+            }
         }
     }
 
@@ -218,6 +224,28 @@ impl DocumentChecker<'_> {
         };
         for (_, ExpressionPass(check)) in self.passes.of_type() {
             check(expressions, file_type, &mut report.diagnostics);
+        }
+    }
+}
+
+/// Withholds each fix that would turn a placeholder like `"${ZONE}"` into a bare name, which nothing can fill in.
+fn keep_placeholders(document: Document<'_>, diagnostics: &mut [Diagnostic]) {
+    let Document::Native { text, tokens, outline } = document else { return };
+    let placeholders = LazyCell::new(|| {
+        WrapperAnalysis::new(text, tokens, outline, WrapperRules::Hcl2).placeholders()
+    });
+
+    let unwraps = |edit: &Edit| {
+        overlapping(&placeholders, edit.span).iter().any(|placeholder| {
+            let wrapper = &text[placeholder.range()];
+            let name = wrapper.trim_matches(|c| !is_name_part(c));
+            !edit.span.covers(*placeholder)
+                || (find_word(&edit.text, name).is_some() && !edit.text.contains(wrapper))
+        })
+    };
+    for diagnostic in diagnostics {
+        if diagnostic.fix.take_if(|fix| fix.edits.iter().any(unwraps)).is_some() {
+            diagnostic.refuse_fix(Refusal::Placeholders);
         }
     }
 }

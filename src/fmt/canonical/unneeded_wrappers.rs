@@ -159,6 +159,18 @@ impl<'a> WrapperAnalysis<'a> {
             && !self.is_evaluated(wrapper)
     }
 
+    /// Returns the spans of all [placeholders](Self::is_placeholder) in the file, in order.
+    pub(crate) fn placeholders(&self) -> Vec<Span> {
+        let placeholders = self.wrappers().filter(|wrapper| self.is_placeholder(wrapper));
+        placeholders.map(|wrapper| wrapper.around.span).collect()
+    }
+
+    fn wrappers(&self) -> impl Iterator<Item = Wrapper<'a>> {
+        let TokenDocument { text, tokens, outline, .. } = self.doc;
+        let starts = Document::Native { text, tokens, outline }.words(TokenKind::OpenInterpolation);
+        find_wrappers(text, tokens, starts)
+    }
+
     /// Checks for a string that starts with a name without a value in HCL, like `"${PROJECT}-logs"`.
     pub(crate) fn has_free_word(&self) -> bool {
         wrapped_words(self.doc.tokens).any(|word| {
@@ -169,9 +181,7 @@ impl<'a> WrapperAnalysis<'a> {
 
     /// Checks for a wrapper that only stays because the file has the signature of a program that reads HCL 1.
     pub(crate) fn keeps_wrapper_for_hcl1(&self) -> bool {
-        let TokenDocument { text, tokens, outline, .. } = self.doc;
-        let starts = Document::Native { text, tokens, outline }.words(TokenKind::OpenInterpolation);
-        find_wrappers(text, tokens, starts).any(|wrapper| {
+        self.wrappers().any(|wrapper| {
             self.is_for_hcl1()
                 && self.rules.covers(self.role(&wrapper))
                 && self.is_evaluated(&wrapper)

@@ -65,7 +65,7 @@ impl NativeInserter<'_> {
             }
             (_, Some((first, _)), None) => self.before(first),
             (_, None, None) if close != open + 1 => None,
-            (_, None, None) => Some(vec![self.fill(braces)]),
+            (_, None, None) => Some(self.fill(braces)),
         }
     }
 
@@ -107,8 +107,28 @@ impl NativeInserter<'_> {
         self.lines_at(self.tokens.len(), "", has_code.then_some(Side::After)).remove(0)
     }
 
+    /// Replaces the item with this `extent`.
+    pub(super) fn replace(&self, extent: Span) -> Option<Edit> {
+        let code = self.in_place_of(extent)?;
+        let (comment, removal) = self.lift_comment(tokens_in(self.tokens, extent).end);
+
+        if let Some(removal) = removal
+            && !self.text[extent.range()].contains('\n')
+            && let Some(first_line) =
+                code.lines().next().filter(|line| line.ends_with(['{', '[', '(']))
+            && !takes_rest_of_line(first_line)
+        {
+            let rest = code[first_line.len()..].trim_end();
+            return Some(Edit::replace(
+                extent.to(removal.span),
+                format!("{first_line}{comment}{rest}"),
+            ));
+        }
+        Some(Edit::replace(extent, code))
+    }
+
     /// Returns the code that takes the place of the item with this `extent`.
-    pub(super) fn in_place_of(&self, extent: Span) -> Option<String> {
+    fn in_place_of(&self, extent: Span) -> Option<String> {
         let first = tokens_in(self.tokens, extent).start;
         let indent = self.indent_of(first);
         if starts_line(self.tokens, comments::above(self.tokens, first)) {
@@ -144,14 +164,30 @@ impl NativeInserter<'_> {
     }
 
     /// Fills the empty `{}`.
-    fn fill(&self, braces: Braces) -> Edit {
-        let code = if let Some(code) = self.on_same_line(braces) {
-            format!(" {code} ")
-        } else {
-            let lines = self.lines(&self.indent_inside(braces), None);
-            format!("{}{lines}{}", line_break(self.text), self.indent_of(braces.open))
+    fn fill(&self, braces: Braces) -> Vec<Edit> {
+        let gap = self.gap_before(braces.close);
+        if let Some(code) = self.on_same_line(braces) {
+            return vec![Edit::replace(gap, format!(" {code} "))];
+        }
+
+        let (comment, removal) = self.lift_comment(braces.close + 1);
+        let lines = self.lines(&self.indent_inside(braces), None);
+        let code =
+            format!("{comment}{}{lines}{}", line_break(self.text), self.indent_of(braces.open));
+        [Edit::replace(gap, code)].into_iter().chain(removal).collect()
+    }
+
+    /// Returns the text and the removal of the line comment at the token `next`, if there is one. When its line is spread
+    /// over several, it has to stay on the first: a `tflint-ignore` after the closing brace would cover nothing.
+    fn lift_comment(&self, next: usize) -> (&str, Option<Edit>) {
+        let Some(comment) = self.tokens.get(next).filter(|it| it.kind == TokenKind::LineComment)
+        else {
+            return ("", None);
         };
-        Edit::replace(self.gap_before(braces.close), code)
+
+        let start = self.tokens[next - 1].span.end as usize;
+        let text = self.text[start..comment.span.end as usize].trim_end_matches(['\r', '\n']);
+        (text, Some(Edit::delete(Span::new(start, start + text.len()))))
     }
 
     /// Gives the braces of `{ a = 1 }` lines of their own, and adds the new items on one `side`.
@@ -165,10 +201,18 @@ impl NativeInserter<'_> {
         let lines = self.lines(&inner, Some(side));
         let (above, below) = if side == Side::Before { (&*lines, "") } else { ("", &*lines) };
         let line_break = line_break(self.text);
-        Some(vec![
-            Edit::replace(self.gap_before(open + 1), format!("{line_break}{above}{inner}")),
+        let is_one_line =
+            !self.text[self.tokens[open].span.to(self.tokens[close].span).range()].contains('\n');
+        let (comment, removal) =
+            if is_one_line { self.lift_comment(close + 1) } else { ("", None) };
+        let edits = [
+            Edit::replace(
+                self.gap_before(open + 1),
+                format!("{comment}{line_break}{above}{inner}"),
+            ),
             Edit::replace(self.gap_before(close), format!("{line_break}{below}{outer}")),
-        ])
+        ];
+        Some(edits.into_iter().chain(removal).collect())
     }
 
     /// Returns the new items as whole lines.

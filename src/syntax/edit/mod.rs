@@ -164,17 +164,18 @@ impl ItemEditor<'_> {
         }
     }
 
-    /// Replaces this item. The comments around it stay, and the caller has to carry over any inside it.
+    /// Replaces this item. The comments around it stay, on its first line if that is where they were, and the
+    /// caller has to carry over any inside it.
     pub(crate) fn replace(self, items: impl Into<NewItems>) -> Option<Edit> {
-        let code = match self.document {
+        match self.document {
             Document::Native { text, tokens, .. } => {
-                NativeInserter { text, tokens, new: items.into() }.in_place_of(self.span)?
+                NativeInserter { text, tokens, new: items.into() }.replace(self.span)
             }
             Document::Json { text, .. } => {
-                items.into().items.join(&json::separator(text, self.span))
+                let code = items.into().items.join(&json::separator(text, self.span));
+                Some(Edit::replace(self.span, code))
             }
-        };
-        Some(Edit::replace(self.span, code))
+        }
     }
 
     /// Removes this item, along with its lines and any blank lines that would be left over, or with its comma in JSON.

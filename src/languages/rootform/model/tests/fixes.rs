@@ -92,7 +92,7 @@ fn fixes_sort_members() {
 fn fixes_update_old_syntax() {
     becomes(
         "rule \"r\" {\n  match = \"t\" # why\n  as    = concept.core.x\n}\nconcept \"x\" {\n  kind = \"y\"\n}\n",
-        "rule \"r\" {\n  match {\n    type = \"t\"\n  } # why\n  as    = core.concept.x\n}\nconcept \"x\" {\n}\n",
+        "rule \"r\" {\n  match { # why\n    type = \"t\"\n  }\n  as    = core.concept.x\n}\nconcept \"x\" {\n}\n",
     );
     becomes(
         "dialect \"d\" {\n  version = \"0.1.0\"\n  requires {\n    x = 1\n  }\n}\n",

@@ -112,7 +112,8 @@ impl<'p> ProjectFixer<'p> {
         let position =
             if self.fixed_files.is_empty() { RoundPosition::First } else { RoundPosition::Later };
         for pending in round {
-            self.project.write_groups.add(pending, position);
+            let path = self.project.files[pending.file].entry.path.clone();
+            self.project.write_groups.add(&path, pending, position);
         }
     }
 

@@ -41,6 +41,8 @@ pub(super) struct PendingFile {
     pub(super) shapes: Vec<(FixInFile, DiagnosticShape)>,
     /// The units with a diagnostic whose fix changes this file and other files.
     pub(super) origin_units: BTreeSet<PathBuf>,
+    /// The other files with a diagnostic whose fix changes this file, by their paths as they are shown.
+    pub(super) origin_files: BTreeSet<PathBuf>,
 }
 
 impl PendingFile {
@@ -231,6 +233,11 @@ impl RoundBuilder<'_> {
             batch: Self::fixes_starting_in(index, fixes),
             shapes: if is_repair { Vec::new() } else { self.shapes_of_fixes(index, fixes) },
             origin_units: self.origin_units(fixes),
+            origin_files: fixes
+                .iter()
+                .filter(|fix| fix.source.file != index)
+                .map(|fix| self.project.files[fix.source.file].entry.path.clone())
+                .collect(),
         })
     }
 

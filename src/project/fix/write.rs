@@ -16,6 +16,8 @@ pub(crate) struct WriteGroups {
     interdependent_units: BTreeSet<PathBuf>,
     /// The units that share a fix with another unit. All of them are one group.
     linked_units: BTreeSet<PathBuf>,
+    /// For each file, the other files that the fixes of its diagnostics change. All paths are as they are shown.
+    prerequisites: HashMap<PathBuf, BTreeSet<PathBuf>>,
     /// The files that an upgrade has changed, by their paths as they are shown. They have groups of their own.
     pub(crate) upgraded_files: HashMap<PathBuf, UpgradedFile>,
 }
@@ -47,8 +49,11 @@ pub(super) enum RoundPosition {
 
 impl WriteGroups {
     /// Records what the fixes of a round in one file depend on.
-    pub(super) fn add(&mut self, pending: &PendingFile, position: RoundPosition) {
-        let PendingFile { unit, origin_units, .. } = pending;
+    pub(super) fn add(&mut self, path: &Path, pending: &PendingFile, position: RoundPosition) {
+        let PendingFile { unit, origin_units, origin_files, .. } = pending;
+        for origin in origin_files {
+            self.prerequisites.entry(origin.clone()).or_default().insert(path.to_owned());
+        }
 
         let has_fix_of_other_unit = origin_units.iter().any(|origin| origin != unit);
         if has_fix_of_other_unit {
@@ -98,7 +103,7 @@ impl WriteGroups {
     /// If the process is killed, the old constraints then still tell the next run what is left to do.
     fn replacements<'a>(&'a self, group: &[&'a Change]) -> Vec<(Source, &'a str)> {
         let (mut code, mut constraints) = (Vec::new(), Vec::new());
-        for Change { path, before, after, .. } in group {
+        for Change { path, before, after, .. } in self.in_writing_order(group) {
             let migrated = match self.upgraded_files.get(path) {
                 Some(file) => file.migrated_text.as_ref().unwrap_or(&before.text),
                 None => &after.text,
@@ -114,6 +119,27 @@ impl WriteGroups {
         }
         code.append(&mut constraints);
         code
+    }
+
+    /// Puts the file with a diagnostic after the other files that its fix changes. If the process is killed between
+    /// them, the next run still finds the diagnostic, and finishes the fix.
+    fn in_writing_order<'a>(&self, group: &[&'a Change]) -> Vec<&'a Change> {
+        let mut unvisited: HashMap<&Path, &Change> =
+            group.iter().map(|it| (&*it.path, *it)).collect();
+        let mut ordered = Vec::with_capacity(group.len());
+
+        // A change is on the stack a second time once its prerequisites are above it.
+        let mut stack: Vec<(&Change, bool)> = group.iter().rev().map(|it| (*it, false)).collect();
+        while let Some((change, is_ready)) = stack.pop() {
+            if is_ready {
+                ordered.push(change);
+            } else if unvisited.remove(&*change.path).is_some() {
+                stack.push((change, true));
+                let earlier = self.prerequisites.get(&change.path).into_iter().flatten().rev();
+                stack.extend(earlier.filter_map(|path| Some((*unvisited.get(&**path)?, false))));
+            }
+        }
+        ordered
     }
 }
 
@@ -153,7 +179,46 @@ fn errors_for_whole_group(group: &[&Change], mut errors: Vec<ReplaceError>) -> V
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::project::Text;
+    use crate::diagnostic::edit::Safety;
+    use crate::project::{Overrides, Project, Text};
+    use std::collections::BTreeMap;
+
+    /// Returns the writes of `--fix --unsafe-fixes`, in their order.
+    fn writes_for(files: &BTreeMap<PathBuf, String>) -> Vec<(PathBuf, String)> {
+        let mut project = Project::in_memory(files.clone(), Overrides::default()).unwrap();
+        project.check();
+        let fixes = project.fix(Safety::Unsafe);
+
+        let writes = project.write_groups.replacements(&Vec::from_iter(&fixes.changes));
+        writes.into_iter().map(|(source, text)| (source.path, text.to_owned())).collect()
+    }
+
+    #[test]
+    fn a_run_that_is_killed_after_any_write_can_be_finished() {
+        let terraform = "terraform {\n  required_version = \">= 1.5\"\n}\n";
+        let template = "data \"template_file\" \"boot\" {\n  template = file(\"${path.module}/boot.tpl\")\n  vars     = { name = \"web\" }\n}\n";
+        let reader = |name| {
+            format!("output \"{name}\" {{\n  value = data.template_file.boot.rendered\n}}\n")
+        };
+        let original = BTreeMap::from([
+            ("a.tf".into(), reader("first")),
+            ("boot.tpl".into(), "hello ${name}\n".to_owned()),
+            ("data.tf".into(), template.to_owned()),
+            ("main.tf".into(), format!("{terraform}\n{}", reader("second"))),
+        ]);
+
+        let writes = writes_for(&original);
+        assert_eq!(writes.len(), 3);
+        let mut finished = original.clone();
+        finished.extend(writes.clone());
+
+        for count in 1..writes.len() {
+            let mut files = original.clone();
+            files.extend(writes[..count].iter().cloned());
+            files.extend(writes_for(&files));
+            assert_eq!(files, finished, "after {count} writes");
+        }
+    }
 
     #[test]
     fn constraints_are_written_after_all_code() {

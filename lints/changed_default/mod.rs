@@ -18,9 +18,11 @@ use crate::diagnostic::refusal::MigrationRefusal;
 use crate::languages::lint_files::migrations::{Migration, provider_migrations};
 use crate::languages::terraform::constructs::ignore_changes::may_cover;
 use crate::languages::terraform::model::Declaration;
+use crate::languages::terraform::model::SymbolKind;
 use crate::languages::terraform::origins::ValueOrigin;
 use crate::languages::terraform::pass::{ModuleContext, ModulePass};
 use crate::languages::terraform::providers::RootVersion;
+use crate::languages::terraform::upgrade::UpgradeRun;
 use crate::languages::terraform::upgrade::{crosses_major, roots_before, upgrades};
 use crate::lint::declare_lint;
 use crate::migration::{MigrationMatch, migration_matches, setting_name};
@@ -178,9 +180,30 @@ fn is_ignored(
 
 /// Checks whether a known input makes an argument `null`, or a `null` in the code can reach the argument.
 fn can_be_null(argument: Node<'_>, context: &ModuleContext<'_>) -> bool {
+    if gets_null_from_call(argument, context) {
+        return true;
+    }
+
     match context.possible_values_at(argument.file, argument.value_span()) {
         Some(values) if values.iter().any(Type::is_null) => true,
         Some(values) if values.iter().all(Type::is_never_null) => false,
         _ => context.origins(argument).iter().any(|origin| matches!(origin, ValueOrigin::Null)),
     }
+}
+
+/// Checks whether an argument of an installed module passes on a variable that the call may set to `null`.
+fn gets_null_from_call(argument: Node<'_>, context: &ModuleContext<'_>) -> bool {
+    let run = context.files().option::<UpgradeRun>();
+    let Some(names) = run.and_then(|run| run.null_inputs.get(&context.module.directory)) else {
+        return false;
+    };
+
+    let is_null_input =
+        |reference: &str| reference.strip_prefix("var.").is_some_and(|name| names.contains(name));
+    let local_value = |name| {
+        let local = context.module.find_by_names(SymbolKind::Local, &[name])?;
+        Some(context.sources().nodes(local).last()?.word())
+    };
+    let reference = argument.word();
+    is_null_input(reference.strip_prefix("local.").and_then(local_value).unwrap_or(reference))
 }

@@ -5,8 +5,9 @@
 //! runs. Few users need their names, so a set only links to its parts until it is [listed](RunNames::list).
 
 use crate::sync::lock;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
+use std::path::Path;
 use std::sync::{Arc, Mutex, MutexGuard};
 
 /// Maximum number of parts that are visited to list a set. Each level of calls can multiply their number.
@@ -19,18 +20,25 @@ pub(crate) struct RunNames(Arc<Mutex<Vec<RunSetPart>>>);
 /// Some of the runs of a set.
 #[derive(Clone)]
 enum RunSetPart {
-    /// An environment of a root module.
-    Root(Arc<str>),
+    /// An environment of the root module in a directory.
+    Root { name: Arc<str>, module: Arc<Path> },
     /// Each run of `caller`, continued by the call at `address`.
     Call { caller: RunNames, address: Arc<str> },
     /// All runs of another set.
     Subset(RunNames),
+    /// Like `Subset`, for a mistake that depends on the calls of these runs, but not on their environments.
+    AnyEnvironment(RunNames),
 }
 
 impl RunNames {
-    /// Creates the set that only has the environment `name` of a root module.
-    pub(crate) fn of_root(name: &str) -> Self {
-        Self::with_part(RunSetPart::Root(name.into()))
+    /// Creates the set that only has the environment `name` of the root `module`.
+    pub(crate) fn of_root(name: &str, module: &Path) -> Self {
+        Self::with_part(RunSetPart::Root { name: name.into(), module: module.into() })
+    }
+
+    /// Returns the same runs, as those of a mistake that only depends on their calls.
+    pub(crate) fn in_any_environment(self) -> Self {
+        Self::with_part(RunSetPart::AnyEnvironment(self))
     }
 
     /// Returns the runs of the module that the call at `address` calls in these runs.
@@ -60,12 +68,34 @@ impl RunNames {
     /// Returns the names of the runs in any of `sets`, or `None` if there are too many.
     pub(crate) fn list<'s>(sets: impl IntoIterator<Item = &'s Self>) -> Option<BTreeSet<String>> {
         let mut names = BTreeSet::new();
+        Self::visit(sets, &mut |name, _| _ = names.insert(name))?;
+        Some(names)
+    }
+
+    /// Returns the groups of runs in any of `sets` that only differ in an environment which doesn't matter.
+    pub(crate) fn equivalent<'s>(
+        sets: impl IntoIterator<Item = &'s Self>,
+    ) -> Vec<BTreeSet<String>> {
+        let mut groups: BTreeMap<_, BTreeSet<String>> = BTreeMap::new();
+        Self::visit(sets, &mut |name, calls| {
+            if let Some((module, calls)) = calls {
+                groups.entry((module.to_owned(), calls.to_owned())).or_default().insert(name);
+            }
+        });
+        groups.into_values().filter(|group| group.len() > 1).collect()
+    }
+
+    /// Calls `visit` with the name of each run, and with its root module and its calls if only they matter.
+    fn visit<'s>(
+        sets: impl IntoIterator<Item = &'s Self>,
+        visit: &mut impl FnMut(String, Option<(&Path, &str)>),
+    ) -> Option<()> {
         let mut visited_parts = 0;
 
         // Each set comes with the calls that follow its runs, such as `.module.disk`.
         let mut pending: Vec<_> =
-            sets.into_iter().map(|set| (set.clone(), String::new())).collect();
-        while let Some((set, calls)) = pending.pop() {
+            sets.into_iter().map(|set| (set.clone(), String::new(), false)).collect();
+        while let Some((set, calls, ignores_environment)) = pending.pop() {
             for part in set.parts().iter() {
                 visited_parts += 1;
                 if visited_parts > MAX_PARTS {
@@ -73,17 +103,29 @@ impl RunNames {
                 }
 
                 match part {
-                    RunSetPart::Root(root) => {
-                        names.insert(run_name(root, &calls));
+                    RunSetPart::Root { name, module } => {
+                        visit(
+                            run_name(name, &calls),
+                            ignores_environment.then_some((module, &calls)),
+                        );
                     }
                     RunSetPart::Call { caller, address } => {
-                        pending.push((caller.clone(), format!(".{address}{calls}")));
+                        pending.push((
+                            caller.clone(),
+                            format!(".{address}{calls}"),
+                            ignores_environment,
+                        ));
                     }
-                    RunSetPart::Subset(subset) => pending.push((subset.clone(), calls.clone())),
+                    RunSetPart::Subset(subset) => {
+                        pending.push((subset.clone(), calls.clone(), ignores_environment))
+                    }
+                    RunSetPart::AnyEnvironment(subset) => {
+                        pending.push((subset.clone(), calls.clone(), true))
+                    }
                 }
             }
         }
-        Some(names)
+        Some(())
     }
 
     fn parts(&self) -> MutexGuard<'_, Vec<RunSetPart>> {
@@ -120,10 +162,10 @@ mod tests {
 
     #[test]
     fn a_call_continues_the_runs_that_are_added_later() {
-        let sandbox = RunNames::of_root("sandbox.tfvars");
+        let sandbox = RunNames::of_root("sandbox.tfvars", Path::new(""));
         let caller = sandbox.superset();
         let disk = caller.through_call("module.app").through_call("module.disk");
-        caller.include(&RunNames::of_root("prod.tfvars"));
+        caller.include(&RunNames::of_root("prod.tfvars", Path::new("")));
 
         assert_eq!(
             Vec::from_iter(RunNames::list(&[disk, sandbox]).unwrap()),
@@ -137,7 +179,7 @@ mod tests {
 
     #[test]
     fn too_many_runs_are_not_listed() {
-        let mut runs = RunNames::of_root("root");
+        let mut runs = RunNames::of_root("root", Path::new(""));
         for _ in 0..40 {
             let both = runs.through_call("module.a").superset();
             both.include(&runs.through_call("module.b"));

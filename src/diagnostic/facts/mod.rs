@@ -231,6 +231,12 @@ impl Diagnostic {
         if names.is_empty() { None } else { Some(names) }
     }
 
+    /// Returns the groups of its failing runs in which a further run [adds no mistake](RunNames::equivalent).
+    pub(crate) fn equivalent_runs(&self) -> Vec<BTreeSet<String>> {
+        let further = self.facts.inputs.further_failures.iter().map(|failure| &failure.runs);
+        RunNames::equivalent(self.facts.inputs.runs.iter().chain(further))
+    }
+
     pub(crate) fn has_runs(&self) -> bool {
         self.facts.inputs.runs.is_some()
     }

@@ -32,6 +32,8 @@ pub(crate) enum UnknownTarget {
     // The source map.
     #[error("the source is this repository, but the source map has no entry `{entry}`")]
     OwnRemote { entry: String },
+    #[error("the source map only has a working copy, which may differ from the pinned release")]
+    OnlyWorkingCopy,
     #[error("the module is not where the source map points")]
     MissingInCheckout,
     #[error("the source map in `rf-lint.toml` cannot point outside the repository")]

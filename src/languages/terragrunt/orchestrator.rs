@@ -7,9 +7,11 @@ use super::model::unit::{find_unit_file, mentions_directory};
 use super::planning::is_planned_in;
 use super::unit_values::unit_values;
 use super::{STACK_FILE, Terragrunt, TerragruntUnit, UnitIndex, module_rename};
+use crate::db::ParsedFile;
 use crate::db::{Files, parent};
 use crate::diagnostic::omission::UnknownUnitInputs;
 use crate::languages::interface::symbols::SymbolRename;
+use crate::languages::terraform::deployment::UnitModule;
 use crate::languages::terraform::deployment::{Deployment, Orchestrator, UnitValues};
 use crate::languages::terraform::editor::{RenameVerdict, UseSearch};
 use crate::languages::terraform::evaluation::EvaluationPurpose;
@@ -20,6 +22,25 @@ use std::sync::Arc;
 impl Orchestrator for Terragrunt {
     fn deployment_in(&self, directory: &Path, files: Files<'_>) -> Arc<Deployment> {
         Arc::clone(&files.get::<TerragruntUnit>(directory).deployment)
+    }
+
+    fn remote_module_of(&self, directory: &Path, files: Files<'_>) -> Option<UnitModule> {
+        let unit = files.get::<TerragruntUnit>(directory);
+        let source = unit.remote_source.clone()?;
+        let location = unit.locate_module(files).ok()?;
+
+        let unit_file = unit.configs.first()?;
+        let span = match &unit.source_location {
+            Some((file, span)) if file == unit_file => *span,
+            _ => files
+                .get::<ParsedFile>(unit_file)
+                .document()?
+                .top_level()
+                .iter()
+                .next()?
+                .name_span(),
+        };
+        Some(UnitModule { location, source, span })
     }
 
     fn units_of_stack(&self, directory: &Path, files: Files<'_>) -> (Vec<Arc<Deployment>>, bool) {

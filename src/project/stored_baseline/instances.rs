@@ -34,10 +34,15 @@ impl RecordedInstances {
         (!runs.is_empty()).then_some(Self(runs))
     }
 
-    /// Returns the stored names that have more failures here than in any of the `recorded` instances.
-    pub(super) fn exceeding(&self, recorded: &[&Self]) -> BTreeSet<String> {
+    /// Returns the stored names that have more failures here than in any of the `recorded` instances. The `covered` runs
+    /// only repeat other ones.
+    pub(super) fn exceeding(
+        &self,
+        recorded: &[&Self],
+        covered: &BTreeSet<&str>,
+    ) -> BTreeSet<String> {
         let mut names = BTreeSet::new();
-        for (run, counts) in &self.0 {
+        for (run, counts) in self.0.iter().filter(|(run, _)| !covered.contains(run.as_str())) {
             let comparable: Vec<_> = recorded.iter().flat_map(|it| it.in_run(run)).collect();
             for (name, count) in counts {
                 if *count > highest_count(name, &comparable) {

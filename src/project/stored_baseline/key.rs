@@ -49,10 +49,12 @@ pub(crate) struct BaselineKey {
 }
 
 /// The differences from an entry that don't make a diagnostic new. Only the key of a current diagnostic knows them.
-#[derive(Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct Tolerance {
     /// The mistake reads no input, so it has always failed in every run.
     pub(super) other_runs: bool,
+    /// The groups of runs that fail for the same constant of one call. If one of them is recorded, all are.
+    pub(super) equivalent_runs: Vec<BTreeSet<String>>,
     /// The same diagnostic can appear in another item: it is about a comment, or about a whole unit.
     pub(super) other_items: bool,
 }
@@ -108,6 +110,19 @@ impl BaselineKey {
     /// Returns the key that its diagnostic would have outside any block or attribute.
     pub(crate) fn without_item(&self) -> Self {
         Self { item: String::new(), ..self.clone() }
+    }
+
+    /// Returns the runs that this entry has recorded, like `envs/prod: module.disk`.
+    pub(crate) fn runs(&self) -> impl Iterator<Item = &str> {
+        self.fails_in.iter().flatten().map(String::as_str)
+    }
+
+    /// Returns the runs of this current diagnostic that none of its `entries` has, but that add no mistake to those it has.
+    pub(super) fn covered_runs(&self, entries: &[&Self]) -> BTreeSet<&str> {
+        let recorded: BTreeSet<&str> = entries.iter().flat_map(|entry| entry.runs()).collect();
+        let groups = self.tolerance.equivalent_runs.iter();
+        let known = groups.filter(|group| group.iter().any(|run| recorded.contains(&**run)));
+        known.flatten().map(String::as_str).filter(|run| !recorded.contains(run)).collect()
     }
 
     /// Checks whether both keys are for the same code and lint.
@@ -180,6 +195,7 @@ impl BaselineKey {
             instances: RecordedInstances::of(diagnostic),
             tolerance: Tolerance {
                 other_runs: diagnostic.fails_in_any_run(),
+                equivalent_runs: diagnostic.equivalent_runs(),
                 other_items: diagnostic.is_unit_fact()
                     || diagnostic.lint == slash_comment::DECLARATION.name,
             },

@@ -139,7 +139,10 @@ fn compare_failures(entries: &[&BaselineKey], current: &BaselineKey) -> Option<B
         entries.iter().map(|entry| entry.fails_in.as_ref()).collect::<Option<_>>()?;
     let Some(current_runs) = &current.fails_in else { return Some(BaselineStatus::New) };
 
-    let is_new = |run: &&String| recorded_runs.iter().all(|runs| !runs.contains(*run));
+    let covered = current.covered_runs(entries);
+    let is_new = |run: &&String| {
+        !covered.contains(&***run) && recorded_runs.iter().all(|runs| !runs.contains(*run))
+    };
     let new_runs: Vec<String> = current_runs.iter().filter(is_new).cloned().collect();
     (!new_runs.is_empty()).then_some(BaselineStatus::NewIn(new_runs))
 }
@@ -148,7 +151,7 @@ fn compare_failures(entries: &[&BaselineKey], current: &BaselineKey) -> Option<B
 fn compare_instances(entries: &[&BaselineKey], current: &BaselineKey) -> Option<BaselineStatus> {
     let recorded: Vec<_> =
         entries.iter().map(|entry| entry.instances.as_ref()).collect::<Option<_>>()?;
-    let names = current.instances.as_ref()?.exceeding(&recorded);
+    let names = current.instances.as_ref()?.exceeding(&recorded, &current.covered_runs(entries));
     (!names.is_empty()).then_some(BaselineStatus::NewFor(names))
 }
 

@@ -43,6 +43,7 @@ impl Project {
     /// Replaces the environments of all root modules. Call it before the first check.
     pub(crate) fn set_environment(&mut self, environment: DeclaredEnvironment) {
         let flags = FlagEnvironment::new(environment, |path| self.workspace.key(path));
+        self.workspace.set_option(flags.inputs());
         self.workspace.set_option(flags);
         self.scope.has_one_environment = true;
     }

@@ -212,6 +212,11 @@ fn warn_of_unchecked_calls(omissions: &[(PathBuf, Omission)], output: &mut Comma
         if matches!(omission.kind, OmissionKind::ModuleCall | OmissionKind::Unit) {
             let path = path.with_slashes();
             calls.extend(omission.names.iter().map(|name| format!("`{name}` in `{path}`")));
+
+            // The module of a unit has no name.
+            if omission.names.is_empty() {
+                calls.push(format!("the module of `{path}`"));
+            }
         }
     }
 

@@ -4,7 +4,7 @@ use crate::db::{Derived, Files};
 use crate::languages::terraform::model::{
     Declaration, FileAudience, Module, SymbolKind, VersionDemand, has_finite_calls,
 };
-use crate::languages::terraform::upgrade::{UpgradeRun, upgrades};
+use crate::languages::terraform::upgrade::is_being_upgraded;
 use foldhash::HashSet;
 use std::path::Path;
 use std::sync::Arc;
@@ -44,10 +44,9 @@ pub(super) fn direct_demands<'a>(
     module: &'a Module,
     files: Files<'a>,
 ) -> impl Iterator<Item = &'a VersionDemand> {
-    let upgrades = if files.option::<UpgradeRun>().is_some() { upgrades(files) } else { &[] };
-    module.requirements.demands.iter().take(MAX_DEMANDS).filter(move |demand| {
-        demand.can_conflict() && upgrades.iter().all(|upgrade| upgrade.address != demand.address)
-    })
+    let demands = module.requirements.demands.iter().take(MAX_DEMANDS);
+    demands
+        .filter(move |demand| demand.can_conflict() && !is_being_upgraded(&demand.address, files))
 }
 
 /// A module that is called, with its constraints.

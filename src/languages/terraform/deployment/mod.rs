@@ -13,6 +13,7 @@ pub(crate) mod unit_files;
 pub(crate) use declared_environment::{DeclaredEnvironment, ValueSource};
 
 use super::model::GeneratedSource;
+use super::model::copies::ModuleLocation;
 use crate::db::Files;
 use crate::diagnostic::omission::UnknownUnitFiles;
 use crate::diagnostic::omission::UnknownUnitInputs;
@@ -201,10 +202,21 @@ pub(crate) struct InputEntry {
     pub(crate) value_span: Span,
 }
 
+/// The copy of the remote module that a unit runs.
+pub(crate) struct UnitModule {
+    pub(crate) location: ModuleLocation,
+    pub(crate) source: String,
+    /// The span in the unit's own file that stands for the module: its `source`, unless that is in an included file.
+    pub(crate) span: Span,
+}
+
 /// A program that runs Terraform modules. Terragrunt is the only one.
 pub(crate) trait Orchestrator: Sync {
     /// Returns the deployment in a directory, which is empty if there is none.
     fn deployment_in(&self, directory: &Path, files: Files<'_>) -> Arc<Deployment>;
+
+    /// Returns the copy of the remote module that the unit in a directory runs, if there is one.
+    fn remote_module_of(&self, directory: &Path, files: Files<'_>) -> Option<UnitModule>;
 
     /// Returns the units that the stack in a directory generates, and whether they are all of its units.
     fn units_of_stack(&self, directory: &Path, files: Files<'_>) -> (Vec<Arc<Deployment>>, bool);

@@ -146,7 +146,7 @@ impl Module {
 
             // In a text that is only partly known, a character such as `UNKNOWN_GAP` stands for each unknown part.
             // `MODULE_GAP` stands for `path.module`, to which a local source is relative anyway.
-            let scope = scope.get_or_insert_with(|| ConstantScope::for_init(&parsed_files));
+            let scope = scope.get_or_insert_with(|| ConstantScope::for_init(&parsed_files, files));
             let value = scope.value_of(attribute);
             let text = value.text().unwrap_or(UNKNOWN_TEXT).replace(MODULE_GAP, ".");
 

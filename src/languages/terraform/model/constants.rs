@@ -11,13 +11,14 @@
 //! }
 //! ```
 
+use super::given_values::given_values;
 use super::{ModuleSources, SymbolKind, ToolFlavor};
 use crate::db::Files;
 use crate::id::DeclarationId;
 use crate::semantic::types::partial::{MODULE_GAP, ROOT_GAP};
 use crate::semantic::types::{
     FunctionTable, InferenceScope, ResolvedSymbol, STANDARD_FUNCTIONS, Type, TypeProblem,
-    ValueReference, infer_attribute, infer_constant,
+    ValueReference, convert, declared_type, infer_attribute, infer_constant,
 };
 use crate::syntax::document::Node;
 use crate::syntax::parse::builtin_name;
@@ -37,8 +38,8 @@ pub(crate) struct ConstantScope<'a> {
     depth: usize,
     /// Set if the outputs of child modules are evaluated too.
     files: Option<Files<'a>>,
-    /// Whether variables with `const = true` are evaluated too.
-    has_constant_variables: bool,
+    /// Set if variables with `const = true` are evaluated too.
+    files_with_inputs: Option<Files<'a>>,
     /// Whether any value so far came from the default of such a variable.
     pub(super) has_used_default: bool,
 }
@@ -50,14 +51,14 @@ impl<'a> ConstantScope<'a> {
             locals: HashMap::default(),
             depth: 0,
             files: None,
-            has_constant_variables: false,
+            files_with_inputs: None,
             has_used_default: false,
         }
     }
 
     /// Like [`Self::new`], for what `init` evaluates: module sources and version constraints.
-    pub(super) fn for_init(sources: &'a ModuleSources<'a>) -> Self {
-        Self { has_constant_variables: true, ..Self::new(sources) }
+    pub(super) fn for_init(sources: &'a ModuleSources<'a>, files: Files<'a>) -> Self {
+        Self { files_with_inputs: Some(files), ..Self::new(sources) }
     }
 
     /// Like [`Self::new`], but also knows the paths that child modules return from their own directories.
@@ -93,18 +94,31 @@ impl<'a> ConstantScope<'a> {
         Some(value)
     }
 
-    /// Returns the default of a variable with `const = true`, unless a variable file of the module sets it.
-    fn evaluate_variable(&mut self, name: &str) -> Option<Type> {
+    /// Returns the default of a variable with `const = true`, unless anything may give it another value.
+    fn evaluate_variable(&mut self, name: &str, files: Files<'_>) -> Option<Type> {
         let (sources, module) = (self.sources, self.sources.module);
         let variable = module.find_by_names(SymbolKind::Variable, &[name])?;
+        if !variable.alternatives.is_empty()
+            || sources.argument(variable, "const")?.word() != "true"
+        {
+            return None;
+        }
 
-        let mut assignments = module.files.iter().flat_map(|file| &file.values);
-        let is_known = variable.alternatives.is_empty()
-            && sources.argument(variable, "const")?.word() == "true"
-            && !assignments.any(|assignment| *assignment.name.name == *name);
-        let default = sources.argument(variable, "default").filter(|_| is_known)?;
+        let constraint = match sources.argument(variable, "type") {
+            Some(attribute) => declared_type(&attribute.tree()?, &mut Vec::new()),
+            None => Type::UNKNOWN,
+        };
+        let default = infer_constant(sources.argument(variable, "default")?).value;
+        let default = convert(&default, &constraint).ok()?;
+
+        let is_default = |value: &Type| {
+            value.is_constant() && convert(value, &constraint).is_ok_and(|value| value == default)
+        };
+        if !given_values(&module.directory, name, files).iter().all(is_default) {
+            return None;
+        }
         self.has_used_default = true;
-        Some(infer_constant(default).value)
+        Some(default)
     }
 
     /// Evaluates `module.NAME.OUTPUT`. The child doesn't follow its own calls, which keeps the work linear.
@@ -135,8 +149,8 @@ impl InferenceScope for ConstantScope<'_> {
             ("local", Some(name)) => {
                 ResolvedSymbol::new(self.evaluate_local(name).unwrap_or(Type::UNKNOWN), 1)
             }
-            ("var", Some(name)) if self.has_constant_variables => {
-                ResolvedSymbol::new(self.evaluate_variable(name).unwrap_or(Type::UNKNOWN), 1)
+            ("var", Some(name)) if let Some(files) = self.files_with_inputs => {
+                ResolvedSymbol::new(self.evaluate_variable(name, files).unwrap_or(Type::UNKNOWN), 1)
             }
             ("module", _) => self.evaluate_output(reference).unwrap_or(ResolvedSymbol::UNKNOWN),
             ("path", Some("module")) => ResolvedSymbol::new(Type::gap(MODULE_GAP), 1),

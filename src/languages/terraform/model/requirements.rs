@@ -188,7 +188,7 @@ impl Module {
         }
 
         let sources = ModuleSources::new(self, files);
-        let mut scope = ConstantScope::for_init(&sources);
+        let mut scope = ConstantScope::for_init(&sources, files);
         let mut compute = |file, written: &VersionText| {
             let entry = scope.value_of(sources.attribute_at(file, written.span)?);
             let text = entry.field("version")?.as_str()?;

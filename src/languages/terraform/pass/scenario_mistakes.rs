@@ -3,6 +3,7 @@
 use super::{InstanceId, InstanceValue, ModuleContext};
 use crate::diagnostic::{Diagnostic, QuotedCode};
 use crate::id::FileId;
+use crate::languages::terraform::evaluation::scenarios::dependence::FailingValues;
 use crate::languages::terraform::typing::reporter::MistakeCause;
 use crate::span::Span;
 
@@ -64,12 +65,13 @@ impl ModuleContext<'_> {
         }
 
         let runs = values.runs_with_values_of(instance.declaration, scenario);
-        let owners = places.iter().filter_map(|&(file, span)| self.declaration_at(file, span));
-        if owners.chain([declaration]).any(|owner| self.typing().reads_inputs(owner.id)) {
-            diagnostic.set_failing_runs(runs);
-        } else {
-            diagnostic.set_incidental_runs(runs);
-        }
+        let owned = |&(file, span): &_| Some((self.declaration_at(file, span)?, file, span));
+        let failing = FailingValues {
+            declaration,
+            places: places.iter().filter_map(owned).collect(),
+            layers: values.layers_of(scenario),
+        };
+        failing.set_runs(&mut diagnostic, runs, self.typing(), self.files());
 
         let find_cause = || self.find_combined_cause(instance, places, file);
         self.reporter.borrow_mut().report_in_instance(instance, file, diagnostic, find_cause);

@@ -40,6 +40,9 @@ pub(crate) struct UpgradeRun {
     pub(crate) roots_before: HashMap<ModuleProvider, Vec<RootVersion>>,
     /// The addresses of the providers that some requested root still locks at the old version, such as 5 in `aws=5..6`.
     pub(crate) providers_with_old_lock: HashSet<String>,
+    /// For each installed module, the nullable variables that its call may set to `null`. No evaluation of such a module
+    /// has the inputs of its call.
+    pub(crate) null_inputs: HashMap<PathBuf, HashSet<String>>,
 }
 
 impl UpgradeRun {
@@ -93,6 +96,12 @@ pub(crate) fn upgrades(files: Files<'_>) -> &[ProviderUpgrade] {
 /// Checks whether a diagnostic depends on the version of a provider that the run upgrades.
 pub(crate) fn is_about_upgrade(diagnostic: &Diagnostic, files: Files<'_>) -> bool {
     upgrades(files).iter().any(|upgrade| diagnostic.provider() == Some(&upgrade.address))
+}
+
+/// Checks whether `rf upgrade` is moving a provider to a new version. Its constraints and locks may disagree until the
+/// user has run `init -upgrade`.
+pub(crate) fn is_being_upgraded(address: &str, files: Files<'_>) -> bool {
+    files.option::<UpgradeRun>().is_some() && upgrades(files).iter().any(|it| it.address == address)
 }
 
 /// Returns the versions that the roots of a module had when the run started.

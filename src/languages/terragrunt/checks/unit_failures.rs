@@ -265,7 +265,7 @@ fn diagnostic_in_unit(
     }
 
     let environment = failing_environment(unit, unit_file, files);
-    diagnostic.set_failing_runs(RunNames::of_root(&environment.name));
+    diagnostic.set_failing_runs(RunNames::of_root(&environment.name, environment.name.as_ref()));
     diagnostic.add_inputs(&[environment], &result.input_files);
     diagnostic
 }

@@ -9,6 +9,7 @@
 use crate::diagnostic::edit::Edit;
 use crate::diagnostic::refusal::{MigrationRefusal, TemplateProblem};
 use crate::id::FileId;
+use crate::languages::terraform::constructs::nested_blocks::attributes_in;
 use crate::languages::terraform::model::{Declaration, Repetition, SymbolKind};
 use crate::migration::error::{MigrationError, MigrationResult};
 use crate::migration::terraform::MigrationFixer;
@@ -85,14 +86,42 @@ impl MigrationFixer<'_> {
             SymbolKind::Module => context.interface().called_interface(source).is_none(),
             _ => false,
         };
-        let sources = context.interface().declarations_at(
-            data_source,
-            variables.file,
-            variables.value_span(),
-        );
 
-        sources.into_iter().any(is_opaque)
-            || context.values_in_all_instances(variables).iter().any(|value| is_marked(value))
+        let mut visited = HashSet::default();
+        let mut pending = vec![(data_source, variables)];
+        while let Some((owner, attribute)) = pending.pop() {
+            if context.values_in_all_instances(attribute).iter().any(|value| is_marked(value)) {
+                return true;
+            }
+
+            for source in
+                context.interface().declarations_at(owner, attribute.file, attribute.value_span())
+            {
+                if is_opaque(source) {
+                    return true;
+                }
+                if source.resource().is_some() && visited.insert(source.id) {
+                    pending
+                        .extend(self.exposed_arguments(source).map(|argument| (source, argument)));
+                }
+            }
+        }
+        false
+    }
+
+    /// Returns the arguments of a `resource` that other code may read as its attributes, which keeps them sensitive.
+    fn exposed_arguments<'s>(
+        &'s self,
+        resource: &'s Declaration,
+    ) -> impl Iterator<Item = Node<'s>> {
+        // `terraform_data` copies its `input` to its `output`.
+        let copies_input = resource.symbol.type_name() == Some("terraform_data");
+        let items = self.context.sources().items(resource).into_iter();
+        attributes_in(
+            items.filter(move |item| {
+                copies_input || self.may_expose_argument(resource, &item.name())
+            }),
+        )
     }
 
     /// Checks whether a `reader` may fail if the value of a `source` is sensitive. Other modules aren't followed.

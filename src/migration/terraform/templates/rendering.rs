@@ -12,8 +12,8 @@ use foldhash::HashSet;
 use hcl_edit::expr::Expression;
 use hcl_edit::template::{Directive, Element, Template};
 
-/// The escapes that the provider's old version of HCL reads differently.
-const OTHER_ESCAPES: [&str; 2] = ["$$${", "%%%{"];
+/// The only runs of several signs before a `{` that the provider's old version of HCL reads as Terraform does.
+const SAME_ESCAPES: [&str; 2] = ["$$", "%%"];
 
 /// The functions whose results were compared with the provider's. Many others differ: `substr`, `slice`, and `flatten`
 /// have changed, `list` is gone, and a data source fixes the result of `timestamp` at plan time.
@@ -44,8 +44,7 @@ pub(super) fn check_template(
         return Err(TemplateProblem::ByteOrderMark);
     }
 
-    let mut difference =
-        OTHER_ESCAPES.into_iter().find(|escape| text.contains(escape)).map(str::to_owned);
+    let mut difference = find_other_escape(text).map(str::to_owned);
     visit_parts(tree.expression(), &mut |part, _| {
         if let Some(call) = part.as_func_call()
             && builtin_name(call).is_none_or(|name| !SAME_FUNCTIONS.contains(&name))
@@ -108,4 +107,13 @@ fn is_string(expression: &Expression) -> bool {
             .is_some_and(FunctionSignature::returns_string),
         _ => false,
     }
+}
+
+/// Returns the first sequence like `%${` or `$$${` in a template, which the provider renders differently.
+fn find_other_escape(text: &str) -> Option<&str> {
+    text.match_indices('{').find_map(|(brace, _)| {
+        let start = text[..brace].trim_end_matches(['$', '%']).len();
+        let signs = &text[start..brace];
+        (signs.len() > 1 && !SAME_ESCAPES.contains(&signs)).then(|| &text[start..=brace])
+    })
 }

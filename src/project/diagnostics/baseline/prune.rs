@@ -14,7 +14,7 @@ use std::path::Path;
 /// Returns the `stored` baseline at `root` without the failures that the last check shows to be fixed.
 ///
 /// A unit with a new diagnostic keeps all its entries. The new mistake may keep `rf` from seeing the old ones, or may be
-/// an old one under another name.
+/// an old one under another name. For the same reason, an entry stays if one of its callers has a new diagnostic.
 pub(super) fn prune(
     root: &Path,
     stored: &Baseline,
@@ -51,12 +51,20 @@ pub(super) fn prune(
 
     let outcomes = project
         .map_in_parallel(&files, |(file, name)| prune_file(file, stored.entries(name), project));
-    for ((file, name), outcomes) in zip(&files, outcomes) {
-        let touched = outcomes.iter().filter(|(entry, rest)| rest.as_ref() != Some(entry)).count();
-        if skipped_units.contains(file.unit_or_self()) {
-            changes.skipped += touched;
-            continue;
+    for ((file, name), mut outcomes) in zip(&files, outcomes) {
+        let is_unit_skipped = skipped_units.contains(file.unit_or_self());
+        for (entry, rest) in
+            outcomes.iter_mut().filter(|(entry, rest)| rest.as_ref() != Some(entry))
+        {
+            let has_broken_caller =
+                || files_with_news().any(|((caller, _), _)| may_be_in_runs(caller, entry, project));
+            if is_unit_skipped || has_broken_caller() {
+                changes.skipped += 1;
+                *rest = Some((*entry).clone());
+            }
         }
+
+        let touched = outcomes.iter().filter(|(entry, rest)| rest.as_ref() != Some(entry)).count();
 
         let kept: Vec<BaselineKey> = outcomes.into_iter().filter_map(|(_, rest)| rest).collect();
         let removed = stored.entries(name).len() - kept.len();
@@ -65,6 +73,25 @@ pub(super) fn prune(
         baseline.files.insert(name.clone(), kept);
     }
     (baseline, changes)
+}
+
+/// Checks whether a `file` may take part in one of the runs that an `entry` has recorded: it's in the directory of the
+/// run's root module or unit, or it has one of the run's calls.
+fn may_be_in_runs(file: &ProjectFile, entry: &BaselineKey, project: &Project) -> bool {
+    let directory = parent(&file.key);
+    let repository = project.workspace.files().repository(directory);
+    let text = file.text().unwrap_or_default();
+
+    entry.runs().any(|run| {
+        let (environment, calls) = run.split_once(": module.").unwrap_or((run, ""));
+
+        // A variable file can be in a subdirectory of its module, and a declared environment is `DIRECTORY (NAME)`.
+        let path = repository.join(environment.split(" (").next().unwrap_or_default());
+        let is_in_root = path.ancestors().take(3).any(|ancestor| ancestor == directory);
+        let mut names = calls.split(".module.").filter_map(|call| call.split('[').next());
+        is_in_root
+            || names.any(|name| !name.is_empty() && text.contains(&format!("module \"{name}\"")))
+    })
 }
 
 /// Returns each of the `entries` of a file with what is left of it.

@@ -79,6 +79,7 @@ impl Project {
             let flags = FlagEnvironment::new(inputs, |path| self.workspace.key(path));
             request.flag_inputs = Some(Arc::clone(&flags.0.present[0]));
             if options.environment.is_none() {
+                self.workspace.set_option(flags.inputs());
                 self.workspace.set_option(flags);
             }
         }

@@ -32,7 +32,7 @@ use crate::db::{Files, parent};
 use crate::diagnostic::edit::Safety;
 use crate::languages::interface::{EdgeReason, UnitEdge};
 use crate::languages::terraform::deployment::orchestrator;
-use crate::languages::terraform::model::{Module, SymbolKind, module_paths};
+use crate::languages::terraform::model::{Module, module_paths};
 use crate::languages::terraform::providers::RootVersion;
 use crate::languages::terraform::upgrade::{ModuleProvider, UpgradeProgress, UpgradeRun};
 use crate::lints::changed_default;
@@ -43,6 +43,7 @@ use crate::project::fix::{FixSelection, FixSource};
 use crate::project::graph::modules_behind;
 use crate::providers::{CatalogOptions, ProviderUpgrade};
 use foldhash::{HashMap, HashSet};
+use installed::InstalledModule;
 use leftovers::EarlierDiagnostics;
 use needs::ModuleNeed;
 use std::cell::LazyCell;
@@ -82,6 +83,7 @@ impl Project {
             directories,
             raises_constraints: constraints == ConstraintPolicy::Raise,
             roots_before: find_root_versions(&modules, &upgrades, self.workspace.files()),
+            null_inputs: find_null_inputs(&modules, self.workspace.files()),
             ..UpgradeRun::default()
         };
         run.providers_with_old_lock = find_providers_with_old_lock(&upgrades, &run);
@@ -127,7 +129,7 @@ impl Project {
         };
 
         obstacles::add_obstacles(self, &run);
-        UpgradeOutcome { fixes: result, default_notes, upgrades, run, earlier_diagnostics }
+        UpgradeOutcome { fixes: result, default_notes, upgrades, run, modules, earlier_diagnostics }
     }
 
     /// Checks the project for a step, and reads the offered fixes without applying them.
@@ -205,9 +207,9 @@ fn find_root_versions(
     for directory in modules {
         // An installed module has no known callers, so it gets the roots of the modules that call it here.
         let module = files.get::<Module>(directory);
-        let calls = module.symbols(SymbolKind::Module);
+        let installed = InstalledModule::all_of(&module, files);
         let mut directories: BTreeSet<PathBuf> =
-            calls.flat_map(|call| installed::installed_directories(call, &module, files)).collect();
+            installed.iter().flat_map(|it| it.directories(files)).collect();
         directories.insert(directory.clone());
 
         for ProviderUpgrade { address, .. } in upgrades {
@@ -221,6 +223,23 @@ fn find_root_versions(
         }
     }
     versions
+}
+
+/// Returns the [`UpgradeRun::null_inputs`] for the calls in the `modules`.
+fn find_null_inputs(
+    modules: &BTreeSet<PathBuf>,
+    files: Files<'_>,
+) -> HashMap<PathBuf, HashSet<String>> {
+    let mut inputs: HashMap<_, HashSet<_>> = HashMap::default();
+    for directory in modules {
+        let module = files.get::<Module>(directory);
+        for (directory, names) in
+            InstalledModule::all_of(&module, files).iter().filter_map(|it| it.null_inputs(files))
+        {
+            inputs.entry(directory).or_default().extend(names);
+        }
+    }
+    inputs
 }
 
 /// Returns the providers that a requested root still locks at the old version: for `aws=5..6`, at version 5 or earlier.

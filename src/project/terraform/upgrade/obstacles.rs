@@ -1,14 +1,12 @@
 //! The code that stops an upgrade, but that `rf` cannot change: installed modules, files that Terragrunt generates, and
 //! the providers of tests.
 
-use super::installed::check_installed_module;
+use super::installed::InstalledModule;
 use crate::db::{Files, parent};
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::refusal::UpgradeRefusal;
 use crate::languages::terraform::deployment::orchestrator;
-use crate::languages::terraform::model::{
-    GeneratedSource, Module, ModuleSources, SymbolKind, VersionDemand,
-};
+use crate::languages::terraform::model::{GeneratedSource, Module, ModuleSources, VersionDemand};
 use crate::languages::terraform::upgrade::{
     UpgradeRun, check_generated, excludes_new_version, upgrades,
 };
@@ -81,10 +79,9 @@ impl ObstacleSearch<'_> {
         let files = self.files;
         let module = files.get::<Module>(directory);
 
-        for call in module.symbols(SymbolKind::Module) {
-            for diagnostic in check_installed_module(call, &module, files) {
-                let path = &module.files[call.file].path;
-                self.add_obstacle(path, diagnostic, UpgradeRefusal::InstalledModule);
+        for installed in InstalledModule::all_of(&module, files) {
+            for diagnostic in installed.check(files) {
+                self.add_obstacle(&installed.path, diagnostic, UpgradeRefusal::InstalledModule);
             }
         }
         self.check_providers_of_tests(&module);

@@ -1,6 +1,7 @@
-//! What an upgrade could not check: the major versions without migrations, and the defaults of some roots.
+//! What an upgrade could not check: the major versions without migrations, the defaults of some roots, and remote code.
 
 use super::UpgradeOutcome;
+use super::installed::InstalledModule;
 use crate::diagnostic::omission::{Omission, OmissionKind, UncheckedUpgradeStep};
 use crate::languages::lint_files::migrations::provider_migrations;
 use crate::languages::terraform::providers::RootVersion;
@@ -28,6 +29,15 @@ impl UpgradeOutcome {
         unchecked_steps.dedup();
 
         let mut omissions = project.omissions();
+        let files = project.workspace.files();
+        for directory in &self.modules {
+            for installed in InstalledModule::all_of(&files.get(directory), files) {
+                let path = files.shown_directory(directory);
+                omissions.extend(
+                    installed.omissions(files).iter().map(|it| (path.to_owned(), it.clone())),
+                );
+            }
+        }
         for (path, reason) in unchecked_steps {
             omissions.push((path, Omission::new(OmissionKind::Upgrade, reason)));
         }

@@ -18,6 +18,8 @@ pub(crate) struct UpgradeOutcome {
     pub(crate) default_notes: BTreeSet<String>,
     pub(super) upgrades: Vec<ProviderUpgrade>,
     pub(super) run: UpgradeRun,
+    /// The directories of the requested modules and units, and of the local modules that they run.
+    pub(super) modules: BTreeSet<PathBuf>,
     pub(super) earlier_diagnostics: EarlierDiagnostics,
 }
 

@@ -14,6 +14,7 @@ pub(crate) use users::{find_all_file_users, find_file_users};
 
 use crate::db::Files;
 use crate::languages::terraform::deployment::{DeclaredEnvironment, ValueSource};
+use crate::languages::terraform::model::FlagInputs;
 use crate::languages::terraform::model::Module;
 use crate::languages::terraform::purpose::may_be_root;
 use std::path::{Path, PathBuf};
@@ -45,6 +46,19 @@ impl FlagEnvironment {
 
         let present = vec![Arc::new(environment)];
         Self(Arc::new(DeclaredEnvironments { present, absent: Vec::new() }))
+    }
+
+    /// Returns the same values in the form that a module's model reads.
+    pub(crate) fn inputs(&self) -> FlagInputs {
+        let mut inputs = FlagInputs::default();
+        for source in self.0.present.iter().flat_map(|environment| &environment.sources) {
+            match source {
+                ValueSource::File(path) => inputs.files.push(path.clone()),
+                ValueSource::Variable(variable) => inputs.variables.push(variable.clone()),
+                ValueSource::Unavailable { .. } => {}
+            }
+        }
+        inputs
     }
 }
 

@@ -221,7 +221,7 @@ impl Planner<'_> {
             let Verdict::Failed(UnitDiagnostic { file, diagnostic }) = verdict else { continue };
             let mut finding = ValueFinding::new(file, diagnostic);
             finding.diagnostic.nest_in_instance(&visit.instance.instance_path());
-            self.set_runs(&mut finding.diagnostic, visit);
+            self.set_runs(&mut finding.diagnostic, Vec::new(), visit);
             visit.fails_custom_lint = true;
 
             // The inputs are searched from the item whose value the scenario has changed.

@@ -15,9 +15,11 @@ use crate::languages::terraform::evaluation::planning::calls::CallScenario;
 use crate::languages::terraform::evaluation::planning::focus::Focus;
 use crate::languages::terraform::evaluation::planning::planner::Planner;
 use crate::languages::terraform::evaluation::planning::visit::DeclarationVisit;
+use crate::languages::terraform::evaluation::scenarios::dependence::FailingValues;
 use crate::languages::terraform::evaluation::scenarios::distinct::DistinctScenarios;
 use crate::languages::terraform::evaluation::scenarios::layers::InputLayer;
 use crate::languages::terraform::evaluation::scenarios::scenario::{Scenario, ScenarioOrigin};
+use crate::languages::terraform::model::Declaration;
 use crate::languages::terraform::typing::Typing;
 use crate::languages::terraform::typing::reporter::{
     FindingOrigin, MistakeCause, ModuleReporter, ValueFinding,
@@ -79,7 +81,12 @@ impl Planner<'_> {
                 continue;
             }
 
-            self.set_runs(&mut finding.diagnostic, visit);
+            let Diagnostic { span, related, .. } = &finding.diagnostic;
+            let others = related.iter().filter(|it| it.file.is_none()).map(|it| it.span);
+            let places =
+                others.chain([*span]).map(|span| (visit.declaration, finding.file, span)).collect();
+            self.set_runs(&mut finding.diagnostic, places, visit);
+
             if let ScenarioOrigin::Witness { message_suffix } = &visit.scenario.origin {
                 self.report_with_witness(finding, message_suffix, &mut reporter);
             } else {
@@ -90,14 +97,20 @@ impl Planner<'_> {
         self.results.reporter = reporter;
     }
 
-    /// Gives a diagnostic in the declaration of a `visit` the runs of that visit.
-    pub(crate) fn set_runs(&self, diagnostic: &mut Diagnostic, visit: &DeclarationVisit<'_>) {
+    /// Gives a diagnostic in the declaration of a `visit` the runs of that visit. See [`FailingValues::places`].
+    pub(crate) fn set_runs<'v>(
+        &self,
+        diagnostic: &mut Diagnostic,
+        places: Vec<(&'v Declaration, FileId, Span)>,
+        visit: &DeclarationVisit<'v>,
+    ) {
         let Some(runs) = visit.run_names().cloned() else { return };
-        if self.typing.reads_inputs(visit.declaration.id) {
-            diagnostic.set_failing_runs(runs);
-        } else {
-            diagnostic.set_incidental_runs(runs);
-        }
+        let values = FailingValues {
+            declaration: visit.declaration,
+            places,
+            layers: &visit.scenario.layers,
+        };
+        values.set_runs(diagnostic, runs, self.typing, self.facts.files);
     }
 
     /// Reports a finding outside of the declaration of a `visit`, which an attribute of that declaration causes.

@@ -20,6 +20,7 @@ use crate::languages::terraform::evaluation::causes::CauseFinder;
 use crate::languages::terraform::evaluation::custom_lints::checks::CustomLintState;
 use crate::languages::terraform::evaluation::planning::instances::InstancePresence;
 use crate::languages::terraform::evaluation::planning::planner::Planner;
+use crate::languages::terraform::evaluation::scenarios::layers::InputLayer;
 use crate::languages::terraform::evaluation::scenarios::run_search::ModuleRuns;
 use crate::languages::terraform::evaluation::scenarios::scenario::Scenario;
 use crate::languages::terraform::evaluation::scenarios::sources::{ModuleScenarios, scenarios_of};
@@ -243,6 +244,10 @@ impl ScenarioValues {
             }
         }
         Some(keys)
+    }
+
+    pub(crate) fn layers_of(&self, scenario: ScenarioId) -> &[InputLayer] {
+        &self.scenarios[scenario].inputs.layers
     }
 
     /// Returns the runs in which a declaration has the values that it has in `scenario`.

@@ -2,6 +2,7 @@
 
 pub(super) mod callers;
 pub(super) mod declared_environments;
+pub(crate) mod dependence;
 pub(super) mod distinct;
 pub(super) mod known_inputs;
 pub(super) mod layers;

@@ -101,7 +101,7 @@ impl ModuleScenarios {
             && scenario.callers.is_empty()
         {
             scenario.run_names =
-                Some(RunNames::of_root(&scenario.name_in_baseline(directory, files)));
+                Some(RunNames::of_root(&scenario.name_in_baseline(directory, files), directory));
         }
 
         let list = if scenario.is_made_up() { &mut self.tests } else { &mut self.deployed };

@@ -40,13 +40,18 @@ impl ModuleInterface {
         // In a cycle, a declaration can be visited before its dependency, so all declarations count as readers.
         let mut is_reader = vec![order.has_cycle; count];
         for id in order.vertices {
-            let child_module = graph.called_interfaces[id].as_ref();
             let reads_input = module.declarations[id].symbol.kind == SymbolKind::Variable
-                || !graph.workspace_uses(id).is_empty()
-                || child_module.is_some_and(|child| child.graph.needs_workspace);
+                || self.needs_workspace(id);
             is_reader[id] |= reads_input || dependencies_of(id).any(|other| is_reader[other]);
         }
         is_reader
+    }
+
+    /// Checks whether a declaration, or the module that it calls, reads `terraform.workspace`.
+    pub(crate) fn needs_workspace(&self, id: DeclarationId) -> bool {
+        let child_module = self.graph.called_interfaces[id].as_ref();
+        !self.graph.workspace_uses(id).is_empty()
+            || child_module.is_some_and(|child| child.graph.needs_workspace)
     }
 
     /// Checks whether a new reference from `owner` to `target` could create a cycle.

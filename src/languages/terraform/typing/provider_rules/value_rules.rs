@@ -6,6 +6,7 @@
 
 use super::primitive_rules::{PrimitivePart, as_float};
 use crate::diagnostic::Diagnostic;
+use crate::diagnostic::facts::InstanceKey;
 use crate::languages::terraform::providers::SchemaFit;
 use crate::messages::out_of_bounds;
 use crate::messages::value_not_permitted::{self, AcceptedValues};
@@ -164,6 +165,10 @@ impl RuleChecker<'_> {
             certainty = Certainty::Evaluated;
         }
 
+        // The elements of `cidr_blocks = var.offices` share a span, so a baseline has to count them.
+        if !self.path.is_empty() {
+            diagnostic.nest_in_instance(&[InstanceKey::Unnamed(self.result.problems.len())]);
+        }
         self.result.problems.push(TypeProblem::failure(certainty, diagnostic));
     }
 

@@ -7,6 +7,7 @@ use super::unit_code::UnitCode;
 use super::{HandoverMistakes, place_of_source};
 use crate::languages::terraform::deployment::unit_files::CopiedEntry;
 use crate::languages::terraform::providers::LockedProviders;
+use crate::languages::terraform::upgrade::is_being_upgraded;
 use crate::languages::terragrunt::TerragruntUnit;
 use crate::languages::terragrunt::arguments::upgrades_on_init;
 use crate::languages::terragrunt::model::evaluation::ConfigFailure;
@@ -26,7 +27,7 @@ pub(super) fn check(unit: &TerragruntUnit, code: &UnitCode<'_>, mistakes: &mut H
         CopiedEntry::FromSource(_) | CopiedEntry::LeftOut(_) | CopiedEntry::Absent => return,
     };
 
-    for lock in &locks.providers {
+    for lock in locks.providers.iter().filter(|lock| !is_being_upgraded(&lock.address, files)) {
         let Some(demand) = code
             .run()
             .demands()

@@ -60,7 +60,7 @@ pub(crate) struct TerragruntUnit {
     /// Whether its source depends on a condition.
     has_several_sources: bool,
     /// Its source, if Terragrunt downloads it. With a condition, the only other source is a local module.
-    remote_source: Option<String>,
+    pub(crate) remote_source: Option<String>,
 }
 
 impl Derived for TerragruntUnit {

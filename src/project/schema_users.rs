@@ -1,29 +1,9 @@
 //! Finds the files that a schema may apply to, whether or not they are in the run.
 
-use super::Project;
 use crate::db::{Files, ParsedFile};
 use crate::schema::find::Subject;
 use crate::source::file_types::FileType;
 use std::path::{Path, PathBuf};
-
-impl Project {
-    /// Checks whether the run only has plain HCL without a schema, so that a check knows none of its names.
-    pub(crate) fn lacks_schemas(&self) -> bool {
-        let files = self.workspace.files();
-        self.files.requested().all(|file| {
-            if file.unit().is_some() || FileType::of(&file.key) != FileType::HCL {
-                return false;
-            }
-
-            let parsed = files.get::<ParsedFile>(&file.key);
-            let Some(document) = parsed.valid_document() else { return false };
-            with_subject(&file.key, &parsed, files, |subject| {
-                !subject.is_schema_document(&parsed.text)
-                    && subject.schema_files(document).is_empty()
-            })
-        })
-    }
-}
 
 /// Returns the files below `root` that a run would check. A glob can give a schema to a file with any name.
 pub(super) fn checked_files_below(root: &Path, files: Files<'_>) -> Vec<PathBuf> {

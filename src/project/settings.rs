@@ -5,16 +5,16 @@ use super::discovery::unrelated::{is_foreign_json, is_shell_settings};
 use super::discovery::{PathFilter, UncheckedReason, has_other_format};
 use super::file::CheckState;
 use super::formatter::file_formatter::decided_style_of;
+use super::schema_users::with_subject;
 use super::{Project, analyzers};
 use crate::config::Config;
 use crate::config::shown::ShownSetting;
-use crate::db::parent;
+use crate::db::{ParsedFile, parent};
 use crate::diagnostic::Level;
 use crate::diagnostic::omission::SkipCause;
 use crate::lint::settings::FileLintSettings;
 use crate::lints::CATALOG;
-use crate::source::file_types::FileType;
-use crate::source::file_types::{Family, Language};
+use crate::source::file_types::{Family, FileType, Language};
 use std::path::{Path, PathBuf};
 
 /// The effective settings of a file.
@@ -31,6 +31,23 @@ pub(crate) struct FileSettings {
 }
 
 impl Project {
+    /// Checks whether the run only has plain HCL without a schema, so that a check knows none of its names.
+    pub(crate) fn lacks_schemas(&self) -> bool {
+        let files = self.workspace.files();
+        self.files.requested().all(|file| {
+            if file.unit().is_some() || FileType::of(&file.key) != FileType::HCL {
+                return false;
+            }
+
+            let parsed = files.get::<ParsedFile>(&file.key);
+            let Some(document) = parsed.valid_document() else { return false };
+            with_subject(&file.key, &parsed, files, |subject| {
+                !subject.is_schema_document(&parsed.text)
+                    && subject.schema_files(document).is_empty()
+            })
+        })
+    }
+
     /// Checks the file at `path`, with which the project was opened, and returns its settings.
     pub(crate) fn settings_of(&mut self, path: &Path) -> FileSettings {
         self.check();

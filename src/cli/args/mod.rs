@@ -111,9 +111,12 @@ pub(super) enum Command {
     Check(CheckArgs),
     /// Format HCL files
     ///
-    /// Plain HCL, schemas, Bake, and Rootform get the canonical form, which unwraps interpolations, writes
-    /// constants as literals, and orders attributes. Terraform comes out as from `terraform fmt`, and other
-    /// languages only get their whitespace fixed, unless you pass --canonical.
+    /// Plain HCL, schemas, Bake, and Rootform get the canonical form. It unwraps `"${var.x}"`, turns `(3)` and
+    /// `true ? "a" : "b"` into literals, and puts a block's attributes above its nested blocks. Outside Rootform, it
+    /// computes nothing, doesn't respell numbers, and doesn't sort names; `rf lint` reports other constant conditionals.
+    ///
+    /// Terraform comes out as from `terraform fmt`, and other languages only get their whitespace fixed, unless you
+    /// pass --canonical.
     #[command(after_help = format!("{SKIP_COMMENT}\n\n{STATUSES}"))]
     #[command(after_long_help = format!("{FMT_EXAMPLES}\n\n{SKIP_COMMENT}\n\n{STATUSES}"))]
     #[command(visible_alias = "format")]

@@ -60,9 +60,9 @@ rule "worker" {
 
 const MIGRATED_RULES: &str = r#"# One for each team.
 rule "queue" {
-  match {
+  match { # the current type
     type = "acme_queue"
-  } # the current type
+  }
 
   as = concept.queue
 

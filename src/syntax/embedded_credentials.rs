@@ -14,7 +14,9 @@
 use super::lexer::lex;
 use super::secret_names::is_named_like_secret;
 use super::token::{Token, TokenKind};
-use crate::span::Span;
+use crate::diagnostic::HIDDEN;
+use crate::diagnostic::edit::{Edit, apply};
+use crate::span::{Span, merged};
 use crate::text::is_ascii_name_part;
 use regex::bytes::{Match, Regex};
 use std::cell::LazyCell;
@@ -51,6 +53,13 @@ pub(crate) fn credentials_in(value: &str) -> Vec<Span> {
     let mut spans = credentials_in_urls(value);
     spans.extend(assigned_credentials(value, &|_| Surroundings::Text));
     spans
+}
+
+/// Returns an author's `text`, like an `error_message`, in the form in which a diagnostic can quote it.
+pub(crate) fn without_credentials(text: &str) -> String {
+    let spans = merged(credentials_in(text));
+    let edits: Vec<_> = spans.into_iter().map(|span| Edit::replace(span, HIDDEN)).collect();
+    apply(text, &edits).unwrap_or_else(|| HIDDEN.to_owned())
 }
 
 /// Like [`credentials_in`], for the `text` of a whole file.
@@ -111,7 +120,7 @@ pub(crate) fn quotations_beside(text: &str, secrets: &[Span]) -> Vec<Span> {
 /// Returns the offset of each `=` that follows a secret's name.
 fn secret_assignments(text: &str) -> impl Iterator<Item = usize> {
     memchr::memchr_iter(b'=', text.as_bytes()).filter(|&equals| {
-        let name = name_at_end(text[..equals].trim_end_matches([' ', '\t']));
+        let name = name_at_end(text[..equals].trim_end_matches([' ', '\t']).trim_suffix('"'));
 
         // `token==other` is a comparison, and `token => value` is part of a loop.
         !name.is_empty()
@@ -135,7 +144,8 @@ fn assigned_credentials(text: &str, surroundings: &dyn Fn(usize) -> Surroundings
         }
 
         let (before, rest) = (&text[..equals], &text[equals + 1..]);
-        let value = if starts_field(before) {
+        let is_quoted = rest.starts_with('\'') || rest.starts_with("\\\"");
+        let value = if starts_field(before) && !is_quoted {
             field_value(rest)
         } else {
             word_value(rest, before.ends_with([' ', '\t']), || surroundings(equals))
@@ -204,8 +214,8 @@ fn word_value(
 
     // Fast path: most such assignments are code, with a reference or a call.
     let word = start.trim_start_matches(['\\', '"', '\'']);
-    let is_variable =
-        word.strip_prefix('$').is_some_and(|name| name.starts_with(char::is_alphanumeric));
+    let is_variable = !start.starts_with('\'')
+        && word.strip_prefix('$').is_some_and(|name| name.starts_with(char::is_alphanumeric));
     if is_variable || REFERENCES.iter().any(|reference| word.starts_with(reference)) {
         return None;
     }
@@ -333,6 +343,9 @@ mod tests {
             (r#"a = "set -e\nexport DB_PASS=one\nrun""#, &["one"]),
             ("a = <<E\nexport DB_PASSWORD=\"a${b}c\"\npassword = two\nE\n", &["a", "c", "two"]),
             ("# password = \"one\"\n/* run --token=two */", &["one", "two"]),
+            ("a = <<E\nPASSWORD='$2b$10'\nE\n# \"token\" = \"one\"", &["$2b$10", "one"]),
+            (r#"a = "DB_PASSWORD='one' run --region eu""#, &["one"]),
+            (r#"a = "TOKEN=\"$(curl x)\" run --region eu""#, &[]),
             ("a {\n  password=hunter2\n  token = \"x\"\n}", &[]),
             ("a = \"run DB_PASSWORD=\" # the token = its hash", &[]),
             ("a = <<E\npassword = aws_secret.db.value\nE\n# token=var.token", &[]),

@@ -24,7 +24,9 @@ use crate::languages::rootform::value::MAX_PRESENTATION;
 use crate::lint::declare_lint;
 use crate::span::Span;
 use crate::suggest::similar_name;
+use crate::syntax::document::Document;
 use crate::syntax::duplicates::for_each_twice;
+use crate::syntax::edit::Position;
 use crate::syntax::json::{JsonString, Property, Value, parse};
 use crate::text::{grouped, quoted};
 use strings::{Violation, check_label, check_resource_key, check_symbol};
@@ -80,7 +82,7 @@ impl PresentationChecker<'_> {
         }
 
         if !has_version {
-            self.report_missing_version(file, properties.first());
+            self.report_missing_version(file);
         }
     }
 
@@ -93,22 +95,16 @@ impl PresentationChecker<'_> {
         self.report_unknown(key, message, &candidates, siblings, help);
     }
 
-    /// Reports a file without a version. The fix adds the version before the `first` property.
-    fn report_missing_version(&mut self, file: &Value, first: Option<&Property>) {
+    fn report_missing_version(&mut self, file: &Value) {
         const VERSION: &str = r#""format_version": "1""#;
 
-        let brace = file.span.start as usize;
-        let after_brace = brace + 1;
-        let addition = match first {
-            Some(first) => {
-                let whitespace = &self.text[after_brace..first.span().start as usize];
-                format!("{whitespace}{VERSION},")
-            }
-            None => VERSION.to_owned(),
-        };
+        let document = Document::Json { text: self.text, value: file };
+        let edits = document.edit(file.span).insert(VERSION, Position::First);
 
-        let fix = Fix::risky(format!("add `{VERSION}`"), [Edit::insert(after_brace, addition)]);
-        self.out.push(Diagnostic::new(NAME, Span::at(brace), "missing `format_version`").fix(fix));
+        let brace = Span::at(file.span.start as usize);
+        let mut diagnostic = Diagnostic::new(NAME, brace, "missing `format_version`");
+        diagnostic.fix = edits.map(|edits| Fix::risky(format!("add `{VERSION}`"), edits));
+        self.out.push(diagnostic);
     }
 
     /// Returns the properties of an object, and reports other values and repeated names.

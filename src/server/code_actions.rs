@@ -351,7 +351,7 @@ fn declaration_edit(
     document: &DocumentContext<'_>,
     declaration: &MissingDeclaration,
 ) -> Option<WorkspaceEdit> {
-    let FileEdits { path, text, edits } = declaration.edits(document);
+    let FileEdits { path, text, edits } = declaration.edits(document)?;
     let new_text = document.project.with_edits(&path, &text, &edits)?;
 
     let edits = document.view.positions(&path, &text).edits_to(&new_text);

@@ -3,14 +3,13 @@
 
 use super::cursor_context::CursorContext;
 use super::expected_type::type_of_variable;
-use super::required::{append_items, body_span};
 use super::session::DocumentContext;
 use super::syntax::DocumentSyntax;
 use crate::diagnostic::Diagnostic;
-use crate::diagnostic::edit::Edit;
 use crate::languages::interface::symbols::{Occurrence, Symbol};
 use crate::messages::unknown_symbol;
 use crate::project::FileEdits;
+use crate::syntax::edit::{NewItems, Position, Spacing, block_around};
 
 /// The kinds of symbols that a block declares, such as `variable "zone" {}`. The type of the block is the kind.
 const BLOCK_KINDS: [&str; 4] = ["concept", "context", "relation", "variable"];
@@ -51,7 +50,7 @@ impl MissingDeclaration {
     }
 
     /// Returns the edits that add the declaration.
-    pub(super) fn edits(&self, document: &DocumentContext<'_>) -> FileEdits {
+    pub(super) fn edits(&self, document: &DocumentContext<'_>) -> Option<FileEdits> {
         if self.symbol.kind == LOCAL_VALUE {
             self.declare_local_value(document)
         } else {
@@ -60,7 +59,7 @@ impl MissingDeclaration {
     }
 
     /// Adds a block to the file that has the other blocks of its type, or else to the document.
-    fn declare_with_block(&self, document: &DocumentContext<'_>) -> FileEdits {
+    fn declare_with_block(&self, document: &DocumentContext<'_>) -> Option<FileEdits> {
         let (path, text) = document
             .project
             .file_with_most_definitions(&document.path, &self.symbol)
@@ -70,31 +69,24 @@ impl MissingDeclaration {
         let value_type = type_of_variable(&CursorContext::new(document, &syntax, self.end));
         let body = value_type.map_or_default(|value_type| format!("  type = {value_type}\n"));
 
-        let block = format!("{} \"{}\" {{\n{body}}}\n", self.symbol.kind, self.symbol.name);
-        let edits = vec![append_block(&text, &block)];
-        FileEdits { path, text, edits }
+        let block = format!("{} \"{}\" {{\n{body}}}", self.symbol.kind, self.symbol.name);
+        let edits = DocumentSyntax::new(&text).document().append(spaced(block))?;
+        Some(FileEdits { path, text, edits })
     }
 
     /// Adds an attribute to the last `locals` block of the document, or else adds such a block.
-    fn declare_local_value(&self, document: &DocumentContext<'_>) -> FileEdits {
+    fn declare_local_value(&self, document: &DocumentContext<'_>) -> Option<FileEdits> {
         let syntax = DocumentSyntax::new(document.text);
         let attribute = format!("{} = null", self.symbol.name);
 
-        let is_locals = |index: &usize| syntax.name(syntax.item(*index)) == "locals";
-        let edits = if let Some(block) = syntax.item_indexes(None).filter(is_locals).last()
-            && let Some(body) = body_span(&syntax, block)
-        {
-            append_items(&syntax, block, body, &[attribute])
-        } else {
-            vec![append_block(document.text, &format!("locals {{\n  {attribute}\n}}\n"))]
-        };
-        FileEdits { path: document.path.clone(), text: document.text.into(), edits }
+        let locals = syntax.document().top_level().blocks("locals", 0).last();
+        let edits = locals
+            .and_then(|block| block.edit().insert(&attribute, Position::End))
+            .or_else(|| syntax.document().append(spaced(block_around("locals", &attribute))))?;
+        Some(FileEdits { path: document.path.clone(), text: document.text.into(), edits })
     }
 }
 
-/// Returns the edit that adds a `block` at the end of a file, after a blank line.
-fn append_block(text: &str, block: &str) -> Edit {
-    let separator = if text.ends_with('\n') { "\n" } else { "\n\n" };
-    let line_break = if text.contains("\r\n") { "\r\n" } else { "\n" };
-    Edit::insert(text.len(), [separator, block].concat().replace('\n', line_break))
+fn spaced(block: String) -> NewItems {
+    NewItems::new([block], Spacing::BlankLine)
 }

@@ -5,14 +5,15 @@ use super::cursor_context::CursorContext;
 use super::session::DocumentContext;
 use super::syntax::DocumentSyntax;
 use crate::diagnostic::Diagnostic;
-use crate::diagnostic::edit::{Edit, Fix};
+use crate::diagnostic::edit::Fix;
 use crate::languages::interface::editor::CursorBlock;
 use crate::messages::{
     invalid_fact, missing_argument, missing_attribute, missing_null_policy, too_few_blocks,
 };
 use crate::schema::types::SchemaType;
 use crate::schema::{Item, Labels};
-use crate::span::Span;
+use crate::syntax::document::Node;
+use crate::syntax::edit::{NewItems, Position, Spacing, block_around};
 
 /// The depth up to which new blocks are filled. A schema can require a block inside of itself.
 const MAX_DEPTH: usize = 10;
@@ -33,72 +34,26 @@ pub(super) fn fix(document: &DocumentContext<'_>, diagnostic: &Diagnostic) -> Op
     }
 
     let syntax = DocumentSyntax::if_native(document)?;
-    let block = syntax.item_at(diagnostic.span.start as usize)?;
-    let body = body_span(&syntax, block)?;
+    let block = syntax.item_at(diagnostic.span.start as usize).filter(|item| item.is_block())?;
+    let closing_brace = document.text[..block.extent().end as usize].strip_suffix('}')?.len();
 
-    let mut context = CursorContext::new(document, &syntax, body.start as usize);
-    let new_items = required_items(&mut context, &|name| has_item(&syntax, block, name));
+    let mut context = CursorContext::new(document, &syntax, closing_brace);
+    let new_items = required_items(&mut context, &|name| has_item(block, name));
     let repeats_own_fix = diagnostic.fix.is_some()
         && new_items.iter().all(|item| item.starts_with("on_null") || item.starts_with("on_empty"));
     if new_items.is_empty() || repeats_own_fix {
         return None;
     }
-    Some(Fix::risky("add the required arguments", append_items(&syntax, block, body, &new_items)))
-}
 
-/// Returns the span between the braces of a block, unless the block is not closed.
-pub(super) fn body_span(syntax: &DocumentSyntax<'_>, block: usize) -> Option<Span> {
-    let block = syntax.item(block);
-    let start = syntax.tokens()[block.brace?].span.end as usize;
-    let body = syntax.text.get(start..syntax.span(block).end as usize)?.strip_suffix('}')?;
-    Some(Span::new(start, start + body.len()))
+    let edits = block.edit().insert(NewItems::new(new_items, Spacing::None), Position::End)?;
+    Some(Fix::risky("add the required arguments", edits))
 }
 
 /// Checks whether a block contains an attribute or a block with this name.
-fn has_item(syntax: &DocumentSyntax<'_>, block: usize, name: &str) -> bool {
-    syntax.body(Some(block)).any(|item| {
-        // A block that generates other blocks has their type as its label: `dynamic "ingress"`.
-        let labels = syntax.block_header(item).labels;
-        syntax.name(item) == name || labels.last().is_some_and(|label| label == name)
-    })
-}
-
-/// Returns the edits that add each of `new_items` on its own line, at the end of the `body` of a block.
-pub(super) fn append_items(
-    syntax: &DocumentSyntax<'_>,
-    block: usize,
-    body: Span,
-    new_items: &[String],
-) -> Vec<Edit> {
-    let text = syntax.text;
-    let body = body.range();
-    let new_line = new_line_at(text, syntax.span(syntax.item(block)).start as usize);
-    let mut edits = Vec::new();
-
-    // An attribute can only be on the line of the brace if it is alone: `block { a = 1 }`.
-    if let Some(first_item) = syntax.body(Some(block)).next()
-        && !text[body.start..syntax.span(first_item).start as usize].contains('\n')
-    {
-        edits.push(Edit::insert(body.start, format!("{new_line} ")));
-    }
-
-    let mut new_text = String::new();
-    for line in new_items.iter().flat_map(|item| item.lines()) {
-        new_text.extend([&new_line, "  ", line]);
-    }
-    new_text.push_str(&new_line);
-
-    let trailing_space = Span::new(text[..body.end].trim_end().len(), body.end);
-    edits.push(Edit::replace(trailing_space, new_text));
-    edits
-}
-
-/// Returns a line break, followed by the indentation of the line at `offset`.
-fn new_line_at(text: &str, offset: usize) -> String {
-    let line = text[..offset].rsplit('\n').next().unwrap_or_default();
-    let indentation = &line[..line.len() - line.trim_start().len()];
-    let line_break = if text.contains("\r\n") { "\r\n" } else { "\n" };
-    format!("{line_break}{indentation}")
+fn has_item(block: Node<'_>, name: &str) -> bool {
+    // A block that generates other blocks has their type as its label: `dynamic "ingress"`.
+    let has_label = |item: Node<'_>| item.labels().last().is_some_and(|label| label.text == name);
+    block.items().iter().any(|item| item.is(name) || has_label(item))
 }
 
 /// Returns the code of each item that the body at the cursor requires, unless it `is_written`.
@@ -150,7 +105,7 @@ fn filled_block(block_type: &str, context: &mut CursorContext<'_>) -> String {
     if items.is_empty() {
         return format!("{block_type} {{}}");
     }
-    format!("{block_type} {{\n  {}\n}}", items.join("\n").replace('\n', "\n  "))
+    block_around(block_type, &items.join("\n"))
 }
 
 /// Returns the code of the emptiest value that has a type.
@@ -180,8 +135,9 @@ mod tests {
     #[test]
     fn a_dynamic_block_counts_with_and_without_quotes() {
         let syntax = DocumentSyntax::new("outer {\n  dynamic \"a\" {}\n  dynamic b {}\n}\n");
-        assert!(has_item(&syntax, 0, "a"));
-        assert!(has_item(&syntax, 0, "b"));
-        assert!(!has_item(&syntax, 0, "c"));
+        let block = syntax.item_at(0).unwrap();
+        assert!(has_item(block, "a"));
+        assert!(has_item(block, "b"));
+        assert!(!has_item(block, "c"));
     }
 }

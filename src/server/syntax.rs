@@ -4,11 +4,12 @@ use super::session::DocumentContext;
 use crate::languages::interface::editor::CursorBlock;
 use crate::source::file_types::FileType;
 use crate::span::{Name, Span};
-use crate::syntax::document::Document;
+use crate::syntax::document::{Document, Node};
 use crate::syntax::literal::quoted;
 use crate::syntax::native::Reader;
 use crate::syntax::outline::Item;
 use crate::syntax::token::{Token, TokenKind};
+use std::iter::successors;
 
 /// A document in native syntax, which can have syntax errors.
 pub(super) struct DocumentSyntax<'t> {
@@ -95,17 +96,11 @@ impl<'t> DocumentSyntax<'t> {
         CursorBlock { block_type: words.next().unwrap_or_default(), labels: words.collect() }
     }
 
-    /// Returns the index of the innermost item that contains the byte at `offset` or ends there.
-    pub(super) fn item_at(&self, offset: usize) -> Option<usize> {
-        let reaches_offset = |index: &usize| self.span(self.item(*index)).reaches(offset);
-
-        let mut innermost = self.item_indexes(None).find(reaches_offset)?;
-        while self.item(innermost).is_block()
-            && let Some(inner) = self.item_indexes(Some(innermost)).find(reaches_offset)
-        {
-            innermost = inner;
-        }
-        Some(innermost)
+    /// Returns the innermost item that contains the byte at `offset` or ends there.
+    pub(super) fn item_at(&self, offset: usize) -> Option<Node<'_>> {
+        let reaches_offset = |item: &Node<'_>| item.extent().reaches(offset);
+        let outermost = self.document().top_level().iter().find(reaches_offset);
+        successors(outermost, |item| item.items().iter().find(reaches_offset)).last()
     }
 
     /// Returns the indexes of the blocks between whose braces `offset` is, from the outside to the inside.

@@ -8,6 +8,7 @@ use crate::source::text::{BOM, has_bom};
 use crate::span::Span;
 use crate::syntax::comments;
 use crate::syntax::directives::{MARK, has_other_directive};
+use crate::syntax::edit::line_break;
 use crate::syntax::json::{self, Kind, Value};
 use crate::syntax::native::Reader;
 use crate::syntax::outline::{Item, Outline};
@@ -43,7 +44,7 @@ fn insert_comment(text: &str, lint: &str, span: Span) -> Edit {
     reader.read(text);
     let Reader { tokens, outline } = &reader;
 
-    let line_ending = if text.contains("\r\n") { "\r\n" } else { "\n" };
+    let line_ending = line_break(text);
     let first_free_line = first_free_line(text, tokens);
 
     let Some(item) = innermost_item(tokens, outline, span) else {

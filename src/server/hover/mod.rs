@@ -104,15 +104,16 @@ fn word_at(text: &str, offset: usize) -> Option<Span> {
 /// Returns what the schema says about the attribute or block whose name is at the cursor.
 fn describe_declared_item(context: &CursorContext<'_>) -> Option<HoverText> {
     let CursorContext { syntax, cursor, .. } = context;
-    let item = syntax.item(syntax.item_at(cursor.offset)?);
-    let name_span = syntax.tokens()[item.name].span;
+    let item = syntax.item_at(cursor.offset)?;
+    let name_span = item.name_span();
     if cursor.offset > name_span.end as usize {
         return None;
     }
 
     let kind = SchemaItemKind::block_if(item.is_block());
-    let name = syntax.name(item);
-    let declared = context.declared_items().into_iter().find(|declared| declared.is(kind, name))?;
+    let name = item.name();
+    let declared =
+        context.declared_items().into_iter().find(|declared| declared.is(kind, &name))?;
     let markdown = match declared {
         Item::Attribute(attribute) => attribute_docs(&attribute),
         Item::Block(block) => block_docs(&block),

@@ -17,13 +17,21 @@ use crate::languages::interface::symbols::{Occurrence, RenameError};
 use crate::languages::terraform::model::{FileReferences, SymbolKind};
 use crate::source::file_types::Role;
 use crate::span::Span;
+use crate::syntax::document::Document;
+use crate::syntax::edit::{NewItems, Spacing, block_around};
 use crate::syntax::json::Value;
-use crate::syntax::token::TokenKind;
 
 /// The addresses in a new `moved` block.
 struct MovedBlock {
     from: String,
     to: String,
+}
+
+impl MovedBlock {
+    fn to_native(&self) -> NewItems {
+        let block = block_around("moved", &format!("from = {}\nto   = {}", self.from, self.to));
+        NewItems::new([block], Spacing::BlankLine)
+    }
 }
 
 /// Adds a `moved` block after the definition, if the symbol is a resource or a module call. The uses in
@@ -55,9 +63,13 @@ pub(super) fn add_moved_block(
         }
 
         let file = files.get::<ParsedFile>(path);
-        let edits = match &file.json {
-            Some(tree) => insert_in_json(&file.text, &tree.value, &block),
-            None => vec![insert_in_native(&file, definition, &block)],
+        let edits = file.document().and_then(|document| match document {
+            Document::Json { text, value } => Some(insert_in_json(text, value, &block)),
+            Document::Native { .. } => document.edit(definition).insert_after(block.to_native()),
+        });
+        let Some(edits) = edits else {
+            let reason = "there is no place for a `moved` block after its definition";
+            return Err(rename.refusal(reason, path, occurrence.name, files));
         };
         rename.edits.extend(edits.into_iter().map(|edit| (path.to_owned(), edit)));
     }
@@ -98,32 +110,6 @@ fn check_earlier_addresses(
 
 fn is_in_any_span(spans: &[Span], occurrence: &Occurrence) -> bool {
     spans.iter().any(|span| span.covers(occurrence.name))
-}
-
-/// Returns the edit that inserts the block at the end of the last line of `definition`, after any
-/// comment.
-fn insert_in_native(
-    file: &ParsedFile,
-    definition: Span,
-    MovedBlock { from, to }: &MovedBlock,
-) -> Edit {
-    let line_end = file
-        .native
-        .iter()
-        .flat_map(|reader| &reader.tokens)
-        .filter(|token| token.span.start >= definition.end)
-        .find(|token| matches!(token.kind, TokenKind::Newline | TokenKind::LineComment));
-    let end = match line_end {
-        Some(token) => token.span.end as usize,
-        None => file.text.len(),
-    };
-    let before = &file.text[..end];
-
-    let mut block = format!("\n\nmoved {{\n  from = {from}\n  to   = {to}\n}}");
-    if before.contains("\r\n") {
-        block = block.replace('\n', "\r\n");
-    }
-    Edit::insert(before.trim_end_matches(['\r', '\n']).len(), block)
 }
 
 /// Returns the edits that add the block to a JSON file, whose `root` is an object or an array of them.

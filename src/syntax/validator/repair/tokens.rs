@@ -4,6 +4,7 @@
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::Edit;
 use crate::span::Span;
+use crate::syntax::edit::line_break;
 use crate::syntax::literal::is_trivia;
 use crate::syntax::misquoted::lone_words;
 use crate::syntax::token::{Token, TokenKind};
@@ -66,7 +67,7 @@ impl<E: Events> SyntaxChecker<'_, E> {
     pub(in crate::syntax::validator) fn break_line<'h>(&self, help: &'h str) -> TokenHelp<'h> {
         let line = self.line_before(self.position);
         let indentation = &line[..line.len() - line.trim_start().len()];
-        let newline = if self.text.contains("\r\n") { "\r\n" } else { "\n" };
+        let newline = line_break(self.text);
 
         let span = Span { end: self.tokens[self.position + 1].span.start, ..self.next_span() };
         TokenHelp::new(help, Edit::replace(span, [newline, indentation].concat()))

@@ -12,7 +12,7 @@
 
 use super::LintTrait;
 use crate::diagnostic::Diagnostic;
-use crate::diagnostic::edit::{Edit, apply};
+use crate::diagnostic::edit::{Edit, apply_within};
 use crate::diagnostic::refusal::Refusal;
 use crate::span::Span;
 use crate::syntax::document::{Document, Node, ValueTree};
@@ -110,7 +110,7 @@ fn is_plainly_separate(text: &str, extent: Span, edits: &[Edit]) -> bool {
     }
 
     let follows_parenthesis = text[..extent.start as usize].trim_end().ends_with('(');
-    edited(text, extent, edits).is_some_and(|code| {
+    apply_within(&text[extent.range()], extent, edits).is_some_and(|code| {
         let may_double_parentheses = follows_parenthesis && code.starts_with('(');
         !may_double_parentheses
             && !code.starts_with("for")
@@ -127,18 +127,9 @@ fn without_surplus_parentheses(text: &str, target: Span, edits: &[Edit]) -> Opti
     }
 
     // `(a) || (b)` starts and ends with parentheses too.
-    let code = edited(text, target, edits)?;
+    let code = apply_within(&text[target.range()], target, edits)?;
     let content = code.strip_prefix('(')?.strip_suffix(')')?;
     expression(&code)?.is_parenthesis().then(|| Edit::replace(target, content))
-}
-
-/// Returns the source at `span` after the `edits`, which are all inside of it.
-fn edited(text: &str, span: Span, edits: &[Edit]) -> Option<String> {
-    let relative = |edit: &Edit| {
-        let Span { start, end } = edit.span;
-        Edit::replace(Span { start: start - span.start, end: end - span.start }, &edit.text)
-    };
-    apply(&text[span.range()], &edits.iter().map(relative).collect::<Vec<_>>())
 }
 
 /// Checks whether the text alone shows that `span` is a whole value, argument, or element.
@@ -324,7 +315,7 @@ impl<'t> FixContext<'t> {
     /// Returns the code after the `edits` in native syntax and between its delimiters, unless it has a syntax error.
     fn valid_code(&self, edits: &[Edit]) -> Option<String> {
         let text = self.document.text();
-        let mut code = edited(text, self.span, edits)?;
+        let mut code = apply_within(&text[self.span.range()], self.span, edits)?;
         if self.document.is_json() {
             code = serde_json::from_str(&format!("\"{code}\"")).ok()?;
         }

@@ -19,7 +19,7 @@ use super::item::{
 };
 use super::matching::condition_holds;
 use super::setting::{BlockSetting, SettingParent};
-use crate::diagnostic::edit::{Edit, apply};
+use crate::diagnostic::edit::{Edit, apply_within};
 use crate::diagnostic::refusal::ItemProblem;
 use crate::languages::lint_files::migrations::{BodyChange, BodyItem, ItemChange, ItemDestination};
 use crate::languages::terraform::pass::ModuleContext;
@@ -74,14 +74,7 @@ impl<'a> ItemRewriter<'a> {
 
     /// Returns the text at a span, after the edits in that span.
     pub(super) fn source(&self, span: Span) -> MigrationResult<String> {
-        let mut relative_edits = Vec::new();
-        for edit in self.edits.iter().filter(|edit| span.covers(edit.span)) {
-            let relative =
-                Span { start: edit.span.start - span.start, end: edit.span.end - span.start };
-            relative_edits.push(Edit::replace(relative, &edit.text));
-        }
-
-        apply(&self.text[span.range()], &relative_edits)
+        apply_within(&self.text[span.range()], span, &self.edits)
             .ok_or_else(MigrationError::overlapping_edits)
     }
 

@@ -48,16 +48,25 @@ impl Edit {
 /// Edits can be in any order. Insertions at the same offset keep their order, and an insertion at
 /// the start of a replaced span comes before the replacement.
 pub(crate) fn apply(text: &str, edits: &[Edit]) -> Option<String> {
-    let mut sorted_edits: Vec<&Edit> = edits.iter().collect();
-    sorted_edits.sort_by_key(|edit| edit.span);
+    apply_from(text, 0, edits.iter().collect())
+}
+
+/// Like [`apply`], for the `code` that a file has at `span`. The `edits` are those of the whole file, and any outside
+/// the span are dropped.
+pub(crate) fn apply_within(code: &str, span: Span, edits: &[Edit]) -> Option<String> {
+    apply_from(code, span.start, edits.iter().filter(|edit| span.covers(edit.span)).collect())
+}
+
+/// Applies `edits` to a `text` that has the offset `start` in their file.
+fn apply_from(text: &str, start: u32, mut edits: Vec<&Edit>) -> Option<String> {
+    edits.sort_by_key(|edit| edit.span);
 
     let mut output = String::with_capacity(text.len());
     let mut last_end = 0;
-    for edit in sorted_edits {
-        let range = edit.span.range();
-        output.push_str(text.get(last_end..range.start)?);
+    for edit in edits {
+        output.push_str(text.get(last_end..(edit.span.start - start) as usize)?);
         output.push_str(&edit.text);
-        last_end = range.end;
+        last_end = (edit.span.end - start) as usize;
     }
 
     output.push_str(text.get(last_end..)?);
@@ -84,6 +93,12 @@ mod tests {
             Edit::delete(Span::new(5, 6)),
         ];
         assert_eq!(apply("a = 1;", &edits).unwrap(), "# x a = two");
+    }
+
+    #[test]
+    fn a_part_only_gets_the_edits_inside_it() {
+        let edits = [Edit::insert(0, "# "), Edit::replace(Span::new(5, 6), "two")];
+        assert_eq!(apply_within("[1]", Span::new(4, 7), &edits).unwrap(), "[two]");
     }
 
     #[test]

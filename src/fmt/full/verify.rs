@@ -1,7 +1,7 @@
 //! Checks that a step of the full style has only changed punctuation and line breaks.
 
 use super::{StyledAttribute, tree};
-use crate::diagnostic::edit::{Edit, apply};
+use crate::diagnostic::edit::{Edit, apply_within};
 use crate::fmt::canonical::Rejection;
 use crate::span::Span;
 use crate::syntax::fingerprint::Fingerprint;
@@ -19,16 +19,9 @@ pub(super) fn keeps_tree(attribute: &StyledAttribute, edits: &[Edit]) -> bool {
         end: doc.tokens[value.end - 1].span.end,
     };
 
-    let mut value_edits = Vec::new();
-    for edit in edits.iter().filter(|edit| span.covers(edit.span)) {
-        let relative =
-            Span { start: edit.span.start - span.start, end: edit.span.end - span.start };
-        value_edits.push(Edit::replace(relative, edit.text.as_str()));
-    }
-
     let before = &doc.text[span.range()];
     let Some(expected) = fingerprint(before) else { return false };
-    let Some(after) = apply(before, &value_edits) else { return false };
+    let Some(after) = apply_within(before, span, edits) else { return false };
     fingerprint(&after) == Some(expected)
 }
 

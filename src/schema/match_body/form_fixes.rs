@@ -7,7 +7,7 @@
 //! ```
 
 use super::{BodyContents, Fault};
-use crate::diagnostic::edit::{Edit, apply};
+use crate::diagnostic::edit::{Edit, apply_within};
 use crate::schema::{Block as BlockSchema, Schema};
 use crate::span::Span;
 use crate::syntax::document::{Attribute, Block, Document, Item, ValueRef};
@@ -50,15 +50,7 @@ pub(crate) fn attribute_to_block(
     edits.extend(without_commas(value, text));
 
     // An object can also have colons and quoted keys, which a block can't.
-    let start = attribute.name.span.start;
-    let in_attribute = |edit: &Edit| {
-        Edit::replace(
-            Span { start: edit.span.start - start, end: edit.span.end - start },
-            &edit.text,
-        )
-    };
-    let edits_in_attribute: Vec<_> = edits.iter().map(in_attribute).collect();
-    let code = apply(&text[attribute.span.range()], &edits_in_attribute)? + "\n";
+    let code = apply_within(&text[attribute.span.range()], attribute.span, &edits)? + "\n";
     let mut reader = Reader::default();
     if !reader.lint(&code, Vocabulary::Full).is_empty() {
         return None;

@@ -16,7 +16,7 @@ use super::providers::TypeDefinition;
 use super::steps::{InvalidStep, StepFault, ValueAtPath, follow};
 use super::usage_check::check_usage;
 use super::{PathRead, PathUsage};
-use crate::diagnostic::edit::Edit;
+use crate::diagnostic::edit::{Edit, apply_within};
 use crate::diagnostic::omission::SchemaLabel;
 use crate::diagnostic::{Diagnostic, Severity};
 use crate::languages::rootform::value::attribute_path_fault;
@@ -27,6 +27,7 @@ use crate::providers::{
 use crate::span::Span;
 use crate::suggest::similar_name;
 use std::mem::discriminant;
+use std::slice;
 
 /// The result for a path that a schema rejects.
 pub(super) enum PathObjection {
@@ -95,15 +96,13 @@ fn creates_duplicate(context: &EvidenceContext<'_>, read: &PathRead, edit: &Edit
     }
 
     let evidence = context.evidence;
-    let mut fixed_path = evidence.text(read.path).to_owned();
-    let start = (edit.span.start - read.path.span.start) as usize;
-    fixed_path.replace_range(start..start + edit.span.len(), &edit.text);
+    let fixed_path = apply_within(evidence.text(read.path), read.path.span, slice::from_ref(edit));
 
     evidence.reads.iter().any(|other| {
         let is_in_same_list = other.matched_type == read.matched_type
             && other.is_list_item()
             && discriminant(&other.usage) == discriminant(&read.usage);
-        is_in_same_list && evidence.text(other.path) == fixed_path
+        is_in_same_list && fixed_path.as_deref() == Some(evidence.text(other.path))
     })
 }
 

@@ -3,13 +3,12 @@
 //! An assertion that is always true has a wrong operator or bound. Such a fix would erase what it was meant to test.
 
 use crate::diagnostic::Diagnostic;
-use crate::diagnostic::edit::{Edit, apply};
+use crate::diagnostic::edit::{Edit, apply_within};
 use crate::diagnostic::refusal::Refusal;
 use crate::languages::rootform::expression::parse_native;
 use crate::languages::rootform::model::{Field, File};
 use crate::semantic::condition::constant;
 use crate::semantic::condition::expr::{Expr, Kind};
-use crate::span::Span;
 use crate::syntax::lexer::lex;
 use crate::syntax::literal::is_trivia;
 use crate::syntax::token::TokenKind;
@@ -40,9 +39,7 @@ fn is_erased(assertion: &Expr<'_>, edits: &[Edit], text: &str) -> bool {
     }
 
     let original = &text[assertion.span.range()];
-    let edits: Vec<Edit> =
-        edits.iter().map(|edit| relative_to(edit, assertion.span.start)).collect();
-    let Some(fixed) = apply(original, &edits) else { return false };
+    let Some(fixed) = apply_within(original, assertion.span, edits) else { return false };
 
     // A fix for the limit on nesting only adds parentheses.
     if significant_tokens(&fixed).eq(significant_tokens(original)) {
@@ -52,11 +49,6 @@ fn is_erased(assertion: &Expr<'_>, edits: &[Edit], text: &str) -> bool {
     // The parentheses allow line breaks.
     let fixed = format!("({fixed})");
     constant(&parse_native(&fixed, &lex(&fixed)).expr) == Some(true)
-}
-
-/// Returns `edit` for the part of the file that begins at `start`.
-fn relative_to(edit: &Edit, start: u32) -> Edit {
-    Edit::replace(Span { start: edit.span.start - start, end: edit.span.end - start }, &edit.text)
 }
 
 /// Returns the tokens of an expression without its parentheses and its layout.

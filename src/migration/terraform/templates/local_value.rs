@@ -2,7 +2,7 @@
 
 use super::rendering::{VariableUses, check_template};
 use super::{refusal, refusal_at};
-use crate::diagnostic::edit::{Edit, apply};
+use crate::diagnostic::edit::{Edit, apply_within};
 use crate::diagnostic::refusal::{MigrationRefusal, TemplateProblem};
 use crate::languages::terraform::model::{Declaration, NameAbsence, SymbolKind};
 use crate::migration::error::{MigrationError, MigrationResult, OrUnusualForm};
@@ -182,19 +182,8 @@ fn locals_block(
     moved_spans.extend(repetition.map(Node::value_span));
 
     let moved = |mut code: MovedCode| {
-        code.edits.extend(
-            loop_variables.edits.iter().filter(|edit| code.span.covers(edit.span)).cloned(),
-        );
-        let in_code = |edit: Edit| {
-            let span = Span {
-                start: edit.span.start - code.span.start,
-                end: edit.span.end - code.span.start,
-            };
-            Edit::replace(span, edit.text)
-        };
-        let mut edits: Vec<Edit> = code.edits.into_iter().map(in_code).collect();
-        edits.sort_by_key(|edit| edit.span);
-        apply(block.text(code.span), &edits)
+        code.edits.extend_from_slice(&loop_variables.edits);
+        apply_within(block.text(code.span), code.span, &code.edits)
     };
     let path = moved(MovedCode { span: path, edits: Vec::new() })?;
     let variables = variables.map_or(Some("{}".to_owned()), moved)?;

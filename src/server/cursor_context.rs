@@ -6,6 +6,7 @@ use super::syntax::DocumentSyntax;
 use crate::languages::interface::editor::{EditorCursor, LanguageEditor};
 use crate::schema::Item;
 use crate::semantic::types::FunctionSignature;
+use crate::syntax::document::{BodyRef, Node, ValueRef};
 use crate::syntax::literal::is_trivia;
 use crate::syntax::token::{Token, TokenKind};
 use foldhash::HashSet;
@@ -100,9 +101,11 @@ impl<'a> CursorContext<'a> {
             syntax.blocks_around(cursor.offset).into_iter().zip(cursor.blocks.windows(2))
         {
             if headers[0].block_type == "dynamic" && headers[1].block_type == "content" {
-                let tokens = syntax
-                    .value(index, "iterator")
-                    .unwrap_or(&syntax.tokens()[syntax.item(index).labels()]);
+                let items = syntax.document().items_in(BodyRef::Native(Some(index)));
+                let tokens = match items.attribute("iterator").and_then(Node::value) {
+                    Some(ValueRef::Native(value)) => value,
+                    _ => &syntax.tokens()[syntax.item(index).labels()],
+                };
                 names.extend(tokens.iter().find(|token| {
                     matches!(token.kind, TokenKind::Identifier | TokenKind::QuotedText)
                 }));

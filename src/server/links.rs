@@ -47,12 +47,9 @@ fn find_links(document: &DocumentContext<'_>) -> Vec<FileLink> {
 
     // module "network" { source = "./modules/network" }
     let directory = path.parent().unwrap_or(path);
-    for block in syntax.item_indexes(None).filter(|index| syntax.item(*index).is_block()) {
-        let Some(source) = syntax.string(block, "source") else { continue };
-        if !source.text.starts_with('.') {
-            continue;
-        }
-
+    let blocks = syntax.document().top_level().iter();
+    let sources = blocks.filter_map(|block| block.attribute("source")?.literal());
+    for source in sources.filter(|source| source.text.starts_with('.')) {
         let module = absolute(directory, Path::new(&*source.text));
         if let Some(target) = project.main_file(path, &module) {
             links.push(FileLink { span: source.span, target });

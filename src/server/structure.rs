@@ -100,7 +100,7 @@ fn selectable_spans(syntax: &DocumentSyntax<'_>) -> Vec<Span> {
         if !content.is_empty() {
             spans.push(tokens[content.start].span.to(tokens[content.end - 1].span));
         }
-        spans.extend([syntax.header_span(item), syntax.span(item)]);
+        spans.extend([item.header(tokens), syntax.span(item)]);
     }
 
     spans.extend(bracket_spans(syntax));

@@ -5,6 +5,7 @@ use super::session::Session;
 use super::syntax::DocumentSyntax;
 use crate::languages::interface::symbols::Symbol;
 use crate::project::FileOccurrences;
+use crate::syntax::document::BodyItems;
 use gen_lsp_types::{
     BaseSymbolInformation, DocumentSymbol, DocumentSymbolParams, DocumentSymbolResponse, Location,
     SymbolInformation, SymbolKind, Uri, WorkspaceSymbol, WorkspaceSymbolLocation,
@@ -25,7 +26,7 @@ pub(super) fn outline(
     let document = session.document(&params.text_document)?;
     let syntax = DocumentSyntax::if_native(&document)?;
 
-    let symbols = symbols_in_body(&syntax, &document.positions, None, 0);
+    let symbols = symbols_in_body(syntax.document().top_level(), &document.positions, 0);
     if document.view.client.nests_symbols {
         return Some(DocumentSymbolResponse::DocumentSymbolList(symbols));
     }
@@ -37,22 +38,16 @@ pub(super) fn outline(
 
 /// Returns a symbol for each item of a block, or of the file. `depth` is the number of blocks around the items.
 fn symbols_in_body(
-    syntax: &DocumentSyntax<'_>,
+    items: BodyItems<'_>,
     positions: &PositionIndex<'_>,
-    block: Option<usize>,
     depth: usize,
 ) -> Vec<DocumentSymbol> {
     let mut symbols = Vec::new();
-    for index in syntax.item_indexes(block).take(MAX_ITEMS) {
-        let item = syntax.item(index);
-        let header = syntax.header_span(item);
-        let words: Vec<&str> = syntax.text[header.range()].split_whitespace().collect();
-
-        let children = if item.is_block() && depth < MAX_DEPTH {
-            Some(symbols_in_body(syntax, positions, Some(index), depth + 1))
-        } else {
-            None
-        };
+    for item in items.iter().take(MAX_ITEMS) {
+        let header = item.header();
+        let words: Vec<&str> = item.text(header).split_whitespace().collect();
+        let children = (item.is_block() && depth < MAX_DEPTH)
+            .then(|| symbols_in_body(item.items(), positions, depth + 1));
 
         #[expect(deprecated, reason = "the field must be set")]
         symbols.push(DocumentSymbol {
@@ -61,7 +56,7 @@ fn symbols_in_body(
             kind: if item.is_block() { SymbolKind::Class } else { SymbolKind::Property },
             tags: None,
             deprecated: None,
-            range: positions.range(syntax.span(item)),
+            range: positions.range(item.extent()),
             selection_range: positions.range(header),
             children,
         });

@@ -3,9 +3,8 @@
 use super::session::DocumentContext;
 use crate::languages::interface::editor::CursorBlock;
 use crate::source::file_types::FileType;
-use crate::span::{Name, Span};
+use crate::span::Span;
 use crate::syntax::document::{Document, Node};
-use crate::syntax::literal::quoted;
 use crate::syntax::native::Reader;
 use crate::syntax::outline::Item;
 use crate::syntax::token::{Token, TokenKind};
@@ -52,12 +51,7 @@ impl<'t> DocumentSyntax<'t> {
 
     /// Returns the attributes and blocks of a block, or of the file.
     pub(super) fn body(&self, block: Option<usize>) -> impl Iterator<Item = &Item> {
-        self.item_indexes(block).map(|index| self.item(index))
-    }
-
-    /// Like [`Self::body`], but returns the indexes of the items in the outline.
-    pub(super) fn item_indexes(&self, block: Option<usize>) -> impl Iterator<Item = usize> {
-        self.reader.outline.body(block)
+        self.reader.outline.body(block).map(|index| self.item(index))
     }
 
     /// Returns all attributes and blocks. Each comes before the items inside it.
@@ -71,15 +65,6 @@ impl<'t> DocumentSyntax<'t> {
 
     pub(super) fn span(&self, item: &Item) -> Span {
         item.span(self.tokens())
-    }
-
-    pub(super) fn name(&self, item: &Item) -> &'t str {
-        self.tokens()[item.name].text(self.text)
-    }
-
-    /// Returns the span from the type of a block to its last label, or the name of an attribute.
-    pub(super) fn header_span(&self, item: &Item) -> Span {
-        item.header(self.tokens())
     }
 
     /// Returns the type and the labels of a block.
@@ -109,7 +94,7 @@ impl<'t> DocumentSyntax<'t> {
 
         let mut blocks = Vec::new();
         while let Some(index) =
-            self.item_indexes(blocks.last().copied()).take_while(starts_before).last()
+            self.reader.outline.body(blocks.last().copied()).take_while(starts_before).last()
             && self.is_in_body(index, offset)
         {
             blocks.push(index);
@@ -151,20 +136,6 @@ impl<'t> DocumentSyntax<'t> {
             return Some(previous);
         }
         token.span.reaches(offset).then_some(token)
-    }
-
-    /// Returns the value of an attribute of a block.
-    pub(super) fn value(&self, block: usize, name: &str) -> Option<&[Token]> {
-        let attribute =
-            self.body(Some(block)).find(|item| !item.is_block() && self.name(item) == name)?;
-        Some(&self.tokens()[attribute.inside(self.tokens())])
-    }
-
-    /// Returns the value of an attribute of a block if it is a plain string. The span includes the quotes.
-    pub(super) fn string(&self, block: usize, name: &str) -> Option<Name<'t>> {
-        let value = self.value(block, name)?;
-        let span = value.first()?.span.to(value.last()?.span);
-        Some(Name { text: quoted(self.text, value)?, span })
     }
 }
 

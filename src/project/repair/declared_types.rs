@@ -8,7 +8,7 @@ use crate::semantic::types::{
     TypeShape, ValueReference, declared_type, infer_tree,
 };
 use crate::source::file_types::has_variable_file_name;
-use crate::syntax::document::{Document, Item, ValueRef, ValueTree};
+use crate::syntax::document::{Document, ValueTree};
 use crate::syntax::validator::repair::{RepairContext, ValueKind};
 use std::cell::OnceCell;
 use std::path::Path;
@@ -48,18 +48,10 @@ impl<'a> DeclaredTypes<'a> {
         label: Option<&str>,
         name: &str,
     ) -> Option<ValueTree<'_>> {
-        self.documents().find_map(|document| {
-            let value_in = |item| -> Option<ValueRef<'_>> {
-                let Item::Block(block) = item else { return None };
-                let first_label = block.labels.first().map(|label| &*label.text);
-                if block.block_type.text != block_type || first_label != label {
-                    return None;
-                }
-                let mut values = document.values(block.body).into_iter();
-                values.find(|(key, _)| key.text == name).map(|(_, value)| value)
-            };
-            document.tree(document.plain_items(document.root()).into_iter().find_map(value_in)?)
-        })
+        self.documents()
+            .flat_map(|document| document.top_level().blocks(block_type, 0))
+            .filter(|block| block.label().as_ref().map(|label| &*label.text) == label)
+            .find_map(|block| block.attribute(name)?.tree())
     }
 }
 

@@ -10,7 +10,7 @@ use super::{BodyContents, Fault};
 use crate::diagnostic::edit::{Edit, apply_within};
 use crate::schema::{Block as BlockSchema, Schema};
 use crate::span::Span;
-use crate::syntax::document::{Attribute, Block, Document, Item, ValueRef};
+use crate::syntax::document::{Attribute, Block, Document, Node, ValueRef};
 use crate::syntax::edit::{Comments, indent_at, line_break};
 use crate::syntax::escape::in_quotes;
 use crate::syntax::native::Reader;
@@ -23,8 +23,7 @@ pub(crate) fn block_to_attribute(block: &Block<'_>, document: Document<'_>) -> O
 
     // The label of a `dynamic` block is checked like a block type, but doesn't start its block.
     let is_plain = !document.is_json() && block.labels.is_empty() && start == block.span.start;
-    let has_only_attributes =
-        || document.plain_items(block.body).iter().all(|item| matches!(item, Item::Attribute(_)));
+    let has_only_attributes = || !document.items_in(block.body).iter().any(Node::is_block);
     (is_plain && has_only_attributes()).then(|| vec![Edit::insert(end as usize, " =")])
 }
 

@@ -6,6 +6,7 @@ use crate::schema::{Attribute, Block, Item, Labels, SchemaItemKind, Value};
 use crate::server::cursor_context::CursorContext;
 use crate::server::hover::{attribute_docs, block_docs};
 use crate::server::required::items_of_new_block;
+use crate::syntax::document::BodyRef;
 use gen_lsp_types::CompletionItemKind;
 
 /// Returns the attributes and blocks that can be added at `word_start`. The required items come first.
@@ -47,9 +48,11 @@ fn count_written(context: &CursorContext<'_>, declared: &Item, word_start: usize
     let syntax = context.syntax;
 
     syntax
-        .body(context.block)
-        .filter(|item| declared.is(SchemaItemKind::block_if(item.is_block()), syntax.name(item)))
-        .filter(|item| syntax.tokens()[item.name].span.start as usize != word_start)
+        .document()
+        .items_in(BodyRef::Native(context.block))
+        .iter()
+        .filter(|item| declared.is(SchemaItemKind::block_if(item.is_block()), &item.name()))
+        .filter(|item| item.name_span().start as usize != word_start)
         .count()
 }
 

@@ -22,9 +22,7 @@ use crate::server::cursor_context::CursorContext;
 use crate::server::session::DocumentContext;
 use crate::server::syntax::DocumentSyntax;
 use crate::span::Span;
-use crate::syntax::document::ValueRef;
-use crate::syntax::literal::span_of;
-use crate::syntax::token::Token;
+use crate::syntax::document::Node;
 
 /// Returns the definition of the symbol at the cursor, with its type, default and description.
 pub(super) fn describe_symbol(
@@ -39,8 +37,7 @@ pub(super) fn describe_symbol(
     let syntax = DocumentSyntax::new(&file.text[extent.range()]);
     let definition = SymbolDefinition {
         symbol: &occurrence.symbol,
-        syntax: &syntax,
-        index: syntax.item_indexes(None).next()?,
+        item: syntax.document().top_level().iter().next()?,
         start_in_file: extent.start,
         secrets: &project.secrets_seen_from(path, &file.path, &file.text),
     };
@@ -65,17 +62,14 @@ fn best_definition(files: &[FileOccurrences]) -> Option<(&FileOccurrences, Span)
 /// Checks whether the code of a `definition` is a block with the attribute `description`.
 fn has_description(definition: &str) -> bool {
     let syntax = DocumentSyntax::new(definition);
-    let Some(index) = syntax.item_indexes(None).next() else { return false };
-    syntax.item(index).is_block() && syntax.value(index, "description").is_some()
+    syntax.document().top_level().iter().any(|item| item.attribute("description").is_some())
 }
 
 /// The attribute or block that defines a symbol.
 struct SymbolDefinition<'a> {
     symbol: &'a Symbol,
-    /// The syntax of only the definition. Its spans start at `start_in_file`.
-    syntax: &'a DocumentSyntax<'a>,
-    /// The index of the attribute or block in `syntax`.
-    index: usize,
+    /// The definition, which is parsed by itself. Its spans start at `start_in_file`.
+    item: Node<'a>,
     start_in_file: u32,
     /// The spans of the secrets in the whole file.
     secrets: &'a [Span],
@@ -97,9 +91,9 @@ impl SymbolDefinition<'_> {
         }
 
         let mut markdown = code_block(&lines.join("\n"));
-        if let Some(tokens) = self.attribute_tokens("description")
+        if let Some(value) = self.item.attribute("description").and_then(Node::value)
             && let Some(eval::Value::String(description)) =
-                value_of(self.syntax.text, ValueRef::Native(tokens))
+                value_of(self.item.document().text(), value)
         {
             markdown.extend(["\n\n", &description]);
         }
@@ -108,22 +102,20 @@ impl SymbolDefinition<'_> {
 
     /// Returns the header of a block, or an attribute with its value.
     fn headline(&self) -> String {
-        let syntax = self.syntax;
-        let item = syntax.item(self.index);
-
+        let item = self.item;
         if item.is_block() {
-            syntax.text[syntax.header_span(item).range()].to_owned()
-        } else if self.is_secret(syntax.span(item)) {
-            format!("{} = {HIDDEN}", syntax.name(item))
+            item.text(item.header()).to_owned()
+        } else if self.is_secret(item.extent()) {
+            format!("{} = {HIDDEN}", item.name())
         } else {
-            syntax.text[syntax.span(item).range()].to_owned()
+            item.text(item.extent()).to_owned()
         }
     }
 
     /// Returns the code of an attribute that describes the symbol, such as the `type` of a variable.
     fn metadata(&self, name: &str) -> Option<&str> {
         // In a block with a type label or a source, `type` and `default` are ordinary arguments.
-        if self.symbol.type_name.is_some() || self.attribute_tokens("source").is_some() {
+        if self.symbol.type_name.is_some() || self.item.attribute("source").is_some() {
             return None;
         }
         self.attribute_code(name)
@@ -131,24 +123,14 @@ impl SymbolDefinition<'_> {
 
     fn has_secret_default(&self) -> bool {
         self.attribute_code("sensitive").is_some_and(|code| code != "false")
-            || self
-                .attribute_tokens("default")
-                .is_some_and(|default| self.is_secret(span_of(default)))
+            || self.item.attribute("default").is_some_and(|it| self.is_secret(it.value_span()))
     }
 
     fn is_secret(&self, span: Span) -> bool {
         self.secrets.iter().any(|secret| secret.overlaps(span.shifted(self.start_in_file)))
     }
 
-    /// Returns the value of an attribute in the definition, if the definition is a block.
-    fn attribute_tokens(&self, name: &str) -> Option<&[Token]> {
-        if !self.syntax.item(self.index).is_block() {
-            return None;
-        }
-        self.syntax.value(self.index, name)
-    }
-
     fn attribute_code(&self, name: &str) -> Option<&str> {
-        Some(&self.syntax.text[span_of(self.attribute_tokens(name)?).range()])
+        Some(self.item.text(self.item.attribute(name)?.value_span()))
     }
 }

@@ -1,4 +1,5 @@
-//! Attributes and blocks with their names and labels already read.
+//! Attributes and blocks as a schema reads them, with their names and labels. Only a schema can tell which properties
+//! of JSON are blocks, so code without one uses [`Node`](super::Node).
 
 use super::{BodyRef, ValueRef, json};
 use crate::span::{Name, Span};
@@ -52,17 +53,6 @@ impl<'t> Item<'t> {
         match self {
             Self::Attribute(attribute) => &attribute.name,
             Self::Block(block) => &block.block_type,
-        }
-    }
-
-    /// Returns the name and the value of an attribute, or of a block in JSON, which is a property too.
-    pub(super) fn into_entry(self) -> Option<(Name<'t>, ValueRef<'t>)> {
-        match self {
-            Self::Attribute(Attribute { name, value, .. }) => Some((name, value)),
-            Self::Block(Block { block_type, body: BodyRef::Json(value), .. }) => {
-                Some((block_type, ValueRef::Json(value)))
-            }
-            Self::Block(_) => None,
         }
     }
 }

@@ -1,6 +1,5 @@
 //! Bodies in JSON: objects, or arrays of objects, whose properties are attributes and blocks.
 
-use super::{Attribute, Block, BodyRef, Item, ValueRef};
 use crate::span::Name;
 use crate::syntax::json::{JsonString, Kind, Property, Value};
 use std::iter;
@@ -38,27 +37,9 @@ pub(crate) fn is_bodies(value: &Value) -> bool {
     }
 }
 
-/// Returns the item of a property without a schema: a block without labels, if it can be one.
-pub(super) fn plain_item<'t>(text: &'t str, property: &'t Property) -> Item<'t> {
-    let name = property_name(text, property);
-    let span = property.span();
-
-    if is_block(&property.value) {
-        let body = BodyRef::Json(&property.value);
-        Item::Block(Block { header: name.span, block_type: name, labels: Vec::new(), span, body })
-    } else {
-        Item::Attribute(Attribute { name, span, value: ValueRef::Json(&property.value) })
-    }
-}
-
 /// Returns the name of a property. Its span includes the quotes.
 pub(crate) fn property_name<'t>(text: &'t str, property: &Property) -> Name<'t> {
     Name { text: property.name.value(text), span: property.name.span }
-}
-
-/// Checks whether `value` contains at least one body.
-fn is_block(value: &Value) -> bool {
-    is_bodies(value) && !matches!(value.as_array(), Some([]))
 }
 
 /// A string in a JSON value.

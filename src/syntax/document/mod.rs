@@ -20,7 +20,7 @@ pub(crate) use tree::ValueTree;
 pub(crate) use value::ValueRef;
 
 use crate::span::{Name, Span};
-use crate::syntax::json::Value as JsonValue;
+use crate::syntax::json::{Property, Value as JsonValue};
 use crate::syntax::outline::Outline;
 use crate::syntax::token::{Token, TokenKind};
 use crate::text::contains_rare;
@@ -105,31 +105,16 @@ impl<'t> Document<'t> {
         outline.expression(attribute, text, tokens)
     }
 
-    /// Returns the items of a body without a schema. In JSON, all objects are blocks without labels.
-    pub(crate) fn plain_items(self, body: BodyRef<'t>) -> Vec<Item<'t>> {
-        match (self, body) {
-            (Self::Native { text, tokens, outline }, BodyRef::Native(block)) => {
-                outline.body(block).map(|index| native_item(text, tokens, outline, index)).collect()
-            }
-            (Self::Json { text, .. }, BodyRef::Json(value)) => {
-                json::items(text, value).map(|property| json::plain_item(text, property)).collect()
-            }
-            _ => Vec::new(),
-        }
-    }
-
-    /// Returns the names and values of the attributes of a body. In JSON, these are all properties.
-    pub(crate) fn values(self, body: BodyRef<'t>) -> Vec<(Name<'t>, ValueRef<'t>)> {
-        self.plain_items(body).into_iter().filter_map(Item::into_entry).collect()
-    }
-
     /// Returns the keys and values of the whole value of an attribute, if it is written as an object.
     /// There are none if hcl-edit rejects the value.
     pub(crate) fn entries(self, value: ValueRef<'t>) -> Option<Vec<(Name<'t>, ValueRef<'t>)>> {
         match value {
             ValueRef::Native(tokens) => self.native_entries(tokens),
-            ValueRef::Json(json) if json.as_object().is_some() => {
-                Some(self.values(BodyRef::Json(json)))
+            ValueRef::Json(object) if object.as_object().is_some() => {
+                let text = self.text();
+                let entry =
+                    |it: &'t Property| (json::property_name(text, it), ValueRef::Json(&it.value));
+                Some(json::items(text, object).map(entry).collect())
             }
             ValueRef::Json(_) => None,
         }

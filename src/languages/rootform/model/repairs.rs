@@ -15,7 +15,7 @@ use crate::languages::rootform::typing::{Expected, Position};
 use crate::schema::match_body::Fault;
 use crate::schema::{self, Value};
 use crate::suggest::similar_name;
-use crate::syntax::document::{Attribute, Block, ValueRef};
+use crate::syntax::document::{Attribute, Block, Node, ValueRef};
 use crate::syntax::edit::{self, Comments};
 use crate::text::is_name_part;
 
@@ -104,10 +104,9 @@ impl<'t> FileDecoder<'_, 't> {
             return false;
         }
 
-        let values = self.document.values(block.body);
-        let Some((_, value)) = values.iter().find(|(name, _)| name.text == "type") else {
-            return true;
-        };
+        let attribute = self.document.items_in(block.body).attribute("type");
+        let Some(value) = attribute.and_then(Node::value) else { return true };
+
         // Next to a `type`, a label without an underscore is only a name.
         let written_type = value.string(self.text()).map(|string| string.text);
         block
@@ -135,7 +134,7 @@ impl<'t> FileDecoder<'_, 't> {
     /// Checks whether a block has an item with this `name`, or with a typo of it.
     fn may_have_item(&self, block: &Block<'_>, name: &str) -> bool {
         let is_same = |other: &str| other == name || similar_name(other, &[name]).is_some();
-        self.document.plain_items(block.body).iter().any(|item| is_same(&item.name().text))
+        self.document.items_in(block.body).iter().any(|item| is_same(&item.name()))
     }
 
     /// Returns the fix for `type = ["one"]`, a list whose only item is valid for the `declared` attribute.

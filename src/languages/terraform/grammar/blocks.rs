@@ -3,7 +3,6 @@
 use super::{GrammarRules, schemas_by_label};
 use crate::diagnostic::Assumptions;
 use crate::diagnostic::Severity;
-use crate::id::{FileId, Id};
 use crate::messages::{
     conflicting_attributes, duplicate_attribute, invalid_label, missing_attribute,
     unknown_attribute, unknown_block,
@@ -13,7 +12,7 @@ use crate::schema::match_body::form_fixes::block_to_attribute;
 use crate::schema::match_body::{BodyContents, Fault};
 use crate::semantic::types::infer_constant;
 use crate::suggest::similar_name;
-use crate::syntax::document::{Block, BodyItems, BodyRef, Item, Node};
+use crate::syntax::document::{Block, BodyRef, Node};
 use crate::syntax::duplicates::for_each_twice;
 use foldhash::HashSet;
 use std::cell::LazyCell;
@@ -36,10 +35,6 @@ pub(super) const RESERVED_IN_RESOURCE: ReservedNames =
     ReservedNames { attributes: &[], blocks: &["locals"] };
 
 impl<'t> GrammarRules<'_, 't> {
-    fn items_in(&self, block: &Block<'t>) -> BodyItems<'t> {
-        self.document.items_of(FileId::FIRST, block.body)
-    }
-
     /// Removes the diagnostic for `dynamic = …`. The grammar only knows `dynamic` blocks, but a provider
     /// can define an attribute with that name.
     pub(super) fn allow_attribute_named_dynamic(&mut self, body: &VisitedBody<'_, 't>) {
@@ -72,21 +67,19 @@ impl<'t> GrammarRules<'_, 't> {
         let document = self.document;
         let repeated_names = LazyCell::new(|| {
             let mut seen = HashSet::default();
-            let names = document.items_of(FileId::new(0), body).iter().map(Node::name);
+            let names = document.items_in(body).iter().map(Node::name);
             names.filter(|name| !seen.insert(name.clone())).collect::<HashSet<_>>()
         });
 
-        for item in document.plain_items(body) {
-            if let Item::Block(block) = &item
-                && !allowed_types.contains(&&*block.block_type.text)
-            {
-                let edit = block_to_attribute(block, document)
-                    .filter(|_| !repeated_names.contains(&block.block_type.text));
-                self.report(
-                    unknown_block::block_as_attribute(&block.block_type, &block.labels)
-                        .fix_from_help(edit),
-                );
-            }
+        let is_unexpected =
+            |item: &Node<'_>| item.is_block() && !allowed_types.contains(&&*item.name());
+        for block in document.items_in(body).iter().filter(is_unexpected).map(Node::to_block) {
+            let edit = block_to_attribute(&block, document)
+                .filter(|_| !repeated_names.contains(&block.block_type.text));
+            self.report(
+                unknown_block::block_as_attribute(&block.block_type, &block.labels)
+                    .fix_from_help(edit),
+            );
         }
     }
 
@@ -103,7 +96,8 @@ impl<'t> GrammarRules<'_, 't> {
         let is_declared =
             |item: &Node<'_>| body.contents.declared.attribute(&item.name()).is_some();
         let names: Vec<_> = self
-            .items_in(block)
+            .document
+            .items_in(block.body)
             .iter()
             .filter(|item| !item.is_block() && !is_declared(item))
             .map(|item| (item.name(), item.key().span))
@@ -117,7 +111,7 @@ impl<'t> GrammarRules<'_, 't> {
     /// Reports the attributes and blocks that have a reserved name.
     pub(super) fn check_reserved_names(&mut self, block: &Block<'t>, reserved: &ReservedNames) {
         let parent = || format!("`{}`", block.block_type.text);
-        for item in self.items_in(block).iter() {
+        for item in self.document.items_in(block.body).iter() {
             if item.is_block() {
                 if reserved.blocks.iter().any(|name| item.is(name)) {
                     self.report(unknown_block::not_allowed(&item.key(), &parent()));
@@ -148,10 +142,9 @@ impl<'t> GrammarRules<'_, 't> {
         };
 
         for lifecycle in contents.blocks("lifecycle") {
-            for item in self.document.plain_items(lifecycle.body) {
-                if item.name().text == "enabled" {
-                    self.report(conflicting_attributes::conflict(&repetition.name, item.name()));
-                }
+            for item in self.document.items_in(lifecycle.body).iter().filter(|it| it.is("enabled"))
+            {
+                self.report(conflicting_attributes::conflict(&repetition.name, &item.key()));
             }
         }
     }
@@ -166,7 +159,7 @@ impl<'t> GrammarRules<'_, 't> {
         };
 
         let is_null = |item: &Node<'_>| infer_constant(*item).value.is_null();
-        let items = self.items_in(block).iter();
+        let items = self.document.items_in(block.body).iter();
         let mut sources =
             items.filter(|item| source_names.iter().any(|name| item.is(name)) && !is_null(item));
         let Some(first) = sources.next() else { return };

@@ -11,10 +11,11 @@ use crate::schema::built_in::VisitedBody;
 use crate::schema::match_body::Fault;
 use crate::semantic::eval::{Constant, evaluate};
 use crate::span::Span;
-use crate::syntax::document::{Attribute, BodyRef, Document, Item, ValueRef};
+use crate::syntax::document::{Attribute, BodyRef, Document, ValueRef};
 use crate::syntax::parse::expression;
 use crate::syntax::selections::selections;
 use crate::syntax::token::{Token, TokenKind};
+use std::borrow::Cow;
 
 /// The first names of the references that `init` may be able to evaluate.
 const ROOTS_DURING_INIT: [&str; 5] = ["var", "local", "path", "terraform", "tofu"];
@@ -143,10 +144,8 @@ impl<'t> GrammarRules<'_, 't> {
 
     /// Reports the attributes in a body that are not constant.
     pub(super) fn check_constant_body(&mut self, body: BodyRef<'t>) {
-        for item in self.document.plain_items(body) {
-            if let Item::Attribute(attribute) = item {
-                self.check_constant(&attribute);
-            }
+        for (name, value) in attributes(self.document, body) {
+            self.diagnostics.extend(find_non_constant(self.document, &name, value));
         }
     }
 
@@ -160,10 +159,17 @@ impl<'t> GrammarRules<'_, 't> {
 
     /// Checks the settings of a `backend` or `cloud` block.
     pub(super) fn check_init_body(&mut self, body: BodyRef<'t>) {
-        for item in self.document.plain_items(body) {
-            if let Item::Attribute(attribute) = item {
-                self.check_init_value(&attribute.name.text, attribute.value);
-            }
+        for (name, value) in attributes(self.document, body) {
+            self.check_init_value(&name, value);
         }
     }
+}
+
+/// Returns the attributes of a body. An object in JSON could be a block, so it's skipped.
+fn attributes<'t>(
+    document: Document<'t>,
+    body: BodyRef<'t>,
+) -> impl Iterator<Item = (Cow<'t, str>, ValueRef<'t>)> {
+    let items = document.items_in(body).iter().filter(|item| !item.is_block());
+    items.filter_map(|item| Some((item.name(), item.value()?)))
 }

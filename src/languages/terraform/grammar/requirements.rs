@@ -107,7 +107,8 @@ impl<'t> GrammarRules<'_, 't> {
     pub(super) fn check_required_providers(&mut self, block: &Block<'t>) {
         self.check_only_attributes(block.body);
 
-        for (name, value) in self.document.values(block.body) {
+        for item in self.document.items_in(block.body).iter() {
+            let (name, Some(value)) = (item.key(), item.value()) else { continue };
             self.check_provider_name(&name);
             if let Some(entries) = self.document.entries(value) {
                 for (key, value) in entries {

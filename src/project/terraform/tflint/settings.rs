@@ -5,7 +5,7 @@ use crate::db::ParsedFile;
 use crate::source::Source;
 use crate::source::file_types::FileType;
 use crate::source::text::strip_bom;
-use crate::syntax::document::{BodyRef, Document, Item};
+use crate::syntax::document::{BodyItems, Document};
 use crate::syntax::parse;
 use hcl_edit::expr::Expression;
 use serde_json::Value as Json;
@@ -39,7 +39,7 @@ impl TflintSettings {
                 let root = serde_json::from_str(strip_bom(text))?;
                 settings.add_json(&root, "");
             }
-            Some(document) => settings.add_body(document, document.root(), ""),
+            Some(document) => settings.add_body(document.top_level(), ""),
             None if file.file_type.is_json => return Err(TflintError::InvalidJson),
             None => return Err(TflintError::InvalidHcl { path: path.to_owned() }),
         }
@@ -47,27 +47,19 @@ impl TflintSettings {
     }
 
     /// Adds the attributes in a body and in its blocks. `prefix` is the start of their names.
-    fn add_body<'t>(&mut self, document: Document<'t>, body: BodyRef<'t>, prefix: &str) {
-        for item in document.plain_items(body) {
-            let mut name = format!("{prefix}{}", item.name().text);
-            match item {
-                Item::Attribute(attribute) => {
-                    let value = document.expression(attribute.value);
-                    self.values.insert(name, value.cloned().unwrap_or_else(Expression::null));
-                }
-                Item::Block(block) => {
-                    for label in &block.labels {
-                        name.push('.');
-                        name.push_str(&label.text);
-                    }
+    fn add_body(&mut self, items: BodyItems<'_>, prefix: &str) {
+        for item in items.iter() {
+            let mut name = format!("{prefix}{}", item.name());
+            for label in item.labels() {
+                name.extend([".", &label.text]);
+            }
 
-                    // An empty block, such as `plugin "aws" {}`, is a setting too, so that it is reported.
-                    if document.plain_items(block.body).is_empty() {
-                        self.values.insert(name, Expression::null());
-                    } else {
-                        self.add_body(document, block.body, &format!("{name}."));
-                    }
-                }
+            // An empty block, such as `plugin "aws" {}`, is a setting too, so that it is reported.
+            if item.items().iter().next().is_some() {
+                self.add_body(item.items(), &format!("{name}."));
+            } else {
+                let value = item.value().and_then(|value| item.document().expression(value));
+                self.values.insert(name, value.cloned().unwrap_or_else(Expression::null));
             }
         }
     }

@@ -26,6 +26,11 @@ impl<'t> Document<'t> {
         self.items_of(file, self.root())
     }
 
+    /// Returns the items of a body, for a document that is checked by itself.
+    pub(crate) fn items_in(self, body: BodyRef<'t>) -> BodyItems<'t> {
+        self.items_of(FileId::FIRST, body)
+    }
+
     /// Returns the items of a body, for the file with this index in its unit.
     pub(crate) fn items_of(self, file: FileId, body: BodyRef<'t>) -> BodyItems<'t> {
         BodyItems { file, document: self, body }

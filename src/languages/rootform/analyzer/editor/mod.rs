@@ -22,7 +22,7 @@ use crate::languages::rootform::model::EmissionKind;
 use crate::providers::DefinitionKind;
 use crate::semantic::types::{FunctionTable, ObjectField, Type, infer_constant};
 use crate::span::Span;
-use crate::syntax::document::{Block, BodyRef, Document, Item, Node};
+use crate::syntax::document::Node;
 use foldhash::HashSet;
 use std::path::PathBuf;
 use std::sync::LazyLock;
@@ -301,18 +301,16 @@ fn match_target(cursor: &EditorCursor<'_>, member: Option<&str>) -> Option<Match
     let file = cursor.files.get::<ParsedFile>(&cursor.path);
     let document = file.document()?;
 
-    let rule = blocks_of_type(document, document.root(), "rule")
-        .rfind(|rule| rule.span.start as usize <= cursor.offset)?;
+    let rules = document.top_level().blocks("rule", 1);
+    let rule = rules.take_while(|rule| rule.extent().start as usize <= cursor.offset).last()?;
     let owner = match member {
-        Some(name) => find_member(document, &rule, name)?,
+        Some(name) => find_member(rule, name)?,
         None => rule,
     };
-    let match_block = blocks_of_type(document, owner.body, "match").next()?;
+    let match_block = owner.items().blocks("match", 0).next()?;
 
-    let attributes = document.values(match_block.body);
-    let string_value = |attribute: &str| {
-        let (_, value) = attributes.iter().find(|(name, _)| name.text == attribute)?;
-        Some(value.string(document.text())?.text.into_owned())
+    let string_value = |name: &str| {
+        Some(match_block.attribute(name)?.value()?.string(document.text())?.text.into_owned())
     };
     Some(MatchTarget {
         kind: type_kind(string_value("kind").as_deref())?,
@@ -320,21 +318,10 @@ fn match_target(cursor: &EditorCursor<'_>, member: Option<&str>) -> Option<Match
     })
 }
 
-fn find_member<'t>(document: Document<'t>, rule: &Block<'t>, name: &str) -> Option<Block<'t>> {
-    let composition = blocks_of_type(document, rule.body, "composition").next()?;
-    blocks_of_type(document, composition.body, "member")
-        .find(|member| member.labels.first().is_some_and(|label| label.text == name))
-}
-
-fn blocks_of_type<'t>(
-    document: Document<'t>,
-    body: BodyRef<'t>,
-    block_type: &'static str,
-) -> impl DoubleEndedIterator<Item = Block<'t>> {
-    document.plain_items(body).into_iter().filter_map(move |item| match item {
-        Item::Block(block) if block.block_type.text == block_type => Some(block),
-        _ => None,
-    })
+fn find_member<'t>(rule: Node<'t>, name: &str) -> Option<Node<'t>> {
+    let composition = rule.items().blocks("composition", 0).next()?;
+    let mut members = composition.items().blocks("member", 1);
+    members.find(|member| member.label().is_some_and(|label| label.text == name))
 }
 
 #[cfg(test)]

@@ -85,7 +85,6 @@ pub use crate::config::ConfigError;
 pub use crate::schema::find::SchemaFailure;
 pub use crate::source::atomic_write::ReplaceError;
 pub(crate) use diagnostics::baseline::{BaselineChanges, BaselineEdit};
-pub(crate) use diagnostics::error_cluster::ErrorCluster;
 pub(crate) use discovery::UncheckedReason;
 pub use discovery::error::Problem;
 pub(crate) use editor::FileOccurrences;

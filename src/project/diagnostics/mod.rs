@@ -3,7 +3,6 @@
 
 pub(super) mod baseline;
 pub(super) mod coverage;
-pub(super) mod error_cluster;
 mod fix_limits;
 mod format_preview;
 mod misleading_excludes;

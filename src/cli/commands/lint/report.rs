@@ -146,7 +146,6 @@ impl<'args> LintReport<'args> {
             && previews.any(|preview| preview.hides_strings);
 
         self.summary.copied_files = project.find_copied_files(&files);
-        self.summary.error_cluster = project.find_error_cluster(&files);
 
         let paths: Vec<_> = files.iter().map(|file| file.path.to_slash_lossy()).collect();
         let reports = file_reports(files, &paths);

@@ -5,7 +5,7 @@ use crate::cli::output::problems::suggest_exclusion;
 use crate::cli::output::{CommandOutput, MAX_LISTED_PATHS};
 use crate::diagnostic::omission::{Omission, OmissionKind};
 use crate::lint::is_syntax_error;
-use crate::project::{CopiedFileHint, ErrorCluster};
+use crate::project::CopiedFileHint;
 use crate::quoting::toml_array;
 use crate::report::{Counts, FileReport, UncheckedParts, logs, omissions};
 use crate::text::{counted, grouped, listed, on_one_line};
@@ -37,7 +37,6 @@ pub(super) struct RunSummary {
     /// The number of files whose warnings `--affected` has left out.
     pub(super) files_with_unrelated_warnings: usize,
     pub(super) copied_files: Option<CopiedFileHint>,
-    pub(super) error_cluster: Option<ErrorCluster>,
     pub(super) applied_fixes: usize,
     /// Whether `--fix` failed to write a file, so that suggesting it again would not help.
     pub(super) has_unwritten_fixes: bool,
@@ -97,10 +96,7 @@ impl RunSummary {
             let files = counted(self.unchecked.errors, "file");
             output.error(&format!("{files} could not be checked; see the errors at the top"));
         }
-        match (&self.copied_files, &self.error_cluster) {
-            (None, Some(cluster)) => note_error_cluster(cluster, output),
-            _ => suggest_exclusion(self.unchecked.errors + self.files_with_syntax_errors, output),
-        }
+        suggest_exclusion(self.unchecked.errors + self.files_with_syntax_errors, output);
         if self.has_hidden_strings && !self.style.is_quiet {
             output.note("previews show strings as `…`, which formatting leaves unchanged; pass `--diff` to see them");
         }
@@ -238,16 +234,4 @@ impl RunSummary {
             }
         }
     }
-}
-
-fn note_error_cluster(cluster: &ErrorCluster, output: &mut CommandOutput) {
-    let ErrorCluster { directory, error_count, config, glob, has_exclusions } = cluster;
-    let action = if *has_exclusions { "extend the `exclude`" } else { "add this" };
-    output.note(&on_one_line(format!(
-        "{} of the errors are in `{directory}`; if that code is not meant to run, {action} under `[files]` in `{config}`:",
-        grouped(*error_count)
-    )));
-
-    let setting = format!("exclude = {}", toml_array(&[glob]));
-    output.print_error(&(logs::line(&setting) + "\n"));
 }

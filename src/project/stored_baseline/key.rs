@@ -18,12 +18,6 @@ use std::iter;
 /// Maximum number of characters in an item and in the input of a hash.
 const MAX_LENGTH: usize = 256;
 
-/// The former and the current text of each message that was reworded after baselines had stored its hash.
-const REWORDED_MESSAGES: [[&str; 2]; 1] = [[
-    "block `network` is deprecated: move it to the group",
-    "block `network` is deprecated: move it to the group; a Docker task then needs the port labels in `ports`, and `to` in each port instead of `port_map`",
-]];
-
 /// The identity of a diagnostic in its file.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub(crate) struct BaselineKey {
@@ -88,14 +82,8 @@ impl BaselineKey {
         keys
     }
 
-    /// Gives a stored entry the lint and the message that its diagnostic has today.
+    /// Gives a stored entry the lint that its diagnostic has today.
     pub(super) fn migrate(&mut self) {
-        if let Some([_, current]) =
-            REWORDED_MESSAGES.iter().find(|[former, _]| hash(former) == self.message)
-        {
-            self.message = hash(current);
-        }
-
         let split = SPLIT_LINTS
             .iter()
             .find(|split| split.origin == self.lint && hash(split.message) == self.message);

@@ -3,7 +3,7 @@
 use toml_writer::{ToTomlValue as _, TomlStringBuilder};
 
 /// Minimum number of backticks around a code block in Markdown.
-pub(crate) const MIN_FENCE_LENGTH: usize = 3;
+const MIN_FENCE_LENGTH: usize = 3;
 
 /// Returns a `word` of a suggested command, in quotes if a shell would split or expand it.
 pub(crate) fn quote_for_shell(word: &str) -> String {

@@ -1,7 +1,9 @@
 //! Documentation in the format that the client can show.
 
-use crate::quoting::MIN_FENCE_LENGTH;
+use crate::diagnostic::edit::{Edit, apply};
+use crate::span::Span;
 use gen_lsp_types::{MarkupContent, MarkupKind};
+use pulldown_cmark::{CodeBlockKind, Event, Parser, Tag};
 use serde_json::Value;
 
 /// The format of hover texts, or of the documentation of completions.
@@ -35,74 +37,36 @@ impl DocsFormat {
 
 /// Removes the marks of code blocks, headings, inline code, bold text and links.
 fn to_plain_text(markdown: &str) -> String {
-    let mut lines = Vec::new();
-    let mut open_fence = None;
+    let mut edits = Vec::new();
+    for (event, range) in Parser::new(markdown).into_offset_iter() {
+        let source = markdown[range.clone()].trim_end();
+        let (start, end) = (range.start, range.start + source.len());
+        let mut replace =
+            |from, to, text: &str| edits.push(Edit::replace(Span::new(from, to), text));
 
-    for line in markdown.lines() {
-        if let Some(fence) = open_fence {
-            if line.starts_with(fence) {
-                open_fence = None;
-            } else {
-                lines.push(line.to_owned());
+        match event {
+            Event::Code(code) => replace(start, end, &code),
+            Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(_))) => {
+                let lines = source.split_once('\n').and_then(|(_, rest)| rest.rsplit_once('\n'));
+                replace(start, end, lines.map_or("", |(code, _)| code));
             }
-        } else if let Some(fence) = opening_fence(line) {
-            open_fence = Some(fence);
-        } else if line.starts_with('#') {
-            lines.push(without_inline_marks(line.trim_start_matches(['#', ' '])));
-        } else {
-            lines.push(without_inline_marks(line));
+            Event::Start(Tag::Heading { .. }) => {
+                replace(start, end - source.trim_start_matches(['#', ' ']).len(), "");
+            }
+            Event::Start(Tag::Strong) => {
+                replace(start, start + 2, "");
+                replace(end - 2, end, "");
+            }
+            Event::Start(Tag::Link { dest_url, .. })
+                if let Some(title_end) = source.rfind("](") =>
+            {
+                replace(start, start + 1, "");
+                replace(start + title_end, end, &format!(" ({dest_url})"));
+            }
+            _ => {}
         }
     }
-    lines.join("\n")
-}
-
-/// Returns the backticks with which a `line` opens a code block. If more backticks follow, they open inline code.
-fn opening_fence(line: &str) -> Option<&str> {
-    let language = line.trim_start_matches('`');
-    let fence = &line[..line.len() - language.len()];
-    (fence.len() >= MIN_FENCE_LENGTH && !language.contains('`')).then_some(fence)
-}
-
-fn without_inline_marks(mut line: &str) -> String {
-    let mut plain = String::new();
-    while let Some(start) = line.find(['`', '[', '*']) {
-        let (text, marked) = line.split_at(start);
-        plain.push_str(text);
-
-        if let Some((code, rest)) = split_inline_code(marked) {
-            plain.push_str(code);
-            line = rest;
-        } else if let Some((title, url, rest)) = split_link(marked) {
-            plain.extend([&without_inline_marks(title), " (", url, ")"]);
-            line = rest;
-        } else if let Some(rest) = marked.strip_prefix("**") {
-            line = rest;
-        } else {
-            let (mark, rest) = marked.split_at(1);
-            plain.push_str(mark);
-            line = rest;
-        }
-    }
-    plain + line
-}
-
-/// Splits a text that starts with code in backticks into the code and the rest.
-fn split_inline_code(text: &str) -> Option<(&str, &str)> {
-    let inner = text.trim_start_matches('`');
-    let backticks = &text[..text.len() - inner.len()];
-    if backticks.is_empty() {
-        return None;
-    }
-
-    let (code, rest) = inner.split_once(backticks)?;
-    Some((code.trim(), rest))
-}
-
-/// Splits `[title](url)rest` into its three parts.
-fn split_link(text: &str) -> Option<(&str, &str, &str)> {
-    let (title, after_title) = text.strip_prefix('[')?.split_once(']')?;
-    let (url, rest) = after_title.strip_prefix('(')?.split_once(')')?;
-    Some((title, url, rest))
+    apply(markdown, &edits).unwrap_or_else(|| markdown.to_owned())
 }
 
 #[cfg(test)]

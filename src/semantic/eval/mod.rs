@@ -71,8 +71,8 @@ pub(crate) struct EvalError {
 /// Evaluates `expr`, which was parsed from `text`.
 ///
 /// `text` must be the whole text that was parsed, because numbers and heredocs are read from it. As
-/// in HCL, errors in the branch of a conditional that is not taken are ignored, but errors in both
-/// operands of `&&` and `||` are reported, even for `true || x`.
+/// in HCL, errors in the branch of a conditional that is not taken are ignored, and so are those in
+/// an operand that the other one makes irrelevant, as in `true || x`.
 ///
 /// This function never panics. Expressions that take more than about a million steps and bytes
 /// result in an error, and so does converting a number with more than about 20,000 digits to a

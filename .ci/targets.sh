@@ -8,7 +8,7 @@
 # already has the library functions that we use from those releases, but needs them enabled by name.
 use_rust_for() {
   local release=1.96 features=isolate_most_least_significant_one,result_option_map_or_default
-  features+=,strip_circumfix,trim_prefix_suffix
+  features+=,int_format_into,path_is_empty,strip_circumfix,substr_range,trim_prefix_suffix
   local target has_targets=true
   for target; do
     [ -d "$(rustc --print target-libdir --target "$target")" ] || has_targets=false

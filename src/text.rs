@@ -298,7 +298,7 @@ pub(crate) fn table_rows(table: &str) -> impl Iterator<Item = &str> {
 
 pub(crate) fn strip_line_break(text: &str) -> &str {
     match text.strip_suffix('\n') {
-        Some(line) => line.strip_suffix('\r').unwrap_or(line),
+        Some(line) => line.trim_suffix('\r'),
         None => text,
     }
 }

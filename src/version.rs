@@ -20,7 +20,7 @@ impl Version {
 
     /// Parses a version, and counts the numbers that are written.
     fn parse_with_precision(text: &str) -> Option<(Self, usize)> {
-        let text = text.strip_prefix('v').unwrap_or(text);
+        let text = text.trim_prefix('v');
 
         // The build in `1.5.0+linux` has to be valid, but is not kept.
         let text = match text.split_once('+') {
@@ -45,7 +45,7 @@ impl Version {
             major: number_at(0),
             minor: number_at(1),
             patch: number_at(2),
-            prerelease: tag.strip_prefix('-').unwrap_or(tag).to_owned(),
+            prerelease: tag.trim_prefix('-').to_owned(),
         };
         Some((version, numbers.len()))
     }

@@ -133,5 +133,5 @@ fn lists_action(statement: &PolicyPart, key: &str, action: &str) -> bool {
 /// Returns the part of an ARN or its source that names the bucket: `var.arn` for `"${var.arn}/*"`.
 fn bucket_of(arn: &str) -> &str {
     let bucket = arn.split('/').next().unwrap_or(arn).trim_matches('"');
-    bucket.strip_prefix("${").and_then(|rest| rest.strip_suffix('}')).unwrap_or(bucket)
+    bucket.strip_circumfix("${", '}').unwrap_or(bucket)
 }

@@ -133,7 +133,7 @@ fn check_rate(text: &str) -> Result<(), String> {
         return Err(format!("expected a whole number above 0, found `{}`", spelled(number)));
     }
     if let Some(unit) = words.last().filter(|word| !word.contains(is_gap))
-        && !UNITS.contains(&unit.strip_suffix('s').unwrap_or(unit))
+        && !UNITS.contains(&unit.trim_suffix('s'))
     {
         return Err(format!("expected minutes, hours or days, found `{}`", spelled(unit)));
     }

@@ -20,9 +20,9 @@ pub(super) fn suggest_groupings(chain: &Expr<'_>, source: &Source<'_, '_>) -> Op
         .map(|alternative| operands(alternative, Operator::And))
         .collect();
     let (index, subject) = alternatives
-        .windows(2)
+        .array_windows()
         .enumerate()
-        .find_map(|(index, pair)| Some((index, subject_of_likely_group(&pair[0], &pair[1])?)))?;
+        .find_map(|(index, [left, right])| Some((index, subject_of_likely_group(left, right)?)))?;
 
     let term = |expr: &&Expr<'_>| ShownTerm {
         code: source.quote(expr),

@@ -185,7 +185,7 @@ impl NameFormat {
         let allows_uppercase = self == Self::MixedSnake;
         let is_allowed = |c: char| c.is_alphanumeric() && (allows_uppercase || !c.is_uppercase());
 
-        let name = name.strip_prefix('_').unwrap_or(name);
+        let name = name.trim_prefix('_');
         name.split(separator).all(|word| !word.is_empty() && word.chars().all(is_allowed))
     }
 }

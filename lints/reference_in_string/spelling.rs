@@ -75,7 +75,7 @@ pub(crate) fn spelled_addresses<'a>(context: &ModuleContext<'a>) -> HashSet<&'a 
 /// Returns the addresses that follow a `$` without braces, as in `app-$var.region` or `$(local.stage)`.
 fn addresses_after_dollar<'m>(module: &'m Module, text: &str) -> impl Iterator<Item = &'m str> {
     text.split('$').skip(1).flat_map(move |rest| {
-        let rest = rest.strip_prefix('(').unwrap_or(rest);
+        let rest = rest.trim_prefix('(');
         let word = rest.split(|c| !is_name_part(c) && c != '.').next().unwrap_or_default();
 
         // Nothing shows where the name ends in `$var.region-app`.

@@ -52,7 +52,7 @@ pub(super) fn check(target: &LinkTarget<'_>, context: &RootContext<'_>) -> Optio
 fn holds_same_identifier(link: &Link, others: &[&Emitted<'_>], target: &LinkTarget<'_>) -> bool {
     fn last_word(link: &Link) -> Option<&str> {
         let word = last_name(&link.via.as_ref()?.name).rsplit('_').next()?;
-        Some(word.strip_suffix('s').unwrap_or(word))
+        Some(word.trim_suffix('s'))
     }
 
     let has_one_identifier = |(_, rule): &(_, &RuleIndex)| {

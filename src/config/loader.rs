@@ -230,7 +230,7 @@ impl<'a> ConfigLoader<'a> {
     }
 
     fn shown_path(&self, path: &Path) -> PathBuf {
-        path.strip_prefix(self.current).unwrap_or(path).to_owned()
+        path.trim_prefix(self.current).to_owned()
     }
 
     /// Returns an error without anything from its file, if the file must not be quoted.

@@ -183,7 +183,7 @@ impl Config {
 
     /// Checks whether neither a file nor the command line has set anything.
     pub(crate) fn is_default(&self) -> bool {
-        self.path.is_none() && self.directory.as_os_str().is_empty()
+        self.path.is_none() && self.directory.is_empty()
     }
 
     /// Checks whether the file at `below`, a path returned by [`Config::below`], is found in

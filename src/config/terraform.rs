@@ -130,7 +130,7 @@ impl EnvironmentTable {
 
     /// Replaces the placeholders in a text, for the environment `name` of a module.
     pub(crate) fn expand(&self, text: &str, module: &Path, name: &str) -> String {
-        let relative = module.strip_prefix(self.directory()).unwrap_or(module);
+        let relative = module.trim_prefix(self.directory());
         let relative = relative.with_slashes();
         let module_path = if relative.is_empty() { "." } else { &relative };
         let directory_name = module.file_name().unwrap_or_default().to_string_lossy();

@@ -198,7 +198,7 @@ impl<'a> Files<'a> {
         'a: 'p,
     {
         let shown = self.shown(path);
-        if shown.as_os_str().is_empty() { Path::new(".") } else { shown }
+        if shown.is_empty() { Path::new(".") } else { shown }
     }
 
     /// Like [`Self::shown_directory`], but leads from a subdirectory to the rest of its repository with `..`.

@@ -362,6 +362,6 @@ mod tests {
     fn names_of_lints_and_groups_are_unique() {
         let mut names: Vec<_> = known_names().collect();
         names.sort_unstable();
-        assert!(names.windows(2).all(|pair| pair[0] != pair[1]), "{names:?}");
+        assert!(names.array_windows().all(|[a, b]| a != b), "{names:?}");
     }
 }

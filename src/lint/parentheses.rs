@@ -128,7 +128,7 @@ fn without_surplus_parentheses(text: &str, target: Span, edits: &[Edit]) -> Opti
 
     // `(a) || (b)` starts and ends with parentheses too.
     let code = apply_within(&text[target.range()], target, edits)?;
-    let content = code.strip_prefix('(')?.strip_suffix(')')?;
+    let content = code.strip_circumfix('(', ')')?;
     expression(&code)?.is_parenthesis().then(|| Edit::replace(target, content))
 }
 

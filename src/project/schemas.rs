@@ -95,9 +95,7 @@ impl SchemaDocument {
 /// Returns the name of a schema without its extensions: `service` for `service.schema.hcl`.
 fn schema_name(path: &Path) -> String {
     let name = path.file_name().unwrap_or_default().to_string_lossy();
-    let name = name.strip_suffix(".json").unwrap_or(&name);
-    let name = name.strip_suffix(".hcl").unwrap_or(name);
-    name.strip_suffix(".schema").unwrap_or(name).to_owned()
+    name.trim_suffix(".json").trim_suffix(".hcl").trim_suffix(".schema").to_owned()
 }
 
 /// Formats a generated schema.

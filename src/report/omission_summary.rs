@@ -154,7 +154,7 @@ impl OmissionGroup<'_> {
             }
 
             // Variable files are listed by name, under the path of their directory.
-            let directory = path.strip_prefix(".").unwrap_or(path);
+            let directory = path.trim_prefix(".");
             paths.extend(omission.names.iter().map(|name| directory.join(name).with_slashes()));
         }
         paths.truncate(MAX_PATHS);

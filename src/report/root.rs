@@ -112,7 +112,7 @@ impl Root {
         let root = repository.unwrap_or(&self.base);
 
         // An empty root is not known, and every path would be inside of it.
-        if root.as_os_str().is_empty() {
+        if root.is_empty() {
             return None;
         }
         path.strip_prefix(root).ok().map(Path::to_owned)

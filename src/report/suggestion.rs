@@ -148,7 +148,7 @@ fn escape_lines(text: &str) -> String {
         if number > 0 {
             out.push('\n');
         }
-        escape::push(line.strip_suffix('\r').unwrap_or(line), &mut out);
+        escape::push(line.trim_suffix('\r'), &mut out);
     }
     out
 }

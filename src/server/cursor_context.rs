@@ -97,10 +97,10 @@ impl<'a> CursorContext<'a> {
         let Self { syntax, cursor, .. } = self;
 
         let mut names = Vec::new();
-        for (index, headers) in
-            syntax.blocks_around(cursor.offset).into_iter().zip(cursor.blocks.windows(2))
+        for (index, [outer, inner]) in
+            syntax.blocks_around(cursor.offset).into_iter().zip(cursor.blocks.array_windows())
         {
-            if headers[0].block_type == "dynamic" && headers[1].block_type == "content" {
+            if outer.block_type == "dynamic" && inner.block_type == "content" {
                 let items = syntax.document().items_in(BodyRef::Native(Some(index)));
                 let tokens = match items.attribute("iterator").and_then(Node::value) {
                     Some(ValueRef::Native(value)) => value,

@@ -30,5 +30,5 @@ fn lint_name(uri: &Uri) -> Option<&str> {
     if uri.scheme() != SCHEME {
         return None;
     }
-    uri.path().strip_prefix("/lints/")?.strip_suffix(".md")
+    uri.path().strip_circumfix("/lints/", ".md")
 }

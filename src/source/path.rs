@@ -162,7 +162,7 @@ pub(crate) fn strip_directory<'p>(path: &'p Path, directory: &Path) -> Option<&'
 
         let rest = path.as_os_str().as_bytes().strip_prefix(directory.as_os_str().as_bytes());
         if let Some([b'/', relative @ ..]) = rest
-            && !directory.as_os_str().is_empty()
+            && !directory.is_empty()
             && !matches!(relative, [b'/' | b'.', ..])
             && ends_with_plain_name(relative)
         {
@@ -228,7 +228,7 @@ pub(crate) fn relative_path(from: &Path, to: &Path) -> PathBuf {
     let up = from.components().skip(common).map(|_| Component::ParentDir);
 
     let path: PathBuf = up.chain(to.components().skip(common)).collect();
-    if path.as_os_str().is_empty() { ".".into() } else { path }
+    if path.is_empty() { ".".into() } else { path }
 }
 
 /// Returns a path without symlinks, or the path itself if it can't be resolved.

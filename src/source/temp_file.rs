@@ -166,7 +166,7 @@ pub(super) fn create(directory: &Path, read_access: ReadAccess) -> io::Result<Na
 /// Returns the directory of the file at `path`.
 pub(crate) fn directory_of(path: &Path) -> &Path {
     match path.parent() {
-        Some(parent) if !parent.as_os_str().is_empty() => parent,
+        Some(parent) if !parent.is_empty() => parent,
         _ => Path::new("."),
     }
 }

@@ -15,7 +15,7 @@ pub(crate) fn has_bom(text: &str) -> bool {
 
 /// Returns `text` without its byte order mark.
 pub(crate) fn strip_bom(text: &str) -> &str {
-    text.strip_prefix(BOM).unwrap_or(text)
+    text.trim_prefix(BOM)
 }
 
 /// A position in a text, as line and column.

@@ -16,7 +16,7 @@ pub(crate) const SIGNS: [char; 3] = ['#', '/', '*'];
 /// Returns the length of the opening delimiter of a comment, and its text without delimiters.
 pub(crate) fn strip_delimiters(comment: &str) -> (usize, &str) {
     if let Some(block) = comment.strip_prefix("/*") {
-        return ("/*".len(), block.strip_suffix("*/").unwrap_or(block));
+        return ("/*".len(), block.trim_suffix("*/"));
     }
 
     let delimiter = if comment.starts_with('#') { "#" } else { "//" };

@@ -55,7 +55,7 @@ pub(crate) struct HtmlComment {
 
 impl MarkdownFile {
     pub(crate) fn parse(text: &str) -> Self {
-        let content = text.strip_prefix(BYTE_ORDER_MARK).unwrap_or(text);
+        let content = text.trim_prefix(BYTE_ORDER_MARK);
         let content_start = text.len() - content.len();
 
         let mut reader =

@@ -87,7 +87,7 @@ pub(crate) fn is_named_like_secret(name: &str) -> bool {
 /// Compares a name with the lists, ignoring the numbers and stages at its end. Few names get this far.
 #[cold]
 fn is_listed_name(name: &str) -> bool {
-    let mut stem = name.strip_suffix(WRITE_ONLY_SUFFIX).unwrap_or(name);
+    let mut stem = name.trim_suffix(WRITE_ONLY_SUFFIX);
     let (mut rest, mut word) = split_last_word(stem);
     while word.starts_with(|first: char| first.is_ascii_digit()) || is_one_of(word, &STAGES) {
         stem = rest;
@@ -136,7 +136,7 @@ fn split_last_word(name: &str) -> (&str, &str) {
         Some(b'A'..=b'Z') => name.trim_end_matches(|c: char| c.is_ascii_uppercase()),
         _ => {
             let rest = name.trim_end_matches(|c: char| c.is_ascii_lowercase());
-            rest.strip_suffix(|c: char| c.is_ascii_uppercase()).unwrap_or(rest)
+            rest.trim_suffix(|c: char| c.is_ascii_uppercase())
         }
     };
     (rest.trim_end_matches(['_', '-', '.']), &name[rest.len()..])

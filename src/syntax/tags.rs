@@ -181,7 +181,7 @@ fn parse_tag(text: &str) -> Option<(TagSyntax, usize)> {
 /// Checks whether the text between the delimiters of a syntax is meant for a template engine.
 fn is_tag_content(content: &str, syntax: TagSyntax) -> bool {
     // The dashes in `{{- .Name -}}` only control white space.
-    let code = content.strip_prefix("- ").unwrap_or(content).trim_end_matches('-').trim();
+    let code = content.trim_prefix("- ").trim_end_matches('-').trim();
 
     match syntax {
         // `${{ secrets.NAME }}` is meant for GitHub Actions, and lacks a second `$`.

@@ -86,9 +86,9 @@ fn pages_have_the_same_sections() {
             }
         }
         assert!(!in_code, "{name}: a block of code is not closed");
-        let headings = headings.strip_suffix(&["Options"]).unwrap_or(&headings);
+        let headings = headings.trim_suffix(&["Options"]);
         let safety = (headings.last() == Some(&"Fix safety")).then(|| &*sections[HEADINGS.len()]);
-        assert_eq!(headings.strip_suffix(&["Fix safety"]).unwrap_or(headings), HEADINGS, "{name}");
+        assert_eq!(headings.trim_suffix(&["Fix safety"]), HEADINGS, "{name}");
         assert!(sections.iter().all(|text| !text.is_empty()), "{name}: an empty section");
         let [_, _, example, instead, ..] = &sections[..] else { unreachable!() };
         let has_code = |text: &str| text.contains("```hcl") || text.contains("```json");

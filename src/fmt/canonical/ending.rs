@@ -111,7 +111,7 @@ fn push_converted(text: &str, ending: Option<LineEnding>, out: &mut String) {
                 out.push('\n');
             }
             (Some(line), Some(LineEnding::CrLf)) => {
-                out.push_str(line.strip_suffix('\r').unwrap_or(line));
+                out.push_str(line.trim_suffix('\r'));
                 out.push_str("\r\n");
             }
             _ => out.push_str(line),

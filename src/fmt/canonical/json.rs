@@ -199,7 +199,7 @@ fn format_expression(
     let plan = FormatPlan::new(&FormatContext::new(FileType::ROOTFORM, style));
     let formatted = pipeline::format(&file, &mut reader, plan, &mut Scratch::default())?;
     let formatted = formatted.unwrap_or(file);
-    let expression = formatted.strip_prefix(prefix).and_then(|rest| rest.strip_suffix(suffix));
+    let expression = formatted.strip_circumfix(prefix, suffix);
     Ok(expression.map(str::to_owned))
 }
 

@@ -343,11 +343,11 @@ impl ValueFacts {
 
     /// Returns the facts about a `value` that hcl-edit rejects. Any name in it may start a reference.
     fn of_unparsed(value: &[Token], text: &str) -> Self {
-        let roots = value
-            .windows(2)
-            .filter(|pair| pair[0].kind != TokenKind::Dot && pair[1].kind == TokenKind::Identifier);
+        let roots = value.array_windows().filter(|[before, name]| {
+            before.kind != TokenKind::Dot && name.kind == TokenKind::Identifier
+        });
         let free_names = roots
-            .map(|pair| Name { text: pair[1].text(text).to_owned().into(), span: pair[1].span })
+            .map(|[_, name]| Name { text: name.text(text).to_owned().into(), span: name.span })
             .collect();
         Self { free_names, ..Self::default() }
     }

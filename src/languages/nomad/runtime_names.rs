@@ -56,8 +56,7 @@ fn is_used_directly(value: &[Token], span: Span) -> bool {
         OpenParen, OpenQuote, Percent, Plus, QuotedText, Slash, Star,
     };
 
-    let has_call =
-        value.windows(2).any(|pair| [pair[0].kind, pair[1].kind] == [Identifier, OpenParen]);
+    let has_call = value.array_windows().any(|[a, b]| [a.kind, b.kind] == [Identifier, OpenParen]);
     let mut others = value.iter().filter(|token| !span.covers(token.span)).map(|token| token.kind);
     !has_call
         && others.all(|kind| {

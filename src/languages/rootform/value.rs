@@ -39,7 +39,7 @@ pub(crate) fn identifier_fault(text: &str) -> Option<&'static str> {
         Some("it must start with a lowercase letter")
     } else if !text.bytes().all(|byte| matches!(byte, b'a'..=b'z' | b'0'..=b'9' | b'-')) {
         Some("only lowercase letters, digits and hyphens are allowed")
-    } else if text.ends_with('-') || text.as_bytes().windows(2).any(|pair| pair == b"--") {
+    } else if text.ends_with('-') || text.as_bytes().array_windows().any(|pair| pair == b"--") {
         Some("every hyphen must be between two letters or digits")
     } else {
         None
@@ -207,7 +207,7 @@ fn clause_fault(clause: &str) -> Option<String> {
 /// Checks whether the source of a JSON string is a reference or a path without `${…}`, as early versions of the
 /// language wrote them.
 pub(crate) fn is_plain_reference(source: &str) -> bool {
-    let Some(text) = source.strip_prefix('"').and_then(|rest| rest.strip_suffix('"')) else {
+    let Some(text) = source.strip_circumfix('"', '"') else {
         return false;
     };
     text.contains('.') && attribute_path_fault(&text.replace('-', "_")).is_none()

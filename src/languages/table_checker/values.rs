@@ -125,7 +125,7 @@ impl<'a> TableChecker<'a> {
     fn check_patterns(&mut self, attribute: TableItem<'a>) {
         for WrittenString { text, span } in self.strings(attribute) {
             let Some(text) = text else { continue };
-            if pattern::groups(text.strip_prefix('!').unwrap_or(&text)).is_err() {
+            if pattern::groups(text.trim_prefix('!')).is_err() {
                 let diagnostic = invalid_value::not_a_pattern(span, attribute.name(), &text);
                 self.report(attribute, diagnostic);
             }
@@ -264,7 +264,7 @@ fn has_null_element(list: &Type) -> bool {
 
 /// Checks whether Go reads `text` as a duration, such as `1h30m` or `-1.5s`.
 fn is_duration(text: &str) -> bool {
-    let text = text.strip_prefix(['+', '-']).unwrap_or(text);
+    let text = text.trim_prefix(['+', '-']);
     if text == "0" {
         return true;
     }

@@ -173,7 +173,7 @@ impl<'a> FileSearch<'a> {
             return Ok(directory.join(name));
         }
 
-        let parent_path = if parent.as_os_str().is_empty() { Path::new(".") } else { parent };
+        let parent_path = if parent.is_empty() { Path::new(".") } else { parent };
         let directory = fs::canonicalize(parent_path)?;
         let canonical = directory.join(name);
         self.canonical_directories.insert(parent.to_owned(), directory);
@@ -195,7 +195,7 @@ fn resolve(file: FoundFile, roots: &[SearchRoot]) -> ResolvedFile {
         target.clone()
     } else {
         let root = &roots[file.root];
-        let relative = file.path.strip_prefix(&root.path).unwrap_or(&file.path);
+        let relative = file.path.trim_prefix(&root.path);
         root.canonical.join(relative)
     };
     ResolvedFile { entry: into_entry(file, roots), canonical }
@@ -243,7 +243,7 @@ fn outside_root_problem(
 /// `..` is kept, because it cannot be resolved by name after a symlink.
 fn clean_path(path: &Path) -> PathBuf {
     let path: PathBuf = path.components().filter(|part| *part != Component::CurDir).collect();
-    if path.as_os_str().is_empty() { PathBuf::from(".") } else { path }
+    if path.is_empty() { PathBuf::from(".") } else { path }
 }
 
 #[cfg(test)]

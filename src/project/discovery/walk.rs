@@ -461,7 +461,7 @@ pub(crate) fn without_leading_dot(path: &Path) -> PathBuf {
         return path.to_owned();
     }
     match strip_directory(path, Path::new(".")) {
-        Some(relative) if !relative.as_os_str().is_empty() => relative.to_owned(),
+        Some(relative) if !relative.is_empty() => relative.to_owned(),
         _ => path.to_owned(),
     }
 }

@@ -38,8 +38,10 @@ fn local_values_by_name_read(paths: &[PathBuf], files: Files<'_>) -> HashMap<Str
         for block in document.top_level().blocks("locals", 0) {
             for local in block.items().iter() {
                 let code = local.text(local.value_span());
-                for pair in lex(code).windows(2).filter(|pair| pair[0].kind == TokenKind::Dot) {
-                    let name = pair[1].text(code).to_owned();
+                for [_, name] in
+                    lex(code).array_windows().filter(|[dot, _]| dot.kind == TokenKind::Dot)
+                {
+                    let name = name.text(code).to_owned();
                     readers.entry(name).or_default().push(local.name().into_owned());
                 }
             }

@@ -71,9 +71,9 @@ pub(super) fn revealing_parts(
 
 /// Checks for `name.` or `name(`.
 fn has_reference_or_call(tokens: &[Token]) -> bool {
-    tokens.windows(2).any(|pair| {
-        pair[0].kind == TokenKind::Identifier
-            && matches!(pair[1].kind, TokenKind::Dot | TokenKind::OpenParen)
+    tokens.array_windows().any(|[name, next]| {
+        name.kind == TokenKind::Identifier
+            && matches!(next.kind, TokenKind::Dot | TokenKind::OpenParen)
     })
 }
 

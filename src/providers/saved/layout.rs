@@ -243,7 +243,7 @@ impl<'a> SavedLine<'a> {
 
 /// Returns the address of the provider that the first line of a saved file names.
 fn provider_in_first_line(line: &str) -> Option<String> {
-    let source = line.trim_end().strip_prefix(START)?.strip_suffix(":{")?;
+    let source = line.trim_end().strip_circumfix(START, ":{")?;
     Some(address(source.trim_matches('"')))
 }
 

@@ -140,9 +140,9 @@ impl SarifFile<'_> {
         }
 
         let mut text = edits[0].text.clone();
-        for pair in edits.windows(2) {
-            let between = Span { start: pair[0].span.end, end: pair[1].span.start };
-            text.extend([self.index.text().get(between.range())?, &pair[1].text]);
+        for [previous, edit] in edits.array_windows() {
+            let between = Span { start: previous.span.end, end: edit.span.start };
+            text.extend([self.index.text().get(between.range())?, &edit.text]);
         }
 
         let replacement = SarifReplacement {

@@ -173,5 +173,5 @@ impl GivenSchema {
 
 /// Returns the absolute `path` as displayed: relative if it is inside of the current directory.
 fn displayed_path(path: &Path) -> PathBuf {
-    path.strip_prefix(current_directory()).unwrap_or(path).to_owned()
+    path.trim_prefix(current_directory()).to_owned()
 }

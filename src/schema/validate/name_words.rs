@@ -62,7 +62,7 @@ fn units_in(name: &str) -> BTreeSet<usize> {
     words
         .filter(|(from_end, word)| *from_end == 0 || !AMBIGUOUS.contains(word))
         .filter_map(|(_, word)| {
-            let singular = word.strip_suffix('s').unwrap_or(word);
+            let singular = word.trim_suffix('s');
             UNITS.iter().position(|unit| unit.contains(&word) || unit.contains(&singular))
         })
         .collect()

@@ -2,6 +2,7 @@
 
 use super::form::Form;
 use crate::span::{Name, Span};
+use core::fmt::NumBuffer;
 use std::borrow::Cow;
 use std::cmp::Ordering;
 
@@ -127,7 +128,7 @@ impl Step<'_> {
                 }
                 StepKind::Index(index) | StepKind::LegacyIndex(index) => {
                     out.push('[');
-                    out.push_str(itoa::Buffer::new().format(*index));
+                    out.push_str(index.format_into(&mut NumBuffer::new()));
                     out.push(']');
                 }
             }

@@ -4,6 +4,7 @@ use super::expr::{Binary, Call, Expr, Kind, Step, StepKind, Traversal};
 use super::junction::direct_operands;
 use super::verdict::is_literal;
 use crate::syntax::escape::in_quotes;
+use core::fmt::NumBuffer;
 
 /// Checks whether `a` and `b` are the same expression, ignoring whitespace, comments, parentheses
 /// and the notation of literals. Unsupported forms are never equal, because their content is not
@@ -71,7 +72,7 @@ fn write_expr(expr: &Expr, out: &mut String) -> Result<(), UnsupportedForm> {
     match &expr.bare().kind {
         Kind::String(text) => out.push_str(&in_quotes(text)),
         Kind::Bool(value) => out.push_str(if *value { "true" } else { "false" }),
-        Kind::Integer(number) => out.push_str(itoa::Buffer::new().format(*number)),
+        Kind::Integer(number) => out.push_str(number.format_into(&mut NumBuffer::new())),
         Kind::Traversal(path) => write_path(path, out),
         Kind::Not(inner) => out.extend(["!(", &canonical_form(inner)?, ")"]),
         Kind::Binary(binary) if binary.operator.is_logical() => write_chain(binary, out)?,

@@ -18,10 +18,10 @@ type DecoratedStep = Decorated<TraversalOperator>;
 impl ConstantEvaluator<'_> {
     pub(super) fn evaluate_traversal(&mut self, traversal: &Traversal) -> EvalResult {
         // `list.0.1`
-        for pair in traversal.operators.windows(2) {
-            if pair.iter().all(is_legacy_index) {
+        for [previous, step] in traversal.operators.array_windows() {
+            if is_legacy_index(previous) && is_legacy_index(step) {
                 let reason = "`.0` cannot follow another `.0`: write `[0]`";
-                return Err(error(reason, span_of(&pair[1])));
+                return Err(error(reason, span_of(step)));
             }
         }
 

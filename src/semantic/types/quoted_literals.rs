@@ -108,7 +108,7 @@ impl LiteralSearch<'_> {
         noun: &str,
     ) -> Option<Diagnostic> {
         let span = self.tree.span_of(string);
-        let content = self.text[span.range()].strip_prefix('"')?.strip_suffix('"')?;
+        let content = self.text[span.range()].strip_circumfix('"', '"')?;
         is_literal(content).then(|| quoted_literal::quoted(span, noun))
     }
 }
@@ -125,7 +125,7 @@ fn is_number(text: &str) -> bool {
 
     let is_digits = |part: &str| !part.is_empty() && part.bytes().all(|byte| byte.is_ascii_digit());
     let is_whole = |part: &str| is_digits(part) && (part == "0" || !part.starts_with('0'));
-    let magnitude = text.strip_prefix('-').unwrap_or(text);
+    let magnitude = text.trim_prefix('-');
     match magnitude.split_once('.') {
         Some((whole, fraction)) => {
             is_whole(whole) && is_digits(fraction) && !fraction.ends_with('0')

@@ -155,7 +155,7 @@ fn unify_collections(first: &Type, types: &[&Type]) -> Option<Type> {
     let has_set = has_kind(CollectionKind::Set);
 
     let elements = element_types(types);
-    let are_elements_same = elements.windows(2).all(|pair| is_same(pair[0], pair[1]));
+    let are_elements_same = elements.array_windows().all(|&[a, b]| is_same(a, b));
 
     // A sequence or a mapping can be a tuple or an object, so a mismatch is never certain.
     if has_kind(CollectionKind::Sequence) || has_kind(CollectionKind::Mapping) {

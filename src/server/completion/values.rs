@@ -78,7 +78,7 @@ fn string_contents(
 
     values
         .iter()
-        .filter_map(|value| value.strip_prefix('"')?.strip_suffix('"'))
+        .filter_map(|value| value.strip_circumfix('"', '"'))
         .map(|content| Completion::plain(content, CompletionItemKind::EnumMember))
         .collect()
 }

@@ -16,6 +16,6 @@ pub(super) static BAKE: FileKind = FileKind {
 
 /// Checks whether a name that ends with `.hcl` is a usual one for a file that is given with `-f`.
 pub(super) fn is_usual_name(name: &[u8]) -> bool {
-    let name = name.strip_prefix(b"docker-").unwrap_or(name);
+    let name = name.trim_prefix(b"docker-");
     name.starts_with(b"bake.") || name.starts_with(b"bake-")
 }

@@ -79,7 +79,7 @@ impl Role {
     /// Returns the role of the file at `path`, and its name without extensions.
     pub(crate) fn of(path: &Path) -> (Self, &str) {
         let name = file_name(path).unwrap_or_default().to_str().unwrap_or_default();
-        let name_without_json = name.strip_suffix(".json").unwrap_or(name);
+        let name_without_json = name.trim_suffix(".json");
 
         let (role, stem) = if let Some(stem) = name_without_json.strip_suffix(".tf") {
             (Self::Terraform, stem)

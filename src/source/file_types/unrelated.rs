@@ -64,7 +64,7 @@ pub(crate) fn is_script(text: &str) -> bool {
 pub(crate) fn is_ini(text: &str) -> bool {
     let first_line =
         text.lines().map(str::trim).find(|line| !line.is_empty() && !line.starts_with(['#', ';']));
-    let section = first_line.and_then(|line| line.strip_prefix('[')?.strip_suffix(']'));
+    let section = first_line.and_then(|line| line.strip_circumfix('[', ']'));
     section.is_some_and(|name| name.starts_with(char::is_alphabetic))
 }
 
@@ -87,7 +87,7 @@ fn has_only_lines_like(text: &str, accepted: impl Fn(&str) -> bool) -> bool {
 
 /// Checks for a line like `region=north`, but not `zones=["a"]`, which is HCL.
 fn sets_shell_variable(line: &str) -> bool {
-    let line = line.strip_prefix("export ").unwrap_or(line);
+    let line = line.trim_prefix("export ");
     let Some((name, value)) = line.split_once('=') else { return false };
     !name.is_empty()
         && name.chars().all(|c| c.is_ascii_alphanumeric() || c == '_')
@@ -96,7 +96,7 @@ fn sets_shell_variable(line: &str) -> bool {
 
 /// Checks whether a line starts like `REGION=` or `export REGION=`.
 fn sets_environment_variable(line: &str) -> bool {
-    let line = line.strip_prefix("export ").unwrap_or(line);
+    let line = line.trim_prefix("export ");
     let is_in_name = |c: char| c.is_ascii_uppercase() || c.is_ascii_digit() || c == '_';
     line.starts_with(is_in_name) && line.trim_start_matches(is_in_name).starts_with('=')
 }

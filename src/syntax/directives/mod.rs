@@ -312,13 +312,13 @@ fn strip_delimiter(word: &str) -> &str {
     match word.strip_prefix('#') {
         Some(rest) if rest.starts_with(|first: char| first.is_ascii_digit()) => word,
         Some(rest) => rest.trim_start_matches('#'),
-        None => word.strip_prefix("//").unwrap_or(word),
+        None => word.trim_prefix("//"),
     }
 }
 
 /// Returns the offset of `part`, which must be a slice of `text`.
 fn offset_in(text: &str, part: &str) -> usize {
-    part.as_ptr().addr() - text.as_ptr().addr()
+    text.substr_range(part).expect("a slice of the text").start
 }
 
 /// Checks whether a line could be in a list, as `"s3:GetObject",` could. A single word does not count.

@@ -78,6 +78,6 @@ pub(super) fn ends_at_newline(tokens: &[Token], index: usize) -> bool {
 pub(super) fn offset_after(text: &str, leading: &[Token]) -> usize {
     match leading.last() {
         Some(token) => token.span.end as usize,
-        None => text.len() - text.strip_prefix(BYTE_ORDER_MARK).unwrap_or(text).len(),
+        None => text.len() - text.trim_prefix(BYTE_ORDER_MARK).len(),
     }
 }

@@ -31,7 +31,7 @@ pub(crate) fn point_to_error(
 
 /// Returns `policy.json` for `file("${path.module}/policy.json")`.
 fn path_in_file_call(expression: &str) -> Option<&str> {
-    let argument = expression.strip_prefix("file(\"")?.strip_suffix("\")")?;
+    let argument = expression.strip_circumfix("file(\"", "\")")?;
     let path = argument.trim_start_matches("${path.module}/");
     if path.contains(['$', '"']) { None } else { Some(path) }
 }

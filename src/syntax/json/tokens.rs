@@ -13,7 +13,7 @@ use serde::de::IgnoredAny;
 /// Calls `visit` with the span of each token of `text`. Returns the first error, if there is one: a
 /// `syntax-error`, or `nesting-too-deep` if there are more than [`MAX_NESTING`] open brackets.
 pub(crate) fn visit_tokens(text: &str, mut visit: impl FnMut(Span)) -> Result<(), Vec<Diagnostic>> {
-    let json = text.strip_prefix(BYTE_ORDER_MARK).unwrap_or(text);
+    let json = text.trim_prefix(BYTE_ORDER_MARK);
     let json_start = text.len() - json.len();
     if let Err(error) = serde_json::from_str::<IgnoredAny>(json) {
         let diagnostic = error::diagnostic(text, json_start, &error);

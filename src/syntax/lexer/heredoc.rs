@@ -72,6 +72,6 @@ impl Lexer<'_> {
         }
 
         let line = &self.text[before.len()..self.text.len() - after.len()];
-        Some(before.len()..before.len() + line.strip_suffix('\r').unwrap_or(line).len())
+        Some(before.len()..before.len() + line.trim_suffix('\r').len())
     }
 }

@@ -140,7 +140,7 @@ pub(crate) fn remove_wrappers(
     };
 
     let mut edits = vec![Edit::replace(before, opening)];
-    edits.extend(kept_spans.windows(2).map(|pair| replace_gap(text, pair[0], pair[1])));
+    edits.extend(kept_spans.array_windows().map(|&[a, b]| replace_gap(text, a, b)));
     edits.push(Edit::replace(after, closing));
     Some(edits)
 }

@@ -8,7 +8,7 @@ use serde::de::IgnoredAny;
 
 /// Checks all of these properties for `text`.
 pub(crate) fn assert_json_follows_rfc(text: &str) {
-    let json = text.strip_prefix('\u{feff}').unwrap_or(text);
+    let json = text.trim_prefix('\u{feff}');
     let valid = serde_json::from_str::<IgnoredAny>(json).is_ok();
     let formatted = lay_out_json(text);
     match parse(text) {

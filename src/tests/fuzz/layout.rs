@@ -98,7 +98,7 @@ fn joins_numbers(tokens: &[Token], text: &str) -> bool {
         TokenKind::Identifier => token.text(text).starts_with(['e', 'E']),
         _ => false,
     };
-    tokens.windows(3).any(|three| {
-        three[0].kind == TokenKind::Number && three[1].kind == TokenKind::Dot && is_part(&three[2])
+    tokens.array_windows().any(|[number, dot, next]| {
+        number.kind == TokenKind::Number && dot.kind == TokenKind::Dot && is_part(next)
     })
 }

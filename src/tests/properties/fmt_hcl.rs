@@ -80,8 +80,8 @@ fn joins_numbers(text: &str) -> bool {
         TokenKind::Identifier => token.text(text).starts_with(['e', 'E']),
         _ => false,
     };
-    lex(text).windows(3).any(|three| {
-        three[0].kind == TokenKind::Number && three[1].kind == TokenKind::Dot && is_part(&three[2])
+    lex(text).array_windows().any(|[number, dot, next]| {
+        number.kind == TokenKind::Number && dot.kind == TokenKind::Dot && is_part(next)
     })
 }
 

@@ -37,11 +37,7 @@ fn sources(path: &Path) -> Sources {
         let name = next.to_string_lossy();
         if name.ends_with(".rf.hcl") || name.ends_with(".rf.json") {
             let below = next.strip_prefix(path).unwrap();
-            let below = if below.as_os_str().is_empty() {
-                next.file_name().unwrap().as_ref()
-            } else {
-                below
-            };
+            let below = if below.is_empty() { next.file_name().unwrap().as_ref() } else { below };
             out.insert(below.to_owned(), fs::read_to_string(&next).unwrap());
         }
     }
@@ -124,7 +120,7 @@ fn said(place: &str) -> String {
     // Attribute and value.
     let text = text.replacen("\": ", " = ", 1);
     let text = text.trim_matches('"');
-    text.strip_prefix("${").and_then(|text| text.strip_suffix('}')).unwrap_or(text).to_owned()
+    text.strip_circumfix("${", '}').unwrap_or(text).to_owned()
 }
 
 /// Checks whether the text of a span is the type of a native block with its labels.

@@ -96,8 +96,8 @@ fn block_around(example: &str) -> String {
 fn each_fix_for_an_operation_removes_the_error_in_its_example() {
     let lines: Vec<&str> = OPERATIONS.lines().collect();
     let rows: Vec<_> = lines
-        .windows(2)
-        .filter_map(|pair| Some((pair[0], pair[1].strip_prefix("  fixes")?.split_once(": ")?.1)))
+        .array_windows()
+        .filter_map(|&[row, next]| Some((row, next.strip_prefix("  fixes")?.split_once(": ")?.1)))
         .collect();
     assert!(rows.len() > 50);
 
@@ -127,11 +127,11 @@ fn each_help_with_one_complete_replacement_is_a_fix_or_has_a_reason() {
 
     for table in [OPERATIONS, NAMES] {
         let lines: Vec<&str> = table.lines().chain([""]).collect();
-        for pair in lines.windows(2) {
-            let Some((_, help)) = pair[0].split_once(" => ") else { continue };
+        for [row, next] in lines.array_windows() {
+            let Some((_, help)) = row.split_once(" => ") else { continue };
             let help = replaced_code.replace(help, "");
             if one_replacement.is_match(&help) && !incomplete.is_match(&help) {
-                assert!(pair[1].starts_with("  "), "add `fixes` or `no fix:` below: {}", pair[0]);
+                assert!(next.starts_with("  "), "add `fixes` or `no fix:` below: {row}");
             }
         }
     }

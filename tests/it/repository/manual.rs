@@ -113,7 +113,7 @@ const LANGUAGES: [(&str, &str, &str); 8] = [
 
 /// Returns the items that a cell in the first two columns of that table stands for.
 fn items_of(cell: &str) -> String {
-    match cell.strip_prefix('`').and_then(|code| code.strip_suffix('`')) {
+    match cell.strip_circumfix('`', '`') {
         Some(block) if block.ends_with("{}") => block.to_owned(),
         Some(list) if list.starts_with('[') => format!("rules = {list}"),
         Some(value) => format!("description = {value}"),

@@ -89,7 +89,7 @@ impl Client {
     }
 
     pub(crate) fn name(&self, uri: &str) -> String {
-        uri.strip_prefix(&format!("{}/", self.uri(""))).unwrap_or(uri).to_owned()
+        uri.trim_prefix(&format!("{}/", self.uri(""))).to_owned()
     }
 
     pub(crate) fn document(&self, name: &str) -> Value {

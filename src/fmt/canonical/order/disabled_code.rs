@@ -145,9 +145,9 @@ impl<'a> OpenItem<'a> {
 /// Checks for two words in a row outside brackets, as in `size = 0 would stop the service`. No value has them.
 fn ends_in_prose(tokens: &[Token]) -> bool {
     let mut depth = 0;
-    tokens.windows(2).any(|pair| {
-        depth += pair[0].kind.nesting();
-        depth == 0 && pair.iter().all(|token| token.kind == TokenKind::Identifier)
+    tokens.array_windows().any(|[token, next]| {
+        depth += token.kind.nesting();
+        depth == 0 && token.kind == TokenKind::Identifier && next.kind == TokenKind::Identifier
     })
 }
 

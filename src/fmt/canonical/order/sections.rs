@@ -178,7 +178,7 @@ fn place(doc: &TokenDocument, old: &[CommentedItem], new: &[KeyedItem]) -> Sorte
         && doc.follows_comment_line(tokens.start)
         && doc.tokens[new_first.tokens.start].kind.is_comment();
 
-    let blank_lines = new.windows(2).map(|pair| blank_lines_between(doc, pair[0], pair[1]));
+    let blank_lines = new.array_windows().map(|&[a, b]| blank_lines_between(doc, a, b));
     let items = new
         .iter()
         .zip([usize::from(joins_header)].into_iter().chain(blank_lines))

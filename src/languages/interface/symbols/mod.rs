@@ -91,7 +91,7 @@ pub(crate) fn external_home(owner: &str) -> PathBuf {
 
 /// Checks whether `home` is a result of [`external_home`]. The path of a unit is absolute, and global symbols have none.
 pub(crate) fn is_external(home: &Path) -> bool {
-    home.is_relative() && !home.as_os_str().is_empty()
+    home.is_relative() && !home.is_empty()
 }
 
 /// Returns the files of the unit of the file at `path`.

@@ -101,7 +101,7 @@ impl<'a> SymbolRename<'a> {
         let line = LineIndex::new(&text).position(span.start).line;
 
         let root = files.repository(parent(path));
-        let path = path.strip_prefix(root).unwrap_or(path).with_slashes();
+        let path = path.trim_prefix(root).with_slashes();
         RenameError::Obstacle { name: self.symbol.name.clone(), reason: reason.into(), path, line }
     }
 

@@ -88,10 +88,10 @@ fn has_rootform_reference(block: Node<'_>) -> bool {
     let selects = |attribute: Option<Node<'_>>, kind: &str| {
         let Some(ValueRef::Native(tokens)) = attribute.and_then(Node::value) else { return false };
         let text = block.document().text();
-        tokens.windows(2).any(|pair| {
-            pair[0].kind == TokenKind::Identifier
-                && pair[0].text(text) == kind
-                && pair[1].kind == TokenKind::Dot
+        tokens.array_windows().any(|[name, next]| {
+            name.kind == TokenKind::Identifier
+                && name.text(text) == kind
+                && next.kind == TokenKind::Dot
         })
     };
     let nested = |block_type, name| block.items().find(block_type)?.attribute(name);

@@ -122,7 +122,7 @@ impl<'t> FileDecoder<'_, 't> {
         if let [diagnostic] = &mut self.diagnostics[first_diagnostic..]
             && let value = body.attribute("to")?.value.span()
             && let code = text[value.range()].trim_matches(['"', '$', '{', '}'])
-            && let type_name = code.strip_prefix("rule.").unwrap_or(code)
+            && let type_name = code.trim_prefix("rule.")
             && type_name.contains('_')
             && !diagnostic.is_pending()
         {

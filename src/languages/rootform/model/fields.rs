@@ -317,7 +317,7 @@ impl<'t> FileDecoder<'_, 't> {
 
 /// Turns the source `"id, name"` into `["id", "name"]`. Returns `None` unless it's a plain string in quotes.
 fn split_into_list(source: &str) -> Option<String> {
-    let text = source.strip_prefix('"')?.strip_suffix('"')?;
+    let text = source.strip_circumfix('"', '"')?;
     if text.contains(['"', '\\', '{']) {
         return None;
     }

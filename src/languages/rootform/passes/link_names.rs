@@ -17,11 +17,7 @@ pub(crate) fn last_name(path: &str) -> &str {
 pub(crate) fn subject_of(name: &str) -> Option<&str> {
     let mut words = name.rsplit('_');
     let last = words.next()?;
-    if KEY_WORDS.contains(&last.strip_suffix('s').unwrap_or(last)) {
-        words.next()
-    } else {
-        Some(last)
-    }
+    if KEY_WORDS.contains(&last.trim_suffix('s')) { words.next() } else { Some(last) }
 }
 
 /// The words that describe a rule or a concept.

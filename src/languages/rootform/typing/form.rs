@@ -153,5 +153,5 @@ impl StringIndex<'_> {
 }
 
 fn strip_around<'t>(text: &'t str, prefix: &str, suffix: &str) -> Option<&'t str> {
-    text.strip_prefix(prefix)?.strip_suffix(suffix)
+    text.strip_circumfix(prefix, suffix)
 }

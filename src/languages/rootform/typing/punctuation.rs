@@ -58,7 +58,7 @@ impl Expected {
 
     /// Returns the content of the string in `source`, if that's valid code.
     pub(crate) fn code_in_quotes(self, source: &str) -> Option<&str> {
-        let content = source.strip_prefix('"')?.strip_suffix('"')?;
+        let content = source.strip_circumfix('"', '"')?;
         self.is_only_reading(content).then_some(content)
     }
 

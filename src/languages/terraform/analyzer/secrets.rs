@@ -82,7 +82,7 @@ fn find_backend_credentials(path: &Path, files: Files<'_>) -> Vec<Span> {
     let (settings, other_items): (Vec<_>, Vec<_>) =
         items.partition(|item| item.value().is_some() && is_backend_setting(&item.name()));
 
-    let relative_path = path.strip_prefix(files.repository(parent(path))).unwrap_or(path);
+    let relative_path = path.trim_prefix(files.repository(parent(path)));
     let configures_backend =
         settings.len() > other_items.len() || relative_path.to_string_lossy().contains("backend");
     if !configures_backend {
@@ -107,7 +107,7 @@ fn guess_secret_inputs(path: &Path, files: Files<'_>) -> Vec<Span> {
     // After a syntax error, it is not certain where a value ends, or which name it has. So one secret name hides all
     // values of a variable file.
     let mut words = text.split(|c| !is_name_part(c));
-    let is_secret = |word: &str| names.contains(word.strip_prefix("TF_VAR_").unwrap_or(word));
+    let is_secret = |word: &str| names.contains(word.trim_prefix("TF_VAR_"));
     if Role::of_file(path) != Role::Test && words.any(is_secret) {
         return recover::values(&text, FileType::of(path).is_json);
     }

@@ -80,7 +80,7 @@ fn skip(call: &ShownCall, reason: UncheckedExample, omissions: &mut Omissions) {
 /// Checks whether the path of a document suggests a changelog or a guide for upgrades.
 fn shows_old_versions(path: &Path, files: Files<'_>) -> bool {
     let repository = files.repository(parent(path));
-    let relative = path.strip_prefix(&repository).unwrap_or(path).to_slash_lossy().to_lowercase();
+    let relative = path.trim_prefix(&repository).to_slash_lossy().to_lowercase();
 
     // The README in `modules/helm-release` is about that module.
     !relative.ends_with("readme.md") && HISTORY_WORDS.iter().any(|word| relative.contains(word))

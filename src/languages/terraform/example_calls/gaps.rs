@@ -28,7 +28,7 @@ fn is_gap(code: &str) -> bool {
     let item = code.trim_end_matches(',');
     let content = BRACKETS
         .iter()
-        .find_map(|(open, close)| item.strip_prefix(*open)?.strip_suffix(*close))
+        .find_map(|(open, close)| item.strip_circumfix(*open, *close))
         .unwrap_or(item)
         .trim();
 

@@ -143,7 +143,7 @@ struct NormalizedSource {
 impl NormalizedSource {
     fn of(mut source: &str) -> Self {
         for prefix in IMPLIED_PREFIXES {
-            source = source.strip_prefix(prefix).unwrap_or(source);
+            source = source.trim_prefix(prefix);
         }
         let parts = SourceParts::split(source);
 

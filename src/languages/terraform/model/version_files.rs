@@ -119,8 +119,8 @@ fn is_name_of(tool: &str, name: &str) -> bool {
 
 /// Returns the span of a `part` of a `text`.
 fn span_in(text: &str, part: &str) -> Span {
-    let start = part.as_ptr().addr() - text.as_ptr().addr();
-    Span::new(start, start + part.len())
+    let range = text.substr_range(part).expect("a slice of the text");
+    Span::new(range.start, range.end)
 }
 
 /// Returns an excerpt that shows the version at `span` in its original line and column, and the version's new span.

@@ -79,7 +79,7 @@ impl ModuleExamples {
             }
 
             // A README further up also shows other modules, so there the call has to name this module.
-            let relative_path = module.strip_prefix(directory).unwrap_or(module);
+            let relative_path = module.trim_prefix(directory);
             let relative_path = relative_path.with_slashes();
             let scope = ExampleScope {
                 includes_samples: directory == module || !is_module(directory, files),

@@ -53,7 +53,7 @@ pub(crate) fn is_test_fixture(directory: &Path, files: Files<'_>) -> bool {
 
 /// Checks whether one of the `words` ends any name in the path from the repository's root to `directory`.
 fn has_name_ending_in(words: &[&str], directory: &Path, files: Files<'_>) -> bool {
-    let relative_path = directory.strip_prefix(files.repository(directory)).unwrap_or(directory);
+    let relative_path = directory.trim_prefix(files.repository(directory));
     relative_path
         .iter()
         .filter_map(|name| name.to_str()?.rsplit(['-', '_', '.']).next())

@@ -189,9 +189,7 @@ impl PlanEdgeCollector<'_> {
     fn add_stack(&mut self, directory: &Path, run_directory: &Path) {
         let files = self.files;
         let stack = files.get::<StackExpansion>(directory);
-        let in_run = |generated: &Path| {
-            run_directory.join(generated.strip_prefix(directory).unwrap_or(generated))
-        };
+        let in_run = |generated: &Path| run_directory.join(generated.trim_prefix(directory));
 
         for instance in stack.instances.values() {
             self.edges.push(UnitEdge::new(EdgeReason::Runs, instance.source()));

@@ -67,7 +67,7 @@ fn problems(dir: &TempDir, found: &Discovered) -> Vec<(String, Option<&'static s
 }
 
 fn below(dir: &TempDir, path: &Path) -> String {
-    path.strip_prefix(dir.path()).unwrap_or(path).to_string_lossy().into_owned()
+    path.trim_prefix(dir.path()).to_string_lossy().into_owned()
 }
 
 fn assert_files(dir: &TempDir, found: &Discovered, expected: &[&str]) {

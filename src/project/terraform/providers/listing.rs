@@ -36,8 +36,7 @@ impl Project {
     pub(crate) fn provider_rows(&self) -> Vec<ProviderRow> {
         let mut directories_by_setup: BTreeMap<ProviderSetup, Vec<String>> = BTreeMap::new();
         for (unit, provider) in self.provider_uses() {
-            let directory =
-                if unit.as_os_str().is_empty() { ".".into() } else { unit.with_slashes() };
+            let directory = if unit.is_empty() { ".".into() } else { unit.with_slashes() };
             directories_by_setup.entry(provider.into()).or_default().push(directory);
         }
 

@@ -68,10 +68,8 @@ fn has_stray_quote(text: &str) -> bool {
     let is_boundary = |character: Option<char>| matches!(character, None | Some(',' | '\n'));
 
     let unquoted_parts: Vec<&str> = text.split('"').step_by(2).collect();
-    unquoted_parts.windows(2).any(|parts| {
-        let before_quote = parts[0].chars().last();
-        let after_quote = parts[1].chars().next();
-        !is_boundary(before_quote) || !is_boundary(after_quote)
+    unquoted_parts.array_windows().any(|[before_quote, after_quote]| {
+        !is_boundary(before_quote.chars().last()) || !is_boundary(after_quote.chars().next())
     })
 }
 

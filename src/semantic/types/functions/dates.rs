@@ -91,7 +91,7 @@ pub(super) fn timestamp(time: OffsetDateTime) -> Option<Type> {
 fn parse_duration(text: &str) -> Option<Duration> {
     let is_in_number = |c: char| c.is_ascii_digit() || c == '.';
 
-    let mut rest = match text.strip_prefix(['+', '-']).unwrap_or(text) {
+    let mut rest = match text.trim_prefix(['+', '-']) {
         "" => return None,
         "0" => return Some(Duration::ZERO),
         unsigned => unsigned,

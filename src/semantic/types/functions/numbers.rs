@@ -111,7 +111,7 @@ fn apply_parse_int(text: &Type, base: &Type) -> RuleResult {
     let base = base.unsigned_abs() as u32;
 
     let Some(text) = text.as_str() else { return Ok(None) };
-    let unsigned = text.strip_prefix(['+', '-']).unwrap_or(text);
+    let unsigned = text.trim_prefix(['+', '-']);
     let Some(digits) = parse_digits(unsigned, base) else {
         return invalid_value(0, "expected an integer in this base");
     };

@@ -55,7 +55,7 @@ pub(super) fn replace_matches(text: &Type, search: &Type, replacement: &Type) ->
 
 /// Returns the regular expression in the argument of `replace`, if that argument is between slashes.
 pub(super) fn search_pattern(search: &Type) -> Option<&str> {
-    search.as_str()?.strip_prefix('/')?.strip_suffix('/')
+    search.as_str()?.strip_circumfix('/', '/')
 }
 
 /// Returns the pattern of a call and the text to match, if evaluating the call has to compile the pattern.

@@ -38,18 +38,8 @@ pub(super) const RULES: &RuleTable = &[
     ("trimspace", Rule::Text(|text| Ok(Some(Type::string(text.trim()))))),
     ("chomp", Rule::Text(|text| Ok(Some(Type::string(text.trim_end_matches(['\r', '\n'])))))),
     ("trim", Rule::TwoTexts(|text, set| Ok(Some(trim(text, set))))),
-    (
-        "trimprefix",
-        Rule::TwoTexts(|text, part| {
-            Ok(Some(Type::string(text.strip_prefix(part).unwrap_or(text))))
-        }),
-    ),
-    (
-        "trimsuffix",
-        Rule::TwoTexts(|text, part| {
-            Ok(Some(Type::string(text.strip_suffix(part).unwrap_or(text))))
-        }),
-    ),
+    ("trimprefix", Rule::TwoTexts(|text, part| Ok(Some(Type::string(text.trim_prefix(part)))))),
+    ("trimsuffix", Rule::TwoTexts(|text, part| Ok(Some(Type::string(text.trim_suffix(part)))))),
     ("startswith", Rule::Binary(|text, part| Ok(starts_with(text, part).map(Type::bool)))),
     ("endswith", Rule::Binary(|text, part| Ok(ends_with(text, part).map(Type::bool)))),
     ("strcontains", Rule::Binary(|text, part| Ok(contains(text, part).map(Type::bool)))),

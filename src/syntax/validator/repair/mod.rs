@@ -170,13 +170,13 @@ fn may_be_script(error: Span, tokens: &[Token], text: &str) -> bool {
     open.windows(2).any(|pair| {
         let rest = &tokens[pair[1]..];
         let interpolation = &rest[..group(rest).unwrap_or(rest.len())];
-        let is_reference = |pair: &[Token]| {
-            pair[1].kind == TokenKind::Dot
-                && starts_with_reference(&text[pair[0].span.to(pair[1].span).range()])
+        let is_reference = |[root, dot]: &[Token; 2]| {
+            dot.kind == TokenKind::Dot
+                && starts_with_reference(&text[root.span.to(dot.span).range()])
         };
         tokens[pair[0]].kind == TokenKind::OpenHeredoc
             && rest[0].kind == TokenKind::OpenInterpolation
-            && !interpolation.windows(2).any(is_reference)
+            && !interpolation.array_windows().any(is_reference)
     })
 }
 

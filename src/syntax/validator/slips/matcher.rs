@@ -100,9 +100,9 @@ impl<'t> SlipMatcher<'t> {
         let line_start = self.text[..span.start as usize].rfind('\n').unwrap_or(0);
         let (first, end) = (self.position_of(line_start as u32), self.position_of(span.end));
 
-        self.tokens[first..end].windows(3).any(|triple| {
-            matches!(triple[1].kind, TokenKind::Equal | TokenKind::Colon)
-                && is_named_like_secret(triple[0].text(self.text))
+        self.tokens[first..end].array_windows().any(|[name, sign, _]| {
+            matches!(sign.kind, TokenKind::Equal | TokenKind::Colon)
+                && is_named_like_secret(name.text(self.text))
         })
     }
 
@@ -206,7 +206,7 @@ impl<'t> SlipMatcher<'t> {
 
         let rest = &self.text[end..];
         place != SlipPlace::Value
-            || ends_line(rest.strip_prefix(';').unwrap_or(rest))
+            || ends_line(rest.trim_prefix(';'))
             || rest.starts_with(" :")
             || self.text[next_token..].starts_with([',', ')', ']', '}'])
     }

@@ -105,8 +105,8 @@ fn split_sections(lines: &[Line]) -> Result<Vec<Section<'_>>, Failure> {
     }
     starts.push(lines.len());
 
-    let sections = starts.windows(2).map(|bounds| {
-        let lines = &lines[bounds[0]..bounds[1]];
+    let sections = starts.array_windows().map(|&[start, end]| {
+        let lines = &lines[start..end];
         let title = lines[0].text.trim_start_matches('#');
         Section { depth: lines[0].text.len() - title.len(), title: title.trim(), lines }
     });

@@ -77,6 +77,6 @@ fn found(text: &str) -> Vec<String> {
 fn plain(place: &str) -> String {
     let last = place.rfind(" \"").map_or(place, |at| &place[at + 1..]);
     let text: String = serde_json::from_str(last).unwrap_or_else(|_| last.to_owned());
-    let text = text.strip_prefix("${").and_then(|text| text.strip_suffix('}')).unwrap_or(&text);
+    let text = text.strip_circumfix("${", '}').unwrap_or(&text);
     text.replace("\\\"", "\"")
 }

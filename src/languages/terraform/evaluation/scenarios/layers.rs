@@ -46,7 +46,7 @@ impl InputLayer {
 
     /// Checks whether the value of this layer is in no file.
     pub(crate) fn is_inline(&self) -> bool {
-        self.path.as_os_str().is_empty()
+        self.path.is_empty()
     }
 
     fn value_for(&self, variable: DeclarationId) -> Option<&GivenValue> {

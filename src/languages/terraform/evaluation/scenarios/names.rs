@@ -140,5 +140,5 @@ pub(super) fn quoted_path(path: &Path, files: Files<'_>) -> String {
 /// Returns a path relative to the top of its repository.
 pub(crate) fn from_repository<'p>(path: &'p Path, files: Files<'_>) -> &'p Path {
     let directory = if files.directory(path, "").is_some() { path } else { parent(path) };
-    path.strip_prefix(files.repository(directory)).unwrap_or(path)
+    path.trim_prefix(files.repository(directory))
 }

@@ -234,7 +234,7 @@ impl<'a> ValueReader<'a> {
             return true;
         }
 
-        let relative_path = path.strip_prefix(self.files.repository(directory)).unwrap_or(path);
+        let relative_path = path.trim_prefix(self.files.repository(directory));
         let is_hidden = relative_path.iter().any(|name| name.as_encoded_bytes().starts_with(b"."));
 
         Role::of_file(path) == Role::Values

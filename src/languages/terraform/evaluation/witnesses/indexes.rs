@@ -43,8 +43,8 @@ impl<'a> IndexScanner<'a> {
 
     fn tokens_after_brackets(self) -> impl Iterator<Item = &'a Token> {
         self.tokens
-            .windows(2)
-            .filter(|pair| pair[0].kind == TokenKind::OpenBracket)
-            .map(|pair| &pair[1])
+            .array_windows()
+            .filter(|[token, _]| token.kind == TokenKind::OpenBracket)
+            .map(|[_, next]| next)
     }
 }

@@ -41,7 +41,7 @@ impl RemoteAddress {
             .into_iter()
             .chain(path.split('/'))
             .filter(|name| !matches!(*name, "" | "."))
-            .map(|name| name.strip_suffix(".git").unwrap_or(name))
+            .map(|name| name.trim_suffix(".git"))
             .collect();
         remove_optional_names(&mut names);
         Self { names: names.into_iter().map(str::to_owned).collect() }

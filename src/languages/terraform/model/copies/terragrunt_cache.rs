@@ -76,7 +76,7 @@ impl<'a> CachedSource<'a> {
         let (repository, subdirectory) = split_subdirectory(parts);
 
         // `git@example.com:acme/modules` and `github.com/acme/modules` are short for URLs.
-        let unforced = repository.strip_prefix("git::").unwrap_or(repository);
+        let unforced = repository.trim_prefix("git::");
         let url = match unforced.split_once(':') {
             Some((_, rest)) if rest.starts_with("//") => unforced.to_owned(),
             Some((user_and_host, path)) => {

@@ -392,9 +392,9 @@ impl<'t> ReferenceCollector<'t> {
 
 /// Checks whether `tokens` may have a step of a traversal, as in `var.name` or `var["name"]`.
 fn has_traversal_step(tokens: &[Token]) -> bool {
-    tokens.windows(2).any(|pair| {
+    tokens.array_windows().any(|[token, next]| {
         matches!(
-            (pair[0].kind, pair[1].kind),
+            (token.kind, next.kind),
             (_, TokenKind::Dot) | (TokenKind::Identifier, TokenKind::OpenBracket)
         )
     })

@@ -193,7 +193,7 @@ impl ConfigScope<'_, '_> {
 
         // The heredoc has a line break after the text of the file.
         let heredoc_text = heredoc_value.text()?;
-        let text = heredoc_text.strip_suffix('\n').unwrap_or(heredoc_text);
+        let text = heredoc_text.trim_suffix('\n');
         let result =
             if heredoc_value.is_constant() { Type::string(text) } else { Type::partial(text) };
         Some(result.marked(heredoc_value.marks() | marks))

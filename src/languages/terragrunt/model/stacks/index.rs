@@ -179,7 +179,7 @@ impl SourceLocation {
         // The first component is only known in part.
         let names = text_after.split('/').skip(1).filter(|name| !matches!(*name, "" | "." | ".."));
         let suffix: PathBuf = names.collect();
-        if suffix.as_os_str().is_empty() { None } else { Some(Self::Suffix(suffix)) }
+        if suffix.is_empty() { None } else { Some(Self::Suffix(suffix)) }
     }
 
     /// Checks whether `path` is at this location or below it.

@@ -30,8 +30,8 @@ const EXCEPTIONS: &[(&str, &str, &str)] = &[
     (FROM_VALUES, "lost-leading-zero", ""),
     (FROM_VALUES, "reference-in-string", ""),
     // An `iterator` is not a value, and a local value has no `self`.
-    (FROM_LOCAL, "invalid-address", "providers/everyday - AWS - An iterator"),
-    (FROM_VALUES, "invalid-address", "providers/everyday - AWS - An iterator"),
+    (FROM_LOCAL, "invalid-address", "lints/invalid_address - An iterator"),
+    (FROM_VALUES, "invalid-address", "lints/invalid_address - An iterator"),
     (FROM_LOCAL, "reference-in-string", "terraform/provisioners"),
     // Provisioners only run in an apply, so scenarios do not evaluate them.
     (FROM_VALUES, "wrong-type", "terraform/provisioners"),
@@ -63,7 +63,7 @@ const EXCEPTIONS: &[(&str, &str, &str)] = &[
     // `rf eval` evaluates a template where it is. The lints wait for a stack to place it, and list it as not checked.
     ("failed value", "", "terragrunt/stacks - A unit that no stack lists yet"),
     // Only the removed file's name or contents tied it to the others, and `--affected` doesn't know the old state.
-    (DELETION, "", "commands/real_causes - A job that is joined from files"),
+    (DELETION, "", "tools/nomad_fragments - A job that Terraform joins from files"),
     (DELETION, "", "files/exclusions - The vendor directory of a Go module"),
     (DELETION, "", "files/languages - A variable of Bake from another directory"),
     (DELETION, "", "rootform/built_in_dialects - Overlaps - Another dialect replaces"),
@@ -82,26 +82,26 @@ const EXCEPTIONS: &[(&str, &str, &str)] = &[
     (DELETION, "", "terragrunt/stacks - An unused unit beside one that a stack copies"),
     (LIKELY_MISTAKE, "", "terragrunt/stacks - An unused unit beside one that a stack copies"),
     // Only the old text embedded the unformatted file, which `rf check` has to report from then on.
-    ("hook", "", "commands/safe_defaults - Embedded file in set"),
-    ("hook", "", "commands/safe_defaults - Valid embedded file named"),
-    ("hook", "", "files/embedded"),
+    ("hook", "", "files/embedded - The files of a fileset aren't formatted"),
+    ("hook", "", "files/embedded - An embedded file on the command line is formatted"),
+    ("hook", "", "files/embedded - Detection and opting in"),
     ("hook", "", "files/readers"),
-    (DELETION, "", "commands/safe_defaults - Embedded file in set"),
-    (DELETION, "", "commands/safe_defaults - Valid embedded file named"),
-    (DELETION, "", "files/embedded"),
+    (DELETION, "", "files/embedded - The files of a fileset aren't formatted"),
+    (DELETION, "", "files/embedded - An embedded file on the command line is formatted"),
+    (DELETION, "", "files/embedded - Detection and opting in"),
     (DELETION, "", "files/readers"),
     // The hook doesn't get samples like `*.tfvars.example`.
-    (DELETION, "", "files/accurate_verdicts - Input from ignored variable file"),
-    (LIKELY_MISTAKE, "", "files/accurate_verdicts - Input from ignored variable file"),
+    (DELETION, "", "lints/missing_argument - A sample sets a unit's input"),
+    (LIKELY_MISTAKE, "", "lints/missing_argument - A sample sets a unit's input"),
     (DELETION, "", "files/samples - A file that Terragrunt reads"),
     (DELETION, "", "terragrunt/valid_code - An input in the sample of an ignored file"),
     (LIKELY_MISTAKE, "", "terragrunt/valid_code - An input in the sample of an ignored file"),
     // A lint that isn't selected is not forbidden either.
     ("one lint", "unknown-directive", "commands/forbid - A custom lint"),
-    ("one lint", "unknown-directive", "rootform/meaning - Forbidden lint"),
+    ("one lint", "unknown-directive", "commands/forbid - A comment can't allow a forbidden lint"),
     // Only their old texts tied a job and its part together.
-    ("hook", "", "commands/real_causes - A part of a job with Nomad's extension"),
-    (DELETION, "", "commands/real_causes - A part of a job with Nomad's extension"),
+    ("hook", "", "tools/nomad_fragments - A fragment with Nomad's extension"),
+    (DELETION, "", "tools/nomad_fragments - A fragment with Nomad's extension"),
     // An unrelated module only excused an input by declaring its name, and the emptied file no longer shows that.
     (
         LIKELY_MISTAKE,

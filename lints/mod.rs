@@ -1,5 +1,6 @@
 //! Catalog of lints. Each lint has a folder with its name next to this file, which `lints/README.md` describes.
 
+pub(crate) mod bool_comparison;
 pub(crate) mod split;
 
 // The macro below could declare these modules, but `cargo fmt` would not find them.
@@ -312,6 +313,7 @@ catalog! {
     quoted_literal + messages
     double_negation
     redundant_conditional
+    bool_comparison
     mixed_logical_operators
     unexplained_external
     undocumented_disclosure

@@ -63,7 +63,7 @@ fn check_comparison(
     }
 
     // `length` fails for `null`.
-    let can_fix = context.is_never_null(file, operand_span, comparison.operand);
+    let can_fix = context.is_never_null_in_known_runs(file, operand_span, comparison.operand);
     let message = describe(comparison, operand_type.noun());
     let mut diagnostic = never_equal(operand_span, literal_span, message, can_fix);
 

@@ -11,15 +11,17 @@ use crate::diagnostic::edit::Safety;
 use crate::diagnostic::refusal::FixHazard;
 use crate::languages::interface::{ExpressionPass, UnitContext, UnitPass};
 use crate::lint::declare_lint;
-use crate::semantic::condition::{ConditionText, constant, is_boolean, lower};
+use crate::semantic::condition::{
+    ConditionText, as_negation, constant, is_boolean, lower, negation, reduction,
+};
 use crate::semantic::types::TypeShape;
 use crate::source::file_types::{FileType, Language, Semantics};
 use crate::span::Span;
 use crate::syntax::document::{Document, Expressions, ValueTree};
 use crate::syntax::fingerprint::Fingerprint;
-use crate::syntax::parse::{builtin_call, span_in_tree, without_parentheses};
+use crate::syntax::parse::{span_in_tree, without_parentheses};
 use crate::syntax::reach::visit_parts;
-use hcl_edit::expr::{BinaryOp, BinaryOperator, Conditional, Expression, UnaryOp, UnaryOperator};
+use hcl_edit::expr::{Conditional, Expression};
 
 declare_lint! {
     name: "redundant-conditional",
@@ -132,21 +134,20 @@ impl<'a> RepeatedCondition<'a> {
     fn diagnostic(&self, document: Document<'_>, safety: Option<Safety>) -> Diagnostic {
         let condition = self.span(&self.conditional.cond_expr);
         let whole = condition.to(self.span(&self.conditional.false_expr));
-        let branches = Span { start: condition.end, end: whole.end };
 
         let (message, label, title, replacements) = if self.is_negated {
             (
                 "this conditional only negates its condition",
                 "the result is the opposite of the condition",
                 "negate the condition",
-                self.negation(branches),
+                negation(self.tree, whole, &self.conditional.cond_expr),
             )
         } else {
             (
                 "this conditional only repeats its condition",
                 "the result is the same as the condition",
                 "use the condition directly",
-                vec![(branches, "")],
+                reduction(whole, condition),
             )
         };
 
@@ -164,61 +165,7 @@ impl<'a> RepeatedCondition<'a> {
         }
     }
 
-    /// Returns the replacements that negate the condition, and remove the `branches`.
-    fn negation(&self, branches: Span) -> Vec<(Span, &'static str)> {
-        let condition = &self.conditional.cond_expr;
-
-        // `!x` becomes `x`, and not `!!x`.
-        if let Some(negation) = as_negation(condition) {
-            // Parentheses are only needed to continue on the next line.
-            let is_on_one_line =
-                !self.tree.source()[span_in_tree(condition).range()].contains('\n');
-            if is_on_one_line {
-                let kept = self.span(without_parentheses(&negation.expr));
-                let before = Span { start: self.span(condition).start, end: kept.start };
-                return vec![(before, ""), (Span { start: kept.end, end: branches.end }, "")];
-            }
-            return vec![(self.span(&negation.operator), ""), (branches, "")];
-        }
-
-        if let Expression::BinaryOp(comparison) = without_parentheses(condition)
-            && let Some(opposite) = opposite_operator(comparison)
-        {
-            return vec![(self.span(&comparison.operator), opposite), (branches, "")];
-        }
-
-        let start = Span::at(self.span(condition).start as usize);
-        if condition.is_binary_op() {
-            vec![(start, "!("), (branches, ")")]
-        } else {
-            vec![(start, "!"), (branches, "")]
-        }
-    }
-
     fn span(&self, node: &impl hcl_edit::Span) -> Span {
         self.tree.span_of(node)
     }
-}
-
-fn as_negation(condition: &Expression) -> Option<&UnaryOp> {
-    without_parentheses(condition)
-        .as_unary_op()
-        .filter(|operation| *operation.operator == UnaryOperator::Not)
-}
-
-/// Returns the operator that gives a comparison the opposite result.
-fn opposite_operator(comparison: &BinaryOp) -> Option<&'static str> {
-    let is_length_and_zero = builtin_call(&comparison.lhs_expr, "length").is_some()
-        && comparison.rhs_expr.as_number().is_some_and(|number| number.as_u64() == Some(0));
-
-    Some(match *comparison.operator {
-        BinaryOperator::Greater if is_length_and_zero => "==",
-        BinaryOperator::Greater => "<=",
-        BinaryOperator::GreaterEq => "<",
-        BinaryOperator::Less => ">=",
-        BinaryOperator::LessEq => ">",
-        BinaryOperator::Eq => "!=",
-        BinaryOperator::NotEq => "==",
-        _ => return None,
-    })
 }

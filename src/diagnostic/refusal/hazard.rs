@@ -8,6 +8,8 @@ use thiserror::Error;
 pub(crate) enum FixHazard {
     #[error("the value can be `null`")]
     Null,
+    #[error("the result is compared with `null` before its value is known")]
+    UnknownNullTest,
     #[error("you rely on the conversion to a string")]
     NeedsString,
     #[error("you rely on the conversion to the type of the other result")]
@@ -30,6 +32,14 @@ impl FixHazard {
         match safety {
             Safety::Safe => title.to_owned(),
             Safety::Unsafe => format!("{title}, unless {self}"),
+        }
+    }
+
+    /// Returns the title and the safety of a fix that is safe unless it has a `hazard`.
+    pub(crate) fn qualify_if(hazard: Option<Self>, title: &str) -> (String, Safety) {
+        match hazard {
+            Some(hazard) => (hazard.qualify(title, Safety::Unsafe), Safety::Unsafe),
+            None => (title.to_owned(), Safety::Safe),
         }
     }
 }

@@ -29,7 +29,12 @@ pub(crate) trait TypedUnit {
     }
 
     /// Checks whether the expression at a span is not `null` for any known input of the unit.
-    fn is_never_null(&self, _file: FileId, _span: Span, _expression: &Expression) -> bool {
+    fn is_never_null_in_known_runs(
+        &self,
+        _file: FileId,
+        _span: Span,
+        _expression: &Expression,
+    ) -> bool {
         false
     }
 
@@ -68,8 +73,14 @@ impl UnitContext<'_> {
     }
 
     /// Checks whether the expression at a span is not `null` for any known input of the unit.
-    pub(crate) fn is_never_null(&self, file: FileId, span: Span, expression: &Expression) -> bool {
-        self.type_at(file, span).is_never_null() || self.unit.is_never_null(file, span, expression)
+    pub(crate) fn is_never_null_in_known_runs(
+        &self,
+        file: FileId,
+        span: Span,
+        expression: &Expression,
+    ) -> bool {
+        self.type_at(file, span).is_never_null()
+            || self.unit.is_never_null_in_known_runs(file, span, expression)
     }
 
     /// Returns the safety of a fix that uses the value at a span in place of its conversion to a bool. Returns `None`

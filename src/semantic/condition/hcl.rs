@@ -77,7 +77,7 @@ fn is_plain_test(condition: &Expression) -> bool {
 }
 
 /// Returns the operands of `!`, `&&` or `||`, without their parentheses.
-pub(super) fn logical_operands(expression: &Expression) -> [Option<&Expression>; 2] {
+pub(crate) fn logical_operands(expression: &Expression) -> [Option<&Expression>; 2] {
     match expression {
         Expression::UnaryOp(operation) if *operation.operator == UnaryOperator::Not => {
             [Some(without_parentheses(&operation.expr)), None]

@@ -23,6 +23,7 @@ mod independent;
 mod integers;
 mod junction;
 mod lower;
+mod negation;
 mod null_guards;
 mod observation;
 mod overlap;
@@ -37,13 +38,15 @@ mod verdict;
 pub(crate) use causes::{ConstantCause, has_leading_zero, has_more_than_its_value};
 pub(crate) use constant::constant;
 pub(crate) use hcl::{
-    LOGICAL_OPERATORS, OPERATORS, is_boolean, visit_conditions, visit_observations,
+    LOGICAL_OPERATORS, OPERATORS, is_boolean, logical_operands, visit_conditions,
+    visit_observations,
 };
 pub(crate) use implication::implies;
 pub(crate) use independent::is_independent;
 pub(crate) use integers::Integers;
 pub(crate) use junction::Part;
 pub(crate) use lower::{is_null_test, lower};
+pub(crate) use negation::{as_negation, negation, reduction};
 pub(crate) use null_guards::review_except_null_guards;
 pub(crate) use observation::{Observation, Term};
 pub(crate) use overlap::Cases;

@@ -155,7 +155,12 @@ impl TypedUnit for CachedQueries<'_> {
         Some(false)
     }
 
-    fn is_never_null(&self, file: FileId, span: Span, expression: &Expression) -> bool {
+    fn is_never_null_in_known_runs(
+        &self,
+        file: FileId,
+        span: Span,
+        expression: &Expression,
+    ) -> bool {
         let Some(values) = self.analysis.possible_values_at(file, span) else { return false };
         values.iter().all(Type::is_never_null) && !self.is_tested_for_null(expression)
     }

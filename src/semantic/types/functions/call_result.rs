@@ -206,7 +206,7 @@ fn with_guarantee(result: Type, signature: &FunctionSignature) -> Type {
         result
     } else if signature.is(FunctionProperty::NotEmpty) {
         result.not_empty()
-    } else if signature.is(FunctionProperty::NotNull) {
+    } else if signature.is(FunctionProperty::NotNull) || signature.is_test() {
         result.not_null()
     } else {
         result

@@ -90,6 +90,10 @@ fn apply_lookup(map: &Type, key: &Type, default: Option<&Type>) -> RuleResult {
     match default {
         // The default is only converted if the value turns out to be a map.
         Some(default) if !is_map && !is_same(&element, &default) => Ok(None),
+        // What every element guarantees, like an attribute that is never `null`, needn't hold for the default.
+        Some(_) if element.has_guaranteed_part() => {
+            Ok(Some(element.erased().marked(element.marks())))
+        }
         _ => Ok(Some(element)),
     }
 }

@@ -61,7 +61,7 @@ impl<'a> Inference<'a> {
         let result = match outcome {
             GuardedOutcome::Succeeds => Type::bool(true),
             GuardedOutcome::Fails => Type::bool(false),
-            GuardedOutcome::Unknown => Type::BOOL,
+            GuardedOutcome::Unknown => Type::BOOL.not_null(),
         };
         with_operand_marks(result, Marks::GUARD | (value.marks() & Marks::DEFERRED))
     }

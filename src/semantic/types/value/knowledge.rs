@@ -45,6 +45,11 @@ impl Type {
         self
     }
 
+    /// Checks whether any part is only known not to be `null`.
+    pub(in crate::semantic::types) const fn has_guaranteed_part(&self) -> bool {
+        self.has_guaranteed_part
+    }
+
     /// Like [`Self::not_null`], for a value that is not an empty string either.
     pub(crate) fn not_empty(mut self) -> Self {
         if matches!(self.knowledge, Knowledge::None | Knowledge::NotNull) {
@@ -83,7 +88,10 @@ impl Type {
             TypeShape::Number(_) => Self::NUMBER,
             TypeShape::String(_) => Self::STRING,
             // Nothing has to be removed, so the parts can be shared.
-            _ if self.knowledge == Knowledge::None && self.inner_marks == Marks::empty() => {
+            _ if self.knowledge == Knowledge::None
+                && !self.has_guaranteed_part
+                && self.inner_marks == Marks::empty() =>
+            {
                 self.clone()
             }
             TypeShape::Tuple(items) => Self::tuple(items.iter().map(Self::erased)),
@@ -124,8 +132,13 @@ impl Type {
                 Self::tuple(items.iter().map(Self::without_defaults)).or_null()
             }
             TypeShape::Object(fields) => {
-                let to_required =
-                    |field: &ObjectField| field.with_value(field.value.without_defaults());
+                let to_required = |field: &ObjectField| {
+                    // The default also replaces an explicit `null`.
+                    let value = field.value.without_defaults();
+                    let has_default =
+                        field.default.as_ref().is_some_and(|it| it.as_bool().is_some());
+                    field.with_value(if has_default { value.not_null() } else { value })
+                };
                 Self::object_of_sorted(&fields.iter().map(to_required).collect()).or_null()
             }
             // Primitive elements have no attributes with defaults.

@@ -49,6 +49,8 @@ pub(crate) struct Type {
     knowledge: Knowledge,
     /// Whether the type of any part is unknown.
     is_open: bool,
+    /// Whether any part is only known not to be `null`, like an optional attribute with a default.
+    has_guaranteed_part: bool,
     /// Marks of the value as a whole.
     marks: Marks,
     /// Marks of its parts, at all levels.
@@ -175,6 +177,7 @@ impl Type {
             is_too_large: false,
             knowledge,
             is_open,
+            has_guaranteed_part: false,
             marks: Marks::empty(),
             inner_marks: Marks::empty(),
             cause: CauseId::NONE,
@@ -189,6 +192,8 @@ impl Type {
             whole.depth = whole.depth.max(part.depth.saturating_add(1));
             whole.is_too_large |= part.is_too_large;
             whole.is_open |= part.is_open;
+            whole.has_guaranteed_part |=
+                part.has_guaranteed_part || part.knowledge == Knowledge::NotNull;
             whole.inner_marks |= part.all_marks();
             if !part.is_constant() {
                 whole.knowledge = Knowledge::Partial;
@@ -292,7 +297,7 @@ impl Type {
 
     /// Returns a collection with the elements of the tuple or object `content`.
     pub(super) fn filled(kind: CollectionKind, element_type: Self, content: Self) -> Self {
-        let Self { knowledge, marks, inner_marks, .. } = content;
+        let Self { knowledge, has_guaranteed_part, marks, inner_marks, .. } = content;
         let weight = content.weight.saturating_add(element_type.weight);
         let depth = content.depth.max(element_type.depth.saturating_add(1));
         let is_too_large = content.is_too_large || element_type.is_too_large;
@@ -306,6 +311,7 @@ impl Type {
             is_too_large,
             knowledge,
             is_open,
+            has_guaranteed_part,
             marks,
             inner_marks,
             cause: CauseId::NONE,

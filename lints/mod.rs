@@ -1,6 +1,7 @@
 //! Catalog of lints. Each lint has a folder with its name next to this file, which `lints/README.md` describes.
 
 pub(crate) mod bool_comparison;
+pub(crate) mod redundant_call;
 pub(crate) mod split;
 
 // The macro below could declare these modules, but `cargo fmt` would not find them.
@@ -314,6 +315,7 @@ catalog! {
     double_negation
     redundant_conditional
     bool_comparison
+    redundant_call
     mixed_logical_operators
     unexplained_external
     undocumented_disclosure

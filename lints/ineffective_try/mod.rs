@@ -1,4 +1,4 @@
-//! `ineffective-try`: an argument of `try` that fails for every input.
+//! `ineffective-try`: an argument of `try` that fails for every input, or a fallback that is meant for `null`.
 //!
 //! ```hcl
 //! variable "backup" {
@@ -16,7 +16,7 @@ mod inferred;
 use crate::diagnostic::Diagnostic;
 use crate::id::FileId;
 use crate::languages::terraform::model::SymbolKind;
-use crate::languages::terraform::pass::{ModuleContext, ModulePass};
+use crate::languages::terraform::pass::{IdleTry, ModuleContext, ModulePass};
 use crate::lint::declare_lint;
 use crate::semantic::types::TypeShape;
 use crate::suggest::{did_you_mean, similar_name};
@@ -30,7 +30,7 @@ use hcl_edit::{Decorated, Ident};
 declare_lint! {
     name: "ineffective-try",
     group: Suspicious,
-    summary: "`try` argument that always fails",
+    summary: "`try` argument that always fails, or fallback that is meant for `null`",
     languages: [Terraform],
     fix: Unsafe,
     passes: [ModulePass(check)],
@@ -100,6 +100,8 @@ struct TryChecker<'a> {
 
 impl TryChecker<'_> {
     fn check_try(&self, call: &FuncCall) {
+        self.check_fallback(call);
+
         let arguments: Vec<_> = call.args.iter().filter_map(TryArgument::of).collect();
         for argument in &arguments {
             let diagnostic = match argument.root {
@@ -113,6 +115,19 @@ impl TryChecker<'_> {
             {
                 self.context.report(self.file, diagnostic.label(LABEL));
             }
+        }
+    }
+
+    /// Reports `try(var.zone, "a")` for a variable that can be `null`. There's no fix, since `coalesce` also skips `""`.
+    fn check_fallback(&self, call: &FuncCall) {
+        if self.context.idle_try(self.file, self.tree, call) == Some(IdleTry::MissesNull)
+            && let Some(value) = call.args.get(0)
+        {
+            let message = "`try` returns this value even if it is `null`, and never its fallback";
+            let diagnostic = Diagnostic::new(NAME, self.tree.span_of(value), message).help(
+                "`try` only catches errors, not `null`; compare the value with `null` instead",
+            );
+            self.context.report(self.file, diagnostic);
         }
     }
 

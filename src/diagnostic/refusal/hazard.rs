@@ -10,6 +10,12 @@ pub(crate) enum FixHazard {
     Null,
     #[error("the result is compared with `null` before its value is known")]
     UnknownNullTest,
+    #[error("`...` is missing after this list of lists")]
+    MissingExpansion,
+    #[error("an interpolated value can contain `%`")]
+    InterpolatedVerb,
+    #[error("the plan relies on the call's dependencies or unknown result")]
+    NeedsDependencies,
     #[error("you rely on the conversion to a string")]
     NeedsString,
     #[error("you rely on the conversion to the type of the other result")]

@@ -38,6 +38,11 @@ pub(crate) trait TypedUnit {
         false
     }
 
+    /// Checks whether the expression at a span is `null` by default, or for a known input of the unit.
+    fn may_expect_null(&self, _file: FileId, _span: Span, _expression: &Expression) -> bool {
+        false
+    }
+
     /// Checks whether the language has a function with this name.
     fn has_function(&self, name: &str) -> bool {
         STANDARD_FUNCTIONS.get(name).is_some()
@@ -81,6 +86,16 @@ impl UnitContext<'_> {
     ) -> bool {
         self.type_at(file, span).is_never_null()
             || self.unit.is_never_null_in_known_runs(file, span, expression)
+    }
+
+    /// See [`TypedUnit::may_expect_null`].
+    pub(crate) fn may_expect_null(
+        &self,
+        file: FileId,
+        span: Span,
+        expression: &Expression,
+    ) -> bool {
+        self.type_at(file, span).is_null() || self.unit.may_expect_null(file, span, expression)
     }
 
     /// Returns the safety of a fix that uses the value at a span in place of its conversion to a bool. Returns `None`

@@ -45,12 +45,6 @@ impl<'a> CachedQueries<'a> {
         }
     }
 
-    /// Checks whether the module compares an expression with `null`, and so expects that value.
-    fn is_tested_for_null(&self, expression: &Expression) -> bool {
-        let operands = self.null_test_operands.get_or_init(|| self.find_null_tests());
-        operands.contains(&Fingerprint::of(expression))
-    }
-
     /// Returns the operands of all comparisons such as `var.a == null` in the module.
     fn find_null_tests(&self) -> HashSet<Fingerprint> {
         // This search only avoids parsing the values that cannot have such a comparison.
@@ -128,6 +122,11 @@ impl ModuleQueries for CachedQueries<'_> {
         find_file_users(&file.path, self.files).iter().map(|user| self.files.get(user)).collect()
     }
 
+    fn is_tested_for_null(&self, expression: &Expression) -> bool {
+        let operands = self.null_test_operands.get_or_init(|| self.find_null_tests());
+        operands.contains(&Fingerprint::of(expression))
+    }
+
     fn analysis(&self) -> &ModuleAnalysis<'_> {
         self.analysis
     }
@@ -153,6 +152,10 @@ impl TypedUnit for CachedQueries<'_> {
 
         // The address is not a reference, so it starts with the variable of a loop.
         Some(false)
+    }
+
+    fn may_expect_null(&self, file: FileId, span: Span, expression: &Expression) -> bool {
+        self.analysis.may_expect_null(file, span, expression)
     }
 
     fn is_never_null_in_known_runs(

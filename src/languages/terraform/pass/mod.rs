@@ -7,6 +7,7 @@ pub(crate) mod deprecations;
 pub(crate) mod encoded_json;
 mod equal_blocks;
 mod fixes;
+mod nulls;
 pub(crate) mod policies;
 mod scenario_mistakes;
 mod settings;
@@ -16,6 +17,7 @@ pub(crate) use super::typing::reporter::InstanceId;
 pub(crate) use analysis::ModuleAnalysis;
 pub(crate) use equal_blocks::{ArgumentKey, EqualPair, may_be_random};
 pub(crate) use fixes::is_written_by_hand;
+pub(crate) use nulls::IdleTry;
 pub(crate) use values::{InstanceValue, ScenarioInstance};
 
 use super::evaluation::ScenarioResults;
@@ -41,6 +43,7 @@ use crate::syntax::document::Node;
 use crate::syntax::parse::first_argument;
 use crate::syntax::reach::visit_parts;
 use crate::version::MinorRelease;
+use hcl_edit::expr::Expression;
 use policies::ModulePolicies;
 use std::cell::{Cell, RefCell};
 use std::ops::Deref;
@@ -90,6 +93,9 @@ pub(crate) trait ModuleQueries {
 
     /// Returns the modules whose declared environments load a variable file.
     fn modules_that_load(&self, file: &ModuleFile) -> Vec<Arc<Module>>;
+
+    /// Checks whether the module compares an expression with `null`, and so expects that value.
+    fn is_tested_for_null(&self, expression: &Expression) -> bool;
 
     /// Returns the types and the values of the module, which are computed on demand.
     fn analysis(&self) -> &ModuleAnalysis<'_>;

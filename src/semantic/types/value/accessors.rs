@@ -88,7 +88,7 @@ impl Type {
     }
 
     /// Checks whether this is a tuple or a list, whose elements have indexes.
-    pub(in crate::semantic::types) fn is_list_or_tuple(&self) -> bool {
+    pub(crate) fn is_list_or_tuple(&self) -> bool {
         self.is_sequence() && self.kind() != Some(CollectionKind::Set)
     }
 

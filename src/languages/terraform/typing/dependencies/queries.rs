@@ -153,6 +153,12 @@ impl ModuleInterface {
             .collect()
     }
 
+    /// Checks whether the expression at a span in `owner` refers to any declaration.
+    pub(crate) fn has_reference_at(&self, owner: &Declaration, file: FileId, span: Span) -> bool {
+        let edges = self.graph.references(owner.id);
+        edges.iter().any(|edge| edge.file == file && span.covers(edge.span))
+    }
+
     /// Like [`Self::variables_at`], but returns declarations of all kinds.
     pub(crate) fn declarations_at(
         &self,

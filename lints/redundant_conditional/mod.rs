@@ -1,10 +1,12 @@
-//! `redundant-conditional`: a conditional that only repeats its condition, or whose branches are the same.
+//! `redundant-conditional`: a conditional that only repeats its condition or its operand, or whose branches are the same.
 //!
 //! ```hcl
 //! is_prod = var.stage == "prod" ? true : false
 //! is_test = var.stage == "prod" ? false : true
 //! size    = var.is_large ? local.large : local.large
 //! ```
+
+mod own_operand;
 
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::Safety;
@@ -14,7 +16,7 @@ use crate::lint::declare_lint;
 use crate::semantic::condition::{
     ConditionText, as_negation, constant, is_boolean, lower, negation, reduction,
 };
-use crate::semantic::types::TypeShape;
+use crate::semantic::types::{Type, TypeShape};
 use crate::source::file_types::{FileType, Language, Semantics};
 use crate::span::Span;
 use crate::syntax::document::{Document, Expressions, ValueTree};
@@ -26,7 +28,7 @@ use hcl_edit::expr::{Conditional, Expression};
 declare_lint! {
     name: "redundant-conditional",
     group: Style,
-    summary: "conditional that restates its condition or has identical branches",
+    summary: "conditional that restates its condition or operand, or has identical branches",
     languages: [All],
     fix: Either,
     no_fix: "`rf` cannot tell what the conditional is meant to do",
@@ -52,26 +54,36 @@ fn check_expressions(expressions: Expressions<'_>, file_type: FileType, out: &mu
                 } else if !has_types {
                     out.push(repetition.diagnostic(expressions.document, None));
                 }
+            } else if !has_types {
+                out.extend(own_operand::check(tree, conditional, expressions.document, &|_| {
+                    Type::UNKNOWN
+                }));
             }
         });
     });
 }
 
-/// Reports the conditionals whose condition is a value, such as `var.is_enabled ? true : false`.
+/// Reports the conditionals for which a type matters, such as `var.is_enabled ? true : false`.
 fn check_with_types(context: &UnitContext<'_>) {
     context.visit_values(&["?"], |file, tree| {
+        let document = context.document(file);
         visit_conditionals(tree, |conditional| {
+            let type_at = |span| context.type_at(file, span);
+            if let Some(diagnostic) = own_operand::check(tree, conditional, document, &type_at) {
+                context.report(file, diagnostic);
+            }
+
             let Some(repetition) = RepeatedCondition::new(tree, conditional) else { return };
             let Some(value) = repetition.converted_value() else { return };
 
             // For a string, the conditional is a way to write a conversion.
             let condition = tree.span_of(value);
-            if matches!(context.type_at(file, condition).shape(), TypeShape::String(_)) {
+            if matches!(type_at(condition).shape(), TypeShape::String(_)) {
                 return;
             }
 
             let safety = context.safety_as_bool(file, condition);
-            context.report(file, repetition.diagnostic(context.document(file), safety));
+            context.report(file, repetition.diagnostic(document, safety));
         });
     });
 }

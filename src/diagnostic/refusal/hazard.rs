@@ -16,6 +16,8 @@ pub(crate) enum FixHazard {
     InterpolatedVerb,
     #[error("the plan relies on the call's dependencies or unknown result")]
     NeedsDependencies,
+    #[error("a sensitive element has to make the whole result sensitive")]
+    SensitivePart,
     #[error("you rely on the conversion to a string")]
     NeedsString,
     #[error("you rely on the conversion to the type of the other result")]

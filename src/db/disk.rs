@@ -211,7 +211,7 @@ impl Files<'_> {
         Some(source.text)
     }
 
-    fn size(self, path: &Path) -> Option<u64> {
+    pub(crate) fn size(self, path: &Path) -> Option<u64> {
         self.get::<FileSize>(path).0
     }
 

@@ -11,6 +11,7 @@ mod part;
 mod reader;
 mod size;
 mod statement_blocks;
+mod user_data;
 
 pub(crate) use crate::semantic::types::partial::FIELD_GAP as FIELD;
 pub(crate) use actions::{ActionScope, IamService};
@@ -21,7 +22,6 @@ use super::{InstanceId, ModuleContext, ScenarioInstance};
 use crate::id::FileId;
 use crate::languages::terraform::model::{Declaration, SymbolKind};
 use crate::languages::terraform::typing::provider_rules::{SizeLimit, USER_DATA};
-use crate::semantic::types::known_parts;
 use crate::span::Span;
 use crate::syntax::document::Node;
 use reader::{POLICY_DOCUMENT, PolicyReader, defining_declaration};
@@ -46,10 +46,6 @@ pub(crate) enum KeyRule {
     Optional,
     Forbidden,
 }
-
-/// The types of resources with a `user_data` argument.
-const TYPES_WITH_USER_DATA: [&str; 3] =
-    ["aws_instance", "aws_launch_configuration", "aws_spot_instance_request"];
 
 /// A policy in an argument, or an `aws_iam_policy_document` on its own, in one instance.
 pub(crate) struct IamPolicy {
@@ -96,12 +92,8 @@ impl ModulePolicies {
                 (SymbolKind::Data, Some(POLICY_DOCUMENT)) => {
                     policies.add_document(declaration, context);
                 }
-                (SymbolKind::Resource, Some(type_name))
-                    if TYPES_WITH_USER_DATA.contains(&type_name) =>
-                {
-                    policies.add_user_data(declaration, context);
-                }
                 (SymbolKind::Resource, Some(type_name)) => {
+                    policies.add_user_data(type_name, declaration, context);
                     policies.add_resource_policy(type_name, declaration, context);
                 }
                 _ => {}
@@ -117,12 +109,18 @@ impl ModulePolicies {
         }
     }
 
-    fn add_user_data<'a>(&mut self, resource: &'a Declaration, context: &ModuleContext<'a>) {
-        let Some(argument) = context.argument(resource, "user_data") else { return };
-        for instance in context.instances(resource) {
-            if let Some(text) = instance.value_of(argument).text() {
-                let min_size = known_parts(text).map(str::len).sum();
-                self.add_size(argument, min_size, USER_DATA, instance.id);
+    fn add_user_data<'a>(
+        &mut self,
+        type_name: &str,
+        resource: &'a Declaration,
+        context: &ModuleContext<'a>,
+    ) {
+        for &(name, encoding) in user_data::arguments_of(type_name) {
+            let Some(argument) = context.argument(resource, name) else { continue };
+            for instance in context.instances(resource) {
+                if let Some(min_size) = user_data::min_size(argument, encoding, instance, context) {
+                    self.add_size(argument, min_size, USER_DATA, instance.id);
+                }
             }
         }
     }

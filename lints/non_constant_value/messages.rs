@@ -34,6 +34,13 @@ pub(crate) fn not_known_yet(span: Span, name: &str) -> Diagnostic {
         .help("write the value itself")
 }
 
+/// Like [`only_in_opentofu`], for a setting that the repository also passes to `init`.
+pub(crate) fn replaced_at_init(span: Span, name: &str) -> Diagnostic {
+    only_in_opentofu(span, name)
+        .help("`init -backend-config` already replaces this setting, so you can remove it here")
+        .unconfirmed()
+}
+
 /// Reports a computed setting of a backend.
 pub(crate) fn only_in_opentofu(span: Span, name: &str) -> Diagnostic {
     let message = format!("Terraform needs a constant for `{name}`");

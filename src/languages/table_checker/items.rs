@@ -23,6 +23,7 @@ use crate::schema::{BodyId, Labels};
 use crate::span::{Name, Span};
 use crate::syntax::document::{BodyItems, DynamicNode, Node, ValueRef};
 use foldhash::HashMap;
+use hcl_edit::expr::Expression;
 use std::borrow::Cow;
 use std::cell::RefCell;
 use std::iter::successors;
@@ -226,6 +227,12 @@ impl<'t> UnitItems<'t> {
     /// Returns the items at any depth, each before the items inside it.
     pub(crate) fn all(&'t self) -> impl ExactSizeIterator<Item = TableItem<'t>> {
         (0..self.entries.len()).map(|id| self.item(id))
+    }
+
+    /// Returns the expression that defines `local.name`.
+    pub(crate) fn local_definition(&'t self, name: &str) -> Option<Expression> {
+        let mut blocks = self.top_level().filter(|item| item.name() == "locals");
+        Some(blocks.find_map(|block| block.attribute(name))?.node.tree()?.expression().clone())
     }
 
     pub(crate) fn top_level(&'t self) -> impl Iterator<Item = TableItem<'t>> {

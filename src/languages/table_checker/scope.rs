@@ -12,6 +12,7 @@ use crate::semantic::types::{
 };
 use crate::span::Span;
 use crate::suggest::did_you_mean;
+use hcl_edit::expr::Expression;
 use hcl_edit::expr::FuncCall;
 use std::rc::Rc;
 
@@ -54,6 +55,10 @@ impl InferenceScope for CheckerScope<'_, '_> {
 
     fn functions(&self) -> Option<&'static FunctionTable> {
         Some(self.checker.tool.functions)
+    }
+
+    fn local_definition(&self, name: &str) -> Option<Expression> {
+        self.checker.unit.local_definition(name)
     }
 
     fn intercept_call(

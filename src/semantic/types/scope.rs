@@ -92,6 +92,11 @@ pub(crate) trait InferenceScope {
         false
     }
 
+    /// Returns the expression that defines `local.name`.
+    fn local_definition(&self, _name: &str) -> Option<Expression> {
+        None
+    }
+
     /// Returns the functions that a template file can call.
     fn template_functions(&self) -> Option<&'static FunctionTable> {
         self.functions()

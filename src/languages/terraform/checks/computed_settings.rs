@@ -10,6 +10,7 @@
 //! block. The checks here depend on the tool and the release that run the module.
 
 use super::BuiltInChecks;
+use super::backend_config::is_set_at_init;
 use crate::diagnostic::{Assumptions, Severity};
 use crate::id::FileId;
 use crate::languages::terraform::grammar::{find_non_constant, find_unavailable_reference};
@@ -100,10 +101,18 @@ impl BuiltInChecks<'_> {
             if find_unavailable_reference(setting.document(), value).is_some() {
                 continue;
             }
-            if !self.toolchain().is_opentofu() {
-                let diagnostic = non_constant_value::only_in_opentofu(cause.span, &name);
-                self.report(block.file, diagnostic.at_most(self.severity_without_opentofu()));
+            if self.toolchain().is_opentofu() {
+                continue;
             }
+
+            let diagnostic = if block.is("backend")
+                && is_set_at_init(&name, &self.module.directory, self.files)
+            {
+                non_constant_value::replaced_at_init(cause.span, &name)
+            } else {
+                non_constant_value::only_in_opentofu(cause.span, &name)
+            };
+            self.report(block.file, diagnostic.at_most(self.severity_without_opentofu()));
         }
     }
 

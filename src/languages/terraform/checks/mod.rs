@@ -2,6 +2,7 @@
 //!
 //! Examples are a second `backend` block, a `source` that does not exist, and conflicting versions.
 
+mod backend_config;
 mod calls;
 mod computed_settings;
 mod environments;

@@ -1,5 +1,6 @@
 //! The parsed files of a module, in which the block of a declaration can be looked up.
 
+use super::SymbolKind;
 use super::file_definitions::label_count;
 use super::{Declaration, Module, ModuleFile};
 use crate::db::{Files, ParsedFile};
@@ -9,6 +10,7 @@ use crate::semantic::types::Type;
 use crate::span::Span;
 use crate::syntax::document::Expressions;
 use crate::syntax::document::{BodyItems, Document, Node, NodeId};
+use hcl_edit::expr::Expression;
 use std::cell::OnceCell;
 use std::sync::Arc;
 
@@ -108,6 +110,12 @@ impl<'m> ModuleSources<'m> {
             .iter()
             .filter_map(|definition| self.node(definition.file, definition.node));
         base.into_iter().chain(overrides)
+    }
+
+    /// Returns the expression that defines `local.name`, after override files are applied.
+    pub(crate) fn local_definition(&self, name: &str) -> Option<Expression> {
+        let local = self.module.find_by_names(SymbolKind::Local, &[name])?;
+        Some(self.nodes(local).last()?.tree()?.expression().clone())
     }
 
     /// Returns an argument of a declaration, after override files are applied.

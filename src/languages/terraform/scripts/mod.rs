@@ -114,6 +114,14 @@ impl RepositoryScripts {
         })
     }
 
+    /// Returns the scripts that have `-backend-config=name=…`.
+    pub(crate) fn setting_backend(&self, name: &str) -> impl Iterator<Item = &Path> {
+        let scripts = self.with_names.iter();
+        scripts
+            .filter(move |(_, facts)| facts.names.backend_settings.contains(name))
+            .map(|(path, _)| &**path)
+    }
+
     /// Returns a script or a template that contains an address such as `local.name`.
     pub(crate) fn find_mention(&self, address: &str) -> Option<&Path> {
         self.find(&|names| names.addresses.contains(address))

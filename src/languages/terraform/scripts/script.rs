@@ -37,6 +37,10 @@ static VAR_FLAG: LazyLock<Regex> = LazyLock::new(|| {
     ascii_regex(r#"\B-var[\s=,\\"']+(?:f["'])?(?:(?<name>[\w-]+)\\?["']?=|[\w-]*[${%])"#)
 });
 
+/// `-backend-config=name=`, with any quotes in between.
+static BACKEND_FLAG: LazyLock<Regex> =
+    LazyLock::new(|| ascii_regex(r#"\B-backend-config[\s=,\\"']+(?:f["'])?(?<name>\w+)\\?["']?="#));
+
 /// `var.name`, `local.name` or `data.type.name`.
 static ADDRESS: LazyLock<Regex> =
     LazyLock::new(|| ascii_regex(r"\b(?:var|local|data\.[\w-]+)\.[\w-]+"));
@@ -57,6 +61,8 @@ pub(super) struct ScriptNames {
     pub(super) computes_flag_names: bool,
     /// The names that get a value in any way, as in a test with Terratest or a generated `*.tfvars` file.
     pub(super) assigned_names: HashSet<Box<str>>,
+    /// The names after `-backend-config`.
+    pub(super) backend_settings: HashSet<Box<str>>,
     /// Addresses such as `var.name`.
     pub(super) addresses: HashSet<Box<str>>,
 }
@@ -67,6 +73,7 @@ impl ScriptNames {
         self.computes_environment_names |= other.computes_environment_names;
         self.computes_flag_names |= other.computes_flag_names;
         self.assigned_names.extend(other.assigned_names.iter().cloned());
+        self.backend_settings.extend(other.backend_settings.iter().cloned());
         self.addresses.extend(other.addresses.iter().cloned());
     }
 
@@ -156,6 +163,10 @@ impl ScriptFacts {
 
         if TERRAFORM_MARKER.is_match(text) {
             facts.names.add_variables(text);
+            if text.contains("-backend-config") {
+                let flags = BACKEND_FLAG.captures_iter(text);
+                facts.names.backend_settings.extend(flags.map(|flag| flag["name"].into()));
+            }
             facts.release = oldest_release(text);
             if runs_tests(text) {
                 facts.tests = ScriptTests::Run { variable_files: find_variable_files(text) };

@@ -20,9 +20,10 @@ use crate::diagnostic::facts::FailingEnvironment;
 use crate::diagnostic::{Diagnostic, QuotedCode, Related, RelatedFile, Severity, UnitDiagnostic};
 use crate::id::{DeclarationId, FileId, ScenarioId};
 use crate::languages::terraform::model::{Module, has_callers};
-use crate::languages::terraform::purpose::{is_certain_root, is_library};
+use crate::languages::terraform::purpose::{is_certain_root, is_library, may_rely_on_lock_file};
 use crate::messages::exposed_value;
 use crate::semantic::types::{Certainty, Type, TypeProblem};
+use crate::source::file_types::LOCK_FILE;
 use crate::span::Span;
 use foldhash::HashMap;
 use indexmap::IndexMap;
@@ -281,6 +282,10 @@ impl ModuleReporter {
         let is_called = LazyCell::new(|| {
             (!is_root && is_library(module, files)) || has_callers(&module.directory, files)
         });
+        let looks_like_root = LazyCell::new(|| {
+            files.file(&module.directory, LOCK_FILE).is_some()
+                || may_rely_on_lock_file(module, files)
+        });
         let is_legacy = LazyCell::new(|| legacy::is_legacy(module, &typing.findings, files));
 
         // The lints have run before, so all findings up to here are theirs.
@@ -309,7 +314,12 @@ impl ModuleReporter {
             let is_error = finding.diagnostic.severity == Severity::Error
                 && !may_be_valid_in_child
                 && !*is_legacy;
-            let diagnostic = finding.diagnostic.clone().at_most(Severity::error_if(is_error));
+            let severity = if may_be_valid_in_child && !*looks_like_root {
+                Severity::Caution
+            } else {
+                Severity::error_if(is_error)
+            };
+            let diagnostic = finding.diagnostic.clone().at_most(severity);
             self.report(finding.file, diagnostic);
         }
     }

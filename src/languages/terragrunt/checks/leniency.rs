@@ -2,12 +2,12 @@
 //!
 //! A diagnostic is dropped if Terragrunt overlooks the mistake, or if another file can complete the code.
 
-use super::{include_label, merge_switch};
+use super::{include_label, merge_switch, retries};
 use crate::db::Files;
 use crate::diagnostic::Diagnostic;
 use crate::languages::table_checker::TableItem;
 use crate::languages::terragrunt::ConfigReaders;
-use crate::messages::{deprecated_attribute, invalid_label, missing_attribute};
+use crate::messages::{deprecated_attribute, invalid_label, missing_attribute, out_of_bounds};
 
 /// Returns a diagnostic in `item` with the fix that applies in Terragrunt, or `None` to drop
 /// the diagnostic.
@@ -29,6 +29,7 @@ pub(super) fn adjust_diagnostic(
         {
             None
         }
+        out_of_bounds::NAME if retries::is_never_used(item, files) => None,
         _ => Some(diagnostic),
     }
 }

@@ -22,6 +22,7 @@ mod merged_files;
 mod paths;
 mod references;
 mod remote_state;
+mod retries;
 mod stack;
 mod stack_values;
 mod top_level;
@@ -44,6 +45,7 @@ use crate::languages::table_checker::{
     AttributeCall, DiagnosticFilter, LOCAL, NameDefiner, TableChecker, TableItem, ToolLanguage,
     ToolNameKind, ToolRules, failure,
 };
+use crate::languages::terragrunt::model::evaluation::local_attributes;
 use crate::messages::invalid_label;
 use crate::schema::built_in::BuiltIn;
 use crate::schema::tool_deprecation::ToolDeprecation;
@@ -186,8 +188,12 @@ impl ToolRules for TerragruntRules {
         }
 
         // Or to stop the run, as with `local.is_valid ? true : tobool("unknown stage")`.
+        let locals = |name: &str| {
+            let local = local_attributes(item.node.document()).find(|local| local.is(name))?;
+            Some(native_tree(local)?.expression().clone())
+        };
         if let Some(check) = unwrapped(tree.expression()).as_conditional()
-            && (is_assertion(&check.true_expr) || is_assertion(&check.false_expr))
+            && (is_assertion(&check.true_expr, &locals) || is_assertion(&check.false_expr, &locals))
         {
             return true;
         }

@@ -142,8 +142,9 @@ impl<'a> Inference<'a> {
             };
 
         // A branch that is written to fail serves as an assertion about the inputs.
-        let fails_on_purpose =
-            reach == Reachability::Sometimes && !problems.is_empty() && is_assertion(expr);
+        let fails_on_purpose = reach == Reachability::Sometimes
+            && !problems.is_empty()
+            && is_assertion(expr, &|name| self.scope.local_definition(name));
         self.downgrade_problems(
             start,
             if fails_on_purpose { Reachability::Guarded } else { reach },

@@ -145,7 +145,7 @@ impl Planner<'_> {
 
         // Without a scenario, an empty default may fail its validations, since that is a way to
         // require a value. In this scenario the default is really used, so a failure counts.
-        Some(ResolvedValue { value: default.value.clone(), is_validated: !default.is_empty })
+        Some(ResolvedValue { value: default.value.clone(), is_validated: !default.is_blank })
     }
 
     /// Checks whether a variable that no layer sets really has its `default` in a scenario.
@@ -157,7 +157,7 @@ impl Planner<'_> {
     ) -> bool {
         match scenario.unset {
             UnsetVariables::Unknown => false,
-            UnsetVariables::RealDefault if scenario.is_made_up() && default.is_empty => false,
+            UnsetVariables::RealDefault if scenario.is_made_up() && default.is_blank => false,
             UnsetVariables::RealDefault => self.doubt_about_default(default, &input.name).is_none(),
             UnsetVariables::Default => true,
         }
@@ -185,7 +185,7 @@ impl Planner<'_> {
         variable: &str,
     ) -> Option<UnknownInputReason> {
         // Defaults such as `""` and `"CHANGE_ME"` are meant to be replaced.
-        let is_blank = default.is_empty && !self.is_answering();
+        let is_blank = default.is_blank && !self.is_answering();
         if is_blank || default.value.as_str().is_some_and(is_placeholder) {
             return Some(UnknownInputReason::PlaceholderDefault);
         }

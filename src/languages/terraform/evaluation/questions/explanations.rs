@@ -195,7 +195,7 @@ impl<'m> Planner<'m> {
         }
 
         let default = self.typing.given_values.defaults.get(&variable.id)?;
-        if default.is_empty && self.refined_value(variable.id).is_some() {
+        if default.is_blank && self.refined_value(variable.id).is_some() {
             return Some(format!("{name} uses its empty default, which CI might override"));
         }
         None

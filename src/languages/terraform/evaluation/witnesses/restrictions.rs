@@ -10,6 +10,7 @@
 use super::{WitnessSearch, may_have_conditional};
 use crate::id::{DeclarationId, FileId};
 use crate::languages::terraform::constructs::nested_blocks::attributes_in;
+use crate::languages::terraform::model::ModuleSources;
 use crate::semantic::types::is_assertion;
 use crate::span::Span;
 use crate::syntax::document::Node;
@@ -49,7 +50,7 @@ impl WitnessSearch<'_> {
 
             let blocks = sources.nodes(declaration).filter(may_have_check);
             for attribute in attributes_in(blocks).filter(may_have_check) {
-                if attribute.is("condition") || fails_on_purpose(attribute) {
+                if attribute.is("condition") || fails_on_purpose(attribute, sources) {
                     places.push((attribute.file, attribute.value_span()));
                 }
             }
@@ -75,10 +76,11 @@ impl WitnessSearch<'_> {
 }
 
 /// Checks whether an attribute has a part such as `tobool("no such zone")`, which fails to show a message.
-fn fails_on_purpose(attribute: Node<'_>) -> bool {
+fn fails_on_purpose(attribute: Node<'_>, sources: &ModuleSources<'_>) -> bool {
     let Some(tree) = attribute.tree() else { return false };
 
+    let locals = |name: &str| sources.local_definition(name);
     let mut has_assertion = false;
-    visit_parts(tree.expression(), &mut |part, _| has_assertion |= is_assertion(part));
+    visit_parts(tree.expression(), &mut |part, _| has_assertion |= is_assertion(part, &locals));
     has_assertion
 }

@@ -129,6 +129,10 @@ impl InferenceScope for BlockEvaluator<'_> {
         reads_repeated_block
     }
 
+    fn local_definition(&self, name: &str) -> Option<Expression> {
+        self.facts.sources.local_definition(name)
+    }
+
     fn missing_short_circuit(&self) -> Option<String> {
         let toolchain = Toolchain::of(self.facts.module, self.facts.files);
         if !toolchain.lacks(SHORT_CIRCUIT) || !toolchain.has_known_limit() {

@@ -23,9 +23,9 @@ use std::sync::Arc;
 /// The valid default of a variable, converted to its type.
 pub(crate) struct DefaultValue {
     pub(crate) value: Type,
-    /// Whether the default is `null`, `""` or an empty collection. A validation may reject such a default on
-    /// purpose.
-    pub(crate) is_empty: bool,
+    /// Whether the default stands for no value: it's `null`, empty, or a text that a validation rejects by name. A
+    /// validation may reject such a default on purpose.
+    pub(crate) is_blank: bool,
 }
 
 /// Reads a `variable` block. Returns its requirements, and its default if the default is valid.
@@ -165,14 +165,15 @@ fn check_default(
 
     let value = evaluator.convert_or_report(default, &unconverted, &input.constraint)?;
 
-    let is_empty = unconverted.is_null()
+    let mut is_blank = unconverted.is_null()
         || unconverted.as_str() == Some("")
         || unconverted.length() == Some(0);
 
     let functions = validation_functions(input, evaluator.facts.module);
     if let Some(violation) = input.find_violation(&value, functions, &evaluator.values.budget) {
-        // Modules use an empty default that fails a validation to force their callers to set a value.
-        let is_intended = is_empty && violation.outcome == ConditionOutcome::False;
+        // Modules use a blank default that fails a validation to force their callers to set a value.
+        is_blank |= input.rejects_by_name(&value, functions, &evaluator.values.budget);
+        let is_intended = is_blank && violation.outcome == ConditionOutcome::False;
         if !is_intended {
             let diagnostic =
                 violation.at_value(default.value_span(), &input.name)
@@ -182,7 +183,7 @@ fn check_default(
         }
     }
 
-    Some(DefaultValue { value, is_empty })
+    Some(DefaultValue { value, is_blank })
 }
 
 /// Returns the functions with which the validations of a variable are evaluated for its default.

@@ -21,7 +21,9 @@ use crate::semantic::types::{
 use crate::span::Span;
 use crate::syntax::document::{Node, NodeId};
 use crate::syntax::parse::first_argument;
+use crate::syntax::reach::visit_parts;
 use crate::text::{join_lines, shorten};
+use hcl_edit::expr::Expression;
 use std::rc::Rc;
 use std::sync::Arc;
 
@@ -36,6 +38,24 @@ pub(crate) struct ValidationBlock {
 impl ValidationBlock {
     fn block(&self) -> Option<Node<'_>> {
         self.parsed.document()?.node(self.file, self.block)
+    }
+
+    /// Checks whether the condition has a `text` beside `==` or `!=`, or in the list of a `contains`.
+    fn compares_with(&self, text: &str) -> bool {
+        let Some(tree) = self.block().and_then(|block| block.attribute("condition")?.tree()) else {
+            return false;
+        };
+        let is_text = |operand: &Expression| operand.as_str() == Some(text);
+
+        let mut is_compared = false;
+        visit_parts(tree.expression(), &mut |part, _| {
+            let list = first_argument(part, "contains").and_then(Expression::as_array);
+            is_compared |= list.is_some_and(|list| list.iter().any(is_text))
+                || part
+                    .as_binary_op()
+                    .is_some_and(|it| is_text(&it.lhs_expr) || is_text(&it.rhs_expr));
+        });
+        is_compared
     }
 }
 
@@ -106,6 +126,22 @@ impl VariableInput {
             first.diagnostic.diagnostic.add_failing_instances(&later.diagnostic.diagnostic);
         }
         Some(first)
+    }
+
+    /// Checks whether a validation rejects a text and has it as a literal, as `var.account != "<account>"` does.
+    pub(crate) fn rejects_by_name(
+        &self,
+        value: &Type,
+        functions: &'static FunctionTable,
+        budget: &Rc<StepBudget>,
+    ) -> bool {
+        let Some(text) = value.as_str() else { return false };
+        self.validations.iter().filter(|validation| validation.compares_with(text)).any(
+            |validation| {
+                let violation = self.check_validation(validation, value, functions, budget);
+                violation.is_some_and(|violation| violation.outcome == ConditionOutcome::False)
+            },
+        )
     }
 
     /// Returns the scope of a condition, with `value` for the variable.

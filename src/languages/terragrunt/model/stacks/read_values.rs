@@ -46,13 +46,22 @@ impl ReadValues {
         let Some(document) = file.document() else { return values };
 
         values.visit_document(document);
-        if let Some(block) = find_block(document, VALUES_BLOCK) {
+        let block = find_block(document, VALUES_BLOCK);
+        if block.is_some() {
             values.required.clear();
-            let labels = block.items().blocks("value", 1).filter_map(Node::label);
-            values.names.extend(labels.map(|label| label.text.into_owned()));
         }
         for component in StackComponent::all(path, document) {
             values.add_forwarded_values(component, visited, files);
+        }
+
+        for declaration in block.into_iter().flat_map(|block| block.items().blocks("value", 1)) {
+            let Some(name) = declaration.label() else { continue };
+
+            // A value gets its default before it's passed on.
+            if declaration.attribute("default").is_some() {
+                values.required.remove(&*name.text);
+            }
+            values.names.insert(name.text.into_owned());
         }
         values
     }

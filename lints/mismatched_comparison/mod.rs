@@ -5,10 +5,13 @@
 //! is_full = var.zones == ["a", "b"]      # a list is never equal to a tuple
 //! ```
 
+mod text_flags;
+
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::Fix;
 use crate::id::FileId;
 use crate::languages::interface::{UnitContext, UnitPass};
+use crate::languages::terraform::pass::ModulePass;
 use crate::lint::declare_lint;
 use crate::semantic::types::{CollectionKind, Marks, Type, TypeShape};
 use crate::span::Span;
@@ -23,7 +26,7 @@ declare_lint! {
     summary: "comparison between types that can never be equal",
     languages: [Terraform, Nomad, Packer, Bake, Terragrunt],
     fix: Unsafe,
-    passes: [UnitPass(check)],
+    passes: [UnitPass(check), ModulePass(text_flags::check)],
 }
 
 fn check(context: &UnitContext<'_>) {

@@ -5,7 +5,7 @@ use crate::diagnostic::Diagnostic;
 use crate::span::Span;
 
 /// Reports a failure in an operand that `release` would skip, since the left one already has the `result`.
-pub(crate) fn unskipped_operand(span: Span, result: bool, release: &str) -> Diagnostic {
+pub(crate) fn unskipped_operand(span: Span, result: bool, reason: &str) -> Diagnostic {
     let (operator, conditional) =
         if result { ("||", "a ? true : b") } else { ("&&", "a ? b : false") };
     Diagnostic::new(
@@ -13,7 +13,7 @@ pub(crate) fn unskipped_operand(span: Span, result: bool, release: &str) -> Diag
         span,
         format!("this fails although the test before `{operator}` is `{result}`"),
     )
-    .label(format!("before {release}, both operands are evaluated"))
+    .label(reason)
     .help(format!("write `({conditional})` instead of `a {operator} b`"))
     .warning()
 }

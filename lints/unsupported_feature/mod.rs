@@ -29,7 +29,7 @@ declare_lint! {
     name: "unsupported-feature",
     group: Suspicious,
     summary: "feature unavailable in every allowed Terraform version",
-    languages: [Terraform],
+    languages: [Terraform, Nomad],
     reported_for: Unit,
     traits: [BlocksFixes],
     passes: [ModulePass(check)],

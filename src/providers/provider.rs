@@ -64,8 +64,10 @@ pub(crate) struct ProviderSchema {
     /// A release of the major version after the `releases`.
     pub(super) next_major: Option<Arc<SchemaRelease>>,
     deprecations: Deprecations,
-    /// The cached result of [`Self::with_newest_deprecations`].
-    deprecating: OnceLock<Arc<Self>>,
+    /// An earlier release of the newest major version, if only what it deprecates is known to be deprecated.
+    deprecating_release: Option<&'static SchemaRelease>,
+    /// The cached results of [`Self::with_selected_deprecations`], without and with such a release.
+    deprecating: [OnceLock<Arc<Self>>; 2],
     /// The built-in schema that a module without constraints gets.
     unconstrained: OnceLock<Option<Arc<Self>>>,
     /// The cached result of [`builtin::keeps_types`].
@@ -91,16 +93,35 @@ impl ProviderSchema {
             previous_major: None,
             next_major: None,
             deprecations: Deprecations::Common,
-            deprecating: OnceLock::new(),
+            deprecating_release: None,
+            deprecating: Default::default(),
             unconstrained: OnceLock::new(),
             keeps_types: OnceLock::new(),
             cache: DefinitionCache::default(),
         }
     }
 
-    /// Returns the same schema, but with everything that its newest release deprecates.
-    pub(crate) fn with_newest_deprecations(&self) -> Arc<Self> {
-        Arc::clone(self.deprecating.get_or_init(|| {
+    /// Returns the same schema, but with everything that is deprecated in the newest known release that `init` selects.
+    /// `selects` checks whether it gets at least a release of the newest major version.
+    pub(crate) fn with_selected_deprecations(
+        self: &Arc<Self>,
+        selects: impl Fn(&Version) -> bool,
+    ) -> Arc<Self> {
+        let newest = &self.newest().base_export().unwrap_or(self.newest()).version;
+        if selects(newest) {
+            return self.with_deprecations_of(None);
+        }
+
+        let is_earlier =
+            |it: &&SchemaRelease| it.version.major == newest.major && it.version < *newest;
+        match builtin::exports(self.address()).rfind(is_earlier) {
+            Some(release) if selects(&release.version) => self.with_deprecations_of(Some(release)),
+            _ => Arc::clone(self),
+        }
+    }
+
+    fn with_deprecations_of(&self, release: Option<&'static SchemaRelease>) -> Arc<Self> {
+        Arc::clone(self.deprecating[usize::from(release.is_some())].get_or_init(|| {
             Arc::new(Self {
                 is_of_variant: self.is_of_variant,
                 additions: self.additions,
@@ -109,13 +130,10 @@ impl ProviderSchema {
                 previous_major: self.previous_major.clone(),
                 next_major: self.next_major.clone(),
                 deprecations: Deprecations::OfNewest,
+                deprecating_release: release,
                 ..Self::new(self.releases.clone(), self.fit, self.label.source.clone())
             })
         }))
-    }
-
-    pub(crate) fn newest_version(&self) -> &Version {
-        &self.newest().version
     }
 
     pub(super) fn oldest(&self) -> &SchemaRelease {
@@ -184,6 +202,19 @@ impl ProviderSchema {
         self.releases.iter().map(|release| release.fit_of_rules()).fold(self.fit, VersionFit::max)
     }
 
+    /// Checks whether the deprecation of the `member` at `path` may be newer than the version that `init` selects.
+    pub(crate) fn may_precede_deprecation(
+        &self,
+        kind: DefinitionKind,
+        path: &[&str],
+        member: &SchemaMember,
+    ) -> bool {
+        let is_current = |release: &SchemaRelease| {
+            release.member_at(kind, path).is_none_or(|it| !it.is(Flags::DEPRECATED))
+        };
+        member.is(Flags::NEWLY_DEPRECATED) && self.deprecating_release.is_some_and(is_current)
+    }
+
     /// Returns the label for deprecations, which come from the newest release of a major version.
     pub(crate) fn newest_label(&self) -> SchemaLabel {
         if self.fit.is_older() { self.label_of_newest_release() } else { self.label.clone() }
@@ -199,7 +230,7 @@ impl ProviderSchema {
     }
 
     fn label_of_newest_release(&self) -> SchemaLabel {
-        let newest = self.newest();
+        let newest = self.deprecating_release.unwrap_or(self.newest());
         SchemaLabel {
             address: newest.address.clone(),
             source: SchemaSource::Releases { versions: vec![newest.version.clone()] },

@@ -100,6 +100,10 @@ impl ToolRules for NomadRules {
         is_new || blocks.any(|block| similar_name(&block.name(), &JOB_BLOCKS).is_some())
     }
 
+    fn short_circuits(&self) -> bool {
+        false
+    }
+
     fn omission_if_undescribed(&self, path: &Path, file: &ParsedFile) -> Option<Omission> {
         is_recognized_by_content(path, file)
             .then(|| Omission::new(OmissionKind::Job, OmissionReason::UncertainJob))

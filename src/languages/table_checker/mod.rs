@@ -143,6 +143,11 @@ pub(crate) trait ToolRules: Sync {
         problems: &mut Vec<TypeProblem>,
     ) -> bool;
 
+    /// Checks whether `&&` and `||` ignore a failure in their right operand if the left one decides the result.
+    fn short_circuits(&self) -> bool {
+        true
+    }
+
     /// Returns the directory at which the relative paths in calls of `file` start, if it is known.
     fn file_base_directory<'a>(&self, _attribute: TableItem<'a>) -> Option<&'a Path> {
         None

@@ -7,8 +7,8 @@ use crate::diagnostic::name_remedies::{ESCAPE_HELP, starts_interpolation};
 use crate::diagnostic::omission::{OmissionKind, UncheckedValues};
 use crate::messages::unknown_symbol;
 use crate::semantic::types::{
-    Certainty, FileLookup, FileRequest, FunctionTable, InferenceScope, Marks, ObjectField,
-    ResolvedSymbol, StepBudget, Type, TypeProblem, ValueReference, unchecked_file,
+    Certainty, EagerOperands, FileLookup, FileRequest, FunctionTable, InferenceScope, Marks,
+    ObjectField, ResolvedSymbol, StepBudget, Type, TypeProblem, ValueReference, unchecked_file,
 };
 use crate::span::Span;
 use crate::suggest::did_you_mean;
@@ -59,6 +59,11 @@ impl InferenceScope for CheckerScope<'_, '_> {
 
     fn local_definition(&self, name: &str) -> Option<Expression> {
         self.checker.unit.local_definition(name)
+    }
+
+    fn missing_short_circuit(&self) -> Option<EagerOperands> {
+        let tool = self.checker.tool;
+        (!tool.rules.short_circuits()).then(|| EagerOperands::InTool(tool.family.name().to_owned()))
     }
 
     fn intercept_call(

@@ -49,8 +49,8 @@ pub(crate) use passed::{PassedReference, passed_references};
 pub(crate) use quoted_literals::{find_quoted_literals, quoted_literal_spans};
 pub(crate) use remedies::{FailedOperation, Operand};
 pub(crate) use scope::{
-    Certainty, FileLookup, FileRequest, InferenceScope, NoScope, ResolvedSymbol, StepAccess,
-    TraversalStep, TypeProblem, ValueReference, Witness,
+    Certainty, EagerOperands, FileLookup, FileRequest, InferenceScope, NoScope, ResolvedSymbol,
+    StepAccess, TraversalStep, TypeProblem, ValueReference, Witness,
 };
 pub(crate) use secret_flags::{
     SECRET_FLAGS, has_secret_flag, may_hide_secret_flag, secret_variables,

@@ -60,6 +60,14 @@ impl Witness {
     }
 }
 
+/// Why the right operand of `&&` or `||` is evaluated although the left one decides the result.
+pub(crate) enum EagerOperands {
+    /// Only releases that are older than the named one can run the code.
+    Before(String),
+    /// The named tool skips no operand.
+    InTool(String),
+}
+
 /// Names, functions and files that an expression can use.
 ///
 /// Each call goes to [`Self::intercept_call`] first. Then a function that is not in the table goes to
@@ -192,8 +200,8 @@ pub(crate) trait InferenceScope {
         false
     }
 
-    /// Returns the name of the first release that skips an operand of `&&` or `||`, if only older ones can run the code.
-    fn missing_short_circuit(&self) -> Option<String> {
+    /// Returns why both operands of `&&` and `||` are evaluated, if they are.
+    fn missing_short_circuit(&self) -> Option<EagerOperands> {
         None
     }
 

@@ -110,6 +110,24 @@ impl<'a> ModuleContext<'a> {
         instances
     }
 
+    /// Returns a declaration as it is in each scenario that gives it no instance. Only its `count` or `for_each` has
+    /// values there.
+    pub(crate) fn runs_without_instance(
+        &self,
+        declaration: &'a Declaration,
+    ) -> impl Iterator<Item = ScenarioInstance<'a>> {
+        let typing = self.typing();
+        let evaluations = self.scenario_values().evaluations(declaration).iter();
+        evaluations.filter(|it| it.instance_count() == Some(0)).map(move |evaluation| {
+            let id = InstanceId {
+                declaration: declaration.id,
+                scenario: Some(evaluation.scenario),
+                index: 0,
+            };
+            ScenarioInstance { declaration, id, evaluation: Some(evaluation), typing }
+        })
+    }
+
     /// Returns a declaration with the values that hold whatever the inputs are.
     pub(crate) fn for_all_inputs(&self, declaration: &'a Declaration) -> ScenarioInstance<'a> {
         let id = InstanceId { declaration: declaration.id, scenario: None, index: 0 };

@@ -33,7 +33,9 @@ impl SchemaFit {
     /// Checks whether the deprecation of the `member` at `path` should be reported. It is not reported if a pin
     /// or a lock file selects a version that may lack the replacement.
     pub(crate) fn should_report_deprecation(&self, path: &[&str], member: &SchemaMember) -> bool {
-        if !member.is(Flags::DEPRECATED) {
+        if !member.is(Flags::DEPRECATED)
+            || self.provider.may_precede_deprecation(self.kind, path, member)
+        {
             return false;
         }
         self.replacement(path, Some(member))
@@ -67,7 +69,7 @@ impl SchemaFit {
         }
 
         let replacement = self.replacement(&[name], Some(definition));
-        if replacement.as_ref().is_some_and(|replacement| self.may_lack(&[name], replacement)) {
+        if !self.should_report_deprecation(&[name], definition) {
             return None;
         }
 

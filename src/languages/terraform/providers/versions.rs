@@ -166,10 +166,12 @@ impl<'m> ModuleProviders<'m> {
         }
 
         let with_deprecations = |schema: Arc<ProviderSchema>| {
-            let is_newest_selected = schema.spans_majors()
-                && self.catalog.upgrade(address).is_none()
-                && self.selects(name, schema.newest_version(), &constraints);
-            if is_newest_selected { schema.with_newest_deprecations() } else { schema }
+            if schema.spans_majors() && self.catalog.upgrade(address).is_none() {
+                schema
+                    .with_selected_deprecations(|release| self.selects(name, release, &constraints))
+            } else {
+                schema
+            }
         };
         (common_schema.map(with_deprecations), constraints)
     }

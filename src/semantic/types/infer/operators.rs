@@ -12,6 +12,7 @@ use crate::diagnostic::QuotedCode;
 use crate::messages::invalid_call;
 use crate::messages::unsupported_feature::unskipped_operand;
 use crate::semantic::eval::Number;
+use crate::semantic::types::EagerOperands;
 use crate::semantic::types::convert::convert;
 use crate::semantic::types::scope::Certainty;
 use crate::semantic::types::value::constant::equals;
@@ -143,16 +144,19 @@ impl<'a> Inference<'a> {
         if self.is_guarded {
             return false;
         }
-        let Some(release) = self.scope.missing_short_circuit() else { return false };
-
-        // The pass of `unsupported-feature` reports a test for `null`, even if no value shows the failure.
-        if self.finds_null(&operation.lhs_expr) {
-            return false;
-        }
+        let reason = match self.scope.missing_short_circuit() {
+            None => return false,
+            // The pass of `unsupported-feature` reports a test for `null`, even if no value shows the failure.
+            Some(EagerOperands::Before(_)) if self.finds_null(&operation.lhs_expr) => return false,
+            Some(EagerOperands::Before(release)) => {
+                format!("before {release}, both operands are evaluated")
+            }
+            Some(EagerOperands::InTool(tool)) => format!("{tool} evaluates both operands"),
+        };
 
         let result = *operation.operator.value() == Op::Or;
         for problem in self.problems[start..].iter_mut().filter(|it| !it.is_reported_in_try) {
-            problem.diagnostic = unskipped_operand(problem.diagnostic.span, result, &release);
+            problem.diagnostic = unskipped_operand(problem.diagnostic.span, result, &reason);
         }
         true
     }

@@ -309,7 +309,7 @@ impl<'m> Planner<'m> {
 
         self.report_problems(&mut visit);
         if records_values {
-            self.record_values(&visit, instances);
+            self.record_values(&mut visit, instances);
         }
         self.latest_run_names[id] = visit.into_run_names();
     }
@@ -395,7 +395,7 @@ impl<'m> Planner<'m> {
     }
 
     /// Records the values in the instances of a declaration as its [`DeclarationValues`] in the current scenario.
-    fn record_values(&mut self, visit: &DeclarationVisit<'_>, instances: InstanceValues) {
+    fn record_values(&mut self, visit: &mut DeclarationVisit<'_>, instances: InstanceValues) {
         let declaration = visit.declaration;
 
         // Recorded values hold until the next record. So a skipped declaration only needs a record if the values of
@@ -409,6 +409,7 @@ impl<'m> Planner<'m> {
         let evaluation = DeclarationValues {
             scenario: ScenarioId::new(self.scenario_count),
             instances,
+            without_instance: visit.focus.take_values(),
             has_secret: visit.focus.has_secret,
         };
         self.results.evaluations.entry(declaration.id).or_default().push(evaluation);

@@ -12,6 +12,8 @@ use std::sync::OnceLock;
 pub(crate) struct DeclarationValues {
     pub(crate) scenario: ScenarioId,
     pub(crate) instances: InstanceValues,
+    /// The values in a `count` or `for_each` that gives the block no instance.
+    pub(crate) without_instance: ObservedValues,
     /// Whether a secret was evaluated in the declaration.
     pub(crate) has_secret: bool,
 }
@@ -64,8 +66,11 @@ impl DeclarationValues {
         file: FileId,
         span: Span,
     ) -> impl Iterator<Item = (&ObservedValues, usize)> {
+        let without_instance = (self.instance_count() == Some(0)).then_some(&self.without_instance);
+
         // An expression that does not depend on the instance key is only evaluated for the first instance.
-        let candidates = [self.instance(instance), self.instance(0)].into_iter().flatten();
+        let candidates =
+            [self.instance(instance), self.instance(0), without_instance].into_iter().flatten();
         candidates
             .map(move |observed| (observed, observed.find(file, span)))
             .find(|(_, positions)| !positions.is_empty())

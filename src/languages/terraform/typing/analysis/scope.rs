@@ -24,8 +24,8 @@ use crate::languages::terraform::typing::file_access::fileset::evaluate_fileset;
 use crate::languages::terraform::typing::file_access::read_files::find_file;
 use crate::languages::terraform::typing::references::resolution::resolve_reference;
 use crate::semantic::types::{
-    AnswerSettings, FileLookup, FileRequest, FunctionTable, InferenceScope, ResolvedSymbol,
-    StepBudget, TraversalStep, Type, TypeProblem, ValueReference, Witness,
+    AnswerSettings, EagerOperands, FileLookup, FileRequest, FunctionTable, InferenceScope,
+    ResolvedSymbol, StepBudget, TraversalStep, Type, TypeProblem, ValueReference, Witness,
 };
 use crate::span::Span;
 use crate::syntax::parse::builtin_name;
@@ -133,14 +133,14 @@ impl InferenceScope for BlockEvaluator<'_> {
         self.facts.sources.local_definition(name)
     }
 
-    fn missing_short_circuit(&self) -> Option<String> {
+    fn missing_short_circuit(&self) -> Option<EagerOperands> {
         let toolchain = Toolchain::of(self.facts.module, self.facts.files);
         if !toolchain.lacks(SHORT_CIRCUIT) || !toolchain.has_known_limit() {
             return None;
         }
 
         let tool = toolchain.tool();
-        Some(format!("{tool} {}", SHORT_CIRCUIT.for_tool(tool)?))
+        Some(EagerOperands::Before(format!("{tool} {}", SHORT_CIRCUIT.for_tool(tool)?)))
     }
 
     fn rejects_conflicting_keys(&self) -> bool {

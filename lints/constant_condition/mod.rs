@@ -78,6 +78,7 @@ fn constant_expression(
     expr: &Expr,
     value: bool,
 ) -> Diagnostic {
+    const NO_BAN: &str = "such a ban never passes, because Rootform makes no decision and exits with 3 once no target is left";
     const TEST_A_FACT: &str = "test a fact, as in `exists(contexts(rf.context.network))`";
     let with_message = |message: &str| Diagnostic::new(NAME, expr.span, message);
 
@@ -93,7 +94,7 @@ fn constant_expression(
             }
             (ConditionKind::Assert, false) => {
                 with_message("`assert` is always false, so the policy always fails")
-                    .help(TEST_A_FACT)
+                    .help(format!("{NO_BAN}; {TEST_A_FACT}"))
             }
         }
     } else {

@@ -9,6 +9,7 @@
 use super::unpinned_module::BRANCHES;
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::Edit;
+use crate::diagnostic::refusal::Refusal;
 use crate::languages::terraform::model::SourceKind;
 use crate::languages::terraform::pass::{ModuleContext, ModulePass};
 use crate::lint::declare_lint;
@@ -25,6 +26,18 @@ declare_lint! {
     passes: [ModulePass(check)],
 }
 
+/// The starts of names that Git can check out, but not clone with `--branch`.
+const QUALIFIERS: [&str; 8] = [
+    "refs/tags/",
+    "refs/heads/",
+    "refs/remotes/origin/",
+    "refs/",
+    "remotes/origin/",
+    "origin/",
+    "tags/",
+    "heads/",
+];
+
 fn check(context: &ModuleContext<'_>) {
     for block in context.module.call_blocks() {
         let Some(source) = block.source() else { continue };
@@ -34,20 +47,25 @@ fn check(context: &ModuleContext<'_>) {
         }
 
         let Some(revision) = source.revision() else { continue };
-        // A shallow clone needs the name of a tag or branch.
-        if looks_like_commit(revision) {
-            continue;
-        }
-        // A branch such as `main` does not pin the module.
-        if BRANCHES.contains(&revision) {
+        let prefix = QUALIFIERS.iter().find(|prefix| revision.starts_with(**prefix));
+        let name = revision.trim_prefix(prefix.copied().unwrap_or_default());
+
+        // A shallow clone needs the name of a tag or branch, and a branch such as `main` does not pin the module.
+        if looks_like_commit(name) || BRANCHES.contains(&name) {
             continue;
         }
 
-        let edit = add_depth(&context.text(block.file), source.span, revision);
         let diagnostic =
-            Diagnostic::new(NAME, source.span, "this module is cloned with its history")
-                .help("add `&depth=1` to the source")
-                .fix_from_help(edit.map(|edit| [edit]));
+            Diagnostic::new(NAME, source.span, "this module is cloned with its history");
+        let diagnostic = if let Some(prefix) = prefix {
+            let mut diagnostic =
+                diagnostic.help(format!("remove `{prefix}` from the `ref`, and add `&depth=1`"));
+            diagnostic.refuse_fix(Refusal::QualifiedRevision);
+            diagnostic
+        } else {
+            let edit = add_depth(&context.text(block.file), source.span, revision);
+            diagnostic.help("add `&depth=1` to the source").fix_from_help(edit.map(|edit| [edit]))
+        };
         context.report(block.file, diagnostic);
     }
 }
@@ -61,7 +79,10 @@ fn add_depth(text: &str, source: Span, revision: &str) -> Option<Edit> {
     Some(Edit::insert(source.start as usize + before_closing_quote.len(), "&depth=1"))
 }
 
-/// Returns whether a revision can be the full or abbreviated hash of a commit.
+/// Checks whether a revision can be the hash of a commit, or ends with one, like `v1.4.0-3-g1a2b3c4` from `git describe`.
 fn looks_like_commit(revision: &str) -> bool {
-    revision.len() >= 4 && revision.bytes().all(|byte| byte.is_ascii_hexdigit())
+    let described =
+        revision.rsplit_once("-g").filter(|(tag, _)| tag.ends_with(|c: char| c.is_ascii_digit()));
+    let hash = described.map_or(revision, |(_, hash)| hash);
+    hash.len() >= 4 && hash.bytes().all(|byte| byte.is_ascii_hexdigit())
 }

@@ -96,6 +96,8 @@ pub(crate) enum Refusal {
     InvalidValueOfReplacement { name: String },
     #[error("`{name}` might use a different unit; check the value when you rename it")]
     DifferentUnit { name: String },
+    #[error("a shallow clone needs a plain name, which could select another tag or branch")]
+    QualifiedRevision,
     #[error("the policy would never fail")]
     PolicyNeverFails,
     #[error("the replacement needs {release}, and `required_version` allows older releases")]

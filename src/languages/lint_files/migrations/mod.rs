@@ -184,6 +184,16 @@ impl Migration {
         self.change.reference.as_ref()
     }
 
+    /// Checks whether this and an `other` migration of the same item lead to different places.
+    pub(crate) fn diverges_from(&self, other: &Self) -> bool {
+        match (&self.change.to, &other.change.to) {
+            (ItemDestination::Paths(paths), ItemDestination::Paths(other_paths)) => {
+                !paths.iter().any(|path| other_paths.contains(path))
+            }
+            _ => false,
+        }
+    }
+
     /// Returns the path or the type that messages recommend in place of the name `old`.
     pub(crate) fn replacement(&self, old: &str) -> Option<String> {
         if let Some(companion) = &self.companion {

@@ -45,6 +45,7 @@ pub(crate) use call_graph::{
 };
 pub(crate) use calling_files::CallingFiles;
 pub(crate) use constants::ConstantScope;
+pub(crate) use copies::has_installed_modules;
 pub(crate) use definition::{
     DefinitionDetails, ProviderBlock, Repetition, ResourceDetails, VersionText, WrittenDefinition,
 };

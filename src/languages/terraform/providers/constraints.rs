@@ -6,7 +6,7 @@
 //! The default [`VersionConstraint`] has no clauses, and so allows any version.
 
 use super::runs::RefusedLocks;
-use super::runs::{RootRun, RootRuns};
+use super::runs::{FurtherModules, RootRun, RootRuns};
 use super::{LockedProviders, ModuleProviders};
 use crate::languages::terraform::model::{
     Module, ModuleRequirements, callers, reachable_directories,
@@ -75,14 +75,15 @@ impl ModuleProviders<'_> {
             return false;
         }
 
-        let is_unknown = |directory: PathBuf| {
+        let may_hold_back = |directory: PathBuf| {
             let caller = files.get::<Module>(&directory);
             let runs = files.get::<RootRuns>(&directory);
             !caller.is_complete
                 || caller.requirements.remapped_names.iter().any(|remapped| remapped == name)
                 || runs.runs.iter().any(RootRun::has_unknown_constraint)
+                || !reaches(&files.get::<FurtherModules>(&directory).allowed_versions(&address))
         };
-        !reachable_directories(&module.directory, |child| callers(child, files)).any(is_unknown)
+        !reachable_directories(&module.directory, |child| callers(child, files)).any(may_hold_back)
             && self.nearest_ancestor_constraint(&address).is_none_or(|above| reaches(&above))
     }
 

@@ -24,8 +24,11 @@ impl SchemaFit {
         old_member: Option<&SchemaMember>,
     ) -> Option<Arc<str>> {
         let name = path.last()?;
-        match self.migrations(path).iter().find_map(|migration| migration.replacement(name)) {
-            Some(replacement) => Some(replacement.into()),
+        let migrations = self.migrations(path);
+        match migrations.iter().find_map(|it| Some((it, it.replacement(name)?))) {
+            // The place depends on the block, like Firehose's on its `destination`, so only the fix can name it.
+            Some((first, _)) if migrations.iter().any(|other| first.diverges_from(other)) => None,
+            Some((_, replacement)) => Some(replacement.into()),
             None => old_member?.replacement.clone(),
         }
     }

@@ -5,9 +5,10 @@ use crate::db::{Derived, Files};
 use crate::languages::terraform::deployment::unit_files::UnitFiles;
 use crate::languages::terraform::deployment::{Deployment, orchestrator};
 use crate::languages::terraform::model::{
-    Module, ModuleFile, ModuleRequirements, VersionDemand, has_callers, local_calls,
-    reachable_directories,
+    FileReferences, Module, ModuleFile, ModuleRequirements, VersionDemand, child_directories,
+    has_callers, has_installed_modules, local_calls, reachable_directories,
 };
+use crate::source::file_types::Role;
 use crate::version::VersionConstraint;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -78,11 +79,7 @@ impl RootRun {
 
     /// Returns the versions of a provider that all modules of the run allow.
     pub(super) fn allowed_versions(&self, address: &str) -> VersionConstraint {
-        let mut allowed = VersionConstraint::default();
-        for module in &self.modules {
-            module.add_clauses_to(address, &mut allowed);
-        }
-        allowed
+        allowed_by_all(&self.modules, address)
     }
 
     /// Returns the entries for a provider in the lock file.
@@ -170,4 +167,46 @@ impl Derived for RootRuns {
             .map(|deployment| direct_run.for_deployment(&root, deployment, files));
         Self { runs: runs.collect() }
     }
+}
+
+/// The modules that a [`RootRun`] leaves out, although `init` obeys their constraints: the installed ones, and those that
+/// tests run.
+#[derive(PartialEq, Eq)]
+pub(super) struct FurtherModules(Vec<Arc<ModuleRequirements>>);
+
+impl Derived for FurtherModules {
+    const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
+
+    fn derive(directory: &Path, files: Files<'_>) -> Self {
+        let mut starts =
+            Vec::from_iter(has_installed_modules(directory, files).then(|| directory.to_owned()));
+        for test in
+            files.get::<Module>(directory).files.iter().filter(|file| file.role == Role::Test)
+        {
+            let references = files.get::<FileReferences>(&test.path);
+            starts.extend(
+                references.runs.iter().filter_map(|run| files.directory(directory, &*run.source)),
+            );
+        }
+        starts.sort_unstable();
+        starts.dedup();
+
+        let children = |caller: &Path| child_directories(caller, files);
+        let modules = starts.iter().flat_map(|start| reachable_directories(start, children));
+        Self(modules.map(|module| ModuleRequirements::of(&module, files)).collect())
+    }
+}
+
+impl FurtherModules {
+    pub(super) fn allowed_versions(&self, address: &str) -> VersionConstraint {
+        allowed_by_all(&self.0, address)
+    }
+}
+
+fn allowed_by_all(modules: &[Arc<ModuleRequirements>], address: &str) -> VersionConstraint {
+    let mut allowed = VersionConstraint::default();
+    for module in modules {
+        module.add_clauses_to(address, &mut allowed);
+    }
+    allowed
 }

@@ -50,11 +50,12 @@ impl MigrationFixer<'_> {
             return Ok(None);
         };
 
-        // A module with the short form may be for Terraform 0.12, which has no other.
+        // Another module may have locked 2.3 already, which renders the same from 2.3.2 on. A module with the short form
+        // may be for Terraform 0.12, which has no other.
         let entry = if old.literal().is_some() {
-            r#"cloudinit = "~> 2.4""#
+            r#"cloudinit = ">= 2.3.2, < 3.0.0""#
         } else {
-            "cloudinit = {\n  source  = \"hashicorp/cloudinit\"\n  version = \"~> 2.4\"\n}"
+            "cloudinit = {\n  source  = \"hashicorp/cloudinit\"\n  version = \">= 2.3.2, < 3.0.0\"\n}"
         };
         Ok(Some((old.file, old.edit().insert_before(entry).or_unusual_form(old)?)))
     }

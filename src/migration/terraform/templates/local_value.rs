@@ -4,7 +4,7 @@ use super::rendering::{VariableUses, check_template};
 use super::{refusal, refusal_at};
 use crate::diagnostic::edit::{Edit, apply_within};
 use crate::diagnostic::refusal::{MigrationRefusal, TemplateProblem};
-use crate::languages::terraform::model::{Declaration, NameAbsence, SymbolKind};
+use crate::languages::terraform::model::{Declaration, SymbolKind};
 use crate::migration::error::{MigrationError, MigrationResult, OrUnusualForm};
 use crate::migration::fragment::formatted;
 use crate::migration::item::{comments_in, selections_in};
@@ -143,19 +143,20 @@ impl MigrationFixer<'_> {
     /// Returns the name of the data source, or a longer one if a local value has that.
     fn free_local_name(&self, data_source: &Declaration) -> MigrationResult<String> {
         let module = self.context.module;
-        let is_free = |name: &str| {
-            module.find_by_names(SymbolKind::Local, &[name]).is_none()
-                && module.absence(name) == NameAbsence::Certain
-        };
-
         let name = data_source.symbol.name();
         let longer = format!("{name}_rendered");
+        let is_free = |name: &str| {
+            module.find_by_names(SymbolKind::Local, &[name]).is_none() && !module.may_hide(&[name])
+        };
+
         if is_free(name) {
             Ok(name.to_owned())
         } else if is_free(&longer)
             && module.find_by_names(SymbolKind::Data, &["template_file", &longer]).is_none()
         {
             Ok(longer)
+        } else if let Some(gap) = module.gap_hiding(&[name, &longer]) {
+            Err(MigrationError::new(MigrationRefusal::Gap(gap)))
         } else {
             Err(MigrationError::new(MigrationRefusal::AddressInUse {
                 address: format!("local.{name}"),

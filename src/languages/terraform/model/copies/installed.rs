@@ -137,6 +137,11 @@ impl Derived for ModuleManifest {
     }
 }
 
+/// Checks whether `terraform get` has recorded any module for the root module in `directory`.
+pub(crate) fn has_installed_modules(directory: &Path, files: Files<'_>) -> bool {
+    !files.get::<ModuleManifest>(directory).records.is_empty()
+}
+
 /// Checks whether a data directory has downloaded modules, but no `modules.json`.
 fn has_downloads_only(data_directory: &Path, files: Files<'_>) -> bool {
     let Some(modules) = files.directory(data_directory, "modules") else { return false };

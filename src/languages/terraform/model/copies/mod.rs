@@ -13,7 +13,7 @@ mod installed;
 mod source_map;
 mod terragrunt_cache;
 
-pub(crate) use installed::DataDirectory;
+pub(crate) use installed::{DataDirectory, has_installed_modules};
 pub(crate) use source_map::{SourceMap, SourceMapFlags, has_source_map};
 
 use super::{Module, ModuleSource};

@@ -1,8 +1,14 @@
+terraform {
+  required_version = ">= 1.5"
+}
+
 variable "is_public" {
-  type    = bool
-  default = false
+  description = "Whether the port is open to everyone."
+  type        = bool
+  default     = false
 }
 
 output "port" {
-  value = var.is_public == true ? 443 : 8443
+  description = "The port, which is private if a caller passes `null`."
+  value       = var.is_public == true ? 443 : 8443
 }

@@ -11,7 +11,9 @@ use crate::project::analyzers::linted_type;
 use crate::project::not_hcl::needs_its_quotes;
 use crate::project::schema_users::with_subject;
 use crate::schema::find::{SchemaFailure, UsableSchema};
-use crate::source::file_types::{FileType, Language, has_name_of_tool, has_variable_file_name};
+use crate::source::file_types::{
+    FileType, Language, has_name_of_tool, has_variable_file_name, is_packer_template,
+};
 use crate::syntax::hcl1;
 use std::path::Path;
 
@@ -53,7 +55,7 @@ pub(in crate::project) enum CanonicalExemption {
     Generated,
     /// The form could break it.
     NeedsItsQuotes,
-    /// It would only get the form by default, but turns out to be for Terragrunt or for a program that reads HCL 1.
+    /// It would only get the form by default, but turns out to be for Terragrunt, Packer, or a program that reads HCL 1.
     OtherTool,
 }
 
@@ -184,7 +186,10 @@ impl<'a> FileFormatter<'a> {
     }
 
     fn is_for_other_tool(self) -> bool {
-        self.has_hcl1_signature() || self.linted_type() == FileType::TERRAGRUNT
+        let file = self.files.get::<ParsedFile>(self.path);
+        self.has_hcl1_signature()
+            || file.native.as_ref().is_some_and(|reader| is_packer_template(&file.text, reader))
+            || self.linted_type() == FileType::TERRAGRUNT
     }
 
     fn has_hcl1_signature(self) -> bool {

@@ -129,6 +129,12 @@ impl FileType {
     }
 }
 
+/// Checks whether a file with a plain name is a template of Packer. Packer needs `*.pkr.hcl`, so people copy or rename it.
+pub(crate) fn is_packer_template(text: &str, reader: &Reader) -> bool {
+    let has = |shape| has_any_block(text, reader, &[shape]);
+    has(("packer", 0)) || (has(("source", 2)) && has(("build", 0)))
+}
+
 /// Returns the name for a text on standard input, which determines its language.
 pub(crate) fn name_of_stdin(text: &str) -> &'static str {
     let mut reader = Reader::default();

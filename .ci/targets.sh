@@ -17,5 +17,10 @@ use_rust_for() {
 
   local packages=(rust "${@/#/rust-std-}") prefix=$PWD/target/rust-for-$1
   micromamba create --yes --quiet --channel conda-forge --prefix "$prefix" "${packages[@]/%/=$release}"
-  export PATH=$prefix/bin:$PATH RUSTC_BOOTSTRAP=1 RUSTFLAGS="-Zcrate-attr=feature($features) -Aunused-features"
+
+  # Only our own crate gets the features, because a dependency without `std` rejects those of `std`.
+  local wrapper=$prefix/bin/with-features
+  printf '%s\n' '#!/bin/sh' "exec \"\$@\" '-Zcrate-attr=feature($features)' -Aunused-features" > "$wrapper"
+  chmod +x "$wrapper"
+  export PATH=$prefix/bin:$PATH RUSTC_BOOTSTRAP=1 RUSTC_WORKSPACE_WRAPPER=$wrapper
 }

@@ -532,6 +532,13 @@ COUNTED = {
     ),
     "too-many-conditionals": Benchmark(lambda n: {"main.tf": constant_conditionals(n)}, "lint --fix", size=100),
     "broken-line-of-entries": broken_line("k# = 1, ")._replace(size=3000),
+    "needless-code": Benchmark(
+        lambda n: {
+            "main.tf": 'variable "a" {\n  type = string\n}\n'
+            + n.text('output "o#" {\n  value = [merge({ a = 1 }), var.a != "" ? var.a : "", (var.a == "b") == false]\n}\n')
+        },
+        "lint --fix --unsafe-fixes --diff",
+    ),
     "nested-wrappers-in-rootform": nested_wrappers("a.rf.hcl", 'rule "a" {\n  as = @\n}\n'),
     "nested-wrappers-in-terraform": nested_wrappers("main.tf", "locals {\n  a = @\n}\n"),
     "nested-wrappers-in-plain-hcl": nested_wrappers("a.hcl", "a = @\n"),

@@ -15,7 +15,7 @@ use crate::semantic::condition::{
 };
 use crate::source::file_types::{FileType, Language};
 use crate::syntax::document::{Document, Expressions, ValueTree};
-use crate::syntax::parse::without_parentheses;
+use crate::syntax::parse::{builtin_call, unwrapped, without_parentheses};
 use crate::syntax::visit::{Visit, visit_expr, visit_for_cond, visit_if_template_expr};
 use foldhash::HashSet;
 use hcl_edit::expr::{BinaryOp, BinaryOperator, Expression, ForCond};
@@ -83,7 +83,7 @@ impl<'e> BoolComparison<'e> {
         };
 
         let BinaryOp { lhs_expr: left, rhs_expr: right, .. } = operation;
-        let (operand, literal) = match [left, right].map(|it| without_parentheses(it).as_bool()) {
+        let (operand, literal) = match [left, right].map(|it| unwrapped(it).as_bool()) {
             [None, Some(literal)] => (left, literal),
             [Some(literal), None] => (right, literal),
             _ => return None,
@@ -95,19 +95,23 @@ impl<'e> BoolComparison<'e> {
     fn hazard(&self) -> Option<FixHazard> {
         // `!x == false` becomes `x`, which nothing converts any longer.
         let (result, hazard) = if self.is_negated {
-            (&as_negation(self.operand)?.expr, FixHazard::Null)
+            (&as_negation(self.operand)?.expr, FixHazard::NeedsNegation)
         } else {
-            // Terraform knows that an unknown comparison isn't `null`, but not that an unknown variable isn't.
             (self.operand, FixHazard::UnknownNullTest)
         };
-        (!self.is_tested && !is_boolean(result)).then_some(hazard)
+
+        // Terraform knows that an unknown test isn't `null`, but doesn't know it of a variable or of `can`.
+        let is_refined = is_boolean(result) && builtin_call(unwrapped(result), "can").is_none();
+        (!self.is_tested && !is_refined).then_some(hazard)
     }
 
     fn diagnostic(&self, tree: &ValueTree<'_>, document: Document<'_>) -> Diagnostic {
         let whole =
             tree.span_of(&self.operation.lhs_expr).to(tree.span_of(&self.operation.rhs_expr));
         let (effect, title, replacements) = if self.is_negated {
-            ("negates", "negate the value", negation(tree, whole, self.operand))
+            let is_double = as_negation(self.operand).is_some();
+            let title = if is_double { "remove both negations" } else { "negate the value" };
+            ("negates", title, negation(tree, whole, self.operand))
         } else {
             ("repeats", "use the value directly", reduction(whole, tree.span_of(self.operand)))
         };

@@ -30,7 +30,7 @@ impl CallChecker<'_> {
             ("merge", map, None) => self.check_merge(map),
             ("concat", list, None) => self.check_concat(list),
             ("format", text, None) => self.check_text(text),
-            ("format", format, Some(value)) if format.as_str() == Some("%s") => {
+            ("format", format, Some(value)) if unwrapped(format).as_str() == Some("%s") => {
                 self.check_string(value, "formatting a string with `%s` has no effect")
             }
             ("join", separator, Some(list)) => self.check_join(separator, list),
@@ -59,11 +59,11 @@ impl CallChecker<'_> {
 
     /// Checks a format that gets no values.
     fn check_text<'e>(&self, text: &'e Expression) -> Option<RedundantCall<'e>> {
-        let source = &self.tree.source()[span_in_tree(text).range()];
+        let source = &self.tree.source()[span_in_tree(unwrapped(text)).range()];
         let value = self.type_of(text);
         let has_verb = source.contains('%')
             || value.text().is_some_and(|text| known_parts(text).any(|part| part.contains('%')));
-        if has_verb || !is_written_string(text) {
+        if has_verb || !is_written_string(unwrapped(text)) {
             return None;
         }
 
@@ -80,11 +80,11 @@ impl CallChecker<'_> {
         separator: &Expression,
         list: &'e Expression,
     ) -> Option<RedundantCall<'e>> {
-        let element = list.as_array().filter(|list| list.len() == 1)?.get(0)?;
+        let element = unwrapped(list).as_array().filter(|list| list.len() == 1)?.get(0)?;
         let mut found = self.check_string(element, "`join` has no effect on a single string")?;
 
         // The result is sensitive or unknown if the separator is.
-        if !separator.is_str() {
+        if !unwrapped(separator).is_str() {
             found.hazard.get_or_insert(FixHazard::NeedsDependencies);
         }
         Some(found)

@@ -13,7 +13,7 @@ use crate::semantic::types::{Marks, Type, TypeShape};
 use crate::span::Span;
 use crate::syntax::document::{Document, ValueTree};
 use crate::syntax::fingerprint::Fingerprint;
-use crate::syntax::parse::without_parentheses;
+use crate::syntax::parse::unwrapped;
 use hcl_edit::expr::{BinaryOperator, Conditional, Expression};
 
 /// Checks a `conditional`. `type_at` returns the type of the expression at a span of the file.
@@ -24,18 +24,18 @@ pub(super) fn check(
     type_at: &dyn Fn(Span) -> Type,
 ) -> Option<Diagnostic> {
     let Conditional { cond_expr, true_expr, false_expr, .. } = conditional;
-    let comparison = without_parentheses(cond_expr).as_binary_op()?;
+    let comparison = unwrapped(cond_expr).as_binary_op()?;
     let (kept, literal) = match *comparison.operator {
-        BinaryOperator::NotEq => (true_expr, without_parentheses(false_expr)),
-        BinaryOperator::Eq => (false_expr, without_parentheses(true_expr)),
+        BinaryOperator::NotEq => (true_expr, unwrapped(false_expr)),
+        BinaryOperator::Eq => (false_expr, unwrapped(true_expr)),
         _ => return None,
     };
-    if !is_literal(literal) || is_literal(without_parentheses(kept)) {
+    if !is_literal(literal) || is_literal(unwrapped(kept)) {
         return None;
     }
 
-    let fingerprint = |part| Fingerprint::exact(without_parentheses(part), tree.source());
-    let (operand, other) = if is_literal(without_parentheses(&comparison.lhs_expr)) {
+    let fingerprint = |part| Fingerprint::exact(unwrapped(part), tree.source());
+    let (operand, other) = if is_literal(unwrapped(&comparison.lhs_expr)) {
         (&comparison.rhs_expr, &comparison.lhs_expr)
     } else {
         (&comparison.lhs_expr, &comparison.rhs_expr)

@@ -14,7 +14,7 @@ use crate::semantic::types::{Marks, Type};
 use crate::span::Span;
 use crate::syntax::fingerprint::Fingerprint;
 use crate::syntax::reach::{null_test, visit_parts};
-use foldhash::{HashMap, HashSet};
+use foldhash::HashMap;
 use hcl_edit::expr::Expression;
 use std::cell::{OnceCell, RefCell};
 use std::sync::Arc;
@@ -28,8 +28,8 @@ pub(super) struct CachedQueries<'a> {
     roots: RootModules<'a>,
     /// The module that each `module` block calls, if it can be found.
     child_modules: RefCell<HashMap<DeclarationId, Option<Arc<Module>>>>,
-    /// The expressions that the module compares with `null`.
-    null_test_operands: OnceCell<HashSet<Fingerprint>>,
+    /// The expressions that the module compares with `null`, each with the places where it does.
+    null_test_operands: OnceCell<HashMap<Fingerprint, Vec<(FileId, Span)>>>,
 }
 
 impl<'a> CachedQueries<'a> {
@@ -46,17 +46,20 @@ impl<'a> CachedQueries<'a> {
     }
 
     /// Returns the operands of all comparisons such as `var.a == null` in the module.
-    fn find_null_tests(&self) -> HashSet<Fingerprint> {
+    fn find_null_tests(&self) -> HashMap<Fingerprint, Vec<(FileId, Span)>> {
         // This search only avoids parsing the values that cannot have such a comparison.
         let may_have_test = |source: &str| source.contains("null");
 
-        let mut operands = HashSet::default();
+        let mut operands = HashMap::<_, Vec<_>>::default();
         for file in self.module.file_ids() {
             let Some(expressions) = self.sources.expressions(file) else { continue };
             expressions.visit_trees(may_have_test, |tree| {
                 visit_parts(tree.expression(), &mut |part, _| {
                     if let Some((operand, _)) = null_test(part) {
-                        operands.insert(Fingerprint::of(operand));
+                        operands
+                            .entry(Fingerprint::of(operand))
+                            .or_default()
+                            .push((file, tree.span_of(operand)));
                     }
                 });
             });
@@ -122,9 +125,9 @@ impl ModuleQueries for CachedQueries<'_> {
         find_file_users(&file.path, self.files).iter().map(|user| self.files.get(user)).collect()
     }
 
-    fn is_tested_for_null(&self, expression: &Expression) -> bool {
+    fn null_tests(&self, expression: &Expression) -> &[(FileId, Span)] {
         let operands = self.null_test_operands.get_or_init(|| self.find_null_tests());
-        operands.contains(&Fingerprint::of(expression))
+        operands.get(&Fingerprint::of(expression)).map_or_default(Vec::as_slice)
     }
 
     fn analysis(&self) -> &ModuleAnalysis<'_> {
@@ -165,7 +168,9 @@ impl TypedUnit for CachedQueries<'_> {
         expression: &Expression,
     ) -> bool {
         let Some(values) = self.analysis.possible_values_at(file, span) else { return false };
-        values.iter().all(Type::is_never_null) && !self.is_tested_for_null(expression)
+
+        // A module that compares the expression with `null` expects that value.
+        values.iter().all(Type::is_never_null) && self.null_tests(expression).is_empty()
     }
 }
 

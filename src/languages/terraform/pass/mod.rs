@@ -94,8 +94,8 @@ pub(crate) trait ModuleQueries {
     /// Returns the modules whose declared environments load a variable file.
     fn modules_that_load(&self, file: &ModuleFile) -> Vec<Arc<Module>>;
 
-    /// Checks whether the module compares an expression with `null`, and so expects that value.
-    fn is_tested_for_null(&self, expression: &Expression) -> bool;
+    /// Returns the places at which the module compares an expression with `null`.
+    fn null_tests(&self, expression: &Expression) -> &[(FileId, Span)];
 
     /// Returns the types and the values of the module, which are computed on demand.
     fn analysis(&self) -> &ModuleAnalysis<'_>;

@@ -8,11 +8,12 @@
 use super::{ModuleAnalysis, ModuleContext};
 use crate::id::FileId;
 use crate::languages::terraform::constructs::identifiers::plain_reference;
-use crate::languages::terraform::model::SymbolKind;
+use crate::languages::terraform::model::{Declaration, SymbolKind};
 use crate::semantic::types::{Type, infer_constant};
 use crate::span::Span;
 use crate::syntax::document::ValueTree;
 use hcl_edit::expr::{Expression, FuncCall};
+use std::cell::LazyCell;
 
 /// Why a call of `try` always has the result of its first argument.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -42,17 +43,30 @@ impl ModuleContext<'_> {
         // A loop variable called `var` refers to no declaration.
         let ["var" | "local", _] = plain_reference(value)?[..] else { return None };
         let span = tree.span_of(value);
-        if !self.interface().has_reference_at(self.declaration_at(file, span)?, file, span) {
+        let owner = self.declaration_at(file, span)?;
+        if !self.interface().has_reference_at(owner, file, span) {
             return None;
         }
 
-        // A comparison with `null` may keep that value away from the call.
         let is_null = |part| self.analysis().may_expect_null(file, tree.span_of(part), part);
         let misses_null = is_null(value)
             && !self.module.may_be_overridden()
-            && !self.is_tested_for_null(value)
+            && !self.may_guard_against_null(owner, value)
             && !arguments.all(is_null);
         Some(if misses_null { IdleTry::MissesNull } else { IdleTry::Infallible })
+    }
+
+    /// Checks whether a declaration, or a local value that it reads, compares a `value` with `null`.
+    fn may_guard_against_null(&self, owner: &Declaration, value: &Expression) -> bool {
+        let tests = self.null_tests(value).iter();
+        let mut testers = tests.filter_map(|&(file, span)| self.declaration_at(file, span));
+        let read =
+            LazyCell::new(|| self.interface().declarations_at(owner, owner.file, owner.span));
+        testers.any(|tester| {
+            tester.id == owner.id
+                || (tester.symbol.kind == SymbolKind::Local
+                    && read.iter().any(|it| it.id == tester.id))
+        })
     }
 }
 

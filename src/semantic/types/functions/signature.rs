@@ -3,6 +3,7 @@
 use super::FunctionProperty;
 use super::regexes::is_text_too_long;
 use super::rule::{Rule, RuleResult};
+use crate::semantic::types::TypeShape;
 use crate::semantic::types::constraint::read_constraint;
 use crate::semantic::types::value::Type;
 use crate::syntax::parse::expression;
@@ -87,7 +88,7 @@ impl FunctionSignature {
 
     /// Checks whether the result is always `true` or `false`. `tobool` is not a test, since it can return `null`.
     pub(crate) fn is_test(&self) -> bool {
-        self.result == Type::BOOL && self.name != "tobool"
+        matches!(self.result.shape(), TypeShape::Bool(_)) && self.name != "tobool"
     }
 
     pub(crate) fn returns_string(&self) -> bool {

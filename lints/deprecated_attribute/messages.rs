@@ -5,7 +5,6 @@ use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, Fix, FixPurpose, Safety};
 use crate::diagnostic::refusal::UnsafeReason;
 use crate::span::Span;
-use crate::syntax::embedded_credentials::without_credentials;
 use crate::text::on_one_line;
 
 /// Reports a search of Terragrunt for a root configuration named `terragrunt.hcl`.
@@ -37,7 +36,6 @@ pub(crate) fn declared_rename(name: &str, edit: Edit, doubt: Option<UnsafeReason
 
 /// Returns a message such as "block `a` is deprecated: TEXT", which keeps the line breaks of `text`.
 pub(crate) fn deprecated(kind: &str, name: &str, text: &str) -> String {
-    let text = without_credentials(text);
     let text = text.trim();
     // Messages have no final period, but a text of several lines keeps its punctuation.
     let text = if text.contains('\n') { text } else { text.trim_end_matches('.') };

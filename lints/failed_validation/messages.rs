@@ -3,12 +3,11 @@
 pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
 use crate::span::Span;
-use crate::syntax::embedded_credentials::without_credentials;
 
 /// Reports a value of the attribute `name` that does not meet a condition. `message` is the message
 /// of the schema.
 pub(crate) fn failed(span: Span, name: &str, message: &str) -> Diagnostic {
-    let message = without_credentials(message.trim_end_matches('.'));
+    let message = message.trim_end_matches('.');
     Diagnostic::new(NAME, span, format!("invalid value for `{name}`: {message}"))
 }
 
@@ -16,10 +15,7 @@ pub(crate) fn failed(span: Span, name: &str, message: &str) -> Diagnostic {
 /// is a constant.
 pub(crate) fn unmet(span: Span, block_type: &str, message: Option<&str>) -> Diagnostic {
     let message = match message {
-        Some(text) => format!(
-            "{block_type} fails: {}",
-            without_credentials(text.trim().trim_end_matches('.'))
-        ),
+        Some(text) => format!("{block_type} fails: {}", text.trim().trim_end_matches('.')),
         None => format!("{block_type} fails"),
     };
     Diagnostic::new(NAME, span, message)

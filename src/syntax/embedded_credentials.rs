@@ -12,7 +12,7 @@
 //! ```
 
 use super::lexer::lex;
-use super::secret_names::is_named_like_secret;
+use super::secret_names::{has_ending_of_secret, is_named_like_secret};
 use super::token::{Token, TokenKind};
 use crate::diagnostic::HIDDEN;
 use crate::diagnostic::edit::{Edit, apply};
@@ -51,7 +51,7 @@ pub(crate) fn credentials_in(value: &str) -> Vec<Span> {
     }
 
     let mut spans = credentials_in_urls(value);
-    spans.extend(assigned_credentials(value, &|_| Surroundings::Text));
+    spans.extend(assigned_credentials(value, secret_assignments(value), &|_| Surroundings::Text));
     spans
 }
 
@@ -62,8 +62,9 @@ pub(crate) fn without_credentials(text: &str) -> String {
     apply(text, &edits).unwrap_or_else(|| HIDDEN.to_owned())
 }
 
-/// Like [`credentials_in`], for the `text` of a whole file.
-pub(crate) fn credentials_in_file(text: &str) -> Vec<Span> {
+/// Like [`credentials_in`], for the `text` of a whole file. Also returns the [quotations beside](quotations_beside) them,
+/// and beside the `other_secrets` in the file.
+pub(crate) fn credentials_in_file(text: &str, other_secrets: &[Span]) -> Vec<Span> {
     let tokens = LazyCell::new(|| lex(text));
     let surroundings = |offset: usize| {
         let index = tokens.partition_point(|token| token.span.end as usize <= offset);
@@ -75,23 +76,28 @@ pub(crate) fn credentials_in_file(text: &str) -> Vec<Span> {
         }
     };
 
+    let assignments: Vec<usize> = secret_assignments(text).collect();
     let mut spans = credentials_in_urls(text);
-    spans.extend(assigned_credentials(text, &surroundings));
+    spans.extend(assigned_credentials(text, assignments.iter().copied(), &surroundings));
+
+    let ends = spans.iter().chain(other_secrets).map(|secret| secret.end);
+    let offsets = ends.chain(assignments.iter().map(|&equals| equals as u32)).collect();
+    spans.extend(quotations_beside(text, offsets, &|| &tokens));
     spans
 }
 
-/// Returns the quoted texts in the comments that share a line with one of the `secrets`, or with a secret's name. People
+/// Returns the quoted texts in the comments that share a line with one of the `offsets` of secrets or their names. People
 /// keep the former value there: `password = var.password # was "hunter2"`.
-pub(crate) fn quotations_beside(text: &str, secrets: &[Span]) -> Vec<Span> {
+fn quotations_beside<'t>(
+    text: &str,
+    mut offsets: Vec<u32>,
+    tokens: &dyn Fn() -> &'t [Token],
+) -> Vec<Span> {
     static QUOTATION: LazyLock<Regex> = LazyLock::new(|| {
         Regex::new(r#"(?-u)"((?:\\.|[^"\\\n])+)"|\B'([^'\n]+)'\B"#).expect("a valid pattern")
     });
 
-    let names = secret_assignments(text).map(|equals| equals as u32);
-    let mut offsets: Vec<u32> = secrets.iter().map(|secret| secret.end).chain(names).collect();
     offsets.sort_unstable();
-
-    let tokens = LazyCell::new(|| lex(text));
     let mut spans = Vec::new();
     let mut line_end = 0;
     for offset in offsets {
@@ -106,6 +112,7 @@ pub(crate) fn quotations_beside(text: &str, secrets: &[Span]) -> Vec<Span> {
             continue;
         }
 
+        let tokens = tokens();
         let first = tokens.partition_point(|token| token.span.start < offset);
         let on_line = tokens[first..].iter().take_while(|token| token.span.start < line_end);
         for Token { span, .. } in on_line.filter(|token| token.kind.is_comment()) {
@@ -120,11 +127,11 @@ pub(crate) fn quotations_beside(text: &str, secrets: &[Span]) -> Vec<Span> {
 /// Returns the offset of each `=` that follows a secret's name.
 fn secret_assignments(text: &str) -> impl Iterator<Item = usize> {
     memchr::memchr_iter(b'=', text.as_bytes()).filter(|&equals| {
-        let name = name_at_end(text[..equals].trim_end_matches([' ', '\t']).trim_suffix('"'));
+        let before = text[..equals].trim_ascii_end().trim_suffix('"');
 
         // `token==other` is a comparison, and `token => value` is part of a loop.
-        !name.is_empty()
-            && is_named_like_secret(name)
+        has_ending_of_secret(before)
+            && is_named_like_secret(name_at_end(before))
             && !text[equals + 1..].starts_with(['=', '>'])
     })
 }
@@ -134,11 +141,15 @@ fn name_at_end(text: &str) -> &str {
     &text[text.len() - text.bytes().rev().take_while(is_in_name).count()..]
 }
 
-/// Returns the literal parts of the values that follow a secret's name and `=`.
-fn assigned_credentials(text: &str, surroundings: &dyn Fn(usize) -> Surroundings) -> Vec<Span> {
+/// Returns the literal parts of the values after the `=` of [`secret_assignments`].
+fn assigned_credentials(
+    text: &str,
+    assignments: impl Iterator<Item = usize>,
+    surroundings: &dyn Fn(usize) -> Surroundings,
+) -> Vec<Span> {
     let mut spans = Vec::new();
     let mut searched_end = 0;
-    for equals in secret_assignments(text) {
+    for equals in assignments {
         if equals < searched_end {
             continue;
         }
@@ -326,7 +337,7 @@ mod tests {
         for (text, expected) in [
             ("DB_PASSWORD=hunter2", &["hunter2"][..]),
             (r#"env = ["A=1", "API_TOKEN=a;b&c d", "B=2"]"#, &["a;b&c d"]),
-            (r#""PASSWORD=\"hünter2\"""#, &[r#"\"hünter2\""#]),
+            (r#""PASSWORD=\"hünter2\"""#, &["hünter2"]),
             ("https://example.com/hook?token=one&page=2&api_key=two==", &["one", "two=="]),
             ("Server=db; Password=one;User Id=app;Pwd=two;", &["one", "two"]),
             (r#""SECRET=ab${var.a != "" ? var.a : "x"}cd""#, &["ab", "x", "cd"]),
@@ -350,7 +361,7 @@ mod tests {
             ("a = \"run DB_PASSWORD=\" # the token = its hash", &[]),
             ("a = <<E\npassword = aws_secret.db.value\nE\n# token=var.token", &[]),
         ] {
-            let spans = credentials_in_file(text);
+            let spans = credentials_in_file(text, &[]);
             let found: Vec<_> = spans.iter().map(|span| &text[span.range()]).collect();
             assert_eq!(found, expected, "{text}");
         }
@@ -359,7 +370,7 @@ mod tests {
     #[test]
     fn only_the_comments_beside_a_secret_lose_their_quotations() {
         let text = "token = var.a # isn't \"one\" or 'two'\nname = var.b # \"three\"\n";
-        let spans = quotations_beside(text, &[]);
+        let spans = credentials_in_file(text, &[]);
         let found: Vec<_> = spans.iter().map(|span| &text[span.range()]).collect();
         assert_eq!(found, ["one", "two"]);
     }

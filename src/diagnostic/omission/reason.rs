@@ -17,6 +17,10 @@ use thiserror::Error;
 /// sentence shows.
 #[derive(Clone, PartialEq, Eq, Debug, Error)]
 pub(crate) enum OmissionReason {
+    /// Takes the place of another reason that quotes a credential.
+    #[error("{0}")]
+    Redacted(String),
+
     // Files.
     #[error("the file {cause}")]
     SkippedFile { cause: SkipCause },

@@ -8,6 +8,7 @@ use crate::semantic::types::false_elements;
 use crate::semantic::types::{Type, ValidationScope, convert, infer_attribute};
 use crate::span::Span;
 use crate::syntax::document::ValueRef;
+use crate::syntax::embedded_credentials::without_credentials;
 use crate::syntax::token::TokenKind;
 
 /// Checks whether an attribute is the default of a variable.
@@ -48,7 +49,8 @@ impl<'a> TableChecker<'a> {
                 validation.attribute("error_message").map(|message| self.type_of(message));
             let text = message.as_ref().and_then(Type::as_str).unwrap_or("the condition is false");
             let source = condition.node.text(condition.span());
-            let diagnostic = failed_validation::failed(span, name, text).with_subjects([source]);
+            let diagnostic = failed_validation::failed(span, name, &without_credentials(text))
+                .with_subjects([source]);
             failures.push(diagnostic.failing_at(elements));
         }
         failures

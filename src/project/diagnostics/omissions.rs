@@ -10,6 +10,7 @@ use crate::project::graph::{modules_behind, modules_with_values_in};
 use crate::project::{Project, analyzers};
 use crate::source::file_types::{FileType, Semantics};
 use crate::source::path::{by_path, is_hidden};
+use crate::syntax::embedded_credentials::{credentials_in, without_credentials};
 use crate::text::PathText;
 use foldhash::HashSet;
 use std::collections::BTreeSet;
@@ -58,11 +59,27 @@ pub(super) fn collect_omissions(project: &Project) -> Vec<(PathBuf, Omission)> {
     omissions.extend(find_missing_schemas(project));
     omissions.extend(removed_units(project));
     omissions.extend(find_unused_settings(project));
+    for (_, omission) in &mut omissions {
+        hide_credentials(omission);
+    }
 
     omissions.sort_by(|(left_path, left), (right_path, right)| {
         by_path(left_path, right_path).then_with(|| left.compare_for_report(right))
     });
     omissions
+}
+
+/// An omission can quote a string from the code, like the `source` of a provider, and has no excerpt that would hide it.
+fn hide_credentials(omission: &mut Omission) {
+    if omission.names.iter().any(|name| !credentials_in(name).is_empty()) {
+        omission.names =
+            Arc::new(omission.names.iter().map(|it| without_credentials(it)).collect());
+    }
+
+    let reason = omission.reason.to_string();
+    if !credentials_in(&reason).is_empty() {
+        omission.reason = OmissionReason::Redacted(without_credentials(&reason));
+    }
 }
 
 /// Words an omission for the language and the tool of a file.

@@ -11,7 +11,7 @@ use crate::syntax::embedded_credentials::credentials_in_file;
 
 /// Returns the spans of the secrets in the text of a configuration. Its source map can have the URL of a private module.
 pub(crate) fn secrets_in_configuration(text: &str) -> Vec<Span> {
-    merged([possible_variable_values(text), credentials_in_file(text)].concat())
+    merged([possible_variable_values(text), credentials_in_file(text, &[])].concat())
 }
 
 /// Returns the spans of the values that a configuration gives to variables. Any of them can be sensitive.

@@ -39,7 +39,7 @@ use crate::source::file_types::{FileType, Language, has_variable_file_name};
 use crate::source::is_outside;
 use crate::source::path::in_current_directory;
 use crate::span::{Span, merged, overlapping};
-use crate::syntax::embedded_credentials::{credentials_in_file, quotations_beside};
+use crate::syntax::embedded_credentials::credentials_in_file;
 use crate::syntax::markdown::MarkdownFile;
 use crate::syntax::misquoted::{add_possible_rests, with_attached_comment};
 use crate::syntax::named_values::{literal_arguments, revealing_values_in_broken};
@@ -97,8 +97,7 @@ impl Derived for FileSecrets {
 
         let mut hidden = sensitive.clone();
         hidden.extend(named_strings(path, &report, &is_secret));
-        hidden.extend(credentials_in_file(text));
-        hidden.extend(quotations_beside(text, &[&hidden[..], &values.in_code].concat()));
+        hidden.extend(credentials_in_file(text, &[&hidden[..], &values.in_code].concat()));
         if let Some(carried) = files.option::<CarriedSecrets>() {
             let carried = carried.spans_in(text);
             let named = merged(hidden.clone());

@@ -7,6 +7,7 @@
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::redact::{SecretSource, message_about_secret, replace_title};
 use crate::span::{Span, overlapping};
+use crate::syntax::embedded_credentials::without_credentials;
 use foldhash::HashSet;
 
 /// Number of bytes before and after the marked and edited code in which a secret may be quoted.
@@ -34,7 +35,15 @@ pub(super) fn hide_quotations(diagnostic: &mut Diagnostic, source: SecretSource<
     // A password like `postgres` can also be an ordinary word of the next line, which should keep its message.
     nearby
         .retain(|secret| diagnostic.places().any(|place| shares_line(*secret, place, source.text)));
-    let quotes = |text: &str| quotes_any(text, &nearby, source.text);
+
+    // The excerpt shows the marked code anyway, and a name often shares a word with its secret value.
+    let is_visible = overlapping(source.secrets, diagnostic.span).is_empty();
+    let marked = source.text.get(diagnostic.span.range()).filter(|_| is_visible);
+    let quotes = |text: &str| {
+        let rest =
+            marked.filter(|code| code.len() >= FRAGMENT_LENGTH).map(|code| text.replace(code, "…"));
+        quotes_any(rest.as_deref().unwrap_or(text), &nearby, source.text)
+    };
     if quotes(&diagnostic.message) {
         diagnostic.message = message_about_secret(diagnostic.lint);
     }
@@ -42,6 +51,11 @@ pub(super) fn hide_quotations(diagnostic: &mut Diagnostic, source: SecretSource<
         diagnostic.label.clear();
     }
     diagnostic.help.take_if(|help| quotes(help));
+
+    // A message can also have a string from another line, like the `alias` of a provider.
+    if !source.secrets.is_empty() {
+        diagnostic.message = without_credentials(&diagnostic.message);
+    }
 }
 
 fn shares_line(a: Span, b: Span, text: &str) -> bool {

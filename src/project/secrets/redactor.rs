@@ -13,6 +13,7 @@ use crate::lint::LintTrait;
 use crate::lint::is_syntax_error;
 use crate::messages::{unknown_attribute, unknown_function, unknown_symbol};
 use crate::span::{Span, merged, overlapping};
+use crate::syntax::embedded_credentials::credentials_in_file;
 use crate::syntax::lexer::lex;
 use crate::syntax::misquoted::{QUOTES, lone_words};
 use foldhash::{HashMap, HashSet};
@@ -208,8 +209,12 @@ impl<'a> Redactor<'a> {
     }
 
     fn shows_secret_in_fix(&mut self, diagnostic: &Diagnostic) -> bool {
+        // A migration can also copy code that it doesn't change, like a `for_each`.
+        let copies_credential = |edit: &Edit| {
+            !self.source.secrets.is_empty() && !credentials_in_file(&edit.text, &[]).is_empty()
+        };
         if let Some(fix) = &diagnostic.fix
-            && self.source.is_shown_by(&fix.edits)
+            && (self.source.is_shown_by(&fix.edits) || fix.edits.iter().any(copies_credential))
         {
             return true;
         }

@@ -12,6 +12,7 @@ use crate::languages::terraform::typing::blocks::template_source::check_template
 use crate::messages::failed_validation;
 use crate::semantic::types::{Certainty, Type, false_elements, infer_constant};
 use crate::syntax::document::{DynamicNode, Node};
+use crate::syntax::embedded_credentials::without_credentials;
 use std::rc::Rc;
 
 /// Evaluates the arguments and the preconditions of one instance of a resource. Provisioners and
@@ -107,8 +108,9 @@ fn plan_condition(evaluator: &mut BlockEvaluator<'_>, condition: Node<'_>, block
     if value.as_bool() == Some(false) {
         let error_message =
             block.attribute("error_message").map(|attribute| infer_constant(attribute).value);
-        let message = error_message.as_ref().and_then(Type::as_str);
-        let diagnostic = failed_validation::unmet(condition.value_span(), &block.name(), message);
+        let message = error_message.as_ref().and_then(Type::as_str).map(without_credentials);
+        let diagnostic =
+            failed_validation::unmet(condition.value_span(), &block.name(), message.as_deref());
         let elements = evaluator.without_reporting(|scope| false_elements(scope, condition));
         evaluator.report_failure(Certainty::Evaluated, diagnostic.failing_at(elements));
     }

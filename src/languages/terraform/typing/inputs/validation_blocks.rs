@@ -20,6 +20,7 @@ use crate::semantic::types::{
 };
 use crate::span::Span;
 use crate::syntax::document::{Node, NodeId};
+use crate::syntax::embedded_credentials::without_credentials;
 use crate::syntax::parse::first_argument;
 use crate::syntax::reach::visit_parts;
 use crate::text::{join_lines, shorten};
@@ -227,5 +228,5 @@ fn error_message(block: Node<'_>) -> Option<String> {
 
     let text = join_lines(&text);
     let text = text.trim().trim_end_matches('.');
-    text.contains(char::is_alphanumeric).then(|| text.to_owned())
+    text.contains(char::is_alphanumeric).then(|| without_credentials(text))
 }

@@ -68,6 +68,7 @@ const EXCEPTIONS: &[(&str, &str, &str)] = &[
     (DELETION, "", "files/languages - A variable of Bake from another directory"),
     (DELETION, "", "rootform/built_in_dialects - Overlaps - Another dialect replaces"),
     (DELETION, "", "rootform/links - Another dialect can declare the identity"),
+    (DELETION, "", "lints/non_constant_value - A backend setting that a script replaces"),
     (DELETION, "", "terraform/read_files - fileset"),
     (DELETION, "", "terraform/test_files - A script passes values to the tests"),
     (DELETION, "", "terraform/test_files - Runs of one module - Values in the directory"),
@@ -96,6 +97,24 @@ const EXCEPTIONS: &[(&str, &str, &str)] = &[
     (DELETION, "", "files/samples - A file that Terragrunt reads"),
     (DELETION, "", "terragrunt/valid_code - An input in the sample of an ignored file"),
     (LIKELY_MISTAKE, "", "terragrunt/valid_code - An input in the sample of an ignored file"),
+    // Nor does it get a `*.conf` with the settings of a backend.
+    (DELETION, "", "lints/non_constant_value - A backend setting that a backend file replaces"),
+    (
+        LIKELY_MISTAKE,
+        "",
+        "lints/non_constant_value - A backend setting that a backend file replaces",
+    ),
+    // Only the unit's old text made the file Terragrunt's, and so kept the canonical form away from it.
+    ("hook", "", "fmt/canonical_default - A file that a unit reads"),
+    (DELETION, "", "fmt/canonical_default - A file that a unit reads"),
+    // No call is known to run the default's module. It only gets one, and its inputs, once the override is gone.
+    ("used file", "", "terraform/const_variables - A caller sets it"),
+    ("used file", "", "terraform/const_variables - A variable file sets it"),
+    // Both ways hide the secret in a comment, but one of them hides the whole comment.
+    ("secret in a diff", "", "files/secrets_in_strings - A commented-out password"),
+    ("secret in a diff", "", "files/secrets_in_strings - A former value beside a secret"),
+    // The canonical form sorts the added attribute next to the secret, which realigns it.
+    ("secret in a diff", "", "lints/quoted_literals - A schema"),
     // A lint that isn't selected is not forbidden either.
     ("one lint", "unknown-directive", "commands/forbid - A custom lint"),
     ("one lint", "unknown-directive", "commands/forbid - A comment can't allow a forbidden lint"),

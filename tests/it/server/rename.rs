@@ -253,7 +253,10 @@ fn assert_renamed(prefix: &str, files: Files<'_>, prepare: impl FnOnce(&TestDir)
     let client = rename(files, "new", prepare).unwrap();
     let moved = format!("\n\nmoved {{\n  from = {prefix}.old\n  to   = {prefix}.new\n}}");
     for (path, text) in files {
-        assert_eq!(client.dir.read(path), text.replace("OLD", "new").replace("MOVED", &moved));
+        // A block at the end of a file comes with its line break.
+        let ending = if text.ends_with("MOVED") { "\n" } else { "" };
+        let expected = text.replace("OLD", "new").replace("MOVED", &moved) + ending;
+        assert_eq!(client.dir.read(path), expected);
     }
 }
 

@@ -117,10 +117,10 @@ impl RunNames {
                         ));
                     }
                     RunSetPart::Subset(subset) => {
-                        pending.push((subset.clone(), calls.clone(), ignores_environment))
+                        pending.push((subset.clone(), calls.clone(), ignores_environment));
                     }
                     RunSetPart::AnyEnvironment(subset) => {
-                        pending.push((subset.clone(), calls.clone(), true))
+                        pending.push((subset.clone(), calls.clone(), true));
                     }
                 }
             }

@@ -34,18 +34,20 @@ impl Project {
     /// Checks whether the run only has plain HCL without a schema, so that a check knows none of its names.
     pub(crate) fn lacks_schemas(&self) -> bool {
         let files = self.workspace.files();
-        self.files.requested().all(|file| {
-            if file.unit().is_some() || FileType::of(&file.key) != FileType::HCL {
-                return false;
-            }
+        let mut requested = self.files.requested().peekable();
+        requested.peek().is_some()
+            && requested.all(|file| {
+                if file.unit().is_some() || FileType::of(&file.key) != FileType::HCL {
+                    return false;
+                }
 
-            let parsed = files.get::<ParsedFile>(&file.key);
-            let Some(document) = parsed.valid_document() else { return false };
-            with_subject(&file.key, &parsed, files, |subject| {
-                !subject.is_schema_document(&parsed.text)
-                    && subject.schema_files(document).is_empty()
+                let parsed = files.get::<ParsedFile>(&file.key);
+                let Some(document) = parsed.valid_document() else { return false };
+                with_subject(&file.key, &parsed, files, |subject| {
+                    !subject.is_schema_document(&parsed.text)
+                        && subject.schema_files(document).is_empty()
+                })
             })
-        })
     }
 
     /// Checks the file at `path`, with which the project was opened, and returns its settings.

@@ -116,15 +116,12 @@ impl StringFolder<'_> {
 
             let (closing, part) = self.skip_sequence(token)?;
             has_strip_marker |= [token, closing].iter().any(|it| it.text(self.text).contains('~'));
-            match part.filter(|part| can_follow(&source, &part.source)) {
-                Some(part) => {
-                    source += &part.source;
-                    delimiters.extend(part.delimiters);
-                }
-                None => {
-                    source += "${…}";
-                    is_constant = false;
-                }
+            if let Some(part) = part.filter(|part| can_follow(&source, &part.source)) {
+                source += &part.source;
+                delimiters.extend(part.delimiters);
+            } else {
+                source += "${…}";
+                is_constant = false;
             }
         }
 

@@ -90,7 +90,7 @@ impl VisitMut for ConstantJoiner {
             match &element {
                 Element::Literal(literal) => text += literal.value(),
                 Element::Interpolation(part) if let Some(string) = part.expr.as_str() => {
-                    text += string
+                    text += string;
                 }
                 _ => {
                     joined.push(mem::take(&mut text));

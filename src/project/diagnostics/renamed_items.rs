@@ -136,11 +136,11 @@ fn visit_words(document: Document<'_>, visit: &mut dyn FnMut(&str, Span)) {
                         .is_some_and(|before| !before.ends_with(is_name_part));
                     match token.kind {
                         TokenKind::QuotedText => {
-                            visit_text(&unescape(token.text(text)), token.span)
+                            visit_text(&unescape(token.text(text)), token.span);
                         }
                         TokenKind::HeredocText => visit_text(token.text(text), token.span),
                         TokenKind::Identifier if !is_variable => {
-                            visit_text(token.text(text), token.span)
+                            visit_text(token.text(text), token.span);
                         }
                         _ => {}
                     }

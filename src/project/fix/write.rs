@@ -187,9 +187,9 @@ mod tests {
     fn writes_for(files: &BTreeMap<PathBuf, String>) -> Vec<(PathBuf, String)> {
         let mut project = Project::in_memory(files.clone(), Overrides::default()).unwrap();
         project.check();
-        let fixes = project.fix(Safety::Unsafe);
+        let outcome = project.fix(Safety::Unsafe);
 
-        let writes = project.write_groups.replacements(&Vec::from_iter(&fixes.changes));
+        let writes = project.write_groups.replacements(&Vec::from_iter(&outcome.changes));
         writes.into_iter().map(|(source, text)| (source.path, text.to_owned())).collect()
     }
 

@@ -7,7 +7,7 @@ use super::limits::{
 };
 use super::report_files::ReportFiles;
 use super::statistics::Statistics;
-use super::summary::{RunSummary, SummaryStyle};
+use super::summary::{Explanation, RunSummary, SummaryStyle};
 use super::{FixMode, LintArgs};
 use crate::cli::output::CommandOutput;
 use crate::cli::output::problems::report_skipped;
@@ -133,7 +133,7 @@ impl<'args> LintReport<'args> {
         }
         let mistakes = files.iter().map(|file| project.count_unaddressed_mistakes(file));
         self.summary.likely_mistakes = mistakes.sum();
-        self.summary.lacks_schemas = output.is_terminal()
+        let lacks_schemas = output.is_terminal()
             && files.iter().all(|file| file.diagnostics.is_empty())
             && project.lacks_schemas();
 
@@ -141,9 +141,12 @@ impl<'args> LintReport<'args> {
             .iter()
             .flat_map(|file| &file.diagnostics)
             .filter_map(|(_, it)| it.format_preview());
-        self.summary.has_hidden_strings = self.shows_diagnostics()
+        let has_hidden_strings = self.shows_diagnostics()
             && self.args.format == Format::Text
             && previews.any(|preview| preview.hides_strings);
+        self.summary.explanation = has_hidden_strings
+            .then_some(Explanation::HiddenStrings)
+            .or(lacks_schemas.then_some(Explanation::NoSchema));
 
         self.summary.copied_files = project.find_copied_files(&files);
 

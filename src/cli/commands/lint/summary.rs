@@ -22,11 +22,8 @@ pub(super) struct RunSummary {
     pub(super) counts: Counts,
     /// The number of errors in `counts` that only mean that a file is not formatted.
     pub(super) unformatted_files: usize,
-    /// Whether the preview of such a file was printed without the text of a string.
-    pub(super) has_hidden_strings: bool,
     pub(super) files_with_syntax_errors: usize,
-    /// Whether a terminal shows a run without diagnostics that only has plain HCL without a schema.
-    pub(super) lacks_schemas: bool,
+    pub(super) explanation: Option<Explanation>,
     /// The number of warnings that `-D mistakes` would raise, in files that have no level for `mistakes`.
     pub(super) likely_mistakes: usize,
     /// The entries for files that were not checked, which `--max-warnings` does not count.
@@ -51,6 +48,28 @@ pub(super) struct RunSummary {
     pub(super) checked_files: usize,
     /// Whether there were files and all of them could be read.
     pub(super) has_read_all_files: bool,
+}
+
+/// A note about output that is easy to misread.
+#[derive(Clone, Copy)]
+pub(super) enum Explanation {
+    /// The preview of an unformatted file was printed without the text of a string.
+    HiddenStrings,
+    /// A terminal shows no diagnostics for plain HCL without a schema.
+    NoSchema,
+}
+
+impl Explanation {
+    const fn text(self) -> &'static str {
+        match self {
+            Self::HiddenStrings => {
+                "previews show strings as `…`, which formatting leaves unchanged; pass `--diff` to see them"
+            }
+            Self::NoSchema => {
+                "without a schema, no block or attribute is unknown or deprecated; `rf schema infer` drafts one"
+            }
+        }
+    }
 }
 
 /// How the summary is worded, and which parts it has.
@@ -97,16 +116,13 @@ impl RunSummary {
             output.error(&format!("{files} could not be checked; see the errors at the top"));
         }
         suggest_exclusion(self.unchecked.errors + self.files_with_syntax_errors, output);
-        if self.has_hidden_strings && !self.style.is_quiet {
-            output.note("previews show strings as `…`, which formatting leaves unchanged; pass `--diff` to see them");
+        if let Some(explanation) = self.explanation.filter(|_| !self.style.is_quiet) {
+            output.note(explanation.text());
         }
         self.note_copied_files(output);
         self.note_hidden_diagnostics(output);
         if passes && !self.style.is_quiet {
             self.note_likely_mistakes(output);
-            if self.lacks_schemas && self.checked_files > 0 {
-                output.note("without a schema, no block or attribute is unknown or deprecated; `rf schema infer` drafts one");
-            }
         }
 
         for setting in self.unused_settings() {

@@ -8,7 +8,7 @@ use crate::config::terraform::InlineVariable;
 use crate::db::{Files, Listing, ParsedFile, parent};
 use crate::semantic::types::{NoScope, Type, infer_constant, infer_tree};
 use crate::source::file_types::{FileType, Language, Role};
-use crate::syntax::document::ValueTree;
+use crate::syntax::document::{Node, ValueTree};
 use crate::syntax::named_values::named_values;
 use std::path::{Path, PathBuf};
 
@@ -93,7 +93,7 @@ fn arguments_of_calls(path: &Path, directory: &Path, name: &str, files: Files<'_
 
     let mut values = Vec::new();
     for call in document.top_level().blocks("module", 1) {
-        let may_run_module = match call.attribute("source").and_then(|source| source.literal()) {
+        let may_run_module = match call.attribute("source").and_then(Node::literal) {
             Some(source) if SourceKind::of(&source.text) == SourceKind::Local => files
                 .directory(parent(path), &*source.text)
                 .is_some_and(|target| target == directory),

@@ -24,6 +24,7 @@ pub(crate) const OUTPUT_STEPS: usize = 3;
 const INPUTS_REMOVAL: MinorRelease = MinorRelease::new(0, 91);
 
 /// The result of comparing a reference with its dependency.
+#[expect(clippy::large_enum_variant, reason = "it is only returned, and never stored")]
 pub(crate) enum ReferenceVerdict {
     /// It has the type of the output, if that is known.
     Valid(Option<Type>),

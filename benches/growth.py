@@ -539,6 +539,9 @@ COUNTED = {
         },
         "lint --fix --unsafe-fixes --diff",
     ),
+    "unused-locals-between-markers": Benchmark(
+        lambda n: {"main.tf": "locals {\n" + n.text("  // begin u#\n  u# = 1\n  // end u#\n") + "}\n"}, size=200
+    ),
     "nested-wrappers-in-rootform": nested_wrappers("a.rf.hcl", 'rule "a" {\n  as = @\n}\n'),
     "nested-wrappers-in-terraform": nested_wrappers("main.tf", "locals {\n  a = @\n}\n"),
     "nested-wrappers-in-plain-hcl": nested_wrappers("a.hcl", "a = @\n"),

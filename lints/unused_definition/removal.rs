@@ -9,7 +9,7 @@ use crate::diagnostic::edit::{Edit, Fix};
 use crate::diagnostic::refusal::{
     HiddenCode, OrRefusal, Refusal, RemovalRefusal, refuse_for_gap, refuse_if,
 };
-use crate::fmt::is_range_marker;
+use crate::fmt::range_markers;
 use crate::id::FileId;
 use crate::languages::terraform::environments::variable_setters::VariableSetters;
 use crate::languages::terraform::model::{
@@ -22,12 +22,12 @@ use crate::lints::missing_argument::unset_variables;
 use crate::lints::reference_in_string::spelled_addresses;
 use crate::span::Span;
 use crate::syntax::document::{Document, Node};
-use crate::syntax::edit::Comments;
+use crate::syntax::edit::{Comments, tokens_in};
 use crate::syntax::literal::is_trivia;
 use crate::syntax::token::{Token, TokenKind};
 use crate::text::PathText;
 use foldhash::{HashMap, HashSet};
-use std::cell::OnceCell;
+use std::cell::{OnceCell, RefCell};
 use std::ops::Range;
 use std::sync::Arc;
 
@@ -56,6 +56,8 @@ struct DefinitionRemover<'a> {
     calls_by_missing_argument: OnceCell<HashMap<String, &'a Symbol>>,
     /// A refusal if other repositories may call the module.
     publication_check: OnceCell<OrRefusal<()>>,
+    /// The [`range_markers`] of each file.
+    markers: RefCell<HashMap<FileId, Vec<usize>>>,
 }
 
 impl<'a> DefinitionRemover<'a> {
@@ -79,6 +81,7 @@ impl<'a> DefinitionRemover<'a> {
             variable_reads: OnceCell::new(),
             calls_by_missing_argument: OnceCell::new(),
             publication_check: OnceCell::new(),
+            markers: RefCell::default(),
         }
     }
 
@@ -105,8 +108,16 @@ impl<'a> DefinitionRemover<'a> {
             _ => return Err(RemovalRefusal::NeededByState.into()),
         }
 
-        let edit = removal_edit(node, symbol.name()).ok_or(Refusal::UnusualLayout)?;
+        let is_marker = |comment| self.is_range_marker(node, comment);
+        let edit = removal_edit(node, symbol.name(), &is_marker).ok_or(Refusal::UnusualLayout)?;
         Ok(Fix::risky(format!("remove the {}", symbol.kind.noun()), [edit]))
+    }
+
+    /// Checks whether a `comment` in the file of a `node` starts or ends a range.
+    fn is_range_marker(&self, node: Node<'_>, comment: usize) -> bool {
+        let mut by_file = self.markers.borrow_mut();
+        let markers = by_file.entry(node.file).or_insert_with(|| range_markers(node.document()));
+        markers.binary_search(&comment).is_ok()
     }
 
     /// Refuses if a file that cannot be read, or an invalid reference, may be the use that seems to be missing.
@@ -294,11 +305,15 @@ fn is_defined_once(declaration: &Declaration) -> bool {
 }
 
 /// Returns the edit that removes the definition of `name` with its comments.
-fn removal_edit(definition: Node<'_>, name: &str) -> Option<Edit> {
+fn removal_edit(
+    definition: Node<'_>,
+    name: &str,
+    is_marker: &dyn Fn(usize) -> bool,
+) -> Option<Edit> {
     let Document::Native { text, tokens, .. } = definition.document() else { return None };
     let with_comments = |extent| {
         let range = with_own_comments(text, tokens, extent, name);
-        without_markers(definition.document(), tokens, range, extent)
+        without_markers(tokens, range, extent, is_marker)
     };
     let removed_tokens = with_comments(definition.extent());
 
@@ -327,19 +342,20 @@ fn removal_edit(definition: Node<'_>, name: &str) -> Option<Edit> {
 
 /// Narrows the `range` of an item with its comments, so that a marker like `# keep-sorted start` keeps its counterpart.
 fn without_markers(
-    document: Document<'_>,
     tokens: &[Token],
     range: Range<usize>,
     extent: Span,
+    is_marker: &dyn Fn(usize) -> bool,
 ) -> Range<usize> {
-    let is_marker =
-        |index: &usize| tokens[*index].kind.is_comment() && is_range_marker(document, *index);
-    let [first, end] = [extent.start, extent.end]
-        .map(|offset| tokens.partition_point(|it| it.span.start < offset));
+    let is_marker = |&index: &usize| tokens[index].kind.is_comment() && is_marker(index);
+    let item = tokens_in(tokens, extent);
 
-    let below_marker = (range.start..first).rfind(is_marker).map(|marker| {
-        if tokens[marker + 1].kind == TokenKind::Newline { marker + 2 } else { marker + 1 }
-    });
-    let has_trailing_marker = (end..range.end).any(|index| is_marker(&index));
-    below_marker.unwrap_or(range.start)..if has_trailing_marker { end } else { range.end }
+    let start = match (range.start..item.start).rfind(is_marker) {
+        Some(marker) if tokens[marker + 1].kind == TokenKind::Newline => marker + 2,
+        Some(marker) => marker + 1,
+        None => range.start,
+    };
+    let has_trailing_marker = (item.end..range.end).any(|index| is_marker(&index));
+    let end = if has_trailing_marker { item.end } else { range.end };
+    start..end
 }

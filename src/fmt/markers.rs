@@ -102,13 +102,11 @@ pub(super) fn is_paired_marker(doc: &TokenDocument, comment: usize) -> bool {
     paired_word(doc, comment).is_some()
 }
 
-/// Like [`is_paired_marker`], for a single question about a `document`.
-pub(crate) fn is_range_marker(document: Document<'_>, comment: usize) -> bool {
-    let Document::Native { text, tokens, outline } = document else { return false };
-
-    // Fast path: finding a counterpart takes a search of all comments.
-    !marker_words(tokens[comment].text(text)).is_empty()
-        && is_paired_marker(&TokenDocument::of_parts(text, tokens, outline), comment)
+/// Returns the indexes of all [paired markers](is_paired_marker) among the tokens of a `document`.
+pub(crate) fn range_markers(document: Document<'_>) -> Vec<usize> {
+    let Document::Native { text, tokens, outline } = document else { return Vec::new() };
+    let doc = TokenDocument::of_parts(text, tokens, outline);
+    doc.comments(0..tokens.len()).filter(|&comment| is_paired_marker(&doc, comment)).collect()
 }
 
 /// Checks whether a marker among `tokens` has its counterpart elsewhere in the file.

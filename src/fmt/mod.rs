@@ -18,7 +18,7 @@ pub(crate) mod skip;
 
 pub(crate) use canonical::order::BlockTypes;
 pub(crate) use canonical::unneeded_wrappers::{WrapperAnalysis, WrapperRules};
-pub(crate) use markers::is_range_marker;
+pub(crate) use markers::range_markers;
 pub(crate) use plan::{FileSchema, FormatContext, HclVersion, VariableFile};
 
 use crate::diagnostic::Diagnostic;

@@ -44,7 +44,7 @@ pub(super) fn reindent(code: &str, old_indent: &str, next_line: &str) -> String 
 }
 
 /// Returns the indexes of the tokens that start in a span.
-pub(super) fn tokens_in(tokens: &[Token], span: Span) -> Range<usize> {
+pub(crate) fn tokens_in(tokens: &[Token], span: Span) -> Range<usize> {
     let index_at = |offset| tokens.partition_point(|token| token.span.start < offset);
     index_at(span.start)..index_at(span.end)
 }

@@ -19,13 +19,13 @@ mod tests;
 
 pub(crate) use comments::{Replacement, keeping_comments};
 pub(crate) use json::removal as json_removal;
-pub(crate) use layout::{indent_at, line_break};
+pub(crate) use layout::{indent_at, line_break, tokens_in};
 
 use super::document::{Document, Node, ValueRef};
 use crate::diagnostic::edit::Edit;
 use crate::span::Span;
 use insertion::NativeInserter;
-use layout::{starts_line, tokens_in};
+use layout::starts_line;
 
 /// An attribute, a block, or an entry of an object that a fix changes.
 #[derive(Clone, Copy)]

@@ -2,7 +2,7 @@
 
 use super::keys::{compute_keys, match_entries, superseded_keys};
 use super::update::{BaselineChanges, checked_files, could_find, is_removed};
-use crate::db::parent;
+use crate::db::{ParsedFile, parent};
 use crate::project::Project;
 use crate::project::diagnostics::FixTexts;
 use crate::project::file::ProjectFile;
@@ -78,10 +78,18 @@ pub(super) fn prune(
 /// Checks whether a `file` may take part in one of the runs that an `entry` has recorded: it's in the directory of the
 /// run's root module or unit, or it has one of the run's calls.
 fn may_be_in_runs(file: &ProjectFile, entry: &BaselineKey, project: &Project) -> bool {
+    let files = project.workspace.files();
     let directory = parent(&file.key);
-    let repository = project.workspace.files().repository(directory);
-    let text = file.text().unwrap_or_default();
+    let repository = files.repository(directory);
 
+    let parsed = files.get::<ParsedFile>(&file.key);
+    let has_call = |name: &str| {
+        let mut calls =
+            parsed.document().into_iter().flat_map(|it| it.top_level().blocks("module", 1));
+        calls.any(|call| call.label().is_some_and(|label| label.text == name))
+    };
+
+    // A run is stored as `envs/prod: module.app["a"].module.disk`.
     entry.runs().any(|run| {
         let (environment, calls) = run.split_once(": module.").unwrap_or((run, ""));
 
@@ -89,8 +97,7 @@ fn may_be_in_runs(file: &ProjectFile, entry: &BaselineKey, project: &Project) ->
         let path = repository.join(environment.split(" (").next().unwrap_or_default());
         let is_in_root = path.ancestors().take(3).any(|ancestor| ancestor == directory);
         let mut names = calls.split(".module.").filter_map(|call| call.split('[').next());
-        is_in_root
-            || names.any(|name| !name.is_empty() && text.contains(&format!("module \"{name}\"")))
+        is_in_root || names.any(has_call)
     })
 }
 

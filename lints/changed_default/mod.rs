@@ -16,14 +16,13 @@ use crate::diagnostic::Diagnostic;
 use crate::diagnostic::facts::SilentChange;
 use crate::diagnostic::refusal::MigrationRefusal;
 use crate::languages::lint_files::migrations::{Migration, provider_migrations};
+use crate::languages::terraform::constructs::identifiers::plain_reference;
 use crate::languages::terraform::constructs::ignore_changes::may_cover;
 use crate::languages::terraform::model::Declaration;
-use crate::languages::terraform::model::SymbolKind;
 use crate::languages::terraform::origins::ValueOrigin;
 use crate::languages::terraform::pass::{ModuleContext, ModulePass};
 use crate::languages::terraform::providers::RootVersion;
-use crate::languages::terraform::upgrade::UpgradeRun;
-use crate::languages::terraform::upgrade::{crosses_major, roots_before, upgrades};
+use crate::languages::terraform::upgrade::{UpgradeRun, crosses_major, roots_before, upgrades};
 use crate::lint::declare_lint;
 use crate::migration::{MigrationMatch, migration_matches, setting_name};
 use crate::providers::ProviderUpgrade;
@@ -31,6 +30,7 @@ use crate::semantic::types::Type;
 use crate::span::Span;
 use crate::syntax::document::Node;
 use crate::text::PathText;
+use hcl_edit::expr::Expression;
 
 declare_lint! {
     name: "changed-default",
@@ -198,12 +198,14 @@ fn gets_null_from_call(argument: Node<'_>, context: &ModuleContext<'_>) -> bool 
         return false;
     };
 
-    let is_null_input =
-        |reference: &str| reference.strip_prefix("var.").is_some_and(|name| names.contains(name));
-    let local_value = |name| {
-        let local = context.module.find_by_names(SymbolKind::Local, &[name])?;
-        Some(context.sources().nodes(local).last()?.word())
-    };
-    let reference = argument.word();
-    is_null_input(reference.strip_prefix("local.").and_then(local_value).unwrap_or(reference))
+    // `sku = var.sku`, or `sku = local.sku` for a local value that only repeats the variable.
+    let passes_on_input = |value: &Expression| matches!(plain_reference(value).as_deref(), Some(["var", name]) if names.contains(*name));
+    let Some(tree) = argument.tree() else { return false };
+    let value = tree.expression();
+    match plain_reference(value).as_deref() {
+        Some(["local", name]) => {
+            context.sources().local_definition(name).is_some_and(|it| passes_on_input(&it))
+        }
+        _ => passes_on_input(value),
+    }
 }

@@ -1,12 +1,11 @@
 //! Catalog of lints. Each lint has a folder with its name next to this file, which `lints/README.md` describes.
 
-pub(crate) mod bool_comparison;
-pub(crate) mod redundant_call;
 pub(crate) mod split;
 
 // The macro below could declare these modules, but `cargo fmt` would not find them.
 pub(crate) mod accidental_definition;
 pub(crate) mod attribute_group;
+pub(crate) mod bool_comparison;
 pub(crate) mod byte_order_mark;
 pub(crate) mod changed_default;
 pub(crate) mod competing_resources;
@@ -102,6 +101,7 @@ pub(crate) mod pattern_mismatch;
 pub(crate) mod prefix_without_match;
 pub(crate) mod quoted_literal;
 pub(crate) mod quoted_reference;
+pub(crate) mod redundant_call;
 pub(crate) mod redundant_comparison;
 pub(crate) mod redundant_conditional;
 pub(crate) mod redundant_default;

@@ -4,7 +4,7 @@ pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
 use crate::span::Span;
 
-/// Reports a failure in an operand that `release` would skip, since the left one already has the `result`.
+/// Reports a failure in an operand that is evaluated for a `reason`, although the left one already has the `result`.
 pub(crate) fn unskipped_operand(span: Span, result: bool, reason: &str) -> Diagnostic {
     let (operator, conditional) =
         if result { ("||", "a ? true : b") } else { ("&&", "a ? b : false") };

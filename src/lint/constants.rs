@@ -74,8 +74,8 @@ pub(super) fn check(document: Document<'_>, has_schema: bool) -> Vec<Diagnostic>
     diagnostics
 }
 
-/// Checks whether a value is more than literals, references, and collections of them. Most values aren't, and parsing
-/// them would take longer than all other checks of the file.
+/// Checks whether a value is more than literals, references, and collections of them. Few values are, and parsing
+/// all of them would take longer than all other checks of the file.
 fn may_fail(text: &str, value: &[Token]) -> bool {
     use TokenKind as T;
 

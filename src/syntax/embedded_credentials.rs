@@ -206,11 +206,12 @@ fn word_value(
     surroundings: impl FnOnce() -> Surroundings,
 ) -> Option<Match<'_>> {
     static VALUE: LazyLock<Regex> = LazyLock::new(|| {
-        let until = |end: &str| format!(r"((?:{PLACEHOLDER}|[^{end}\n])*)");
+        // `\"a b\"`, `"a b"`, `'a b'`, and `ab`.
         let escaped = format!(r#"\\"((?:{PLACEHOLDER}|\\[^"]|[^"\\\n])*)"#);
         let double = format!(r#""((?:{PLACEHOLDER}|\\.|[^"\n])*)"#);
+        let single = format!(r#"'((?:{PLACEHOLDER}|[^'"\n])*)"#);
         let word = format!(r#"((?:{PLACEHOLDER}|\\[^nrt"]|[^\s"\\])+)"#);
-        let pattern = format!(r"(?-u)^[ \t]*(?:{escaped}|{double}|'{}|{word})", until("'\""));
+        let pattern = format!(r"(?-u)^[ \t]*(?:{escaped}|{double}|{single}|{word})");
         Regex::new(&pattern).expect("a valid pattern")
     });
     const REFERENCES: [&str; 7] = ["$(", "`", "data.", "each.", "local.", "module.", "var."];
@@ -247,8 +248,10 @@ fn word_value(
         return None;
     }
 
+    // Only the group of one form takes part in a match.
     let line = rest.lines().next()?;
-    let value = VALUE.captures(line.as_bytes())?.iter().skip(1).flatten().next()?;
+    let groups = VALUE.captures(line.as_bytes())?;
+    let value = groups.iter().skip(1).flatten().next()?;
     KEYWORDS.iter().all(|keyword| value.as_bytes() != keyword.as_bytes()).then_some(value)
 }
 

@@ -12,8 +12,7 @@ use crate::semantic::types::{
 };
 use crate::span::Span;
 use crate::suggest::did_you_mean;
-use hcl_edit::expr::Expression;
-use hcl_edit::expr::FuncCall;
+use hcl_edit::expr::{Expression, FuncCall};
 use std::rc::Rc;
 
 /// The scope of the value of an attribute.

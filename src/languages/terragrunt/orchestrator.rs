@@ -7,12 +7,10 @@ use super::model::unit::{find_unit_file, mentions_directory};
 use super::planning::is_planned_in;
 use super::unit_values::unit_values;
 use super::{STACK_FILE, Terragrunt, TerragruntUnit, UnitIndex, module_rename};
-use crate::db::ParsedFile;
-use crate::db::{Files, parent};
+use crate::db::{Files, ParsedFile, parent};
 use crate::diagnostic::omission::UnknownUnitInputs;
 use crate::languages::interface::symbols::SymbolRename;
-use crate::languages::terraform::deployment::UnitModule;
-use crate::languages::terraform::deployment::{Deployment, Orchestrator, UnitValues};
+use crate::languages::terraform::deployment::{Deployment, Orchestrator, UnitModule, UnitValues};
 use crate::languages::terraform::editor::{RenameVerdict, UseSearch};
 use crate::languages::terraform::evaluation::EvaluationPurpose;
 use crate::source::file_types::UNIT_FILE;
@@ -32,13 +30,10 @@ impl Orchestrator for Terragrunt {
         let unit_file = unit.configs.first()?;
         let span = match &unit.source_location {
             Some((file, span)) if file == unit_file => *span,
-            _ => files
-                .get::<ParsedFile>(unit_file)
-                .document()?
-                .top_level()
-                .iter()
-                .next()?
-                .name_span(),
+            _ => {
+                let file = files.get::<ParsedFile>(unit_file);
+                file.document()?.top_level().iter().next()?.name_span()
+            }
         };
         Some(UnitModule { location, source, span })
     }

@@ -22,7 +22,8 @@ pub(super) fn doubt_about_attribute(
     contents: &BodyContents<'_, '_>,
 ) -> Option<UnsafeReason> {
     let name = || new.name.to_string();
-    let [old_type, new_type] = [old, new].map(|it| it.rules.as_ref().map(|rules| &rules.of));
+    let old_type = old.rules.as_ref().map(|rules| &rules.of);
+    let new_type = new.rules.as_ref().map(|rules| &rules.of);
     if old_type != new_type {
         return Some(UnsafeReason::OtherType { name: name() });
     }
@@ -30,6 +31,7 @@ pub(super) fn doubt_about_attribute(
         return Some(UnsafeReason::NotSensitive { name: name() });
     }
 
+    // Two attributes with one replacement would end up as duplicates.
     let is_rival = |other: &&Attribute| {
         other.name != old.name
             && mentioned_attribute(other, contents.declared).is_some_and(|it| ptr::eq(it, new))
@@ -97,9 +99,10 @@ fn exposes_secret(old: BodyId, new: BodyId, schema: &Schema) -> bool {
         }
 
         pending.extend(old_body.variants.iter().map(|variant| (variant.body, new)));
-        pending.extend(old_body.blocks().map(|block| {
-            (block.body, new_body.and_then(|body| body.block(&block.block_type)).map(|it| it.body))
-        }));
+        for old_block in old_body.blocks() {
+            let new_block = new_body.and_then(|body| body.block(&old_block.block_type));
+            pending.push((old_block.body, new_block.map(|block| block.body)));
+        }
     }
     false
 }

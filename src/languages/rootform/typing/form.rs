@@ -124,8 +124,9 @@ impl<'a> Report<'a> {
 
         // In JSON, the quotes are escaped.
         let source = self.source(span);
-        let key = strip_around(source, "[\"", "\"]")
-            .or_else(|| strip_around(source, "[\\\"", "\\\"]"))?;
+        let key = source
+            .strip_circumfix("[\"", "\"]")
+            .or_else(|| source.strip_circumfix("[\\\"", "\\\"]"))?;
         if attribute_fault(key).is_some() {
             return None;
         }
@@ -150,8 +151,4 @@ impl StringIndex<'_> {
         let attribute = format!(".{}", self.key);
         Fix::risky(format!("write `{attribute}`"), [Edit::replace(self.span, attribute)])
     }
-}
-
-fn strip_around<'t>(text: &'t str, prefix: &str, suffix: &str) -> Option<&'t str> {
-    text.strip_circumfix(prefix, suffix)
 }

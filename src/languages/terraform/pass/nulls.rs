@@ -96,10 +96,11 @@ impl ModuleAnalysis<'_> {
 
         let Some((attribute, path)) = attributes.split_last() else {
             let variable = self.module.find_by_names(SymbolKind::Variable, &[name])?;
-            return Some(
-                infer_constant(self.sources.argument(variable, "default")?).value.is_null(),
-            );
+            let default = self.sources.argument(variable, "default")?;
+            return Some(infer_constant(default).value.is_null());
         };
+
+        // `var.disk.size`, with `size = optional(number)` in the type.
         let constraint = self.typing().interface.variable_type(name)?;
         let object = path.iter().try_fold(constraint, |object, name| object.field(name))?;
         let field = object.fields()?.iter().find(|field| field.name == *attribute)?;

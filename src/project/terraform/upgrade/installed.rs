@@ -126,12 +126,12 @@ impl<'m> InstalledModule<'m> {
             let module = files.get::<Module>(&directory);
             for call in module.symbols(SymbolKind::Module) {
                 if let Err(reason) = module.call_directory(call, files) {
-                    let names = address.iter().map(String::as_str).chain([&*call.symbol.address]);
-                    omissions.add(
-                        OmissionKind::ModuleCall,
-                        reason,
-                        [Vec::from_iter(names).join(".")],
-                    );
+                    let nested = &call.symbol.address;
+                    let name = match &address {
+                        Some(address) => format!("{address}.{nested}"),
+                        None => nested.to_string(),
+                    };
+                    omissions.add(OmissionKind::ModuleCall, reason, [name]);
                 }
             }
         }
@@ -141,23 +141,26 @@ impl<'m> InstalledModule<'m> {
     /// Returns its directory, with the nullable variables that the call may set to `null`.
     pub(super) fn null_inputs(&self, files: Files<'_>) -> Option<(PathBuf, HashSet<String>)> {
         let module = files.get::<Module>(&self.directory);
-        let (sources, own_sources) =
-            (ModuleSources::new(self.caller, files), ModuleSources::new(&module, files));
+        let module_sources = ModuleSources::new(&module, files);
+        let caller_sources = ModuleSources::new(self.caller, files);
 
         let is_nullable = |name: &str| {
-            let variable = module.find_by_names(SymbolKind::Variable, &[name]);
-            variable.is_some_and(|it| {
-                own_sources.argument(it, "nullable").and_then(constant_bool) != Some(false)
-            })
+            let Some(variable) = module.find_by_names(SymbolKind::Variable, &[name]) else {
+                return false;
+            };
+            module_sources.argument(variable, "nullable").and_then(constant_bool) != Some(false)
         };
-        let may_be_null = |argument: &Node<'_>| {
-            origins(*argument, &sources, files)
-                .iter()
-                .any(|origin| matches!(origin, ValueOrigin::Null))
+        let may_be_null = |argument: Node<'_>| {
+            let origins = origins(argument, &caller_sources, files);
+            origins.iter().any(|origin| matches!(origin, ValueOrigin::Null))
         };
-        let arguments = sources.items(self.call?).into_iter().filter(|it| is_nullable(&it.name()));
-        let names: HashSet<_> =
-            arguments.filter(may_be_null).map(|it| it.name().into_owned()).collect();
+
+        let mut names = HashSet::default();
+        for argument in caller_sources.items(self.call?) {
+            if is_nullable(&argument.name()) && may_be_null(argument) {
+                names.insert(argument.name().into_owned());
+            }
+        }
         (!names.is_empty()).then(|| (self.directory.clone(), names))
     }
 

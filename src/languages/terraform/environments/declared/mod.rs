@@ -14,8 +14,7 @@ pub(crate) use users::{find_all_file_users, find_file_users};
 
 use crate::db::Files;
 use crate::languages::terraform::deployment::{DeclaredEnvironment, ValueSource};
-use crate::languages::terraform::model::FlagInputs;
-use crate::languages::terraform::model::Module;
+use crate::languages::terraform::model::{FlagInputs, Module};
 use crate::languages::terraform::purpose::may_be_root;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;

@@ -52,15 +52,16 @@ pub(super) fn min_size<'a>(
     for _ in 0..MAX_LOCALS {
         let tree = attribute.tree()?;
         let expression = without_marking(tree.expression());
-        let Some(["local", name]) =
-            plain_reference(expression).as_deref().and_then(<[_]>::as_array).copied()
-        else {
+        let names = plain_reference(expression).unwrap_or_default();
+        let ["local", name] = names[..] else {
             return decoded_size(expression, &tree, attribute.file, instance, context);
         };
 
         let local = context.module.find_by_names(SymbolKind::Local, &[name])?;
-        attribute =
-            context.sources().nodes(local).last().filter(|_| context.module.is_reliable(local))?;
+        if !context.module.is_reliable(local) {
+            return None;
+        }
+        attribute = context.sources().nodes(local).last()?;
         instance = context.single_instance_in(local, instance.id.scenario);
     }
     None
@@ -108,5 +109,6 @@ fn file_size(path: &Type, context: &ModuleContext<'_>) -> Option<usize> {
         // Any other path starts in the directory of the root module.
         None => path.as_str().filter(|_| !has_callers(directory, files))?,
     };
-    usize::try_from(files.size(&files.file(directory, relative)?)?).ok()
+    let file = files.file(directory, relative)?;
+    usize::try_from(files.size(&file)?).ok()
 }

@@ -21,8 +21,10 @@ const EXCEPTIONS: &[(Difference, &[&str])] = &[
     (
         Difference::Wording,
         &[
+            "bool-comparison",
             "constant-condition",
             "constant-conditional",
+            "deprecated-block",
             "empty-collection-comparison",
             "invalid-address",
             "invalid-call",
@@ -47,7 +49,13 @@ const EXCEPTIONS: &[(Difference, &[&str])] = &[
     // The messages name the same things in another order or in other words, like those of a validation's author.
     (
         Difference::Wording,
-        &["failed-validation", "mixed-line-endings", "reference-cycle", "unsupported-feature"],
+        &[
+            "failed-validation",
+            "mixed-line-endings",
+            "reference-cycle",
+            "too-few-blocks",
+            "unsupported-feature",
+        ],
     ),
     // The names only explain why the underlined code is wrong, or what would replace it.
     (

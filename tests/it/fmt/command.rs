@@ -355,6 +355,8 @@ fn a_terminal_names_one_file_that_lacks_the_canonical_form() {
     assert!(shown.contains("`--canonical` would also simplify or reorder `a.tf`"), "{shown}");
     assert!(!shown.contains("b.tf"), "{shown}");
 
+    // `--check` prints nothing unless a file is unformatted.
+    dir.write("c.tf", "locals {\nc=1\n}\n");
     for args in ["fmt --check", "fmt --config fmt.canonical=false"] {
         assert!(!dir.on_terminal(args).contains("--canonical"), "{args}");
     }

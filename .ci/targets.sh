@@ -18,9 +18,14 @@ use_rust_for() {
   local packages=(rust "${@/#/rust-std-}") prefix=$PWD/target/rust-for-$1
   micromamba create --yes --quiet --channel conda-forge --prefix "$prefix" "${packages[@]/%/=$release}"
 
-  # Only our own crate gets the features, because a dependency without `std` rejects those of `std`.
+  # Only our own crate gets the features, because a dependency without `std` rejects those of `std`. This can't be a
+  # RUSTC_WORKSPACE_WRAPPER, which clippy replaces with its own.
   local wrapper=$prefix/bin/with-features
-  printf '%s\n' '#!/bin/sh' "exec \"\$@\" '-Zcrate-attr=feature($features)' -Aunused-features" > "$wrapper"
+  cat > "$wrapper" << END
+#!/bin/sh
+[ -z "\$CARGO_PRIMARY_PACKAGE" ] || set -- "\$@" '-Zcrate-attr=feature($features)' -Aunused-features
+exec "\$@"
+END
   chmod +x "$wrapper"
-  export PATH=$prefix/bin:$PATH RUSTC_BOOTSTRAP=1 RUSTC_WORKSPACE_WRAPPER=$wrapper
+  export PATH=$prefix/bin:$PATH RUSTC_BOOTSTRAP=1 RUSTC_WRAPPER=$wrapper
 }

@@ -63,12 +63,17 @@ visit("fix all changes every file, and applies unsafe fixes only on request", li
   await button(page, "Fix all").click();
   await expectStatus(page, "1 error, 0 warnings");
   await button(page, "Fix all").click();
-  await expectMessage(page, "There are no safe fixes.");
+  await expectMessage(page, "There are no safe fixes. To apply the others, check “with unsafe fixes”.");
   await page.getByLabel("with unsafe fixes").check();
   await button(page, "Fix all").click();
   await expectStatus(page, "no problems found");
   await page.keyboard.press("Control+z");
   assert.match(await shownText(page), /var.nmae/);
+});
+
+visit("fix all doesn't point to the checkbox if there's no unsafe fix either", linkTo([{ name: "a.hcl", text: "a = 1\n" }]), async (page) => {
+  await button(page, "Fix all").click();
+  await expectMessage(page, /^There are no fixes.$/);
 });
 
 visit("a link carries the files, and only after the `#`", PAGE, async (page) => {
@@ -568,6 +573,135 @@ visit("an action that cannot be undone says so, and spares the edit before it", 
   assert.equal(await textOf(page, "main.tf"), "a = 1\n# kept");
 });
 
+async function press(page, ...keys) {
+  for (const key of keys) await page.keyboard.press(key);
+}
+
+visit("Redo brings back what was typed after an undone action, and not the action", withMain("a=1\n"), async (page) => {
+  await button(page, "Format").click();
+  await expectLine(page, "a = 1");
+  await press(page, "Control+z", "Control+End");
+  await page.keyboard.insertText("# notes");
+  await press(page, "Control+z", "Control+y", "Control+y");
+  assert.equal(await shownText(page), "a=1\n# notes");
+});
+
+visit("Redo in one file keeps the history of what was typed in another", linkTo(UNFORMATTED), async (page) => {
+  await button(page, "Format").click();
+  await expectMessage(page, "Also changed");
+  await press(page, "Control+z");
+  await page.getByRole("tab", { name: "b.hcl" }).click();
+  await press(page, "Control+End");
+  await page.keyboard.insertText("# notes");
+  await press(page, "Control+z");
+
+  await page.getByRole("tab", { name: "a.hcl" }).click();
+  await press(page, "Control+y");
+  await page.getByRole("tab", { name: "b.hcl" }).click();
+  await press(page, "Control+y");
+  assert.equal(await shownText(page), "b=1\n# notes");
+});
+
+visit("edits and actions are redone in their order", withMain(""), async (page) => {
+  await editor(page).focus();
+  await page.keyboard.insertText("a=1\n");
+  await button(page, "Format").click();
+  await expectLine(page, "a = 1");
+  await page.keyboard.insertText("# notes");
+  await press(page, "Control+z", "Control+z", "Control+z");
+  assert.equal(await shownText(page), "");
+
+  for (const text of ["a=1\n", "a = 1\n", "a = 1\n# notes"]) {
+    await press(page, "Control+y");
+    assert.equal(await shownText(page), text);
+  }
+});
+
+/** Returns a file of 300 lines between two others. */
+const longFile = (first, line, last, lineBreak = "\n") => {
+  const lines = Array.from({ length: 300 }, (_, index) => line(100 + index));
+  return [first, ...lines, last, ""].join(lineBreak);
+};
+const tidyLine = (number) => `k${number} = 1`;
+const CONSTANT = 'true ? "x" : "y"';
+
+for (const [subject, name, text] of [
+  ["changes in the first and last lines", "Format", longFile("a=[\n\n1]\n", tidyLine, "\nz=1")],
+  ["changes in every line", "Format", longFile("b {\nc {}", (number) => `k${number}=1`, "}")],
+  ["changes in a file with CRLF", "Format", longFile("a=1\r\n", tidyLine, "\r\nz=1", "\r\n")],
+  ["fixes in the first and last lines", "Fix all", longFile(`a = (\n  true\n  ? "x"\n  : "y"\n)\n`, tidyLine, `\nz = ${CONSTANT}`)],
+]) {
+  visit(`${name} and its undoing keep the cursor and the view, with ${subject}`, linkTo([{ name: "a.hcl", text }]), async (page) => {
+    const line = page.locator(".cm-line", { hasText: "k250" });
+    const top = async () => {
+      await page.evaluate("new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve)))");
+      return (await line.boundingBox()).y - (await page.locator(".cm-scroller").boundingBox()).y;
+    };
+    await expectStatus(page, "Checked 1 file");
+    await page.locator(".cm-scroller").evaluate((scroller) => scroller.scrollTo(0, scroller.scrollHeight / 2 - 100));
+    await line.click();
+    const before = await top();
+    const expectSameView = async () => {
+      const distance = (await top()) - before;
+      assert.ok(Math.abs(distance) <= 1, `the line moved by ${distance} pixels`);
+    };
+
+    await button(page, name).click();
+    await page.waitForURL(/draft=/);
+    await expectStatus(page, "Checked 1 file");
+    await expectSameView();
+    await page.keyboard.insertText("0");
+    assert.match(await line.textContent(), /k250 = 10$/);
+
+    await press(page, "Control+z", "Control+z");
+    await expectSameView();
+    await page.keyboard.insertText("5");
+    assert.match(await line.textContent(), /k250 ?= ?15$/);
+  });
+}
+
+for (const name of ["Format", "Fix all", "Fix: "]) {
+  const text = `a = ${CONSTANT}\n`;
+  visit(`a second Enter on “${name}” types nothing, and Ctrl+Z works`, linkTo([{ name: "a.hcl", text }]), async (page) => {
+    await expectStatus(page, "1 warning");
+    await button(page, name).focus();
+    await press(page, "Enter", "Enter");
+    await expectStatus(page, "no problems found");
+    await press(page, "Enter");
+    assert.equal(await shownText(page), 'a = "x"\n');
+    await press(page, "Control+z");
+    assert.equal(await shownText(page), text);
+  });
+}
+
+for (const count of [1, 2]) {
+  const text = ["a", "b"].slice(0, count).map((name) => `${name} = ${CONSTANT}\n`).join("");
+  visit(`Ctrl+Z works after a double click on one of ${count} fixes`, linkTo([{ name: "a.hcl", text }]), async (page) => {
+    await button(page, "Fix: ").first().click();
+    await expectStatus(page, count === 1 ? "no problems found" : "1 warning");
+    await page.mouse.down({ clickCount: 2 });
+    await page.mouse.up({ clickCount: 2 });
+    await press(page, "Control+z");
+    assert.equal(await shownText(page), text);
+  });
+}
+
+for (const name of ["New file", "Rename"]) {
+  visit(`a double click on ${name} leaves the focus in the name field`, withMain(""), async (page) => {
+    await button(page, name).dblclick();
+    await page.keyboard.type("b.hcl\n");
+    assert.equal((await tabNames(page)).at(-1), "b.hcl");
+  });
+}
+
+visit("a double click in the editor still selects a word", withMain("# word\n"), async (page) => {
+  await button(page, "Format").click();
+  await expectMessage(page, "nothing to format");
+  await editor(page).getByText("# word").dblclick({ position: { x: 30, y: 5 } });
+  await page.keyboard.type("text");
+  assert.match(await shownText(page), /^# text/);
+});
+
 visit("Ctrl+Z works right after a file was deleted", linkTo(UNFORMATTED), async (page) => {
   await button(page, "Format").click();
   await expectMessage(page, "Also changed");
@@ -698,28 +832,25 @@ visit("the keyboard reaches the tabs, the files and the fixes", linkTo([
   { name: "main.tf", text: "" },
   { name: "b.tf", text: 'output "b" {\n  value = "${path.root}"\n}\n' },
 ]), async (page) => {
-  const press = async (...keys) => {
-    for (const key of keys) await page.keyboard.press(key);
-  };
   await expectStatus(page, "1 warning");
   await button(page, "Copy link").focus();
-  await press("Tab", "ArrowRight");
+  await press(page, "Tab", "ArrowRight");
   assert.match(await shownText(page), /output "b"/);
 
-  await press("Tab", "Tab", "Enter");
+  await press(page, "Tab", "Tab", "Enter");
   await page.keyboard.type("b.tf\n");
   assert.ok(await page.getByRole("dialog").isVisible());
-  await press("Home");
+  await press(page, "Home");
   await page.keyboard.type("sub/\n");
   await expectStatus(page, "Checked 3 files");
-  await press("Tab", "Tab", "Enter", "Control+a");
+  await press(page, "Tab", "Tab", "Enter", "Control+a");
   await page.keyboard.type("c.tf\n");
   assert.deepEqual(await tabNames(page), ["main.tf", "b.tf", "c.tf"]);
   page.once("dialog", (dialog) => dialog.accept());
-  await press("Tab", "Tab", "Tab", "Enter");
+  await press(page, "Tab", "Tab", "Tab", "Enter");
   await expectStatus(page, "Checked 2 files");
 
-  await press(...Array(6).fill("Tab"), "Enter");
+  await press(page, ...Array(6).fill("Tab"), "Enter");
   await expectStatus(page, "no problems found");
   assert.match(await shownText(page), /value = path.root/);
 });

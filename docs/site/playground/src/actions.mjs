@@ -39,6 +39,11 @@ export class ActionHistory {
    */
   record(before, files) {
     this.#steps.undo.push({ from: statesOf(files), to: before });
+    this.clearRedo();
+  }
+
+  /** Forgets the undone actions. Redoing one replaces a file's whole state, which would drop any edit since. */
+  clearRedo() {
     this.#steps.redo = [];
   }
 

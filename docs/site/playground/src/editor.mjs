@@ -2,17 +2,18 @@
 
 /** @import { File } from "./protocol.mjs" */
 /** @import { Diagnostic } from "@codemirror/lint" */
-/** @import { StateEffect, Text } from "@codemirror/state" */
+/** @import { ChangeSet, StateEffect, Transaction } from "@codemirror/state" */
 import { defaultKeymap, history, historyKeymap, insertNewline, isolateHistory, redo, undo } from "@codemirror/commands";
 import { json } from "@codemirror/lang-json";
 import { StreamLanguage, bracketMatching, syntaxHighlighting } from "@codemirror/language";
 import { toml } from "@codemirror/legacy-modes/mode/toml";
 import { nextDiagnostic, previousDiagnostic, setDiagnostics } from "@codemirror/lint";
 import { Compartment, EditorState } from "@codemirror/state";
-import { EditorView, highlightSpecialChars, keymap, lineNumbers } from "@codemirror/view";
+import { EditorView, highlightSpecialChars, keymap, lineNumbers, runScopeHandlers } from "@codemirror/view";
 import { classHighlighter } from "@lezer/highlight";
 import { hcl } from "codemirror-lang-hcl";
 import { ActionHistory, statesOf } from "./actions.mjs";
+import { difference } from "./difference.mjs";
 
 // Nothing closes brackets or indents lines, so the text is exactly what was typed. Tab is not bound, so that it leaves
 // the editor.
@@ -29,6 +30,12 @@ const EXTENSIONS = [
   ]),
   EditorView.clipboardInputFilter.of((text, state) => text.replace(/\r?\n/g, state.lineBreak)),
 ];
+
+/** The scope of the keys for Undo and Redo, which also work while a control outside the editor has the focus. */
+const CONTROLS = "controls";
+
+/** @param {Transaction} transaction */
+const isEdit = (transaction) => transaction.docChanged && !["undo", "redo"].some((event) => transaction.isUserEvent(event));
 
 /** @param {string} name */
 function language(name) {
@@ -48,8 +55,10 @@ const BY_NAME = new Compartment();
 /** @param {string} name */
 const extensionsFor = (name) => [language(name), EditorView.contentAttributes.of({ "aria-label": `Text of ${name}` })];
 
+/** @typedef {{name: string, state: EditorState, scroll?: StateEffect<unknown>}} OpenFile */
+
 export class Editor {
-  /** @type {{name: string, state: EditorState, scroll?: StateEffect<unknown>}[]} */
+  /** @type {OpenFile[]} */
   #files = [];
   #shown = 0;
   #view;
@@ -57,8 +66,9 @@ export class Editor {
   #onRestore;
   #actions = new ActionHistory();
   #historyKeys = keymap.of(historyKeymap.map((binding) => {
-    if (binding.run === undo) return { ...binding, run: () => this.#travel("undo") || undo(this.#view) };
-    if (binding.run === redo) return { ...binding, run: () => this.#travel("redo") || redo(this.#view) };
+    const scope = `editor ${CONTROLS}`;
+    if (binding.run === undo) return { ...binding, scope, run: () => this.#travel("undo") || undo(this.#view) };
+    if (binding.run === redo) return { ...binding, scope, run: () => this.#travel("redo") || redo(this.#view) };
     return binding;
   }));
 
@@ -76,6 +86,7 @@ export class Editor {
       dispatchTransactions: (transactions, view) => {
         view.update(transactions);
         this.#files[this.#shown].state = view.state;
+        if (transactions.some(isEdit)) this.#actions.clearRedo();
         if (transactions.some(({ docChanged }) => docChanged)) onChange();
       },
     });
@@ -131,8 +142,25 @@ export class Editor {
     else this.#view.scrollDOM.scrollTo(0, 0);
   }
 
+  /**
+   * Takes the focus after a mouse click on a control, so that typing continues at the cursor. With a keyboard, a second
+   * Enter would edit the text, and after a touch, the focus would open the on-screen keyboard.
+   * @param {PointerEvent} click
+   */
+  focusAfter({ pointerType }) {
+    if (pointerType === "mouse") this.focus();
+  }
+
   focus() {
     this.#view.focus();
+  }
+
+  /**
+   * Undoes or redoes a change if the key for that was pressed on a control outside the editor.
+   * @param {KeyboardEvent} event
+   */
+  handleHistoryKey(event) {
+    if (runScopeHandlers(this.#view, event, CONTROLS)) event.preventDefault();
   }
 
   /** @param {string} name */
@@ -173,40 +201,62 @@ export class Editor {
    * @param {"undo" | "redo"} direction
    */
   #travel(direction) {
+    const before = statesOf(this.#files);
     const outcome = this.#actions.travel(direction, this.#files[this.#shown], this.#files);
     if (!outcome) return false;
 
     const { restored, edited } = outcome;
     for (const file of restored) {
-      // The file may have been renamed since, and its scroll position refers to the other text.
+      // The file may have been renamed since.
       file.state = file.state.update({ effects: BY_NAME.reconfigure(extensionsFor(file.name)) }).state;
-      file.scroll = undefined;
+      this.#keepPlace(file, before.get(file) ?? file.state);
     }
-    if (restored.includes(this.#files[this.#shown])) this.#view.setState(this.#files[this.#shown].state);
     this.#onChange();
     this.#onRestore(direction, restored.map(({ name }) => name), edited.map(({ name }) => name));
     return true;
   }
 
   /**
-   * Changes the text of a file in one step of its history. The cursor stays if it is outside of the change.
+   * Changes the text of a file in one step of its history. The cursor and the view stay with the text around them.
    * @param {File} changed
    */
   #setText({ name, text }) {
-    const index = this.names.indexOf(name);
-    const file = this.#files[index];
-    if (file.state.lineBreak === "\r\n" && lineBreakOf(text) === "\n") {
+    const file = this.#files[this.names.indexOf(name)];
+    const before = file.state;
+    if (before.lineBreak === "\r\n" && lineBreakOf(text) === "\n") {
       // A state cannot change its line break.
       file.state = this.#newState({ name, text });
+      this.#keepPlace(file, before);
     } else {
-      const changes = difference(file.state.doc, file.state.toText(text));
-      const change = file.state.update({ changes, annotations: isolateHistory.of("full") });
-      if (index === this.#shown) return this.#view.dispatch(change);
-      file.state = change.state;
-      file.scroll = file.scroll?.map(change.changes);
+      const changes = difference(before.doc, before.toText(text));
+      const change = { changes, annotations: isolateHistory.of("full") };
+      this.#mapScroll(file, changes);
+      if (file === this.#files[this.#shown]) return this.#view.dispatch({ ...change, effects: file.scroll });
+      file.state = before.update(change).state;
     }
-    if (index === this.#shown) this.#showAt(index);
     this.#onChange();
+  }
+
+  /**
+   * Carries the cursor and the view over to a file's new state, which isn't the result of a transaction.
+   * @param {OpenFile} file
+   * @param {EditorState} before
+   */
+  #keepPlace(file, before) {
+    const changes = difference(before.doc, file.state.doc);
+    file.state = file.state.update({ selection: before.selection.map(changes) }).state;
+    this.#mapScroll(file, changes);
+    if (file === this.#files[this.#shown]) this.#showAt(this.#shown);
+  }
+
+  /**
+   * Stores the scroll position that shows the same text after the changes.
+   * @param {OpenFile} file
+   * @param {ChangeSet} changes
+   */
+  #mapScroll(file, changes) {
+    const scroll = file === this.#files[this.#shown] ? this.#view.scrollSnapshot() : file.scroll;
+    file.scroll = scroll?.map(changes);
   }
 
   /** @param {Diagnostic[]} diagnostics Those of the shown file, with offsets in its text. */
@@ -220,7 +270,6 @@ export class Editor {
   /** @param {number} offset */
   moveCursor(offset) {
     this.#view.dispatch({ selection: { anchor: this.#position(offset) }, scrollIntoView: true });
-    this.#view.focus();
   }
 
   /**
@@ -232,20 +281,4 @@ export class Editor {
     const position = state.lineBreak === "\n" ? offset : state.toText(state.sliceDoc().slice(0, offset)).length;
     return Math.min(position, state.doc.length);
   }
-}
-
-/**
- * Returns the change between the common start and the common end of two documents.
- * @param {Text} oldDocument
- * @param {Text} newDocument
- */
-function difference(oldDocument, newDocument) {
-  const before = oldDocument.toString();
-  const after = newDocument.toString();
-  const shorter = Math.min(before.length, after.length);
-  let start = 0;
-  while (start < shorter && before[start] === after[start]) start += 1;
-  let end = 0;
-  while (start + end < shorter && before.at(-1 - end) === after.at(-1 - end)) end += 1;
-  return { from: start, to: before.length - end, insert: newDocument.slice(start, after.length - end) };
 }

@@ -4,6 +4,7 @@
 /** @import { Handlers } from "./results.mjs" */
 import { Client } from "./client.mjs";
 import { element, part, withCode } from "./dom.mjs";
+import { ignoreRepeatedClicks } from "./double-clicks.mjs";
 import { draftKeys, loadShownFile, storeShownFile } from "./drafts.mjs";
 import { Editor } from "./editor.mjs";
 import {
@@ -37,27 +38,37 @@ let lastCheck;
  * @type {Promise<void> | undefined}
  */
 let checking;
+/** The actions of the toolbar that are running. Each waits for the last, whose result it would mistake for an edit. */
+let toolbarActions = Promise.resolve();
 /** The example that was opened last, which the editor shows until it's edited. */
 let example = "";
 
 /** @type {Handlers} */
 const handlers = {
-  goTo({ file, from }) {
-    if (!editor.names.includes(file)) return;
-    show(file);
-    editor.moveCursor(from);
+  goTo(problem) {
+    reveal(problem);
+    editor.focus();
   },
-  async fix(clicked) {
+  async fix(clicked, click) {
     const shown = lastCheck?.answer.problems ?? [];
     await checking;
 
     const problems = currentAnswer()?.problems ?? [];
     const index = findAgain(clicked, shown, problems);
     if (index < 0) return tell("This problem has changed in the meantime.");
-    handlers.goTo(problems[index]);
-    apply({ kind: "fix", problem: index }, "This fix changes nothing.");
+    reveal(problems[index]);
+    if (click) editor.focusAfter(click);
+    else editor.focus();
+    apply({ kind: "fix", problem: index });
   },
 };
+
+/** @param {Problem} problem */
+function reveal({ file, from }) {
+  if (!editor.names.includes(file)) return;
+  show(file);
+  editor.moveCursor(from);
+}
 
 /**
  * Returns the index that a problem from the list `before` has in the list `after`, or -1 if that's unclear.
@@ -171,11 +182,8 @@ async function checkUntilCurrent() {
   render();
 }
 
-/**
- * @param {Action} action
- * @param {string} ifUnchanged The message if the action changes nothing.
- */
-async function apply(action, ifUnchanged) {
+/** @param {Action} action */
+async function apply(action) {
   const before = revision;
   const answer = await ask(action);
   if (!answer) return;
@@ -185,7 +193,19 @@ async function apply(action, ifUnchanged) {
   const sentences = describe(action, answer);
   if (answer.sources.length === 0) tell("No file could be checked.");
   else if (sentences.length > 0) tell(sentences.join(" "));
-  else if (answer.changes.length === 0) tell(ifUnchanged);
+  else if (answer.changes.length === 0) tell(whyUnchanged(action, answer));
+}
+
+/**
+ * Returns the message for an action that changed nothing.
+ * @param {Action} action
+ * @param {Answer} answer
+ */
+function whyUnchanged(action, { problems }) {
+  if (action.kind === "format") return "There is nothing to format.";
+  if (action.kind !== "fix-all") return "This fix changes nothing.";
+  if (action.isUnsafe || !problems.some(({ fix }) => fix?.isUnsafe)) return "There are no fixes.";
+  return "There are no safe fixes. To apply the others, check “with unsafe fixes”.";
 }
 
 /**
@@ -206,15 +226,20 @@ function describe(action, { changes, summary, sources }) {
 }
 
 /**
- * @param {MouseEvent} click
+ * @param {PointerEvent} click
  * @param {Action} action
- * @param {string} ifUnchanged
  */
-function applyFromToolbar({ detail: clicks }, action, ifUnchanged) {
-  // Ctrl+Z only works in the editor.
-  editor.focus();
-  // The second click of a double click would mistake the result of the first for an edit.
-  if (clicks <= 1) apply(action, ifUnchanged);
+function applyFromToolbar(click, action) {
+  editor.focusAfter(click);
+  toolbarActions = toolbarActions.then(() => apply(action));
+}
+
+/** @param {KeyboardEvent} event */
+function onKey(event) {
+  // mdBook uses letters and arrows as shortcuts.
+  event.stopPropagation();
+  // The editor and the field for a file's name undo their own changes.
+  if (event.target instanceof Element && !event.target.closest(".cm-content, dialog")) editor.handleHistoryKey(event);
 }
 
 /**
@@ -274,16 +299,13 @@ removeDraftButton.onclick = () => {
   removeDraft();
   open();
 };
-part("format", HTMLButtonElement).onclick = (click) => {
-  applyFromToolbar(click, { kind: "format" }, "There is nothing to format.");
-};
+part("format", HTMLButtonElement).onclick = (click) => applyFromToolbar(click, { kind: "format" });
 part("fix-all", HTMLButtonElement).onclick = (click) => {
-  const isUnsafe = part("unsafe", HTMLInputElement).checked;
-  applyFromToolbar(click, { kind: "fix-all", isUnsafe }, `There are no ${isUnsafe ? "" : "safe "}fixes.`);
+  applyFromToolbar(click, { kind: "fix-all", isUnsafe: part("unsafe", HTMLInputElement).checked });
 };
 part("share", HTMLButtonElement).onclick = copyLink;
-// mdBook uses letters and arrows as shortcuts.
-root.addEventListener("keydown", (event) => event.stopPropagation());
+root.addEventListener("keydown", onKey);
+ignoreRepeatedClicks(root);
 addEventListener("popstate", followHistory);
 // The browser may restore the page from memory after a later visit has edited its draft or added one.
 addEventListener("pageshow", ({ persisted }) => persisted && followHistory());

@@ -13,7 +13,7 @@ const NAME_ADVICE = "`rf` chooses files by name, like `main.tf` or `app.hcl`, an
 /**
  * @typedef {object} Handlers
  * @property {(problem: Problem) => void} goTo
- * @property {(problem: Problem) => void} fix
+ * @property {(problem: Problem, click?: PointerEvent) => void} fix The click is missing for a tooltip in the editor.
  */
 
 /** @param {NonNullable<Problem["fix"]>} fix */
@@ -58,7 +58,11 @@ export function showProblems({ problems, sources, omissions }, handlers) {
   if (sources.length === 0 && notes.length === 0) notes.push(NAME_ADVICE);
   if (problems.length > items.length) notes.unshift(`Only the first ${items.length} problems are listed.`);
   const noteItems = notes.map((note) => element("li", { className: "note" }, ...withCode(note)));
-  part("problems", HTMLElement).replaceChildren(...items, ...noteItems);
+
+  // The focus would be lost with the button that has it.
+  const list = part("problems", HTMLElement);
+  if (list.contains(document.activeElement)) list.focus({ preventScroll: true });
+  list.replaceChildren(...items, ...noteItems);
 }
 
 /**
@@ -89,11 +93,7 @@ function problemItem(problem, handlers) {
   const item = element("li", { className: `level-${level}` }, heading, element("p", {}, ...withCode(message)));
   if (help) item.append(element("p", { className: "note" }, ...withCode(`help: ${help}`)));
   if (fix) {
-    // By the second click of a double click, the next problem's button has moved under the pointer.
-    const onclick = (/** @type {MouseEvent} */ { detail: clicks }) => {
-      if (clicks <= 1) handlers.fix(problem);
-    };
-    item.append(element("button", { onclick }, ...withCode(fixLabel(fix))));
+    item.append(element("button", { onclick: (click) => handlers.fix(problem, click) }, ...withCode(fixLabel(fix))));
   }
   return item;
 }

@@ -57,9 +57,8 @@ export class Tabs {
    * @param {string} name
    * @param {PointerEvent} click
    */
-  #select(name, { pointerType }) {
-    // Ctrl+Z only works in the editor. After a touch, the focus would open the on-screen keyboard.
-    if (pointerType === "mouse") this.#editor.focus();
+  #select(name, click) {
+    this.#editor.focusAfter(click);
     // This comes last, since CodeMirror returns to its previous scroll position when it gets the focus.
     this.#onShow(name);
   }

@@ -105,6 +105,15 @@ fn pages_have_the_same_sections() {
     }
 }
 
+/// `rf explain`, editors, and SARIF reports show a page where such a link leads nowhere.
+#[test]
+fn pages_have_no_relative_links() {
+    for lint in CATALOG {
+        let mut targets = lint.page.split("](").skip(1);
+        assert!(targets.all(|target| target.starts_with("https://")), "{}", lint.name);
+    }
+}
+
 #[test]
 fn every_lint_has_fixtures() {
     for lint in CATALOG {

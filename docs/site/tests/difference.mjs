@@ -19,13 +19,24 @@ test("the changes give the new text", () => {
   }
 });
 
-for (const [subject, count, oldLine, newLine] of [
-  ["whitespace", 20_000, (name) => `${name}=1`, (name) => `  ${name} = 1`],
-  ["a wrapper", 1000, (name) => `${name} = "\${var.a}"`, (name) => `${name} = var.a`],
+test("a cursor after a wrapper stays in its line", () => {
+  const [before, after] = ['"${var.name}"', "var.name"].map((value) => documentOf(`locals {\n  a = ${value}\n}\n`));
+  assert.equal(difference(before, after).mapPos(before.line(2).to), after.line(2).to);
+});
+
+for (const [subject, count, oldItem, newItem] of [
+  ["whitespace changes", 20_000, (name) => `${name}=1`, (name) => `  ${name} = 1`],
+  ["a wrapper is removed", 20_000, (name) => `${name} = "\${var.a}"`, (name) => `${name} = var.a`],
+  [
+    "lines are removed",
+    600,
+    (name) => `variable "unused" {\n  type = string\n}\n\nlocals {\n${name}=1\n  a="\${\n var.a\n}"\n}\n`,
+    (name) => `locals {\n  ${name} = 1\n  a = var.a\n}\n`,
+  ],
 ]) {
-  test(`a cursor stays in its word if ${count} lines change ${subject}`, () => {
+  test(`a cursor stays in its word if ${subject} in each of ${count} items`, () => {
     const names = Array.from({ length: count }, (_, index) => `name${index}`);
-    const [before, after] = [oldLine, newLine].map((line) => documentOf(names.map(line).join("\n")));
+    const [before, after] = [oldItem, newItem].map((item) => documentOf(names.map(item).join("\n")));
     const cursorIn = (document) => document.toString().indexOf(names[count / 2]) + 2;
     assert.equal(difference(before, after).mapPos(cursorIn(before)), cursorIn(after));
   });

@@ -26,20 +26,20 @@ visit("the search finds names, descriptions and codes", LIST, async (page) => {
 
 visit("each filter narrows the list, and the URL restores it", LIST, async (page) => {
   for (const [label, value, removed] of [
-    ["Language", "Nomad", "legacy-lookup"],
+    ["Language", "Terragrunt", "legacy-lookup"],
     ["Group", "deprecated", "unknown-function"],
-    ["Fix", "safe", "deprecated-attribute"],
+    ["Fix", "safe", "unlabeled-include"],
   ]) {
     assert.ok((await shown(page)).includes(removed), removed);
     await page.getByLabel(label, { exact: true }).selectOption({ label: value });
     assert.ok(!(await shown(page)).includes(removed), removed);
   }
-  assert.equal(new URL(page.url()).search, "?language=nomad&group=deprecated&fix=safe");
+  assert.equal(new URL(page.url()).search, "?language=terragrunt&group=deprecated&fix=safe");
   await page.reload();
-  await page.locator("#lint-list a:visible").click();
+  await page.locator("#lint-list a:visible").last().click();
   await page.getByRole("heading", { name: "legacy-index" }).waitFor();
   await page.goBack();
-  assert.deepEqual(await shown(page), ["legacy-index"]);
+  assert.deepEqual(await shown(page), ["deprecated-attribute", "legacy-index"]);
 });
 
 visit("each tool has the lints that its test cases expect", LIST, async (page) => {
@@ -95,6 +95,13 @@ visit("the front page links to a list of all pages", "index.html", async (page) 
   await page.locator("main").getByRole("link", { name: "Playground" }).click();
   await page.getByRole("heading", { name: "Playground" }).waitFor();
 });
+
+for (const width of [1280, 400]) {
+  visit(`the table of the canonical form fits its column, ${width} pixels wide`, "docs/canonical-form.html", async (page) => {
+    const overflow = (wrapper) => wrapper.scrollWidth - wrapper.clientWidth;
+    assert.equal(await page.locator(".table-wrapper").evaluate(overflow), 0);
+  }, { viewport: { width, height: 800 } });
+}
 
 for (const path of [LIST, "SECURITY.html", "docs/providers.html"]) {
   visit(`${path} fits a narrow screen`, path, async (page) => {

@@ -1,7 +1,7 @@
 //! Tries the examples and the tables of the manual.
 
 use crate::helpers::program::TestDir;
-use regex::Regex;
+use regex::{Captures, Regex};
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;
 use std::fs;
@@ -78,7 +78,8 @@ fn each_common_task_has_a_valid_line() {
 #[test]
 fn the_example_of_each_setting_loads() {
     let section = Regex::new(r"(?s)### `(?:[a-z.-]+\.)?([a-z-]+)`\n.*?```toml\n(.*?)```").unwrap();
-    let page = include_str!("../../../docs/settings.md");
+    let (page, _) =
+        include_str!("../../../docs/settings.md").split_once("<!-- /settings -->").unwrap();
     assert_eq!(section.find_iter(page).count(), page.matches("\n### ").count());
 
     for (_, [key, example]) in section.captures_iter(page).map(|found| found.extract()) {
@@ -99,26 +100,26 @@ fn the_example_of_each_setting_loads() {
     }
 }
 
-/// For each language in the table of rewrites: the name of a file, and the header of a block in it.
+const CANONICAL_FORM: &str = include_str!("../../../docs/canonical-form.md");
+
+/// For each language: its name in the table of rewrites, the name of a file, and the header of a block in it.
 const LANGUAGES: [(&str, &str, &str); 8] = [
     ("Terraform", "main.tf", r#"resource "a" "b""#),
-    ("`*.tfvars`", "a.tfvars", ""),
+    ("variable files", "a.tfvars", ""),
     ("Terragrunt", "terragrunt.hcl", "locals"),
     ("Packer", "a.pkr.hcl", r#"source "a" "b""#),
     ("Nomad", "a.nomad.hcl", r#"job "a""#),
     ("Bake", "docker-bake.hcl", r#"target "a""#),
-    ("Plain HCL", "a.hcl", r#"server "a""#),
+    ("plain HCL", "a.hcl", r#"server "a""#),
     ("Rootform", "a.rf.hcl", r#"concept "a""#),
 ];
 
-/// Returns the items that a cell in the first two columns of that table stands for.
-fn items_of(cell: &str) -> String {
-    match cell.strip_circumfix('`', '`') {
-        Some(block) if block.ends_with("{}") => block.to_owned(),
-        Some(list) if list.starts_with('[') => format!("rules = {list}"),
-        Some(value) => format!("description = {value}"),
-        None if cell.contains("block above") => "check {}\nport = 80".to_owned(),
-        None => "port = 80\n\ncheck {}".to_owned(),
+/// Returns the item that a cell in the first two columns of that table stands for.
+fn item_of(cell: &str) -> String {
+    match cell.trim_matches('`') {
+        block if block.ends_with("{}") => block.to_owned(),
+        list if list.starts_with('[') => format!("rules = {list}"),
+        value => format!("description = {value}"),
     }
 }
 
@@ -129,38 +130,67 @@ fn in_block(header: &str, items: &str) -> String {
         r#"concept "a""# if items.starts_with("rules") => {
             in_block(r#"policy "a""#, in_block("target", items).trim_end())
         }
-        _ => format!("{header} {{\n  {}\n}}\n", items.replace('\n', "\n  ").replace("  \n", "\n")),
+        _ => format!("{header} {{\n  {}\n}}\n", items.replace('\n', "\n  ")),
     }
 }
 
 #[test]
 fn the_table_of_rewrites_is_true() {
-    let page = include_str!("../../../docs/canonical-form.md");
-    let lines = page.lines().skip_while(|line| !line.starts_with("| Before |"));
-    let table: Vec<Vec<&str>> = lines
-        .take_while(|line| !line.is_empty())
-        .map(|line| line.trim_matches(['|', ' ']).split(" | ").collect())
-        .collect();
-    assert_eq!(table[0][2..], LANGUAGES.map(|(language, ..)| language));
+    let row = Regex::new(r"(?m)^\| (`.+`) \| (`.+`) \| (.+) \|$").unwrap();
+    let rows: Vec<_> = row.captures_iter(CANONICAL_FORM).map(|found| found.extract().1).collect();
+    assert_eq!(rows.len(), CANONICAL_FORM.matches("\n| `").count());
 
     let dir = TestDir::new(&[]);
-    for row in &table[2..] {
-        for (cell, (language, file, header)) in row[2..].iter().zip(LANGUAGES) {
-            let [before, after] = [row[0], row[1]].map(|code| in_block(header, &items_of(code)));
-            let expected = match cell.trim_end_matches(['¹', '²']) {
-                "always" => [&after, &after],
-                "yes" => [&before, &after],
-                "no" => [&before, &before],
-                "n/a" | "its own order" => continue,
-                other => panic!("unknown answer `{other}`"),
+    for [written, rewritten, scope] in rows {
+        for (language, file, header) in LANGUAGES {
+            let applies = match scope.split_once(" in ") {
+                Some(("Only", languages)) => languages.contains(language),
+                Some(("Not", languages)) => !languages.contains(language),
+                None if scope == "Everywhere" => true,
+                _ => panic!("unknown scope `{scope}`"),
             };
 
-            let found = [&["--config", "fmt.canonical=false"][..], &["--canonical"]].map(|flags| {
-                dir.pipe(&[&["fmt", "--stdin-filename", file], flags].concat(), &before).out
-            });
-            assert_eq!(found.each_ref(), expected, "{} in {language}", row[0]);
+            let [before, after] = [written, rewritten].map(|code| in_block(header, &item_of(code)));
+            let found = dir.pipe(&["fmt", "--canonical", "--stdin-filename", file], &before).out;
+            assert_eq!(found, if applies { after } else { before }, "{written} in {language}");
         }
     }
+}
+
+#[test]
+fn the_values_that_the_canonical_form_keeps_are_kept() {
+    let example = Regex::new(r"(?s)stay as they are:\n\n```hcl\n(.*?)\n```").unwrap();
+    let values = &example.captures(CANONICAL_FORM).unwrap()[1];
+
+    let dir = TestDir::new(&[]);
+    for (language, file, header) in LANGUAGES.iter().filter(|(name, ..)| *name != "Rootform") {
+        let text = in_block(header, values);
+        let found = dir.pipe(&["fmt", "--canonical", "--stdin-filename", file], &text).out;
+        assert_eq!(found, text, "in {language}");
+    }
+}
+
+#[test]
+fn the_examples_of_the_canonical_form_are_formatted_as_shown() {
+    let example =
+        Regex::new(r"```(\w+)\n([^`]*)```\n\n`rf (.+)` turns that into:\n\n```\w+\n([^`]*)```")
+            .unwrap();
+    let examples: Vec<_> = example.captures_iter(CANONICAL_FORM).collect();
+    assert_eq!(examples.len(), 3);
+
+    let files = BTreeMap::from([("hcl", "a.hcl"), ("terraform", "main.tf"), ("rf", "a.rf.hcl")]);
+    for (_, [language, before, command, after]) in examples.iter().map(Captures::extract) {
+        let dir = TestDir::new(&[(files[language], before)]);
+        dir.rf(&command.split(' ').collect::<Vec<_>>()).status(0);
+        assert_eq!(dir.read(files[language]), after);
+    }
+}
+
+#[test]
+fn the_readme_counts_the_lints() {
+    let lints = TestDir::new(&[]).rf(&["lints", "--format", "json"]).out;
+    let count = serde_json::from_str::<Vec<serde_json::Value>>(&lints).unwrap().len();
+    assert!(include_str!("../../../README.md").contains(&format!("[{count} lints]")), "{count}");
 }
 
 #[test]

@@ -119,10 +119,10 @@ fn harmless_warnings_are_counted_like_advice() {
 #[test]
 #[ignore = "needs script of util-linux"]
 fn the_first_command_of_the_readme_is_shown_in_full() {
-    let sample = concat!(env!("CARGO_MANIFEST_DIR"), "/samples/untidy/network");
+    let sample = concat!(env!("CARGO_MANIFEST_DIR"), "/samples/untidy/web");
     let shown = TestDir::new(&[]).on_terminal(&format!("lint '{sample}'"));
 
-    assert_eq!(shown.matches("--> ").count(), 5, "{shown}");
+    assert_eq!(shown.matches("--> ").count(), 3, "{shown}");
     let mut source_lines = shown.lines().filter(|line| line.contains(" | "));
     assert!(source_lines.all(|line| !line.contains('…')), "{shown}");
 }

@@ -1,0 +1,4 @@
+# rf-lint: schema(app.schema.hcl)
+server {
+  port = true ? 443 : 80
+}

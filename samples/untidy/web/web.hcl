@@ -1,0 +1,7 @@
+service "web" {
+  check {
+    path = "/health"
+  }
+  name = "${var.name}" # shown in logs
+  port = (8080)
+}

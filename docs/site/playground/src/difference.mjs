@@ -8,7 +8,7 @@ import { ChangeSet } from "@codemirror/state";
 /** A diff is quadratic in the number of differences. Beyond this many, it settles for coarser changes. */
 const CONFIG = { scanLimit: 10_000 };
 
-/** The number of characters below the surrogates, which a diff wouldn't treat as single characters. */
+/** Line codes end where the surrogates start, because a diff joins those into pairs. */
 const LINE_CODES = 0xd800;
 
 /**

@@ -231,7 +231,8 @@ function describe(action, { changes, summary, sources }) {
  */
 function applyFromToolbar(click, action) {
   editor.focusAfter(click);
-  toolbarActions = toolbarActions.then(() => apply(action));
+  // An error must not cancel the later actions.
+  toolbarActions = toolbarActions.then(() => apply(action)).catch(reportError);
 }
 
 /** @param {KeyboardEvent} event */

@@ -14,7 +14,8 @@ pub(crate) mod messages;
 
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::Safety;
-use crate::languages::rootform::passes::{Condition, ConditionKind, Source, SourcePass};
+use crate::languages::rootform::model::ConditionKind;
+use crate::languages::rootform::passes::{Condition, Source, SourcePass};
 use crate::lint::declare_lint;
 use crate::semantic::condition::expr::{Expr, Kind};
 use crate::semantic::condition::signs::{Parent, walk};

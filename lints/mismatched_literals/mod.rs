@@ -5,7 +5,8 @@
 //! ```
 
 use crate::diagnostic::Diagnostic;
-use crate::languages::rootform::passes::{ConditionKind, Source, SourcePass};
+use crate::languages::rootform::model::ConditionKind;
+use crate::languages::rootform::passes::{Source, SourcePass};
 use crate::lint::declare_lint;
 use crate::semantic::condition::expr::{Binary, Expr, Kind};
 

@@ -40,6 +40,9 @@ pub(super) fn check_source(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
     for policy in &source.file.policies {
         checker.check_policy(policy);
     }
+    for (_, field) in &source.file.bare_conditions {
+        checker.check_expression(&field.value.parsed, field.value.size);
+    }
 }
 
 /// Checks the totals over all files of a policy pack, and reports them at its manifest.

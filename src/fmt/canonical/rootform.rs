@@ -57,7 +57,7 @@ impl<'a> ValuePasses<'a> {
                 {
                     self.edit_body(Some(item), inner.body, edits);
                 }
-            } else if let Some(attribute) = declared.attribute(name) {
+            } else if let Some(attribute) = STRUCTURE.attribute_for_value(declared, name) {
                 self.edit_attribute(item, &attribute.value, edits);
             }
         }

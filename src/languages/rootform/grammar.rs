@@ -8,6 +8,7 @@ use crate::schema::Value::{
 };
 use crate::schema::rules::{AttributeRules, BlockRules};
 use crate::schema::{Attribute, Block, Body, BodyId, Item, Labels, Schema, Value};
+use std::ptr;
 use std::sync::LazyLock;
 
 /// Valid values of `kind` in a `match` block.
@@ -53,6 +54,23 @@ pub(crate) struct AttributeTraits {
 impl Structure {
     pub(crate) fn traits_of(&self, attribute: &str) -> AttributeTraits {
         self.traits.iter().find(|(name, _)| name == attribute).map_or_default(|(_, traits)| *traits)
+    }
+
+    /// Returns the declaration that says how to read the value of the attribute `name` in a `body`.
+    ///
+    /// Rootform's reference prints its examples without their blocks. At the top level, such an attribute is an error,
+    /// but its value is read as in its block, unless it's a reference or a path, whose meaning depends on that block.
+    pub(crate) fn attribute_for_value<'s>(
+        &'s self,
+        body: &'s Body,
+        name: &str,
+    ) -> Option<&'s Attribute> {
+        if !ptr::eq(body, self.schema.body(self.file)) {
+            return body.attribute(name);
+        }
+
+        let declared = self.schema.all_bodies().find_map(|body| body.attribute(name))?;
+        matches!(declared.value, Predicate | Assertion | Static | Enum(_)).then_some(declared)
     }
 }
 

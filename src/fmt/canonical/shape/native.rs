@@ -98,7 +98,7 @@ fn item_shape<'a>(
         }
     } else {
         shape.comments.extend(comment_texts(doc, item.tokens()));
-        let kind = declared.attribute(name).map(|attribute| &attribute.value);
+        let kind = STRUCTURE.attribute_for_value(declared, name).map(|attribute| &attribute.value);
         shape.attribute = Some(AttributeValue { doc, tokens: item.inside(doc.tokens), kind });
     }
 

@@ -47,7 +47,7 @@ impl<'t> FileDecoder<'_, 't> {
         Definition { kind, header: block.header, span: block.span, name, description }
     }
 
-    fn check_description_length(&mut self, kind: SymbolKind, description: &Static<'t>) {
+    pub(super) fn check_description_length(&mut self, kind: SymbolKind, description: &Static<'t>) {
         let length = description.value.len();
         if length <= MAX_TEXT {
             return;

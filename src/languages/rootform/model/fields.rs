@@ -62,7 +62,7 @@ impl<'t> FileDecoder<'_, 't> {
         self.decode_string_attribute(declared, attribute, lint)
     }
 
-    fn decode_string_attribute(
+    pub(super) fn decode_string_attribute(
         &mut self,
         declared: &schema::Attribute,
         attribute: &Attribute<'t>,
@@ -110,10 +110,13 @@ impl<'t> FileDecoder<'_, 't> {
         body: &CheckedBody<'t>,
         name: &str,
     ) -> Option<Field<Predicate<'t>>> {
-        let attribute = body.attribute(name)?;
+        Some(self.decode_predicate(body.attribute(name)?))
+    }
+
+    pub(super) fn decode_predicate(&mut self, attribute: &Attribute<'t>) -> Field<Predicate<'t>> {
         let parsed = self.parse(attribute.value);
         let (size, fits) = predicate(&parsed, &mut self.report());
-        Some(Field::new(attribute, Predicate { parsed, size, fits }))
+        Field::new(attribute, Predicate { parsed, size, fits })
     }
 
     /// Decodes an attribute with a reference, such as `to = concept.queue`.

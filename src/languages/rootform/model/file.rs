@@ -44,6 +44,14 @@ impl<'t> FileDecoder<'_, 't> {
                 self.add_block(declared, block, &mut file);
             }
         }
+        for fault in &body.faults {
+            if let Fault::UnknownAttribute(attribute) = fault
+                && !self.document.is_json()
+                && !broken_items.touches(attribute.span)
+            {
+                self.add_bare_attribute(attribute, &mut file);
+            }
+        }
 
         file.broken.append(&mut self.recovered_blocks);
         file.unread_reference = self.has_unread_reference;

@@ -19,7 +19,7 @@ use crate::syntax::document::{Block, ValueRef};
 use crate::syntax::literal::is_trivia;
 use crate::syntax::token::TokenKind;
 
-const UNKNOWN_MATCH_KIND: LintCode =
+pub(super) const UNKNOWN_MATCH_KIND: LintCode =
     LintCode::new(unknown_match_kind::NAME, unknown_match_kind::CODE);
 
 impl<'t> FileDecoder<'_, 't> {

@@ -4,6 +4,7 @@
 //! be found without other files. Names are resolved in [`crate::languages::rootform::root`]. An invalid value
 //! is reported and left out of the model, so that it does not cause further diagnostics.
 
+mod bare_attributes;
 mod bodies;
 mod composition;
 mod decoder;
@@ -51,6 +52,8 @@ pub(crate) struct File<'t> {
     pub(crate) rules: Vec<Rule<'t>>,
     /// `policy` blocks.
     pub(crate) policies: Vec<Policy<'t>>,
+    /// `where` and `assert` at the top level, where they're errors.
+    pub(crate) bare_conditions: Vec<(ConditionKind, Field<Predicate<'t>>)>,
     /// Blocks that were not read because of a syntax error or a misspelled type.
     pub(crate) broken: Vec<Broken<'t>>,
     /// Whether the file may contain blocks that were not found because of a syntax error.
@@ -90,7 +93,16 @@ pub(crate) struct Traversal<'t> {
     pub(crate) path: Option<Path<'t>>,
 }
 
-/// Condition in `where`.
+/// Attribute whose value is a condition.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum ConditionKind {
+    /// `where` of a rule or a member.
+    Where,
+    /// `assert` of a policy.
+    Assert,
+}
+
+/// Condition in `where`, or in an `assert` at the top level.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(crate) struct Predicate<'t> {
     /// The expression.

@@ -104,14 +104,16 @@ impl<'t> FileDecoder<'_, 't> {
 
     fn decode_message(&mut self, body: &CheckedBody<'t>) -> Option<Field<Static<'t>>> {
         let field = self.string_field(body, "message")?;
+        self.check_message(&field.value);
+        Some(field)
+    }
 
-        let message = &field.value;
+    pub(super) fn check_message(&mut self, message: &Static<'t>) {
         if message.value.is_empty() {
             self.push(invalid_policy::empty_message(message.span));
         } else if message.value.len() > MAX_TEXT {
             self.push(invalid_policy::long_message(message.span, message.value.len(), MAX_TEXT));
         }
-        Some(field)
     }
 
     fn decode_target(&mut self, declared: &'static schema::Block, block: &Block<'t>) -> Target<'t> {

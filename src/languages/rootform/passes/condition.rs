@@ -5,7 +5,7 @@ use super::Source;
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Fix, Safety};
 use crate::languages::rootform::expression::ParsedExpr;
-use crate::languages::rootform::model::{Field, File};
+use crate::languages::rootform::model::{ConditionKind, Field, File};
 use crate::languages::rootform::typing::MAX_BYTES;
 use crate::semantic::condition::expr::{Binary, Expr, Kind};
 use crate::semantic::condition::{ConditionText, Observation, is_independent, review};
@@ -17,15 +17,6 @@ use std::cell::OnceCell;
 /// The conditions of a source, computed on demand.
 #[derive(Default)]
 pub(crate) struct Conditions<'a, 't>(OnceCell<Vec<Condition<'a, 't>>>);
-
-/// Attribute whose value is a condition.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(crate) enum ConditionKind {
-    /// `where` of a rule or a member.
-    Where,
-    /// `assert` of a policy.
-    Assert,
-}
 
 /// A condition that is valid at its position. Invalid conditions are not checked further.
 pub(crate) struct Condition<'a, 't> {
@@ -138,6 +129,12 @@ fn valid_conditions<'a, 't>(file: &'a File<'t>) -> Vec<Condition<'a, 't>> {
             && assertion.fits
         {
             conditions.push(Condition::new(ConditionKind::Assert, *span, parsed));
+        }
+    }
+
+    for (kind, Field { span, value: condition, .. }) in &file.bare_conditions {
+        if condition.fits {
+            conditions.push(Condition::new(*kind, *span, &condition.parsed));
         }
     }
     conditions

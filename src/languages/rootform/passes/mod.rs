@@ -7,7 +7,7 @@ mod explanation;
 pub(crate) mod link_names;
 mod one_line;
 
-pub(crate) use condition::{Condition, ConditionKind, Conditions};
+pub(crate) use condition::{Condition, Conditions};
 pub(crate) use explanation::without_comment;
 
 use super::bodies::{SourceBody, bodies};

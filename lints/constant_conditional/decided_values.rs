@@ -34,7 +34,10 @@ pub(super) fn check(tree: &ValueTree<'_>, reported: &[Diagnostic]) -> Vec<Diagno
             && has_literal_operand(part)
             && let Some(value) = constant_value(tree, part)
         {
-            diagnostics.push(Diagnostic::new(NAME, span, format!("this value is always {value}")));
+            let diagnostic = Diagnostic::new(NAME, span, format!("this value is always {value}"));
+            diagnostics.push(diagnostic.help(format!(
+                "remove the literal that decides the result, or just write `{value}` if that is intended"
+            )));
         }
     });
     diagnostics

@@ -4,15 +4,19 @@ use super::places::{ConstantCondition, DecidedConditional, ExpressionPosition};
 use super::template_edits;
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::Safety;
-use crate::diagnostic::refusal::FixHazard;
+use crate::diagnostic::refusal::{FixHazard, UnsafeReason};
 use crate::semantic::condition::{ConditionText, ConstantCause, quote};
 use crate::semantic::eval::{Constant, ConstantType, Value, evaluate};
 use crate::span::Span;
 use crate::syntax::document::{Document, ValueTree};
+use crate::syntax::hcl1;
+use crate::syntax::literal::is_single_digit;
 use crate::syntax::parse::{builtin_call, span_in_tree, without_parentheses};
 use crate::syntax::reach::visit_parts;
 use hcl_edit::expr::{Expression, ForExpr};
 use hcl_edit::template::{Element, IfDirective};
+use std::cell::OnceCell;
+use std::sync::Arc;
 
 /// Adds the fix for one constant condition. All spans are in the source of the tree, and each fix only deletes code.
 pub(super) struct ConditionFixer<'a> {
@@ -20,6 +24,8 @@ pub(super) struct ConditionFixer<'a> {
     pub(super) tree: &'a ValueTree<'a>,
     pub(super) condition: &'a ConstantCondition<'a>,
     pub(super) cause: ConstantCause,
+    /// Whether the file is for a program that reads HCL 1. Finding out reads all of it, so its fixes share the answer.
+    pub(super) is_for_hcl1: &'a OnceCell<bool>,
 }
 
 impl ConditionFixer<'_> {
@@ -29,38 +35,72 @@ impl ConditionFixer<'_> {
         diagnostic: Diagnostic,
         decided: &DecidedConditional<'_>,
     ) -> Diagnostic {
-        let mut title = replacement_title(&quote(
+        let title = self.title_for_branch(decided);
+        if self.is_equivalent_to_branch(decided) {
+            let doubt = self.doubt_about_condition();
+            return explained(
+                self.replace(diagnostic, decided, &title, safety_of(doubt.as_ref())),
+                doubt,
+            );
+        }
+
+        if let Some(hazard) = self.lost_conversion(decided) {
+            let title = hazard.qualify(&title, Safety::Unsafe);
+            return self.replace(diagnostic, decided, &title, Safety::Unsafe);
+        }
+
+        let doubt = if has_names(decided.skipped) {
+            UnsafeReason::DropsReference
+        } else {
+            UnsafeReason::DropsOtherBranch
+        };
+        explained(self.replace(diagnostic, decided, &title, Safety::Unsafe), Some(doubt))
+    }
+
+    fn title_for_branch(&self, decided: &DecidedConditional<'_>) -> String {
+        // On one line, a heredoc wouldn't be valid.
+        let mut has_heredoc = false;
+        visit_parts(decided.taken, &mut |part, _| has_heredoc |= part.is_heredoc_template());
+        if has_heredoc {
+            let branch = if self.condition.value { "first" } else { "second" };
+            return format!("replace the conditional with its {branch} branch");
+        }
+
+        replacement_title(&quote(
             self.document,
             self.tree.span_in_file(span_in_tree(decided.taken)),
-        ));
-        let safety = if self.is_equivalent_to_branch(decided) {
-            self.safety_without_condition()
-        } else {
-            if let Some(hazard) = self.lost_conversion(decided) {
-                title = hazard.qualify(&title, Safety::Unsafe);
-            }
-            Safety::Unsafe
-        };
+        ))
+    }
 
+    /// Adds the fix that only leaves the branch that is taken.
+    fn replace(
+        &self,
+        diagnostic: Diagnostic,
+        decided: &DecidedConditional<'_>,
+        title: &str,
+        safety: Safety,
+    ) -> Diagnostic {
         // `"a-${true ? "b" : "c"}"` becomes `"a-b"`.
         if let ExpressionPosition::Interpolated { template, interpolation } = decided.position
             && let Some(deletions) =
                 template_edits::inline_string(self.tree, template, interpolation, decided.taken)
         {
-            return self.with_deletions(diagnostic, &deletions, &title, safety);
+            return self.with_deletions(diagnostic, &deletions, title, safety);
         }
         if let Some(deletions) = self.unwrap_json_string(decided) {
-            return with_deletions_in_file(self.document, diagnostic, &deletions, &title, safety);
+            return with_deletions_in_file(self.document, diagnostic, &deletions, title, safety);
         }
 
         let bare_branch = without_parentheses(decided.taken);
-        let (whole, kept) = if self.needs_no_parentheses(bare_branch, decided.position) {
+        let (whole, kept) = if let Some(wrapper) = self.wrapper_around_digit(decided) {
+            (wrapper, span_in_tree(bare_branch))
+        } else if self.needs_no_parentheses(bare_branch, decided.position) {
             (span_in_tree(decided.enclosed), span_in_tree(bare_branch))
         } else {
             (span_in_tree(decided.conditional), span_in_tree(decided.taken))
         };
 
-        self.with_deletions(diagnostic, &around(whole, kept), &title, safety)
+        self.with_deletions(diagnostic, &around(whole, kept), title, safety)
     }
 
     /// Replaces `%{ if true }a%{ else }b%{ endif }` with `a`.
@@ -81,8 +121,13 @@ impl ConditionFixer<'_> {
 
         // A reference is a dependency and can make the text sensitive, even in a branch that is not taken.
         let skips_code = skipped.is_some_and(|branch| !branch.iter().all(Element::is_literal));
-        let safety = if skips_code { Safety::Unsafe } else { self.safety_without_condition() };
-        self.with_deletions(diagnostic, &deletions, TITLE, safety)
+        let doubt = skips_code
+            .then_some(UnsafeReason::DropsReference)
+            .or_else(|| self.doubt_about_condition());
+        explained(
+            self.with_deletions(diagnostic, &deletions, TITLE, safety_of(doubt.as_ref())),
+            doubt,
+        )
     }
 
     /// Removes `if true` from a `for` expression. There is no fix for `if false`, which empties the result.
@@ -102,12 +147,25 @@ impl ConditionFixer<'_> {
         }
 
         let filter = Span { start, end: self.condition.span.end };
-        self.with_deletions(
-            diagnostic,
-            &[filter],
-            "remove the condition",
-            self.safety_without_condition(),
-        )
+        let doubt = self.doubt_about_condition();
+        let safety = safety_of(doubt.as_ref());
+        explained(self.with_deletions(diagnostic, &[filter], "remove the condition", safety), doubt)
+    }
+
+    /// For `"${true ? 1 : 0}"`, returns the span of the whole string. `"${1}"` would be taken for a regex group, and
+    /// never be unwrapped. JSON and HCL 1 need the wrapper.
+    fn wrapper_around_digit(&self, decided: &DecidedConditional<'_>) -> Option<Span> {
+        let ExpressionPosition::Interpolated { template, .. } = decided.position else {
+            return None;
+        };
+        let branch = span_in_tree(without_parentheses(decided.taken));
+
+        let is_wrapper = matches!(template, Expression::StringTemplate(string) if string.as_single_element().is_some());
+        let can_go = is_wrapper
+            && is_single_digit(&self.tree.source()[branch.range()])
+            && !self.document.is_json()
+            && !*self.is_for_hcl1.get_or_init(|| hcl1::is_for_known_program(self.document.text()));
+        can_go.then(|| span_in_tree(template))
     }
 
     /// For the JSON string `"${true ? \"a\" : \"b\"}"`, returns the spans in the file around `a`.
@@ -205,11 +263,12 @@ impl ConditionFixer<'_> {
         (has_collection && !decided.skipped.is_null()).then_some(FixHazard::NeedsCommonType)
     }
 
-    /// Returns the safety of removing the condition. `false && var.enabled` still depends on the variable.
-    fn safety_without_condition(&self) -> Safety {
-        let is_plain =
-            self.cause == ConstantCause::Deliberate && !has_names(self.condition.expression);
-        if is_plain { Safety::Safe } else { Safety::Unsafe }
+    /// Returns why it's unsafe to remove the condition. `false && var.enabled` still depends on the variable.
+    fn doubt_about_condition(&self) -> Option<UnsafeReason> {
+        if has_names(self.condition.expression) {
+            return Some(UnsafeReason::DropsReference);
+        }
+        (self.cause != ConstantCause::Deliberate).then_some(UnsafeReason::MayBeMistake)
     }
 
     fn with_deletions(
@@ -229,6 +288,18 @@ impl ConditionFixer<'_> {
             Constant::NotConstant(_) | Constant::Error(_) => None,
         }
     }
+}
+
+const fn safety_of(doubt: Option<&UnsafeReason>) -> Safety {
+    if doubt.is_some() { Safety::Unsafe } else { Safety::Safe }
+}
+
+/// Gives an unsafe fix its reason. Without a `doubt`, only a comment in the deleted code can have made it unsafe.
+fn explained(mut diagnostic: Diagnostic, doubt: Option<UnsafeReason>) -> Diagnostic {
+    if let Some(fix) = diagnostic.fix.as_mut().filter(|fix| fix.safety == Safety::Unsafe) {
+        fix.why_unsafe = Some(Arc::new(doubt.unwrap_or(UnsafeReason::MovesComment)));
+    }
+    diagnostic
 }
 
 /// Returns the title of a fix that replaces a conditional with some `code`.

@@ -35,9 +35,10 @@ use crate::source::file_types::{FileType, Semantics};
 use crate::span::Span;
 use crate::syntax::document::{Document, Expressions, ValueTree};
 use crate::syntax::parse::unwrapped;
+use fixes::ConditionFixer;
 use foldhash::HashMap;
 use places::{ConditionPlace, ConstantCondition, constant_value, visit_constant_conditions};
-use std::cell::LazyCell;
+use std::cell::{LazyCell, OnceCell};
 use useless_tests::UselessTest;
 
 declare_lint! {
@@ -70,10 +71,13 @@ fn check(expressions: Expressions<'_>, file_type: FileType, out: &mut Vec<Diagno
         return;
     }
 
+    let is_for_hcl1 = OnceCell::new();
     expressions.visit_trees_with(CONDITION_WORDS, |tree| {
         let (document, start) = (expressions.document, out.len());
         out.extend(check_condition_attribute(document, tree));
-        diagnose_conditions(document, tree, &mut |_, diagnostic| out.push(diagnostic));
+        diagnose_conditions(document, tree, &is_for_hcl1, &mut |_, diagnostic| {
+            out.push(diagnostic)
+        });
         out.extend(decided_values::check(tree, &out[start..]));
         out.extend(useless_tests::find(tree).iter().map(UselessTest::diagnostic));
     });
@@ -101,6 +105,7 @@ fn check_condition_attribute(document: Document<'_>, tree: &ValueTree<'_>) -> Op
 fn diagnose_conditions(
     document: Document<'_>,
     tree: &ValueTree<'_>,
+    is_for_hcl1: &OnceCell<bool>,
     report: &mut dyn FnMut(&ConstantCondition<'_>, Diagnostic),
 ) {
     let counts = LazyCell::new(|| count_conditions_by_template(tree));
@@ -115,7 +120,11 @@ fn diagnose_conditions(
                 "simplify it by hand: `rf` does not fix a template with more than {MAX_FIXES_IN_TEMPLATE} constant conditions"
             ))
         } else {
-            with_fix(diagnostic, document, tree, &condition)
+            let cause = ConstantCause::of(condition.expression);
+            with_fix(
+                diagnostic,
+                &ConditionFixer { document, tree, condition: &condition, cause, is_for_hcl1 },
+            )
         };
         report(&condition, diagnostic);
     });
@@ -133,19 +142,12 @@ fn count_conditions_by_template(tree: &ValueTree<'_>) -> HashMap<Span, usize> {
 }
 
 /// Adds the fix that removes a constant condition.
-fn with_fix(
-    diagnostic: Diagnostic,
-    document: Document<'_>,
-    tree: &ValueTree<'_>,
-    condition: &ConstantCondition<'_>,
-) -> Diagnostic {
-    let cause = ConstantCause::of(condition.expression);
-    if let Some(help) = cause.correction() {
+fn with_fix(diagnostic: Diagnostic, fixer: &ConditionFixer<'_>) -> Diagnostic {
+    if let Some(help) = fixer.cause.correction() {
         return diagnostic.help(help);
     }
 
-    let fixer = fixes::ConditionFixer { document, tree, condition, cause };
-    match &condition.place {
+    match &fixer.condition.place {
         ConditionPlace::Conditional(conditional) => fixer.keep_branch(diagnostic, conditional),
         ConditionPlace::Directive { template, directive } => {
             fixer.keep_text(diagnostic, template, directive)

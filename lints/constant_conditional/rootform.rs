@@ -16,6 +16,7 @@ use crate::syntax::document::PlainText;
 use crate::syntax::document::{Document, ValueRef, ValueTree};
 use crate::syntax::parse::{span_in_tree, unwrapped, without_parentheses};
 use crate::text::shorten;
+use std::cell::OnceCell;
 use std::ptr;
 
 /// The attributes that take a condition.
@@ -63,21 +64,28 @@ fn check_json(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
 }
 
 fn check_condition(document: Document<'_>, tree: &ValueTree<'_>, out: &mut Vec<Diagnostic>) {
-    diagnose_conditions(document, tree, &mut |_, diagnostic| out.push(diagnostic));
+    diagnose_conditions(document, tree, &OnceCell::from(false), &mut |_, diagnostic| {
+        out.push(diagnostic)
+    });
 }
 
 /// Checks the value of an attribute that takes a constant string.
 fn check_string(document: Document<'_>, tree: &ValueTree<'_>, out: &mut Vec<Diagnostic>) {
-    diagnose_conditions(document, tree, &mut |condition, mut diagnostic| {
-        if let ConditionPlace::Conditional(decided) = &condition.place {
-            if let Some(fix) = replace_with_literal(tree, decided) {
-                diagnostic.set_fix(fix);
-            } else if !is_valid_alone(tree, decided) {
-                diagnostic.fix_in_words();
+    diagnose_conditions(
+        document,
+        tree,
+        &OnceCell::from(false),
+        &mut |condition, mut diagnostic| {
+            if let ConditionPlace::Conditional(decided) = &condition.place {
+                if let Some(fix) = replace_with_literal(tree, decided) {
+                    diagnostic.set_fix(fix);
+                } else if !is_valid_alone(tree, decided) {
+                    diagnostic.fix_in_words();
+                }
             }
-        }
-        out.push(diagnostic);
-    });
+            out.push(diagnostic);
+        },
+    );
 }
 
 /// Returns the fix that replaces a whole value with its string, if the value is the conditional and has neither

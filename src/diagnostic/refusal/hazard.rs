@@ -59,6 +59,16 @@ impl FixHazard {
 pub(crate) enum UnsafeReason {
     #[error("this module might still run on Terraform 0.11: a variable has a `type` in quotes")]
     OldTerraform,
+    #[error(
+        "it drops a reference or call, which can affect the result's type, sensitivity, and dependencies"
+    )]
+    DropsReference,
+    #[error("the other branch can change the result's type, or has an error")]
+    DropsOtherBranch,
+    #[error("the condition might be meant to test something else")]
+    MayBeMistake,
+    #[error("it moves a comment, which might then seem to describe other code")]
+    MovesComment,
     #[error("the schema only names the replacement in a message, and not with `replaced_by`")]
     GuessedReplacement,
     #[error("`{name}` has another type")]
